@@ -13,12 +13,12 @@ function locksOf({ sites }: Reviewed): readonly LockAcquisition[] {
   return sites.flatMap(({ locks }) => locks);
 }
 
-/** A throttle or a claim is not coordination. */
+/** The locks, except those used as a throttle or a claim, which do not count as coordination. */
 function coordinating(reviewed: Reviewed): readonly LockAcquisition[] {
   return locksOf(reviewed).filter(({ purpose }) => purpose !== 'cooldown' && purpose !== 'claim');
 }
 
-/** A lock that the inventory shows without an expiry must not leave the item at pass, even where the rule exempts it. */
+/** Gives an unknown for each lock without an expiry, even one that the rule exempts, so that the item agrees with the lock inventory. */
 export function lockExpiry(reviewed: Reviewed): readonly Evidence[] {
   return locksOf(reviewed)
     .filter(({ ttl, purpose }) => ttl.kind === 'none' || (ttl.kind === 'unknown' && purpose === 'claim'))

@@ -37,7 +37,7 @@ export function breakers({ system }: Reviewed): readonly Evidence[] {
   });
 }
 
-/** A call that was traced to no entry point counts if its service is a server. */
+/** Whether a request may wait for the dependency. If it was traced to no entry point, this is assumed for a server. */
 function mayDelayRequests({ service, failsWith }: DependencyModel): boolean {
   return failsWith.size === 0 ? service.kind === 'server' : [...failsWith].some(({ by }) => by === 'request');
 }

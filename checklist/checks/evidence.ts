@@ -18,7 +18,7 @@ export function holds(at: At, note: string, service?: ServiceModel): Evidence {
   return evidence('holds', at, note, service);
 }
 
-/** The item is neither shown to be met nor to be violated at this place. */
+/** The analysis could not decide whether the item is met at this place. */
 export function unknown(at: At, note: string, service?: ServiceModel): Evidence {
   return evidence('unknown', at, note, service);
 }
@@ -40,12 +40,12 @@ export function judgedServices({ system }: Reviewed): readonly ServiceModel[] {
   );
 }
 
-/** Those of them that keep running, and so need probes and a shutdown. */
+/** The judged services that keep running, and so need probes and a graceful shutdown. */
 export function longRunning(reviewed: Reviewed): readonly ServiceModel[] {
   return judgedServices(reviewed).filter(({ kind }) => kind !== 'function' && kind !== 'job');
 }
 
-/** Where to point for something that a service lacks. */
+/** The location at which to report something that a service lacks. */
 export function homeOf({ listens, declaredAt, files }: ServiceModel): At {
   return listens[0] ?? declaredAt[0] ?? { path: [...files][0] ?? '.', line: 1 };
 }

@@ -24,7 +24,7 @@ function hasKnownRoutes({ listens, entries, namesHealthPath }: ServiceModel): bo
   return listens.length > 0 && entries.some(({ paths }) => paths.length > 0) && !namesHealthPath;
 }
 
-/** Readiness steers requests, so it means nothing to a process that opens a port only for health checks and metrics. */
+/** Whether the service is a server for more than health checks and metrics. Only such a service needs a readiness probe. */
 function servesTraffic({ kind, entries, directory }: ServiceModel): boolean {
   // Procedures of a shared package have no path, and may be imported only to be called in process.
   const routes = entries.filter(({ by, paths, location }) => by === 'request' && (paths.length > 0 || location.path.startsWith(directory)));
@@ -46,7 +46,7 @@ export function probes(reviewed: Reviewed): readonly Evidence[] {
   });
 }
 
-/** Its first health route, if none of them can fail. */
+/** The service's first health route, if all its health routes always report success. */
 function constantRoute({ entries }: ServiceModel): ServiceModel['entries'][number] | undefined {
   const routes = entries.filter(({ isHealthRoute }) => isHealthRoute);
   return routes.every(({ status }) => status === 'constant') ? routes[0] : undefined;
@@ -86,7 +86,7 @@ function liveness(
   if (probe.mechanism === 'tcp') return [holds(probe.at, `${subject} only opens the port.`, service)];
   if (handler === undefined) return [unknown(probe.at, `${subject} has no handler that was found.`, service)];
   if (resultOf(handler.checksDependency)) {
-    // The rule's finding can be suppressed, so it speaks alone where there is one.
+    // If the rule reports this, add no evidence, so that suppressing its finding is enough.
     const isReported = judgements.some(
       ({ rule, verdict, location }) =>
         rule === 'no-dependency-check-in-liveness' && verdict === 'breaks' && location.path === handler.location.path,

@@ -13,7 +13,7 @@ import { bulkheads, logicalClocks } from './safeguards.ts';
 import { deregistration, gracefulShutdown } from './shutdown.ts';
 import { nestedTimeouts, timeLimits } from './time-limits.ts';
 
-/** The checks that items name. A check reads the system model and gives evidence, as a rule does for one file. */
+/** The checks that checklist items refer to by name. Each reads the system model and returns evidence, as a rule does for one file. */
 export const checks = {
   blastRadius,
   bulkheads,

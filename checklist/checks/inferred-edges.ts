@@ -1,4 +1,4 @@
-/** An inferred edge fails no item, but a request that no dependency accounts for must not let one pass. */
+/** Adds unknowns for inferred edges that a check does not cover. Such an edge keeps an item from passing, but never fails it. */
 import type { DependencyModel } from '../../src/system/index.ts';
 import type { Evidence } from '../model/review.ts';
 import type { Reviewed } from '../scope/reviewed.ts';

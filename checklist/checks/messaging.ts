@@ -1,4 +1,4 @@
-/** Consumers with their queues, and writes that go with a message. */
+/** Checks of consumers and their queues, and of handlers that both write to a database and publish. */
 import { duration } from '../../rules/define-rule.ts';
 import type { ConsumerModel, ServiceModel } from '../../src/system/index.ts';
 import type { Evidence } from '../model/review.ts';
@@ -97,7 +97,7 @@ function visibility(service: ServiceModel, { queue, lambda, entry, trigger }: Co
   return [unknown(at, `${note} AWS advises ${duration(advised)}, to leave time for retries when the function is throttled.`, service)];
 }
 
-/** A handler that can get a message twice, and was not shown to be idempotent. */
+/** Gives an unknown if the handler can receive a message twice and was not shown to be idempotent. */
 export function unprovenWrites(service: ServiceModel, { entry, at, redelivery }: ConsumerModel): readonly Evidence[] {
   if (redelivery === 'none') return [];
   if (entry === undefined) return [unknown(at, 'The handler of this consumer was not found.', service)];

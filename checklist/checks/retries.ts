@@ -1,4 +1,4 @@
-/** Retries that the rules do not judge, or tolerate: library defaults, broker redelivery and the mesh. */
+/** Checks of the retries that the rules skip or tolerate: library defaults, broker redelivery and mesh retries. */
 import { duration } from '../../rules/define-rule.ts';
 import type { Location } from '../../src/link/program-facts.ts';
 import type { ConsumerModel, DependencyModel, Line, ServiceModel } from '../../src/system/index.ts';
@@ -10,7 +10,7 @@ import { breaks, holds, unknown } from './evidence.ts';
 import { describeRedelivery, unprovenWrites } from './messaging.ts';
 import { budgetAt } from './safeguards.ts';
 
-/** Retries end. */
+/** Every retry has a limit. */
 export function retryLimits(reviewed: Reviewed): readonly Evidence[] {
   return [
     ...inTable(reviewed, 'a limit', ({ attempts }) => attempts !== 'endless'),
@@ -25,7 +25,7 @@ export function retryLimits(reviewed: Reviewed): readonly Evidence[] {
   ];
 }
 
-/** Delays grow. */
+/** The delay between attempts grows. */
 export function retryBackoff(reviewed: Reviewed): readonly Evidence[] {
   const grows = ({ backoff, attempts }: Retry): boolean => attempts === 2 || backoff === 'growing' || backoff === 'server-directed';
   return [
@@ -38,7 +38,7 @@ export function retryBackoff(reviewed: Reviewed): readonly Evidence[] {
 
 const SLOW_ENOUGH_MS = 60_000;
 
-/** The rule tolerates these at startup, to keep the editor quiet. The item's answer is still no. */
+/** Endless retries with a short constant delay. `require-backoff` tolerates them at startup, but they still fail the checklist item. */
 function endlessAtFixedPace({ sites, judgements }: Reviewed): readonly Evidence[] {
   const tolerated = new Set(
     judgements
@@ -54,13 +54,13 @@ function endlessAtFixedPace({ sites, judgements }: Reviewed): readonly Evidence[
     });
 }
 
-/** Delays are random. */
+/** The delay between attempts has jitter. */
 export function retryJitter(reviewed: Reviewed): readonly Evidence[] {
   const isSpread = ({ jitter, backoff, attempts }: Retry): boolean => attempts === 2 || jitter === 'yes' || backoff === 'server-directed';
   return [...inTable(reviewed, 'jitter', isSpread), ...inMesh(reviewed, 'jitter'), ...redeliveryDelays(reviewed)];
 }
 
-/** A retry that the dependency table shows without the property must not leave the item at pass or n/a. */
+/** Gives an unknown for each retry in the dependency table that lacks the property, and credits library retries that have it. */
 function inTable({ sites }: Reviewed, property: string, has: (retry: Retry) => boolean): readonly Evidence[] {
   const all = sites.flatMap(({ deadlines, retries }) => [
     ...deadlines.map((site) => ({ location: site.location, retries: retriesFor([site], []) })),
@@ -149,7 +149,7 @@ export function repeatedWrites(reviewed: Reviewed): readonly Evidence[] {
   return [...payments, ...consumers, ...inRows];
 }
 
-/** A broker cannot tell a permanent error from a transient one. */
+/** Only transient errors are retried. Broker redelivery is unknown, because a broker cannot tell them from permanent ones. */
 export function retriedErrors(reviewed: Reviewed): readonly Evidence[] {
   const byBrokers = redelivered(reviewed).map(({ service, consumer: { at, broker } }) =>
     unknown(at, `${broker} redelivers after any error, unless the handler tells permanent ones apart.`, service),
@@ -242,7 +242,7 @@ export function retryBudgets(reviewed: Reviewed): readonly Evidence[] {
   ];
 }
 
-/** The retries that the tables show, of any kind. */
+/** The locations of all retries: in the code, in libraries, by brokers and by the mesh. */
 export function retryPlaces(reviewed: Reviewed): readonly (Location | Line)[] {
   const inCode = reviewed.sites.flatMap(({ retries, deadlines }) => [
     ...retries,

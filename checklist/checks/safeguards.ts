@@ -1,4 +1,4 @@
-/** Credits designs that no rule demands. */
+/** Gives credit for safeguards that no rule requires: bulkheads, logical clocks and retry budgets. */
 import type { Safeguard } from '../../src/link/program-facts.ts';
 import { comparePlaces, placeOf } from '../model/place.ts';
 import type { Evidence, Place } from '../model/review.ts';

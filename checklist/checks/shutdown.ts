@@ -1,4 +1,4 @@
-/** The shutdown code of a service, against the time that its platform allows. */
+/** Checks the shutdown code of a service, and compares its duration with the platform's grace period. */
 import { duration } from '../../rules/define-rule.ts';
 import { shellOf, stopSignalOf, type ServiceModel, type Workload } from '../../src/system/index.ts';
 import type { Evidence } from '../model/review.ts';
@@ -42,7 +42,7 @@ export function deregistration(reviewed: Reviewed): readonly Evidence[] {
     });
 }
 
-/** Lambda, Workers and Vercel route requests and retire instances themselves. */
+/** The long-running services that must handle a stop signal. Lambda, Workers and Vercel retire instances themselves. */
 export function signalled(reviewed: Reviewed): readonly ServiceModel[] {
   return longRunning(reviewed).filter(({ platform }) => platform !== 'lambda' && platform !== 'workers' && platform !== 'vercel');
 }
@@ -62,7 +62,7 @@ function draining(service: ServiceModel): Evidence {
   return unknown(shell, `${service.name} is started by a shell without exec, so its ${signal} handler may never run.`, service);
 }
 
-/** A Fly.io app without `kill_signal` whose SIGTERM handler may drain it. */
+/** Gives an unknown for a Fly.io app that sets no `kill_signal` and may drain on SIGTERM. */
 function drainingOnSigtermOnly(service: ServiceModel): Evidence | undefined {
   if (service.sigtermShutdowns === undefined) return undefined;
   const handled = handling({ ...service, shutdowns: service.sigtermShutdowns }, 'SIGTERM');

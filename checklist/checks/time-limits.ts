@@ -1,4 +1,4 @@
-/** The worst case of each entry point, against the limits of whoever waits for it. */
+/** Compares the worst-case duration of each entry point with the time limits of its callers and its platform. */
 import { duration } from '../../rules/define-rule.ts';
 import type { EntryModel, ServiceModel, TimeLimit } from '../../src/system/index.ts';
 import { placeOf, siteKey } from '../model/place.ts';
@@ -25,7 +25,7 @@ export function timeLimits(reviewed: Reviewed): readonly Evidence[] {
     });
 }
 
-/** The same for timeouts that are set. A call without one has no inner timeout to compare. */
+/** Like `timeLimits`, but a call without a timeout is unknown, because there is no inner timeout to compare. */
 export function nestedTimeouts(reviewed: Reviewed): readonly Evidence[] {
   return timeLimits(reviewed).map((one) => {
     const { path, line, column, note, services = [] } = one;

@@ -36,7 +36,7 @@ export function packagesOf(program: Program, ref: CallRef): readonly string[] {
   });
 }
 
-/** What a method may be called on. */
+/** The possible values of a method call's receiver. */
 export function receiversOf(program: Program, { unit, call }: CallRef): readonly Abstract[] {
   const id = receiverOf(unit, call);
   return id === undefined ? [] : possibleValuesOf(program.evaluate({ unit, id }));

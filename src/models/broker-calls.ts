@@ -34,7 +34,7 @@ export function consumesFrom(program: Program, found: ReachedCall): BrokerFacts 
   });
 }
 
-/** Compares the method, or `SendMessage` of `client.send(new SendMessageCommand())`. */
+/** Whether the call's action is in `calls`. The action is the method name, or `SendMessage` for `client.send(new SendMessageCommand())`. */
 function isOneOf(program: Program, { ref, callee }: ReachedCall, calls: readonly string[]): boolean {
   const action = (commandClass(program, ref, 0)?.replace(/Command$/, '') ?? callee.name).toLowerCase();
   return calls.some((name) => name.toLowerCase() === action);
@@ -46,7 +46,7 @@ export function libraryCall(program: Program, ref: CallRef): ReachedCall | undef
   return callee && { ref, callee };
 }
 
-/** What a call gives for a slot of the broker facts. */
+/** The value of the argument or option that `slot` describes, read from the call or from the creation of its client. */
 export function valueAt(program: Program, ref: CallRef, slot: Slot): Abstract {
   const from = slot.onClient === true ? libraryCall(program, ref)?.callee.on?.creation : ref;
   if (from === undefined) return unknown('the client is created elsewhere');
@@ -55,7 +55,7 @@ export function valueAt(program: Program, ref: CallRef, slot: Slot): Abstract {
   return each === undefined ? value : choose(elementsOf(program, value).map((element) => program.property(element, each)));
 }
 
-/** The topics in the first slot that is filled, other than by an object of options; none where it does not resolve. */
+/** The topics in the first slot that has a value other than an options object. Empty if that value is unresolved. */
 export function topicsAt(program: Program, ref: CallRef, slots: readonly Slot[]): readonly Topic[] {
   const values = slots.map((slot) => valueAt(program, ref, slot));
   const given = values.find(

@@ -1,4 +1,4 @@
-/** Calls that are made only when the process does not have the answer yet: `const cached = keys.get(id); if (cached) return cached;`. */
+/** Finds calls that run only on a miss of an in-process cache, as after `const cached = keys.get(id); if (cached) return cached;`. */
 import type { FunctionId, ValueId } from '../extract/file-facts.ts';
 import { Mentions, readingsOf } from '../link/dataflow/mentions.ts';
 import { search } from '../link/dataflow/search.ts';
@@ -14,7 +14,7 @@ import { valueName } from '../link/values/name.ts';
 import { callOf, receiverOf, wordOf } from '../link/values/words.ts';
 import type { Step } from './feasible-paths.ts';
 
-/** How often the answer is missing is not known: of a key or a token once in the life of the process, or in an hour. */
+/** Whether the call runs only on a cache miss. How often that happens is unknown. */
 export function isOnCacheMiss({ unit, call, frame }: Step): boolean {
   return cacheMissGuards(unit).finds(call, frame?.function ?? call.function);
 }
@@ -26,7 +26,7 @@ const cacheMissGuards = defineLocalQuery(
     ),
 );
 
-/** What the test asks to be absent. */
+/** The values that the test checks for absence when its outcome is `wanted`: `cached` in `if (!cached)`. */
 function missing(unit: FileUnit, test: ValueId, wanted: boolean): readonly ValueId[] {
   const next = (part: TestPart): readonly TestPart[] => {
     const value = unit.facts.values[part.id];
@@ -42,7 +42,7 @@ interface TestPart {
   readonly wanted: boolean;
 }
 
-/** Nobody waits for it: a cache that is asked over the network may be empty for any request. */
+/** Whether the value is read from an in-process cache. A remote cache does not count, because it may miss on any request. */
 function isRemembered(unit: FileUnit, id: ValueId, within: FunctionId): boolean {
   const call = callOf(unit, id);
   if (call === undefined) return isFilledBy(unit, id, within);
@@ -65,7 +65,7 @@ function isFilledBy(unit: FileUnit, id: ValueId, within: FunctionId): boolean {
   );
 }
 
-/** The function gives it, a member of it, or what it makes of such a variable: a mark that something was done already is no answer. */
+/** Whether the function returns the value, a member of it, or a result computed from that variable. This excludes "already done" flags. */
 function isAnswer(unit: FileUnit, id: ValueId, within: FunctionId): boolean {
   const name = valueName(unit, id);
   const uses = unit.facts.values[id]?.kind === 'variable' ? new Mentions(unit, readingsOf(unit, id), undefined) : undefined;

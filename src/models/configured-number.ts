@@ -29,7 +29,10 @@ export interface NumberInputs {
   readonly random?: number;
 }
 
-/** The clock reads 0, so a time gives its distance from now. A comparison gives 0 or 1. Undefined unless all callers agree. */
+/**
+ * Evaluates an expression as a number. The current time counts as 0, so a time gives its offset from now. A comparison gives 0 or 1.
+ * Undefined if the value is unresolved or differs between callers.
+ */
 export function numberOf(program: Program, ref: Ref, inputs: NumberInputs = {}): number | undefined {
   const result = new Calculator(program, inputs).compute(ref);
   return Number.isNaN(result) ? undefined : result;
@@ -125,7 +128,7 @@ class Calculator {
     return this.#inputs.field?.(name) ?? agreed(this.#definitions(ref, value.object, name).map(this.compute));
   }
 
-  /** `config.limit` in an object literal, and `this.limit` in its class. */
+  /** The values assigned to a property: in the object literal for `config.limit`, or by initialisers and writes for `this.limit`. */
   #definitions(ref: Ref, object: number, name: string): readonly Ref[] {
     const { unit } = ref;
     const owner = unit.facts.values[object];

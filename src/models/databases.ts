@@ -21,7 +21,7 @@ export const prismaProvider = defineQuery((program: Program, unit: FileUnit): Pr
   return onlyDatabase(lines.flatMap((line) => /^provider\s*=\s*"(\w+)"/.exec(line.trim())?.[1] ?? []).map(databaseNamed));
 });
 
-/** `'postgres'`, `new PostgresDialect(…)` or `PostgreSqlDriver`. */
+/** The databases that a dialect option may name: `'postgres'`, `new PostgresDialect(…)` or `PostgreSqlDriver`. */
 export function databasesAt(program: Program, ref: Ref): readonly (Product | undefined)[] {
   const values = possibleValuesOf(program.evaluate(ref));
   const texts = values.flatMap((one) => (one.is === 'constant' ? [String(one.value)] : []));
@@ -36,7 +36,7 @@ export function databaseNamed(word: string): Product | undefined {
   return product?.kind === 'database' ? product : undefined;
 }
 
-/** Beside a server, an embedded database is the setup for tests or a single machine. */
+/** The one database in use, or undefined if there are several servers. An embedded database counts only if there is no server. */
 export function onlyDatabase(found: readonly (Product | undefined)[]): Product | undefined {
   const all = [...new Set(found)].filter((one) => one !== undefined).filter(({ oneOf }) => oneOf === undefined);
   const servers = all.filter(({ embedded }) => embedded !== true);

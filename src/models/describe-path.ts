@@ -7,12 +7,10 @@ import { calleeName } from '../link/values/name.ts';
 import type { Program } from '../link/values/program.ts';
 import type { Outgoing } from './outgoing.ts';
 
-/** The calls that lead to a remote call, itself last; reports show the first of them, and `explain --finding` all. */
+/** The call path that ends in the remote call. Reports show its start, and `explain --finding` shows all of it. */
 export function describeCallPath({ ref, hops }: Outgoing): readonly Related[] {
   return [...hops, ref].map(({ unit, call }) => ({ location: locate(unit, call.span), message: `calls ${calleeName(unit, call)}` }));
 }
-
-// A statement that leads to a call of another service, as rules tell of it.
 
 /** Describes `call` for a finding, with the remote call `found` that it leads to and the path between them. */
 export function describeOutgoingCall(program: Program, unit: FileUnit, call: CallEvent, found: Outgoing): LeavingCall {

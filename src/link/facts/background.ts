@@ -4,9 +4,9 @@ import type { RetryConstruct } from './retries.ts';
 
 export type PollerKind = 'interval' | 'loop' | 'timer';
 
-/** One table or queue, as one driver works on it. */
+/** A table or queue of pending work, with the poller, schedule or handler that processes it. */
 export interface BackgroundSite {
-  /** The poll, or else the retry. */
+  /** The location of the poll, or of the retry if there is no poll. */
   readonly location: Location;
   readonly source: 'table' | 'queue';
   /** Empty if it is unresolved. */
@@ -24,6 +24,6 @@ export interface BackgroundDriver {
   readonly kind: PollerKind | 'schedule' | 'request' | 'message';
   readonly at: Location;
   readonly periodMs?: number | undefined;
-  /** No path from start-up to it was found. */
+  /** No call path from start-up to this driver was found. */
   readonly startNotSeen?: true;
 }

@@ -1,4 +1,4 @@
-/** What is started together, and what is handed on. */
+/** The site types for concurrent calls, calls in loops, and deadline propagation. */
 import type { OptionChange } from './changes.ts';
 import type { LibraryRef } from './deadlines.ts';
 import type { Location, Related, Unknown } from './place.ts';
@@ -10,18 +10,18 @@ export interface FanOut {
   readonly location: Location;
   /** As written: `Promise.all`. */
   readonly what: string;
-  /** Words for what there is one call for: `each element of ids`. */
+  /** The collection as a message describes it: `each element of ids`. */
   readonly collection: string;
   readonly call: { readonly location: Location; readonly callee: string; readonly library: LibraryRef };
-  /** Its client has no more than so many under way at once; the others wait. */
+  /** The client's limit on concurrent requests. Further requests are queued. */
   readonly underWay?: number;
   /** The call is a query to the program's own database. */
   readonly pooled?: true;
   /** The source of the list seems to limit it, to a number that the code does not show. */
   readonly likelyShort?: true;
-  /** Further remote calls of one element's work. */
+  /** The number of other remote calls for each element. */
   readonly others: number;
-  /** 'bounded' by the collection or by a limiter on the way; 'unseen': nothing bounds it, and nothing shows that it is long. */
+  /** 'bounded': the collection's size or a limiter caps the concurrency. `unseen`: no cap was found, but the list may be short. */
   readonly size:
     | { readonly kind: 'bounded'; readonly by: string }
     | { readonly kind: 'unbounded'; readonly why: string; readonly unseen?: true }
@@ -43,9 +43,9 @@ export interface DeadlineHandOff {
   /** The time may be a point in time rather than a duration. */
   readonly isInstant?: true;
   readonly passed: { readonly kind: 'yes' | 'no' } | Unknown;
-  /** Passes it to every call that lacks it. */
+  /** The edits that pass the deadline to every call that lacks it. */
   readonly changes?: readonly OptionChange[];
-  /** The option in which the remote call takes it. */
+  /** The option of the remote call that accepts the deadline. */
   readonly option?: { readonly path: string; readonly isSignal: boolean };
   readonly related: readonly Related[];
 }

@@ -5,17 +5,17 @@ import type { MethodChange } from './races.ts';
 export interface ClaimSite {
   readonly location: Location;
   readonly callee: string;
-  /** By `tableKey`. */
+  /** The table name, as `tableKey` normalises it. */
   readonly table: string;
   /** The working status, or the column that holds the time of the claim. */
   readonly state: string;
-  /** Undefined for a conditional update by id. */
+  /** The query that polls for rows. Undefined for a conditional update by id. */
   readonly polledAt: Location | undefined;
-  /** What frees the claim of a dead worker. */
+  /** The code that releases the claim of a crashed worker. */
   readonly recovery: Location | 'none' | 'unknown';
   /** It is also a row lease, which has a lock site. */
   readonly isLock: boolean;
-  /** Why two runs can both win it, and what starts overlapping runs, if that is known. */
+  /** Why two runs can both claim the same row, and what starts overlapping runs, if that is known. */
   readonly race: { readonly cause: 'unconditional' | 'ignored'; readonly overlapsAt: Location | undefined } | undefined;
   readonly methodChange?: MethodChange | undefined;
   /** A finishing write that still succeeds after the row has gone to another worker. */

@@ -106,7 +106,7 @@ export type Deadline =
       readonly at?: Location;
     }
   | { readonly kind: 'not-applicable'; readonly why: 'stream' | 'blocking-connection' | NoNeed }
-  /** `open`: only the connection URL, or a NestJS module that was not found, could still set a timeout. */
+  /** `open` names the only unresolved place that could still set a timeout: the connection URL or a NestJS module. */
   | (Unknown & { readonly open?: 'url' | 'module' });
 
 /** A call that needs a duration of its own. A `transfer` is an upload, a download or a stream. */
@@ -119,7 +119,7 @@ export interface WrittenDuration {
 }
 
 export interface Remedy {
-  /** `timeout: 5000 in the config`. */
+  /** The advice for the message: `timeout: 5000 in the config`. */
   readonly fix: string;
   /** Why no option of the library is safe here; `fix` is then a workaround. */
   readonly noSafeOption?: string;
@@ -173,7 +173,7 @@ export interface IneffectiveOption {
   readonly warning?: string;
   /** Replaces the duration in `fix`. */
   readonly written?: WrittenDuration;
-  /** Replaces it with a timeout that works. */
+  /** The edits that replace the option with a timeout that works. */
   readonly changes?: readonly OptionChange[];
 }
 

@@ -1,12 +1,12 @@
-/** What entry points reach, and what is made anew each time. */
+/** The site types for liveness checks, coordination in handlers, and resources that are created on every call. */
 import type { LibraryRef } from './deadlines.ts';
 import type { Location, Related, Unknown } from './place.ts';
 
-/** A handler that says whether the process lives. */
+/** The handler of a liveness check. */
 export interface LivenessCheck {
-  /** The call in the handler that leads to the first dependency, where both stand in one file; else the route. */
+  /** The handler's call that leads to the first dependency, if it is in the same file as the route. Otherwise the route. */
   readonly location: Location;
-  /** The path that it answers. */
+  /** The URL path of the route. */
   readonly route: string;
   readonly known:
     | { readonly by: 'path' }
@@ -15,21 +15,21 @@ export interface LivenessCheck {
     | { readonly by: 'manifest'; readonly at: string };
   /** A livenessProbe in a manifest requests this path. Set only for a check of a dependency. */
   readonly probed?: true;
-  /** What it looks at beside the process itself. */
+  /** What the handler checks besides the process itself. */
   readonly checks:
     | { readonly kind: 'nothing' }
     | { readonly kind: 'dependency'; readonly callee: string; readonly reaches: { readonly callee: string; readonly library: LibraryRef } }
     | Unknown;
-  /** Further calls in it that lead to dependencies. */
+  /** The number of other calls in the handler that lead to dependencies. */
   readonly others: number;
   readonly related: readonly Related[];
 }
 
 /** A lock, or an operation of a coordination service, that an entry point reaches. */
 export interface CoordinationOnEntry {
-  /** The call in the handler that leads to it, where both stand in one file; else the registration. */
+  /** The handler's call that leads to the operation, if it is in the same file as the registration. Otherwise the registration. */
   readonly location: Location;
-  /** `app.post /orders`. */
+  /** `what` names the entry point, as in `app.post /orders`. `by` is its trigger. */
   readonly entry: { readonly what: string; readonly by: 'request' | 'message' | 'job' | 'cron' };
   /** Absent if a limit ended the search before it found one. */
   readonly operation?: {
@@ -43,7 +43,7 @@ export interface CoordinationOnEntry {
   readonly related: readonly Related[];
 }
 
-/** What is there to live long, and is made by a function each time that it runs. */
+/** A breaker, limiter or connection that should be long-lived, but that a function creates each time it runs. */
 export interface ShortLivedGuard {
   /** The construction. */
   readonly location: Location;
@@ -57,7 +57,7 @@ export interface ShortLivedGuard {
   readonly needsWhenShared?: string | undefined;
   /** It is known to survive a dropped connection as it is. */
   readonly isSafeToShare?: boolean;
-  /** 'kept': it outlives the function, or is used there more than once; `how` in words. */
+  /** 'kept': the object outlives the function, or is used there more than once. `how` is the explanation to show. */
   readonly life: { readonly kind: 'call' } | { readonly kind: 'kept'; readonly how: string } | Unknown;
   readonly related: readonly Related[];
 }

@@ -1,4 +1,4 @@
-/** Addresses, and what is done with failures. */
+/** The site types for address literals and for the handling of remote errors. */
 import type { LibraryRef } from './deadlines.ts';
 import type { Location, Unknown } from './place.ts';
 
@@ -17,7 +17,7 @@ export interface AddressLiteral {
     | 'cluster-name'
     | 'not-an-address'
     | 'unknown';
-  /** For 'env-fallback': it is reached only where NODE_ENV, or a like setting, says that this is no production. */
+  /** For 'env-fallback': the address is used only when NODE_ENV, or a similar setting, indicates a non-production environment. */
   readonly developmentOnly?: boolean;
 }
 
@@ -26,28 +26,20 @@ export interface RemoteErrorHandler {
   readonly location: Location;
   readonly calls: readonly { readonly location: Location; readonly callee: string; readonly library: LibraryRef }[];
   readonly outcome:
-    | 'rethrown'
-    | 'logged'
-    | 'reported'
-    | 'passed-on'
-    | 'distinguishable'
-    | 'cleanup'
-    | 'dropped'
-    | 'indistinguishable'
-    | 'unknown';
-  /** For 'indistinguishable': the value given instead, as written. */
+    'rethrown' | 'logged' | 'reported' | 'passed-on' | 'distinguishable' | 'cleanup' | 'dropped' | 'indistinguishable' | 'unknown';
+  /** For 'indistinguishable': the fallback value that replaces the error, as written. */
   readonly gives?: string;
 }
 
-/** A retry of a request to a peer, in code or by a helper, and the errors that it tries again. */
+/** A hand-written or library retry of a remote request, and the errors that it retries. */
 export interface PermanentErrorRetry {
-  /** That of the retry. */
+  /** The location of the retry. */
   readonly location: Location;
-  /** Words for the message: `this loop`. */
+  /** The name of the retry in messages: `this loop`. */
   readonly what: string;
   readonly call: { readonly location: Location; readonly callee: string; readonly library: LibraryRef };
   readonly replyCodes?: 'smtp';
-  /** The 4xx statuses that the library itself takes for transient, if they are known. */
+  /** The 4xx statuses that the library itself treats as transient, if they are known. */
   readonly clientErrors?: readonly number[];
   /** 'permanent': it has an error filter, which admits the permanent HTTP statuses. */
   readonly tried: { readonly kind: 'all' | 'some' | 'permanent' } | Unknown;

@@ -3,11 +3,11 @@ import type { Location } from './place.ts';
 
 export interface ExposureRequest {
   readonly location: Location;
-  /** Related places. The remote calls among them are the affected ones; without any, those behind `location` are. */
+  /** Related locations. The remote calls among them are the affected ones. If there are none, the calls that `location` leads to are. */
   readonly evidence: readonly Location[];
   /**
-   * What is affected instead. `function`: all the work of the function around it, as for a lock.
-   * `write-back`: the write behind `location` that the evidence shows, or else the one to the resource that it reads.
+   * Overrides which calls are affected. `function`: all the work of the enclosing function, as for a lock. `write-back`: the write that
+   * `location` leads to and the evidence shows, or else the write to the resource that the evidence reads.
    */
   readonly scope: 'function' | 'write-back' | undefined;
 }

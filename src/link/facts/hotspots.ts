@@ -26,7 +26,7 @@ export interface PausePolicy {
 
 export interface HotspotSite {
   readonly kind: HotspotKind;
-  /** A form of that kind with a question of its own. */
+  /** A subtype of `kind` that has its own review question. */
   readonly variant?:
     | 'time-cursor'
     | 'sender-time'
@@ -48,7 +48,7 @@ export interface HotspotSite {
   /** Where the written time is read from the clock. A finding about that reading also covers this site. */
   readonly reading?: Location;
   readonly policy?: PausePolicy;
-  /** It is not asked about. It still counts in the fingerprints of identical code in its function. */
+  /** The site is not shown as a hotspot. It still counts in the fingerprints of identical code in its function. */
   readonly negligible?: boolean;
   /** Sites of one kind with the same cause are shown as one question. */
   readonly cause?: string;

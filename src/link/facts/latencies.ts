@@ -1,8 +1,8 @@
-/** How long things take at most. */
+/** The site types for worst-case durations. */
 import type { LibraryRef, PlainEffect } from './deadlines.ts';
 import type { Location, Related } from './place.ts';
 
-/** How long a remote call takes at most, with all attempts around it. */
+/** The worst-case duration of a remote call, including its retries. */
 export interface RemoteLatency {
   /** The call. */
   readonly location: Location;
@@ -12,45 +12,45 @@ export interface RemoteLatency {
   readonly ms: number;
   readonly end: 'known' | 'unknown' | 'unbounded';
   readonly because?: string;
-  /** `3 × 5 s + 600 ms`. */
+  /** The calculation to show: `3 × 5 s + 600 ms`. */
   readonly formula: string;
-  /** Requests that one call may become; absent: not known. */
+  /** The number of requests that one call may send, including retries. Absent if unknown. */
   readonly requests?: number;
   readonly effect?: PlainEffect;
-  /** It hands a message over, and waits for nobody to act on it. */
+  /** The call sends a message and does not wait for it to be processed. */
   readonly delivers?: true;
   /** It only opens the connection. */
   readonly opens?: true;
-  /** The sites of the clients that it is made on. */
+  /** The locations of the clients that the call uses. */
   readonly clients?: readonly Location[];
-  /** It is made on a client, and which one is not seen. */
+  /** The client's library, if the call uses a client that could not be located. */
   readonly unplaced?: LibraryRef;
-  /** Tells the unplaced clients of one library apart. */
+  /** Distinguishes the `unplaced` clients of one library. */
   readonly clientName?: string;
-  /** Of the call of an own function that forwards its deadline: the remote call behind it. */
+  /** For a call of a project function that forwards its timeout: the remote call that it leads to. */
   readonly leadsTo?: Location;
   /** The retries that reach it through the project's functions, each with the calls in between. */
   readonly retriedThrough?: readonly { readonly retry: Location; readonly calls: readonly Location[] }[];
 }
 
-/** How long whoever runs an entry point waits at most, with all remote calls that it waits for. */
+/** The worst-case duration of an entry point, including all the remote calls that it waits for. */
 export interface EntryLatency extends Pick<RemoteLatency, 'ms' | 'end' | 'because' | 'formula'> {
   /** The registration, the decorator, or the exported function's name. */
   readonly location: Location;
-  /** `app.post /orders`. */
+  /** `what` names the entry point, as in `app.post /orders`. `by` is its trigger. */
   readonly entry: { readonly what: string; readonly by: 'request' | 'message' | 'job' | 'cron' };
-  /** Requests to other systems that one run may become, as far as they are seen; `more`: there may be more. */
+  /** The number of known remote requests that one run may send. `more` is set if the count may be too low. */
   readonly requests: number;
   readonly more?: true;
-  /** The remote calls that it waits for, the nearest first; not all where there are many. */
+  /** The remote calls that the entry point waits for, nearest first. A long list is truncated. */
   readonly calls: readonly { readonly location: Location; readonly callee: string; readonly library: LibraryRef }[];
-  /** After that whoever runs it gets no answer any more, while the work goes on. */
+  /** The time limit after which the caller can no longer get the handler's response. */
   readonly bound?: AnswerBound;
-  /** What makes it unbounded, and what takes longest. */
+  /** The calls that make the duration unbounded, and those that take longest. */
   readonly related: readonly Related[];
 }
 
-/** A server's own limit on how long it answers. */
+/** The time that a server or its platform allows for a response. */
 export interface AnswerBound {
   readonly ms: number;
   /** What sets it, as written: `timeout`, `fastify`. */
@@ -58,13 +58,13 @@ export interface AnswerBound {
   readonly location: Location;
 }
 
-/** A deadline around others. */
+/** A timeout that encloses other timeouts or retries. */
 export interface TimeoutBound {
-  /** The retry or call inside whose time is the longest; else the deadline itself. */
+  /** The enclosed retry or call that takes longest, or else the outer timeout itself. */
   readonly location: Location;
-  /** The deadline around it. */
+  /** The enclosing timeout. */
   readonly outer: { readonly location: Location; readonly what: string; readonly ms: number };
-  /** Absent: nothing inside has a time of its own that is written in the code. */
+  /** The longest enclosed retry or call. Absent if the code states no duration for any of them. */
   readonly inner?: { readonly what: string; readonly ms: number; readonly formula: string; readonly by: 'retry' | 'call' };
   readonly unknown?: string;
   readonly related: readonly Related[];

@@ -61,7 +61,7 @@ export interface LockAcquisition {
   readonly quorum?: true;
   /** The platform stops the holder before the lease expires, as with the `maxDuration` of a route. */
   readonly endedInTime?: true;
-  /** That limit leaves no margin for a write that is already sent. */
+  /** The platform's time limit equals the lease, which leaves no margin for a write that is already sent. */
   readonly limitEqualsLease?: true;
   readonly section: CriticalSection;
   readonly related: readonly Related[];
@@ -75,7 +75,7 @@ export interface CriticalSection {
   readonly effects: readonly SectionEffect[];
   /** False when a call inside could not be followed. */
   readonly complete: boolean;
-  /** What a section that callers supply receives, with which it could fence its writes. */
+  /** For a section that callers supply as a callback: the argument that it receives and could use to fence its writes. */
   readonly given?: 'token' | 'signal' | 'transaction' | 'nothing';
   /** An upper bound on the duration. Absent if the section's code was not analysed. */
   readonly lasts?: SectionTime;
@@ -94,13 +94,13 @@ export interface SectionTime {
   readonly ms: number;
   readonly end: 'known' | 'unknown' | 'unbounded';
   readonly because?: string;
-  /** `2 × 10 s`. */
+  /** The calculation to show: `2 × 10 s`. */
   readonly formula: string;
   /** The holder extends the lease explicitly. */
   readonly extended: boolean;
   /** The call path to a remote call that has no timeout. */
   readonly endless?: readonly Related[];
-  /** A limit may have hidden calls of other services. */
+  /** The search stopped at an analysis limit, so calls to other services may be missing. */
   readonly truncated?: true;
   /** Statements inside that wait for another service. */
   readonly waits: readonly LeavingCall[];
@@ -123,13 +123,13 @@ export interface SectionEffect {
   /** It makes a payment or writes a balance, whatever its late outcome. */
   readonly movesFunds?: true;
   /**
-   * What rejects it when the lease has run out; 'earlier-check': it follows a write that stops a late holder.
-   * 'signal-checked' rejects nothing: the holder only looked at its lock first.
+   * What rejects this write after the lease has expired. 'earlier-check': it follows a write that stops a late holder. 'signal-checked'
+   * rejects nothing: the holder only checked its lock first.
    */
   readonly fence: 'none' | 'token' | 'version' | 'unique' | 'signal-checked' | 'same-transaction' | 'earlier-check' | 'unknown';
   /**
-   * An idempotent call whose value comes from a read of the same store inside the section (read, change, write back),
-   * or that sets a state after such a read: done late, it undoes a newer one. A mark that is set once and a deletion are none.
+   * The write is idempotent, but can undo a newer write if it arrives late: it writes back a value, or sets a state, after reading the same
+   * store inside the section. Deletions and flags that are set only once are excluded.
    */
   readonly undoesNewer?: boolean;
   /** It tests and stores a fencing token, but the read that its value comes from did not store the token. */
@@ -174,7 +174,7 @@ export interface LockRelease {
 export interface LeaderLease {
   readonly location: Location;
   readonly what: string;
-  /** `an etcd lease`. */
+  /** The name of the lease in messages: `an etcd lease`. */
   readonly noun: string;
   /** The call updates a Kubernetes Lease without a `resourceVersion`, and this is what the server does then. */
   readonly withoutVersion?: 'rejects' | 'overwrites' | undefined;
@@ -182,7 +182,7 @@ export interface LeaderLease {
   readonly renewal: { readonly kind: 'kept' } | { readonly kind: 'none'; readonly member: string } | Unknown;
   /** `running` is work that the election starts and a loss handler leaves running, such as `isLeader stays set`. */
   readonly loss: { readonly kind: 'handled' } | { readonly kind: 'ignored'; readonly advice: string; readonly running?: string } | Unknown;
-  /** Whether the leader stops by a monotonic deadline of its own, without which it cannot pass. Absent if it compares no times. */
+  /** Whether the leader stops at its own monotonic deadline, which a pass requires. Absent if the code compares no times. */
   readonly deadline?:
     | {
         readonly kind: 'checked';

@@ -17,9 +17,9 @@ export interface BrokerSite {
   readonly broker: string;
   /** Absent where the platform calls the handler, as Lambda does. */
   readonly library?: LibraryRef;
-  /** Empty where none resolves. */
+  /** Empty if no topic could be resolved. */
   readonly topics: readonly Topic[];
-  /** The calls from this site to the library's own; empty where the site is that call. */
+  /** The call path from this site to the library call. Empty if the site is the library call. */
   readonly path: readonly Related[];
 }
 
@@ -29,7 +29,7 @@ export interface PublishSite extends BrokerSite {
   readonly origin: boolean;
   /** What happens to the promise. 'unconfirmed': the client returns none. */
   readonly result: 'used' | 'caught' | 'dropped' | 'unconfirmed';
-  /** The promise is stored or returned, but nothing is seen to take it from there. */
+  /** The promise is stored or returned, but no code was found that uses it afterwards. */
   readonly unobserved?: true;
 }
 

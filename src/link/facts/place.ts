@@ -1,4 +1,4 @@
-/** Places, and why an answer is not known. */
+/** Source locations, and the reasons for unknown results. */
 
 /** A place in a file. Lines and columns are 1-based, columns count UTF-16 units; offsets are into the host's text. */
 export interface Location {
@@ -14,7 +14,7 @@ export interface Position {
   readonly offset: number;
 }
 
-/** A place that explains a finding, and what is to be seen there. */
+/** A location that helps to explain a finding, with a description of the code there. */
 export interface Related {
   readonly location: Location;
   readonly message: string;
@@ -23,7 +23,7 @@ export interface Related {
 /** A search that stopped at a limit while a list of sites was computed. */
 export interface Truncation {
   readonly limit: string;
-  /** `site`: the site there may be incomplete. `candidate`: one may be missing there. `file`: either, anywhere in the file. */
+  /** `site`: the site at `location` may be incomplete. `candidate`: a site may be missing there. `file`: either, anywhere in the file. */
   readonly scope: 'site' | 'candidate' | 'file';
   readonly location: Location;
 }
@@ -32,9 +32,9 @@ export interface Truncation {
 export interface Unknown {
   readonly kind: 'unknown';
   readonly reason: string;
-  /** Why a host may see less; absent: no host knows. */
+  /** How the result depends on code outside this file, so that single-file and whole-program analysis may differ. */
   readonly seen?: 'injected' | 'only-from-importers' | 'process-wide' | 'importer-exempts';
-  /** Another site answers for it, so that it is no open question. */
+  /** The code is judged at another site, so this one does not count as unresolved. */
   readonly elsewhere?: true;
   /** There is enough evidence of a fault to raise a hotspot. */
   readonly suspected?: true;

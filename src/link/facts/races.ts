@@ -5,14 +5,14 @@ import type { ReadModifyWrite } from './updates.ts';
 /** `possible`: a safeguard was found, but not shown to stop a second run. */
 export type RaceProtection = 'claim' | 'bound' | 'constraint' | 'exclusion' | 'key' | 'unique' | 'possible' | 'none';
 
-/** A write whose method does not test its filter as it writes, and the method that does. */
+/** `used` is a write method that does not test its filter atomically. `advised` is the method that does. */
 export interface MethodChange {
   readonly used: string;
   readonly advised: string;
 }
 
 export interface CheckThenAct {
-  /** `claim`: the write of the status has a condition, which does not keep the value from moving. */
+  /** `claim`: the status write is conditional, but the money, balance or stock can move even if the condition fails. */
   readonly kind: 'status' | 'claim' | 'limit';
   /** The call that leads to the write of the tested field. */
   readonly location: Location;

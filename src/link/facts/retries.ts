@@ -78,7 +78,7 @@ export interface RetryConstruct {
 /** A retry that spans runs: the failed work waits in a table or a queue. Its `delay` is the stored one, without the polling period. */
 export interface StoredRetry {
   readonly in: 'row' | 'job';
-  /** As `tableKey` gives it. */
+  /** The table name, as `tableKey` normalises it. */
   readonly table?: string;
   readonly polledAt?: Location;
   readonly limitAt?: Location | undefined;
@@ -103,7 +103,7 @@ export interface RetryNest {
   readonly layers: readonly RetryLayer[];
   /** The remote call that the layers repeat. */
   readonly call: { readonly location: Location; readonly callee: string; readonly library: LibraryRef };
-  /** The outermost layer is known to repeat no other remote call, and no test of this call's result. */
+  /** The outermost layer is known to repeat only this remote call, without any test of its result. */
   readonly repeatsOnlyCall?: true;
   /** The inner layers give up at once on a lost connection or a server error that the outermost one retries. */
   readonly innerIsNarrower?: true;
@@ -147,7 +147,7 @@ export type Delay =
       readonly mixed?: true;
     }
   | { readonly kind: 'growing'; readonly shape: 'linear' | 'exponential' | 'other'; readonly capMs?: number }
-  /** Retry-After. */
+  /** The server sets the delay, as with `Retry-After`. */
   | { readonly kind: 'server-directed' }
   | Unknown;
 
@@ -175,7 +175,7 @@ export interface RepeatedEffect {
   readonly harmlessDuplicate?: boolean;
   /** What a duplicate does, for a write without a key. */
   readonly repeats?: RepeatedWrite;
-  /** No other of the retry's `repeats` is worse. */
+  /** This is the most harmful write that the retry repeats. */
   readonly isMostHarmful?: true;
   /** Nothing that follows it can fail the attempt. */
   readonly last?: true;

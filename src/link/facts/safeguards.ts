@@ -1,4 +1,4 @@
-/** The site type for designs that the review credits and no rule demands. */
+/** The site type for safeguards that count in the review's favour, although no rule requires them. */
 import type { Location } from './place.ts';
 
 export interface Safeguard {

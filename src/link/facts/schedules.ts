@@ -28,7 +28,7 @@ export interface DuplicatedWork {
   readonly doubt: string | undefined;
 }
 
-/** `runsOnOneReplica`: the whole schedule does. Otherwise each call is safe to repeat or has its own guard. */
+/** `runsOnOneReplica`: only one replica runs the schedule. Otherwise 'safe' means that each call is safe to repeat or has its own guard. */
 export type ScheduledWork = DuplicatedWork | Unknown | { readonly kind: 'safe'; readonly reason: string; readonly runsOnOneReplica?: true };
 
 export interface ScheduleSite {

@@ -36,7 +36,7 @@ export interface CodeSubscription {
   readonly path: string;
 }
 
-/** One end of something that two services agree on by name. */
+/** The sending or receiving end of a named channel between services, such as a topic, a queue or an RPC service. */
 export interface Contract extends LinkSite {
   /** 'pattern' and 'event' are NestJS messages with and without a reply; a handler is a 'pattern' and receives both. */
   readonly kind: 'pattern' | 'event' | 'topic' | 'queue' | 'exchange' | 'grpc' | 'trpc';

@@ -1,10 +1,10 @@
-/** Transactions, and what is waited for inside. */
+/** The site types for transactions and the remote calls that are awaited inside them. */
 import type { LibraryRef } from './deadlines.ts';
 import type { Location, Related } from './place.ts';
 
 /** Code that runs while a database transaction is open. */
 export interface TransactionSite {
-  /** The call of this file that opens it, or that hands the code to what does. */
+  /** The call in this file that opens the transaction, or that passes a callback to a function that opens it. */
   readonly location: Location;
   /** What opens it: `sequelize.transaction`. */
   readonly what: string;
@@ -13,14 +13,13 @@ export interface TransactionSite {
   readonly calls: readonly LeavingCall[];
   /** False when something that it waits for could not be followed. */
   readonly complete: boolean;
-  /** Callers that are not in sight bring a part of the code. */
+  /** Part of the transaction's code comes from callers that were not analysed. */
   readonly callersUnseen?: boolean;
-  /** The code inside does not take the handle: its writes are no part of the transaction. */
+  /** The code inside does not take the transaction handle, so its writes run outside the transaction. */
   readonly unused?: boolean;
   /**
-   * Why none of the calls inside is told of. 'for-lock': it was opened to hold an advisory lock, and has written nothing
-   * yet; 'told-inside': a function that is called has a transaction of its own around the call; 'remembered': the call
-   * is made only when the process does not have its answer yet.
+   * Why the calls inside are not reported. 'for-lock': the transaction was opened to hold an advisory lock, and has written nothing yet.
+   * 'told-inside': a called function has its own transaction around the call. 'remembered': the call runs only on an in-process cache miss.
    */
   readonly excused?: 'for-lock' | 'told-inside' | 'remembered';
 }
@@ -32,8 +31,8 @@ export interface LeavingCall {
   readonly reaches: { readonly callee: string; readonly library: LibraryRef };
   /** It sends something that a rollback cannot take back. */
   readonly delivers?: 'message' | 'mail' | 'job';
-  /** The calls on the way, from the statement on, the remote call last. */
+  /** The call path from the statement to the remote call. */
   readonly path: readonly Related[];
-  /** Other such calls of the same statement. */
+  /** The statement's other awaited calls to services. */
   readonly beside?: readonly Related[];
 }

@@ -17,7 +17,7 @@ export interface ReadModifyWrite {
   readonly columnKey?: string | undefined;
   /** Absent where the whole value of a key is written. */
   readonly field?: string;
-  /** The written value is not computed from the read. This field of the two was compared to decide whether to write. */
+  /** Set if the read only decides whether to write: the field that was compared between the stored value and the new one. */
   readonly compared?: string;
   readonly store: StoreKind | 'etcd' | 'zookeeper' | 'consul';
   readonly protection: UpdateProtection;

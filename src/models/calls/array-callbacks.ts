@@ -6,7 +6,7 @@ import { receiverOf } from '../../link/values/words.ts';
 
 export interface ArrayCallback {
   readonly index: number;
-  /** What becomes of the callback's results: they are all listed, the last one is returned, or they are at most tested. */
+  /** What the method does with the callback's results: returns them as a list, returns the last one, or does not return them. */
   readonly results: 'listed' | 'last' | 'discarded';
 }
 
@@ -20,7 +20,7 @@ const RESULTS = new Map<string, ArrayCallback['results']>([
   ),
 ]);
 
-/** Judges by the method's name, so the argument may still be no function, as in `users.find(query)`. */
+/** Recognises an array method by its name alone, so the argument may not be a function, as in `users.find(query)`. */
 export function arrayCallbackOf(unit: FileUnit, call: CallEvent): ArrayCallback | undefined {
   const method = methodName(unit, call);
   const results = RESULTS.get(method);

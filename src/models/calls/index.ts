@@ -1,4 +1,4 @@
-/** What a call runs, whether it is waited for, and whether all of it was read. */
+/** Which code a call runs, whether the call is waited for, and whether all of that code was analysed. */
 export { arrayCallbackOf } from './array-callbacks.ts';
 export { calleesOfCallOrApply, isInstrumentationCall, isNamedAsWrapper } from './indirect.ts';
 export {

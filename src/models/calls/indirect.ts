@@ -36,7 +36,7 @@ export function isNamedAsWrapper({ unit, call }: CallRef): boolean {
   return WORK_WRAPPER.test(wordIn(unit.facts, call.callee) ?? '');
 }
 
-/** `charge(order)` after `const charge = traced('charge', async (order) => …)` of a package. */
+/** The function that a package's tracing wrapper runs: for `charge(order)`, `fn` in `const charge = traced('charge', fn)`. */
 function instrumented(program: Program, { unit, call, frame }: CallRef): readonly FunctionValue[] {
   const called = program.evaluate({ unit, id: call.callee, frame });
   return called.is === 'unknown' && called.made !== undefined && isInstrumentationCall(called.made)
@@ -48,14 +48,14 @@ function isFunction(value: Abstract | undefined): value is FunctionValue {
   return value?.is === 'function';
 }
 
-// Handlers that a bus of the same process runs before its call is done. Only a closed world knows them.
+// Handlers that an in-process bus runs before the dispatching call completes. Only whole-program analysis finds them.
 
 interface Handler {
   readonly topic: unknown;
   readonly fn: FunctionValue;
 }
 
-/** `events.emitAsync('order.paid', order)`, `bus.execute(new PayOrder(id))`. */
+/** The handlers that a bus call runs, as for `events.emitAsync('order.paid', order)` or `bus.execute(new PayOrder(id))`. */
 function dispatchedTo(program: Program, ref: CallRef): readonly FunctionValue[] {
   const name = wordIn(ref.unit.facts, ref.call.callee);
   const dispatcher = dispatchers.find(({ method }) => method === name);
@@ -88,7 +88,7 @@ const handlersOf = defineQuery(
   { initial: [] },
 );
 
-/** Options beside the name may have it run later. */
+/** The handler that a decorator registers. A decorator with options is skipped, because they may defer the handler. */
 function marked(program: Program, dispatcher: Dispatcher, unit: FileUnit, id: FunctionId, decorator: ValueId): readonly Handler[] {
   const call = callOf(unit, decorator);
   if (call?.arguments.length !== 1 || !dispatcher.decorators.includes(exportNamed(unit, call.callee, dispatcher.package) ?? '')) return [];

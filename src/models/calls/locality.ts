@@ -45,7 +45,7 @@ export function localityOfCallee(program: Program, ref: CallRef, callee: Callee,
       // A concurrency limiter may run a remote call, and creating a client may connect it.
       return callee.operation.is === 'limit' || callee.operation.is === 'client' ? 'unknown' : 'local';
     case 'function':
-      // An empty function that receives a callback is a placeholder too.
+      // An empty function that receives a callback is a placeholder for an implementation elsewhere.
       return factsOf(callee.fn)?.body.length === 0 && hasErrorFirstCallback(ref) ? 'unknown' : ofBody;
     case 'builtin':
       return mayBuiltinBeRemote(ref.call, callee.name) ? 'unknown' : 'local';

@@ -44,7 +44,7 @@ export function parametersRunAt(program: Program, ref: CallRef): readonly Parame
   return [...(arrayCallbackOf(unit, call)?.results === 'listed' ? [] : called), ...forwarded.filter(isParameter)];
 }
 
-/** `breaker.fire(id)` runs what `new CircuitBreaker(load)` was given. */
+/** The functions that a wrapper was created with: `breaker.fire(id)` runs `load` of `new CircuitBreaker(load)`. */
 function madeWith(program: Program, creation: CallRef | undefined): readonly FunctionValue[] {
   if (creation === undefined) return [];
   const given = callees(program, creation).flatMap((made) =>
@@ -57,7 +57,10 @@ function callsWaitedFor({ unit, function: id }: FunctionValue): readonly CallEve
   return callsRunNow(unit, id).filter((call) => isWaitedFor({ unit, call }));
 }
 
-/** Counts only the calls that `callsOf` selects in a project function. `variant` identifies that selection. */
+/**
+ * The functions that are passed by reference and that the callee runs. In a project function, only the calls that `callsOf` selects count.
+ * `variant` is the cache key of that selection.
+ */
 export function passedByNameFor(
   program: Program,
   ref: CallRef,
@@ -81,18 +84,18 @@ function functionsFor(program: Program, ref: CallRef, runs: readonly Place[]): r
   );
 }
 
-/** The arguments that it calls. */
+/** The arguments that the callee calls. */
 export function argumentsRun(program: Program, ref: CallRef, callee: Callee): readonly Abstract[] {
   return ranBy(program, ref, callee).map((run) => givenAs(program, ref, run));
 }
 
 export interface PassedOperation {
-  /** The call within the function that it is passed to. */
+  /** The call of the library function, inside the project function that receives it. */
   readonly ref: CallRef;
   readonly callee: Extract<Callee, { is: 'operation' }>;
 }
 
-/** Functions of libraries that an own function is given and runs: `sendSigned(fetch, body)`, `sendSigned({ fetch, body })`. */
+/** The library functions that a project function receives and calls: `sendSigned(fetch, body)`, `sendSigned({ fetch, body })`. */
 export function passedOperations(program: Program, ref: CallRef, callee: Callee): readonly PassedOperation[] {
   if (callee.is !== 'function') return [];
   const { fn } = callee;
@@ -124,7 +127,7 @@ const running: ReadonlySet<string> = new Set(['transaction', 'lock-section', 'bo
 /** Whether a library operation runs a callback before it completes. */
 export const runsCallbacks = ({ operation }: OperationCallee): boolean => running.has(operation.is);
 
-/** `Effect.tryPromise({ try: () => send(), catch: … })` runs a member of what it is given. */
+/** The positions of the arguments that the callee calls. One may be a property, as in `Effect.tryPromise({ try: () => send() })`. */
 function ranBy(program: Program, { unit, call }: CallRef, callee: Callee): readonly Place[] {
   if (callee.is === 'function') return distinctRuns(parametersRun(program, callee.fn));
   if (callee.is !== 'operation') {
@@ -145,7 +148,7 @@ function ranBy(program: Program, { unit, call }: CallRef, callee: Callee): reado
 
 interface Run {
   readonly call: CallEvent;
-  /** The parameter, and the members that lead to what is called. */
+  /** The index of the parameter. `path` lists the properties that lead from it to the called function. */
   readonly index: number;
   readonly path: readonly string[];
 }

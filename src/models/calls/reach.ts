@@ -1,4 +1,4 @@
-/** The remote calls behind a function over resolved edges only, without paths. Deferred callbacks are included. */
+/** Lists the remote calls that a function reaches through resolved calls, including deferred callbacks. Call paths are not recorded. */
 import type { CallEvent } from '../../extract/file-facts.ts';
 import { factsOf, type FunctionRef } from '../../link/callgraph/callers.ts';
 import { defineSummary } from '../../link/callgraph/summary.ts';
@@ -65,7 +65,7 @@ const summary = defineSummary<Reach>({
   },
 });
 
-/** The callback of a library, an array method or `new Promise`, and the request in `firstValueFrom(request)`. */
+/** The reach of a callback given to a library, an array method or `new Promise`, or of the request in `firstValueFrom(request)`. */
 function reachOfArguments(program: Program, ref: CallRef, called: readonly Callee[]): readonly Reach[] {
   const { unit, call } = ref;
   const [callee] = called;

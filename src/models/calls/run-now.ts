@@ -23,7 +23,7 @@ const callsRunBy = defineLocalQuery(({ id }: FunctionFacts, unit: FileUnit): rea
   callsIncludingCallbacks(unit, id).filter((call) => !isLater(unit, call.function, id)),
 );
 
-/** The function, or one around it up to the root, is passed to something that runs it another time, or that lets it run on. */
+/** Whether the function, or an enclosing one below `root`, is registered to run later or is started in the background. */
 function isLater(unit: FileUnit, fn: FunctionId, root: FunctionId): boolean {
   for (let at = unit.facts.functions[fn]; at !== undefined && at.id !== root; at = unit.facts.functions[at.parent ?? -1]) {
     const passed = unit.index.passedTo.get(at.id);
@@ -46,8 +46,8 @@ export function registersCallback(unit: FileUnit, call: CallEvent): boolean {
 }
 
 /**
- * `later.push(() => send())`. A list that the function has made itself, or whose local helper it is, is one that it runs, unless it
- * gives the list away.
+ * Whether the call stores a callback for later: `later.push(() => send())`. A local array is assumed to run now, unless `root` returns it
+ * or is a callback that captures it.
  */
 function isPutAside(unit: FileUnit, call: CallEvent, root: FunctionId): boolean {
   const callee = unit.facts.values[call.callee];
@@ -61,7 +61,7 @@ function isPutAside(unit: FileUnit, call: CallEvent, root: FunctionId): boolean 
   );
 }
 
-/** `waitUntil((async () => { … })())`. */
+/** Whether the function is invoked immediately as background work: `waitUntil((async () => { … })())`. */
 function startsBehind(unit: FileUnit, { id }: FunctionFacts): boolean {
   return callsInPlace(unit, id).some((call) => isInBackground(unit, call));
 }

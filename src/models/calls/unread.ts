@@ -1,4 +1,4 @@
-/** An empty search is no pass: a region is safe only if no call in it runs code that was not read. */
+/** Finds calls that run unanalysed code. A search that finds nothing proves a region safe only if all its code was analysed. */
 import { TAKES_LISTENER } from '../../link/heuristics/callbacks.ts';
 import { LOG_METHOD } from '../../link/heuristics/error-handling.ts';
 import { PLAIN_WRITE_METHOD } from '../../link/heuristics/side-effects.ts';
@@ -38,11 +38,14 @@ export function unreadWorkOf(program: Program, ref: CallRef, callee: Callee): 'n
   return mayStartWork && !isFromLocalPackage(callee) && !LOG_METHOD.test(name) ? 'unknown' : 'local';
 }
 
-/** `ids.map(send)` with an unresolved `send`, or `ids.forEach(save)`, which `functionsRunBy` does not list. */
+/**
+ * Whether the call passes a function that the analysis does not follow: `ids.map(send)` with an unresolved `send`, or `ids.forEach(save)`,
+ * which `functionsRunBy` does not list.
+ */
 export function passesUnreadFunction(program: Program, ref: CallRef, callee: Callee): boolean {
   const { unit, call } = ref;
   if (callee.is === 'function' || call.arguments.length === 0) return false;
-  // A listener or a heartbeat is no part of the work around it.
+  // A listener or an interval callback runs independently of the code that registers it.
   if (TAKES_LISTENER.test(callName(unit, call)) || callName(unit, call) === 'setInterval') return false;
   if (callee.is === 'operation' || arrayCallbackOf(unit, call) === undefined || waitsForElements(program, ref)) {
     const callbacks = argumentsRun(program, ref, callee)

@@ -20,7 +20,7 @@ import { callsRunNow } from './run-now.ts';
 import { isWaitedFor, lastOfChain } from './waited.ts';
 
 const ofPromises = /^(?:then|catch|finally)$/;
-/** They read what has come, or is coming with a call that is counted. */
+/** Methods that read a response body. They belong to a request that is already counted. */
 const ofBodies = /^(?:json|text|arrayBuffer|blob|bytes|formData)$/;
 
 /**
@@ -35,7 +35,7 @@ export function isAwaitedMethod(program: Program, ref: CallRef, isJoined = false
   return (call.used === 'awaited' || isSettled(ref) || (mayBe && !isBuiltinMethodName(name))) && !goesOnFromKnown(program, ref);
 }
 
-/** `charge(order).then(…)`. */
+/** Whether `then`, `catch` or `finally` is chained to the call: `charge(order).then(…)`. */
 function isSettled({ unit, call }: CallRef): boolean {
   return (
     call.used === 'chained' &&
@@ -43,13 +43,13 @@ function isSettled({ unit, call }: CallRef): boolean {
   );
 }
 
-/** `return this.billing.charge(order)`, unlike `return response.send(order)`. */
+/** Whether the receiver is a field of `this`: `this.billing.charge(order)`, but not `response.send(order)`. */
 function isOnField({ unit, call }: CallRef): boolean {
   const receiver = unit.facts.values[receiverOf(unit, call) ?? -1];
   return receiver?.kind === 'member' && unit.facts.values[receiver.object]?.kind === 'this';
 }
 
-/** `Order.find(filter).sort(order).exec()`: it only shapes what a known library, or the handle of a transaction, was asked for. */
+/** Whether the call continues a chain on a known library or a transaction handle: `Order.find(filter).sort(order).exec()`. */
 function goesOnFromKnown(program: Program, { unit, call, frame }: CallRef): boolean {
   let on: ValueId | undefined = receiverOf(unit, call);
   for (let links = 0; on !== undefined && links < limits.summaries.chainLinks; links += 1) {
@@ -68,10 +68,7 @@ function isHandle(unit: FileUnit, id: ValueId): boolean {
   return opening !== undefined && TRANSACTION_METHOD.test(calledName(unit, opening) ?? '');
 }
 
-/**
- * Whether the call waits for anything unresolved, by itself or in the functions that it leads to. What gives no promise keeps nobody
- * waiting.
- */
+/** Whether the call waits for unresolved code, directly or in the functions that it leads to. Only calls used as promises count. */
 export function awaitsUnresolved(program: Program, ref: CallRef, atOnce = false): boolean {
   if (!isWaitedFor(ref)) return false;
   const isPromised = isTreatedAsPromise(program, ref, atOnce);
@@ -82,7 +79,7 @@ export function awaitsUnresolved(program: Program, ref: CallRef, atOnce = false)
   );
 }
 
-/** Of a call whose promise is known to be waited for: whether its own callee is unresolved. */
+/** Whether the call's direct callee is unresolved. The caller must already know that the call's promise is waited for. */
 export function hasUnresolvedCallee(program: Program, ref: CallRef): boolean {
   return callees(program, ref).some((callee) => callee.is !== 'function' && isUnseen(program, ref, callee));
 }
@@ -104,7 +101,7 @@ function isUnseen(program: Program, ref: CallRef, callee: Exclude<Callee, { is: 
   }
 }
 
-/** `lastValueFrom(next.handle())`: a library only makes a promise of the work that a caller has brought. */
+/** Whether the first argument is a call on a parameter, so that the library only wraps a caller's work: `lastValueFrom(next.handle())`. */
 function wrapsGiven(program: Program, { unit, call }: CallRef): boolean {
   const work = callOf(unit, call.arguments[0]?.value ?? -1);
   return (
@@ -147,7 +144,10 @@ export function waitsForElements(program: Program, ref: CallRef): boolean {
   return results === 'discarded' ? ref.call.used === 'awaited' : isTreatedAsPromise(program, { ...ref, call: last }, false);
 }
 
-/** `return search(words).limit(10)`, of a package that is not known: any link of the chain may be the one that asks. */
+/**
+ * Whether a call into an uncatalogued package starts a chain that is used as a promise: `return search(words).limit(10)`. Any call in the
+ * chain may send the request.
+ */
 function beginsPromise(program: Program, ref: CallRef, atOnce: boolean): boolean {
   if (!callees(program, ref).some(({ is }) => is === 'external')) return false;
   const last = lastOfChain(ref.unit, ref.call);

@@ -23,7 +23,7 @@ export function isWaitedFor(ref: Waited): boolean {
   return !isInBackground(ref.unit, ref.call) && isOutcomeConsumed(ref);
 }
 
-/** `orders.forEach(async (order) => { await send(order); })`: the callback waits, and the function around it does not. */
+/** Whether the call is in a callback that `root` does not wait for: `orders.forEach(async (order) => { await send(order); })`. */
 export function isLeftRunning({ unit, call }: Waited, root: FunctionId): boolean {
   for (let at = unit.facts.functions[call.function]; at !== undefined && at.id !== root; at = unit.facts.functions[at.parent ?? -1]) {
     const receiver = unit.index.passedTo.get(at.id)?.call;
@@ -44,13 +44,13 @@ function isInPromise(unit: FileUnit, call: CallEvent, root: FunctionId): boolean
   return enclosingCallbackCalls(unit, call, root).some(({ construct }) => construct);
 }
 
-/** Whether any code uses the call's outcome, even a host that only keeps the process alive for it. */
+/** Whether any code uses the call's outcome. Unlike in `isWaitedFor`, passing it to `waitUntil` counts. */
 export function isOutcomeConsumed({ unit, call }: Waited): boolean {
   const last = lastOfChain(unit, call);
   return (last.used !== 'dropped' && !isOnlyInDroppedJoin(unit, last)) || settlesAwaitedPromise(unit, last);
 }
 
-/** `const started = pages.map(warm); Promise.all(started);` */
+/** Whether the result is only passed to a promise combinator whose own result is discarded: `Promise.all(pages.map(warm));`. */
 function isOnlyInDroppedJoin(unit: FileUnit, { result }: CallEvent): boolean {
   const joins = droppedJoins(unit);
   return (
@@ -94,7 +94,7 @@ function promiseSettledBy(unit: FileUnit, call: CallEvent): CallEvent | undefine
   return tellers.some((one) => one.arguments.some(({ value }) => mentions.in(value))) ? promise : undefined;
 }
 
-/** `connection.once('ready', resolve).connect(options)`: what listens on the object that the call is made on. */
+/** The calls that add listeners to this call's receiver: `once` in `connection.once('ready', resolve).connect(options)`. */
 function listeningOn(unit: FileUnit, call: CallEvent): readonly CallEvent[] {
   const object = chainStart(unit, call);
   if (object === undefined) return [];
@@ -103,7 +103,7 @@ function listeningOn(unit: FileUnit, call: CallEvent): readonly CallEvent[] {
   );
 }
 
-/** What a chain of calls begins with. */
+/** The receiver at the start of a method chain. */
 function chainStart({ facts: { values, calls } }: FileUnit, call: CallEvent): ValueId | undefined {
   let callee = values[call.callee];
   while (callee?.kind === 'member') {
@@ -136,7 +136,7 @@ export function firstMethodCallOnResult(unit: FileUnit, { result, function: fn }
   return callsOnReceiver(unit, result).find((call) => call.function === fn);
 }
 
-// Promises that a host is given to see to: `waitUntil(send())` and `after(send())` go on at once.
+// `waitUntil(send())` and `after(send())` return immediately, and the platform lets the promise finish in the background.
 
 const background = new Set(['waitUntil', 'after']);
 

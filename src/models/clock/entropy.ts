@@ -1,4 +1,4 @@
-/** How much randomness stands beside a clock reading in an identifier. */
+/** How much randomness an identifier contains in addition to a clock reading. */
 import type { CallEvent, Value, ValueId } from '../../extract/file-facts.ts';
 import { UNIQUE_GENERATOR } from '../../link/heuristics/clock-ids.ts';
 import { argumentIds } from '../../link/ir/calls.ts';

@@ -28,7 +28,7 @@ export interface ClockReading {
   readonly saved: boolean;
   /** Milliseconds per unit of the call's result. Undefined for a wrapper and for an injected clock. */
   readonly resolutionMs?: number;
-  /** Set if the call is to a project function, which returns that reading as that value. */
+  /** For a call of a project function: the reading inside that function, and the expression that it returns. */
   readonly wraps?: { readonly reading: ClockReading; readonly returned: ValueId };
 }
 

@@ -24,7 +24,7 @@ export function currentTimeCall(program: Program, unit: FileUnit, id: ValueId): 
   return reading?.shifted === false && !reading.saved ? reading.call : undefined;
 }
 
-/** Also accepts a time of unknown origin, by its name: `deps.now()`, `date.getTime()`. */
+/** Whether the value is an unshifted clock reading, or is named like one: `deps.now()`, `date.getTime()`. */
 export function mayBeCurrentTime(program: Program, unit: FileUnit, id: ValueId): boolean {
   const reading = clockReadingAt(program, unit, id);
   if (reading !== undefined) return !reading.shifted;
@@ -44,7 +44,7 @@ export function readsClock(program: Program, { unit, id: start }: Ref): boolean 
   }).found;
 }
 
-/** 1000 for times in seconds, such as `Date.now() / 1000`, `dayjs().unix()` and their wrappers. The outermost change of unit decides. */
+/** Milliseconds per unit of the times: 1000 for `Date.now() / 1000` and `dayjs().unix()`. The outermost change of unit decides. */
 export function resolutionMs(program: Program, unit: FileUnit, times: readonly ValueId[]): number {
   let resolution = changeOfUnit(unit, times);
   let reading = times.map((id) => clockReadingAt(program, unit, id)).find((one) => one !== undefined);

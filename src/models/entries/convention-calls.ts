@@ -68,7 +68,7 @@ function registrationAt({ unit, call }: CallRef, convention: ServerConvention, r
   return { unit, call, convention, what, routeTables: row.routeTables, schedules: row.schedules, basePath };
 }
 
-/** `export const send = authenticatedAction({ args, handler })`. */
+/** Registrations through a project's own builder: `export const send = authenticatedAction({ args, handler })`. */
 function customBuilders(program: Program, unit: FileUnit): readonly Registration[] {
   const convention = serverPlacesOf(program, unit.path).find(({ files }) => files.customBuilders)?.convention;
   if (convention === undefined) return [];
@@ -83,7 +83,7 @@ function entryOf({ convention, what, call }: Registration, handlers: readonly Fu
   return { convention, by, what, call, span: call.span, paths: [], handlers };
 }
 
-/** `routes: { '/orders': { POST: create } }`, `server: { handlers: { GET: list } }`. */
+/** The entry points in a route table: `routes: { '/orders': { POST: create } }`, `server: { handlers: { GET: list } }`. */
 function tableEntries(program: Program, registration: Registration): readonly CallEntry[] {
   const { routeTables = [], basePath, what } = registration;
   return routeTables
@@ -116,7 +116,7 @@ function directEntries(program: Program, registration: Registration): readonly C
 
 type Route = ReturnType<typeof routeOf>;
 
-/** `http.route({ path: '/hook', method: 'POST', handler: httpAction(…) })`. */
+/** The route on which the call's result is mounted: `http.route({ path: '/hook', method: 'POST', handler: httpAction(…) })`. */
 function mountedRoute(unit: FileUnit, { result }: CallEvent): Route | undefined {
   const options = (unit.index.callsNamed.get('route') ?? [])
     .map((call) => writtenProperties(unit, call.arguments[0]?.value))

@@ -15,10 +15,10 @@ interface ConventionExports {
   readonly entries: readonly Entry[];
 }
 
-/** What remains of an export's name without this is its HTTP method, if any. */
+/** Removing this from an export's name leaves its HTTP method, if any: `onRequestPost` becomes `Post`. */
 const GENERIC_EXPORT = /^(?:default$|handler$|onRequest)/;
 
-/** The first convention whose exports the file has decides. */
+/** The file's exported entry points, under the first convention that matches its path and exports. */
 export const conventionExports = defineQuery(
   (program: Program, unit: FileUnit): ConventionExports => {
     const { directives } = unit.facts;

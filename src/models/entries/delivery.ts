@@ -1,10 +1,10 @@
-/** An entry point with the delivery semantics that one source gives it. */
+/** An entry point, with the facts about how its messages are delivered. */
 import type { DeliveryFacts } from '../../catalog/schema.ts';
 import type { Span } from '../../extract/file-facts.ts';
 import type { FunctionValue } from '../../link/values/abstract.ts';
 
 export interface DeliveredEntry {
-  /** That of the `Entry`, where there is one. */
+  /** The span of the corresponding `Entry`, if there is one. */
   readonly span: Span;
   readonly handlers: readonly FunctionValue[];
   readonly delivery: DeliveryFacts;

@@ -16,15 +16,15 @@ export interface DeployedFunction {
   readonly home: string;
   /** `handler` of `dist/ingest.handler`. */
   readonly exported: string;
-  /** What makes it run, where the manifest says so and all of it is of one sort. */
+  /** The kind of trigger. Undefined if the manifest lists no events, or events of several kinds. */
   readonly by: HandlerOperation['entry'] | undefined;
-  /** Undefined: said by a variable. */
+  /** The timeout. Undefined if it is not a positive number, such as a variable reference. */
   readonly seconds: number | undefined;
   readonly location: Location;
 }
 
 /**
- * Seconds where nothing is written: https://www.serverless.com/framework/docs/providers/aws/guide/functions, and `Timeout` of
+ * The default timeouts in seconds. Sources: https://www.serverless.com/framework/docs/providers/aws/guide/functions, and `Timeout` of
  * AWS::Lambda::Function.
  */
 const byDefault = { serverless: 6, cloudFormation: 3 };
@@ -36,7 +36,7 @@ export function functionsDeployedFrom(program: Program, path: string): readonly 
   return functionsOfNearestManifest(program, path).filter((one) => isOf(one, path));
 }
 
-/** The file itself, or the one that it was built of: a bundler may leave the folders of the sources out. */
+/** Whether the handler's module is this file or was built from it. A bundler may drop the leading source directories. */
 function isOf({ module, home }: DeployedFunction, path: string): boolean {
   const source = path.replace(/\.[cm]?[jt]sx?$/, '');
   if (module === source) return true;
@@ -65,14 +65,14 @@ const functionsIn = defineQuery((_program: Program, directory: string, host: Man
   });
 });
 
-/** A function as a manifest has it. */
+/** A function as a manifest declares it. */
 interface Written {
   readonly name: string;
   readonly handler: unknown;
-  /** The directory that the handler is in, from the manifest's. */
+  /** The handler's directory, relative to the manifest. */
   readonly code?: unknown;
   readonly timeout: unknown;
-  /** The names of what makes it run: `httpApi`, `SQS`. */
+  /** The event types that trigger the function: `httpApi`, `SQS`. */
   readonly events: readonly string[];
 }
 
@@ -139,7 +139,7 @@ function sortOf(events: readonly string[]): DeployedFunction['by'] {
   return others.length === 0 ? sort : undefined;
 }
 
-/** The line that names it. */
+/** The location of the function's name in the manifest, or the first line if it is not found. */
 function lineOf(path: string, text: string, name: string): Location {
   const lines = text.split('\n');
   const found = lines.findIndex((line) => line.trim().replace(/^- /, '').startsWith(`${name}:`));

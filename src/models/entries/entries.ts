@@ -34,7 +34,7 @@ export interface Entry {
   readonly object?: { readonly library: LibraryFacts; readonly ref: Ref };
   /** In the order in which they run. */
   readonly handlers: readonly FunctionValue[];
-  /** Those of the handlers that the registration does not name, and that were found inside a wrapper. */
+  /** The handlers that were found inside a wrapper, rather than named in the registration. */
   readonly wrapped?: readonly FunctionValue[];
   /** The timeout option of a route object, in milliseconds. It replaces that of the server. */
   readonly timeout?: Abstract | undefined;
@@ -73,7 +73,7 @@ function registered(program: Program, unit: FileUnit, { call, callee: { operatio
   return [{ ...base, paths: routePaths(program, ref, operation), handlers }];
 }
 
-/** `addHook('onClose', …)` runs once for the server, and for no request. */
+/** Whether the first argument names a server lifecycle hook, as in `addHook('onClose', …)`. Such a hook handles no request. */
 function isOfTheServer(unit: FileUnit, first: number | undefined): boolean {
   const value = first === undefined ? undefined : unit.facts.values[first];
   return value?.kind === 'constant' && typeof value.value === 'string' && SERVER_LIFECYCLE_HOOK.test(value.value);

@@ -17,7 +17,7 @@ export interface ExportedHandler {
   readonly handlers: readonly FunctionValue[];
 }
 
-/** An export is a function, or an object with handlers in `members`, where `*` is any key. */
+/** The handlers of the exports that `isMeant` selects. If an export is an object, `members` lists its handler keys; `*` matches any key. */
 export function exportedHandlers(
   program: Program,
   unit: FileUnit,
@@ -47,7 +47,10 @@ function reExported(program: Program, unit: FileUnit, name: string, specifier: s
   return span === undefined || handlers.length === 0 ? [] : [{ name, span, handlers }];
 }
 
-/** `{ fetch }`, `{ fetch: withAuth(handle) }`, `withTracing(options, { fetch })`, `class extends WorkerEntrypoint { fetch() { … } }`. */
+/**
+ * The functions that implement `member` of a handler object or class: `{ fetch }`, `{ fetch: withAuth(handle) }`, `withTracing(options, {
+ * fetch })`, `class extends WorkerEntrypoint { fetch() { … } }`.
+ */
 export function methodsOf(program: Program, unit: FileUnit, id: ValueId, member: string): readonly FunctionValue[] {
   const { values, classes } = unit.facts;
   const declared = classes.find((one) => one.value === id);

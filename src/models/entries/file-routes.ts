@@ -19,12 +19,12 @@ function entriesOfExports(program: Program, unit: FileUnit): readonly Entry[] {
   const { place, entries } = conventionExports(program, unit);
   if (entries.length === 0) return platformEntries(program, unit);
   if (place?.files.routesBelow !== undefined) return entries.flatMap((entry) => withoutWrappers(program, unit, entry));
-  // Anything can trigger an Amplify function, and only the type of its event says what does.
+  // An Amplify function can have any trigger. Only the type of its event parameter shows which.
   const [typed] = place?.convention.id === 'amplify' ? handlersByName(program, unit) : [];
   return typed === undefined ? entries : entries.map((entry) => ({ ...entry, by: typed.by }));
 }
 
-/** A route is judged by the functions that its own file gives it, if there are any. */
+/** Narrows a route's handlers to the functions that its own file defines, if there are any. */
 function withoutWrappers(program: Program, unit: FileUnit, entry: Entry): readonly Entry[] {
   const own = exported(program, unit, (name) => name === entry.what);
   return own.length === 0 ? [entry] : own.map((one) => entryOf(unit, one, entry.paths, entry.by));
@@ -44,7 +44,7 @@ function platformEntries(program: Program, unit: FileUnit): readonly Entry[] {
   });
 }
 
-/** `export const handler = async (event: APIGatewayProxyEvent) => …`. */
+/** Recognises a Lambda handler by its name and first parameter: `export const handler = async (event: APIGatewayProxyEvent) => …`. */
 function handlersByName(program: Program, unit: FileUnit): readonly Entry[] {
   return exported(program, unit, (name) => name === 'handler').flatMap((one) => {
     const first = unit.facts.functions[one.function]?.parameters[0];
@@ -63,7 +63,7 @@ interface Exported {
   readonly function: FunctionId;
 }
 
-/** Exported functions of this file, those in a wrapper's hands too: `export const GET = withSession(async (request) => …)`. */
+/** The exported functions of this file, including those passed to a wrapper: `export const GET = withSession(async (request) => …)`. */
 function exported(program: Program, unit: FileUnit, isMeant: (name: string) => boolean): readonly Exported[] {
   return unit.facts.exports.flatMap((one) => {
     if (one.kind !== 'value' || !isMeant(one.name)) return [];
