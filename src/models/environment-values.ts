@@ -113,7 +113,7 @@ interface Environment {
   readonly owners: readonly unknown[];
 }
 
-/** Those of compose services, of the containers of a workload, and the data of a ConfigMap or Secret. */
+/** The environment variables in a document: of compose services, of a workload's containers, or of a ConfigMap or Secret. */
 function environmentsOf(document: unknown): readonly Environment[] {
   const { services, kind, metadata, spec, data, stringData } = fields(document);
   if (kind === undefined) {

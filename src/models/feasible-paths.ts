@@ -127,7 +127,7 @@ export function firstFeasible(
   return undefined;
 }
 
-/** What the function that the step stands in leads to by its other calls. */
+/** The remote calls reached through the other feasible calls of the function that contains the step. */
 function alternativesAt(
   program: Program,
   { hops }: Outgoing,
@@ -150,7 +150,7 @@ const feasibleCalls = defineQuery((program: Program, frame: Frame): readonly Cal
   callsRunNow(frame.unit, frame.function).filter((call) => !isNotTaken(program, { unit: frame.unit, call }, frame)),
 );
 
-/** Of the function that the next call stands in, where this call is what enters it. */
+/** The frame that `from` opens for the function containing the next call. Undefined if `from` does not call that function. */
 function frameAt(program: Program, from: CallRef, { unit, call }: CallRef): Frame | undefined {
   for (const callee of callees(program, from)) {
     if (callee.is !== 'function' || callee.fn.unit !== unit) continue;
@@ -188,7 +188,7 @@ function isFilled(unit: FileUnit, list: ValueId): boolean {
   return callsOnReceiver(unit, list).some((call) => /^(push|unshift|splice)$/.test(calledName(unit, call) ?? ''));
 }
 
-/** Written into the call: one that has a name may be filled before. */
+/** Whether the value is `[]` written directly as an argument. An array in a variable may be filled before the call. */
 function isEmptyArgument(value: Abstract): boolean {
   if (value.is !== 'array') return false;
   const { unit, id } = value.ref;

@@ -25,14 +25,14 @@ function isMethod(callee: Callee): boolean {
   return callee.is === 'function' && callee.fn.unit.facts.functions[callee.fn.function]?.kind === 'method';
 }
 
-// Methods that a base class calls on `this` are those of the object at hand, not the overrides of other subclasses.
+// A call on `this` in a base class reaches the receiver's own methods, not the overrides of other subclasses.
 
-/** Whether the calls on the path, the first of which the method makes, are calls that this object would make. */
+/** Whether the method's receiver can take this call path. The first hop is a call inside the method. */
 export function isPathOfReceiver(program: Program, { receiver, unit, function: id }: FunctionValue, hops: readonly CallRef[]): boolean {
   if (receiver?.is !== 'instance' || classAround(unit, id) === undefined) return true;
   for (const hop of hops) {
     const owner = classAround(hop.unit, hop.call.function);
-    // From here on it is about another object.
+    // The path has left the class, so the receiver no longer restricts it.
     if (owner === undefined) return true;
     if (!mayHave(program, receiver, instanceOf(program, hop.unit, owner))) return false;
     if (!isOnItself(hop)) return true;
@@ -40,7 +40,7 @@ export function isPathOfReceiver(program: Program, { receiver, unit, function: i
   return true;
 }
 
-/** Its superclasses, and its subclasses unless its construction is known. */
+/** Whether the receiver may have the methods of `owner`: it inherits them, or its exact class is unknown and `owner` is a subclass. */
 function mayHave(program: Program, receiver: InstanceValue, owner: InstanceValue): boolean {
   return inherits(program, receiver, owner) || (receiver.creation?.call.construct !== true && inherits(program, owner, receiver));
 }

@@ -127,7 +127,7 @@ function takesStatement(program: Program, ref: CallRef): boolean {
   return first !== undefined && DATA_STATEMENT.test(sqlText(first) ?? '');
 }
 
-/** Only where the package depends on the library does its name mean that. */
+/** A value for the library's client, or undefined if the file's package does not depend on that library. */
 function clientOf(program: Program, unit: FileUnit, [name, exported, itself]: HandedClient): LibraryValue | undefined {
   const version = program.binder.packageVersion(unit.path, name);
   const library = version && program.catalog.library(name, version)[0];
@@ -146,7 +146,7 @@ function byShape(program: Program, ref: CallRef): Abstract | undefined {
   return client && path.reduce<Abstract>((value, name) => program.property(value, name), client);
 }
 
-/** Has the operations of the family's first library, under a title that names no package. */
+/** A stand-in client with the operations of the family's first library and a title that names no package. */
 const genericClient = defineQuery((program: Program, { title, clients }: ClientFamily): LibraryValue | undefined => {
   const [[name, exported, itself]] = clients;
   const [model] = program.catalog.library(name, undefined);

@@ -28,14 +28,14 @@ export interface Outgoing {
 }
 
 /**
- * 'peers': other services, brokers and queues, and not the program's own stores; 'coordination': what may take a lock, and
- * coordination services.
+ * Which remote calls to collect. 'peers': calls to other services, brokers and queues, but not to the program's own stores.
+ * 'coordination': calls that may take a lock, and calls to coordination services.
  */
 export type Wanted = 'any' | 'peers' | 'coordination';
 
 interface Reached {
   readonly calls: readonly Outgoing[];
-  /** The hops of the nearest call that a limit dropped; `Infinity` if none was. */
+  /** The path length of the nearest call that a limit dropped; `Infinity` if none was dropped. */
   readonly droppedAt: number;
 }
 
@@ -44,7 +44,7 @@ const none: Reached = { calls: [], droppedAt: Infinity };
 const summaries = { any: summaryOf('any'), peers: summaryOf('peers'), coordination: summaryOf('coordination') };
 
 function summaryOf(wanted: Wanted): Summary<Reached> {
-  // It has no paths, so that neither a long path nor an unfinished cycle looks like no call at all.
+  // This summary stores no paths, so a long path or an unfinished cycle is not mistaken for the absence of remote calls.
   const reachesAny = defineSummary<boolean>({
     edges: { calls: callsRunNow },
     empty: false,
@@ -74,12 +74,12 @@ export function outgoingOf(program: Program, unit: FileUnit, id: FunctionId, wan
   return outgoingOfFunction(program, { is: 'function', unit, function: id }, wanted);
 }
 
-/** Resolves what a closure has captured too: `http` in the functions of `createRates({ http })`. */
+/** Like `outgoingOf`, but also resolves captured variables, such as `http` in the closures of `createRates({ http })`. */
 export function outgoingOfFunction(program: Program, fn: FunctionValue, wanted: Wanted): readonly Outgoing[] {
   return callsOf(summaries[wanted].ofFunction(program, fn));
 }
 
-/** For a call in the function `root` or in one of its callbacks. */
+/** The remote calls behind a call in `root` or in one of its callbacks. `waited` says whether `root` waits for them. */
 export function outgoingWithin(program: Program, ref: CallRef, root: FunctionId, wanted: Wanted): readonly Outgoing[] {
   return callsOf(asSeenFrom(root, ref, summaries[wanted].ofCall(program, ref)));
 }

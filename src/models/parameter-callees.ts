@@ -9,7 +9,7 @@ import type { Program } from '../link/values/program.ts';
 import { calledName, receiverOf } from '../link/values/words.ts';
 import { isBuiltinMethodName } from '../link/values/builtin-methods.ts';
 
-/** Like `callees`, but resolves a method of a parameter where all known callers agree. Callbacks are followed from each caller, unless a field stores them. */
+/** Like `callees`, but also resolves a parameter's method, or a callback stored in a field, if all known callers agree on it. */
 export function calleesByCallers(program: Program, ref: CallRef): readonly Callee[] {
   const called = callees(program, ref);
   const [only] = called;
@@ -22,7 +22,7 @@ export function calleesByCallers(program: Program, ref: CallRef): readonly Calle
   return brought.some(({ is }) => is === 'function' || is === 'operation') ? brought : called;
 }
 
-/** The library operation that an untyped parameter, or a method of one, is for each known caller, with that caller's client. */
+/** The library operations that a call of an untyped parameter, or of its method, resolves to with each known caller's argument. */
 export function operationsByCallers(program: Program, ref: CallRef): readonly Extract<Callee, { is: 'operation' }>[] {
   const [only, other] = callees(program, ref);
   if (other !== undefined || only?.is !== 'parameter') return [];

@@ -48,7 +48,7 @@ function passedByCallers(program: Program, ref: CallRef, callee: Callee): Operat
   return { ...first, on: first.on && { is: 'library', library: first.library, kind: first.on.kind, injected: true } };
 }
 
-/** Of what it does, its name alone tells: the transport that it was made with does not. */
+/** A call on an unresolved client. Its effect is inferred from the callee's name, not from the client's transport. */
 function sentByClient(program: Program, ref: CallRef): OperationCallee | undefined {
   const sent = sentByUnresolvedClient(program, ref, (fn) => outgoingOf(program, fn.unit, fn.function, 'peers')[0]?.callee);
   return (

@@ -4,7 +4,7 @@ import type { ValueId } from '../extract/file-facts.ts';
 import { rootOf } from '../link/ir/operands.ts';
 import type { FileUnit } from '../link/ir/unit.ts';
 
-/** The longest first. */
+/** The module prefixes of all products, longest first so that the most specific one matches. */
 const MODULES = products
   .flatMap((product) => product.packages.map((name) => ({ product, prefix: name.endsWith('*') ? name.slice(0, -1) : `${name}/` })))
   .sort((a, b) => b.prefix.length - a.prefix.length);

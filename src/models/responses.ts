@@ -1,4 +1,4 @@
-/** Where a call stands relative to the handler's response. */
+/** Whether a call runs before or after the handler sends its response. */
 import type { CallEvent, FunctionId, ValueId } from '../extract/file-facts.ts';
 import { Mentions } from '../link/dataflow/mentions.ts';
 import { RESPONSE_PARAMETER, SENDS_RESPONSE } from '../link/heuristics/entry-points.ts';
@@ -11,12 +11,12 @@ import { calledName, callOf, receiverOf } from '../link/values/words.ts';
 /** Whether the response is sent from a callback of the call: `pool.query(…).then(() => response.send(…), next)`. */
 export function answersAfter(unit: FileUnit, call: CallEvent, handler: FunctionId): boolean {
   const parameters = unit.facts.functions[handler]?.parameters.map(({ value }) => value) ?? [];
-  // Beside the request stands what it is answered with; Koa and Hono have both in one.
+  // The parameters after the request are used to respond. Koa and Hono have one context parameter for both.
   const answer = new Mentions(unit, parameters.length > 1 ? parameters.slice(1) : parameters, undefined);
   return callbacksOf(unit, call).some((callback) => answer.in(callback));
 }
 
-/** `response.end(); track(notify(order))`: the response is sent on every path to the call, and the function goes on without it. */
+/** Whether the call runs after the response on every path and is not awaited: `response.end(); track(notify(order))`. */
 export function isLeftAfterAnswer(unit: FileUnit, call: CallEvent): boolean {
   const last = lastOfChain(unit, call);
   if (last.used === 'awaited' || last.used === 'returned' || isAwaitedLater(unit, last)) return false;

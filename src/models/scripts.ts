@@ -12,7 +12,7 @@ import type { Program } from '../link/values/program.ts';
 /** The text of a Lua script, and the arguments that one call passes to it. */
 export interface Script {
   readonly text: string;
-  /** What stands for KEYS and ARGV. */
+  /** The arguments that the script sees as `KEYS`. `argv` holds those for `ARGV`. */
   readonly keys: readonly Ref[];
   readonly argv: readonly Ref[];
 }
@@ -25,7 +25,7 @@ export interface ScriptLock {
   readonly ttl: { readonly ref: Ref; readonly unit: 'ms' | 's' } | 'unread' | undefined;
 }
 
-/** Characters; longer than any script that somebody wrote. Without a look at all of it nobody can say that it sets no time. */
+/** The maximum script length in characters. Longer scripts are skipped, since a partial read could miss an expiry. */
 const longest = 20_000;
 
 /** The lock that the call acquires with a script that sets a key only if it is absent. An unreadable script is judged by its name. */
@@ -39,7 +39,7 @@ export function isCustomCommand(program: Program, { unit, call }: CallRef): bool
   return callee?.kind === 'member' && typeof callee.property === 'string' && scriptCommands(program, unit).has(callee.property);
 }
 
-/** `lua: readFileSync('lock.lua')`: of a script in a file of its own only the command's name tells; it takes a key, an owner and a time. */
+/** Recognises a lock by command name when its script is unresolved (`lua: readFileSync(…)`). Assumes the arguments are key, then owner. */
 function unreadLock(program: Program, ref: CallRef): ScriptLock | undefined {
   const callee = ref.unit.facts.values[ref.call.callee];
   const name = callee?.kind === 'member' && typeof callee.property === 'string' ? callee.property : '';
@@ -68,7 +68,7 @@ function expiresOtherKey(text: string): boolean {
   return locked !== undefined && expired.every((key) => key.startsWith('KEYS') && key !== locked);
 }
 
-/** The key that is set with NX, `KEYS[2]`; of one that the script puts together, `local key = ARGV[3] .. id`, what it begins with. */
+/** The argument for the key that is set with NX. For a concatenated key, `local key = ARGV[3] .. id`, its first part. */
 function keySet(text: string, given: Readonly<Record<string, readonly Ref[]>>): Ref | undefined {
   const [, written = ''] = /['"]set['"]\s*,\s*([\w[\]]+)[^\n]{0,200}?['"]nx['"]/i.exec(text) ?? [];
   const local = [...text.matchAll(/\blocal\s+(\w+)\s*=\s*([\w[\]]+)/g)].find(([, name]) => name === written);
@@ -159,7 +159,7 @@ function listed(ref: CallRef, id: ValueId | undefined): readonly Ref[] {
 }
 
 interface ScriptCommand {
-  /** Empty where it is not to be seen. */
+  /** Empty if the script's text could not be resolved. */
   readonly text: string;
   readonly keys: number;
 }
@@ -186,7 +186,7 @@ function textOf(value: Abstract): string {
 
 function takesLock(script: string): boolean {
   if (/['"]set(nx)?['"]/i.test(script) && /['"]nx['"]|setnx/i.test(script)) return true;
-  // A script is one step, so that it may look first.
+  // A script runs atomically, so EXISTS followed by SET also acquires a lock.
   return /['"]exists['"]\s*,\s*KEYS\[1\]\s*\)\s*==\s*0\s+then\s+redis\.call\(\s*['"]set['"]\s*,\s*KEYS\[1\]/i.test(script);
 }
 

@@ -11,7 +11,7 @@ export function handlerArguments(program: Program, ref: CallRef, operation: Hand
   const { runs } = operation;
   if (typeof runs === 'object') return inOption(program, ref, runs.option);
   if (runs === 'decorated') return [];
-  // What stands before the last is run before it.
+  // A negative position means the last argument. The functions before it are middleware, so they count too.
   return runs < 0 ? written(program, ref) : functionsFrom(program, ref, runs);
 }
 
@@ -24,7 +24,7 @@ function functionsFrom(program: Program, { unit, call, frame }: CallRef, index: 
   return given === undefined || given.spread ? [] : functionsOf(program, { unit, id: given.value, frame }, 0);
 }
 
-/** The function itself, those of a list, and those in a wrapper's hands. */
+/** The functions in a value: the value itself, array elements, a `handler` property, or the arguments of a wrapper call. */
 export function functionsOf(program: Program, ref: Ref, depth: number): readonly FunctionValue[] {
   const value = ref.unit.facts.values[ref.id];
   if (value === undefined || value.kind === 'constant' || value.kind === 'template' || exceeds(depth, 'summaries.handlerWrappers'))
@@ -50,7 +50,7 @@ function inOption(program: Program, ref: CallRef, path: string): readonly Functi
 
 type ByPath = readonly (readonly [path: string, functions: readonly FunctionValue[]])[];
 
-/** `createTerminus(server, { healthChecks: { '/livez': isAlive } })`, `new ApolloServer({ resolvers: { Query: { orders } } })`: a function for each path. */
+/** Handlers that are registered by key, each with its key path: `new ApolloServer({ resolvers: { Query: { orders } } })`. */
 export function functionsByPath(program: Program, ref: CallRef, { runs, options }: HandlerOperation): ByPath {
   if (typeof runs !== 'object' || !runs.option.includes('*')) return [];
   const implementation = runs.option === '*' && typeof options === 'object' ? argument(program, ref, options[0] ?? 0) : undefined;
@@ -73,7 +73,7 @@ export function onlyFunctions(value: Abstract): readonly FunctionValue[] {
   return possibleValuesOf(value).filter((one): one is FunctionValue => one.is === 'function');
 }
 
-/** The method under a decorator; of a class under `@Processor('mails')` its `process`. */
+/** The method that the call decorates. For a class decorator such as `@Processor('mails')`, the class's `process` method. */
 export function decoratedFunctions({ unit, call }: CallRef): readonly FunctionValue[] {
   const methods = unit.facts.functions.filter(({ decorators }) => decorators.includes(call.result)).map(({ id }) => id);
   const processes = unit.facts.classes

@@ -85,7 +85,7 @@ function throughCall(program: Program, ref: CallRef, depth: number): readonly Ca
     .flatMap((call) => throughCall(program, { unit, call, frame }, depth + 1));
 }
 
-/** As an argument, or as a member of an object literal. */
+/** The functions that a call passes as arguments, or as properties of an object literal argument. */
 export function functionsPassed(program: Program, { unit, call, frame }: CallRef): readonly FunctionValue[] {
   return call.arguments
     .flatMap(({ value: id }) => {

@@ -5,7 +5,7 @@ import type { Entry } from './entries.ts';
 
 const longestName = 80;
 
-/** `app.post /orders`; with koa-router `router.post documents.list`; of a procedure or a resolver `mutation cancelOrder`. */
+/** The display name of an entry point: `app.post /orders`, `router.post documents.list` or `mutation cancelOrder`. */
 export function nameOfEntry(unit: FileUnit, { what, paths: [path], call, label }: Entry): string {
   if (label !== undefined) return label;
   const first = unit.facts.values[call?.arguments[0]?.value ?? -1];
@@ -13,11 +13,11 @@ export function nameOfEntry(unit: FileUnit, { what, paths: [path], call, label }
     path ?? (first?.kind === 'constant' && typeof first.value === 'string' && first.value.length <= longestName ? first.value : undefined);
   if (given !== undefined && given !== '') return `${what} ${given}`;
   const own = call && ownName(unit, call);
-  // Of `procedure.input(schema).use(guard).mutation(…)` the last word tells what it is.
+  // A chain such as `procedure.input(schema).use(guard).mutation(…)` is named after its last method.
   return call === undefined || own === undefined ? what : `${call.construct ? what : (calledName(unit, call) ?? what)} ${own}`;
 }
 
-/** The method that it decorates, or the key or the variable that holds what it gives. */
+/** The name of the method or class that the call decorates, or else of the property or variable that holds its result. */
 export function ownName(unit: FileUnit, { result }: CallEvent): string | undefined {
   const decorated =
     unit.facts.functions.find(({ decorators }) => decorators.includes(result)) ??

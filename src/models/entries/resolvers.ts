@@ -8,7 +8,7 @@ import type { Program } from '../../link/values/program.ts';
 import { variableNamesOf } from '../../link/values/words.ts';
 import type { Entry } from './entries.ts';
 
-/** Where the package has graphql-js: own helpers hand such objects on to it, often in another file. */
+/** Requires `graphql` in the package, not an import in the file: project helpers often pass the fields to it from another file. */
 export function resolverEntries(program: Program, unit: FileUnit): readonly Entry[] {
   const fields = unit.index.objects.filter(isField);
   if (fields.length === 0 || program.binder.packageVersion(unit.path, 'graphql') === undefined) return [];
@@ -28,7 +28,7 @@ export function resolverEntries(program: Program, unit: FileUnit): readonly Entr
   });
 }
 
-/** `const OrderCancel = GT.Field({ … })`, `{ orders: t.field({ … }) }`, `t.field('orders', { … })`, `queryField('orders', (t) => t.field({ … }))`. */
+/** The field's name, from a variable, key or argument: `const orders = field({…})`, `{ orders: field({…}) }`, `field('orders', {…})`. */
 function namesOf(unit: FileUnit, id: ValueId): readonly string[] {
   const calls = unit.facts.calls.filter((call) => argumentIds(call).includes(id));
   const holders = [id, ...calls.map(({ result }) => result)];

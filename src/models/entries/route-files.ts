@@ -12,10 +12,10 @@ const EXTENSION = /\.[cm]?[jt]sx?$/;
 const INDEX_FILE = /(?:^|\/)index$/;
 /** `(shop)`, `@modal`. */
 const GROUP_OR_SLOT = /^(?:\(.*\)|@.*)$/;
-/** The dots of `[...rest]` separate nothing. */
+/** Splits a route at slashes and dots, except for the dots of `[...rest]`. */
 const SLASH_OR_DOT = /\/|(?<!\[\.{0,2})\./;
 
-/** A platform's function first, then the frameworks of the project, then those that only the path suggests. */
+/** The conventions that make the file a handler, in order: serverless platform, project frameworks, then guesses from folder names. */
 export const handlerPlaces = defineQuery((program: Program, path: string): readonly RoutePlace[] => {
   const deployed = functionPlaceOf(program, path);
   // A Worker has the same export as a Bun server, and may use Bun to install its packages.

@@ -74,7 +74,7 @@ function joined(...parts: readonly string[]): string {
     .join('/')}`;
 }
 
-/** The texts that the value may be, one by one or in a list. */
+/** The string constants that the value may be or, if it is an array, contain. */
 function textsOf(program: Program, unit: FileUnit, id: ValueId): readonly string[] {
   const written = unit.facts.values[id];
   if (written?.kind === 'function' || written?.kind === 'object') return [];

@@ -12,9 +12,7 @@ import {
 } from '../../link/heuristics/health-checks.ts';
 import type { Entry } from './entries.ts';
 
-/** What paths and names say of a health check. */
-
-/** 'open': a health check, and nobody says of what kind. */
+/** 'live': a liveness check. 'open': a health check of unspecified kind. 'nothing': any other path, including readiness checks. */
 export type PathSays = 'live' | 'open' | 'nothing';
 
 export function pathSays(path: string): PathSays {
@@ -27,7 +25,7 @@ export function pathSays(path: string): PathSays {
   return HEALTH_SEGMENT.test(last) ? 'open' : 'nothing';
 }
 
-/** The name of a handler, of its class or of its file. */
+/** Whether the name of a handler, class or file suggests a liveness check. */
 export function namesLiveness(name: string): boolean {
   return LIVENESS_HANDLER.test(name) && !READINESS_WORD.test(name);
 }

@@ -19,14 +19,14 @@ import { serverPlacesOf } from '../../link/values/server-places.ts';
 export interface ServerlessHost {
   /** The directory of the package or of the platform's manifest, with a trailing slash unless it is the root. */
   readonly prefix: string;
-  /** Those with a manifest first. */
+  /** Platforms with a manifest come before those that are inferred from dependencies. */
   readonly platforms: readonly ServerlessPlatform[];
   /** Whether routes that code registers run there. A manifest beside an Express server may deploy only the front end. */
   readonly runsRegisteredRoutes: boolean;
   readonly dependsOnLambda: boolean;
   /** The manifest of the first platform. */
   readonly manifest: string | undefined;
-  /** That manifest deploys the package's server as a function. */
+  /** Whether a platform manifest deploys the package's server as a function. */
   readonly isServerDeployed: boolean;
   readonly runsAsProcess: boolean;
   readonly hasServer: boolean;
@@ -102,7 +102,7 @@ const hostAt = defineQuery((program: Program, directory: string): ServerlessHost
 
 type HasDependency = (name: string) => boolean;
 
-/** The platforms that the dependencies point to. A browser script yields to any other sign, also one at the repository's root. */
+/** The platforms that dependencies imply. A browser package is ignored if a manifest here or at the root suggests another host. */
 function impliedPlatforms({ manifests }: Program, directory: string, has: HasDependency): readonly ServerlessPlatform[] {
   const byServerPackage = serverlessPlatforms.filter(({ packages }) => packages.some(has));
   if (byServerPackage.length > 0) return byServerPackage;

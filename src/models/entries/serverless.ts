@@ -37,7 +37,7 @@ export const serverlessEntriesIn = defineQuery((program: Program, unit: FileUnit
   return all.filter((entry, index) => all.findIndex((other) => isSameHandler(entry, other)) === index);
 });
 
-/** Texts by which a file can have an entry wherever it is: `aws-lambda`, `firebase-functions`. An empty one matches every file. */
+/** Parts of import specifiers, such as `aws-lambda`, that allow an entry point in any folder. An empty string matches every file. */
 const ENTRY_IMPORTS = [
   ...lambdaPackages,
   ...serverConventions

@@ -22,7 +22,7 @@ export interface WebhookEntry extends DeliveredEntry {
   /** The route's paths, if it has a route. */
   readonly paths?: readonly string[];
   readonly delivery: WebhookSender;
-  /** It reads the header that marks a redelivery. */
+  /** Whether the handler or its middleware reads the header that marks a redelivery. */
   readonly detectsRetries?: boolean;
   /** Set if the handler may serve other routes too: the calls that verify. Only what follows one of them belongs to the webhook. */
   readonly verifications?: readonly CallRef['call'][];

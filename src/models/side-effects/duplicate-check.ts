@@ -51,7 +51,7 @@ export function duplicateCheckOf(program: Program, write: ReachedEffect, work: R
   return bestDuplicateCheck(program, write, work, attempt)?.check ?? 'none';
 }
 
-/** The same, with the claim or lookup that it is about. */
+/** Like `duplicateCheckOf`, but also returns the claim or lookup that performs the check. */
 export function bestDuplicateCheck(
   program: Program,
   write: ReachedEffect,
@@ -81,7 +81,7 @@ function judgeClaim(program: Program, claim: ReachedEffect, write: ReachedEffect
   if (hasFreshKey(program, effect, attempt)) return 'broken';
   const transactions = transactionsAround(program, claim);
   const sharesTransaction = transactionsAround(program, write).some((call) => transactions.includes(call));
-  // A rollback removes the claim, but does not take a request back.
+  // A rollback removes the claim, but cannot undo a request that was sent.
   if (sharesTransaction && write.effect.operation === 'send') return 'doubtful';
   if (stops() !== 'yes') return stops() === 'no' ? 'broken' : 'unresolved';
   const later = writesTo(claim, work).filter((other) => precedes(claim, other));

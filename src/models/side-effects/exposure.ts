@@ -23,7 +23,7 @@ import { valueMovedBy } from './value-movement.ts';
 interface Code {
   readonly unit: FileUnit;
   readonly calls: readonly CallRef[];
-  /** The innermost function around it. */
+  /** The innermost function around the location. */
   readonly fn: FunctionFacts;
 }
 
@@ -81,7 +81,7 @@ function effectsOfFunction(program: Program, { unit, fn }: Code): readonly SideE
   return effectsOf(program, calls, limits.summaries.exposureDepth);
 }
 
-/** A call that is reached from the finding has the arguments of its wrappers, so that view of it is preferred. */
+/** The side effects at the finding and its evidence. Prefers those reached from the finding, whose wrapper arguments are known. */
 function effectsShown(program: Program, own: Code, related: readonly Code[]): readonly SideEffect[] {
   const behind = effectsOf(program, own.calls, limits.summaries.exposureDepth);
   const shown = [...related, own]
@@ -93,7 +93,7 @@ function effectsShown(program: Program, own: Code, related: readonly Code[]): re
   return shown.length > 0 ? shown : behind;
 }
 
-/** A helper that saves a counter may also move money elsewhere, which the lost update does not touch. */
+/** The writes that belong to a lost update. A helper that saves a counter may also make unrelated writes, such as a payment. */
 function effectsWritingBack(program: Program, own: Code, related: readonly Code[]): readonly SideEffect[] {
   const writes = effectsOf(program, own.calls, limits.summaries.exposureDepth).filter(isWrite);
   const evidence = related.flatMap(({ calls }) => calls);
@@ -128,7 +128,7 @@ function changeOf(program: Program, effect: SideEffect): ExposedCall['change'] {
   return effect.repeated === 'write' || isReadModifyWrite(effect) ? 'cumulative' : 'other';
 }
 
-/** A client with no known use still has a purpose. */
+/** The clients that the code creates. Their purpose ranks a finding that reaches no remote call. */
 function clientsCreated(program: Program, code: Code): readonly ExposedCall[] {
   return code.calls.flatMap((ref) =>
     callees(program, ref).flatMap((callee): ExposedCall[] =>

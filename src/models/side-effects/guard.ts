@@ -68,7 +68,7 @@ function mentionsKeys({ unit, frame }: CallRef): boolean {
   );
 }
 
-/** An unresolved filter or set of headers, or an unresolved store that is passed a version or the lock. */
+/** Whether a condition may be hidden in an unresolved filter or headers, or in a version or lock passed to an unresolved store. */
 function mayHideCondition(program: Program, { ref, callee, statement: { sql, condition, item } }: Access): boolean {
   if (item !== undefined) return item.conditionText.includes('?');
   if (sql !== undefined) return condition.length === 0 && whereClause(sql).includes('?');
@@ -83,7 +83,7 @@ function mayHideCondition(program: Program, { ref, callee, statement: { sql, con
   );
 }
 
-/** A fencing token, or the condition of a header, in what is sent. A known database or cache only stores such a field. */
+/** Whether the call sends a fencing token or precondition header. A known database or cache stores a token without checking it. */
 function carriesToken(program: Program, { ref, callee: { library }, statement }: Access): boolean {
   const onlyStores =
     library.category === 'cache' || statement.sql !== undefined || (library !== unseenStore && statement.condition.length > 0);
@@ -107,14 +107,14 @@ function matchesAnyVersion(program: Program, { key, ref }: Field): boolean {
   return /^if-?match$/i.test(key) && value.is === 'constant' && value.value === '*';
 }
 
-/** A second writer then changes nothing. A computed total differs for each writer. */
+/** False for an overwrite with computed values, which differ per writer. With constants, a second writer changes nothing. */
 function setsFixedValues({ operation, assignments }: Access): boolean {
   return operation !== 'overwrite' || assignments.every(({ constant }) => constant !== undefined);
 }
 
 const counting = new Set(['modifiedCount', 'nModified']);
 
-/** `modifiedCount` counts what was changed and not what was found: setting what is set already gives 0. */
+/** Whether the code reads `modifiedCount` or `nModified`. They count changed documents, so a repeated write gives 0. */
 function countsChanges(program: Program, { unit, call }: CallRef): boolean {
   return flowsTo(program, unit, call.result, {
     edges: ['same'],

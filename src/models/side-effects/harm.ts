@@ -26,7 +26,7 @@ export function mostHarmful<T extends { readonly repeats?: RepeatedWrite | undef
   return WORST_FIRST.flatMap((kind) => items.filter(({ repeats }) => repeats?.kind === kind))[0];
 }
 
-/** `repeated` has those calls of the path that stand in the repeated code, so that a loop around that code does not count. */
+/** Describes the harm of repeating a write. `repeated` lists the calls inside the repeated code; loops outside it are ignored. */
 export function repeatedWriteOf(program: Program, reached: ReachedEffect, repeated = [...reached.hops, reached.effect.ref]): RepeatedWrite {
   const { unit, call } = reached.effect.ref;
   return { kind: kindOf(program, reached, repeated), call: shortName(reached.effect), location: locate(unit, call.span) };
@@ -55,7 +55,7 @@ export function isNoise(program: Program, reached: ReachedEffect): boolean {
   return table === undefined ? isHarmlessDuplicate(program, reached.effect.ref, functionNames(reached)) : LOG_TABLE.test(table);
 }
 
-/** In a loop or an array callback, also behind a concurrency limiter. */
+/** Whether the call runs for each element of a list, in a loop or array callback, even through a concurrency limiter. */
 function runsForEachElement(program: Program, start: CallRef): boolean {
   return search([start], {
     key: ({ call }) => call,

@@ -84,7 +84,7 @@ export function functionNames({ effect, hops }: ReachedEffect): readonly (string
   return [...hops, effect.ref].map(({ unit, call }) => nearestFunctionName(unit, call.function)).reverse();
 }
 
-/** Where the frame does not resolve a call, its other callers may. */
+/** The callees of a call. If its frame resolves none, uses the arguments of all known callers. */
 export function calleesAt(program: Program, ref: CallRef): readonly Callee[] {
   const found = effectCallees(program, ref);
   return found.every(isUnresolvedCallee) ? calleesByCallers(program, { unit: ref.unit, call: ref.call }) : found;

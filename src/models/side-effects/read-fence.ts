@@ -48,7 +48,7 @@ export function isReadFenced(program: Program, write: SideEffect, knownRead?: Ac
   return stores.length === 0 && isAllVisible && otherGuard === 'none' && byTransaction === 'no' ? 'no' : 'maybe';
 }
 
-/** An operand from the read, as in `epoch < row.epoch + 1`, is a version. */
+/** Whether the condition tests a fencing token. An operand read from the same table (`epoch < row.epoch + 1`) is a version instead. */
 function isTokenTest(program: Program, write: Access, { column, relation, stores, operand }: ColumnTest): boolean {
   if (relation !== 'below' || stores !== 'operand' || operand === undefined) return false;
   const names = [column, wordOf(operand.unit, operand.id) ?? '', ...variableNamesOf(operand.unit, operand.id)];
@@ -57,7 +57,7 @@ function isTokenTest(program: Program, write: Access, { column, relation, stores
   return typeof source !== 'object' || !hasSameTable(source.resource, write.resource);
 }
 
-/** The token may come from a read too, as with `SELECT nextval(…)`, so `earlierRead` is too coarse. */
+/** The read that supplies the written data. Skips the token column, which may come from its own read, such as `SELECT nextval(…)`. */
 function readOfData(program: Program, write: Access, token: ColumnTest): Access | undefined {
   return write.assignments
     .filter(({ column, relative }) => !relative && normaliseColumnName(column) !== token.column)
@@ -78,7 +78,7 @@ function effectsBefore(program: Program, path: readonly CallRef[]): ReachedEffec
   return sideEffectsOfCalls(program, [...earlier, ...path.slice(1)], limits.updates.wrapperHops, isLater);
 }
 
-/** It must select the same record, and a late holder must not be able to lower the token again. */
+/** Whether `store` raises the token on the record that `write` selects, in a way that a late holder cannot use to lower it. */
 function raisesToken(program: Program, store: Access, write: Access, { column, operand }: ColumnTest): boolean {
   const textOf = (ref: Ref | undefined): string | undefined => ref && keyText(program, ref).exact;
   const selected = selectorsOf(program, write).filter(({ name }) => normaliseColumnName(name) !== column);

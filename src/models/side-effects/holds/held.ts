@@ -4,7 +4,7 @@ import { defineQuery } from '../../../link/query/query.ts';
 import type { CallRef } from '../../../link/values/abstract.ts';
 import type { Program } from '../../../link/values/program.ts';
 
-/** On how many of the call paths. */
+/** On how many of the call paths something is held. */
 export type Coverage = 'all' | 'some' | 'none';
 
 /** `accepts` selects the holds that count, such as the locks on one key. */

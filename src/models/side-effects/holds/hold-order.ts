@@ -16,7 +16,7 @@ import { callOf } from '../../../link/values/words.ts';
 import { EMPTY, NOTHING, REJECTED, type MissValue } from '../results/miss-values.ts';
 import { claimStops } from '../results/miss.ts';
 
-/** Something that is held at a call. */
+/** A lock, transaction or similar state that is held while a call runs. */
 export interface Hold {
   /** The call that takes it, directly or through helpers, in the function that holds it. */
   readonly at: CallRef;
@@ -41,7 +41,7 @@ function endsIteration(unit: FileUnit, first: CallEvent, later: CallEvent): bool
   );
 }
 
-/** No branch skips `first`, and no catch clause continues after it fails. Without `later`, up to the end of the function. */
+/** Whether `first` has succeeded whenever `later` (by default the function's end) is reached: no branch or catch clause bypasses it. */
 export function alwaysCompletes(unit: FileUnit, first: CallEvent, later?: CallEvent): boolean {
   const common = later === undefined ? [] : enclosing(unit, later).map(({ block }) => block);
   return enclosing(unit, first).every(({ region, block }) => {
@@ -51,7 +51,7 @@ export function alwaysCompletes(unit: FileUnit, first: CallEvent, later?: CallEv
   });
 }
 
-/** Whether `later` cannot run after the request for a lock has given `miss`. Either call may be in a helper that its frame records. */
+/** Whether a refused lock request, with result `miss`, prevents `later`. Either call may be in a helper that its frame records. */
 export function refusalStops(program: Program, request: CallRef, miss: MissValue, later: CallRef): boolean {
   const [toRequest, toLater] = [knownCallPath(request), knownCallPath(later)];
   const withoutCommon = (path: readonly CallRef[], other: readonly CallRef[]): readonly CallRef[] =>
@@ -59,7 +59,7 @@ export function refusalStops(program: Program, request: CallRef, miss: MissValue
   return claimStops(program, { path: withoutCommon(toRequest, toLater), miss }, withoutCommon(toLater, toRequest)) === 'yes';
 }
 
-/** What a lock statement gives without the lock. `pg_try_advisory_lock` gives one row with `false`, here in the shapes of all drivers. */
+/** The result of a statement whose lock is refused. For `pg_try_advisory_lock`, a row with `false` in each driver's result shape. */
 export function refusalOfSql(sql: string): MissValue {
   if (!REFUSABLE_LOCK.test(sql)) return REJECTED;
   if (SKIPS_LOCKED_ROWS.test(sql)) return EMPTY;
@@ -91,7 +91,7 @@ export function knownCallPath(ref: CallRef): readonly CallRef[] {
     : [...own, ...knownCallPath({ unit: callerUnit, call: from, frame: frame?.caller })];
 }
 
-/** A lock that is taken after the read protects a value that is already stale. */
+/** Whether the hold starts after the read. Such a lock protects a value that may already be stale. */
 export function isTakenAfter({ at: { unit, call } }: Hold, read: CallRef): boolean {
   const path = [read.call];
   for (let frame = read.frame; frame?.call !== undefined; frame = frame.caller) path.push(frame.call);

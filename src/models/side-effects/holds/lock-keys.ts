@@ -37,7 +37,7 @@ interface Inputs {
   readonly hasList: boolean;
 }
 
-/** Equal in every run. */
+/** The kinds of value that are the same in every run. */
 const FIXED_KINDS: ReadonlySet<Value['kind']> = new Set([
   'constant',
   'undefined',

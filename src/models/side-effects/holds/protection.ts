@@ -1,4 +1,4 @@
-/** The one decision on whether something that is held keeps a second writer out between a read and a write. */
+/** Decides whether a lock, transaction or `WATCH` excludes a second writer between a read and a write. */
 import { sourcesOf } from '../../../link/dataflow/index.ts';
 import type { UpdateProtection } from '../../../link/facts/updates.ts';
 import type { Ref } from '../../../link/values/abstract.ts';
@@ -34,7 +34,7 @@ export function heldProtectionOf(program: Program, update: Update, locks: HeldQu
   return byStore === 'maybe' || byLock === 'maybe' ? 'possible' : 'none';
 }
 
-/** The same decision for a write that was reached on one call path, which its frame records. */
+/** Whether a transaction protects the write on the one call path that its frame records. */
 export function isProtectedByTransaction(program: Program, write: Access): Certainty {
   if (write.callee.library.category !== 'database') return 'no';
   const holds = knownCallPath(write.ref).flatMap((ref) => sessionHoldsAt(program, ref));

@@ -38,7 +38,7 @@ export interface DatabaseLock {
 export interface TransactionStart {
   readonly kind: 'transaction';
   readonly level: IsolationLevel | undefined;
-  /** The calls before it that set a level. */
+  /** The calls that set an isolation level before the transaction starts. */
   readonly earlierSettings?: readonly CallRef[];
   /** Whether statements take part without being passed the transaction. */
   readonly isImplicit?: Certainty;

@@ -30,7 +30,7 @@ import { sessionCommandAt, statementText, transactionRunBy, type SessionCommand 
 /** `ref` is the command itself, which may be in a helper. */
 export type SessionHold = SessionCommand & Hold & { readonly ref: CallRef };
 
-/** Over all callers. */
+/** Whether a transaction, database lock or watched key is held on all, some or none of the call paths to a call. */
 export const sessionHeldAt = defineHeld((program, ref) => sessionHoldsAt(program, ref), outlivesCaller);
 
 /** What the call's own function has taken, and what the wrapper or decorator that runs it provides. */

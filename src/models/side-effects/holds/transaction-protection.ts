@@ -109,7 +109,7 @@ function isIsolated(question: Question, { level, earlierSettings = [] }: Transac
   );
 }
 
-/** A lock on another record is not disproved: all writers may have agreed on it. */
+/** Whether the lock covers the record that is read. An explicit lock on another record gives 'maybe': all writers may use it. */
 function lockCovers(program: Program, hold: SessionHold, read: Access): Certainty {
   if (hold.kind !== 'write' && !('isExclusive' in hold)) return 'no';
   // A new row has no key that a lock could be compared with.

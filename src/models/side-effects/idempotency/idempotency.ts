@@ -55,9 +55,9 @@ export function keyFields(key: Key): Pick<RepeatedEffect, 'key' | 'keyFault'> {
   return { key: key === 'unproved' ? 'unknown' : key };
 }
 
-/** Like `classifyIdempotencyKey`, with the reason why something that looks like a key is none. */
+/** Like `classifyIdempotencyKey`, but also says why an apparent key may not work. */
 export function assessIdempotencyKey(program: Program, ref: CallRef, callee: OperationCallee, attempt: Attempt): Key {
-  // An id that goes with it says which row is added to.
+  // In an increment, an id only selects the row. It does not prevent a duplicate.
   if (addsAmount(program, ref, callee)) return 'none';
   const key = reusedKey(program, insertedId(program, ref, callee), attempt) ?? keySent(program, ref, callee, attempt);
   return key === 'unknown' && takesNoKey(callee) ? 'none' : key;
@@ -69,7 +69,7 @@ function reusedKey(program: Program, value: Ref | undefined, attempt: Attempt): 
   return key === 'per-attempt' ? undefined : key;
 }
 
-/** Whatever else a mail or a text message is told, its provider knows no key. */
+/** Whether the catalog says that this mail or vendor API accepts no idempotency key, as an option or as a header. */
 export function takesNoKey({ library: { category, idempotency }, operation }: OperationCallee): boolean {
   if ('keyOption' in operation) return false;
   return (category === 'mail' || category === 'vendor') && idempotency?.options.length === 0 && idempotency.headers.length === 0;
@@ -126,13 +126,13 @@ function hasKeyInWrongArgument(program: Program, ref: CallRef, { library, name }
   return holders.length === 1 && memberRef(program, config, isKey) !== undefined && !isOpen(program, program.property(config, 'headers'));
 }
 
-/** `meterEvents.create({ identifier })`; the other ids that such an SDK is given are notes, or say whose it is. */
+/** The key in `meterEvents.create({ identifier })`. Other ids passed to such an SDK are metadata or identify the owner. */
 function identifierKey(program: Program, ref: CallRef, attempt: Attempt): Key {
   const found = memberSent(program, ref, (key) => key === 'identifier');
   return found === undefined ? 'none' : keyFrom(program, found, attempt);
 }
 
-/** `send(new RunInstancesCommand({ ClientToken }))`: it stands in the command, and not in the options. */
+/** The key in a cloud SDK's command object: `send(new RunInstancesCommand({ ClientToken }))`. */
 function commandKey(program: Program, ref: CallRef, { library }: OperationCallee, attempt: Attempt): Key | undefined {
   for (const option of library.category === 'cloud' ? (library.idempotency?.options ?? []) : []) {
     const found = memberSent(program, ref, (key) => key === option);
@@ -168,7 +168,7 @@ function headerKey(program: Program, ref: CallRef, callee: OperationCallee, atte
   let key: Key = 'none';
   for (const [index, { value }] of ref.call.arguments.entries()) {
     const given = program.evaluate({ ...ref, id: value });
-    // An address that is one of several has no headers.
+    // Skip the body and arguments that are not objects, such as a choice between URLs.
     if (isBodyArgument(callee, index) || !possibleValuesOf(given).some(({ is }) => is === 'object' || is === 'merged')) continue;
     const written = memberRef(program, given, (name) => name === 'headers');
     const headers = program.property(given, 'headers');
@@ -212,7 +212,7 @@ function queryKey(program: Program, ref: CallRef, attempt: Attempt): Key | undef
     .find((key) => key !== undefined);
 }
 
-/** Whether an object may hold members that are not in sight. */
+/** Whether an object may have members that the analysis cannot resolve. */
 export function isOpen(program: Program, value: Abstract, depth = 0): boolean {
   return possibleValuesOf(value).some((one) => {
     if (one.is === 'merged') return one.parts.some((part) => isOpen(program, part, depth));
@@ -226,7 +226,7 @@ export function isOpen(program: Program, value: Abstract, depth = 0): boolean {
   });
 }
 
-/** `...(token && { authorization })` brings what stands on the right, or nothing. */
+/** Whether a spread may add unresolved members. In `...(token && { authorization })`, only the right operand counts. */
 function isSpreadOpen(program: Program, ref: Ref, depth: number): boolean {
   if (depth > limits.retries.spreads) return true;
   if (namesInChain(ref.unit, ref.id).some((word) => SHARED_HEADERS.test(word))) return false;
@@ -235,7 +235,7 @@ function isSpreadOpen(program: Program, ref: Ref, depth: number): boolean {
   return isOpen(program, program.evaluate({ ...ref, id: right ?? ref.id }), depth);
 }
 
-/** An id in what is sent: made by the caller it tells the receiver that it is the same. */
+/** Assesses the ids in the payload as keys. An id that the caller chooses lets the receiver recognise a duplicate. */
 function bodyKey(program: Program, ref: CallRef, callee: OperationCallee, attempt: Attempt): Key {
   const payloads = [...ref.call.arguments, ...valuesBefore(program, ref)].map(({ value }) => ({ ...ref, id: value }));
   const key = payloadKey(program, ref, callee, payloads, attempt);
@@ -269,14 +269,14 @@ export function passesIdempotencyField(program: Program, from: CallRef): boolean
   return memberSent(program, from, (key) => IDEMPOTENCY_FIELD.test(key)) !== undefined;
 }
 
-/** `insertInto('files').values({ id }).execute()`: the row is told further up. */
+/** The arguments of `.values(…)` in the call's chain: `insertInto('files').values({ id }).execute()`. */
 function valuesBefore(program: Program, { unit, call }: CallRef): CallEvent['arguments'] {
   return chainOf(program, unit, call).flatMap((one) => (one !== call && methodOf(unit, one) === 'values' ? one.arguments : []));
 }
 
-/** `{ body: bytes }`: what was put into them is not in sight, an id perhaps. */
+/** Whether the call sends a body with unresolved contents, which may include an id: `{ body: bytes }`. */
 function sendsOpaque(program: Program, ref: CallRef, { operation: { options }, library }: OperationCallee): boolean {
-  // In the data of `post(url, data, options)` it is a field like any other.
+  // In the `data` of `post(url, data, options)`, `body` is an ordinary field.
   const holders = ref.call.arguments.filter(
     (_, index) => library.category !== 'http' || typeof options !== 'object' || options.some((at) => at === index || at < 0),
   );
@@ -321,7 +321,7 @@ function isOpaque(program: Program, ref: Ref): boolean {
   return found || truncated;
 }
 
-/** Also `{ events: list.map(…) }`. */
+/** Whether the value is a mapped list, or has one as its only part: `{ events: list.map(…) }`. */
 function isMapped(program: Program, ref: Ref, depth = 0): boolean {
   const given = program.evaluate(ref);
   if (given.is === 'unknown')
@@ -330,7 +330,7 @@ function isMapped(program: Program, ref: Ref, depth = 0): boolean {
   return depth === 0 && only !== undefined && others.length === 0 && isMapped(program, only, 1);
 }
 
-/** `const { text } = await request.json()` is no list that is made here. */
+/** Whether the value is a member of an awaited result: `const { text } = await request.json()`. */
 function isFieldOfAnswer({
   unit: {
     facts: { values },
@@ -377,7 +377,7 @@ export function insertedId(program: Program, ref: CallRef, { operation }: Operat
   return id === 'spread' ? undefined : id;
 }
 
-/** Among the parameters. */
+/** The index of the SQL parameter that supplies the id column of an INSERT. */
 function placeOfId(sql: string): number | undefined {
   if (!INSERT_STATEMENT.test(sql) || addsOnConflict(sql)) return undefined;
   const id = insertedValues(sql).find(({ column }) => ID_COLUMN.test(column));

@@ -24,7 +24,7 @@ export function keyFrom(program: Program, value: Ref, attempt: Attempt): KeyAsse
   return key === 'stable' && program.evaluate(value).is === 'undefined' ? 'none' : key;
 }
 
-/** For a key that must also tell one operation from the next. */
+/** Like `keyFrom`, for a key that must also differ between operations. */
 export function operationKeyFrom(program: Program, write: CallRef, value: Ref, attempt: Attempt): KeyAssessment {
   const key = keyFrom(program, value, attempt);
   if (key !== 'stable' || !dependsOnInput(write)) return key;
@@ -34,7 +34,7 @@ export function operationKeyFrom(program: Program, write: CallRef, value: Ref, a
   return amountVaries && identifiesOnlyPayer(value) ? 'unproved' : key;
 }
 
-/** A script that makes one fixed request may use a fixed key. */
+/** Whether the call's arguments depend on a parameter. A script that makes one fixed request may use a fixed key. */
 function dependsOnInput({ unit, call }: CallRef): boolean {
   return flowsFrom(unit, argumentIds(call), {
     edges: [...ALIAS, ...CONTENTS, ...OPERATOR, 'member', 'argument', 'element'],

@@ -1,4 +1,4 @@
-/** What an id in the payload of a write is worth as an idempotency key. */
+/** Assesses whether an id in the payload of a write works as an idempotency key. */
 import { search } from '../../../link/dataflow/index.ts';
 import {
   BUSINESS_ID_FIELD,
