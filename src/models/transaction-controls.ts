@@ -1,4 +1,7 @@
-/** Calls that begin or end a transaction and leave its code where it stands: those of a library, `client.query('BEGIN')`, and project functions that do no more than one of the two. */
+/**
+ * Calls that begin or end a transaction without taking its body as a callback: library methods, `client.query('BEGIN')`, and project
+ * functions that only begin or only end one.
+ */
 import type { TransactionOperation } from '../catalog/schema.ts';
 import type { CallEvent, FunctionId, ValueId } from '../extract/file-facts.ts';
 import { flowsFrom } from '../link/dataflow/index.ts';
@@ -45,7 +48,7 @@ export function controlOf(program: Program, ref: CallRef): Controls | undefined 
   return bySql(program, ref) ?? byOwn(program, ref) ?? byName(program, ref);
 }
 
-/** A client that may be one of two, such as a replica, opens it all the same. */
+/** The transaction operation of a call. If there are several possible callees, as with a primary and a replica, one match suffices. */
 export function transactionAt(program: Program, ref: CallRef): TransactionOperation | undefined {
   for (const callee of callees(program, ref))
     if (callee.is === 'operation' && callee.operation.is === 'transaction') return callee.operation;
@@ -70,7 +73,10 @@ function bySql(program: Program, ref: CallRef): Controls | undefined {
   return BEGIN_STATEMENT.test(sql) ? { does: 'begin', what: 'BEGIN' } : { does: 'end', what: 'COMMIT' };
 }
 
-/** By syntax alone, for every call is asked: `'BEGIN ' + mode`, `done ? 'COMMIT' : 'ROLLBACK'`, `{ text: 'BEGIN' }`, `` sql`BEGIN` ``. */
+/**
+ * The leading text of `'BEGIN ' + mode`, `done ? 'COMMIT' : 'ROLLBACK'`, `{ text: 'BEGIN' }` or `` sql`BEGIN` ``. It reads only the
+ * syntax, because it runs for every call.
+ */
 function startOfText(unit: FileUnit, id: ValueId): string | undefined {
   let start = id;
   for (let part = leadingPart(unit, id); part !== undefined; part = leadingPart(unit, part)) start = part;
@@ -87,7 +93,7 @@ function leadingPart(unit: FileUnit, id: ValueId): ValueId | undefined {
   return call?.tagged === true ? call.arguments[0]?.value : undefined;
 }
 
-/** `await unit.begin()`, `await rollback(client)`, `const id = await Transaction.start()`. */
+/** Recognises a project function that begins or ends a transaction: `await unit.begin()`, `await rollback(client)`. */
 function byOwn(program: Program, ref: CallRef): Controls | undefined {
   for (const callee of callees(program, ref)) {
     const does = callee.is === 'function' ? roleOf(program, callee.fn) : undefined;
@@ -96,7 +102,10 @@ function byOwn(program: Program, ref: CallRef): Controls | undefined {
   return undefined;
 }
 
-/** What a function leaves open or closed behind it; one that begins and ends a transaction leaves none. Of `guarded(open)` it is what `open` does. */
+/**
+ * Whether a function begins or ends a transaction; undefined if it does both or neither. A wrapper such as `guarded(open)` has the role
+ * of `open`.
+ */
 function roleOf(program: Program, fn: FunctionValue): Control['does'] | undefined {
   const { unit, function: id } = fn;
   if (unit.facts.functions[id]?.kind === 'module') return undefined;
@@ -114,13 +123,13 @@ const roleOfBody = defineFunctionQuery(
   { initial: undefined },
 );
 
-/** It calls a parameter of the function around it. Other functions are the same whoever has made them, and are asked once. */
+/** Whether the function calls a parameter of its enclosing function. Other functions are analysed once, without a call frame. */
 function callsWhatItWasMadeWith(unit: FileUnit, id: FunctionId): boolean {
   const given = unit.facts.functions[unit.facts.functions[id]?.parent ?? -1]?.parameters ?? [];
   return given.length > 0 && callsIncludingCallbacks(unit, id).some(({ callee }) => given.some(({ value }) => value === callee));
 }
 
-/** Of what is unresolved the usual names are believed, one by the other: nothing else is both begun and committed. */
+/** Recognises the start or end of a transaction by name. A factory such as `transaction()` counts only if it is committed or returned. */
 function byName(program: Program, ref: CallRef): Controls | undefined {
   const name = calledName(ref.unit, ref.call) ?? '';
   if (TRANSACTION_END.test(name)) return { does: 'end', what: name };

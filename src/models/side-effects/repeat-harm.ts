@@ -52,14 +52,17 @@ function harmOfWrite(program: Program, effect: SideEffect, attempt: Attempt, nam
   return { outcome: isKeyed ? 'keyed' : 'write', adds, key };
 }
 
-/** `POST /search`, or an RPC that only reads. A name proves nothing, and `checkInvoices` may well post a payment. */
+/**
+ * The outcome of a POST that looks safe: `/search`, or an RPC that only reads. A URL or function name gives only 'unknown', since
+ * `checkInvoices` may still post a payment.
+ */
 function outcomeOfSafePost(program: Program, { ref, callee }: SideEffect, names: Names): RepeatHarm['outcome'] | undefined {
   if (callee.library.category !== 'http') return undefined;
   const looksSafe = hasSafeToRepeatUrl(program, ref) || (isHarmlessByName(names) && !isPaymentOrMessage(program, ref, callee, []));
   return looksSafe ? 'unknown' : safeEffectByProcedureName(program, ref);
 }
 
-/** An id does not identify the operation if it selects the row of a credit, or names an order, which can have several payments. */
+/** Assesses the idempotency key. The id of a row that is credited is no key, nor is the id of an order, which can have several payments. */
 function keyOf(program: Program, effect: SideEffect, attempt: Attempt, names: Names): KeyAssessment {
   const { ref, callee, operation, statement } = effect;
   const isById = callee.library.category === 'database' && statement.condition.length === 1 && statement.condition[0]?.name === 'id';
@@ -68,7 +71,7 @@ function keyOf(program: Program, effect: SideEffect, attempt: Attempt, names: Na
   return key === 'business-id' && isPaymentOrMessage(program, ref, callee, names) ? 'none' : key;
 }
 
-/** `update({ credits: user.credits + 5 })`. */
+/** Whether a column is set to a sum or difference that mentions the same column: `update({ credits: user.credits + 5 })`. */
 function addsToReadValue({ assignments }: SideEffect): boolean {
   return assignments.some(({ column, values }) =>
     values.some(

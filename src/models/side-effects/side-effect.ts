@@ -37,12 +37,12 @@ export function sideEffectsAt(program: Program, ref: CallRef, accepts?: (callee:
   );
 }
 
-/** For a callee that is already resolved. The fields that `Access` lacks are computed on use. */
+/** Summarises a call whose callee is already resolved. The fields that `SideEffect` adds to `Access` are computed lazily. */
 export function sideEffectOf(program: Program, ref: CallRef, callee: OperationCallee): SideEffect {
   return summarise(program, accessOf(program, ref, callee));
 }
 
-/** One summary for each request of a DynamoDB transaction. Any other call is its own only part. */
+/** One summary for each request of a DynamoDB transaction. Returns `[effect]` for any other call. */
 export function partsOfEffect(program: Program, effect: SideEffect): readonly SideEffect[] {
   const { ref, callee } = effect;
   const parts = transactionItems(program, ref, callee);

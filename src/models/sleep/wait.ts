@@ -147,7 +147,7 @@ function waitsOfFunction(program: Program, fn: FunctionValue, call: CallRef, sea
   });
 }
 
-/** This filter ignores the arguments, so that it can be memoised per function. */
+/** Whether the function may pause on a timer. The arguments are ignored, so that the result can be memoised per function. */
 const mayWait = defineFunctionQuery(
   (program: Program, fn: FunctionValue): boolean => {
     return awaitedIn(program, fn).some((id) => waitsOfValue(program, { unit: fn.unit, id, frame: fn.frame }, FIND_FIRST).length > 0);

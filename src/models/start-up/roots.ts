@@ -11,7 +11,7 @@ export function isStartUpRoot(fn: FunctionRef): boolean {
   return kind === 'module' || startupHooks.includes(name);
 }
 
-/** Adds every other constructor. What it sets up lasts as long as its object, wherever that is created. */
+/** Like `isStartUpRoot`, but accepts any constructor, since what a constructor sets up lasts as long as its object. */
 export function mayBeStartUpRoot(fn: FunctionRef): boolean {
   return factsOf(fn)?.kind === 'constructor' || isStartUpRoot(fn);
 }

@@ -34,7 +34,7 @@ export function addsFixedStep(program: Program, ref: CallRef): boolean {
   return added !== undefined && !partsOf(program.evaluate(added)).some((one) => isAmount(program, one));
 }
 
-/** Whatever else is asked of the row may be what refuses the second time. */
+/** Whether the filter tests only the id. Any other test might reject the repeated write. */
 function isIdAlone(program: Program, filter: Abstract): boolean {
   const literal = filter.is === 'object' ? filter.ref.unit.facts.values[filter.ref.id] : undefined;
   return (
@@ -57,7 +57,7 @@ export function addsByExpression(program: Program, ref: CallRef, { library }: Op
   return (
     values !== undefined &&
     [...(sqlText(program.evaluate(written)) ?? '').matchAll(ADDITIVE_UPDATES)].some((found) => {
-      // Also through what converts them: `marshall({ ':p': points })`.
+      // Also look inside a conversion such as `marshall({ ':p': points })`.
       const added = bodiesOf(program, values)
         .map((body) => memberRef(program, body, (key) => key === (found[1] ?? found[3])))
         .find((one) => one !== undefined);
@@ -66,7 +66,7 @@ export function addsByExpression(program: Program, ref: CallRef, { library }: Op
   );
 }
 
-/** Also `{ N: String(amount) }`. What is added to a set is in it once. */
+/** Whether the value is a variable amount, plain or as `{ N: String(amount) }`. Sets are excluded, since adding to a set is idempotent. */
 function isNumberToAdd(program: Program, ref: Ref): boolean {
   const given = program.evaluate(ref);
   const amount = given.is === 'object' ? memberRef(program, given, (key) => key === 'N') : ref;

@@ -121,7 +121,7 @@ const harmless = [CREATE_SAFE_RESOURCE, SAFE_RESOURCE_CREATE, UPSERT_PHRASE, STA
 /** Whether the name suggests a write that leaves no duplicate: an upsert, a state change, or a creation such as `createTag`. */
 export const namesRepeatableWrite = (name: string): boolean => harmless.some((pattern) => pattern.test(tokenise(name).join(' ')));
 
-/** `command` is the name of the command that is sent, if one is. */
+/** Whether the name of an SDK call suggests that it is safe to repeat. `command` names the command object that it sends, if any. */
 export function isHarmlessTwice({ unit, call }: CallRef, command: string | undefined): boolean {
   const parts = command === undefined ? calleeName(unit, call).split('.').slice(-3) : [command];
   const [method, made] = [parts.at(-1), parts.length > 2 ? parts.at(-2) : undefined];

@@ -21,11 +21,11 @@ import { memberRef } from './payload.ts';
 export interface Attempt {
   readonly unit: FileUnit;
   readonly span: Span;
-  /** Functions that are called from it, `path#id`. */
+  /** The functions that the attempt runs, each as `path#id`. */
   readonly functions: Set<string>;
   /** The retried function. Its arguments, such as the attempt number, differ between attempts. */
   readonly root?: string;
-  /** A queue runs it again, and ignores what it returns. */
+  /** The attempt is a job: a queue retries it and ignores its return value. */
   readonly isJob?: boolean;
   /** The name of the job, where only jobs of that name are run again. */
   readonly job?: string | undefined;

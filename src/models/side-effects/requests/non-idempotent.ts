@@ -58,10 +58,10 @@ export function isPaymentOrMessage(program: Program, ref: CallRef, { library, op
   return labels.some(namesMessage) || moneyInNames(...labels) === 'payment';
 }
 
-/** In a database, `sessions.create` is a row like any other. */
+/** The library categories in which a name can show that a write is harmless. In a database, `sessions.create` inserts an ordinary row. */
 const offering = new Set(['vendor', 'cloud', 'broker']);
 
-/** `CreateRole({ RoleName })`: of each name a cloud has one. */
+/** Whether the call creates a cloud resource by name, as in `CreateRole({ RoleName })`. Names are unique, so no duplicate results. */
 function isNamed(program: Program, ref: CallRef, { library, name }: OperationCallee, command: string | undefined): boolean {
   return (
     library.category === 'cloud' &&
@@ -77,13 +77,13 @@ export function commandOf(program: Program, ref: CallRef, effect: Effect | undef
     : undefined;
 }
 
-/** `AdminCreateUser`; a function that is invoked does what it does once more. */
+/** Whether the name suggests a side effect (`AdminCreateUser`) or launches work, which a second call would run again. */
 const isNonIdempotentSdkCall = (name: string): boolean => namesSideEffect(name.replace(ADMIN_PREFIX, '')) || LAUNCH_METHOD.test(name);
 
 function isNonIdempotentMethod({ unit, call }: CallRef, method: string, names: Names): boolean {
-  // A request of the SDK's own, which is told what it is for.
+  // A generic request method does not show its purpose, so the names of the callers decide.
   if (GENERIC_REQUEST_METHOD.test(method)) return namesSideEffect(firstNameShowingPurpose(names) ?? '');
-  // `embeddings.create`: what is made stands before the verb.
+  // In `embeddings.create`, the created resource is named before the verb.
   const made = method === 'create' ? (calleeName(unit, call).split('.').at(-2) ?? '') : '';
   return isNonIdempotentSdkCall(method) && !isKeptNowhere(made) && !OAUTH_CALLEE.test(calleeName(unit, call));
 }

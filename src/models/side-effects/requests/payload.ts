@@ -9,7 +9,7 @@ import { assignedBefore } from '../../../link/values/last-write.ts';
 import type { Program } from '../../../link/values/program.ts';
 import { refKeys } from '../../../link/values/ref-keys.ts';
 
-/** The expression of such a member, anywhere in the arguments. */
+/** The value of the first member whose key satisfies `wanted`, in the arguments or the objects nested in them. */
 export function memberSent(program: Program, ref: CallRef, wanted: (key: string) => boolean): Ref | undefined {
   return ref.call.arguments
     .flatMap(({ value }) => bodiesOf(program, { ...ref, id: value }))

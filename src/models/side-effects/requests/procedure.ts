@@ -18,7 +18,7 @@ export function safeEffectByProcedureName(program: Program, ref: CallRef): 'read
   return effects.has('idempotent') ? 'idempotent' : 'read';
 }
 
-/** Without what leads them: `getBalance` of `eth_getBalance`. */
+/** The RPC procedure names in the payload, without their namespace: `getBalance` for `eth_getBalance`. */
 export function proceduresOf(program: Program, ref: CallRef): readonly string[] {
   return ref.call.arguments
     .flatMap(({ value }) => namesIn(program, { ...ref, id: value }))

@@ -16,7 +16,7 @@ import { isCostly } from './effect-names.ts';
 import { addressText } from './safe-posts.ts';
 import type { Store } from '../statements/store.ts';
 
-/** For a remote call or the construction of a client. The catalog's product decides first, then names. */
+/** The purpose of a remote call or of a new client. The role of the product in the catalog takes precedence over names. */
 export function purposeOf(program: Program, ref: CallRef, callee: OperationCallee, resource?: Store): ExposedCall['target'] {
   const { category } = callee.library;
   const address = category === 'http' ? addressText(program, ref) : '';

@@ -20,7 +20,7 @@ export function addressText(program: Program, ref: CallRef): string {
   return written.map((one) => textOf(program, one, 0)).find((text) => text !== '') ?? '';
 }
 
-/** `new URL('/search', host)` is read by what leads it. */
+/** The first argument of the request. For `new URL('/search', host)`, it is the first argument of the constructor. */
 function addressOf(program: Program, ref: CallRef): Abstract | undefined {
   const { values, calls } = ref.unit.facts;
   const [first] = ref.call.arguments;
@@ -31,7 +31,7 @@ function addressOf(program: Program, ref: CallRef): Abstract | undefined {
   return argument(program, isAddress ? { ...ref, call: made } : ref, 0);
 }
 
-/** Also what a caller puts behind the host: `${host}${path}`. */
+/** The text of a constant, template or concatenation, including the parts that a caller passes: `${host}${path}`. */
 function textOf(program: Program, value: Abstract, depth: number): string {
   if (value.is === 'constant') return String(value.value);
   if ((value.is !== 'template' && value.is !== 'computed') || exceeds(depth, 'retries.requestName')) return '';

@@ -1,4 +1,4 @@
-/** Evaluates the expressions of a function at one point after a miss. */
+/** Evaluates expressions on the assumption that a conditional write matched nothing (a miss, see miss.ts). */
 import type { BindingId, CallEvent, Value, ValueId } from '../../../extract/file-facts.ts';
 import { DUPLICATE_KEY_ERROR } from '../../../link/heuristics/lock-sections.ts';
 import { functionBody } from '../../../link/ir/enclosing.ts';
@@ -26,7 +26,7 @@ import {
   type MissValue,
 } from './miss-values.ts';
 
-/** The variables, and by name the properties, that were assigned on the path. */
+/** The values assigned on the current path. Variables are keyed by binding, and properties by name. */
 export type Assigned = ReadonlyMap<BindingId | string, MissValue>;
 
 export interface MissScope {
@@ -137,7 +137,7 @@ function evaluateChoice({ operator, test, options }: Extract<Value, { kind: 'cho
   return left === UNKNOWN || right === UNKNOWN ? UNKNOWN : UNRELATED;
 }
 
-/** `rows ?? []`. */
+/** Treats an empty literal, as in `rows ?? []`, as a result without rows. */
 function asEmptyList(value: MissValue): MissValue {
   return value.is === 'object' && value.members.size === 0 ? EMPTY : value;
 }

@@ -1,4 +1,4 @@
-/** Walks a function on the assumption that one of its calls, the claim, always misses. Gives the calls that still run. */
+/** Finds the calls of a function that still run if one call, the claim, misses: it matches no row or loses to another caller. */
 import type {
   Block,
   BranchRegion,
@@ -43,7 +43,7 @@ import {
   type MissValue,
 } from './miss-values.ts';
 
-/** What a call gives after a miss. `mayStop`: it may throw instead, on a test that could not be evaluated. */
+/** The result of a call after a miss. With `mayStop`, the call may throw instead, depending on a test that could not be evaluated. */
 export interface Miss {
   readonly value: MissValue;
   readonly mayStop?: boolean;
@@ -260,7 +260,7 @@ function walkLoop(walk: Walk, loop: LoopRegion, before: State): State | undefine
   return join(walk, [...exits, ...takeJumps(walk, firstJump, 'break', labels)]);
 }
 
-/** Around the claim, only the miss and `throw` statements lead to the catch clause: an outage is no miss. */
+/** If the `try` contains the claim, only the miss and `throw` statements lead to its catch clause. Other failures are ignored. */
 function walkTry(walk: Walk, region: TryRegion, state: State): State | undefined {
   const firstJump = walk.jumps.length;
   let end = walkBlock(walk, region.block, state);

@@ -1,4 +1,4 @@
-/** What a call gives when it misses: the catalog's fact for its library, method, options and database. */
+/** The result of a conditional write that matches nothing, looked up in the catalog by library, method, options and database. */
 import { cacheMisses, postgrestMisses, rejectedMisses, type MissFact } from '../../../catalog/index.ts';
 import { versionSatisfies } from '../../../link/bind/index.ts';
 import { RETURNS_ROW_OR_COUNT, THROWS_ON_MISS } from '../../../link/heuristics/misses.ts';
@@ -105,7 +105,7 @@ function listsColumns(program: Program, ref: CallRef, position: number): boolean
   return ref.call.arguments.length > position + Number(isPair);
 }
 
-/** Undefined if the option is unresolved. */
+/** Whether the call passes the option with a matching value. Undefined if the value is unresolved. */
 function hasOption(
   program: Program,
   ref: CallRef,
@@ -118,7 +118,7 @@ function hasOption(
   return text === '' ? undefined : new RegExp(wanted).test(text);
 }
 
-/** `db.result(sql, values, (result) => result.rowCount)` */
+/** The catalogued result, passed through the mapping callback if there is one: `db.result(sql, values, (result) => result.rowCount)`. */
 function mapped(program: Program, ref: CallRef, { gives, mapper }: MissFact): MissValue {
   const fn = mapper === undefined || ref.call.arguments.length <= mapper ? undefined : argument(program, ref, mapper);
   if (fn?.is !== 'function') return fn === undefined ? fromShape(gives) : UNKNOWN;

@@ -43,7 +43,7 @@ export function fromShape(shape: MissShape): MissValue {
   return { is: 'object', isResult: true, members: Array.isArray(shape) ? members.set('length', constant(shape.length)) : members };
 }
 
-/** The same kind of result for a refused lock, which is one row of falsy columns. */
+/** Converts a result without rows into the result of a refused lock: one row whose columns are falsy. */
 export function withOneRow(result: MissValue): MissValue {
   if (result === EMPTY) return withOneRow(fromShape({ length: 0, rowCount: 0, rows: [] }));
   if (result.is === 'constant' && result.value === 0) return constant(1);

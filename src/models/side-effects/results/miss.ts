@@ -30,8 +30,8 @@ export interface Claim {
 }
 
 /**
- * Whether the last call of `later` cannot run unless the write succeeds. `later` lists the calls that lead to it, outermost first.
- * The two paths must meet in some function. Whether the write can miss at all is a question for its `guard`.
+ * Whether the last call of `later` runs only if the write succeeds. `later` is a call path, outermost first, and must share a function
+ * with the path of the write. The write's `guard` tells whether it can miss at all.
  */
 export function missStops(program: Program, write: ReachedEffect, later: readonly CallRef[]): Stops {
   return claimStops(program, claimOf(program, write), later);

@@ -27,7 +27,7 @@ export function optionsOf(program: Program, ref: CallRef): readonly Field[] {
   return argumentsAt(ref).flatMap((value, index) => (isUnknown || index === position ? fieldsOf(program, value) : []));
 }
 
-/** Mongoose's `findByIdAndUpdate({ _id, status }, …)` does not test `status`. */
+/** Whether the method applies a filter on this column. Mongoose's `findByIdAndUpdate({ _id, status }, …)` ignores `status`. */
 export function appliesTest(callee: OperationCallee, column: string): boolean {
   const { byId } = argumentFactsOf(callee);
   return byId?.methods.includes(callee.name) !== true || column === byId.field;

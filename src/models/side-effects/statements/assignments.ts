@@ -22,7 +22,7 @@ export interface Assignment {
   readonly relative: boolean;
 }
 
-/** Empty if the columns are unresolved, or the resource has none. */
+/** The columns that a write sets, with their values. Empty if the columns are unresolved, or the resource has none. */
 export function assignmentsOf(program: Program, ref: CallRef, { sql, written }: Statement): readonly Assignment[] {
   if (sql !== undefined) return sqlAssignments(program, boundSql(program, ref) ?? { text: sql, values: [] });
   const fields = written
@@ -41,7 +41,7 @@ function constantOf(program: Program, ref: Ref | undefined): unknown {
   return value?.is === 'constant' ? value.value : undefined;
 }
 
-/** With or without a cast. A parameter inside `CASE` or a sum is not the stored value. */
+/** Matches a lone SQL parameter, with or without a cast. A parameter inside `CASE` or a sum is not the stored value. */
 const SINGLE_PARAMETER = /^(?:'?\?\d+\?'?(?:::[\w".]+)?|cast ?\(\?\d+\? as [\w".]+\))$/i;
 
 export function sqlAssignments(program: Program, bound: BoundSql): readonly Assignment[] {
@@ -86,7 +86,7 @@ export function builderSumOf(program: Program, ref: Ref, column: string): { subt
   return isSum ? { subtracts: sign === '-', amount } : undefined;
 }
 
-/** The text must name the column: `NOW() + :delay` does not depend on the stored value. */
+/** Whether a callback returns an SQL sum that names the column. `NOW() + :delay` does not depend on the stored value. */
 function returnsSumOf(ref: Ref, column: string): boolean {
   const text = ref.unit.facts.values[returnedBy(ref) ?? -1];
   const sql = withoutComments(textOf(text) ?? '');

@@ -69,7 +69,10 @@ export function memberPathKeys(): (step: MemberPath) => string {
   return ({ ref, path }) => [keyOf(ref), ...path.slice(0, 3)].join(' ');
 }
 
-/** False for `work();`, and for `try { return work(); } finally { release(); }`, which releases before the work has finished. */
+/**
+ * Whether the wrapper waits for the callback. False for `work();` and for `try { return work(); } finally { release(); }`, which
+ * releases before the work has finished.
+ */
 export function waitsForCallback({ ref }: CallbackUse): boolean {
   const { unit, call } = ref;
   const cleansUpEarly =

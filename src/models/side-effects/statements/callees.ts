@@ -21,9 +21,9 @@ export function effectCallees(program: Program, ref: CallRef): readonly Callee[]
 }
 
 /**
- * An awaited, unresolved call, by its verb: `storage.readFile(name)`, `db.update(row)`, `ledgerApi.transfer(sum)`.
- * Use it only where the context shows that a shared resource is meant, as under a lock. It never proves a call harmless.
- * With `blocking`, the code calls remote services synchronously, so the call need not be awaited.
+ * Guesses the operation of an awaited, unresolved call from its verb: `storage.readFile(name)`, `ledgerApi.transfer(sum)`. Use it only
+ * where the context implies a shared resource, as under a lock. It never proves a call harmless. With `blocking`, the code calls remote
+ * services synchronously, so the call need not be awaited.
  */
 export function operationByVerb(
   program: Program,
@@ -36,7 +36,7 @@ export function operationByVerb(
   const name = calledName(ref.unit, ref.call) ?? '';
   const request = remoteByName(ref, callee);
   const isRequest = request !== undefined && request.library !== unseenStore;
-  // A peer may keep only one of what it is asked to create.
+  // A `create` request is skipped, since the remote service may deduplicate it.
   if (isRequest && request.operation.is === 'remote-call' && request.operation.effect === 'write') {
     return CREATE_PREFIX.test(name) ? undefined : { ...request, operation: { ...request.operation, effect: 'by-name' } };
   }
@@ -51,7 +51,7 @@ function effectByVerb(ref: CallRef, name: string, reads: readonly Access[]): Pla
   return ADDING_METHOD.test(name) && isRepository(ref, reads) ? 'write' : undefined;
 }
 
-/** By its name, or because one of the earlier reads was a lookup in it. */
+/** Whether the receiver is a repository: it is named like one, or one of `reads` is a lookup on it. */
 function isRepository(ref: CallRef, reads: readonly Access[]): boolean {
   const receiver = receiverName(ref);
   if (receiver === undefined) return false;

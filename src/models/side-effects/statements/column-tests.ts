@@ -15,7 +15,7 @@ import { normaliseColumnName } from './statement.ts';
 type Relation = 'equal' | 'different' | 'below' | 'above';
 
 export interface ColumnTest {
-  /** Normalised. */
+  /** The column name after `normaliseColumnName`. */
   readonly column: string;
   readonly relation: Relation;
   readonly operand: Ref | undefined;

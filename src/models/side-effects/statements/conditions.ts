@@ -19,7 +19,7 @@ import { tableKey } from './table.ts';
 
 const BY_STRENGTH = ['version', 'condition', 'unknown'] as const;
 
-/** The protection that follows from the write alone. */
+/** The guard that the write's own condition provides, without regard to other writes. */
 export function guardOfCondition(program: Program, access: Access, ignoredColumn?: string): WriteGuard {
   const all = columnTestsOf(program, access);
   // `SET bucket = $1 WHERE bucket >= $1 AND bucket < $2` leaves the row in its range, so the upper bound is no token.

@@ -28,7 +28,7 @@ export function earlierReadOf(program: Program, write: Access): EarlierRead {
   return found.find((one) => typeof one === 'object') ?? (found.includes('unknown') ? 'unknown' : 'none');
 }
 
-/** Without known columns: every argument but a leading key or address. */
+/** The values that the write stores. Without SQL or known columns, these are all arguments except a leading key or URL. */
 function writtenValues({ ref, assignments, statement }: Access): readonly Ref[] {
   if (assignments.length > 0 || statement.sql !== undefined) return assignments.flatMap(({ values }) => values);
   const { unit, call, frame } = ref;
@@ -89,7 +89,7 @@ function readsAt(program: Program, ref: CallRef, blocking = false): readonly Acc
     .filter(({ operation }) => operation === 'read');
 }
 
-/** Unresolved calls share a resource if they have the same receiver, or the same noun: `getBalance`, `setBalance`. */
+/** Whether the read and the write may access the same resource. Unresolved calls match by receiver or noun: `getBalance`, `setBalance`. */
 export function sharesResource(read: Access, write: Access): boolean {
   const [from, to] = [read.resource.key, write.resource.key];
   // Copying from one URL or object to another writes nothing back.
@@ -101,7 +101,7 @@ export function sharesResource(read: Access, write: Access): boolean {
   return write.ref.call.arguments.length === 0 || subject(read) === subject(write);
 }
 
-/** The call of a result. For `order` in `findOrder(id, (error, order) => …)`, that call and the remote calls behind it. */
+/** The calls that produce a value. For `order` in `findOrder(id, (error, order) => …)`, that call and the remote calls that it reaches. */
 export function callsProducing(program: Program, value: Value, ref: Ref): readonly CallRef[] {
   if (value.kind !== 'parameter') return [producingCall(value, ref) ?? []].flat();
   const { unit } = ref;
@@ -131,7 +131,7 @@ function* resultSources(program: Program, ref: CallRef): Iterable<Ref> {
   }
 }
 
-/** The argument or, for a callback as in `rows.map((row) => …)`, the receiver of the method. */
+/** The source of a parameter's value: its argument, or the receiver `rows` for a callback as in `rows.map((row) => …)`. */
 export function parameterSources(ref: Ref, fn: FunctionId, index: number): readonly Ref[] {
   const argument = frameOf(ref.frame, ref.unit, fn)?.arguments[index];
   if (argument !== undefined && !argument.spread) return [argument.ref];

@@ -21,7 +21,7 @@ import { comparedIn, conditionFields, normaliseColumnName, type Named } from './
 export type Operand = Ref | string;
 
 export interface Comparison extends Pick<Named, 'anyValue' | 'optional' | 'negated'> {
-  /** Normalised. */
+  /** The column name after `normaliseColumnName`. */
   readonly column: string;
   /** `=` includes `IN` and `IS NULL`, and `!=` their opposites. */
   readonly operator: '=' | '!=' | '<' | '<=' | '>' | '>=' | 'unknown';
@@ -38,7 +38,7 @@ export interface FilterTest extends Pick<Comparison, 'column' | 'operator' | 'op
   readonly role: 'required' | 'alternative' | 'snapshot' | 'unknown';
 }
 
-/** The tests that could be resolved. A missing column does not prove that the statement leaves it untested. */
+/** The resolved tests of the statement's filter. The statement may also test columns that are missing from the result. */
 export function filterOf(program: Program, access: Access, text?: BoundSql): readonly FilterTest[] {
   const alternatives = disjunctionsOf(program, access).flat(2);
   const { sql = '', item } = access.statement;

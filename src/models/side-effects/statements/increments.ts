@@ -12,7 +12,7 @@ import type { Access } from './operation.ts';
 
 export interface Increment {
   readonly column: string;
-  /** An amount that is not visibly negative counts as positive. */
+  /** Whether the write lowers the column. An amount of unknown sign is assumed to be positive. */
   readonly isDecrease: boolean;
 }
 

@@ -19,11 +19,11 @@ export interface ItemRequest {
   readonly action: string;
   /** Its index, if it is part of a transaction. */
   readonly position?: number;
-  /** Only a put that asks for an item that is not there inserts. */
+  /** A put counts as 'insert' only if its condition tests that the item is absent. */
   readonly verb: Verb;
-  /** Its name, else what that is called in the code. */
+  /** The name of the table or, if that is unresolved, of the variable or property that holds it. */
   readonly table: string;
-  /** The text of the keys: in a table for everything it says what the item is, `LOCK#*`. */
+  /** The patterns of the first two key or item fields. In a single-table design they show the kind of item: `LOCK#*`. */
   readonly keys: string;
   /** The fields that select the item. Empty for a put and a query. */
   readonly key: readonly Named[];
@@ -33,7 +33,7 @@ export interface ItemRequest {
   readonly conditionText: string;
   readonly condition: readonly Named[];
   readonly written: readonly Named[];
-  /** Fields of which the condition asks that they be less than something. */
+  /** The fields that the condition tests with `<` or `<=`, as in an expiry check. */
   readonly aged: readonly string[];
 }
 
@@ -93,7 +93,7 @@ function mayHaveCondition({ program, items, fields }: Request): boolean {
   return given !== undefined && program.evaluate(given.ref).is !== 'undefined';
 }
 
-/** The command that is sent, or the method that takes its place. */
+/** The call that receives the request object: the constructor in `send(new PutCommand(…))`, or else the call itself. */
 function sentBy(program: Program, ref: CallRef, { operation }: OperationCallee): CallRef | undefined {
   const effect = operation.is === 'remote-call' ? operation.effect : undefined;
   if (typeof effect !== 'object' || !('command' in effect)) return ref;
@@ -129,7 +129,7 @@ function membersOf(request: Request, name: string): readonly Field[] {
   return object === undefined ? [] : fieldsOf(request.program, object).map(({ key, ref }) => ({ key, ref: untyped(request, ref) }));
 }
 
-/** With the names that `#name` stands for. */
+/** The text of one expression of the request, with each `#name` placeholder replaced by its attribute name. */
 function textOf(request: Request, name: string): string {
   const { program, items, fields } = request;
   const read = (field: Field | undefined) => field && sqlText(program.evaluate(field.ref));
@@ -143,7 +143,7 @@ function namesIn(text: string, pattern: RegExp): readonly string[] {
   return [...text.matchAll(pattern)].flatMap(([, name]) => name ?? []);
 }
 
-/** `fence < :token`. */
+/** The operator and value with which the condition tests a field, as in `fence < :token`. */
 function tested(request: Request, condition: string, name: string): Named {
   const comparison = comparisonsIn(condition).find(({ column }) => column === name);
   if (comparison === undefined && condition.includes(`${request.items.present}(${name})`)) return { name, anyValue: true };
@@ -151,7 +151,7 @@ function tested(request: Request, condition: string, name: string): Named {
   return { name, operator: comparison?.operator, ...(value && { value }) };
 }
 
-/** `SET holder = :me REMOVE lockedUntil`. */
+/** The fields that an update expression writes, as in `SET holder = :me REMOVE lockedUntil`. */
 function updated(request: Request, text: string): readonly Named[] {
   const values = membersOf(request, request.items.values);
   const field = (name: string, placeholder: string): Named => {

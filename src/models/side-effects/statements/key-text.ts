@@ -45,7 +45,10 @@ export function isMemberPart({ exact }: KeyText, name: string): boolean {
 const written = (text: string): KeyText => ({ exact: text, pattern: text, words: text });
 const open = (name: string, words = ''): KeyText => ({ exact: `\0${name}\0`, pattern: '*', words });
 
-/** What a function makes of its arguments in a way that is not read is the same only where they are. */
+/**
+ * A placeholder for an unresolved expression. It includes the enclosing function's arguments, so different arguments give different
+ * keys.
+ */
 function unread(program: Program, { unit, id, frame }: Ref, depth: number): KeyText {
   const [start = 0, end = 0] = frame?.unit === unit ? (unit.facts.functions[frame.function]?.span ?? []) : [];
   const at = unit.facts.values[id]?.span[0] ?? -1;
@@ -89,7 +92,7 @@ function read(program: Program, ref: Ref, value: Value, depth: number): KeyText 
   }
 }
 
-/** `(count - 1) % 1024`, `shard + 1`: it is worked out, and its figures are no part of the text. */
+/** Whether the expression is arithmetic rather than string concatenation: `(count - 1) % 1024`, `shard + 1`. */
 function isSum({ unit }: Ref, { operator, left, right }: Extract<Value, { kind: 'binary' }>): boolean {
   const [from, added] = [left, right].map((id) => unit.facts.values[id]);
   return operator !== '+' || (added?.kind === 'constant' && typeof added.value === 'number' && textOf(from) === undefined);
@@ -100,7 +103,7 @@ function constantAt(program: Program, ref: Ref): KeyText | undefined {
   return value.is === 'constant' ? written(String(value.value)) : undefined;
 }
 
-/** What has a value of its own wherever it is read, and is the same all the same. */
+/** A placeholder for a member, variable, import, global or `this`, which is equal for all reads of it. */
 function named(value: Value, into: (id: ValueId) => KeyText): KeyText | undefined {
   switch (value.kind) {
     case 'member':
@@ -117,7 +120,7 @@ function named(value: Value, into: (id: ValueId) => KeyText): KeyText | undefine
   }
 }
 
-/** What stands behind it: the argument of a parameter, the property of an object that is handed over, the one key of a list. */
+/** Follows a value one step back: to the argument of a parameter, the value of a property, or the only element of an array. */
 function givenFor(ref: Ref, depth: number): Ref | undefined {
   const value = depth > limits.locks.keyText ? undefined : ref.unit.facts.values[ref.id];
   switch (value?.kind) {
@@ -154,7 +157,7 @@ function propertyOf(object: Ref, name: string | ValueId, depth: number): Ref | u
   return member?.kind === 'property' ? { ...object, id: member.value } : undefined;
 }
 
-/** `keyOf(id)`, `['lock', id].join(':')`. */
+/** The key that a call returns: `keyOf(id)`, `['lock', id].join(':')`. */
 function made(program: Program, ref: CallRef, depth: number): KeyText {
   const { unit, call, frame } = ref;
   const into = (id: ValueId) => keyText(program, { unit, id, frame }, depth);
@@ -170,7 +173,7 @@ function made(program: Program, ref: CallRef, depth: number): KeyText {
   return open(`${name}(${parts.map(({ exact }) => exact).join()})`, `${name} ${joined(given).words}`);
 }
 
-/** What the one own function gives that has one `return`. */
+/** The returned expression, if the call resolves to a single project function with a single `return`. */
 function answerOf(program: Program, ref: CallRef): Ref | undefined {
   const [callee, ...others] = callees(program, ref);
   if (callee?.is !== 'function' || others.length > 0) return undefined;

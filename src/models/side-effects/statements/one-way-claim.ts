@@ -33,7 +33,7 @@ export function isOneWayClaim(program: Program, ref: CallRef): boolean {
   return program.files !== undefined && mayBeOneWayClaim(program, ref);
 }
 
-/** The same for the files that are analysed. With only one, it can withhold a finding but proves nothing. */
+/** Like `isOneWayClaim`, but also works when a single file is analysed. The result can then suppress a finding, but is no proof. */
 export const mayBeOneWayClaim = defineQuery(
   (program: Program, ref: CallRef): boolean => {
     const claim = claimAt(program, ref);

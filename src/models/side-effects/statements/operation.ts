@@ -40,7 +40,7 @@ export interface Access {
 type Parsed = Omit<Access, 'operation' | 'repeated'>;
 type Classified = readonly [SideEffectOperation, PlainEffect];
 
-/** With `part`, it describes that one request of the call's transaction. */
+/** Classifies a remote call. With `part`, the result describes only that request of a DynamoDB transaction. */
 export function accessOf(program: Program, ref: CallRef, callee: OperationCallee, part?: ItemRequest): Access {
   const statement = statementOf(program, ref, callee, part);
   const catalogued = part === undefined ? cataloguedEffect(program, ref, callee, statement) : effectOfPart(part);

@@ -44,7 +44,7 @@ function boundSelector(program: Program, access: Access, { name, text }: Named):
   return typeof value === 'object' ? { name, value } : undefined;
 }
 
-/** `userId_day: { userId, day }`. */
+/** Splits a compound key such as `userId_day: { userId, day }` into its fields. */
 function compoundParts(program: Program, selector: Named): readonly Named[] {
   const fields = selector.value === undefined ? [] : fieldsOf(program, selector.value);
   return fields.length === 0 ? [selector] : fields.map(({ key, ref }) => ({ name: key, value: ref }));
@@ -75,7 +75,7 @@ export function tableNameOf({ ref, resource }: Access): string | undefined {
   return resource.table ?? receiverName(ref);
 }
 
-/** SQL may say `gift_cards` for the model `GiftCard`. */
+/** Whether `name` refers to the accessed table, in any spelling: `gift_cards` matches the model `GiftCard`. */
 export function namesTableOf(name: string | undefined, access: Access): boolean {
   const [a, b] = [name, tableNameOf(access)].map((one) => one && tableKey(one));
   return a !== undefined && a === b;

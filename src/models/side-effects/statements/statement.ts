@@ -64,11 +64,11 @@ export interface Named {
   /** The SQL fragment that contains the test: `where('version = :seen', …)`. */
   readonly text?: string;
   readonly unset?: true;
-  /** Written to a new row alone: what is there stays as it is. */
+  /** The field is written only on insert, as under `$setOnInsert`. An existing row keeps its value. */
   readonly onInsert?: true;
-  /** Under `$inc` or the like. */
+  /** The value is added to the stored one, as under `$inc`. */
   readonly added?: true;
-  /** Under `$addToSet` or the like. */
+  /** The value is merged with the stored one, as under `$addToSet`. */
   readonly merged?: true;
 }
 
@@ -109,7 +109,7 @@ export function statementOf(
   };
 }
 
-/** Which argument says what is set; the one before it says where. */
+/** The position of the argument with the new values. The argument before it, if any, is the filter. */
 function updateAt({ operation, name }: OperationCallee): number | undefined {
   if (REPLACE_METHOD.test(name)) return 1;
   return operation.is === 'remote-call' && typeof operation.effect === 'object' && 'update' in operation.effect
@@ -117,7 +117,7 @@ function updateAt({ operation, name }: OperationCallee): number | undefined {
     : undefined;
 }
 
-/** By its text, its method, or the one that a builder was told before: `db.insertInto('rows').values(row).execute()`. */
+/** The verb of the SQL text, the method, or an earlier builder call as in `db.insertInto('rows').values(row).execute()`. */
 function verbOf(program: Program, ref: CallRef, callee: OperationCallee, sql: string | undefined): Verb {
   if (sql !== undefined) return DELETE_OR_TRUNCATE.test(sql) ? 'delete' : INSERT_KEYWORD.test(sql) ? 'insert' : 'other';
   const name = callee.name.startsWith('execute') ? builtAs(program, ref) : callee.name;
@@ -141,7 +141,7 @@ function filteredIncrement(program: Program, ref: CallRef, { name }: OperationCa
   return { condition: conditionFields(program, filter), written: [{ name: String(columnName.value), value: amount, added: true }] };
 }
 
-/** What is deleted is asked for and not set. */
+/** A delete writes no fields, so all fields in its arguments belong to the condition. */
 function erased(program: Program, ref: CallRef, callee: OperationCallee): Parts {
   const { condition, written } = ownArguments(program, ref, callee);
   return { condition: [...condition, ...written], written: [] };

@@ -54,7 +54,7 @@ export function mayBeSameStore(a: Store, b: Store): boolean {
   return a.library === b.library && (a.table === undefined || b.table === undefined || hasSameTable(a, b));
 }
 
-/** Also true if neither has a table. */
+/** Whether the normalised table names are equal, or both are missing. */
 export function hasSameTable(a: Store, b: Store): boolean {
   return tableKey(a.table ?? '') === tableKey(b.table ?? '');
 }

@@ -20,7 +20,7 @@ import type { Statement } from './statement.ts';
 /** The catalog's kinds of value that belong to one table. */
 const TABLE_KINDS = new Set(['model', 'collection', 'repository', 'document', 'table']);
 
-/** Undefined if it is unresolved. Compare two names by `tableKey`. */
+/** The name of the table that a call accesses, or undefined if it is unresolved. Compare two names by `tableKey`. */
 export function tableOf(program: Program, ref: CallRef, callee: OperationCallee, { sql, item, chain }: Statement): string | undefined {
   const stated = sql === undefined ? item?.table : (firstTable(sql) ?? interpolatedTable(program, ref));
   if (stated !== undefined) return stated;
@@ -34,7 +34,7 @@ export function tableOf(program: Program, ref: CallRef, callee: OperationCallee,
   );
 }
 
-/** Equal for `public.gift_cards`, `giftCards` and the model `GiftCard`. */
+/** Normalises a table name, so that `public.gift_cards`, `giftCards` and the model `GiftCard` are equal. */
 export function tableKey(name: string): string {
   if (name.includes(':')) return name;
   return schemaName(name)
@@ -86,7 +86,7 @@ function tableOfClass(program: Program, model: ModelClass): string | undefined {
   return declared[0] ?? model.unit.facts.classes[model.class]?.name;
 }
 
-/** A class, or the name of a schema object, by which Drizzle's `db.query.cards` knows it too: `cards`, `schema.cards`. */
+/** The table of a model class or schema object. The latter is named by its variable, as in Drizzle's `db.query.cards`. */
 function tableOfDefinition(program: Program, ref: Ref): string | undefined {
   const value = program.evaluate(ref);
   if (value.is === 'class') return tableOfClass(program, value);
@@ -101,7 +101,7 @@ function tableOfDefinition(program: Program, ref: Ref): string | undefined {
   return call?.function === 0 && /table$/i.test(callName(unit, call)) ? variableNamesOf(unit, id)[0] : undefined;
 }
 
-/** `prisma.job`, `model('Job', schema)`, `getRepository(Job)`, `collection('jobs')`. Without a name, the place of that call. */
+/** The table in `prisma.job`, `model('Job', schema)` or `collection('jobs')`. An unresolved name is replaced by the call's location. */
 function tableOfReceiver(program: Program, ref: CallRef, receivers: readonly LibraryValue[]): string | undefined {
   for (const [index, { kind, creation, from }] of receivers.entries()) {
     // `Job.scope('open')` is still the model `Job`.
@@ -121,7 +121,7 @@ function tableOfReceiver(program: Program, ref: CallRef, receivers: readonly Lib
   return undefined;
 }
 
-/** The name may follow that of a tenant: `${tenant}.orders`. */
+/** The table name in an argument, without a prefix such as the tenant in `${tenant}.orders`. */
 function nameGiven(program: Program, ref: Ref): string | undefined {
   const name = stringOf(program, ref)?.split('.').at(-1) ?? tableOfDefinition(program, ref);
   return name ?? /^\*[._:-](\w+)$/.exec(keyText(program, ref).pattern)?.[1];

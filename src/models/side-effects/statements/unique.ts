@@ -47,7 +47,7 @@ export function skipsDuplicates(program: Program, ref: CallRef, { chain, sql = '
     });
 }
 
-/** `.with('added', (query) => query.insertInto(…).onConflict(…).returning('id'))`: what follows is done for rows that were not there. */
+/** Whether a common table expression handles conflicts: `.with('added', (query) => query.insertInto(…).onConflict(…))`. */
 function addsOnlyNew(unit: FileUnit, one: CallEvent): boolean {
   return (
     methodOf(unit, one) === 'with' &&
@@ -61,19 +61,16 @@ function addsOnlyNew(unit: FileUnit, one: CallEvent): boolean {
   );
 }
 
-// ------------------------------------------------------------------------------------------------ who expects a duplicate
+// ------------------------------------------------------------------------------------------------ handlers of duplicate errors
 
-/**
- * Whoever hears of its failure knows the store's error for a key that is there already; an insert may stand in the callback of a
- * transaction.
- */
+/** Whether an error handler mentions a duplicate key error. Handlers of the enclosing call, such as a transaction, count too. */
 function expectsDuplicates({ unit, call }: CallRef): boolean {
   return [call, ...enclosingCallbackCalls(unit, call, 0).slice(0, 1)]
     .flatMap((one) => handlersOf(unit, one))
     .some((span) => namesDuplicate(unit, span));
 }
 
-/** The catch around it, its callback, and what is chained to it by `.catch`. */
+/** The error handlers of a call: enclosing catch clauses, chained `.catch` calls and its completion callback. */
 function handlersOf(unit: FileUnit, call: CallEvent): readonly Span[] {
   const caught = enclosing(unit, call).flatMap(({ region, block }) =>
     region.kind === 'try' && block === region.block && region.catch !== undefined ? [region.catch.span] : [],
@@ -120,7 +117,7 @@ function testsForDuplicate(unit: FileUnit, use: Use): boolean {
 
 // ------------------------------------------------------------------------------------------------ unique indexes of a schema
 
-/** The model's schema, made with `unique: true` or given a unique index. */
+/** Whether the model's schema has a unique index, or a field other than the id with `unique: true`. */
 function hasUniqueIndex(program: Program, on: LibraryValue | undefined): boolean {
   const schema = schemaOf(program, on);
   if (schema === undefined) return false;
@@ -183,7 +180,7 @@ function isOn(program: Program, ref: CallRef, schema: CallRef): boolean {
   );
 }
 
-/** `model('Name', schema)` of the model that the call is made on, or that the document was made with. */
+/** The call that creates `schema` in `model('Name', schema)`, for a model or one of its documents. */
 function schemaOf(program: Program, on: LibraryValue | undefined): CallRef | undefined {
   for (let at = on; at !== undefined; at = at.from) {
     const made = at.creation === undefined ? undefined : argumentRef(at.creation, 1);
