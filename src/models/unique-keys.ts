@@ -27,7 +27,7 @@ export function meetsUniqueKey(program: Program, ref: CallRef, table: string | u
   return uniqueKeyValues(program, ref, table).length > 0;
 }
 
-/** For each such key, the values that the insert gives it, apart from SQL literals. */
+/** For each unique key that would reject a repeat of the insert, the inserted values of its columns. SQL literals are left out. */
 export function uniqueKeyValues(program: Program, ref: CallRef, table: string | undefined): readonly (readonly Ref[])[] {
   const sql = boundSql(program, ref);
   const row = sql === undefined ? rowOfBuilder(program, ref) : rowOfSql(sql);
@@ -61,7 +61,7 @@ function rowOfBuilder(program: Program, { unit, call, frame }: CallRef): Row {
   return new Map(fields.map(({ key, ref }) => [schemaName(key), ref]));
 }
 
-/** Nulls never collide, and neither do random values or clock readings. */
+/** Whether a second run would insert a conflicting value. False for a value that may be null, random or read from the clock. */
 function isRepeatable(program: Program, start: Ref): boolean {
   if (possibleValuesOf(program.evaluate(start)).some(isNullish)) return false;
   return !flowsFromRef(start, {

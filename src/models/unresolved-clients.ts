@@ -1,4 +1,4 @@
-/** Generated and uncatalogued clients, whose arguments or names show that they leave the process. */
+/** Recognises remote calls on generated and uncatalogued clients, by their arguments or names. */
 import { isBuiltin } from 'node:module';
 import { localPackages, processPackages } from '../catalog/index.ts';
 import type { LibraryFacts, Operation } from '../catalog/schema.ts';
@@ -42,13 +42,16 @@ import { lineage } from '../link/values/inheritance.ts';
 import type { Program } from '../link/values/program.ts';
 import { calledName, namesInChain } from '../link/values/words.ts';
 
-/** What a method sends, `request(…)` of a client of the program's own. */
+/** Finds the remote operation that a method of a project class performs, such as `request(…)` of a custom client. */
 type Sends = (fn: FunctionValue) => OperationCallee | undefined;
 
-/** `users.findAll()` after `const users = new UsersApi(configuration, url, axios)`. */
+/**
+ * The remote operation of an unresolved client's method, inferred from the arguments that created the client: `users.findAll()` after
+ * `const users = new UsersApi(configuration, url, axios)`.
+ */
 export function sentByUnresolvedClient(program: Program, ref: CallRef, sends: Sends): OperationCallee | undefined {
   const { unit, call, frame } = ref;
-  // What is taken as it comes, without being awaited, was there already: `const token = tokens.sign(id)`.
+  // A result that is used without `await` is assumed to be computed locally: `const token = tokens.sign(id)`.
   if (
     call.construct ||
     call.used === 'kept' ||
@@ -74,7 +77,7 @@ function madeWith(program: Program, made: CallRef, sends: Sends): OperationCalle
   return byItsConfiguration(program, made);
 }
 
-/** `{ client: axios }` as much as `axios`. */
+/** The value of an argument and, for an object literal such as `{ client: axios }`, the values of its properties. */
 function withMembers(program: Program, { unit, frame }: CallRef, id: ValueId): readonly Abstract[] {
   const written = unit.facts.values[id];
   const members = written?.kind === 'object' ? written.members.flatMap((member) => (member.kind === 'property' ? member.value : [])) : [];
@@ -123,7 +126,7 @@ const adapter: LibraryFacts = {
   kinds: {},
 };
 
-/** `email.sendEmail(message)` of an adapter that is chosen elsewhere: nobody sends a mail without asking another machine. */
+/** Presumes a remote write for an unresolved call that is named like sending mail: `email.sendEmail(message)`. */
 export function sentByMailAdapter({ unit, call }: CallRef, called: readonly Callee[]): OperationCallee | undefined {
   const name = calledName(unit, call) ?? '';
   if (!SEND_MAIL_METHOD.test(name)) return undefined;
@@ -138,7 +141,7 @@ export function sentByMailAdapter({ unit, call }: CallRef, called: readonly Call
 
 // ------------------------------------------------------------------------------------------------ by address and key
 
-/** `new LedgerClient({ baseUrl, apiKey })` of a package. */
+/** Presumes that an imported class is a remote client if it gets connection options: `new LedgerClient({ baseUrl, apiKey })`. */
 function byItsConfiguration(program: Program, { unit, call, frame }: CallRef): OperationCallee | undefined {
   const name = valueName(unit, call.callee);
   const from = specifierOf(unit, call.callee);
@@ -176,7 +179,7 @@ function specifierOf({ facts }: FileUnit, id: ValueId): string | undefined {
 
 const described = new Map<string, LibraryFacts>();
 
-/** A package that the catalog does not know. */
+/** A placeholder catalog entry for an uncatalogued package. */
 export function undescribed(module: string): LibraryFacts {
   let known = described.get(module);
   if (known === undefined)

@@ -1,4 +1,4 @@
-/** The functions and types that other concepts may import. */
+/** The functions and types of the deadline analysis that other folders may import. */
 export { adoptedClients, adoptedValue, adoptsClient } from './clients/adoption.ts';
 export { configuredOutcome, perCallOutcome } from './clients/call-outcome.ts';
 export { opensConnection, usesOfClient } from './clients/uses.ts';

@@ -25,7 +25,10 @@ import { hasStableKey, isIdempotent, possibleWrites } from './request-effects.ts
 import { traitsOf } from './request-traits.ts';
 import { callbackResponses } from './streamed-responses.ts';
 
-/** The precondition that a request violates if it may write. It violates none if it is idempotent or keyed, and nothing compensates it. */
+/**
+ * The precondition that a timeout on a possible write violates. A write is safe if it is idempotent or has a stable idempotency key, unless
+ * its failure may trigger a compensating write.
+ */
 export function violatedByWrite(program: Program, ref: CallRef): Precondition | undefined {
   const callee = libraryCalleeOf(program, ref) ?? operationsByCallers(program, ref)[0];
   if (callee?.operation.is !== 'remote-call') return undefined;
@@ -134,7 +137,7 @@ function sendsEachItem({ unit, call }: CallRef, { over, test }: LoopRegion): boo
   ).found;
 }
 
-/** `response.data.server.id`, `const { orderId } = await response.json()`; also in a caller that the response is returned to. */
+/** Whether the code reads an id from the response, as in `response.data.server.id`. Returns are followed to callers in the same file. */
 function readsId(program: Program, { unit, call }: CallRef): boolean {
   return flowsTo(program, unit, [call.result, ...callbackResponses(unit, call)], {
     edges: ['same', 'object', 'element'],

@@ -5,7 +5,7 @@ import type { ClientUse } from '../clients/uses.ts';
 import { isCreatedForWorkers } from '../clients/worker-connections.ts';
 import type { Client } from '../model/client.ts';
 
-/** Returning only `fix` withholds the automatic edit. `DeadlineSite.blocking` explains the tags. */
+/** The remedy and the `DeadlineSite.blocking` tag for a client. A remedy that is reduced to its `fix` text offers no automatic edit. */
 export function adjustForBlockingCommands(
   program: Program,
   client: Client,

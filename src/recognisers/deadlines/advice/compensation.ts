@@ -24,13 +24,16 @@ export function mayBeCompensated(program: Program, request: CallRef): boolean {
   return false;
 }
 
-/** An unresolved handler, or an awaited call in one that is unresolved, may write. Sending the request again is no other write. */
+/**
+ * Whether the failure handling may perform a write other than resending the request. Unresolved handlers and unresolved awaited calls in a
+ * handler are assumed to write.
+ */
 function reactsWithWrite(program: Program, { steps, handlers, isComplete }: FailureFlow, request: CallRef): boolean {
   if (!isComplete && handlers.length > 0) return true;
   const reactions = steps.flatMap(({ unit, frame, node, isReaction, isFollowed }) =>
     isReaction && !isFollowed && node.kind === 'call' ? [{ unit, frame, call: node }] : [],
   );
-  // Only its name shows that an unresolved `wallet.refund(id)` writes, if it is not awaited.
+  // An unresolved call that is not awaited, such as `wallet.refund(id)`, can be recognised as a write only by its name.
   if (reactions.some(({ unit, call }) => COMPENSATING_CALL.test(callName(unit, call)))) return true;
   const { effects, complete } = sideEffectsOfCalls(program, reactions);
   return !complete || effects.some(({ effect }) => effect.operation !== 'read' && effect.ref.call !== request.call);

@@ -29,7 +29,7 @@ export function isProvenEdit(program: Program, facts: DeadlineFacts, ref: CallRe
 function catalogName({ library, operation, name, on }: OperationCallee): string {
   if (on === undefined) return name;
   const members = library.kinds[on.kind]?.members ?? {};
-  // A member such as `Redis.Redis` only leads to a kind.
+  // A member such as `Redis.Redis` is a reference to a catalog kind, not an operation.
   const member = members[name];
   if (member !== undefined && !('kind' in member)) return `${on.kind}.${name}`;
   const callsKindItself = [true, false].some((construct) => invocationOperations(library, on.kind, construct).includes(operation));

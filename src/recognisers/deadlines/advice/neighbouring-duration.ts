@@ -8,14 +8,17 @@ import type { Program } from '../../../link/values/program.ts';
 import { namesInExpression } from '../../../link/values/words.ts';
 import { SHORTEST_PLAUSIBLE_MS, withWrittenDuration } from './written-duration.ts';
 
-/** These say nothing about how long the call takes. */
+/** Warnings about error handling. A call with one of these can still use an ordinary duration. */
 const ERROR_WARNINGS: readonly string[] = [
   preconditionWarnings['handled-error'],
   preconditionWarnings['no-stored-promise'],
   preconditionWarnings['no-error-filter'],
 ];
 
-/** The longest of those timeouts counts. A call that needs a duration of its own neither takes nor gives one. */
+/**
+ * Advises each call without a timeout to use the longest one that the file sets for the same peer. Calls that need their own duration, such
+ * as uploads and payments, are left out of the comparison.
+ */
 export function withNeighbouringDurations(
   program: Program,
   unit: FileUnit,
@@ -37,14 +40,14 @@ export function withNeighbouringDurations(
   for (const [call, site] of longest.size === 0 ? [] : missing) {
     const ms = longest.get(peerOf(program, unit, call));
     if (ms === undefined) continue;
-    // `edit` names no duration, so it still holds.
+    // `edit` contains no duration, so it stays valid.
     const { edit } = site.remedy;
     advised.set(call, { ...site, remedy: { ...withWrittenDuration(site.remedy, { option: 'timeout', ms }), ...(edit && { edit }) } });
   }
   return advised;
 }
 
-/** A host that is written out, or the name of a base URL that is no parameter: `${STOCK_URL}/items`. */
+/** Identifies the peer by its literal host, or by the name of the base URL in `${STOCK_URL}/items` unless that is a parameter. */
 function peerOf(program: Program, unit: FileUnit, call: CallEvent): string | undefined {
   // An `x` stands for an unresolved part.
   const host = /^https?:\/\/([\w-]+(?:[.:][\w-]+)+)(?:[/?]|$)/.exec(addressText(program, { unit, call }))?.[1];

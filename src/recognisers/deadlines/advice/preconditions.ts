@@ -30,7 +30,7 @@ import { misspeltDuration, withWrittenDuration } from './written-duration.ts';
 /** These depend on the deployment or the traffic, so source code never proves them. */
 const UNPROVABLE: ReadonlySet<Precondition> = new Set(['no-pooler', 'no-idle-transaction', 'no-idle-connection', 'small-payloads']);
 
-/** The cautions of the advice: what a timeout could cut and, unless `advice-only`, what its error could do. */
+/** Warns of healthy traffic that the advised timeout could interrupt and, unless `advice-only`, of harm that its error could cause. */
 export function warningAt(program: Program, facts: DeadlineFacts, ref: CallRef, scope?: 'advice-only'): string | undefined {
   return joined(trafficWarning(program, facts, ref, scope), scope === undefined ? errorWarning(program, ref) : undefined);
 }
@@ -45,8 +45,8 @@ function errorWarning(program: Program, ref: CallRef, judged: FileUnit = ref.uni
 }
 
 /**
- * The warnings for the preconditions that can never be proved, or else, unless `advice-only`, for the first that is violated.
- * `judged` is the file of the site, which for a client from a factory is the caller's.
+ * Warns of healthy traffic that a timeout could interrupt. Unprovable preconditions come first. Otherwise the first violated one is used, a
+ * check that `advice-only` skips. `judged` is the file being checked, which for a client from a factory is the caller's file.
  */
 function trafficWarning(
   program: Program,
@@ -96,7 +96,7 @@ function callsAt(program: Program, ref: CallRef, judged: FileUnit): readonly Cal
   return [ref, ...remoteUses(program, ref, judged).map((use) => use.ref)];
 }
 
-/** Adds to a remedy what makes an ordinary timeout unsuitable here. */
+/** Adds warnings to a remedy, keeps the duration of a misspelt option, and marks calls for which the user must choose the duration. */
 export function withWarning(
   program: Program,
   facts: DeadlineFacts,
@@ -111,7 +111,7 @@ export function withWarning(
   const remedy = withWrittenDuration({ ...advised, ...(special && { special }) }, misspeltDuration(program, facts, ref));
   const isKeylessPayment = special === 'keyless-payment' && remedy.written === undefined;
   const ms = advisedMs(remedy.fix);
-  // Advising the limit that the finding complains of would shorten no hang.
+  // Advising the same duration as the existing limit would not shorten a hang.
   const repeatsLimit = ms >= SLOW_MS && deadline.says?.includes(`after ${ms / 1000} s`) === true;
   const isGuess = isKeylessPayment || (remedy.written === undefined && (repeatsLimit || (special !== undefined && ms < SLOW_MS)));
   const planned = isGuess
@@ -138,7 +138,10 @@ export function editOnlyWarning(program: Program, facts: DeadlineFacts, ref: Cal
   return warningForOtherFiles(program, facts, ref) ?? (hazard && preconditionWarnings[hazard]);
 }
 
-/** An HTTP or SDK client with no known request, or one that is given to a package or leaves the only file that is analysed. */
+/**
+ * Whether a client may send requests that the analysis misses: it has no known use, is passed to an uncatalogued package, or escapes the
+ * only analysed file. Applies only to advice with the `known-requests` precondition.
+ */
 function hasUnresolvedRequests(program: Program, facts: DeadlineFacts, ref: CallRef): boolean {
   const callee = libraryCalleeOf(program, ref);
   if (callee === undefined || callee.operation.is === 'remote-call') return false;
@@ -147,7 +150,10 @@ function hasUnresolvedRequests(program: Program, facts: DeadlineFacts, ref: Call
   return program.files === undefined ? !staysInFile(program, ref) : isPassedToPackage(program, ref, () => true);
 }
 
-/** One file alone does not show how an exported client is used. The advice states this condition, so only the edit warns. */
+/**
+ * In single-file analysis, warns that other files may run transactions on the client. The advice text already states this condition, so the
+ * warning is only for the edit.
+ */
 function warningForOtherFiles(program: Program, facts: DeadlineFacts, ref: CallRef): string | undefined {
   if (program.files !== undefined || facts.withoutTransactions === undefined) return undefined;
   const isRequired = adviceAt(program, facts, ref).suggest?.requires?.includes('no-transaction') === true;

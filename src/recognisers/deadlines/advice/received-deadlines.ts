@@ -52,7 +52,7 @@ export function receivedDeadlines(program: Program, unit: FileUnit, fn: Function
   });
 }
 
-/** Whether it may be a point in time, which cannot be passed where a duration is expected. */
+/** Whether the received deadline may be a point in time, which cannot be passed where a duration is expected. */
 export function mayBeInstant({ name, member = name }: ReceivedDeadline): boolean {
   return DEADLINE_INSTANT.test(member) || callContexts.some((context) => context.form === 'absolute' && context.member === member);
 }
@@ -121,7 +121,7 @@ function declaredMembers(program: Program, unit: FileUnit, type: TypeFacts | und
   if (interfaces.length === 0) return [];
   const { visited } = search(interfaces, {
     key: ({ facts }) => facts,
-    // Without members of its own it may be a union, and `Omit<…>` may remove the signal.
+    // Base types are skipped if the type has no members (it may be a union), or if they are generic (`Omit<…>` may remove the signal).
     next: ({ unit: declaringUnit, facts }) =>
       facts.extends
         .filter((base) => facts.members.length > 0 && base.arguments.length === 0)
@@ -149,7 +149,7 @@ interface MemberRead {
 }
 
 interface ParameterReads {
-  /** By the value of the parameter. */
+  /** The member reads of each parameter, keyed by the parameter's value id. */
   readonly reads: ReadonlyMap<ValueId, readonly MemberRead[]>;
   /** Values that are used as an `AbortSignal`. */
   readonly signals: ReadonlySet<ValueId>;

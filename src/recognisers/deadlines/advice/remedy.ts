@@ -28,7 +28,7 @@ export function remedyFor(program: Program, facts: DeadlineFacts, ref: CallRef, 
   };
 }
 
-/** Replaces the edit. The `edit` field is dropped, because its consumers would write their own duration and show no warning. */
+/** Replaces the remedy's `changes`. Also drops `edit`, because its consumers would write their own duration and show no warning. */
 export function withChanges(remedy: Remedy, changes: Plan): Remedy {
   const advice = { ...remedy };
   delete advice.changes;
@@ -45,7 +45,7 @@ export function acceptsTimeoutSignal(program: Program, ref: CallRef, operation: 
   return requestOptions.is === 'undefined' || program.property(requestOptions, 'signal').is === 'undefined';
 }
 
-/** `ifSet` says what to do with an option that already has a value. If it returns undefined, no edit is offered. */
+/** Plans the edit that adds the timeout. An existing timeout value is replaced only if it disables the timeout. */
 function planTimeout(program: Program, ref: CallRef, operation: Operation, suggest: Suggestion, ms: number): Plan {
   const { option, value: form, argument, together = [] } = suggest;
   if (form === 'abort-signal' && !acceptsTimeoutSignal(program, ref, operation)) return undefined;
@@ -87,7 +87,7 @@ function companionOption(other: CompanionOption, ms: number): WantedOption {
 function asSingleInsertion([change]: readonly OptionChange[]): OptionEdit | undefined {
   const option = change?.options[0];
   if (change === undefined || option?.value.kind !== 'timeout') return undefined;
-  // The published format of an edit has no such value.
+  // The public `OptionEdit` format cannot express `call-options`.
   if (option.value.form === 'call-options') return undefined;
   const { target } = change;
   // `suggestedMs` raises the user's setting only for a slow call, so a setting of 0 reveals such a minimum.

@@ -14,7 +14,10 @@ import { effectOf } from '../../../link/values/effect.ts';
 import type { Program } from '../../../link/values/program.ts';
 import { traitsOf } from './request-traits.ts';
 
-/** The request as each caller makes it, without the reads. The method and key of `(url, init) => fetch(url, init)` depend on the caller. */
+/**
+ * The request once per caller, omitting those that only read. In `(url, init) => fetch(url, init)`, the HTTP method and the idempotency key
+ * depend on the caller.
+ */
 export function possibleWrites(program: Program, ref: CallRef, callee: OperationCallee): readonly CallRef[] {
   if (isRead(program, ref, callee)) return [];
   const callers = ref.frame === undefined ? callersOf(program, functionOf(ref)) : [];

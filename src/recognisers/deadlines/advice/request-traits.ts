@@ -16,7 +16,7 @@ import { callOf, wordOf, namesInChain } from '../../../link/values/words.ts';
 import { constantParts } from './advice.ts';
 import { callbackResponses, isStreamed } from './streamed-responses.ts';
 
-/** Names are in the form of `spacedWords`. */
+/** The evidence about one request. `callee`, `caller` and `urlNames` are formatted by `spacedWords`. */
 export interface RequestTraits {
   readonly callee: string;
   /** The name of the enclosing function. */
@@ -26,7 +26,7 @@ export interface RequestTraits {
   readonly urlNames: string;
   /** The URL comes from a parameter or a record, with no constant part. */
   readonly hasDynamicUrl: boolean;
-  /** As `path=value`. */
+  /** The properties of object arguments, each as `path=value`. The value is empty unless it is a constant. */
   readonly options: readonly string[];
   readonly sendsBinary: boolean;
   /** The members that are read from the response. */

@@ -1,4 +1,4 @@
-/** Recognises the calls that an ordinary timeout must not cover blindly: payments, streams and slow calls. */
+/** Recognises calls for which the usual timeout may be unsafe: payments, transfers and slow calls. */
 import { advisedMs } from '../../../catalog/index.ts';
 import type { DeadlineFacts, Precondition } from '../../../catalog/schema.ts';
 import { isAmountField, moneyInUrl } from '../../../models/money/index.ts';
@@ -34,7 +34,10 @@ export function specialCallAt(program: Program, facts: DeadlineFacts, ref: CallR
   return advisedMs(fix) > advisedMs(facts.fix) ? 'slow' : undefined;
 }
 
-/** This only withholds a guess, so any write to a payment provider, to such a path or of an amount counts. */
+/**
+ * Classifies the possible payments of a call. A false match only makes the advice more cautious, so any non-idempotent write counts if it
+ * has a payment provider, a payment URL or an amount field.
+ */
 function paymentsAt(program: Program, ref: CallRef): readonly SpecialCall[] {
   const callee = callees(program, ref).find(isRemote) ?? operationsByCallers(program, ref).find(isRemote);
   if (callee === undefined) return [];

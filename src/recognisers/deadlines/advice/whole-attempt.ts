@@ -1,4 +1,4 @@
-/** Advice for a timeout that a slow response outlasts. */
+/** Advice for partial timeouts, which limit only connecting, waiting for headers or idling. A slow response can outlast them. */
 import type { Coverage, DeadlineFacts } from '../../../catalog/schema.ts';
 import type { Deadline, DeadlineSite } from '../../../link/program-facts.ts';
 import type { CallRef } from '../../../link/values/abstract.ts';
@@ -12,7 +12,7 @@ export function isPartial(deadline: Deadline): boolean {
   return (deadline.kind === 'set' || deadline.kind === 'default') && PARTIAL.has(deadline.coverage);
 }
 
-/** Empty unless the usual advice names only options that are partial too, such as nodemailer's `socketTimeout`. */
+/** Advice on limiting the whole attempt, for a partial timeout whose usual advice is also partial (nodemailer's `socketTimeout`). */
 export function wholeAttemptAdvice(
   program: Program,
   facts: DeadlineFacts,

@@ -30,7 +30,7 @@ export function durationOfOption(program: Program, options: Abstract, option: st
 export function misspeltDuration(program: Program, facts: DeadlineFacts, ref: CallRef): WrittenDuration | undefined {
   const operation = libraryCalleeOf(program, ref)?.operation;
   if (operation?.is !== 'client' && operation?.is !== 'remote-call') return undefined;
-  // Without its switch, such an option was written for its other purpose. A threshold for logging is too short for a timeout.
+  // Some options act as a timeout only when a flag is set. Otherwise the value may be a logging threshold, too short for a timeout.
   const isDualUse = ({ serves, requires }: DeadlineOption): boolean => serves !== undefined && requires !== undefined;
   const durations = facts.options.filter((row) => row.form === 'duration' && row.coverage !== 'connect' && !isDualUse(row));
   const meant = ['timeout', 'requestTimeout', ...durations.map(({ path }) => path)].map(withoutUnit);
@@ -48,11 +48,11 @@ export function misspeltDuration(program: Program, facts: DeadlineFacts, ref: Ca
     .options.map((option) => option.slice(0, option.indexOf('=')))
     .filter(isMisspelt)
     .flatMap((key) => durationOfOption(program, optionsIncludingUnresolved(program, ref, operation.options ?? 'any'), key) ?? []);
-  // A real option with a constant is one that this version ignores. With another value, its callers have left it out.
+  // A correctly spelt option counts only with a constant value, which means that this library version ignores it.
   return written.find(({ option, ms }) => ms !== undefined || rowsOf(option).length === 0);
 }
 
-/** The edit writes the author's duration, and is withheld if that is not a constant. */
+/** Makes the remedy use the duration that the author wrote. If that duration is not a constant, the edit is removed. */
 export function withWrittenDuration(remedy: Remedy, written: WrittenDuration | undefined): Remedy {
   if (written === undefined) return remedy;
   const { ms } = written;

@@ -21,14 +21,14 @@ import { isBrowserRequest } from './requests.ts';
 import { browserPartsOfRoute } from './route-parts.ts';
 import { DOM_GLOBALS } from './server-evidence.ts';
 
-/** The outermost of those parts, including single requests that only work in a browser. */
+/** The outermost ranges of browser-only or dead code, including single requests that only work in a browser. */
 export function browserParts(program: Program, unit: FileUnit): readonly Location[] {
   const calls = new Set([...callsTo(program, unit, 'operation'), ...callsTo(program, unit, 'function')]);
   const requests = [...calls].filter((call) => leadsToBrowserRequest(program, { unit, call })).map(({ span }) => span);
   return outermost([...nonServerSpansIn(unit), ...requests]).map((span) => locate(unit, span));
 }
 
-/** The parts that can be found without looking at other files. */
+/** The browser-only and dead code that can be found without looking at other files. */
 export function nonServerSpansIn(unit: FileUnit): readonly Span[] {
   const components = hasUiComponents(unit) ? unit.facts.functions.filter((fn) => isClientComponent(unit, fn)).map(({ span }) => span) : [];
   const deadCode = deadCodeSpans(unit);

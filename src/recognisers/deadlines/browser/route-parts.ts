@@ -27,7 +27,7 @@ export function browserPartsOfRoute(unit: FileUnit): readonly Span[] {
   const clientLoaders = exportedFunctions(facts, (name) => webFrameworks.clientLoader.test(name));
   const candidates = new Set([...components, ...clientLoaders, ...helpersAmong(facts, topLevel, references)]);
   const serverExports = exportedFunctions(facts, isServerExport);
-  // Module code, which has no function, runs on the server too.
+  // `undefined` stands for top-level code, which also runs on the server.
   const onServer = new Set([undefined, ...topLevel.filter((fn) => !candidates.has(fn) || serverExports.has(fn))]);
   for (const fn of onServer) for (const { from, to } of references) if (from === fn) onServer.add(to);
   return topLevel.filter((fn) => !onServer.has(fn)).map(({ span }) => span);
@@ -49,7 +49,7 @@ function isServerExport(name: string): boolean {
   return mixedRouteExports.some((pattern) => pattern.test(name));
 }
 
-/** Declared functions. An export that the file does not use is left out, since it is meant for other files. */
+/** The top-level functions that are bound to a name, except exports that only other files use. */
 function helpersAmong(facts: FileFacts, topLevel: readonly FunctionFacts[], references: readonly Reference[]): readonly FunctionFacts[] {
   const declared = new Set(facts.bindings.flatMap(({ writes }) => writes.map(({ value }) => value)));
   const exported = exportedFunctions(facts, () => true);
@@ -57,7 +57,7 @@ function helpersAmong(facts: FileFacts, topLevel: readonly FunctionFacts[], refe
   return topLevel.filter((fn) => declared.has(fn.value) && (used.has(fn) || !exported.has(fn)));
 }
 
-/** Passing a component, as in `memo(Page)` or `{ component: Page }`, does not run it. */
+/** The places where the file calls, passes or stores a function. Components and client loaders count only when they are called. */
 function referencesIn(facts: FileFacts, topLevel: readonly FunctionFacts[], components: ReadonlySet<FunctionFacts>): readonly Reference[] {
   const at = (span: Span, ids: readonly ValueId[]): readonly Reference[] =>
     ids.flatMap((id) => functionsIn(facts, id)).map((to) => ({ from: topLevel.find((fn) => contains(fn.span, span)), to }));

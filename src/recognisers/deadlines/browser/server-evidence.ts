@@ -46,7 +46,7 @@ export function isReachedByHandler(program: Program, ref: CallRef, createsClient
   return functions.some((fn) => serverHandlers(program, ref.unit).has(factsOf(fn)));
 }
 
-/** In a file with JSX only the innermost counts, since a handler that renders a page does not run its event listeners. */
+/** The functions around a call. With JSX, only the innermost: a handler that renders a page does not run its event listeners. */
 function enclosingFunctions({ unit, call }: CallRef): readonly FunctionRef[] {
   const found: FunctionRef[] = [];
   for (let id: number | undefined = call.function; id !== undefined && id !== 0; id = unit.facts.functions[id]?.parent) {
@@ -55,7 +55,7 @@ function enclosingFunctions({ unit, call }: CallRef): readonly FunctionRef[] {
   return unit.facts.jsx ? found.slice(0, 1) : found;
 }
 
-/** Schedules do not count: a browser has timers too. */
+/** The handlers of requests and messages. Scheduled functions are left out, because a browser has timers too. */
 const serverHandlers = defineQuery(
   (program: Program, from: FileUnit): ReadonlySet<FunctionFacts | undefined> => {
     const entries = unitsInScope(program, from).flatMap((unit) => entriesIn(program, unit));

@@ -21,7 +21,10 @@ import { unlessMistimed } from '../timers/mistimed.ts';
 import { destroysOnTimeout } from '../timers/timeout-listeners.ts';
 import { clientOutcome } from './client-outcome.ts';
 
-/** A bound around the call wins, then the call's options, then its client. `absent` means that the library's default applies. */
+/**
+ * The timeout of a call, taken from a race or timeout helper around it, then its options, then its client. `absent` means that the
+ * library's default applies.
+ */
 export function callOutcome(program: Program, ref: CallRef, callee: RemoteCallee): Outcome {
   const bound = boundAround(program, ref.unit, ref.call) ?? proxyOutcome(program, ref, callee.on);
   if (bound.kind === 'absent') return configuredOutcome(program, ref, callee);
@@ -78,7 +81,7 @@ export function perCallOutcome(program: Program, ref: CallRef, callee: RemoteCal
   ]);
 }
 
-/** `api.get(url)` with `api = got.extend(…)`: the call sets no timeout, so the derived client is the site instead. */
+/** Whether to check the derived client instead of the call: `api.get(url)` sets no timeout, and `api = got.extend(…)`. */
 export function defersToDerivedClient(program: Program, ref: CallRef, callee: RemoteCallee, client: Client | undefined): boolean {
   // The catalog describes a derivation as a `value` operation, and a construction as a `client` operation.
   return client?.operation.is === 'value' && perCallOutcome(program, ref, callee, client).kind === 'absent';

@@ -11,7 +11,7 @@ import type { Program } from '../../../link/values/program.ts';
 import type { RemoteCallee } from '../model/callees.ts';
 import { clientCreatedAt, clientOf, type Client } from '../model/client.ts';
 
-/** An argument that neither the call nor its direct callers resolve may be any client of the library. */
+/** The clients that a request may use. If a client argument stays unresolved even at the direct callers, all clients of the library. */
 export function clientsOfRequest(
   program: Program,
   ref: CallRef,

@@ -41,7 +41,7 @@ export function clientOutcome(program: Program, client: Client, { ignoresCallers
   return underlyingFetchOutcome(program, library, facts, creation);
 }
 
-/** `new RetryAgent(agent)` has no timeout of its own. Read as options, it gives those of the agent inside. */
+/** Whether the client wraps an agent, as `new RetryAgent(agent)` does. Its timeout options are then those of the inner agent. */
 function wrapsAgent({ operation }: Client): boolean {
   return operation.is === 'client' && operation.deadline === undefined && operation.adopts?.argument !== undefined;
 }

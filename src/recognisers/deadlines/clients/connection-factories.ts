@@ -23,7 +23,7 @@ interface GuardedReturn {
   readonly roles: Roles;
 }
 
-/** An unguarded `return` serves all roles that no guarded `return` serves. */
+/** The connections that a factory returns, with their roles. An unguarded `return` gets the roles left over by the guarded ones. */
 export function factoryConnections(program: Program, factory: FunctionValue, allRoles: Roles): readonly FactoryConnection[] {
   const { unit, frame } = factory;
   const facts = factsOf(factory);

@@ -38,7 +38,7 @@ export function perCallTimeout(program: Program, ref: CallRef, callee: RemoteCal
   };
 }
 
-/** The deadline that a client gets from its calls. Undefined if a call that does not block on purpose lacks a timeout. */
+/** The deadline that a client gets when every call has, or may have, its own timeout. Intentionally blocking calls are exempt. */
 export function deadlineFromUses(uses: readonly (PerCallTimeout & { readonly blocking: boolean })[]): Deadline | undefined {
   if (uses.length === 0) return undefined;
   if (uses.every(({ bounded, blocking }) => bounded || blocking))

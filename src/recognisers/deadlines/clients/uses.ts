@@ -43,7 +43,7 @@ export interface ClientUse extends PerCallTimeout {
 
 type UseEntry = readonly [creation: CallEvent, use: ClientUse];
 
-/** `client.connect()` does not count as a use. */
+/** Whether the method only opens the connection. Such a call does not count as a use of the client. */
 export const opensConnection = ({ name }: { readonly name: string }): boolean => name === 'connect' || name === '$connect';
 
 /** The uses of the client that `creation` constructs. When files are analysed singly, only those in `unit`. */
@@ -87,7 +87,7 @@ function untypedParameterUses(program: Program, ref: CallRef): readonly UseEntry
   const uses = requests.flatMap((callee) => directUses(program, ref, callee));
   // One wrapper may run both the blocking and the ordinary commands of a client.
   const byClient = [true, false].flatMap((blocks) => [...new Map(uses.filter(([, { blocking }]) => blocking === blocks))]);
-  // The client may reach more code than is followed, so a timeout here gives unknown instead of a pass.
+  // The client may have uses that the analysis misses, so a timeout here counts as possible rather than proved.
   return byClient.map(([creation, use]) => [creation, { ...use, bounded: false, mayBeBounded: use.mayBeBounded || use.bounded }]);
 }
 

@@ -18,13 +18,13 @@ interface Connection {
   readonly operation: Operation;
 }
 
-/** Whether the construction itself sets the marker. */
+/** Whether the construction itself sets the option that marks a worker connection. */
 export function hasWorkerOptions(program: Program, { creation, operation }: Connection): boolean {
   const marker = operation.is === 'client' ? operation.blockingWhere : undefined;
   return marker !== undefined && meetsCatalogCondition(program, creation, operation, marker);
 }
 
-/** Whether the construction sets the marker, or any caller of the factory around it does. */
+/** Whether the option that marks a worker connection is set by the construction, or by any caller of the factory around it. */
 export function isCreatedForWorkers(program: Program, connection: Connection): boolean {
   if (hasWorkerOptions(program, connection)) return true;
   const { creation, operation } = connection;
@@ -47,7 +47,7 @@ export function isCreatedForWorkers(program: Program, connection: Connection): b
   );
 }
 
-/** Whether the marker's value comes from callers or settings, so that it may be set. */
+/** Whether the option that marks a worker connection may be set, because its value comes from callers or settings. */
 export function mayServeBlockingCalls(program: Program, ref: CallRef, operation: Operation): boolean {
   const marker = operation.is === 'client' ? operation.blockingWhere : undefined;
   if (marker === undefined || !('option' in marker)) return false;

@@ -50,7 +50,7 @@ function nodesOnError(unit: FileUnit, fn: FunctionFacts, block: Block): { readon
   return { nodes: parts.flat(), leaves };
 }
 
-/** The first parameter is then set, and the others are undefined. */
+/** The result of a condition when an error-first callback gets an error: its first parameter is set, and the others are undefined. */
 function truthOnError(unit: FileUnit, fn: FunctionFacts, id: ValueId): boolean | undefined {
   const value = unit.facts.values[id];
   const negated = (operand: ValueId): boolean | undefined => {
@@ -67,14 +67,17 @@ function truthOnError(unit: FileUnit, fn: FunctionFacts, id: ValueId): boolean |
   return left === (value.operator === '&&') ? truthOnError(unit, fn, value.options[1]) : left;
 }
 
-/** `response.statusCode` and `JSON.parse(body)` throw without a result. `done(error, body)` only passes it on. */
+/**
+ * Whether the node uses the callback's result, which is undefined after an error. `response.statusCode` and `JSON.parse(body)` count;
+ * `done(error, body)` only passes the result on.
+ */
 function needsResult(unit: FileUnit, fn: FunctionFacts, node: Node): boolean {
   const [error, ...results] = fn.parameters.map(({ value }) => value);
   const inputs = inputsOf(node);
   const passesError = error !== undefined && inputs.includes(error);
   return flowsFrom(unit, passesError ? inputs.filter((id) => !results.includes(id)) : inputs, {
     edges: [...EXPRESSION, ...OBJECT, 'array'],
-    // A call is a node of its own.
+    // The search stops at call results, because each call is checked separately.
     barrier: (value, id) =>
       value.kind === 'result' || (value.kind === 'member' && value.optional) || truthOnError(unit, fn, id) !== undefined,
     matches: (_value, id) => results.includes(id),

@@ -44,7 +44,10 @@ export function stepsOfFunction(program: Program, carrier: Carrier): readonly St
   return [...local, ...callers.map(resultOf), ...hosts.flatMap((host) => stepsOfHost(program, carrier, host))];
 }
 
-/** An entry point or an export hands its error over. A closure, or a function whose name an unresolved call has, has unseen callers. */
+/**
+ * Handles a function with no known caller. The path ends safely at an entry point or an unused top-level function. It is unresolved for a
+ * nested function, or if an unresolved call has the function's name.
+ */
 function stepsWithoutCaller(program: Program, unit: FileUnit, fn: FunctionFacts): readonly Step[] {
   if (entriesIn(program, unit).some(({ handlers }) => handlers.some((handler) => factsOf(handler) === fn))) return [];
   const { name, parent = 0 } = fn;
@@ -58,7 +61,7 @@ function stepsWithoutCaller(program: Program, unit: FileUnit, fn: FunctionFacts)
 
 type NamedArgument = Argument & { readonly id: ValueId };
 
-/** `poll` for the arguments `poll`, `this.poll` and `this.poll.bind(this)`. */
+/** The call arguments of a file, indexed by name. `poll`, `this.poll` and `this.poll.bind(this)` are all listed under `poll`. */
 const argumentsByName = defineLocalQuery((unit: FileUnit): ReadonlyMap<string, readonly NamedArgument[]> => {
   const byName = new Map<string, NamedArgument[]>();
   for (const call of unit.facts.calls) {
@@ -75,7 +78,7 @@ const argumentsByName = defineLocalQuery((unit: FileUnit): ReadonlyMap<string, r
   return byName;
 });
 
-/** A call that is awaited or returned is assumed to settle like its callback. */
+/** Follows a rejecting callback into `host`, the call that receives it. An awaited or returned call is assumed to reject too. */
 function stepsOfHost(program: Program, carrier: Carrier, host: Argument): readonly Step[] {
   const { unit, call } = host;
   const name = calledName(unit, call) ?? '';
@@ -109,7 +112,7 @@ function stepsOfRoute({ binder }: Program, { path }: FileUnit): readonly Step[] 
   return isIgnored === 'no' ? [] : [isIgnored === 'yes' ? 'handled-error' : 'known-error-path'];
 }
 
-/** Follows an argument into the project functions that receive it, and on to the call's result if that `settles` like it. */
+/** Follows an argument into the project functions that receive it. `settles` means that the call's result rejects with the same error. */
 export function stepsOfArgument(program: Program, carrier: Carrier, { unit, call, index }: Argument, settles: boolean): readonly Step[] {
   const inside = callees(program, { unit, call }).flatMap((callee): readonly Step[] => {
     if (callee.is !== 'function') return [];

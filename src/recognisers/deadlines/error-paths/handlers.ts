@@ -13,7 +13,7 @@ import { rejectionOf, type Scope, type Step } from './model.ts';
 export interface Frame {
   readonly scope: Scope;
   readonly fn: FunctionFacts;
-  /** Where an exception goes that leaves the function. */
+  /** The next steps for an exception that the function does not catch. */
   readonly uncaught: readonly Step[];
 }
 
@@ -29,7 +29,7 @@ export function stepsOfException(program: Program, frame: Frame, node: Node): re
   return [...stepsOfHandler(program, frame, nodesIn(clause.body), clause.parameter), ...recovered];
 }
 
-/** `nodes` are those that may run once the handler has the error. */
+/** Follows the error through a handler. `nodes` are the parts of the handler that may run after it receives the error. */
 export function stepsOfHandler(program: Program, frame: Frame, nodes: readonly Node[], error: ValueId | undefined): readonly Step[] {
   const { scope, fn } = frame;
   const { unit } = scope;

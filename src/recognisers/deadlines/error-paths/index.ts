@@ -17,7 +17,7 @@ import { stepsOfFunction } from './functions.ts';
 import type { Carrier, ErrorHazard, Step } from './model.ts';
 import { stepsOfResult } from './results.ts';
 
-/** The nearest hazard on any path from these calls. One that the code shows takes precedence over an unresolved path. */
+/** The nearest hazard on any error path from these calls. `known-error-path` means that none was found, but a path is unresolved. */
 export function errorHazardOf(program: Program, calls: readonly CallRef[]): ErrorHazard | undefined {
   const starts = calls.flatMap((call) => firstSteps(program, call));
   if (starts.length === 0) return 'known-error-path';

@@ -7,7 +7,7 @@ export type ErrorHazard = Extract<Precondition, 'handled-error' | 'no-stored-pro
 
 export interface Scope {
   readonly unit: FileUnit;
-  /** A handler has recovered. The fallback only does harm if its promise is stored. */
+  /** A handler has replaced the error with a fallback value. The only remaining hazard is that the promise of that value is stored. */
   readonly isRecovered?: boolean;
   /** The path entered a helper from one call, so it does not return to the helper's other callers. */
   readonly isInHelper?: boolean;
@@ -22,7 +22,10 @@ export interface Carrier extends Scope {
   readonly id: ValueId;
 }
 
-/** A path without further steps ends in a handler, or leaves the analysed code. */
+/**
+ * A value that carries the error further, or a hazard, named after the precondition it violates (`handled-error` for an unhandled error).
+ * An empty list of steps means that the error is handled or leaves the analysed code.
+ */
 export type Step = Carrier | ErrorHazard;
 
 /** The step for a function whose promise rejects. At the top level, that ends the process. */

@@ -39,7 +39,7 @@ export function stepsOfResult(program: Program, carrier: Carrier): readonly Step
   return [...consumers.flat(), ...thrown];
 }
 
-/** Values that fail with the used one: the result of `.where(…)` or `Promise.all(…)`, and a list that it is pushed to. */
+/** The values to which a use passes the failure: the result of `.where(…)` or `Promise.all(…)`, or the array in `array.push(promise)`. */
 function aliasesAt({ unit, kind }: Carrier, use: Use): readonly ValueId[] | undefined {
   if (use.as !== 'callee' && use.as !== 'argument') return undefined;
   const method = methodName(unit, use.call);
@@ -57,7 +57,7 @@ function errorListenerOf(unit: FileUnit, call: CallEvent): readonly Step[] {
   return isOnError && listener ? [{ unit, kind: 'listener', id: listener.value }] : [];
 }
 
-/** Undefined if the use does not consume the promise. */
+/** Follows a rejection through one use of the promise. Undefined if the use does not consume the promise. */
 function stepsOfUse(program: Program, carrier: Carrier, use: Use): readonly Step[] | undefined {
   if (use.as === 'return') return rejectionOf(carrier, use.function);
   if (use.as === 'property') return ['known-error-path'];
@@ -90,7 +90,7 @@ interface Await {
   readonly node: AwaitEvent;
 }
 
-/** `const user = load(); await other(); await user;` has no handler while it waits for the other call. */
+/** Whether the promise may reject unhandled during another `await`: `const user = load(); await other(); await user;`. */
 function isAwaitedLate({ unit, id }: Carrier, awaits: readonly Await[]): boolean {
   const call = callOf(unit, id);
   if (call === undefined || call.used === 'awaited') return false;

@@ -19,7 +19,7 @@ import { boundAround, isPartlyBounded } from '../timers/bounds.ts';
 import { isPassedAsArgument } from '../wrappers/judged-at-callers.ts';
 import { enqueuesWithTimeout } from './task-queues.ts';
 
-/** This is not a pass, because a caller outside the analysed code may apply no timeout. */
+/** The deadline when all known callers apply a timeout. It is unknown, because callers outside the analysed code may differ. */
 export const racedByCallers: Deadline = { kind: 'unknown', reason: 'a caller appears to race it with a timer', seen: 'importer-exempts' };
 
 /** Whether every known path to the call goes through a timeout, proved or not. */
@@ -51,7 +51,10 @@ function isRacedAt(program: Program, edge: CallEdge): boolean {
   return enqueuesWithTimeout(program, edge) || (!registersCallback(edge.unit, edge.call) && isUnderUnprovedBound(program, edge));
 }
 
-/** The bound is known by name only, or covers some runs only. That may be deliberate: `ms ? race([load(), timer]) : load()`. */
+/**
+ * Whether the call is under a timeout that is recognised only by name, or that applies only on some paths. The latter may be deliberate:
+ * `ms ? race([load(), timer]) : load()`.
+ */
 function isUnderUnprovedBound(program: Program, { unit, call }: CallRef): boolean {
   return callsUnderNamedBounds(program, unit).has(call.id) || isPartlyBounded(program, { unit, call });
 }

@@ -15,8 +15,8 @@ import { isPassedAsArgument } from '../wrappers/judged-at-callers.ts';
 import { wrappedAt } from '../wrappers/wrapped-calls.ts';
 
 /**
- * In `options ? fetch(url, options) : fetch(url)`, the second call is not reported if every caller that reaches it lacks a timeout, and
- * one of them is judged. A request that works only in a browser needs no such caller.
+ * Whether the finding belongs to the wrapper's callers, as for the second call in `options ? fetch(url, options) : fetch(url)`. Every
+ * caller that reaches the call must lack a timeout. Also, one of them must be server code, or all must make browser-only requests.
  */
 export function isReportedAtCallers(program: Program, { unit, call }: CallRef, callee: RemoteCallee): boolean {
   const fn = unit.facts.functions[call.function];

@@ -49,7 +49,7 @@ function isNeverAwaited(program: Program, ref: CallRef): boolean {
   return answer === 'yes';
 }
 
-/** `main()` at the top level is not detached: it is the program. */
+/** Whether the call runs in the background with nothing waiting for it. A top-level call such as `main()` does not count. */
 function isDetached(program: Program, { unit, call }: CallRef): boolean {
   const isTopLevel = unit.facts.functions[call.function]?.kind === 'module';
   return !isTopLevel && !isWaitedFor({ unit, call }) && !endsInCallback(unit, call) && !hasContinuation(program, unit, call);

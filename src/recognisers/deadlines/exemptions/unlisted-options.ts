@@ -1,4 +1,4 @@
-/** Where the catalog knows no safe option, the code may use one that it lacks: a signal, a timeout or a transport of its own. */
+/** Recognises uncatalogued signal, timeout and transport options, on libraries for which the catalog has no safe timeout option. */
 import { unlistedOptions } from '../../../catalog/index.ts';
 import type { DeadlineFacts } from '../../../catalog/schema.ts';
 import type { ValueId } from '../../../extract/file-facts.ts';
@@ -16,7 +16,7 @@ export const givenUnlistedOption: Deadline = {
   reason: 'it is given a signal, a timeout or a transport whose effect is not known',
 };
 
-/** Whether the call or client is given such an option. The calls on a client count only if none of them is left without a limit. */
+/** Whether an uncatalogued option may limit the call or client. Options on a client's calls count if every call that needs one has one. */
 export function hasUnlistedOption(program: Program, ref: CallRef, facts: DeadlineFacts, uses: readonly ClientUse[] = []): boolean {
   if (adviceAt(program, facts, ref).noSafeOption === undefined) return false;
   if (isPassed(program, ref, facts) || isSetOnResult(program, ref)) return true;
@@ -26,7 +26,7 @@ export function hasUnlistedOption(program: Program, ref: CallRef, facts: Deadlin
 
 const NAMES: readonly string[] = [...unlistedOptions.durations, ...unlistedOptions.objects];
 
-/** An option that the catalog describes has already been judged, also if it is ignored. */
+/** Whether the arguments contain an uncatalogued option that may limit the call. Catalogued options are checked elsewhere. */
 function isPassed(program: Program, ref: CallRef, { options }: DeadlineFacts): boolean {
   const hasOption = (object: Abstract, prefix: string): boolean =>
     NAMES.some(
@@ -43,7 +43,7 @@ function isPassed(program: Program, ref: CallRef, { options }: DeadlineFacts): b
   );
 }
 
-/** `timeout: 0` and `agent: 'billing'` limit nothing. */
+/** Whether the option's value could limit a call. `timeout: 0` and `agent: 'billing'` cannot. */
 function mayLimit(name: string, given: Abstract): boolean {
   const isDuration = unlistedOptions.durations.includes(name);
   return possibleValuesOf(given).some((value) =>

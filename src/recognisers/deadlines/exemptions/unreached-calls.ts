@@ -7,7 +7,7 @@ import { frameOfCall } from '../../../link/values/frames.ts';
 import type { Program } from '../../../link/values/program.ts';
 import { isSkippedFallback, isRuledOut } from '../../../link/values/branch-reachability.ts';
 
-/** This is not a pass, because a caller outside the analysed code may reach the call. */
+/** The deadline of a call that no known caller reaches. It is unknown, because a caller outside the analysed code may reach it. */
 export const unreachedByCallers: Deadline = { kind: 'unknown', reason: 'no known caller reaches this call', seen: 'importer-exempts' };
 
 /** `if (!options) return fetch(url)`, where every caller passes `options`. */

@@ -22,7 +22,7 @@ export function planMove(program: Program, property: IneffectiveProperty, operat
   const { row, span, passed } = property;
   // One property replaces another, so the advice must need no companion options (`together`) and no change of unit.
   if (suggest === undefined || suggest.together !== undefined || row.unit !== 'ms' || !isInline(property)) return undefined;
-  // Such an option still emits its event, which a listener may rely on.
+  // An option with `needsDestroy` still emits a timeout event, which a listener may rely on.
   if (row.needsDestroy === true) return undefined;
   const asSignal = suggest.value === 'abort-signal';
   if (asSignal ? !acceptsTimeoutSignal(program, passed.call, operation) : suggest.value !== 'ms') return undefined;
@@ -44,12 +44,12 @@ export function planConversion(property: IneffectiveProperty, converted: number)
   return [changeAt({ kind: 'property', span }, [{ path: keyOf(row), value: { kind: 'literal', value: converted } }])];
 }
 
-/** An object outside the call may serve other calls, and a timeout signal in it would start too early. */
+/** Whether the property is written inside the call. An outside object may be shared, and a timeout signal in it would start too early. */
 function isInline(property: IneffectiveProperty): boolean {
   return contains(property.passed.call.call.span, property.span) && valueIdOf(property) !== undefined;
 }
 
-/** Undefined when the span is that of an enclosing property. */
+/** The id of the option's value. Undefined when the span is that of an enclosing property. */
 function valueIdOf({ row, span, passed }: IneffectiveProperty): number | undefined {
   const member = passed.call.unit.index.objects.flatMap(({ members }) => members).find((candidate) => candidate.span[0] === span[0]);
   return member?.kind === 'property' && member.key === keyOf(row) ? member.value : undefined;
@@ -59,7 +59,7 @@ function keyOf({ path }: DeadlineOption): string {
   return path.slice(path.lastIndexOf('.') + 1);
 }
 
-/** The value has never taken effect, so it may be zero, a string or a number of seconds without anyone noticing. */
+/** Whether the value is a plausible constant in milliseconds. An ignored option may hold zero, a string or seconds unnoticed. */
 function isPlausibleMs(value: Abstract): boolean {
   return value.is === 'constant' && Number.isInteger(value.value) && Number(value.value) >= SHORTEST_PLAUSIBLE_MS;
 }

@@ -15,10 +15,10 @@ export interface WrongValue {
   readonly converted?: number;
 }
 
-/** A timeout of fewer milliseconds was meant as seconds. */
+/** A millisecond timeout below this value is assumed to be meant as seconds. */
 const MIN_PLAUSIBLE_MS = 30;
 
-/** A timeout of more seconds was meant as milliseconds. */
+/** A timeout in seconds above this value is assumed to be meant as milliseconds. */
 const MAX_PLAUSIBLE_SECONDS = 3600;
 
 /** A date in 1973, in epoch milliseconds. A smaller number was meant as a duration. */

@@ -14,7 +14,7 @@ export interface Client {
   readonly creation: CallRef;
   readonly operation: ClientOperation | ValueOperation;
   readonly facts: DeadlineFacts | undefined;
-  /** The derivations between the client and the value in use, latest first. */
+  /** The calls such as `client.extend(…)` that derive the value in use from the client, latest first. */
   readonly overlays?: readonly Overlay[];
 }
 
@@ -89,7 +89,7 @@ function derivedClientFacts(library: LibraryFacts, operation: ValueOperation): D
   return facts?.options.some(({ at }) => at !== 'call') === true ? facts : undefined;
 }
 
-/** In `got.extend(options).get(url)` the derived client is never stored, so only the request is a site. */
+/** Whether a derived client is used without being stored, as in `got.extend(options).get(url)`. Only the request is then checked. */
 function isInMethodChain({ unit, call }: CallRef): boolean {
   const hasMethodCall = callOf(unit, call.result) !== undefined && callsOnReceiver(unit, call.result).length > 0;
   return hasMethodCall && variableNamesOf(unit, call.result).length === 0;

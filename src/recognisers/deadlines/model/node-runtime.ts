@@ -7,7 +7,7 @@ import { conventionCalls } from '../../../models/entries/convention-calls.ts';
 import { functionPlaceOf } from '../../../models/entries/serverless-host.ts';
 import type { Program } from '../../../link/values/program.ts';
 
-/** The nearest version file, if `engines.node` allows its version, and otherwise `engines.node`. */
+/** The Node version from the nearest `.nvmrc` or `.node-version` if `engines.node` allows it, and otherwise `engines.node`. */
 export function declaredNode(program: Program, unit: FileUnit): (PackageVersion & { readonly range: string }) | undefined {
   const engines = program.binder.nodeVersion(unit.path);
   const pinned = pinnedNode(program, program.binder.packageOf(unit.path));
@@ -17,7 +17,7 @@ export function declaredNode(program: Program, unit: FileUnit): (PackageVersion 
 
 const VERSION_FILES: readonly string[] = ['.nvmrc', '.node-version'];
 
-/** Undefined for an alias, such as `lts/*`. */
+/** The version in the nearest `.nvmrc` or `.node-version`. Undefined for an alias, such as `lts/*`. */
 const pinnedNode = defineQuery((program: Program, home: string): string | undefined => {
   const [text = ''] = ancestors(home).flatMap((directory) =>
     VERSION_FILES.filter((name) => program.manifests?.listDirectory(directory)?.includes(name)).map((name) =>
