@@ -21,7 +21,7 @@ export function isSpanInFunction(unit: FileUnit, id: FunctionId, span: Span): bo
   return fn !== undefined && contains(fn.span, span);
 }
 
-/** `object.member = value` */
+/** Whether the value is assigned to a member anywhere in the file: `object.member = value`. */
 export function isAssignedToMember({ index }: FileUnit, id: ValueId): boolean {
   return [...index.memberWrites.values()].some((writes) => writes.some(({ event }) => event.value === id));
 }

@@ -64,7 +64,7 @@ export function providedKind(library: LibraryFacts, operation: Operation): strin
   return instanceKind(library, library.exports[operation.provides] ?? operation.provides);
 }
 
-/** `this.httpService.get(url)`, where no analysed module provides `HttpService`. With no client to report, the call is the site. */
+/** Whether the call is on an injected service, such as `HttpService`, that no analysed module provides. The call is then the site. */
 export function isInjectedWithoutModule(program: Program, { on: receiver, library }: RemoteCallee): boolean {
   if (receiver?.injected !== true) return false;
   const members = Object.values(library.kinds).flatMap((kind) => [kind.listed, ...Object.values(kind.members ?? {})].flat());

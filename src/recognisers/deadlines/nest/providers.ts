@@ -29,7 +29,7 @@ export function metadataList(program: Program, unit: FileUnit, metadata: readonl
   });
 }
 
-/** `[Service, ...USE_CASES]`. */
+/** Evaluates the elements of a list and expands its spreads: `[Service, ...USE_CASES]`. */
 function flattenList(program: Program, ref: Ref, depth = 0): readonly Abstract[] {
   const list = program.evaluate(ref);
   const array = list.is === 'array' ? list.ref.unit.facts.values[list.ref.id] : undefined;

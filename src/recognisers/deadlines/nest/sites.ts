@@ -66,7 +66,7 @@ function deadlineFromRequests(program: Program, { deadline }: ClientOperation, u
   return deadlineFromUses(withCallerTimeouts(program, timeouts));
 }
 
-/** Undefined if all classes of the module are resolved and none of them uses the client. */
+/** The requests that use the module's client. Undefined if the client is known to be unused. */
 function usageInModule(program: Program, unit: FileUnit, { library, operation, metadata }: ModuleImport): Usage | undefined {
   const kind = providedKind(library, operation);
   if (kind === undefined) return { uses: [] };

@@ -14,7 +14,7 @@ import { absent, choose, isParameterOf, unknown, type Abstract, type FunctionVal
 import { optionAt } from '../../../link/values/option-path.ts';
 import type { Program } from '../../../link/values/program.ts';
 
-/** One run of the function, for a stream or for another call. */
+/** One call of the function that supplies the options, for either a streaming or an ordinary request. */
 interface Invocation {
   readonly fn: FunctionValue;
   readonly factory: CallOptionsFactory;
@@ -62,7 +62,7 @@ function selectedValues(program: Program, invocation: Invocation, start: ValueId
   }).ids;
 }
 
-/** False if the test can have this truth value only for the other kind of call. */
+/** Whether `test` can evaluate to `truth`, given the value of the stream flag in this invocation. */
 function mayHaveTruth(program: Program, { fn, factory, isStream }: Invocation, test: ValueId, truth: boolean): boolean {
   return atomsOf(fn.unit.facts, test, truth).every((atom) => {
     const value = program.evaluate({ unit: fn.unit, id: atom.value });

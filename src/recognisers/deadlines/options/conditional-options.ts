@@ -18,7 +18,7 @@ export function unknownIfConfigurable({ unit, call }: CallRef, outcome: Outcome)
   return isConfigurable ? { kind: 'unknown', reason: 'the timeout is conditional on its configured value' } : outcome;
 }
 
-/** `{ signal: limit(5000) }`: a helper that sometimes returns no signal follows a flag or a setting. */
+/** Whether the signal is the result of a call: `{ signal: limit(5000) }`. Such a helper is assumed to omit it only on purpose. */
 function hasSignalFromHelper(unit: FileUnit, options: ValueId): boolean {
   return literalProperties(unit, options).some(({ key, value }) => key === 'signal' && callOf(unit, value) !== undefined);
 }

@@ -39,7 +39,7 @@ export function urlOutcomes(program: Program, client: Client): readonly Outcome[
   ];
 }
 
-/** For a URL that carries no options. The environment files may still show that it names a file, and without them its default. */
+/** Returns an unknown outcome if the URL names a local file. If the URL is unresolved, its fallback in the code is checked instead. */
 function localFileOutcomes(program: Program, creation: CallRef, url: UrlPosition): readonly Outcome[] {
   const value = urlValue(program, creation, url);
   if (value === undefined) return [];
@@ -77,7 +77,7 @@ function needsOptionName(program: Program, creation: CallRef, { argument: positi
   );
 }
 
-/** `new Client(url)`, `new Client({ connectionString: url })`. */
+/** The URL that is passed to the client: `new Client(url)` or `new Client({ connectionString: url })`. */
 function urlValue(program: Program, creation: CallRef, { argument: position, option }: UrlPosition): Abstract | undefined {
   const positional = position === undefined ? undefined : argument(program, creation, position);
   const isPositional = option === undefined || (positional !== undefined && positional.is !== 'object' && positional.is !== 'merged');

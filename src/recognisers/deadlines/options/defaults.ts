@@ -114,7 +114,7 @@ const maySetDispatcher = defineQuery(
   { key: programOrFile },
 );
 
-/** Any mention counts, because the call may use another name, in another file. */
+/** Whether the file mentions `setGlobalDispatcher`. Any mention counts, because another file may call it under an alias. */
 const namesDispatcherSetter = defineLocalQuery(({ facts }: FileUnit): boolean => {
   const { setter } = fetchDispatcher;
   return (
@@ -236,7 +236,7 @@ export function hasInterceptor(program: Program, target: LibraryValue, call: Cal
 
 export function settersOn(program: Program, target: LibraryValue, call: CallRef): readonly FoundSetter[] {
   if (!hasSetters(target.library)) return [];
-  // The search resolves every call of the program, which would otherwise be the cost of each file that uses `fetch`.
+  // Skips the search below where possible, because it resolves every call in the program.
   if (program.files !== undefined && target.library.id === fetchDispatcher.package && !maySetDispatcher(program, call.unit)) return [];
   return settersIn(program, call.unit).filter(
     ({ unit, callee }) =>

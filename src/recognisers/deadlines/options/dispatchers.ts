@@ -14,7 +14,7 @@ import { absentOutcome, type Outcome } from '../model/outcome.ts';
 
 type Answer = 'yes' | 'no' | 'unknown';
 
-/** What remains of the `outcome` of `setGlobalDispatcher(…)` for a request on `target` in the file `unit`. */
+/** Adjusts the `outcome` of `setGlobalDispatcher(…)` for a request in `unit`. It applies only if the setter runs and Node supports it. */
 export function globalDispatcherOutcome(
   program: Program,
   setter: CallRef,
@@ -31,7 +31,7 @@ export function globalDispatcherOutcome(
   return mayBeReplaced ? { kind: 'unknown', reason: 'the built-in fetch may replace the global dispatcher' } : outcome;
 }
 
-/** `fetch(url, { dispatcher })` on the built-in `fetch`. */
+/** Replaces the outcome of `fetch(url, { dispatcher })` if the built-in `fetch` may reject dispatchers of the installed undici. */
 export function unlessDispatcherRejected(program: Program, unit: FileUnit, target: LibraryValue | undefined, outcome: Outcome): Outcome {
   const usesDispatcher = target?.global !== undefined && outcome.kind === 'set' && outcome.how.startsWith(`${fetchDispatcher.option}.`);
   return usesDispatcher ? (unsupportedOutcome(program, unit, ({ effect }) => effect === 'rejected') ?? outcome) : outcome;
@@ -95,7 +95,7 @@ function isCalled(program: Program, setter: CallRef): Answer {
   return mayBeCalledOutside || facts.class !== undefined || usesIn(unit).has(facts.value) ? 'unknown' : 'no';
 }
 
-/** `app.register(installDispatcher)`. */
+/** Whether a file that loads `unit` imports and uses the named function, as in `app.register(installDispatcher)`. */
 function isUsedByImporter(program: Program, unit: FileUnit, name: string | undefined): boolean {
   return loadersOf(program, unit).some((loader) =>
     [...usesIn(loader).keys()].some((id) => {

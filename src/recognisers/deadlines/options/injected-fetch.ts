@@ -14,7 +14,7 @@ import { narrowIfClearedBeforeBody, unknownIfClearedEarly } from '../timers/clea
 import { unlessMistimed } from '../timers/mistimed.ts';
 import { signalOutcome } from '../timers/signals.ts';
 
-/** A timeout if every request in the function has one that covers the body, and absent if it adds none. Otherwise undecided. */
+/** Returns `set` if each request in `fn` has a timeout that covers the body, `absent` if `fn` only forwards, and otherwise undefined. */
 export function injectedFetchOutcome(program: Program, fn: FunctionValue, { path }: DeadlineOption): Outcome | undefined {
   if (!path.endsWith('fetch') && path !== 'fetchFunction') return undefined;
   if (onlyForwards(program, fn)) return absentOutcome;

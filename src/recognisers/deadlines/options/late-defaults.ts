@@ -7,7 +7,7 @@ import type { FileUnit, MemberWrite } from '../../../link/ir/unit.ts';
 import type { CallRef } from '../../../link/values/abstract.ts';
 import type { Program } from '../../../link/values/program.ts';
 
-/** `sometimes`: it depends on the entry module or on the caller. */
+/** Whether `write` runs after the call `ref`. Returns `sometimes` if the order depends on the entry module or on the caller. */
 export function isAssignedAfter(program: Program, unit: FileUnit, write: MemberWrite, ref: CallRef): 'yes' | 'no' | 'sometimes' {
   const { event } = write;
   if (unit === ref.unit && functionBody(unit, ref.call.function).includes(event)) return event.span[0] < ref.call.span[1] ? 'no' : 'yes';
@@ -29,7 +29,7 @@ function startUpPointsOf(program: Program, { unit, call }: CallRef): readonly Lo
     .map((caller) => pointOf(caller.unit, caller.call));
 }
 
-/** Code in a function runs no earlier than the top-level call of that function, or else than the start of the module that calls it. */
+/** The earliest points at which the write can run. Inside a function, these are its top-level calls or the start of a calling module. */
 function earliestPointsOf(program: Program, unit: FileUnit, { event, function: id }: MemberWrite): readonly LoadPoint[] {
   if (isTopLevel(unit, id)) return [{ unit, offset: event.span[0] }];
   const fn = { unit, function: id };

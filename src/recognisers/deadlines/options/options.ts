@@ -49,7 +49,7 @@ export function optionsOutcome(program: Program, facts: DeadlineFacts, passed: P
         : outcome,
     };
   });
-  // In `fetch(url, { ...init, signal })`, a signal that does not work is the wrapper's fault, although `init` could hold a dispatcher.
+  // In `fetch(url, { ...init, signal })`, an unsupported signal is reported here, even though callers could pass a dispatcher in `init`.
   const isUnsupported = results.some(({ outcome }) => outcome.kind === 'unsupported');
   const deciding = isUnsupported
     ? results.filter(({ row, outcome }) => outcome.kind !== 'parameter' || !row.path.startsWith(fetchDispatcher.option))
@@ -114,7 +114,7 @@ export function ineffectiveRows(
 ): readonly { readonly row: DeadlineOption; readonly why: string }[] {
   const found: { row: DeadlineOption; why: string }[] = [];
   for (const row of facts.options) {
-    // An option with another purpose may have been written for that purpose.
+    // An option that also has another purpose is not reported, because the author may not have meant it as a timeout.
     const hasOtherPurpose = row.serves !== undefined;
     const isAcceptedHere = row.at === passed.place || row.at === 'both';
     if (hasOtherPurpose || !isAcceptedHere || matchesVersion(program, row, passed) !== 'yes') continue;
@@ -164,7 +164,7 @@ export function rowValue(program: Program, row: DeadlineOption, passed: PassedOp
 /** Whether the author evidently meant a timeout. A signal without a timer is only for cancellation. */
 function looksLikeTimeout(program: Program, row: DeadlineOption, value: Abstract): boolean {
   if (row.form === 'abort-signal') return ['set', 'unsupported'].includes(signalOutcome(program, value, row.coverage).kind);
-  // Zero asks for no limit, which is what an ignored option gives.
+  // Zero means "no timeout", so it does not matter if the library ignores it.
   const kinds = possibleValuesOf(value).flatMap((given) => (given.is === 'constant' && given.value === 0 ? [] : given.is));
   return !kinds.includes('undefined') && kinds.some((kind) => kind === 'constant' || kind === 'computed' || kind === 'environment');
 }
@@ -216,7 +216,7 @@ function absoluteOutcome(value: Abstract, row: DeadlineOption): Outcome {
   });
 }
 
-/** `defaultCallOptions: (context) => …` sets a timeout if it returns a deadline for every call that is no stream. */
+/** `defaultCallOptions: (context) => …` sets a timeout if it returns a deadline for every non-streaming call. */
 function factoryOutcome(program: Program, value: Abstract, row: DeadlineOption, factory: CallOptionsFactory): Outcome {
   return outcomeOfEach(value, (given) => {
     if (given.is === 'function') return absoluteOutcome(returnedDeadline(program, { fn: given, factory, isStream: false }), row);

@@ -1,4 +1,4 @@
-/** Finds a `fetch` of the project's own that sets a signal, and that a request may use without naming it. */
+/** Finds a custom `fetch` that sets a signal and that requests use implicitly, as the global `fetch` or through an AI model provider. */
 import { fetchProviders } from '../../../catalog/index.ts';
 import type { ValueId } from '../../../extract/file-facts.ts';
 import { unitsMentioning } from '../../../link/callgraph/callers.ts';
@@ -16,7 +16,7 @@ import { isLoaded } from './dispatchers.ts';
 
 const GLOBAL_OBJECTS: readonly string[] = ['globalThis', 'global'];
 
-/** Unknown if there is such a `fetch`, since neither the order of loading nor the model's provider is traced. */
+/** Returns `unknown` if the request may use such a `fetch`. The load order and the provider of a model are not tracked. */
 export function replacedFetchOutcome(program: Program, { unit, call }: CallRef, { on, library }: RemoteCallee): Outcome | undefined {
   if (on?.global === 'fetch' && filesReplacingFetch(program, unit).some((file) => isLoaded(program, file, unit) !== 'no'))
     return { kind: 'unknown', reason: 'the project replaces the global fetch with one that sets a signal' };
@@ -43,7 +43,7 @@ const filesReplacingFetch = defineQuery(
   { key: programOrFile },
 );
 
-/** `createOpenAI({ fetch })` */
+/** Whether any AI model provider is created with a `fetch` that sets a signal: `createOpenAI({ fetch })`. */
 const hasProviderWithSignal = defineQuery(
   (program: Program, from: FileUnit): boolean =>
     unitsMentioning(program, from, 'fetch').some((unit) =>

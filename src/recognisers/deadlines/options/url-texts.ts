@@ -10,7 +10,7 @@ import type { Program } from '../../../link/values/program.ts';
 import { calledName, textOf, wordOf } from '../../../link/values/words.ts';
 
 export interface UrlText {
-  /** May hold credentials. `HOLE` marks what is unresolved. */
+  /** The URL, which may contain credentials. `HOLE` marks each unresolved part. */
   readonly text: string;
   /** Where it is written, for messages: `DATABASE_URL in .env.example`. */
   readonly origin: string;
@@ -20,7 +20,7 @@ const IN_CODE = 'the connection URL';
 
 const UNRESOLVED: readonly UrlText[] = [{ text: HOLE, origin: IN_CODE }];
 
-/** Never empty. The literal of `process.env.DATABASE_URL ?? 'postgres://localhost'` is for development, and is left out. */
+/** The possible texts of the URL, at least one. A constant fallback (`url ?? 'postgres://localhost'`) is skipped as a development value. */
 export function urlTexts(program: Program, creation: CallRef, value: Abstract): readonly UrlText[] {
   const alternatives = possibleValuesOf(value).filter(({ is }) => is !== 'undefined');
   const hasDefault = value.is === 'choice' && value.fallback && alternatives.length > 1 && alternatives.at(-1)?.is === 'constant';
@@ -31,7 +31,7 @@ export function urlTexts(program: Program, creation: CallRef, value: Abstract): 
   return texts.length > 0 ? texts : UNRESOLVED;
 }
 
-/** `process.env.DATABASE_URL`, `config.getOrThrow('DATABASE_URL')`. */
+/** The name of the variable that is read by `process.env.DATABASE_URL` or `config.getOrThrow('DATABASE_URL')`. */
 function variableOf(value: Abstract): string | undefined {
   if (value.is === 'environment') return value.name;
   if (value.is !== 'unknown' || value.made === undefined) return undefined;
@@ -41,7 +41,7 @@ function variableOf(value: Abstract): string | undefined {
   return VARIABLE_GETTER.test(calledName(unit, call) ?? '') && VARIABLE_NAME.test(name) ? name : undefined;
 }
 
-/** Empty values and placeholders such as `<your database URL>` show nothing. */
+/** The URLs that the environment files assign to the variable. Skips empty values and placeholders such as `<your database URL>`. */
 function variableTexts(program: Program, { unit }: CallRef, name: string | undefined): readonly UrlText[] {
   if (name === undefined) return UNRESOLVED;
   const urls = environmentValues(program, unit.path, name).filter(({ text }) => text === undefined || /:\/\/|^file:|\?/.test(text));

@@ -64,7 +64,7 @@ function parametersOf(query: string, { session }: UrlTimeouts): ReadonlyMap<stri
   return duration === undefined ? parameters : parameters.set(session.setting, String(parseDuration(duration) ?? duration));
 }
 
-/** A host or database name may be unresolved. `postgres://...` and `postgres://db/shop${extra}` may hide a query. */
+/** Whether the address cannot hide a query string, as `postgres://...` and `postgres://db/shop${extra}` can. */
 function isComplete(address: string): boolean {
   const [, , host = '', database] = address.split('/');
   const last = database ?? host;

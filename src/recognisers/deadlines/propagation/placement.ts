@@ -1,4 +1,4 @@
-/** Tells a deadline that a call takes as an option from one that is only somewhere among its arguments. */
+/** Checks whether a call gets a deadline in a timeout or signal option, or only elsewhere in its arguments. */
 import type { CallEvent, ValueId } from '../../../extract/file-facts.ts';
 import { flowsFrom, type Mentions } from '../../../link/dataflow/index.ts';
 import { DEADLINE_INSTANT, TIMEOUT_PARAMETER } from '../../../link/heuristics/deadline-names.ts';
@@ -44,7 +44,7 @@ function maySupply(unit: FileUnit, id: ValueId, path: string, mentions: Mentions
     .some((member) => 'value' in member && (member.kind !== 'property' || member.key === option) && mentions.in(member.value));
 }
 
-/** `post(url, { term, signal })`. Without a type, a `signal` in a payload may be data, such as a trading signal. */
+/** Whether the signal is in an object argument: `post(url, { term, signal })`. Needs a typed parameter, as `signal` could be plain data. */
 export function isSignalInLiteral({ unit, call }: CallRef, { kind, member, values }: ReceivedDeadline): boolean {
   const parameter = unit.facts.values[values[0] ?? -1];
   if (kind !== 'signal' || parameter?.kind !== 'parameter') return false;

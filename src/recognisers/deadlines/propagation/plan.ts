@@ -44,7 +44,7 @@ function planForLibrary(program: Program, ref: CallRef, callee: RemoteCallee, re
   const { operation } = callee;
   const facts = requestFacts(program, callee);
   const row = optionFor(program, ref, received.kind);
-  // With 'any', an object among the arguments may be the payload.
+  // `options: 'any'` gives no position for the options, so the edit could change the payload by mistake.
   if (facts === undefined || row === undefined || operation.options === 'any') return undefined;
   const { suggest, noSafeOption } = adviceAt(program, facts, ref);
   const disablesTimeout = facts.options.some(({ ignoredBeside }) => ignoredBeside === row.path);

@@ -27,7 +27,7 @@ export function handOffsOf(program: Program, unit: FileUnit): readonly DeadlineH
   const sites = sitesAt(unit, unit.facts.functions, (fn) =>
     receivedDeadlines(program, unit, fn).flatMap((received) => propagationSites(program, unit, fn, received)),
   );
-  // A call that gets neither of two signals is one site.
+  // Keeps one site for each call, even if the function receives several deadlines.
   return sites.filter(({ location }, index) => sites.findIndex((site) => site.location.start.offset === location.start.offset) === index);
 }
 
@@ -104,7 +104,7 @@ function isReturnedAsTimeout(unit: FileUnit, { body }: FunctionFacts, mentions: 
   return returned.some(({ key, value }) => TIMEOUT_PARAMETER.test(key) && mentions.in(value));
 }
 
-/** Passing the deadline to a request or a sleep limits that call only, and does not excuse the others. */
+/** Whether the call is a request or a sleep. Passing the deadline to such a call does not limit the function's other calls. */
 function isRequestOrSleep(program: Program, unit: FileUnit, call: CallEvent): boolean {
   if (call.used === 'awaited' && isSleep(program, { unit, call })) return true;
   return callees(program, { unit, call }).some((callee) => {

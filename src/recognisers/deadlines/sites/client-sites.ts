@@ -33,7 +33,7 @@ export function clientSite(program: Program, ref: CallRef, callee: OperationCall
   const client = clientCreatedAt(ref, callee);
   if (client?.facts === undefined) return undefined;
   const { facts, operation } = client;
-  // A client that adopts a connection is a site only if it is reported once on behalf of its callers.
+  // A client that is built on an existing connection gets a site only if that site replaces those of its callers.
   if (operation.is === 'client' && adoptsClient(program, ref, operation.adopts) && commonCauseAt(program, ref) === undefined)
     return undefined;
   const allUses = usesOfClient(program, ref.unit, ref.call);

@@ -13,7 +13,9 @@ export function adjustForRuntime(program: Program, unit: FileUnit, sites: readon
   return inLambda ? adjusted.map((site) => ({ ...site, inLambda })) : adjusted;
 }
 
-/** The usual advice and its edit would add the very signal that is collected, or leave the failing dispatcher in place. */
+/**
+ * Uses the fix for the runtime fault. The usual fix would add a signal that may be garbage-collected, or keep an unsupported dispatcher.
+ */
 function withRuntimeRemedy(site: DeadlineSite): DeadlineSite {
   if (site.deadline.kind !== 'none' || site.deadline.fault === undefined) return site;
   return { ...site, remedy: { fix: site.deadline.fault.fix } };
@@ -33,7 +35,7 @@ function runsInLambda(program: Program, { path, facts }: FileUnit): boolean {
   if (isDeployedHandler) return true;
   const exportsHandler = facts.exports.some((entry) => entry.kind === 'value' && entry.name === 'handler');
   if (exportsHandler && facts.imports.some(({ specifier }) => lambdaPackages.includes(specifier))) return true;
-  // Only a manifest gives a range: a lock file also lists what other packages depend on.
+  // Only direct dependencies have a `range`, so this excludes transitive ones from the lock file.
   const dependsOn = (name: string): boolean => program.binder.packageVersion(path, name)?.range !== undefined;
   return (lambdaPackages.some(dependsOn) || functionsOfNearestManifest(program, path).length > 0) && !longRunningPackages.some(dependsOn);
 }

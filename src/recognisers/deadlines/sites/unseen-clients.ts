@@ -85,7 +85,7 @@ function unseenClientAt(program: Program, ref: CallRef): ClientIdentity | undefi
   return { family, module: callee?.is === 'operation' ? callee.library.id : undefined, isImported: false };
 }
 
-/** `pool.query(…)` on a `pool: Pool`, `db.query('SELECT … FROM …')`, `gateway.charge(order)`. */
+/** The family of the client that a call uses: `database` for `pool.query(…)` on a `pool: Pool`, `payment` for `gateway.charge(order)`. */
 function familyAt(program: Program, ref: CallRef, callee: Callee): string | undefined {
   if (isRemote(callee)) {
     const { on, operation, library } = callee;
@@ -127,12 +127,12 @@ function receiverChain(unit: FileUnit, call: CallEvent): readonly ValueId[] {
   }).ids;
 }
 
-/** `new Unknown()` or `createClient()` is in the analysed code, and gets a hotspot there instead. */
+/** Whether the call looks like a client construction: `new Unknown()` or `createClient()`. Such a client gets a hotspot there instead. */
 function createsClient({ unit, call }: CallRef): boolean {
   return call.construct || CLIENT_FACTORY.test(calledName(unit, call) ?? '');
 }
 
-/** `api.get(url, { timeout })`, `api.get(url, signal)`. */
+/** Whether an argument or option is named like a time limit: `api.get(url, { timeout })` or `api.get(url, signal)`. */
 function namesTimeLimit(unit: FileUnit, call: CallEvent): boolean {
   return call.arguments.some(({ value: id }) => {
     const value = unit.facts.values[id];

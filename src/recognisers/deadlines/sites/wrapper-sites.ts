@@ -83,7 +83,7 @@ function siteOfFirstWrapped(program: Program, caller: CallRef, all: readonly Wra
   ];
 }
 
-/** The client that a factory creates for this caller needs no timeout if each call on it blocks on purpose or has its own. */
+/** Exempts the client that a factory creates for this caller, if each call on it blocks intentionally or has its own timeout. */
 function instanceExemption(program: Program, { unit }: CallRef, { ref }: WrappedCall): Deadline | undefined {
   const uses = usesOfInstance(program, unit, ref);
   if (uses.length === 0 || !uses.every(({ blocking, bounded }) => blocking || bounded)) return undefined;

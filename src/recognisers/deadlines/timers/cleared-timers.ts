@@ -44,7 +44,7 @@ function isClearedBeforeBody(program: Program, unit: FileUnit, timer: CallEvent)
   const calls = callsWithin(unit, timer.function);
   const clears = calls.filter((call) => clearsTimer(unit, call, timer));
   const readsBody = (call: CallEvent): boolean => BODY_READERS.has(methodOf(unit, call) ?? '');
-  // A branch that leaves without the body, as after a 404, does not clear the timer for the others.
+  // A `clearTimeout` in a branch that exits without reading the body, as after a 404, does not affect the other paths.
   const leavesEarly = (clear: CallEvent): boolean => {
     const { region, block = [] } = enclosing(unit, clear).at(-1) ?? {};
     return region?.kind === 'branch' && block.some(isExit) && !nodesIn(block).some((node) => node.kind === 'call' && readsBody(node));

@@ -1,4 +1,4 @@
-/** Decides whether Node may collect an `AbortSignal.timeout` inside `AbortSignal.any` before it fires. */
+/** Decides whether Node may garbage-collect an `AbortSignal.timeout` inside `AbortSignal.any` before it fires. */
 import { collectedTimeoutSignal } from '../../../catalog/index.ts';
 import { versionSatisfies } from '../../../link/bind/index.ts';
 import { forwardSlice } from '../../../link/dataflow/index.ts';
@@ -10,7 +10,7 @@ import type { Program } from '../../../link/values/program.ts';
 import { declaredNode } from '../model/node-runtime.ts';
 import type { Outcome } from '../model/outcome.ts';
 
-/** The outcome that replaces the signal's own. Undefined if the signal is kept alive, or no affected version of Node is declared. */
+/** The outcome if the signal may be garbage-collected. Undefined if it has a listener, or the project declares no affected Node version. */
 export function collectedOutcome(program: Program, combined: CallRef, timeout: CallRef): Outcome | undefined {
   const node = declaredNode(program, combined.unit);
   if (node === undefined) return undefined;

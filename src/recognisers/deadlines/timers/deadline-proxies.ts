@@ -38,7 +38,7 @@ export function proxyOutcome(program: Program, ref: CallRef, receiver: LibraryVa
   );
 }
 
-/** `proxy.customers.create()`. */
+/** Whether the method belongs to a member of the proxy, as in `proxy.customers.create()`. Also true for a call without a receiver. */
 function isNestedMethod(program: Program, { unit, call, frame }: CallRef): boolean {
   const id = receiverOf(unit, call);
   return id === undefined || possibleValuesOf(program.evaluate({ unit, id, frame })).some(({ is }) => is === 'operation');
@@ -84,7 +84,7 @@ function callsDynamicMethod({ facts }: FileUnit, call: CallEvent): boolean {
   return typeof callee.property === 'number' || callee.property === 'apply' || callee.property === 'call';
 }
 
-/** The returned values, except those that a test has shown to be neither a method nor a promise. */
+/** The returned values that may be a method or a promise, given the conditions that guard each of them. */
 function relevantResults({ unit, function: id }: FunctionValue): readonly ValueId[] {
   const body = functionBody(unit, id);
   const isPlain = (test: ValueId, truth: boolean, result: ValueId): boolean =>
@@ -102,7 +102,7 @@ function relevantResults({ unit, function: id }: FunctionValue): readonly ValueI
   });
 }
 
-/** A failed `typeof member === 'function'`, `result instanceof Promise`, `result.then` or `result`. */
+/** Whether the condition rules out a method or promise: `typeof x === 'function'`, `x instanceof Promise`, `x.then` or `x` is false. */
 function showsPlainValue(unit: FileUnit, { value: id, truth }: Atom, result: ValueId): boolean {
   const { facts } = unit;
   const test = facts.values[id];

@@ -41,7 +41,7 @@ export function boundByLibrary(program: Program, unit: FileUnit, call: CallEvent
   return ms === 'off' ? [] : [{ operand, outcome: boundAt({ unit, call }, callee.name, ms) }];
 }
 
-/** A policy made by `timeout(ms, TimeoutStrategy.Cooperative)` waits for its task however long it takes. */
+/** Whether the policy only signals its task and keeps waiting for it, as `timeout(ms, TimeoutStrategy.Cooperative)` does. */
 function onlySignals({ on: policy }: OperationCallee, { signalOnlyStrategy }: BoundOperation): boolean {
   if (signalOnlyStrategy === undefined || policy?.creation === undefined) return false;
   const { unit, call } = policy.creation;

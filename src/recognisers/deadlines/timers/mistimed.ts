@@ -8,7 +8,7 @@ import type { FileUnit } from '../../../link/ir/unit.ts';
 import type { CallRef } from '../../../link/values/abstract.ts';
 import type { Outcome } from '../model/outcome.ts';
 
-/** Rejects an abort timer that starts after the request has ended, or only once for all requests. */
+/** Returns `no-timer` if the abort timer starts after the request has ended, and `unknown` if it starts once, when its module loads. */
 export function unlessMistimed({ unit, call }: CallRef, outcome: Outcome): Outcome {
   if (outcome.kind !== 'set' || outcome.timer === undefined) return outcome;
   const { timer } = outcome;
@@ -31,7 +31,7 @@ function isAwaitedBefore(unit: FileUnit, request: CallEvent, timer: CallEvent): 
   return request.used === 'awaited' && request.span[1] <= timer.span[0] && !isInLoop;
 }
 
-/** `race([await reply, timer])`, `await reply; race([reply, timer])`, `race([reply, timer]); await reply`. */
+/** Whether the operand is awaited outside the race: before it, as in `race([await reply, timer])`, or after a race that is discarded. */
 export function isAwaitedOutside(unit: FileUnit, race: CallEvent, operand: ValueId): boolean {
   if (unit.facts.values[operand]?.kind === 'awaited') return true;
   if (awaitsOf(unit, operand).length === 0) return false;

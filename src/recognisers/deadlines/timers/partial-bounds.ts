@@ -16,7 +16,7 @@ export interface Bound {
 
 export type BoundsByCall = ReadonlyMap<CallId, readonly Bound[]>;
 
-/** Keeps the calls that cannot run without a bound. */
+/** Keeps the calls that are bounded every time they run. */
 export function withoutPartialBounds(program: Program, unit: FileUnit, candidates: BoundsByCall): BoundsByCall {
   const kept = new Map(candidates);
   const boundingCalls = new Set([...candidates.values()].flat().map(({ appliedBy }) => appliedBy));
@@ -32,7 +32,7 @@ export function withoutPartialBounds(program: Program, unit: FileUnit, candidate
   return kept;
 }
 
-/** The outermost function around the call that is bounded as a whole, and is declared apart from the bound. */
+/** The outermost function around the call that does not contain the bounding call, and whose calls all have a candidate bound. */
 function boundedFunction(unit: FileUnit, id: CallId, { appliedBy }: Bound, candidates: BoundsByCall): FunctionFacts | undefined {
   const call = unit.facts.calls[id];
   if (call === undefined || contains(appliedBy.span, call.span)) return undefined;

@@ -81,7 +81,7 @@ const combinedSignalOutcome = defineQuery(
     if (outcomes.length === 0) return { kind: 'unknown', reason: 'the signals are not known here' };
     const best = strongest(outcomes);
     const isTimeout = sources.map((source) => possibleValuesOf(source).some((signal) => timeoutCallOf(program, signal) !== undefined));
-    // A signal from the caller is there to cancel, and does not make up for a timeout that may be lost.
+    // A caller's signal is meant for cancellation, so it does not replace a timeout signal that may be garbage-collected.
     const lost = outcomes.find(({ kind }, index) => kind === 'unsupported' || (kind === 'unknown' && isTimeout[index] === true));
     if (best.kind !== 'set') return lost ?? best;
     const mayBeCollected = outcomes.every(({ kind }, index) => kind !== 'set' || isTimeout[index] === true);

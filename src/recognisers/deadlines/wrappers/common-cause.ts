@@ -105,7 +105,7 @@ const callsByOwner = defineLocalQuery((unit: FileUnit): ReadonlyMap<ClassId | un
 function searchFrom(program: Program, unit: FileUnit, roots: readonly CallEvent[]): Causes {
   const deciding = roots.flatMap((call) => decidingCalls(program, { unit, call }));
   if (deciding.length === 0) return noCauses;
-  // Findings name the first callers in the program.
+  // Sorts the callers in program order, because a finding lists only the first few.
   deciding.sort((a, b) => (filePosition(program, a.unit) ?? 0) - (filePosition(program, b.unit) ?? 0) || a.call.id - b.call.id);
   const byFile = new Map<FileUnit, CallEvent[]>();
   for (const caller of deciding) if (byFile.get(caller.unit)?.at(-1) !== caller.call) append(byFile, caller.unit, caller.call);

@@ -67,7 +67,7 @@ export function innermostCall({ call, inner }: Forwarded): CallEvent {
   return inner === undefined ? call : innermostCall(inner);
 }
 
-/** The parameter that gives this call its deadline or its callee. Without one, no function forwards the call. */
+/** The parameter that supplies this call's timeout or its callee. Undefined if the call is not forwarded by any wrapper. */
 export function decidingParameter(program: Program, ref: CallRef): ParameterValue | undefined {
   const [callee] = preferredCallees(callees(program, ref));
   if (callee?.is === 'parameter') return isBuiltinMethod(callee.value) ? undefined : callee.value;
@@ -75,7 +75,7 @@ export function decidingParameter(program: Program, ref: CallRef): ParameterValu
   return outcome?.kind === 'parameter' ? outcome.value : undefined;
 }
 
-/** `name.trim()` of `name: string`, `orders.map(…)` of `orders: Order[]`. */
+/** Whether the value is a method of a parameter with a built-in type: `name.trim` for `name: string`, `orders.map` for an array. */
 function isBuiltinMethod(value: ParameterValue): boolean {
   return value.path.length === 1 && Number.isNaN(Number(value.path[0])) && hasBuiltinType(value);
 }

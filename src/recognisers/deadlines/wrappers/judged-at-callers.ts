@@ -54,7 +54,7 @@ export function withCallerTimeouts<T extends PerCallTimeout & { readonly ref: Ca
   const hasTimeout = (use: T): boolean => use.bounded || use.mayBeBounded;
   const marked = uses.map((use) => (!hasTimeout(use) && allCallersPassTimeout(program, use.ref) ? { ...use, mayBeBounded: true } : use));
   if (!marked.some(hasTimeout)) return marked;
-  // If other uses have timeouts, a wrapper without known callers is no evidence of a missing one.
+  // Since other uses have timeouts, a wrapper with no known callers may be given one too.
   return marked.map((use) => (!use.bounded && isInUncalledWrapper(program, use.ref) ? { ...use, mayBeBounded: true } : use));
 }
 
