@@ -80,7 +80,7 @@ async function run(text: string): Promise<string> {
 }
 
 describe('a rewrite', () => {
-  it.each(rewrites)('$id changes the text, and neither its lines nor what it does', async (rewrite) => {
+  it.each(rewrites)('$id changes the text but keeps its line count and behaviour', async (rewrite) => {
     const text = rewritten('program.ts', program, rewrite);
     expect(text).not.toBe(program);
     expect(text.split('\n')).toHaveLength(program.split('\n').length);
@@ -98,7 +98,7 @@ describe('changes between findings', () => {
     expect(changesBetween([at('a', 10)], [at('a', 14)])).toEqual([]);
   });
 
-  it('name the one that went, and not its neighbour', () => {
+  it('list the lost and the new finding, but not an unchanged one nearby', () => {
     expect(changesBetween([at('a', 10), at('a', 12)], [at('a', 12), at('b', 10)])).toEqual([
       { kind: 'lost', finding: at('a', 10) },
       { kind: 'new', finding: at('b', 10) },

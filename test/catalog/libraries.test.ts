@@ -13,12 +13,9 @@ describe('the catalog', () => {
     expect(JSON.parse(JSON.stringify(facts))).toEqual(facts);
   });
 
-  it.each(catalog.map((facts) => [facts.id, facts] as const))(
-    '%s refers to what exists, uses what it has and proves what it says',
-    (_, facts) => {
-      expect(validate(facts)).toEqual([]);
-    },
-  );
+  it.each(catalog.map((facts) => [facts.id, facts] as const))('%s passes validation', (_, facts) => {
+    expect(validate(facts)).toEqual([]);
+  });
 
   it('has the retry defaults of the newest versions', () => {
     const retriesOf = (id: string) => catalog.find((facts) => facts.id === id)?.retries;
@@ -27,18 +24,18 @@ describe('the catalog', () => {
     expect(retriesOf('ioredis-6')?.resend?.jitter.byDefault).toBe(true);
   });
 
-  it('holds the entries that others wrap', () => {
+  it('contains every entry that another entry wraps', () => {
     expect(catalog.flatMap(({ wraps }) => wraps ?? []).filter((id) => !files.includes(id))).toEqual([]);
   });
 
-  it('holds the retries that shapes of options stand for', () => {
+  it('contains every retry that an option shape refers to', () => {
     const meant = [...objectShapes, ...functionShapes].flatMap(({ packages, retry }) => packages.map((name) => [name, retry] as const));
     expect(
       meant.filter(([name, retry]) => !catalog.some(({ packages, retries = {} }) => packages.includes(name) && retry in retries)),
     ).toEqual([]);
   });
 
-  it('holds the exports that clients without a type are taken for', () => {
+  it('contains every export that an untyped client is mapped to', () => {
     const { names, methods, tables } = handedIn;
     const clients = [...[...names, ...methods].flatMap((row) => row.clients), ...tables.values()];
     expect(
@@ -62,7 +59,7 @@ describe('validate', () => {
     expect(validate(facts)).toEqual([]);
   });
 
-  it('names the facts that a kind of library must state', () => {
+  it('reports missing pooled, baseError and store facts of a vendor SQL client', () => {
     const query = { is: 'remote-call', judged: 'client', effect: { sql: 0 } } as const;
     const client = { ...facts.kinds.client, members: { query } };
     const vendor = { ...facts, category: 'vendor', kinds: { client } } as const;
@@ -72,7 +69,7 @@ describe('validate', () => {
     );
   });
 
-  it('asks what sharing needs of a client that keeps connections', () => {
+  it('requires whenShared for a client that keeps connections', () => {
     const pool = { ...facts, kinds: { client: { construct: { is: 'client', returns: 'client', keeps: 'connections' } } } } as const;
     const unchecked = { is: 'not-known', tried: 'its source is not published' } as const;
     const missing = [expect.stringContaining('whenShared: not stated')];
@@ -98,7 +95,7 @@ describe('validate', () => {
     expect(validate({ ...facts, exports: { default: 'nobody' } })).toContain("exports.default: 'nobody' is not in kinds");
   });
 
-  it('names a kind that a condition asks for and that does not exist', () => {
+  it('reports a condition that refers to an undefined kind', () => {
     const plugin = { is: 'value', returns: 'client', when: { not: { argument: { kind: 'nobody' } } } } as const;
     expect(validate({ ...facts, kinds: { client: { ...facts.kinds.client, members: { plugin } } } })).toContain(
       "kinds.client.members.plugin.when: 'nobody' is not in kinds",
@@ -110,11 +107,11 @@ describe('validate', () => {
     expect(validate({ ...facts, kinds })).toEqual(["kinds.client.construct.deadline: 'none' is not in deadlines"]);
   });
 
-  it('names a kind that nothing leads to', () => {
+  it('reports an unreachable kind', () => {
     expect(validate({ ...facts, kinds: { ...facts.kinds, orphan: {} } })).toEqual(['kinds.orphan: nothing leads to it']);
   });
 
-  it.each(['axios', 'lab/results/axios.json', 'lab/results/../axios.json#x'])('asks for a result of the lab, which %s is not', (result) => {
+  it.each(['axios', 'lab/results/axios.json', 'lab/results/../axios.json#x'])('rejects %s as a reference to a lab result', (result) => {
     const idempotency = { automatic: true, options: [], headers: [], evidence: [{ kind: 'proven', result }] } as const;
     expect(validate({ ...facts, idempotency })).toEqual(['idempotency.evidence: names no result of the lab']);
   });

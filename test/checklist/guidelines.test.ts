@@ -15,13 +15,16 @@ describe('the checklist', () => {
     }
   });
 
-  it.each(items.map(({ item }) => [item.id, item] as const))('%s is answered by something', (_, item) => {
-    expect(item.rules ?? item.check ?? item.suppressions ?? item.open).toBeDefined();
-    expect(item.question).toMatch(/\?$/);
-    if (item.open) expect(item.open.question).toMatch(/\?$/);
-  });
+  it.each(items.map(({ item }) => [item.id, item] as const))(
+    '%s has a question, and a rule, check, suppression test or open question to answer it',
+    (_, item) => {
+      expect(item.rules ?? item.check ?? item.suppressions ?? item.open).toBeDefined();
+      expect(item.question).toMatch(/\?$/);
+      if (item.open) expect(item.open.question).toMatch(/\?$/);
+    },
+  );
 
-  it('and the rules name each other the same way', () => {
+  it('lists a rule under an item exactly when the rule lists that item', () => {
     const named = rules.flatMap((rule) => rule.items.map((item) => `${item} ${rule.id}`)).sort();
     const registered = new Set(rules.map(({ id }) => id));
     const asked = items.flatMap(({ item }) => (item.rules ?? []).map(({ rule }) => ({ rule, item: item.id })));

@@ -25,7 +25,7 @@ describe('the dependencies of a service', () => {
     );
   }
 
-  it('have the worst case that the callers of a forwarding call give it, each with the retries on its own way', async () => {
+  it("compute a wrapper's worst case from each caller's own timeout and retries", async () => {
     expect(
       await rowsOf(`const read = (init: RequestInit) => fetch('https://stock.acme.dev', { ...init, method: 'GET' });
       const ask = (ms: number) => fetch('https://stock.acme.dev', { signal: AbortSignal.timeout(ms) });
@@ -39,7 +39,7 @@ describe('the dependencies of a service', () => {
     ]);
   });
 
-  it('count the calls of a client that is built on another, which gives them its deadline', async () => {
+  it("count Prisma calls under the adapter, with the adapter's timeout", async () => {
     expect(
       await rowsOf(`import { PrismaClient } from '@prisma/client'; import { PrismaPg } from '@prisma/adapter-pg';
       const db = new PrismaClient({ adapter: new PrismaPg({ host: 'db', query_timeout: 3000 }) });
@@ -47,14 +47,14 @@ describe('the dependencies of a service', () => {
     ).toEqual([expect.stringMatching(/^new PrismaPg \| 2 \| 3 s .* \| 3 s \| reads only$/)]);
   });
 
-  it('give the calls of models the deadline of the one connection', async () => {
+  it('apply the timeout of the only Mongoose connection to model calls', async () => {
     expect(
       await rowsOf(`import mongoose from 'mongoose'; await mongoose.connect('mongodb://db', { socketTimeoutMS: 90_000 });
       const Order = mongoose.model('Order', new mongoose.Schema({})); export const add = () => Order.create({});`),
     ).toEqual(['mongoose.connect | 1 | 90 s (idle) | 90 s | writes']);
   });
 
-  it('put a handed-in client down to the one of its own package', async () => {
+  it('attribute a pool parameter to the pool created in the same package', async () => {
     const made = (ms: number): string =>
       `import { Pool } from 'pg'; export const pool = new Pool({ host: 'db', query_timeout: ${String(ms)} });`;
     const others = { 'package.json': '{}', 'reports/package.json': '{}', 'reports/pool.ts': made(60_000), 'pool.ts': made(2000) };
@@ -64,14 +64,14 @@ describe('the dependencies of a service', () => {
     ]);
   });
 
-  it('say the same of a client in its timeout and in its worst case', async () => {
+  it('show no timeout and an unbounded worst case for a knex config chosen at run time', async () => {
     expect(
       await rowsOf(`import knex from 'knex'; const stages = { live: { client: 'pg', connection: { host: 'db' } } };
       const db = knex(stages[process.env.STAGE] || {}); export const all = () => db('orders').select();`),
     ).toEqual([expect.stringMatching(/^knex \| 1 \| none \| unbounded: /)]);
   });
 
-  it('do not call all writes keyed for the one that is retried', async () => {
+  it('do not show writes as keyed when only the retried one has a key', async () => {
     const pay = `export async function pay(key: string) { for (let n = 0; n < 3; n++) { try { return await fetch('https://pay.acme.dev', { method: 'POST', headers: { 'Idempotency-Key': key } }); } catch {} } throw new Error('gone'); }`;
     expect(await rowsOf(`${pay} export const tell = () => fetch('https://mail.acme.dev', { method: 'POST' });`)).toEqual([
       expect.stringMatching(/\| writes$/),
@@ -90,7 +90,7 @@ describe('the entry points of a service', () => {
     return [...entries].sort((a, b) => a.at.line - b.at.line).map(({ latency }) => latency.text);
   }
 
-  it('do not wait for what is let go after the answer', async () => {
+  it('exclude from the worst case a call that starts after the response and is not awaited', async () => {
     expect(
       await worstCases(
         'await read(1000); response.status(202).json({}); read(9000).then(() => undefined, (error) => next(error));',
@@ -101,7 +101,7 @@ describe('the entry points of a service', () => {
     ).toEqual(['1 s', '1 s', '9 s', '9 s']);
   });
 
-  it('multiply by the turns of a loop that are written down', async () => {
+  it("multiply the worst case by a loop's constant iteration count", async () => {
     expect(
       await worstCases(
         'for (let page = 0; page < 4; page++) await read(2000);',
@@ -117,7 +117,7 @@ describe('the entry points of a service', () => {
     ]);
   });
 
-  it('wait for a chain of calls of a package only where its end is waited for', async () => {
+  it('count a call chain on an unknown package only if its result is awaited or returned', async () => {
     expect(
       await worstCases(
         'const range = parse(request.ip).range(); await read(1000); response.end(range);',
@@ -130,7 +130,7 @@ describe('the entry points of a service', () => {
 describe('the items of a service', () => {
   const itemOf = ({ guidelines }: Review, id: string) => guidelines.flatMap(({ items }) => items).find((item) => item.id === id);
 
-  it('speak of locks that their library gives back, and of what is waited for under them', async () => {
+  it('pass lock release for redlock.using, and cover the call awaited under the lock', async () => {
     const review = await reviewOf({
       'service.ts': `import Redlock from 'redlock'; import Redis from 'ioredis';
         const redlock = new Redlock([new Redis({ maxRetriesPerRequest: null })], { retryCount: 3 });
@@ -146,7 +146,7 @@ describe('the items of a service', () => {
     expect(itemOf(review, '3.5')?.lean?.because ?? []).toEqual([]);
   });
 
-  it('do not pass over the calls of a client that is handed in', async () => {
+  it('count a call on a client parameter as unknown, which makes 1.1 partial', async () => {
     const review = await reviewOf({
       'service.ts': `import type { Pool } from 'pg'; import type { WebSocket } from 'ws';
         export const greet = (socket: WebSocket) => socket.send('hello');
@@ -156,7 +156,7 @@ describe('the items of a service', () => {
     expect(review.dependencies.map(({ name, library }) => `${name} ${library.id}`)).toContain('(client not seen) pg');
   });
 
-  it('ask for deadlines where only the clients are out of sight, and take no lock of the database for hand-made', async () => {
+  it('keep timeout items applicable to a Knex parameter, and do not treat an advisory lock as homegrown', async () => {
     const review = await reviewOf({
       'service.ts': `import type { Knex } from 'knex';
         export const close = (db: Knex) => db.transaction(async (tx) => { await tx.raw('SELECT pg_advisory_xact_lock(1)'); await tx('days').insert({}); });`,
@@ -167,7 +167,7 @@ describe('the items of a service', () => {
   });
 });
 
-it('says once what is the same in one file, among the risks and among the attempts', async () => {
+it('merge identical risks and retry attempts within one file', async () => {
   const ask = (name: string): string =>
     `export const ${name} = () => retry(() => fetch('https://stock.acme.dev'), { retries: 2, randomize: true });`;
   const review = await reviewOf({ 'service.ts': ["import retry from 'p-retry';", ask('north'), ask('south')].join('\n') });

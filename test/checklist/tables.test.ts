@@ -50,7 +50,7 @@ describe('the dependency table', () => {
     });
   });
 
-  it('has no row for an own function that only hands the deadline on', () => {
+  it('has no row for a wrapper that only forwards the timeout', () => {
     const deadline = { kind: 'unknown', reason: 'it is judged at its callers', elsewhere: true } as const;
     const deadlines = [
       deadlineSite(at('a.ts', 1), { callee: 'fetch', deadline }),
@@ -61,7 +61,7 @@ describe('the dependency table', () => {
     ]);
   });
 
-  it('leaves open what the items leave open: a call in code that nobody uses', () => {
+  it('shows an unknown timeout for a call in a file that nothing imports', () => {
     const reason = 'nothing here imports this file';
     const judgements = [judgement('require-timeout', 'unknown', at('a.ts', 1), { reason })];
     expect(review({ sites: [sites('a.ts', { deadlines: [deadlineSite(at('a.ts', 1))] })], judgements }).dependencies).toMatchObject([
@@ -69,7 +69,7 @@ describe('the dependency table', () => {
     ]);
   });
 
-  it('shows the code that tries a call again, and whether its writes carry a key', () => {
+  it('shows the loop that retries a write, and that the write has an idempotency key', () => {
     const post = at('a.ts', 1);
     const construct = retry(at('a.ts', 9), { runs: [{ location: post, callee: 'fetch', library: fetch, effect: 'write', key: 'stable' }] });
     const site = sites('a.ts', { deadlines: [deadlineSite(post, { effect: 'write' })], retries: [construct] });
@@ -81,7 +81,7 @@ describe('the dependency table', () => {
     });
   });
 
-  it('shows the worst of its calls, with the formula, and the requests that one may become', () => {
+  it('shows the latency, formula and request count of the slowest call', () => {
     const [first, second] = [at('a.ts', 1), at('a.ts', 2)];
     const latencies = [
       { location: first, library: 'fetch', ms: 5000, end: 'known', formula: '5 s', requests: 1 },
@@ -94,7 +94,7 @@ describe('the dependency table', () => {
     expect(latencyOf([])).toBeUndefined();
   });
 
-  it('says what has no bound, and what is not known', () => {
+  it('gives the reason for an unbounded or unknown latency', () => {
     const place = at('a.ts', 1);
     const textOf = (end: 'unknown' | 'unbounded', because: string, ms: number, formula: string) =>
       review({
@@ -122,7 +122,7 @@ describe('the dependency table', () => {
     expect([one, two].map((rows) => rows.map(({ retries }) => retries.length))).toEqual([[1], [0, 0]]);
   });
 
-  it('knows the client of a call by the uses that it names', () => {
+  it('attributes a retried call to the client that lists it as a use', () => {
     const client = (line: number, used: number) =>
       deadlineSite(at('a.ts', line), {
         subject: 'client',
@@ -152,7 +152,7 @@ describe('the table of entry points', () => {
   });
   const rows = (...entryLatencies: readonly EntryLatency[]) => review({ sites: [sites('app.ts', { entryLatencies })] }).entries;
 
-  it('says how long each may take, what it waits for, and how many requests it becomes', () => {
+  it('shows the latency, remote calls and request count of a route', () => {
     const calls = [{ location: at('stock.ts', 3), callee: 'fetch', library: fetch }];
     expect(rows(entry(4, { ms: 6300, formula: '3 × 2 s + 300 ms', requests: 3, more: true, calls }))).toEqual([
       {
@@ -166,7 +166,7 @@ describe('the table of entry points', () => {
     ]);
   });
 
-  it('says when the server gives up on it', () => {
+  it('shows the server timeout that bounds a route', () => {
     expect(rows(entry(4, { bound: { ms: 5000, what: 'timeout', location: at('app.ts', 2) } }))[0]?.bound).toEqual({
       ms: 5000,
       text: '5 s',
@@ -175,7 +175,7 @@ describe('the table of entry points', () => {
     });
   });
 
-  it('begins with what has no bound, then what is not known, then the longest', () => {
+  it('sorts unbounded latencies first, then unknown ones, then the longest', () => {
     const found = rows(
       entry(1),
       entry(2, { ms: 9000, formula: '9 s' }),
@@ -242,7 +242,7 @@ describe('principal risks', () => {
     expect(fallacies[0]).toEqual({ fallacy: 'the network is reliable', critical: 1, high: 2, medium: 1, low: 0, accepted: 0 });
   });
 
-  it('keep two rules and two messages about one place apart', () => {
+  it('stay separate when findings share a related location but differ in rule or message', () => {
     const findings = [
       finding('require-timeout', at('b.ts', 1), { related: [cause] }),
       finding('require-backoff', at('b.ts', 2), { related: [cause] }),
@@ -251,17 +251,17 @@ describe('principal risks', () => {
     expect(groupByCause(findings).map((group) => group.findings.length)).toEqual([1, 1, 1]);
   });
 
-  it('keep findings apart whose related place only explains them', () => {
+  it('stay separate when the shared related location is not their cause', () => {
     const findings = [1, 2].map((line) => finding('no-swallowed-remote-error', at('b.ts', line), { related: [cause] }));
     expect(groupByCause(findings).map((group) => group.findings.length)).toEqual([1, 1]);
   });
 
-  it('are cut off at a threshold', () => {
+  it('reach a threshold at or below their severity', () => {
     expect([reaches('high', 'medium'), reaches('medium', 'medium'), reaches('low', 'medium')]).toEqual([true, true, false]);
   });
 });
 
-describe('what was looked at', () => {
+describe('the scope of a review', () => {
   it('counts files by context, sites by rule, and unknown ones by reason', () => {
     const { looked } = review({
       files: [file('a.ts', { lines: 30 }), file('b.ts', { contextCertain: false }), file('b.test.ts', { context: 'test', judged: false })],
@@ -313,6 +313,6 @@ describe('what was looked at', () => {
   });
 });
 
-it('says that it proves nothing', () => {
+it('states that the review does not prove the system correct', () => {
   expect(review({}).statement).toContain('does not say that the system is correct');
 });

@@ -66,7 +66,7 @@ describe('an item that rules answer', () => {
     });
   });
 
-  it('passes when all hold, and a warning about a suppression or a file that is no source changes nothing', () => {
+  it('passes when all sites hold, despite warnings about a suppression or package.json', () => {
     const warnings = [
       { path: 'a.ts', line: 3, message: 'unused', about: 'suppression' as const },
       { path: 'package.json', message: 'is no JSON' },
@@ -77,12 +77,12 @@ describe('an item that rules answer', () => {
     });
   });
 
-  it('is n/a over no sites, never pass, and says why', () => {
+  it('is n/a with a reason when there are no sites', () => {
     expect(item(review({ sites: [sites('a.ts')] }), '1.1')).toMatchObject({ verdict: 'n/a', because: 'No remote call was seen.' });
     expect(item(review({}), '5.1')).toMatchObject({ verdict: 'n/a', because: 'No literal address of a peer was seen.' });
   });
 
-  it('does not say that every lock expires beside one in the inventory that does not', () => {
+  it('is partial for lock expiry when the inventory has a claim without a TTL', () => {
     const claim = at('a.ts', 2);
     const found = buildReview(
       analysis({
@@ -104,7 +104,7 @@ describe('an item that rules answer', () => {
     expect(item(review({ judgements: [judgement('require-timeout', 'not-applicable', call)] }), '1.1').verdict).toBe('review');
   });
 
-  it('stays open where rules answer a part of it', () => {
+  it('has the verdict review when passing rules answer only part of it', () => {
     const found = item(review({ judgements: [judgement('no-swallowed-remote-error', 'holds', call)] }), '1.5');
     expect(found).toMatchObject({ verdict: 'review', because: '1 of 1 passes. The rest is not checked by this tool.' });
     expect(found.open?.question).toContain('5xx');
@@ -122,7 +122,7 @@ describe('an item that rules answer', () => {
     expect(item(review({ judgements }), '1.1')).toMatchObject({ verdict: 'fail', sites: { total: 1 } });
   });
 
-  it('tells clock readings apart by what they decide', () => {
+  it('counts a clock site only if its purpose matches the item', () => {
     const clock = (line: number, decides: 'last-write-wins' | 'none') =>
       ({ location: at('a.ts', line), clock: 'wall', decides, subject: 'updatedAt', readings: [] }) as const;
     const found = review({
@@ -142,7 +142,7 @@ describe('acceptance', () => {
     review({ judgements, findings: [finding('require-timeout', call, { suppression: suppression(at('a.ts', 1), more) })] });
   const all = { reason: 'the gateway gives up', owner: 'ana', until: '2026-03-01' };
 
-  it('needs who, why and until when', () => {
+  it('applies to a suppression with a reason, an owner and an expiry', () => {
     const found = item(suppressed(all), '1.1');
     expect(found).toMatchObject({ verdict: 'accepted', because: '1 of 1 fails and is accepted.' });
     expect(found.evidence[0]?.note).toBe('accepted by ana until 2026-03-01: the gateway gives up');
@@ -159,7 +159,7 @@ describe('acceptance', () => {
     expect(item(found, '10.4').verdict).toBe('fail');
   });
 
-  it('ends with its day', () => {
+  it('ends after the expiry date, so the item fails', () => {
     const found = suppressed({ ...all, until: '2026-02-28' });
     expect(item(found, '1.1')).toMatchObject({
       verdict: 'fail',
@@ -168,12 +168,12 @@ describe('acceptance', () => {
     expect(found.risks).toHaveLength(1);
   });
 
-  it('answers the items on suppressions', () => {
+  it('passes 10.3 and 10.4 for a complete suppression, and fails 10.3 for a bare one', () => {
     expect([item(suppressed(all), '10.3').verdict, item(suppressed(all), '10.4').verdict]).toEqual(['pass', 'pass']);
     expect([item(suppressed({}), '10.3').verdict, item(review({}), '10.3').verdict]).toEqual(['fail', 'n/a']);
   });
 
-  it('takes what yielded to the accepted finding with it', () => {
+  it('also covers a site whose finding was merged into the accepted one', () => {
     const option = at('a.ts', 2);
     const found = review({
       judgements: [
@@ -185,7 +185,7 @@ describe('acceptance', () => {
     expect(item(found, '1.1')).toMatchObject({ verdict: 'accepted', sites: { accepted: 2 } });
   });
 
-  it('does not cover an unknown neighbour', () => {
+  it('leaves the item partial when another site is unknown', () => {
     const found = review({
       judgements: [...judgements, judgement('require-timeout', 'unknown', at('a.ts', 5))],
       findings: [finding('require-timeout', call, { suppression: suppression(call, all) })],
@@ -225,7 +225,7 @@ describe('an item for a person', () => {
 });
 
 describe('a guideline', () => {
-  it('has the worst of its items, with counts', () => {
+  it('takes the worst verdict of its items, and counts items by verdict', () => {
     const found = review({ judgements: [judgement('require-timeout', 'breaks', call)] }).guidelines[0];
     expect(found).toMatchObject({ verdict: 'fail', counts: { fail: 1, partial: 0, review: 5, accepted: 0, pass: 0, 'n/a': 0 } });
   });

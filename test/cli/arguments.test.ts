@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { runCli } from '../support/run-cli.ts';
 
 describe('the command line', () => {
-  it('prints help when nothing is asked', async () => {
+  it('prints help when given no arguments', async () => {
     const { code, stdout, stderr } = await runCli([]);
     expect([code, stderr]).toEqual([0, '']);
     expect(stdout).toContain('Usage: fallacies');
@@ -27,7 +27,7 @@ describe('the command line', () => {
     [['check', '--context', 'servr'], "no context 'servr'", "did you mean 'server'?"],
     [['check', '--rule', 'require-timeot'], "no rule 'require-timeot'", "did you mean 'require-timeout'?"],
     [['explain', 'axois'], "no library 'axois'", "did you mean 'axios'?"],
-  ])('%j names the nearest, and ends with 2', async (argv, problem, hint) => {
+  ])('%j suggests the closest valid name and exits with 2', async (argv, problem, hint) => {
     const { code, stderr, asked } = await runCli(argv);
     expect(code).toBe(2);
     expect(stderr).toContain(problem);
@@ -48,7 +48,7 @@ describe('the command line', () => {
     [['check', '--stdin'], '--stdin needs --stdin-filename'],
     [['check', '--stdin-filename', 'a.ts', '.'], 'cannot be combined with paths'],
     [['explain'], 'say what to explain'],
-  ])('%j ends with 2 before any work', async (argv, problem) => {
+  ])('%j exits with 2 before the analysis starts', async (argv, problem) => {
     const { code, stdout, stderr, asked } = await runCli(argv);
     expect([code, stdout, asked]).toEqual([2, '', undefined]);
     expect(stderr).toContain(problem);

@@ -11,14 +11,14 @@ import { scratch } from '../support/scratch.ts';
 const high = analysis({ findings: [finding('require-timeout', at('a.ts', 1))] });
 const repository = { '.git/': '', 'src/a.ts': 'export {};\n', 'lib/b.ts': 'export {};\n' };
 
-describe('what check asks of the engine', () => {
-  it('is the whole repository around the working directory, server code, the preset of the settings', async () => {
+describe('the request that check sends to the engine', () => {
+  it('defaults to server code in the whole enclosing repository, with no preset override', async () => {
     const root = scratch(repository);
     const { asked } = await runCli(['check'], { cwd: path.join(root, 'src') });
     expect(asked).toEqual({ root, paths: [], contexts: ['server'], hotspots: true, onProgress: expect.any(Function) as unknown });
   });
 
-  it('is what the arguments say', async () => {
+  it('has the paths, contexts, preset, rules and workers from the arguments', async () => {
     const root = scratch(repository);
     const { asked } = await runCli(
       [
@@ -55,7 +55,7 @@ describe('what check asks of the engine', () => {
     expect((await runCli(['check', path.join(root, 'src/**')])).asked).toMatchObject({ root, paths: ['src/**'] });
   });
 
-  it('takes a name with brackets for a name where it exists', async () => {
+  it('treats an existing path with brackets as a file name, not a glob', async () => {
     const root = scratch({ '.git/': '', 'app/[id].ts': '' });
     expect((await runCli(['check', 'app/[id].ts'], { cwd: root })).asked).toMatchObject({ paths: ['app/[id].ts'] });
   });
@@ -65,7 +65,7 @@ describe('what check asks of the engine', () => {
     ['the outermost manifest', { 'one/package.json': '{}', 'one/packages/a/package.json': '{}' }, 'one/packages/a', 'one', ['packages/a']],
     ['the path itself, among many', { 'one/api/package.json': '{}', 'two/package.json': '{}' }, 'one', 'one', []],
     ['the path itself, in a file alone', { 'one/a.ts': '', 'two/b.ts': '' }, 'one/a.ts', 'one', ['a.ts']],
-  ] as const)('has for a root where there is no repository %s', async (_, files, given, project, paths) => {
+  ] as const)('outside a repository, takes as its root %s', async (_, files, given, project, paths) => {
     const root = scratch(files);
     const expected = path.join(root, project);
     expect((await runCli(['check', given], { cwd: root })).asked).toMatchObject({ root: expected, paths });
@@ -75,7 +75,7 @@ describe('what check asks of the engine', () => {
     });
   });
 
-  it('has what holds all paths for a root where there is neither repository nor project', async () => {
+  it('uses the common parent of the paths as root outside any repository or project', async () => {
     const root = scratch({ 'src/a.ts': '', 'lib/b.ts': '' });
     expect((await runCli(['check', 'src', 'lib'], { cwd: root })).asked).toMatchObject({ root, paths: ['src', 'lib'] });
   });
@@ -86,7 +86,7 @@ describe('what check asks of the engine', () => {
     expect(stderr).toContain('check one repository at a time');
   });
 
-  it('has the text of standard input stand for its file, which need not be there', async () => {
+  it('passes standard input as the text of --stdin-filename, even if that file does not exist', async () => {
     const root = scratch(repository);
     const { asked } = await runCli(['check', '--stdin', '--stdin-filename', 'src/new.ts'], { cwd: root, stdin: 'fetch(u)' });
     expect(asked).toMatchObject({ root, paths: ['src/new.ts'], buffers: new Map([['src/new.ts', 'fetch(u)']]) });
@@ -107,7 +107,7 @@ describe('the exit code of check', () => {
     expect(code).toBe(expected);
   });
 
-  it('is 0 for what is suppressed, and for nothing at all', async () => {
+  it('is 0 when all findings are suppressed or there are no source files', async () => {
     const suppressed = analysis({
       findings: [finding('require-timeout', at('a.ts', 1), { suppression: suppression(at('a.ts', 1), { reason: 'known' }) })],
     });
@@ -132,7 +132,7 @@ describe('the exit code of check', () => {
     expect((await runCli(['check', '--strict-input'], { analysis: aboutComment })).code).toBe(1);
   });
 
-  it('does not depend on an ESLint config, and says so where one mentions us', async () => {
+  it('ignores an ESLint config, with a note if that config mentions fallacies', async () => {
     const root = scratch({ '.git/': '', 'eslint.config.js': "import fallacies from 'fallacies';\n" });
     const clean = analysis({ files: [file('a.ts')] });
     expect((await runCli(['check'], { cwd: root, analysis: clean })).stderr).toBe(
@@ -141,14 +141,14 @@ describe('the exit code of check', () => {
     expect((await runCli(['check'], { cwd: scratch({ '.git/': '', 'eslint.config.js': '' }), analysis: clean })).stderr).toBe('');
   });
 
-  it('is 2 when the engine cannot begin, with its words and no stack', async () => {
+  it('is 2 for an InputError, whose message is printed without a stack', async () => {
     const { code, stderr } = await runCli(['check'], {
       analyse: () => Promise.reject(new InputError('fallacies.config.json:3: unknown key \u001b[31mpresett')),
     });
     expect([code, stderr]).toEqual([2, 'fallacies: fallacies.config.json:3: unknown key \\x1b[31mpresett\n']);
   });
 
-  it('is 2 when the engine fails, and asks for a report', async () => {
+  it('is 2 for an internal error, with a stack and a request to report it', async () => {
     const { code, stderr } = await runCli(['check'], { analyse: () => Promise.reject(new TypeError('x is undefined')) });
     expect(code).toBe(2);
     expect(stderr).toMatch(/internal error; please report it.*x is undefined\n[\s\S]*at /);

@@ -72,7 +72,7 @@ describe('explain --file', () => {
     expect((await explained('src/bill.ts')).stdout).not.toContain('for its callers');
   });
 
-  it('says that there is no site, and escapes the name', async () => {
+  it('says that a file has nothing to check, and escapes control characters in its name', async () => {
     const { stdout } = await explained('src/sum\u001B[31m.ts');
     expect(stdout).toContain('No rule found anything to check.');
     expect(stdout).not.toContain('\u001B');
@@ -89,12 +89,12 @@ describe('explain --file', () => {
     expect(stderr).toContain(message);
   });
 
-  it('tells of a syntax error in the file, and of none in others', async () => {
+  it('warns of a syntax error only when it is in the explained file', async () => {
     expect((await explained('src/broken.ts')).stderr).toMatch(/^warning: src\/broken.ts:2:/);
     expect((await explained('src/orders.ts')).stderr).toBe('');
   });
 
-  it('goes neither with a name nor with --finding', async () => {
+  it('exits with 2 when combined with a rule name or --finding', async () => {
     expect(await explained('src/orders.ts', 'require-timeout')).toMatchObject({ code: 2, stdout: '' });
     expect((await explained('src/orders.ts', '--finding', 'src/orders.ts:1')).code).toBe(2);
   });

@@ -35,13 +35,13 @@ describe('explain --finding', () => {
     expect(asked).toMatchObject({ preset: 'all' });
   });
 
-  it.each(['src/a.ts:3', 'src/a.ts:2:5', '3f9', 'nothing'])('says that there is no %s', async (wanted) => {
+  it.each(['src/a.ts:3', 'src/a.ts:2:5', '3f9', 'nothing'])('exits with 2 when no finding matches %s', async (wanted) => {
     const { code, stderr } = await runCli(['explain', '--finding', wanted], world());
     expect(code).toBe(2);
     expect(stderr).toContain(`there is no finding '${wanted}' in 2 findings`);
   });
 
-  it('needs something to explain', async () => {
+  it('exits with 2 when explain has no argument', async () => {
     const { code, stderr } = await runCli(['explain']);
     expect(code).toBe(2);
     expect(stderr).toContain('say what to explain');

@@ -33,7 +33,7 @@ describe('explain', () => {
     expect(stdout.slice(stdout.indexOf('\nRight:'), stdout.indexOf('\nWhy:'))).toContain('channel.ack(message)');
   });
 
-  it('says what is known of a library, and why it is believed', async () => {
+  it('prints the catalog facts of axios with their evidence', async () => {
     const { stdout } = await runCli(['explain', 'axios']);
     expect(stdout).toContain('makes clients: create()');
     expect(stdout).toMatch(
@@ -41,7 +41,7 @@ describe('explain', () => {
     );
     expect(stdout).toContain('timeout (call or client): a duration in ms, bounds the time between two pieces of data; off: 0');
   });
-  it('says what is off, what has no effect, which versions, and what to write', async () => {
+  it('prints disabling values, ineffective options, version ranges and fixes for the S3 client', async () => {
     const { stdout } = await runCli(['explain', '@aws-sdk/client-s3']);
     expect(stdout).toMatch(/requestHandler\.requestTimeout \(client\): .*off: 0; in @smithy\/node-http-handler <4\.4\.0\n/);
     expect(stdout).toMatch(
@@ -56,7 +56,7 @@ describe('explain', () => {
     expect(stdout).toMatch(/Idempotency\n {2}automatic key: no; carried by option ClientRequestToken/);
   });
 
-  it('says each range of versions apart', async () => {
+  it('prints a separate entry for each version range of redlock', async () => {
     const { stdout } = await runCli(['explain', 'redlock']);
     expect(stdout).toContain('redlock-4: redlock, versions <5.0.0-0;');
     expect(stdout).toContain('redlock-5: redlock, versions >=5.0.0-0;');
@@ -74,7 +74,7 @@ describe('explain', () => {
     expect(stdout.includes('explain redlock --full')).toBe(ids.length === 1);
   });
 
-  it('says how often, how long and with which options is retried, and what is missing', async () => {
+  it('prints the retry defaults, options and jitter fix of p-retry', async () => {
     const { stdout } = await runCli(['explain', 'p-retry-6']);
     expect(stdout).toMatch(/by default: 10 retries, growing delay from 1 s, no jitter\n {4}proven: lab\/results\/p-retry-6\.json/);
     expect(stdout).toContain('  attempts: retries, forever; unlimited: Infinity, true\n');
@@ -82,20 +82,20 @@ describe('explain', () => {
     expect(stdout).toContain('  to write: jitter: randomize: true\n');
   });
 
-  it('says what a lock promises, where its time to live is, and what the writer owes', async () => {
+  it('prints the guarantees, TTL arguments and advice for an ioredis lock', async () => {
     const { stdout } = await runCli(['explain', 'ioredis']);
     expect(stdout).toMatch(/Lock: set-nx\n.*\n {2}extends itself: no; release checks the owner: no; fencing token: no\n {4}proven: /);
     expect(stdout).toMatch(/ {2}time to live: after PX or PXAT in ms; after EX or EXAT in s/);
     expect(stdout).toContain('  to write: a unique owner token, and a release that compares it');
   });
 
-  it('shows of a long list of commands its beginning and its length', async () => {
+  it('shortens the list of ioredis commands and counts the rest', async () => {
     const { stdout } = await runCli(['explain', 'ioredis']);
     expect(stdout).toMatch(/remote calls: redis\.get\(\), .* and \d+ more\n/);
     expect(Math.max(...stdout.split('\n').map(({ length }) => length))).toBeLessThan(400);
   });
 
-  it('speaks of what a row has run when it is written', async () => {
+  it('prints the insert hooks of objection', async () => {
     expect((await runCli(['explain', 'objection'])).stdout).toMatch(
       /Hooks: insert\n {2}methods of the row: \$beforeInsert, \$afterInsert; the write waits for them\n {4}proven: /,
     );
@@ -107,18 +107,18 @@ describe('explain', () => {
     expect(stdout).not.toContain('exports: ');
   });
 
-  it('says which names have a meaning, and by what a client without a type is told', async () => {
+  it('prints the names and calls by which a library is recognised without types', async () => {
     const { stdout } = await runCli(['explain', 'typeorm']);
     expect(stdout).toMatch(/Known by name: CreateDateColumn, UpdateDateColumn\n {2}decorator of a column: .*\n {4}source: /);
     expect(stdout).toContain('  recognised without a type: the result of .getRepository(…)\n');
     expect((await runCli(['explain', 'nestjs-bull'])).stdout).toContain('  its queues are those of: bull\n');
   });
 
-  it('speaks of breakers', async () => {
+  it('prints the circuit breaker facts of opossum', async () => {
     expect((await runCli(['explain', 'opossum'])).stdout).toMatch(/Breaker: breaker\n {2}errors that do not count: errorFilter\n/);
   });
 
-  it('finds a library by a package that a pattern stands for, and by a global', async () => {
+  it('finds a library by a package pattern or by the name of a global', async () => {
     expect((await runCli(['explain', '@aws-sdk/client-s3'])).code).toBe(0);
     expect((await runCli(['explain', 'fetch'])).code).toBe(0);
   });

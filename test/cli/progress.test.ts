@@ -18,16 +18,16 @@ function watch(isTerminal: boolean, times: readonly number[]): Promise<string> {
 }
 
 describe('progress', () => {
-  it('is told after a second, not too often, and wiped at the end', async () => {
+  it('appears on a terminal after one second, is throttled, and is erased at the end', async () => {
     expect(await watch(true, [10, 999, 1000, 1050, 1100])).toBe('\r\u001b[Kreading 3/5\r\u001b[Kreading 5/5\r\u001b[K');
   });
 
-  it('is not told for short work', async () => {
+  it('is not printed for a short run', async () => {
     expect(await watch(true, [10, 900])).toBe('');
     expect(await watch(false, [10, 5000])).toBe('');
   });
 
-  it('is told in rare plain lines without a terminal', async () => {
+  it('is printed as occasional plain lines without a terminal', async () => {
     expect(await watch(false, [9999, 10_000, 24_000, 25_400])).toBe('fallacies: reading 2/4 (10 s)\nfallacies: reading 4/4 (25 s)\n');
   });
 

@@ -29,7 +29,7 @@ describe('review', () => {
     [['--date', '2026-01-31'], { SOURCE_DATE_EPOCH: '0' }, '2026-01-31'],
     [[], { SOURCE_DATE_EPOCH: '1767225600' }, '2026-01-01'],
     [[], {}, '2026-03-01'],
-  ])('with %j and %j is of %s', async (argv, env, date) => {
+  ])('with the arguments %j and environment %j is dated %s', async (argv, env, date) => {
     const { stdout } = await runCli(['review', '--format', 'json', ...argv], { cwd: scratch(), env });
     expect((JSON.parse(stdout) as Review).date).toBe(date);
   });
@@ -38,7 +38,7 @@ describe('review', () => {
     expect(await runCli(['review'], { cwd: scratch(), env: { SOURCE_DATE_EPOCH: 'today' } })).toMatchObject({ code: 2, asked: undefined });
   });
 
-  it('ends with 0 once it is written, and is gated only when asked', async () => {
+  it('exits with 0 despite findings, unless one reaches --fail-on', async () => {
     const world = { cwd: scratch(), analysis: analysis({ findings: [finding('require-timeout', at('a.ts', 1))] }) };
     expect((await runCli(['review'], world)).code).toBe(0);
     expect((await runCli(['review', '--fail-on', 'high'], world)).code).toBe(1);
@@ -83,7 +83,7 @@ describe('the reviewed repository', () => {
     });
   });
 
-  it('has its directory for a name without git, and no commit before the first', () => {
+  it('is named after its directory without git, and has no commit in an empty repository', () => {
     const root = scratch();
     expect(readRepository(root)).toEqual({ name: path.basename(root) });
     expect(readRepository(scratch({ '.git/HEAD': 'ref: refs/heads/main\n' }))).not.toHaveProperty('commit');

@@ -54,7 +54,7 @@ describe('bad input ends in a clear message, with the rest of the work done', ()
     expect(await warningsOf(root)).toContain('invalid UTF-8');
   });
 
-  it('a file that may not be read', async () => {
+  it('a file without read permission', async () => {
     const root = scratch({ ...good, 'src/secret.ts': 'x' });
     chmodSync(path.join(root, 'src/secret.ts'), 0o000);
     // Root may read it all the same.
@@ -63,7 +63,7 @@ describe('bad input ends in a clear message, with the rest of the work done', ()
     expect((await fallacies(root, 'check', '--strict-input')).code).toBe(refused ? 2 : 1);
   });
 
-  it('links in a circle, and out of the repository', async () => {
+  it('a symlink cycle, and a symlink out of the repository', async () => {
     const root = scratch(good);
     symlinkSync('.', path.join(root, 'src/again'));
     symlinkSync(scratch({ 'secret.ts': "fetch('https://a.example');\n" }), path.join(root, 'src/out'));
@@ -73,11 +73,11 @@ describe('bad input ends in a clear message, with the rest of the work done', ()
     });
   });
 
-  it('--strict-input makes it 2', () => {
+  it('a binary file exits with 2 under --strict-input', () => {
     expect(runDist(['check', '--strict-input'], { cwd: scratch({ ...good, 'src/bad.ts': 'a\0b' }) }).code).toBe(2);
   });
 
-  it('names that would act on a terminal or a page', async () => {
+  it('control characters in a file name are escaped in every format', async () => {
     const root = scratch({ '.git/': '', 'src/a\u001b[31m|`<b>\u202e.ts': good['src/good.ts'] });
     for (const argv of [
       ['check'],

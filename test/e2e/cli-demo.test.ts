@@ -18,7 +18,7 @@ function shown({ rule, location: { path: file, start } }: Review['findings'][num
 }
 
 describe('the review of the bundled repository', () => {
-  it('finds what its README tells of, and nothing else', () => {
+  it('has exactly the findings that its README describes', () => {
     expect(review.findings.map(shown)).toEqual([
       'src/clients/payments.ts: require-timeout: axios.create({',
       'src/clients/stores.ts: require-timeout: new Redis(config.red',
@@ -67,7 +67,7 @@ describe('the review of the bundled repository', () => {
     expect(review.guidelines[9]?.items.find(({ id }) => id === '10.4')?.verdict).toBe('pass');
   });
 
-  it('gives the verdicts', () => {
+  it('fails G1 to G8, and is partial for G9 and G10', () => {
     expect(review.guidelines.map(({ number, verdict }) => `G${number} ${verdict}`)).toEqual([
       'G1 fail',
       'G2 fail',

@@ -14,7 +14,7 @@ describe('the built command', () => {
     expect(runDist(['explain', 'require-timeout']).stdout).toMatch(/^# require-timeout\n/);
   });
 
-  it('ends with 0, 1 or 2', () => {
+  it('exits with 0 under --fail-on never, 1 for findings and 2 for a missing path', () => {
     expect(runDist(['check', '--fail-on', 'never']).code).toBe(0);
     expect(runDist(['check']).code).toBe(1);
     expect(runDist(['check', 'not/there'])).toMatchObject({ code: 2, stdout: '' });
@@ -30,11 +30,11 @@ describe('the built command', () => {
     expect(status).toBe(2);
   });
 
-  it('colours nothing that goes into a pipe, on CI neither', () => {
+  it('writes no colours to a pipe, even on CI', () => {
     expect(runDist(['check', '--quiet'], { env: { CI: 'true', FORCE_COLOR: undefined } }).stdout).not.toContain('\u001b');
   });
 
-  it('narrows what is reported, and never what is read', async () => {
+  it('reports only on the given paths, but still analyses the other files', async () => {
     const { stdout } = await fallacies(demo, 'check', '--quiet', 'src/clients', 'src/orders/*-lock.ts');
     expect(stdout.split('\n').map((line) => line.split(':')[0])).toEqual([
       'src/clients/payments.ts',
@@ -87,7 +87,7 @@ describe('the built command', () => {
     expect(() => JSON.parse(printed) as unknown).not.toThrow();
   });
 
-  it('ends quietly when its reader goes away', async () => {
+  it('exits with 0 and no error when its output pipe is closed', async () => {
     const child = spawn(process.execPath, [cliFile, 'explain', 'axios'], { cwd: demo });
     child.stdout.destroy();
     let stderr = '';

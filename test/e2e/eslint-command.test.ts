@@ -62,7 +62,7 @@ describe.each(sampleOf(['eslint8', 'eslint9', 'eslint']))('the command of %s', (
     expect(found).toEqual([...everyOther, 'r31.js:2 fallacies/require-timeout'].sort());
   });
 
-  slowIt('judges the text that it is given, and suggests an edit of that', () => {
+  slowIt('lints standard input instead of the saved file, and suggests an edit for it', () => {
     const { messages } = lint({}, ['--stdin', '--stdin-filename', 'src/routes/r01.js'], {
       input: "\n\nexport const load = () => fetch('https://peer.example/');\n",
     });
@@ -98,7 +98,7 @@ describe.each(sampleOf(['eslint8', 'eslint9', 'eslint']))('the command of %s', (
     expect({ status, found }).toEqual({ status: 0, found: ['ledger.js:2 fallacies/hotspots'] });
   });
 
-  slowIt('says what is wrong with the settings', () => {
+  slowIt('exits with 2 and names the file and line of invalid settings', () => {
     const { status, stderr } = lint({ 'src/routes/fallacies.config.json': '{ "rulez": {} }' }, ['src']);
     expect(status).toBe(2);
     expect(stderr).toContain('src/routes/fallacies.config.json:1');

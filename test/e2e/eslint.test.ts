@@ -39,7 +39,7 @@ describe.each([
   ['9', ESLint9 as typeof ESLint],
   ['10', ESLint],
 ])('ESLint %s', (major, Class) => {
-  it('is that version', () => {
+  it('loads the expected major version', () => {
     expect(Class.version.split('.')[0]).toBe(major);
   });
 

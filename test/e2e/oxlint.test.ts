@@ -58,7 +58,7 @@ describe('oxlint', () => {
     expect(await lint(demo, { 'fallacies/project': true })).toEqual(expected.sort());
   });
 
-  slowIt('reports in the script of a component, of which it gives nothing else', async () => {
+  slowIt('reports a finding in a Vue script block at its position in the file', async () => {
     const text = '<template><p /></template>\n<script setup lang="ts">\nawait fetch(\'https://a.example\');\n</script>\n';
     const directory = path.join(scratch, 'components');
     mkdirSync(directory);

@@ -170,7 +170,7 @@ describe(`the package, installed alone from ${isSampled ? 'its tarball' : 'a git
     expect(services.map(({ language }) => language)).toContain('python');
   });
 
-  it.each(isSampled ? [] : ['7.32.0'])('installs from its tarball beside ESLint %s, and stays when that becomes 8', (version) => {
+  it.each(isSampled ? [] : ['7.32.0'])('installs from its tarball beside ESLint %s, and survives an upgrade to ESLint 8', (version) => {
     // npm resolves peers by name and version alone.
     const cwd = scratch({
       'package.json': '{ "devDependencies": { "eslint": "file:seven" } }',

@@ -62,7 +62,7 @@ describe('a finding', () => {
     expect(places(lint(`\uFEFF${CALL}`))).toEqual([REPORTED]);
   });
 
-  it('may be of a client that the settings describe', () => {
+  it('is reported for a custom client declared in the settings', () => {
     const clients = [{ module: '@acme/http', export: 'getJson', is: 'remote-call', timeout: { option: 'ms' } }];
     const text = "import { getJson } from '@acme/http';\nawait getJson('/orders');\nawait getJson('/orders', { ms: 500 });\n";
     const reported = ['2:7-2:25 fallacies/require-timeout'];
@@ -77,7 +77,7 @@ describe('a finding', () => {
     ).toThrow(/clients\[0\]\.effect does not apply to a lock/);
   });
 
-  it('is not made of each call of an injected client, unless its callers are seen to give it deadlines', () => {
+  it('is reported at a call of an injected client only if other calls pass it a timeout', () => {
     const files = { 'client.ts': 'export class Client {\n  send(url: string, init?: RequestInit) { return fetch(url, init); }\n}\n' };
     const store = (more: string): string =>
       `import { Client } from './client'; const STORES = 'https://shop.example/stores';\nexport class Store {\n  constructor(private client: Client) {}\n  list() { return this.client.send(STORES); }\n  ${more}\n}\n`;
@@ -91,7 +91,7 @@ describe('a finding', () => {
     );
   });
 
-  it('counts the attempts of a field that a constructor may overrule by its default', () => {
+  it("takes the attempt count from a field's default when the constructor can override it", () => {
     const text = `import OpenAI from 'openai';
 export class Summaries {
   private tries = 4;
@@ -108,7 +108,7 @@ export class Summaries {
     expect(message?.message).toMatch(/4 × 3 \(.* default\) = 12 requests/);
   });
 
-  it('may need other files', () => {
+  it('is reported at the call of a wrapper from another file', () => {
     const files = { 'ask.ts': 'export const ask = (url: string, signal?: AbortSignal) => fetch(url, { signal });\n' };
     expect(places(lint("import { ask } from './ask';\nawait ask('https://a.example');\n", 'caller.ts', { files }))).toEqual([
       '2:7-2:31 fallacies/require-timeout',
@@ -135,15 +135,15 @@ export class Summaries {
 });
 
 describe('a file that is not judged', () => {
-  it.each(['charge.test.ts', 'scripts/charge.ts', 'src/generated/charge.ts'])('%s', (name) => {
+  it.each(['charge.test.ts', 'scripts/charge.ts', 'src/generated/charge.ts'])('%s gets no findings', (name) => {
     expect(lint(CALL, name)).toEqual([]);
   });
 
-  it('for browsers', () => {
+  it("gets no findings when it starts with 'use client'", () => {
     expect(lint(`'use client';\n${CALL}`)).toEqual([]);
   });
 
-  it('by settings', () => {
+  it('gets no findings when the settings ignore it or mark it as tooling', () => {
     expect(lint(CALL, 'charge.ts', { files: { 'fallacies.config.json': '{ "ignore": ["charge.ts"] }' } })).toEqual([]);
     expect(lint(CALL, 'charge.ts', { settings: { fallacies: { contexts: { tooling: ['*.ts'] } } } })).toEqual([]);
   });
@@ -159,11 +159,11 @@ describe('options', () => {
     expect(ids({ files })).toEqual(['tooLong']);
   });
 
-  it('come from settings.fallacies, which is laid over it', () => {
+  it('in settings.fallacies override the settings file', () => {
     expect(ids({ files, settings: { fallacies: { rules: { 'require-timeout': { options: { max: 400 } } } } } })).toEqual([]);
   });
 
-  it("come from the rule's configuration, which counts most", () => {
+  it('in the ESLint rule entry override the settings file', () => {
     expect(ids({ files, rules: { 'fallacies/require-timeout': ['error', { max: 500 }] } })).toEqual([]);
   });
 
@@ -174,12 +174,12 @@ describe('options', () => {
     expect(lint(CALL, 'charge.ts', { rules: {} })).toEqual([]);
   });
 
-  it('say what suggestions write', () => {
+  it('set the timeout in a suggestion through suggestedTimeout', () => {
     const [message] = lint(CALL, 'charge.ts', { settings: { fallacies: { suggestedTimeout: 250 } } });
     expect(message?.suggestions?.[0]?.fix.text).toBe(', { signal: AbortSignal.timeout(250) }');
   });
 
-  it('that cannot be used end the run', () => {
+  it('throw an error that names their source when invalid', () => {
     expect(() => lint(CALL, 'charge.ts', { files: { 'fallacies.config.json': '{ "rule": 1 }' } })).toThrow(/fallacies\.config\.json:1: /);
     expect(() => lint(CALL, 'charge.ts', { settings: { fallacies: { rule: 1 } } })).toThrow(/settings\.fallacies: /);
   });
@@ -191,25 +191,25 @@ describe('an ignore comment', () => {
     expect(lint(`// fallacies-ignore-next-line require-jitter -- why\n${CALL}`)).toHaveLength(1);
   });
 
-  it('of ESLint is left to ESLint', () => {
+  it('in eslint-disable form silences the finding', () => {
     expect(lint(`// eslint-disable-next-line fallacies/require-timeout -- why\n${CALL}`)).toEqual([]);
   });
 });
 
-describe('one cause', () => {
+describe('a timeout option that fetch ignores', () => {
   const text = "await fetch('https://a.example', { timeout: 100 });\n";
 
-  it('is one finding', () => {
+  it('is reported only by no-ineffective-timeout when both rules are on', () => {
     const rules = { 'fallacies/require-timeout': 'error', 'fallacies/no-ineffective-timeout': 'error' } as const;
     expect(lint(text, 'a.ts', { rules }).map(({ ruleId }) => ruleId)).toEqual(['fallacies/no-ineffective-timeout']);
   });
 
-  it('is told by the other rule when the first is off', () => {
+  it('is reported by require-timeout when no-ineffective-timeout is off', () => {
     expect(lint(text, 'a.ts').map(({ ruleId }) => ruleId)).toEqual(['fallacies/require-timeout']);
   });
 });
 
-describe('code in other files', () => {
+describe('code embedded in other file types', () => {
   it('is judged in the blocks that a processor finds, with imports from the file itself', () => {
     const files = { 'docs/ask.ts': 'export const ask = (url: string, signal?: AbortSignal) => fetch(url, { signal });\n' };
     const block = "import { ask } from './ask';\nask('https://a.example');\n";

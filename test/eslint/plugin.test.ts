@@ -34,7 +34,7 @@ describe('the plugin', () => {
     expect(typed).toBe(plugin);
   });
 
-  it('has configs that name it', () => {
+  it("has preset configs that register the plugin and enable the preset's rules", () => {
     const named = [plugin.configs.recommended, plugin.configs.strict, plugin.configs.all].map(
       ({ plugins }) => plugins.fallacies.rules === plugin.rules,
     );
@@ -48,7 +48,7 @@ describe('the plugin', () => {
     expect(plugin.configs.recommended.rules).toMatchObject({ 'fallacies/require-timeout': 'error', 'fallacies/require-jitter': 'warn' });
   });
 
-  it('is stricter in strict alone', () => {
+  it('sets strict rule options in configs.strict, but not in configs.all', () => {
     expect(plugin.configs.strict.rules['fallacies/require-timeout']).toEqual(['error', { coverage: 'attempt' }]);
     expect(plugin.configs.all.rules['fallacies/require-timeout']).toBe('error');
   });

@@ -4,7 +4,7 @@ import { scriptBlocks } from '../../src/eslint/script-blocks.ts';
 const blocks = (text: string): readonly string[] | undefined => scriptBlocks(text)?.code?.map(([start, end]) => text.slice(start, end));
 
 describe('a component', () => {
-  it('is code in its script blocks, which are one module', () => {
+  it('with two script blocks yields both, and their language', () => {
     const text =
       '<script>\nimport a from \'a\';\n</script>\n<script setup lang="ts">\na();\n</script>\n<template><p>{{ a() }}</p></template>\n';
     expect(blocks(text)).toEqual(["\nimport a from 'a';\n", '\na();\n']);
@@ -16,7 +16,7 @@ describe('a component', () => {
     expect(blocks('\n<template/>\n<script generic="T extends Map<string, 1>">c()</script>')).toEqual(['c()']);
   });
 
-  it('is all code where the host gives the script alone', () => {
+  it('yields undefined when the linter passes only the script text', () => {
     expect(scriptBlocks("import a from 'a';\nconst text = '<script></script>';\n")).toBeUndefined();
   });
 

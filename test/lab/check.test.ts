@@ -64,8 +64,8 @@ const result = (...found: Measurement[]): LabResult => ({
 });
 const at = 'x: deadlines.call.options[timeout]:';
 
-describe('the check', () => {
-  it('has nothing to say where both agree', () => {
+describe('comparing the catalog with lab results', () => {
+  it('reports nothing when they agree', () => {
     expect(problems([entry], [result(headers)])).toEqual([]);
   });
 
@@ -82,7 +82,7 @@ describe('the check', () => {
     expect(problems([entry], [result(all)])).toEqual([`${at} the catalog states 'headers', the lab shows 'attempt' (x@2.1.0)`]);
   });
 
-  it('names what switches it off, or does not', () => {
+  it('reports a disabling value that did not disable the timeout', () => {
     const on: Measurement = {
       ...headers,
       shows: { coverage: 'headers', notOff: ['0'] },
@@ -91,7 +91,7 @@ describe('the check', () => {
     expect(problems([entry], [result(on)])).toEqual([`${at} the catalog says that 0 switches it off, but the call ended (x@2.1.0)`]);
   });
 
-  it('asks for a source where a figure was neither waited for nor read', () => {
+  it('requires a source for a default timeout that the lab neither observed nor read', () => {
     const finite = {
       kind: 'finite',
       ms: 80_000,
@@ -112,7 +112,7 @@ describe('the check', () => {
     ]);
   });
 
-  it('names a default that bounds less than is stated, not one that bounds more', () => {
+  it('reports a default timeout that covers less than stated, but not one that covers more', () => {
     const states = (coverage: 'headers' | 'idle' | 'attempt'): LibraryFacts => {
       const byDefault = {
         kind: 'finite',
@@ -134,16 +134,16 @@ describe('the check', () => {
     expect(check('attempt')).toEqual([expect.stringContaining("states 'attempt' by default, the lab shows 'idle'")]);
   });
 
-  it('names a conclusion that was written in by hand', () => {
+  it('reports a conclusion that does not follow from the measurement', () => {
     const bent: Measurement = { ...headers, measured: { ...headers.measured, stall: ended } };
     expect(problems([entry], [result(bent)])).toEqual([`${at} what it shows does not follow from what was measured (x@2.1.0)`]);
   });
 
-  it('names a version that the entry is not about', () => {
+  it("reports a measured version outside the entry's range", () => {
     expect(problems([entry], [result({ ...headers, package: 'x@1.9.0' })])).toEqual([`${at} x@1.9.0 is not what the entry is about`]);
   });
 
-  it('names what the catalog does not state', () => {
+  it('reports a measured fact that the catalog lacks', () => {
     const found: LabResult = { ...result(headers), facts: { ...result(headers).facts, 'deadlines.call.options[signal]': [headers] } };
     expect(problems([entry], [found])).toEqual(['x: deadlines.call.options[signal]: the lab measured it, the catalog does not state it']);
   });
@@ -174,7 +174,7 @@ describe('the check of retries', () => {
   const found = { package: 'x@2.0.0', kind: 'retry', measured } as const;
   const complete = { ...found, shows: showsOf({ ...found, shows: { growth: 'none', jitter: false } }) } as Measurement;
 
-  it('names each thing that differs', () => {
+  it('reports each retry fact that differs from the measurement', () => {
     expect(problems([library], [{ ...result(), facts: { 'retries.run': [complete] } }])).toEqual([
       'x: retries.run: what the number counts: the catalog states retries, the lab shows attempts (x@2.0.0)',
       'x: retries.run: growth: the catalog states constant, the lab shows growing (x@2.0.0)',
@@ -182,7 +182,7 @@ describe('the check of retries', () => {
     ]);
   });
 
-  it('takes any end for a bounded number, and equal delays for those that the server names', () => {
+  it('accepts any finite attempt count as bounded, and equal delays as server-directed', () => {
     const open = {
       ...retries.run,
       attempts: { paths: [], counts: 'retries', byDefault: 'bounded' },
@@ -221,18 +221,18 @@ describe('the check of hooks', () => {
     return problems([library], [{ ...result(), facts: { 'hooks.save': [complete] } }]);
   };
 
-  it('has nothing to say where the write had waited for both', () => {
+  it('reports nothing when both hooks finish before the write', () => {
     expect(check({ after: 250, before: 120 })).toEqual([]);
   });
 
-  it('names what had not ended when the write had, and what the catalog does not say', () => {
+  it('reports a hook that finishes after the write, and an awaited hook that the catalog lacks', () => {
     expect(check({ before: 120, after: 420, around: 200 })).toEqual([
       'x: hooks.save: the catalog states that after is waited for, the lab does not show it (x@2.0.0)',
       'x: hooks.save: around is waited for, which the catalog does not say (x@2.0.0)',
     ]);
   });
 
-  it('takes a write that failed for no proof', () => {
+  it('does not accept a failed write as proof', () => {
     expect(check({ before: 120, after: 250 }, 'rejected')).toHaveLength(2);
   });
 });

@@ -19,7 +19,7 @@ const deadlines = (off?: readonly [0]): NonNullable<LibraryFacts['deadlines']> =
 });
 
 describe('the catalog', () => {
-  it('answers every question about 150 libraries and more, and says "not known" of a tenth at most', () => {
+  it('has at least 150 complete entries, at most a tenth of them with a "not known" answer', () => {
     const results = readResults();
     const complete = catalog.map((one) => answersOf(one, results)).filter(isComplete);
     const unknown = complete.filter((answers) => Object.values(answers).includes('not known'));
@@ -29,11 +29,11 @@ describe('the catalog', () => {
 });
 
 describe('an entry', () => {
-  it('has to say how long a call waits, what it repeats, and what key a write carries', () => {
+  it('without timeout, retry or idempotency facts has every answer missing', () => {
     expect(answersOf(entry, [])).toEqual({ deadlines: 'missing', off: 'missing', retries: 'missing', idempotency: 'missing' });
   });
 
-  it('has to say what switches a limit off, or have it tried', () => {
+  it('needs a stated or measured value that disables its timeout', () => {
     expect(answersOf({ ...entry, deadlines: deadlines() }, []).off).toBe('missing');
     expect(answersOf({ ...entry, deadlines: deadlines([0]) }, []).off).toBe('fact');
     const pending = { outcome: 'pending', ms: 3000 } as const;
@@ -47,7 +47,7 @@ describe('an entry', () => {
     expect(answersOf({ ...entry, deadlines: deadlines() }, [result]).off).toBe('fact');
   });
 
-  it('may say that there is nothing, that the question does not arise, or that it is not known', () => {
+  it('can answer with none, not-applicable or not-known', () => {
     const unstated = {
       deadlines: { is: 'not-known', tried: 'a silent server, and the source' },
       retries: { is: 'none', evidence },
@@ -61,7 +61,7 @@ describe('an entry', () => {
     });
   });
 
-  it('that crosses no network has nothing to answer', () => {
+  it('for a clock library is complete without network facts', () => {
     const clock: LibraryFacts = { ...entry, category: 'clock', kinds: { client: { call: { is: 'clock', clock: 'wall', gives: 'ms' } } } };
     expect(isComplete(answersOf(clock, []))).toBe(true);
   });

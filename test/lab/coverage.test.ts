@@ -5,7 +5,7 @@ import { coverageOf, type Tried } from '../../lab/measure/coverage.ts';
 const ended: Watched = { outcome: 'rejected', ms: 510, error: 'TimeoutError' };
 const pending: Watched = { outcome: 'pending', ms: 3000 };
 
-describe('over HTTP', () => {
+describe('timeout coverage over HTTP', () => {
   it.each([
     ['nothing', pending, pending, pending],
     ['headers', ended, pending, pending],
@@ -18,17 +18,17 @@ describe('over HTTP', () => {
   });
 });
 
-it('does not take an error at once for a deadline', () => {
+it('classifies an immediate error as other, not as a timeout', () => {
   const misused: Watched = { outcome: 'rejected', ms: 4, error: 'TypeError: get is not a function' };
   expect(coverageOf({ silent: misused, stall: misused, drip: misused })).toBe('other');
 });
 
-it('tells no more than an answer from a call that does not read the body', () => {
+it('gives only connect coverage to a call that does not read the body', () => {
   const head: Watched = { outcome: 'resolved', ms: 30 };
   expect(coverageOf({ silent: ended, stall: head, drip: head })).toBe('connect');
 });
 
-describe('over a connection', () => {
+describe('timeout coverage over a connection', () => {
   it.each([
     ['attempt', { silent: pending, mute: ended }],
     ['connect', { silent: ended, mute: pending }],

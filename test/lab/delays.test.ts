@@ -3,7 +3,7 @@ import { firstOf, growthOf, hasJitter } from '../../lab/measure/delays.ts';
 
 const times = (run: readonly number[], runs = 5): readonly number[][] => Array.from({ length: runs }, () => [...run]);
 
-describe('growth', () => {
+describe('growth of retry delays', () => {
   it.each([
     ['none', [3, 1, 2]],
     ['none', [77, 8, 9, 7]],
@@ -20,7 +20,7 @@ describe('growth', () => {
     expect(growthOf(times(run))).toBe(growth);
   });
 
-  it('is told from the means, whatever one run drew', () => {
+  it('is computed from mean delays, even if one run shrinks', () => {
     expect(
       growthOf([
         [90, 300],
@@ -30,14 +30,14 @@ describe('growth', () => {
     ).toBe('growing');
   });
 
-  it('is untold where nothing was sent again', () => {
+  it("is 'untold' when there were no retries", () => {
     expect(growthOf([[], []])).toBe('untold');
     expect(hasJitter([[], []])).toBeUndefined();
   });
 });
 
 describe('jitter', () => {
-  it('is absent where the runs are alike, give or take what timers do', () => {
+  it('is absent when runs differ only by timer noise', () => {
     expect(
       hasJitter([
         [1001, 2003, 4001],
@@ -47,7 +47,7 @@ describe('jitter', () => {
     ).toBe(false);
   });
 
-  it('is there where attempts differ, be it by a tenth', () => {
+  it('is detected when delays differ by a few percent between runs', () => {
     expect(
       hasJitter([
         [1079, 2148],
@@ -58,7 +58,7 @@ describe('jitter', () => {
     ).toBe(true);
   });
 
-  it('is there where the first delays are a minimum that hides it', () => {
+  it('is detected when only the later delays vary', () => {
     expect(
       hasJitter([
         [500, 500, 500, 1100, 1900],
@@ -68,7 +68,7 @@ describe('jitter', () => {
     ).toBe(true);
   });
 
-  it('is not a single pause of the machine', () => {
+  it('is absent when just one delay is an outlier', () => {
     expect(
       hasJitter([
         [1001, 2001, 4001],

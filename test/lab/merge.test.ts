@@ -22,17 +22,17 @@ describe('a long run', () => {
 });
 
 describe('a run of three seconds', () => {
-  it('leaves what was watched longer', () => {
+  it('keeps an earlier measurement that waited longer', () => {
     expect(keptLonger(result(after(200_000)), result(after(3000))).facts).toEqual({ [FACT]: [after(200_000)] });
     expect(keptLonger(result(after(60_000, 'rejected')), result(after(3000))).facts).toEqual({ [FACT]: [after(60_000, 'rejected')] });
   });
 
-  it('names the Node of a measurement that it keeps from another Node', () => {
+  it('records the Node version of a measurement kept from an earlier run', () => {
     const { node, facts } = keptLonger(result(after(200_000)), { ...result(after(3000)), node: 'v24.16.0' });
     expect([node, facts[FACT]?.[0]?.node]).toEqual(['v24.16.0', 'v20.19.0']);
   });
 
-  it('has the last word where the call ended, or where the version is another', () => {
+  it('replaces the earlier measurement if the call ended or the package version changed', () => {
     expect(keptLonger(result(after(200_000)), result(after(2000, 'rejected'))).facts).toEqual({ [FACT]: [after(2000, 'rejected')] });
     expect(keptLonger(result(after(200_000)), result(after(3000, 'pending', '2.1.0'))).facts).toEqual({
       [FACT]: [after(3000, 'pending', '2.1.0')],

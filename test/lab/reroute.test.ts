@@ -15,7 +15,7 @@ const status = (): Promise<number | undefined> =>
     https.get('https://api.example.com/rates', (answer) => resolve(answer.resume().statusCode)).on('error', reject);
   });
 
-it('ends what is opened over TLS at the server of the trial, side by side', async () => {
+it('reroutes concurrent TLS connections, each to its own local server', async () => {
   reroute();
   const [first, second] = [await answering(429), await answering(503)];
   const both = await Promise.all([toPort(first.port, status), toPort(second.port, status)]);

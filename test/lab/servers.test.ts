@@ -42,7 +42,7 @@ describe('a server that misbehaves', () => {
     expect(server.connections()).toBe(1);
   });
 
-  it('resets', async () => {
+  it('resets the connection, so the call fails with ECONNRESET', async () => {
     const { url } = await kept(resetting());
     expect(await watch(() => body(url), 1000)).toMatchObject({
       outcome: 'rejected',
@@ -54,7 +54,7 @@ describe('a server that misbehaves', () => {
     expect(await firstBytes((await kept(stalling())).url)).toEqual({ status: 200, bytes: 5 });
   });
 
-  it('drips', async () => {
+  it('sends the body a few bytes at a time', async () => {
     const { bytes } = await firstBytes((await kept(dripping(10))).url);
     expect(bytes).toBeGreaterThan(1);
     expect(bytes).toBeLessThan(20);
@@ -62,7 +62,7 @@ describe('a server that misbehaves', () => {
 });
 
 describe('a server that answers', () => {
-  it('answers with the status, and notes what came', async () => {
+  it('sends the given status and records the request', async () => {
     const server = await kept(answering(tooMany(7)));
     const asked = request(server.url, { method: 'POST', headers: { 'x-key': 'k' } }).end('work');
     const [response] = (await once(asked, 'response')) as [IncomingMessage];
@@ -78,20 +78,20 @@ describe('a server that answers', () => {
     expect(response.headers.location).toBe('/elsewhere');
   });
 
-  it('loses the reply after the work is done', async () => {
+  it('records the request, then resets the connection without a reply', async () => {
     const server = await kept(answering('reset'));
     expect(await watch(() => body(server.url), 1000)).toMatchObject({ outcome: 'rejected' });
     expect(server.arrivals).toHaveLength(1);
   });
 
-  it('falls silent after so many', async () => {
+  it('stops answering at the given request number', async () => {
     const server = await kept(answering(503, 2));
     expect(await watch(() => body(server.url), 1000)).toMatchObject({ outcome: 'resolved' });
     expect(await watch(() => body(server.url), 100)).toMatchObject({ outcome: 'pending' });
   });
 });
 
-it('lets a real server fall silent in the middle of a connection', async () => {
+it('a muted proxy stops forwarding on an open connection', async () => {
   const echo = await kept(listen((socket) => socket.pipe(socket)));
   const proxy = await kept(muting(echo.port));
   const socket = connect(proxy.port, '127.0.0.1');

@@ -7,7 +7,7 @@ import { fullAnalysis, fullMeta } from './full-literals.ts';
 import { checkReport } from './check-report-literal.ts';
 
 describe('the JSON of findings', () => {
-  it('is valid by its schema, with everything that may be there and with nothing', () => {
+  it('matches its schema for both a full and an empty analysis', () => {
     expect(violations('findings', JSON.parse(toJson(checkReport(fullAnalysis, true))))).toEqual([]);
     expect(violations('findings', JSON.parse(toJson(checkReport())))).toEqual([]);
   });
@@ -18,7 +18,7 @@ describe('the JSON of findings', () => {
 });
 
 describe('the JSON of a review', () => {
-  it('is valid by its schema, with everything that may be there and with nothing', () => {
+  it('matches its schema for both a full and an empty analysis', () => {
     expect(violations('review', JSON.parse(toJson(buildReview(fullAnalysis, fullMeta))))).toEqual([]);
     expect(
       violations(
@@ -30,7 +30,7 @@ describe('the JSON of a review', () => {
 });
 
 describe('JSON', () => {
-  it('can stand in a terminal and in a page, and keeps the value', () => {
+  it('escapes control characters and <, and parses back to the same value', () => {
     const value = { [hostile.path]: hostile.words };
     const text = toJson(value);
     expect(text).not.toMatch(ACTING);

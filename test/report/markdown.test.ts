@@ -56,12 +56,12 @@ describe('the review as Markdown', () => {
     );
   });
 
-  it('says that it proves nothing', () => {
+  it('states that the review does not prove the system correct', () => {
     expect(plain).toContain('It does not say that the system is correct.');
     expect(toMarkdown(buildReview(analysis(), meta()))).toContain('does not prove that there is none');
   });
 
-  it('has every table in one piece', () => {
+  it('renders every table with the same number of cells in each row', () => {
     const tables = tokensOf(toMarkdown(buildReview(fullAnalysis, fullMeta))).filter(isTable);
     expect(tables.map(({ header }) => header[0]?.text)).toEqual([
       'Guideline',
@@ -75,7 +75,7 @@ describe('the review as Markdown', () => {
     expect(tables[1]?.rows).toHaveLength(4);
   });
 
-  it('lets no word of the repository become markup', () => {
+  it('escapes Markdown and HTML in text from the repository', () => {
     const markdown = toMarkdown(buildReview(fullAnalysis, fullMeta));
     expect(markdown).not.toMatch(ACTING);
     const tokens = tokensOf(markdown);
@@ -91,7 +91,7 @@ describe('the review as Markdown', () => {
     ).toHaveLength(6);
   });
 
-  it('links places to the forge where it is known', () => {
+  it('links locations to the repository host when it is known', () => {
     const markdown = toMarkdown(buildReview(fullAnalysis, fullMeta));
     expect(markdown).toContain('[`src/b.ts:4`](https://github.com/owner/name/blob/0123456789abcdef0123456789abcdef01234567/src/b.ts#L4)');
     expect(plain).not.toContain('](');

@@ -118,7 +118,7 @@ describe('SARIF', () => {
     ]);
   });
 
-  it('tells of input that could not be used', () => {
+  it('lists warnings and notes as tool notifications', () => {
     const run = runOf({
       warnings: [{ path: 'b.ts', line: 2, message: 'syntax error' }],
       notes: ['the extends of tsconfig.json is not there'],
@@ -129,7 +129,7 @@ describe('SARIF', () => {
     ]);
   });
 
-  it('lets nothing act that comes from the repository', () => {
+  it('escapes control characters and markup from the repository', () => {
     const text = toSarif(checkReport(fullAnalysis), rulePage);
     expect(text).not.toMatch(ACTING);
     expect(text).not.toContain('</script>');
@@ -138,7 +138,7 @@ describe('SARIF', () => {
     expect(message).toContain(String.raw`\[click\](javascript:1)`);
   });
 
-  it('has an address for every name, and the name back from it', () => {
+  it('encodes a hostile file name as a URI that decodes to the same name', () => {
     const [address = ''] =
       runOf(fullAnalysis).results?.flatMap(
         ({ locations }) => locations?.map(({ physicalLocation }) => physicalLocation?.artifactLocation?.uri ?? '') ?? [],

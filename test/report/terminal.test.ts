@@ -81,7 +81,7 @@ describe('the terminal report', () => {
     expect(found.replace(/\u001b\[\d+m/g, '')).toBe(print({ findings: [finding('require-timeout', span)] }));
   });
 
-  it('lets nothing act that comes from the repository', () => {
+  it('escapes control characters from the repository', () => {
     const place = at(hostile.path, 1, 1);
     const found = print(
       {
@@ -127,13 +127,13 @@ describe('a code frame', () => {
     expect(caret.trim()).toMatch(/│ +\^{8}$/);
   });
 
-  it('underlines the rest of the first line of a span over several', () => {
+  it('underlines only the first line of a multi-line span', () => {
     const source = 'call({\n  a,\n});';
     const frame = frameOf(source, 'call({', { end: { line: 3, column: 3, offset: source.length } });
     expect(frame.split('\n')[1]).toMatch(/\^{6}$/);
   });
 
-  it('is left out where the text has changed since', () => {
+  it('is omitted when the location is past the end of the file', () => {
     expect(print({ findings: [finding('r', at('src/http.ts', 900))] })).not.toContain('│');
   });
 });

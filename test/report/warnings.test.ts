@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { toWarnings } from '../../src/report/warnings.ts';
 
-test('says once what holds for many files', () => {
+test('prints a note shared by several files once, with a count', () => {
   const notes = [
     'a/tsconfig.json: tsconfig.json extends a preset',
     'b/tsconfig.json: tsconfig.json extends a preset',

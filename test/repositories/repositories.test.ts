@@ -6,7 +6,7 @@ import { look, readRepositories } from '../support/repositories.ts';
 const repositories = readRepositories(fileURLToPath(new URL('../../fixtures/repositories', import.meta.url)));
 
 describe.each(repositories)('the service $name', (repository) => {
-  it('is of a real size, and marks rules that there are', () => {
+  it('has at least 20 files and enough marks, all for existing rules', () => {
     expect(repository.files.size).toBeGreaterThanOrEqual(20);
     expect(repository.strangers).toEqual([]);
     expect(repository.breaks.length).toBeGreaterThan(5);

@@ -50,7 +50,7 @@ describe('marks', () => {
     ]);
   });
 
-  it('refuses what is nearly a mark', () => {
+  it('throws on a misspelt verdict', () => {
     expect(() => readMarks('a(); // breaks: x; hold: y')).toThrow('line 1: not a mark: hold: y');
   });
 });

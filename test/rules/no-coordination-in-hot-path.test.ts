@@ -6,7 +6,7 @@ import { at, coordination, judgeOne } from '../support/facts.ts';
 const judge = (some: Partial<CoordinationOnEntry>) => judgeOne(rule, { coordinations: [coordination(some)] });
 
 describe('no-coordination-in-hot-path', () => {
-  it('reports a lock, with the way to it', () => {
+  it('reports a lock taken on every request, with the call path', () => {
     const judgement = judge({});
     expect(judgement).toMatchObject({
       verdict: 'breaks',
@@ -18,7 +18,7 @@ describe('no-coordination-in-hot-path', () => {
     expect(judgement.message).toContain('redlock.acquire (redlock) takes a distributed lock on every request to app.post /orders.');
   });
 
-  it('has words of its own for a coordination service', () => {
+  it('reports an etcd call on every request with a specific message', () => {
     const judgement = judge({ operation: { kind: 'service', callee: 'etcd.get', library: { id: 'etcd3', title: 'etcd3' } } });
     expect(judgement.message).toContain('etcd.get (etcd3) is called on every request to app.post /orders.');
   });
@@ -34,14 +34,14 @@ describe('no-coordination-in-hot-path', () => {
     ['job', 'a job'],
     ['cron', 'a schedule'],
     ['message', 'a message handler'],
-  ] as const)('accepts it in a %s', (by, words) => {
+  ] as const)('accepts a lock in a %s', (by, words) => {
     expect(judge({ entry: { what: 'new Worker', by } })).toMatchObject({
       verdict: 'holds',
       reason: `it is reached from ${words}, not from a request`,
     });
   });
 
-  it('is silent where a condition decides', () => {
+  it('is unknown for a lock that is taken conditionally', () => {
     expect(judge({ reached: { kind: 'unknown', reason: 'a condition' } })).toMatchObject({ verdict: 'unknown', reason: 'a condition' });
   });
 });

@@ -18,16 +18,16 @@ describe('no-dependency-check-in-liveness', () => {
     expect(judgement.message).toContain('The liveness check /livez waits for pool.query (pg).');
   });
 
-  it('says how it is known where the path alone does not tell', () => {
+  it('names the manifest or handler that identifies the liveness check', () => {
     expect(judge({ known: { by: 'manifest', at: 'k8s/api.yaml' } }).message).toContain('/livez (the livenessProbe in k8s/api.yaml) waits');
     expect(judge({ known: { by: 'handler', name: 'isAlive' } }).message).toContain('/livez (named isAlive) waits');
   });
 
-  it('accepts what looks at the process alone', () => {
+  it('accepts a handler that checks no dependency', () => {
     expect(judge({ checks: { kind: 'nothing' } })).toMatchObject({ verdict: 'holds', reason: 'it checks only the process itself' });
   });
 
-  it('is silent where it cannot see', () => {
+  it('is unknown when a call in the handler is unresolved', () => {
     expect(judge({ checks: { kind: 'unknown', reason: 'a call in the handler could not be resolved' } })).toMatchObject({
       verdict: 'unknown',
       reason: 'a call in the handler could not be resolved',

@@ -33,7 +33,7 @@ describe('no-hardcoded-address', () => {
     },
   );
 
-  it('does not apply to what is no address, and is silent where it cannot tell', () => {
+  it('does not apply to a non-address, and is unknown for an unclassified string', () => {
     expect(judge({ verdict: 'not-an-address' }).verdict).toBe('not-applicable');
     expect(judge({ verdict: 'unknown' }).verdict).toBe('unknown');
   });
@@ -44,17 +44,20 @@ describe('no-hardcoded-address', () => {
     expect(judge({ verdict: 'env-fallback', developmentOnly: true }, strict).verdict).toBe('holds');
   });
 
-  it('reports names of the cluster where that is asked for', () => {
+  it("reports a cluster name when clusterNames is 'report'", () => {
     expect(judge({ verdict: 'cluster-name' }, { clusterNames: 'report' })).toMatchObject({ verdict: 'breaks', messageId: 'clusterName' });
   });
 
-  it.each(['10.0.0.1', '10.0.0.1:8080', 'http://10.0.0.1:8080/path', '10.0.*'])('passes over what is allowed: %s', (allowed) => {
-    const text = 'http://10.0.0.1:8080/path';
-    expect(judge({ form: 'url', text }, { allow: [allowed] })).toMatchObject({ verdict: 'holds', reason: 'allowed by the settings' });
-    expect(judge({ form: 'url', text: 'http://10.2.0.1:8080' }, { allow: [allowed] }).verdict).toBe('breaks');
-  });
+  it.each(['10.0.0.1', '10.0.0.1:8080', 'http://10.0.0.1:8080/path', '10.0.*'])(
+    'accepts a URL that matches the allow entry %s',
+    (allowed) => {
+      const text = 'http://10.0.0.1:8080/path';
+      expect(judge({ form: 'url', text }, { allow: [allowed] })).toMatchObject({ verdict: 'holds', reason: 'allowed by the settings' });
+      expect(judge({ form: 'url', text: 'http://10.2.0.1:8080' }, { allow: [allowed] }).verdict).toBe('breaks');
+    },
+  );
 
-  it('looks behind the user of a URL', () => {
+  it('matches an allowed host in a URL that has a user name', () => {
     expect(judge({ form: 'url', text: 'postgres://app@db.acme.internal:5432/app' }, { allow: ['db.acme.internal'] }).verdict).toBe('holds');
   });
 });

@@ -3,7 +3,7 @@ import rule from '../../rules/no-ineffective-timeout/index.ts';
 import { at, axios, deadlineSite, judgeOne, sites } from '../support/facts.ts';
 
 describe('no-ineffective-timeout', () => {
-  it('says what happens to the option, and what to write', () => {
+  it('reports an ignored timeout option, with the reason and the fix', () => {
     const option = {
       location: at(4),
       option: 'timeout',
@@ -22,7 +22,7 @@ describe('no-ineffective-timeout', () => {
     });
   });
 
-  it('says what a limit does that is over at once, or stays where it was to be lifted', () => {
+  it('describes a timeout that fires immediately or fails to disable the limit', () => {
     const option = {
       location: at(4),
       option: 'timeout',
@@ -49,7 +49,7 @@ describe('no-ineffective-timeout', () => {
     expect(rule.judgeSites(sites({ deadlines: [deadlineSite({ deadline, ineffective: ['timeout'] })] }), {})).toEqual([]);
   });
 
-  it('has nothing to say where no timeout is written', () => {
+  it('gives no verdict for a call without a timeout option', () => {
     expect(rule.judgeSites(sites({ deadlines: [deadlineSite({})] }), {})).toEqual([]);
   });
 });

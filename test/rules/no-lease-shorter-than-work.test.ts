@@ -19,7 +19,7 @@ const judge = (lasts: Partial<SectionTime> | undefined, more: Partial<LockAcquis
   });
 
 describe('no-lease-shorter-than-work', () => {
-  it('shows the sum that does not fit', () => {
+  it('reports work that outlasts the lease, with the formula', () => {
     const judgement = judge({ ms: 20_100, formula: '2 × 10 s + 100 ms' });
     expect(judgement).toMatchObject({ verdict: 'breaks', messageId: 'longer', severity: 'high' });
     expect(judgement.message).toContain(
@@ -28,13 +28,13 @@ describe('no-lease-shorter-than-work', () => {
     expect(judge({ ms: 20_000, end: 'unknown', because: 'n' }).verdict).toBe('breaks');
   });
 
-  it('names the call that may never end, and the way to it', () => {
+  it('reports an unbounded call under the lock, with the call path', () => {
     const judgement = judge({ end: 'unbounded', because: 'fetch has no deadline', endless: [{ location: at(7), message: 'calls fetch' }] });
     expect(judgement).toMatchObject({ verdict: 'breaks', messageId: 'endless', related: [{ message: 'calls fetch' }] });
     expect(judge({ end: 'unbounded', because: 'pool.query has no deadline' }).verdict).toBe('unknown');
   });
 
-  it('gives no figure for work that may never end, and no sum that cannot be added up', () => {
+  it('omits the duration of unbounded work, and unknown terms of a formula', () => {
     expect(judge({ ms: 90_000, end: 'unbounded', endless: [{ location: at(7), message: 'calls fetch' }] })).toMatchObject({
       messageId: 'endless',
     });
@@ -42,19 +42,19 @@ describe('no-lease-shorter-than-work', () => {
     expect(judge({ ms: 60_000, end: 'unknown', formula: 'n × ? + ? × 60 s' }).message).toContain('can take 60 s.');
   });
 
-  it('holds where it fits, or where somebody looks after the lease', () => {
+  it('accepts work that fits in the lease, and a lease that is extended', () => {
     expect(judge({ ms: 9000 })).toMatchObject({ verdict: 'holds', reason: 'at most 9 s of 10 s' });
     expect(judge({ ms: 90_000, extended: true }).verdict).toBe('holds');
     expect(judge({ ms: 90_000 }, { extends: true }).verdict).toBe('holds');
   });
 
-  it('does not pass work for checking that it still holds the lock', () => {
+  it("is unknown for work of unknown length, even if it checks the lock's signal", () => {
     expect(judge(undefined, { section: { seen: 'here', effects: [effect({ fence: 'signal-checked' })], complete: true } }).verdict).toBe(
       'unknown',
     );
   });
 
-  it('leaves open what is not known, and what runs out on purpose', () => {
+  it('is unknown for unresolved durations, and does not apply to session locks or cooldowns', () => {
     expect(judge({ end: 'unknown', because: 'a delay could not be resolved' })).toMatchObject({
       verdict: 'unknown',
       reason: 'a delay could not be resolved',

@@ -21,7 +21,7 @@ const sdk = layer(9, {
 });
 
 describe('no-nested-retry', () => {
-  it('gives the product with its factors', () => {
+  it('reports three nested retries with the product of their attempts', () => {
     const judgement = judgeOne(rule, { nests: [nest([layer(1, { attempts: 3 }), layer(5, { attempts: 4 }), sdk])] });
     expect(judgement).toMatchObject({ verdict: 'breaks', messageId: 'product', severity: 'high' });
     expect(judgement.message).toContain(
@@ -51,7 +51,7 @@ describe('no-nested-retry', () => {
     expect(judgeOne(rule, { nests: [nest([layer(1, { attempts: 5 }), layer(2, { attempts: 2 })])] }).severity).toBe('high');
   });
 
-  it('says which answers alone an inner retry follows', () => {
+  it('names the status codes to which an inner retry is limited', () => {
     const judgement = judgeOne(rule, {
       nests: [nest([layer(1, { attempts: 6 }), layer(9, { by: 'default', attempts: 12, library: 'ethers', answers: [429] })])],
     });
@@ -59,26 +59,26 @@ describe('no-nested-retry', () => {
     expect(judgement.message).toContain('can become 6 × 12 (ethers default, only on 429) = 72 requests.');
   });
 
-  it('says what it does not know, and multiplies nothing', () => {
+  it('gives no product when an attempt count is unresolved', () => {
     const judgement = judgeOne(rule, { nests: [nest([layer(1, {}), sdk])] });
     expect(judgement).toMatchObject({ messageId: 'unknown', severity: 'high' });
     expect(judgement.message).toContain('3 (AWS SDK default) requests, times an attempt count that could not be resolved.');
   });
 
-  it('leaves a loop to the rules that speak of it alone', () => {
+  it('yields to require-retry-limit and require-backoff on the outer loop', () => {
     expect(judgeOne(rule, { nests: [nest([layer(1, { attempts: 3 }), sdk])] }).yieldsTo).toEqual({
       rules: ['require-retry-limit', 'require-backoff'],
       at: [at(1)],
     });
   });
 
-  it('reports the nest once, at the outermost', () => {
+  it('does not apply to the inner retry of a nested pair', () => {
     expect(
       judgeOne(rule, { nests: [nest([layer(7, { attempts: 3 }), layer(1, { attempts: 4 })], 'inner')], retries: [retry({})] }),
     ).toMatchObject({ verdict: 'not-applicable' });
   });
 
-  it('holds for a retry that runs no other, and leaves open what is out of sight', () => {
+  it('accepts a retry with no inner retry, and is unknown when its calls are unresolved', () => {
     expect(judgeOne(rule, { retries: [retry({ runsKnown: true })] }).verdict).toBe('holds');
     expect(judgeOne(rule, { retries: [retry({ runsKnown: false })] }).verdict).toBe('unknown');
     expect(judgeOne(rule, { retries: [retry({ purpose: 'contention' })] }).verdict).toBe('not-applicable');

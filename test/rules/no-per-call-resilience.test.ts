@@ -6,7 +6,7 @@ import { at, judgeOne, shortLived } from '../support/facts.ts';
 const judge = (some: Partial<ShortLivedGuard>) => judgeOne(rule, { shortLived: [shortLived(some)] });
 
 describe('no-per-call-resilience', () => {
-  it('reports what is made for one call, each sort in its words', () => {
+  it('reports a per-call breaker, limiter or pool, each with a specific message', () => {
     const judgement = judge({});
     expect(judgement).toMatchObject({
       verdict: 'breaks',
@@ -22,11 +22,11 @@ describe('no-per-call-resilience', () => {
     );
   });
 
-  it('accepts what is kept, and says how', () => {
+  it('accepts a stored instance, with the reason', () => {
     expect(judge({ life: { kind: 'kept', how: 'it is stored' } })).toMatchObject({ verdict: 'holds', reason: 'it is stored' });
   });
 
-  it('is silent where it cannot see', () => {
+  it('is unknown when the lifetime of the instance is unresolved', () => {
     expect(judge({ life: { kind: 'unknown', reason: 'cannot tell where it is used' } })).toMatchObject({
       verdict: 'unknown',
       reason: 'cannot tell where it is used',

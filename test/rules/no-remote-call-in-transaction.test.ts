@@ -19,7 +19,7 @@ const site = (some: Partial<TransactionSite>): TransactionSite => ({
 });
 
 describe('no-remote-call-in-transaction', () => {
-  it('reports the statement inside, with the transaction and the way to the call', () => {
+  it('reports a remote call in a transaction, with the transaction and the call path', () => {
     const judgement = judgeOne(rule, { transactions: [site({ calls: [call] })] });
     expect(judgement).toMatchObject({
       verdict: 'breaks',
@@ -34,13 +34,13 @@ describe('no-remote-call-in-transaction', () => {
     expect(judgement.message).toContain('charge waits for axios (through axios.post) inside a transaction opened by db.transaction.');
   });
 
-  it('says of what is sent that it stays sent', () => {
+  it('reports a job sent in a transaction with a specific message', () => {
     const judgement = judgeOne(rule, { transactions: [site({ calls: [{ ...call, callee: 'axios.post', path: [], delivers: 'job' }] })] });
     expect(judgement).toMatchObject({ messageId: 'sends' });
     expect(judgement.message).toContain('axios.post sends a job to axios inside a transaction');
   });
 
-  it('says of a callback that does not take its transaction that nothing is rolled back', () => {
+  it('does not mention locked rows when the callback ignores its transaction', () => {
     const judgement = judgeOne(rule, { transactions: [site({ calls: [call], unused: true })] });
     expect(judgement).toMatchObject({ verdict: 'breaks', messageId: 'unused' });
     expect(judgement.message).not.toContain('rows locked');
@@ -50,7 +50,7 @@ describe('no-remote-call-in-transaction', () => {
     expect(rule.judgeSites(sites({ transactions: [site({ calls: [call, { ...call, location: at(5) }] })] }), {})).toHaveLength(2);
   });
 
-  it('accepts one that only meets its database, and is silent where it cannot see', () => {
+  it('accepts a transaction without remote calls, and is unknown when calls or callers are unresolved', () => {
     expect(judgeOne(rule, { transactions: [site({})] }).verdict).toBe('holds');
     expect(judgeOne(rule, { transactions: [site({ complete: false })] }).verdict).toBe('unknown');
     expect(judgeOne(rule, { transactions: [site({ callersUnseen: true })] })).toMatchObject({
@@ -70,7 +70,7 @@ describe('no-remote-call-in-transaction', () => {
     const judgeLocks = (some: Partial<LockAcquisition>, options: object = { locks: true }) =>
       rule.judgeSites(sites({ locks: [lock(some)] }), options);
 
-    it('reports the statement, with the lock, when it is asked to', () => {
+    it('reports a remote call only when the locks option is on', () => {
       const [judgement] = judgeLocks({ section: section({ waits: [waits] }) });
       expect(judgement).toMatchObject({
         verdict: 'breaks',
@@ -82,7 +82,7 @@ describe('no-remote-call-in-transaction', () => {
       expect(rule.options.strict).toEqual({ locks: true });
     });
 
-    it('is silent about what is not in sight, and about keys that nobody waits for', () => {
+    it('does not report an unresolved critical section or a cooldown key', () => {
       expect(judgeLocks({ section: section({}) }).map(({ verdict }) => verdict)).toEqual(['holds']);
       expect(judgeLocks({ section: { ...section({}), complete: false } }).map(({ verdict }) => verdict)).toEqual(['unknown']);
       expect(judgeLocks({ section: { seen: 'elsewhere', effects: [], complete: false } }).map(({ verdict }) => verdict)).toEqual([
@@ -93,7 +93,7 @@ describe('no-remote-call-in-transaction', () => {
       ]);
     });
 
-    it('reports what a transaction and a lock hold once', () => {
+    it('reports a call once when it is also inside a transaction', () => {
       const both = sites({ transactions: [site({ calls: [waits] })], locks: [lock({ section: section({ waits: [waits] }) })] });
       expect(rule.judgeSites(both, { locks: true }).map(({ messageId }) => messageId)).toEqual(['waits']);
     });

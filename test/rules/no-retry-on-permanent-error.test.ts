@@ -18,7 +18,7 @@ describe('no-retry-on-permanent-error', () => {
     expect(judgement.message).toContain('This retry repeats billing.get after any error');
   });
 
-  it('accepts one that looks at the error, and is silent where it cannot see', () => {
+  it('accepts a retry that filters errors, and is unknown when the filter is unresolved', () => {
     expect(judge({ tried: { kind: 'some' } }).verdict).toBe('holds');
     expect(judge({ tried: { kind: 'unknown', reason: 'cannot tell which errors are retried' } })).toMatchObject({
       verdict: 'unknown',

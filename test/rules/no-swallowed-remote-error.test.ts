@@ -18,23 +18,26 @@ describe('no-swallowed-remote-error', () => {
     expect(judgement.message).toContain('Errors from files.get are caught and ignored here.');
   });
 
-  it('reports a failure that looks like an answer', () => {
+  it('reports an error that is turned into a normal-looking result', () => {
     const judgement = judge({ outcome: 'indistinguishable', gives: '[]' });
     expect(judgement).toMatchObject({ verdict: 'breaks', messageId: 'indistinguishable' });
     expect(judgement.message).toContain('Errors from files.get are turned into [], which looks like a normal result.');
     expect(judge({ outcome: 'indistinguishable' }).message).toContain('turned into a value');
   });
 
-  it('counts the calls', () => {
+  it('names the first of three caught calls and counts the others', () => {
     const call = { location: at(3), callee: 'files.put', library: axios };
     expect(judge({ calls: [...handler({}).calls, call, call] }).message).toContain('Errors from files.get and 2 other calls are caught');
   });
 
-  it.each(['rethrown', 'logged', 'reported', 'passed-on', 'distinguishable', 'cleanup'] as const)('accepts one that is %s', (outcome) => {
-    expect(judge({ outcome })).toMatchObject({ verdict: 'holds', reason: expect.any(String) as string });
-  });
+  it.each(['rethrown', 'logged', 'reported', 'passed-on', 'distinguishable', 'cleanup'] as const)(
+    'accepts an error whose outcome is %s',
+    (outcome) => {
+      expect(judge({ outcome })).toMatchObject({ verdict: 'holds', reason: expect.any(String) as string });
+    },
+  );
 
-  it('is silent where it cannot see, and where nothing remote is tried', () => {
+  it('is unknown for an unresolved outcome, and does not apply without remote calls', () => {
     expect(judge({ outcome: 'unknown' }).verdict).toBe('unknown');
     expect(judge({ calls: [] }).verdict).toBe('not-applicable');
   });

@@ -7,7 +7,7 @@ const judge = (some: Partial<TimeoutBound>) =>
   judgeOne(rule, { inversions: [{ location: at(1), outer: { location: at(9), what: 'pTimeout', ms: 10_000 }, related: [], ...some }] });
 
 describe('no-timeout-inversion', () => {
-  it('does the arithmetic of a retry', () => {
+  it('reports a retry that outlasts the outer timeout, with the formula', () => {
     const judgement = judge({ inner: { what: 'this loop', ms: 15_600, formula: '3 × 5 s + 600 ms', by: 'retry' } });
     expect(judgement).toMatchObject({ verdict: 'breaks', messageId: 'retry', severity: 'medium' });
     expect(judgement.message).toContain(
@@ -18,14 +18,14 @@ describe('no-timeout-inversion', () => {
     );
   });
 
-  it('names the one call that is longer', () => {
+  it('reports a single call whose timeout exceeds the outer one', () => {
     expect(judge({ inner: { what: 'fetch', ms: 30_000, formula: '30 s', by: 'call' } })).toMatchObject({
       verdict: 'breaks',
       messageId: 'call',
     });
   });
 
-  it('holds where it fits, and where nothing inside has a time', () => {
+  it('accepts inner work that fits the outer timeout or has no duration', () => {
     expect(judge({ inner: { what: 'fetch', ms: 10_000, formula: '10 s', by: 'call' } })).toMatchObject({
       verdict: 'holds',
       reason: 'at most 10 s inside 10 s',
@@ -34,7 +34,7 @@ describe('no-timeout-inversion', () => {
     expect(judge({}).verdict).toBe('holds');
   });
 
-  it('leaves open what is not known', () => {
+  it('is unknown when the outer timeout is unresolved', () => {
     expect(judge({ unknown: 'the outer timeout could not be resolved' })).toMatchObject({ verdict: 'unknown' });
   });
 });

@@ -6,7 +6,7 @@ import { at, fanOut, judgeOne } from '../support/facts.ts';
 const judge = (some: Partial<FanOut>) => judgeOne(rule, { fanouts: [fanOut(some)] });
 
 describe('no-unbounded-fanout', () => {
-  it('reports calls for as many elements as there are, with the way to the call', () => {
+  it('reports concurrent calls over an unbounded list, with the call path', () => {
     const judgement = judge({});
     expect(judgement).toMatchObject({
       verdict: 'breaks',
@@ -20,17 +20,17 @@ describe('no-unbounded-fanout', () => {
     );
   });
 
-  it('says of a client with few connections that the others wait', () => {
+  it('reports queueing when the client limits concurrent requests', () => {
     const judgement = judge({ underWay: 50 });
     expect(judgement).toMatchObject({ verdict: 'breaks', messageId: 'queued' });
     expect(judgement.message).toContain('The client sends 50 at a time');
   });
 
-  it('accepts what is bounded, and says by what', () => {
+  it('accepts a bounded list and names the bound', () => {
     expect(judge({ size: { kind: 'bounded', by: 'limit' } })).toMatchObject({ verdict: 'holds', reason: 'bounded by limit' });
   });
 
-  it('reports lists of unseen length where it is told to', () => {
+  it('reports a list not known to be long only when the unseen option is on', () => {
     const size = { kind: 'unbounded', why: 'callers control the length of keys', unseen: true } as const;
     expect(judge({ size })).toMatchObject({
       verdict: 'unknown',
@@ -40,7 +40,7 @@ describe('no-unbounded-fanout', () => {
     expect(rule.options.strict).toEqual({ unseen: true });
   });
 
-  it('is silent where it cannot see', () => {
+  it('is unknown when the source of the list is unresolved', () => {
     expect(judge({ size: { kind: 'unknown', reason: 'the code that fills it could not be resolved' } })).toMatchObject({
       verdict: 'unknown',
       reason: 'the length of the list is unknown: the code that fills it could not be resolved',

@@ -15,11 +15,11 @@ describe('no-wall-clock-lease', () => {
     expect(judgement.message).toContain('comparing expiresAt with the local clock.');
   });
 
-  it('leaves everything else to other rules', () => {
+  it('ignores clock readings that do not decide a lease', () => {
     expect(rule.judgeSites(sites({ clocks: [clock({ harmless: 'expiry' }), clock({ decides: 'id' })] }), {})).toEqual([]);
   });
 
-  it('accepts a lock that its store ends', () => {
+  it('accepts a lock that expires in its store or ends with its session', () => {
     expect(judgeOne(rule, { locks: [lock({})] })).toMatchObject({ verdict: 'holds', reason: 'the store expires it using its own clock' });
     expect(judgeOne(rule, { locks: [lock({ scope: 'session', ttl: { kind: 'bound' } })] })).toMatchObject({
       verdict: 'holds',

@@ -17,7 +17,7 @@ describe('no-wall-clock-ordering', () => {
     expect(judgement.message).toContain(what);
   });
 
-  it('has words of its own for monotonic readings of two processes', () => {
+  it('reports ordering by monotonic clocks of two processes with a specific message', () => {
     expect(judge({ decides: 'order', clock: 'monotonic' })).toMatchObject({ verdict: 'breaks', messageId: 'monotonicAcross' });
   });
 
@@ -34,12 +34,12 @@ describe('no-wall-clock-ordering', () => {
     expect(rule.judgeSites(sites({ clocks: [clock({ decides: 'id' }), clock({ decides: 'lease' })] }), {})).toEqual([]);
   });
 
-  it('lets an id of the same reading speak first', () => {
+  it('yields to no-wall-clock-id on the same clock reading', () => {
     const [judgement] = rule.judgeSites(sites({ clocks: [clock({ decides: 'version' }), clock({ decides: 'id', location: at(9) })] }), {});
     expect(judgement?.yieldsTo).toEqual({ rules: ['no-wall-clock-lease', 'no-wall-clock-id'], at: [at(9)] });
   });
 
-  it('speaks beside an id of another reading', () => {
+  it('does not yield to an id built from a different clock reading', () => {
     const other = clock({ decides: 'id', location: at(9), readings: [{ location: at(8), message: 'read here' }] });
     const [judgement] = rule.judgeSites(sites({ clocks: [clock({ decides: 'version' }), other] }), {});
     expect(judgement).not.toHaveProperty('yieldsTo');

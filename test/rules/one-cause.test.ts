@@ -16,27 +16,27 @@ describe('one cause, one finding', () => {
   const option = broken('no-ineffective-timeout', 4);
   const call = broken('require-timeout', 3, { yieldsTo: { rules: ['no-ineffective-timeout'], at: [at(4)] } });
 
-  it('keeps what yields as a related note of what speaks', () => {
+  it('turns a yielding finding into a related note on the other finding', () => {
     expect(oneForEachCause([call, option])).toEqual([
       { ...option, related: [{ location: at(3), message: 'require-timeout: require-timeout speaks.' }] },
     ]);
   });
 
-  it('lets it speak where the other rule does not run', () => {
+  it('keeps a yielding finding when the other rule reports nothing', () => {
     expect(oneForEachCause([call])).toEqual([call]);
   });
 
-  it('lets it speak where the other rule speaks of another place', () => {
+  it('keeps a yielding finding when the other rule reports a different location', () => {
     expect(oneForEachCause([call, broken('no-ineffective-timeout', 9)])).toHaveLength(2);
   });
 
-  it('speaks once of what several calls share, with the notes of each', () => {
+  it('merges duplicate findings and keeps the related notes of each', () => {
     const first = broken('no-ineffective-timeout', 4, { related: [{ location: at(7), message: 'used here' }] });
     const second = { ...first, related: [...first.related, { location: at(9), message: 'used here' }] };
     expect(oneForEachCause([first, second])).toEqual([second]);
   });
 
-  it('speaks twice of two faults at one place', () => {
+  it('keeps two findings with different messages at one location', () => {
     expect(oneForEachCause([broken('a', 4, { messageId: 'none' }), broken('a', 4, { messageId: 'tooLong' })])).toHaveLength(2);
   });
 
@@ -63,11 +63,11 @@ describe('one cause, one finding', () => {
     expect(oneForEachCause([{ ...option, severity: 'low' }, high])).toEqual([high]);
   });
 
-  it('leaves what does not break out', () => {
+  it('omits a judgement that holds', () => {
     expect(oneForEachCause([{ rule: 'require-timeout', verdict: 'holds', location: at(1), related: [] }])).toEqual([]);
   });
 
-  it('loses nothing when each of two yields to the other', () => {
+  it('keeps one of two findings that yield to each other', () => {
     const a = broken('a', 1, { yieldsTo: { rules: ['b'], at: [at(2)] } });
     const b = broken('b', 2, { yieldsTo: { rules: ['a'], at: [at(1)] } });
     expect(oneForEachCause([a, b]).map(({ rule }) => rule)).toEqual(['b']);

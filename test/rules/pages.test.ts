@@ -16,7 +16,7 @@ const programs = rules.flatMap(({ id }) =>
 describe.each(rules)('the page of $id', (rule) => {
   const page = pageOf(rule.id);
 
-  it('begins with what the rule says of itself', () => {
+  it("begins with the rule's id, description and metadata", () => {
     expect(page.split('\n').slice(0, 6)).toEqual([`# ${rule.id}`, '', rule.description, '', metadataLine(rule), '']);
   });
 
@@ -42,14 +42,14 @@ describe.each(rules)('the page of $id', (rule) => {
     expect(page).not.toContain('npm run lab');
   });
 
-  it('shows wrong and right', () => {
+  it('has a Wrong and a Right example', () => {
     expect(blocks(page, 'Wrong')).not.toEqual([]);
     expect(blocks(page, 'Right')).not.toEqual([]);
   });
 });
 
 // require-backoff is on that list only for its hotspots.
-it.each(HEADLINE_RULES.filter((id) => id !== 'require-backoff'))('the page of %s opens with one short pair', (id) => {
+it.each(HEADLINE_RULES.filter((id) => id !== 'require-backoff'))('the page of %s has one short Wrong and one short Right example', (id) => {
   for (const heading of ['Wrong', 'Right'] as const) {
     expect(blocks(pageOf(id), heading)).toHaveLength(1);
     expect(section(pageOf(id), heading).trim().split('\n').length).toBeLessThanOrEqual(20);
@@ -78,7 +78,7 @@ async function reportingRules(id: string, text: string, preset?: 'all'): Promise
 }
 
 describe('a program on a page', () => {
-  it.each(programs)('$id: $heading $number', async ({ id, heading, text }) => {
+  it.each(programs)('$id: $heading $number is reported only if it is a Wrong example', async ({ id, heading, text }) => {
     expect(await reportingRules(id, text)).toEqual(heading === 'Wrong' ? [id] : []);
   });
 

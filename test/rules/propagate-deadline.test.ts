@@ -6,7 +6,7 @@ import { at, axios, handOff, judgeOne } from '../support/facts.ts';
 const judge = (some: Partial<DeadlineHandOff>) => judgeOne(rule, { handOffs: [handOff(some)] });
 
 describe('propagate-deadline', () => {
-  it('reports a call that does not get the signal, and where that is given', () => {
+  it('reports a call that omits the received signal, and points to the signal', () => {
     const judgement = judge({});
     expect(judgement).toMatchObject({
       verdict: 'breaks',
@@ -19,20 +19,20 @@ describe('propagate-deadline', () => {
     expect(judgement.message).toContain('signal: options.signal in the options.');
   });
 
-  it('says how a time is passed on', () => {
+  it('advises AbortSignal.timeout for a duration that is not passed on', () => {
     expect(judge({ kind: 'time', given: 'timeoutMs', option: { path: 'signal', isSignal: true } })).toMatchObject({
       messageId: 'time',
       message: expect.stringContaining('signal: AbortSignal.timeout(timeoutMs) in the options.') as string,
     });
   });
 
-  it('names the argument of an own function', () => {
+  it('advises passing the signal as an argument to a project function', () => {
     const { library, ...own } = handOff({ given: 'signal', callee: 'readProduct' });
     expect(library).toBe(axios);
     expect(judgeOne(rule, { handOffs: [own] }).message).toContain('Pass it on: signal as its argument.');
   });
 
-  it('accepts what is passed on, and is silent where it cannot see', () => {
+  it('accepts a forwarded signal, and is unknown when its use is unresolved', () => {
     expect(judge({ passed: { kind: 'yes' } }).verdict).toBe('holds');
     expect(judge({ passed: { kind: 'unknown', reason: 'signal is used in another way' } })).toMatchObject({
       verdict: 'unknown',

@@ -15,11 +15,11 @@ describe('require-backoff: what breaks', () => {
     );
   });
 
-  it('does not say of all failures what holds for some', () => {
+  it('says when only some failures are retried without a delay', () => {
     expect(judge({ delay: { kind: 'none', partly: true } }).message).toContain('waits after some failures but not after others');
   });
 
-  it('says that seconds are no milliseconds', () => {
+  it('reports a delay given in seconds where milliseconds are expected', () => {
     expect(judge({ delay: { kind: 'none', seconds: true } }).message).toContain(
       'barely waits (up to 5 attempts): its delay is in seconds where milliseconds are expected.',
     );
@@ -31,7 +31,7 @@ describe('require-backoff: what breaks', () => {
     expect(judgement.message).toContain('waits a fixed 1.5 s (no attempt limit).');
   });
 
-  it('gives no figure where the ways wait for different times', () => {
+  it('omits the length of a fixed delay that differs between paths', () => {
     expect(judge({ delay: { kind: 'constant', ms: 10, least: true }, jitter: { kind: 'no' } }).message).toContain(
       'waits a fixed delay (up to',
     );
@@ -47,7 +47,7 @@ describe('require-backoff: what breaks', () => {
     expect(judgement.message).toContain('waits a fixed 1 s in the branch at line 9');
   });
 
-  it('tells how the library is told', () => {
+  it("advises the library's own backoff option", () => {
     const judgement = judge({
       what: "the queue's attempts",
       delay: { kind: 'none' },
@@ -78,7 +78,7 @@ describe('require-backoff: what breaks', () => {
     expect(judge({ purpose: 'connection', attempts: { kind: 'endless' }, delay: { kind: 'none' } }).severity).toBe('high');
   });
 
-  it('counts attempts that it does not know as many', () => {
+  it('reports a retry without a delay when the attempt count is unknown', () => {
     expect(judge({ delay: { kind: 'none' }, attempts: { kind: 'unknown', reason: 'attempts is a parameter' } })).toMatchObject({
       verdict: 'breaks',
     });
@@ -88,7 +88,7 @@ describe('require-backoff: what breaks', () => {
   });
 });
 
-describe('require-backoff: what does not', () => {
+describe('require-backoff: what is not reported', () => {
   it('accepts delays that grow, and those that the server gives', () => {
     expect(judge({ delay: { kind: 'growing', shape: 'linear', capMs: 30_000 } })).toMatchObject({
       verdict: 'holds',
@@ -112,11 +112,11 @@ describe('require-backoff: what does not', () => {
     expect(judge({ purpose: 'local-conflict', delay: { kind: 'constant' }, attempts: times(10) }).verdict).toBe('holds');
   });
 
-  it('does not ask where credentials were refused', () => {
+  it('does not apply to a retry after rejected credentials', () => {
     expect(judge({ purpose: 'credentials', delay: { kind: 'none' } }).verdict).toBe('not-applicable');
   });
 
-  it('does not ask who waits for a lock', () => {
+  it('does not apply to a retry that waits for a lock', () => {
     expect(judge({ purpose: 'contention', delay: { kind: 'none' } }).verdict).toBe('not-applicable');
   });
 

@@ -12,7 +12,7 @@ const section = (effects: readonly SectionEffect[], more: Partial<CriticalSectio
 });
 
 describe('require-fencing: what breaks', () => {
-  it('reports a payment that nothing rejects, as critical', () => {
+  it('reports an unfenced payment as critical', () => {
     const judgement = judge({ section: section([effect({}), effect({ callee: 'bank.post', location: at(4), money: true })]) });
     expect(judgement).toMatchObject({
       verdict: 'breaks',
@@ -28,7 +28,7 @@ describe('require-fencing: what breaks', () => {
     );
   });
 
-  it('reports what is read, changed and written back, as high', () => {
+  it('reports an unfenced read-modify-write as high', () => {
     expect(judge({ section: section([effect({ late: 'lost-update' })]) })).toMatchObject({ verdict: 'breaks', severity: 'high' });
   });
 
@@ -39,11 +39,11 @@ describe('require-fencing: what breaks', () => {
     });
   });
 
-  it('does not take a lock that renews itself for a fence', () => {
+  it('reports an unfenced write even if the lock renews itself', () => {
     expect(judge({ extends: true, section: section([effect({})]) }).verdict).toBe('breaks');
   });
 
-  it('judges a lock whose sections are not here by what it hands to them', () => {
+  it('reports a lock that passes nothing to an unseen critical section, and is unknown if it passes a signal', () => {
     const absent = (given?: CriticalSection['given']) => judge({ section: section([], { seen: 'elsewhere', ...(given && { given }) }) });
     expect(absent('nothing')).toMatchObject({ verdict: 'breaks', messageId: 'nothingHanded', severity: 'medium' });
     expect(absent('signal')).toMatchObject({ verdict: 'unknown', reason: 'the critical section receives a signal, but was not analysed' });
@@ -66,17 +66,17 @@ describe('require-fencing: what breaks', () => {
     expect(two({ complete: false }).verdict).toBe('unknown');
   });
 
-  it('lets a homegrown election speak for its lock', () => {
+  it('yields to no-homegrown-leader-election for a leadership lock', () => {
     expect(judge({ purpose: 'leadership', section: section([effect({})]) }).yieldsTo?.rules).toEqual(['no-homegrown-leader-election']);
   });
 });
 
-describe('require-fencing: what does not', () => {
+describe('require-fencing: what is not reported', () => {
   it.each(['token', 'version', 'unique', 'same-transaction', 'earlier-check'] as const)('accepts a write that is fenced by %s', (fence) => {
     expect(judge({ section: section([effect({ fence })]) })).toMatchObject({ verdict: 'holds', reason: 'every write is guarded' });
   });
 
-  it('accepts what harms nobody when it is late', () => {
+  it('accepts a write that is harmless after the lock expires', () => {
     expect(judge({ section: section([effect({ late: 'harmless' })]) }).verdict).toBe('holds');
   });
 
@@ -88,19 +88,19 @@ describe('require-fencing: what does not', () => {
     expect(judge({ ttl: { kind: 'none' }, section: section([effect({})]) }).verdict).toBe('not-applicable');
   });
 
-  it('is silent where it cannot see', () => {
+  it('is unknown when the fence, the harm or the critical section is unresolved', () => {
     expect(judge({ section: section([effect({ fence: 'unknown' })]) }).verdict).toBe('unknown');
     expect(judge({ section: section([effect({ late: 'unknown' })]) }).verdict).toBe('unknown');
     expect(judge({ section: section([], { complete: false }) }).verdict).toBe('unknown');
   });
 
-  it('sees enough in one unfenced write', () => {
+  it('reports one unfenced write even if the rest of the section is unresolved', () => {
     expect(judge({ section: section([effect({ fence: 'unknown' }), effect({})], { complete: false }) }).verdict).toBe('breaks');
   });
 });
 
 describe('require-fencing, of several writes', () => {
-  it('names the one that is nearest to the holder', () => {
+  it('names the write that is fewest calls away from the lock holder', () => {
     const effects = [effect({ callee: 'tally.insert', hops: 4 }), effect({ callee: 'orders.insert', hops: 1 })];
     expect(judgeOne(rule, { locks: [lock({ section: { seen: 'here', effects, complete: true } })] }).message).toMatch(
       /^orders\.insert runs under/,

@@ -6,7 +6,7 @@ import { at, judgeOne, repeated, retry } from '../support/facts.ts';
 const judge = (some: Partial<RetryConstruct>) => judgeOne(rule, { retries: [retry(some)] });
 
 describe('require-idempotency-key: what breaks', () => {
-  it('reports an effect that is made twice, and where', () => {
+  it('reports retried writes without a key, and points to each', () => {
     const judgement = judge({ runs: [repeated({ effect: 'read' }), repeated({}), repeated({ callee: 'queue.add', location: at(3) })] });
     expect(judgement).toMatchObject({
       verdict: 'breaks',
@@ -20,23 +20,23 @@ describe('require-idempotency-key: what breaks', () => {
     expect(judgement.message).toContain('payments.post is retried by this loop without an idempotency key.');
   });
 
-  it('has words of its own for a key that is made in each attempt', () => {
+  it('reports a key generated per attempt with a specific message', () => {
     expect(judge({ runs: [repeated({ key: 'per-attempt' })] })).toMatchObject({ verdict: 'breaks', messageId: 'perAttempt' });
   });
 
-  it('has words of its own for a job that is given again', () => {
+  it('reports a redelivered job with a specific message', () => {
     expect(judge({ form: 'queue', what: "the queue's attempts", runs: [repeated({})] })).toMatchObject({
       verdict: 'breaks',
       messageId: 'redelivered',
     });
   });
 
-  it('needs to see one of them only', () => {
+  it('reports one write without a key even if other calls are unresolved', () => {
     expect(judge({ runs: [repeated({ effect: 'unknown' }), repeated({})], runsKnown: false }).verdict).toBe('breaks');
   });
 });
 
-describe('require-idempotency-key: what does not', () => {
+describe('require-idempotency-key: what is not reported', () => {
   it.each(['stable', 'automatic'] as const)('accepts a key that is %s', (key) => {
     expect(judge({ runs: [repeated({ key })] })).toMatchObject({ verdict: 'holds', reason: 'every attempt sends the same key' });
   });
@@ -45,16 +45,16 @@ describe('require-idempotency-key: what does not', () => {
     expect(judge({ runs: [repeated({ effect })] })).toMatchObject({ verdict: 'holds', reason: 'the operation is safe to repeat' });
   });
 
-  it('accepts what is tried again only when nothing was done', () => {
+  it('accepts a write that is retried only after failures that had no effect', () => {
     expect(judge({ retries: 'nothing-done', runs: [repeated({})] }).verdict).toBe('holds');
   });
 
-  it('does not apply to what is done once, nor to waiting for a lock', () => {
+  it('does not apply to a single attempt or to waiting for a lock', () => {
     expect(judge({ attempts: { kind: 'finite', count: 1, by: 'count' }, runs: [repeated({})] }).verdict).toBe('not-applicable');
     expect(judge({ purpose: 'contention', runs: [repeated({})] }).verdict).toBe('not-applicable');
   });
 
-  it('is silent where it cannot see', () => {
+  it('is unknown when the effect, the key or the retried calls are unresolved', () => {
     expect(judge({ runs: [repeated({ effect: 'unknown' })] })).toMatchObject({
       verdict: 'unknown',
       reason: 'cannot tell whether payments.post is safe to repeat',

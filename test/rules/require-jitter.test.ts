@@ -14,13 +14,13 @@ describe('require-jitter', () => {
     expect(judgement.message).toContain('Add jitter that cannot shorten a Retry-After (delay * (1 + Math.random() / 2)).');
   });
 
-  it('tells how the library is told', () => {
+  it("advises the library's own jitter option", () => {
     expect(judge({ what: 'pRetry', remedy: { jitter: 'randomize: true in the options' } }).message).toContain(
       'Use randomize: true in the options.',
     );
   });
 
-  it('names the branch', () => {
+  it('points to the branch that has no jitter', () => {
     expect(judge({ jitter: { kind: 'no', at: at(8) } })).toMatchObject({
       messageId: 'branch',
       data: { line: '8' },
@@ -28,14 +28,14 @@ describe('require-jitter', () => {
     });
   });
 
-  it('asks who waits for a lock', () => {
+  it('reports waiting for a lock with a fixed delay', () => {
     expect(judge({ purpose: 'contention', delay: { kind: 'constant', ms: 100 } })).toMatchObject({
       verdict: 'breaks',
       messageId: 'contention',
     });
   });
 
-  it('leaves what does not wait at all to require-backoff', () => {
+  it('does not apply to a retry without a delay', () => {
     expect(judge({ delay: { kind: 'none' } }).verdict).toBe('not-applicable');
   });
 
@@ -44,7 +44,7 @@ describe('require-jitter', () => {
     expect(judge({ delay: { kind: 'server-directed' } }).verdict).toBe('holds');
   });
 
-  it('accepts so few attempts that they make no waves', () => {
+  it('accepts one attempt, two by library default, or three on a local conflict', () => {
     expect(judge({ attempts: times(1) }).verdict).toBe('holds');
     expect(judge({ attempts: times(2), asUnasked: true }).verdict).toBe('holds');
     expect(judge({ attempts: times(2) }).verdict).toBe('breaks');
@@ -53,7 +53,7 @@ describe('require-jitter', () => {
     expect(judge({ attempts: times(4), purpose: 'local-conflict' }).verdict).toBe('breaks');
   });
 
-  it('is silent where it cannot see', () => {
+  it('is unknown when the jitter or the delay is unresolved', () => {
     expect(judge({ jitter: { kind: 'unknown', reason: 'the delay is computed elsewhere' } }).verdict).toBe('unknown');
     expect(judge({ delay: { kind: 'unknown', reason: 'the delay is a parameter' } }).verdict).toBe('unknown');
   });

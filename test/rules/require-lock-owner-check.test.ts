@@ -16,7 +16,7 @@ describe('require-lock-owner-check', () => {
     expect(judgement.message?.startsWith(what)).toBe(true);
   });
 
-  it('accepts a release that checks', () => {
+  it('accepts a release that checks the owner', () => {
     expect(judge({ kind: 'checked' }).verdict).toBe('holds');
   });
 

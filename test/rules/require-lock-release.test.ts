@@ -31,7 +31,7 @@ describe('require-lock-release', () => {
     expect(judge({ release: { kind } }).verdict).toBe('holds');
   });
 
-  it('accepts what is left to expire on purpose', () => {
+  it('does not report an unreleased cooldown key or transaction lock', () => {
     expect(judge({ purpose: 'cooldown', release: { kind: 'never' } }).reason).toBe('left to expire on purpose');
     expect(judge({ purpose: 'cooldown', release: { kind: 'some-paths', leak: at(7) } }).verdict).toBe('not-applicable');
     expect(judge({ scope: 'transaction', release: { kind: 'never' } }).verdict).toBe('holds');
@@ -42,7 +42,7 @@ describe('require-lock-release', () => {
     expect(judge({ ttl: { kind: 'none' }, release: { kind: 'never' } }).verdict).toBe('unknown');
   });
 
-  it('is silent where the release is out of sight', () => {
+  it('is unknown when the release or the TTL is unresolved', () => {
     expect(judge({ release: { kind: 'unknown', reason: 'the lock is returned' } })).toMatchObject({
       verdict: 'unknown',
       reason: 'the lock is returned',

@@ -14,18 +14,18 @@ describe('require-lock-ttl', () => {
     );
   });
 
-  it('has words of its own for a lock row', () => {
+  it('reports a lock row without an expiry with a specific message', () => {
     expect(judge({ scope: 'row', ttl: { kind: 'none' } })).toMatchObject({ verdict: 'breaks', messageId: 'row' });
   });
 
-  it('lets a homegrown election speak for its lock', () => {
+  it('yields to no-homegrown-leader-election for a leadership lock', () => {
     expect(judge({ purpose: 'leadership', ttl: { kind: 'none' } }).yieldsTo).toEqual({
       rules: ['no-homegrown-leader-election'],
       at: [at(1)],
     });
   });
 
-  it.each(['session', 'transaction'] as const)('accepts what ends with its %s', (scope) => {
+  it.each(['session', 'transaction'] as const)('accepts a lock that ends with its %s', (scope) => {
     expect(judge({ scope, ttl: { kind: 'none' } })).toMatchObject({ verdict: 'holds', reason: `it ends with its ${scope}` });
   });
 
@@ -35,14 +35,14 @@ describe('require-lock-ttl', () => {
     expect(judge({ ttl: { kind: 'bound' } }).verdict).toBe('holds');
   });
 
-  it('is silent where the time is not known', () => {
+  it('is unknown when the TTL is unresolved', () => {
     expect(judge({ ttl: { kind: 'unknown', reason: 'ttl comes from env LOCK_TTL' } })).toMatchObject({
       verdict: 'unknown',
       reason: 'ttl comes from env LOCK_TTL',
     });
   });
 
-  it('does not ask a claim that is meant to stay', () => {
+  it('does not apply to a permanent claim', () => {
     expect(judge({ purpose: 'claim', ttl: { kind: 'none' } }).verdict).toBe('not-applicable');
   });
 });

@@ -14,11 +14,11 @@ describe('require-retry-limit', () => {
     expect(judge({ remedy: { limit: 'maxAttempts: 4' } }).message).toContain('Use maxAttempts: 4, and propagate the last error.');
   });
 
-  it('reports one kind of failure that goes round for ever: a 429 may last, too', () => {
+  it('reports an unlimited retry even if it retries only some errors', () => {
     expect(judge({ retries: 'some' }).verdict).toBe('breaks');
   });
 
-  it('is silent where it is not plain that somebody waits', () => {
+  it('is unknown for an unlimited retry with a delay when no caller is known to wait', () => {
     expect(judge({ lifetime: 'unknown' }).verdict).toBe('unknown');
     expect(judge({ beforeServing: true }).verdict).toBe('unknown');
     expect(judge({ beforeServing: true, delay: { kind: 'none' } }).verdict).toBe('breaks');
@@ -27,23 +27,23 @@ describe('require-retry-limit', () => {
     expect(judge({ form: 'helper', leftToItself: true, delay: { kind: 'none' } }).verdict).toBe('breaks');
   });
 
-  it('reports who waits for a lock without end', () => {
+  it('reports unlimited retries to acquire a lock', () => {
     expect(judge({ purpose: 'contention' })).toMatchObject({ verdict: 'breaks', messageId: 'contention' });
   });
 
-  it('lets a process keep its connection as long as it backs off', () => {
+  it('accepts unlimited reconnection with backoff outside a request', () => {
     expect(judge({ purpose: 'connection', lifetime: 'process' }).verdict).toBe('holds');
     expect(judge({ form: 'reconnect', lifetime: 'unknown' }).verdict).toBe('holds');
     expect(judge({ purpose: 'connection', lifetime: 'request' }).verdict).toBe('breaks');
     expect(judge({ purpose: 'remote', lifetime: 'process', delay: { kind: 'none' } }).verdict).toBe('breaks');
   });
 
-  it('lets a process that starts wait for what it needs', () => {
+  it('accepts an unlimited retry with a delay at startup, but not in a request', () => {
     expect(judge({ purpose: 'remote', lifetime: 'process', delay: { kind: 'constant', ms: 1000 } }).verdict).toBe('holds');
     expect(judge({ purpose: 'remote', lifetime: 'request', delay: { kind: 'constant', ms: 1000 } }).verdict).toBe('breaks');
   });
 
-  it('lets require-backoff speak for a keeper that does not back off', () => {
+  it('yields to require-backoff for a reconnect loop with a fixed delay', () => {
     expect(judge({ form: 'reconnect', delay: { kind: 'constant', ms: 500 } })).toMatchObject({
       verdict: 'breaks',
       messageId: 'keeper',
@@ -56,11 +56,11 @@ describe('require-retry-limit', () => {
     [{ kind: 'finite', count: 5, by: 'count' } as const, 'at most 5 attempts'],
     [{ kind: 'finite', by: 'time' } as const, 'bounded by time'],
     [{ kind: 'finite', by: 'signal' } as const, 'bounded by signal'],
-  ])('accepts what ends: %j', (attempts, reason) => {
+  ])('accepts the attempt limit %j', (attempts, reason) => {
     expect(judge({ attempts })).toMatchObject({ verdict: 'holds', reason });
   });
 
-  it('is silent where the number is not known', () => {
+  it('is unknown when the attempt count is unresolved', () => {
     expect(judge({ attempts: { kind: 'unknown', reason: 'retries comes from env RETRIES' } })).toMatchObject({
       verdict: 'unknown',
       reason: 'retries comes from env RETRIES',

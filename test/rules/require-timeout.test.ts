@@ -11,7 +11,7 @@ const none = (cause: Extract<Deadline, { kind: 'none' }>['cause'], says?: string
 });
 
 describe('require-timeout: what breaks', () => {
-  it('reports a call with what the library does instead', () => {
+  it("reports a call without a timeout, and states the library's default behaviour", () => {
     const judgement = judge({
       callee: 'fetch',
       deadline: none('nothing-set', 'undici waits 300 s for the headers.'),
@@ -23,13 +23,13 @@ describe('require-timeout: what breaks', () => {
     );
   });
 
-  it('reports a client once, in the same words however many of its calls are seen', () => {
+  it('reports a client without a timeout once, whatever its number of calls', () => {
     const { message } = judge({ subject: 'client', callee: 'axios.create', uses: 40 });
     expect(message).toContain('axios.create creates a client with no timeout. ');
     expect(message).toContain('axios has no default timeout. Use timeout: 5000 in the config.');
   });
 
-  it('names the option that bounds connecting alone, and not what the library does without it', () => {
+  it('names the option when only a connection timeout is set', () => {
     const { message } = judge({
       deadline: { kind: 'none', cause: 'connect-only', says: 'a command waits for ever', option: 'connectTimeout' },
     });
@@ -45,7 +45,7 @@ describe('require-timeout: what breaks', () => {
     ['connect-only', 'connectOnly', 'only has a connection timeout (timeout: 0).'],
     ['signal-without-timer', 'signalWithoutTimer', 'no timer aborts it.'],
     ['no-effect', 'noEffect', 'no working timeout (timeout: 0 does not limit the wait).'],
-  ] as const)('has words of its own for %s', (cause, messageId, words) => {
+  ] as const)('has a specific message for the cause %s', (cause, messageId, words) => {
     const judgement = judge({ deadline: none(cause, 'timeout: 0') });
     expect(judgement.messageId).toBe(messageId);
     expect(judgement.message).toContain(words);
@@ -60,19 +60,19 @@ describe('require-timeout: what breaks', () => {
     expect(overFetch.message).toContain('the caller waits: only the fetch underneath ends it, in Node after 300 s.');
   });
 
-  it('tells to split a connection that runs blocking commands and others', () => {
+  it('advises a separate connection when blocking and other commands share one', () => {
     const judgement = judge({ subject: 'client', callee: 'new Redis', blocking: 'shared' });
     expect(judgement).toMatchObject({ messageId: 'sharedConnection' });
     expect(judgement.message).toContain('Move the blocking commands to their own connection');
   });
 
-  it('tells to keep the deadline off a connection that is made from it to wait', () => {
+  it('advises unsetting the timeout on a derived blocking connection', () => {
     const judgement = judge({ subject: 'client', callee: 'new Redis', blocking: 'inherited' });
     expect(judgement).toMatchObject({ messageId: 'takenOver' });
     expect(judgement.message).toContain('unset it on the blocking connection');
   });
 
-  it('says the same beside a timeout for connecting', () => {
+  it('keeps the blocking-connection advice when a connection timeout is set', () => {
     const deadline = { kind: 'set', ms: 1000, coverage: 'connect', how: 'connectTimeout: 1000' } as const;
     expect(judge({ subject: 'client', callee: 'new Redis', blocking: 'shared', deadline })).toMatchObject({
       messageId: 'sharedConnection',
@@ -80,7 +80,7 @@ describe('require-timeout: what breaks', () => {
     expect(judge({ subject: 'client', callee: 'new Redis', blocking: 'alike', deadline })).toMatchObject({ messageId: 'madeAlike' });
   });
 
-  it('takes a deadline that covers connecting alone for none', () => {
+  it('reports a timeout that covers only connecting', () => {
     expect(judge({ deadline: { kind: 'set', ms: 1000, coverage: 'connect', how: 'connectTimeout: 1000' } })).toMatchObject({
       verdict: 'breaks',
       messageId: 'connectOnly',
@@ -99,13 +99,13 @@ describe('require-timeout: what breaks', () => {
     expect(judgement.related).toEqual([{ location: at(9), message: 'set here' }]);
   });
 
-  it('lets no-ineffective-timeout speak where the option is written', () => {
+  it('yields to no-ineffective-timeout at an ineffective option', () => {
     const judgement = judge({ deadline: none('no-effect'), ineffective: ['timeout'], ineffectiveAt: [at(3)] });
     expect(judgement.yieldsTo).toEqual({ rules: ['no-ineffective-timeout'], at: [at(3)] });
   });
 });
 
-describe('require-timeout: what does not', () => {
+describe('require-timeout: what is not reported', () => {
   it('accepts any finite deadline, and says which', () => {
     expect(judge({ deadline: { kind: 'set', ms: 5000, coverage: 'headers', how: 'timeout: 5000' } })).toMatchObject({
       verdict: 'holds',
@@ -130,7 +130,7 @@ describe('require-timeout: what does not', () => {
 describe('require-timeout: options', () => {
   const idle: Deadline = { kind: 'set', ms: 5000, coverage: 'idle', how: 'timeout: 5000', at: at(7) };
 
-  it('asks in strict for a deadline of the whole attempt', () => {
+  it('reports an idle timeout in strict, which requires one for the whole attempt', () => {
     expect(rule.options.strict).toEqual({ coverage: 'attempt' });
     const judgement = judge({ deadline: idle }, { coverage: 'attempt' });
     expect(judgement).toMatchObject({ verdict: 'breaks', messageId: 'partial', severity: 'medium', related: [{ location: at(7) }] });
@@ -138,18 +138,18 @@ describe('require-timeout: options', () => {
     expect(judge({ deadline: { ...idle, coverage: 'attempt' } }, { coverage: 'attempt' }).verdict).toBe('holds');
   });
 
-  it('reports a deadline above max, whoever set it', () => {
+  it('reports a timeout above max, even a library default', () => {
     expect(judge({ deadline: idle }, { max: 5000 }).verdict).toBe('holds');
     const judgement = judge({ deadline: { kind: 'default', ms: 80_000, coverage: 'idle' } }, { max: 10_000 });
     expect(judgement).toMatchObject({ verdict: 'breaks', messageId: 'tooLong', severity: 'medium' });
     expect(judgement.message).toContain('axios.get can wait 80 s, longer than the configured maximum of 10 s.');
   });
 
-  it('does not know whether an unknown time is above max', () => {
+  it('is unknown when max is set and the duration is unresolved', () => {
     expect(judge({ deadline: { kind: 'set', coverage: 'call', how: 'a signal of the caller' } }, { max: 1000 }).verdict).toBe('unknown');
   });
 
-  it.each([['axios'], ['ax/*', 'ax/os']])('passes over a module that is ignored: %s', (name, module = 'axios') => {
+  it.each([['axios'], ['ax/*', 'ax/os']])('does not apply to a module that matches the ignore entry %s', (name, module = 'axios') => {
     const library = { id: 'axios', title: 'axios', module };
     expect(judge({ library }, { ignore: [name] })).toMatchObject({ verdict: 'not-applicable' });
     expect(judge({ library }, { ignore: ['got'] }).verdict).toBe('breaks');

@@ -65,7 +65,7 @@ function row(of: LibraryFacts): readonly string[] {
 }
 
 describe('the page of the catalog', () => {
-  it('says default, options with unit, coverage, off and no effect, and names the evidence of each', () => {
+  it("shows a library's default timeout and timeout options, with their evidence", () => {
     expect(row(library)).toEqual([
       '**acme**<br>`acme`<br>every version, checked at 1.0.0<br>proven in `axios.json`',
       '**none**',
@@ -77,7 +77,7 @@ describe('the page of the catalog', () => {
     expect(catalogPage([library])).toContain('<a id="acme-deadlines-request-options-wait"></a>');
   });
 
-  it('says what is retried unasked, without jitter and without a key', () => {
+  it("shows a library's defaults for retries, jitter and idempotency keys", () => {
     const evidence = [{ kind: 'types', version: '1.0.0' }] as const;
     const retried = row({
       ...library,
@@ -100,7 +100,7 @@ describe('the page of the catalog', () => {
     ]);
   });
 
-  it('keeps what stands in the data out of the markup', () => {
+  it('escapes markup in catalog data', () => {
     const hostile = {
       ...library,
       title: HOSTILE,
@@ -130,7 +130,7 @@ describe('the page of the catalog', () => {
     expect(titles).toHaveLength(stated.length + catalog.flatMap(listTerms).length);
   });
 
-  it('leads nowhere else than to what is there', () => {
+  it('has no broken local links or duplicate anchors', () => {
     const known = new Set([...anchors(page), 'evidence']);
     const broken = hrefs(page).filter((href) =>
       href.startsWith('#') ? !known.has(href.slice(1)) : !href.startsWith('https:') && !existsSync(path.join(docs, href)),

@@ -27,7 +27,7 @@ describe('`npm run new-library`', () => {
     expect(read('fixtures/rules/require-timeout/acme-http-client.ts')).toContain('// breaks: require-timeout');
   });
 
-  it('overwrites nothing', () => {
+  it('exits with 2 when the library already exists', () => {
     run('needle', '3.5.0');
     expect(run('needle', '3.5.0')).toMatchObject({
       status: 2,
@@ -36,7 +36,7 @@ describe('`npm run new-library`', () => {
   });
 
   it.each([{ given: [] }, { given: ['needle'] }, { given: ['needle', '^3.0.0'] }, { given: ['../needle', '3.5.0'] }])(
-    'asks for a package and an exact version, which $given are not',
+    'prints usage and exits with 2 for the arguments $given',
     ({ given }) => {
       expect(run(...given)).toMatchObject({ status: 2, stderr: expect.stringContaining('usage:') as string });
     },

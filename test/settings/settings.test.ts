@@ -114,7 +114,7 @@ describe('settings', () => {
     expect([...tree.for('b/a.ts').rules]).toEqual([['require-timeout', { options: { max: 1 } }]]);
   });
 
-  it('have clients', () => {
+  it('load custom clients from YAML', () => {
     const settings = open({
       'fallacies.config.yaml':
         'clients:\n  - module: src/http\n    export: getJson\n    is: remote-call\n    timeout: { argument: 1, option: timeoutMs, unit: ms }\n',
@@ -126,7 +126,7 @@ describe('settings', () => {
 });
 
 describe('globs', () => {
-  it('of contexts are seen from the settings file', () => {
+  it('in contexts are relative to the settings file', () => {
     const { contextOf } = open({
       'apps/fallacies.config.json':
         '{ "contexts": { "server": ["jobs/**", "*.worker.ts"], "test": ["./jobs/fake"], "tooling": ["ops/"] } }',
@@ -136,7 +136,7 @@ describe('globs', () => {
     ).toEqual(['server', 'server', 'server', 'tooling', undefined, undefined]);
   });
 
-  it('of what is ignored name files, directories, and exceptions', () => {
+  it('in ignore match files and directories, and support negation', () => {
     const { isIgnored } = open({ 'fallacies.config.json': '{ "ignore": ["legacy", "src/old/**/*.{js,jsx}", "!legacy/keep.ts"] }' }).for(
       'x.ts',
     );
@@ -190,17 +190,17 @@ describe('a settings file that is wrong', () => {
       '{ "__proto__": { "preset": "all" }, "constructor": 1 }',
       ["fallacies.config.json:1: unknown key '__proto__'", "fallacies.config.json:1: unknown key 'constructor'"],
     ],
-  ])('%s', (text, expected) => {
+  ])('%s is reported with its problems', (text, expected) => {
     expect(problemsOf(text)).toEqual(expected);
   });
 
-  it('in YAML has lines, too', () => {
+  it('is reported with a line number in YAML', () => {
     expect(problemsOf('preset: all\nrules:\n  require-timeout: of\n', 'fallacies.config.yaml')).toEqual([
       'fallacies.config.yaml:3: rules.require-timeout must be one of off, low, medium, high, critical, not "of"; did you mean \'off\'?',
     ]);
   });
 
-  it('in package.json as well', () => {
+  it('is reported with a line number in package.json', () => {
     expect(problemsOf('{\n  "name": "x",\n  "fallacies": {\n    "rulez": {}\n  }\n}', 'package.json')).toEqual([
       "package.json:4: unknown key 'rulez'; did you mean 'rules'?",
     ]);
@@ -211,15 +211,15 @@ describe('a settings file that is wrong', () => {
     expect(tree.for('a.ts')).toBe(DEFAULT_SETTINGS);
   });
 
-  it('beside another one is told of', () => {
+  it('is reported when its directory has another settings file', () => {
     const tree = open({ 'fallacies.config.json': '{}', 'fallacies.config.yaml': '' });
     tree.for('a.ts');
     expect(tree.problems().map(({ path }) => path)).toEqual(['fallacies.config.yaml']);
   });
 });
 
-describe('a value laid over settings', () => {
-  it('wins where it speaks', () => {
+describe('an override of the settings', () => {
+  it('replaces the keys that it sets and keeps the others', () => {
     const base = open({
       'fallacies.config.json': '{ "preset": "strict", "suggestedTimeout": 1000, "rules": { "require-jitter": "off" } }',
     }).for('a.ts');
@@ -229,7 +229,7 @@ describe('a value laid over settings', () => {
     expect([...settings.rules.keys()]).toEqual(['require-jitter', 'require-timeout']);
   });
 
-  it('changes nothing when it is wrong', () => {
+  it('is reported and ignored when invalid', () => {
     expect(layOver(DEFAULT_SETTINGS, { presett: 1 }, rules)).toEqual({
       settings: DEFAULT_SETTINGS,
       problems: ["unknown key 'presett'; did you mean 'preset'?"],
@@ -247,7 +247,7 @@ describe('the published schema', () => {
     [{ rules: { 'require-timeout': ['high', { maxx: 1 }] } }, false],
     [{ rules: { nothing: 'off' } }, false],
     [{ preset: 'x' }, false],
-  ])('is a JSON Schema, and says of %j: %s', (value, valid) => {
+  ])('validates %j as %s', (value, valid) => {
     expect(validate(value)).toBe(valid);
   });
 

@@ -37,7 +37,7 @@ describe('an ignore comment', () => {
     ['of the file, from its end', 'here();\n// fallacies-ignore-file require-timeout -- why'],
     ['in JSX', '<a>\n  {/* fallacies-ignore-next-line require-timeout -- why */}\n  {here()}\n</a>'],
     ['over several lines', '/*\n * fallacies-ignore-next-line require-timeout\n * -- why\n */\nhere();'],
-  ])('%s silences', (_, text) => {
+  ])('%s suppresses the finding', (_, text) => {
     expect(silencedBy(text)).toMatchObject({ by: 'fallacies-ignore', reason: 'why' });
     expect(read(text).of({ rule: 'require-backoff', location: place(text) })).toBeUndefined();
   });
@@ -49,7 +49,7 @@ describe('an ignore comment', () => {
     ['in a string', 'const s = "// fallacies-ignore-file require-timeout -- why";\nhere();'],
     ['in prose', '// write fallacies-ignore-next-line require-timeout -- why\nhere();'],
     ['of another kind', '// fallacies-ignore-next-lines require-timeout -- why\nhere();'],
-  ])('%s does not', (_, text) => {
+  ])('%s does not suppress the finding', (_, text) => {
     expect(silencedBy(text)).toBeUndefined();
   });
 
@@ -67,7 +67,7 @@ describe('an ignore comment', () => {
     expect({ reason, owner, until }).toEqual(expected);
   });
 
-  it('says where it stands', () => {
+  it('records its own location', () => {
     expect(silencedBy('\n  // fallacies-ignore-next-line require-timeout -- why\n  here();')?.location).toEqual({
       path: 'a.tsx',
       start: { line: 2, column: 3, offset: 3 },
@@ -84,7 +84,7 @@ describe('directives of other linters', () => {
     ['eslint-disable', '/* eslint-disable x/require-timeout */\n/* eslint-enable no-console */\nhere();'],
     ['oxlint-disable', '// oxlint-disable-next-line fallacies/require-timeout\nhere();'],
     ['oxlint-disable', '// oxlint-disable fallacies/require-timeout\nhere();'],
-  ])('%s counts: %j', (by, text) => {
+  ])('%s suppresses the finding in %j', (by, text) => {
     expect(silencedBy(text)?.by).toBe(by);
     expect(silencedBy(text, 'require-timeout', false)).toBeUndefined();
   });
@@ -97,11 +97,11 @@ describe('directives of other linters', () => {
     '/* eslint-disable fallacies/require-timeout */\n/* eslint-enable */\nhere();',
     '/* eslint-disable fallacies/require-timeout */\n/* eslint-enable fallacies/require-timeout */\nhere();',
     'here();\n/* eslint-disable fallacies/require-timeout */',
-  ])('%j does not', (text) => {
+  ])('%j does not suppress the finding', (text) => {
     expect(silencedBy(text)).toBeUndefined();
   });
 
-  it('are never at fault themselves', () => {
+  it('are not reported when unused or without a reason', () => {
     expect(problemsOf('// eslint-disable-next-line fallacies/require-timeout\nhere();')).toEqual([]);
   });
 });
@@ -147,7 +147,7 @@ describe('a misspelt directive', () => {
   );
 });
 
-describe('a problem', () => {
+describe('validation of ignore comments', () => {
   it.each([
     [
       '// fallacies-ignore-next-line\nhere();',
@@ -165,18 +165,18 @@ describe('a problem', () => {
         '1: no-such-date: There is no 2027-02-31: dates are YYYY-MM-DD.',
       ],
     ],
-  ])('%j', (text, expected) => {
+  ])('gives the expected problems for %j', (text, expected) => {
     expect(problemsOf(text)).toEqual(expected);
   });
 
-  it('is a missing reason, though it silences', () => {
+  it('reports a missing reason, but still suppresses the finding', () => {
     const text = '// fallacies-ignore-next-line require-timeout\nhere();';
     const suppressions = read(text);
     expect(suppressions.of({ rule: 'require-timeout', location: place(text) })).toBeDefined();
     expect(suppressions.problems(ran).map(({ kind }) => kind)).toEqual(['no-reason']);
   });
 
-  it('is not that a rule covers nothing which did not run', () => {
+  it('does not report an unused ignore for a rule that did not run', () => {
     expect(read('// fallacies-ignore-file require-jitter -- why').problems(new Set(['require-timeout']))).toEqual([]);
   });
 });
