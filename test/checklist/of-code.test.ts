@@ -130,7 +130,7 @@ describe('the entry points of a service', () => {
 describe('the items of a service', () => {
   const itemOf = ({ guidelines }: Review, id: string) => guidelines.flatMap(({ items }) => items).find((item) => item.id === id);
 
-  it('pass lock release for redlock.using, and cover the call awaited under the lock', async () => {
+  it('pass 7.3 for redlock.using, and fail 2.6 for remote calls under the lock', async () => {
     const review = await reviewOf({
       'service.ts': `import Redlock from 'redlock'; import Redis from 'ioredis';
         const redlock = new Redlock([new Redis({ maxRetriesPerRequest: null })], { retryCount: 3 });

@@ -182,7 +182,7 @@ describe('the check of retries', () => {
     ]);
   });
 
-  it('accepts any finite attempt count as bounded, and equal delays as server-directed', () => {
+  it('accepts 3 attempts as bounded but not 300, and equal delays as server-directed', () => {
     const open = {
       ...retries.run,
       attempts: { paths: [], counts: 'retries', byDefault: 'bounded' },
