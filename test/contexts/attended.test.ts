@@ -9,8 +9,8 @@ const ask = "import axios from 'axios';\nexport const get = (id: string) => axio
 const contextOf = (files: Readonly<Record<string, string>>, path: string, text = ''): string =>
   createClassifier(memoryHost({ ...files, [path]: text }))(path, text).context;
 
-describe('a program that somebody attends to', () => {
-  it('asks, and waits for the answer', () => {
+describe('interactive and desktop programs', () => {
+  it('a readline prompt is tooling; reading lines from stdin is server code', () => {
     const asks =
       "import readline from 'node:readline';\nconst rl = readline.createInterface({ input: process.stdin });\nrl.question('Delete the team? ', (answer) => remove(answer));";
     expect(contextOf(service, 'remove-team.js', asks)).toBe('tooling');
@@ -23,7 +23,7 @@ describe('a program that somebody attends to', () => {
     ).toBe('server');
   });
 
-  it('tells how it is run, takes arguments and ends', () => {
+  it('a script with a usage message is tooling unless it exports or listens', () => {
     const refund =
       "const [order] = process.argv.slice(2);\nif (!order) { console.error('Usage: node refund.js <order>'); process.exit(1); }\nawait refund(order);";
     expect(contextOf(service, 'src/refund.js', refund)).toBe('tooling');
@@ -31,20 +31,20 @@ describe('a program that somebody attends to', () => {
     expect(contextOf(service, 'src/main.js', `${refund}\napp.listen(80);`)).toBe('server');
   });
 
-  it('takes an argument, does its work at once and ends', () => {
+  it('a script that reads process.argv is tooling unless it imports a queue worker', () => {
     const dump =
       'const id = process.argv[2];\n(async () => {\n  const found = await (await fetch(`${host}/${id}`)).json();\n  await writeFile(`${id}.txt`, found.join());\n})();';
     expect(contextOf(service, 'utils/dump.js', dump)).toBe('tooling');
     expect(contextOf(service, 'utils/dump.js', `const { Worker } = require('bullmq');\n${dump}`)).toBe('server');
   });
 
-  it('reviews changes', () => {
+  it('a file that imports danger is tooling', () => {
     expect(contextOf(service, 'rules/schema.ts', "import { warn } from 'danger';\nexport default async () => warn(await text(url));")).toBe(
       'tooling',
     );
   });
 
-  it('is a package called cli that reads arguments', () => {
+  it('a yargs package is tooling when its name contains cli', () => {
     const at = (name: string) =>
       contextOf(
         { 'packages/x/package.json': manifest({ name, private: true, dependencies: { yargs: '18', 'drizzle-orm': '1' } }) },
@@ -55,7 +55,7 @@ describe('a program that somebody attends to', () => {
     expect(at('admin-jobs')).toBe('server');
   });
 
-  it('is an application that Electron starts, whatever answers in it, unless it can be a server as well', () => {
+  it('an Electron app is browser code unless it has a server script', () => {
     const at = (scripts: object) =>
       contextOf(
         {
@@ -74,7 +74,7 @@ describe('a program that somebody attends to', () => {
     expect(at({ start: 'electron .', server: 'node src/server.js' })).toBe('server');
   });
 
-  it('is a published package that asks who runs it, or that an editor starts', () => {
+  it('a published bin with prompts or MCP is tooling unless it depends on express', () => {
     const at = (fields: object) =>
       contextOf(
         { 'packages/x/package.json': manifest({ name: '@acme/wallet', main: 'dist/index.js', bin: { wallet: 'bin/wallet' }, ...fields }) },
@@ -98,7 +98,7 @@ describe('an application whose manifest does not say that it is private', () => 
     ]),
   );
 
-  it('draws with what it asks for in development', () => {
+  it('with React in devDependencies, only the directory with components is browser code', () => {
     const root = {
       'package.json': manifest({
         name: 'acme',
@@ -110,7 +110,7 @@ describe('an application whose manifest does not say that it is private', () => 
     expect(contextOf({ ...root, ...files }, 'packages/orders/src/client.ts', ask)).toBe('server');
   });
 
-  it('may bring its pages along in a directory of their own', () => {
+  it('has browser code in web/ and server code in src/', () => {
     const bridge = {
       'package.json': manifest({ name: 'bridge', main: 'lib/app.js', dependencies: { express: '5' }, devDependencies: { preact: '10' } }),
     };
@@ -120,7 +120,7 @@ describe('an application whose manifest does not say that it is private', () => 
   });
 });
 
-describe('what runs in a browser, whatever its package is', () => {
+describe('browser code in a server package', () => {
   it.each([
     ['src/background.ts', 'chrome.alarms.onAlarm.addListener(() => fetch(url));', 'browser'],
     ['src/crawl.ts', "import puppeteer from 'puppeteer';\npage.evaluate(() => chrome.runtime.id);", 'server'],
@@ -136,14 +136,14 @@ describe('what runs in a browser, whatever its package is', () => {
     expect(contextOf(service, path, text)).toBe(expected);
   });
 
-  it('is a library as it was released, and no workflow with a version', () => {
+  it('a versioned library in public/ is generated; a versioned workflow is server code', () => {
     expect(contextOf(service, 'public/libs/charts.4.5.1.js', "require('fs')")).toBe('generated');
     expect(contextOf(service, 'src/workflows/publish.v1.0.1.js')).toBe('server');
   });
 });
 
 describe('a directory called client', () => {
-  it('is no side where it has one for the server', () => {
+  it('is browser code unless it contains server.ts', () => {
     const files = { 'package.json': manifest({ private: true, dependencies: { react: '19', 'react-dom': '19', pg: '8' } }) };
     expect(contextOf({ ...files, 'src/client/server.ts': '' }, 'src/client/job.ts', ask)).toBe('server');
     expect(contextOf(files, 'src/client/job.ts', ask)).toBe('browser');
@@ -151,7 +151,7 @@ describe('a directory called client', () => {
 });
 
 describe('tests', () => {
-  it('are what describes cases without an import', () => {
+  it('include a file that calls global describe and it', () => {
     expect(
       contextOf(
         service,
@@ -162,7 +162,7 @@ describe('tests', () => {
     expect(contextOf(service, 'src/describe.js', "describe('orders', print);")).toBe('server');
   });
 
-  it('are packages called so, and no parts of an address', () => {
+  it('include test directories, but not a route segment named test', () => {
     expect(contextOf(service, 'shop-int-test-ts/src/run.ts')).toBe('test');
     expect(contextOf(service, 'web/app/api/checks/test/route.ts')).toBe('server');
     expect(contextOf(service, 'test/app/route.ts')).toBe('test');
@@ -177,7 +177,7 @@ describe('a site', () => {
       `apps/${name}/src/app/api/download/route.ts`,
     );
 
-  it('is documentation by what it is made with, and articles alone do not make it so', () => {
+  it('is tooling with Docusaurus, or with MDX when named guide', () => {
     expect(at('website', 'next-mdx-remote')).toBe('server');
     expect(at('website', '@docusaurus/core')).toBe('tooling');
     expect(at('guide', 'next-mdx-remote')).toBe('tooling');

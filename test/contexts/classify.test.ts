@@ -70,13 +70,13 @@ describe('test code', () => {
     expect(contextOf(service, 'features/support/world.ts', "import { setWorldConstructor } from '@cucumber/cucumber';")).toBe('test');
   });
 
-  it('is what prepares the cases of other files', () => {
+  it('includes a file with a top-level afterAll', () => {
     const store = "const { Pool } = require('pg');\nglobal.db = new Pool();\n";
     expect(contextOf(service, 'src/start-store.js', `${store}afterAll(async () => {\n  await db.end();\n});\n`)).toBe('test');
     expect(contextOf(service, 'src/start-store.js', `${store}process.on('exit', () => {\n  afterAll(db);\n});\n`)).toBe('server');
   });
 
-  it('is what supports the scenarios of Cucumber', () => {
+  it('includes features/support when Cucumber is a dependency', () => {
     const specified = {
       'package.json': manifest({
         name: 'api',
@@ -164,7 +164,7 @@ describe('generated code', () => {
   });
 });
 
-describe('a package in which nothing draws', () => {
+describe('a package without a UI library', () => {
   it.each([
     ['src/a.ts', 'const w = window.location;', 'server'],
     ['src/email.tsx', '<p />', 'server'],
@@ -177,16 +177,16 @@ describe('a package in which nothing draws', () => {
   });
 });
 
-it('a folder that is handed to browsers has what a page needs beside its code', () => {
+it('public/ and assets/ are browser code when they contain styles or images', () => {
   expect(contextOf({ ...service, 'src/public/css/main.css': '' }, 'src/public/menu.ts', '')).toBe('browser');
   expect(contextOf({ ...service, 'assets/images/logo.svg': '' }, 'assets/js/menu.ts', '')).toBe('browser');
   expect(contextOf(service, 'src/assets/price.ts', '')).toBe('server');
 });
 
-describe('what a page alone can do', () => {
+describe('use of browser-only APIs', () => {
   const where = (text: string) => [service, both, next].map((files) => contextOf(files, 'src/lib/me.ts', text));
 
-  it('makes it the browser in any package', () => {
+  it('makes a file browser code in any package', () => {
     expect(where("export const me = () => fetch('/api/me').then((r) => r.json());")).toEqual(['browser', 'browser', 'browser']);
     expect(where('export const one = (id: string) => fetch(`/api/users/${id}`);')).toEqual(['browser', 'browser', 'browser']);
     expect(where("const frame: HTMLIFrameElement = document.createElement('iframe');\nexport const load = () => fetch(widget);")).toEqual([
@@ -206,7 +206,7 @@ describe('what a page alone can do', () => {
     "fetch('//cdn.acme.dev/a.json');",
     "fetch('https://acme.dev/me');",
     "import { Hono } from 'hono';\nfetch('/api/me');",
-  ])('is not %s', (text) => {
+  ])('is not detected in %s', (text) => {
     expect(contextOf(service, 'src/lib/me.ts', text)).toBe('server');
   });
 });
@@ -220,7 +220,7 @@ describe('packages kept among tools', () => {
   });
 });
 
-describe('a package in which nothing serves', () => {
+describe('a package without a server library', () => {
   it.each([
     ['src/api.ts', 'export const get = () => fetch(url);', 'browser'],
     ['src/App.tsx', '', 'browser'],
@@ -231,7 +231,7 @@ describe('a package in which nothing serves', () => {
     expect(contextOf(site, path, text)).toBe(expected);
   });
 
-  it('may be an application for desktops', () => {
+  it('is browser code with Electron, unless it uses express', () => {
     expect(
       contextOf(
         { 'package.json': manifest({ private: true, dependencies: { 'electron-log': '5' }, devDependencies: { electron: '38' } }) },
@@ -254,7 +254,7 @@ describe('a package in which nothing serves', () => {
     ).toBe('server');
   });
 
-  it('may be a mobile application, or one that keeps all it needs for development', () => {
+  it('is browser code with React Native, Capacitor or Svelte', () => {
     expect(contextOf({ 'package.json': manifest({ private: true, dependencies: { 'react-native': '1' } }) }, 'src/a.ts')).toBe('browser');
     expect(contextOf({ 'package.json': manifest({ private: true, devDependencies: { svelte: '5' } }) }, 'src/a.ts')).toBe('browser');
     expect(
@@ -266,7 +266,7 @@ describe('a package in which nothing serves', () => {
   });
 });
 
-describe('a package that makes text of JSX', () => {
+describe('a Preact package', () => {
   it.each([
     ['preact-render-to-string', 'server'],
     ['form-data', 'server'],
@@ -280,7 +280,7 @@ describe('a package that makes text of JSX', () => {
   });
 });
 
-describe('a package with both sides', () => {
+describe('a package with server and browser code', () => {
   const app = Object.fromEntries(['a', 'b', 'c', 'd', 'e'].map((name) => [`app/${name}.tsx`, '']));
   const server = Object.fromEntries(['a', 'b', 'c', 'd', 'e'].map((name) => [`lib/${name}.ts`, '']));
 
@@ -306,7 +306,7 @@ describe('a package with both sides', () => {
     expect(contextOf({ ...both, ...app, ...server, 'plugins/slack/server/api.ts': '' }, path, text)).toBe(expected);
   });
 
-  it('is a page where its sources hold the application that is mounted', () => {
+  it('src/ defaults to browser code when it contains App.vue', () => {
     const page = { ...both, ...Object.fromEntries(['a', 'b', 'c', 'd', 'e'].map((name) => [`src/services/${name}.ts`, ''])) };
     expect(contextOf(page, 'src/services/tracking.ts')).toBe('server');
     expect(contextOf({ ...page, 'src/App.vue': '' }, 'src/services/tracking.ts')).toBe('browser');
@@ -324,15 +324,15 @@ describe('a package with both sides', () => {
   });
 });
 
-describe('an import from a library of servers, in a package of pages', () => {
+describe('a server library imported in a browser package', () => {
   const upload = "import { PresignedPost } from 'aws-sdk/clients/s3';\nexport const upload = (post: PresignedPost) => send(post.url);\n";
 
-  it('tells nothing where it brings types alone', () => {
+  it('leaves the file browser code when only types are used', () => {
     expect(contextOf(site, 'src/upload.ts', upload)).toBe('browser');
   });
 
   it.each(['new PresignedPost();', 'PresignedPost.of(url);', 'register(PresignedPost);', 'class Own extends PresignedPost {}'])(
-    'tells the server beside %s',
+    'makes the file server code with %s',
     (use) => {
       expect(contextOf(site, 'src/upload.ts', `${upload}${use}\n`)).toBe('server');
     },
@@ -396,7 +396,7 @@ describe('a published package', () => {
   });
 });
 
-describe('what cannot be told', () => {
+describe('a file with no evidence of its context', () => {
   it('is server, and not certain', () => {
     expect(contextOf({}, 'a.ts')).toBe('server, perhaps');
     expect(contextOf({ 'package.json': '{ broken' }, 'src/a.ts')).toBe('server, perhaps');
@@ -405,7 +405,7 @@ describe('what cannot be told', () => {
 });
 
 describe('the settings', () => {
-  it('have the last word', () => {
+  it('override the detected context', () => {
     const chosen = createClassifier(memoryHost(service), (path) => (path.startsWith('scripts/') ? 'server' : undefined));
     expect(chosen('scripts/nightly.ts', '')).toMatchObject({ context: 'server', certain: true, because: 'configured in the settings' });
     expect(chosen('tools/x.ts', '').context).toBe('tooling');

@@ -9,7 +9,7 @@ const whole = {
 const contextOf = (text: string): string =>
   createClassifier(memoryHost({ ...whole, 'app/orders/load.ts': text }))('app/orders/load.ts', text).context;
 
-describe('a file among those of a page that imports drizzle-orm', () => {
+describe('a file beside components that imports drizzle-orm', () => {
   it.each([
     ["import { and,\n eq } from 'drizzle-orm';", 'server'],
     ["import { InferSelectModel } from 'drizzle-orm';", 'browser'],

@@ -9,46 +9,46 @@ function contextOf(path: string, text = '', fields: object = {}): string {
   return createClassifier(memoryHost({ 'package.json': manifest, [path]: text }))(path, text).context;
 }
 
-describe('what runs on the computer of its user', () => {
-  it('is a package that needs what works within Electron alone, unless it can be started', () => {
+describe('browser code', () => {
+  it('includes a package with electron-store, unless it has a start script', () => {
     const dependencies = { ...SERVES, 'electron-store': '8' };
     expect(contextOf('src/fetch-update.ts', '', { dependencies })).toBe('browser');
     expect(contextOf('src/fetch-update.ts', '', { dependencies, scripts: { start: 'nest start' } })).toBe('server');
   });
 
-  it('is the directory for Electron of a package that serves as well', () => {
+  it('includes electron/ in a server package that depends on Electron', () => {
     const packed = { devDependencies: { electron: '39' } };
     expect(contextOf('electron/sync.ts', '', packed)).toBe('browser');
     expect(contextOf('src/sync.ts', '', packed)).toBe('server');
     expect(contextOf('electron/sync.ts')).toBe('server');
   });
 
-  it('is a part of Angular, whatever the nearest manifest asks for', () => {
+  it('includes a file that imports Angular, unless it also imports express', () => {
     expect(contextOf('src/shell.ts', "import { Component } from '@angular/core';")).toBe('browser');
     expect(contextOf('src/shell.ts', "import { enableProdMode } from '@angular/core';\nimport express from 'express';")).toBe('server');
   });
 
-  it('is a worker of a page', () => {
+  it('includes a file that declares self as SharedWorkerGlobalScope', () => {
     expect(contextOf('src/hub.ts', 'declare const self: SharedWorkerGlobalScope;')).toBe('browser');
     expect(contextOf('src/hub.ts', "const isShared = typeof SharedWorkerGlobalScope !== 'undefined';")).toBe('server');
   });
 });
 
-describe('a step that is taken once', () => {
+describe('migrations and one-off tasks', () => {
   it.each([
     'src/steps/1767225600000-fill-zones.ts',
     'src/changes/20260101120000_zones.ts',
     'src/upgrade_scripts/2.1/zones.js',
     'db/schema-updates/zones.mjs',
-  ])('%s', (path) => {
+  ])('%s is tooling', (path) => {
     expect(contextOf(path, 'export const step = 1;')).toBe('tooling');
   });
 
-  it.each(['src/versions/20260101-orders.ts', 'src/upgrade/plan.ts'])('is not %s', (path) => {
+  it.each(['src/versions/20260101-orders.ts', 'src/upgrade/plan.ts'])('%s is server code', (path) => {
     expect(contextOf(path, 'export const step = 1;')).toBe('server');
   });
 
-  it('is a Hardhat task', () => {
+  it('a Hardhat task is tooling', () => {
     expect(contextOf('src/tasks/list.ts', "import { task } from 'hardhat/config';\ntask('list').setAction(list);")).toBe('tooling');
     expect(contextOf('src/tasks/list.ts', "import { task } from './queue';\ntask('list').setAction(list);")).toBe('server');
   });

@@ -9,28 +9,28 @@ function contextOf(path: string, text: string): string {
   return createClassifier(memoryHost({ ...service, [path]: text }))(path, text).context;
 }
 
-describe('a text that is made to be searched for ever', () => {
+describe('input crafted to cause regex backtracking', () => {
   it.each([
     ['comments before the words of a directive', `${'/* a */\n'.repeat(20_000)}export const text = 'use client';`],
     ['an import that never comes from anywhere', 'import\n'.repeat(1_000_000)],
     ['spaces behind an import', `import${'\n'.repeat(200_000)}`],
     ['a long comment', `/*${'*\n'.repeat(100_000)} 'use client' */`],
-  ])('is told at once: %s', (_name, text) => {
+  ])('is classified without hanging: %s', (_name, text) => {
     expect(contextOf('src/a.ts', text)).toBe('server');
   });
 
-  it('is told at once: a long name', () => {
+  it('is classified without hanging: a long file name', () => {
     expect(contextOf(`src/webpack.config${'-'.repeat(200)}!.ts`, '')).toBe('server');
   });
 });
 
-it('an import of types is none, also behind an export that has no semicolon', () => {
+it('a type import is ignored, even after an export without a semicolon', () => {
   expect(readText("export enum Size { Small }\nimport type { Root } from 'react-dom/client'\nimport pg from 'pg'\n").imports()).toEqual([
     'pg',
   ]);
 });
 
-it('an import in a comment is none, and a comment among its names changes nothing', () => {
+it('commented-out imports and comments inside an import are ignored', () => {
   expect(
     readText("// import pg from 'pg'\n  // const ws = require('ws')\nimport {\n  // we export this\n  Queue,\n} from 'bullmq'\n").imports(),
   ).toEqual(['bullmq']);

@@ -19,7 +19,7 @@ describe('code of a service that looks like something else', () => {
     'src/services/stories/scraper.ts',
     'src/stories/data.ts',
     'src/penetration-tests/orders.service.ts',
-  ])('%s is about its subject, and no test', (path) => {
+  ])('%s is server code', (path) => {
     expect(contextOf(service, path)).toBe('server');
   });
 
@@ -27,31 +27,31 @@ describe('code of a service that looks like something else', () => {
     expect(contextOf(service, path)).toBe('test');
   });
 
-  it('may choose between a store and what stands in for it', () => {
+  it('importing ioredis-mock makes a file a test unless it also imports ioredis', () => {
     expect(contextOf(service, 'src/cache.ts', "import Redis from 'ioredis';\nimport Mock from 'ioredis-mock';\n")).toBe('server');
     expect(contextOf(service, 'src/cache.ts', "import Mock from 'ioredis-mock';\n")).toBe('test');
   });
 
-  it('may speak of a window, or have one', () => {
+  it('window in a comment or as a parameter does not make a file browser code', () => {
     expect(contextOf(both, 'shared/limit.ts', '// Five in each window. Then it refuses.\nexport const most = 5;\n')).toBe('server');
     expect(contextOf(both, 'shared/limit.ts', 'export const left = (window: Period) => window.most - window.used;\n')).toBe('server');
     expect(contextOf(both, 'shared/width.ts', 'export const width = () => window.innerWidth;\n')).toBe('browser');
   });
 
-  it('may lie beside generators that npm scripts run', () => {
+  it('a file beside generators that npm scripts run is server code', () => {
     const scripts = { 'generate:a': 'tsx vendors/a/schema.ts', 'generate:b': 'tsx vendors/b/schema.ts' };
     expect(contextOf({ 'package.json': manifest({ express: '5' }, { scripts }) }, 'vendors/a/client.ts', 'export const a = 1;')).toBe(
       'server',
     );
   });
 
-  it('may be the public part of its API', () => {
+  it('a TypeScript file in backend/public is server code', () => {
     const api = { ...service, 'functions/backend/public/app/index.ts': '' };
     expect(contextOf(api, 'functions/backend/public/builds.ts')).toBe('server');
     expect(contextOf(api, 'functions/backend/public/widget.js')).toBe('browser');
   });
 
-  it('may be started as a program with commands', () => {
+  it('a commander program is server code when the start script runs it', () => {
     const commands = "import { program } from 'commander';\nprogram.command('serve').action(serve);\nprogram.parse(process.argv);\n";
     const started = (start: string): Files => ({ 'package.json': manifest({ express: '5' }, { scripts: { start } }) });
     expect(contextOf(started('node dist/main.js serve'), 'src/main.ts', commands)).toBe('server');
@@ -59,7 +59,7 @@ describe('code of a service that looks like something else', () => {
     expect(contextOf(started('node dist/server.js'), 'src/main.ts', commands)).toBe('tooling');
   });
 
-  it('may lie beside the mails that its backend renders', () => {
+  it('a file beside components is server code in a package named backend', () => {
     const mails = (name: string): Files => ({
       [`apps/${name}/package.json`]: manifest({ express: '5', 'react-dom': '19' }),
       ...components(`apps/${name}/src/notices`),
@@ -68,20 +68,20 @@ describe('code of a service that looks like something else', () => {
     expect(contextOf(mails('web'), 'apps/web/src/notices/job.ts')).toBe('browser');
   });
 
-  it('may lie at the top of sources that hold both sides', () => {
+  it('a file directly in src/ is server code when src/server exists', () => {
     expect(contextOf({ ...both, ...components('src/views'), 'src/server/queue.ts': '' }, 'src/workers.ts')).toBe('server');
     expect(contextOf({ ...both, ...components('src/views') }, 'src/start.ts')).toBe('browser');
   });
 });
 
-describe('code that looks like that of a service', () => {
-  it('is an application for phones, whatever stores its data', () => {
+describe('code that only looks like server code', () => {
+  it('a React Native app that uses TypeORM is browser code', () => {
     expect(
       contextOf({ 'package.json': manifest({ 'react-native': '0.82', typeorm: '0.3' }) }, 'app/orders.ts', "import { In } from 'typeorm';"),
     ).toBe('browser');
   });
 
-  it('is a package that was copied among the files that browsers get', () => {
+  it('a package copied into public/ is browser code', () => {
     expect(
       contextOf(
         { ...service, 'src/public/index.html': '', 'src/public/editor/package.json': manifest({ tslib: '2' }) },
@@ -93,17 +93,17 @@ describe('code that looks like that of a service', () => {
     );
   });
 
-  it('is a link of the client of tRPC', () => {
+  it('a tRPC client link is browser code', () => {
     expect(
       contextOf({ ...both, ...components('src/views') }, 'src/views/link.ts', "import { observable } from '@trpc/server/observable';"),
     ).toBe('browser');
   });
 
-  it.each(['services/mock-service/src/bank.ts', 'src/bank/bank.mock.module.ts'])('is the double %s', (path) => {
+  it.each(['services/mock-service/src/bank.ts', 'src/bank/bank.mock.module.ts'])('the mock %s is test code', (path) => {
     expect(contextOf(service, path)).toBe('test');
   });
 
-  it('is a migration in a folder of its own, or one that gives nothing', () => {
+  it('a migration in a numbered folder or without exports is tooling', () => {
     expect(contextOf(service, 'src/migrations/19-rename-uploads/index.js', 'export default { async up(db) {} };')).toBe('tooling');
     expect(contextOf(service, 'src/migrations/add-keys.ts', 'client.connect(async () => {});')).toBe('tooling');
     expect(contextOf(service, 'src/migrations/index.ts', 'export function up() {}')).toBe('server');

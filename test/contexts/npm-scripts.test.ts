@@ -45,12 +45,12 @@ describe('what npm scripts run', () => {
     ['api/tasks/mail.js', work],
     ['api/src/scripts/other.ts', work],
     ['api/src/scripts/purge.ts', `${work}\nexport const purge = 1;`],
-  ])('%s is not', (path, text) => {
+  ])('%s is server code', (path, text) => {
     expect(contextOf(path, text)).toBe('server');
   });
 });
 
-it('what a pipeline runs and ends is a tool, from whatever directory', () => {
+it('a script that a CI workflow runs is tooling unless it keeps running', () => {
   const workflow =
     'jobs:\n  report:\n    steps:\n      - name: Report\n        working-directory: tasks\n        run: |\n          npm install\n          node report.js\n      - run: node worker.js\n';
   const files = {

@@ -67,12 +67,12 @@ describe('tooling', () => {
     expect(contextOf(service, path)).toBe('server');
   });
 
-  it('is an archived package, and none that keeps archives', () => {
+  it('includes a package under archive/, but not a package that is archive/ itself', () => {
     expect(contextOf({ ...service, 'archive/bot/package.json': service['package.json'] }, 'archive/bot/src/calls.ts')).toBe('tooling');
     expect(contextOf({ ...service, 'archive/package.json': service['package.json'] }, 'archive/src/calls.ts')).toBe('server');
   });
 
-  it('is what a module adds to the command line', () => {
+  it('includes the CLI commands of a module', () => {
     const commands = "export default [{ command: 'recount', run: async () => console.log(await recount()) }];\n";
     expect(contextOf(service, 'src/billing/cli.ts', commands)).toBe('tooling');
     expect(contextOf(service, 'src/cli.ts', commands)).toBe('server');
@@ -97,7 +97,7 @@ describe('tooling', () => {
     expect(contextOf(service, 'sync.js', sync)).toBe('server');
   });
 
-  it('are migrations among the sources', () => {
+  it('includes migrations under src/, but not their runners', () => {
     expect(contextOf(service, 'src/jobs/migration/fill-prices.ts', "import { connect } from '../db';\nvoid connect(fill);\n")).toBe(
       'tooling',
     );
@@ -112,7 +112,7 @@ describe('tooling', () => {
   });
 
   it.each(['src/commands/reindex.ts', 'apps/api/bin/fill.js', 'server/cli/import.ts', 'src/cmd/2026/fill.ts'])(
-    'is what is run by itself, gives nothing to others and ends: %s',
+    'includes a standalone script that exits and has no exports: %s',
     (path) => {
       const fills =
         "import { Pool } from 'pg';\nasync function main() { await new Pool().query('SELECT 1'); }\nmain().then(() => process.exit(0));";
@@ -136,7 +136,7 @@ describe('tooling', () => {
     expect(contextOf(service, 'lib/cli/commands/ban.ts', command.replace('export const describe', 'const describe'))).toBe('server');
   });
 
-  it('is a package with a command for its own developers, though it asks the cloud', () => {
+  it('includes a private CLI package with a cloud SDK, but not with a database driver', () => {
     const at = (fields: object) =>
       contextOf(
         {
@@ -156,7 +156,7 @@ describe('tooling', () => {
     expect(at({ dependencies: { '@optique/core': '1', '@google-cloud/storage': '7', pg: '8' } })).toBe('server');
   });
 
-  it('is what prints its result, and gives nothing to others', () => {
+  it('includes a script that prints its result and has no exports', () => {
     const asks =
       "import { S3Client } from '@aws-sdk/client-s3';\nimport { list } from '../src/list';\nlist(new S3Client({}))\n  .then(console.log)\n  .catch(console.error);\n";
     expect(contextOf(service, 'manual/list.ts', asks)).toBe('tooling');
@@ -165,14 +165,14 @@ describe('tooling', () => {
     expect(contextOf(service, 'src/list.ts', asks.replace('console.log', 'save'))).toBe('server');
   });
 
-  it('is a script among the sources that is started by its name; a service may run the others itself', () => {
+  it('includes a file in server/scripts with a shebang', () => {
     const migrates = "import { Pool } from 'pg';\nvoid (async () => { await new Pool().query('SELECT 1'); process.exit(0); })();";
     expect(contextOf(service, 'server/scripts/migrate.ts', `#!/usr/bin/env node\n${migrates}`)).toBe('tooling');
     expect(contextOf(service, 'server/tools/migrate.ts', `#!/usr/bin/env ts-node\n${migrates}`)).toBe('tooling');
     expect(contextOf(service, 'server/scripts/migrate.ts', migrates)).toBe('server');
   });
 
-  it('is a script among the sources that does its work once, and nobody tells it what', () => {
+  it('includes a run-once file in server/scripts without exports or message listeners', () => {
     const purges =
       "import { purge } from '../cdn';\npurge(process.env.ZONE)\n  .then(() => console.info('purged'))\n  .catch(console.error);\n";
     expect(contextOf(service, 'server/scripts/purge.ts', purges)).toBe('tooling');
@@ -188,12 +188,12 @@ describe('tooling', () => {
     expect(contextOf(service, 'server/cdn/purge.ts', purges)).toBe('server');
   });
 
-  it('is no part of a service that ends its process', () => {
+  it('excludes service code that calls process.exit', () => {
     expect(contextOf(service, 'src/index.ts', "import { Pool } from 'pg';\nprocess.exit(1);")).toBe('server');
     expect(contextOf(service, 'src/commands/handlers.js', 'module.exports = { run: () => process.exit(1) };')).toBe('server');
   });
 
-  it('is a published program of the command line, and no library that brings one', () => {
+  it('includes a published CLI, but not a library with a bin entry', () => {
     const at = (fields: object) =>
       contextOf(
         {
@@ -221,7 +221,7 @@ describe('tooling', () => {
     expect(at({ name: '@acme/client', main: 'lib/index.js' })).toBe('server');
   });
 
-  it('is a command that ends its process, and no start of a service', () => {
+  it('includes a file in bin/ that exits, but not one that starts a server', () => {
     expect(contextOf(service, 'bin/delete-pad.ts', "import fs from 'node:fs';\nmain().then(() => process.exit(0));")).toBe('tooling');
     expect(
       contextOf(
@@ -232,7 +232,7 @@ describe('tooling', () => {
     ).toBe('server');
   });
 
-  it('is a package that deploys, and one that a command line is made of', () => {
+  it('includes Pulumi packages and CLI plugins', () => {
     const at = (fields: object) =>
       contextOf(
         { 'packages/x/package.json': manifest({ main: 'index.js', ...fields }) },
@@ -252,7 +252,7 @@ describe('tooling', () => {
     expect(contextOf(service, 'src/setup.ts', "import { ora } from './ora';")).toBe('server');
   });
 
-  it('is what asks for a yes or a no', () => {
+  it('includes a file with a y/n prompt', () => {
     expect(
       contextOf(
         service,
@@ -265,7 +265,7 @@ describe('tooling', () => {
     );
   });
 
-  it('is what says how to run it, gives nothing to others and ends', () => {
+  it('includes a script with a how-to-run comment and no exports', () => {
     const recounts = "// Run with: npx tsx billing/recount.ts\nimport { google } from 'googleapis';\nrecount().catch(console.error);\n";
     expect(contextOf(service, 'billing/recount.ts', recounts)).toBe('tooling');
     expect(contextOf(service, 'billing/recount.ts', `${recounts}export const a = 1;\n`)).toBe('server');
@@ -279,14 +279,14 @@ describe('tooling', () => {
     ).toBe('tooling');
   });
 
-  it('is what one user has at the other end of its standard input', () => {
+  it('includes an MCP server that uses only stdio', () => {
     const speaks =
       "import { McpServer } from '@modelcontextprotocol/sdk/server/mcp.js';\nawait new McpServer(about).connect(new StdioServerTransport());\n";
     expect(contextOf(service, 'mcp/server.ts', speaks)).toBe('tooling');
     expect(contextOf(service, 'mcp/server.ts', `${speaks}const web = new StreamableHTTPServerTransport({});\n`)).toBe('server');
   });
 
-  it('is no worker of a page, which a browser runs', () => {
+  it('excludes service workers, which are browser code', () => {
     expect(contextOf(service, 'src/service_worker.mjs', 'chrome.runtime.onMessage.addListener(() => fetch(url));')).toBe('browser');
     expect(contextOf(service, 'web/sw.js', "self.addEventListener('fetch', (event) => event.respondWith(fetch(event.request)));")).toBe(
       'browser',
@@ -294,17 +294,17 @@ describe('tooling', () => {
     expect(contextOf(service, 'src/service-worker.ts', 'export class ServiceWorker { run() { return fetch(url); } }')).toBe('server');
   });
 
-  it('is what waits for a dependency to start', () => {
+  it('includes wait-for-db at the root, but not in src/', () => {
     expect(contextOf(service, 'wait-for-db.js', "import { Pool } from 'pg';")).toBe('tooling');
     expect(contextOf(service, 'src/wait-for-db.ts', "import { Pool } from 'pg';")).toBe('server');
   });
 
-  it('is what describes infrastructure', () => {
+  it('includes a CDK stack, but not its Lambda handler', () => {
     expect(contextOf(service, 'infra/stack.ts', "import { Stack } from 'aws-cdk-lib';")).toBe('tooling');
     expect(contextOf(service, 'infra/lambda/handler.ts', "import { SQS } from '@aws-sdk/client-sqs';")).toBe('server');
   });
 
-  it('is what is for development only, as its first lines say', () => {
+  it('includes a file whose header says it is for development only', () => {
     const stub = "import express from 'express';\nexpress().listen(4000);\n";
     expect(contextOf(service, 'src/payments.ts', `// This server is for development purposes only\n${stub}`)).toBe('tooling');
     expect(contextOf(service, 'src/payments.ts', stub)).toBe('server');
@@ -312,7 +312,7 @@ describe('tooling', () => {
     expect(contextOf(service, 'src/payments.ts', `// The flag is for local use only\n${stub}`)).toBe('server');
   });
 
-  it('is a script that is run once, as its first lines say', () => {
+  it('includes a file whose header calls it a one-shot script', () => {
     const trims = "import { Queue } from 'bullmq';\nmain().catch(console.error);\n";
     expect(contextOf(service, 'src/jobs/trim.ts', `/** One-shot ops script: trims old jobs. */\n${trims}`)).toBe('tooling');
     expect(contextOf(service, 'src/jobs/trim.ts', trims)).toBe('server');
@@ -332,12 +332,12 @@ describe('tooling', () => {
     expect(contextOf(kept({ start: 'node dist/main.js' }), 'src/other.ts', 'export const mend = () => 1;')).toBe('server');
   });
 
-  it('is in a directory of scripts, and not in one that runs scripts of others', () => {
+  it('includes scripts-deploy/, but not script-runner/', () => {
     expect(contextOf(service, 'scripts-deploy/verify.ts', 'export const verify = () => fetch(url);')).toBe('tooling');
     expect(contextOf(service, 'script-runner/run.ts', 'export const run = () => fetch(url);')).toBe('server');
   });
 
-  it('is a package of which scripts run a file to its end, unless it is deployed or can be imported', () => {
+  it('includes a package that only runs a script, unless it is deployed or importable', () => {
     const within = (more: object, files: Readonly<Record<string, string>> = {}): string =>
       contextOf(
         {
@@ -361,7 +361,7 @@ describe('tooling', () => {
     expect(within({ dependencies: { pg: '8' } })).toBe('server');
   });
 
-  it('are packages that are tools', () => {
+  it('includes ESLint config, CLI, scaffolding and documentation packages', () => {
     expect(
       contextOf(
         { 'packages/x/package.json': manifest({ name: '@acme/eslint-config', dependencies: { eslint: '9' } }) },
@@ -409,7 +409,7 @@ describe('tooling', () => {
   });
 });
 
-describe('what lies among the sources and serves nobody', () => {
+describe('non-server code among server sources', () => {
   const seeds = "export async function seed(db) { await db('owners').insert([]); }";
   const probe = "http.get('http://localhost:8080', ({ statusCode }) => process.exit(statusCode === 200 ? 0 : 1));";
   it.each([
@@ -435,13 +435,13 @@ describe('what lies among the sources and serves nobody', () => {
     expect(contextOf(service, path, text)).toBe(context);
   });
 
-  it('is a private command that asks whoever runs it', () => {
+  it('a private bin with prompts is tooling unless it depends on pg', () => {
     const release = (dependencies: object) => ({ 'release/package.json': manifest({ private: true, bin: 'src/index.js', dependencies }) });
     expect(contextOf(release({ 'readline-sync': '1' }), 'release/src/notes.js')).toBe('tooling');
     expect(contextOf(release({ 'readline-sync': '1', pg: '8' }), 'release/src/notes.js')).toBe('server');
   });
 
-  it('is no service whose name has a tool among its words', () => {
+  it('a package named like a tool is server code when it has server dependencies', () => {
     const named = (name: string, dependencies: object) =>
       contextOf({ 'part/package.json': manifest({ name, private: true, dependencies }) }, 'part/src/orders.ts');
     expect(named('@acme/shop-infra', { 'aws-cdk-lib': '2' })).toBe('tooling');
@@ -450,7 +450,7 @@ describe('what lies among the sources and serves nobody', () => {
     expect(named('@acme/remark-pages', { express: '5' })).toBe('server');
   });
 
-  it('is a private package of the commands of a repository', () => {
+  it('a private package in bin/ is tooling', () => {
     expect(contextOf({ 'bin/package.json': manifest({ private: true, dependencies: { ws: '8' } }) }, 'bin/profiler/client.ts')).toBe(
       'tooling',
     );

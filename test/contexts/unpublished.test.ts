@@ -18,7 +18,7 @@ describe('a script beside a published package', () => {
   const contextOf = (files: Readonly<Record<string, string>>, path: string, text: string) =>
     createClassifier(memoryHost({ ...files, [path]: text }))(path, text).context;
 
-  it('is tooling when nothing brings it to those who install the package', () => {
+  it('is tooling when the published files exclude it', () => {
     expect(contextOf(published({}), 'plugin/src/write.mjs', script)).toBe('tooling');
     expect(contextOf(published({ files: ['lib', '!src/**'] }), 'plugin/src/write.mjs', script)).toBe('tooling');
   });
@@ -33,7 +33,7 @@ describe('a script beside a published package', () => {
     ['it is compiled', {}, undefined, 'plugin/src/write.ts', script],
     ['nothing is published', { private: true }, undefined, 'plugin/src/write.mjs', script],
     ['all is published', { files: undefined }, undefined, 'plugin/src/write.mjs', script],
-  ])('is the server’s when %s', (_, fields, config, path, text) => {
+  ])('is server code when %s', (_, fields, config, path, text) => {
     expect(contextOf(published(fields, config), path, text)).toBe('server');
   });
 });

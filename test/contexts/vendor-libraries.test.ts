@@ -8,15 +8,15 @@ function contextBeside(library: string): string {
   return createClassifier(memoryHost({ 'package.json': JSON.stringify(manifest), 'src/auth.ts': '' }))('src/auth.ts', '').context;
 }
 
-describe('a package that draws with one thing and calls a vendor with another', () => {
+describe('a package with a UI library and a vendor SDK', () => {
   it.each(['googleapis', '@googleapis/drive', '@slack/web-api', 'telegraf', 'jsforce'])(
-    'serves with %s, whose keys no browser may have',
+    'is server code with the server-only %s',
     (library) => {
       expect(contextBeside(library)).toBe('server');
     },
   );
 
-  it.each(['axios', '@linear/sdk', 'octokit'])('does not with %s, which browsers have as well', (library) => {
+  it.each(['axios', '@linear/sdk', 'octokit'])('is browser code with %s, which also runs in browsers', (library) => {
     expect(contextBeside(library)).toBe('browser');
   });
 });
@@ -30,11 +30,11 @@ describe('a file of a service that imports an editor', () => {
     return createClassifier(host)('src/text.ts', `import { generateText } from '${library}';`).context;
   };
 
-  it('is of the server for its core, which turns documents into text anywhere', () => {
+  it('is server code with @tiptap/core', () => {
     expect(contextWith('@tiptap/core')).toBe('server');
   });
 
-  it('is of the browser for its components', () => {
+  it('is browser code with @tiptap/react', () => {
     expect(contextWith('@tiptap/react')).toBe('browser');
   });
 });

@@ -7,11 +7,11 @@ const classify = createClassifier(
 );
 const contextOf = (text: string): string => classify('src/usage.js', text).context;
 
-describe('a file in a package that draws nothing', () => {
+describe('a file in a package without a UI library', () => {
   it.each([
     'export const usage = () => fetch(`${window.apiOrigin}/usage`, { headers: { token: window.token } });',
     "export function show() {\n  $('#usage').on('click', () => fetch(window.apiOrigin));\n}",
-  ])('is of a page where it lives on its globals: %s', (text) => {
+  ])('is browser code when it uses the global window: %s', (text) => {
     expect(contextOf(text)).toBe('browser');
   });
 
@@ -23,7 +23,7 @@ describe('a file in a package that draws nothing', () => {
     'export const boot = (user) => `window.user = ${user}; window.ready = true;`;',
     "export const boot = 'var ready; window.user = null; window.ready = true;';",
     'export const size = (page) => page.evaluate(() => window.innerWidth * window.innerHeight);',
-  ])("is the server's where the window is another: %s", (text) => {
+  ])('is server code when window is local, guarded or evaluated elsewhere: %s', (text) => {
     expect(contextOf(text)).toBe('server');
   });
 });

@@ -19,13 +19,13 @@ describe('a data file', () => {
     ['a.json', '{\n  "a": \n', 3],
     ['a.yaml', 'a: 1\nb: [x\n', 2],
     ['a.yaml', 'a: 1\n  b: 2\n', 2],
-  ])('%s that is broken has a line: %j', (name, text, line) => {
+  ])('invalid %s gives an error with a line: %j', (name, text, line) => {
     const data = parseData(name, text);
     expect(data).toMatchObject({ line: expect.any(Number) as number, error: expect.any(String) as string });
     expect(Math.abs(('line' in data ? data.line : 0) - line)).toBeLessThanOrEqual(1);
   });
 
-  it('cannot be made to fill the memory by aliases', () => {
+  it('with exponentially expanding YAML aliases gives an error', () => {
     const levels = Array.from(
       { length: 12 },
       (_, level) => `l${level + 1}: &l${level + 1} [${Array.from({ length: 9 }, () => `*l${level}`).join(', ')}]`,
@@ -33,7 +33,7 @@ describe('a data file', () => {
     expect(parseData('a.yaml', ['l0: &l0 x', ...levels].join('\n'))).toMatchObject({ error: expect.stringContaining('alias') as string });
   });
 
-  it.each(['a.json', 'a.yaml'])('%s nested without end is an error and no crash', (name) => {
+  it.each(['a.json', 'a.yaml'])('%s nested 100,000 levels deep gives an error', (name) => {
     const text = `${'['.repeat(100_000)}x`;
     expect(parseData(name, text)).toMatchObject({ error: expect.any(String) as string });
   });

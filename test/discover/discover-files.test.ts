@@ -53,7 +53,7 @@ describe('the source files of a repository', () => {
     expect(discoverFiles(createFileHost(repository()), { select }).selected).toHaveLength(count);
   });
 
-  it('that were asked for and are not there are named', () => {
+  it('report selections that match nothing as unmatched', () => {
     const { unmatched, selected } = discoverFiles(createFileHost(repository()), { select: ['gone.ts', 'b.ts', 'dist', '*.py'] });
     expect(unmatched).toEqual(['gone.ts', 'dist', '*.py']);
     expect(selected).toEqual(['b.ts']);
@@ -64,12 +64,12 @@ describe('the source files of a repository', () => {
     expect(files.some((file) => file.startsWith('src/'))).toBe(false);
   });
 
-  it('are none in an empty directory, or where there is none', () => {
+  it('are an empty list for an empty or missing directory', () => {
     expect(discoverFiles(createFileHost(scratch())).files).toEqual([]);
     expect(discoverFiles(createFileHost('/nowhere/at/all')).files).toEqual([]);
   });
 
-  it('are no named pipes, which would be waited for', () => {
+  it('exclude named pipes', () => {
     const root = scratch({ 'a.ts': '' });
     spawnSync('mkfifo', [path.join(root, 'pipe.ts')]);
     expect(discoverFiles(createFileHost(root)).files).toEqual(['a.ts']);

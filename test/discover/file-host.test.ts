@@ -17,11 +17,11 @@ describe('a source file', () => {
     ['in UTF-16', Buffer.from('\uFEFFconst a = 1;', 'utf16le'), 'const a = 1;'],
     ['empty', '', ''],
     ['with JSX at its start', '<App />', '<App />'],
-  ])('%s', (_, bytes, text) => {
+  ])('is read: %s', (_, bytes, text) => {
     expect(read(bytes)).toEqual({ text });
   });
 
-  it('with a zero in one of its texts is read', () => {
+  it('with a NUL character in a string is read', () => {
     const text = `export const keyOf = (user: string, order: string) => \`\${user}\u0000\${order}\`;\n`;
     expect(read(Buffer.from(text))).toEqual({ text });
   });
@@ -48,7 +48,7 @@ describe('a source file', () => {
     expect(read('x'.repeat(5_000_000)).text).toHaveLength(5_000_000);
   });
 
-  it('that is gone since it was listed is named', () => {
+  it('deleted after listing gives a warning', () => {
     const root = scratch({ 'a.ts': '' });
     const host = createFileHost(root);
     expect(host.isFile('a.ts')).toBe(true);
@@ -58,8 +58,8 @@ describe('a source file', () => {
   });
 });
 
-describe('what a clone would not hold', () => {
-  it('is not there', () => {
+describe('a git-ignored path', () => {
+  it('is neither listed nor read', () => {
     const root = scratch({
       '.gitignore': 'dist\n*.log.ts\n!keep.log.ts\n',
       'dist/a.ts': '',
@@ -80,7 +80,7 @@ describe('what a clone would not hold', () => {
     expect(host.readText('dist/a.ts')).toBeUndefined();
   });
 
-  it('is told from what is missing, be it built or not', () => {
+  it('is reported as ignored even when it does not exist', () => {
     const host = createFileHost(scratch({ '.gitignore': 'generated/\n/version.ts\n', 'src/a.ts': '' }));
     expect(
       ['generated/client', 'version', 'src/generated', 'src/version', 'src/a.ts', 'gone/deep/x'].map((file) => host.isIgnored(file)),
@@ -100,7 +100,7 @@ describe('a link', () => {
     expect(host.readText('app/shared/a.ts')).toBe('here');
   });
 
-  it('out of the repository is not followed, nor one that goes in circles or nowhere', () => {
+  it('is not followed when it leaves the repository, is cyclic or is broken', () => {
     const outside = scratch({ 'secret.ts': 'x' });
     const root = scratch({ 'a.ts': '' });
     symlinkSync(outside, path.join(root, 'out'));
@@ -137,7 +137,7 @@ describe('a watching host', () => {
 });
 
 describe('manifests', () => {
-  it('are found wherever they are, but in what is ignored', () => {
+  it('are found at any depth, except in ignored directories', () => {
     const root = scratch({
       '.gitignore': 'dist',
       'package.json': '',

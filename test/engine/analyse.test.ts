@@ -19,8 +19,8 @@ async function run(files: Readonly<Record<string, string>>, options: Partial<Ana
 const places = ({ findings }: Analysis): readonly string[] =>
   findings.map(({ rule, location: { path: file, start } }) => `${file}:${start.line} ${rule}`);
 
-describe('what is judged', () => {
-  it('is server code, unless other contexts are asked for', async () => {
+describe('file selection', () => {
+  it('defaults to server code, unless other contexts are requested', async () => {
     const files = { 'charge.ts': CALL, 'charge.test.ts': CALL, 'scripts/charge.ts': CALL };
     expect(places(await run(files))).toEqual(['charge.ts:1 require-timeout']);
     expect(places(await analyse({ root, contexts: ['test', 'tooling'] }))).toEqual([
@@ -48,7 +48,7 @@ describe('what is judged', () => {
     await expect(run({ 'charge.ts': CALL }, { paths: ['absent'] })).rejects.toThrow(new InputError('nothing matches absent'));
   });
 
-  it('is a buffer instead of the file, or of a file that was never saved', async () => {
+  it('uses buffers in place of saved files and for unsaved files', async () => {
     const buffers = new Map([
       ['new.ts', CALL],
       ['charge.ts', ''],
@@ -59,7 +59,7 @@ describe('what is judged', () => {
 });
 
 describe('a library that the catalog does not hold', () => {
-  it('is not guessed at, whatever its names sound like', async () => {
+  it('gives no findings, even with familiar export names', async () => {
     const text = `import { createClient, fetchWithRetry, Redlock } from 'acme-remote';
 const client = createClient({ url: 'https://pay.internal' });
 export const charge = (id: string) => fetchWithRetry(() => client.post('/charges', { id }), { retries: 5 });
@@ -70,18 +70,18 @@ export const once = (id: string) => new Redlock([client]).acquire([id], 1000);
   });
 });
 
-describe('the side of a file that does not tell', () => {
+describe('a file whose context is inferred from other files', () => {
   const manifest = JSON.stringify({ name: 'web', private: true, dependencies: { next: '15', react: '19', pg: '8' } });
   const ask = 'export const ask = () => fetch(`${host}/orders`);\n';
   const component = "'use client';\nimport { ask } from '../lib/ask';\nexport const button = () => ask();\n";
 
-  it('is the browser where nothing else imports it', async () => {
+  it('is browser code when only a client component imports it', async () => {
     const files = { 'package.json': manifest, 'lib/ask.ts': ask, 'components/button.tsx': component };
     expect(places(await run(files))).toEqual([]);
     expect(places(await analyse({ root, contexts: ['browser'] }))).toEqual(['lib/ask.ts:1 require-timeout']);
   });
 
-  it('is the browser through another one', async () => {
+  it('is browser code when a client component imports it through a re-export', async () => {
     const files = {
       'package.json': manifest,
       'lib/ask.ts': "export { ask } from './request';\n",
@@ -91,7 +91,7 @@ describe('the side of a file that does not tell', () => {
     expect(places(await run(files))).toEqual([]);
   });
 
-  it('is the server where that imports it as well, or nothing does', async () => {
+  it('is server code when a route also imports it, or nothing does', async () => {
     const route = { 'app/api/route.ts': "import { ask } from '../../lib/ask';\nexport const GET = () => ask();\n" };
     expect(places(await run({ 'package.json': manifest, 'lib/ask.ts': ask, 'components/button.tsx': component, ...route }))).toEqual([
       'lib/ask.ts:1 require-timeout',
@@ -99,7 +99,7 @@ describe('the side of a file that does not tell', () => {
     expect(places(await run({ 'package.json': manifest, 'lib/ask.ts': ask }))).toEqual(['lib/ask.ts:1 require-timeout']);
   });
 
-  it('is the browser where a page that loads on the server uses it for drawing alone', async () => {
+  it('is browser code when a page uses it only outside getServerSideProps', async () => {
     const page = (loads: string) =>
       `import useSWR from 'swr';\nimport { ask } from '../lib/ask';\n\nexport async function getServerSideProps() {\n  return { props: ${loads} };\n}\n\nexport default () => useSWR('/orders', ask);\n`;
     expect(
@@ -119,7 +119,7 @@ describe('the side of a file that does not tell', () => {
     ).toEqual(['lib/ask.ts:1 require-timeout']);
   });
 
-  it('is that of the tests that drive the service where nothing else imports it', async () => {
+  it('is not reported when only end-to-end tests import it', async () => {
     const service = {
       'package.json': '{ "dependencies": { "express": "5" } }',
       'src/clients/index.ts': "export * from './orders';\n",
@@ -134,7 +134,7 @@ describe('the side of a file that does not tell', () => {
     );
   });
 
-  it('is the server where end-to-end tests start the service itself', async () => {
+  it('is server code when end-to-end tests start the service itself', async () => {
     const files = {
       'package.json': '{ "dependencies": { "express": "5" } }',
       'src/app.ts': "import { ask } from './prices';\nexport const start = () => ask();\n",
@@ -145,7 +145,7 @@ describe('the side of a file that does not tell', () => {
     expect(places(await run(files))).toEqual(['src/prices.ts:2 require-timeout']);
   });
 
-  it('is that of commands and migrations where nothing else imports it, and they start no service with it', async () => {
+  it('is not reported when only scripts import it, unless they start the service', async () => {
     const service = { 'package.json': '{ "dependencies": { "express": "5" } }', 'src/clients/orders.ts': ask };
     const script = { 'scripts/refund.ts': "import { ask } from '../src/clients/orders';\nawait ask();\n" };
     const reported = ['src/clients/orders.ts:1 require-timeout'];
@@ -167,7 +167,7 @@ describe('the side of a file that does not tell', () => {
     expect(places(await run({ ...service, ...starts }))).toEqual(reported);
   });
 
-  it("is nobody's in an app folder of Next.js where it is no route and nobody imports it", async () => {
+  it('is not reported in a Next.js app folder unless it is a route or is imported', async () => {
     const page = {
       'package.json': manifest,
       'app/layout.tsx': 'export default ({ children }) => children;\n',
@@ -192,7 +192,7 @@ describe('the side of a file that does not tell', () => {
     ).toEqual(['app/api/orders/get-orders.ts:1 require-timeout']);
   });
 
-  it('is the browser in a package whose others run in a page alone, as far as they tell', async () => {
+  it('is browser code when its package has three browser files and no server file', async () => {
     const frame = (n: number): string => `export const frame${String(n)}: HTMLIFrameElement = document.createElement('iframe');\n`;
     const files = {
       'package.json': '{ "name": "player", "dependencies": { "fflate": "0.8" } }',
@@ -209,7 +209,7 @@ describe('the side of a file that does not tell', () => {
     ]);
   });
 
-  it('is the server for the entry of a package, whoever imports it here', async () => {
+  it('is server code when it is a package entry, even if only a component imports it', async () => {
     const files = {
       'package.json': manifest,
       'packages/ask/package.json': '{ "name": "ask" }',
@@ -223,7 +223,7 @@ describe('the side of a file that does not tell', () => {
 describe('settings', () => {
   const settings = (value: object): string => JSON.stringify(value);
 
-  it('switch rules off and on, and raise what they find', async () => {
+  it('turn a rule off or raise its severity per directory', async () => {
     const files = { 'charge.ts': CALL, 'a/charge.ts': CALL, 'a/fallacies.config.json': settings({ rules: { 'require-timeout': 'off' } }) };
     expect(places(await run(files))).toEqual(['charge.ts:1 require-timeout']);
     writeFileSync(path.join(root, 'a/fallacies.config.json'), settings({ rules: { 'require-timeout': 'critical' } }));
@@ -231,14 +231,14 @@ describe('settings', () => {
     expect(findings.map(({ severity }) => severity)).toEqual(['critical', 'high']);
   });
 
-  it('give options, and a run that names rules overrules that they are off', async () => {
+  it('that turn a rule off are overridden by the rules option', async () => {
     const off = { rules: { 'require-timeout': ['off', { ignore: ['fetch'] }] } };
     const files = { 'charge.ts': CALL, 'fallacies.config.json': settings(off) };
     expect((await run(files)).rules).not.toContain('require-timeout');
     expect((await analyse({ root, contexts: ['server'], rules: ['require-timeout'] })).rules).toEqual(['require-timeout']);
   });
 
-  it('choose the preset, unless the run does', async () => {
+  it('pass rule options along with a preset', async () => {
     const text = "await fetch('https://a.example', { signal: AbortSignal.timeout(100) });\n";
     const strict = await run({
       'a.ts': text,
@@ -284,7 +284,7 @@ describe('suppressions', () => {
     expect(findings[0]?.suppression).toMatchObject({ by: 'eslint-disable', reason: 'known' });
   });
 
-  it('that do nothing, or do it without a reason, are told of', async () => {
+  it('give a warning when unused or without a reason', async () => {
     const { warnings } = await run({
       'a.ts': `// fallacies-ignore-next-line require-timeout\n${CALL}// fallacies-ignore-next-line require-timeout -- why\nexport {};\n`,
     });
@@ -296,7 +296,7 @@ describe('suppressions', () => {
 });
 
 describe('input that cannot be used as it stands', () => {
-  it('is named, and the rest is judged', async () => {
+  it('gives warnings, and the other files are analysed', async () => {
     root = layOut({
       'broken.ts': `${CALL}const = ;\n`,
       'deep.ts': `export const x = ${'[\n'.repeat(20_000)}1${']\n'.repeat(20_000)};\n`,
@@ -316,13 +316,13 @@ describe('input that cannot be used as it stands', () => {
     ]);
   });
 
-  it('may be nothing at all', async () => {
+  it('gives an empty result when there are no source files', async () => {
     const analysis = await run({ 'README.md': '' });
     expect([analysis.findings, analysis.files, analysis.warnings]).toEqual([[], [], []]);
     expect(analysis.rules).toContain('require-timeout');
   });
 
-  it('ends for modules that import each other', async () => {
+  it('gives no warnings for cyclic imports', async () => {
     const round = (other: string): string =>
       `export * from './${other}';\nimport { call } from './${other}';\nexport const again = () => call();\nagain();\n`;
     const { warnings } = await run({ 'a.ts': round('b'), 'b.ts': round('c'), 'c.ts': round('a') });
@@ -358,7 +358,7 @@ describe('the result', () => {
     });
   });
 
-  it('is told of on the way', async () => {
+  it('is preceded by onProgress calls for each step', async () => {
     const told: string[] = [];
     await run(files, {
       rules: ['require-timeout', 'require-backoff'],
@@ -368,7 +368,7 @@ describe('the result', () => {
   });
 });
 
-it('offers no deadline for all commands of a connection that is made as workers want it', async () => {
+it('offers no client-wide timeout edit for ioredis with maxRetriesPerRequest: null', async () => {
   const made = async (options: string) => {
     const text = `import Redis from 'ioredis';\nconst redis = new Redis({ host: 'cache', ${options} });\nexport const price = (id) => redis.get(id);\nexport const connection = () => redis;\n`;
     return (await run({ 'a.ts': text })).findings.filter(({ rule }) => rule === 'require-timeout');

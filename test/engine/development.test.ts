@@ -28,7 +28,7 @@ export async function announce() {
 }
 `;
 
-it('leaves out the branches that a deployment never takes', async () => {
+it('reports nothing in branches that NODE_ENV excludes in production', async () => {
   const { findings } = await analyse({ root: scratch({ 'src/rates.ts': rates }), contexts: ['server'], rules: ['require-timeout'] });
   const marked = rates.split('\n').flatMap((line, at) => (line.endsWith('// breaks') ? [at + 1] : []));
   expect(findings.map(({ location }) => location.start.line)).toEqual(marked);

@@ -11,8 +11,8 @@ const files = { 'few.ts': asks(1), 'a.ts': asks(200), 'b.ts': asks(200), 'c.ts':
 const open = (steps?: number): World =>
   new World({ host: createFileHost(scratch(files)), catalog: createCatalogIndex(catalog), ...(steps !== undefined && { steps }) });
 
-describe('a search that takes too many steps', () => {
-  it('is given up for its file, which is named, and the others go on', () => {
+describe('the step limit of a search', () => {
+  it('skips a file that exceeds it with a warning, and continues with other files', () => {
     const world = open(1000);
     expect(world.sites('a.ts').deadlines).toEqual([]);
     expect(world.sites('few.ts').deadlines).toHaveLength(1);
@@ -25,13 +25,13 @@ describe('a search that takes too many steps', () => {
     ]);
   });
 
-  it('is not tried again after three files, and that is told once', () => {
+  it('disables the search after three files exceed it, with one warning', () => {
     const world = open(1000);
     expect(['a.ts', 'b.ts', 'c.ts', 'last.ts'].flatMap((path) => world.sites(path).deadlines)).toEqual([]);
     expect(world.warnings.map(({ message }) => message)).toEqual([expect.stringContaining('in this file, nor in 3 more')]);
   });
 
-  it('is none of a usual size', () => {
+  it('is not reached by 200 calls by default', () => {
     const world = open();
     expect(world.sites('a.ts').deadlines).toHaveLength(200);
     expect(world.warnings).toEqual([]);

@@ -28,7 +28,7 @@ export const run = (id) => db.transaction(async (transaction) => {
 `;
 
 // The limit tells a walk without end from one that ends; how fast it is on a busy machine is no matter of a test.
-describe('a whole analysis ends', { timeout: 120_000 }, () => {
+describe('the analysis terminates', { timeout: 120_000 }, () => {
   slowIt('with a chain of a thousand calls over a thousand files', async () => {
     const chain = times(
       1000,
@@ -42,7 +42,7 @@ describe('a whole analysis ends', { timeout: 120_000 }, () => {
     await found([...chain, end, ['src/main.ts', TRANSACTION('./f0', 'f0')]]);
   });
 
-  it('with a chain of twenty calls, whose end is seen', async () => {
+  it('with a chain of twenty calls, and finds the remote call at its end', async () => {
     const chain = times(
       20,
       (n) =>
@@ -72,7 +72,7 @@ describe('a whole analysis ends', { timeout: 120_000 }, () => {
     expect(findings.filter((one) => one.endsWith('require-backoff'))).toHaveLength(1000);
   });
 
-  it('with functions that hand themselves on', async () => {
+  it('with functions that pass themselves as callbacks', async () => {
     const ask = 'fetch("https://peer.example/", { signal: AbortSignal.timeout(1000) })';
     const watched = `export async function run() {\n  const timer = setTimeout(() => process.exit(1), 5000);\n  const step = async () => { await ${ask}.then(() => undefined).catch(step); };\n  await step();\n  clearTimeout(timer);\n}\n`;
     const polled = `export function step() { return again().then(step, step); }\nasync function again() { while (true) { try { await ${ask}; return; } catch { await new Promise((done) => setTimeout(done, 1000)); } } }\n`;
@@ -146,7 +146,7 @@ ${times(6, () => `  await h${String((n + 1) % 3)}(work);\n`).join('')}}
     expect((await found([['src/layers.js', first + layers + last]])).filter((one) => one.endsWith('no-timeout-inversion'))).not.toEqual([]);
   });
 
-  it('with an answer that is carried round a loop under a lock', async () => {
+  it('with a result carried across loop iterations under a lock', async () => {
     const text = `import Redis from 'ioredis';
 const redis = new Redis({ commandTimeout: 500 });
 export async function run(ids) {

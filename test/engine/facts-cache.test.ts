@@ -13,7 +13,7 @@ describe('facts of files', () => {
     expect(cache.get('a.ts', 'b;')).toBeUndefined();
   });
 
-  it('leave when there are too many characters, the least recently used first', () => {
+  it('are evicted above the size limit, least recently used first', () => {
     const cache = new FactsCache(6);
     for (const name of ['a', 'b', 'c']) cache.set(name, file(`${name};`));
     cache.get('a', 'a;');
@@ -21,7 +21,7 @@ describe('facts of files', () => {
     expect(['a', 'b', 'c', 'd'].map((name) => cache.get(name, `${name};`) !== undefined)).toEqual([true, false, true, true]);
   });
 
-  it('leave with a text that is larger than all that is allowed', () => {
+  it('are all evicted by a text larger than the limit', () => {
     const cache = new FactsCache(3);
     cache.set('a', file('a;'));
     cache.set('b', file('b = 1;'));

@@ -28,7 +28,7 @@ describe('a fingerprint', () => {
     expect(marks(moved)).toEqual(marks(TEXT));
   });
 
-  it('tells apart what repeats, other declarations, other paths and other rules', () => {
+  it('differs between repeated calls, declarations, paths and rules', () => {
     const all = [...marks(TEXT), ...marks(TEXT, 'carts.ts'), ...marks(TEXT, 'orders.ts', 'no-hardcoded-address')];
     expect(new Set(all).size).toBe(9);
   });

@@ -5,8 +5,8 @@ const manifest = (scripts: object = {}): string =>
   JSON.stringify({ name: 'parcels', private: true, scripts, dependencies: { express: '5', pg: '8', typeorm: '0.3.20' } });
 const reported = reportedUnder(manifest());
 
-describe('what has the same name, and is no use', () => {
-  it('is a field of a class', async () => {
+describe('a matching name does not count as a use', () => {
+  it('when it names a class field', async () => {
     const by = (field: string) =>
       reported("import { zone } from './rates';\nimport { Desk } from './desk';\nzone(new Desk());", {
         'src/rates.ts': `export const zone = () => 1;\nexport const quote = async () => ${ASK};\n`,
@@ -16,7 +16,7 @@ describe('what has the same name, and is no use', () => {
     expect(await by('rates.quote')).toEqual(['src/rates.ts']);
   });
 
-  it('is the import of a file whose name goes on', async () => {
+  it('when it is only a prefix of an imported file name', async () => {
     const beside = ['one', 'two', 'three'];
     const by = (line: string) =>
       reported(`${beside.map((name) => `import './clients/${name}';\n`).join('')}import './clients/rates.types';\n${line}`, {
@@ -36,13 +36,13 @@ describe('a server whose manifest lists its files', () => {
       'src/rates.ts': `export const zone = () => 1;\nexport class Rates {\n  quote() {\n    return ${ASK};\n  }\n}\nexport const rates = new Rates();\nzone(rates);\n`,
     });
 
-  it('is no library until it names an entry', async () => {
+  it('counts as a library only when it has a main entry', async () => {
     expect(await by({})).toEqual([]);
     expect(await by({ main: 'dist/rates.js' })).toEqual(['src/rates.ts']);
   });
 });
 
-describe('the connection that a migrator is told', () => {
+describe('a data source passed to the migration CLI', () => {
   const source = (given: string): string =>
     `import { DataSource } from 'typeorm';\nexport ${given} new DataSource({ type: 'postgres', host: 'db.parcels' });\n`;
   const told = {
@@ -52,13 +52,13 @@ describe('the connection that a migrator is told', () => {
     }),
   };
 
-  it('is dead though the tool is called like it', async () => {
+  it('is unused even when the CLI has the same file name', async () => {
     const files = { ...told, 'src/db/cli.ts': source('const tables =') };
     expect(await reported('const tables = 1;', files)).toEqual([]);
     expect(await reported("import { tables } from './db/cli';\nawait tables.initialize();", files)).toEqual(['src/db/cli.ts']);
   });
 
-  it('is not given on by `export *`, where it is the default', async () => {
+  it('is not re-exported by `export *` when it is the default export', async () => {
     const files = (given: string) => ({ ...told, 'src/db/cli.ts': source(given), 'src/db/index.ts': "export * from './cli';\n" });
     expect(await reported("import './db';", files('default'))).toEqual([]);
     expect(await reported("import { tables } from './db';\nawait tables.initialize();", files('const tables ='))).toEqual([

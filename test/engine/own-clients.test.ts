@@ -18,8 +18,8 @@ async function findingsIn(files: Readonly<Record<string, string>>): Promise<read
 
 const told = ['use.ts:2 require-timeout'];
 
-describe('a module that nobody has described', () => {
-  it('is not guessed at, whatever its name and its options look like', async () => {
+describe('a module in neither the catalog nor the settings', () => {
+  it('gives no findings, even with familiar names and options', async () => {
     const guessable =
       "import axios2, { fetchWithRetry, Lock } from 'axios-like';\nawait axios2.get('/orders');\nawait fetchWithRetry('/orders', { retries: Infinity, timeout: 0 });\nawait new Lock().acquire('a');\nfor (;;) { try { await axios2.post('/a'); break; } catch {} }\n";
     expect((await findingsIn({ 'use.ts': guessable })).filter((finding) => !finding.includes(':5 '))).toEqual([]);
@@ -27,7 +27,7 @@ describe('a module that nobody has described', () => {
   });
 });
 
-describe('clients of the settings', () => {
+describe('clients declared in the settings', () => {
   it('are known in the files that the settings hold for, and in no others', async () => {
     expect(await findingsIn({ 'fallacies.config.json': CLIENTS, 'use.ts': USE })).toEqual(told);
     expect(await findingsIn({ 'a/fallacies.config.json': CLIENTS, 'a/use.ts': USE, 'b/use.ts': USE })).toEqual([
@@ -35,7 +35,7 @@ describe('clients of the settings', () => {
     ]);
   });
 
-  it('may stand in a manifest, and in YAML', async () => {
+  it('are read from package.json and from YAML', async () => {
     expect(await findingsIn({ 'package.json': `{ "fallacies": ${CLIENTS} }`, 'use.ts': USE })).toEqual(told);
     expect(
       await findingsIn({
@@ -53,7 +53,7 @@ describe('clients of the settings', () => {
     expect(await findingsIn({ 'fallacies.config.json': CLIENTS, 'use.ts': text })).toEqual(told);
   });
 
-  it('are found through files that hand them on, and count more than a body of this repository', async () => {
+  it('are found through re-exports and override the function body', async () => {
     const own = JSON.stringify({
       clients: [{ module: 'clients/ask', export: 'ask', is: 'remote-call', timeout: { argument: 2, default: 2000 } }],
     });
@@ -66,7 +66,7 @@ describe('clients of the settings', () => {
     expect(await findingsIn({ ...files, 'fallacies.config.json': own })).toEqual([]);
   });
 
-  it('stand for the whole of an export that the catalog knows', async () => {
+  it('replace the whole catalog entry of an export', async () => {
     const quiet = JSON.stringify({
       clients: [{ module: 'axios', export: 'default.get', is: 'remote-call', timeout: { option: 'timeout', default: 3000 } }],
     });

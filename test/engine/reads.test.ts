@@ -24,11 +24,11 @@ function open() {
 }
 
 describe('a service of thirty files', () => {
-  it('is as large as that', () => {
+  it('has all thirty files discovered', () => {
     expect(files).toHaveLength(30);
   });
 
-  it('reads for each file what the answers about it need, and nothing that is merely imported', async () => {
+  it('reads only the imports needed to lint each file', async () => {
     const table = files.map((path) =>
       `${path}: ${open()
         .lint(path)
@@ -53,7 +53,7 @@ describe('a service of thirty files', () => {
     expect(lint('src/text/render.ts')).toEqual([]);
   });
 
-  it('reads nothing for a file that is edited, as long as the edit asks nothing new', () => {
+  it('reads nothing after an edit, unless the edit calls into a new file', () => {
     const { lint } = open();
     lint('src/orders/find-order.ts');
     expect(lint('src/orders/find-order.ts', `${textOf('src/orders/find-order.ts')}\n// edited\n`)).toEqual([]);

@@ -23,7 +23,7 @@ describe('a package of the repository', () => {
     'api/src/main.ts': "import { orders } from '@acme/client';\norders();\n",
   };
 
-  it('is part of an application for desktops though it can answer, unless it can be started', async () => {
+  it('is not reported when only an Electron app uses it, unless it has a start script', async () => {
     const core = (more: object): Readonly<Record<string, string>> => ({
       'package.json': manifest({ workspaces: ['*'] }),
       'core/package.json': manifest({ name: '@acme/core', main: 'dist/orders.js', dependencies: { express: '5' }, ...more }),
@@ -35,12 +35,12 @@ describe('a package of the repository', () => {
     expect(await found(core({ scripts: { start: 'nest start' } }))).toEqual(['core/src/orders.ts']);
   });
 
-  it('runs where those run that ask for it', async () => {
+  it('takes the context of the packages that depend on it', async () => {
     expect(await found(shared)).toEqual([]);
     expect(await found({ ...shared, ...server })).toEqual(['client/src/orders.ts']);
   });
 
-  it('may run anywhere where others install it, and by itself where it answers', async () => {
+  it('is server code when it is published or depends on express', async () => {
     expect(
       await found({
         ...shared,
@@ -52,14 +52,14 @@ describe('a package of the repository', () => {
     ]);
   });
 
-  it('runs by itself where a cloud calls its functions, though a page asks for its types', async () => {
+  it('is server code with Lambda, Firebase or tRPC, even if only a mobile app imports it', async () => {
     for (const runtime of ['@types/aws-lambda', 'firebase-functions', '@trpc/server'])
       expect(
         await found({ ...shared, 'client/package.json': manifest({ name: '@acme/client', devDependencies: { [runtime]: '1' } }) }),
       ).toEqual(['client/src/orders.ts']);
   });
 
-  it('is a page where Vite serves it, whatever it is drawn with', async () => {
+  it('is browser code when Vite serves it', async () => {
     const page = (scripts: object) => ({
       'package.json': manifest({ name: 'shop', scripts, dependencies: { '@acme/ui': '1' }, devDependencies: { vite: '7' } }),
       'src/orders.ts': asks,
@@ -68,7 +68,7 @@ describe('a package of the repository', () => {
     expect(await found(page({ build: 'vite build --ssr', start: 'node dist/main.js' }))).toEqual(['src/orders.ts']);
   });
 
-  it('is a server that needs a database, though Vite serves a widget of it', async () => {
+  it('is server code when it depends on pg, even if Vite serves a widget', async () => {
     const bridge = manifest({
       name: 'bridge',
       scripts: { 'dev:widget': 'vite dev' },
@@ -78,7 +78,7 @@ describe('a package of the repository', () => {
     expect(await found({ 'package.json': bridge, 'src/orders.ts': asks })).toEqual(['src/orders.ts']);
   });
 
-  it('is for browsers where its files touch the page', async () => {
+  it('is browser code when several of its files use window', async () => {
     const page = Object.fromEntries(
       ['clicks', 'scrolls', 'forms'].map((name) => [`src/${name}.ts`, `export const ${name} = () => window.scrollY;\n`]),
     );
@@ -91,7 +91,7 @@ describe('a package of the repository', () => {
   });
 });
 
-it("what a server on standard input alone imports is its user's, though it needs Node", async () => {
+it('a file imported only by a stdio MCP server is not reported', async () => {
   const tools = {
     'package.json': manifest({ name: 'tools', dependencies: { '@modelcontextprotocol/sdk': '1', react: '19', 'react-dom': '19' } }),
     'src/ask.ts': `import net from 'node:net';\nexport const free = net;\n${asks}`,
@@ -101,7 +101,7 @@ it("what a server on standard input alone imports is its user's, though it needs
   expect(await found(start('StreamableHTTPServerTransport'))).toEqual(['src/ask.ts']);
 });
 
-describe('a command that gives something to its tests', () => {
+describe('a command script with exports', () => {
   const command =
     "import { orders } from '../clients/orders';\nexport const run = (ids: string[]) => ids.map(orders);\nif (require.main === module) run(process.argv.slice(2));\n";
   const api = {
@@ -110,7 +110,7 @@ describe('a command that gives something to its tests', () => {
     'src/main.ts': "import fastify from 'fastify';\nfastify().listen();\n",
   };
 
-  it('is run by hand, and so is what it alone imports', async () => {
+  it('is tooling, as are files that only it imports', async () => {
     expect(await found({ ...api, 'src/scripts/orders.ts': command })).toEqual([]);
     expect(
       await found({
@@ -131,7 +131,7 @@ describe('a command that gives something to its tests', () => {
   });
 });
 
-it("what a migrator's own script runs is a tool's", async () => {
+it('a file loaded only by a migrator npm script is not reported', async () => {
   const files = (name: string) => ({
     'package.json': manifest({ name: 'api', scripts: { [name]: 'node src/db/cli/orders up' }, dependencies: { fastify: '5' } }),
     'src/db/cli/orders.js': "require('./store').orders();\n",
@@ -141,7 +141,7 @@ it("what a migrator's own script runs is a tool's", async () => {
   expect(await found(files('start:orders'))).toEqual(['src/db/cli/store.ts']);
 });
 
-it('a program that takes its arguments apart at once is run by hand, unless the service imports it', async () => {
+it('a program that parses process.argv on load is tooling unless the service imports it', async () => {
   const files = {
     'package.json': manifest({ dependencies: { fastify: '5' } }),
     'src/orders.ts': asks,
@@ -154,7 +154,7 @@ it('a program that takes its arguments apart at once is run by hand, unless the 
   ]);
 });
 
-it("the connection that TypeORM's command line takes is a tool's, unless the service imports it", async () => {
+it('a TypeORM data-source.ts is not reported unless the service imports it', async () => {
   const files = {
     'package.json': manifest({ dependencies: { typeorm: '0.3' } }),
     'src/data-source.ts': "import { DataSource } from 'typeorm';\nexport default new DataSource({ type: 'postgres', host: 'db' });\n",
@@ -168,7 +168,7 @@ it("the connection that TypeORM's command line takes is a tool's, unless the ser
   ).toEqual(['src/data-source.ts']);
 });
 
-describe('what the server imports', () => {
+describe('a file that the server imports', () => {
   const service = {
     'package.json': manifest({ workspaces: ['*'] }),
     'api/package.json': manifest({ name: '@acme/api', dependencies: { fastify: '5' } }),
@@ -177,7 +177,7 @@ describe('what the server imports', () => {
     'api/src/main.ts': `import fastify from 'fastify';\nimport { orders } from '${specifier}';\nfastify().get('/', orders);\n`,
   });
 
-  it('runs on it, though its package draws', async () => {
+  it('is server code even in a UI package', async () => {
     const kit = {
       'kit/package.json': manifest({ name: '@acme/kit', main: 'src/index.ts', dependencies: { 'react-dom': '19' } }),
       'kit/src/index.ts': "export * from './orders';\nexport * from './badge';\n",
@@ -189,18 +189,18 @@ describe('what the server imports', () => {
     expect(await found({ ...service, ...kit, ...importing('@acme/kit') })).toEqual(['kit/src/orders.ts']);
   });
 
-  it('runs on it, though it lies in a directory of tools', async () => {
+  it('is server code even in a tooling directory', async () => {
     expect(await found({ ...service, 'api/documentation/orders.ts': asks })).toEqual([]);
     expect(await found({ ...service, 'api/documentation/orders.ts': asks, ...importing('../documentation/orders') })).toEqual([
       'api/documentation/orders.ts',
     ]);
   });
 
-  it.each(['migrations', 'examples'])('is still one of the %s', async (directory) => {
+  it.each(['migrations', 'examples'])('is not reported in %s/', async (directory) => {
     expect(await found({ ...service, [`api/${directory}/orders.ts`]: asks, ...importing(`../${directory}/orders`) })).toEqual([]);
   });
 
-  it('is not what the build of a page imports', async () => {
+  it('does not include one imported by build code of a browser package', async () => {
     const page = {
       'page/package.json': manifest({ dependencies: { 'react-dom': '19' } }),
       'page/src/orders.ts': asks,
@@ -210,7 +210,7 @@ describe('what the server imports', () => {
   });
 });
 
-it("what lies among the routes of Next.js, is none, and is imported by a page alone is the browser's", async () => {
+it('a non-route file in app/api is browser code when only a client page imports it', async () => {
   const files = {
     'package.json': manifest({ dependencies: { next: '16', react: '19', 'react-dom': '19' } }),
     'app/api/orders.ts': asks,

@@ -7,8 +7,8 @@ const manifest = (more: object = {}): string =>
   JSON.stringify({ name: 'parcels', private: true, dependencies: { express: '5', pg: '8' }, ...more });
 const reported = reportedUnder(manifest());
 
-describe('a module that was taken out', () => {
-  it('is one whose import is a comment', async () => {
+describe('a module that is no longer loaded', () => {
+  it('is not reported when its import is commented out, unless a Procfile starts it', async () => {
     const files = { 'src/outbox/drain.ts': `export const timer = setInterval(() => ${ASK}, 1000);\n` };
     expect(await reported("// import './outbox/drain';", files)).toEqual([]);
     expect(await reported("import './outbox/drain';", files)).toEqual(['src/outbox/drain.ts']);
@@ -17,7 +17,7 @@ describe('a module that was taken out', () => {
     ]);
   });
 
-  it('is one among imported neighbours of which the type alone is asked for', async () => {
+  it('is not reported when only its type is imported while its siblings are loaded', async () => {
     const names = ['air', 'rail', 'road'];
     const start = `${names.map((name) => `import './ways/${name}';`).join('\n')}\nimport type Sea from './ways/sea';`;
     const files = {
@@ -29,12 +29,12 @@ describe('a module that was taken out', () => {
   });
 });
 
-describe('a script that lies anywhere', () => {
+describe('a script outside the script directories', () => {
   const ends = `import { zone } from './src/zone';\nawait ${ASK}.then(zone);\nprocess.exit(0);\n`;
   const prints = `const answer = await ${ASK};\nconsole.log(answer.status);\n`;
   const zone = { 'src/zone.ts': 'export const zone = () => 1;\n' };
 
-  it('ends its process, or prints and needs nothing of the service', async () => {
+  it('is not reported when it exits, or prints and imports no service code', async () => {
     expect(await reported('', { ...zone, 'mend-labels.js': ends, 'look-at-due.js': prints })).toEqual([]);
   });
 
@@ -43,16 +43,16 @@ describe('a script that lies anywhere', () => {
     ['its name speaks of a schedule', 'cron-labels.js', ends, {}],
     ['it ends when it is told to', 'labels.js', `await ${ASK};\nprocess.on('SIGTERM', () => process.exit(0));\n`, {}],
     ['it may start a part of the service', 'labels.js', `import { zone } from './src/zone';\nzone();\n${prints}`, {}],
-  ])('is none where %s', async (_, path, text, more) => {
+  ])('is reported when %s', async (_, path, text, more) => {
     expect(await reported('', { ...zone, [path]: text, ...more })).toEqual([path]);
   });
 });
 
-describe('what nobody calls', () => {
+describe('an uncalled function', () => {
   const start = "import { Desk } from './desk';\nnew Desk().open();";
   const desk = `export class Desk {\n  open() {}\n  async branches() {\n    return ${ASK};\n  }\n}\n`;
 
-  it('is unused in a server whose manifest names an entry, and packs nothing', async () => {
+  it('is unused in a server whose manifest has exports but no files list', async () => {
     const by = (more: object) =>
       reported(start, {
         'src/desk.ts': desk,

@@ -24,7 +24,7 @@ async function reported(files: Files): Promise<readonly string[]> {
   return paths.filter((path) => path !== 'src/main.ts');
 }
 
-describe('a job that is not listed where its like are', () => {
+describe('an unimported job whose siblings are imported', () => {
   const job = (work: string): string => `import cron from 'node-cron';\ncron.schedule('0 * * * *', () => ${work});\n`;
   const names = ['purge', 'count', 'sweep'];
   const imports = names.map((name) => `import './jobs/${name}';`).join('\n');
@@ -34,7 +34,7 @@ describe('a job that is not listed where its like are', () => {
     'src/main.ts': main(imports),
   };
 
-  it('is dead', async () => {
+  it('is not reported', async () => {
     expect(await reported(jobs)).toEqual([]);
     expect(
       await reported({ ...jobs, 'src/main.ts': main("for (const one of ['./jobs/purge', './jobs/count', './jobs/sweep']) require(one);") }),
@@ -49,13 +49,13 @@ describe('a job that is not listed where its like are', () => {
     ['an unknown alias may lead to it', { 'src/load.ts': "import '@jobs/remind';\n" }],
     ['a chart starts it', { 'deploy/chart/templates/remind.yaml': 'command: [node, dist/jobs/remind.js]\n' }],
     ['it is a process of its own', { 'src/jobs/remind.ts': `import 'dotenv/config';\n${job(ASK)}` }],
-  ])('lives where %s', async (_, files) => {
+  ])('is reported when %s', async (_, files) => {
     expect(await reported({ ...jobs, ...files })).toEqual(['src/jobs/remind.ts']);
   });
 });
 
-describe('what has to be listed', () => {
-  it('is a module of Nest, with all that it alone imports', async () => {
+describe('code that must be registered', () => {
+  it('an unregistered Nest module and its providers are not reported', async () => {
     const sync = {
       'src/sync/sync.module.ts':
         "import { Module } from '@nestjs/common';\nimport { SyncService } from './sync.service';\n@Module({ providers: [SyncService] })\nexport class SyncModule {}\n",
@@ -68,7 +68,7 @@ describe('what has to be listed', () => {
     expect(await reported({ ...sync, 'src/modules.ts': "register('**/*.module.js');\n" })).toEqual(['src/sync/sync.service.ts']);
   });
 
-  it('is a router, unless what starts the service cannot be read', async () => {
+  it('an unmounted router is not reported, unless the entry file cannot be read', async () => {
     const routes = {
       'src/customs/routes.ts': `import express from 'express';\nconst router = express.Router();\nrouter.get('/', () => ${ASK});\nexport default router;\n`,
     };
@@ -82,8 +82,8 @@ describe('what has to be listed', () => {
   });
 });
 
-describe('what nobody loads', () => {
-  it('is a script among the sources, unless the service is started with it', async () => {
+describe('files that nothing imports', () => {
+  it('a script in src/ is not reported unless the start script runs it', async () => {
     const script = { 'src/scripts/recount.ts': `export async function run() {\n  return ${ASK};\n}\nrun();\n` };
     expect(await reported(script)).toEqual([]);
     expect(
@@ -91,14 +91,14 @@ describe('what nobody loads', () => {
     ).toEqual(['src/scripts/recount.ts']);
   });
 
-  it('is a copy that was kept', async () => {
+  it('a backup copy such as rates.old.js is not reported', async () => {
     const rates = `module.exports = () => ${ASK};\n`;
     expect(await reported({ 'src/kept/rates.old.js': rates, 'src/kept/rates-2024-03-01.js': rates, 'src/kept/rates.js': rates })).toEqual([
       'src/kept/rates.js',
     ]);
   });
 
-  it('is the connection of a tool that reads its settings first', async () => {
+  it('a migration data source that loads dotenv is not reported', async () => {
     const source =
       "import { config } from 'dotenv';\nimport { DataSource } from 'typeorm';\nconfig();\nexport default new DataSource({ type: 'postgres' });\n";
     expect(
@@ -129,7 +129,7 @@ describe('a member that no call names', () => {
     ).toEqual(['src/carriers/post.ts']);
   });
 
-  it('is a client in a field that nothing reads', async () => {
+  it('is unused when it is a client field that nothing reads', async () => {
     const archive = {
       'src/archive.ts': "import { Pool } from 'pg';\nexport class Archive {\n  constructor() {\n    this.history = new Pool();\n  }\n}\n",
     };

@@ -26,8 +26,8 @@ async function places(files: Readonly<Record<string, string>>): Promise<readonly
   return findings.map(({ location: { path, start } }) => `${path}:${String(start.line)}`);
 }
 
-describe('what nobody uses', () => {
-  it('is a function that is named nowhere else', async () => {
+describe('unused code', () => {
+  it('includes a function that is named nowhere else', async () => {
     expect(await places({ ...service, 'src/clients/tracking.ts': ask('track') + ask('trackAll') })).toEqual(used);
     expect(
       await places({
@@ -38,7 +38,7 @@ describe('what nobody uses', () => {
     ).toEqual([...used, 'src/clients/tracking.ts:5']);
   });
 
-  it('is a member of an object that is only ever asked by name', async () => {
+  it('includes an uncalled member of an object that is only accessed by name', async () => {
     const object = `${ask('cancel').replace('export ', '')}export const couriers = {\n  cancel,\n  async order() { return fetch('https://couriers.acme.dev'); },\n  price: () => 1,\n};\n`;
     const by = (use: string): Promise<readonly string[]> =>
       places({ ...service, 'src/couriers.ts': object, 'src/jobs.ts': `import { couriers } from './couriers';\n${use};\n` });
@@ -49,7 +49,7 @@ describe('what nobody uses', () => {
       expect(await by(whole)).toEqual([...used, 'src/couriers.ts:2', 'src/couriers.ts:6']);
   });
 
-  it('is no function that has a name and is given on where it stands', async () => {
+  it('excludes a named function expression that is returned', async () => {
     const by = (text: string): Promise<readonly string[]> =>
       places({
         ...service,
@@ -60,7 +60,7 @@ describe('what nobody uses', () => {
     expect(await by('function guarding(id) { return verify(id); }')).toEqual(used);
   });
 
-  it('is no action of the server that a page calls', async () => {
+  it('excludes a server action that a client component uses', async () => {
     const by = (name: string): Promise<readonly string[]> =>
       places({
         ...service,
@@ -74,7 +74,7 @@ describe('what nobody uses', () => {
     expect(await by('count')).toEqual(used);
   });
 
-  it('is no class of a framework, which finds it by its place', async () => {
+  it('excludes a class that a framework loads by its location', async () => {
     const by = (from: string): Promise<readonly string[]> =>
       places({
         ...service,
@@ -86,7 +86,7 @@ describe('what nobody uses', () => {
     expect(await by('../base')).toEqual(used);
   });
 
-  it('is a private method that its own file does not call, whatever the class extends', async () => {
+  it('includes a private method that its file never calls, even in a subclass', async () => {
     const by = (body: string): Promise<readonly string[]> =>
       places({
         ...service,
@@ -97,7 +97,7 @@ describe('what nobody uses', () => {
     expect(await by('this.reopen();')).toEqual([...used, 'src/feed.ts:4']);
   });
 
-  it('is a method of a contract that an index gives on', async () => {
+  it('includes an uncalled method of a re-exported interface', async () => {
     const by = (call: string): Promise<readonly string[]> =>
       places({
         ...service,
@@ -111,7 +111,7 @@ describe('what nobody uses', () => {
     expect(await by('keep')).toEqual([...used, 'src/shelf.ts:4']);
   });
 
-  it('is no function that others import under another name', async () => {
+  it('excludes a function that is called through an import alias', async () => {
     const by = (text: string): Promise<readonly string[]> =>
       places({
         ...service,
@@ -132,7 +132,7 @@ describe('what nobody uses', () => {
     expect(await by("import { send as sendOther } from './clients/other';\nsendOther();\n")).toEqual(used);
   });
 
-  it('is no function of a namespace that another file calls', async () => {
+  it('excludes a namespace function that another file calls', async () => {
     const by = (call: string): Promise<readonly string[]> =>
       places({
         ...service,
@@ -143,7 +143,7 @@ describe('what nobody uses', () => {
     expect(await by('count()')).toEqual(used);
   });
 
-  it('is a client that nobody takes', async () => {
+  it('includes an exported client that nothing imports', async () => {
     const stores = (by: string): Promise<readonly string[]> =>
       places({
         ...service,
@@ -154,7 +154,7 @@ describe('what nobody uses', () => {
     expect(await stores('history')).toEqual([...used, 'src/stores.ts:3']);
   });
 
-  it('is a function that tests and scripts alone call', async () => {
+  it('includes a function that only tests and scripts call', async () => {
     const compiled = {
       'dist/clients/tracking.js':
         "'use strict';\nObject.defineProperty(exports, '__esModule', { value: true });\nexports.trackAll = exports.track = void 0;\n",
@@ -170,7 +170,7 @@ describe('what nobody uses', () => {
     expect(await by('scripts/track.ts')).toEqual(used);
   });
 
-  it('is a method that is named nowhere else, unless the class keeps a contract or a framework calls it', async () => {
+  it('includes an uncalled method, except for unknown interfaces and framework hooks', async () => {
     const post = (head: string, method = 'stamp'): Promise<readonly string[]> =>
       places({
         ...service,
@@ -189,7 +189,7 @@ describe('what nobody uses', () => {
     expect(await post('', 'onModuleInit')).toContain('src/clients/post.ts:3');
   });
 
-  it('is a field that holds a function and is named nowhere else', async () => {
+  it('includes an uncalled arrow function field', async () => {
     const client = (by: string): Promise<readonly string[]> =>
       places({
         ...service,
@@ -201,7 +201,7 @@ describe('what nobody uses', () => {
     expect(await client('stamp')).toEqual([...used.slice(0, 1), 'src/clients/post.ts:3', ...used.slice(1)]);
   });
 
-  it('is a method that is named nowhere else, though its class keeps a contract of the same program', async () => {
+  it('includes an uncalled method of a class whose supertypes are all in the repository', async () => {
     const post = (contract: string, head = ' implements Stamper'): Promise<readonly string[]> =>
       places({
         ...service,
@@ -222,7 +222,7 @@ describe('what nobody uses', () => {
     ).toContain('src/clients/post.ts:4');
   });
 
-  it('is a method whose name is called on other classes alone', async () => {
+  it('includes a method whose name is called only on other classes', async () => {
     const stamp = (name: string) =>
       `export class ${name} {\n  async stamp() {\n    return fetch('https://${name.toLowerCase()}.acme.dev/stamps');\n  }\n}\n`;
     const post = (field: string) =>
@@ -237,7 +237,7 @@ describe('what nobody uses', () => {
     expect(await post('any')).toHaveLength(used.length + 2);
   });
 
-  it('is a function of whose name there are others, and those are used', async () => {
+  it('includes a function when only others with the same name are called', async () => {
     const files = (from: string) => ({
       ...service,
       'src/clients/tracking.ts': ask('track') + ask('trackAll'),
@@ -249,7 +249,7 @@ describe('what nobody uses', () => {
     expect(await places(files('./clients'))).toEqual([...used, 'src/clients/tracking.ts:5']);
   });
 
-  it('is no method that is called on a parent of its class', async () => {
+  it('excludes a method that is called through the parent class', async () => {
     const files = {
       'src/clients/office.ts': "export class Office {\n  async stamp() {\n    return 'none';\n  }\n}\n",
       'src/clients/post.ts':
@@ -260,7 +260,7 @@ describe('what nobody uses', () => {
     expect(await places({ ...service, ...files })).toContain('src/clients/post.ts:4');
   });
 
-  it('is a protected method whose name strangers have, too', async () => {
+  it('includes a protected method whose name is called only on unrelated objects', async () => {
     const post = (access: string) =>
       places({
         ...service,
@@ -271,7 +271,7 @@ describe('what nobody uses', () => {
     expect(await post('')).toContain('src/clients/post.ts:3');
   });
 
-  it('is a method that a class adds to what the parent of many asks for', async () => {
+  it('includes a method that the many other subclasses of a library class lack', async () => {
     const heirs = (method: string) =>
       Object.fromEntries(
         Array.from({ length: 9 }, (_, at) => [
@@ -291,7 +291,7 @@ describe('what nobody uses', () => {
     expect(await post('stampLetters')).toContain('src/clients/post.ts:4');
   });
 
-  it('is what only unused functions call, and functions that call themselves alone', async () => {
+  it('includes functions called only by unused functions or by themselves', async () => {
     const chain = {
       'src/clients/tracking.ts': ask('track') + ask('trackAll'),
       'src/follow.ts':
@@ -311,7 +311,7 @@ describe('what nobody uses', () => {
     ]);
   });
 
-  it('is what pages alone call', async () => {
+  it('includes a function that only browser code calls', async () => {
     const shared = { 'src/clients/tracking.ts': ask('track') + ask('trackAll') };
     const page = "'use client';\nimport { trackAll } from './clients/tracking';\nexport default () => trackAll('all');\n";
     expect(await places({ ...service, ...shared, 'src/page.tsx': page })).toEqual(used);
@@ -321,7 +321,7 @@ describe('what nobody uses', () => {
     ]);
   });
 
-  it('is what pages alone import, whatever the directory is called', async () => {
+  it('includes a file that only browser code imports, even in server-only/', async () => {
     const files = {
       ...service,
       'package.json': JSON.stringify({ private: true, dependencies: { fastify: '5', react: '19', 'react-dom': '19' } }),
@@ -333,7 +333,7 @@ describe('what nobody uses', () => {
     expect(await by("'use client';\n")).not.toContain('src/server-only/limits.ts:2');
   });
 
-  it('is the connection of a tool', async () => {
+  it('includes a data source that only the migration CLI loads', async () => {
     const source = {
       'src/tables.ts': "import { DataSource } from 'typeorm';\nexport default new DataSource({ type: 'postgres', host: 'db.parcels' });\n",
     };
@@ -344,7 +344,7 @@ describe('what nobody uses', () => {
     expect(await places({ ...service, ...source, ...scripts('acme-server --tables src/tables.ts') })).toContain('src/tables.ts:2');
   });
 
-  it('is no member of a module that is handed on whole', async () => {
+  it('excludes the exports of a module whose namespace is passed as a value', async () => {
     const resolvers = {
       'src/clients/tracking.ts': ask('track') + ask('parcel'),
       'src/schema.ts': "import * as tracking from './clients/tracking';\nexport const schema = build({ tracking });\n",
@@ -355,7 +355,7 @@ describe('what nobody uses', () => {
     expect(await places({ ...service, ...resolvers, 'src/schema.ts': other })).toEqual(used);
   });
 
-  it('is a file that nobody imports beside others that are, and names', async () => {
+  it('includes an unreferenced file whose siblings are imported', async () => {
     const left = { 'src/clients/proxy.ts': ask('proxy') };
     expect(await places({ ...service, ...left })).toEqual(used);
     expect(await places({ ...service, ...left, 'src/threads.ts': "export const path = './clients/proxy.js';\n" })).toContain(
@@ -364,7 +364,7 @@ describe('what nobody uses', () => {
     expect(await places({ ...service, 'src/clients/proxy.ts': `${ask('proxy')}proxy('1');\n` })).toContain('src/clients/proxy.ts:2');
   });
 
-  it('is what a module does when somebody starts it by hand, and nothing does', async () => {
+  it('includes a require.main block that no script starts', async () => {
     const demo = (name: string, body: string) =>
       places({
         ...service,
@@ -376,7 +376,7 @@ describe('what nobody uses', () => {
     expect(await demo('dist/main.js', "server.listen(4000, () => trackAll('all'));")).toEqual([...used, 'src/clients/tracking.ts:5']);
   });
 
-  it('is no file whose task a platform finds by its place', async () => {
+  it('excludes an unimported Trigger.dev task', async () => {
     const beside = Object.fromEntries(
       ['one', 'two', 'three', 'four'].map((name) => [`src/tasks/${name}.ts`, `export const ${name} = 1;\n`]),
     );
@@ -392,7 +392,7 @@ describe('what nobody uses', () => {
     expect(await task('export const syncPeople = schedules.describe')).toEqual(used);
   });
 
-  it('is a file whose name is merely a word elsewhere', async () => {
+  it('includes a file whose name appears elsewhere only as an ordinary word', async () => {
     const left = { 'src/clients/proxy.ts': ask('proxy').replace('export async', 'async') + 'module.exports = proxy;\n' };
     const words = (text: string) => places({ ...service, ...left, 'src/words.ts': text });
     expect(await words("export const proxy = 'by proxy alone';\nconsole.log(proxy );\n")).toEqual(used);
@@ -400,7 +400,7 @@ describe('what nobody uses', () => {
     expect(await words('export const all = 1;\n// Swap it for `proxy` from `proxy.ts` one day.\n')).toEqual(used);
   });
 
-  it('is a client in a file that gives nothing and does nothing with it', async () => {
+  it('includes a client that its file neither exports nor calls', async () => {
     const left = "import { Pool } from 'pg';\nconst pool = new Pool({ max: 4 });\nwatch.over(pool);\n";
     expect(await places({ ...service, 'src/clients/history.ts': left })).toEqual(used);
     expect(await places({ ...service, 'src/clients/history.ts': `${left}await pool.query('select 1');\n` })).toContain(
@@ -408,7 +408,7 @@ describe('what nobody uses', () => {
     );
   });
 
-  it('is a file that nobody imports, with names that are found nowhere else', async () => {
+  it('includes an unimported file whose export names appear nowhere else', async () => {
     const mail = (text: string) => ({ ...service, 'src/mail/mail.ts': text });
     const text = "export class MailOffice {\n  send = () => fetch('https://mail.acme.dev');\n}\n";
     expect(await places(mail(text))).toEqual(used);
@@ -419,7 +419,7 @@ describe('what nobody uses', () => {
     expect(await places({ ...mail(text), 'src/returns/returns.ts': text.replace('mail.', 'returns.') })).toContain('src/mail/mail.ts:2');
   });
 
-  it('is a file that only such files import', async () => {
+  it('includes a file that only unused files import', async () => {
     const left = {
       'src/clients/audit.ts': "export default class Audit {\n  send = () => fetch('https://audit.acme.dev');\n}\n",
       'src/audits.ts': "import Audit from './clients/audit';\nexport class AuditsOfParcels {\n  audit = new Audit();\n}\n",
@@ -434,7 +434,7 @@ describe('what nobody uses', () => {
     ).toContain('src/clients/audit.ts:2');
   });
 
-  it('is what a package gives to others and a program beside it alone uses', async () => {
+  it('includes library exports that only a CLI or a page in the workspace uses', async () => {
     const library = {
       'package.json': JSON.stringify({ workspaces: ['*'] }),
       'parcels/package.json': JSON.stringify({ name: '@acme/parcels', exports: './dist/index.js', dependencies: { undici: '7' } }),
@@ -469,7 +469,7 @@ describe('what nobody uses', () => {
     expect(await places({ ...many, ...library, ...program, ...more, ...server })).toEqual(['parcels/src/tracking.ts:5']);
   });
 
-  it('is what a comment alone names, and what a package gives whose sources its neighbours import', async () => {
+  it('includes a function named only in a comment, and an uncalled export of a source-only package', async () => {
     const commented = {
       'src/clients/tracking.ts': ask('track') + ask('trackAll'),
       'src/jobs.ts': "import { track } from './clients/tracking';\nexport default () => {\n  return track('1'); // trackAll('all');\n};\n",
@@ -492,7 +492,7 @@ describe('what nobody uses', () => {
     expect(await places({ ...many, ...beside('./dist/index.js') })).toEqual(['parcels/src/tracking.ts:3']);
   });
 
-  it('is a function of a package for others that it keeps to itself', async () => {
+  it('includes an uncalled library function that the entry does not export', async () => {
     const library = {
       'package.json': JSON.stringify({ name: 'parcels', exports: './dist/index.js', dependencies: { undici: '7' } }),
       'src/helpers.ts': `${ask('again')}export const weight = 1;\n`,
@@ -502,7 +502,7 @@ describe('what nobody uses', () => {
     expect(await places({ ...many, ...library, 'src/index.ts': "export { again } from './helpers';\n" })).toEqual(['src/helpers.ts:2']);
   });
 
-  it('is no method of a package for others where a page beside it has a function of that name', async () => {
+  it('excludes a library method that shares its name with a browser function', async () => {
     const client = "export class Parcels {\n  async track() {\n    return fetch('https://parcels.acme.dev/1');\n  }\n}\n";
     const library = {
       'package.json': JSON.stringify({ workspaces: ['*'] }),
@@ -522,7 +522,7 @@ describe('what nobody uses', () => {
     ).toEqual(['parcels/src/index.ts:3']);
   });
 
-  it('is no service whose name a page merely mentions', async () => {
+  it('excludes a service whose name appears in a string in browser code', async () => {
     const api = {
       'package.json': JSON.stringify({ private: true, workspaces: ['*'] }),
       'api/package.json': JSON.stringify({ name: 'api', private: true, dependencies: { undici: '7' } }),
@@ -536,7 +536,7 @@ describe('what nobody uses', () => {
     expect(await places({ ...many, ...api, ...page })).toEqual(['api/src/track.ts:2']);
   });
 
-  it('is nothing in a package for others, and in a repository that has just begun', async () => {
+  it('excludes public library exports and everything in a small repository', async () => {
     const more = { 'src/clients/tracking.ts': ask('track') + ask('trackAll') };
     expect(
       await places({

@@ -82,7 +82,7 @@ describe('a workspace', () => {
     expect(places(workspace.judge())).toEqual(['a.ts']);
   });
 
-  it('takes neither a new file time nor a swap file for a change', () => {
+  it('does not count a new mtime or a swap file as a change', () => {
     const root = scratch(checkoutService);
     const workspace = openWorkspace({ root });
     workspace.judge();

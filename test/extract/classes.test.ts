@@ -30,7 +30,7 @@ describe('classes', () => {
   const { facts, value, body, function: named } = read(orders);
   const [service] = facts.classes;
 
-  it('say what they are', () => {
+  it('record their name, supertypes and decorators', () => {
     expect(service).toMatchObject({ name: 'OrderService', abstract: false });
     expect(value(service?.extends ?? -1)).toBe('BaseService');
     expect(service?.extendsArguments.map(({ text }) => text)).toEqual(['Order']);
@@ -70,7 +70,7 @@ describe('classes', () => {
     ]);
   });
 
-  it('evaluate decorators where the class stands', () => {
+  it('evaluate decorators in the enclosing scope', () => {
     expect(body()).toMatchInlineSnapshot(`
       "call Injectable (kept)
       call Inject (kept)
@@ -96,7 +96,7 @@ describe('classes', () => {
     expect(facts.values.filter(({ kind }) => kind === 'this')).toMatchObject([{ class: 0 }, { class: 0, static: true }]);
   });
 
-  it('export themselves', () => {
+  it('are listed in the exports when exported', () => {
     expect(facts.exports).toMatchObject([{ kind: 'value', name: 'OrderService' }]);
   });
 });
@@ -114,7 +114,7 @@ describe('this', () => {
 });
 
 describe('class expressions', () => {
-  it('know themselves by their name and others by their variable', () => {
+  it('resolve by both their inner name and their variable', () => {
     const { seen, facts } = read('const Client = class Inner { go() { see(Inner, Client) } }');
     expect(seen).toEqual(['class Inner, class Inner']);
     expect(facts.classes).toHaveLength(1);

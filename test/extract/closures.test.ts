@@ -14,7 +14,7 @@ describe('values in closures', () => {
     ]);
   });
 
-  it('leaves what is reassigned to its writes', () => {
+  it('keeps a reassigned variable symbolic and records its writes', () => {
     const { facts, seen: given, value } = read('let pool; function get() { if (!pool) pool = open(); see(pool); return pool }');
     expect(given).toEqual(['variable pool']);
     expect(facts.bindings.find(({ name }) => name === 'pool')).toMatchObject({ kind: 'let', captured: true, writes: [{ function: 1 }] });
@@ -35,11 +35,11 @@ describe('values in closures', () => {
     expect(seen('let n = 1; later((n) => { n = 2; see(n) }); see(n)')).toEqual(['2', '1']);
   });
 
-  it('resolves itself', () => {
+  it('resolves a function expression inside its own body', () => {
     expect(seen('const f = function again() { see(again, f) }')).toEqual(['function again, function again']);
   });
 
-  it('says who captures', () => {
+  it('marks only bindings that a closure uses as captured', () => {
     const { facts } = read('const a = 1; const b = 2; const f = () => b;');
     expect(facts.bindings.map(({ name, captured }) => [name, captured])).toEqual([
       ['a', false],
@@ -48,7 +48,7 @@ describe('values in closures', () => {
     ]);
   });
 
-  it('says what is disposed of', () => {
+  it('marks using and await using bindings', () => {
     const { facts } = read('async () => { using a = open(); await using b = open(); const c = open(); }');
     expect(facts.bindings.map(({ kind, using }) => [kind, using])).toEqual([
       ['const', 'sync'],

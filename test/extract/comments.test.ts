@@ -7,7 +7,7 @@ const suppressions = (text: string): string[] =>
     .map((one) => one.text);
 
 describe('suppression comments', () => {
-  it('are found with their delimiters, where they stand', () => {
+  it('are recorded with their delimiters and spans', () => {
     const text =
       'a();\n// eslint-disable-next-line fallacies/require-timeout -- internal\nb(); /* oxlint-disable */\nc(); // fallacies-ignore: known\n/* eslint-enable */';
     expect(suppressions(text)).toEqual([
@@ -27,7 +27,7 @@ describe('suppression comments', () => {
     ['in JSX text', 'const a = <p>// eslint-disable</p>;'],
     ['in an attribute', 'const a = <p title="/* eslint-disable */" />;'],
     ['in a name', 'const a = { "eslint-disable": 1 }.x - b.eslint - disable;'],
-  ])('are none %s', (_, text) => {
+  ])('are not detected %s', (_, text) => {
     expect(suppressions(text)).toEqual([]);
   });
 
@@ -43,7 +43,7 @@ describe('suppression comments', () => {
     expect(suppressions(text)).toEqual([comment]);
   });
 
-  it('count once whatever they name twice', () => {
+  it('count once when they contain two directives', () => {
     expect(suppressions('/* eslint-disable a, eslint-enable b */ go();')).toHaveLength(1);
   });
 });

@@ -60,7 +60,7 @@ function faults(facts: FileFacts, length: number): string[] {
 }
 
 describe('facts of real files', () => {
-  it.each(files)('%s', (name) => {
+  it.each(files)('%s has valid ids and spans', (name) => {
     const text = readFileSync(path.join(root, name), 'utf8');
     expect(faults(extract({ text, language: 'ts' }), text.length)).toEqual([]);
   });

@@ -3,7 +3,7 @@ import type { CallEvent } from '../../src/extract/index.ts';
 import { read } from './reading.ts';
 
 describe('events', () => {
-  it('stand in the order of evaluation', () => {
+  it('are listed in evaluation order', () => {
     expect(
       read(`
       async function* handle(request) {
@@ -98,7 +98,7 @@ describe('events', () => {
   });
 });
 
-describe('what becomes of a call', () => {
+describe('how the result of a call is used', () => {
   it.each([
     ['await go()', 'awaited'],
     ['await (go() as Promise<void>)', 'awaited'],

@@ -15,15 +15,15 @@ describe('values around exceptions', () => {
     ).toEqual(['"start" | "read" | "write"', '"write" | "start" | "read" | "write"']);
   });
 
-  it('includes what was written on a way that throws', () => {
+  it('a handler sees a value written on a path that throws', () => {
     expect(seen('let s = 0; try { if (a) { s = 1; throw e } } catch (e) { see(s, e) }')).toEqual(['0 | 1, caught']);
   });
 
-  it('goes on from the try alone where the handler leaves', () => {
+  it('only the value from try remains when the handler rethrows', () => {
     expect(seen('async function f() { let r = 0; try { r = await go() } catch (e) { throw e } see(r) }')).toEqual(['await go()']);
   });
 
-  it('runs finally with anything that may have happened', () => {
+  it('finally sees the values from before and inside try', () => {
     expect(seen('let r = 0; try { r = 1 } finally { see(r) } see(r)')).toEqual(['0 | 1', '1']);
   });
 
@@ -31,7 +31,7 @@ describe('values around exceptions', () => {
     expect(seen('let r = 0; try { go() } catch { r = 1 } finally { r = 2 } see(r)')).toEqual(['2']);
   });
 
-  it('counts retries across turns', () => {
+  it('a retry counter merges its values across iterations', () => {
     const { body } = read(`
       async function send(url) {
         for (let attempt = 0; attempt < 3; attempt++) {

@@ -9,7 +9,7 @@ test('JavaScript that says @flow is read with its types', () => {
   expect(extract({ text: `// @flow\n'use strict';\n${CODE}`, language: 'js' }).syntaxErrors).toEqual([]);
 });
 
-test('other JavaScript is not', () => {
+test('type annotations in JavaScript without @flow are syntax errors', () => {
   expect(extract({ text: CODE, language: 'js' }).syntaxErrors).not.toEqual([]);
   expect(extract({ text: `const word = '@flow';\n${CODE}`, language: 'js' }).syntaxErrors).not.toEqual([]);
 });

@@ -4,11 +4,11 @@ import { read } from './reading.ts';
 const seen = (text: string): readonly string[] => read(text).seen;
 
 describe('values in loops', () => {
-  it('may come from before or from the turn before', () => {
+  it('merges the initial value with that of the previous iteration', () => {
     expect(seen('let n = 0; while (more) { see(n); n = n + 1; } see(n)')).toEqual(['0 | (… + 1)', '0 | (… + 1)']);
   });
 
-  it('counts in the head of a for', () => {
+  it('merges the initial and incremented values of a for counter', () => {
     expect(seen('for (let i = 0; i < 3; i++) see(i)')).toEqual(['0 | (… + 1)']);
   });
 
@@ -16,7 +16,7 @@ describe('values in loops', () => {
     expect(seen('let t = 5; for (const x of xs) see(t, x)')).toEqual(['5, element of xs']);
   });
 
-  it('takes a continue to the next turn and a break out', () => {
+  it('carries values to the next iteration on continue and out of the loop on break', () => {
     expect(
       seen(`
       let state = 'new';
@@ -51,7 +51,7 @@ describe('values in loops', () => {
     ).toEqual(['0 | … | 1 | 2']);
   });
 
-  it('keeps what a switch in a loop breaks out of', () => {
+  it('keeps a value written before a switch break inside a loop', () => {
     expect(seen('let s = 0; for (const a of as) { switch (a) { case 1: s = 1; break } see(s) }')).toEqual(['1 | 0 | …']);
   });
 

@@ -45,11 +45,11 @@ describe('values at joins', () => {
     expect(seen('let t = 0; switch (k) { case 1: t = 1 } see(t)')).toEqual(['1 | 0']);
   });
 
-  it('leaves a labelled block with what stood at the break', () => {
+  it('merges the value at a break out of a labelled block', () => {
     expect(seen('let t = 0; done: { t = 1; if (a) break done; t = 2; } see(t)')).toEqual(['2 | 1']);
   });
 
-  it('updates in place', () => {
+  it('follows += and ++', () => {
     expect(seen('let n = 1; n += 2; see(n); see(n++, n, ++n, n)')).toEqual([
       '(1 + 2)',
       '(1 + 2), ((1 + 2) + 1), (((1 + 2) + 1) + 1), (((1 + 2) + 1) + 1)',
@@ -60,7 +60,7 @@ describe('values at joins', () => {
     expect(seen('see(a); var a = 1; if (b) { var c = 2 } see(a, c)')).toEqual(['undefined', '1, 2 | undefined']);
   });
 
-  it('does not let the names of a block out', () => {
+  it('keeps block-scoped names inside their block', () => {
     expect(seen('const a = 1; { const a = 2; see(a) } see(a)')).toEqual(['2', '1']);
   });
 

@@ -38,7 +38,7 @@ describe('imports', () => {
     ]);
   });
 
-  it('takes a module for itself however it is loaded', () => {
+  it('resolves import-equals, require and import() to the module', () => {
     const { seen, facts } = read(
       "import a = require('a'); import B = a.b; const { c } = require('c'); const d = await import('d'); see(a, B, c, d.default)",
     );
@@ -50,7 +50,7 @@ describe('imports', () => {
     expect(read("function f(require) { see(require('x')) }").seen).toEqual(['parameter 0("x")']);
   });
 
-  it('cannot name what is computed', () => {
+  it('leaves a computed specifier unresolved', () => {
     expect(read('see(require(name), import(`./${name}`))').seen).toEqual(['require(name), unknown import(`./${name}`)']);
   });
 });
@@ -113,7 +113,7 @@ describe('exports', () => {
     expect(exportsOf(text)).toEqual([expected]);
   });
 
-  it('from elsewhere', () => {
+  it('include re-exports', () => {
     expect(exportsOf("export { a, b as c, default } from 'x'; export * from 'y'; export * as z from 'z'")).toEqual([
       'a = x#a',
       'c = x#b',
@@ -143,11 +143,11 @@ describe('exports', () => {
     ]);
   });
 
-  it('passes over what compilers put before', () => {
+  it('ignore the void 0 initialisers that compilers emit', () => {
     expect(exportsOf('exports.a = exports.b = void 0; exports.a = 1; exports.b = 2', 'js')).toEqual(['a = 1', 'b = 2']);
   });
 
-  it('not where exports is a name of the file', () => {
+  it('ignore writes to a local named exports or module', () => {
     expect(exportsOf('function f(exports, module) { exports.a = 1; module.exports = 2 }', 'js')).toEqual([]);
   });
 });
@@ -159,7 +159,7 @@ describe('enums and namespaces', () => {
     ]);
   });
 
-  it('a namespace runs where it stands', () => {
+  it('a namespace body runs in the enclosing function', () => {
     const { seen, body } = read('namespace A { var hidden = 1; export namespace B { export const t = hidden; start() } } see(A.B)');
     expect(seen).toEqual(['{ B: { t: 1 } }.B']);
     expect(body()).toContain('call start');

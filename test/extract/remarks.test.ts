@@ -8,7 +8,7 @@ function remarkOf(handler: string): string | undefined {
   return region?.catch?.remark;
 }
 
-describe('the remark of a handler', () => {
+describe('the comment recorded for an error handler', () => {
   it.each([
     ['{ /* best effort */ }', 'best effort'],
     ['{ // the cache is a help only\n}', 'the cache is a help only'],
@@ -20,7 +20,7 @@ describe('the remark of a handler', () => {
   });
 
   it.each(['{}', "{ url = 'http://host//path'; }", '{ a(); /* of three */ b(); c(); }', '{ call(/* inside */ 1); }'])(
-    'of %j is none',
+    'of %j is undefined',
     (handler) => {
       expect(remarkOf(handler)).toBeUndefined();
     },
@@ -31,7 +31,7 @@ describe('the remark of a handler', () => {
     expect(facts.functions.map(({ remark }) => remark)).toEqual([undefined, 'late', undefined]);
   });
 
-  it('is what stands above the statement, where that announces it', () => {
+  it('is the comment above the statement when it says best effort or fire and forget', () => {
     const remarks = (text: string) => read(text).facts.functions.map(({ remark }) => remark);
     expect(remarks('// Fire and forget: nobody waits for it.\ngo().catch(() => {});')).toEqual([
       undefined,

@@ -65,7 +65,7 @@ describe('directives', () => {
 });
 
 describe('syntax errors', () => {
-  it('leave what could be read', () => {
+  it('keep the facts of the parsable code', () => {
     const { facts, seen } = read('see(1);\nconst = ;\nfunction f( { \nsee(2)');
     expect(facts.syntaxErrors.length).toBeGreaterThan(0);
     expect(seen).toContain('1');
@@ -103,7 +103,7 @@ describe('syntax errors', () => {
     'import x = ',
     '#x in y',
     'return return',
-  ])('%s', (text) => {
+  ])('%s does not throw', (text) => {
     for (const language of ['ts', 'tsx', 'js', 'jsx'] as const) expect(() => extract({ text, language })).not.toThrow();
   });
 });
@@ -117,7 +117,7 @@ describe('large and deep files', () => {
     expect(extract({ text, language: 'ts' }).calls).toHaveLength(20_000);
   });
 
-  it('nesting beyond the stack is said', () => {
+  it('nesting that overflows the stack gives a syntax error', () => {
     const deep = '['.repeat(200_000) + ']'.repeat(200_000);
     expect(extract({ text: deep, language: 'js' })).toMatchObject({ values: [], syntaxErrors: [{ message: 'nested too deeply to read' }] });
   });

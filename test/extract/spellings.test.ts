@@ -4,7 +4,7 @@ import { read } from './reading.ts';
 const body = (text: string): string => read(`async function f() { ${text} }`).body('f');
 const functions = (text: string): number => read(`async function f() { ${text} }`).facts.functions.length - 2;
 
-describe('spellings with the facts of another', () => {
+describe('normalisation of equivalent syntax', () => {
   it.each([
     ['return load().then((row) => save(row));', 'const row = await load(); return save(row);'],
     ['return load().then(function (row) { var id = row.id; save(id); });', 'const row = await load(); save(row.id);'],
@@ -25,7 +25,7 @@ describe('spellings with the facts of another', () => {
     ['if (ok) return 1; else throw failed;', 'if (!ok) throw failed; return 1;'],
     ['let n = 0; while (true) { if (n >= 3) break; n++; } see(n);', 'let n = 0; while (n < 3) { n++; } see(n);'],
     ['for (;;) { if (!more) { break; } send(); }', 'while (more) { send(); }'],
-  ])('%s', (written, plain) => {
+  ])('%s has the same facts as its plain form', (written, plain) => {
     expect(body(written)).toBe(body(plain));
   });
 
@@ -41,11 +41,11 @@ describe('spellings with the facts of another', () => {
     expect(functions(written)).toBe(1);
   });
 
-  it('leaves alone what may wrap a function for later', () => {
+  it('does not inline the callback of a wrapper that may run it later', () => {
     expect(read('const make = () => traced("f", async () => load());').facts.functions).toHaveLength(3);
   });
 
-  it('follows a variable through a step', () => {
+  it('follows a variable written in an awaited then callback', () => {
     expect(read('async function f() { let n = 0; await load().then(() => { n = 1; }); see(n); }').seen).toEqual(['1']);
   });
 

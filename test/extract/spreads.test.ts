@@ -8,7 +8,7 @@ describe('the members of an object with spreads', () => {
     expect(seen('see({ a: 1, ...{ a: 2, b: 3 }, b: 4 })')).toBe(seen('see({ a: 2, b: 4 })'));
   });
 
-  it('keep the spread of a literal that has a name, which may have got more', () => {
+  it('keep the spread of a named object, which may have gained members', () => {
     expect(seen('const usual = { a: 1, b: 2 }; see({ ...usual, b: 3 })')).toBe('{ ...{ a: 1, b: 2 }, a: 1, b: 3 }');
   });
 

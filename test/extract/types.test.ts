@@ -43,7 +43,7 @@ describe('annotations', () => {
     }
   });
 
-  it('tell of a function what it gives', () => {
+  it('record the return type of a function type', () => {
     const { type, references } = typeOf('(tenant: string) => Promise<Order>');
     expect(references).toEqual([]);
     expect([type.returns?.text, type.returns?.arguments.map(({ text }) => text)]).toEqual(['Promise<Order>', ['Order']]);
@@ -66,19 +66,19 @@ describe('annotations', () => {
     expect(type.text).toHaveLength(80);
   });
 
-  it('stand at functions', () => {
+  it('are recorded for parameters and return types', () => {
     const { facts } = read('function f(a?: Foo): Promise<Bar> { return a }');
     expect(facts.functions[1]?.returnType?.text).toBe('Promise<Bar>');
     expect(facts.functions[1]?.parameters[0]).toMatchObject({ name: 'a', optional: true, type: { text: 'Foo' } });
   });
 
-  it('capture nothing', () => {
+  it('do not mark a referenced class as captured', () => {
     expect(read('class A {} function f(a: A) {}').facts.bindings[0]?.captured).toBe(false);
   });
 });
 
 describe('interfaces', () => {
-  it('and aliases of object types', () => {
+  it('and object type aliases record their parents and members', () => {
     const { facts } = read('interface A extends B<C> { a: string; b?(): void } type D = { d: 1 }; type E = A & { e: 2 };');
     expect(facts.interfaces.map((one) => [one.name, one.extends.map(({ text }) => text), one.members.map(({ name }) => name)])).toEqual([
       ['A', ['B<C>'], ['a', 'b']],

@@ -60,11 +60,11 @@ describe('what an expression is', () => {
     expect(seen('see((a(), 2))')).toEqual(['2']);
   });
 
-  it('distinguishes what no scope binds from what one does', () => {
+  it('distinguishes a global from a parameter that shadows one', () => {
     expect(seen('function f(fetch) { see(fetch, Date) }')).toEqual(['parameter 0, Date']);
   });
 
-  it('says what it does not follow', () => {
+  it('marks yield, import.meta, new.target and arguments as unknown', () => {
     expect(seen('function* f() { see(yield 1, import.meta.url, new.target, arguments) }')).toEqual([
       'unknown yield, unknown import.meta.url, unknown new.target, unknown arguments',
     ]);
@@ -82,7 +82,7 @@ describe('what an expression is', () => {
 });
 
 describe('names', () => {
-  it('tells where each element of a list stands, a name that is read elsewhere too', () => {
+  it('records the span of each array element, even for a name also used elsewhere', () => {
     const { facts } = read("import { a } from 'a'; see(a, [a, ...b]);");
     const list = facts.values.find(({ kind }) => kind === 'array');
     expect(list?.kind === 'array' && list.elements.map(({ span }) => span)).toEqual([

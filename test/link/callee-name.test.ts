@@ -8,11 +8,11 @@ function namesIn(text: string): readonly string[] {
 }
 
 describe('the name of what is called', () => {
-  it('is that of the fallback where callers may bring their own', () => {
+  it('is fetch for (own ?? fetch)()', () => {
     expect(namesIn("export const load = (own) => (own ?? fetch)('https://peer.example/');")).toEqual(['fetch']);
   });
 
-  it('is that of the variable where the choice has one', () => {
+  it('is the variable name when own ?? fetch is assigned to one', () => {
     expect(namesIn("export function load(own) { const ask = own ?? fetch; return ask('https://peer.example/'); }")).toEqual(['ask']);
   });
 });

@@ -56,7 +56,7 @@ describe('a relative import', () => {
     expect(binder.resolve('src/main.ts', specifier)).toEqual({ kind: 'file', path });
   });
 
-  it('goes up', () => {
+  it('resolves .. to the parent directory', () => {
     expect(binder.resolve('src/deep/inner.ts', '..')).toEqual({ kind: 'file', path: 'src/index.ts' });
     expect(binder.resolve('src/deep/inner.ts', '../both')).toEqual({ kind: 'file', path: 'src/both.ts' });
   });
@@ -65,7 +65,7 @@ describe('a relative import', () => {
     expect(binder.resolve('src/main.ts', specifier)).toEqual({ kind: 'asset' });
   });
 
-  it.each(['./gone', './gone.js', '../../outside', '../../../..'])('%s should be there', (specifier) => {
+  it.each(['./gone', './gone.js', '../../outside', '../../../..'])('%s is an unresolved internal import', (specifier) => {
     expect(binder.resolve('src/main.ts', specifier)).toEqual({ kind: 'unresolved', internal: true });
   });
 
@@ -74,7 +74,7 @@ describe('a relative import', () => {
   });
 
   it.each(['virtual:routes', 'https://example.com/x.js', 'data:text/javascript,1', 'cloudflare:workers', '~icons/lucide/x'])(
-    '%s is nowhere on this disk',
+    '%s is an unresolved external import',
     (specifier) => {
       expect(binder.resolve('src/main.ts', specifier)).toEqual({ kind: 'unresolved', internal: false });
     },
@@ -101,7 +101,7 @@ describe('a package import', () => {
     expect(binder.resolve('a.ts', specifier)).toEqual({ kind: 'package', ...expected });
   });
 
-  it('is remembered', () => {
+  it('is cached', () => {
     expect(binder.resolve('a.ts', 'axios')).toBe(binder.resolve('a.ts', 'axios'));
   });
 });

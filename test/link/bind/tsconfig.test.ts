@@ -6,7 +6,7 @@ const resolve = (files: Readonly<Record<string, string>>, from: string, specifie
   createBinder(memoryHost({ [from]: '', ...files }, ignored)).resolve(from, specifier);
 
 describe('tsconfig paths', () => {
-  it('are seen from baseUrl, the longest pattern first', () => {
+  it('resolve against baseUrl, longest pattern first', () => {
     const files = {
       'tsconfig.json':
         '{ "compilerOptions": { "baseUrl": "./src", "paths": { "@app/*": ["app/*"], "@app/lib/*": ["lib/*"], "exact": ["one.ts"] } } }',
@@ -23,7 +23,7 @@ describe('tsconfig paths', () => {
     expect(resolve(files, 'src/main.ts', 'axios')).toEqual({ kind: 'package', name: 'axios', subpath: '' });
   });
 
-  it('are seen from their own config without baseUrl, and try each target', () => {
+  it('resolve against their config file without baseUrl, and try each target', () => {
     const files = { 'app/tsconfig.json': '{ "compilerOptions": { "paths": { "~/*": ["./gone/*", "./src/*"] } } }', 'app/src/x.ts': '' };
     expect(resolve(files, 'app/src/deep/main.ts', '~/x')).toEqual({ kind: 'file', path: 'app/src/x.ts' });
   });
@@ -56,7 +56,7 @@ describe('tsconfig paths', () => {
     });
   });
 
-  it('may have comments, trailing commas and a byte-order mark is no matter', () => {
+  it('are read from a jsconfig.json with comments and trailing commas', () => {
     const files = { 'jsconfig.json': '{ // paths\n "compilerOptions": { "paths": { "@/*": ["./lib/*",], }, }, }', 'lib/x.js': '' };
     expect(resolve(files, 'lib/main.js', '@/x')).toEqual({ kind: 'file', path: 'lib/x.js' });
   });
@@ -77,7 +77,7 @@ describe('tsconfig paths', () => {
 });
 
 describe('rootDirs', () => {
-  it('are laid over each other', () => {
+  it('are merged when resolving a relative import', () => {
     const files = { 'tsconfig.json': '{ "compilerOptions": { "rootDirs": [".", "./types"] } }', 'types/app/route.ts': '' };
     expect(resolve(files, 'app/main.ts', './route')).toEqual({ kind: 'file', path: 'types/app/route.ts' });
     expect(resolve(files, 'app/main.ts', './+types/x', ['types/app/+types/'])).toEqual({ kind: 'unresolved', internal: false });
@@ -90,13 +90,13 @@ describe('an alias that only a bundler knows', () => {
     expect(resolve(files, 'web/src/main.ts', specifier)).toEqual({ kind: 'file', path: 'web/src/lib/x.ts' });
   });
 
-  it('is missing when it is nowhere', () => {
+  it('is an unresolved internal import when no file matches', () => {
     expect(resolve({ 'package.json': '{}' }, 'src/main.ts', '@/gone')).toEqual({ kind: 'unresolved', internal: true });
   });
 });
 
 describe('notes', () => {
-  it('tell of a broken config with its line, and of an extends that is not there', () => {
+  it('report an invalid config with its line, and a missing extends target', () => {
     const binder = createBinder(
       memoryHost({
         'a/tsconfig.json': '{\n  "compilerOptions": {\n    "baseUrl" "."\n  }\n}',
@@ -112,7 +112,7 @@ describe('notes', () => {
     ]);
   });
 
-  it('come once, and a circle of extends ends', () => {
+  it('are empty for cyclic extends', () => {
     const binder = createBinder(
       memoryHost({
         'tsconfig.json': '{ "extends": "./other.json" }',

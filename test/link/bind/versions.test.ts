@@ -70,7 +70,7 @@ describe('a version from a lock file', () => {
     expect(version({ ...wants, ...files })).toEqual(locked);
   });
 
-  it('holds for a package that only comes with others when there is one of it', () => {
+  it('is known for a transitive dependency only when one version is locked', () => {
     const pnpm =
       "importers:\n\n  apps/api: {}\n\npackages:\n\n  '@smithy/x@4.4.0':\n    resolution: {}\n\n  two@1.0.0:\n    resolution: {}\n\n  two@2.0.0:\n    resolution: {}\n\nsnapshots:\n";
     expect(version({ ...wants, 'pnpm-lock.yaml': pnpm }, '@smithy/x')).toEqual({ version: '4.4.0', from: 'lock' });
@@ -137,7 +137,7 @@ describe('a version from a manifest', () => {
   });
 });
 
-describe('versionLiesIn', () => {
+describe('versionSatisfies', () => {
   it.each([
     [{ version: '4.4.7', from: 'lock' }, '>=4.4.0', 'yes'],
     [{ version: '4.3.0', from: 'lock' }, '>=4.4.0', 'no'],

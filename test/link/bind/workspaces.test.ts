@@ -29,7 +29,7 @@ describe('a package of the repository', () => {
     });
   });
 
-  it('is not taken for one of the registry, nor the other way round', () => {
+  it('does not shadow a registry dependency with the same name', () => {
     const files = {
       'examples/axios/package.json': manifest({ name: 'axios' }),
       'examples/axios/index.js': '',
@@ -52,19 +52,19 @@ describe('a package of the repository', () => {
     expect(resolve(fromTop, '@acme/lib')).toEqual({ kind: 'file', path: 'packages/lib/src/index.ts' });
   });
 
-  it('refers to itself', () => {
+  it('resolves an import of its own name', () => {
     const files = lib({ exports: { './x': './dist/x.js' } }, { 'src/x.ts': '' });
     expect(resolve(files, '@acme/lib/x', 'packages/lib/src/main.ts')).toEqual({ kind: 'file', path: 'packages/lib/src/x.ts' });
   });
 
-  it('without the module asked for is missing, and its data are assets', () => {
+  it('leaves a missing subpath unresolved and treats JSON as an asset', () => {
     const files = lib({ main: 'dist/index.js' }, { 'src/index.ts': '' });
     expect(resolve(files, '@acme/lib/gone')).toEqual({ kind: 'unresolved', internal: true });
     expect(resolve(files, '@acme/lib/package.json')).toEqual({ kind: 'asset' });
   });
 });
 
-describe('build output stands for its source', () => {
+describe('build output resolves to its source', () => {
   const built = { compilerOptions: { outDir: './out/js', rootDir: './code' } };
 
   it.each<[string, object, Record<string, string>, object | undefined, string, string]>([
@@ -110,12 +110,12 @@ describe('exports', () => {
     expect(exported(exports, subpath)).toEqual(at(expected));
   });
 
-  it.each([null, 42, [], {}, { '.': null }, { '.': { node: 7 } }])('%j are no harm', (exports) => {
+  it.each([null, 42, [], {}, { '.': null }, { '.': { node: 7 } }])('%j falls back to src/index.ts', (exports) => {
     expect(exported(exports)).toEqual(at('src/index.ts'));
   });
 });
 
-describe('imports of the own package', () => {
+describe('subpath imports (#name)', () => {
   it('are resolved to sources, packages, and the repository', () => {
     const files = lib(
       { imports: { '#db': './dist/db.js', '#io/*': './src/io/*.ts', '#http': { browser: './gone.js', default: 'undici' } } },
@@ -130,7 +130,7 @@ describe('imports of the own package', () => {
   });
 });
 
-describe('a name that no manifest asks for', () => {
+describe('a bare specifier that is not a dependency', () => {
   it('may be a directory of the package', () => {
     expect(resolve({ 'apps/api/src/config/index.ts': '' }, 'src/config')).toEqual({ kind: 'file', path: 'apps/api/src/config/index.ts' });
   });

@@ -33,7 +33,7 @@ function stepsOf(files: Files): number {
 
 const sizeOf = (files: Files): number => unitsOf(programOf(files)).reduce((sum, unit) => sum + unit.facts.values.length, 0);
 
-describe('the work grows with the text', () => {
+describe('evaluation steps stay proportional to program size', () => {
   test.each<[string, (size: number) => string, number]>([
     ['loop variables that depend on each other', (size) => dependentVariables(size, 4), 40],
     ['variables that change places', rotatingVariables, 100],
@@ -101,7 +101,7 @@ const mixed = (count: number): readonly number[] =>
     .sort(([a], [b]) => a - b)
     .map(([, n]) => n);
 
-describe('an answer is the same whatever was asked before', () => {
+describe('values do not depend on evaluation order', () => {
   test.each<[string, Files]>([
     ['loop variables', { 'a.js': dependentVariables(6, 2) }],
     ['rotating variables', { 'a.js': rotatingVariables(12) }],

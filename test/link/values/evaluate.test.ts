@@ -16,7 +16,7 @@ function probed(text: string, more: Readonly<Record<string, string>> = {}): unkn
   return value.is === 'choice' ? value.options.map((one) => (one.is === 'constant' ? one.value : one.is)) : value.is;
 }
 
-describe('in one file', () => {
+describe('evaluates a value in one file', () => {
   test.each<[string, string, unknown]>([
     ['a constant', `const a = 1; probe(a);`, 1],
     ['a sum', `probe(60 * 1000);`, 60_000],
@@ -107,7 +107,7 @@ describe('in one file', () => {
   });
 });
 
-describe('across files', () => {
+describe('evaluates a value across files', () => {
   test.each<[string, string, Record<string, string>, unknown]>([
     ['a named import', `import { b } from './b'; probe(b);`, { 'b.ts': 'export const b = 1;' }, 1],
     ['a default import', `import b from './b'; probe(b.c);`, { 'b.ts': 'export default { c: 2 };' }, 2],
@@ -125,7 +125,7 @@ describe('across files', () => {
   });
 });
 
-describe('cycles end', () => {
+describe('evaluation terminates on cycles', () => {
   test.each<[string, string, Record<string, string>]>([
     ['a recursive function', `function f(n: number): number { return f(n - 1); } probe(f(1));`, {}],
     ['two functions', `function f(): number { return g(); } function g(): number { return f(); } probe(f());`, {}],

@@ -28,7 +28,7 @@ const service = `
     remove(key: string) { return this.provider.remove(key); }
   }`;
 
-test('heirs of a class that implements an interface implement it too, whatever its methods give', () => {
+test('an interface call resolves to the subclass when the implementing base class only throws', () => {
   const program = programOf({ 'provider.ts': provider, 'base.ts': base, 'bucket.ts': bucket, 'service.ts': service });
   const unit = program.unit('service.ts');
   const called = unit?.facts.calls.map((call) =>
