@@ -2,15 +2,17 @@
 import type { ServiceModel, Workload } from '../../src/system/index.ts';
 import type { Evidence } from '../model/review.ts';
 import type { Reviewed } from '../scope/reviewed.ts';
-import { breaks, holds, homeOf, judgedServices, needsManifest, unknown } from './evidence.ts';
+import { breaks, holds, defaultLocationOf, judgedServices, needsManifest, unknown } from './evidence.ts';
 
 /** Every workload survives the loss of one instance, and has a memory limit. */
 export function capacity(reviewed: Reviewed): readonly Evidence[] {
   return judgedServices(reviewed).flatMap((service) => {
     const { name, kind, workloads } = service;
     const host = service.hosting === undefined ? 'Lambda' : 'The platform';
-    if (kind === 'function') return [holds(homeOf(service), `${host} limits the memory of ${name} and replaces its instances.`, service)];
-    if (workloads.length === 0) return [needsManifest(homeOf(service), `No manifest in this repository deploys ${name}.`, service)];
+    if (kind === 'function')
+      return [holds(defaultLocationOf(service), `${host} limits the memory of ${name} and replaces its instances.`, service)];
+    if (workloads.length === 0)
+      return [needsManifest(defaultLocationOf(service), `No manifest in this repository deploys ${name}.`, service)];
     return workloads.map((workload) => ofWorkload(service, workload));
   });
 }

@@ -2,7 +2,7 @@
 import type { DependencyModel } from '../../src/system/index.ts';
 import type { Evidence } from '../model/review.ts';
 import type { Reviewed } from '../scope/reviewed.ts';
-import { breaks, count, holds, homeOf, judgedServices, unknown } from './evidence.ts';
+import { breaks, count, holds, defaultLocationOf, judgedServices, unknown } from './evidence.ts';
 
 /** Every connection is encrypted, by its address, its client or the mesh. */
 export function transport({ system, judgements }: Reviewed): readonly Evidence[] {
@@ -90,7 +90,7 @@ export function resiliencePolicy(reviewed: Reviewed): readonly Evidence[] {
       const timeouts = new Set(
         sites.flatMap(({ deadlines }) => deadlines).flatMap(({ deadline }) => (deadline.kind === 'set' ? [deadline.ms] : [])),
       );
-      const at = loops[0]?.location ?? requests[0]?.origin ?? homeOf(service);
+      const at = loops[0]?.location ?? requests[0]?.origin ?? defaultLocationOf(service);
       const seen = Object.entries({ 'hand-written retry loop': loops.length, 'HTTP client': clients.size, 'timeout value': timeouts.size });
       const counts = seen.flatMap(([noun, total]) => (total > 0 ? count(total, noun) : []));
       const note = `The traced code of ${service.name} has ${new Intl.ListFormat('en-GB').format(counts)}.`;

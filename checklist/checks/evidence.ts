@@ -41,12 +41,12 @@ export function judgedServices({ system }: Reviewed): readonly ServiceModel[] {
 }
 
 /** The judged services that keep running, and so need probes and a graceful shutdown. */
-export function longRunning(reviewed: Reviewed): readonly ServiceModel[] {
+export function longRunningServices(reviewed: Reviewed): readonly ServiceModel[] {
   return judgedServices(reviewed).filter(({ kind }) => kind !== 'function' && kind !== 'job');
 }
 
 /** The location at which to report something that a service lacks. */
-export function homeOf({ listens, declaredAt, files }: ServiceModel): At {
+export function defaultLocationOf({ listens, declaredAt, files }: ServiceModel): At {
   return listens[0] ?? declaredAt[0] ?? { path: [...files][0] ?? '.', line: 1 };
 }
 

@@ -3,20 +3,21 @@ import { resultOf } from '../../src/base/recording.ts';
 import type { ProbeModel, ServiceModel, Workload } from '../../src/system/index.ts';
 import type { Evidence } from '../model/review.ts';
 import type { Reviewed } from '../scope/reviewed.ts';
-import { breaks, holds, homeOf, longRunning, needsManifest, unknown } from './evidence.ts';
+import { breaks, holds, defaultLocationOf, longRunningServices, needsManifest, unknown } from './evidence.ts';
 
 /** Every long-running service answers a health check. */
 export function healthEndpoints(reviewed: Reviewed): readonly Evidence[] {
-  return longRunning(reviewed).map((service) => {
+  return longRunningServices(reviewed).map((service) => {
     const { name, entries, probes } = service;
     const route = entries.find(({ isHealthRoute }) => isHealthRoute) ?? probes.find(({ handler }) => handler)?.handler;
     if (route !== undefined) return holds(route.location, `${name} serves ${route.paths.join(', ')}.`, service);
     const asked = probes.find(({ probe }) => probe.mechanism !== 'tcp');
     if (asked !== undefined) return unknown(asked.probe.at, `The handler behind this probe of ${name} was not found.`, service);
-    if (service.kind === 'worker') return unknown(homeOf(service), `No health endpoint of the worker ${name} was found.`, service);
+    if (service.kind === 'worker')
+      return unknown(defaultLocationOf(service), `No health endpoint of the worker ${name} was found.`, service);
     return hasKnownRoutes(service) && servesTraffic(service)
-      ? breaks('no-health-check', homeOf(service), `No health endpoint was seen in ${name}.`, service)
-      : unknown(homeOf(service), `No health endpoint of ${name} was found, but not all of its routes were recognised.`, service);
+      ? breaks('no-health-check', defaultLocationOf(service), `No health endpoint was seen in ${name}.`, service)
+      : unknown(defaultLocationOf(service), `No health endpoint of ${name} was found, but not all of its routes were recognised.`, service);
   });
 }
 
@@ -34,7 +35,7 @@ function servesTraffic({ kind, entries, directory }: ServiceModel): boolean {
 
 /** Readiness can fail, and liveness does not depend on other systems. */
 export function probes(reviewed: Reviewed): readonly Evidence[] {
-  return longRunning(reviewed).flatMap((service) => {
+  return longRunningServices(reviewed).flatMap((service) => {
     const workloads = service.workloads.filter(({ format }) => format !== 'compose' && format !== 'procfile');
     if (workloads.length === 0) return [withoutProbes(service)];
     return workloads.flatMap((workload) => {
@@ -54,7 +55,8 @@ function constantRoute({ entries }: ServiceModel): ServiceModel['entries'][numbe
 
 function withoutProbes(service: ServiceModel): Evidence {
   const route = servesTraffic(service) && service.platform !== 'procfile' ? constantRoute(service) : undefined;
-  if (route === undefined) return needsManifest(homeOf(service), `No Kubernetes manifest says how ${service.name} is probed.`, service);
+  if (route === undefined)
+    return needsManifest(defaultLocationOf(service), `No Kubernetes manifest says how ${service.name} is probed.`, service);
   return breaks('no-health-check', route.location, `${route.paths.join(', ')} of ${service.name} always reports success.`, service);
 }
 

@@ -3,11 +3,11 @@ import { duration } from '../../rules/define-rule.ts';
 import { shellOf, stopSignalOf, type ServiceModel, type Workload } from '../../src/system/index.ts';
 import type { Evidence } from '../model/review.ts';
 import type { Reviewed } from '../scope/reviewed.ts';
-import { breaks, holds, homeOf, longRunning, needsManifest, unknown } from './evidence.ts';
+import { breaks, holds, defaultLocationOf, longRunningServices, needsManifest, unknown } from './evidence.ts';
 
 /** Work in progress finishes, within the grace period. */
 export function gracefulShutdown(reviewed: Reviewed): readonly Evidence[] {
-  return signalled(reviewed).flatMap((service) => {
+  return signalledServices(reviewed).flatMap((service) => {
     const drain = draining(service);
     if (drain.verdict !== 'holds') return [drain];
     const leavesConsumers = service.consumers.length > 0 && !service.shutdowns.some(({ closesConsumer }) => closesConsumer);
@@ -21,7 +21,7 @@ export function gracefulShutdown(reviewed: Reviewed): readonly Evidence[] {
 
 /** A server drains, and keeps accepting requests until it has left the load balancer. */
 export function deregistration(reviewed: Reviewed): readonly Evidence[] {
-  return signalled(reviewed)
+  return signalledServices(reviewed)
     .filter((service) => !onlyConsumes(service))
     .flatMap((service) => {
       const { name, shutdowns } = service;
@@ -43,8 +43,8 @@ export function deregistration(reviewed: Reviewed): readonly Evidence[] {
 }
 
 /** The long-running services that must handle a stop signal. Lambda, Workers and Vercel retire instances themselves. */
-export function signalled(reviewed: Reviewed): readonly ServiceModel[] {
-  return longRunning(reviewed).filter(({ platform }) => platform !== 'lambda' && platform !== 'workers' && platform !== 'vercel');
+export function signalledServices(reviewed: Reviewed): readonly ServiceModel[] {
+  return longRunningServices(reviewed).filter(({ platform }) => platform !== 'lambda' && platform !== 'workers' && platform !== 'vercel');
 }
 
 export function onlyConsumes({ kind, entries }: ServiceModel): boolean {
@@ -53,7 +53,7 @@ export function onlyConsumes({ kind, entries }: ServiceModel): boolean {
 
 function draining(service: ServiceModel): Evidence {
   const signal = stopSignalOf(service);
-  if (signal === undefined) return unknown(homeOf(service), `Which signal stops ${service.name} is not known.`, service);
+  if (signal === undefined) return unknown(defaultLocationOf(service), `Which signal stops ${service.name} is not known.`, service);
   const handled = handling(service, signal);
   if (handled.verdict === 'breaks') return drainingOnSigtermOnly(service) ?? handled;
   const shell = shellOf(service);
@@ -85,12 +85,17 @@ function handling(service: ServiceModel, signal: string): Evidence {
   if (opaque !== undefined) return unknown(opaque.location, `The shutdown code of ${name} could not be followed.`, service);
   // A framework that opens the port may also handle the signal.
   const ownsProcess = kind === 'worker' ? service.declaredAt.length > 0 : listens.length > 0;
-  if (!ownsProcess) return unknown(homeOf(service), `The code that starts and stops ${name} was not found.`, service);
+  if (!ownsProcess) return unknown(defaultLocationOf(service), `The code that starts and stops ${name} was not found.`, service);
   const [handler] = shutdowns;
   if (handler !== undefined) {
     return breaks('no-drain', handler.location, `The ${signal} handler of ${name} was not seen to close its ${what}.`, service);
   }
-  return breaks('no-drain', listens[0] ?? consumers[0]?.location ?? homeOf(service), `No ${signal} handler was seen in ${name}.`, service);
+  return breaks(
+    'no-drain',
+    listens[0] ?? consumers[0]?.location ?? defaultLocationOf(service),
+    `No ${signal} handler was seen in ${name}.`,
+    service,
+  );
 }
 
 function gracePeriod(service: ServiceModel, { gracePeriodMs: grace, preStop }: Workload): readonly Evidence[] {

@@ -4,7 +4,7 @@ import type { EntryModel, ServiceModel, TimeLimit } from '../../src/system/index
 import { placeOf, siteKey } from '../model/place.ts';
 import type { Evidence } from '../model/review.ts';
 import type { Reviewed } from '../scope/reviewed.ts';
-import { breaks, count, holds, homeOf, judgedServices, unknown } from './evidence.ts';
+import { breaks, count, holds, defaultLocationOf, judgedServices, unknown } from './evidence.ts';
 
 /** Every handler finishes before its gateway, mesh, Lambda limit or calling service gives up. */
 export function timeLimits(reviewed: Reviewed): readonly Evidence[] {
@@ -15,7 +15,7 @@ export function timeLimits(reviewed: Reviewed): readonly Evidence[] {
     .flatMap((service) => {
       const waiting = service.entries.filter(({ latency, waitsFor }) => latency !== undefined || waitsFor.size > 0);
       if (waiting.length === 0)
-        return [unknown(homeOf(service), `No entry point of ${service.name} was traced to its remote calls.`, service)];
+        return [unknown(defaultLocationOf(service), `No entry point of ${service.name} was traced to its remote calls.`, service)];
       const unlimited = waiting.filter((entry) => limitsOf(entry).length === 0);
       const note = `No time limit was found for ${count(unlimited.length, 'entry point')} of ${service.name}.`;
       return [

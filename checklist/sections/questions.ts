@@ -2,7 +2,7 @@
 import type { Location } from '../../src/link/program-facts.ts';
 import type { Line, ServiceModel } from '../../src/system/index.ts';
 import { groupHotspots } from '../answers/hotspot-groups.ts';
-import { homeOf, judgedServices } from '../checks/evidence.ts';
+import { defaultLocationOf, judgedServices } from '../checks/evidence.ts';
 import { guidelines } from '../guidelines/index.ts';
 import { placeOf } from '../model/place.ts';
 import type { ItemReview, Question, ReviewedHotspot } from '../model/review.ts';
@@ -211,6 +211,11 @@ function undeployed(reviewed: Reviewed): readonly Question[] {
     .filter(({ workloads, platform }) => workloads.length === 0 && platform === undefined)
     .slice(0, 1)
     .map((service) =>
-      ask('9.5', homeOf(service), service, `No manifest here deploys ${service.name}. Where are its replicas, limits and probes set?`),
+      ask(
+        '9.5',
+        defaultLocationOf(service),
+        service,
+        `No manifest here deploys ${service.name}. Where are its replicas, limits and probes set?`,
+      ),
     );
 }

@@ -1,9 +1,9 @@
 /** Finds the features that make an item apply. Each rests on dependencies, entry points or names, and errs towards being present. */
 import type { FileSites, Location } from '../../src/link/program-facts.ts';
 import type { DependencyModel, EntryModel, Line, Sign, SystemModel } from '../../src/system/index.ts';
-import { homeOf, judgedServices, longRunning } from '../checks/evidence.ts';
+import { defaultLocationOf, judgedServices, longRunningServices } from '../checks/evidence.ts';
 import { retryPlaces } from '../checks/retries.ts';
-import { onlyConsumes, signalled } from '../checks/shutdown.ts';
+import { onlyConsumes, signalledServices } from '../checks/shutdown.ts';
 import type { Feature } from '../guidelines/item.ts';
 import { placeOf } from '../model/place.ts';
 import type { Place } from '../model/review.ts';
@@ -197,12 +197,12 @@ const FINDERS: Readonly<Record<Feature, Finder>> = {
   'clock-based decision': sites(({ clocks }) => clocks),
   'clock reading in a name': given(anyClient, signs('clock in a name')),
   'literal address of a peer': sites(SITES_OF_KIND['peer-address']),
-  service: (reviewed) => judgedServices(reviewed).map(homeOf),
-  'long-running service': (reviewed) => longRunning(reviewed).map(homeOf),
-  'service that a signal stops': (reviewed) => signalled(reviewed).map(homeOf),
+  service: (reviewed) => judgedServices(reviewed).map(defaultLocationOf),
+  'long-running service': (reviewed) => longRunningServices(reviewed).map(defaultLocationOf),
+  'service that a signal stops': (reviewed) => signalledServices(reviewed).map(defaultLocationOf),
   'long-running server': (reviewed) =>
-    signalled(reviewed)
+    signalledServices(reviewed)
       .filter((service) => !onlyConsumes(service))
-      .map(homeOf),
+      .map(defaultLocationOf),
   suppression: ({ findings }) => findings.flatMap(({ suppression }) => suppression?.location ?? []),
 };

@@ -33,7 +33,7 @@ export interface NumberInputs {
  * Evaluates an expression as a number. The current time counts as 0, so a time gives its offset from now. A comparison gives 0 or 1.
  * Undefined if the value is unresolved or differs between callers.
  */
-export function numberOf(program: Program, ref: Ref, inputs: NumberInputs = {}): number | undefined {
+export function configuredNumberOf(program: Program, ref: Ref, inputs: NumberInputs = {}): number | undefined {
   const result = new Calculator(program, inputs).compute(ref);
   return Number.isNaN(result) ? undefined : result;
 }

@@ -13,7 +13,7 @@ import { frameOfCall } from '../link/values/frames.ts';
 import type { Program } from '../link/values/program.ts';
 import { isRuledOut } from '../link/values/branch-reachability.ts';
 import { variableNamesOf, calledName, receiverOf } from '../link/values/words.ts';
-import { isOutgoingTruncated, outgoingOfCall, outgoingWithin, type Outgoing, type Wanted } from './outgoing.ts';
+import { isOutgoingTruncated, outgoingOfCall, outgoingWithin, type Outgoing, type OutgoingFilter } from './outgoing.ts';
 
 /** A call on the path, after the first. */
 export interface Step extends CallRef {
@@ -53,7 +53,7 @@ function frameAlong(program: Program, [first, ...rest]: readonly CallRef[]): Fra
 }
 
 /** Rules out a step for a reason other than its arguments. */
-export type Closes = (program: Program, step: Step) => boolean;
+export type StepExclusion = (program: Program, step: Step) => boolean;
 
 /**
  * The remote call if its path is feasible, or else another one behind the same functions. The summary keeps only the
@@ -62,9 +62,9 @@ export type Closes = (program: Program, step: Step) => boolean;
 export function feasiblePath(
   program: Program,
   found: Outgoing,
-  wanted: Wanted,
+  wanted: OutgoingFilter,
   accepts: (one: Outgoing) => boolean,
-  closes: Closes = () => false,
+  closes: StepExclusion = () => false,
 ): Outgoing | undefined {
   const path = searchPaths(program, found, wanted, accepts, closes);
   if (path !== 'truncated') return path;
@@ -73,7 +73,7 @@ export function feasiblePath(
 }
 
 /** Whether a limit, of the summary or of the search for alternatives, may hide a feasible path behind the call. */
-export function arePathsTruncated(program: Program, ref: CallRef, wanted: Wanted, closes: Closes): boolean {
+export function arePathsTruncated(program: Program, ref: CallRef, wanted: OutgoingFilter, closes: StepExclusion): boolean {
   return (
     isOutgoingTruncated(program, ref, wanted) ||
     outgoingOfCall(program, ref, wanted).some((one) => searchPaths(program, one, wanted, () => false, closes) === 'truncated')
@@ -83,9 +83,9 @@ export function arePathsTruncated(program: Program, ref: CallRef, wanted: Wanted
 function searchPaths(
   program: Program,
   found: Outgoing,
-  wanted: Wanted,
+  wanted: OutgoingFilter,
   accepts: (one: Outgoing) => boolean,
-  closes: Closes,
+  closes: StepExclusion,
 ): Outgoing | 'truncated' | undefined {
   const seen = new Set<string>();
   const open = [found];
@@ -116,9 +116,9 @@ function isNotTaken(program: Program, ref: CallRef, frame: Frame): boolean {
 export function firstFeasible(
   program: Program,
   found: readonly Outgoing[],
-  wanted: Wanted,
+  wanted: OutgoingFilter,
   accepts: (one: Outgoing) => boolean,
-  closes?: Closes,
+  closes?: StepExclusion,
 ): Outgoing | undefined {
   for (const one of found) {
     const path = feasiblePath(program, one, wanted, accepts, closes);
@@ -133,8 +133,8 @@ function alternativesAt(
   { hops }: Outgoing,
   { unit, call: taken, frame }: Step,
   index: number,
-  wanted: Wanted,
-  closes: Closes,
+  wanted: OutgoingFilter,
+  closes: StepExclusion,
 ): readonly Outgoing[] {
   if (frame === undefined) return [];
   const before = hops.slice(0, index + 1);

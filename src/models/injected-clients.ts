@@ -20,7 +20,7 @@ import { valueName } from '../link/values/name.ts';
 import { filesMentioning, unitsOf } from '../link/values/mentions.ts';
 import type { Program } from '../link/values/program.ts';
 import { calledName, wordOf } from '../link/values/words.ts';
-import { unmistakableFamily } from './unmistakable-calls.ts';
+import { clientFamilyByCallShape } from './unmistakable-calls.ts';
 import { isUnresolvedCallee } from './unresolved-clients.ts';
 
 const { names, methods, tables, withModels, extended } = handedIn;
@@ -138,7 +138,7 @@ function clientOf(program: Program, unit: FileUnit, [name, exported, itself]: Ha
 }
 
 function byShape(program: Program, ref: CallRef): Abstract | undefined {
-  const family = unmistakableFamily(program, ref);
+  const family = clientFamilyByCallShape(program, ref);
   if (family === undefined) return undefined;
   const installed = family.clients.map((one) => clientOf(program, ref.unit, one)).find((one) => one !== undefined);
   const client = installed ?? genericClient(program, family);

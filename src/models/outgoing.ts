@@ -31,7 +31,7 @@ export interface Outgoing {
  * Which remote calls to collect. 'peers': calls to other services, brokers and queues, but not to the program's own stores.
  * 'coordination': calls that may take a lock, and calls to coordination services.
  */
-export type Wanted = 'any' | 'peers' | 'coordination';
+export type OutgoingFilter = 'any' | 'peers' | 'coordination';
 
 interface Reached {
   readonly calls: readonly Outgoing[];
@@ -43,7 +43,7 @@ const none: Reached = { calls: [], droppedAt: Infinity };
 
 const summaries = { any: summaryOf('any'), peers: summaryOf('peers'), coordination: summaryOf('coordination') };
 
-function summaryOf(wanted: Wanted): Summary<Reached> {
+function summaryOf(wanted: OutgoingFilter): Summary<Reached> {
   // This summary stores no paths, so a long path or an unfinished cycle is not mistaken for the absence of remote calls.
   const reachesAny = defineSummary<boolean>({
     edges: { calls: callsRunNow },
@@ -70,22 +70,22 @@ function summaryOf(wanted: Wanted): Summary<Reached> {
 }
 
 /** The remote calls that a function leads to, ordered by the length of their path and then by source position. */
-export function outgoingOf(program: Program, unit: FileUnit, id: FunctionId, wanted: Wanted): readonly Outgoing[] {
+export function outgoingOf(program: Program, unit: FileUnit, id: FunctionId, wanted: OutgoingFilter): readonly Outgoing[] {
   return outgoingOfFunction(program, { is: 'function', unit, function: id }, wanted);
 }
 
 /** Like `outgoingOf`, but also resolves captured variables, such as `http` in the closures of `createRates({ http })`. */
-export function outgoingOfFunction(program: Program, fn: FunctionValue, wanted: Wanted): readonly Outgoing[] {
+export function outgoingOfFunction(program: Program, fn: FunctionValue, wanted: OutgoingFilter): readonly Outgoing[] {
   return callsOf(summaries[wanted].ofFunction(program, fn));
 }
 
 /** The remote calls behind a call in `root` or in one of its callbacks. `waited` says whether `root` waits for them. */
-export function outgoingWithin(program: Program, ref: CallRef, root: FunctionId, wanted: Wanted): readonly Outgoing[] {
+export function outgoingWithin(program: Program, ref: CallRef, root: FunctionId, wanted: OutgoingFilter): readonly Outgoing[] {
   return callsOf(asSeenFrom(root, ref, summaries[wanted].ofCall(program, ref)));
 }
 
 /** The remote calls that a call leads to, itself included. Calls that were dropped beyond `maxHops` do not count as truncation. */
-export function outgoingOfCall(program: Program, ref: CallRef, wanted: Wanted, maxHops?: number): readonly Outgoing[] {
+export function outgoingOfCall(program: Program, ref: CallRef, wanted: OutgoingFilter, maxHops?: number): readonly Outgoing[] {
   return callsOf(summaries[wanted].ofCall(program, ref), maxHops);
 }
 
@@ -109,7 +109,7 @@ function callsOf(reached: Reached, maxHops?: number): readonly Outgoing[] {
 }
 
 /** Whether a limit may have kept remote calls out of `outgoingOfCall`, so that their absence proves nothing. */
-export function isOutgoingTruncated(program: Program, ref: CallRef, wanted: Wanted): boolean {
+export function isOutgoingTruncated(program: Program, ref: CallRef, wanted: OutgoingFilter): boolean {
   return summaries[wanted].ofCall(program, ref).droppedAt < Infinity;
 }
 
@@ -127,7 +127,7 @@ function outgoingOfUnresolved(program: Program, ref: CallRef, called: readonly C
   return sent === undefined ? none : direct(ref, sent);
 }
 
-function outgoingOfCallee(program: Program, ref: CallRef, callee: Callee, body: Reached, wanted: Wanted): Reached {
+function outgoingOfCallee(program: Program, ref: CallRef, callee: Callee, body: Reached, wanted: OutgoingFilter): Reached {
   switch (callee.is) {
     case 'operation':
       if (isWanted(program, ref, callee, wanted)) return direct(ref, callee);
@@ -147,12 +147,12 @@ function outgoingOfCallee(program: Program, ref: CallRef, callee: Callee, body: 
   }
 }
 
-function outgoingOfArguments(program: Program, ref: CallRef, callee: Callee, wanted: Wanted): readonly Reached[] {
+function outgoingOfArguments(program: Program, ref: CallRef, callee: Callee, wanted: OutgoingFilter): readonly Reached[] {
   const operations = passedOperations(program, ref, callee).filter((one) => isWanted(program, one.ref, one.callee, wanted));
   return [...operations.map((one) => direct(one.ref, one.callee)), ...ofFunctions(program, functionsRunBy(program, ref, callee), wanted)];
 }
 
-function ofFunctions(program: Program, functions: readonly FunctionValue[], wanted: Wanted): readonly Reached[] {
+function ofFunctions(program: Program, functions: readonly FunctionValue[], wanted: OutgoingFilter): readonly Reached[] {
   return functions.map((fn) => summaries[wanted].ofFunction(program, fn));
 }
 
@@ -183,7 +183,12 @@ const own = new Set<Category>(['database', 'cache', 'lock', 'logging', 'runtime'
 
 export const isOwnStore = (category: Category): boolean => own.has(category);
 
-function isWanted(program: Program, ref: CallRef, { operation, library }: Extract<Callee, { is: 'operation' }>, wanted: Wanted): boolean {
+function isWanted(
+  program: Program,
+  ref: CallRef,
+  { operation, library }: Extract<Callee, { is: 'operation' }>,
+  wanted: OutgoingFilter,
+): boolean {
   if (wanted === 'coordination')
     return (
       operation.is === 'lock' ||

@@ -9,7 +9,7 @@ import { lastOfChain } from './calls/index.ts';
 import { calledName, callOf, receiverOf } from '../link/values/words.ts';
 
 /** Whether the response is sent from a callback of the call: `pool.query(…).then(() => response.send(…), next)`. */
-export function answersAfter(unit: FileUnit, call: CallEvent, handler: FunctionId): boolean {
+export function respondsInCallback(unit: FileUnit, call: CallEvent, handler: FunctionId): boolean {
   const parameters = unit.facts.functions[handler]?.parameters.map(({ value }) => value) ?? [];
   // The parameters after the request are used to respond. Koa and Hono have one context parameter for both.
   const answer = new Mentions(unit, parameters.length > 1 ? parameters.slice(1) : parameters, undefined);
@@ -17,7 +17,7 @@ export function answersAfter(unit: FileUnit, call: CallEvent, handler: FunctionI
 }
 
 /** Whether the call runs after the response on every path and is not awaited: `response.end(); track(notify(order))`. */
-export function isLeftAfterAnswer(unit: FileUnit, call: CallEvent): boolean {
+export function isUnawaitedAfterResponse(unit: FileUnit, call: CallEvent): boolean {
   const last = lastOfChain(unit, call);
   if (last.used === 'awaited' || last.used === 'returned' || isAwaitedLater(unit, last)) return false;
   return responseBefore(unit, call) !== undefined;

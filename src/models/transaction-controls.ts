@@ -25,10 +25,10 @@ export interface Control {
 }
 
 /** The calls of a file that begin or end a transaction. */
-export const controlsIn = defineQuery(
+export const transactionControlsIn = defineQuery(
   (program: Program, unit: FileUnit): readonly Control[] => {
     return unit.facts.calls.flatMap((call) => {
-      const found = controlOf(program, { unit, call });
+      const found = transactionControlOf(program, { unit, call });
       return found === undefined ? [] : [{ call, ...found }];
     });
   },
@@ -37,7 +37,7 @@ export const controlsIn = defineQuery(
 
 type Controls = Omit<Control, 'call'>;
 
-export function controlOf(program: Program, ref: CallRef): Controls | undefined {
+export function transactionControlOf(program: Program, ref: CallRef): Controls | undefined {
   if (!callees(program, ref).some(({ is }) => is === 'operation' || is === 'function')) return bySql(program, ref) ?? byName(program, ref);
   const operation = transactionAt(program, ref);
   if (operation?.ends !== undefined) return { does: 'end', what: operation.ends };
@@ -116,7 +116,9 @@ function roleOf(program: Program, fn: FunctionValue): Control['does'] | undefine
 const roleOfBody = defineFunctionQuery(
   (program: Program, fn: FunctionValue): Control['does'] | undefined => {
     const { unit, frame } = fn;
-    const found = new Set(callsIncludingCallbacks(unit, fn.function).map((call) => controlOf(program, { unit, call, frame })?.does));
+    const found = new Set(
+      callsIncludingCallbacks(unit, fn.function).map((call) => transactionControlOf(program, { unit, call, frame })?.does),
+    );
     if (found.has('begin')) return found.has('end') ? undefined : 'begin';
     return found.has('end') ? 'end' : undefined;
   },

@@ -3,7 +3,7 @@ import { flowsFromRef } from '../link/dataflow/index.ts';
 import { FRESH_VALUE_CALL, SURROGATE_KEY } from '../link/heuristics/schema-files.ts';
 import { chainOf } from '../link/ir/chain.ts';
 import { ALIAS, OPERATOR } from '../link/ir/operands.ts';
-import { isGenerator } from './clock/index.ts';
+import { producesFreshValue } from './clock/index.ts';
 import { insertedValues } from '../link/sql/clauses.ts';
 import { schemaName } from '../link/sql/migrations.ts';
 import { possibleValuesOf, type CallRef, type Ref } from '../link/values/abstract.ts';
@@ -23,7 +23,7 @@ type Row = ReadonlyMap<string, Ref | 'literal' | undefined>;
  * Whether an insert fills every column of a unique key with a value that a second run would use again.
  * A key on the row's own id does not count: ids are usually generated, often by a caller that is not in the frame.
  */
-export function meetsUniqueKey(program: Program, ref: CallRef, table: string | undefined): boolean {
+export function isDeduplicatedByUniqueKey(program: Program, ref: CallRef, table: string | undefined): boolean {
   return uniqueKeyValues(program, ref, table).length > 0;
 }
 
@@ -84,6 +84,6 @@ function isFreshValue(program: Program, { unit, id, frame }: Ref): boolean {
   if (call === undefined) return false;
   return (
     FRESH_VALUE_CALL.test(calledName(unit, call) ?? '') ||
-    callees(program, { unit, call, frame }).some((callee) => isGenerator(callee, call))
+    callees(program, { unit, call, frame }).some((callee) => producesFreshValue(callee, call))
   );
 }

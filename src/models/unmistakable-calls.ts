@@ -9,7 +9,7 @@ import type { Program } from '../link/values/program.ts';
 import { calledName, receiverOf, wordOf } from '../link/values/words.ts';
 
 /** `store.set(key, id, 'NX')`, `db.query('SELECT … FROM …')`, `users.updateOne(…)`, `db.user.update({ where, data })`. */
-export function unmistakableFamily(program: Program, ref: CallRef): ClientFamily | undefined {
+export function clientFamilyByCallShape(program: Program, ref: CallRef): ClientFamily | undefined {
   const name = calledName(ref.unit, ref.call);
   if (name === undefined || ref.call.construct) return undefined;
   return shapesOfMethod(program, name).find((shape) => hasShape(program, ref, shape))?.family;

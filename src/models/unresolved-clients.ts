@@ -163,7 +163,7 @@ function byItsConfiguration(program: Program, { unit, call, frame }: CallRef): O
     );
   });
   return isAddressed
-    ? { is: 'operation', operation: { is: 'remote-call', judged: 'client' }, library: undescribed(from), name }
+    ? { is: 'operation', operation: { is: 'remote-call', judged: 'client' }, library: placeholderLibraryFor(from), name }
     : undefined;
 }
 
@@ -180,7 +180,7 @@ function specifierOf({ facts }: FileUnit, id: ValueId): string | undefined {
 const described = new Map<string, LibraryFacts>();
 
 /** A placeholder catalog entry for an uncatalogued package. */
-export function undescribed(module: string): LibraryFacts {
+export function placeholderLibraryFor(module: string): LibraryFacts {
   let known = described.get(module);
   if (known === undefined)
     described.set(
@@ -200,7 +200,7 @@ export function sentByPackage(ref: CallRef, callee: Callee): ReachedCall | undef
   if (!SENDING_FUNCTION.test(name) || !call.arguments.some(({ value }) => isSender(unit, value))) return undefined;
   return {
     ref,
-    callee: { is: 'operation', operation: { is: 'remote-call', judged: 'client' }, library: undescribed(callee.package), name },
+    callee: { is: 'operation', operation: { is: 'remote-call', judged: 'client' }, library: placeholderLibraryFor(callee.package), name },
   };
 }
 
@@ -253,7 +253,7 @@ export function presumedPaymentOperation({ unit, call }: CallRef, callee: Callee
   const isWaited = !call.construct && call.used !== 'kept' && call.used !== 'dropped';
   const isPayment = isUnambiguousPayment(name === 'create' ? calleeName(unit, call) : name);
   if (!isWaited || call.arguments.length === 0 || !isPayment || !isUnresolvedCallee(callee)) return undefined;
-  const library = callee.is === 'external' ? undescribed(callee.package) : unseenClient;
+  const library = callee.is === 'external' ? placeholderLibraryFor(callee.package) : unseenClient;
   return { is: 'operation', operation: { is: 'remote-call', judged: 'client', effect: 'write' }, library, name };
 }
 
@@ -273,5 +273,5 @@ function libraryBehind(unit: FileUnit, id: ValueId, callee: Callee, name: string
   if (words.some((word) => STORE_CLIENT_NAME.test(word) || (word === 'client' && name === 'query'))) return unseenStore;
   if (!words.some((word) => SERVICE_CLIENT_NAME.test(word)) && !(callee.is === 'external' && TRANSFER_FUNCTION.test(name)))
     return undefined;
-  return callee.is === 'external' ? undescribed(callee.package) : unseenClient;
+  return callee.is === 'external' ? placeholderLibraryFor(callee.package) : unseenClient;
 }

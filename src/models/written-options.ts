@@ -12,7 +12,7 @@ import { dependsOnCaller } from './depends-on-caller.ts';
 import { isLeftOutByCallers } from './left-out-by-callers.ts';
 
 /** One possible value of an option, with the place that sets it where that is known. */
-export interface Written {
+export interface WrittenOptionValue {
   readonly value: Abstract;
   /** The expression that is assigned, if it is known. */
   readonly ref?: Ref | undefined;
@@ -21,9 +21,9 @@ export interface Written {
 }
 
 /** The result of looking up an option. It is unset only if `written` is empty and `open` is false. */
-export interface Found {
+export interface OptionLookupResult {
   /** The possible values. There are several if a condition selects among them. */
-  readonly written: readonly Written[];
+  readonly written: readonly WrittenOptionValue[];
   /** An unresolved value, such as a spread parameter, may also set the option. */
   readonly open: boolean;
 }
@@ -34,13 +34,13 @@ export interface OptionKeys {
   readonly groups: ReadonlySet<string>;
 }
 
-const nothing: Found = { written: [], open: false };
-const unseen: Found = { written: [], open: true };
+const nothing: OptionLookupResult = { written: [], open: false };
+const unseen: OptionLookupResult = { written: [], open: true };
 
 /** The values of the option at a dotted path such as `retry.limit`, and where they are set. The empty path gives the options object. */
-export function lookUpOption(program: Program, options: Abstract, path: string): Found {
+export function lookUpOption(program: Program, options: Abstract, path: string): OptionLookupResult {
   const steps = path === '' ? [] : path.split('.');
-  let found: Found = { written: valuesAssumingDefaults(options).map((value) => ({ value })), open: false };
+  let found: OptionLookupResult = { written: valuesAssumingDefaults(options).map((value) => ({ value })), open: false };
   for (const step of steps) found = into(program, found, step);
   return { written: found.written.filter(({ value }) => value.is !== 'undefined'), open: found.open };
 }
@@ -63,7 +63,7 @@ export function mayWriteOption(program: Program, unit: FileUnit, { keys, groups 
   );
 }
 
-function into(program: Program, { written, open }: Found, step: string): Found {
+function into(program: Program, { written, open }: OptionLookupResult, step: string): OptionLookupResult {
   const parts = written.flatMap((one) => evaluateAssumingDefaults(program, one).map((value) => memberOf(program, value, step, 0)));
   return { written: parts.flatMap((part) => part.written), open: open || parts.some((part) => part.open) };
 }
@@ -77,7 +77,7 @@ export function valuesAssumingDefaults(value: Abstract): readonly Abstract[] {
 }
 
 /** Like {@link valuesAssumingDefaults}, but reads the expression, so it also finds a default in an arm of `a ? (b ?? 3) : 5`. */
-export function evaluateAssumingDefaults(program: Program, { ref, value }: Written): readonly Abstract[] {
+export function evaluateAssumingDefaults(program: Program, { ref, value }: WrittenOptionValue): readonly Abstract[] {
   return ref === undefined ? valuesAssumingDefaults(value) : settledAt(program, ref, 0);
 }
 
@@ -106,11 +106,11 @@ export function isUnresolvedValue(value: Abstract): boolean {
 }
 
 /** `process.env.BACKOFF_TYPE || 'fixed'`: the deployment decides the value. */
-export function mayComeFromEnvironment({ value }: Written): boolean {
+export function mayComeFromEnvironment({ value }: WrittenOptionValue): boolean {
   return possibleValuesOf(value).some((one) => one.is === 'environment');
 }
 
-function memberOf(program: Program, value: Abstract, name: string, depth: number): Found {
+function memberOf(program: Program, value: Abstract, name: string, depth: number): OptionLookupResult {
   if (depth > limits.retries.optionSources) return unseen;
   if (value.is === 'single' && value.path.split('.')[0] !== name) return nothing;
   switch (value.is) {
@@ -147,12 +147,12 @@ function mayHold(program: Program, given: Abstract, name: string, depth: number)
   return open || found.length > 0;
 }
 
-function joint(parts: readonly Found[]): Found {
+function joint(parts: readonly OptionLookupResult[]): OptionLookupResult {
   return { written: parts.flatMap(({ written }) => written), open: parts.some(({ open }) => open) };
 }
 
 /** The first lookup that finds the option. The result is open if that lookup or an earlier one is. */
-function firstSuccessfulLookup(parts: readonly (() => Found)[]): Found {
+function firstSuccessfulLookup(parts: readonly (() => OptionLookupResult)[]): OptionLookupResult {
   let open = false;
   for (const part of parts) {
     const found = part();
@@ -162,7 +162,7 @@ function firstSuccessfulLookup(parts: readonly (() => Found)[]): Found {
   return { written: [], open };
 }
 
-function objectMember(program: Program, ref: Ref, name: string, depth: number): Found {
+function objectMember(program: Program, ref: Ref, name: string, depth: number): OptionLookupResult {
   const later = lastWriteTo(ref.unit, ref.id, name);
   if (later?.value !== undefined) return { written: [written(program, { ...ref, id: later.value }, later.span)], open: false };
   const value = ref.unit.facts.values[ref.id];
@@ -175,7 +175,7 @@ function objectMember(program: Program, ref: Ref, name: string, depth: number): 
   return firstSuccessfulLookup([...membersAsWritten(value)].reverse().map((member) => () => heldBy(program, ref, member, name, depth)));
 }
 
-function heldBy(program: Program, ref: Ref, member: ObjectMember, name: string, depth: number): Found {
+function heldBy(program: Program, ref: Ref, member: ObjectMember, name: string, depth: number): OptionLookupResult {
   switch (member.kind) {
     case 'property':
       return member.key === name ? { written: [written(program, { ...ref, id: member.value }, member.span)], open: false } : nothing;
@@ -194,6 +194,6 @@ function heldBy(program: Program, ref: Ref, member: ObjectMember, name: string, 
   }
 }
 
-function written(program: Program, ref: Ref, span: Span): Written {
+function written(program: Program, ref: Ref, span: Span): WrittenOptionValue {
   return { value: program.evaluate(ref), ref, unit: ref.unit, span };
 }

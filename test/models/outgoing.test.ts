@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest';
-import { outgoingOf, type Wanted } from '../../src/models/outgoing.ts';
+import { outgoingOf, type OutgoingFilter } from '../../src/models/outgoing.ts';
 import { describeCallPath } from '../../src/models/describe-path.ts';
 import { programOf } from '../support/program.ts';
 
 const libraries = `import axios from 'axios';\nimport { Pool } from 'pg';\nconst pool = new Pool();\n`;
 
 /** What the function `run` of the file leads to, each with its path. */
-function outgoing(text: string, wanted: Wanted = 'peers', more: Readonly<Record<string, string>> = {}): readonly string[] {
+function outgoing(text: string, wanted: OutgoingFilter = 'peers', more: Readonly<Record<string, string>> = {}): readonly string[] {
   const program = programOf({ 'a.ts': libraries + text, ...more });
   const unit = program.unit('a.ts');
   const run = unit?.facts.functions.find(({ name }) => name === 'run');

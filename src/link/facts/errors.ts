@@ -26,7 +26,15 @@ export interface RemoteErrorHandler {
   readonly location: Location;
   readonly calls: readonly { readonly location: Location; readonly callee: string; readonly library: LibraryRef }[];
   readonly outcome:
-    'rethrown' | 'logged' | 'reported' | 'passed-on' | 'distinguishable' | 'cleanup' | 'dropped' | 'indistinguishable' | 'unknown';
+    | 'rethrown'
+    | 'logged'
+    | 'reported'
+    | 'passed-on'
+    | 'distinguishable'
+    | 'cleanup'
+    | 'dropped'
+    | 'indistinguishable'
+    | 'unknown';
   /** For 'indistinguishable': the fallback value that replaces the error, as written. */
   readonly gives?: string;
 }

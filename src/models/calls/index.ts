@@ -6,7 +6,7 @@ export {
   functionsRunBy,
   parametersRun,
   parametersRunAt,
-  passedByNameFor,
+  functionsPassedByName,
   passedOperations,
   runsCallbacks,
 } from './passed-functions.ts';

@@ -19,7 +19,7 @@ import { isWaitedFor } from './waited.ts';
  * around them. Functions in an object argument are included, even if they are inline.
  */
 export function functionsRunBy(program: Program, ref: CallRef, callee: Callee): readonly FunctionValue[] {
-  const passed = passedByNameFor(program, ref, callee, 'waited for', callsWaitedFor);
+  const passed = functionsPassedByName(program, ref, callee, 'waited for', callsWaitedFor);
   if (passed.length > 0 || callee.is === 'function' || callee.is === 'class') return passed;
   if (callee.is !== 'operation') return functionsBehindCallee(program, ref);
   return callee.operation.is === 'bound' ? madeWith(program, callee.on?.creation) : [];
@@ -37,9 +37,9 @@ export function parametersRunAt(program: Program, ref: CallRef): readonly Parame
       .flatMap((place) => possibleValuesOf(givenAs(program, ref, place))),
   );
   const forwarded = callbacks.flatMap((callback) => {
-    if (callback.is !== 'function' || !isWrittenInto(ref, callback)) return [callback];
+    if (callback.is !== 'function' || !isInlineInCall(ref, callback)) return [callback];
     const inner = callsWaitedFor(callback).flatMap((one) => possibleValuesOf(program.evaluate({ ...ref, id: one.callee })));
-    return inner.filter((one) => isParameter(one) && one.path.length === 0 && !isWrittenInto(ref, { ...one, is: 'function' }));
+    return inner.filter((one) => isParameter(one) && one.path.length === 0 && !isInlineInCall(ref, { ...one, is: 'function' }));
   });
   return [...(arrayCallbackOf(unit, call)?.results === 'listed' ? [] : called), ...forwarded.filter(isParameter)];
 }
@@ -61,7 +61,7 @@ function callsWaitedFor({ unit, function: id }: FunctionValue): readonly CallEve
  * The functions that are passed by reference and that the callee runs. In a project function, only the calls that `callsOf` selects count.
  * `variant` is the cache key of that selection.
  */
-export function passedByNameFor(
+export function functionsPassedByName(
   program: Program,
   ref: CallRef,
   callee: Callee,
@@ -79,7 +79,7 @@ function functionsFor(program: Program, ref: CallRef, runs: readonly Place[]): r
   return runs.flatMap(
     (run) =>
       possibleValuesOf(givenAs(program, ref, run)).filter(
-        (one) => one.is === 'function' && (run.path.length > 0 || !isWrittenInto(ref, one)),
+        (one) => one.is === 'function' && (run.path.length > 0 || !isInlineInCall(ref, one)),
       ) as readonly FunctionValue[],
   );
 }
@@ -117,7 +117,7 @@ function givenAs(program: Program, ref: CallRef, { index, path }: Place): Abstra
     : path.reduce((value, name) => program.property(value, name), program.evaluate(given));
 }
 
-export function isWrittenInto({ unit, call }: CallRef, fn: FunctionValue): boolean {
+export function isInlineInCall({ unit, call }: CallRef, fn: FunctionValue): boolean {
   const span = fn.unit === unit ? unit.facts.functions[fn.function]?.span : undefined;
   return span !== undefined && span[0] >= call.span[0] && span[1] <= call.span[1];
 }

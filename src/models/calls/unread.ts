@@ -10,7 +10,7 @@ import type { Program } from '../../link/values/program.ts';
 import { callName } from '../../link/values/words.ts';
 import { arrayCallbackOf } from './array-callbacks.ts';
 import { isFromLocalPackage, isStandardMethod, PROMISE_METHODS } from './locality.ts';
-import { argumentsRun, functionsRunBy, isWrittenInto } from './passed-functions.ts';
+import { argumentsRun, functionsRunBy, isInlineInCall } from './passed-functions.ts';
 import { reachOfFunction } from './reach.ts';
 import { isAwaitedMethod, isTreatedAsPromise, waitsForElements } from './unresolved-waits.ts';
 
@@ -56,7 +56,7 @@ export function passesUnreadFunction(program: Program, ref: CallRef, callee: Cal
   if (callee.is === 'operation') return false;
   const named = argumentsFrom(program, ref, 0)
     .filter((value) => value.is === 'function')
-    .filter((fn) => !isWrittenInto(ref, fn));
+    .filter((fn) => !isInlineInCall(ref, fn));
   return (
     named.length > 0 &&
     functionsRunBy(program, ref, callee).length === 0 &&

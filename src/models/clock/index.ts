@@ -7,7 +7,7 @@ export {
   isClockOperation,
   isFieldRead,
   isFromClock,
-  isGenerator,
+  producesFreshValue,
   isUnshiftedWallClock,
   MS_PER_SECOND,
   originOf,

@@ -183,7 +183,7 @@ export function isClockOperation(callee: Callee): boolean {
 }
 
 /** Whether a library call gives a new value each time, from the clock or at random. `dayjs(row.at)` and `new ObjectId(id)` only convert. */
-export function isGenerator(callee: Callee, call: CallEvent): boolean {
+export function producesFreshValue(callee: Callee, call: CallEvent): boolean {
   if (callee.is !== 'operation') return false;
   const { operation } = callee;
   if (operation.is !== 'clock') return operation.is === 'random';
@@ -197,7 +197,7 @@ type ClockResult = Pick<ClockReading, 'clock' | 'shifted' | 'resolutionMs' | 'wr
 function clockReadBy(program: Program, unit: FileUnit, call: CallEvent, callee: Callee): ClockResult | undefined {
   if (callee.is === 'operation') {
     const { operation } = callee;
-    if (operation.is !== 'clock' || operation.gives === 'id' || !isGenerator(callee, call)) return undefined;
+    if (operation.is !== 'clock' || operation.gives === 'id' || !producesFreshValue(callee, call)) return undefined;
     const resolutionMs = callName(unit, call) === 'bigint' ? MS_PER_NANOSECOND : operation.gives === 's' ? MS_PER_SECOND : 1;
     // `startOfToday()` reads the clock, but gives another instant.
     return { clock: operation.clock, shifted: conversionOf(unit, call)?.shifts === true, resolutionMs };

@@ -13,9 +13,9 @@ import {
 import type { Entry } from './entries.ts';
 
 /** 'live': a liveness check. 'open': a health check of unspecified kind. 'nothing': any other path, including readiness checks. */
-export type PathSays = 'live' | 'open' | 'nothing';
+export type HealthPathKind = 'live' | 'open' | 'nothing';
 
-export function pathSays(path: string): PathSays {
+export function classifyHealthPath(path: string): HealthPathKind {
   const parts = path.split('/').filter((part) => part !== '');
   const last = parts.at(-1) ?? '';
   if (parts.some((part) => READINESS_WORD.test(part))) return 'nothing';
@@ -38,6 +38,6 @@ export function namesHealth(name: string): boolean {
 export function isOperationalRoute({ by, paths }: Pick<Entry, 'by' | 'paths'>): boolean {
   return (
     by === 'request' &&
-    paths.some((path) => OPERATOR_PATH.test(path) || READINESS_OR_STARTUP_PATH.test(path) || pathSays(path) !== 'nothing')
+    paths.some((path) => OPERATOR_PATH.test(path) || READINESS_OR_STARTUP_PATH.test(path) || classifyHealthPath(path) !== 'nothing')
   );
 }

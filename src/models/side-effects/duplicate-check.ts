@@ -71,7 +71,7 @@ export function bestDuplicateCheck(
 function judgeClaim(program: Program, claim: ReachedEffect, write: ReachedEffect, work: ReachedEffects, attempt: Attempt): DuplicateCheck {
   const { effect } = claim;
   const stops = () => (isInBatch(claim) ? 'unknown' : missStops(program, claim, pathOf(write)));
-  if (!canMiss(program, effect)) {
+  if (!canRejectDuplicate(program, effect)) {
     // A plain SET and an upsert always succeed.
     if (effect.operation === 'overwrite' && ['set', 'upsert'].includes(effect.callee.name)) return stops() === 'yes' ? 'broken' : 'none';
     // An unlisted unique key may reject the record of an event.
@@ -91,7 +91,7 @@ function judgeClaim(program: Program, claim: ReachedEffect, write: ReachedEffect
   return hasConstantKey(program, effect) ? 'doubtful' : 'stops';
 }
 
-export function canMiss(program: Program, { ref, callee, guard, assignments }: SideEffect): boolean {
+export function canRejectDuplicate(program: Program, { ref, callee, guard, assignments }: SideEffect): boolean {
   if (callee.library.category !== 'cache') {
     // The next attempt reads the raised version, and matches again.
     const changesStatus = guard === 'version' && !assignments.some(({ column }) => VERSION_FIELD.test(column));

@@ -8,18 +8,18 @@ import type { CallRef, Ref } from '../../link/values/abstract.ts';
 import { fieldsOf, type Field } from '../../link/values/fields.ts';
 import type { Program } from '../../link/values/program.ts';
 import { namesInExpression } from '../../link/values/words.ts';
-import { meetsUniqueKey } from '../unique-keys.ts';
+import { isDeduplicatedByUniqueKey } from '../unique-keys.ts';
 import { unseenStore } from '../unresolved-clients.ts';
 import { guardOfCondition } from './statements/conditions.ts';
 import { enclosingFunctionAsAttempt } from './requests/fresh-values.ts';
-import { assessIdempotencyKey, isOpen } from './idempotency/idempotency.ts';
+import { assessIdempotencyKey, mayHaveUnknownMembers } from './idempotency/idempotency.ts';
 import { isProtectedByTransaction } from './holds/protection.ts';
 import type { Access } from './statements/operation.ts';
-import { argumentsBehind, memberSent } from './requests/payload.ts';
+import { argumentsOfProducingCall, memberSent } from './requests/payload.ts';
 import { tableNameOf } from './statements/selectors.ts';
 import { normaliseColumnName, type Statement } from './statements/statement.ts';
 import { isRowStore } from './statements/store.ts';
-import { isUnique, isVersioned } from './statements/unique.ts';
+import { isDeduplicatedInsert, isVersioned } from './statements/unique.ts';
 
 export function guardOf(program: Program, access: Access): WriteGuard {
   const { ref, callee, statement, operation, repeated } = access;
@@ -45,7 +45,11 @@ export function testsOwner({ condition }: Statement): boolean {
 
 function hasUniqueKey(program: Program, access: Access): boolean {
   const { ref, callee, statement, repeated } = access;
-  return repeated === 'idempotent' || isUnique(program, ref, callee.on, statement) || meetsUniqueKey(program, ref, tableNameOf(access));
+  return (
+    repeated === 'idempotent' ||
+    isDeduplicatedInsert(program, ref, callee.on, statement) ||
+    isDeduplicatedByUniqueKey(program, ref, tableNameOf(access))
+  );
 }
 
 function idempotencyGuard(program: Program, { ref, callee }: Access): WriteGuard {
@@ -73,7 +77,7 @@ function mayHideCondition(program: Program, { ref, callee, statement: { sql, con
   if (item !== undefined) return item.conditionText.includes('?');
   if (sql !== undefined) return condition.length === 0 && whereClause(sql).includes('?');
   const filter = memberSent(program, ref, (key) => key === 'where' || key === 'headers');
-  if (filter !== undefined && isOpen(program, program.evaluate(filter))) return true;
+  if (filter !== undefined && mayHaveUnknownMembers(program, program.evaluate(filter))) return true;
   return (
     callee.library === unseenStore &&
     ref.call.arguments.some(({ value: id }) => {
@@ -96,7 +100,7 @@ function carriesToken(program: Program, { ref, callee: { library }, statement }:
 function holdsToken(program: Program, argument: Ref, isToken: (key: string) => boolean): boolean {
   return flowsFromRef(argument, {
     edges: [],
-    follow: (_value, ref) => [...fieldsOf(program, ref).map((field) => field.ref), ...argumentsBehind(ref)],
+    follow: (_value, ref) => [...fieldsOf(program, ref).map((field) => field.ref), ...argumentsOfProducingCall(ref)],
     matches: (_value, ref) => fieldsOf(program, ref).some((field) => isToken(field.key) && !matchesAnyVersion(program, field)),
   }).found;
 }

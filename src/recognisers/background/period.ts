@@ -1,5 +1,5 @@
 /** The time between two runs, with environment variables at their defaults. */
-import { numberOf } from '../../models/configured-number.ts';
+import { configuredNumberOf } from '../../models/configured-number.ts';
 import { possibleValuesOf, type Ref } from '../../link/values/abstract.ts';
 import type { Program } from '../../link/values/program.ts';
 import type { Repeater } from './repeaters.ts';
@@ -9,7 +9,9 @@ const UNIT_MS = [1000, 60_000, 3_600_000, 86_400_000];
 
 /** Undefined unless all pauses are resolved and equal. A pause of zero only drains a backlog. */
 export function periodOf(program: Program, { kind, periods }: Repeater): number | undefined {
-  const all = periods.map((ref) => ref && ((kind === 'schedule' ? cronPeriod(program, ref) : undefined) ?? numberOf(program, ref)));
+  const all = periods.map(
+    (ref) => ref && ((kind === 'schedule' ? cronPeriod(program, ref) : undefined) ?? configuredNumberOf(program, ref)),
+  );
   const [first, ...others] = all.filter((ms) => ms !== 0);
   return others.every((other) => other === first) ? first : undefined;
 }

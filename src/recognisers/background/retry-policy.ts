@@ -7,7 +7,7 @@ import { ALIAS } from '../../link/ir/operands.ts';
 import { contains } from '../../link/ir/span.ts';
 import { locate, type FileUnit } from '../../link/ir/unit.ts';
 import type { Location, RetryConstruct, StoredRetry } from '../../link/program-facts.ts';
-import { argumentsFor, numberOf } from '../../models/configured-number.ts';
+import { argumentsFor, configuredNumberOf } from '../../models/configured-number.ts';
 import { normaliseColumnName } from '../../models/side-effects/statements/statement.ts';
 import type { CallRef, Ref } from '../../link/values/abstract.ts';
 import type { Program } from '../../link/values/program.ts';
@@ -43,7 +43,8 @@ const FAILURES = Array.from({ length: 101 }, (_, count) => count);
 
 /** The value of an expression as a function of the stored attempt count. */
 export function byFailures(program: Program, ref: Ref): DelayFunction {
-  return (failures, random) => numberOf(program, ref, { random, field: (name) => (ATTEMPT_COLUMN.test(name) ? failures : undefined) });
+  return (failures, random) =>
+    configuredNumberOf(program, ref, { random, field: (name) => (ATTEMPT_COLUMN.test(name) ? failures : undefined) });
 }
 
 /** Such a variable may be the counter of a loop within one attempt, so its name says nothing. */

@@ -12,7 +12,7 @@ import { whereClause } from '../../link/sql/clauses.ts';
 import { isComputed, mayComputeTime, thresholdsIn } from '../../link/sql/expressions.ts';
 import { leaseInterval } from '../../link/sql/intervals.ts';
 import { boundSql } from '../../models/bound-sql.ts';
-import { numberOf } from '../../models/configured-number.ts';
+import { configuredNumberOf } from '../../models/configured-number.ts';
 import { functionsEntered } from '../../models/side-effects/reached.ts';
 import { sqlOperand, type Operand } from '../../models/side-effects/statements/filter.ts';
 import { normaliseColumnName } from '../../models/side-effects/statements/statement.ts';
@@ -139,7 +139,7 @@ function isBeforeWork({ unit, call }: CallRef, work: readonly CallEvent[], offse
 /** `attempts < 5` in a filter, and `CASE WHEN attempts + 1 >= 5`. */
 function limitsInStatement(program: Program, statement: TableStatement): readonly Limit[] {
   const limit = (operator: string, operand: Operand = '?', extra = 0): Limit => {
-    const bound = typeof operand === 'string' ? Number(operand) : (numberOf(program, operand) ?? NaN);
+    const bound = typeof operand === 'string' ? Number(operand) : (configuredNumberOf(program, operand) ?? NaN);
     return { by: 'count', count: bound + extra + Number(operator === '<=' || operator === '>') || undefined, at: placeOf(statement) };
   };
   const tests = statement.filter.filter(

@@ -13,7 +13,7 @@ import type { Program } from '../../link/values/program.ts';
 import { returnsOf } from '../../link/values/result.ts';
 import { variableNamesOf, callOf, wordOf, namesInChain } from '../../link/values/words.ts';
 import { sizeFromName, sizeFromReadCall } from './size-from-name.ts';
-import { isForEach, pushesTo, callbackGivingResult, functionLiteralAt } from './list-building.ts';
+import { isForEachOrMap, pushesTo, callbackGivingResult, functionLiteralAt } from './list-building.ts';
 import { listConditionOf } from './list-conditions.ts';
 import {
   belongsToRecord,
@@ -193,7 +193,7 @@ export class Sizes {
     if (loop !== undefined) return sizeAfterLoop(place.unit, list, loops, [this.ofLoop(place, loop), ...spread]);
     const passed = place.unit.index.passedTo.get(push.function);
     const callee = passed && place.unit.facts.values[passed.call.callee];
-    return callee?.kind === 'member' && isForEach(callee.property)
+    return callee?.kind === 'member' && isForEachOrMap(callee.property)
       ? largestOf([this.of(place, callee.object), ...spread])
       : largestOf([bounded('a literal list'), ...spread]);
   }

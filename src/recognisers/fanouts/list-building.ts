@@ -30,7 +30,7 @@ export function pushesTo(unit: FileUnit, list: ValueId): readonly CallEvent[] {
 }
 
 /** `map` is included because it is often used in place of `forEach`. */
-export const isForEach = (method: string | ValueId): boolean => method === 'forEach' || method === 'map';
+export const isForEachOrMap = (method: string | ValueId): boolean => method === 'forEach' || method === 'map';
 
 /** The callback whose result a library call returns: `db.transaction((tx) => tx.orders.findMany())`. */
 export function callbackGivingResult(program: Program, unit: FileUnit, call: CallEvent): FunctionFacts | undefined {

@@ -6,12 +6,12 @@ import { contains } from '../../link/ir/span.ts';
 import type { FileUnit } from '../../link/ir/unit.ts';
 import { callsRunNow } from '../../models/calls/index.ts';
 import { firstPresumedCall } from '../../models/presumed.ts';
-import { outgoingOfCall, outgoingOfFunction, type Outgoing, type Wanted } from '../../models/outgoing.ts';
+import { outgoingOfCall, outgoingOfFunction, type Outgoing, type OutgoingFilter } from '../../models/outgoing.ts';
 import { possibleValuesOf } from '../../link/values/abstract.ts';
 import type { Program } from '../../link/values/program.ts';
 import { calledName } from '../../link/values/words.ts';
 import { promiseChain } from '../errors/index.ts';
-import { isForEach, functionLiteralAt } from './list-building.ts';
+import { isForEachOrMap, functionLiteralAt } from './list-building.ts';
 
 export interface PerElementCalls {
   /** The source of the elements: a collection, or the loop that pushes the promises. */
@@ -114,7 +114,7 @@ function startedByPushes(program: Program, unit: FileUnit, list: ValueId, made: 
     const over = repeatedBy(unit, push, made);
     if (over === undefined) return [];
     const pushed = push.arguments.flatMap(({ value, spread }) => (spread ? [] : callsOfPromise(unit, value)));
-    const reached = (wanted: Wanted) => pushed.flatMap((call) => outgoingOfCall(program, { unit, call }, wanted));
+    const reached = (wanted: OutgoingFilter) => pushed.flatMap((call) => outgoingOfCall(program, { unit, call }, wanted));
     return pushed.length === 0 ? [] : [{ over, calls: reached('peers'), all: () => reached('any') }];
   });
 }
@@ -156,5 +156,5 @@ function repeatedBy(unit: FileUnit, push: CallEvent, made: Span): PerElementCall
   if (loop !== undefined) return { loop };
   const passed = unit.index.passedTo.get(push.function);
   const callee = passed && unit.facts.values[passed.call.callee];
-  return callee?.kind === 'member' && isForEach(callee.property) ? { collection: callee.object } : undefined;
+  return callee?.kind === 'member' && isForEachOrMap(callee.property) ? { collection: callee.object } : undefined;
 }

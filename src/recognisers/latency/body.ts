@@ -10,7 +10,7 @@ import { isWaitedFor } from '../../models/calls/index.ts';
 import { limits } from '../../link/query/limits.ts';
 import { defineFunctionQuery } from '../../link/query/query.ts';
 import { hasOutgoing } from '../../models/outgoing.ts';
-import { answersAfter, isLeftAfterAnswer } from '../../models/responses.ts';
+import { respondsInCallback, isUnawaitedAfterResponse } from '../../models/responses.ts';
 import type { Frame, FunctionValue, Ref } from '../../link/values/abstract.ts';
 import { callees } from '../../link/values/callee.ts';
 import type { Program } from '../../link/values/program.ts';
@@ -144,7 +144,7 @@ function nodeTime(part: BodyContext, node: Node): Time {
 function isCounted({ unit, side, span }: BodyContext, call: CallEvent): boolean {
   const { id, span: at } = call;
   if (side.has(id) || (span !== undefined && (at[0] < span[0] || at[1] > span[1]))) return false;
-  return (isWaitedFor({ unit, call }) || answersAfter(unit, call, call.function)) && !isLeftAfterAnswer(unit, call);
+  return (isWaitedFor({ unit, call }) || respondsInCallback(unit, call, call.function)) && !isUnawaitedAfterResponse(unit, call);
 }
 
 function loopTime(part: BodyContext, region: Extract<Node, { kind: 'loop' }>): Time {

@@ -5,7 +5,7 @@ import { possibleValuesOf, type Abstract, type CallRef, type FunctionValue } fro
 import { argument } from '../../link/values/arguments.ts';
 import { callees, type Callee } from '../../link/values/callee.ts';
 import type { Program } from '../../link/values/program.ts';
-import { durationOutcome, isTimerFunction, timeOfBound, type BoundOperand } from '../deadlines/index.ts';
+import { durationOutcome, isTimerFunction, boundDurationMs, type BoundOperand } from '../deadlines/index.ts';
 
 export function boundMs(program: Program, ref: CallRef, { outcome }: BoundOperand): number | undefined {
   if (outcome.kind === 'set' && outcome.ms !== undefined) return outcome.ms;
@@ -28,7 +28,7 @@ export function calleeTimeoutMs(program: Program, ref: CallRef, callee: Callee):
 }
 
 function configuredTimeoutMs(program: Program, ref: CallRef, operation: BoundOperation): number | undefined {
-  const time = timeOfBound(program, ref, operation);
+  const time = boundDurationMs(program, ref, operation);
   return time === 'off' ? undefined : time;
 }
 

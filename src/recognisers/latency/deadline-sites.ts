@@ -14,7 +14,7 @@ import {
   transportClientOf,
   clientOf,
   deadlinesOf,
-  isByCaller,
+  isTimeoutChosenByCaller,
   perCallOutcome,
   type RemoteCallee,
 } from '../deadlines/index.ts';
@@ -79,6 +79,6 @@ export function reconcileWithSite(program: Program, ref: CallRef, callee: Remote
 
 function reconcileDeadlines(seen: Deadline, judged: Deadline): Deadline {
   if (seen.kind === 'unknown') return judged.kind === 'none' ? judged : seen;
-  if (seen.kind !== 'none' || isByCaller(judged)) return seen;
+  if (seen.kind !== 'none' || isTimeoutChosenByCaller(judged)) return seen;
   return (judged.kind === 'unknown' && judged.elsewhere !== true) || (judged.kind === 'set' && judged.ms === undefined) ? judged : seen;
 }

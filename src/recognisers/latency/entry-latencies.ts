@@ -6,7 +6,7 @@ import { defineQuery } from '../../link/query/query.ts';
 import { entriesIn, type Entry } from '../../models/entries/entries.ts';
 import { nameOfEntry } from '../../models/entries/name-of-entry.ts';
 import { outgoingOf, type Outgoing } from '../../models/outgoing.ts';
-import { answersAfter, isLeftAfterAnswer } from '../../models/responses.ts';
+import { respondsInCallback, isUnawaitedAfterResponse } from '../../models/responses.ts';
 import type { FunctionValue } from '../../link/values/abstract.ts';
 import { libraryRef } from '../../link/values/effect.ts';
 import { calleeName } from '../../link/values/name.ts';
@@ -65,7 +65,7 @@ function latencyOf(program: Program, unit: FileUnit, entry: Entry): EntryLatency
     ...(bound && { bound }),
     calls: handlersOf(program, entry)
       .flatMap(({ calls }) => calls)
-      .filter(({ hops, ref }) => ![...hops, ref].some(({ unit: file, call }) => isLeftAfterAnswer(file, call)))
+      .filter(({ hops, ref }) => ![...hops, ref].some(({ unit: file, call }) => isUnawaitedAfterResponse(file, call)))
       .map(({ ref, callee }) => ({
         location: locate(ref.unit, ref.call.span),
         callee: calleeName(ref.unit, ref.call),
@@ -84,7 +84,7 @@ function distinct(handlers: readonly FunctionValue[]): readonly FunctionValue[] 
 /** The remote calls that the handler waits for, or responds after: `charge(id).then(() => response.end(), next)`. */
 function awaitedRemoteCalls(program: Program, { unit, function: id }: FunctionValue): readonly Outgoing[] {
   return outgoingOf(program, unit, id, 'any').filter(
-    ({ waited, hops: [first], ref }) => waited || answersAfter(unit, (first ?? ref).call, id),
+    ({ waited, hops: [first], ref }) => waited || respondsInCallback(unit, (first ?? ref).call, id),
   );
 }
 

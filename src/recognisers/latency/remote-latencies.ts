@@ -9,7 +9,7 @@ import { callees } from '../../link/values/callee.ts';
 import { invocationOperations } from '../../link/values/catalog-index.ts';
 import { effectOf, libraryRef } from '../../link/values/effect.ts';
 import type { Program } from '../../link/values/program.ts';
-import { boundAround, clientNameAt, clientOf, isRemote, opensConnection, wrappedAt, type RemoteCallee } from '../deadlines/index.ts';
+import { boundAround, clientNameAt, clientOf, isRemote, opensConnection, wrappedCallsAt, type RemoteCallee } from '../deadlines/index.ts';
 import { layerChainsByCall, libraryLayer, requestsOfLayer, type CodeLayer } from '../retries/index.ts';
 import { clientSitesOf, deadlinesIn, siteOfCall } from './deadline-sites.ts';
 import { layerTime } from './call.ts';
@@ -71,7 +71,7 @@ function needsDeadline(library: LibraryFacts): boolean {
 function wrapperCallLatencies(program: Program, ref: CallRef): readonly RemoteLatency[] {
   const own = callees(program, ref).find((one) => one.is === 'function');
   const site = own && siteOfCall(program, ref);
-  const [found] = own !== undefined && site?.subject === 'wrapper' ? wrappedAt(program, ref, own.fn) : [];
+  const [found] = own !== undefined && site?.subject === 'wrapper' ? wrappedCallsAt(program, ref, own.fn) : [];
   // A caller that only forwards the deadline is skipped, because its callers decide.
   if (found === undefined || !isRemote(found.callee) || (site?.deadline.kind === 'unknown' && site.deadline.elsewhere === true)) return [];
   const { unit, call } = found.ref;

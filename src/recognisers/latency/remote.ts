@@ -10,7 +10,7 @@ import { calleeName } from '../../link/values/name.ts';
 import { optionAt } from '../../link/values/option-path.ts';
 import type { Program } from '../../link/values/program.ts';
 import {
-  areOptionsFilled,
+  isTimeoutAddedToOptions,
   CALLER_DECIDES,
   clientOf,
   deadlineFacts,
@@ -83,7 +83,7 @@ function unknownIfSetIndirectly(
 ): Deadline {
   return deadline.kind === 'none' &&
     facts !== undefined &&
-    places.some((place) => place !== undefined && areOptionsFilled(program, place, facts))
+    places.some((place) => place !== undefined && isTimeoutAddedToOptions(program, place, facts))
     ? setIndirectly
     : deadline;
 }

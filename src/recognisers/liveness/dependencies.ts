@@ -9,7 +9,7 @@ import type { FileUnit } from '../../link/ir/unit.ts';
 import { reachOfCall, callsRunNow, awaitsUnresolved, isWaitedFor } from '../../models/calls/index.ts';
 import type { Unknown } from '../../link/program-facts.ts';
 import { isOutgoingTruncated, outgoingOfCall, type Outgoing } from '../../models/outgoing.ts';
-import { answersAfter } from '../../models/responses.ts';
+import { respondsInCallback } from '../../models/responses.ts';
 import type { CallRef, FunctionValue } from '../../link/values/abstract.ts';
 import { callees } from '../../link/values/callee.ts';
 import type { Program } from '../../link/values/program.ts';
@@ -44,7 +44,7 @@ const LOCAL_CATEGORIES = new Set<Category>(['logging', 'runtime', 'clock', 'dela
 
 function dependencyOf(program: Program, at: CallRef, handler: FunctionId): Outgoing | undefined {
   const waits = isWaitedFor(at) && !isOnlyNegated(at);
-  if (!waits && !answersAfter(at.unit, at.call, handler)) return undefined;
+  if (!waits && !respondsInCallback(at.unit, at.call, handler)) return undefined;
   return outgoingOfCall(program, at, 'any').find((one) => isDependency(one) && (waits ? one.waited : isWaitedForInside(one)));
 }
 

@@ -5,7 +5,7 @@ import { locate, type FileUnit } from '../../link/ir/unit.ts';
 import type { LivenessCheck } from '../../link/program-facts.ts';
 import { sitesAt } from '../../link/query/truncation.ts';
 import { entriesIn, type Entry } from '../../models/entries/entries.ts';
-import { namesHealth, namesLiveness, pathSays } from '../../models/entries/route-purpose.ts';
+import { namesHealth, namesLiveness, classifyHealthPath } from '../../models/entries/route-purpose.ts';
 import { describeCallPath } from '../../models/describe-path.ts';
 import type { FunctionValue } from '../../link/values/abstract.ts';
 import { argument } from '../../link/values/arguments.ts';
@@ -42,7 +42,7 @@ type LivenessEvidence = LivenessCheck['known'];
 
 function livenessOfEntry(program: Program, unit: FileUnit, entry: Entry, hasReadiness: boolean): readonly LivenessCheck[] {
   const handler = entry.handlers.at(-1);
-  const purposes = entry.paths.map((path) => pathSays(path));
+  const purposes = entry.paths.map((path) => classifyHealthPath(path));
   if (handler === undefined || (!purposes.includes('live') && !purposes.includes('open')) || takesOnlyWrites(program, unit, entry))
     return [];
   const path = entry.paths[Math.max(0, purposes.includes('live') ? purposes.indexOf('live') : purposes.indexOf('open'))] ?? '';

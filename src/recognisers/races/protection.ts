@@ -13,7 +13,7 @@ import { maySelectFirst } from '../../models/side-effects/statements/arguments.t
 import { argumentsAt } from '../../models/side-effects/statements/callback-uses.ts';
 import { columnTestsOf } from '../../models/side-effects/statements/column-tests.ts';
 import { connectionOf, runsOn } from '../../models/side-effects/holds/connections.ts';
-import { canMiss, isInBatch } from '../../models/side-effects/duplicate-check.ts';
+import { canRejectDuplicate, isInBatch } from '../../models/side-effects/duplicate-check.ts';
 import { isSameRequest, pathOf, precedes } from '../../models/side-effects/idempotency/effect-order.ts';
 import { enclosingFunctionAsAttempt } from '../../models/side-effects/requests/fresh-values.ts';
 import { assessIdempotencyKey, keyIsOnlyRecordId } from '../../models/side-effects/idempotency/idempotency.ts';
@@ -184,7 +184,7 @@ export function sendsOnlyId(program: Program, movement: Movement): boolean {
 function byOtherWrite(program: Program, movement: Movement, other: ReachedEffect): RaceProtection {
   const { effect } = other;
   const isInsert = effect.operation === 'insert';
-  if (!canMiss(program, effect)) {
+  if (!canRejectDuplicate(program, effect)) {
     const fields = effect.statement.chain.flatMap((call) =>
       call.arguments.flatMap(({ value }) => namesInExpression(effect.ref.unit, value)),
     );

@@ -7,7 +7,7 @@ import { functionsRunBy, callsRunNow, isLeftRunning, isWaitedFor } from '../../m
 import { defineFunctionQuery, defineQuery } from '../../link/query/query.ts';
 import { calleesByCallers } from '../../models/parameter-callees.ts';
 import { hooksRunBy } from '../../models/model-hooks.ts';
-import { answersAfter } from '../../models/responses.ts';
+import { respondsInCallback } from '../../models/responses.ts';
 import type { Abstract, CallRef, FunctionValue } from '../../link/values/abstract.ts';
 import { argumentsFrom } from '../../link/values/arguments.ts';
 import { callees, type Callee } from '../../link/values/callee.ts';
@@ -90,7 +90,7 @@ const presumedIn = defineQuery(
 
 function waitsFor({ unit, frame, function: id }: FunctionValue, call: CallEvent): boolean {
   const ref = { unit, call, frame };
-  return (isWaitedFor(ref) && !isLeftRunning(ref, id)) || answersAfter(unit, call, id);
+  return (isWaitedFor(ref) && !isLeftRunning(ref, id)) || respondsInCallback(unit, call, id);
 }
 
 /** The project functions that a call runs, apart from callbacks that are written into it. */

@@ -17,7 +17,7 @@ import { locate, type FileUnit } from '../../link/ir/unit.ts';
 import { callsRunNow } from '../../models/calls/index.ts';
 import { isClockOperation } from '../../models/clock/index.ts';
 import type { Entry } from '../../models/entries/entries.ts';
-import { pathSays } from '../../models/entries/route-purpose.ts';
+import { classifyHealthPath } from '../../models/entries/route-purpose.ts';
 import { nameOfEntry } from '../../models/entries/name-of-entry.ts';
 import { webhooksIn } from '../../models/entries/webhooks.ts';
 import type { CallRef, FunctionValue } from '../../link/values/abstract.ts';
@@ -133,7 +133,7 @@ function isHealthPath(path: string): boolean {
   if (/[:{[]/.test(path)) return false;
   if (HEALTH_PATH.test(path)) return true;
   const own = path.replace(API_PATH_PREFIX, '');
-  return own.lastIndexOf('/') === 0 && (own === '/ready' || pathSays(own) !== 'nothing');
+  return own.lastIndexOf('/') === 0 && (own === '/ready' || classifyHealthPath(own) !== 'nothing');
 }
 
 /** `@Get() health() { … }`, `app.get('/', healthCheck)`. */

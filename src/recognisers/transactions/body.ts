@@ -12,7 +12,7 @@ import type { CallRef, Ref } from '../../link/values/abstract.ts';
 import { calleeName } from '../../link/values/name.ts';
 import type { Program } from '../../link/values/program.ts';
 import { calledName, callOf, receiverOf } from '../../link/values/words.ts';
-import { callbackOf, controlsIn, isUnresolvedCall, transactionAt } from '../../models/transaction-controls.ts';
+import { callbackOf, transactionControlsIn, isUnresolvedCall, transactionAt } from '../../models/transaction-controls.ts';
 import type { Extent } from './exemptions.ts';
 
 /** The call that opens a transaction, such as `sequelize.transaction`. */
@@ -135,7 +135,7 @@ export function codeOf(unit: FileUnit, id: FunctionId): Pick<Body, 'calls' | 'ex
 
 /** `client.query('BEGIN')` … `client.query('COMMIT')`, `unit.begin()` … `unit.commit()`. */
 function controlledBodies(program: Program, unit: FileUnit): readonly Body[] {
-  const controls = controlsIn(program, unit);
+  const controls = transactionControlsIn(program, unit);
   const ends = controls.filter(({ does }) => does === 'end').map(({ call }) => call);
   return controls
     .filter(({ does }) => does === 'begin')

@@ -7,7 +7,7 @@ import type { LeavingCall, TransactionSite } from '../../link/program-facts.ts';
 import { withLimitsAttributedTo } from '../../link/query/truncation.ts';
 import { isOnCacheMiss } from '../../models/cache-misses.ts';
 import { isStream, describeOutgoingCall } from '../../models/describe-path.ts';
-import { arePathsTruncated, firstFeasible, stepsOf, type Closes } from '../../models/feasible-paths.ts';
+import { arePathsTruncated, firstFeasible, stepsOf, type StepExclusion } from '../../models/feasible-paths.ts';
 import { outgoingOf, outgoingOfCall, type Outgoing } from '../../models/outgoing.ts';
 import { possibleValuesOf, type CallRef, type ParameterValue } from '../../link/values/abstract.ts';
 import { callees } from '../../link/values/callee.ts';
@@ -113,7 +113,7 @@ function firstBlockingCall(found: readonly Outgoing[], program: Program): Outgoi
   // A stream whose end settles a promise is waited for like any call.
   const keepsOpen = (one: Outgoing) =>
     one.waited && (!isStream(one) || settlesAwaitedPromise(one.ref.unit, one.ref.call)) && !isPassedHandle(program, one.ref);
-  const nearest = (closes: Closes) => firstFeasible(program, found, 'peers', keepsOpen, closes);
+  const nearest = (closes: StepExclusion) => firstFeasible(program, found, 'peers', keepsOpen, closes);
   const path = nearest(runsOnlyOutsideTransaction);
   return path === undefined || !runsOnlyOnCacheMiss(program, path)
     ? path

@@ -5,7 +5,7 @@ import { locate, type FileUnit } from '../../link/ir/unit.ts';
 import { isLeftRunning, isWaitedFor } from '../../models/calls/index.ts';
 import type { WebhookSite } from '../../link/program-facts.ts';
 import type { WebhookEntry } from '../../models/entries/webhooks.ts';
-import { answersAfter } from '../../models/responses.ts';
+import { respondsInCallback } from '../../models/responses.ts';
 import { isNoise } from '../../models/side-effects/harm.ts';
 import { runsOnFailure } from '../../models/side-effects/idempotency/effect-order.ts';
 import { isWrite } from '../../models/side-effects/side-effect.ts';
@@ -57,6 +57,6 @@ function mayAnswer(ref: CallRef, handler: FunctionValue): boolean {
   const root = rootOf(ref, handler);
   return (
     call.arguments.some(({ value }) => RESPONSE_PARAMETER.test(valueName(unit, value))) ||
-    [call, ...enclosingCallbackCalls(unit, call, root)].some((one) => answersAfter(unit, one, root))
+    [call, ...enclosingCallbackCalls(unit, call, root)].some((one) => respondsInCallback(unit, one, root))
   );
 }

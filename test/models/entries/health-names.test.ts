@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { namesLiveness, pathSays } from '../../../src/models/entries/route-purpose.ts';
+import { namesLiveness, classifyHealthPath } from '../../../src/models/entries/route-purpose.ts';
 
 describe('what a path says', () => {
   test.each<[string, string]>([
@@ -25,7 +25,7 @@ describe('what a path says', () => {
     ['/deliveries', 'nothing'],
     ['/', 'nothing'],
   ])('%s: %s', (path, expected) => {
-    expect(pathSays(path)).toBe(expected);
+    expect(classifyHealthPath(path)).toBe(expected);
   });
 });
 

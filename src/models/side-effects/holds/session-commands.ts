@@ -21,7 +21,7 @@ import { fieldsOf } from '../../../link/values/fields.ts';
 import type { Program } from '../../../link/values/program.ts';
 import { sqlOf, sqlParts } from '../../../link/values/sql-text.ts';
 import { callName } from '../../../link/values/words.ts';
-import { controlOf, transactionAt } from '../../transaction-controls.ts';
+import { transactionControlOf, transactionAt } from '../../transaction-controls.ts';
 import { optionsOf } from '../statements/arguments.ts';
 import { argumentsAt } from '../statements/callback-uses.ts';
 import { effectCallees } from '../statements/callees.ts';
@@ -52,7 +52,7 @@ export function sessionCommandAt(program: Program, ref: CallRef): SessionCommand
   if (call.construct || hasCallback(ref)) return undefined;
   const sql = statementText(program, ref);
   if (sql === '' && projectCallees(program, ref).length > 0) return undefined;
-  const control = controlOf(program, ref)?.does;
+  const control = transactionControlOf(program, ref)?.does;
   if (control === 'end') return { kind: 'end' };
   if (control === 'begin')
     return isBatch(program, ref) ? undefined : { kind: 'transaction', level: levelInSql(sql) ?? levelOfTransaction(program, ref) };

@@ -37,7 +37,7 @@ import { bodiesOf, memberRef, memberSent, partsOf, spreadsOf } from '../requests
 import { addsAmount } from '../requests/additive-writes.ts';
 import type { Attempt } from '../requests/fresh-values.ts';
 import { headerOfInstance } from '../requests/headers.ts';
-import { keyFrom, operationKeyFrom, type KeyAssessment as Key } from './key-value.ts';
+import { assessKeyValue, assessOperationKey, type KeyAssessment as Key } from './key-value.ts';
 import { interpretedParts, isKeyField, payloadKey } from './payload-key.ts';
 
 /**
@@ -65,7 +65,7 @@ export function assessIdempotencyKey(program: Program, ref: CallRef, callee: Ope
 
 /** For a value that counts as a key only if every attempt reuses it. */
 function reusedKey(program: Program, value: Ref | undefined, attempt: Attempt): Key | undefined {
-  const key = value && keyFrom(program, value, attempt);
+  const key = value && assessKeyValue(program, value, attempt);
   return key === 'per-attempt' ? undefined : key;
 }
 
@@ -91,13 +91,13 @@ function keySent(program: Program, ref: CallRef, callee: OperationCallee, attemp
   const body = queryKey(program, ref, attempt) ?? bodyKey(program, ref, callee, attempt);
   if (body !== 'none' && body !== 'business-id') return body;
   if (header === 'unproved') return header;
-  return isOpen(program, options) || (callee.library.category === 'http' && assignsKeyHeader(ref)) ? 'unknown' : body;
+  return mayHaveUnknownMembers(program, options) || (callee.library.category === 'http' && assignsKeyHeader(ref)) ? 'unknown' : body;
 }
 
 /** Whether an unresolved body is the only part of an HTTP request that may hold a key. */
 export function hasOnlyOpaqueBody(program: Program, ref: CallRef, callee: OperationCallee, attempt: Attempt): boolean {
   if (!sendsOpaque(program, ref, callee) || headerKey(program, ref, callee, attempt) !== 'none') return false;
-  if (isOpen(program, optionsArgument(program, ref, callee.operation.options ?? 'any'))) return false;
+  if (mayHaveUnknownMembers(program, optionsArgument(program, ref, callee.operation.options ?? 'any'))) return false;
   return queryKey(program, ref, attempt) === undefined && !ref.call.arguments.some(({ value: id }) => mayNestKey(program, { ...ref, id }));
 }
 
@@ -115,7 +115,10 @@ function hasKeyInWrongArgument(program: Program, ref: CallRef, { library, name }
   const { optionsFrom, options = [] } = library.idempotency ?? {};
   if (optionsFrom !== undefined) {
     const hasOption = (value: Abstract) => memberRef(program, value, (key) => options.includes(key)) !== undefined;
-    return given.slice(0, optionsFrom).some(hasOption) && !given.slice(optionsFrom).some((one) => hasOption(one) || isOpen(program, one));
+    return (
+      given.slice(0, optionsFrom).some(hasOption) &&
+      !given.slice(optionsFrom).some((one) => hasOption(one) || mayHaveUnknownMembers(program, one))
+    );
   }
   const config = given[name === 'fetch' ? 1 : 2];
   if (library.category !== 'http' || config === undefined) return false;
@@ -123,13 +126,17 @@ function hasKeyInWrongArgument(program: Program, ref: CallRef, { library, name }
   const holders = ref.call.arguments
     .flatMap(({ value: id }) => bodiesOf(program, { ...ref, id }))
     .filter((one) => memberRef(program, one, isKey));
-  return holders.length === 1 && memberRef(program, config, isKey) !== undefined && !isOpen(program, program.property(config, 'headers'));
+  return (
+    holders.length === 1 &&
+    memberRef(program, config, isKey) !== undefined &&
+    !mayHaveUnknownMembers(program, program.property(config, 'headers'))
+  );
 }
 
 /** The key in `meterEvents.create({ identifier })`. Other ids passed to such an SDK are metadata or identify the owner. */
 function identifierKey(program: Program, ref: CallRef, attempt: Attempt): Key {
   const found = memberSent(program, ref, (key) => key === 'identifier');
-  return found === undefined ? 'none' : keyFrom(program, found, attempt);
+  return found === undefined ? 'none' : assessKeyValue(program, found, attempt);
 }
 
 /** The key in a cloud SDK's command object: `send(new RunInstancesCommand({ ClientToken }))`. */
@@ -142,7 +149,7 @@ function commandKey(program: Program, ref: CallRef, { library }: OperationCallee
 }
 
 function namedKey(program: Program, ref: CallRef, name: string, value: Ref, attempt: Attempt): Key {
-  return PER_OPERATION_KEY.test(name) ? operationKeyFrom(program, ref, value, attempt) : keyFrom(program, value, attempt);
+  return PER_OPERATION_KEY.test(name) ? assessOperationKey(program, ref, value, attempt) : assessKeyValue(program, value, attempt);
 }
 
 function optionKey(program: Program, ref: CallRef, options: Abstract, path: string, attempt: Attempt): Key {
@@ -177,10 +184,10 @@ function headerKey(program: Program, ref: CallRef, callee: OperationCallee, atte
       keyRef(program, ref, headers, (name) => PER_OPERATION_KEY.test(name));
     // The headers of a mail go to its recipient.
     const isIgnored = callee.library.category === 'mail' && !known.some((name) => PER_OPERATION_KEY.test(name));
-    if (explicit !== undefined) return isIgnored ? 'unproved' : operationKeyFrom(program, ref, explicit, attempt);
+    if (explicit !== undefined) return isIgnored ? 'unproved' : assessOperationKey(program, ref, explicit, attempt);
     const found = memberRef(program, headers, (name) => wanted(name) && !TRACING_HEADER.test(name));
-    if (found !== undefined) return keyFrom(program, found, attempt);
-    if (isOpen(program, headers) && (written === undefined || isSpreadOpen(program, written, 0))) key = 'unknown';
+    if (found !== undefined) return assessKeyValue(program, found, attempt);
+    if (mayHaveUnknownMembers(program, headers) && (written === undefined || isSpreadOpen(program, written, 0))) key = 'unknown';
     else if (reusedKey(program, memberRef(program, headers, wanted), attempt) !== undefined) key = 'unproved';
   }
   return key;
@@ -213,9 +220,9 @@ function queryKey(program: Program, ref: CallRef, attempt: Attempt): Key | undef
 }
 
 /** Whether an object may have members that the analysis cannot resolve. */
-export function isOpen(program: Program, value: Abstract, depth = 0): boolean {
+export function mayHaveUnknownMembers(program: Program, value: Abstract, depth = 0): boolean {
   return possibleValuesOf(value).some((one) => {
-    if (one.is === 'merged') return one.parts.some((part) => isOpen(program, part, depth));
+    if (one.is === 'merged') return one.parts.some((part) => mayHaveUnknownMembers(program, part, depth));
     if (one.is !== 'object') return one.is !== 'undefined' && one.is !== 'constant' && one.is !== 'function' && one.is !== 'library';
     const literal = one.ref.unit.facts.values[one.ref.id];
     if (literal?.kind !== 'object') return true;
@@ -232,7 +239,7 @@ function isSpreadOpen(program: Program, ref: Ref, depth: number): boolean {
   if (namesInChain(ref.unit, ref.id).some((word) => SHARED_HEADERS.test(word))) return false;
   const value = ref.unit.facts.values[ref.id];
   const [, right] = value?.kind === 'choice' && value.operator === '&&' ? value.options : [];
-  return isOpen(program, program.evaluate({ ...ref, id: right ?? ref.id }), depth);
+  return mayHaveUnknownMembers(program, program.evaluate({ ...ref, id: right ?? ref.id }), depth);
 }
 
 /** Assesses the ids in the payload as keys. An id that the caller chooses lets the receiver recognise a duplicate. */

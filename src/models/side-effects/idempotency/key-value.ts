@@ -19,14 +19,14 @@ export type KeyAssessment = RepeatedEffect['key'] | 'constant' | 'misplaced' | '
 
 const KEY_BY_FRESHNESS = { yes: 'per-attempt', no: 'stable', truncated: 'unproved' } as const;
 
-export function keyFrom(program: Program, value: Ref, attempt: Attempt): KeyAssessment {
+export function assessKeyValue(program: Program, value: Ref, attempt: Attempt): KeyAssessment {
   const key = KEY_BY_FRESHNESS[freshness(program, value, attempt)];
   return key === 'stable' && program.evaluate(value).is === 'undefined' ? 'none' : key;
 }
 
-/** Like `keyFrom`, for a key that must also differ between operations. */
-export function operationKeyFrom(program: Program, write: CallRef, value: Ref, attempt: Attempt): KeyAssessment {
-  const key = keyFrom(program, value, attempt);
+/** Like `assessKeyValue`, for a key that must also differ between operations. */
+export function assessOperationKey(program: Program, write: CallRef, value: Ref, attempt: Attempt): KeyAssessment {
+  const key = assessKeyValue(program, value, attempt);
   if (key !== 'stable' || !dependsOnInput(write)) return key;
   if (isSameForWholeProcess(program, value)) return 'constant';
   const amount = memberSent(program, write, (name) => name === 'amount');

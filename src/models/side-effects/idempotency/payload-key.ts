@@ -17,8 +17,8 @@ import type { OperationCallee } from '../../../link/values/callee.ts';
 import type { Program } from '../../../link/values/program.ts';
 import { isGenerated, type Attempt } from '../requests/fresh-values.ts';
 import { isPaymentOrMessage } from '../requests/non-idempotent.ts';
-import { identifiesOnlyPayer, keyFrom, operationKeyFrom, type KeyAssessment } from './key-value.ts';
-import { argumentsBehind, memberRef, partsOf, propertiesAt } from '../requests/payload.ts';
+import { identifiesOnlyPayer, assessKeyValue, assessOperationKey, type KeyAssessment } from './key-value.ts';
+import { argumentsOfProducingCall, memberRef, partsOf, propertiesAt } from '../requests/payload.ts';
 import { addressText } from '../requests/safe-posts.ts';
 import { isRowStore } from '../statements/store.ts';
 
@@ -36,26 +36,26 @@ export function payloadKey(
   const field = (wanted: (name: string) => boolean) =>
     bodies.map((body) => memberRef(program, body, wanted)).find((one) => one !== undefined);
   const trusted = (key: KeyAssessment) => (key === 'stable' && !mayDeduplicateOnPayload(program, ref, callee) ? 'unproved' : key);
-  const isReused = (value: Ref | undefined): value is Ref => value !== undefined && keyFrom(program, value, attempt) === 'stable';
+  const isReused = (value: Ref | undefined): value is Ref => value !== undefined && assessKeyValue(program, value, attempt) === 'stable';
   const { category } = callee.library;
 
   // `post(url, { amount, 'Idempotency-Key': key })`: the name of a header, outside the headers.
   if (category === 'http' && field((name) => name.includes('-') && EXPLICIT_KEY_HEADER.test(name))) return 'misplaced';
   const explicit = field((name) => PER_OPERATION_KEY.test(name));
-  if (explicit !== undefined) return trusted(operationKeyFrom(program, ref, explicit, attempt));
+  if (explicit !== undefined) return trusted(assessOperationKey(program, ref, explicit, attempt));
   if (category === 'mail') return undefined;
   const bareId = field((name) => ID_COLUMN.test(name));
   // `post('/payouts', { id: user.id, amount })` says who is paid. The next payout has the same id.
   const namesParty = bareId !== undefined && identifiesOnlyPayer(bareId) && isPaymentOrMessage(program, ref, callee, []);
   const id = field((name) => isKeyField(name) && !(namesParty && ID_COLUMN.test(name)));
-  if (id !== undefined) return trusted(keyFrom(program, id, attempt));
+  if (id !== undefined) return trusted(assessKeyValue(program, id, attempt));
   if (isReused(field((name) => NONCE_FIELD.test(name)))) return trusted('stable');
 
   // The `key` of a broker's message only chooses its partition.
   const reference = field((name) => CLIENT_REFERENCE_FIELD.test(name) && !(category === 'broker' && name === 'key'));
   const other = reference ?? field((name) => BUSINESS_ID_FIELD.test(name));
   if (other === undefined) return namesParty ? 'unproved' : undefined;
-  if (!isReused(other)) return keyFrom(program, other, attempt);
+  if (!isReused(other)) return assessKeyValue(program, other, attempt);
   if (isGenerated(program, other)) return trusted('stable');
   return reference === undefined ? 'business-id' : 'unproved';
 }
@@ -69,7 +69,7 @@ function interpretedBodies(program: Program, payloads: readonly Ref[]): readonly
 export function interpretedParts(program: Program, ref: Ref): readonly Ref[] {
   const freeForm = propertiesAt(program, ref).filter(({ key }) => FREE_FORM_FIELD.test(key));
   const parts = partsOf(program.evaluate(ref)).filter(({ id }) => !freeForm.some((field) => field.ref.id === id));
-  return [...parts, ...argumentsBehind(ref)];
+  return [...parts, ...argumentsOfProducingCall(ref)];
 }
 
 /** A provider or job queue whose keys the catalog lists deduplicates on those alone. */

@@ -10,7 +10,7 @@ import { forkOf, pathOf } from './effect-order.ts';
 import type { Access } from '../statements/operation.ts';
 import type { ReachedEffect } from '../reached.ts';
 import { namesTableOf, selectorsOf, tableNameOf } from '../statements/selectors.ts';
-import { normaliseColumnName, type Named } from '../statements/statement.ts';
+import { normaliseColumnName, type StatementColumn } from '../statements/statement.ts';
 
 /** `seats.deleteMany({ where: { planId } })` on every path to `seats.createMany(…)`, unless the filter visibly misses the new rows. */
 export function mayReplaceDeletedRows(program: Program, insert: ReachedEffect, effects: readonly ReachedEffect[]): boolean {
@@ -41,7 +41,7 @@ function mayMatchRows(program: Program, deletion: Access, insert: Access): boole
 }
 
 /** The columns in the SQL, or in the object literals within the statement, as in `items.map((item) => ({ planId }))`. */
-function insertedColumns(program: Program, { ref, statement: { sql, written, chain } }: Access): readonly Named[] {
+function insertedColumns(program: Program, { ref, statement: { sql, written, chain } }: Access): readonly StatementColumn[] {
   if (sql !== undefined) return written;
   const literals = ref.unit.facts.values.flatMap(({ kind, span }, id) =>
     kind === 'object' && chain.some((call) => contains(call.span, span)) ? fieldsOf(program, { ...ref, id }) : [],
@@ -51,7 +51,7 @@ function insertedColumns(program: Program, { ref, statement: { sql, written, cha
 
 const INSERT_OPTIONS = new Set(['data', 'transaction', 'session']);
 
-function mayBeEqual({ name, value: tested }: Named, { name: column, value: inserted }: Named): boolean {
+function mayBeEqual({ name, value: tested }: StatementColumn, { name: column, value: inserted }: StatementColumn): boolean {
   if (normaliseColumnName(name) !== normaliseColumnName(column)) return false;
   // Expressions in different functions cannot be compared, nor can an operator such as `{ in: ids }`.
   if (tested === undefined || tested.unit !== inserted?.unit || tested.frame !== inserted.frame) return true;

@@ -10,7 +10,7 @@ import type { OperationCallee } from '../../../link/values/callee.ts';
 import { sqlText } from '../../../link/values/effect.ts';
 import type { Program } from '../../../link/values/program.ts';
 import { calledName, namesInExpression } from '../../../link/values/words.ts';
-import { argumentsBehind, bodiesOf, memberRef, memberSent, partsOf, propertiesAt } from './payload.ts';
+import { argumentsOfProducingCall, bodiesOf, memberRef, memberSent, partsOf, propertiesAt } from './payload.ts';
 import { addressText } from './safe-posts.ts';
 
 /** A variable amount is added to a row that is selected by its id alone. */
@@ -91,7 +91,7 @@ export function patchAdds(program: Program, ref: CallRef, names: readonly (strin
 function holdsAddition(program: Program, payload: Ref): boolean {
   return flowsFromRef(payload, {
     edges: [],
-    follow: (_value, ref) => [...argumentsBehind(ref), ...propertiesAt(program, ref).map((property) => property.ref)],
+    follow: (_value, ref) => [...argumentsOfProducingCall(ref), ...propertiesAt(program, ref).map((property) => property.ref)],
     matches: (_value, ref) => propertiesAt(program, ref).some(({ key }) => ADDITIVE_NAME.test(key)),
     maxDepth: 'retries.payload',
   }).found;

@@ -71,14 +71,14 @@ const making = new Set([
 ]);
 
 /** Whether the name says only how a request is sent, and not what it is for: `postJson`, `sendWithRetry`. */
-export const isTransport = (name: string): boolean => tokenise(name).every((word) => TRANSPORT_WORD.test(word));
+export const isTransportOnlyName = (name: string): boolean => tokenise(name).every((word) => TRANSPORT_WORD.test(word));
 
 /**
  * Whether the name says that something is created, paid, sent or added: `createOrder`, `getOrCreateCustomer`; but not `transferFee`,
  * `createUploadSession` or `addLabels`.
  */
 export const namesSideEffect = (name: string): boolean =>
-  (hasVerb(name, making) || verbsOf(name).some(isPaymentVerb)) && !isKeptNowhere(name) && !ADD_TO_SET_METHOD.test(name);
+  (hasVerb(name, making) || verbsOf(name).some(isPaymentVerb)) && !namesEphemeralResource(name) && !ADD_TO_SET_METHOD.test(name);
 
 const verbsOf = (name: string): readonly string[] =>
   tokenise(name).filter((_word, index, words) => index === 0 || WORD_BEFORE_VERB.test(words[index - 1] ?? ''));
@@ -99,7 +99,7 @@ export function namesPaymentOrOrder(name: string): boolean {
 
 export const isCostly = (word: string): boolean => COSTLY_WORD.test(word) || moneyInNames(word) !== undefined;
 
-export const isKeptNowhere = (name: string): boolean => EPHEMERAL_NOUN.test(tokenise(name).at(-1) ?? '');
+export const namesEphemeralResource = (name: string): boolean => EPHEMERAL_NOUN.test(tokenise(name).at(-1) ?? '');
 
 /** Whether a name or URL suggests a delivery, whose receiver acts on each duplicate: `callWebhook`, `hooks.example.com`. */
 export const namesDelivery = (text: string): boolean => tokenise(text).some((word) => DELIVERY_NOUN.test(word));
@@ -108,7 +108,7 @@ export const namesDelivery = (text: string): boolean => tokenise(text).some((wor
 export const isNonIdempotentPath = (part: string): boolean => namesSideEffect(endOf(part)) || isCollection(part);
 
 /** Whether a URL path segment is a plural that names stored resources, such as `orders`. */
-export const isCollection = (part: string): boolean => /^[a-z_-]{2,}[^su]s$/i.test(endOf(part)) && !isKeptNowhere(endOf(part));
+export const isCollection = (part: string): boolean => /^[a-z_-]{2,}[^su]s$/i.test(endOf(part)) && !namesEphemeralResource(endOf(part));
 
 const endOf = (part: string): string =>
   part
@@ -122,9 +122,9 @@ const harmless = [CREATE_SAFE_RESOURCE, SAFE_RESOURCE_CREATE, UPSERT_PHRASE, STA
 export const namesRepeatableWrite = (name: string): boolean => harmless.some((pattern) => pattern.test(tokenise(name).join(' ')));
 
 /** Whether the name of an SDK call suggests that it is safe to repeat. `command` names the command object that it sends, if any. */
-export function isHarmlessTwice({ unit, call }: CallRef, command: string | undefined): boolean {
+export function isRepeatableSdkCall({ unit, call }: CallRef, command: string | undefined): boolean {
   const parts = command === undefined ? calleeName(unit, call).split('.').slice(-3) : [command];
   const [method, made] = [parts.at(-1), parts.length > 2 ? parts.at(-2) : undefined];
   const words = tokenise(`${made ?? ''} ${method ?? ''}`).join(' ');
-  return harmless.some((pattern) => pattern.test(words)) || (method === 'create' && isKeptNowhere(made ?? ''));
+  return harmless.some((pattern) => pattern.test(words)) || (method === 'create' && namesEphemeralResource(made ?? ''));
 }

@@ -7,7 +7,7 @@ import { PER_DELIVERY_FIELD, ATTEMPT_PARAMETER, RANDOM_ID_FUNCTION, JOB_PAYLOAD 
 import { ALIAS, EXPRESSION, OBJECT, operands, OPERATOR, type Edges } from '../../../link/ir/operands.ts';
 import { contains } from '../../../link/ir/span.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
-import { isGenerator } from '../../clock/index.ts';
+import { producesFreshValue } from '../../clock/index.ts';
 import { exceeds } from '../../../link/query/truncation.ts';
 import type { CallRef, FunctionValue, Ref } from '../../../link/values/abstract.ts';
 import { callees, type Callee } from '../../../link/values/callee.ts';
@@ -213,7 +213,7 @@ export function passedArgument(value: Value, { unit, frame }: Ref): readonly Ref
 function givesFreshValue(callee: Callee, call: CallEvent): boolean {
   // `new UUID(text)` only parses.
   if (call.construct && call.arguments.length > 0) return false;
-  if (callee.is === 'operation') return isGenerator(callee, call);
+  if (callee.is === 'operation') return producesFreshValue(callee, call);
   if (callee.is === 'builtin') return generators.test(callee.name);
   return callee.is === 'external' && RANDOM_ID_FUNCTION.test(callee.name.split('.').at(-1) ?? '');
 }

@@ -13,7 +13,7 @@ import { calleeName } from '../../../link/values/name.ts';
 import type { Program } from '../../../link/values/program.ts';
 import { calledName } from '../../../link/values/words.ts';
 import { namesCreation, isCostly } from './effect-names.ts';
-import { firstNameShowingPurpose, wordsOfAddress } from './non-idempotent.ts';
+import { firstNameShowingPurpose, identifiersInUrl } from './non-idempotent.ts';
 import { addressText } from './safe-posts.ts';
 
 /**
@@ -23,7 +23,7 @@ import { addressText } from './safe-posts.ts';
 export function isHarmlessDuplicate(program: Program, ref: CallRef, names: readonly (string | undefined)[]): boolean {
   const callee = calleeName(ref.unit, ref.call);
   const purpose = firstNameShowingPurpose(names) ?? '';
-  const words = [callee, purpose, addressText(program, ref), ...wordsOfAddress(ref)].flatMap(tokenise);
+  const words = [callee, purpose, addressText(program, ref), ...identifiersInUrl(ref)].flatMap(tokenise);
   if (words.some(isCostly)) return false;
   if (tokenise(purpose).at(-1) === 'log') return true;
   // `createAlert` and `slack.conversations.create` leave a second object behind, not just a second message.

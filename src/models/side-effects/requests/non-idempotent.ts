@@ -21,10 +21,10 @@ import { calleeName } from '../../../link/values/name.ts';
 import type { Program } from '../../../link/values/program.ts';
 import { namesInExpression } from '../../../link/values/words.ts';
 import {
-  isHarmlessTwice,
-  isKeptNowhere,
+  isRepeatableSdkCall,
+  namesEphemeralResource,
   isNonIdempotentPath,
-  isTransport,
+  isTransportOnlyName,
   namesDelivery,
   namesMessage,
   namesSideEffect,
@@ -32,7 +32,7 @@ import {
 import { sendsPaymentOrMessage } from './payload-effect.ts';
 import { memberSent } from './payload.ts';
 import { proceduresOf } from './procedure.ts';
-import { addressText, hasSafeToRepeatUrl, isGeneral, isHarmlessByName } from './safe-posts.ts';
+import { addressText, hasSafeToRepeatUrl, isGenericRequestName, isHarmlessByName } from './safe-posts.ts';
 export type Names = readonly (string | undefined)[];
 
 /**
@@ -43,7 +43,7 @@ export function isNonIdempotent(program: Program, ref: CallRef, callee: Operatio
   const effect = callee.operation.is === 'remote-call' ? callee.operation.effect : undefined;
   if (callee.library.category === 'http') return isNonIdempotentRequest(program, ref, names);
   const command = commandOf(program, ref, effect);
-  if (offering.has(callee.library.category) && (isHarmlessTwice(ref, command) || isNamed(program, ref, callee, command))) return false;
+  if (offering.has(callee.library.category) && (isRepeatableSdkCall(ref, command) || isNamed(program, ref, callee, command))) return false;
   if (effect === 'by-name') return isNonIdempotentMethod(ref, callee.name, names);
   return command === undefined || isNonIdempotentSdkCall(command);
 }
@@ -85,22 +85,22 @@ function isNonIdempotentMethod({ unit, call }: CallRef, method: string, names: N
   if (GENERIC_REQUEST_METHOD.test(method)) return namesSideEffect(firstNameShowingPurpose(names) ?? '');
   // In `embeddings.create`, the created resource is named before the verb.
   const made = method === 'create' ? (calleeName(unit, call).split('.').at(-2) ?? '') : '';
-  return isNonIdempotentSdkCall(method) && !isKeptNowhere(made) && !OAUTH_CALLEE.test(calleeName(unit, call));
+  return isNonIdempotentSdkCall(method) && !namesEphemeralResource(made) && !OAUTH_CALLEE.test(calleeName(unit, call));
 }
 
 function isNonIdempotentRequest(program: Program, ref: CallRef, names: Names): boolean {
   const address = addressText(program, ref);
   const place = lastUrlSegment(address);
-  if (hasSafeToRepeatUrl(program, ref) || isKeptNowhere(place) || isHarmlessByName(names)) return false;
+  if (hasSafeToRepeatUrl(program, ref) || namesEphemeralResource(place) || isHarmlessByName(names)) return false;
   const procedures = proceduresAt(program, ref, place);
   if (procedures.length > 0) return procedures.some(namesSideEffect);
   const purpose = firstNameShowingPurpose(names) ?? '';
-  if (namesSideEffect(purpose) || [purpose, address, ...wordsOfAddress(ref)].some(namesDelivery)) return true;
+  if (namesSideEffect(purpose) || [purpose, address, ...identifiersInUrl(ref)].some(namesDelivery)) return true;
   const showsEffect =
     moneyInUrl(address) === 'payment' ||
     isNonIdempotentPath(place) ||
-    sendsPaymentOrMessage(program, ref, [address, ...wordsOfAddress(ref)], purpose);
-  return showsEffect && !isKeptNowhere(purpose) && ![place, ...names].some((name) => READING_FUNCTION.test(name ?? ''));
+    sendsPaymentOrMessage(program, ref, [address, ...identifiersInUrl(ref)], purpose);
+  return showsEffect && !namesEphemeralResource(purpose) && ![place, ...names].some((name) => READING_FUNCTION.test(name ?? ''));
 }
 
 /** The last segment of a URL's path: `orders` for `https://host/v1/orders?page=2`. */
@@ -118,12 +118,12 @@ export function firstNameShowingPurpose(names: Names): string | undefined {
 
 /** `request`, `postJson`: the name does not show the purpose of the request, so the callers' names decide. */
 export function isGenericSenderName(name: string): boolean {
-  if (isTransport(name)) return true;
-  return isGeneral(name) && !namesDelivery(name) && (!namesSideEffect(name) || FORWARDING_VERB.test(name));
+  if (isTransportOnlyName(name)) return true;
+  return isGenericRequestName(name) && !namesDelivery(name) && (!namesSideEffect(name) || FORWARDING_VERB.test(name));
 }
 
 /** The identifiers in the call's first argument, which is taken to be the URL. */
-export function wordsOfAddress({ unit, call, frame }: CallRef): readonly string[] {
+export function identifiersInUrl({ unit, call, frame }: CallRef): readonly string[] {
   const id = call.arguments[0]?.value;
   const value = unit.facts.values[id ?? -1];
   if (id === undefined) return [];

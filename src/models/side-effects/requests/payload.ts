@@ -57,14 +57,14 @@ function isWantedKey(program: Program, ref: Ref, wanted: (key: string) => boolea
 /** The argument itself, the objects and arrays in it, and what a serialiser such as `JSON.stringify` is passed. */
 export function bodiesOf(program: Program, argument: Ref): readonly Abstract[] {
   const { visited } = search([argument], {
-    next: (ref) => [...partsOf(program.evaluate(ref)), ...argumentsBehind(ref)],
+    next: (ref) => [...partsOf(program.evaluate(ref)), ...argumentsOfProducingCall(ref)],
     maxDepth: limits.retries.payload,
   });
   return visited.map((ref) => program.evaluate(ref));
 }
 
 /** The arguments of the call that produces the value, if a call does. */
-export function argumentsBehind(ref: Ref): readonly Ref[] {
+export function argumentsOfProducingCall(ref: Ref): readonly Ref[] {
   const { facts } = ref.unit;
   const value = facts.values[ref.id];
   return value === undefined ? [] : operands(facts, value, ['argument']).map((id) => ({ ...ref, id }));

@@ -4,7 +4,7 @@ import { IDEMPOTENT_PROCEDURE, READING_PROCEDURE } from '../../../link/heuristic
 import { BODY_OPTION, PROTOCOL_VERB } from '../../../link/heuristics/retry-writes.ts';
 import type { CallRef, Ref } from '../../../link/values/abstract.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { argumentsBehind, propertiesAt } from './payload.ts';
+import { argumentsOfProducingCall, propertiesAt } from './payload.ts';
 
 const naming = new Set(['method', 'procedure', 'operation', 'operationName', 'action', 'command']);
 
@@ -35,7 +35,7 @@ function namesIn(program: Program, argument: Ref): readonly string[] {
   const { visited } = search([argument], {
     next: (ref) => {
       const bodies = propertiesAt(program, ref).filter(({ key }) => BODY_OPTION.test(key));
-      return [...bodies.map((body) => body.ref), ...argumentsBehind(ref)];
+      return [...bodies.map((body) => body.ref), ...argumentsOfProducingCall(ref)];
     },
     maxDepth: 'retries.requestName',
   });

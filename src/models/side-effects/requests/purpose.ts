@@ -11,7 +11,7 @@ import { effectOf, libraryRef } from '../../../link/values/effect.ts';
 import { calleeName } from '../../../link/values/name.ts';
 import type { Program } from '../../../link/values/program.ts';
 import { productAtHost, productOfModule } from '../../products.ts';
-import { wordsOfAddress } from './non-idempotent.ts';
+import { identifiersInUrl } from './non-idempotent.ts';
 import { isCostly } from './effect-names.ts';
 import { addressText } from './safe-posts.ts';
 import type { Store } from '../statements/store.ts';
@@ -27,7 +27,7 @@ export function purposeOf(program: Program, ref: CallRef, callee: OperationCalle
     calleeName(ref.unit, ref.call),
     nearestFunctionName(ref.unit, ref.call.function) ?? '',
     resource?.table ?? '',
-    ...(category === 'http' ? [address, ...wordsOfAddress(ref)] : [resource?.key?.words ?? '']),
+    ...(category === 'http' ? [address, ...identifiersInUrl(ref)] : [resource?.key?.words ?? '']),
   ].flatMap(tokenise);
   // Reading metrics, as a dashboard does, is ordinary work.
   if (namesTelemetry(words) && effectOf(program, ref, callee) !== 'read') return 'telemetry';

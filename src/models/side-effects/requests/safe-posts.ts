@@ -42,7 +42,7 @@ function textOf(program: Program, value: Abstract, depth: number): string {
   return written?.kind === 'template' ? written.quasis.map((text, index) => text + part(written.parts[index])).join('') : '';
 }
 
-export const isGeneral = (name: string): boolean => GENERIC_REQUEST_NAME.test(name);
+export const isGenericRequestName = (name: string): boolean => GENERIC_REQUEST_NAME.test(name);
 
 /**
  * Whether the first specific name suggests a request that is safe to repeat: `queryRows`, `deleteRows`. `names` are those of the

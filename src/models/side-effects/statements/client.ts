@@ -6,7 +6,7 @@ import type { Program } from '../../../link/values/program.ts';
 import { callName, wordOf } from '../../../link/values/words.ts';
 import { databasesAt, impliedDatabase, onlyDatabase } from '../../databases.ts';
 import { importedFrom, productOfModule } from '../../products.ts';
-import { argumentsBehind } from '../requests/payload.ts';
+import { argumentsOfProducingCall } from '../requests/payload.ts';
 import { argumentsAt } from './callback-uses.ts';
 import type { Access } from './operation.ts';
 
@@ -15,7 +15,7 @@ export function optionText(program: Program, ref: Ref): string {
   const value = program.evaluate(ref);
   if (value.is === 'constant') return String(value.value);
   if (value.is === 'external') return value.path.at(-1) ?? '';
-  const written = [ref, ...argumentsBehind(ref)].find(({ unit, id }) => unit.facts.values[id]?.kind === 'member');
+  const written = [ref, ...argumentsOfProducingCall(ref)].find(({ unit, id }) => unit.facts.values[id]?.kind === 'member');
   return (written && wordOf(written.unit, written.id)) ?? '';
 }
 

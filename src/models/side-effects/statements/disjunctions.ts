@@ -11,7 +11,7 @@ import type { Program } from '../../../link/values/program.ts';
 import { callName } from '../../../link/values/words.ts';
 import type { Access } from './operation.ts';
 import { alternativeFilters } from './postgrest.ts';
-import { comparedIn, conditionFields, conditionIn, fieldsOfEach, normaliseColumnName, type Named } from './statement.ts';
+import { comparedIn, conditionFields, conditionIn, fieldsOfEach, normaliseColumnName, type StatementColumn } from './statement.ts';
 
 /** For each alternative, the normalised names that it mentions. */
 type Disjunction = readonly (readonly string[])[];
@@ -36,7 +36,7 @@ export function disjunctionsOf(program: Program, { ref, callee, statement: { sql
 }
 
 const hasAlternatives = (disjunction: Disjunction): boolean => disjunction.length > 1;
-const namesOf = (tests: readonly Named[]): readonly string[] => tests.map(({ name }) => normaliseColumnName(name));
+const namesOf = (tests: readonly StatementColumn[]): readonly string[] => tests.map(({ name }) => normaliseColumnName(name));
 
 /** `id = $1 AND (version = $2 OR forced)`. */
 function inSql(condition: string): readonly Disjunction[] {

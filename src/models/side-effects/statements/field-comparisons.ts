@@ -5,10 +5,10 @@ import { methodName } from '../../../link/ir/chain.ts';
 import type { FunctionValue } from '../../../link/values/abstract.ts';
 import { receiverOf } from '../../../link/values/words.ts';
 import { argumentsAt } from './callback-uses.ts';
-import type { Named } from './statement.ts';
+import type { StatementColumn } from './statement.ts';
 
 /** Reads `order.total.gte(n)` and `fns.gte(order.total, n)`. */
-export function fieldComparisons({ unit, function: id, frame }: FunctionValue): readonly Named[] {
+export function fieldComparisons({ unit, function: id, frame }: FunctionValue): readonly StatementColumn[] {
   const { values } = unit.facts;
   const fieldAt = (at: ValueId | undefined): string | undefined => {
     const member = values[at ?? -1];
@@ -16,7 +16,7 @@ export function fieldComparisons({ unit, function: id, frame }: FunctionValue): 
     const row = values[member.object];
     return row?.kind === 'parameter' && row.function === id && row.index === 0 ? member.property : undefined;
   };
-  return callsIncludingCallbacks(unit, id).flatMap((call): readonly Named[] => {
+  return callsIncludingCallbacks(unit, id).flatMap((call): readonly StatementColumn[] => {
     const [first, second] = argumentsAt({ unit, call, frame });
     const receiver = fieldAt(receiverOf(unit, call));
     const [name, value] = receiver === undefined ? [fieldAt(first?.id), second] : [receiver, first];

@@ -15,12 +15,12 @@ import { argumentFactsOf, argumentsAfterEntity, maySelectFirst } from './argumen
 import { argumentsAt, passedValue } from './callback-uses.ts';
 import { disjunctionsOf } from './disjunctions.ts';
 import type { Access } from './operation.ts';
-import { comparedIn, conditionFields, normaliseColumnName, type Named } from './statement.ts';
+import { comparedIn, conditionFields, normaliseColumnName, type StatementColumn } from './statement.ts';
 
 /** An expression of the program, or SQL text. */
 export type Operand = Ref | string;
 
-export interface Comparison extends Pick<Named, 'anyValue' | 'optional' | 'negated'> {
+export interface Comparison extends Pick<StatementColumn, 'anyValue' | 'optional' | 'negated'> {
   /** The column name after `normaliseColumnName`. */
   readonly column: string;
   /** `=` includes `IN` and `IS NULL`, and `!=` their opposites. */
@@ -92,7 +92,7 @@ function constantsOf(program: Program, operand: Operand): readonly unknown[] {
 }
 
 /** `find({ status })`, `findMany({ where: eq(jobs.status, 'open') })`. */
-function filterArgument(program: Program, { ref, callee, operation }: Access): readonly Named[] {
+function filterArgument(program: Program, { ref, callee, operation }: Access): readonly StatementColumn[] {
   const [first] = operation === 'read' ? argumentsAfterEntity(ref, callee) : [];
   if (first === undefined) return [];
   const where = fieldIn(fieldsOf(program, first), 'where')?.ref;
@@ -111,7 +111,7 @@ function inSubqueries(bound: BoundSql | undefined): readonly Comparison[] {
 }
 
 /** The tests under Sequelize's `[Op.or]` and `[Op.and]`. */
-function underSymbols(program: Program, { ref }: Access): readonly Named[] {
+function underSymbols(program: Program, { ref }: Access): readonly StatementColumn[] {
   const roots = argumentsAt(ref).flatMap((one) => fieldIn(fieldsOf(program, one), 'where')?.ref ?? []);
   return roots.map(passedValue).flatMap((root) => {
     const groups = madeOf(root.unit, [root.id])
@@ -131,7 +131,7 @@ function inText(condition: string, resolve: (text: string) => Operand): readonly
   }));
 }
 
-function inField(program: Program, access: Access, { name, value, operator, text, ...flags }: Named): readonly Comparison[] {
+function inField(program: Program, access: Access, { name, value, operator, text, ...flags }: StatementColumn): readonly Comparison[] {
   const column = normaliseColumnName(name);
   const parsed = text === undefined ? [] : inText(text, (operand) => namedParameter(program, access, operand) ?? operand);
   const own = parsed.filter((test) => test.column === column);

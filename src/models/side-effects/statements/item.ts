@@ -12,7 +12,7 @@ import { fieldIn, fieldsOf, type Field } from '../../../link/values/fields.ts';
 import type { Program } from '../../../link/values/program.ts';
 import { calledName, callOf, wordOf } from '../../../link/values/words.ts';
 import { keyText } from './key-text.ts';
-import type { Named, Verb } from './statement.ts';
+import type { StatementColumn, Verb } from './statement.ts';
 
 export interface ItemRequest {
   /** The method, the command's class, or the action in a transaction: `put`, `UpdateCommand`, `ConditionCheck`. */
@@ -26,13 +26,13 @@ export interface ItemRequest {
   /** The patterns of the first two key or item fields. In a single-table design they show the kind of item: `LOCK#*`. */
   readonly keys: string;
   /** The fields that select the item. Empty for a put and a query. */
-  readonly key: readonly Named[];
+  readonly key: readonly StatementColumn[];
   /** The object that a put stores. */
   readonly record: Ref | undefined;
   /** The condition expression, with its `#names` resolved and `?` for any unresolved text. */
   readonly conditionText: string;
-  readonly condition: readonly Named[];
-  readonly written: readonly Named[];
+  readonly condition: readonly StatementColumn[];
+  readonly written: readonly StatementColumn[];
   /** The fields that the condition tests with `<` or `<=`, as in an expiry check. */
   readonly aged: readonly string[];
 }
@@ -108,7 +108,7 @@ interface Request {
   readonly fields: readonly Field[];
 }
 
-const asNamed = ({ key, ref }: Field): Named => ({ name: key, value: ref });
+const asNamed = ({ key, ref }: Field): StatementColumn => ({ name: key, value: ref });
 
 /** `text` in `{ S: text }`. */
 function untyped({ program, items }: Request, ref: Ref): Ref {
@@ -144,7 +144,7 @@ function namesIn(text: string, pattern: RegExp): readonly string[] {
 }
 
 /** The operator and value with which the condition tests a field, as in `fence < :token`. */
-function tested(request: Request, condition: string, name: string): Named {
+function tested(request: Request, condition: string, name: string): StatementColumn {
   const comparison = comparisonsIn(condition).find(({ column }) => column === name);
   if (comparison === undefined && condition.includes(`${request.items.present}(${name})`)) return { name, anyValue: true };
   const value = comparison && fieldIn(membersOf(request, request.items.values), comparison.operand)?.ref;
@@ -152,24 +152,24 @@ function tested(request: Request, condition: string, name: string): Named {
 }
 
 /** The fields that an update expression writes, as in `SET holder = :me REMOVE lockedUntil`. */
-function updated(request: Request, text: string): readonly Named[] {
+function updated(request: Request, text: string): readonly StatementColumn[] {
   const values = membersOf(request, request.items.values);
-  const field = (name: string, placeholder: string): Named => {
+  const field = (name: string, placeholder: string): StatementColumn => {
     const value = fieldIn(values, placeholder)?.ref;
     return { name, ...(value && { value }) };
   };
   const sums = [...text.matchAll(ADDS_TO_ITSELF)];
-  const set = [...text.matchAll(/(\w+)\s*=\s*(:\w+\b(?!\s*[+-]))?/g)].map(([, name = '', given = '']): Named => {
+  const set = [...text.matchAll(/(\w+)\s*=\s*(:\w+\b(?!\s*[+-]))?/g)].map(([, name = '', given = '']): StatementColumn => {
     const [, , operator, amount] = sums.find((sum) => sum[1] === name) ?? [];
     return amount === undefined ? field(name, given) : { ...field(name, amount), operator, added: true };
   });
   const removed = /\bremove\s+(\w+(?:\s*,\s*\w+)*)/i.exec(text)?.[1]?.split(',') ?? [];
   const addClause = /\badd\s(.*)/is.exec(text)?.[1] ?? '';
-  const added = [...addClause.matchAll(/\b(\w+)\s+(:\w+)/g)].map(([, name = '', amount = '']): Named => ({
+  const added = [...addClause.matchAll(/\b(\w+)\s+(:\w+)/g)].map(([, name = '', amount = '']): StatementColumn => ({
     ...field(name, amount),
     added: true,
   }));
-  return [...set, ...added, ...removed.map((name): Named => ({ name: name.trim(), unset: true }))];
+  return [...set, ...added, ...removed.map((name): StatementColumn => ({ name: name.trim(), unset: true }))];
 }
 
 /** `stock = stock - :n`, `used = if_not_exists(used, :zero) + :n`. */

@@ -13,7 +13,7 @@ import type { Program } from '../../../link/values/program.ts';
 import { filterOf } from './filter.ts';
 import { accessOf } from './operation.ts';
 import { calleesOrQuery } from './query-wrappers.ts';
-import { normaliseColumnName, statementOf, type Named, type Statement } from './statement.ts';
+import { normaliseColumnName, statementOf, type StatementColumn, type Statement } from './statement.ts';
 import { isRowStore, storeOf } from './store.ts';
 
 interface Update extends Statement {
@@ -103,10 +103,10 @@ function requiredState(program: Program, { sql, ref, callee }: Update, column: s
   return typeof state === 'string' && others.length === 0 ? state : undefined;
 }
 
-function writtenState(program: Program, { sql }: Update, { name, value }: Named): string | undefined {
+function writtenState(program: Program, { sql }: Update, { name, value }: StatementColumn): string | undefined {
   return sql === undefined ? stringOf(program, value) : assignedString(sql, name);
 }
 
-function columnsNamed(columns: readonly Named[], wanted: string): readonly Named[] {
+function columnsNamed(columns: readonly StatementColumn[], wanted: string): readonly StatementColumn[] {
   return columns.filter(({ name }) => normaliseColumnName(name) === normaliseColumnName(wanted));
 }

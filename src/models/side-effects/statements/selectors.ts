@@ -9,12 +9,12 @@ import { argumentsAt } from './callback-uses.ts';
 import { comparisonsOf } from './filter.ts';
 import type { Access } from './operation.ts';
 import { isPostgrestQuery } from './postgrest.ts';
-import { normaliseColumnName, comparedIn, type Named } from './statement.ts';
+import { normaliseColumnName, comparedIn, type StatementColumn } from './statement.ts';
 import { receiverName } from './store.ts';
 import { tableKey } from './table.ts';
 
 /** `WHERE id = $1`, `{ where: { id } }`, `{ where: eq(cards.id, id) }`, `findOne({ id })`, `findById(id)`. */
-export function selectorsOf(program: Program, access: Access): readonly Named[] {
+export function selectorsOf(program: Program, access: Access): readonly StatementColumn[] {
   const { ref, callee, statement } = access;
   const { sql, condition, item } = statement;
   if (item !== undefined) return item.key;
@@ -38,14 +38,14 @@ export function storedRecord({ ref, callee, statement }: Access): Ref | undefine
 }
 
 /** `where('card.id = :cardId', { cardId })` selects by `id`. */
-function boundSelector(program: Program, access: Access, { name, text }: Named): Named | undefined {
+function boundSelector(program: Program, access: Access, { name, text }: StatementColumn): StatementColumn | undefined {
   if (text?.includes(':') !== true) return undefined;
   const value = comparisonsOf(program, access).find(({ column }) => column === normaliseColumnName(name))?.operands[0];
   return typeof value === 'object' ? { name, value } : undefined;
 }
 
 /** Splits a compound key such as `userId_day: { userId, day }` into its fields. */
-function compoundParts(program: Program, selector: Named): readonly Named[] {
+function compoundParts(program: Program, selector: StatementColumn): readonly StatementColumn[] {
   const fields = selector.value === undefined ? [] : fieldsOf(program, selector.value);
   return fields.length === 0 ? [selector] : fields.map(({ key, ref }) => ({ name: key, value: ref }));
 }

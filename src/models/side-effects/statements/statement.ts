@@ -40,8 +40,8 @@ export type Verb = 'insert' | 'delete' | 'other';
 /** A database statement, in the same form for SQL, query builders and ORM calls. */
 export interface Statement {
   readonly verb: Verb;
-  readonly condition: readonly Named[];
-  readonly written: readonly Named[];
+  readonly condition: readonly StatementColumn[];
+  readonly written: readonly StatementColumn[];
   /** Every call of the fluent statement. */
   readonly chain: readonly CallEvent[];
   readonly sql: string | undefined;
@@ -50,7 +50,7 @@ export interface Statement {
 }
 
 /** A column or field, with the value it is compared with or set to where that is an expression of its own. */
-export interface Named {
+export interface StatementColumn {
   readonly name: string;
   readonly value?: Ref;
   /** The operator or method of a comparison, where the value does not contain it: `<`, `lt`, `whereNot`. For an added amount, its sign. */
@@ -147,7 +147,7 @@ function erased(program: Program, ref: CallRef, callee: OperationCallee): Parts 
   return { condition: [...condition, ...written], written: [] };
 }
 
-const named = (name: string): Named => ({ name });
+const named = (name: string): StatementColumn => ({ name });
 
 /** Normalises a column name for comparison: lower case, without underscores, identifier quotes and `$`. */
 export const normaliseColumnName = (name: string): string => name.replaceAll(/[_"`$]/g, '').toLowerCase();
@@ -184,11 +184,11 @@ function upsertByKey(program: Program, fields: readonly Field[]): Parts | undefi
   return { condition: condition.map(asNamed), written: dataOf(program, fields) };
 }
 
-function asNamed({ key, ref }: Field): Named {
+function asNamed({ key, ref }: Field): StatementColumn {
   return { name: key, value: ref };
 }
 
-function dataOf(program: Program, fields: readonly Field[]): readonly Named[] {
+function dataOf(program: Program, fields: readonly Field[]): readonly StatementColumn[] {
   return data.flatMap((key) => {
     const found = fieldIn(fields, key);
     return found === undefined ? [] : operated(program, fieldsOf(program, found.ref));
@@ -196,7 +196,7 @@ function dataOf(program: Program, fields: readonly Field[]): readonly Named[] {
 }
 
 /** Fields of an update document, those under `$set` and the like included. */
-function operated(program: Program, fields: readonly Field[]): readonly Named[] {
+function operated(program: Program, fields: readonly Field[]): readonly StatementColumn[] {
   return fields.flatMap((field) => {
     if (field.key === '$unset') return fieldsOf(program, field.ref).map(({ key }) => ({ name: key, unset: true as const }));
     if (field.key === '$setOnInsert') return fieldsOf(program, field.ref).map((one) => ({ ...asNamed(one), onInsert: true as const }));
@@ -210,7 +210,7 @@ function operated(program: Program, fields: readonly Field[]): readonly Named[] 
 }
 
 /** Fields of a condition, those under AND, $or and the like included. */
-export function conditionFields(program: Program, ref: Ref): readonly Named[] {
+export function conditionFields(program: Program, ref: Ref): readonly StatementColumn[] {
   return flatFields(program, fieldsOfEach(program, ref));
 }
 
@@ -219,7 +219,7 @@ export function fieldsOfEach(program: Program, ref: Ref): readonly Field[] {
   return sourcesOf(ref.unit, ref.id, { edges: ['array'] }).ids.flatMap((id) => fieldsOf(program, { ...ref, id }));
 }
 
-function flatFields(program: Program, fields: readonly Field[]): readonly Named[] {
+function flatFields(program: Program, fields: readonly Field[]): readonly StatementColumn[] {
   const isOperator = ({ key }: Field) => LOGICAL_OPERATOR.test(key);
   const { visited } = search(fields, {
     next: (field) => (isOperator(field) ? fieldsOfEach(program, field.ref) : []),
@@ -230,14 +230,14 @@ function flatFields(program: Program, fields: readonly Field[]): readonly Named[
   return visited.filter((field) => !isOperator(field)).map((field) => ({ ...asNamed(field), ...negation }));
 }
 
-function negationAmong(operators: readonly string[]): Pick<Named, 'negated'> {
+function negationAmong(operators: readonly string[]): Pick<StatementColumn, 'negated'> {
   return operators.some((name) => /^\$?no[rt]$/i.test(name)) ? { negated: true } : {};
 }
 
 // ------------------------------------------------------------------------------------------------ fluent calls
 
 /** `.where({ id })`, `.where('state', 'open')`, `.whereNull('lockedAt')`, `.where(and(eq(t.id, id), isNull(t.lockedAt)))`. */
-export function conditionIn(program: Program, ref: CallRef): readonly Named[] {
+export function conditionIn(program: Program, ref: CallRef): readonly StatementColumn[] {
   const method = methodOf(ref.unit, ref.call);
   if (method === undefined) return [];
   if (method === 'or') return alternativeFilters(program, ref);
@@ -260,13 +260,13 @@ export function conditionIn(program: Program, ref: CallRef): readonly Named[] {
 }
 
 /** Knex's `(q) => q.whereNull('owner').orWhere('until', '<', now)` and Kysely's `(eb) => eb.or([eb('until', '<', now), …])`. */
-function conditionInCallback(program: Program, callback: FunctionValue): readonly Named[] {
+function conditionInCallback(program: Program, callback: FunctionValue): readonly StatementColumn[] {
   const { unit, function: id, frame } = callback;
   const calls = callsIncludingCallbacks(unit, id).map((call) => ({ unit, call, frame }));
   const names = calls.map(({ call }) => calledName(unit, call) ?? '');
   // A subquery tests the columns of another table.
   if (names.some((name) => TABLE_METHOD.test(name))) return [];
-  const byName = calls.flatMap((ref, index): readonly Named[] => {
+  const byName = calls.flatMap((ref, index): readonly StatementColumn[] => {
     const [column, operator] = argumentsAt(ref).map((given) => program.evaluate(given));
     if (column?.is === 'function') return [];
     if (WHERE_METHOD.test(names[index] ?? '')) return conditionIn(program, ref);
@@ -295,7 +295,7 @@ function columnsIn(text: string): readonly string[] {
 }
 
 /** Columns in calls of an expression builder: `eq(jobs.state, 'open')`. */
-export function comparedIn(ref: Omit<Ref, 'id'>, id: ValueId): readonly Named[] {
+export function comparedIn(ref: Omit<Ref, 'id'>, id: ValueId): readonly StatementColumn[] {
   const { values, calls } = ref.unit.facts;
   const columnOf = (call: CallEvent | undefined) => {
     const first = values[call?.arguments[0]?.value ?? -1];
@@ -324,7 +324,7 @@ export function comparedIn(ref: Omit<Ref, 'id'>, id: ValueId): readonly Named[] 
 }
 
 /** A query builder's `.update('stock', left)`, `.decrement('stock', quantity)` and `.decrement({ stock: quantity })`. */
-function writtenByName(program: Program, ref: CallRef): readonly Named[] {
+function writtenByName(program: Program, ref: CallRef): readonly StatementColumn[] {
   const method = methodOf(ref.unit, ref.call) ?? '';
   const [first, second] = ref.call.arguments;
   const column = ref.unit.facts.values[first?.value ?? -1];
@@ -334,7 +334,7 @@ function writtenByName(program: Program, ref: CallRef): readonly Named[] {
   return [...byName, ...byObject].map((field) => ({ ...field, operator: method === 'decrement' ? '-' : '+', added: true }));
 }
 
-function writtenIn(program: Program, ref: CallRef): readonly Named[] {
+function writtenIn(program: Program, ref: CallRef): readonly StatementColumn[] {
   const method = methodOf(ref.unit, ref.call);
   const [first] = ref.call.arguments;
   if (INCREMENT_METHOD.test(method ?? '') || (method === 'set' && ref.call.arguments.length === 2)) return writtenByName(program, ref);

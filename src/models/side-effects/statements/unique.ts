@@ -25,7 +25,7 @@ import { argumentsAt } from './callback-uses.ts';
 import type { Statement } from './statement.ts';
 
 /** Whether a second insert of the same row is rejected or skipped, as far as the code shows. */
-export function isUnique(program: Program, ref: CallRef, on: LibraryValue | undefined, statement: Statement): boolean {
+export function isDeduplicatedInsert(program: Program, ref: CallRef, on: LibraryValue | undefined, statement: Statement): boolean {
   return (
     skipsDuplicates(program, ref, statement) ||
     expectsDuplicates(ref) ||

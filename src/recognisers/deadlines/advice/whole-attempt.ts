@@ -6,10 +6,10 @@ import { lastSegment } from '../../../link/values/name.ts';
 import type { Program } from '../../../link/values/program.ts';
 import { adviceAt } from './advice.ts';
 
-export const PARTIAL: ReadonlySet<Coverage> = new Set(['connect', 'headers', 'idle']);
+export const PARTIAL_COVERAGES: ReadonlySet<Coverage> = new Set(['connect', 'headers', 'idle']);
 
 export function isPartial(deadline: Deadline): boolean {
-  return (deadline.kind === 'set' || deadline.kind === 'default') && PARTIAL.has(deadline.coverage);
+  return (deadline.kind === 'set' || deadline.kind === 'default') && PARTIAL_COVERAGES.has(deadline.coverage);
 }
 
 /** Advice on limiting the whole attempt, for a partial timeout whose usual advice is also partial (nodemailer's `socketTimeout`). */
@@ -22,8 +22,10 @@ export function wholeAttemptAdvice(
   if (!isPartial(deadline)) return {};
   const words = adviceAt(program, facts, ref).fix.replaceAll('AbortSignal.timeout', 'signal').split(/\W+/);
   const advised = facts.options.filter(({ path }) => words.includes(lastSegment(path)));
-  if (advised.length === 0 || advised.some(({ coverage }) => !PARTIAL.has(coverage))) return {};
-  const signal = facts.options.find(({ form, at, coverage }) => form === 'abort-signal' && at !== 'client' && !PARTIAL.has(coverage));
+  if (advised.length === 0 || advised.some(({ coverage }) => !PARTIAL_COVERAGES.has(coverage))) return {};
+  const signal = facts.options.find(
+    ({ form, at, coverage }) => form === 'abort-signal' && at !== 'client' && !PARTIAL_COVERAGES.has(coverage),
+  );
   return {
     wholeAttemptFix:
       signal === undefined

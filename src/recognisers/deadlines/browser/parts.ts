@@ -16,7 +16,7 @@ import type { CallRef } from '../../../link/values/abstract.ts';
 import { callees } from '../../../link/values/callee.ts';
 import type { Program } from '../../../link/values/program.ts';
 import { isSpanInFunction } from '../model/syntax.ts';
-import { wrappedAt } from '../wrappers/wrapped-calls.ts';
+import { wrappedCallsAt } from '../wrappers/wrapped-calls.ts';
 import { isBrowserRequest } from './requests.ts';
 import { browserPartsOfRoute } from './route-parts.ts';
 import { DOM_GLOBALS } from './server-evidence.ts';
@@ -71,7 +71,7 @@ export function leadsToBrowserRequest(program: Program, ref: CallRef): boolean {
     if (callee.is === 'operation') return isBrowserRequest(program, ref, callee);
     return (
       callee.is === 'function' &&
-      wrappedAt(program, ref, callee.fn).some((wrapped) => isBrowserRequest(program, wrapped.ref, wrapped.callee, ref))
+      wrappedCallsAt(program, ref, callee.fn).some((wrapped) => isBrowserRequest(program, wrapped.ref, wrapped.callee, ref))
     );
   });
 }

@@ -10,12 +10,12 @@ import { EXPRESSION, OBJECT } from '../../../link/ir/operands.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
 import { usesIn } from '../../../link/ir/uses.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { settledBy, stepsOfHandler } from './handlers.ts';
-import type { Carrier, Step } from './model.ts';
+import { stepsOfPromiseSettler, stepsOfHandler } from './handlers.ts';
+import type { ErrorCarrier, Step } from './model.ts';
 
-export function stepsOfCallback(program: Program, carrier: Carrier): readonly Step[] {
+export function stepsOfCallback(program: Program, carrier: ErrorCarrier): readonly Step[] {
   const { unit, id, kind } = carrier;
-  const settled = settledBy(carrier, id);
+  const settled = stepsOfPromiseSettler(carrier, id);
   if (settled !== undefined) return settled;
   const written = unit.facts.values[id];
   if (written?.kind === 'parameter') {

@@ -16,13 +16,13 @@ import { callees, libraryCalleeOf } from '../../../link/values/callee.ts';
 import type { Program } from '../../../link/values/program.ts';
 import { calledName, callOf, receiverOf, wordOf } from '../../../link/values/words.ts';
 import { entriesIn } from '../../../models/entries/entries.ts';
-import type { Carrier, Step } from './model.ts';
+import type { ErrorCarrier, Step } from './model.ts';
 
 interface Argument extends CallRef {
   readonly index: number;
 }
 
-export function stepsOfFunction(program: Program, carrier: Carrier): readonly Step[] {
+export function stepsOfFunction(program: Program, carrier: ErrorCarrier): readonly Step[] {
   const { unit, id } = carrier;
   const resultOf = (ref: CallRef): Step => ({ ...carrier, unit: ref.unit, kind: 'promise', id: ref.call.result });
   const local = forwardSlice(program, unit, id, { edges: ['same'] }).uses.flatMap((use) => {
@@ -79,7 +79,7 @@ const argumentsByName = defineLocalQuery((unit: FileUnit): ReadonlyMap<string, r
 });
 
 /** Follows a rejecting callback into `host`, the call that receives it. An awaited or returned call is assumed to reject too. */
-function stepsOfHost(program: Program, carrier: Carrier, host: Argument): readonly Step[] {
+function stepsOfHost(program: Program, carrier: ErrorCarrier, host: Argument): readonly Step[] {
   const { unit, call } = host;
   const name = calledName(unit, call) ?? '';
   if (memoises(host, name)) return ['no-stored-promise'];
@@ -113,7 +113,12 @@ function stepsOfRoute({ binder }: Program, { path }: FileUnit): readonly Step[] 
 }
 
 /** Follows an argument into the project functions that receive it. `settles` means that the call's result rejects with the same error. */
-export function stepsOfArgument(program: Program, carrier: Carrier, { unit, call, index }: Argument, settles: boolean): readonly Step[] {
+export function stepsOfArgument(
+  program: Program,
+  carrier: ErrorCarrier,
+  { unit, call, index }: Argument,
+  settles: boolean,
+): readonly Step[] {
   const inside = callees(program, { unit, call }).flatMap((callee): readonly Step[] => {
     if (callee.is !== 'function') return [];
     const id = factsOf(callee.fn)?.parameters[index]?.value;

@@ -45,13 +45,13 @@ export function stepsOfHandler(program: Program, frame: Frame, nodes: readonly N
       if (name === 'process.exit' || name === 'process.kill') return ['handled-error'];
       if (name === 'Promise.reject') return [{ ...scope, kind: 'promise', id: call.result }];
       const callsBack = CALLBACK_PARAMETER.test(name) && error !== undefined && call.arguments[0]?.value === error;
-      return settledBy(scope, call.callee) ?? (callsBack ? [{ ...scope, kind: 'callback', id: call.callee }] : []);
+      return stepsOfPromiseSettler(scope, call.callee) ?? (callsBack ? [{ ...scope, kind: 'callback', id: call.callee }] : []);
     });
   return [...passedOn, ...[...throws.values()].flatMap((node) => stepsOfException(program, frame, node))];
 }
 
 /** The promise of `new Promise((resolve, reject) => …)`, if the value is one of those two parameters. */
-export function settledBy(scope: Scope, id: ValueId): readonly Step[] | undefined {
+export function stepsOfPromiseSettler(scope: Scope, id: ValueId): readonly Step[] | undefined {
   const { facts, index } = scope.unit;
   const value = facts.values[id];
   if (value?.kind !== 'parameter') return undefined;

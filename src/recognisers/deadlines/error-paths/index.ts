@@ -14,7 +14,7 @@ import { endsInCallback } from '../../../models/continuation.ts';
 import { operationsByCallers } from '../../../models/parameter-callees.ts';
 import { stepsOfCallback } from './callbacks.ts';
 import { stepsOfFunction } from './functions.ts';
-import type { Carrier, ErrorHazard, Step } from './model.ts';
+import type { ErrorCarrier, ErrorHazard, Step } from './model.ts';
 import { stepsOfResult } from './results.ts';
 
 /** The nearest hazard on any error path from these calls. `known-error-path` means that none was found, but a path is unresolved. */
@@ -36,7 +36,7 @@ function firstSteps(program: Program, ref: CallRef): readonly Step[] {
   const { unit, call } = ref;
   const callee = libraryCalleeOf(program, ref) ?? operationsByCallers(program, ref)[0];
   if (callee === undefined || callee.operation.is === 'client' || callee.operation.is === 'value') return [];
-  const emitter: Carrier = { unit, kind: 'emitter', id: call.result };
+  const emitter: ErrorCarrier = { unit, kind: 'emitter', id: call.result };
   if (errorEventLibraries.includes(callee.library.id)) return [emitter];
   const isStream = errorEventPackages.includes(libraryRef(program, callee.library, unit.path, call.callee).module ?? callee.library.id);
   const last = call.arguments.at(-1);
@@ -52,11 +52,11 @@ function firstSteps(program: Program, ref: CallRef): readonly Step[] {
   return [call, ...bodyReads].map(({ result }) => ({ unit, kind: 'promise', id: result }));
 }
 
-function keyInFile({ kind, id, isRecovered = false, isInHelper = false }: Carrier): string {
+function keyInFile({ kind, id, isRecovered = false, isInHelper = false }: ErrorCarrier): string {
   return [kind, id, isRecovered, isInHelper].join(' ');
 }
 
-const STEPS: Readonly<Record<Carrier['kind'], (program: Program, carrier: Carrier) => readonly Step[]>> = {
+const STEPS: Readonly<Record<ErrorCarrier['kind'], (program: Program, carrier: ErrorCarrier) => readonly Step[]>> = {
   promise: stepsOfResult,
   emitter: stepsOfResult,
   function: stepsOfFunction,
@@ -65,7 +65,7 @@ const STEPS: Readonly<Record<Carrier['kind'], (program: Program, carrier: Carrie
 };
 
 const nextSteps = defineQuery(
-  (program: Program, carrier: Carrier): readonly Step[] => {
+  (program: Program, carrier: ErrorCarrier): readonly Step[] => {
     const steps = STEPS[carrier.kind](program, carrier);
     return carrier.isRecovered === true ? steps.filter((step) => typeof step !== 'string' || step === 'no-stored-promise') : steps;
   },

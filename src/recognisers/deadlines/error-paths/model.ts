@@ -13,7 +13,7 @@ export interface Scope {
   readonly isInHelper?: boolean;
 }
 
-export interface Carrier extends Scope {
+export interface ErrorCarrier extends Scope {
   /**
    * `promise` rejects, `emitter` emits `error`, and `function` returns a promise that rejects.
    * `callback` is called with the error and no result, and `listener` with the error alone.
@@ -26,7 +26,7 @@ export interface Carrier extends Scope {
  * A value that carries the error further, or a hazard, named after the precondition it violates (`handled-error` for an unhandled error).
  * An empty list of steps means that the error is handled or leaves the analysed code.
  */
-export type Step = Carrier | ErrorHazard;
+export type Step = ErrorCarrier | ErrorHazard;
 
 /** The step for a function whose promise rejects. At the top level, that ends the process. */
 export function rejectionOf(scope: Scope, id: FunctionId): readonly Step[] {

@@ -13,12 +13,12 @@ import { defineLocalQuery } from '../../../link/query/query.ts';
 import type { Program } from '../../../link/values/program.ts';
 import { callOf, receiverOf } from '../../../link/values/words.ts';
 import { stepsOfArgument } from './functions.ts';
-import { settledBy, stepsOfException, stepsOfHandler } from './handlers.ts';
-import { rejectionOf, type Carrier, type Step } from './model.ts';
+import { stepsOfPromiseSettler, stepsOfException, stepsOfHandler } from './handlers.ts';
+import { rejectionOf, type ErrorCarrier, type Step } from './model.ts';
 
 const PROMISE_METHODS: readonly string[] = ['then', 'catch', 'finally'];
 
-export function stepsOfResult(program: Program, carrier: Carrier): readonly Step[] {
+export function stepsOfResult(program: Program, carrier: ErrorCarrier): readonly Step[] {
   const { unit, kind } = carrier;
   const { ids, uses, ends } = forwardSlice(program, unit, carrier.id, {
     edges: ['same', 'element', 'spread', 'object'],
@@ -40,7 +40,7 @@ export function stepsOfResult(program: Program, carrier: Carrier): readonly Step
 }
 
 /** The values to which a use passes the failure: the result of `.where(…)` or `Promise.all(…)`, or the array in `array.push(promise)`. */
-function aliasesAt({ unit, kind }: Carrier, use: Use): readonly ValueId[] | undefined {
+function aliasesAt({ unit, kind }: ErrorCarrier, use: Use): readonly ValueId[] | undefined {
   if (use.as !== 'callee' && use.as !== 'argument') return undefined;
   const method = methodName(unit, use.call);
   // `pipe` returns its destination, and does not forward errors.
@@ -58,7 +58,7 @@ function errorListenerOf(unit: FileUnit, call: CallEvent): readonly Step[] {
 }
 
 /** Follows a rejection through one use of the promise. Undefined if the use does not consume the promise. */
-function stepsOfUse(program: Program, carrier: Carrier, use: Use): readonly Step[] | undefined {
+function stepsOfUse(program: Program, carrier: ErrorCarrier, use: Use): readonly Step[] | undefined {
   if (use.as === 'return') return rejectionOf(carrier, use.function);
   if (use.as === 'property') return ['known-error-path'];
   if (use.as === 'callee') return stepsOfChain(program, carrier, use.call);
@@ -72,15 +72,15 @@ function stepsOfUse(program: Program, carrier: Carrier, use: Use): readonly Step
 }
 
 /** `.then(…)`, `.catch(…)` or `.finally(…)`. */
-function stepsOfChain(program: Program, carrier: Carrier, call: CallEvent): readonly Step[] {
+function stepsOfChain(program: Program, carrier: ErrorCarrier, call: CallEvent): readonly Step[] {
   const { unit } = carrier;
-  const chained: Carrier = { ...carrier, id: call.result };
+  const chained: ErrorCarrier = { ...carrier, id: call.result };
   const id = call.arguments[methodName(unit, call) === 'catch' ? 0 : 1]?.value;
   if (id === undefined || carrier.isRecovered === true) return [chained];
-  const recovered: Carrier = { ...chained, isRecovered: true };
+  const recovered: ErrorCarrier = { ...chained, isRecovered: true };
   const target = program.evaluate({ unit, id });
   const fn = target.is === 'function' ? factsOf(target) : undefined;
-  if (target.is !== 'function' || fn === undefined) return settledBy(carrier, id) ?? [recovered];
+  if (target.is !== 'function' || fn === undefined) return stepsOfPromiseSettler(carrier, id) ?? [recovered];
   const frame = { scope: { ...carrier, unit: target.unit }, fn, uncaught: [chained] };
   return [...stepsOfHandler(program, frame, nodesIn(fn.body), fn.parameters[0]?.value), recovered];
 }
@@ -91,7 +91,7 @@ interface Await {
 }
 
 /** Whether the promise may reject unhandled during another `await`: `const user = load(); await other(); await user;`. */
-function isAwaitedLate({ unit, id }: Carrier, awaits: readonly Await[]): boolean {
+function isAwaitedLate({ unit, id }: ErrorCarrier, awaits: readonly Await[]): boolean {
   const call = callOf(unit, id);
   if (call === undefined || call.used === 'awaited') return false;
   return awaits.every(({ fn, node }) =>

@@ -6,7 +6,7 @@ import type { Program } from '../../../link/values/program.ts';
 import { callsOwnServer } from '../../addresses/index.ts';
 import { isProxiedRequest } from '../clients/proxied-requests.ts';
 import type { RemoteCallee } from '../model/callees.ts';
-import { areOptionsFilled, setIndirectly } from '../options/indirect-options.ts';
+import { isTimeoutAddedToOptions, setIndirectly } from '../options/indirect-options.ts';
 import { targetsLoopback } from './local-targets.ts';
 import { isRacedByCallers, racedByCallers } from './raced-by-callers.ts';
 import { isReportedAtCallers } from './reported-at-callers.ts';
@@ -23,7 +23,7 @@ export function callExemption(program: Program, ref: CallRef, callee: RemoteCall
     return { kind: 'unknown', reason: 'it calls a server in the same program' };
   if (isUnreachedByCallers(program, ref)) return unreachedByCallers;
   if (mayLackCallback(program, ref, callee, facts)) return { kind: 'unknown', reason: 'no callback is known to wait for it' };
-  if (areOptionsFilled(program, ref, facts)) return setIndirectly;
+  if (isTimeoutAddedToOptions(program, ref, facts)) return setIndirectly;
   if (isRacedByCallers(program, ref)) return racedByCallers;
   if (isUnderWatchdog(program, ref)) return { kind: 'unknown', reason: 'a timer that ends the process bounds the wait' };
   if (isReportedAtCallers(program, ref, callee))

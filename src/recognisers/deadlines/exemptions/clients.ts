@@ -5,7 +5,7 @@ import type { Program } from '../../../link/values/program.ts';
 import { deadlineFromUses } from '../clients/per-call-timeouts.ts';
 import { usesOfClient, type ClientUse } from '../clients/uses.ts';
 import type { Client } from '../model/client.ts';
-import { areMethodsReplaced, areOptionsFilled, fileSetsSessionTimeout, setIndirectly } from '../options/indirect-options.ts';
+import { areMethodsReplaced, isTimeoutAddedToOptions, fileSetsSessionTimeout, setIndirectly } from '../options/indirect-options.ts';
 import { readsTimeoutFromSettings } from '../wrappers/configuration-setters.ts';
 import { withCallerTimeouts } from '../wrappers/judged-at-callers.ts';
 import { isDevelopmentSubstitute } from './development-clients.ts';
@@ -19,7 +19,7 @@ import { hasPingWatchdog } from './watchdogs.ts';
 export function clientExemption(program: Program, client: Client, facts: DeadlineFacts, uses: readonly ClientUse[]): Deadline | undefined {
   const { creation } = client;
   if (isUnusedFallback(program, creation)) return unreachedByCallers;
-  if (areOptionsFilled(program, creation, facts)) return setIndirectly;
+  if (isTimeoutAddedToOptions(program, creation, facts)) return setIndirectly;
   if (client.value.library.category === 'database' && fileSetsSessionTimeout(creation.unit)) return setIndirectly;
   if (areMethodsReplaced(creation, uses) || readsTimeoutFromSettings(program, client)) return setIndirectly;
   if (hasPingWatchdog(program, creation)) return { kind: 'unknown', reason: 'a watchdog cuts its connection when a ping is late' };

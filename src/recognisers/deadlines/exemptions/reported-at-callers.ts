@@ -12,7 +12,7 @@ import { toDeadline } from '../model/deadline.ts';
 import { hasCommonCause } from '../wrappers/common-cause.ts';
 import { forwardedCalls } from '../wrappers/forwarding.ts';
 import { isPassedAsArgument } from '../wrappers/judged-at-callers.ts';
-import { wrappedAt } from '../wrappers/wrapped-calls.ts';
+import { wrappedCallsAt } from '../wrappers/wrapped-calls.ts';
 
 /**
  * Whether the finding belongs to the wrapper's callers, as for the second call in `options ? fetch(url, options) : fetch(url)`. Every
@@ -25,7 +25,7 @@ export function isReportedAtCallers(program: Program, { unit, call }: CallRef, c
     .map((caller) => ({ caller, frame: frameOfCall(program, caller.target, caller) }))
     .filter(({ frame }) => frame === undefined || !isRuledOut(program, { unit, call }, frame, fn.id));
   const lacksTimeout = (caller: CallEdge): boolean => {
-    const [wrapped] = wrappedAt(program, caller, caller.target);
+    const [wrapped] = wrappedCallsAt(program, caller, caller.target);
     return wrapped !== undefined && !hasCommonCause(program, unit, wrapped) && toDeadline(wrapped.outcome, wrapped.facts).kind === 'none';
   };
   if (reaching.length === 0 || !reaching.every(({ caller }) => lacksTimeout(caller))) return false;

@@ -33,7 +33,7 @@ interface Mistake extends Pick<IneffectiveOption, 'option' | 'why' | 'does'> {
 }
 
 /** The ineffective options of a request or a client construction. */
-export function ineffectiveAt(program: Program, ref: CallRef, callee: OperationCallee): readonly IneffectiveOption[] {
+export function ineffectiveOptionsAt(program: Program, ref: CallRef, callee: OperationCallee): readonly IneffectiveOption[] {
   const { library, operation } = callee;
   if (operation.is !== 'client' && operation.is !== 'remote-call') return [];
   const place = operation.is === 'client' ? 'client' : 'call';

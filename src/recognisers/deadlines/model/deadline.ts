@@ -52,7 +52,7 @@ export function defaultDeadline(facts: DeadlineFacts | undefined): Deadline {
 }
 
 /** Whether the callers of the enclosing function choose the timeout or its length. */
-export function isByCaller(deadline: Deadline): boolean {
+export function isTimeoutChosenByCaller(deadline: Deadline): boolean {
   return deadline.kind === 'set' ? deadline.byCaller === true : deadline.kind === 'unknown' && deadline.reason === CALLER_DECIDES;
 }
 

@@ -8,7 +8,7 @@ import { functionPlaceOf } from '../../../models/entries/serverless-host.ts';
 import type { Program } from '../../../link/values/program.ts';
 
 /** The Node version from the nearest `.nvmrc` or `.node-version` if `engines.node` allows it, and otherwise `engines.node`. */
-export function declaredNode(program: Program, unit: FileUnit): (PackageVersion & { readonly range: string }) | undefined {
+export function declaredNodeVersion(program: Program, unit: FileUnit): (PackageVersion & { readonly range: string }) | undefined {
   const engines = program.binder.nodeVersion(unit.path);
   const pinned = pinnedNode(program, program.binder.packageOf(unit.path));
   const range = pinned !== undefined && versionSatisfies(engines, pinned) !== 'no' ? pinned : engines?.range;
@@ -21,13 +21,13 @@ const VERSION_FILES: readonly string[] = ['.nvmrc', '.node-version'];
 const pinnedNode = defineQuery((program: Program, home: string): string | undefined => {
   const [text = ''] = ancestors(home).flatMap((directory) =>
     VERSION_FILES.filter((name) => program.manifests?.listDirectory(directory)?.includes(name)).map((name) =>
-      readIn(program, directory, name),
+      readFileInDirectory(program, directory, name),
     ),
   );
   return /^v?([1-9]\d?(?:\.[1-9]?\d){0,2})(?:\.x)?(?:\s|$)/m.exec(text)?.[1];
 });
 
-export function readIn(program: Program, directory: string, name: string): string | undefined {
+export function readFileInDirectory(program: Program, directory: string, name: string): string | undefined {
   return program.manifests?.readText(directory === '' ? name : `${directory}/${name}`);
 }
 

@@ -68,11 +68,11 @@ export function strongest(outcomes: readonly Outcome[]): Outcome {
 
 /** Inspects every value that an expression may have, and combines the outcomes. */
 export function outcomeOfEach(value: Abstract, inspect: (alternative: Abstract) => Outcome): Outcome {
-  return either(possibleValuesOf(value).map(inspect), { lastIsFallback: value.is === 'choice' && value.fallback });
+  return combineAlternativeOutcomes(possibleValuesOf(value).map(inspect), { lastIsFallback: value.is === 'choice' && value.fallback });
 }
 
 /** Combines alternatives of which only one applies at run time: `a ? b : c`, or `a ?? b` with `lastIsFallback`. */
-export function either(outcomes: readonly Outcome[], { lastIsFallback = false } = {}): Outcome {
+export function combineAlternativeOutcomes(outcomes: readonly Outcome[], { lastIsFallback = false } = {}): Outcome {
   const [first] = outcomes;
   if (first !== undefined && outcomes.length === 1) return first;
   const timeouts = outcomes.filter((outcome) => outcome.kind === 'set');

@@ -9,7 +9,7 @@ import { usesIn } from '../../../link/ir/uses.ts';
 import { defineQuery } from '../../../link/query/query.ts';
 import type { CallRef, LibraryValue } from '../../../link/values/abstract.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { declaredNode, readIn } from '../model/node-runtime.ts';
+import { declaredNodeVersion, readFileInDirectory } from '../model/node-runtime.ts';
 import { absentOutcome, type Outcome } from '../model/outcome.ts';
 
 type Answer = 'yes' | 'no' | 'unknown';
@@ -38,7 +38,7 @@ export function unlessDispatcherRejected(program: Program, unit: FileUnit, targe
 }
 
 function unsupportedOutcome(program: Program, unit: FileUnit, matters: (conflict: DispatcherConflict) => boolean): Outcome | undefined {
-  const node = declaredNode(program, unit);
+  const node = declaredNodeVersion(program, unit);
   if (node === undefined) return undefined;
   const installed = program.binder.packageVersion(unit.path, fetchDispatcher.package);
   for (const conflict of dispatcherConflicts.filter(matters)) {
@@ -70,7 +70,7 @@ const PRELOAD_FLAGS: ReadonlySet<string | undefined> = new Set(['--import', '--r
 /** The words of the files that say how a package is started. */
 function launchWords(program: Program, directory: string): readonly string[] {
   const names = (program.manifests?.listDirectory(directory) ?? []).filter((name) => LAUNCH_FILE.test(name));
-  return names.flatMap((name) => readIn(program, directory, name)?.match(/[\w./-]+/g) ?? []);
+  return names.flatMap((name) => readFileInDirectory(program, directory, name)?.match(/[\w./-]+/g) ?? []);
 }
 
 /** The part of a path that a build keeps: `setup` for both `src/setup.ts` and `dist/setup.js`. */

@@ -14,7 +14,7 @@ import type { Program } from '../../../link/values/program.ts';
 export const setIndirectly: Deadline = { kind: 'unknown', reason: 'another statement may set the timeout' };
 
 /** Whether another statement adds a timeout to an options object of this call. */
-export function areOptionsFilled(program: Program, { unit, call }: CallRef, { options }: DeadlineFacts): boolean {
+export function isTimeoutAddedToOptions(program: Program, { unit, call }: CallRef, { options }: DeadlineFacts): boolean {
   const timeoutKeys = options
     .filter(({ coverage, form }) => coverage !== 'connect' && (form === 'duration' || form === 'abort-signal'))
     .map(({ path }) => path);

@@ -9,7 +9,7 @@ import { calleeOf } from '../../../link/values/callee.ts';
 import { optionAt } from '../../../link/values/option-path.ts';
 import type { Program } from '../../../link/values/program.ts';
 import { deadlineFacts, isRemote, type RemoteCallee } from '../model/callees.ts';
-import { absentOutcome, either, type Outcome } from '../model/outcome.ts';
+import { absentOutcome, combineAlternativeOutcomes, type Outcome } from '../model/outcome.ts';
 import { narrowIfClearedBeforeBody, unknownIfClearedEarly } from '../timers/cleared-timers.ts';
 import { unlessMistimed } from '../timers/mistimed.ts';
 import { signalOutcome } from '../timers/signals.ts';
@@ -26,7 +26,7 @@ export function injectedFetchOutcome(program: Program, fn: FunctionValue, { path
     return mayWait ? [absentOutcome] : [];
   });
   if (outcomes.length === 0 || !outcomes.every((outcome) => outcome.kind === 'set' && outcome.coverage !== 'headers')) return undefined;
-  const longest = either(outcomes);
+  const longest = combineAlternativeOutcomes(outcomes);
   // The SDK calls the function again for each retry.
   return longest.kind === 'set' ? { kind: 'set', ms: longest.ms, coverage: 'attempt', how: 'a fetch with a timeout' } : undefined;
 }

@@ -4,7 +4,7 @@ import { environmentValues, HOLE } from '../../../models/environment-values.ts';
 import { parseDuration } from '../../../link/values/duration-text.ts';
 import type { Program } from '../../../link/values/program.ts';
 import type { Client } from '../model/client.ts';
-import { either, type Outcome } from '../model/outcome.ts';
+import { combineAlternativeOutcomes, type Outcome } from '../model/outcome.ts';
 import type { UrlText } from './url-texts.ts';
 
 /** A database in a file needs no timeout, but a deployment may give the client another URL. */
@@ -23,7 +23,7 @@ export function timeoutInUrls(program: Program, { value, creation }: Client, url
   const outcomes = urls.map((url) => timeoutIn(url, facts));
   if (!outcomes.every((outcome) => outcome !== undefined)) return undefined;
   const withoutTimeout = outcomes.find((outcome) => outcome.kind === 'absent');
-  if (withoutTimeout === undefined) return either(outcomes);
+  if (withoutTimeout === undefined) return combineAlternativeOutcomes(outcomes);
   const withTimeout = outcomes.find((outcome) => outcome.kind === 'set');
   if (withTimeout !== undefined)
     return { kind: 'unknown', reason: `there is ${withTimeout.how}, but ${withoutTimeout.evidence ?? ''}`, open: 'url' };

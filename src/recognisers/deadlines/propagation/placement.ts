@@ -17,7 +17,13 @@ import type { RemoteCallee } from '../model/callees.ts';
 import { requestFacts } from '../model/client.ts';
 
 /** Whether an option that can carry the deadline is set, and may be derived from it. */
-export function isInOption(program: Program, ref: CallRef, callee: RemoteCallee, received: ReceivedDeadline, mentions: Mentions): boolean {
+export function isDeadlinePassedAsOption(
+  program: Program,
+  ref: CallRef,
+  callee: RemoteCallee,
+  received: ReceivedDeadline,
+  mentions: Mentions,
+): boolean {
   const { options: positions = [], request } = callee.operation;
   const options = mergeRequestOptions(program, ref, request, optionsIncludingUnresolved(program, ref, positions));
   const holders = argumentIds(ref.call).filter((id) => mentions.in(id));

@@ -17,7 +17,7 @@ import { requestFacts } from '../model/client.ts';
 import { applicableRows } from '../options/options.ts';
 
 /** `ref` is a call in the body of `enclosing`, the function that receives the deadline. */
-export function planPassing(program: Program, ref: CallRef, enclosing: FunctionFacts, received: ReceivedDeadline): Plan {
+export function planDeadlinePropagation(program: Program, ref: CallRef, enclosing: FunctionFacts, received: ReceivedDeadline): Plan {
   const code = expressionFor(ref.unit, enclosing, received);
   const [callee] = callees(program, ref);
   if (code === undefined || callee === undefined) return undefined;

@@ -20,7 +20,7 @@ import { deadlineFacts, isRemote, type FunctionCallee } from '../model/callees.t
 import { clientOf } from '../model/client.ts';
 import { applicableRows } from '../options/options.ts';
 import { boundAround } from '../timers/bounds.ts';
-import { isInOption, isSignalInLiteral, reusesRemainingTime } from './placement.ts';
+import { isDeadlinePassedAsOption, isSignalInLiteral, reusesRemainingTime } from './placement.ts';
 
 export interface Recipient {
   readonly call: CallEvent;
@@ -48,7 +48,8 @@ export function recipientAt(program: Program, ref: CallRef, received: ReceivedDe
   const isInChainedCall = callsOnReceiver(unit, call.result)
     .flatMap(argumentIds)
     .some((id) => mentions.in(id));
-  const isAccepted = isInArguments && (isRemote(callee) ? isInOption(program, ref, callee, received, mentions) : slot !== 'empty');
+  const isAccepted =
+    isInArguments && (isRemote(callee) ? isDeadlinePassedAsOption(program, ref, callee, received, mentions) : slot !== 'empty');
   if (isAccepted || isInChainedCall) return { ...recipient, status: reusesRemainingTime(ref, received) ? 'unproved' : 'passed' };
   const isMissing = isInArguments ? isSignalInLiteral(ref, received) : slot === 'empty';
   if (isMissing && boundAround(program, unit, call) === undefined) return { ...recipient, status: 'missing' };

@@ -17,7 +17,7 @@ import { calleeName } from '../../../link/values/name.ts';
 import type { Program } from '../../../link/values/program.ts';
 import { allOrNone } from '../../changes/index.ts';
 import { mayBeInstant, receivedDeadlines, type ReceivedDeadline } from '../advice/received-deadlines.ts';
-import { optionFor, planPassing } from './plan.ts';
+import { optionFor, planDeadlinePropagation } from './plan.ts';
 import { recipientAt, type Recipient } from './recipients.ts';
 
 const MAX_OTHER_CALLS = 4;
@@ -42,7 +42,9 @@ function propagationSites(program: Program, unit: FileUnit, fn: FunctionFacts, r
   const isHandled =
     missing.length > 0 && (isUsedOtherwise(program, unit, fn, received, mentions) || isReturnedAsTimeout(unit, fn, mentions));
   const isReported = missing.length > 0 && !isHandled;
-  const changes = isReported ? allOrNone(missing.map(({ call }) => planPassing(program, { unit, call }, fn, received))) : undefined;
+  const changes = isReported
+    ? allOrNone(missing.map(({ call }) => planDeadlinePropagation(program, { unit, call }, fn, received)))
+    : undefined;
   const option = isReported ? optionFor(program, { unit, call: first.call }, received.kind) : undefined;
   const otherCalls = missing
     .slice(1, 1 + MAX_OTHER_CALLS)

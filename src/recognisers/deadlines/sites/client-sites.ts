@@ -10,7 +10,7 @@ import type { Program } from '../../../link/values/program.ts';
 import { adjustForBlockingCommands } from '../advice/blocking-commands.ts';
 import { withWarning } from '../advice/preconditions.ts';
 import { remedyFor } from '../advice/remedy.ts';
-import { isPartial, PARTIAL, wholeAttemptAdvice } from '../advice/whole-attempt.ts';
+import { isPartial, PARTIAL_COVERAGES, wholeAttemptAdvice } from '../advice/whole-attempt.ts';
 import { adoptsClient } from '../clients/adoption.ts';
 import { callOutcome } from '../clients/call-outcome.ts';
 import { clientOutcome } from '../clients/client-outcome.ts';
@@ -101,7 +101,7 @@ function limitsWholeAttempt(program: Program, { ref, bounded }: ClientUse): bool
   if (boundAround(program, ref.unit, ref.call) !== undefined) return true;
   const callee = callees(program, ref).find(isRemote);
   const outcome = callee && callOutcome(program, ref, callee);
-  return outcome?.kind === 'set' && !PARTIAL.has(outcome.coverage);
+  return outcome?.kind === 'set' && !PARTIAL_COVERAGES.has(outcome.coverage);
 }
 
 /** Some timeouts cover only the methods in `bounds`. Any call with such a name counts, since its receiver may be unresolved. */

@@ -8,7 +8,7 @@ import type { Program } from '../../../link/values/program.ts';
 import { callOf } from '../../../link/values/words.ts';
 import { withNeighbouringDurations } from '../advice/neighbouring-duration.ts';
 import { withWrittenDuration } from '../advice/written-duration.ts';
-import { ineffectiveAt } from '../ineffective/options.ts';
+import { ineffectiveOptionsAt } from '../ineffective/options.ts';
 import { isRemote, type FunctionCallee } from '../model/callees.ts';
 import { moduleImportSites } from '../nest/sites.ts';
 import { fileSetsTimeoutOption, setIndirectly } from '../options/indirect-options.ts';
@@ -46,7 +46,7 @@ export function deadlinesOf(program: Program, unit: FileUnit, retryAt: RetryLook
     } else if (callee.is === 'function') {
       deadlines.push(...wrapperSites(program, ref, callee).map((site) => deferToCallerSites(program, ref, site)));
     } else {
-      const options = ineffectiveAt(program, ref, callee);
+      const options = ineffectiveOptionsAt(program, ref, callee);
       ineffective.push(...options);
       const site = librarySite(program, ref, callee, options, retryAt);
       if (site !== undefined) librarySites.set(call, deferToCallerSites(program, ref, site));

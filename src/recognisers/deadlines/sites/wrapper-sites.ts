@@ -24,13 +24,13 @@ import { commonCauseAt, hasCommonCause, mayHaveCommonCause } from '../wrappers/c
 import { absentIfNeverConfigured } from '../wrappers/configuration-setters.ts';
 import { wrappedByConstructor } from '../wrappers/constructors.ts';
 import { omittingCallers } from '../wrappers/omitted-options.ts';
-import { wrappedAt, type WrappedCall } from '../wrappers/wrapped-calls.ts';
+import { wrappedCallsAt, type WrappedCall } from '../wrappers/wrapped-calls.ts';
 
 const mayBelongOnInjectedClient: Deadline = { kind: 'unknown', reason: 'the timeout may belong on the injected client', seen: 'injected' };
 
 /** `getJson(url, options)`, where `getJson` passes `options` on to `fetch`. */
 export function wrapperSites(program: Program, ref: CallRef, callee: FunctionCallee): readonly DeadlineSite[] {
-  const wrapped = wrappedAt(program, ref, callee.fn);
+  const wrapped = wrappedCallsAt(program, ref, callee.fn);
   const [first] = wrapped;
   const [site] = siteOfFirstWrapped(program, ref, wrapped);
   if (first === undefined || site === undefined) return [];

@@ -15,7 +15,7 @@ import type { Outcome } from '../model/outcome.ts';
 import { callsAwaitedBy, functionProperties } from './awaited-calls.ts';
 import { boundByExecutorTimer } from './executor-timers.ts';
 import { boundArguments, boundAt, boundByLibrary, libraryOperatorOutcome, type BoundOperand } from './library-bounds.ts';
-import { isAwaitedOutside } from './mistimed.ts';
+import { isAwaitedOutsideRace } from './mistimed.ts';
 import { withoutPartialBounds, type Bound, type BoundsByCall } from './partial-bounds.ts';
 import { executorOf, isTimerPromise, startsTimer, timerDuration } from './timer-promises.ts';
 
@@ -39,7 +39,7 @@ const candidateBoundsIn = defineQuery(
     const bounds = new Map<CallId, Bound[]>();
     for (const call of unit.facts.calls) {
       for (const { operand, outcome } of boundedOperands(program, unit, call)) {
-        if (isAwaitedOutside(unit, call, operand)) continue;
+        if (isAwaitedOutsideRace(unit, call, operand)) continue;
         for (const id of callsAwaitedBy(program, unit, operand)) if (id !== call.id) append(bounds, id, { appliedBy: call, outcome });
       }
       for (const [id, outcome] of boundByExecutorTimer(program, unit, call)) append(bounds, id, { appliedBy: call, outcome });

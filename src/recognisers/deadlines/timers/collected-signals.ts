@@ -7,12 +7,12 @@ import { nodesIn } from '../../../link/ir/nodes.ts';
 import { contains } from '../../../link/ir/span.ts';
 import type { CallRef } from '../../../link/values/abstract.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { declaredNode } from '../model/node-runtime.ts';
+import { declaredNodeVersion } from '../model/node-runtime.ts';
 import type { Outcome } from '../model/outcome.ts';
 
 /** The outcome if the signal may be garbage-collected. Undefined if it has a listener, or the project declares no affected Node version. */
-export function collectedOutcome(program: Program, combined: CallRef, timeout: CallRef): Outcome | undefined {
-  const node = declaredNode(program, combined.unit);
+export function garbageCollectedSignalOutcome(program: Program, combined: CallRef, timeout: CallRef): Outcome | undefined {
+  const node = declaredNodeVersion(program, combined.unit);
   if (node === undefined) return undefined;
   const isAffected = versionSatisfies(node, collectedTimeoutSignal.node) === 'yes';
   if (!isAffected && versionSatisfies(node, collectedTimeoutSignal.neverFixed) === 'no') return undefined;

@@ -14,7 +14,7 @@ import { projectCallees } from '../../../link/values/callee.ts';
 import type { Program } from '../../../link/values/program.ts';
 import { trapOf } from '../../../link/values/proxies.ts';
 import { receiverOf } from '../../../link/values/words.ts';
-import { absentOutcome, either, strongest, type Outcome } from '../model/outcome.ts';
+import { absentOutcome, combineAlternativeOutcomes, strongest, type Outcome } from '../model/outcome.ts';
 import { callsAwaitedBy } from './awaited-calls.ts';
 import { boundAround, boundedOperands } from './bounds.ts';
 import { boundByExecutorTimer } from './executor-timers.ts';
@@ -61,7 +61,7 @@ const trapOutcome = defineQuery(
         method.is === 'function' ? relevantResults(method).map((id) => resultOutcome(program, method.unit, id)) : [absentOutcome],
       );
     if (!outcomes.some(({ kind }) => kind === 'set')) return absentOutcome;
-    const outcome = either(outcomes);
+    const outcome = combineAlternativeOutcomes(outcomes);
     return outcome.kind === 'set' ? outcome : mayBeRaced;
   },
   { initial: absentOutcome },

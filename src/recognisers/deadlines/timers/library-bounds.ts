@@ -37,7 +37,7 @@ export function boundByLibrary(program: Program, unit: FileUnit, call: CallEvent
   if (typeof operation.bounds !== 'number') return boundByBreaker(program, unit, call, callee);
   const operand = call.arguments.at(operation.bounds)?.value;
   if (operand === undefined || (onlySignals(callee, operation) && ignoresArguments(unit, operand))) return [];
-  const ms = timeOfBound(program, { unit, call }, operation);
+  const ms = boundDurationMs(program, { unit, call }, operation);
   return ms === 'off' ? [] : [{ operand, outcome: boundAt({ unit, call }, callee.name, ms) }];
 }
 
@@ -82,7 +82,7 @@ function boundByBreaker(program: Program, unit: FileUnit, call: CallEvent, { on:
     typeof breaker.operation.bounds !== 'number'
   )
     return [];
-  const ms = timeOfBound(program, creation, breaker.operation);
+  const ms = boundDurationMs(program, creation, breaker.operation);
   if (ms === 'off') return [];
   const actions = possibleValuesOf(argument(program, creation, breaker.operation.bounds) ?? absent).filter(
     (action) => action.is === 'function',
@@ -104,7 +104,7 @@ function calledParameterIndexes({ unit, function: id }: FunctionValue): readonly
 }
 
 /** The timeout in milliseconds, or undefined if it is unresolved. The library's default applies if the call passes none. */
-export function timeOfBound(program: Program, ref: CallRef, operation: BoundOperation): number | 'off' | undefined {
+export function boundDurationMs(program: Program, ref: CallRef, operation: BoundOperation): number | 'off' | undefined {
   const { duration, unit } = operation;
   const outcome = durationOutcome(durationArgument(program, ref, operation), {
     path: '',

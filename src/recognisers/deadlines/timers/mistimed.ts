@@ -32,7 +32,7 @@ function isAwaitedBefore(unit: FileUnit, request: CallEvent, timer: CallEvent): 
 }
 
 /** Whether the operand is awaited outside the race: before it, as in `race([await reply, timer])`, or after a race that is discarded. */
-export function isAwaitedOutside(unit: FileUnit, race: CallEvent, operand: ValueId): boolean {
+export function isAwaitedOutsideRace(unit: FileUnit, race: CallEvent, operand: ValueId): boolean {
   if (unit.facts.values[operand]?.kind === 'awaited') return true;
   if (awaitsOf(unit, operand).length === 0) return false;
   const blocks = [functionBody(unit, race.function), ...enclosing(unit, race).map(({ block }) => block)];

@@ -12,7 +12,7 @@ import type { Program } from '../../../link/values/program.ts';
 import { durationOutcome } from '../model/duration.ts';
 import { absentOutcome, outcomeOfEach, strongest, type Outcome } from '../model/outcome.ts';
 import { linkedSignals, mayBeAbortedByTimer, mayBeAbortedElsewhere, timersAborting } from './abort-controllers.ts';
-import { collectedOutcome } from './collected-signals.ts';
+import { garbageCollectedSignalOutcome } from './collected-signals.ts';
 
 const ABORT_SIGNAL = 'an abort signal';
 
@@ -75,7 +75,7 @@ const combinedSignalOutcome = defineQuery(
     const outcomes = sources.map((source) =>
       outcomeOfEach(source, (signal) => {
         const timeout = timeoutCallOf(program, signal);
-        return (timeout && collectedOutcome(program, creation, timeout)) ?? singleSignalOutcome(program, signal, coverage);
+        return (timeout && garbageCollectedSignalOutcome(program, creation, timeout)) ?? singleSignalOutcome(program, signal, coverage);
       }),
     );
     if (outcomes.length === 0) return { kind: 'unknown', reason: 'the signals are not known here' };

@@ -7,7 +7,7 @@ import { callees } from '../../../link/values/callee.ts';
 import type { Program } from '../../../link/values/program.ts';
 import { toDeadline } from '../model/deadline.ts';
 import { isConstruction, wrappedByConstructor } from './constructors.ts';
-import { wrappedAt, type WrappedCall } from './wrapped-calls.ts';
+import { wrappedCallsAt, type WrappedCall } from './wrapped-calls.ts';
 
 /** The callers that lead to one request or client construction. */
 export interface CallerTally {
@@ -31,7 +31,7 @@ export function tallyCallers(program: Program, files: Iterable<readonly [FileUni
     const callers = calls.map((call) => ({ unit, call }));
     for (const caller of callers) {
       const functions = callees(program, caller).filter((callee) => callee.is === 'function');
-      for (const wrapped of functions.flatMap(({ fn }) => wrappedAt(program, caller, fn))) add(caller, wrapped);
+      for (const wrapped of functions.flatMap(({ fn }) => wrappedCallsAt(program, caller, fn))) add(caller, wrapped);
     }
     for (const caller of callers.filter(({ call }) => isConstruction(unit, call))) {
       for (const wrapped of wrappedByConstructor(program, caller)) add(caller, wrapped, { isConstructor: true });

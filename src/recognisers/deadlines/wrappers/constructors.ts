@@ -13,7 +13,7 @@ import type { Program } from '../../../link/values/program.ts';
 import { clientOutcome } from '../clients/client-outcome.ts';
 import { isRemote } from '../model/callees.ts';
 import { clientCreatedAt } from '../model/client.ts';
-import { wrappedAt, type WrappedCall } from './wrapped-calls.ts';
+import { wrappedCallsAt, type WrappedCall } from './wrapped-calls.ts';
 
 /** Every `new C()` and `super()` in the file. */
 export const constructionsIn = defineLocalQuery((unit: FileUnit): readonly CallEvent[] => {
@@ -30,7 +30,7 @@ export const wrappedByConstructor = defineQuery(
   (program: Program, ref: CallRef): readonly WrappedCall[] => {
     const fn = constructorAt(program, ref);
     if (fn === undefined) return [];
-    return wrappedAt(program, ref, fn).filter((wrapped) => !isRemote(wrapped.callee) && !isJudgedInside(program, wrapped));
+    return wrappedCallsAt(program, ref, fn).filter((wrapped) => !isRemote(wrapped.callee) && !isJudgedInside(program, wrapped));
   },
   { initial: [], key: (_program, { call }) => call },
 );

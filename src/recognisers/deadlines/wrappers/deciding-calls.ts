@@ -20,7 +20,7 @@ import type { Program } from '../../../link/values/program.ts';
 import { constructionsIn, constructorAt } from './constructors.ts';
 import { decidingParameter, forwardedCalls, innermostCall, resolveForCaller, type Forwarded } from './forwarding.ts';
 
-/** Includes every call in the program for which `wrappedAt` or `wrappedByConstructor` returns this root. */
+/** Includes every call in the program for which `wrappedCallsAt` or `wrappedByConstructor` returns this root. */
 export function decidingCalls(program: Program, root: CallRef): readonly CallRef[] {
   const parameter = decidingParameter(program, root);
   if (parameter === undefined) return [];

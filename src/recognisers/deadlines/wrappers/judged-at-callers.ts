@@ -9,13 +9,13 @@ import type { CallRef, FunctionValue } from '../../../link/values/abstract.ts';
 import { callees } from '../../../link/values/callee.ts';
 import type { Program } from '../../../link/values/program.ts';
 import type { PerCallTimeout } from '../clients/per-call-timeouts.ts';
-import { isByCaller } from '../model/deadline.ts';
+import { isTimeoutChosenByCaller } from '../model/deadline.ts';
 import { forwardedCalls, innermostCall, resolveForCaller, type Forwarded } from './forwarding.ts';
-import { wrappedAt } from './wrapped-calls.ts';
+import { wrappedCallsAt } from './wrapped-calls.ts';
 
 /** Marks a site as checked elsewhere if its timeout comes from a parameter and every caller is a site. */
 export function deferToCallerSites(program: Program, ref: CallRef, site: DeadlineSite): DeadlineSite {
-  if (program.files === undefined || !isByCaller(site.deadline) || !areAllCallersSites(program, ref)) return site;
+  if (program.files === undefined || !isTimeoutChosenByCaller(site.deadline) || !areAllCallersSites(program, ref)) return site;
   const previous = site.deadline.kind === 'unknown' ? site.deadline : undefined;
   return { ...site, deadline: { ...previous, kind: 'unknown', reason: 'it is checked at its callers', elsewhere: true } };
 }
@@ -40,7 +40,7 @@ function isSiteFor(program: Program, caller: CallRef, forwarded: Forwarded): boo
   const [wrapper, ...others] = callees(program, caller).flatMap((callee): readonly FunctionValue[] =>
     callee.is === 'function' ? [callee.fn] : [],
   );
-  return wrapper !== undefined && others.length === 0 && wrappedAt(program, caller, wrapper)[0]?.ref.call === innermostCall(forwarded);
+  return wrapper !== undefined && others.length === 0 && wrappedCallsAt(program, caller, wrapper)[0]?.ref.call === innermostCall(forwarded);
 }
 
 /**

@@ -21,7 +21,7 @@ export interface WrappedCall extends ResolvedCall {
 }
 
 /** `ref` is the call of the wrapper `fn`. */
-export function wrappedAt(program: Program, ref: CallRef, fn: FunctionValue): readonly WrappedCall[] {
+export function wrappedCallsAt(program: Program, ref: CallRef, fn: FunctionValue): readonly WrappedCall[] {
   const forwarded = forwardedCalls(program, fn.unit, fn.function);
   // Most functions make no remote call.
   if (forwarded.length === 0) return forwarded as readonly never[];

@@ -10,7 +10,7 @@ import {
   isInstrumentationCall,
   isNamedAsWrapper,
   functionsRunBy,
-  passedByNameFor,
+  functionsPassedByName,
   isWaitedFor,
 } from '../../../models/calls/index.ts';
 import { defineQuery } from '../../../link/query/query.ts';
@@ -38,7 +38,7 @@ export function propagatingReferences(program: Program, ref: CallRef, callee: Ca
       escapingFrom(program, unit, functionBody(unit, id)).calls.filter((call) => isWaitedFor({ unit, call }));
     // A project function must call the passed function in one of its `escapingCalls`.
     const cacheVariant = 'uncaught';
-    return ref.call.arguments.length === 0 ? [] : passedByNameFor(program, ref, callee, cacheVariant, escapingCalls);
+    return ref.call.arguments.length === 0 ? [] : functionsPassedByName(program, ref, callee, cacheVariant, escapingCalls);
   }
   // Other methods are left out: `ids.map(load)` does not reject, and `bus.emit(…)` may catch the errors of its listeners.
   const isThenOrPlainCall = calledName(ref.unit, ref.call) === 'then' || receiverOf(ref.unit, ref.call) === undefined;

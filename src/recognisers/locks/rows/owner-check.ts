@@ -18,7 +18,7 @@ import { whereClause } from '../../../link/sql/clauses.ts';
 import { testOfColumn } from '../../../link/sql/locks.ts';
 import { boundSql } from '../../../models/bound-sql.ts';
 import { isOneWayClaim } from '../../../models/side-effects/statements/one-way-claim.ts';
-import { comparesAndSets, normaliseColumnName, type Named } from '../../../models/side-effects/statements/statement.ts';
+import { comparesAndSets, normaliseColumnName, type StatementColumn } from '../../../models/side-effects/statements/statement.ts';
 import type { CallRef } from '../../../link/values/abstract.ts';
 import type { Program } from '../../../link/values/program.ts';
 import { wordOf } from '../../../link/values/words.ts';
@@ -88,7 +88,7 @@ function checkOfUpdate(program: Program, release: RowStatement, { column, statem
 }
 
 /** `{ lockedAt: { $ne: null } }` is true for every holder. */
-function isPresenceTest({ value }: Named): boolean {
+function isPresenceTest({ value }: StatementColumn): boolean {
   return value !== undefined && literalProperties(value.unit, value.id).some(({ key }) => PRESENCE_OPERATOR.test(key));
 }
 
@@ -101,7 +101,7 @@ function requiresOtherState(program: Program, { ref, chain, condition }: RowStat
 }
 
 /** The string in the only state column among these. */
-function constantState(program: Program, columns: readonly Named[]): string | undefined {
+function constantState(program: Program, columns: readonly StatementColumn[]): string | undefined {
   const [only, ...others] = columns.filter(({ name }) => STATE_COLUMN.test(name));
   const value = only?.value === undefined || others.length > 0 ? undefined : program.evaluate(only.value);
   return value?.is === 'constant' && typeof value.value === 'string' ? value.value : undefined;

@@ -13,7 +13,12 @@ import { CLEARED_LITERAL } from '../../../link/sql/locks.ts';
 import { DELETE_STATEMENT } from '../../../link/sql/verbs.ts';
 import { itemRequest } from '../../../models/side-effects/statements/item.ts';
 import { calleesOrQuery, queryHelperOperation } from '../../../models/side-effects/statements/query-wrappers.ts';
-import { normaliseColumnName, statementOf, type Named, type Statement } from '../../../models/side-effects/statements/statement.ts';
+import {
+  normaliseColumnName,
+  statementOf,
+  type StatementColumn,
+  type Statement,
+} from '../../../models/side-effects/statements/statement.ts';
 import { isRowStore, storeOf } from '../../../models/side-effects/statements/store.ts';
 import { possibleValuesOf, type CallRef, type Ref } from '../../../link/values/abstract.ts';
 import { callees, type OperationCallee } from '../../../link/values/callee.ts';
@@ -83,7 +88,7 @@ function readStatement(program: Program, ref: CallRef, callee: OperationCallee):
   };
 }
 
-const columnNames = (columns: readonly Named[]): readonly string[] => columns.map(({ name }) => normaliseColumnName(name));
+const columnNames = (columns: readonly StatementColumn[]): readonly string[] => columns.map(({ name }) => normaliseColumnName(name));
 
 /** Recognises a lock table by an item key `LOCK#…`, or by `this.lockRepository` in a function that acquires or releases. */
 function lockTableByUse(program: Program, ref: CallRef, callee: OperationCallee, { sql }: Statement): string | undefined {
@@ -121,7 +126,7 @@ const callsInFinally = defineLocalQuery((fn: FunctionFacts, unit: FileUnit): rea
 });
 
 /** `locked_at = NULL`, `{ locked: false }`, `$unset`, `{ lockedAt: new Date(0) }`. */
-function isCleared(program: Program, { name, value, unset }: Named, { sql, written }: Statement): boolean {
+function isCleared(program: Program, { name, value, unset }: StatementColumn, { sql, written }: Statement): boolean {
   if (unset === true || assignments(sql ?? '').some((one) => one.column === name && CLEARED_LITERAL.test(one.value))) return true;
   if (value === undefined) return false;
   // If the statement also sets a new state, the old timestamp schedules the row's next step and releases nothing.

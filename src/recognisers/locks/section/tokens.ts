@@ -10,7 +10,7 @@ import type { SideEffect } from '../../../models/side-effects/side-effect.ts';
 import { mayBeSameStore } from '../../../models/side-effects/statements/store.ts';
 import type { CallRef, Ref } from '../../../link/values/abstract.ts';
 import { fieldsOf, type Field } from '../../../link/values/fields.ts';
-import { argumentsBehind } from '../../../models/side-effects/requests/payload.ts';
+import { argumentsOfProducingCall } from '../../../models/side-effects/requests/payload.ts';
 import { variableNamesOf, wordOf } from '../../../link/values/words.ts';
 import { argumentRefs } from '../model/syntax.ts';
 import { advancesCounter, tokenOriginOf } from './token-origin.ts';
@@ -62,7 +62,7 @@ function followsReadOfData({ reads }: Visit, { unit, call }: CallRef, write: Sid
 function fieldsSent({ program }: Visit, call: CallRef): readonly Field[] {
   const unnamed = (ref: Ref): Field => ({ key: '', ref });
   return search(argumentRefs(call).map(unnamed), {
-    next: ({ ref }) => [ref, ...argumentsBehind(ref)].flatMap((object) => fieldsOf(program, object)),
+    next: ({ ref }) => [ref, ...argumentsOfProducingCall(ref)].flatMap((object) => fieldsOf(program, object)),
     maxNodes: limits.locks.tokenSources,
   }).visited;
 }

@@ -3,7 +3,7 @@ import type { CallEvent } from '../../../extract/file-facts.ts';
 import { SAVING_VERB } from '../../../link/heuristics/retry-polling.ts';
 import { nearestFunctionName } from '../../../link/ir/functions.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
-import { isTransport, namesSideEffect } from '../../../models/side-effects/requests/effect-names.ts';
+import { isTransportOnlyName, namesSideEffect } from '../../../models/side-effects/requests/effect-names.ts';
 import { isNonIdempotent } from '../../../models/side-effects/requests/non-idempotent.ts';
 import { callees } from '../../../link/values/callee.ts';
 import { effectOf } from '../../../link/values/effect.ts';
@@ -17,7 +17,7 @@ export function isMutatingRequest(program: Program, unit: FileUnit, call: CallEv
   const name = calledName(unit, call) ?? '';
   // A call that is not in the catalog is classified by its name, such as `upload` or `sendMail`.
   // A transport name such as `postJson` says only how a request is sent, and not what it does.
-  if (operation === undefined) return SAVING_VERB.test(name) || (namesSideEffect(name) && !isTransport(name));
+  if (operation === undefined) return SAVING_VERB.test(name) || (namesSideEffect(name) && !isTransportOnlyName(name));
   if (operation.library.category === 'database' || operation.library.category === 'cache') return false;
   const effect = effectOf(program, ref, operation);
   // A PUT always writes, whereas a POST may be a query. The name of the enclosing function helps to decide that.

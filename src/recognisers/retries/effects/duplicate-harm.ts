@@ -24,7 +24,7 @@ import {
   lastUrlSegment,
   proceduresAt,
   firstNameShowingPurpose,
-  wordsOfAddress,
+  identifiersInUrl,
 } from '../../../models/side-effects/requests/non-idempotent.ts';
 import { sendsPaymentOrMessage } from '../../../models/side-effects/requests/payload-effect.ts';
 import { addressText } from '../../../models/side-effects/requests/safe-posts.ts';
@@ -98,7 +98,7 @@ function requestDuplicates(program: Program, { ref, callee, callerNames }: Repea
   // An RPC-style request names its procedure in the payload or the URL: `/api/chat.update`.
   const procedures = proceduresAt(program, ref, resource);
   if ([callerName, resource, client, ...procedures].some((name) => namesMessage(name) || namesPaymentOrOrder(name))) return true;
-  const urlWords = [url, ...wordsOfAddress(ref)];
+  const urlWords = [url, ...identifiersInUrl(ref)];
   if (moneyInUrl(url) === 'payment' || sendsPaymentOrMessage(program, ref, urlWords, callerName)) return true;
   return urlWords.some(namesDelivery) || procedures.some(namesCreation) || addsToCollection(resource, callerName);
 }

@@ -16,7 +16,7 @@ import {
   withReceiver,
   type IndirectRegistration,
 } from '../../../models/entries/indirect-registrations.ts';
-import { lookUpOption, type Found } from '../../../models/written-options.ts';
+import { lookUpOption, type OptionLookupResult } from '../../../models/written-options.ts';
 import type { CallRef, FunctionValue } from '../../../link/values/abstract.ts';
 import { argument } from '../../../link/values/arguments.ts';
 import { calleeOf, libraryCalleeOf, type Callee, type OperationCallee } from '../../../link/values/callee.ts';
@@ -84,7 +84,8 @@ function queueNames(program: Program, creation: CallRef, callee: OperationCallee
   if (creation.frame !== undefined || callee.operation.is !== 'client') return [];
   const factory = functionOf(creation);
   const paths = callee.library.retries?.[callee.operation.retry ?? '']?.attempts.paths ?? [];
-  const attemptsIn = (made: CallRef): readonly Found[] => paths.map((path) => lookUpOption(program, creationOptions(program, made), path));
+  const attemptsIn = (made: CallRef): readonly OptionLookupResult[] =>
+    paths.map((path) => lookUpOption(program, creationOptions(program, made), path));
   const isForwarded = attemptsIn(creation).some(({ open }) => open);
   return callersOf(program, factory).flatMap((caller) => {
     const made = { ...creation, frame: program.frame(factory, caller) };

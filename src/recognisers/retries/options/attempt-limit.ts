@@ -1,6 +1,6 @@
 /** How many attempts do the retry options of a library allow? */
 import type { RetryFacts } from '../../../catalog/schema.ts';
-import { isUnresolvedValue, valuesAssumingDefaults, type Written } from '../../../models/written-options.ts';
+import { isUnresolvedValue, valuesAssumingDefaults, type WrittenOptionValue } from '../../../models/written-options.ts';
 import type { Abstract, LibraryValue } from '../../../link/values/abstract.ts';
 import { argument } from '../../../link/values/arguments.ts';
 import type { Program } from '../../../link/values/program.ts';
@@ -64,13 +64,13 @@ function mayBeCount(value: Abstract): boolean {
   return value.is !== 'object' && value.is !== 'function' && !equalsConstant(value, false);
 }
 
-function limitFromCountOption(config: RetryConfig, option: Written): AttemptLimit {
+function limitFromCountOption(config: RetryConfig, option: WrittenOptionValue): AttemptLimit {
   const limit = limitFromValue(config, option.value);
   return limit.kind === 'finite' && isFallbackConstant(config.program, option) ? FINITE_WITHOUT_COUNT : limit;
 }
 
 /** The 3 in `retries: settings.retries ?? 3` shows that there is a limit, but the unresolved setting may change the count. */
-function isFallbackConstant(program: Program, { ref, value }: Written): boolean {
+function isFallbackConstant(program: Program, { ref, value }: WrittenOptionValue): boolean {
   if (ref === undefined || value.is !== 'constant' || ref.unit.facts.values[ref.id]?.kind === 'default') return false;
   const expression = program.evaluate(ref);
   return expression.is === 'choice' && expression.options.some(isUnresolvedValue);

@@ -1,7 +1,12 @@
 /** Reads single values from the retry options of a library. Options are addressed by catalog paths, such as `backoff.delay`. */
 import type { RetryFacts } from '../../../catalog/schema.ts';
 import type { RetryConstruct, Unknown } from '../../../link/program-facts.ts';
-import { evaluateAssumingDefaults, lookUpOption, type Found, type Written } from '../../../models/written-options.ts';
+import {
+  evaluateAssumingDefaults,
+  lookUpOption,
+  type OptionLookupResult,
+  type WrittenOptionValue,
+} from '../../../models/written-options.ts';
 import type { Abstract } from '../../../link/values/abstract.ts';
 import { parseDuration } from '../../../link/values/duration-text.ts';
 import type { Program } from '../../../link/values/program.ts';
@@ -28,11 +33,11 @@ export const UNRESOLVED_OPTIONS: Unknown = { kind: 'unknown', reason: 'the optio
  * Looks up an option, and lists each possible value separately: `retries: fast ? 1 : 5` gives two. The result is `open` if
  * unresolved code, such as `...overrides`, may also set the option. `path` is undefined if the library has no such option.
  */
-export function readOption({ program, options }: RetryConfig, path: string | undefined): Found {
+export function readOption({ program, options }: RetryConfig, path: string | undefined): OptionLookupResult {
   if (path === undefined) return { written: [], open: false };
   const { written, open } = lookUpOption(program, options, path);
   const alternatives = written.flatMap((option) =>
-    evaluateAssumingDefaults(program, option).map((value): Written => ({ ...option, value })),
+    evaluateAssumingDefaults(program, option).map((value): WrittenOptionValue => ({ ...option, value })),
   );
   return { written: alternatives.filter(({ value }) => value.is !== 'undefined'), open };
 }

@@ -6,7 +6,7 @@ import { REFUSAL_NAME } from '../../../link/heuristics/retry-error-filters.ts';
 import { callsWithin } from '../../../link/ir/calls.ts';
 import { functionBody } from '../../../link/ir/enclosing.ts';
 import { stepsIn } from '../../../link/ir/guards.ts';
-import { lookUpOption, type Written } from '../../../models/written-options.ts';
+import { lookUpOption, type WrittenOptionValue } from '../../../models/written-options.ts';
 import type { Frame, FunctionValue } from '../../../link/values/abstract.ts';
 import type { Program } from '../../../link/values/program.ts';
 import { wordOf } from '../../../link/values/words.ts';
@@ -24,7 +24,7 @@ export function optionsRetryOnlySafeFailures(program: Program, { facts, options 
 }
 
 /** Matches `shouldRetry: (error) => error.status === 429`. An unresolved predicate counts too, which makes the verdict unknown. */
-function isSafeFailurePredicate(program: Program, { value, ref }: Written): boolean {
+function isSafeFailurePredicate(program: Program, { value, ref }: WrittenOptionValue): boolean {
   if (value.is === 'function') return acceptsOnlySafeFailures(program, value);
   return value.is === 'unknown' || (ref !== undefined && REFUSAL_NAME.test(wordOf(ref.unit, ref.id) ?? ''));
 }

@@ -3,14 +3,14 @@ import type { RetryFacts } from '../../../catalog/schema.ts';
 import type { Span } from '../../../extract/file-facts.ts';
 import { contains } from '../../../link/ir/span.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
-import { lookUpOption, type OptionKeys, type Written } from '../../../models/written-options.ts';
+import { lookUpOption, type OptionKeys, type WrittenOptionValue } from '../../../models/written-options.ts';
 import type { CallRef } from '../../../link/values/abstract.ts';
 import { lastSegment } from '../../../link/values/name.ts';
 import type { Program } from '../../../link/values/program.ts';
 import { callOf } from '../../../link/values/words.ts';
 import type { OptionSite } from './site.ts';
 
-interface ReportedRetryOption extends Written {
+interface ReportedRetryOption extends WrittenOptionValue {
   readonly path: string;
 }
 
@@ -23,7 +23,8 @@ export function reportedRetryOption(
     const { written } = lookUpOption(program, options, path);
     if (written.every(isForwardedParameter)) continue;
     const reported = reportedPath(facts, path);
-    const holdsOption = ({ span, value }: Written): boolean => span !== undefined && (reported === path || value.is !== 'constant');
+    const holdsOption = ({ span, value }: WrittenOptionValue): boolean =>
+      span !== undefined && (reported === path || value.is !== 'constant');
     const option = lookUpOption(program, options, reported).written.find(holdsOption) ?? written[0];
     if (option !== undefined) return { ...option, path: reported };
   }
@@ -55,7 +56,7 @@ function reportedPath({ form }: RetryFacts, path: string): string {
  * In `function add(attempts) { queue.add(job, { attempts }); }`, the caller chooses the value.
  * `attempts: this.settings.attempts` does not match, because it comes from a parameter of another function, the constructor.
  */
-function isForwardedParameter({ value, unit, span }: Written): boolean {
+function isForwardedParameter({ value, unit, span }: WrittenOptionValue): boolean {
   if (value.is !== 'parameter') return false;
   const functionSpan = value.unit.facts.functions[value.function]?.span;
   return span === undefined || functionSpan === undefined || unit !== value.unit || contains(functionSpan, span);
@@ -68,6 +69,6 @@ export function callSpan({ unit, call }: CallRef): Span {
   return [call.calleeSpan[1] - callee.property.length, call.span[1]];
 }
 
-export function isWrittenInFile(unit: FileUnit, option: Written): option is Written & { readonly span: Span } {
+export function isWrittenInFile(unit: FileUnit, option: WrittenOptionValue): option is WrittenOptionValue & { readonly span: Span } {
   return option.unit === unit && option.span !== undefined;
 }

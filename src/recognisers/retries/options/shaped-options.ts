@@ -8,7 +8,7 @@ import type { ValueId } from '../../../extract/file-facts.ts';
 import { literalMembers } from '../../../link/ir/literals.ts';
 import { append, type FileUnit, type ObjectLiteral } from '../../../link/ir/unit.ts';
 import type { RetryConstruct } from '../../../link/program-facts.ts';
-import { lookUpOption, type Written } from '../../../models/written-options.ts';
+import { lookUpOption, type WrittenOptionValue } from '../../../models/written-options.ts';
 import type { Abstract } from '../../../link/values/abstract.ts';
 import type { Program } from '../../../link/values/program.ts';
 import { wordOf } from '../../../link/values/words.ts';
@@ -91,7 +91,7 @@ function firstInstalledLibrary(program: Program, unit: FileUnit, packages: reado
   return undefined;
 }
 
-function hasExpectedValue(unit: FileUnit, option: Written, expected: Standing): boolean {
+function hasExpectedValue(unit: FileUnit, option: WrittenOptionValue, expected: Standing): boolean {
   const { value, ref } = option;
   if (expected === 'any') return true;
   if (expected === 'function') return isDeclaredOrImportedFunction(unit, option);
@@ -100,7 +100,7 @@ function hasExpectedValue(unit: FileUnit, option: Written, expected: Standing): 
 }
 
 /** `retryStrategy: options.retryStrategy` does not match: a forwarded function is reported where it is first set. */
-function isDeclaredOrImportedFunction(unit: FileUnit, { ref, value }: Written): boolean {
+function isDeclaredOrImportedFunction(unit: FileUnit, { ref, value }: WrittenOptionValue): boolean {
   const kind = ref?.unit === unit ? unit.facts.values[ref.id]?.kind : undefined;
   return kind === 'function' || (kind === 'import' && value.is === 'function');
 }
@@ -124,7 +124,7 @@ function propertyValue(unit: FileUnit, object: ValueId, key: string): ValueId | 
 }
 
 /** The options at a path that may end in a wildcard, such as `backoffStrategies.*`. */
-function optionsMatching(program: Program, options: Abstract, path: string): readonly Written[] {
+function optionsMatching(program: Program, options: Abstract, path: string): readonly WrittenOptionValue[] {
   if (!path.endsWith('.*')) return lookUpOption(program, options, path).written;
   const parents = unsplitOptionValues(program, options, path.slice(0, -'.*'.length)).flatMap((value) =>
     value.is === 'object' ? [value.ref] : [],
