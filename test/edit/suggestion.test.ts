@@ -22,7 +22,7 @@ function set(text: string, path: string, value: OptionEdit['value'] = 'ms', inde
   return written && applySuggestion(text, written);
 }
 
-describe('an option in an object that is there', () => {
+describe('setting an option in an existing object', () => {
   it.each([
     ['f({ a: 1 })', 'f({ a: 1, timeout: 5000 })'],
     ['f({ a: 1, })', 'f({ a: 1, timeout: 5000, })'],
@@ -36,12 +36,12 @@ describe('an option in an object that is there', () => {
     ['f({ a: 1,\n    b: 2 })', 'f({ a: 1,\n    b: 2,\n    timeout: 5000 })'],
     ['f({\n  a: 1, // why\n})', 'f({\n  a: 1, // why\n  timeout: 5000,\n})'],
     ['f({\r\n  a: 1 /* why */\r\n})', 'f({\r\n  a: 1, /* why */\r\n  timeout: 5000\r\n})'],
-  ])('%j', (before, after) => {
+  ])('adds the timeout to %j and keeps the layout', (before, after) => {
     expect(set(before, 'timeout')).toBe(after);
   });
 });
 
-describe('an object that is not there', () => {
+describe('setting an option in a call without an options object', () => {
   it.each([
     ['f()', 0, 'f({ timeout: 5000 })'],
     ['f(url)', 1, 'f(url, { timeout: 5000 })'],
@@ -52,12 +52,12 @@ describe('an object that is not there', () => {
     ['f(\n  base +\n    path,\n)', 1, 'f(\n  base +\n    path,\n  { timeout: 5000 },\n)'],
     ['new C', 0, 'new C({ timeout: 5000 })'],
     ['new C()', 0, 'new C({ timeout: 5000 })'],
-  ])('%j in argument %i', (before, index, after) => {
+  ])('gives %j a new options object as argument %i', (before, index, after) => {
     expect(set(before, 'timeout', 'ms', index)).toBe(after);
   });
 });
 
-describe('a value', () => {
+describe('the suggested value', () => {
   it.each([
     ['timeout', 'ms', 'f({ timeout: 5000 })'],
     ['timeout', 's', 'f({ timeout: 5 })'],
@@ -67,26 +67,26 @@ describe('a value', () => {
     ['a-b', 'ms', "f({ 'a-b': 5000 })"],
     ['grpc\\.timeout', 'ms', "f({ 'grpc.timeout': 5000 })"],
     ['', 'ms', 'f(5000)'],
-  ] as const)('%s in %s', (path, value, after) => {
+  ] as const)('writes the option "%s" in the format %s', (path, value, after) => {
     expect(set('f()', path, value)).toBe(after);
   });
 });
 
-describe('nothing is written', () => {
-  it('for a path that leads through a call', () => {
+describe('no suggestion is made', () => {
+  it('for an option path that contains a call', () => {
     expect(set('f()', 'useFactory().timeout')).toBeUndefined();
   });
 
-  it('in the place of an argument that is there', () => {
+  it('if it would replace an existing argument', () => {
     expect(set('f(url)', 'timeout', 'ms', 0)).toBeUndefined();
   });
 
-  it('without an edit', () => {
+  it('for an empty list of edits', () => {
     expect(suggestionFor({ edits: [] }, '', settings)).toBeUndefined();
   });
 });
 
-it('says what it does', () => {
+it('the title of a suggestion shows the option and the configured timeout', () => {
   const target = { kind: 'argument', offset: 2, index: 0, count: 0 } as const;
   const written = suggestionFor({ edits: [{ kind: 'set-option', path: 'timeout.request', value: 'ms', target }] }, 'f()', {
     suggestedTimeout: 250,

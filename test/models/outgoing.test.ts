@@ -19,38 +19,50 @@ function outgoing(text: string, wanted: OutgoingFilter = 'peers', more: Readonly
   );
 }
 
-describe('what a function leads to', () => {
+describe('the outgoing calls of a function', () => {
   test.each<[string, string, string[]]>([
-    ['itself', `export const run = () => axios.get('x');`, ['axios.get']],
-    ['through a function', `const load = () => axios.get('x'); export const run = async () => { await load(); };`, ['load > axios.get']],
-    ['through a callback', `export const run = (ids: string[]) => Promise.all(ids.map((id) => axios.get(id)));`, ['axios.get']],
+    ['include a direct request', `export const run = () => axios.get('x');`, ['axios.get']],
     [
-      'by a function that calls itself',
+      'include a request in a called function',
+      `const load = () => axios.get('x'); export const run = async () => { await load(); };`,
+      ['load > axios.get'],
+    ],
+    [
+      'include a request in a map callback',
+      `export const run = (ids: string[]) => Promise.all(ids.map((id) => axios.get(id)));`,
+      ['axios.get'],
+    ],
+    [
+      'include the request of a recursive function once',
       `export async function run(n: number): Promise<void> { await axios.get('x'); if (n > 0) await run(n - 1); }`,
       ['axios.get'],
     ],
     [
-      'that settles a promise',
+      'mark a request that settles the returned promise as awaited',
       `export const run = () => new Promise((resolve, reject) => { axios.get('x').then(resolve, reject); });`,
       ['axios.get'],
     ],
     [
-      'that is started beside a promise',
+      'mark a request that does not settle the returned promise as unawaited',
       `export const run = () => new Promise((resolve) => { axios.get('x').then(console.log); resolve(1); });`,
       ['axios.get (not waited for)'],
     ],
-    ['that nobody waits for', `export const run = async () => { void axios.get('x'); };`, ['axios.get (not waited for)']],
-    ['that is only registered', `export const run = () => { setTimeout(() => axios.get('x'), 5); };`, []],
-    ['its own store', `export const run = () => pool.query('SELECT 1');`, []],
+    [
+      'mark a request discarded with void as unawaited',
+      `export const run = async () => { void axios.get('x'); };`,
+      ['axios.get (not waited for)'],
+    ],
+    ['exclude a request in a setTimeout callback', `export const run = () => { setTimeout(() => axios.get('x'), 5); };`, []],
+    ['exclude a database query when only peers are requested', `export const run = () => pool.query('SELECT 1');`, []],
   ])('%s', (_, text, expected) => {
     expect(outgoing(text)).toEqual(expected);
   });
 
-  test('stores count where all remote calls are asked for', () => {
+  test('include a database query when all remote calls are requested', () => {
     expect(outgoing(`export const run = () => pool.query('SELECT 1');`, 'any')).toEqual(['pool.query']);
   });
 
-  test('the way leads over files', () => {
+  test('include a request in an imported class', () => {
     const client = `import axios from 'axios'; export class Client { async load(id: string) { return axios.get(id); } }`;
     expect(
       outgoing(
@@ -61,7 +73,7 @@ describe('what a function leads to', () => {
     ).toEqual(['client.load > axios.get']);
   });
 
-  test('a long way is kept whole', () => {
+  test('list every step of a call path through ten functions', () => {
     const steps = Array.from({ length: 9 }, (_, index) => `async function f${String(index)}() { await f${String(index + 1)}(); }`).join(
       '\n',
     );

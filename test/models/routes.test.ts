@@ -24,7 +24,7 @@ const events = `import { OnEvent } from '@nestjs/event-emitter'; class Billing {
 const commands = `import { CommandHandler } from '@nestjs/cqrs'; class Pay {} class Note {} @CommandHandler(Pay) class Paying { execute() { return charge(); } }`;
 const awilix = `import { asClass } from 'awilix'; class Orders { constructor({ cards }) { this.cards = cards; } place() { TX{this.cards.charge()} } }`;
 
-describe('a call is followed', () => {
+describe('a call in a transaction is followed to the request', () => {
   test.each([
     ['through a return type', `function gateway(): Gateway { return lookUp('cards'); } TX{gateway().charge()}`],
     ['through an assertion', `function f(request) { TX{(request.gateway as Cards).charge()} }`],
@@ -87,21 +87,21 @@ describe('a call is followed', () => {
   });
 });
 
-describe('a call is not guessed at', () => {
+describe('a call in a transaction is not linked to the request', () => {
   test.each([
-    ['in a class that is not registered', `${awilix} lookUp({ cards: asClass(Cards) });`],
-    ['behind an event that nobody waits for', `${events} function f(bus) { TX{bus.emit('ordered')} }`],
-    ['behind another event', `${events} function f(bus) { TX{bus.emitAsync('viewed')} }`],
-    ['behind another command', `${commands} function f(bus) { TX{bus.execute(new Note())} }`],
-    ['behind a wrapper that nobody knows', `const pay = lookUp(charge); TX{pay()}`],
+    ['in a class that is not registered in the container', `${awilix} lookUp({ cards: asClass(Cards) });`],
+    ['through an emit that does not await its handlers', `${events} function f(bus) { TX{bus.emit('ordered')} }`],
+    ['through an event with a different name', `${events} function f(bus) { TX{bus.emitAsync('viewed')} }`],
+    ['through a command of a different class', `${commands} function f(bus) { TX{bus.execute(new Note())} }`],
+    ['through an unresolved wrapper', `const pay = lookUp(charge); TX{pay()}`],
     [
-      'in a table of which most stay here',
+      'through a table in which most functions make no remote call',
       `const ways = { card: charge, cash: () => 1, gift: () => 2 }; function f(way) { TX{ways[way]()} }`,
     ],
-    ['in a stand-in for an object', `const real = { charge }; function f(given: typeof real) { TX{given.charge()} }`],
-    ['behind what is done once', `import { memoize } from 'lodash'; const ready = memoize(charge); TX{ready()}`],
+    ['through a parameter typed as typeof an object', `const real = { charge }; function f(given: typeof real) { TX{given.charge()} }`],
+    ['through a memoised function without arguments', `import { memoize } from 'lodash'; const ready = memoize(charge); TX{ready()}`],
     [
-      'in members that are each other',
+      'through member types that refer to each other',
       `interface A { v: Item['v'] } interface B { v: Item['v'] } type Item = A | B; function f(item: Item) { TX{item.v.charge()} }`,
     ],
     [
@@ -109,11 +109,11 @@ describe('a call is not guessed at', () => {
       `interface A extends B { a: 1 } interface B extends A { b: 1 } function f(a: A) { TX{a.charge()} }`,
     ],
     [
-      'in types that are made of themselves',
+      'through self-referential types',
       `type A = Record<string, A> | A['a']; function g(): ReturnType<typeof g> { return lookUp(); } function f(a: A) { TX{a.a.charge(g().charge())} }`,
     ],
     [
-      'in the result of a function that gives itself',
+      'through a function whose return type refers to itself',
       `function g(one: ReturnType<typeof g>) { return one; } function f(a: ReturnType<typeof g>) { TX{a.charge()} }`,
     ],
   ])('%s', (_, code) => {

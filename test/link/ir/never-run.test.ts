@@ -13,8 +13,8 @@ function idle(body: string): readonly string[] {
     .map(({ calleeSpan }) => text.slice(...calleeSpan));
 }
 
-describe('what nothing gets to', () => {
-  test('stands behind a try that leaves on both ways', () => {
+describe('dead code', () => {
+  test('includes calls after a try statement only if every path through it returns', () => {
     expect(
       idle('try { return await ask(id); } catch (error) { log(error); return []; }\nconst url = parse(id); if (url) { await send(url); }'),
     ).toEqual(['parse', 'send']);
@@ -23,12 +23,12 @@ describe('what nothing gets to', () => {
     expect(idle('try { await ask(id); } finally { return []; }\nawait send(id);')).toEqual(['send']);
   });
 
-  test('stands behind a return, and in no function that is declared there', () => {
+  test('includes calls after a return, except those in a hoisted function', () => {
     expect(idle('return ask(id);\nawait send(id);')).toEqual(['send']);
     expect(idle('return ask(later(id));\nfunction later(one) { return send(one); }')).toEqual([]);
   });
 
-  test('stands behind an if that leaves on both ways, and behind no loop or switch', () => {
+  test('includes calls after an if whose branches both exit, but not after a loop or switch', () => {
     expect(idle('if (id) { return ask(id); } else { throw fail(id); }\nsend(id);')).toEqual(['send']);
     expect(idle('if (id) { return ask(id); }\nsend(id);')).toEqual([]);
     expect(idle('for (const one of id) { if (one) { break; } else { continue; } }\nsend(id);')).toEqual([]);

@@ -35,8 +35,8 @@ function answers(
 const shuffled = (paths: readonly string[]) =>
   paths.toSorted((a, b) => path.basename(a).slice(1).localeCompare(path.basename(b).slice(1)) || a.length - b.length);
 
-describe('what is found in a file', () => {
-  it.each(sampleOf(services))('of %s does not depend on which files were asked about before', (service) => {
+describe('the sites of each file', () => {
+  it.each(sampleOf(services))('in %s do not depend on the order in which files are queried', (service) => {
     const texts = textsOf(service);
     const forward = answers(texts, (paths) => paths);
     expect([...forward.values()].some((text) => text.includes('"location"'))).toBe(true);

@@ -18,10 +18,10 @@ const reached = defineQuery(
 
 const chain = (length: number): Graph => Object.fromEntries(Array.from({ length }, (_, index) => [`n${index}`, [`n${index + 1}`]]));
 
-describe('an answer is the same whichever was asked first', () => {
+describe('a recursive query over a cyclic graph', () => {
   const cycles: Graph = { a: ['b', 'x'], b: ['c'], c: ['a', 'd'], d: ['e'], e: ['d', 'y'], x: [], y: ['z'], z: ['y'] };
 
-  test.each(Object.keys(cycles))('%s first', (first) => {
+  test.each(Object.keys(cycles))('gives the same results when node %s is queried first', (first) => {
     const program = programOf({});
     reached(program, cycles, first);
     const found = Object.fromEntries(Object.keys(cycles).map((node) => [node, [...reached(program, cycles, node)].join('')]));
@@ -29,15 +29,15 @@ describe('an answer is the same whichever was asked first', () => {
   });
 });
 
-describe('the work is bounded', () => {
-  test('in a net where all lead to all', () => {
+describe('a recursive query terminates', () => {
+  test('on a complete graph of 60 nodes, with fewer than 13 evaluations per node', () => {
     const nodes = Array.from({ length: 60 }, (_, index) => `n${index}`);
     const count = { asked: 0 };
     expect(reached(programOf({}), Object.fromEntries(nodes.map((node) => [node, nodes])), 'n0', count).size).toBe(60);
     expect(count.asked).toBeLessThan(60 * 13);
   });
 
-  test('in a chain that no stack would hold', () => {
+  test('on a chain of 2,500 nodes, without a stack overflow', () => {
     const program = programOf({});
     const depthOf = defineQuery((_program: Program, node: number): number => (node === 2500 ? 1 : 1 + depthOf(program, node + 1)), {
       initial: 0,
@@ -45,25 +45,25 @@ describe('the work is bounded', () => {
     expect(depthOf(program, 0)).toBe(2501);
   });
 
-  test('in a cycle that no stack would hold', () => {
+  test('on a cycle of 2,000 nodes, without a stack overflow', () => {
     const length = 2000;
     expect(() => reached(programOf({}), { ...chain(length), [`n${length}`]: ['n0'] }, 'n0')).not.toThrow();
   });
 
-  test('where answers never settle', () => {
+  test('when its result never reaches a fixed point', () => {
     const program = programOf({});
     const count = defineQuery((): number => 1 + count(program), { initial: 0 });
     expect(count(program)).toBeGreaterThan(0);
   });
 
-  test('where a list is made of three times itself', () => {
+  test('at the step limit when its result triples in every iteration', () => {
     const program = createProgram({ ...programOf({}), steps: 100_000 });
     const list = defineQuery((): readonly number[] => [1, ...list(program), ...list(program), ...list(program)], { initial: [] });
     expect(program.effort.within('lists', () => list(program).length)).toBeUndefined();
   });
 });
 
-test('a query that fails leaves nothing behind', () => {
+test('a query that throws caches no partial result and succeeds on the next call', () => {
   const program = programOf({});
   let broken = true;
   const ask = defineQuery(

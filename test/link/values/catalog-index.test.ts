@@ -22,14 +22,14 @@ const idsIn = (libraries: readonly LibraryFacts[], version: Omit<PackageVersion,
 const stock = [entry('stock', '>=3', '3.4.0'), entry('stock-1', '<2', '1.9.0'), entry('stock-2', '>=2 <3', '2.10.0')];
 const chosen = (version: Parameters<typeof idsIn>[1]): readonly string[] => idsIn(stock, version);
 
-describe('which entry of a package is meant', () => {
-  it('is told by the version that is installed', () => {
+describe('the catalog entry selected for a package', () => {
+  it('matches the installed version', () => {
     expect(chosen({ version: '1.2.0' })).toEqual(['stock-1']);
     expect(chosen({ version: '2.10.3' })).toEqual(['stock-2']);
     expect(chosen({ version: '4.0.0' })).toEqual(['stock']);
   });
 
-  it('is told by a range of the manifest that lies in one of them', () => {
+  it('matches a manifest range that fits only one entry', () => {
     expect(chosen({ range: '^2.1.0' })).toEqual(['stock-2']);
   });
 
@@ -39,23 +39,23 @@ describe('which entry of a package is meant', () => {
     expect(chosen({ range: '*' })).toEqual(['stock']);
   });
 
-  it('is the newest where nothing is known of the version, and where none of them was looked at', () => {
+  it('is the newest if the version is unknown or matches no entry', () => {
     expect(chosen(undefined)).toEqual(['stock']);
     expect(idsIn([entry('stock-1', '<2', '1.9.0'), entry('stock-2', '>=2 <3', '2.10.0')], { version: '9.0.0' })).toEqual(['stock-2']);
   });
 
-  it('compares versions by number, not by letter', () => {
+  it('is version 10 rather than 9, because versions are compared numerically', () => {
     expect(idsIn([entry('stock-10', '>=10', '10.0.0'), entry('stock-9', '<10', '9.9.0')], { range: '>=9' })).toEqual(['stock-10']);
   });
 
-  it('comes with the entries that hold for every version', () => {
+  it('is returned together with the entries that have no version range', () => {
     expect(idsIn([entry('stock-1', '<2', '1.9.0'), entry('types', undefined, '1.0.0')], { version: '1.2.0' })).toEqual([
       'stock-1',
       'types',
     ]);
   });
 
-  it('is none for a package that the catalog does not hold', () => {
+  it('is absent for a package that is not in the catalog', () => {
     const index = createCatalogIndex(stock);
     expect(index.library('stock-client', undefined)).toEqual([]);
     expect(index.knowsPackage('stock-client')).toBe(false);

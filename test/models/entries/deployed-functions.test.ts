@@ -28,7 +28,7 @@ function entriesWith(manifest: string, text = 'api/serverless.yml', source = 'ex
 const aws = (functions: string, provider = ''): string => `provider:\n  name: aws\n${provider}functions:\n${functions}`;
 
 describe('functions of the Serverless Framework', () => {
-  it('are entry points of what makes them run, each with its time', () => {
+  it('become entry points with their event type and their own, the provider or the default timeout', () => {
     expect(entriesWith(aws('  take: { handler: src/take.run, timeout: 12, events: [{ httpApi: GET /take }] }\n'))).toEqual([
       ['request', 'run', 12_000],
     ]);
@@ -39,20 +39,20 @@ describe('functions of the Serverless Framework', () => {
     expect(entriesWith(aws('  take: { handler: ./src/take.run, events: [schedule] }\n'))).toEqual([['cron', 'run', 6000]]);
   });
 
-  it('may be written as a list', () => {
+  it('are found when the manifest declares them as a list', () => {
     expect(entriesWith(aws('  - take: { handler: src/take.run, timeout: 9 }\n  - ${file(others.yml)}\n'))).toEqual([
       ['message', 'run', 9000],
     ]);
   });
 
-  it('are found behind the output of a build', () => {
+  it('resolve to the source file when the handler path is in a build folder', () => {
     expect(entriesWith(aws('  take: { handler: dist/take.run, timeout: 12 }\n'))).toEqual([['message', 'run', 12_000]]);
     expect(entriesWith(aws('  take: { handler: .build/src/take.run, timeout: 12 }\n'))).toEqual([['message', 'run', 12_000]]);
     expect(entriesWith(aws('  take: { handler: dist/mistake.run, timeout: 12 }\n'))).toEqual([]);
     expect(entriesWith(aws('  take: { handler: other/take.run, timeout: 12 }\n'))).toEqual([]);
   });
 
-  it('have the longest time of those that run the same, and none where one is not known', () => {
+  it('that share a handler give it the longest timeout, or none if one timeout is unresolved', () => {
     expect(entriesWith(aws('  a: { handler: src/take.run, timeout: 12 }\n  b: { handler: src/take.run, timeout: 30 }\n'))).toEqual([
       ['message', 'run', 30_000],
     ]);
@@ -61,18 +61,18 @@ describe('functions of the Serverless Framework', () => {
     ).toEqual([['message', 'run', undefined]]);
   });
 
-  it('of another platform are nobody’s to time', () => {
+  it('give no entry point for a provider other than AWS', () => {
     expect(entriesWith('provider: { name: google }\nfunctions: { take: { handler: src/take.run, timeout: 12 } }\n')).toEqual([]);
   });
 
-  it('say where they are written', () => {
+  it('carry their line and column in the manifest', () => {
     const program = programWith({ 'src/take.ts': 'export const run = 1;', 'serverless.yml': aws('  take:\n    handler: src/take.run\n') });
     expect(functionsDeployedFrom(program, 'src/take.ts')).toMatchObject([
       { name: 'take', location: { path: 'serverless.yml', start: { line: 4, column: 3 }, end: { column: 7 } } },
     ]);
   });
 
-  it('that nobody can read are none', () => {
+  it('give no entry point if the manifest is malformed', () => {
     for (const text of [
       '',
       '{',
@@ -89,7 +89,7 @@ describe('functions of CloudFormation and SAM', () => {
   const sam = (properties: string, globals = ''): string =>
     `${globals}Resources:\n  Take:\n    Type: AWS::Serverless::Function\n    Properties: ${properties}\n`;
 
-  it('have their own time, that of all, or three seconds', () => {
+  it('use their own Timeout, else the one in Globals, else 3 s', () => {
     expect(entriesWith(sam('{ Handler: src/take.run, Timeout: 12, Events: { Rate: { Type: Schedule } } }'), 'api/template.yaml')).toEqual([
       ['cron', 'run', 12_000],
     ]);
@@ -112,7 +112,7 @@ describe('functions of CloudFormation and SAM', () => {
   });
 });
 
-it('a handler by its name is one without a manifest, and has no time', () => {
+it('an exported Lambda handler without a manifest is an entry point with no timeout', () => {
   expect(entriesWith('', 'api/other.yml', 'export async function handler(event: ScheduledEvent) {}')).toEqual([
     ['cron', 'handler', undefined],
   ]);
@@ -125,14 +125,14 @@ describe('maxDuration of a route of Next.js', () => {
     return unit === undefined ? [] : entriesIn(program, unit).map((entry) => boundOfEntry(program, unit, entry)?.ms);
   };
 
-  it('is in seconds', () => {
+  it('is read as a timeout in seconds', () => {
     expect(
       at('app/api/take/route.ts', 'export const maxDuration = 60; export async function GET() {} export async function POST() {}'),
     ).toEqual([60_000, 60_000]);
     expect(at('pages/api/take.ts', 'export const config = { maxDuration: 5 }; export default async function take() {}')).toEqual([5000]);
   });
 
-  it('says nothing elsewhere, nor where it is not known', () => {
+  it('gives no timeout if it is unresolved or outside a route file', () => {
     expect(at('app/api/take/route.ts', 'export const maxDuration = Number(process.env.LONG); export async function GET() {}')).toEqual([
       undefined,
     ]);

@@ -12,39 +12,59 @@ function entries(text: string, path = 'a.ts', more: Readonly<Record<string, stri
 
 const express = `import express from 'express'; const app = express();`;
 
-describe('registrations', () => {
+describe('entry points registered by a call or decorator', () => {
   test.each<[string, string, string[]]>([
-    ['a route', `${express} app.get('/a', () => undefined);`, ['request /a 1']],
-    ['several paths', `${express} app.get(['/a', '/b'], () => undefined);`, ['request /a /b 1']],
-    ['what runs before the handler', `${express} const log = () => undefined; app.get('/a', log, () => undefined);`, ['request /a 2']],
+    ['an Express route is a request entry point', `${express} app.get('/a', () => undefined);`, ['request /a 1']],
+    ['an array of paths gives one entry point with all paths', `${express} app.get(['/a', '/b'], () => undefined);`, ['request /a /b 1']],
     [
-      'a wrapped handler',
+      'route middleware counts as a second handler',
+      `${express} const log = () => undefined; app.get('/a', log, () => undefined);`,
+      ['request /a 2'],
+    ],
+    [
+      'a wrapped handler counts as one handler',
       `${express} import wrap from 'express-async-handler'; app.get('/a', wrap(async () => undefined));`,
       ['request /a 1'],
     ],
-    ['middleware', `${express} app.use(() => undefined);`, ['request  1']],
-    ['a path in options', `import Fastify from 'fastify'; Fastify().route({ url: '/a', handler: () => undefined });`, ['request /a 1']],
-    ['a handler beside a schema', `import Fastify from 'fastify'; Fastify().get('/a', { handler: () => undefined });`, ['request /a 1']],
-    ['a hook of the server', `import Fastify from 'fastify'; Fastify().addHook('onClose', () => undefined);`, []],
-    ['a hook of requests', `import Fastify from 'fastify'; Fastify().addHook('onRequest', () => undefined);`, ['request  1']],
-    ['a method, then paths', `import { Hono } from 'hono'; new Hono().on('GET', ['/a', '/b'], () => undefined);`, ['request /a /b 1']],
+    ['app.use gives an entry point without a path', `${express} app.use(() => undefined);`, ['request  1']],
     [
-      'a described route',
+      'the url option of a Fastify route is its path',
+      `import Fastify from 'fastify'; Fastify().route({ url: '/a', handler: () => undefined });`,
+      ['request /a 1'],
+    ],
+    [
+      'the handler option of a Fastify route is its handler',
+      `import Fastify from 'fastify'; Fastify().get('/a', { handler: () => undefined });`,
+      ['request /a 1'],
+    ],
+    ['a Fastify onClose hook is not an entry point', `import Fastify from 'fastify'; Fastify().addHook('onClose', () => undefined);`, []],
+    [
+      'a Fastify onRequest hook is a request entry point',
+      `import Fastify from 'fastify'; Fastify().addHook('onRequest', () => undefined);`,
+      ['request  1'],
+    ],
+    [
+      'Hono on() takes its paths from the second argument',
+      `import { Hono } from 'hono'; new Hono().on('GET', ['/a', '/b'], () => undefined);`,
+      ['request /a /b 1'],
+    ],
+    [
+      'an OpenAPIHono route takes its path from createRoute',
       `import { OpenAPIHono, createRoute } from '@hono/zod-openapi'; new OpenAPIHono().openapi(createRoute({ path: '/a' }), () => undefined);`,
       ['request /a 1'],
     ],
     [
-      'a function for each path',
+      'Terminus health checks give one entry point per path',
       `import { createTerminus } from '@godaddy/terminus'; createTerminus(server, { healthChecks: { '/a': () => undefined, '/b': () => undefined } });`,
       ['request /a 1', 'request /b 1'],
     ],
-    ['a job', `import { Worker } from 'bullmq'; new Worker('mails', () => undefined);`, ['job  1']],
-    ['something that only looks like a route', `const cache = new Map(); cache.get('/a', () => undefined);`, []],
+    ['a BullMQ worker is a job entry point', `import { Worker } from 'bullmq'; new Worker('mails', () => undefined);`, ['job  1']],
+    ['Map.get with a path and a function is not an entry point', `const cache = new Map(); cache.get('/a', () => undefined);`, []],
   ])('%s', (_, text, expected) => {
     expect(entries(text)).toEqual(expected);
   });
 
-  test('a controller lays its routes under its path', () => {
+  test('the path of a NestJS controller prefixes its routes', () => {
     const controller = (decorator: string): string =>
       `import { Controller, Get } from '@nestjs/common'; @Controller(${decorator}) class A { @Get('b') b() {} @Get() c() {} }`;
     expect(entries(controller(`'a'`))).toEqual(['request /a/b 1', 'request /a 1']);
@@ -53,51 +73,91 @@ describe('registrations', () => {
   });
 });
 
-describe('files', () => {
+describe('entry points declared by file path and export name', () => {
   test.each<[string, string, string, string[]]>([
     [
-      'a route file',
+      'route.ts gives one entry point per exported HTTP method',
       'app/(shop)/orders/[id]/route.ts',
       `export async function GET() {} export const POST = async () => undefined; export const dynamic = 'auto';`,
       ['request /orders/[id] 1', 'request /orders/[id] 1'],
     ],
-    ['one that takes the rest of the path', 'app/files/[...key]/route.ts', 'export async function GET() {}', ['request /files/[...key] 1']],
     [
-      'a wrapped one',
+      'a catch-all segment stays in the route path',
+      'app/files/[...key]/route.ts',
+      'export async function GET() {}',
+      ['request /files/[...key] 1'],
+    ],
+    [
+      'a wrapped GET export is an entry point',
       'app/orders/route.ts',
       `import { withSession } from 'x'; export const GET = withSession(async () => undefined);`,
       ['request /orders 1'],
     ],
-    ['an API page', 'src/pages/api/health/live.ts', `export default function handler() {}`, ['request /api/health/live 1']],
-    ['the page of a folder', 'pages/api/orders/index.ts', `export default function handler() {}`, ['request /api/orders 1']],
-    ['the first page', 'pages/api/index.ts', `export default function handler() {}`, ['request /api 1']],
-    ['what is no API', 'pages/orders.ts', `export default function Orders() {}`, []],
     [
-      'a route below another folder',
+      'a default export under pages/api is an entry point',
+      'src/pages/api/health/live.ts',
+      `export default function handler() {}`,
+      ['request /api/health/live 1'],
+    ],
+    [
+      'pages/api/orders/index.ts serves /api/orders',
+      'pages/api/orders/index.ts',
+      `export default function handler() {}`,
+      ['request /api/orders 1'],
+    ],
+    ['pages/api/index.ts serves /api', 'pages/api/index.ts', `export default function handler() {}`, ['request /api 1']],
+    ['a page outside pages/api is not an entry point', 'pages/orders.ts', `export default function Orders() {}`, []],
+    [
+      'route.ts under src/api has a path relative to that folder',
       'src/api/store/orders/route.ts',
       `export const GET = async () => undefined;`,
       ['request /store/orders 1'],
     ],
     [
-      'folders of two frameworks, the outer first',
+      'route.ts under app/api has a path relative to app',
       'apps/shop/src/app/api/orders/route.ts',
       `export const GET = async () => undefined;`,
       ['request /api/orders 1'],
     ],
     [
-      'the index of a folder',
+      'an action in _index.ts serves the path of its folder',
       'app/routes/orders/_index.ts',
       `export async function action() {} export default function Orders() {}`,
       ['request /orders 1'],
     ],
-    ['a page of the server', 'src/routes/health/+page.server.ts', `export const GET = () => undefined;`, []],
-    ['a loader', 'app/routes/health.live.ts', `export async function loader() {}`, ['request /health/live 1']],
-    ['an endpoint', 'src/routes/health/+server.ts', `export const GET = () => undefined;`, ['request /health 1']],
-    ['a function of a platform', 'src/a.ts', `export const handler = async (event: APIGatewayProxyEvent) => undefined;`, ['request  1']],
-    ['the same for messages', 'src/a.ts', `export const handler = async (event: SQSEvent) => undefined;`, ['message  1']],
-    ['the same on a schedule', 'src/a.ts', `export const handler = async (event: ScheduledEvent) => undefined;`, ['cron  1']],
-    ['a handler of something else', 'src/a.ts', `export const handler = (error: Error) => undefined;`, []],
-    ['the same exports elsewhere', 'src/a.ts', `export async function GET() {}`, []],
+    ['GET in +page.server.ts is not an entry point', 'src/routes/health/+page.server.ts', `export const GET = () => undefined;`, []],
+    [
+      'a loader in health.live.ts serves /health/live',
+      'app/routes/health.live.ts',
+      `export async function loader() {}`,
+      ['request /health/live 1'],
+    ],
+    [
+      'GET in +server.ts serves the path of its folder',
+      'src/routes/health/+server.ts',
+      `export const GET = () => undefined;`,
+      ['request /health 1'],
+    ],
+    [
+      'a handler of APIGatewayProxyEvent is a request entry point',
+      'src/a.ts',
+      `export const handler = async (event: APIGatewayProxyEvent) => undefined;`,
+      ['request  1'],
+    ],
+    [
+      'a handler of SQSEvent is a message entry point',
+      'src/a.ts',
+      `export const handler = async (event: SQSEvent) => undefined;`,
+      ['message  1'],
+    ],
+    [
+      'a handler of ScheduledEvent is a cron entry point',
+      'src/a.ts',
+      `export const handler = async (event: ScheduledEvent) => undefined;`,
+      ['cron  1'],
+    ],
+    ['a handler of Error is not an entry point', 'src/a.ts', `export const handler = (error: Error) => undefined;`, []],
+    ['GET outside a route file is not an entry point', 'src/a.ts', `export async function GET() {}`, []],
   ])('%s', (_, path, text, expected) => {
     expect(entries(text, path)).toEqual(expected);
   });

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { namesLiveness, classifyHealthPath } from '../../../src/models/entries/route-purpose.ts';
 
-describe('what a path says', () => {
+describe('whether a route path indicates a liveness check', () => {
   test.each<[string, string]>([
     ['/livez', 'live'],
     ['/liveness', 'live'],
@@ -24,17 +24,20 @@ describe('what a path says', () => {
     ['/live/matches', 'nothing'],
     ['/deliveries', 'nothing'],
     ['/', 'nothing'],
-  ])('%s: %s', (path, expected) => {
-    expect(classifyHealthPath(path)).toBe(expected);
+  ])('classifies %s as "%s"', (path, expected) => {
+    expect(pathSays(path)).toBe(expected);
   });
 });
 
-describe('what a name says', () => {
-  test.each(['isAlive', 'livez', 'livenessHandler', 'checkLiveness', 'getLiveness', 'liveHandler'])('%s is liveness', (name) => {
+describe('whether a function name indicates a liveness check', () => {
+  test.each(['isAlive', 'livez', 'livenessHandler', 'checkLiveness', 'getLiveness', 'liveHandler'])('%s names a liveness check', (name) => {
     expect(namesLiveness(name)).toBe(true);
   });
 
-  test.each(['readiness', 'health', 'liveMatches', 'deliver', 'readinessAndLiveness', 'isReady', 'streamLive'])('%s is not', (name) => {
-    expect(namesLiveness(name)).toBe(false);
-  });
+  test.each(['readiness', 'health', 'liveMatches', 'deliver', 'readinessAndLiveness', 'isReady', 'streamLive'])(
+    '%s does not name a liveness check',
+    (name) => {
+      expect(namesLiveness(name)).toBe(false);
+    },
+  );
 });

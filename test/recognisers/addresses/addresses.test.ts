@@ -7,46 +7,54 @@ function verdicts(text: string): readonly string[] {
   return addresses.map(({ verdict, developmentOnly }) => (developmentOnly === true ? `${verdict}, in development` : verdict));
 }
 
-describe('an address that is called', () => {
+describe('the verdict on an address literal', () => {
   test.each<[string, string, string[]]>([
-    ['at once', `fetch('http://10.0.0.5:80');`, ['hardcoded']],
-    ['in place of a variable', `fetch(process.env.LEDGER ?? 'http://10.0.0.5:80');`, ['env-fallback']],
+    ['an IP address passed directly to fetch is hardcoded', `fetch('http://10.0.0.5:80');`, ['hardcoded']],
+    ['the default for an environment variable is a fallback', `fetch(process.env.LEDGER ?? 'http://10.0.0.5:80');`, ['env-fallback']],
     [
-      'in place of a variable, in development',
+      'a default used only outside production is a development fallback',
       `fetch(process.env.LEDGER ?? (process.env.NODE_ENV !== 'production' ? 'http://10.0.0.5:80' : undefined));`,
       ['env-fallback, in development'],
     ],
     [
-      'in production',
+      'an IP address in the production branch is hardcoded, and localhost is loopback',
       `const live = process.env.NODE_ENV === 'production'; fetch(live ? 'http://10.0.0.5:80' : 'http://localhost:80');`,
       ['hardcoded', 'loopback'],
     ],
     [
-      'outside production',
+      'an address under a negated production flag is a development fallback',
       `const live = process.env.NODE_ENV === 'production'; fetch(!live ? 'http://10.0.0.5:80' : process.env.LEDGER);`,
       ['env-fallback, in development'],
     ],
     [
-      'where production is ruled out',
+      'an address under a check for development is a development fallback',
       `if (process.env.APP_ENV === 'development') fetch('http://10.0.0.5:80');`,
       ['env-fallback, in development'],
     ],
-    ['in the other branch', `if (process.env.APP_ENV === 'development') run(); else fetch('http://10.0.0.5:80');`, ['hardcoded']],
-    ['on some other condition', `fetch(big ? 'http://10.0.0.5:80' : 'http://10.0.0.6:80');`, ['env-fallback', 'env-fallback']],
-    ['by a name of the cluster', `fetch('http://prices.shop.svc.cluster.local:80');`, ['cluster-name']],
     [
-      'as a part of what is sent',
+      'an address in the else branch of a check for development is hardcoded',
+      `if (process.env.APP_ENV === 'development') run(); else fetch('http://10.0.0.5:80');`,
+      ['hardcoded'],
+    ],
+    [
+      'addresses chosen by an unrelated condition are both fallbacks',
+      `fetch(big ? 'http://10.0.0.5:80' : 'http://10.0.0.6:80');`,
+      ['env-fallback', 'env-fallback'],
+    ],
+    ['a svc.cluster.local host is a cluster name', `fetch('http://prices.shop.svc.cluster.local:80');`, ['cluster-name']],
+    [
+      '"content:50" in a request body is not an address',
       `import axios from 'axios'; axios.post('http://10.0.0.5:80/query', { query: 'a', attributesToSnippet: ['content:50'] });`,
       ['hardcoded', 'not-an-address'],
     ],
     [
-      'as the name of something that a client is asked about',
+      'a Docker image tag is not an address',
       `import Docker from 'dockerode'; const docker = new Docker(); docker.createService({ TaskTemplate: { ContainerSpec: { Image: 'postgres:16' } } });`,
       ['not-an-address'],
     ],
-    ['by a client that is made with it', `import Redis from 'ioredis'; new Redis({ host: 'cache:6379' });`, ['hardcoded']],
+    ['the host option of a Redis client is hardcoded', `import Redis from 'ioredis'; new Redis({ host: 'cache:6379' });`, ['hardcoded']],
     [
-      'by a stub that is not here',
+      'an address passed to an unresolved gRPC stub is hardcoded',
       `import { credentials } from '@grpc/grpc-js'; import { Stock } from './gen'; new Stock('10.0.0.5:80', credentials.createSsl());`,
       ['hardcoded'],
     ],
@@ -54,7 +62,7 @@ describe('an address that is called', () => {
     expect(verdicts(text)).toEqual(expected);
   });
 
-  test('handed round by functions that call each other', () => {
+  test('an address passed among mutually recursive functions is reported once as hardcoded', () => {
     const names = Array.from({ length: 8 }, (_, at) => `ask${String(at)}`);
     const calls = names.map((name) => `${name}(url); ${name}(url);`).join(' ');
     expect(

@@ -5,7 +5,7 @@ import { programOf } from '../../support/program.ts';
 const deadlineIn = (text: string) => sitesOf(programOf({ 'a.ts': text }), 'a.ts').deadlines[0]?.deadline;
 
 describe('a composite signal', () => {
-  it('holds, with the remark that Node 20 may lose a timer that only it refers to', () => {
+  it('over AbortSignal.timeout sets a deadline, with a remark about garbage collection in Node 20', () => {
     expect(
       deadlineIn(
         `export const f = (s: AbortSignal) => fetch('https://a.acme.dev', { signal: AbortSignal.any([s, AbortSignal.timeout(100)]) });`,
@@ -18,7 +18,7 @@ describe('a composite signal', () => {
     });
   });
 
-  it('has no such remark where a timer holds the controller, and without a composite', () => {
+  it('has no garbage collection remark if setTimeout aborts it, nor does a plain timeout signal', () => {
     const controller = `export const f = (s: AbortSignal) => { const c = new AbortController(); setTimeout(() => c.abort(), 100); return fetch('https://a.acme.dev', { signal: AbortSignal.any([s, c.signal]) }); };`;
     expect(deadlineIn(controller)).toMatchObject({ kind: 'set', ms: 100, how: 'an abort signal' });
     expect(deadlineIn(`export const f = () => fetch('https://a.acme.dev', { signal: AbortSignal.timeout(100) });`)).toMatchObject({
@@ -29,7 +29,7 @@ describe('a composite signal', () => {
 });
 
 describe('fetch without a deadline', () => {
-  it('does not hang for ever: the message has the figures', () => {
+  it('has a message that names the 300 s limits of Node', () => {
     expect(deadlineIn(`export const f = () => fetch('https://a.acme.dev');`)).toMatchObject({
       kind: 'none',
       says: 'Node gives up only after 300 s without headers, and after 300 s between two chunks of the body',
@@ -37,15 +37,15 @@ describe('fetch without a deadline', () => {
   });
 });
 
-describe('connections that wait on purpose', () => {
+describe('Redis connections that run blocking commands', () => {
   const client = `import Redis from 'ioredis'; const redis = new Redis({ host: 'redis' }); export const hit = () => redis.incr('hits');`;
   const blockingIn = (text: string) => sitesOf(programOf({ 'a.ts': `${client} ${text}` }), 'a.ts').deadlines[0]?.blocking;
 
-  it('are to be split from the others', () => {
+  it('are marked as shared if they also run ordinary commands', () => {
     expect(blockingIn(`export const next = () => redis.blpop('jobs', 0);`)).toBe('shared');
   });
 
-  it('are split where they are duplicates, which copy the options', () => {
+  it('are marked as inherited if duplicate() creates them', () => {
     expect(blockingIn(`const waiting = redis.duplicate(); export const next = () => waiting.blpop('jobs', 0);`)).toBe('inherited');
   });
 
@@ -54,7 +54,7 @@ describe('connections that wait on purpose', () => {
     return sitesOf(programOf({ 'a.ts': text }), 'a.ts').deadlines[0];
   };
 
-  it('are separate if a factory creates one for each caller, and the option is not offered for both', () => {
+  it('are marked as alike if a factory creates one per caller, and the timeout advice excludes them', () => {
     const site = madeBy(`const open = () => new Redis({ host: 'redis' });`);
     expect(site?.blocking).toBe('alike');
     expect(site?.remedy).toEqual({ fix: 'commandTimeout: 5000 in the options, only for the connections that run no blocking command' });
@@ -69,8 +69,8 @@ describe('connections that wait on purpose', () => {
   });
 });
 
-describe('the advice for a client of queues', () => {
-  it('allows for a long poll', () => {
+describe('the advice for an SQS client', () => {
+  it('suggests a 30 s socket timeout to allow for long polling', () => {
     const text = `import { SQSClient, SendMessageCommand } from '@aws-sdk/client-sqs'; const queues = new SQSClient({}); export const send = (MessageBody: string) => queues.send(new SendMessageCommand({ QueueUrl: 'q', MessageBody }));`;
     expect(sitesOf(programOf({ 'a.ts': text }), 'a.ts').deadlines[0]?.remedy.fix).toContain('socketTimeout: 30000');
   });

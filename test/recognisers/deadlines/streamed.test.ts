@@ -23,14 +23,14 @@ describe('the advice for a streamed response', () => {
     `export async function save(url: string, file: Writable) { const response = await fetch(url); await pipeline(response.body, file); }`,
     `export async function save(url: string, file: Writable) { const response = await fetch(url); Readable.fromWeb(response.body).pipe(file); }`,
     `export async function read(url: string) { const response = await fetch(url); return response.body.getReader(); }`,
-  ])('ends with the headers: %s', (text) => {
+  ])('is a timer cleared when the headers arrive, for fetch: %s', (text) => {
     expect(remedyIn(text)?.fix).toContain('clear when the headers arrive');
   });
 
   it.each([
     `export function read(url: string, done: (text: string) => void) { https.get(url, (response) => { let text = ''; response.on('data', (chunk) => { text += chunk; }); response.on('end', () => done(text)); }); }`,
     `export async function read(url: string) { const response = await fetch(url); return response.json(); }`,
-  ])('is the usual one where it is collected: %s', (text) => {
+  ])('is AbortSignal.timeout if the whole body is buffered: %s', (text) => {
     expect(remedyIn(text)?.fix).toContain('AbortSignal.timeout(5000)');
   });
 });

@@ -10,7 +10,7 @@ const siteIn = (chain: string) =>
     'a.ts',
   ).deadlines[0];
 
-describe('a request that is listened to', () => {
+describe('a request with event listeners', () => {
   it('is unawaited if it has only an error listener', () => {
     expect(siteIn(`.on('error', log)`)?.letGo).toBe(true);
   });

@@ -12,38 +12,46 @@ function fanouts(text: string, more: Readonly<Record<string, string>> = {}): rea
 const over = (list: string, before = ''): string =>
   `export async function f(ids: string[]) { ${before} await Promise.all(${list}.map((id) => axios.get(id))); }`;
 
-describe('how many there are', () => {
+describe('the size of a fan-out', () => {
   test.each<[string, string, string[]]>([
-    ['a parameter', over('ids'), ['unbounded']],
-    ['a literal', over(`['a', 'b']`), ['bounded: a literal list']],
-    ['keys of a literal', over('Object.keys(known)', 'const known = { a: 1, b: 2 };'), ['bounded: a literal list']],
-    ['a list with a parameter in it', over(`['a', ...ids]`), ['unbounded']],
-    ['a slice', over('ids.slice(0, 10)'), ['bounded: a slice']],
-    ['all but the first', over('ids.slice(1)'), ['unbounded']],
-    ['each of them once', over('[...new Set(ids)]'), ['unbounded']],
-    ['a filtered list', over('ids.filter(Boolean).sort()'), ['unbounded']],
-    ['a length that is checked', over('ids', 'if (ids.length > 20) throw new Error();'), ['bounded: a length check']],
-    ['a length that is only not zero', over('ids', 'if (ids.length > 0) console.log(ids);'), ['unbounded']],
-    ['the environment', over(`process.env.PEERS.split(',')`), ['unknown']],
-    ['from out of sight', `import { peers } from './peers.ts'; ${over('peers')}`, ['unknown']],
-    ['a default list', `export const f = (ids = ['a']) => Promise.all(ids.map((id) => axios.get(id)));`, ['unbounded']],
+    ['is unbounded for an array parameter', over('ids'), ['unbounded']],
+    ['is bounded for an array literal', over(`['a', 'b']`), ['bounded: a literal list']],
     [
-      'a loop of a few turns',
+      'is bounded for the keys of an object literal',
+      over('Object.keys(known)', 'const known = { a: 1, b: 2 };'),
+      ['bounded: a literal list'],
+    ],
+    ['is unbounded for a literal that spreads a parameter', over(`['a', ...ids]`), ['unbounded']],
+    ['is bounded after slice(0, 10)', over('ids.slice(0, 10)'), ['bounded: a slice']],
+    ['is unbounded after slice(1)', over('ids.slice(1)'), ['unbounded']],
+    ['is unbounded after deduplication with a Set', over('[...new Set(ids)]'), ['unbounded']],
+    ['is unbounded after filter and sort', over('ids.filter(Boolean).sort()'), ['unbounded']],
+    ['is bounded after a check of the maximum length', over('ids', 'if (ids.length > 20) throw new Error();'), ['bounded: a length check']],
+    ['is unbounded after a check for a non-empty list', over('ids', 'if (ids.length > 0) console.log(ids);'), ['unbounded']],
+    ['is unknown for a list from an environment variable', over(`process.env.PEERS.split(',')`), ['unknown']],
+    ['is unknown for an unresolved import', `import { peers } from './peers.ts'; ${over('peers')}`, ['unknown']],
+    [
+      'is unbounded for a parameter with a literal default',
+      `export const f = (ids = ['a']) => Promise.all(ids.map((id) => axios.get(id)));`,
+      ['unbounded'],
+    ],
+    [
+      'is bounded for a loop of three iterations',
       `export async function f() { const all = []; for (let i = 0; i < 3; i += 1) all.push(axios.get(String(i))); await Promise.all(all); }`,
       ["bounded: the loop's count"],
     ],
     [
-      'a loop over a list',
+      'is unbounded for a loop over an array parameter',
       `export async function f(ids: string[]) { const all = []; for (let i = 0; i < ids.length; i += 1) all.push(axios.get(ids[i])); await Promise.all(all); }`,
       ['unbounded'],
     ],
     [
-      'messages of SQS',
+      'is bounded at 10 for received SQS messages',
       `import { SQSClient, ReceiveMessageCommand } from '@aws-sdk/client-sqs'; const sqs = new SQSClient({}); export async function f() { const answer = await sqs.send(new ReceiveMessageCommand({ QueueUrl: 'q' })); await Promise.all(answer.Messages.map((one) => axios.get(one.Body))); }`,
       ['bounded: 10 at a time'],
     ],
     [
-      'messages of a broker',
+      'is unknown for a handler parameter named messages',
       `export async function handle(messages: string[]) { await Promise.all(messages.map((id) => axios.get(id))); }`,
       ['unknown'],
     ],
@@ -51,7 +59,7 @@ describe('how many there are', () => {
     expect(fanouts(text)).toEqual(expected);
   });
 
-  test('the methods that a query is made by may limit it', () => {
+  test('is bounded after limit(20), unknown after limit(n) and unbounded after limit(9000)', () => {
     const listed = (query: string): string =>
       `import { Kysely } from 'kysely'; declare const db: Kysely<unknown>; export async function f(n: number) { const rows = await db.selectFrom('a').${query}execute(); await Promise.all(rows.map(({ id }) => axios.get(id))); }`;
     expect(fanouts(listed('limit(20).'))).toEqual(['bounded: the limit of 20']);
@@ -59,7 +67,7 @@ describe('how many there are', () => {
     expect(fanouts(listed('limit(9000).'))).toEqual(['unbounded']);
   });
 
-  test('what belongs to one person is seldom much; what a customer ordered grows without end', () => {
+  test('is unknown for the rows of one user, and unbounded for those of many users or a customer', () => {
     const listed = (filter: string): string =>
       `import { PrismaClient } from '@prisma/client'; const db = new PrismaClient(); export async function f(id: string, ids: string[]) { const rows = await db.thing.findMany({ where: ${filter} }); await Promise.all(rows.map(({ path }) => axios.get(path))); }`;
     expect(fanouts(listed('{ userId: id }'))).toEqual(['unknown']);
@@ -69,7 +77,7 @@ describe('how many there are', () => {
     expect(fanouts(listed(`{ customerId: id, status: 'shipped' }`))).toEqual(['unbounded']);
   });
 
-  test('what people write down or pick one by one is seldom much', () => {
+  test('is unknown for libraries, tags and groups, and unbounded for URLs, file names and user ids', () => {
     const each = (list: string, parameter: string): string =>
       `export async function f(${parameter}) { await Promise.all(${list}.map((one) => axios.get(one))); }`;
     expect(fanouts(each('libraryNames', 'libraryNames: string[]'))).toEqual(['unknown']);
@@ -81,7 +89,7 @@ describe('how many there are', () => {
     expect(fanouts(each('ctx.input.userIds', 'ctx: any'))).toEqual(['unbounded']);
   });
 
-  test('those who administrate a team are few, its members may be many', () => {
+  test('is unknown for the admins or owners of a team, and unbounded for its members', () => {
     const mailed = (name: string): string =>
       `import { PrismaClient } from '@prisma/client'; const db = new PrismaClient(); export async function f(teamId: string) { const ${name} = await db.member.findMany({ where: { teamId } }); await Promise.all(${name}.map(({ email }) => axios.post('/mail', { email }))); }`;
     expect(fanouts(mailed('adminEmails'))).toEqual(['unknown']);
@@ -90,7 +98,7 @@ describe('how many there are', () => {
     expect(fanouts(mailed('administered'))).toEqual(['unbounded']);
   });
 
-  test('what a model asks for in one answer is seldom much', () => {
+  test('is unknown for the tool calls in an LLM response', () => {
     expect(fanouts(over('toolCalls', `const toolCalls = (await axios.post('/chat')).data.choices[0].message.tool_calls;`))).toEqual([
       'unknown',
     ]);
@@ -101,14 +109,14 @@ describe('how many there are', () => {
     expect(fanouts(over('choices', `const { choices } = (await axios.post('/chat')).data;`))).toEqual(['unbounded']);
   });
 
-  test('an element goes by the name that it is given', () => {
+  test('is unbounded for an array-destructured parameter, which is reported by its name', () => {
     const text = `import axios from 'axios'; export async function f([first]: string[][]) { await Promise.all(first.map((id) => axios.get(id))); }`;
     expect(sitesOf(programOf({ 'a.ts': text }), 'a.ts').fanouts.map(({ collection, size }) => [collection, size])).toEqual([
       ['each element of first', { kind: 'unbounded', why: 'callers can pass a list of any length', unseen: true }],
     ]);
   });
 
-  test('rows of one person are told by the conditions of a builder', () => {
+  test('is unknown if a Drizzle condition selects the rows of one user or owner', () => {
     const listed = (where: string): string =>
       `import { drizzle } from 'drizzle-orm/node-postgres'; import { and, eq, gt } from 'drizzle-orm'; import { notes } from './schema'; const db = drizzle('postgres://db/x'); export async function f(id: string) { const rows = await db.select().from(notes).where(${where}); await Promise.all(rows.map(({ url }) => axios.get(url))); }`;
     expect(fanouts(listed('eq(notes.userId, id)'))).toEqual(['unknown']);
@@ -117,7 +125,7 @@ describe('how many there are', () => {
     expect(fanouts(listed('gt(notes.userId, id)'))).toEqual(['unbounded']);
   });
 
-  test('what one record refers to is seldom much', () => {
+  test('is unknown for a list field of one record being created, and unbounded for bulk operations', () => {
     const each = (name: string, parameter: string): string =>
       `export async function ${name}(${parameter}) { await Promise.all(companies.map((one) => axios.get(one))); }`;
     expect(fanouts(each('createContact', '{ name, companies }: { name: string; companies: string[] }'))).toEqual(['unknown']);
@@ -128,13 +136,13 @@ describe('how many there are', () => {
     expect(fanouts(listed('listContacts'))).toEqual(['unbounded']);
   });
 
-  test('what every caller bounds is bounded, and one that does not is enough', () => {
+  test('is bounded only if every caller passes a bounded list', () => {
     const own = `async function f(ids: string[]) { await Promise.all(ids.map((id) => axios.get(id))); }\n`;
     expect(fanouts(`${own}export const two = () => f(['a', 'b']);`)).toEqual(['bounded: a literal list']);
     expect(fanouts(`${own}export const two = () => f(['a', 'b']); export const all = (ids: string[]) => f(ids);`)).toEqual(['unbounded']);
   });
 
-  test('what is attached to one message is seldom much; rows by that name may be many', () => {
+  test('is unknown for the attachments or items of one message, and unbounded for other lists of the same name', () => {
     const sends = (list: string, parameter: string): string =>
       `export async function send(${parameter}) { await Promise.all(${list}.map(({ url }) => axios.get(url))); }`;
     expect(fanouts(sends('mail.attachments', 'mail: { attachments: { url: string }[] }'))).toEqual(['unknown']);
@@ -151,41 +159,49 @@ describe('how many there are', () => {
     expect(fanouts(sends('items', 'items: { url: string }[]'))).toEqual(['unbounded']);
   });
 
-  test('members are followed through the objects that callers hand over', () => {
+  test('is read from a property of the object that the caller passes', () => {
     const own = `async function f({ ids }: { ids: string[] }) { await Promise.all(ids.map((id) => axios.get(id))); }\n`;
     expect(fanouts(`${own}export const two = () => f({ ids: ['a', 'b'] });`)).toEqual(['bounded: a literal list']);
     expect(fanouts(`${own}export const all = (body: { ids: string[] }) => f({ ids: body.ids });`)).toEqual(['unbounded']);
   });
 });
 
-describe('what is started', () => {
+describe('fan-out detection', () => {
   test.each<[string, string, number]>([
-    ['nothing remote', `export const f = (ids: string[]) => Promise.all(ids.map(async (id) => id.trim()));`, 0],
+    ['ignores a callback without a remote call', `export const f = (ids: string[]) => Promise.all(ids.map(async (id) => id.trim()));`, 0],
     [
-      'a function that is named',
+      'finds a function passed to map by name',
       `const load = (id: string) => axios.get(id); export const f = (ids: string[]) => Promise.all(ids.map(load));`,
       1,
     ],
-    ['thunks that somebody runs later', `export const f = (ids: string[]) => Promise.all(ids.map((id) => () => axios.get(id)));`, 0],
-    ['a fixed pair', `export const f = () => Promise.all([axios.get('a'), axios.get('b')]);`, 0],
     [
-      'a list that is kept first',
+      'ignores a map that returns uncalled functions',
+      `export const f = (ids: string[]) => Promise.all(ids.map((id) => () => axios.get(id)));`,
+      0,
+    ],
+    ['ignores a fixed pair of requests', `export const f = () => Promise.all([axios.get('a'), axios.get('b')]);`, 0],
+    [
+      'finds promises that are stored in a variable first',
       `export async function f(ids: string[]) { const all = ids.map((id) => axios.get(id)); return Promise.race(all); }`,
       1,
     ],
     [
-      'with a function of lodash',
+      'finds a lodash map',
       `import { map } from 'lodash'; export const f = (ids: string[]) => Promise.all(map(ids, (id: string) => axios.get(id)));`,
       1,
     ],
     [
-      'two levels',
+      'counts a map inside flatMap once',
       `export const f = (ids: string[], keys: string[]) => Promise.all(ids.flatMap((id) => keys.map((key) => axios.get(id + key))));`,
       1,
     ],
-    ['not waited for', `export const f = (ids: string[]) => Promise.all(ids.map(async (id) => { void axios.get(id); }));`, 0],
     [
-      'a Promise of its own',
+      'ignores requests discarded with void',
+      `export const f = (ids: string[]) => Promise.all(ids.map(async (id) => { void axios.get(id); }));`,
+      0,
+    ],
+    [
+      'ignores a local object that shadows Promise',
       `const Promise = { all: (x: unknown) => x }; export const f = (ids: string[]) => Promise.all(ids.map((id) => axios.get(id)));`,
       0,
     ],
@@ -193,7 +209,7 @@ describe('what is started', () => {
     expect(fanouts(text)).toHaveLength(count);
   });
 
-  test('a retry that waits is no limiter', () => {
+  test('does not treat a retry delay as a limiter', () => {
     const retried = `
       async function load(id: string) {
         for (let attempt = 0; attempt < 3; attempt += 1) {
@@ -203,7 +219,7 @@ describe('what is started', () => {
     expect(fanouts(`${retried} export const f = (ids: string[]) => Promise.all(ids.map((id) => load(id)));`)).toEqual(['unbounded']);
   });
 
-  test('a bucket that is waited for is one', () => {
+  test('treats an awaited token bucket as a limiter', () => {
     const bucket = `
       let tokens = 5;
       async function turn() { while (tokens < 1) await new Promise((done) => setTimeout(done, 100)); tokens -= 1; }
@@ -212,24 +228,24 @@ describe('what is started', () => {
   });
 });
 
-describe('what it is called', () => {
+describe('the description of the collection in a fan-out', () => {
   const collections = (text: string): readonly string[] =>
     sitesOf(programOf({ 'a.ts': `import axios from 'axios';\n${text}` }), 'a.ts').fanouts.map(({ collection }) => collection);
 
   test.each<[string, string, string]>([
-    ['a parameter', over('ids'), 'each element of ids'],
+    ['uses the name of a parameter', over('ids'), 'each element of ids'],
     [
-      'a member',
+      'uses the path of a property',
       `export const f = (order: { lines: string[] }) => Promise.all(order.lines.map((id) => axios.get(id)));`,
       'each element of order.lines',
     ],
     [
-      'a name of a pattern',
+      'uses the name of a destructured property',
       `export const f = ({ lines }: { lines: string[] }) => Promise.all(lines.map((id) => axios.get(id)));`,
       'each element of lines',
     ],
     [
-      'a loop',
+      'is "each iteration of the loop" for a for-of loop',
       `export async function f(ids: string[]) { const all = []; for (const id of ids) all.push(axios.get(id)); await Promise.all(all); }`,
       'each iteration of the loop',
     ],

@@ -18,8 +18,8 @@ function latencyOf(text: string, others: Readonly<Record<string, string>> = {}) 
   return only;
 }
 
-describe('the worst case of an entry point', () => {
-  it('adds what is waited for one after the other, and takes the longest of what runs side by side', () => {
+describe('the worst-case latency of an entry point', () => {
+  it('is the sum of sequential calls and the maximum of parallel calls or branches', () => {
     expect(
       latencyOf(`app.get('/stock', async (request, response) => { await read('a', 2000); await read('b', 3000); response.end(); });`),
     ).toMatchObject({
@@ -64,7 +64,7 @@ describe('the worst case of an entry point', () => {
     'await request.services.billing.charge(id);',
     'await request.services.billing.charge(id).catch(() => undefined);',
     'await new Orders(request.services.billing).pay(id);',
-  ])('is not known where it waits for a method of something that is not known: %s', (statement) => {
+  ])('is unknown if it awaits an unresolved method: %s', (statement) => {
     const orders = 'class Orders { constructor(private readonly billing: unknown) {} pay(id: string) { return this.billing.charge(id); } }';
     expect(
       latencyOf(`${orders} app.post('/orders', async (request, response) => { await read('a', 2000); ${statement} response.end(); });`),
@@ -76,19 +76,19 @@ describe('the worst case of an entry point', () => {
     });
   });
 
-  it('stays known where it reads a body, works on lists and answers', () => {
+  it('stays known if the handler parses a body, calls array methods and sends a response', () => {
     const handler = `async (request, response) => { const rows = await (await read('a', 2000)).json(); return response.status(200).send(rows.filter(Boolean).map(String)); }`;
     expect(latencyOf(`app.get('/stock', ${handler});`)).toMatchObject({ ms: 2000, end: 'known' });
   });
 
-  it('is called by the name under which a procedure is kept', () => {
+  it('is labelled with the property or variable name of a tRPC procedure', () => {
     const router = `import { initTRPC } from '@trpc/server'; const t = initTRPC.create();`;
     const procedure = `t.procedure.input(z.string()).mutation(({ input }) => read(input, 2000))`;
     expect(latencyOf(`${router} export const orders = t.router({ cancelOrder: ${procedure} });`).entry.what).toBe('mutation cancelOrder');
     expect(latencyOf(`${router} export const cancelOrder = ${procedure};`).entry.what).toBe('mutation cancelOrder');
   });
 
-  it('is called by its method where a decorator gives no name', () => {
+  it('is labelled with the method name if the decorator gives no name', () => {
     expect(
       latencyOf(
         `import { Mutation } from '@nestjs/graphql'; class Orders { @Mutation(() => String) cancelOrder() { return read('a', 2000); } }`,
@@ -96,7 +96,7 @@ describe('the worst case of an entry point', () => {
     ).toBe('Mutation cancelOrder');
   });
 
-  it('says where it has no bound, and why it is not known', () => {
+  it('is unbounded without a timeout, and unknown with a loop over input or an uncatalogued library', () => {
     const open = latencyOf(
       `app.post('/orders', async (request, response) => { await read('a', 2000); await fetch('https://pay.acme.dev'); response.end(); });`,
     );
@@ -114,7 +114,7 @@ describe('the worst case of an entry point', () => {
     ).toMatchObject({ end: 'unknown', because: 'zod is not in the catalog', ms: 1000, more: true });
   });
 
-  it('is cut by a deadline around all of it', () => {
+  it('is capped by a race with a timer', () => {
     expect(
       latencyOf(
         `app.get('/stock', async (request, response) => { await Promise.race([fetch('https://stock.acme.dev'), new Promise((_, reject) => setTimeout(reject, 4000))]); response.end(); });`,
@@ -122,21 +122,21 @@ describe('the worst case of an entry point', () => {
     ).toMatchObject({ ms: 4000, end: 'known' });
   });
 
-  it('counts what it answers after', () => {
+  it('includes an unawaited call only if its then callback sends the response', () => {
     expect(
       latencyOf(`app.get('/stock', (request, response, next) => { read('a', 2000).then((stock) => response.json(stock), next); });`),
     ).toMatchObject({ ms: 2000, end: 'known', requests: 1 });
     expect(entriesIn(`app.get('/stock', (request, response) => { read('a', 2000).catch(console.error); response.end(); });`)).toEqual([]);
   });
 
-  it('does not count what nobody waits for, nor what throws or goes on', () => {
+  it('excludes calls discarded with void, error construction and next()', () => {
     expect(entriesIn(`app.get('/stock', (request, response) => { void read('a', 2000); response.end(); });`)).toEqual([]);
     const text = `import createError from 'http-errors'; function denied() { return createError(403); }
       app.get('/stock', async (request, response, next) => { if (!request.query.id) throw denied(); await read('a', 2000); await next(); });`;
     expect(latencyOf(text)).toMatchObject({ ms: 2000, end: 'known', formula: '2 s' });
   });
 
-  it('counts one turn of what calls itself', () => {
+  it('counts one level of a recursion with remote calls and is marked unknown', () => {
     const tree = `async function sum(id: string): Promise<number> { const node = await (await read(id, 2000)).json(); let all = 0; for (const child of node.children) all += await sum(child); return all; }`;
     expect(latencyOf(`${tree} app.get('/tree', async (request, response) => { response.json(await sum('root')); });`)).toMatchObject({
       ms: 2000,
@@ -153,7 +153,7 @@ describe('the worst case of an entry point', () => {
     ).toMatchObject({ ms: 2000, end: 'known', formula: '2 s' });
   });
 
-  it('is told of resolvers of a GraphQL schema', () => {
+  it('is computed for GraphQL resolvers', () => {
     const map = `import { ApolloServer } from '@apollo/server'; const query = { stock: async () => read('a', 2000) }; new ApolloServer({ typeDefs: '', resolvers: { Query: { ...query }, Mutation: { order: () => read('b', 3000) } } });`;
     expect(entriesIn(map).map(({ entry, ms }) => [entry.what, ms])).toEqual([
       ['new ApolloServer Query.stock', 2000],
@@ -166,20 +166,20 @@ describe('the worst case of an entry point', () => {
     expect(entriesIn(field, { 'package.json': '{ "name": "shop" }' })).toEqual([]);
   });
 
-  it('is told of jobs and messages too', () => {
+  it('is computed for a BullMQ worker', () => {
     expect(
       latencyOf(`import { Worker } from 'bullmq'; new Worker('mails', async (job) => { await read(job.data.id, 2000); });`),
     ).toMatchObject({ entry: { what: 'new Worker mails', by: 'job' }, ms: 2000 });
   });
 });
 
-describe('the time after which a server gives up', () => {
+describe('the server-side timeout of an entry point', () => {
   const slow = `async (request, response) => { await read('a', 8000); response.end(); }`;
 
   it.each([
     ['middleware of one route', `import timeout from 'connect-timeout'; app.get('/stock', timeout('5s'), ${slow});`, 'timeout'],
-    ['middleware for all', `import timeout from 'connect-timeout'; app.use(timeout('5s')); app.get('/stock', ${slow});`, 'timeout'],
-    ['the server', `const server = app.listen(80); server.setTimeout(5000); app.get('/stock', ${slow});`, 'server.setTimeout'],
+    ['global middleware', `import timeout from 'connect-timeout'; app.use(timeout('5s')); app.get('/stock', ${slow});`, 'timeout'],
+    ['server.setTimeout', `const server = app.listen(80); server.setTimeout(5000); app.get('/stock', ${slow});`, 'server.setTimeout'],
     [
       'an option of the server',
       `import fastify from 'fastify'; const server = fastify({ handlerTimeout: 5000 }); server.get('/stock', ${slow});`,
@@ -206,34 +206,31 @@ describe('the time after which a server gives up', () => {
       'timeout',
     ],
     [
-      'a consumer',
+      'handleMessageTimeout of an SQS consumer',
       `import { Consumer } from 'sqs-consumer'; Consumer.create({ queueUrl: 'https://sqs.acme.dev', handleMessageTimeout: 5000, handleMessage: async (message) => { await read(message.Body, 8000); } });`,
       'Consumer.create',
     ],
-  ])('is told by %s', (_name, text, what) => {
+  ])('is read from %s', (_name, text, what) => {
     expect(latencyOf(text)).toMatchObject({ ms: 8000, end: 'known', bound: { ms: 5000, what } });
   });
 
   it.each([
     [
-      'how long a request may take to arrive',
+      'requestTimeout, which only limits receiving the request',
       `import fastify from 'fastify'; const server = fastify({ requestTimeout: 5000 }); server.get('/stock', ${slow});`,
     ],
     [
-      'middleware that does not answer',
+      'middleware with respond: false',
       `import timeout from 'connect-timeout'; app.use(timeout('5s', { respond: false })); app.get('/stock', ${slow});`,
     ],
     ['middleware of other paths', `import timeout from 'connect-timeout'; app.use('/reports', timeout('5s')); app.get('/stock', ${slow});`],
-    [
-      'a value that is not known',
-      `import timeout from 'connect-timeout'; app.use(timeout(process.env.TIMEOUT)); app.get('/stock', ${slow});`,
-    ],
-  ])('is not told by %s', (_name, text) => {
+    ['an unresolved value', `import timeout from 'connect-timeout'; app.use(timeout(process.env.TIMEOUT)); app.get('/stock', ${slow});`],
+  ])('is not read from %s', (_name, text) => {
     expect(latencyOf(text)).not.toHaveProperty('bound');
   });
 });
 
-describe('how the pieces of a handler are nested', () => {
+describe('control flow in a handler', () => {
   const around = `import pLimit from 'p-limit'; import Redlock from 'redlock'; import CircuitBreaker from 'opossum';
     const one = () => read('a', 1000); const two = () => read('b', 2000);
     const wait = (ms: number) => new Promise((resolve) => setTimeout(resolve, ms));
@@ -271,7 +268,7 @@ describe('how the pieces of a handler are nested', () => {
     ['await limit(() => two());', { ms: 2000, end: 'unknown', because: 'it queues in a limiter' }],
     ["await redlock.acquire(['stock'], 5000); await one();", { ms: 1000, end: 'unknown', because: 'the wait for the lock is unknown' }],
     ['await breaker.fire();', { ms: 1500, end: 'known' }],
-  ])('%s', (body, expected) => {
+  ])('computes the worst-case latency of: %s', (body, expected) => {
     expect(latencyOf(`${around} app.get('/stock', async (request, response) => { ${body} response.end(); });`)).toMatchObject(expected);
   });
 });

@@ -12,8 +12,8 @@ function latencyIn(text: string, others: Readonly<Record<string, string>> = {}) 
   return only;
 }
 
-describe('the worst case of a remote call', () => {
-  it('is its deadline, and nothing without one', () => {
+describe('the worst-case latency of a remote call', () => {
+  it('equals its deadline, is unbounded without one, and is unknown for a signal parameter', () => {
     expect(latencyIn(`export ${read}`)).toMatchObject({ ms: 2000, end: 'known', formula: '2 s', requests: 1 });
     expect(latencyIn(`export const read = () => fetch('https://stock.acme.dev');`)).toMatchObject({
       end: 'unbounded',
@@ -22,7 +22,7 @@ describe('the worst case of a remote call', () => {
     expect(latencyIn(`export const read = (signal: AbortSignal) => fetch('https://stock.acme.dev', { signal });`).end).toBe('unknown');
   });
 
-  it('is not asked of a subscription', () => {
+  it('is not computed for a subscription', () => {
     expect(
       latencyIn(
         `import Redis from 'ioredis'; const redis = new Redis({ commandTimeout: 500 }); await redis.subscribe('orders'); await redis.get('open');`,
@@ -38,7 +38,7 @@ describe('the worst case of a remote call', () => {
     ).toMatchObject({ ms: 3000, end: 'known' });
   });
 
-  it('counts the attempts around it, with the delays at their longest', () => {
+  it('includes every attempt of a retry loop and the longest possible delays', () => {
     const loop = (body: string) =>
       `${read} export async function load(id: string) { for (let n = 0; n < 3; n++) { try { return await read(id); } catch { ${body} } } throw new Error('gone'); }`;
     expect(latencyIn(loop('await sleep(100 * 2 ** n);'))).toMatchObject({
@@ -51,25 +51,25 @@ describe('the worst case of a remote call', () => {
     expect(latencyIn(loop('await sleep(100);'))).toMatchObject({ ms: 6200 });
   });
 
-  it('is ended by a signal that was made before the first attempt', () => {
+  it('is capped by a timeout signal created before the first attempt', () => {
     const text = `export async function load() { const signal = AbortSignal.timeout(4000);
       for (let n = 0; n < 3; n++) { try { return await fetch('https://stock.acme.dev', { signal }); } catch { await sleep(100); } } throw new Error('gone'); }`;
     expect(latencyIn(text)).toMatchObject({ ms: 4000, end: 'known', formula: '4 s', requests: 3 });
   });
 
-  it('multiplies what the library does by itself', () => {
+  it('includes the built-in retries of the library', () => {
     const text = `import OpenAI from 'openai'; const client = new OpenAI({ timeout: 10_000 }); export const ask = () => client.chat.completions.create({ model: 'small', messages: [] });`;
     expect(latencyIn(text)).toMatchObject({ ms: 31_500, end: 'known', formula: '3 × 10 s + 1.5 s', requests: 3 });
   });
 
-  it('is the one timeout where that runs on through the attempts', () => {
+  it('is a single timeout with axios-retry, unless shouldResetTimeout is set', () => {
     const text = (more: string) => `import axios from 'axios'; import axiosRetry from 'axios-retry';
       const http = axios.create({ timeout: 1000 }); axiosRetry(http, { retries: 2, retryDelay: () => 500, ${more} }); export const read = () => http.get('/stock');`;
     expect(latencyIn(text(''))).toMatchObject({ ms: 1000, end: 'known', requests: 3 });
     expect(latencyIn(text('shouldResetTimeout: true'))).toMatchObject({ ms: 4000, formula: '3 × 1 s + 1 s', requests: 3 });
   });
 
-  it('is not known where the library is told from outside how often to try', () => {
+  it('is unknown if maxRetries comes from an environment variable', () => {
     const text = `import OpenAI from 'openai'; const client = new OpenAI({ timeout: 10_000, maxRetries: Number(process.env.RETRIES) }); export const ask = () => client.models.list();`;
     expect(latencyIn(text)).toMatchObject({ ms: 10_000, end: 'unknown', because: 'the number of attempts is unknown' });
   });

@@ -9,7 +9,7 @@ function served(text: string, more: Readonly<Record<string, string>> = {}): read
 }
 
 describe('browser-only code', () => {
-  test('components and hooks with state, and what they declare', () => {
+  test('includes components and hooks that call React hooks, and their nested functions', () => {
     const page = `import { useState } from 'react';
 export async function loader() { return fetch('http://orders/1'); }
 export default function Page() {
@@ -21,7 +21,7 @@ export function useOrders() { useEffect(() => { fetch('http://orders/3'); }); }`
     expect(served(page.replace('useState }', 'useState, useEffect }'))).toEqual([2]);
   });
 
-  test('what a component does once it is mounted', () => {
+  test('includes componentDidMount, but not a static method of the component', () => {
     expect(
       served(`import { Component } from 'inferno';
 export class Picker extends Component {
@@ -31,7 +31,7 @@ export class Picker extends Component {
     ).toEqual([4]);
   });
 
-  test('functions that read DOM globals, and those that call them', () => {
+  test('includes functions that read DOM globals unguarded, and their unconditional callers', () => {
     const page = `function headers() { const token = window?.localStorage.getItem('token') || undefined; return { token }; }
 function signed() { return { ...headers(), at: 1 }; }
 export const orders = () => fetch('http://orders/1', { headers: signed() });
@@ -41,7 +41,7 @@ export const prices = (all) => fetch('http://orders/2', { headers: all ? signed(
     expect(served(page.replace('{ const token', "{ if (typeof window === 'undefined') return {}; const token"))).toEqual([3, 4]);
   });
 
-  test('no components of a server, which are async, and no functions that are merely called so', () => {
+  test('excludes async server components and callers of functions that are only named like hooks', () => {
     const page = `import { useTranslations } from 'next-intl';
 import React from 'react';
 export default async function Page() { const t = useTranslations(); return fetch('http://orders/1'); }
@@ -52,14 +52,14 @@ export const start = () => { app.useGlobalPipes(); return fetch('http://orders/2
     ).toEqual([1]);
   });
 
-  test('a cookie option with a client for Node', () => {
+  test('excludes node-fetch with credentials, unless the URL uses window', () => {
     const text = `import fetch from 'node-fetch';
 export const load = (path: string) => fetch(BASE + path, { credentials: 'include' });`;
     expect(served(text)).toEqual([2]);
     expect(served(text.replace('BASE', 'window.origin'))).toEqual([]);
   });
 
-  test('a cookie option in code that a route reaches', () => {
+  test('excludes requests with credentials that a server route reaches', () => {
     const text = `import axios from 'axios'; import express from 'express';
 const api = axios.create({ baseURL: BASE, withCredentials: true });
 const load = () => fetch(BASE, { credentials: 'include' });
@@ -69,7 +69,7 @@ setInterval(poll, 1000);`;
     expect(served(text).filter((line) => line < 5)).toEqual([2, 3]);
   });
 
-  test('requests that send browser cookies', () => {
+  test('includes requests that send browser cookies', () => {
     const text = `import axios from 'axios';
 export const load = (path: string) => fetch(BASE + path, { method: 'POST', credentials: 'include' });
 export const read = (path: string) => axios.get(BASE + path, { withCredentials: true });
@@ -80,7 +80,7 @@ export const other = axios.create({ baseURL: BASE });`;
     expect(served(text)).toEqual([4, 5, 7]);
   });
 
-  test('no requests that a server sends with options for a page', () => {
+  test('excludes requests with credentials that set a Cookie header or use server configuration', () => {
     expect(
       served(
         `export const load = (path: string, request: Request) => fetch(BASE + path, { credentials: 'include', headers: { Cookie: request.headers.get('Cookie') ?? '' } });`,
@@ -104,7 +104,7 @@ export const api = axios.create({ withCredentials: true });`),
     ).toEqual([]);
   });
 
-  test('loaders of a route that a page runs, and not those beside them', () => {
+  test('includes clientLoader and clientAction, but not loader', () => {
     expect(
       served(`export async function clientLoader() { return fetch(BASE + '/1'); }
 export const clientAction = async () => fetch(BASE + '/2');
@@ -112,7 +112,7 @@ export const loader = async () => fetch(BASE + '/3');`),
     ).toEqual([3]);
   });
 
-  test('requests to an address without a host', () => {
+  test('includes requests to a URL without a host', () => {
     const text = `const BASE = '/api/orders';
 fetch('/api/orders');
 fetch(\`/api/orders/\${id}\`);
@@ -122,7 +122,7 @@ fetch('//orders/1');`;
     expect(served(text)).toEqual([5, 6]);
   });
 
-  test('a base without a host', () => {
+  test('includes axios requests whose baseURL has no host', () => {
     const text = `import axios from 'axios';
 import { path } from './routes';
 export const one = (id: string) => axios.get(path(id), { baseURL: '/api/v1' });
@@ -136,7 +136,7 @@ export const all = () => axios.get('http://orders/1', { baseURL: '/api/v1' });`;
     ).toEqual([]);
   });
 
-  test('axios without a base, and not with one that is set for the call, for the package or by an interceptor', () => {
+  test('includes relative axios URLs, unless an option, a default or an interceptor adds a base URL', () => {
     const text = `import axios from 'axios';
 export const one = (id: string) => axios.get(\`/api/orders/\${id}\`);
 export const save = (id: string, order: object) => axios.post('/api/orders', order);
@@ -149,7 +149,7 @@ export const all = () => axios.get('http://orders/1');`;
     ]);
   });
 
-  test('also through a wrapper', () => {
+  test('includes a relative URL passed to a fetch wrapper', () => {
     const request = `export const request = (path: string, init?: RequestInit) => fetch(path, init);`;
     expect(
       served(`import { request } from './request';\nrequest('/api/orders');\nrequest('http://orders/1');`, { 'request.ts': request }),

@@ -11,24 +11,32 @@ function handOffs(text: string): readonly string[] {
 
 describe('received deadlines', () => {
   test.each<[string, string, string[]]>([
-    ['a signal by its type', `export const f = (stop: AbortSignal) => axios.get('x');`, ['stop no']],
-    ['a signal by its name', `export const f = (signal) => axios.get('x');`, ['signal no']],
-    ['a name with another type', `export const f = (signal: string) => axios.get('x');`, []],
-    ['left out on purpose', `export const f = (_signal: AbortSignal) => axios.get('x');`, []],
-    ['a member of an inline type', `export const f = (options: { signal?: AbortSignal }) => axios.get('x');`, ['options.signal no']],
+    ['include a parameter typed as AbortSignal', `export const f = (stop: AbortSignal) => axios.get('x');`, ['stop no']],
+    ['include an untyped parameter named signal', `export const f = (signal) => axios.get('x');`, ['signal no']],
+    ['exclude a string parameter named signal', `export const f = (signal: string) => axios.get('x');`, []],
+    ['exclude a parameter with a leading underscore', `export const f = (_signal: AbortSignal) => axios.get('x');`, []],
     [
-      'the object that holds it',
+      'include a signal property of an inline type',
+      `export const f = (options: { signal?: AbortSignal }) => axios.get('x');`,
+      ['options.signal no'],
+    ],
+    [
+      'count as passed on if the whole options object is passed',
       `export const f = (options: { signal?: AbortSignal }) => axios.get('x', options);`,
       ['options.signal yes'],
     ],
     [
-      'another member of it',
+      'do not count as passed on if only another property is passed',
       `export const f = (options: { id: string; signal?: AbortSignal }) => axios.get(options.id);`,
       ['options.signal no'],
     ],
-    ['a time', `export const f = (timeout: number) => axios.get('x');`, ['timeout no']],
-    ['a time that describes something else', `export const f = (job: { id: string; timeout: number }) => axios.get(job.id);`, []],
-    ['two signals, one call', `export const f = (signal: AbortSignal, stop: AbortSignal) => axios.get('x');`, ['signal no']],
+    ['include a number parameter named timeout', `export const f = (timeout: number) => axios.get('x');`, ['timeout no']],
+    ['exclude the timeout property of a job', `export const f = (job: { id: string; timeout: number }) => axios.get(job.id);`, []],
+    [
+      'give one site for two signals and one call',
+      `export const f = (signal: AbortSignal, stop: AbortSignal) => axios.get('x');`,
+      ['signal no'],
+    ],
   ])('%s', (_, text, expected) => {
     expect(handOffs(text)).toEqual(expected);
   });
@@ -37,43 +45,43 @@ describe('received deadlines', () => {
 describe('passing a deadline on', () => {
   test.each<[string, string, string[]]>([
     [
-      'in an object of its own',
+      'a signal in a local options object is passed on',
       `export const f = (signal: AbortSignal) => { const o = { signal }; return axios.get('x', o); };`,
       ['signal yes'],
     ],
     [
-      'written to the options later',
+      'a signal assigned to the options later is passed on',
       `export const f = (signal: AbortSignal) => { const o = { headers: {} }; o.signal = signal; return axios.get('x', o); };`,
       ['signal yes'],
     ],
     [
-      'a time turned into a signal',
+      'a timeout converted to a signal is passed on',
       `export const f = (timeout: number) => axios.get('x', { signal: AbortSignal.timeout(timeout * 2) });`,
       ['timeout yes'],
     ],
     [
-      'only inspected',
+      'a signal that is only checked for aborted is not passed on',
       `export const f = async (signal: AbortSignal) => { if (signal.aborted) return; await axios.get('x'); };`,
       ['signal no'],
     ],
     [
-      'listened to',
+      'a signal with an abort listener gives unknown',
       `export const f = async (signal: AbortSignal) => { signal.addEventListener('abort', stop); await axios.get('x'); };`,
       ['signal unknown'],
     ],
     [
-      'in the wait alone',
+      'a signal given only to sleep is not passed on',
       `import { setTimeout as sleep } from 'node:timers/promises'; export const f = async (signal: AbortSignal) => { await sleep(5, undefined, { signal }); await axios.get('x'); };`,
       ['signal no'],
     ],
-    ['an unawaited call', `export const f = (signal: AbortSignal) => { void axios.get('x'); };`, []],
+    ['an unawaited call gives no site', `export const f = (signal: AbortSignal) => { void axios.get('x'); };`, []],
     [
-      'the client has a time',
+      'an unused timeout gives unknown if the client has its own',
       `const c = axios.create({ timeout: 5 }); export const f = (timeout: number) => c.get('x');`,
       ['timeout unknown'],
     ],
     [
-      'the first of two',
+      'a signal given only to the first of three calls is not passed on',
       `export const f = async (signal: AbortSignal) => { await axios.get('x', { signal }); await axios.get('y'); await axios.get('z'); };`,
       ['signal no'],
     ],
