@@ -27,18 +27,18 @@ const awilix = `import { asClass } from 'awilix'; class Orders { constructor({ c
 describe('a call in a transaction is followed to the request', () => {
   test.each([
     ['through a return type', `function gateway(): Gateway { return lookUp('cards'); } TX{gateway().charge()}`],
-    ['through an assertion', `function f(request) { TX{(request.gateway as Cards).charge()} }`],
+    ['through a type assertion', `function f(request) { TX{(request.gateway as Cards).charge()} }`],
     [
-      'through what an interface extends',
+      'through an inherited interface member',
       `interface Base { cards: Cards } interface Context extends Base { id: string } function f(context: Context) { TX{context.cards.charge()} }`,
     ],
     [
-      'into what implements a wider interface',
+      'into a class that implements a derived interface',
       `interface Till { pay(): void } interface Smart extends Till { id: string } class Shop implements Smart { pay() { return charge(); } } function f(till: Till) { TX{till.pay()} }`,
     ],
-    ['through a member of a type', `interface Context { cards: Cards } function f(cards: Context['cards']) { TX{cards.charge()} }`],
+    ['through an indexed access type', `interface Context { cards: Cards } function f(cards: Context['cards']) { TX{cards.charge()} }`],
     [
-      'through what a factory gives',
+      'through the ReturnType of a factory',
       `const create = () => ({ charge }); function f(made: ReturnType<typeof create>) { TX{made.charge()} }`,
     ],
     [
@@ -50,11 +50,11 @@ describe('a call in a transaction is followed to the request', () => {
       `function on(handle: (cards: Cards) => void) { lookUp(handle); } on((cards) => TX{cards.charge()});`,
     ],
     [
-      'through the type of the object around a method',
+      'through a method parameter typed by the interface of its object',
       `interface Job { run(cards: Cards): void } const job: Job = { run(cards) { TX{cards.charge()} } };`,
     ],
     [
-      'through what an own helper hands over',
+      'through the argument that a project helper passes to its callback',
       `const within = (work) => work({ cards: new Cards() }); within(({ cards }) => TX{cards.charge()});`,
     ],
     [
@@ -74,12 +74,12 @@ describe('a call in a transaction is followed to the request', () => {
     ['out of a container, by name', `${awilix} lookUp({ cards: asClass(Cards).singleton(), orders: asClass(Orders) });`],
     ['through a memoiser', `import { cache } from 'react'; const pay = cache((id) => charge()); TX{pay(1)}`],
     ['through a tracer', `const pay = traced('pay', charge); TX{pay()}`],
-    ['into a function that is given by name', `function f(ids) { TX{Promise.all(ids.map(charge))} }`],
+    ['into a function passed to map by name', `function f(ids) { TX{Promise.all(ids.map(charge))} }`],
     ['into a table of functions', `const ways = { card: charge, wallet: () => charge() }; function f(way) { TX{ways[way]()} }`],
     ['into the handler of an event', `${events} function f(bus) { TX{bus.emitAsync('ordered')} }`],
     ['into the handler of a command', `${commands} function f(bus) { TX{bus.execute(new Pay())} }`],
     [
-      'into a stream whose end is waited for',
+      'into an upload stream whose completion is awaited',
       `import { v2 } from 'cloudinary'; const upload = (file) => new Promise((done) => { const out = v2.uploader.upload_stream({}, done); file.pipe(out); }); TX{upload(lookUp())}`,
     ],
   ])('%s', (_, code) => {

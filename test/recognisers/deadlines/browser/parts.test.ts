@@ -80,7 +80,7 @@ export const other = axios.create({ baseURL: BASE });`;
     expect(served(text)).toEqual([4, 5, 7]);
   });
 
-  test('excludes requests with credentials that set a Cookie header or use server configuration', () => {
+  test('excludes requests with credentials that set a Cookie header or whose file imports server code', () => {
     expect(
       served(
         `export const load = (path: string, request: Request) => fetch(BASE + path, { credentials: 'include', headers: { Cookie: request.headers.get('Cookie') ?? '' } });`,
