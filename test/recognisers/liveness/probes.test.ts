@@ -31,8 +31,8 @@ function known(manifests: Readonly<Record<string, string>>): readonly unknown[] 
 const in_ = (at: string): readonly unknown[] => [[{ by: 'manifest', at }], [{ by: 'manifest', at }]];
 const nowhere = [[], []];
 
-describe('the manifests of the repository', () => {
-  test('none: nobody says what the route is for', () => {
+describe('liveness probes in Kubernetes manifests', () => {
+  test('a route that no manifest names is not a liveness route', () => {
     expect(known({})).toEqual(nowhere);
     expect(known({ 'k8s/api.yaml': probe('/livez') })).toEqual(nowhere);
   });
@@ -47,20 +47,20 @@ describe('the manifests of the repository', () => {
     expect(known({ [at]: probe('/healthz') })).toEqual(in_(at));
   });
 
-  test('elsewhere they are not looked for', () => {
+  test('ignores probes in fixtures and lock files', () => {
     expect(known({ 'fixtures/k8s/api.yaml': probe('/healthz'), 'k8s/pnpm-lock.yaml': probe('/healthz') })).toEqual(nowhere);
   });
 
-  test('the nearest ones count', () => {
+  test('the manifest nearest to the service overrides one at the root', () => {
     expect(known({ 'k8s/other.yaml': probe('/healthz'), 'services/api/k8s/api.yaml': probe('/livez') })).toEqual(nowhere);
   });
 
-  test('workloads that name different paths say nothing', () => {
+  test('two workloads mark a liveness route only if they probe the same path', () => {
     expect(known({ 'k8s/a.yaml': probe('/healthz'), 'k8s/b.yaml': probe('/livez') })).toEqual(nowhere);
     expect(known({ 'k8s/a.yaml': probe('/healthz'), 'k8s/b.yaml': probe('/healthz') })).toEqual(in_('k8s/a.yaml'));
   });
 
-  test('several documents, values of a chart, and actions of a template', () => {
+  test('reads literal probe paths from multi-document YAML, Helm values and Helm templates', () => {
     expect(known({ 'k8s/all.yaml': `kind: Service\n---\n${probe('/healthz')}` })).toEqual(in_('k8s/all.yaml'));
     expect(known({ 'helm/values.yaml': 'app:\n  livenessProbe:\n    path: /healthz\n' })).toEqual(in_('helm/values.yaml'));
     expect(known({ 'helm/templates/a.yaml': `name: {{ include "a" . }}\n{{- if .Values.on }}\n${probe('/healthz')}{{- end }}\n` })).toEqual(
@@ -69,7 +69,7 @@ describe('the manifests of the repository', () => {
     expect(known({ 'helm/templates/a.yaml': probe('{{ .Values.path }}') })).toEqual(nowhere);
   });
 
-  test('hostile text is no manifest', () => {
+  test('finds no probe in an alias bomb or in deeply nested, cyclic or ill-typed YAML', () => {
     const bomb = [
       'a: &a [x]',
       ...Array.from('bcdefghijk').map(

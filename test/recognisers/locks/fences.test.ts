@@ -21,18 +21,26 @@ describe('a write that its own condition guards', () => {
       `await pool.query('UPDATE t SET taken_by = $1 WHERE id = $2 AND taken_by IS NULL', [amount, id]);`,
       'version',
     ],
-    ['the same on a query builder', `await db('t').where({ id }).whereNull('taken_by').update({ taken_by: amount });`, 'version'],
-    ['a text in where', `await db('t').where('taken_by IS NULL').update({ taken_by: amount });`, 'version'],
-    ['prisma', `await prisma.seat.updateMany({ where: { id, AND: [{ guest: null }] }, data: { guest: amount } });`, 'version'],
     [
-      'changes that are counted',
+      'a query builder that tests the column it changes',
+      `await db('t').where({ id }).whereNull('taken_by').update({ taken_by: amount });`,
+      'version',
+    ],
+    ['a raw SQL condition on the changed column', `await db('t').where('taken_by IS NULL').update({ taken_by: amount });`, 'version'],
+    [
+      'a Prisma condition on the changed field',
+      `await prisma.seat.updateMany({ where: { id, AND: [{ guest: null }] }, data: { guest: amount } });`,
+      'version',
+    ],
+    [
+      'a check of modifiedCount',
       `const { modifiedCount } = await jobs.updateMany({ hash: id }, { $set: { pending: false } }); if (modifiedCount === 0) throw new Error('late');`,
       'version',
     ],
-    ['a header in a variable', `const headers = { 'If-Match': id }; await api.put('/x', { amount }, { headers });`, 'token'],
+    ['an If-Match header in a variable', `const headers = { 'If-Match': id }; await api.put('/x', { amount }, { headers });`, 'token'],
     ['a fencing token', `await api.post('/x', { amount, fencingToken: id });`, 'token'],
     ['an idempotency key', `await api.post('/charges', { amount }, { headers: { 'Idempotency-Key': id } });`, 'unique'],
-  ])('%s', (_name, body, fence) => {
+  ])('is fenced by %s', (_name, body, fence) => {
     expect(fences(body)).toEqual([fence]);
   });
 
@@ -40,7 +48,7 @@ describe('a write that its own condition guards', () => {
     ['an id alone', `await jobs.updateOne({ _id: id }, { $set: { pending: false } });`],
     ['the same value on both sides', `await jobs.updateOne({ hash: id }, { $set: { hash: id, pending: false } });`],
     [
-      'an addition, however often it is counted',
+      'a modifiedCount check after $push',
       `const { modifiedCount } = await jobs.updateOne({ _id: id }, { $push: { seen: amount } }); if (modifiedCount === 0) throw new Error('none');`,
     ],
     ['a body without a key', `await api.post('/x', { amount });`],
@@ -49,7 +57,7 @@ describe('a write that its own condition guards', () => {
   });
 });
 
-describe('an insert that comes twice', () => {
+describe('a duplicate insert', () => {
   const schema = (options: string) => `
     const schema = new mongoose.Schema({ hash: { type: String${options} } });
     export const Payment = mongoose.model('Payment', schema);`;
@@ -91,17 +99,21 @@ describe('an entity that is read, changed and saved', () => {
     sectionIn(body, {}, before).effects.map(({ effect, undoesNewer, fence }) => [effect, undoesNewer === true, fence]);
 
   it.each([
-    ['what was there, and more', `const one = await Account.findById(id); one.balance += amount; await one.save();`],
-    ['made of what was there', `const one = await Account.findById(id); one.balance = one.balance * 2; await one.save();`],
-    ['a state', `const one = await Account.findById(id); one.state = 'paid'; await one.save();`],
+    ['a field is incremented', `const one = await Account.findById(id); one.balance += amount; await one.save();`],
+    ['a field is computed from its old value', `const one = await Account.findById(id); one.balance = one.balance * 2; await one.save();`],
+    ['a state field is set', `const one = await Account.findById(id); one.state = 'paid'; await one.save();`],
   ])('undoes a newer state: %s', (_name, body) => {
     expect(saved(body)).toEqual([['idempotent', true, 'none']]);
   });
 
   it.each([
-    ['what was given', `const one = await Account.findById(id); one.limit = amount; await one.save();`, undefined],
-    ['nothing', `const one = await Account.findById(id); await one.save();`, undefined],
-    ['something new under an id', `const one = new Account({ _id: id }); one.balance += amount; await one.save();`, undefined],
+    ['a field is set to an argument', `const one = await Account.findById(id); one.limit = amount; await one.save();`, undefined],
+    ['no field is changed', `const one = await Account.findById(id); await one.save();`, undefined],
+    [
+      'the entity is new and has an explicit id',
+      `const one = new Account({ _id: id }); one.balance += amount; await one.save();`,
+      undefined,
+    ],
   ])('is a plain overwrite: %s', (_name, body, before) => {
     expect(saved(body, before)).toEqual([[expect.anything(), false, 'none']]);
   });
@@ -111,16 +123,16 @@ describe('an entity that is read, changed and saved', () => {
     expect(saved(body, account(', { optimisticConcurrency: true }'))).toEqual([['idempotent', true, 'version']]);
   });
 
-  it('is inserted where it is new', () => {
+  it('counts as a non-idempotent write if the entity is new', () => {
     expect(saved(`const one = new Account({}); one.balance += amount; await one.save();`).map(([effect]) => effect)).toEqual(['write']);
   });
 });
 
-describe('what follows a write that stops a late holder', () => {
+describe('a write after a conditional update', () => {
   const claim = `const { rowCount } = await pool.query("UPDATE t SET state = 'sent' WHERE id = $1 AND state = 'open'", [id]);`;
   const send = `await api.post('/mails', { amount });`;
 
-  it('is protected', () => {
+  it('is protected when the row count of the update is checked', () => {
     expect(fences(`${claim} if (rowCount === 0) return; ${send}`)).toEqual(['version', 'earlier-check']);
   });
 
@@ -145,29 +157,29 @@ describe('what follows a write that stops a late holder', () => {
   });
 });
 
-describe('the signal of the lock', () => {
+describe('the abort signal of a lock', () => {
   const look = `if (signal.aborted) throw signal.error;`;
   const write = `await pool.query('INSERT INTO bookings (amount) VALUES ($1)', [amount]);`;
 
   it.each([
-    ['right before', `${look} ${write}`, 'signal-checked'],
+    ['a check right before the write fences it', `${look} ${write}`, 'signal-checked'],
     [
-      'look-ups in between',
+      'a check followed by reads fences the write',
       `${look} const { data } = await api.get('/price'); await pool.query('SELECT 1 FROM prices'); ${write}`,
       'signal-checked',
     ],
-    ['something unknown in between', `${look} await elsewhere(id); ${write}`, 'unknown'],
+    ['an unresolved call after the check makes the fence unknown', `${look} await elsewhere(id); ${write}`, 'unknown'],
     [
-      'something unknown, after what is written was read',
+      'a read of the written table and an unresolved call after the check leave the write unfenced',
       `${look} await pool.query('SELECT amount FROM bookings'); await elsewhere(id); ${write}`,
       'none',
     ],
     [
-      'something unknown, after something else was read',
+      'a read of another table and an unresolved call after the check make the fence unknown',
       `${look} await pool.query('SELECT amount FROM prices'); await elsewhere(id); ${write}`,
       'unknown',
     ],
-    ['not at all', write, 'none'],
+    ['a write without a check is unfenced', write, 'none'],
   ])('%s', (_name, body, fence) => {
     expect(fences(body, {}, `import { elsewhere } from 'elsewhere';`)).toEqual([fence]);
   });
@@ -178,16 +190,16 @@ describe('the signal of the lock', () => {
   });
 });
 
-describe('a transaction of its own', () => {
+describe('a transaction inside a critical section', () => {
   const body = (options: string, lock = '') =>
     `await prisma.$transaction(async (tx) => { ${lock} await tx.booking.create({ data: { amount } }); }${options});`;
 
-  it('refuses or waits where it locks rows or is serialisable', () => {
+  it('fences its writes if it locks rows or is serialisable', () => {
     expect(fences(body(", { isolationLevel: 'Serializable' }"))).toEqual(['same-transaction']);
     expect(fences(body('', 'await tx.room.findFirst({ where: { id }, lock: true });'))).toEqual(['same-transaction']);
   });
 
-  it('does not by itself', () => {
+  it('does not fence its writes with default options', () => {
     expect(fences(body(''))).toEqual(['none']);
   });
 });

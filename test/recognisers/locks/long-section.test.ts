@@ -12,20 +12,20 @@ function writesAfterQuery(away: number, first = ''): readonly string[] {
     .map(({ callee }) => callee);
 }
 
-describe('a section of many calls', () => {
-  it('is followed to remote calls near its holder', () => {
+describe('a critical section with 600 calls', () => {
+  it('reports only the HTTP write three calls below the lock holder', () => {
     expect(writesAfterQuery(2)).toEqual(['api.post']);
   });
 
-  it('is judged for what the holder writes through a function that it calls itself', () => {
+  it('reports database and HTTP writes in a direct callee of the lock holder', () => {
     expect(writesAfterQuery(0)).toEqual(['pool.query', 'api.post']);
   });
 
-  it('is left to a further lock that is taken in it', () => {
+  it('reports no indirect write if the section acquires a second lock', () => {
     expect(writesAfterQuery(2, 'await billing.acquire(id);')).toEqual([]);
   });
 
-  it('is not followed far from it', () => {
+  it('reports no write nine calls below the lock holder', () => {
     expect(writesAfterQuery(8)).toEqual([]);
   });
 });

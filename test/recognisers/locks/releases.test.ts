@@ -23,21 +23,21 @@ describe('the owner check of a release', () => {
       ['checked'],
     ],
     [
-      'a key of a parameter, and of the field of that name',
+      'a delete by a field named like the key parameter of the acquisition',
       `class JobLock { constructor(private id: string) {} lock() { return this.take(this.id); } take(id: string) { return redis.set(\`lock:\${id}\`, 'me', 'PX', 1000, 'NX'); } free() { return redis.del(\`lock:\${this.id}\`); } }`,
       ['plain-delete'],
     ],
     [
-      'a lock of the same sort, by another field',
+      'a delete with the same key prefix and another field',
       `class JobLock { constructor(private id: string, private other: string) {} lock() { return this.take(this.id); } take(id: string) { return redis.set(\`lock:\${id}\`, 'me', 'PX', 1000, 'NX'); } free() { return redis.del(\`lock:\${this.other}\`); } }`,
       ['plain-delete'],
     ],
     [
-      'a key in a template of one name',
+      'a delete with the same key template',
       `class JobLock { take(id: string) { return redis.set(\`lock:\${id}\`, 'me', 'PX', 1000, 'NX'); } free(id: string) { return redis.del(\`lock:\${id}\`); } }`,
       ['plain-delete'],
     ],
-  ])('%s', (_name, text, expected) => {
+  ])('is classified for %s', (_name, text, expected) => {
     expect(owners(text)).toEqual(expected);
   });
 
@@ -109,14 +109,14 @@ describe('the owner check of a release', () => {
   });
 });
 
-describe('a row that is the lock', () => {
+describe('a database row used as a lock', () => {
   const take = (fields = '_id: id, owner: me') =>
     `const locks = new MongoClient('mongodb://m').db('app').collection('locks'); export const f = async (id: string, me: string) => { await locks.insertOne({ ${fields} }); try { await pool.query('SELECT 1'); } finally { await locks.deleteOne(GIVE); } };`;
   const sql = (insert: string, give = 'DELETE FROM job_locks WHERE name = $1 AND owner = $2') =>
     `export const f = async (id: string, me: string) => { await pool.query(\`${insert}\`, [id, me]); try { await redis.get(id); } finally { await pool.query('${give}', [id, me]); } };`;
   const ttl = (text: string) => lockIn(`${imports}${text}`).ttl;
 
-  it('is released by any delete', () => {
+  it('has an owner check only if the delete filters by owner', () => {
     expect(owners(take().replace('GIVE', '{ _id: id, owner: me }'))).toEqual(['checked']);
     expect(owners(take().replace('GIVE', '{ _id: id }'))).toEqual(['plain-delete']);
   });
@@ -159,7 +159,7 @@ describe('a row that is the lock', () => {
     ).toEqual(['read-then-delete']);
   });
 
-  it('is no lock where nothing deletes it, and no table of other things', () => {
+  it('is not recognised if the row is never deleted or the table is not a lock table', () => {
     expect(locksIn(`${imports}export const order = (model: string) => prisma.doorLock.create({ data: { model } });`).locks).toEqual([]);
     expect(
       locksIn(
@@ -172,17 +172,17 @@ describe('a row that is the lock', () => {
 describe('release paths', () => {
   it.each([
     [
-      'a connection of its own that is closed',
+      'a dedicated connection that is closed',
       `import { Client } from 'pg'; export const f = async () => { const client = new Client(); try { await client.query('SELECT pg_advisory_lock(1)'); await redis.get('x'); } finally { await client.end(); } };`,
       'finally',
     ],
     [
-      'a pooled connection that is thrown away',
+      'a pooled connection that is destroyed',
       `export const f = async () => { const client = await pool.connect(); try { await client.query('SELECT pg_advisory_lock(1)'); await redis.get('x'); } finally { client.release(true); } };`,
       'finally',
     ],
     [
-      'a pooled connection that goes back',
+      'a connection that returns to the pool',
       `export const f = async () => { const client = await pool.connect(); try { await client.query('SELECT pg_advisory_lock(1)'); await redis.get('x'); } finally { client.release(); } };`,
       'never',
     ],
@@ -192,57 +192,57 @@ describe('release paths', () => {
       'unknown',
     ],
     [
-      'after a failure alone, of a key that is left to expire',
+      'an expiring key that is deleted only in catch',
       `export const f = async (id: string) => { if (!(await redis.set(id, '1', 'EX', 60, 'NX'))) return; try { await pool.query('SELECT 1'); } catch { await redis.del(id); } };`,
       'never',
     ],
     [
-      'after a failure alone, of a lock',
+      'a lock that is released only in catch',
       `export const f = async (id: string) => { const lock = await redlock.acquire([id], 1000); try { await pool.query('SELECT 1'); } catch { await lock.release(); } };`,
       'some-paths',
     ],
     [
-      'a race that it may lose',
+      'an acquisition inside Promise.race',
       `export const f = async (id: string, late: Promise<never>) => { const lock = await Promise.race([redlock.acquire([id], 1000), late]); try { await pool.query('SELECT 1'); } finally { await lock.release(); } };`,
       'some-paths',
     ],
     [
-      'a function that is run with it',
+      'a release in the finally block of a callback',
       `export const f = async (id: string, me: string) => { const taken = await redis.set(id, me, 'PX', 1000, 'NX'); if (!taken) return; await wrap(async () => { try { await pool.query('SELECT 1'); } finally { await redis.eval(RELEASE, 1, id, me); } }); }; const wrap = async (work: () => Promise<void>) => { await work(); };`,
       'finally',
     ],
     [
-      'a function that is run with it, and not always',
+      'an early return before the callback that releases',
       `export const f = async (id: string, me: string, off: boolean) => { const taken = await redis.set(id, me, 'PX', 1000, 'NX'); if (!taken) return; if (off) return; await wrap(async () => { try { await pool.query('SELECT 1'); } finally { await redis.eval(RELEASE, 1, id, me); } }); }; const wrap = async (work: () => Promise<void>) => { await work(); };`,
       'some-paths',
     ],
     [
-      'an exit without the lock',
+      'an early exit after a failed acquisition',
       `export const f = async (id: string, me: string, old?: string) => { const taken = await redis.set(id, me, 'PX', 1000, 'NX'); if (!taken) { if (old) return old; throw new Error('busy'); } try { await pool.query('SELECT 1'); } finally { await redis.eval(RELEASE, 1, id, me); } };`,
       'finally',
     ],
     [
-      'an exit without the lock, and one with it',
+      'early exits after both a failed and a successful acquisition',
       `export const f = async (id: string, me: string, old?: string) => { const taken = await redis.set(id, me, 'PX', 1000, 'NX'); if (!taken) { if (old) return old; throw new Error('busy'); } if (old) return old; try { await pool.query('SELECT 1'); } finally { await redis.eval(RELEASE, 1, id, me); } };`,
       'some-paths',
     ],
     [
-      'using',
+      'an await using declaration',
       `export const f = async (id: string) => { await using lock = await redlock.acquire([id], 1000); await pool.query('SELECT 1'); };`,
       'using',
     ],
-  ])('%s', (_name, text, expected) => {
+  ])('are classified for %s', (_name, text, expected) => {
     expect(releaseOf(text)).toBe(expected);
   });
 
   it.each([
     [
-      'not where it was refused',
+      'the branch where acquisition failed',
       `const taken = await redis.set(id, me, 'PX', 1000, 'NX'); if (!taken) { return skip('busy'); } await work();`,
     ],
-    ['not at a line in a log', `if (!(await redis.set(id, me, 'PX', 1000, 'NX'))) return; console.info('taken'); await work();`],
-    ['not at what catches its failures', `if (!(await redis.set(id, me, 'PX', 1000, 'NX'))) return; await seen(); await work();`],
-  ])('locates the leak, and %s', (_name, body) => {
+    ['a log call', `if (!(await redis.set(id, me, 'PX', 1000, 'NX'))) return; console.info('taken'); await work();`],
+    ['a call that catches its own errors', `if (!(await redis.set(id, me, 'PX', 1000, 'NX'))) return; await seen(); await work();`],
+  ])('locates the leak at the call that may throw, skipping %s', (_name, body) => {
     const helpers = `const skip = (why: string) => why; const work = () => pool.query('SELECT 1'); const seen = async () => { try { await pool.query('SELECT 2'); return true; } catch { return false; } };`;
     const text = `${helpers} export const f = async (id: string, me: string) => { ${body} await redis.eval(RELEASE, 1, id, me); console.info('done'); };`;
     const { release } = locksIn(`${imports}${text}`).locks[0] ?? {};
@@ -282,12 +282,20 @@ describe('columns that lock a row', () => {
   const give = (filter: string, update: string) => `export const give = (id: string, me: string) => rows.updateOne(${filter}, ${update});`;
 
   it.each([
-    ['cleared by the id', `${take}${give('{ _id: id }', '{ $set: { lockedAt: null } }')}`, ['plain-delete']],
-    ['taken away', `${take}${give('{ _id: id }', '{ $unset: { lockedAt: true } }')}`, ['plain-delete']],
-    ['cleared by the holder', `${take}${give('{ _id: id, lockedBy: me }', '{ $set: { lockedAt: null } }')}`, ['checked']],
-    ['set where they are clear', take, []],
     [
-      'of an account that is locked whatever it was',
+      'setting them to null by id is an unchecked release',
+      `${take}${give('{ _id: id }', '{ $set: { lockedAt: null } }')}`,
+      ['plain-delete'],
+    ],
+    ['$unset by id is an unchecked release', `${take}${give('{ _id: id }', '{ $unset: { lockedAt: true } }')}`, ['plain-delete']],
+    [
+      'clearing them by id and owner is a checked release',
+      `${take}${give('{ _id: id, lockedBy: me }', '{ $set: { lockedAt: null } }')}`,
+      ['checked'],
+    ],
+    ['setting them is not a release', take, []],
+    [
+      'clearing a column that is set unconditionally is not a release',
       `export const lock = (id: string) => rows.updateOne({ _id: id }, { $set: { lockedAt: new Date() } });${give('{ _id: id }', '{ $set: { lockedAt: null } }')}`,
       [],
     ],
@@ -295,7 +303,7 @@ describe('columns that lock a row', () => {
     expect(owners(`${jobs}${text}`)).toEqual(expected);
   });
 
-  it('are cleared in a statement', () => {
+  it('SQL that clears them is a release only if the acquisition tests them for NULL', () => {
     const lock = (condition: string) =>
       `export const take = (id: string) => pool.query(\`UPDATE jobs SET locked_at = now() WHERE id = (SELECT id FROM jobs WHERE id = $1 AND ${condition} FOR UPDATE SKIP LOCKED)\`, [id]);`;
     const free = (more: string) =>
@@ -306,8 +314,8 @@ describe('columns that lock a row', () => {
   });
 });
 
-describe('one lock', () => {
-  it('is retried until it is free', () => {
+describe('a lock', () => {
+  it('counts once if its acquisition is retried in a loop', () => {
     const text = `export const f = async (id: string) => { let lock = await redlock.acquire([id], 1000); for (let n = 0; !lock; n++) lock = await redlock.acquire([id], 1000); try { await pool.query('SELECT 1'); } finally { await lock.release(); } };`;
     expect(locksIn(`${imports}${text}`).locks).toHaveLength(1);
   });
@@ -333,7 +341,7 @@ describe('one lock', () => {
   });
 });
 
-describe('a store between the lock and its client', () => {
+describe('a store wrapper around the Redis client', () => {
   const store = `import Redis from 'ioredis';
     export class Store { constructor(private client: Redis) {}
       set(key: string, value: string, ttlMs: number) { return this.client.set(key, value, 'PX', ttlMs, 'NX'); }
@@ -343,14 +351,14 @@ describe('a store between the lock and its client', () => {
       async acquire(key: string, ttlMs: number) { await this.store.set(key, '1', ttlMs); return { key }; }
       async release(lock: { key: string }) { await this.store.delete(lock.key); } }`;
 
-  it('deletes whoever holds the lock by then', () => {
+  it('its delete is an unchecked release only when a lock class calls it', () => {
     expect(owners(locking('Locking'), { 'store.ts': store })).toEqual(['plain-delete']);
     expect(owners(locking('Entries'), { 'store.ts': store })).toEqual([]);
   });
 });
 
-describe('scripts that release nothing', () => {
-  it('make the lock last longer', () => {
+describe('a script that extends a lock', () => {
+  it('is not counted as a release', () => {
     const text = `const EXTEND = "if redis.call('get', KEYS[1]) == ARGV[1] then return redis.call('expire', KEYS[1], ARGV[2]) end return 0";
       export class Lease { constructor(private key: string, private value: string) {}
         acquire() { return redis.set(this.key, this.value, 'EX', 60, 'NX'); }

@@ -27,11 +27,11 @@ describe('a lock that is taken in two steps', () => {
       'a check that waits',
       `while (await redis.exists(key)) await new Promise((done) => setTimeout(done, 50)); await redis.set(key, '1', 'EX', 9); ${work} await redis.del(key);`,
     ],
-  ])('%s', (_name, body) => {
+  ])('is recognised with %s', (_name, body) => {
     expect(found(body)).toEqual([expect.stringMatching(/^redis\.set(ex)?: pool\.query$/)]);
   });
 
-  it('through a store wrapper', () => {
+  it('is recognised through a wrapper of Redis, but not of a Map', () => {
     const store = (client: string) => ({
       'store.ts': `import Redis from 'ioredis'; const client = ${client}; export class Store { has(key: string) { return client.HAS(key); } set(key: string, value: string) { return client.set(key, value); } remove(key: string) { return client.DEL(key); } }`,
     });
@@ -44,7 +44,7 @@ describe('a lock that is taken in two steps', () => {
 
   it.each([
     [
-      'one step that fails for the second',
+      'an atomic SET NX after the check',
       `if (await redis.exists(key)) return; if (!(await redis.set(key, '1', 'EX', 9, 'NX'))) return; ${work} await redis.del(key);`,
     ],
     [
@@ -58,7 +58,7 @@ describe('a lock that is taken in two steps', () => {
       `if (await redis.exists(key)) console.log('again'); await redis.set(key, '1', 'EX', 9); ${work} await redis.del(key);`,
     ],
     ['another store', `if (await pool.query('SELECT 1', [key])) return; await redis.set(key, '1', 'EX', 9); ${work} await redis.del(key);`],
-  ])('is none: %s', (_name, body) => {
+  ])('is not recognised with %s', (_name, body) => {
     expect(found(body)).toEqual([]);
   });
 });

@@ -7,12 +7,12 @@ const waiting = (wait: string, before = ''): string =>
 
 describe('the delay between two attempts', () => {
   it.each([
-    ['nothing', '', { kind: 'none' }],
+    ['no wait', '', { kind: 'none' }],
     ['zero', 'await sleep(0);', { kind: 'none' }],
     ['a constant', 'await sleep(500);', { kind: 'constant', ms: 500 }],
-    ['nothing on one of two ways', 'if (error.busy) await sleep(500);', { kind: 'none', partly: true }],
+    ['a wait on one of two paths', 'if (error.busy) await sleep(500);', { kind: 'none', partly: true }],
     ['a setting', 'await sleep(options.delay);', { kind: 'constant' }],
-    ['a factor', 'await sleep(100 * (n + 1));', { kind: 'growing', shape: 'linear' }],
+    ['a multiple of the attempt number', 'await sleep(100 * (n + 1));', { kind: 'growing', shape: 'linear' }],
     ['a power', 'await sleep(100 * 2 ** n);', { kind: 'growing', shape: 'exponential' }],
     ['Math.pow', 'await sleep(100 * Math.pow(2, n));', { kind: 'growing', shape: 'exponential' }],
     ['a shift', 'await sleep(100 << n);', { kind: 'growing', shape: 'exponential' }],
@@ -20,29 +20,37 @@ describe('the delay between two attempts', () => {
     ['a cap below the first step', 'await sleep(Math.min(1000 * 2 ** n, 500));', { kind: 'constant', ms: 500 }],
     ['a base of one', 'await sleep(100 * 1 ** n);', { kind: 'constant', ms: 100 }],
     ['a table', 'await sleep([100, 500, 2000][n]);', { kind: 'growing', shape: 'other' }],
-    ['a table of equals', 'await sleep([100, 100][n]);', { kind: 'constant', ms: 100 }],
+    ['a table of equal values', 'await sleep([100, 100][n]);', { kind: 'constant', ms: 100 }],
     ['a timer in a promise', 'await new Promise((resolve) => setTimeout(resolve, 100 * (n + 1)));', { kind: 'growing', shape: 'linear' }],
-    ['the first step by itself', 'await sleep(n === 0 ? 50 : n * 1000);', { kind: 'growing', shape: 'linear' }],
+    ['a special case for the first attempt', 'await sleep(n === 0 ? 50 : n * 1000);', { kind: 'growing', shape: 'linear' }],
     [
-      'a cap that is set by hand',
+      'a cap set by an if statement',
       'let ms = 100 * 2 ** n; if (ms > 5000) ms = 5000; await sleep(ms);',
       { kind: 'growing', shape: 'exponential' },
     ],
-    ['a wait that is handed on', 'await options.unlessStopped(sleep(100 * 2 ** n));', { kind: 'growing', shape: 'exponential' }],
-    ['what the server says', 'await sleep(Number(error.response.headers["retry-after"]) * 1000);', { kind: 'server-directed' }],
-    ['what the server says, else a step', 'await sleep(error.retryAfter ?? 100 * 2 ** n);', { kind: 'growing', shape: 'exponential' }],
-  ])('%s', (_name, wait, delay) => {
+    [
+      'a sleep promise passed to another function',
+      'await options.unlessStopped(sleep(100 * 2 ** n));',
+      { kind: 'growing', shape: 'exponential' },
+    ],
+    ['a Retry-After header', 'await sleep(Number(error.response.headers["retry-after"]) * 1000);', { kind: 'server-directed' }],
+    [
+      'retryAfter with an exponential fallback',
+      'await sleep(error.retryAfter ?? 100 * 2 ** n);',
+      { kind: 'growing', shape: 'exponential' },
+    ],
+  ])('is classified for %s', (_name, wait, delay) => {
     expect(retryIn(waiting(wait)).delay).toEqual(delay);
   });
 
-  it('takes a few for seconds where a function out of sight waits, behind one that hands them on', () => {
+  it('is 10 seconds when a wrapper passes 10 to an unresolved delay function', () => {
     expect(retryIn(waiting('await rest(10);', 'const rest = (time) => options.delay(time);')).delay).toEqual({
       kind: 'constant',
       ms: 10_000,
     });
   });
 
-  it('asked for before the attempt, of a table that begins with none', () => {
+  it('grows when it is read before each attempt from a table that starts with 0', () => {
     const before = 'const delays = [0, 3000, 6000]; ';
     const text = loading(
       `${before} for (let n = 0; n < delays.length; n++) { if (delays[n] > 0) { await new Promise((done) => setTimeout(done, delays[n])); } try { ${attempt} } catch (error) { log.warn(error); } }`,
@@ -50,14 +58,14 @@ describe('the delay between two attempts', () => {
     expect(retryIn(text).delay).toEqual({ kind: 'growing', shape: 'other' });
   });
 
-  it('doubled by hand', () => {
+  it('is exponential for a variable doubled in each iteration', () => {
     expect(retryIn(waiting('await sleep(delay); delay *= 2;', 'let delay = 100;')).delay).toEqual({
       kind: 'growing',
       shape: 'exponential',
     });
   });
 
-  it('through own helpers, in another file too', () => {
+  it('is exponential with jitter when helpers in another file compute it so', () => {
     const helpers = `
       export const pause = (ms: number) => new Promise<void>((done) => setTimeout(done, ms));
       export function backoff(n: number) { if (n > 6) return 60_000; return 100 * 2 ** n + Math.floor(Math.random() * 100); }`;
@@ -68,7 +76,7 @@ describe('the delay between two attempts', () => {
     });
   });
 
-  it('by the fields of a policy', () => {
+  it('grows when a backoff object doubles its field', () => {
     const text = `
       import { client } from './elsewhere';
       class Backoff { private current = 100; next() { const now = this.current; this.current = Math.min(now * 2, 9000); return now; } }
@@ -79,27 +87,27 @@ describe('the delay between two attempts', () => {
     expect(retryIn(text).delay.kind).toBe('growing');
   });
 
-  it('by an option, as its default has it', () => {
+  it('is exponential when the default of an option selects that', () => {
     const text = waiting('await sleep(settings.exponential ? 100 * 2 ** n : 100);', 'const settings = { exponential: true, ...options };');
     expect(retryIn(text).delay).toMatchObject({ kind: 'growing', shape: 'exponential' });
   });
 
-  it('before every attempt but the first', () => {
+  it('grows when the backoff is skipped before the first attempt', () => {
     const text = loading(
       `for (let n = 0; n < 5; n++) { if (n > 0) await sleep(100 * 2 ** n); try { ${attempt} } catch { log.warn('again'); } }`,
     );
     expect(retryIn(text).delay.kind).toBe('growing');
   });
 
-  it('but not before the last', () => {
+  it('grows when the backoff is skipped after the last attempt', () => {
     expect(retryIn(waiting('if (n < 4) await sleep(100 * 2 ** n);')).delay.kind).toBe('growing');
   });
 
-  it('where there is one to wait for', () => {
+  it('is constant for a configured wait that is skipped when zero', () => {
     expect(retryIn(waiting('if (options.delay > 0) await sleep(options.delay);')).delay.kind).toBe('constant');
   });
 
-  it('is judged by the branch without the property', () => {
+  it('is constant without jitter if one branch waits for a fixed time', () => {
     const { delay, jitter } = retryIn(
       waiting('if (error.status === 429) { await sleep(1000); continue; } await sleep(Math.random() * 100 * 2 ** n);'),
     );
@@ -108,28 +116,28 @@ describe('the delay between two attempts', () => {
   });
 
   it.each([
-    ['a policy out of sight', 'await sleep(options.delayOf(n));'],
+    ['an unresolved delay function', 'await sleep(options.delayOf(n));'],
     ['a hook that may wait', 'await options.onFailure(error);'],
-    ['what came with the error', 'await sleep(error.pause);'],
-  ])('is left open for %s', (_name, wait) => {
+    ['a property of the error', 'await sleep(error.pause);'],
+  ])('is unknown for %s', (_name, wait) => {
     expect(retryIn(waiting(wait)).delay.kind).toBe('unknown');
   });
 });
 
 describe('randomness in the delay', () => {
   it.each([
-    ['none', 'await sleep(100 * 2 ** n);', 'no'],
-    ['added', 'await sleep(100 * 2 ** n + Math.random() * 50);', 'yes'],
-    ['a factor', 'await sleep(Math.random() * 100 * 2 ** n);', 'yes'],
-    ['somewhere else', 'log.warn(Math.random()); await sleep(100 * 2 ** n);', 'no'],
-    ['an option', 'await sleep((options.spread ? Math.random() : 1) * 100 * 2 ** n);', 'unknown'],
-    ['out of sight', 'await sleep(options.delayOf(n));', 'unknown'],
+    ['is absent from plain exponential backoff', 'await sleep(100 * 2 ** n);', 'no'],
+    ['is present with a random addend', 'await sleep(100 * 2 ** n + Math.random() * 50);', 'yes'],
+    ['is present with a random factor', 'await sleep(Math.random() * 100 * 2 ** n);', 'yes'],
+    ['is absent if the random number is only logged', 'log.warn(Math.random()); await sleep(100 * 2 ** n);', 'no'],
+    ['is unknown if it depends on an option', 'await sleep((options.spread ? Math.random() : 1) * 100 * 2 ** n);', 'unknown'],
+    ['is unknown for an unresolved delay function', 'await sleep(options.delayOf(n));', 'unknown'],
   ])('%s', (_name, wait, kind) => {
     expect(retryIn(waiting(wait)).jitter.kind).toBe(kind);
   });
 });
 
-describe('a delay that somebody chooses', () => {
+describe('a configurable delay', () => {
   const helper = (more: string) => `
     const pause = (ms: number) => new Promise((resolve) => setTimeout(resolve, ms));
     const next = (n: number, spread: boolean) => (spread ? Math.random() : 1) * 100 * 2 ** n;
@@ -139,12 +147,12 @@ describe('a delay that somebody chooses', () => {
     export const load = () => again(() => fetch('https://a.dev'), { times: 5${more} });`;
   const loopOf = (text: string) => retriesIn(text).find(({ form }) => form === 'loop');
 
-  it('is spread where a caller asks for it', () => {
+  it('has unknown jitter if a caller enables it, and none otherwise', () => {
     expect(loopOf(helper(', spread: true'))?.jitter.kind).toBe('unknown');
     expect(loopOf(helper(''))?.jitter.kind).toBe('no');
   });
 
-  it('grows where an option names it so', () => {
+  it('is unknown if an option selects the strategy, and constant if a literal selects a fixed one', () => {
     const text = `
       const pause = (ms: number) => new Promise((resolve) => setTimeout(resolve, ms));
       function next(kind: string, n: number) { if (kind === 'doubling') return 100 * 2 ** n; if (kind === 'drawn') return Math.random() * 100 * 2 ** n; return 100; }
@@ -159,14 +167,14 @@ describe('a delay that somebody chooses', () => {
     });
   });
 
-  it('has the shape that a setting names', () => {
+  it('is unknown if an environment variable sets the backoff type', () => {
     const text = `import { Queue } from 'bullmq';
       export const mails = new Queue('mails', { connection: {}, defaultJobOptions: { attempts: 5, backoff: { type: process.env.SHAPE || 'fixed', delay: 1000 } } });`;
     expect(retryIn(text)).toMatchObject({ delay: { kind: 'unknown' }, jitter: { kind: 'unknown' } });
   });
 });
 
-describe('a strategy whose options are in sight', () => {
+describe('a backoff class with literal options', () => {
   const strategy = (options: string) =>
     retryIn(`
     class Doubling {
@@ -187,15 +195,15 @@ describe('a strategy whose options are in sight', () => {
   it.each([
     ['{ first: 100, jitter: 0.2 }', 'yes'],
     ['{ first: 100 }', 'no'],
-  ])('%s', (options, jitter) => {
+  ])('has jitter only if the options set it: %s', (options, jitter) => {
     expect(strategy(options)).toBe(jitter);
   });
 });
 
-describe('a wait that is not in sight', () => {
+describe('an unresolved delay function', () => {
   const elsewhere = (time: string): string => `import { delay } from './time'; ${waiting(`await delay(${time});`)}`;
 
-  it('is in seconds where nobody would wait for so few milliseconds', () => {
+  it('takes 1 as seconds and 250 as milliseconds', () => {
     expect(retryIn(elsewhere('1')).delay).toEqual({ kind: 'constant', ms: 1000 });
     expect(retryIn(elsewhere('250')).delay).toEqual({ kind: 'constant', ms: 250 });
   });

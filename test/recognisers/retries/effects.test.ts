@@ -14,28 +14,28 @@ const posting = (before: string, inside: string, request: string): string => `
 
 const header = (value: string) => `headers: { 'Idempotency-Key': ${value} }, body: JSON.stringify({ amount: order.amount })`;
 
-describe('the key of what is done again', () => {
+describe('the idempotency key of a retried write', () => {
   it.each([
-    ['none', '', '', 'body: JSON.stringify({ amount: order.amount })', 'none'],
-    ['one made before', 'const key = randomUUID();', '', header('key'), 'stable'],
-    ['one derived', '', '', header('order.id'), 'stable'],
-    ['one made in each attempt', '', '', header('randomUUID()'), 'per-attempt'],
-    ['one made in each turn', '', 'const key = `pay-${Date.now()}`;', header('key'), 'per-attempt'],
-    ['an id in the body', '', '', 'body: JSON.stringify({ requestId: order.id, amount: order.amount })', 'stable'],
-    ['a business id in the body', '', '', 'body: JSON.stringify({ orderId: order.id, amount: order.amount })', 'none'],
-    ['headers from outside', '', '', 'headers: { ...order }, body: "x"', 'unknown'],
+    ['is absent from a plain request', '', '', 'body: JSON.stringify({ amount: order.amount })', 'none'],
+    ['is stable if generated before the loop', 'const key = randomUUID();', '', header('key'), 'stable'],
+    ['is stable if derived from the order', '', '', header('order.id'), 'stable'],
+    ['is per attempt if generated in the request', '', '', header('randomUUID()'), 'per-attempt'],
+    ['is per attempt if generated in the loop body', '', 'const key = `pay-${Date.now()}`;', header('key'), 'per-attempt'],
+    ['is stable for a requestId in the body', '', '', 'body: JSON.stringify({ requestId: order.id, amount: order.amount })', 'stable'],
+    ['is absent for an orderId in the body', '', '', 'body: JSON.stringify({ orderId: order.id, amount: order.amount })', 'none'],
+    ['is unknown for headers spread from a parameter', '', '', 'headers: { ...order }, body: "x"', 'unknown'],
   ])('%s', (_name, before, inside, request, key) => {
     expect(retryIn(posting(before, inside, request)).runs).toMatchObject([{ effect: 'write', key }]);
   });
 
-  it('is none where the library makes one for each call: the code has no key', () => {
+  it('is absent if only the Stripe library generates one for each call', () => {
     const text = `import pRetry from 'p-retry';\nimport Stripe from 'stripe';\nconst stripe = new Stripe('k');\nexport const pay = () => pRetry(() => stripe.charges.create({ amount: 1 }));`;
     expect(retryIn(text).runs).toMatchObject([{ effect: 'write', key: 'none' }]);
   });
 });
 
-describe('what is run again', () => {
-  it('lies behind functions of other files', () => {
+describe('the list of retried calls', () => {
+  it('includes calls made through functions of other files', () => {
     const api = `export class Api { async post(path: string) { return this.request(path, 'POST'); } private request(path: string, method: string) { return fetch(path, { method }); } }`;
     const text = `import pRetry from 'p-retry';\nimport { Api } from './api';\nconst api = new Api();\nexport const send = () => pRetry(() => api.post('/x'));`;
     expect(retryIn(text, { 'api.ts': api })).toMatchObject({
@@ -44,19 +44,19 @@ describe('what is run again', () => {
     });
   });
 
-  it('is not all known where something is out of sight', () => {
+  it('is incomplete if a callee is unresolved', () => {
     const text = `import pRetry from 'p-retry';\nimport { send } from 'somewhere';\nexport const go = () => pRetry(() => send('x'));`;
     expect(retryIn(text)).toMatchObject({ runs: [], runsKnown: false });
   });
 
-  it('does not hold what is only registered', () => {
+  it('excludes a handler that is only registered', () => {
     const text = `import pRetry from 'p-retry';\nimport { Worker } from 'bullmq';
       const start = async () => { new Worker('q', async () => { await fetch('https://a.dev', { method: 'POST' }); }, { connection: {} }); await fetch('https://a.dev/ready'); };
       export const go = () => pRetry(start);`;
     expect(retryIn(text).runs).toMatchObject([{ effect: 'read' }]);
   });
 
-  it('is only what the library sends again', () => {
+  it('includes a POST by got only if its options allow retrying it', () => {
     const text = (retry: string) =>
       `import got from 'got';\nexport const send = () => got.post('https://a.dev', { json: { a: 1 }, retry: ${retry} });`;
     expect(retryIn(text('{ limit: 3 }')).runs).toEqual([]);
@@ -68,7 +68,7 @@ describe('what is run again', () => {
 });
 
 describe('one function that sends all requests', () => {
-  it('is gone through for each of its callers', () => {
+  it('is a write if one caller passes GET and another POST', () => {
     const text = `import pRetry from 'p-retry';
       const request = (method: string, body?: object) => fetch('https://a.dev', { method, body: JSON.stringify(body) });
       export const go = () => pRetry(async () => { const user = await request('GET'); await request('POST', { user }); });`;
@@ -76,7 +76,7 @@ describe('one function that sends all requests', () => {
   });
 });
 
-describe('a procedure that the body names', () => {
+describe('an RPC method named in the request body', () => {
   const calling = (method: string) => `
     const handed = (f: any) => (...all: any[]) => f(...all);
     class Api {
@@ -96,12 +96,12 @@ describe('a procedure that the body names', () => {
     ['createUser', 'write'],
     ['settle', 'write'],
     ['getaway', 'write'],
-  ])('%s', (method, effect) => {
+  ])('determines the effect of the call: %s', (method, effect) => {
     expect(retryIn(calling(method)).runs).toMatchObject([{ effect }]);
   });
 });
 
-describe('the errors after which it is done again', () => {
+describe('the error condition of a retry', () => {
   const after = (test: string) =>
     retryIn(`
     import axios from 'axios';
@@ -120,12 +120,12 @@ describe('the errors after which it is done again', () => {
     ["error.response?.status === 429 || error.code === 'ECONNREFUSED'", 'nothing-done'],
     ["error.response?.status === 429 || error.code === 'ECONNRESET'", 'some'],
     ['error.response?.status === 429 || error.response?.status >= 500', 'some'],
-  ])('%s', (test, retries) => {
+  ])('is nothing-done only if every error rules out a processed request: %s', (test, retries) => {
     expect(after(test)).toBe(retries);
   });
 });
 
-describe('what nobody waits for', () => {
+describe('a write inside a retried function', () => {
   const running = (body: string) =>
     retryIn(`
     import pRetry from 'p-retry';
@@ -133,11 +133,15 @@ describe('what nobody waits for', () => {
     export const go = () => pRetry(async () => { ${body} });`).runs.map(({ effect }) => effect);
 
   it.each([
-    ['it is the last', "await fetch('https://a.dev'); void count(1);", ['read']],
-    ['something that may fail follows', "void count(1); await fetch('https://a.dev');", ['write', 'read']],
-    ['it is waited for', "await fetch('https://a.dev'); await count(1);", ['read', 'write']],
-    ['a promise tells of it', 'await new Promise((resolve, reject) => { count(1).then(resolve, reject); });', ['write']],
-  ])('where %s', (_name, body, effects) => {
+    ['is not repeated if it is last and not awaited', "await fetch('https://a.dev'); void count(1);", ['read']],
+    ['is repeated if a call that may fail follows it', "void count(1); await fetch('https://a.dev');", ['write', 'read']],
+    ['is repeated if it is awaited', "await fetch('https://a.dev'); await count(1);", ['read', 'write']],
+    [
+      'is repeated if it settles an awaited promise',
+      'await new Promise((resolve, reject) => { count(1).then(resolve, reject); });',
+      ['write'],
+    ],
+  ])('%s', (_name, body, effects) => {
     expect(running(body)).toEqual(effects);
   });
 });

@@ -20,34 +20,44 @@ const functionNamed = (text: string, name: string) => {
   return [...new Set(helpers.map(({ index }) => index))].sort((a, b) => a - b);
 };
 
-describe('the parameters that an own function retries', () => {
+describe('the callback parameter of a project function', () => {
   it.each([
-    ['in a loop', retry, 'retry', [1]],
+    ['is retried when a loop repeats it', retry, 'retry', [1]],
     [
-      'by calling itself',
+      'is retried when the function recurses on failure',
       `export const retry = (task: () => Promise<void>, left = 3): Promise<void> => task().catch((e) => (left > 0 ? retry(task, left - 1) : Promise.reject(e)));`,
       'retry',
       [0],
     ],
     [
-      'by a library',
+      'is retried when p-retry calls it',
       `import pRetry from 'p-retry';\nexport const safely = (name: string, task: () => Promise<void>) => pRetry(() => task(), { retries: 2 });`,
       'safely',
       [1],
     ],
-    ['by another helper', `${retry}\nexport const safely = (task: () => Promise<void>) => retry('x', task);`, 'safely', [0]],
-    ['not at all', `export const once = async (task: () => Promise<void>) => { try { await task(); } catch { return; } };`, 'once', []],
+    [
+      'is retried when passed to another retry helper',
+      `${retry}\nexport const safely = (task: () => Promise<void>) => retry('x', task);`,
+      'safely',
+      [0],
+    ],
+    [
+      'is not retried when called once',
+      `export const once = async (task: () => Promise<void>) => { try { await task(); } catch { return; } };`,
+      'once',
+      [],
+    ],
   ])('%s', (_name, text, name, parameters) => {
     expect(functionNamed(text, name)).toEqual(parameters);
   });
 });
 
-describe('a caller of an own helper', () => {
+describe('a call of a retry helper defined in the project', () => {
   const others = { 'retry.ts': retry };
   const caller = (given: string) =>
     `import { retry } from './retry';\nexport const save = (body: string) => retry('save', () => fetch('https://a.dev', { method: 'POST', body: JSON.stringify({ body }) })${given});`;
 
-  it('answers for what it makes the helper run', () => {
+  it('is a retry of the calls in its callback, with the defaults of the helper', () => {
     expect(retryIn(caller(''), others)).toMatchObject({
       form: 'helper',
       attempts: { count: 3 },
@@ -57,11 +67,11 @@ describe('a caller of an own helper', () => {
     });
   });
 
-  it('leaves to the body what is wrong there', () => {
+  it('has unknown jitter if the helper itself lacks jitter', () => {
     expect(retryIn(caller(''), others).jitter.kind).toBe('unknown');
   });
 
-  it('answers for what it sets itself', () => {
+  it('takes attempts and delay from its arguments', () => {
     expect(retryIn(caller(', Infinity, 1'), others)).toMatchObject({ attempts: { kind: 'endless' }, delay: { kind: 'constant' } });
   });
 });
@@ -75,7 +85,7 @@ describe('a function that only its own file calls', () => {
     }
     export const rates = (options?: { retries?: number }) => ask('https://a.dev', ${given});`;
 
-  it('tries as often as its callers ask for, with their defaults', () => {
+  it('takes its attempt count from the arguments of its callers, unless it is exported', () => {
     expect(retryIn(text('options?.retries ?? 1'))).toMatchObject({ form: 'loop', attempts: { count: 2 } });
     expect(retryIn(text('options?.retries ?? 1', 'export ')).attempts).toEqual({ kind: 'finite', by: 'count' });
   });

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { attempt, loading, retriesIn, retryIn } from './support.ts';
 
-describe('the last turn', () => {
-  it('goes round no more where the counter has come to the limit of the head', () => {
+describe('backoff under a condition on the attempt number', () => {
+  it('is growing if only the last attempt skips it', () => {
     const text = loading(`
       for (let n = 0; n <= 3; n++) {
         try { ${attempt} } catch (e) {
@@ -13,7 +13,7 @@ describe('the last turn', () => {
     expect(retryIn(text)).toMatchObject({ delay: { kind: 'growing' }, attempts: { count: 4 } });
   });
 
-  it('is not one that a smaller number names', () => {
+  it('is not growing if earlier attempts skip it too', () => {
     const text = loading(
       `for (let n = 0; n < 9; n++) { try { ${attempt} } catch (e) { if (n < 3) { await sleep(100 * 2 ** n); continue; } log.error(e); } }`,
     );
@@ -21,21 +21,21 @@ describe('the last turn', () => {
   });
 });
 
-describe('what is put right before the next turn', () => {
+describe('a recursive call after a repair step', () => {
   const db = "import { MongoClient } from 'mongodb'; const users = new MongoClient('mongodb://db.app').db().collection('users');";
 
-  it('is no retry', () => {
+  it('is not a retry if it handles one error code', () => {
     const text = `${db} export async function ensure(spec: object) { try { await users.createIndex(spec); } catch (e) { if (e.code === 85) { await users.deleteMany({}); return ensure(spec); } throw e; } }`;
     expect(retriesIn(text)).toEqual([]);
   });
 
-  it('is one where any failure leads to it', () => {
+  it('is a retry if it handles every error', () => {
     const text = `${db} export async function ensure(spec: object) { try { await users.createIndex(spec); } catch (e) { await users.deleteMany({}); return ensure(spec); } }`;
     expect(retriesIn(text)).toHaveLength(1);
   });
 });
 
-describe('a number that is not that of the turn', () => {
+describe('a recursive call with the next port number', () => {
   const starting = (parameter: string) => `
     import { createServer } from 'node:http';
     import { open } from './elsewhere';
@@ -44,13 +44,13 @@ describe('a number that is not that of the turn', () => {
       server.on('error', () => { start(${parameter} + 1); });
     }`;
 
-  it('makes it another operation', () => {
+  it('is not a retry', () => {
     expect(retriesIn(starting('port'))).toEqual([]);
   });
 });
 
-describe('a conflict', () => {
-  it.each(['CasConflictError', 'VersionConflict', 'UniqueConstraintError'])('is told by %s', (name) => {
+describe('a retry of a local conflict', () => {
+  it.each(['CasConflictError', 'VersionConflict', 'UniqueConstraintError'])('is recognised by the error class %s', (name) => {
     const text = loading(
       `for (let n = 0; n < 3; n++) { try { ${attempt} } catch (e) { if (!(e instanceof ${name})) throw e; await sleep(20); } }`,
     );
@@ -58,23 +58,23 @@ describe('a conflict', () => {
   });
 });
 
-describe('a name that is taken', () => {
+describe('a loop that continues after a unique violation', () => {
   const creating = (next: string) =>
     loading(
       `let name = id; for (;;) { try { return await client.create({ name }); } catch (e) { if (e.code !== '23505') throw e; } ${next} }`,
     );
 
-  it('is tried no more where another is drawn', () => {
+  it('is a retry only if it keeps the same name', () => {
     expect(retriesIn(creating('name = `${id}-${options.draw()}`;'))).toEqual([]);
     expect(retriesIn(creating('await sleep(1000);'))).toHaveLength(1);
   });
 });
 
-describe('a promise that is made in each turn', () => {
+describe('a loop that wraps each request in a new promise', () => {
   const asking = (url: string) => `const urls = ['https://a.dev', 'https://b.dev'];
     export async function load() { for (let i = 0; i < 2; i++) { try { return await new Promise((resolve, reject) => { const url = ${url}; fetch(url).then(resolve, reject); }); } catch (e) { if (i === 1) throw e; } } }`;
 
-  it('is a fallback where it asks another peer', () => {
+  it('is a retry only if the URL stays the same', () => {
     expect(retriesIn(asking('urls[i]'))).toEqual([]);
     expect(retriesIn(asking('urls[0]'))).toHaveLength(1);
   });
@@ -92,35 +92,35 @@ describe('a transaction that is tried again', () => {
       }
     }`;
 
-  it('is no retry where it does something else each time', () => {
+  it('is not a retry if its data depends on the loop counter', () => {
     expect(retriesIn(within('suffixed(name, n)'))).toEqual([]);
   });
 
-  it('is one where it does the same', () => {
+  it('is a retry if its data stays the same', () => {
     expect(retriesIn(within('suffixed(name)'))).toHaveLength(1);
   });
 });
 
-describe('a way round that passes the wait by', () => {
+describe('a retry path that skips the wait', () => {
   const round = (wait: string): string =>
     loading(
       `let pause = options.backoff ?? 0; for (let n = 0; n < 5; n++) { try { ${attempt} } catch (e) { ${wait} pause = pause * 2; } }`,
     );
 
-  it('is not there where it is told to wait for no time', () => {
+  it('leaves the delay growing if it skips only a zero wait', () => {
     expect(retryIn(round('if (pause > 0) { const time = Math.round(pause * 1.1); if (time !== 0) await sleep(time); }')).delay.kind).toBe(
       'growing',
     );
     expect(retryIn(round('if (pause) await sleep(pause);')).delay.kind).toBe('growing');
   });
 
-  it('is there for any other reason', () => {
+  it('counts as no delay if it depends on the error code', () => {
     expect(retryIn(round("if (e.code !== 'ECONNRESET') await sleep(pause);")).delay.kind).toBe('none');
   });
 });
 
-describe('what is given up before the next turn', () => {
-  it('lets it go round once', () => {
+describe('a retry that clears the variable it depends on', () => {
+  it('makes two attempts', () => {
     const text = loading(
       `let cursor = id; while (true) { try { ${attempt} } catch (e) { if (cursor && e.code === 'resync') { cursor = null; continue; } throw e; } }`,
     );
@@ -128,7 +128,7 @@ describe('what is given up before the next turn', () => {
   });
 });
 
-describe('what never leaves the machine', () => {
+describe('a loop that repeats a local operation', () => {
   it.each(['fs-extra', 'sharp', 'bcrypt'])('is no retry: %s', (name) => {
     expect(
       retriesIn(
@@ -142,7 +142,7 @@ describe('what never leaves the machine', () => {
     ).toHaveLength(1);
   });
 
-  it('is told by its errors, too', () => {
+  it('is not a retry if it handles only SQLITE_IOERR or EEXIST', () => {
     const text = (code: string): string =>
       loading(`for (let n = 0; n < 5; n++) { try { ${attempt} } catch (e) { if (e.code !== '${code}') throw e; } }`);
     expect(retriesIn(text('SQLITE_IOERR'))).toEqual([]);
@@ -151,8 +151,8 @@ describe('what never leaves the machine', () => {
   });
 });
 
-describe('what asks again in any case', () => {
-  it('is a poll, and a failure that it bears is left out', () => {
+describe('a polling loop that tolerates errors', () => {
+  it('is a retry only if its wait is in the catch block', () => {
     const asking = (head: string, tail: string): string =>
       loading(
         `let errors = 0; let current: unknown = 'me'; do { ${head} if (options.stopped) break; try { current = await client.load(id); errors = 0; } catch (e) { if (++errors >= 9) { log.error(e); break; } ${tail} } } while (current === 'me'); return current;`,
@@ -162,8 +162,8 @@ describe('what asks again in any case', () => {
   });
 });
 
-describe('attempts that a caller leaves to the function', () => {
-  it('are counted down all the same', () => {
+describe('an optional attempts parameter with a fallback', () => {
+  it('bounds the recursion when it is decremented', () => {
     const text = loading('')
       .replace('load(id: string)', 'load(id: string, left?: number)')
       .replace(
@@ -174,8 +174,8 @@ describe('attempts that a caller leaves to the function', () => {
   });
 });
 
-describe('a limit that may be left out', () => {
-  it('is one: whoever calls decides', () => {
+describe('an optional attempt limit', () => {
+  it('makes the loop finite, unlike an optional error filter', () => {
     const text = (most: string): string =>
       loading(
         `let n = 0; while (true) { n++; try { ${attempt} } catch (e) { const more = ${most}; if (!more) throw e; await sleep(100 * 2 ** n); } }`,
@@ -185,7 +185,7 @@ describe('a limit that may be left out', () => {
   });
 });
 
-describe('what stays on the machine', () => {
+describe('repeated local work', () => {
   const commands = `
     import pRetry from 'p-retry';
     import { $, execa } from 'execa';
@@ -200,11 +200,11 @@ describe('what stays on the machine', () => {
     '() => compose(name)',
     "async () => { await rm(name); await execa('sync'); }",
     "() => rename(name, 'old').catch(told)",
-  ])('is no peer that somebody could wear out: %s', (work) => {
+  ])('is not a retry: %s', (work) => {
     expect(retriesIn(`${commands}\nexport const clean = (name: string) => pRetry(${work}, { retries: 4 });`)).toEqual([]);
   });
 
-  it('is a retry of others where one of them is asked as well', () => {
+  it('is a retry if it also makes a remote call', () => {
     expect(
       retriesIn(
         `${commands}\nexport const clean = (name: string) => pRetry(async () => { await rm(name); await fetch('https://a.dev'); }, { retries: 4 });`,
@@ -212,7 +212,7 @@ describe('what stays on the machine', () => {
     ).toHaveLength(1);
   });
 
-  it('is the next port, whatever is wrong with this one', () => {
+  it('is not a retry if each iteration opens the next port', () => {
     const trying = (port: string) =>
       loading(
         `const first = options.port; for (let n = 0; n < 20; n++) { try { return await client.open(${port}); } catch (e) { log.warn(e); } }`,
@@ -221,7 +221,7 @@ describe('what stays on the machine', () => {
     expect(retriesIn(trying('first, n + 1'))).toHaveLength(1);
   });
 
-  it('is a port that is taken', () => {
+  it('is not a retry if it continues on EADDRINUSE or EACCES', () => {
     const text = loading(
       `for (let n = 0; n < 20; n++) { try { return await client.open(4000 + n); } catch (e) { if (e.code === 'EADDRINUSE' || e.code === 'EACCES') continue; throw e; } }`,
     );
@@ -229,7 +229,7 @@ describe('what stays on the machine', () => {
   });
 });
 
-describe('what somebody types again', () => {
+describe('a repeated password prompt', () => {
   it.each([
     [
       'a callback',
@@ -242,7 +242,7 @@ describe('what somebody types again', () => {
       "for (;;) { const password = await terminal.question('Password: '); try { return await client.login(password); } catch (e) { log.warn(e); } }",
     ],
     [
-      'an own question',
+      'a prompt in a helper function',
       "import prompts from 'prompts'; const ask = async () => (await prompts({ type: 'password', name: 'it' })).it;",
       'for (;;) { try { return await client.login(await ask()); } catch (e) { log.warn(e); } }',
     ],
@@ -251,13 +251,13 @@ describe('what somebody types again', () => {
   });
 });
 
-describe('what is not there yet', () => {
+describe('a loop that waits for a resource to exist', () => {
   const asking = (test: string, call: string) =>
     loading(
       `for (let n = 0; n < 20; n++) { try { return await ${call}; } catch (e) { if (${test}) { await sleep(1000); continue; } throw e; } }`,
     );
 
-  it('is polled for', () => {
+  it('is not a retry if it repeats a read only on 404 or 409', () => {
     expect(retriesIn(asking('e.status === 404', 'client.getReport(id)'))).toEqual([]);
     expect(
       retriesIn(asking('e.response?.status === 409 && options.patient', 'client.folder(id).getReport(id.toLowerCase().trim())')),
@@ -268,7 +268,7 @@ describe('what is not there yet', () => {
     ['e.status === 404 || e.status === 503', 'client.getReport(id)'],
     ['e.status === 409', 'client.book(id)'],
     ['e.status !== 404', 'client.getReport(id)'],
-  ])('is another matter: %s of %s', (test, call) => {
+  ])('is a retry with the condition %s on %s', (test, call) => {
     expect(retriesIn(asking(test, call))).toHaveLength(1);
   });
 });
@@ -277,7 +277,7 @@ describe('an iterator over jobs', () => {
   const jobs = (name: string) => `import { client, log, queue } from './elsewhere';
     export class Jobs { done = false; async ${name}() { while (!this.done) { try { const job = await client.claim(); if (!job) { await queue.subscribe('added'); continue; } await client.run(job); return job; } catch (e) { log.error(e); await new Promise((r) => setTimeout(r, 1000)); } } } }`;
 
-  it('gives another one each time', () => {
+  it('is not a retry although next() loops after an error', () => {
     expect(retriesIn(jobs('next'))).toEqual([]);
   });
 });

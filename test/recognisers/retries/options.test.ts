@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { retriesIn, retryIn } from './support.ts';
 
 describe('a retry helper of a library', () => {
-  it('by its defaults', () => {
+  it('uses the library defaults when given no options', () => {
     const text = `import pRetry from 'p-retry';\nexport const load = () => pRetry(() => fetch('https://a.dev'));`;
     expect(retryIn(text)).toMatchObject({
       form: 'helper',
@@ -14,22 +14,22 @@ describe('a retry helper of a library', () => {
     });
   });
 
-  it('by its options, through a shared object', () => {
+  it('uses options spread from a shared object', () => {
     const text = `import pRetry from 'p-retry';\nconst options = { retries: 2, factor: 1, minTimeout: 300, randomize: true };\nexport const load = () => pRetry(() => fetch('https://a.dev'), { ...options, retries: 4 });`;
     expect(retryIn(text)).toMatchObject({ attempts: { count: 5 }, delay: { kind: 'constant', ms: 300 }, jitter: { kind: 'yes' } });
   });
 
-  it('is open where the options come from outside', () => {
+  it('has unknown attempts if the options are a parameter', () => {
     const text = `import pRetry, { type Options } from 'p-retry';\nexport const load = (options: Options) => pRetry(() => fetch('https://a.dev'), options);`;
     expect(retryIn(text).attempts.kind).toBe('unknown');
   });
 
-  it('says how it is told', () => {
+  it('names the options of p-retry in its remedy', () => {
     const text = `import pRetry from 'p-retry';\nexport const load = () => pRetry(() => fetch('https://a.dev'));`;
     expect(retryIn(text).remedy).toEqual({ backoff: 'factor: 2', jitter: 'randomize: true', limit: 'retries: 5', none: 'retries: 0' });
   });
 
-  it('says a number where the option is one', () => {
+  it('suggests a numeric jitter option for bullmq', () => {
     const text = `import { Queue } from 'bullmq';\nexport const mails = new Queue('mails', { connection: {}, defaultJobOptions: { attempts: 5, backoff: { type: 'exponential', delay: 1000 } } });`;
     expect(retryIn(text).remedy?.jitter).toBe('defaultJobOptions.backoff.jitter: 0.5');
   });
@@ -38,13 +38,13 @@ describe('a retry helper of a library', () => {
     ['5.53.3', 'after upgrading bullmq to 5.54.0 or later .*'],
     ['^5.54.0', 'jitter: 0.5'],
     ['^5.40.0', 'jitter: 0.5'],
-  ])('knows what bullmq %s takes', (version, told) => {
+  ])('gives jitter advice that fits bullmq %s', (version, told) => {
     const text = `import { Queue } from 'bullmq';\nexport const mails = new Queue('mails', { connection: {}, defaultJobOptions: { attempts: 5, backoff: { type: 'exponential', delay: 1000 } } });`;
     const manifest = JSON.stringify({ name: 'mails', dependencies: { bullmq: version } });
     expect(retryIn(text, { 'package.json': manifest }).remedy?.jitter).toMatch(new RegExp(`${told}${told.includes('which') ? '' : '$'}`));
   });
 
-  it('that is built of operators', () => {
+  it('takes attempts and delay from the operators in RxJS retryWhen', () => {
     const text = `import { HttpService } from '@nestjs/axios';
       import { delay, retryWhen, take } from 'rxjs';
       export class Prices {
@@ -55,38 +55,38 @@ describe('a retry helper of a library', () => {
   });
 });
 
-describe('an option that asks for retries', () => {
-  it('stands at the option', () => {
+describe('a retry configured by a client option', () => {
+  it('is located at the option', () => {
     const { location, form } = retryIn(
       `import Redis from 'ioredis';\nexport const redis = new Redis({\n  host: 'a',\n  retryStrategy: (times) => Math.min(times * 50, 2000),\n});`,
     );
     expect([form, location.start.line, location.start.column]).toEqual(['reconnect', 4, 3]);
   });
 
-  it('is nothing where none is written', () => {
+  it('is not reported if the option is absent', () => {
     expect(retriesIn(`import Redis from 'ioredis';\nexport const redis = new Redis({ host: 'a' });`)).toEqual([]);
   });
 
-  it('ends where the strategy gives no time any more', () => {
+  it('is finite if retryStrategy returns null above a count', () => {
     const text = `import Redis from 'ioredis';\nexport const redis = new Redis({ retryStrategy(times) { if (times > 9) return null; return times * 50; } });`;
     expect(retryIn(text)).toMatchObject({ attempts: { kind: 'finite', by: 'count' }, delay: { kind: 'growing', shape: 'linear' } });
   });
 
-  it('is known by its type where the way to the library is out of sight', () => {
+  it('is recognised by the options type if the client factory is unresolved', () => {
     const text = `import type { RedisOptions } from 'ioredis';\nimport { make } from './elsewhere';\nconst options: RedisOptions = { retryStrategy: () => 500 };\nexport const redis = make(options);`;
     expect(retryIn(text)).toMatchObject({ form: 'reconnect', library: { title: 'ioredis' }, delay: { kind: 'constant', ms: 500 } });
   });
 
-  it('is the caller’s where it is only handed through', () => {
+  it('is not reported if the option only forwards a parameter', () => {
     const text = `import OpenAI from 'openai';\nexport const make = (options: { tries: number }) => new OpenAI({ maxRetries: options.tries });`;
     expect(retriesIn(text)).toEqual([]);
   });
 });
 
-describe('the attempts of a job', () => {
+describe('the retry options of a job', () => {
   const queue = `import { Queue } from 'bullmq';\nexport const mails = new Queue('mails', { connection: {}, defaultJobOptions: { attempts: 5, backoff: { type: 'exponential', delay: 1000 } } });`;
 
-  it('take over what the queue says', () => {
+  it('inherit the backoff of the queue', () => {
     const text = `import { mails } from './queue';\nexport const send = (to: string) => mails.add('send', { to }, { attempts: 3 });`;
     expect(retryIn(text, { 'queue.ts': queue })).toMatchObject({
       form: 'queue',
@@ -96,14 +96,14 @@ describe('the attempts of a job', () => {
     });
   });
 
-  it('need no randomness where the job goes round by itself', () => {
+  it('have unknown rather than missing jitter for a repeating job', () => {
     const adding = (more: string): string =>
       `import { Queue } from 'bullmq'; const nightly = new Queue('nightly', { connection: {} }); export const start = () => nightly.add('clean', {}, { ${more} attempts: 3, backoff: { type: 'exponential', delay: 1000 } });`;
     expect(retryIn(adding("repeat: { pattern: '0 3 * * *' },"))).toMatchObject({ delay: { kind: 'growing' }, jitter: { kind: 'unknown' } });
     expect(retryIn(adding('')).jitter).toEqual({ kind: 'no' });
   });
 
-  it('count where an own function hands them on', () => {
+  it('are found when a wrapper function forwards them', () => {
     const wrapper = `import { mails } from './queue';\nexport const post = (to: string, options: object) => mails.add('send', { to }, { removeOnComplete: true, ...options });`;
     const text = `import { post } from './wrapper';\nexport const send = (to: string) =>\n  post(to, {\n    attempts: 4,\n    backoff: 500,\n  });`;
     expect(retryIn(text, { 'queue.ts': queue, 'wrapper.ts': wrapper })).toMatchObject({
@@ -113,7 +113,7 @@ describe('the attempts of a job', () => {
     });
   });
 
-  it('count where a subclass overrides what its parent hands on', () => {
+  it('are found in a getter that a subclass overrides', () => {
     const base = `import { mails } from './queue';
       export abstract class Task {
         schedule(props: object) { return mails.add('task', props, { ...this.options }); }
@@ -126,7 +126,7 @@ describe('the attempts of a job', () => {
     });
   });
 
-  it('run what works off the queue', () => {
+  it('apply to the calls of the worker of the queue', () => {
     const worker = `import { Worker } from 'bullmq';\nexport const worker = new Worker('mails', async () => { await fetch('https://a.dev', { method: 'POST', body: 'x' }); }, { connection: {} });`;
     expect(retryIn(queue, { 'worker.ts': worker }).runs).toMatchObject([{ callee: 'fetch', effect: 'write', key: 'none' }]);
   });
@@ -137,7 +137,7 @@ describe('options that several files share', () => {
     `import { Queue } from 'bullmq'; import { shared } from './service'; const queue = new Queue('${name}'); export const add = (id: string) => queue.add('${name}', { id }, shared);`;
   const shared = "export const shared = { attempts: 3, backoff: { type: 'exponential', delay: 100 } };";
 
-  it('are one place, where they are written', () => {
+  it('give one retry, at their declaration', () => {
     const found = retriesIn(shared, { 'a.ts': user('a'), 'b.ts': user('b') });
     expect(found).toMatchObject([
       { form: 'queue', location: { path: 'service.ts' }, attempts: { kind: 'finite', count: 3 }, jitter: { kind: 'no' } },

@@ -4,7 +4,7 @@ import { retriesIn, retryIn } from './support.ts';
 const imports = `import { client, log } from './elsewhere';`;
 
 describe('a function that calls itself when it has failed', () => {
-  it('from its catch, with a counter', () => {
+  it('is a bounded retry from a catch block with a counter', () => {
     const text = `${imports}
       export async function load(id: string, left = 3): Promise<unknown> {
         try { return await client.load(id); } catch (e) { if (left <= 0) throw e; return load(id, left - 1); }
@@ -17,21 +17,21 @@ describe('a function that calls itself when it has failed', () => {
     });
   });
 
-  it('from a rejected callback', () => {
+  it('is a retry from a .catch() callback', () => {
     const text = `${imports}
       export const load = (id: string, left: number): Promise<unknown> =>
         client.load(id).catch((e: Error) => (left > 0 ? load(id, left - 1) : Promise.reject(e)));`;
     expect(retryIn(text)).toMatchObject({ form: 'recursion', attempts: { kind: 'finite', by: 'count' } });
   });
 
-  it('after a wait that the call is chained to', () => {
+  it('takes its delay from a wait chained before the call', () => {
     const text = `${imports}
       const pause = (ms: number) => new Promise<void>((done) => setTimeout(done, ms));
       export const load = (id: string, n = 0): Promise<unknown> => client.load(id).catch(() => pause(100 * 2 ** n).then(() => load(id, n + 1)));`;
     expect(retryIn(text)).toMatchObject({ delay: { kind: 'growing', shape: 'exponential' }, attempts: { kind: 'endless' } });
   });
 
-  it('with its counter in an object', () => {
+  it('is bounded by a counter in an object parameter', () => {
     const text = `${imports}
       export async function load({ id, n = 0 }: { id: string; n?: number }): Promise<unknown> {
         try { return await client.load(id); } catch (e) { if (n > 4) throw e; return load({ id, n: n + 1 }); }
@@ -39,7 +39,7 @@ describe('a function that calls itself when it has failed', () => {
     expect(retryIn(text).attempts).toMatchObject({ kind: 'finite', by: 'count' });
   });
 
-  it('once more with a flag', () => {
+  it('makes two attempts if a flag guards the call', () => {
     const text = `${imports}
       export async function load(id: string, renewed = false): Promise<unknown> {
         const response = await fetch(id);
@@ -53,7 +53,7 @@ describe('a function that calls itself when it has failed', () => {
     const pause = (ms: number) => new Promise<void>((done) => setTimeout(done, ms));
     async function later(e: unknown, n: number, most: number, ask: () => Promise<unknown>) { if (n >= most) throw e; await pause(100 * 2 ** n); return ask(); }`;
 
-  it('where another function decides, waits and counts', () => {
+  it('takes its limit and backoff from the helper that runs the call', () => {
     const text = `${decided}
       export async function load(id: string, n = 0): Promise<unknown> { try { return await client.load(id); } catch (e) { return later(e, n, 4, () => load(id, n + 1)); } }`;
     expect(retryIn(text)).toMatchObject({
@@ -63,7 +63,7 @@ describe('a function that calls itself when it has failed', () => {
     });
   });
 
-  it('where that function is told nothing new', () => {
+  it('is endless with a constant delay if the counter passed to the helper never changes', () => {
     const text = `${decided}
       export async function load(id: string, n = 0): Promise<unknown> { try { return await client.load(id); } catch (e) { return later(e, n, 4, () => load(id, n)); } }`;
     expect(retryIn(text)).toMatchObject({ attempts: { kind: 'endless' }, delay: { kind: 'constant' } });
@@ -87,24 +87,24 @@ describe('a function that calls itself when it has failed', () => {
       `export async function put({ id, body }: { id: string; body: object }): Promise<unknown> { const r = await fetch(id, { body: JSON.stringify(body) }); if (r.status === 413) return put({ id, body: { error: 'too large' } }); return r; }`,
     ],
     [
-      'a helper that decides when',
+      'a call through an unresolved retry helper',
       `export class Feed { async connect() { try { await client.connect(); } catch { void this.reconnect(); } } async reconnect() { await client.retryWithBackoff(() => this.connect()); } }`,
     ],
     [
-      'a hook that is told, and decides',
+      'a call left to an error hook',
       `export class Queue { constructor(private readonly onError: (e: Error, again: () => void) => void) {} add(task: () => Promise<void>) { client.run(task).catch((e: Error) => { this.onError(e, () => { this.add(task); }); }); } }`,
     ],
     [
-      'a search in an error',
+      'a walk along error.cause',
       `export const reason = (error: { cause?: unknown }): unknown => { if (!error.cause) return error; return reason(error.cause as never); };`,
     ],
-  ])('is something else for %s', (_name, body) => {
+  ])('is not a retry for %s', (_name, body) => {
     expect(retriesIn(`${imports}\n${body}`)).toEqual([]);
   });
 });
 
 describe('a timer that runs a function again when it has failed', () => {
-  it('from a rejected callback', () => {
+  it('is a retry from a .catch() callback', () => {
     const text = `${imports}
       export class Feed {
         open() { client.connect().catch(() => setTimeout(() => this.open(), 1000)); }
@@ -117,7 +117,7 @@ describe('a timer that runs a function again when it has failed', () => {
     });
   });
 
-  it('from an event, over other methods, with a field that counts', () => {
+  it('has exponential backoff when a close handler counts failures in a field', () => {
     const text = `
       import { dial } from './elsewhere';
       export class Feed {
@@ -141,7 +141,7 @@ describe('a timer that runs a function again when it has failed', () => {
     });
   });
 
-  it('from an assigned handler', () => {
+  it('is a retry from an onclose handler', () => {
     const text = `export function open(url: string) { const socket = new WebSocket(url); socket.onclose = () => setTimeout(() => open(url), 5000); }`;
     expect(retryIn(text)).toMatchObject({ form: 'timer', delay: { kind: 'constant', ms: 5000 } });
   });
@@ -153,12 +153,12 @@ describe('a timer that runs a function again when it has failed', () => {
       'a deadline',
       `export const load = () => new Promise((done, fail) => { setTimeout(() => fail(new Error('late')), 1000); client.load('x').then(done, fail); });`,
     ],
-  ])('is something else for %s', (_name, body) => {
+  ])('is not a retry for %s', (_name, body) => {
     expect(retriesIn(`${imports}\n${body}`)).toEqual([]);
   });
 });
 
-describe('a circle over two functions', () => {
+describe('two mutually recursive reconnect methods', () => {
   const keeper = (more: string) => `
     import amqp from 'amqplib';
     const sleep = (ms: number) => new Promise((resolve) => setTimeout(resolve, ms));
@@ -168,12 +168,12 @@ describe('a circle over two functions', () => {
       private async again(): Promise<void> { await sleep(500); ${more} }
     }`;
 
-  it('is one retry, whichever call closes it', () => {
+  it('count as one retry', () => {
     expect(retryIn(keeper('await this.connect();'))).toMatchObject({ delay: { kind: 'constant', ms: 500 }, purpose: 'connection' });
   });
 });
 
-describe('an opening that goes on until it is there', () => {
+describe('a connect method that a close handler calls again', () => {
   const opening = (body: string) => `
     import amqp from 'amqplib';
     const sleep = (ms: number) => new Promise((resolve) => setTimeout(resolve, ms));
@@ -184,27 +184,27 @@ describe('an opening that goes on until it is there', () => {
       }
     }`;
 
-  it('is the retry, and not what opens it again when it has gone', () => {
+  it('gives only a loop retry if it has a retry loop', () => {
     const found = retriesIn(
       opening("while (!this.connection) { try { this.connection = await amqp.connect('amqp://mq.app'); } catch { await sleep(1000); } }"),
     );
     expect(found.map(({ form }) => form)).toEqual(['loop']);
   });
 
-  it('has none where it gives up at once', () => {
+  it('gives a recursive retry if it has no loop', () => {
     expect(retriesIn(opening("this.connection = await amqp.connect('amqp://mq.app');")).map(({ form }) => form)).toEqual(['recursion']);
   });
 });
 
 describe('a timer of another package', () => {
-  it('is one by its name', () => {
+  it('is recognised by the name setTimeout', () => {
     const text =
       "const { setTimeout } = require('unlimited-timeout');\nexport function beat() { fetch('https://a.dev').catch(() => { setTimeout(beat, 60000); }); }";
     expect(retryIn(text)).toMatchObject({ form: 'timer', delay: { kind: 'constant', ms: 60_000 } });
   });
 });
 
-describe('what is undone after a failure', () => {
+describe('indirect recursion after a failure', () => {
   const undoing = (given: string) => `${imports}
     export class Records {
       async undo(record: { id: string }) { await this.update('all', ${given}); }
@@ -213,12 +213,12 @@ describe('what is undone after a failure', () => {
       }
     }`;
 
-  it('is no retry where it is not undone again', () => {
+  it('is not a retry if the argument of the undo call prevents further recursion', () => {
     expect(retriesIn(undoing('undefined'))).toEqual([]);
     expect(retriesIn(undoing('record'))).toHaveLength(1);
   });
 
-  it('waits longer each time where what an event has begun goes on by itself', () => {
+  it('has a growing delay if a disconnect handler starts a timer with backoff', () => {
     const text = `export class Feed {
       async open(socket: any) {
         await socket.dial();

@@ -12,29 +12,29 @@ const waiting = (ms: number) => `
 
 const lifetime = (more: string, ms = 2000) => retriesIn(`${waiting(ms)}\n${more}`)[0]?.lifetime;
 
-describe('what is done while a process starts', () => {
+describe('the lifetime of a retry loop', () => {
   it.each([
-    ['is called by the module', 'await ready();'],
-    ['is called by what the module calls', 'async function open() { await ready(); } open().catch(() => process.exit(1));'],
-    ['is called where everything is started', 'export async function startServer() { await ready(); }'],
+    ['at module level', 'await ready();'],
+    ['by a function called at module level', 'async function open() { await ready(); } open().catch(() => process.exit(1));'],
+    ['by startServer', 'export async function startServer() { await ready(); }'],
     [
-      'is called by what the module makes',
+      'through a constructor that runs at module level',
       'class Service { constructor() { void this.open(); } async open() { await ready(); } } new Service();',
     ],
     [
-      'is called until it is done',
+      'in a start-up loop with a done flag',
       'let done = false; async function open() { while (!done) { await ready(); done = check(); } } await open();',
     ],
     [
-      'is called in rounds that only a failure begins',
+      'in another start-up retry loop',
       'async function open() { for (;;) { try { await ready(); return; } catch { await sleep(5000); } } } await open();',
     ],
-    ['stands in a chain of promises', 'ready().then(() => log());'],
-  ])('%s', (_name, more) => {
+    ['in a promise chain at module level', 'ready().then(() => log());'],
+  ])('is start when called %s', (_name, more) => {
     expect(lifetime(more)).toBe('start');
   });
 
-  it('may be told by a file that imports it', () => {
+  it('is start when another file calls it at module level', () => {
     expect(retryIn(waiting(2000), { 'main.ts': "import { ready } from './service';\nvoid ready();" }).lifetime).toBe('start');
   });
 
@@ -43,30 +43,30 @@ describe('what is done while a process starts', () => {
     ['for an event as well', "await ready(); client.on('close', () => { void ready(); });"],
     ['by a timer as well', 'await ready(); setInterval(() => { void ready(); }, 60000);'],
     [
-      'for an event that it listens for itself',
+      'by a function that reruns on a close event',
       'await open(); async function open() { await ready(); client.on("close", () => { sleep(1000).then(() => { void open(); }); }); }',
     ],
     [
-      'in what is handed to a function',
+      'in a callback passed to a wrapper',
       'const wrapped = (f: () => Promise<void>) => f; export const action = wrapped(async () => { await ready(); });',
     ],
     [
-      'until somebody stops it',
+      'in a loop with a stopped flag',
       'let stopped = false; async function open() { while (!stopped) { await ready(); stopped = check(); } } await open();',
     ],
-    ['in rounds', 'for (;;) { await ready(); await sleep(60000); }'],
-    ['by somebody out of sight', ''],
-  ])('is not called %s', (_name, more) => {
+    ['in an endless loop', 'for (;;) { await ready(); await sleep(60000); }'],
+    ['by no known caller', ''],
+  ])('is not start when called %s', (_name, more) => {
     expect(lifetime(more)).not.toBe('start');
   });
 
-  it('takes its time', () => {
+  it('is not start if the delay is only 50 ms', () => {
     expect(lifetime('await ready();', 50)).not.toBe('start');
   });
 });
 
-describe('what a client is told of retries', () => {
-  it('is not about the start', () => {
+describe('retries configured on a client at module level', () => {
+  it('do not count as start-up retries', () => {
     const text =
       "import axios from 'axios'; import axiosRetry from 'axios-retry'; const users = axios.create(); axiosRetry(users, { retries: 3, retryDelay: () => 1000 });";
     expect(retryIn(text).lifetime).not.toBe('start');

@@ -11,8 +11,8 @@ const sqs = `import { SendMessageCommand, SQSClient } from '@aws-sdk/client-sqs'
 const redis = `import Redis from 'ioredis';\n`;
 const stripe = `import Stripe from 'stripe';\n`;
 
-describe('what a library tries again unasked', () => {
-  it('stands at the site of its deadline, for the review', () => {
+describe('the default retry of a library', () => {
+  it('is recorded on the deadline site for SQS, got and OpenSearch', () => {
     expect(retryIn(`${sqs}export const queue = new SQSClient({});`)).toEqual({
       attempts: 3,
       delay: 'growing',
@@ -28,12 +28,12 @@ describe('what a library tries again unasked', () => {
     ).toMatchObject({ attempts: 4, delay: 'none', jitter: false });
   });
 
-  it('is nothing where the library tries once, and where an option speaks of it', () => {
+  it('is absent if the library tries once or an option sets the attempts', () => {
     expect(retryIn(`import axios from 'axios';\nexport const f = () => axios.get('https://a.acme.dev');`)).toBeUndefined();
     expect(retryIn(`${sqs}export const queue = new SQSClient({ maxAttempts: 5 });`)).toBeUndefined();
   });
 
-  it('has neither growth nor jitter in as few retries as stripe makes by default', () => {
+  it('has three attempts, a constant delay and no jitter for Stripe', () => {
     expect(retryIn(`${stripe}export const bank = new Stripe('key');`)).toEqual({
       attempts: 3,
       delay: 'constant',
@@ -42,14 +42,14 @@ describe('what a library tries again unasked', () => {
     });
   });
 
-  it('is told of where it repeats a write, at the construction and with the writes', () => {
+  it('is reported at the client constructor, with the writes that it repeats', () => {
     const { unasked } = sitesIn(`${redis}const r = new Redis();\nexport const f = () => [r.incr('a'), r.get('a'), r.lpush('b', '1')];`);
     expect(unasked.map(({ location, runs, remedy }) => [location.start.line, runs.map(({ callee }) => callee), remedy?.none])).toEqual([
       [2, ['r.incr', 'r.lpush'], 'autoResendUnfulfilledCommands: false'],
     ]);
   });
 
-  it('is not told of for reads, for what is switched off, and for uses that say it themselves', () => {
+  it('is not reported for reads, or if the client or the call disables it', () => {
     expect(sitesIn(`${redis}const r = new Redis();\nexport const f = () => r.get('a');`).unasked).toEqual([]);
     expect(
       sitesIn(`${redis}const r = new Redis({ autoResendUnfulfilledCommands: false });\nexport const f = () => r.incr('a');`).unasked,

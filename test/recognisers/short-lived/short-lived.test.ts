@@ -11,33 +11,53 @@ function lives(text: string): readonly string[] {
 const inRoute = (body: string): string => `app.get('/', async (request, response) => { ${body} });`;
 
 test.each<[string, string, string[]]>([
-  ['at module level', `const breaker = new CircuitBreaker(read);`, []],
-  ['in a constructor', `class A { breaker; constructor() { this.breaker = new CircuitBreaker(read); } }`, []],
-  ['used once', inRoute('await new CircuitBreaker(read).fire();'), ['call']],
-  ['used twice', inRoute('const one = new CircuitBreaker(read); await one.fire(); await one.fire();'), ['kept']],
-  ['written to a field', `class A { breaker; read() { this.breaker = new CircuitBreaker(read); return this.breaker.fire(); } }`, ['kept']],
-  ['written to a variable outside', `let breaker; ${inRoute('breaker = new CircuitBreaker(read); await breaker.fire();')}`, ['unknown']],
-  ['written to it once', `let breaker; ${inRoute('breaker ??= new CircuitBreaker(read); await breaker.fire();')}`, ['kept']],
-  ['put into an object', inRoute('const all = { one: new CircuitBreaker(read) }; await all.one.fire();'), ['unknown']],
-  ['a pool of a route', inRoute(`const pool = new Pool(); await pool.query('SELECT 1');`), ['call']],
+  ['a breaker created at module level', `const breaker = new CircuitBreaker(read);`, []],
+  ['a breaker created in a constructor', `class A { breaker; constructor() { this.breaker = new CircuitBreaker(read); } }`, []],
+  ['a breaker used once in a route', inRoute('await new CircuitBreaker(read).fire();'), ['call']],
+  ['a breaker used twice in a route', inRoute('const one = new CircuitBreaker(read); await one.fire(); await one.fire();'), ['kept']],
   [
-    'a pool for what the request names',
+    'a breaker assigned to a field',
+    `class A { breaker; read() { this.breaker = new CircuitBreaker(read); return this.breaker.fire(); } }`,
+    ['kept'],
+  ],
+  [
+    'a breaker assigned to a module variable',
+    `let breaker; ${inRoute('breaker = new CircuitBreaker(read); await breaker.fire();')}`,
+    ['unknown'],
+  ],
+  [
+    'a breaker assigned to a module variable with ??=',
+    `let breaker; ${inRoute('breaker ??= new CircuitBreaker(read); await breaker.fire();')}`,
+    ['kept'],
+  ],
+  ['a breaker stored in an object', inRoute('const all = { one: new CircuitBreaker(read) }; await all.one.fire();'), ['unknown']],
+  ['a pool created in a route', inRoute(`const pool = new Pool(); await pool.query('SELECT 1');`), ['call']],
+  [
+    'a pool whose URL comes from the request',
     inRoute(`const pool = new Pool({ connectionString: request.body.url }); await pool.query('SELECT 1');`),
     ['unknown'],
   ],
   [
-    'a pool for what somebody looks up',
+    'a pool whose URL comes from an unresolved call',
     inRoute(`const pool = new Pool({ connectionString: await urlOf() }); await pool.query('SELECT 1');`),
     ['unknown'],
   ],
   [
-    'a pool of an operator',
+    'a pool in an admin route',
     `app.get('/admin/status', async () => { const pool = new Pool(); await pool.query('SELECT 1'); });`,
     ['unknown'],
   ],
-  ['a pool of a probe', `app.get('/readyz', async () => { const pool = new Pool(); await pool.query('SELECT 1'); });`, ['unknown']],
-  ['a pool of nobody in sight', `export async function f() { const pool = new Pool(); await pool.query('SELECT 1'); }`, ['unknown']],
-  ['a pool of the start', `async function f() { const pool = new Pool(); await pool.query('SELECT 1'); }\nawait f();`, ['kept']],
-])('%s', (_, text, expected) => {
+  [
+    'a pool in a readiness route',
+    `app.get('/readyz', async () => { const pool = new Pool(); await pool.query('SELECT 1'); });`,
+    ['unknown'],
+  ],
+  [
+    'a pool in a function without known callers',
+    `export async function f() { const pool = new Pool(); await pool.query('SELECT 1'); }`,
+    ['unknown'],
+  ],
+  ['a pool created at start-up', `async function f() { const pool = new Pool(); await pool.query('SELECT 1'); }\nawait f();`, ['kept']],
+])('classifies the lifetime of %s', (_, text, expected) => {
   expect(lives(text)).toEqual(expected);
 });

@@ -33,7 +33,7 @@ describe('calls in a transaction', () => {
     ).toEqual(['send', 'deep', 'send']);
   });
 
-  it('have their way shown, the remote call last', () => {
+  it('have a call path that ends with the remote call', () => {
     const [site] = transactionsIn(`
       async function deep(id: string) { await wide(id); }
       async function wide(id: string) { await send(id); }
@@ -42,13 +42,13 @@ describe('calls in a transaction', () => {
     expect(site?.calls[0]?.path.map(({ message }) => message)).toEqual(['calls wide', 'calls send', 'calls axios.post']);
   });
 
-  it('say where the code does not take what it is handed', () => {
+  it('mark the transaction as unused if the callback has no parameter', () => {
     const unused = (work: string) => transactionsIn(`prisma.$transaction(${work});`).map((site) => site.unused);
     expect(unused('async () => { await send("1"); }')).toEqual([true]);
     expect(unused('async (tx) => { await send("1"); }')).toEqual([undefined]);
   });
 
-  it('are told of once, in the innermost transaction', () => {
+  it('are reported once, in the innermost transaction', () => {
     const sites = transactionsIn(`
       const add = (id: string) => prisma.$transaction(async (tx) => { await tx.order.create({ data: { id } }); await send(id); });
       prisma.$transaction(async (tx) => { await tx.order.deleteMany(); await add('1'); });
@@ -59,7 +59,7 @@ describe('calls in a transaction', () => {
     ]);
   });
 
-  it('end with the commit, and behind a rollback', () => {
+  it('exclude calls after COMMIT or ROLLBACK', () => {
     expect(
       calleesIn(`
       export async function run(ok: boolean) {
@@ -74,7 +74,7 @@ describe('calls in a transaction', () => {
     ).toEqual(['send']);
   });
 
-  it('are not those that nobody waits for, or that are only registered', () => {
+  it('exclude calls that are not awaited and handlers that are only registered', () => {
     expect(
       calleesIn(`
       import { EventEmitter } from 'node:events';
@@ -89,13 +89,13 @@ describe('calls in a transaction', () => {
     ).toEqual([]);
   });
 
-  it('count where the promise is waited for later', () => {
+  it('include a call whose promise is awaited later', () => {
     expect(calleesIn(`prisma.$transaction(async (tx) => { const sent = send('1'); await tx.a.findMany(); await sent; });`)).toEqual([
       'send',
     ]);
   });
 
-  it('are found behind a wrapper of another file, at the code that is handed to it', () => {
+  it('are found in a callback passed to a transaction wrapper of another file', () => {
     const wrapper = `
       import { PrismaClient } from '@prisma/client';
       const prisma = new PrismaClient();
@@ -106,7 +106,7 @@ describe('calls in a transaction', () => {
     ).toEqual(['send']);
   });
 
-  it('are found through what callers bring to a function that does more inside', () => {
+  it('include a callback parameter that a caller binds to a remote call', () => {
     const sites = transactionsIn(
       `
       export const refresh = (ask: (id: string) => Promise<unknown>) => prisma.$transaction(async (tx) => { await tx.a.findMany(); await ask('1'); });
@@ -130,7 +130,7 @@ describe('calls in a transaction', () => {
     ).toEqual([]);
   });
 
-  it('end with recursion', () => {
+  it('list a recursive function once', () => {
     expect(
       calleesIn(`
       async function walk(id: string): Promise<void> { if (id) await walk(id); await send(id); }
@@ -153,7 +153,7 @@ describe('a transaction without a call to another service', () => {
     "await tx.order.create({ data: pick(order, 'id') });",
     'await tx.order.create({ data: brief(order) });',
     'context.logger.info(order.lines.length); await tx.order.deleteMany();',
-  ])('is seen whole though it calls what is not known, and does not wait for that: %s', (work) => {
+  ])('is completely analysed if no unresolved call is awaited: %s', (work) => {
     expect(isComplete(work)).toEqual([true]);
   });
 
@@ -163,12 +163,12 @@ describe('a transaction without a call to another service', () => {
     'await settle(context);',
     'await Promise.all([tx.order.deleteMany(), context.billing.charge(order)]);',
     'await Promise.all(order.lines.map((line) => context.billing.charge(line)));',
-  ])('is not seen whole where it waits for what is not known: %s', (work) => {
+  ])('is incompletely analysed if an unresolved call is awaited: %s', (work) => {
     expect(isComplete(work)).toEqual([false]);
   });
 });
 
-it('what is asked of the handle of a transaction goes to its database, whichever that is', () => {
+it('a transaction of an unknown database is completely analysed if it only calls its own handle', () => {
   const sites = transactionsIn(
     `import { db } from '@acme/db'; export const save = (id) => db.transaction(async (tx) => { await tx.update(orders).set({ id }); await tx.query.orders.findFirst(); });`,
   );

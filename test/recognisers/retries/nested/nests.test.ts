@@ -35,10 +35,7 @@ describe('a retry inside a retry', () => {
       'in a function that is called',
       `const inner = (id: string) => withRetry(() => read(id), 3); export const f = (id: string) => withRetry(() => inner(id), 4);`,
     ],
-    [
-      'in a function that is handed over by name',
-      `const inner = () => withRetry(() => read('a'), 3); export const f = () => withRetry(inner, 4);`,
-    ],
+    ['in a function passed by name', `const inner = () => withRetry(() => read('a'), 3); export const f = () => withRetry(inner, 4);`],
     [
       'in a callback for each element',
       `export const f = (ids: string[]) => withRetry(() => Promise.all(ids.map((id) => withRetry(() => read(id), 3))), 4);`,
@@ -52,17 +49,17 @@ describe('a retry inside a retry', () => {
       'in a method',
       `class Stock { read(id: string) { return withRetry(() => read(id), 3); } } const stock = new Stock(); export const f = (id: string) => withRetry(() => stock.read(id), 4);`,
     ],
-  ])('%s', (_name, text) => {
+  ])('is found with both attempt counts %s', (_name, text) => {
     expect(factors(nestsIn(text))).toEqual([[4, 3]]);
   });
 
-  it('multiplies with one of two that are written into each other, each for failures of its own', () => {
+  it('counts only the innermost of two directly composed inner retry wrappers', () => {
     const text = `const onLoss = <T>(work: () => Promise<T>) => withRetry(work, 3); const onRefusal = <T>(work: () => Promise<T>) => withRetry(work, 2);
       const careful = (id: string) => onLoss(() => onRefusal(() => read(id))); export const f = (id: string) => withRetry(() => careful(id), 4);`;
     expect(factors(nestsIn(text))).toEqual([[4, 2]]);
   });
 
-  it('is one nest of three, told at the outermost', () => {
+  it('reports three layers once, at the outermost', () => {
     const nests = nestsIn(
       `const a = (id: string) => withRetry(() => read(id), 2); const b = (id: string) => withRetry(() => a(id), 3); export const c = (id: string) => withRetry(() => b(id), 4);`,
     );
@@ -73,30 +70,33 @@ describe('a retry inside a retry', () => {
     ]);
   });
 
-  it('leaves the factor open that is not known', () => {
+  it('leaves an unknown attempt count undefined', () => {
     expect(factors(nestsIn(`export const f = (id: string, most: number) => withRetry(() => withRetry(() => read(id), 3), most);`))).toEqual(
       [[undefined, 3]],
     );
   });
 });
 
-describe('no nest', () => {
+describe('whether retries multiply', () => {
   it.each([
     [
-      'one after the other',
+      'sequential retries',
       `export async function f(id: string) { await withRetry(() => read(id), 3); await withRetry(() => read(id), 4); }`,
     ],
     [
-      'a failure that is answered inside',
+      'an inner failure handled by try/catch',
       `async function inner(id: string) { try { return await withRetry(() => read(id), 3); } catch { return undefined; } } export const f = (id: string) => withRetry(() => inner(id), 4);`,
     ],
     [
-      'a failure that is answered in a chain',
+      'an inner failure handled by .catch()',
       `export const f = (id: string) => withRetry(() => withRetry(() => read(id), 3).catch(() => undefined), 4);`,
     ],
-    ['work that nobody waits for', `export const f = (id: string) => withRetry(async () => { void withRetry(() => read(id), 3); }, 4);`],
     [
-      'failures that are only counted',
+      'an inner retry that is not awaited',
+      `export const f = (id: string) => withRetry(async () => { void withRetry(() => read(id), 3); }, 4);`,
+    ],
+    [
+      'inner retries in Promise.allSettled',
       `export const f = (ids: string[]) => withRetry(async () => { await Promise.allSettled(ids.map((id) => withRetry(() => read(id), 3))); }, 4);`,
     ],
     ['a loop that tries once', `export const f = (id: string) => withRetry(() => withRetry(() => read(id), 1), 4);`],
@@ -105,12 +105,12 @@ describe('no nest', () => {
       `export async function f(id: string, n = 1): Promise<unknown> {
       try { const answer = await read(id); if (!answer.ok) { if (n < 3) return f(id, n + 1); throw new Error('refused'); } return answer; } catch (error) { if (n >= 3) throw error; return f(id, n + 1); } }`,
     ],
-    ['nothing remote', `export const f = (id: string) => withRetry(() => withRetry(async () => id, 3), 4);`],
-  ])('%s', (_name, text) => {
+    ['retries without a remote call', `export const f = (id: string) => withRetry(() => withRetry(async () => id, 3), 4);`],
+  ])('finds no nested retry for %s', (_name, text) => {
     expect(nestsIn(text)).toEqual([]);
   });
 
-  it('passes a failure on that is wrapped in another error', () => {
+  it('finds a nested retry if the inner failure is wrapped and rethrown', () => {
     const text = `async function inner(id: string) { try { return await withRetry(() => read(id), 3); } catch (cause) { throw new Error('stock', { cause }); } } export const f = (id: string) => withRetry(() => inner(id), 4);`;
     expect(factors(nestsIn(text))).toEqual([[4, 3]]);
   });

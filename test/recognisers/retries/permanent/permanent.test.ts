@@ -13,29 +13,29 @@ function tried(text: string): readonly string[] {
 const loop = (work: string, handler: string): string =>
   `export async function load(id: string) { for (let n = 0; n < 4; n += 1) { try { return await ${work}; } catch (error) { ${handler} await wait(Math.random() * 100 * 2 ** n); } } return undefined; }`;
 
-describe('which errors go round', () => {
+describe('which errors are retried', () => {
   test.each<[string, string, string[]]>([
-    ['all', loop('axios.get(id)', ''), ['all']],
-    ['all that are logged', loop('axios.get(id)', 'console.warn(error);'), ['all']],
-    ['those without an answer', loop('axios.get(id)', 'if (error.response) throw error;'), ['some']],
-    ['those that an unresolved predicate lets through', loop('axios.get(id)', 'if (!isRetryable(error)) throw error;'), ['unknown']],
-    ['only those of the network', loop('fetch(id)', ''), ['some']],
+    ['all, if the catch block only waits', loop('axios.get(id)', ''), ['all']],
+    ['all, if the catch block logs them', loop('axios.get(id)', 'console.warn(error);'), ['all']],
+    ['some, if errors with a response are rethrown', loop('axios.get(id)', 'if (error.response) throw error;'), ['some']],
+    ['unknown, if an unresolved predicate filters them', loop('axios.get(id)', 'if (!isRetryable(error)) throw error;'), ['unknown']],
+    ['some, for a plain fetch', loop('fetch(id)', ''), ['some']],
     [
-      'bad answers, too',
+      'all, if a fetch wrapper throws on every bad status',
       `${loop('read(id)', '')} async function read(id: string) { const answer = await fetch(id); if (!answer.ok) throw new Error(); return answer; }`,
       ['all'],
     ],
     [
-      'told apart on the way',
+      'unknown, if a fetch wrapper handles 404 separately',
       `${loop('read(id)', '')} async function read(id: string) { const answer = await fetch(id); if (answer.status === 404) return undefined; if (!answer.ok) throw new Error(); return answer; }`,
       ['unknown'],
     ],
-    ['of nothing that is remote', loop('JSON.parse(id)', ''), []],
+    ['no result for a local operation', loop('JSON.parse(id)', ''), []],
   ])('%s', (_, text, expected) => {
     expect(tried(text)).toEqual(expected);
   });
 
-  test('of a helper what its caller leaves out', () => {
+  test('all, if the caller of a helper omits the predicate or passes one that is always true', () => {
     const helper = `async function again<T>(work: () => Promise<T>, retryIf?: (error: unknown) => boolean): Promise<T> {
       for (let n = 0; ; n += 1) { try { return await work(); } catch (error) { if (n === 3 || retryIf?.(error) === false) throw error; await wait(Math.random() * 100 * 2 ** n); } }
     }\n`;
@@ -46,7 +46,7 @@ describe('which errors go round', () => {
     expect(tried(`${helper}export const load = (id: string) => again(() => axios.get(id), () => true);`)).toEqual(['all']);
   });
 
-  test('of a helper that asks nobody everything, once, however it is handed on', () => {
+  test('all, reported once, for a helper without a predicate that is called directly or through wrappers', () => {
     const helper = `async function again<T>(work: () => Promise<T>): Promise<T> {
       for (let n = 0; ; n += 1) { try { return await work(); } catch (error) { if (n === 3) throw error; await wait(Math.random() * 100 * 2 ** n); } }
     }\n`;
