@@ -11,15 +11,15 @@ test.each([
   '/readyz',
   '/health/ready',
   '/livez',
-])('%s is asked for seldom', (path) => {
+])('%s is an operational route', (path) => {
   expect(isOperationalRoute({ by: 'request', paths: [path] })).toBe(true);
 });
 
-test.each(['/orders', '/jobsites', '/administration', '/orders/:id/status/history', '/'])('%s is not', (path) => {
+test.each(['/orders', '/jobsites', '/administration', '/orders/:id/status/history', '/'])('%s is not an operational route', (path) => {
   expect(isOperationalRoute({ by: 'request', paths: [path] })).toBe(false);
 });
 
-test('what nobody asks for over a path is not', () => {
+test('a cron job or a request without a path is not an operational route', () => {
   expect(isOperationalRoute({ by: 'cron', paths: ['/admin'] })).toBe(false);
   expect(isOperationalRoute({ by: 'request', paths: [] })).toBe(false);
 });
