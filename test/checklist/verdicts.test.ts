@@ -201,7 +201,7 @@ describe('an item for a person', () => {
     expect(found.open?.lookAt).toContain('dependency table');
   });
 
-  it('is n/a where its subject was not seen', () => {
+  it('is n/a if it concerns locks and none was seen, and needs review if one was', () => {
     expect(item(review({}), '6.1')).toMatchObject({
       verdict: 'n/a',
       because: 'No lock, claim or name of a lock was seen. Row locks and locks within one process can be missed.',

@@ -65,7 +65,7 @@ describe('test code', () => {
     expect(contextOf(service, path)).toBe('test');
   });
 
-  it('is what imports a test library, under any name', () => {
+  it('includes a file that imports a test library, whatever the file is called', () => {
     expect(contextOf(service, 'src/harness.ts', "import { vi } from 'vitest';")).toBe('test');
     expect(contextOf(service, 'features/support/world.ts', "import { setWorldConstructor } from '@cucumber/cucumber';")).toBe('test');
   });

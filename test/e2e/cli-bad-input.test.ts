@@ -63,7 +63,7 @@ describe('bad input ends in a clear message, with the rest of the work done', ()
     expect((await fallacies(root, 'check', '--strict-input')).code).toBe(refused ? 2 : 1);
   });
 
-  it('a symlink cycle, and a symlink out of the repository', async () => {
+  it('a symlink cycle and a symlink out of the repository add no findings', async () => {
     const root = scratch(good);
     symlinkSync('.', path.join(root, 'src/again'));
     symlinkSync(scratch({ 'secret.ts': "fetch('https://a.example');\n" }), path.join(root, 'src/out'));

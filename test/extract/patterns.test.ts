@@ -20,7 +20,7 @@ describe('destructuring', () => {
     ]);
   });
 
-  it('in parameters', () => {
+  it('resolves names in parameter patterns to their position, path and default', () => {
     const { facts, seen: given } = read(
       'function send({ url, timeout = 1000 }: Options, [first] = [], ...rest) { see(url, timeout, first, rest) }',
     );

@@ -7,7 +7,7 @@ import { showsOf } from '../../lab/measure/shows.ts';
 import { catalog, type LibraryFacts } from '../../src/catalog/index.ts';
 
 describe('the lab', () => {
-  it('measured what the catalog states', () => {
+  it('has recorded results that agree with the catalog', () => {
     expect(problems(catalog, readResults())).toEqual([]);
   });
 

@@ -3,7 +3,7 @@ import type { Location } from './place.ts';
 
 export interface ExposureRequest {
   readonly location: Location;
-  /** Related locations. The remote calls among them are the affected ones. If there are none, the calls that `location` leads to are. */
+  /** Related locations. Remote calls at these or at `location` are affected. If there are none, those reached from `location` are. */
   readonly evidence: readonly Location[];
   /**
    * Overrides which calls are affected. `function`: all the work of the enclosing function, as for a lock. `write-back`: the write that

@@ -47,7 +47,7 @@ export interface LockAcquisition {
   /** It is checked and taken in separate steps, so two processes can hold it however long the lease is. */
   readonly nonAtomic?: true;
   readonly extends: boolean;
-  /** Its only renewal cannot keep the lease alive: where that is, and why. */
+  /** Set if the lock's only renewal cannot keep the lease alive. Gives the renewal's location and the reason. */
   readonly ineffectiveRenewal?: Related;
   /** A leader's session lock is taken through a pool, which may close that connection at any time. */
   readonly pooled?: true;

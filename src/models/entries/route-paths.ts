@@ -47,7 +47,7 @@ function pathsInOptions(program: Program, unit: FileUnit, id: ValueId): readonly
   );
 }
 
-/** `@Controller('health')` around `@Get('live')`. */
+/** Joins the controller's prefixes with the method's paths, as for `@Get('live')` in a class with `@Controller('health')`. */
 function decoratorPaths(program: Program, { unit, call }: CallRef): readonly string[] {
   const method = unit.facts.functions.find(({ decorators }) => decorators.includes(call.result));
   const own = method?.class === undefined ? undefined : unit.facts.classes[method.class];

@@ -23,7 +23,7 @@ import { hasFreshTarget } from './idempotency/fresh-target.ts';
 import { differsPerAttempt, type Attempt } from './requests/fresh-values.ts';
 import { areDisjointKeys, keyText } from './statements/key-text.ts';
 import { constant, NOTHING, UNKNOWN, type MissValue } from './results/miss-values.ts';
-import { claimOf, claimStops, missStops } from './results/miss.ts';
+import { claimOf, claimMissStops, missStops } from './results/miss.ts';
 import { memberRef } from './requests/payload.ts';
 import type { ReachedEffect, ReachedEffects } from './reached.ts';
 import { involvesMoney, type SideEffect } from './side-effect.ts';
@@ -130,9 +130,9 @@ function judgeLookup(program: Program, lookup: ReachedEffect, write: ReachedEffe
   const path = pathOf(write);
   const { table, key } = lookup.effect.resource;
   const isCompletionRecord = COMPLETION_RECORD.test(table ?? key?.pattern ?? '');
-  if (claimStops(program, any, path) === 'no') return isCompletionRecord ? 'broken' : 'none';
-  const ifFound = claimStops(program, found, path);
-  if (ifFound === 'no' && claimStops(program, missing, path) === 'yes') return isCompletionRecord ? 'broken' : 'none';
+  if (claimMissStops(program, any, path) === 'no') return isCompletionRecord ? 'broken' : 'none';
+  const ifFound = claimMissStops(program, found, path);
+  if (ifFound === 'no' && claimMissStops(program, missing, path) === 'yes') return isCompletionRecord ? 'broken' : 'none';
   const records = writesTo(lookup, work);
   if (records.length === 0 && work.complete) return 'broken';
   if (records.length === 0) return isCompletionRecord ? 'doubtful' : 'unresolved';
@@ -161,12 +161,12 @@ export function consumedRowOf(program: Program, write: ReachedEffect, work: Reac
     (precedes(other, write) || precedes(write, other));
   const lookups = (transactions.length === 0 ? [] : work.effects)
     .filter((one) => one.effect.operation === 'read' && precedes(one, write) && writesTo(one, work).some(consumes))
-    .filter((lookup) => claimStops(program, resultsOf(program, lookup).missing, pathOf(write)) === 'yes');
+    .filter((lookup) => claimMissStops(program, resultsOf(program, lookup).missing, pathOf(write)) === 'yes');
   if (lookups.length === 0) return undefined;
   return lookups.some((lookup) => lookup.effect.lock?.isExclusive === true && sharesTransaction(lookup)) ? 'locked' : 'unlocked';
 }
 
-/** The results that a lookup can have, in the form that `claimStops` takes. */
+/** The results that a lookup can have, in the form that `claimMissStops` takes. */
 const resultsOf = defineQuery((program: Program, lookup: ReachedEffect) => {
   const { path } = claimOf(program, lookup);
   const { library, name } = lookup.effect.callee;

@@ -13,7 +13,7 @@ import type { FileUnit } from '../../link/ir/unit.ts';
 import { callsRunNow } from '../../models/calls/index.ts';
 import { defineQuery } from '../../link/query/query.ts';
 import { mayPrecede } from '../../models/side-effects/holds/hold-order.ts';
-import { claimStops, type Claim } from '../../models/side-effects/results/miss.ts';
+import { claimMissStops, type Claim } from '../../models/side-effects/results/miss.ts';
 import type { CallRef } from '../../link/values/abstract.ts';
 import { calleeOf, projectCallees } from '../../link/values/callee.ts';
 import { calleeName } from '../../link/values/name.ts';
@@ -43,7 +43,7 @@ export function isExclusive(program: Program, ref: CallRef): boolean {
 
 const claimsThatStop = defineQuery(
   (program: Program, ref: CallRef) =>
-    claimsIn(program, ref).filter((claim) => claimStops(program, claim, [ref]) === 'yes' && !isReleasedBefore(program, claim, ref)),
+    claimsIn(program, ref).filter((claim) => claimMissStops(program, claim, [ref]) === 'yes' && !isReleasedBefore(program, claim, ref)),
   BY_CALL,
 );
 
@@ -127,7 +127,7 @@ export const possibleExclusion = defineQuery((program: Program, { unit, call }: 
 /** A claim in the same function, whose loser is known to go on to `later`. */
 function isIgnoredClaim(program: Program, ref: CallRef, later: CallRef): boolean {
   const claims = dominates(ref.unit, ref.call, later.call) ? claimsOfCall(program, ref) : [];
-  return claims.length > 0 && claims.every((claim) => claim.path.length === 1 && claimStops(program, claim, [later]) === 'no');
+  return claims.length > 0 && claims.every((claim) => claim.path.length === 1 && claimMissStops(program, claim, [later]) === 'no');
 }
 
 /** `if (process.env.RUN_JOBS)`. All replicas have the same `NODE_ENV`. */

@@ -14,7 +14,7 @@ import type { CallRef } from '../../../link/values/abstract.ts';
 import type { Program } from '../../../link/values/program.ts';
 import { callOf } from '../../../link/values/words.ts';
 import { EMPTY, NOTHING, REJECTED, type MissValue } from '../results/miss-values.ts';
-import { claimStops } from '../results/miss.ts';
+import { claimMissStops } from '../results/miss.ts';
 
 /** A lock, transaction or similar state that is held while a call runs. */
 export interface Hold {
@@ -56,7 +56,7 @@ export function refusalStops(program: Program, request: CallRef, miss: MissValue
   const [toRequest, toLater] = [knownCallPath(request), knownCallPath(later)];
   const withoutCommon = (path: readonly CallRef[], other: readonly CallRef[]): readonly CallRef[] =>
     path.filter(({ call }) => !other.some((one) => one.call === call)).toReversed();
-  return claimStops(program, { path: withoutCommon(toRequest, toLater), miss }, withoutCommon(toLater, toRequest)) === 'yes';
+  return claimMissStops(program, { path: withoutCommon(toRequest, toLater), miss }, withoutCommon(toLater, toRequest)) === 'yes';
 }
 
 /** The result of a statement whose lock is refused. For `pg_try_advisory_lock`, a row with `false` in each driver's result shape. */

@@ -34,7 +34,7 @@ export interface Claim {
  * with the path of the write. The write's `guard` tells whether it can miss at all.
  */
 export function missStops(program: Program, write: ReachedEffect, later: readonly CallRef[]): Stops {
-  return claimStops(program, claimOf(program, write), later);
+  return claimMissStops(program, claimOf(program, write), later);
 }
 
 export const claimOf = defineQuery((program: Program, { effect, hops }: ReachedEffect): Claim => {
@@ -46,7 +46,7 @@ export const claimOf = defineQuery((program: Program, { effect, hops }: ReachedE
 });
 
 /** `missStops` for any call whose result on a miss is known, such as that of a lock library. */
-export function claimStops(program: Program, claim: Claim, later: readonly CallRef[]): Stops {
+export function claimMissStops(program: Program, claim: Claim, later: readonly CallRef[]): Stops {
   return anyClaimStops(program, [claim], later);
 }
 

@@ -88,7 +88,7 @@ function mayWriteOtherColumns(program: Program, { ref, callee: { library }, stat
  * Whether the write tests a value that each holder of a lock changes first: `WHERE epoch = $3` after `SET epoch = epoch + 1`.
  * `holderWrites` are the acquisition and the earlier writes under the lock.
  */
-export function testsValueOfHolder(program: Program, write: Access, holderWrites: readonly Access[]): boolean {
+export function testsValueSetByLockHolder(program: Program, write: Access, holderWrites: readonly Access[]): boolean {
   const tests = columnTestsOf(program, write).filter(({ relation }) => relation === 'equal' || relation === 'below');
   const tablesInCondition = whereClause(write.statement.sql ?? '')
     .split(/\W+/)

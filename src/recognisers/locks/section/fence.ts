@@ -2,7 +2,7 @@
 import { Mentions } from '../../../link/dataflow/mentions.ts';
 import type { SectionEffect, WriteGuard } from '../../../link/program-facts.ts';
 import { limits } from '../../../link/query/limits.ts';
-import { testsValueOfHolder } from '../../../models/side-effects/statements/conditions.ts';
+import { testsValueSetByLockHolder } from '../../../models/side-effects/statements/conditions.ts';
 import type { Certainty } from '../../../models/side-effects/holds/connections.ts';
 import { testsOwner } from '../../../models/side-effects/guard.ts';
 import { queryHelperOperation } from '../../../models/side-effects/statements/query-wrappers.ts';
@@ -77,7 +77,7 @@ function fenceOfWrite(visit: Visit, write: SideEffect): Fence {
   const { ref, callee } = write;
   const byGuard = fenceByGuard(visit, write);
   if (byGuard !== 'none' && byGuard !== 'unknown') return byGuard;
-  if (testsValueOfHolder(program, write, holderWrites)) return 'version';
+  if (testsValueSetByLockHolder(program, write, holderWrites)) return 'version';
   // A lock that is not kept in a cache or a lock library may itself store its owner in the row.
   const mayStoreOwner = (primitive.row ?? primitive.namedWrite ?? primitive.unresolvedHelper) !== undefined;
   if (mayStoreOwner && testsOwner(write.statement)) return 'version';
