@@ -110,7 +110,9 @@ export function citeAgain(subject: Subject, places: readonly Citation[], code: R
   const resolved = others.map((place) => code.citations.resolve(place));
   const lost = resolved.filter(isLost).map((place) => place.problem ?? formatPlace(place));
   if (lost.length > 0 && own.length === 0)
-    throw new InputError(`${lost.join('; ')}; add --move-place OLD=NEW or --remove-place OLD for each`);
+    throw new InputError(
+      `${lost.join('; ')}; add --move-place OLD=NEW or --remove-place OLD for each, or replace all with --confirm --place`,
+    );
   return addPlaces(
     withNotes(
       own,
