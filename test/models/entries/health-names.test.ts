@@ -25,7 +25,7 @@ describe('whether a route path indicates a liveness check', () => {
     ['/deliveries', 'nothing'],
     ['/', 'nothing'],
   ])('classifies %s as "%s"', (path, expected) => {
-    expect(pathSays(path)).toBe(expected);
+    expect(classifyHealthPath(path)).toBe(expected);
   });
 });
 
