@@ -124,6 +124,7 @@ it('names whoever rechecked a rating, beside its tick and in the byline', async 
   await answer('G3', '--rechecked', '--rating', 'partly', '--by', 'agent');
   const { stdout } = await fallacies(root, 'review', '--format', 'md');
   expect(stdout).toContain('☑ agent');
+  expect((await fallacies(root, 'review', '--format', 'summary')).stdout).toContain('☑ agent 3. Retries');
   expect(stdout).toContain('confirmed by Ada or agent');
 });
 

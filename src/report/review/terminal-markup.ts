@@ -36,7 +36,7 @@ export function terminalMarkup(palette: Palette, width: number | undefined): Mar
   /** A terminal is too narrow for columns of prose, so a row becomes a line for each cell. */
   function tableRow(head: readonly string[], { cells }: Row): string {
     const [first = '', second = ''] = cells;
-    const isLead = /^(?:\d+–\d+|[☐☑])$/.test(first);
+    const isLead = /^(?:\d+–\d+$|[☐☑])/.test(first);
     const title = isLead ? hang(`  ${first.padEnd(RANGE_WIDTH)} `, second) : hang('  ', first);
     const indent = ' '.repeat(isLead ? RANGE_WIDTH + 3 : 4);
     const rest = cells.flatMap((cell, index) =>
