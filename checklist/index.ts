@@ -1,3 +1,4 @@
+export { isLost } from './answers/cited-code.ts';
 export { outcomeKey } from './answers/closed-since.ts';
 export { entryWarnings } from './answers/entry-warnings.ts';
 export { groupHotspots, openHotspotsOf, type HotspotGroup } from './answers/hotspot-groups.ts';

@@ -45,8 +45,13 @@ export function withCurrentPlaces(text: string, citations: readonly ResolvedCita
   return plainText(text, (spelling) => {
     const cited = citations.find(({ inline }) => inline === spelling);
     if (cited === undefined) return spelling;
-    const { path, line, endLine = line, lost, status } = cited;
-    if (lost || status === 'missing') return `${path}, place lost`;
+    const { path, line, endLine = line } = cited;
+    if (isLost(cited)) return `${path}, place lost`;
     return endLine > line ? `${path}:${line}-${endLine}` : `${path}:${line}`;
   });
+}
+
+/** The code was not found again, so its recorded line may hold something else. */
+export function isLost({ status, lost }: Partial<ResolvedCitation>): boolean {
+  return status === 'missing' || lost === true;
 }

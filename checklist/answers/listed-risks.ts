@@ -1,9 +1,9 @@
 /** The reviewers' risks for hosts that build no review. */
 import { hash } from 'node:crypto';
 import type { Hotspot } from '../../rules/finding.ts';
-import type { AnswersFile, CitedLines, ListedRisk, NewlyClosedRisk, ResolvedCitation } from '../model/review.ts';
+import type { AnswersFile, CitedLines, ListedRisk, NewlyClosedRisk } from '../model/review.ts';
 import { severities } from '../model/severity.ts';
-import { withCurrentPlaces } from './cited-code.ts';
+import { isLost, withCurrentPlaces } from './cited-code.ts';
 import { definedFields } from './defined-fields.ts';
 import { reviewerRisks, type RecordedRisks, type UnrankedRisk } from './reviewer-risks.ts';
 
@@ -61,10 +61,6 @@ function allRisks(file: AnswersFile, { date, hotspots }: RiskListing): RecordedR
 
 function rankOf({ severity, proposed }: ListedRisk): number {
   return severities.indexOf(severity) + (proposed ? severities.length : 0);
-}
-
-function isLost({ lost = false, status }: ResolvedCitation): boolean {
-  return lost || status === 'missing';
 }
 
 function foundLines({ origin, at, also, entry, citations }: UnrankedRisk, hotspots: readonly Hotspot[]): readonly CitedLines[] {

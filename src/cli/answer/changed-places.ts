@@ -1,7 +1,6 @@
 /** How the code at the places of an entry has changed. */
-import type { Citation, ResolvedCitation } from '../../../checklist/index.ts';
+import { type Citation, type ResolvedCitation, isLost } from '../../../checklist/index.ts';
 import { formatPlace } from '../../answers/index.ts';
-import { isLost } from './cited-places.ts';
 
 export type ListedPlace = Citation & Partial<ResolvedCitation>;
 

@@ -1,7 +1,7 @@
 /** Turns places into citations with a digest of today's code. */
 import { existsSync } from 'node:fs';
 import path from 'node:path';
-import type { Citation, ResolvedCitation, Review } from '../../../checklist/index.ts';
+import { type Citation, type ResolvedCitation, type Review, isLost } from '../../../checklist/index.ts';
 import { formatPlace, parsePlace, splitNote } from '../../answers/index.ts';
 import { InputError } from '../../base/input-error.ts';
 import type { Citations } from '../../citations/index.ts';
@@ -120,11 +120,6 @@ export function citeAgain(subject: Subject, places: readonly Citation[], code: R
     ),
     resolved.filter((place) => !isLost(place)).map((place) => code.citations.cite(place)),
   );
-}
-
-/** The code was not found again, so its recorded line may hold something else. */
-export function isLost({ status, lost }: Partial<ResolvedCitation>): boolean {
-  return status === 'missing' || lost === true;
 }
 
 /** The line of edited code is an estimate, so it stands for the nearest place in its file. */

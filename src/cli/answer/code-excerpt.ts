@@ -1,8 +1,7 @@
 /** The numbered lines of a place, with likely secrets masked as in the code frames of `check`. */
-import type { Citation } from '../../../checklist/index.ts';
+import { type Citation, isLost } from '../../../checklist/index.ts';
 import { maskedSlice, redactedLines } from '../../report/index.ts';
 import { sourceReader } from '../check/source-reader.ts';
-import { isLost } from './cited-places.ts';
 
 const LONGEST_LINE = 240;
 

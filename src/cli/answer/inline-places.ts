@@ -1,10 +1,10 @@
 /** Keeps a place for each citation in the texts of an entry. */
-import type { Citation } from '../../../checklist/index.ts';
+import { type Citation, isLost } from '../../../checklist/index.ts';
 import { citedSpellings, explicitPlaces, formatPlace } from '../../answers/index.ts';
 import { InputError } from '../../base/input-error.ts';
 import { keepStoredDigests } from '../../citations/index.ts';
 import type { Change } from './apply-request.ts';
-import { citeTyped, isLost, type CodeBase } from './cited-places.ts';
+import { citeTyped, type CodeBase } from './cited-places.ts';
 import { entryOf, type Entry } from './entries.ts';
 import type { Request } from './request.ts';
 

@@ -1,8 +1,8 @@
 /** The text and JSON that `answer` prints. */
+import { isLost } from '../../../checklist/index.ts';
 import { formatPlace } from '../../answers/index.ts';
 import { visible, wrap } from '../../report/index.ts';
 import { changeAt, describePlace, type ListedPlace } from './changed-places.ts';
-import { isLost } from './cited-places.ts';
 import { codeExcerpt } from './code-excerpt.ts';
 import type { Drafts } from './drafts.ts';
 import { describeMember, type OpenEntry } from './open-entries.ts';

@@ -1,6 +1,6 @@
 /** Records requests in the answers file of one repository. It analyses the code at most once, and only if that is needed. */
 import { isDeepStrictEqual } from 'node:util';
-import { missingFromConclusion, type AnswersFile, type Review } from '../../../checklist/index.ts';
+import { missingFromConclusion, type AnswersFile, type Review, isLost } from '../../../checklist/index.ts';
 import type { FileContext } from '../../../rules/finding.ts';
 import { formatPlace, resolveReferences, storedEntries } from '../../answers/index.ts';
 import { readAnswers } from '../../api/answers-file.ts';
@@ -17,7 +17,7 @@ import type { Selection } from '../select-paths.ts';
 import type { Session } from '../session.ts';
 import { applyBatch } from './apply-batch.ts';
 import type { Change, Context } from './apply-request.ts';
-import { isLost, type CodeBase } from './cited-places.ts';
+import type { CodeBase } from './cited-places.ts';
 import { entryDiff } from './diff-command.ts';
 import { openEntries, type OpenEntry } from './open-entries.ts';
 import type { Malformed, Request } from './request.ts';

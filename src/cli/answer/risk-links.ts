@@ -1,10 +1,10 @@
 /** Keeps the entries that name a risk in step with it. This runs after a whole batch, so the order of its entries does not matter. */
-import type { Citation } from '../../../checklist/index.ts';
+import { type Citation, isLost } from '../../../checklist/index.ts';
 import { explicitPlaces, formatPlace, isFingerprint, mapRiskIds, type EntryValues } from '../../answers/index.ts';
 import { InputError } from '../../base/input-error.ts';
 import { didYouMean } from '../../base/nearest.ts';
 import type { Change, Context } from './apply-request.ts';
-import { distinctPlaces, isLost } from './cited-places.ts';
+import { distinctPlaces } from './cited-places.ts';
 import { checkNothingLost, describeInherited, inheritedValues } from './duplicate-risk.ts';
 import { entryOf, isDraft, recordedIds, type Entry } from './entries.ts';
 import type { Request } from './request.ts';

@@ -1,8 +1,8 @@
 /** Rejects, accepts, closes and reopens a reviewer's risk. */
-import type { Citation } from '../../../checklist/index.ts';
+import { type Citation, isLost } from '../../../checklist/index.ts';
 import { OUTCOME_KEYS, outcomeProblems, riskIdOf, type EntryValues } from '../../answers/index.ts';
 import { InputError } from '../../base/input-error.ts';
-import { isLost, type ReviewedCode } from './cited-places.ts';
+import type { ReviewedCode } from './cited-places.ts';
 import { entryOf, type Entry } from './entries.ts';
 import type { Request } from './request.ts';
 

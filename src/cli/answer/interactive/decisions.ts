@@ -1,5 +1,5 @@
 /** What a reviewer can do with an open entry. */
-import { isLost } from '../cited-places.ts';
+import { isLost } from '../../../../checklist/index.ts';
 import type { OpenEntry } from '../open-entries.ts';
 import type { Choice } from './dialog.ts';
 

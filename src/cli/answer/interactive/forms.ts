@@ -1,10 +1,10 @@
 /** The questions that follow a decision. Each value is checked as it is typed, so that a mistake costs no other value. */
-import { severities, type Answer, type Assignment } from '../../../../checklist/index.ts';
+import { severities, type Answer, type Assignment, isLost } from '../../../../checklist/index.ts';
 import { formatPlace, riskIdOf } from '../../../answers/index.ts';
 import { InputError } from '../../../base/input-error.ts';
 import { visible } from '../../../report/index.ts';
 import type { ListedPlace } from '../changed-places.ts';
-import { citeTyped, distinctPlaces, isLost } from '../cited-places.ts';
+import { citeTyped, distinctPlaces } from '../cited-places.ts';
 import type { Recorder } from '../recorder.ts';
 import { isDate, STAKES, type Request } from '../request.ts';
 import { isClosed } from '../risk-outcome.ts';
