@@ -6,11 +6,9 @@ import { formatPlace, resolveReferences, storedEntries } from '../../answers/ind
 import { readAnswers } from '../../api/answers-file.ts';
 import { openCitations } from '../../api/citations.ts';
 import { writeAnswers } from '../../api/write-answers.ts';
-import { InputError } from '../../base/input-error.ts';
 import { toWarnings } from '../../report/index.ts';
 import type { CacheFlags } from '../check/cached-engine.ts';
-import { git } from '../check/git.ts';
-import type { Io } from '../io.ts';
+import { gitValue } from '../check/git.ts';
 import { reviewDate } from '../review/review-date.ts';
 import type { Reviewer } from '../review/reviewer.ts';
 import type { Selection } from '../select-paths.ts';
@@ -161,14 +159,4 @@ function outcomeOf(change: Change, review: Review | undefined, marksExposure: bo
     ...(notes.length > 0 && { notes }),
     ...(problem && { problem }),
   };
-}
-
-function gitValue(root: string, args: Parameters<typeof git>[1], { env }: Io): string | undefined {
-  try {
-    return git(root, args, env).stdout.trim() || undefined;
-  } catch (error) {
-    // Without git, no commit is stored, and an entry that needs an author asks for --by.
-    if (error instanceof InputError) return undefined;
-    throw error;
-  }
 }

@@ -59,3 +59,13 @@ export function gitPrefix(directory: string): string {
   }
   return prefix;
 }
+
+/** The trimmed output. Undefined if it is empty, or git cannot be run. */
+export function gitValue(root: string, args: Parameters<typeof git>[1], { env }: Io): string | undefined {
+  try {
+    return git(root, args, env).stdout.trim() || undefined;
+  } catch (error) {
+    if (error instanceof InputError) return undefined;
+    throw error;
+  }
+}
