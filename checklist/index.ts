@@ -3,7 +3,7 @@ export { outcomeKey } from './answers/closed-since.ts';
 export { entryWarnings } from './answers/entry-warnings.ts';
 export { groupHotspots, openHotspotsOf, type HotspotGroup } from './answers/hotspot-groups.ts';
 export { fingerprintsOf, pendingHotspots } from './answers/hotspots.ts';
-export { closedSince, listRisks, type RiskListing } from './answers/listed-risks.ts';
+export { newlyClosedRisks, listRisks, type RiskListing } from './answers/listed-risks.ts';
 export { placesToDismiss } from './answers/triage-places.ts';
 export { buildReview } from './build-review.ts';
 export { compareReviews, scopeOf } from './changes/compare-reviews.ts';

@@ -40,7 +40,7 @@ export function listRisks(file: AnswersFile, listing: RiskListing): readonly Lis
 }
 
 /** Those of the `earlier` risks that are not open in this file. */
-export function closedSince(earlier: readonly ListedRisk[], file: AnswersFile, listing: RiskListing): readonly NewlyClosedRisk[] {
+export function newlyClosedRisks(earlier: readonly ListedRisk[], file: AnswersFile, listing: RiskListing): readonly NewlyClosedRisk[] {
   const { open, closed } = allRisks(file, listing);
   const stillOpen = new Set(open.map((risk) => fingerprintOf(risk, file)));
   return earlier

@@ -1,6 +1,6 @@
 /** The risks of `design-review.yml` for `check`. They are read after the analysis, so the result cache never holds them. */
 import {
-  closedSince,
+  newlyClosedRisks,
   listRisks,
   type AnswersFile,
   type ListedRisk,
@@ -81,7 +81,7 @@ async function select(
   });
   return {
     risks: head ? open.flatMap((risk) => newOrTouched(risk, current, head, compared) ?? []) : open,
-    closed: closedSince(openInAll(earlier, { ...all, includesPath: isAskedFor }), current, all),
+    closed: newlyClosedRisks(openInAll(earlier, { ...all, includesPath: isAskedFor }), current, all),
   };
 }
 

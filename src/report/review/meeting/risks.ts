@@ -16,7 +16,7 @@ export function anchorOf(risk: RankedRisk): string {
 }
 
 /** What follows the title of a risk. */
-function account(risk: RankedRisk, markup: Markup): string {
+function riskDetails(risk: RankedRisk, markup: Markup): string {
   const places = isFromReviewer(risk)
     ? otherPlaces(
         placesOf(risk).filter(({ path }) => path !== risk.entry.path),
@@ -30,7 +30,7 @@ export function statedRisk(risk: RankedRisk, withFix: boolean, markup: Markup): 
   const { text, bold, italic } = markup;
   const title = bold(`${text(labelOf('R', risk))}. ${titleOf(risk, markup)}`);
   const fix = withFix && risk.fix && `${italic('Fix:')} ${prose(risk.fix, risk, markup)}`;
-  return { id: anchorOf(risk), content: spaced(title, `(${capitalised(risk.severity)})`, account(risk, markup), fix) };
+  return { id: anchorOf(risk), content: spaced(title, `(${capitalised(risk.severity)})`, riskDetails(risk, markup), fix) };
 }
 
 /** The appendix has the fix of a decision's risk if an action already says what to do. */
@@ -75,7 +75,7 @@ export function decisionBlocks(decision: Decision, plan: Plan, markup: Markup): 
 export function backlogBlocks({ backlog, review }: Plan, markup: Markup): readonly string[] {
   if (backlog.length === 0) return [];
   const rows = backlog.map((risk) => {
-    const happens = spaced(markup.bold(titleOf(risk, markup)), account(risk, markup));
+    const happens = spaced(markup.bold(titleOf(risk, markup)), riskDetails(risk, markup));
     const owner = stacked(markup, ownerCell(risk, '', markup), dueCell(review.actions?.find(({ id }) => id === risk.id) ?? risk, markup));
     return { id: anchorOf(risk), cells: [markup.text(labelOf('R', risk)), risk.severity, happens, prose(risk.fix, risk, markup), owner] };
   });
