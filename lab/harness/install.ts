@@ -5,6 +5,8 @@ import path from 'node:path';
 import type { AnyProof } from './proofs.ts';
 
 const PACKAGES = path.resolve(import.meta.dirname, '../.packages');
+/** A stalled download would otherwise hold CI until it is cancelled. */
+const INSTALL_TIMEOUT_MS = 600_000;
 
 /** Where one version for one proof is installed, apart from the project's own dependencies. */
 export function folderOf(id: string, version: string): string {
@@ -50,12 +52,18 @@ async function npmInstall(folder: string, withScripts: boolean): Promise<void> {
     '--loglevel=error',
     ...(withScripts ? [] : ['--ignore-scripts']),
   ];
-  const child = spawn('npm', ['install', ...flags], { cwd: folder, stdio: ['ignore', 'ignore', 'pipe'] });
+  const child = spawn('npm', ['install', ...flags], {
+    cwd: folder,
+    stdio: ['ignore', 'ignore', 'pipe'],
+    timeout: INSTALL_TIMEOUT_MS,
+    killSignal: 'SIGKILL',
+  });
   const said: Buffer[] = [];
   child.stderr.on('data', (chunk: Buffer) => said.push(chunk));
   const status = await new Promise((resolve, reject) => {
     child.once('error', reject);
     child.once('close', resolve);
   });
+  if (child.killed) throw new Error(`npm install did not finish within ${INSTALL_TIMEOUT_MS / 1000} s in ${folder}`);
   if (status !== 0) throw new Error(`npm install failed: ${Buffer.concat(said).toString().split('\n')[0] ?? ''}`);
 }
