@@ -113,6 +113,22 @@ it.each([
     `const { feed } = req; if (!feed.lastCheckedAt) return saveFeed({ lastCheckedAt: GAP });
     const reply = await changes(feed); await saveFeed({ lastCheckedAt: reply.ok ? await reply.text() : feed.lastCheckedAt });`,
   ],
+  [
+    'require-idempotency-key',
+    "notes.add({ ids: ['a'], documents: ['b'] })",
+    `fetch(${URL}, { method: 'POST', body: '{}' })`,
+    `import pRetry from 'p-retry'; import { ChromaClient } from 'chromadb';
+    const notes = await new ChromaClient().getOrCreateCollection({ name: 'notes' });`,
+    'await pRetry(() => GAP);',
+  ],
+  [
+    'no-unbounded-fanout',
+    'ids.slice(start, start + 5)',
+    `...(await (await fetch(${URL} + start)).json())`,
+    `async function notify(ids) { const batches = []; for (let start = 0; start < ids.length; start += 5) batches.push(GAP);
+      return Promise.all(batches.map((batch) => fetch(${URL} + batch))); }`,
+    'await notify(globalThis.pending);',
+  ],
   ['no-nested-retry', '1', '2', `${RETRY} const load = (tries) => again(() => fetch(${URL}), tries);`, 'await again(() => load(GAP));'],
 ])('%s accepts %s, and reports %s', async (rule, harmless, faulty, setUp, body) => {
   const reported = (gap: string) => messages(rule, setUp.replace('GAP', gap), body.replace('GAP', gap));
