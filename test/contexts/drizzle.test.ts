@@ -19,3 +19,10 @@ describe('a file beside components that imports drizzle-orm', () => {
     expect(contextOf(text)).toBe(expected);
   });
 });
+
+it.each([
+  ["import { type Pool } from 'pg';", 'browser'],
+  ["import { type Pool, Client } from 'pg';", 'server'],
+])('classifies a file beside components with %j as %s code', (text, expected) => {
+  expect(contextOf(text)).toBe(expected);
+});

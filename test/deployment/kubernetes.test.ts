@@ -2,6 +2,12 @@ import { describe, expect, it } from 'vitest';
 import { CART, blindSpots, cartManifest, object, read, values } from './read.ts';
 
 describe('Kubernetes manifests', () => {
+  it('names a job by its generateName, without the trailing dash', () => {
+    const job = object('Job', 'sweep-', 'template: { spec: { containers: [{ image: acme/cart }] } }').replace('name:', 'generateName:');
+    const { services } = read({ ...CART, 'k8s/sweep.yaml': job });
+    expect(services.flatMap(({ workloads }) => workloads.map(({ name }) => name))).toContain('sweep');
+  });
+
   it('joins a workload with the objects that refer to it', () => {
     const workload = read({
       ...CART,

@@ -123,11 +123,12 @@ it.each([
   ],
   [
     'no-unbounded-fanout',
-    'ids.slice(start, start + 5)',
+    'terms.slice(start, start + 5)',
     `...(await (await fetch(${URL} + start)).json())`,
-    `async function notify(ids) { const batches = []; for (let start = 0; start < ids.length; start += 5) batches.push(GAP);
-      return Promise.all(batches.map((batch) => fetch(${URL} + batch))); }`,
-    'await notify(globalThis.pending);',
+    `function divide(all, size) { const out = []; for (let from = 0; from < all.length; from += size) out.push(all.slice(from, from + size)); return out; }
+    async function notify(terms) { const lists = []; for (let start = 0; start < terms.length; start += 5) lists.push(GAP);
+      return Promise.all(lists.map((list) => fetch(${URL} + list))); }`,
+    'const pieces = divide(req.body.terms, 50); for (let index = 0; index < pieces.length; index++) await notify(pieces[index]);',
   ],
   ['no-nested-retry', '1', '2', `${RETRY} const load = (tries) => again(() => fetch(${URL}), tries);`, 'await again(() => load(GAP));'],
 ])('%s accepts %s, and reports %s', async (rule, harmless, faulty, setUp, body) => {
