@@ -103,6 +103,12 @@ describe('a risk that closes on the day of the review', () => {
     expect(violations('answers', parse(answersText(root)))).toEqual([]);
   });
 
+  it('marks a rating with gaps in a file without a recommendation', async () => {
+    const root = await reviewed([RISK, { guideline: 4, rating: 'not met', gaps: RATING.why }]);
+    await run(root, ['answer', 'R1', '--fixed']);
+    expect(await page(root)).toContain('[outdated: R1 fixed]');
+  });
+
   it('marks nothing that the same batch revises, also once the fix is confirmed', async () => {
     const root = await reviewed(WHOLE, DRAFT);
     await run(root, ['answer', '--stdin', ...DRAFT], [{ recommendation: 'Go.' }, RATING, { id: 'R1', fixed: true }]);
