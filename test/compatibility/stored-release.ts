@@ -1,0 +1,76 @@
+import { cpSync, readFileSync, writeFileSync } from 'node:fs';
+import path from 'node:path';
+import { expect } from 'vitest';
+import type { Review } from '../../checklist/index.ts';
+import type { CheckReport } from '../../src/report/index.ts';
+import { fallacies } from '../support/real-cli.ts';
+import { scratch } from '../support/scratch.ts';
+
+export const GATES = ['--fail-on', 'low', '--fail-on-empty', '--strict-input', '--strict-suppressions'];
+
+/** The files that a release wrote for a service, and today's commands on them. */
+export function storedRelease(version: string, service: string) {
+  const frozen = path.resolve(import.meta.dirname, '../../fixtures/compatibility', version);
+  const readJson = (file: string): unknown => JSON.parse(readFileSync(path.join(frozen, file), 'utf8'));
+  const released = readJson('review.json') as Review;
+  const storedReview = path.join(frozen, 'review.json');
+
+  async function output(root: string, ...argv: readonly string[]): Promise<string> {
+    const { code, stdout, stderr } = await fallacies(root, ...argv, '--date', released.date);
+    expect(code, stderr).toBe(0);
+    return stdout;
+  }
+
+  async function review(root: string, ...flags: readonly string[]): Promise<Review> {
+    return JSON.parse(await output(root, 'review', '--format', 'json', '--strict-input', ...flags)) as Review;
+  }
+
+  function copyOfService(): string {
+    const root = path.join(scratch(), service);
+    cpSync(path.join(frozen, service), root, { recursive: true });
+    return root;
+  }
+
+  /** Merges the stored review with today's review of a service that calls mail.example. */
+  async function mergedPage(...flags: readonly string[]): Promise<string> {
+    const other = scratch({ 'package.json': '{ "name": "mail" }', 'main.js': "await fetch('https://mail.example');" });
+    await output(other, 'review', '--json', '-o', 'review.json');
+    return output(other, 'merge', storedReview, 'review.json', ...flags);
+  }
+
+  const reviewSinceRelease = (root: string) => review(root, '--since', storedReview);
+  const releasedCheck = readJson('findings.json') as CheckReport;
+  return { released, releasedCheck, readJson, copyOfService, output, review, reviewSinceRelease, mergedPage };
+}
+
+export function edit(root: string, file: string, from: string, to: string): void {
+  writeFileSync(path.join(root, file), readFileSync(path.join(root, file), 'utf8').replace(from, to));
+}
+
+/** What identifies the findings, hotspots and recorded risks of a report. */
+export function identities({ findings, hotspots = [], reviewerRisks = [] }: CheckReport): Set<object> {
+  return new Set([
+    ...findings.map(({ rule, location, fingerprint, severity, suppression }) => ({ rule, location, fingerprint, severity, suppression })),
+    ...hotspots.map(({ rule, location, fingerprint, status }) => ({ rule, location, fingerprint, status })),
+    ...reviewerRisks.map(({ id, fingerprint, places }) => ({ id, fingerprint, places })),
+  ]);
+}
+
+/** The lines of `before`, from the first one that `after` does not have in the same order. */
+export function lostLines(before: string, after: string): string[] {
+  const remaining = before.split('\n');
+  for (const line of after.split('\n')) if (line === remaining[0]) remaining.shift();
+  return remaining;
+}
+
+/** What reviewers recorded and its effect, without the wording, numbers and ranks of the analysis. */
+export function decisions({ answers = [], hotspotAnswers = [], reviewerRisks = [], triage = [], actions = [] }: Review): object {
+  return {
+    answers: [...answers, ...hotspotAnswers].map(({ answer, why, by, status, stale, citations = [] }) => {
+      return { answer, why, by, status, stale, citations: citations.map((cited) => ({ ...cited, hotspot: undefined })) };
+    }),
+    risks: new Set(reviewerRisks.map((risk) => ({ ...risk, number: undefined, reason: undefined, rank: undefined, firstPage: undefined }))),
+    triage: triage.map(({ id, status, dismissed, citations, target }) => ({ id, status, dismissed, citations, count: target?.count })),
+    actions: new Set(actions.map(({ id, kind, owner, due, stale }) => ({ id, kind, owner, due, stale }))),
+  };
+}
