@@ -449,8 +449,9 @@ export const cures = {
       'The platform lets requests share it, and it survives a dropped connection. A single connection cannot be shared during a transaction or a Redis WATCH.',
   },
   propagateError: {
-    fix: 'Log the error. Rethrow it only if a caller handles it; in a route, answer with an error.',
-    condition: 'Nothing is rethrown from an unawaited promise, a timer or an async Express 4 route, where it ends the process.',
+    fix: 'Log the error (in a log transport, to stderr). Rethrow it only if a caller handles it; in a route, answer with an error unless that reveals who has an account.',
+    condition:
+      'Nothing is rethrown from an unawaited promise, a timer or an async Express 4 route, where it ends the process. A forgot-password route answers alike for every address, and a log transport does not call its own logger.',
   },
   responseCheck: {
     fix: 'Check the status before reading the body.',

@@ -9,6 +9,8 @@ const PRELUDE = `
   import { Pool } from 'pg';
   import { PrismaClient } from '@prisma/client';
   import { S3Client, PutObjectCommand } from '@aws-sdk/client-s3';
+  import AWS from 'aws-sdk';
+  const s3v2 = new AWS.S3();
   import { imported } from '@acme/storage';
   import mongoose from 'mongoose';
   const Receipt = mongoose.model('Receipt', new mongoose.Schema({ number: { type: String, unique: true } }));
@@ -57,6 +59,8 @@ describe('a write under an expiring lock', () => {
     ['critical', `await pool.query('UPDATE accounts SET balance = balance - $1 WHERE id = $2', [value, id])`],
     ['medium', `await pool.query('UPDATE docs SET body = $1 WHERE id = $2 AND version = $3', [value, id, passed])`],
     ['holds', `await s3.send(new PutObjectCommand({ Bucket: 'b', Key: id, Body: value, IfMatch: passed }))`],
+    ['holds', `await s3v2.putObject({ Bucket: 'b', Key: id, Body: value, IfNoneMatch: '*' }, () => {})`],
+    ['expiring-lock', `await s3v2.putObject({ Bucket: 'b', Key: id, Body: value, IfMatch: passed }, () => {})`],
     ['holds', `await axios.put('https://docs.acme.dev/' + id, value, { headers: { 'X-Fencing-Token': passed } })`],
     ['holds', `await redis.set(id, await pool.query('SELECT * FROM docs'), 'EX', 60)`],
     ['holds', `await pool.query('DELETE FROM docs WHERE id = $1', [id])`],

@@ -38,11 +38,44 @@ describe('a failed message', () => {
     expect(await messages('no-early-ack', consumer(KAFKAJS, caught("throw new Error('failed', { cause: error });")))).toEqual([]);
   });
 
-  it('needs a retry policy in Pub/Sub', async () => {
+  it('needs a retry policy and a subscribed dead-letter topic in Pub/Sub', async () => {
     const code = `import { PubSub } from '@google-cloud/pubsub';
       new PubSub().subscription('parcels').on('message', async (message) => { message.ack(); ${POST} });`;
-    expect(await messages('no-early-ack', code)).toEqual(saying('a retry policy'));
+    expect(await messages('no-early-ack', code)).toEqual([
+      expect.stringMatching(/a retry policy.*Let Pub\/Sub forward to that topic, and subscribe to it/),
+    ]);
   });
+});
+
+describe('a swallowed error', () => {
+  it.each([
+    [
+      'a forgot-password route',
+      'unless that reveals who has an account',
+      `${APP} app.post('/forgot', async (req, res) => {
+        try { await axios.post('https://mail.acme.dev/send', req.body); } catch (error) { SLOT }
+        res.sendStatus(202); });`,
+      'console.error(error);',
+    ],
+    [
+      'a log transport',
+      'in a log transport, to stderr',
+      `export class Shipper { async write(line) { try { await axios.post('https://sink.acme.dev/lines', line); } catch (error) { SLOT } } }`,
+      'process.stderr.write(String(error));',
+    ],
+  ])('in %s gets the caution "%s", and following it clears the finding', async (_, caution, code, advised) => {
+    const handledBy = (handler: string) =>
+      messages('no-swallowed-remote-error', `import axios from 'axios'; ${code.replace('SLOT', handler)}`);
+    expect(await handledBy('')).toEqual(saying(caution));
+    expect(await handledBy(advised)).toEqual([]);
+  });
+});
+
+it("gives no figure for Smithy's default delay, which depends on another package and the environment", async () => {
+  const code = `import { ConfiguredRetryStrategy } from '@smithy/util-retry';
+    export const byDefault = new ConfiguredRetryStrategy(5), written = new ConfiguredRetryStrategy(5, 200);`;
+  const found = await messages('require-backoff', code, { '@smithy/util-retry': '4.6.2' });
+  expect(found.map((message) => /\d+ ms/.exec(message)?.[0])).toEqual([undefined, '200 ms']);
 });
 
 describe('a client that is to be shared', () => {

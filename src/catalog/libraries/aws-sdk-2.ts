@@ -96,7 +96,20 @@ export default {
     automatic: false,
     options: ['ClientRequestToken', 'ClientToken', 'MessageDeduplicationId', 'IfNoneMatch', 'IfMatch', 'ConditionExpression', 'CallerReference'],
     headers: [],
-    evidence: [{ kind: 'proven', result: 'lab/results/aws-sdk-2.json#idempotency' }],
+    notSent: {
+      putObject: ['IfMatch'],
+      upload: ['IfMatch'],
+      completeMultipartUpload: ['IfMatch'],
+      copyObject: ['IfMatch', 'IfNoneMatch'],
+      deleteObject: ['IfMatch', 'IfNoneMatch'],
+    },
+    evidence: [
+      { kind: 'proven', result: 'lab/results/aws-sdk-2.json#idempotency' },
+      { kind: 'source', version: '2.1693.0', file: 'apis/s3-2006-03-01.min.json', says: 'no write of S3 has IfMatch, and only PutObject and CompleteMultipartUpload have IfNoneMatch' },
+    ],
   },
-  notes: ['The timeout is that of one attempt: with the default retries a silent server is given up after about 8 minutes, DynamoDB makes 11 attempts.'],
+  notes: [
+    'The timeout is that of one attempt: with the default retries a silent server is given up after about 8 minutes, DynamoDB makes 11 attempts.',
+    'IfMatch guards only the writes of CloudFront. In S3, putObject fails with UnexpectedParameter, and upload drops it and writes unconditionally.',
+  ],
 } as const satisfies LibraryFacts;

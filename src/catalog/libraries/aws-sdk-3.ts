@@ -232,6 +232,7 @@ export default {
     'requestHandler takes a NodeHttpHandler in every version, and its options alone only since February 2024 (pull request 5820 of aws-sdk-js-v3).',
     'From @smithy/node-http-handler 4.4.0 on requestTimeout alone only logs a warning; before, it was the idle timeout of the socket.',
     'Any operation is retried, SendMessage too: a retried message is there twice. DynamoDB makes 4 attempts, the others 3.',
+    'Retry delays start from 50 ms since @smithy/core 3.40.0, and that is assumed. Before, they start from 100 ms unless SMITHY_NEW_RETRIES_2026=true.',
     'The option of send that aborts is abortSignal.',
     'With AWS_ENABLE_DEFAULT_SOCKET_TIMEOUT_2026=true, recent clients (@aws-sdk/core 3.982.2) can have a default socket timeout. It is off by default, and is not assumed.',
   ],

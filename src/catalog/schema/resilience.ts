@@ -21,6 +21,8 @@ export interface IdempotencyFacts {
   /** The options and headers that can carry a key. */
   readonly options: readonly string[];
   readonly headers: readonly string[];
+  /** By method, those of the `options` that it rejects or drops. They are neither a key nor a precondition there. */
+  readonly notSent?: Readonly<Record<string, readonly string[]>>;
   /** The first argument position at which the idempotency key option may appear. Earlier arguments are the payload. */
   readonly optionsFrom?: number;
   readonly evidence: readonly Evidence[];

@@ -12,7 +12,7 @@ import { isDeduplicatedByUniqueKey } from '../unique-keys.ts';
 import { unseenStore } from '../unresolved-clients.ts';
 import { guardOfCondition } from './statements/conditions.ts';
 import { enclosingFunctionAsAttempt } from './requests/fresh-values.ts';
-import { assessIdempotencyKey, mayHaveUnknownMembers } from './idempotency/idempotency.ts';
+import { assessIdempotencyKey, isUnsentOption, mayHaveUnknownMembers } from './idempotency/idempotency.ts';
 import { isProtectedByTransaction } from './holds/protection.ts';
 import type { Access } from './statements/operation.ts';
 import { argumentsOfProducingCall, memberSent } from './requests/payload.ts';
@@ -26,7 +26,8 @@ export function guardOf(program: Program, access: Access): WriteGuard {
   if (operation === 'read') return 'none';
   const byCondition = guardOfCondition(program, access);
   if (byCondition === 'version') return 'version';
-  if (carriesToken(program, access)) return 'token';
+  // If the client cannot send the precondition, the call either always fails or writes unconditionally.
+  if (carriesToken(program, access)) return memberSent(program, ref, (key) => isUnsentOption(callee, key)) ? 'unknown' : 'token';
   const mayInsert = operation === 'insert' || (operation === 'unknown' && statement.verb === 'insert');
   if (mayInsert && hasUniqueKey(program, access)) return 'unique-key';
   if (byCondition === 'condition' || (repeated !== 'write' && setsFixedValues(access) && countsChanges(program, ref))) return 'condition';

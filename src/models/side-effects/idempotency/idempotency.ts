@@ -75,9 +75,18 @@ export function takesNoKey({ library: { category, idempotency }, operation }: Op
   return (category === 'mail' || category === 'vendor') && idempotency?.options.length === 0 && idempotency.headers.length === 0;
 }
 
+/** Whether the catalog says that this method rejects or drops an option that other methods of its library send. */
+export function isUnsentOption({ library, name }: OperationCallee, option: string): boolean {
+  return Object.entries(library.idempotency?.notSent ?? {}).some(([method, options]) => method === name && options.includes(option));
+}
+
+function keyOptions(callee: OperationCallee): readonly string[] {
+  return (callee.library.idempotency?.options ?? []).filter((option) => !isUnsentOption(callee, option));
+}
+
 function keySent(program: Program, ref: CallRef, callee: OperationCallee, attempt: Attempt): Key {
   const own = callee.operation.is === 'remote-call' ? callee.operation.keyOption : undefined;
-  const paths = own === undefined ? (callee.library.idempotency?.options ?? []) : [own];
+  const paths = own === undefined ? keyOptions(callee) : [own];
   const options = optionsArgument(program, ref, callee.operation.options ?? 'any');
   if (hasKeyInWrongArgument(program, ref, callee)) return assignsKeyHeader(ref) ? 'unknown' : 'misplaced';
   const found =
@@ -140,8 +149,8 @@ function identifierKey(program: Program, ref: CallRef, attempt: Attempt): Key {
 }
 
 /** The key in a cloud SDK's command object: `send(new RunInstancesCommand({ ClientToken }))`. */
-function commandKey(program: Program, ref: CallRef, { library }: OperationCallee, attempt: Attempt): Key | undefined {
-  for (const option of library.category === 'cloud' ? (library.idempotency?.options ?? []) : []) {
+function commandKey(program: Program, ref: CallRef, callee: OperationCallee, attempt: Attempt): Key | undefined {
+  for (const option of callee.library.category === 'cloud' ? keyOptions(callee) : []) {
     const found = memberSent(program, ref, (key) => key === option);
     if (found !== undefined) return namedKey(program, ref, option, found, attempt);
   }
