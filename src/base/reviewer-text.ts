@@ -38,7 +38,7 @@ export function parseReviewerText(text: string): readonly TextBlock[] {
   return blocks.map(({ kind, lines }) => ({ kind, lines: lines.map(spansOf) }));
 }
 
-function spansOf(line: string): readonly TextSpan[] {
+export function spansOf(line: string): readonly TextSpan[] {
   const spans: TextSpan[] = [];
   let end = 0;
   for (const { 0: whole, 1: fenced, 2: code = fenced?.trim(), 3: cited = '', index } of line.matchAll(SPAN)) {

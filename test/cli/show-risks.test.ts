@@ -1,4 +1,4 @@
-import { renameSync, rmSync, symlinkSync } from 'node:fs';
+import { readFileSync, renameSync, rmSync, symlinkSync } from 'node:fs';
 import path from 'node:path';
 import type { Log } from 'sarif';
 import { describe, expect, it } from 'vitest';
@@ -65,8 +65,11 @@ describe('formats', () => {
     const files = { 'fallacies.config.json': '{ "root": true }', 'src/sync.js': SYNC, 'lib/store.js': STORE, [ANSWERS]: answers };
     const top = commitAll(scratch(Object.fromEntries(Object.entries(files).map(([name, text]) => [`api/${name}`, text]))));
     const root = path.join(top, 'api');
-    const at = (uri: string, startLine: number, endLine = startLine): object => ({
-      physicalLocation: { artifactLocation: { uri }, region: { startLine, startColumn: 1, endLine } },
+    const at = (uri: string, text: string, startLine: number, endLine = startLine): object => ({
+      physicalLocation: {
+        artifactLocation: { uri },
+        region: { startLine, startColumn: 1, endLine, endColumn: `${text.split('\n')[endLine - 1]}`.length + 1 },
+      },
     });
     const log = JSON.parse(await printed(root, 'sarif', '--sarif-git-root')) as Log;
     expect(violations('sarif', log)).toEqual([]);
@@ -74,10 +77,10 @@ describe('formats', () => {
     expect(run?.results).toMatchObject([
       {
         level: 'warning',
-        locations: [at('api/src/sync.js', 2, 3)],
-        relatedLocations: [at('api/lib/store.js', 2), at(`api/${ANSWERS}`, 4)],
+        locations: [at('api/src/sync.js', SYNC, 2, 3)],
+        relatedLocations: [at('api/lib/store.js', STORE, 2), at(`api/${ANSWERS}`, answers, 4)],
       },
-      { level: 'note', message: { text: '[proposed] R1: Draft.' }, locations: [at(`api/${ANSWERS}`, 3)] },
+      { level: 'note', message: { text: '[proposed] R1: Draft.' }, locations: [at(`api/${ANSWERS}`, answers, 3)] },
     ]);
     expect(run?.tool.driver.rules?.[run.results?.[0]?.ruleIndex ?? 0]?.id).toBe('risks');
     expect(await printed(root, 'github')).toContain(`::notice file=api/${ANSWERS},line=3`);
@@ -85,6 +88,14 @@ describe('formats', () => {
       { check_name: 'fallacies/risks', severity: 'major', location: { path: 'api/src/sync.js', lines: { begin: 2, end: 3 } } },
       { description: '[proposed] R1: Draft.', severity: 'info' },
     ]);
+  });
+
+  it("renders a reviewer's backticks as code in the job summary and throughout the review", async () => {
+    const root = syncService({ [ANSWERS]: risksFile({ title: 'Skips `rows`', reason: 'If `a|b` ties, see ` <b>' }) });
+    expect(await printed(root, 'md')).toContain('R1: Skips `rows`. If `a\\|b` ties, see \\` &#60;b>.');
+    const { stdout } = await fallacies(root, 'review', '--format', 'html');
+    expect(stdout).toContain('Skips <code>rows</code>');
+    expect(stdout).not.toContain('`rows`');
   });
 
   it("keeps a reviewer's text as text", async () => {
@@ -103,6 +114,45 @@ describe('formats', () => {
     expect(await printed(root, 'md')).toContain(String.raw`d\](https&#58;//x.example) {0} &#60;img> &#124;`);
     const { runs } = JSON.parse(await printed(root, 'sarif')) as Log;
     expect(runs[0]?.results?.[0]?.message.text).toContain(String.raw`\[b \[c\] d\](https://x.example) {{0}}`);
+  });
+});
+
+describe('the end of a risk in SARIF', () => {
+  const regionOf = (sarif: string) => (JSON.parse(sarif) as Log).runs[0]?.results?.[0]?.locations?.[0]?.physicalLocation?.region;
+  const citing = (text: string, lines: string): string =>
+    syncService({ 'src/sync.js': text, [ANSWERS]: risksFile({ title: 'Skips', places: [`src/sync.js:${lines}`] }) });
+
+  it.each([
+    ['a range', 2, 5, 'first();\nb();\nthird();\n', '1-2'],
+    ['CRLF', 2, 5, 'first();\r\nb();\r\n', '2'],
+    ['a non-BMP character', 1, 9, 'a("😀");\n', '1'],
+    ['a byte-order mark', 1, 5, '\uFEFFa();\n', '1'],
+    ['an empty last line', 2, 1, 'a();\n\nb();\n', '1-2'],
+    ['no final line break', 2, 5, 'first();\nb();', '2'],
+    ['a line separator', 2, 5, 'first();\u2028b();\n', '2'],
+  ])('with %s is %i:%i', async (_, endLine, endColumn, text, lines) => {
+    expect(regionOf(await printed(citing(text, lines), 'sarif'))).toMatchObject({ endLine, endColumn });
+  });
+
+  it('comes from staged text or standard input, where that is checked', async () => {
+    const cwd = commitAll(citing('a();\n', '1'));
+    write(cwd, 'src/sync.js', 'ab();\n');
+    git(cwd, 'add', '.');
+    write(cwd, 'src/sync.js', 'unstaged();\n');
+    expect(regionOf(await printed(cwd, 'sarif', '--staged'))?.endColumn).toBe(6);
+    const argv = ['check', ...SHOW, '--format', 'sarif', '--stdin-filename', 'src/sync.js'];
+    expect(regionOf((await runCli(argv, { cwd, analyse, stdin: 'abc();\n' })).stdout)?.endColumn).toBe(7);
+  });
+
+  it('is the end of the first line of its entry when every place is lost', async () => {
+    const root = await recordCursorRisk(syncService());
+    rmSync(path.join(root, 'lib/store.js'));
+    write(root, 'src/sync.js', 'export {};\n');
+    const before = readFileSync(path.join(root, ANSWERS), 'utf8');
+    write(root, ANSWERS, `# a\u2028b\n${before}`.replaceAll('\n', '\r\n'));
+    const lines = before.split('\n');
+    const index = lines.findIndex((line) => line.startsWith('  - '));
+    expect(regionOf(await printed(root, 'sarif'))).toMatchObject({ endLine: index + 2, endColumn: `${lines[index]}`.length + 1 });
   });
 });
 

@@ -210,12 +210,12 @@ function render(
   if (format === 'md') return toJobSummary(report, { complete: true });
   if (format === 'github') return toGithub(report, gitPrefix(root));
   if (format === 'gitlab') return toGitlab(report, gitPrefix(root));
+  const source = sourceReader(root, buffers, index);
   if (format === 'sarif') {
     const pathPrefix = options.sarifGitRoot ? gitPrefix(root) : '';
-    return toSarif(report, rulePage, { category: options.sarifCategory, omitSuppressed: options.sarifOmitSuppressed, pathPrefix });
+    return toSarif(report, rulePage, { category: options.sarifCategory, omitSuppressed: options.sarifOmitSuppressed, pathPrefix, source });
   }
   const width = output === undefined ? terminalWidth(io) : undefined;
-  const source = sourceReader(root, buffers, index);
   return toTerminal(report, {
     colours: output === undefined && wantsColours(io),
     quiet,

@@ -3,6 +3,7 @@ import type { CheckReport } from './check-report.ts';
 import { byRank, findingsOf, fixFirst } from './fix-first.ts';
 import { closingSentence, riskMessage, riskTitle, shownAt } from './listed-risks.ts';
 import { code, section, table, text } from '../markdown-text.ts';
+import { withCodeSpans } from '../review/prose.ts';
 import { summaryLine } from './summary-line.ts';
 
 /** GitHub rejects a summary above 1 MiB. */
@@ -45,15 +46,19 @@ function causeRows(report: CheckReport, maxCallers: number): readonly (readonly 
     ]);
 }
 
+function quoted(line: string): string {
+  return withCodeSpans(line, { text, code });
+}
+
 function riskRows({ reviewerRisks = [] }: CheckReport): readonly (readonly string[])[] {
   return reviewerRisks.map((risk) => {
     const { path, line } = shownAt(risk);
-    return [risk.severity, code(`${path}:${line}`), text(risk.id), text(riskMessage(risk))];
+    return [risk.severity, code(`${path}:${line}`), text(risk.id), quoted(riskMessage(risk))];
   });
 }
 
 function closedRows({ closedRisks = [] }: CheckReport): readonly (readonly string[])[] {
-  return closedRisks.map((risk) => [risk.severity, text(risk.id), text(riskTitle(risk)), text(closingSentence(risk))]);
+  return closedRisks.map((risk) => [risk.severity, text(risk.id), quoted(riskTitle(risk)), quoted(closingSentence(risk))]);
 }
 
 function sameCause(others: readonly Finding[], worst: Finding, maxCallers: number): string {

@@ -18,18 +18,24 @@ export const RISKS_DESCRIPTOR: ReportingDescriptor = {
   defaultConfiguration: { level: 'warning' },
 };
 
-export function riskResult(risk: ListedRisk, ruleIndex: number): Result {
+/** Gives the text of a file, or undefined if it cannot be read. */
+export type SourceText = (path: string) => string | undefined;
+
+export function riskResult(risk: ListedRisk, ruleIndex: number, source: SourceText): Result {
   const { id, origin, severity, items, places, entry, fingerprint, owner, ticket, proposed = false, stale = false } = risk;
+  // Each file's lines are split as they were numbered: the YAML parser counts only line feeds.
+  const locate = (place: CitedLines): Location =>
+    locationOf(place, source(place.path)?.split(place.path === entry.path ? /\r?\n/ : /\r\n|[\n\r\u2028\u2029]/));
   const related = [
-    ...places.slice(1).map((place) => ({ ...locationOf(place), message: { text: 'Also cited.' } })),
-    ...(places.length > 0 ? [{ ...locationOf(entry), message: { text: 'Recorded here.' } }] : []),
+    ...places.slice(1).map((place) => ({ ...locate(place), message: { text: 'Also cited.' } })),
+    ...(places.length > 0 ? [{ ...locate(entry), message: { text: 'Recorded here.' } }] : []),
   ];
   return {
     ruleId: RISKS_RULE,
     ruleIndex,
     level: riskLevel(risk),
     message: { text: literal(riskText(risk)) },
-    locations: [locationOf(shownAt(risk))],
+    locations: [locate(shownAt(risk))],
     ...(related.length > 0 && { relatedLocations: related.map((location, index) => ({ id: index + 1, ...location })) }),
     partialFingerprints: { 'fallacies/v1': fingerprint },
     properties: {
@@ -46,11 +52,13 @@ export function riskResult(risk: ListedRisk, ruleIndex: number): Result {
   };
 }
 
-function locationOf({ path, line, endLine = line }: CitedLines): Location {
+/** Whole lines. `endColumn` is exclusive and counts UTF-16 code units; GitHub lists it as required, though SARIF does not. */
+function locationOf({ path, line, endLine = line }: CitedLines, lines: readonly string[] = []): Location {
+  const last = lines[endLine - 1];
   return {
     physicalLocation: {
       artifactLocation: { uri: toUri(path), uriBaseId: 'SRCROOT' },
-      region: { startLine: line, startColumn: 1, endLine },
+      region: { startLine: line, startColumn: 1, endLine, ...(last !== undefined && { endColumn: last.length + 1 }) },
     },
   };
 }

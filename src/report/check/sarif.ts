@@ -6,7 +6,7 @@ import { prefixPaths } from './prefix-paths.ts';
 import { helpAsMarkdown, helpAsText } from '../rule-help.ts';
 import { levelOf } from './sarif-level.ts';
 import { resultOf } from './sarif-result.ts';
-import { riskResult, RISKS_DESCRIPTOR } from './sarif-risk.ts';
+import { riskResult, RISKS_DESCRIPTOR, type SourceText } from './sarif-risk.ts';
 import { placeInFile } from '../sarif-location.ts';
 import { visible } from '../visible.ts';
 
@@ -21,16 +21,24 @@ export interface SarifOptions {
   readonly omitSuppressed?: boolean | undefined;
   /** Leads from the git root to the analysed root. */
   readonly pathPrefix?: string;
+  /** Reads a file by its path from the analysed root, for the column at which a risk ends. */
+  readonly source?: SourceText;
 }
 
 /** SARIF 2.1.0, for code scanning and for other tools. */
 export function toSarif(
   report: CheckReport,
   rulePage: RulePage,
-  { category, omitSuppressed = false, pathPrefix = '' }: SarifOptions = {},
+  { category, omitSuppressed = false, pathPrefix = '', source }: SarifOptions = {},
 ): string {
   const findings = omitSuppressed ? report.findings.filter(({ suppression }) => !suppression) : report.findings;
-  const run = runOf(prefixPaths({ ...report, findings }, pathPrefix), rulePage, category ?? `fallacies/check/${report.contexts.join('+')}`);
+  const prefixedSource: SourceText = (path) => source?.(path.slice(pathPrefix.length));
+  const run = runOf(
+    prefixPaths({ ...report, findings }, pathPrefix),
+    rulePage,
+    category ?? `fallacies/check/${report.contexts.join('+')}`,
+    prefixedSource,
+  );
   const log: Log = {
     $schema: 'https://docs.oasis-open.org/sarif/sarif/v2.1.0/errata01/os/schemas/sarif-schema-2.1.0.json',
     version: '2.1.0',
@@ -39,7 +47,7 @@ export function toSarif(
   return toJson(log);
 }
 
-function runOf(report: CheckReport, rulePage: RulePage, category: string): Run {
+function runOf(report: CheckReport, rulePage: RulePage, category: string, source: SourceText): Run {
   const { tool, rules, findings, reviewerRisks, warnings, notes } = report;
   const positions = new Map(rules.map(({ id }, index) => [id, index]));
   return {
@@ -58,7 +66,7 @@ function runOf(report: CheckReport, rulePage: RulePage, category: string): Run {
     invocations: [{ executionSuccessful: !missingRisks(report), toolExecutionNotifications: [...warnings.map(warn), ...notes.map(note)] }],
     results: [
       ...findings.map((finding) => resultOf(finding, positions.get(finding.rule))),
-      ...(reviewerRisks ?? []).map((risk) => riskResult(risk, rules.length)),
+      ...(reviewerRisks ?? []).map((risk) => riskResult(risk, rules.length, source)),
     ],
   };
 }

@@ -1,6 +1,6 @@
 /** A reviewer's text as markup, with its citations at today's lines. */
 import type { Provenance, ResolvedCitation, ReviewerRisk } from '../../../checklist/index.ts';
-import { parseReviewerText, type TextSpan } from '../../base/reviewer-text.ts';
+import { parseReviewerText, spansOf, type TextSpan } from '../../base/reviewer-text.ts';
 import { withRiskStates } from './labels.ts';
 import type { Markup } from './markup.ts';
 import { oneLine, placeLabel } from './phrases.ts';
@@ -19,6 +19,15 @@ function lineOf(spans: readonly TextSpan[], { citations = [] }: Entry, markup: M
     const cited = citations.find(({ inline }) => inline === value);
     if (cited === undefined) return gap + markup.text(`[${value}]`);
     return gap + (markup.isPlain ? `[${linkTo(cited, markup)}]` : linkTo(cited, markup));
+  });
+  return written.join('');
+}
+
+/** For one line of ours that quotes a reviewer: only its code spans become markup. */
+export function withCodeSpans(line: string, { text, code }: Pick<Markup, 'text' | 'code'>): string {
+  const written = spansOf(line).map(({ kind, value }, index, spans) => {
+    if (kind === 'code') return (spans[index - 1]?.kind === 'code' ? ' ' : '') + code(value);
+    return text(kind === 'citation' ? `[${value}]` : value);
   });
   return written.join('');
 }

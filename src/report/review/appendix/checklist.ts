@@ -3,6 +3,7 @@ import type { Evidence, ItemReview, Review } from '../../../../checklist/index.t
 import { groupBy } from '../../group-by.ts';
 import type { ListItem, Markup, Section } from '../markup.ts';
 import { firstOf } from '../phrases.ts';
+import { withCodeSpans } from '../prose.ts';
 import { conciseItems } from './concise-items.ts';
 import { listHotspots } from './hotspots.ts';
 import { failureLabel, idOf, itemEvidence } from './item-evidence.ts';
@@ -69,11 +70,12 @@ function listEvidence(evidence: readonly Evidence[], review: Review, markup: Mar
     const source = site.rule === undefined ? '' : ` ${rule(site.rule)}`;
     // The code of a reviewer's risk is shown with that risk.
     const code = index < EXCERPTS_PER_ITEM && site.reviewerRisk === undefined ? excerpt(site) : '';
+    const note = site.reviewerRisk === undefined ? text(site.note) : withCodeSpans(site.note, markup);
     const id = idOf(site);
     const named = id === undefined ? '' : ` (id ${markup.code(id)})`;
     return {
       services: site.services,
-      content: `${strong(failureLabel(site, review))} ${place(site)}: ${text(site.note)}${source}${named}${code}`,
+      content: `${strong(failureLabel(site, review))} ${place(site)}: ${note}${source}${named}${code}`,
     };
   });
   const unknown = [...groupBy(withVerdict('unknown'), ({ note }) => note)].map(([note, sites]) => ({

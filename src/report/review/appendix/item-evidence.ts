@@ -95,8 +95,10 @@ function decidingSite(item: ItemReview, review: Review): Grounds | undefined {
     return { note: `Dismissed: ${dismissal.dismissed}`, at: site, id: dismissal.id, entry: dismissal };
   const answered = site.reviewerRisk === undefined ? reviewerRiskAt(site, item, review) : undefined;
   if (answered) return { note: `Answered no by ${authorOf(answered)}: ${answered.what}`, at: site, id: answered.id, entry: answered };
-  if (site.verdict === 'breaks')
-    return { note: site.reviewerRisk === undefined ? firstSentence(site.note) : site.note, at: site, id: idOf(site) };
+  if (site.verdict === 'breaks') {
+    const words = site.reviewerRisk === undefined ? { note: firstSentence(site.note) } : { note: site.note, entry: {} };
+    return { ...words, at: site, id: idOf(site) };
+  }
   // A rule gives its reason as a clause: `the owner is checked atomically`.
   const needsLabel = site.verdict !== 'accepted' && !site.note.endsWith('.');
   return { note: needsLabel ? `${site.verdict === 'holds' ? 'Holds' : 'Unknown'}: ${site.note}` : site.note, at: site };
