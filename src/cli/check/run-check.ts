@@ -66,6 +66,8 @@ export interface CheckOptions extends RuleSelection, CacheFlags {
   readonly summaryFile?: string;
   readonly output?: string;
   readonly workers?: number;
+  /** With `--all-roots`, the path of this root in the outermost one. */
+  readonly pathPrefix?: string;
 }
 
 /** `fallacies check`: analyses, prints, and says by its exit code whether something reaches the threshold. */
@@ -206,7 +208,7 @@ function render(
 ): string {
   const { format, quiet = false, output } = options;
   if (format === 'json') return toJson(report);
-  if (format === 'compact') return toCompact(report);
+  if (format === 'compact') return toCompact(report, options.pathPrefix);
   if (format === 'md') return toJobSummary(report, { complete: true });
   if (format === 'github') return toGithub(report, gitPrefix(root));
   if (format === 'gitlab') return toGitlab(report, gitPrefix(root));

@@ -1,7 +1,7 @@
 import { InvalidArgumentError, Option, type Command } from 'commander';
 import { InputError } from '../../base/input-error.ts';
 import { presetOption, ruleOption } from '../check/rule-options.ts';
-import type { CheckOptions } from '../check/run-check.ts';
+import type { CheckOptions, runCheck } from '../check/run-check.ts';
 import { formatOption, jsonOption } from '../formats.ts';
 import {
   cacheLocationOption,
@@ -30,6 +30,7 @@ Examples:
 
 const FORMATS = ['terminal', 'json', 'sarif', 'github', 'gitlab', 'compact', 'md'] as const;
 const STDIN = ['stdin', 'stdinFilename'];
+const NEED_ONE_ROOT = [...STDIN, 'watch', 'staged', 'stagedOnly', 'output', 'summaryFile', 'failOnEmpty'];
 const SHOWN = ['unknown', 'hotspots', 'risks'] as const;
 
 function parseShow(list: string, earlier: CheckOptions['show'] = []): CheckOptions['show'] {
@@ -39,6 +40,17 @@ function parseShow(list: string, earlier: CheckOptions['show'] = []): CheckOptio
     return choice;
   });
   return [...earlier, ...added];
+}
+
+interface Mode {
+  readonly watch?: boolean;
+  readonly allRoots?: boolean;
+}
+
+async function loadCheck({ watch, allRoots }: Mode): Promise<typeof runCheck> {
+  if (watch) return (await import('../check/watch.ts')).watchCheck;
+  if (allRoots) return (await import('../check/all-roots.ts')).checkAllRoots;
+  return (await import('../check/run-check.ts')).runCheck;
 }
 
 export function addCheck(program: Command, session: Session): void {
@@ -57,6 +69,9 @@ export function addCheck(program: Command, session: Session): void {
         .conflicts([...STDIN, 'watch']),
     )
     .addOption(new Option('--watch', 'check again whenever a file changes').conflicts([...STDIN, 'staged', 'newSince']))
+    .addOption(
+      new Option('--all-roots', 'check each directory with root: true by itself, against its own baseline').conflicts(NEED_ONE_ROOT),
+    )
     .addOption(new Option('--no-baseline', 'also report the findings that the baseline accepts'))
     .addOption(presetOption())
     .addOption(ruleOption())
@@ -90,8 +105,8 @@ export function addCheck(program: Command, session: Session): void {
       );
     })
     .addHelpText('after', HELP)
-    .action(async (paths: string[], options: CheckOptions & { readonly watch?: boolean }) => {
-      const run = options.watch ? (await import('../check/watch.ts')).watchCheck : (await import('../check/run-check.ts')).runCheck;
+    .action(async (paths: string[], options: CheckOptions & Mode) => {
+      const run = await loadCheck(options);
       session.exitCode = await run(paths, options, session);
     });
 }

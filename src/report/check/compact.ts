@@ -5,7 +5,7 @@ import { visible } from '../visible.ts';
 const LEVELS = { critical: 'error', high: 'error', medium: 'warning', low: 'note' } as const;
 
 /** One line for each open finding, hotspot, listed risk and listed unknown site: `path:line:column: level: message [rule, severity]`. */
-export function toCompact({ findings, hotspots = [], reviewerRisks = [], unknown = [] }: CheckReport): string {
+export function toCompact({ findings, hotspots = [], reviewerRisks = [], unknown = [] }: CheckReport, pathPrefix = ''): string {
   const rows = [
     ...findings
       .filter(({ suppression }) => !suppression)
@@ -22,5 +22,5 @@ export function toCompact({ findings, hotspots = [], reviewerRisks = [], unknown
     })),
     ...unknown.map(({ rule, reason, ...place }) => ({ ...place, text: `note: ${reason} [${rule}, unknown]` })),
   ];
-  return rows.map(({ path, line, column, text }) => `${visible(`${path}:${line}:${column}: ${text}`)}\n`).join('');
+  return rows.map(({ path, line, column, text }) => `${visible(`${pathPrefix}${path}:${line}:${column}: ${text}`)}\n`).join('');
 }

@@ -1,0 +1,69 @@
+import path from 'node:path';
+import { expect, it } from 'vitest';
+import { commitAll, fetching, git, write } from '../support/git-repository.ts';
+import { fallacies } from '../support/real-cli.ts';
+import { scratch } from '../support/scratch.ts';
+
+const ROOT = '{ "root": true }';
+const FILES = ['orders-old/main.js', 'orders/main.js', 'orders/[eu] sync/main.js'];
+
+const monorepo = () =>
+  commitAll(
+    scratch({
+      ...Object.fromEntries(FILES.map((file) => [file, fetching('old')])),
+      'orders/fallacies.config.json': ROOT,
+      'orders/[eu] sync/package.json': `{ "fallacies": ${ROOT} }`,
+    }),
+  );
+
+async function check(cwd: string, ...flags: string[]) {
+  const { code, stdout } = await fallacies(cwd, 'check', '--all-roots', '--format', 'compact', ...flags);
+  return { code, files: stdout.match(/^[^:\n]+/gm) ?? [] };
+}
+
+it('reports each finding once, with its whole path, until the baseline of its own root accepts it', async () => {
+  const root = monorepo();
+  for (const [index, file] of FILES.entries()) {
+    expect(await check(root)).toEqual({ code: 1, files: FILES.slice(index) });
+    await fallacies(path.join(root, path.dirname(file)), 'baseline');
+  }
+  expect(await check(root)).toEqual({ code: 0, files: [] });
+});
+
+it('fails on a new root with --new-since, although the later roots are clean', async () => {
+  const root = monorepo();
+  write(root, 'billing/fallacies.config.yml', 'root: true\n');
+  write(root, 'billing/main.js', fetching('new'));
+  expect(await check(root, '--new-since', 'HEAD')).toEqual({ code: 1, files: ['billing/main.js'] });
+});
+
+it('checks a nested git repository as a part of the root around it', async () => {
+  const root = monorepo();
+  git(root, 'tag', 'release');
+  write(root, 'orders/shared/main.js', fetching('shared'));
+  commitAll(path.join(root, 'orders/shared'));
+  expect(await check(root, '--new-since', 'release')).toEqual({ code: 1, files: ['orders/shared/main.js'] });
+});
+
+it('names each root in the terminal, and skips one without sources of its own', async () => {
+  const root = scratch({ '.git/': '', 'orders/fallacies.config.json': ROOT, 'orders/main.js': fetching('old') });
+  const { stdout, stderr } = await fallacies(root, 'check', '--all-roots');
+  expect([stdout.match(/^Checking .*/gm), stderr]).toEqual([['Checking ./orders/'], '']);
+  expect((await fallacies(root, 'check', '--all-roots', '--format', 'github')).stdout).toContain('file=orders/main.js,');
+});
+
+it('warns in a repository without sources', async () => {
+  expect((await fallacies(scratch({ '.git/': '' }), 'check', '--all-roots')).stderr).toContain('no file was judged');
+});
+
+it('names the root whose baseline is damaged, and exits with 2', async () => {
+  const root = monorepo();
+  write(root, 'orders/fallacies-baseline.json', '{');
+  const { code, stderr } = await fallacies(root, 'check', '--all-roots', '--format', 'compact');
+  expect([code, stderr]).toEqual([2, expect.stringMatching(/Checking \.\/orders\/\nfallacies: .*fallacies-baseline\.json/)]);
+});
+
+it.each(['.', '--json', '--output=out.txt', '--staged-only', '--watch', '--fail-on-empty'])('refuses %s', async (argument) => {
+  const { code, stderr } = await fallacies(scratch(), 'check', '--all-roots', argument);
+  expect([code, stderr]).toEqual([2, expect.stringContaining('--all-roots')]);
+});
