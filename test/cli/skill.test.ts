@@ -31,6 +31,24 @@ describe('skill', () => {
     expect(readdirSync(root).sort()).toEqual(['.git', 'src']);
   });
 
+  it.each(['guide', 'recording', 'update'])('points every command of the %s page at a package that only backend/ has', async (part) => {
+    const root = repository({ 'admin/package.json': '{}', 'backend/package.json': '{}', 'backend/node_modules/.bin/fallacies': '' });
+    const commands = async () =>
+      new Set((await fallacies(path.join(root, 'backend'), 'skill', '--print', part)).stdout.match(/npx .*?fallacies/g));
+    expect(await commands()).toEqual(new Set(['npx --no-install --prefix ./backend fallacies']));
+    write(root, 'node_modules/.bin/fallacies', '');
+    expect(await commands()).toEqual(new Set(['npx --no-install fallacies']));
+  });
+
+  it('sends the agent into a service with root: true', async () => {
+    const service = path.join(repository({ 'backend/fallacies.config.json': '{ "root": true }' }), 'backend');
+    await fallacies(service, 'skill');
+    expect(read(service, AGENTS)).toContain("Run this in the repository's `backend/` directory.");
+    for (const part of ['guide', 'update']) {
+      expect((await fallacies(service, 'skill', '--print', part)).stdout).toContain("Work in the repository's `backend/` directory.");
+    }
+  });
+
   it('leaves its own file alone after git has converted the line endings', async () => {
     const root = repository();
     await fallacies(root, 'skill');

@@ -1,10 +1,10 @@
-import { spawnSync } from 'node:child_process';
-import { mkdirSync, rmSync, symlinkSync } from 'node:fs';
+import { execSync, spawnSync } from 'node:child_process';
+import { readFileSync, rmSync, symlinkSync } from 'node:fs';
 import path from 'node:path';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { codeBlocks } from '../support/code-blocks.ts';
 import { commitAll, fetching, git, write } from '../support/git-repository.ts';
-import { installCli, installedCli, runInstalled } from '../support/installed-cli.ts';
+import { installCli, installedModules, runInstalled } from '../support/installed-cli.ts';
 import { tokensOf } from '../support/markdown.ts';
 import { withoutProgress } from '../support/progress-lines.ts';
 import { slowIt } from '../support/sample.ts';
@@ -12,23 +12,25 @@ import { scratch } from '../support/scratch.ts';
 
 beforeAll(installCli);
 
-function project() {
+const blockWith = (language: string, text: string) => codeBlocks('ci.md', language).find((block) => block.includes(text)) ?? '';
+const SCRIPT = blockWith('sh', 'stop_hook_active');
+
+function project(installedIn = '.') {
   const root = path.join(scratch(), 'my service');
-  mkdirSync(root);
   write(root, '.gitignore', 'node_modules\n');
-  write(root, 'package.json', '{ "private": true }');
+  write(root, `${installedIn}/package.json`, '{ "private": true }');
   write(root, 'src/old.js', fetching('old'));
-  write(root, '.claude/hooks/fallacies.sh', codeBlocks('agents.md', 'sh')[1] ?? '');
-  symlinkSync(path.resolve(installedCli, '../../..'), path.join(root, 'node_modules'));
+  write(root, '.claude/hooks/fallacies.sh', SCRIPT);
+  symlinkSync(installedModules, path.join(root, installedIn, 'node_modules'));
   return commitAll(root);
 }
 
 // A hook gets JSON on standard input; exit code 2 gives standard error to the agent, and others do not block.
 function stop(root: string | undefined, input: object = { stop_hook_active: false }, cwd = path.join(root ?? '', 'src')) {
-  const settings = JSON.parse(codeBlocks('agents.md', 'json')[0] ?? '') as { hooks: { Stop: [{ hooks: [{ command: string }] }] } };
+  const settings = JSON.parse(blockWith('json', 'Stop')) as { hooks: { Stop: [{ hooks: [{ command: string }] }] } };
   const { command } = settings.hooks.Stop[0].hooks[0];
   const event = { session_id: 'abc123', transcript_path: 'transcript.jsonl', cwd, hook_event_name: 'Stop' };
-  const env = { ...process.env, CLAUDE_PROJECT_DIR: root, npm_config_update_notifier: 'false' };
+  const env = { ...process.env, CLAUDE_PROJECT_DIR: root };
   return spawnSync('sh', ['-c', command], { cwd, env, input: JSON.stringify({ ...event, ...input }), encoding: 'utf8' });
 }
 
@@ -82,6 +84,33 @@ describe('the documented hook', () => {
     expect(stop(root, undefined, worktree)).toMatchObject(blocked);
   });
 
+  it('finds a package that is installed only in a subdirectory, also from a worktree', () => {
+    const root = project('apps/back end');
+    const worktree = path.join(root, '../task');
+    git(root, 'worktree', 'add', worktree);
+    for (const checkout of [root, worktree]) {
+      write(checkout, 'lib/new.js', fetching('new'));
+      expect(stop(checkout)).toMatchObject(blocked);
+    }
+  });
+
+  it('passes once the baseline of a service with root: true accepts the finding', () => {
+    const root = project('backend');
+    write(root, 'backend/fallacies.config.json', '{ "root": true }');
+    write(root, 'backend/new.js', fetching('new'));
+    expect(stop(root)).toMatchObject({ status: 2, stderr: expect.stringMatching(/^backend\/new\.js:2:/m) as string });
+    expect(runInstalled(path.join(root, 'backend'), ['baseline']).code).toBe(0);
+    expect(stop(root).status).toBe(0);
+  });
+
+  it('gives the same results when the script is saved with CRLF', () => {
+    const root = project();
+    write(root, '.claude/hooks/fallacies.sh', SCRIPT.replaceAll('\n', '\r\n'));
+    expect(stop(root).status).toBe(0);
+    write(root, 'lib/new.js', fetching('new'));
+    expect(stop(root)).toMatchObject(blocked);
+  });
+
   it('does not block the agent if the script or CLAUDE_PROJECT_DIR is missing', () => {
     const root = project();
     const failed = { status: 1, stderr: expect.stringMatching(/^Cannot read .*fallacies\.sh\n$/) as string };
@@ -106,11 +135,16 @@ describe('the documented hook', () => {
   });
 });
 
-it('installs a skill whose command prints the guide of the installed package', () => {
-  const cwd = project();
-  expect(runInstalled(cwd, ['skill']).code).toBe(0);
-  const skill = tokensOf(path.join(cwd, '.agents/skills/distributed-systems-review/SKILL.md'));
-  const [text = ''] = skill.flatMap((token) => (token.type === 'code' ? token.text : []));
-  const { status, stdout } = spawnSync('sh', ['-c', text], { cwd, encoding: 'utf8' });
-  expect([status, stdout]).toEqual([0, expect.stringContaining('## 1. Search for locks, clocks and repeats')]);
-});
+it.each(['.', "team's back end"])(
+  'runs the commands of the skill and its guide at the root, with the package installed in %s',
+  (installedIn) => {
+    const cwd = project(installedIn);
+    expect(runInstalled(path.join(cwd, installedIn), ['skill']).code).toBe(0);
+    const skill = tokensOf(path.join(cwd, '.agents/skills/distributed-systems-review/SKILL.md'));
+    const [print = ''] = skill.flatMap((token) => (token.type === 'code' ? token.text : []));
+    const guide = execSync(print, { cwd, encoding: 'utf8' });
+    expect(guide).toContain('## 1. Search for locks, clocks and repeats');
+    execSync(/^npx .* --output review\.md$/m.exec(guide)?.[0] ?? 'false', { cwd, stdio: 'pipe' });
+    expect(readFileSync(path.join(cwd, 'review.md'), 'utf8')).toContain('src/old.js');
+  },
+);

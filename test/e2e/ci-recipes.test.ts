@@ -145,7 +145,7 @@ describe('the documented recipe', () => {
 
   slowIt('for a SARIF upload fails only if the answers file is broken', (context) => {
     skipWithoutBash(context);
-    const [script = ''] = codeBlocks('ci.md', 'sh');
+    const script = codeBlocks('ci.md', 'sh').find((block) => block.includes('executionSuccessful')) ?? '';
     const root = installed();
     write(root, 'design-review.yml', 'version: 1\n');
     expect(bash(script, root).status).toBe(0);

@@ -3,6 +3,7 @@ import path from 'node:path';
 import type { Review } from '../../../checklist/index.ts';
 import { formatPlace } from '../../answers/index.ts';
 import { ANSWERS_FILE, findAnswersFile } from '../../api/answers-file.ts';
+import { shellWord } from '../shell-word.ts';
 import { changeAt } from './changed-places.ts';
 import type { CodeBase } from './cited-places.ts';
 import type { OpenEntry } from './open-entries.ts';
@@ -35,8 +36,4 @@ function baseOf({ conclusion }: Review, code: CodeBase, digest: string | undefin
 function gitAt({ root, cwd }: CodeBase): string {
   const directory = path.relative(cwd, root);
   return directory === '' ? 'git' : `git -C ${shellWord(directory)}`;
-}
-
-function shellWord(text: string): string {
-  return /^[\w./-]+$/.test(text) ? text : `'${text.replaceAll("'", String.raw`'\''`)}'`;
 }

@@ -16,7 +16,7 @@ export function addSkill(program: Command, { io }: Session): void {
     .addOption(new Option('--print [part]', 'print the guide, and write nothing').choices(['guide', 'recording', 'update']).preset('guide'))
     .addHelpText('after', HELP)
     .action(async (path: string | undefined, { print }: { readonly print?: GuidePart }) => {
-      if (print !== undefined) return io.stdout.write((await import('../skill/guide.ts')).readGuide(print).body);
+      if (print !== undefined) return (await import('../skill/guide.ts')).printGuide(print, path, io);
       const { installSkill } = await import('../skill/install-skill.ts');
       await installSkill(path, io);
     });

@@ -20,7 +20,7 @@ export async function installSkill(given: string | undefined, { cwd, stdout }: I
     throw new InputError('skill is also a path here: run `fallacies check skill` to check it, or `fallacies skill .` to install the guide');
   }
   const { root } = selectPaths([given ?? '.'], cwd, { ownRoot: true });
-  const text = skillText();
+  const text = skillText(root);
   const targets = SKILL_FOLDERS.map((folder) => {
     const name = `${folder}/${SKILL_NAME}/SKILL.md`;
     const shown = path.relative(cwd, path.join(root, name));
