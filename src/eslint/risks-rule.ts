@@ -14,7 +14,7 @@ const FILE_START = { line: 1, column: 0 } as const;
 export const risksRule: RuleModule = {
   meta: {
     type: 'suggestion',
-    docs: { description: 'Show the risks that reviewers recorded in design-review.yml.', url: pageUrl('docs/risks.md') },
+    docs: { description: 'Show the risks that reviewers recorded in design-review.yml.', url: pageUrl('docs/review.md') },
     messages: { risk: '{{text}} ({{label}})' },
     schema: [],
   },

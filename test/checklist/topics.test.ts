@@ -14,7 +14,7 @@ function topicsIn(page: string) {
     .map((line) => line.slice(2).split(' | '));
 }
 
-const rows = topicsIn('docs/review.md');
+const rows = topicsIn('checklist/guidelines/README.md');
 const allItems = guidelines.flatMap(({ items }) => items);
 const allScenarios = ['hazards', 'coordination'].flatMap((lab) => readdirSync(path.join(root, 'lab', lab, 'results')));
 
@@ -28,7 +28,7 @@ it.each(rows)('the topic "%s" names existing items', (_, ids) => {
   expect(items.map(({ id }) => id)).toEqual(idsIn(ids));
 });
 
-it.each(topicsIn('lab/README.md'))('the topic "%s" of the lab is in the manual, and its scenarios have run', (topic, scenarios) => {
+it.each(topicsIn('lab/README.md'))('the topic "%s" of the lab is a topic of the checklist, and its scenarios have run', (topic, scenarios) => {
   expect(rows.map(([name]) => name)).toContain(topic);
   for (const scenario of idsIn(scenarios)) expect(allScenarios).toContain(`${scenario}.json`);
 });

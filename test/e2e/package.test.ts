@@ -154,8 +154,8 @@ describe(`the package, installed alone from ${isSampled ? 'its tarball' : 'a git
     expect(status).toBe(1);
   });
 
-  it("runs the README's library example", () => {
-    saveExample('review.mjs');
+  it("runs the manual's library example", () => {
+    saveExample('review.mjs', 'docs/api.md');
     const { stdout } = node('review.mjs');
     expect(stdout).toContain('src/load.ts:1 require-timeout');
     expect(stdout).toMatch(/^fail: /m);

@@ -1,9 +1,10 @@
-/** Follows docs/risks.md with the installed package, and a stand-in for the GitHub command line. */
+/** Follows docs/review.md with the installed package, and a stand-in for the GitHub command line. */
 import { spawnSync } from 'node:child_process';
 import { chmodSync, cpSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { beforeAll, expect, it } from 'vitest';
 import { openHotspotsOf, shortId, type Review } from '../../checklist/index.ts';
+import { commitAll, git } from '../support/git-repository.ts';
 import { installCli, installedCli } from '../support/installed-cli.ts';
 import { tokensOf } from '../support/markdown.ts';
 import { scratch } from '../support/scratch.ts';
@@ -23,7 +24,14 @@ const DRAFTS = [
   draft('stale-address', 'orders/src/main.ts:27'),
   draft('left-as-draft', 'shipping/src/main.ts:7'),
   { id: 'pay-once', decision: 'Do we add keys?', risks: ['credit-twice'] },
+  { action: 'Add keys', risks: ['credit-twice'] },
 ];
+
+function editCitedCode(cwd: string) {
+  git(commitAll(cwd), 'checkout', '-b', 'fix');
+  const file = path.join(cwd, 'payments/src/main.ts');
+  writeFileSync(file, readFileSync(file, 'utf8').replace(/(await addCredit\([^)]*)/, '$1, requestId'));
+}
 
 beforeAll(installCli);
 
@@ -34,6 +42,8 @@ it('takes drafts to their outcomes, and files one ticket for the confirmed risk'
   cpSync(path.join(installed, 'fixtures/demo'), cwd, { recursive: true });
   rmSync(path.join(cwd, 'design-review.yml'));
   symlinkSync(path.dirname(installed), path.join(cwd, 'node_modules'));
+  commitAll(cwd);
+  git(cwd, 'config', 'user.name', 'chair');
   const env = { ...process.env, PATH: `${tools}${path.delimiter}${process.env.PATH ?? ''}` };
   const run = (script: string, input = ''): string => {
     const { status, stdout, stderr } = spawnSync('sh', ['-ec', script], { cwd, env, input, encoding: 'utf8' });
@@ -42,12 +52,13 @@ it('takes drafts to their outcomes, and files one ticket for the confirmed risk'
   };
   const review = () => JSON.parse(run('node_modules/.bin/fallacies review --format json')) as Review;
 
-  run('node_modules/.bin/fallacies answer --stdin --by agent --proposed', JSON.stringify(DRAFTS));
   const [hotspot = 'no hotspot'] = openHotspotsOf(review()).map(({ fingerprint }) => shortId(fingerprint));
-  const blocks = tokensOf(path.join(installed, 'docs/risks.md')).flatMap((token) =>
+  const blocks = tokensOf(path.join(installed, 'docs/review.md')).flatMap((token) =>
     token.type === 'code' && token.lang !== 'text' ? token : [],
   );
   const outputs = blocks.map(({ lang, text }) => {
+    if (text.includes('--drafts')) run('node_modules/.bin/fallacies answer --stdin --by agent --proposed', JSON.stringify(DRAFTS));
+    if (text.includes('--new-since')) editCitedCode(cwd);
     if (lang === 'sh') return run(text.replace('HOTSPOT_ID', hotspot));
     writeFileSync(path.join(tools, 'file-tickets.mjs'), text);
     return run(`node "${tools}/file-tickets.mjs" && node "${tools}/file-tickets.mjs"`);
@@ -62,6 +73,7 @@ it('takes drafts to their outcomes, and files one ticket for the confirmed risk'
       expect.stringMatching(/^--body=It repeats\.\n\nFix: Store a request id\.\n\n[^]*- payments\/src\/credit\.ts:11/),
     ],
   ]);
+  expect(outputs.at(-2)).toMatch(/R1: .*Credit is added twice[^]+--fixed/);
   expect(outputs.at(-1)).toMatch(/1 closed [^]+\[fixed\] .*Credit is added twice/);
   const { reviewerRisks = [], closedRisks = [], decisions } = review();
   expect(reviewerRisks.map(({ id }) => id)).toContain('left-as-draft');
@@ -73,7 +85,7 @@ it('takes drafts to their outcomes, and files one ticket for the confirmed risk'
   });
   expect(closedRisks.find(({ id }) => id === 'credit-twice')).toMatchObject({
     by: 'agent',
-    confirmedBy: 'Ada',
+    confirmedBy: 'chair',
     ticket: 'https://github.com/shop/shop/issues/7',
   });
   expect(decisions).toMatchObject([{ decided: 'Add keys.', owner: 'payments team' }]);
