@@ -9,9 +9,11 @@ import { scratch } from './support/scratch.ts';
 
 const readme = readFileSync(new URL('../README.md', import.meta.url), 'utf8');
 const blocks = marked.lexer(readme).flatMap((token) => (token.type === 'code' ? [String(token.text)] : []));
-const [finding = '', , command = '', hazards = ''] = blocks;
+const finding = blocks.find((block) => block.startsWith('stock.js:')) ?? 'no finding';
+const hazards = blocks.find((block) => block.startsWith('// A remote call')) ?? '';
+const [command = ''] = /^npx .*/m.exec(readme) ?? [];
 
-it('opens with the finding that its command prints', async () => {
+it('shows the finding that its command prints', async () => {
   const [, code = ''] = /> 1 │ (.+)/.exec(finding) ?? [];
   const { stdout } = await runCli(['.'], { cwd: scratch({ 'stock.js': code }), analyse, env: { COLUMNS: '100' } });
   expect(stdout.slice(0, finding.length)).toBe(finding);

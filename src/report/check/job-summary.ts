@@ -46,19 +46,19 @@ function causeRows(report: CheckReport, maxCallers: number): readonly (readonly 
     ]);
 }
 
-function quoted(line: string): string {
+function riskCell(line: string): string {
   return withCodeSpans(line, { text, code });
 }
 
 function riskRows({ reviewerRisks = [] }: CheckReport): readonly (readonly string[])[] {
   return reviewerRisks.map((risk) => {
     const { path, line } = shownAt(risk);
-    return [risk.severity, code(`${path}:${line}`), text(risk.id), quoted(riskMessage(risk))];
+    return [risk.severity, code(`${path}:${line}`), text(risk.id), riskCell(riskMessage(risk))];
   });
 }
 
 function closedRows({ closedRisks = [] }: CheckReport): readonly (readonly string[])[] {
-  return closedRisks.map((risk) => [risk.severity, text(risk.id), quoted(riskTitle(risk)), quoted(closingSentence(risk))]);
+  return closedRisks.map((risk) => [risk.severity, text(risk.id), riskCell(riskTitle(risk)), riskCell(closingSentence(risk))]);
 }
 
 function sameCause(others: readonly Finding[], worst: Finding, maxCallers: number): string {
