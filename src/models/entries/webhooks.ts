@@ -1,5 +1,6 @@
 /** Routes that verify the signature of a webhook. */
 import { hmacSender, webhookSenders, type WebhookSender } from '../../catalog/index.ts';
+import type { FunctionFacts } from '../../extract/file-facts.ts';
 import { someCall } from '../../link/callgraph/traverse.ts';
 import { HMAC_CALLEE, NON_POST_ROUTE, SIGNATURE_HEADER, WEBHOOK_HINT } from '../../link/heuristics/webhooks.ts';
 import { rootOf } from '../../link/ir/operands.ts';
@@ -145,17 +146,18 @@ function nearbyCalls(program: Program, fn: FunctionValue): readonly CallRef[] {
 /** `headers['x-signature']`, `req.get('X-Signature')`, `@Headers('x-signature')`, in lower case. A header that is set is left out. */
 function namesRead(calls: readonly CallRef[]): readonly string[] {
   const functions = new Map(calls.map(({ unit, call }) => [unit.facts.functions[call.function], unit]));
-  return [...functions]
-    .flatMap(([fn, unit]) => {
-      const { values } = unit.facts;
-      return values
-        .filter(({ span }) => fn !== undefined && contains(fn.span, span))
-        .flatMap((value) => {
-          if (value.kind === 'member') return (typeof value.property === 'string' ? value.property : textOf(values[value.property])) ?? [];
-          if (value.kind === 'binary') return textOf(values[value.right]) ?? [];
-          const call = value.kind === 'result' ? unit.facts.calls[value.call] : undefined;
-          return textOf(values[call?.arguments.at(-1)?.value ?? -1]) ?? [];
-        });
+  return [...functions].flatMap(([fn, unit]) => (fn === undefined ? [] : namesReadIn(fn, unit)));
+}
+
+const namesReadIn = defineLocalQuery((fn: FunctionFacts, unit: FileUnit): readonly string[] => {
+  const { values } = unit.facts;
+  return values
+    .filter(({ span }) => contains(fn.span, span))
+    .flatMap((value) => {
+      if (value.kind === 'member') return (typeof value.property === 'string' ? value.property : textOf(values[value.property])) ?? [];
+      if (value.kind === 'binary') return textOf(values[value.right]) ?? [];
+      const call = value.kind === 'result' ? unit.facts.calls[value.call] : undefined;
+      return textOf(values[call?.arguments.at(-1)?.value ?? -1]) ?? [];
     })
     .map((name) => name.toLowerCase());
-}
+});

@@ -19,12 +19,12 @@ export function failurePauses(program: Program, unit: FileUnit): readonly Hotspo
   const sites = unit.facts.calls.flatMap((call) => {
     const isTimer = calledName(unit, call) === 'setTimeout' && schedulesWork(unit, call);
     if (!isTimer && call.used !== 'awaited') return [];
+    const pauses = call.construct ? pausesLocally : isSleep;
+    if (!isTimer && !pauses(program, { unit, call })) return [];
     const loop = enclosing(unit, call)
       .map(({ region }) => region)
       .findLast((region) => region.kind === 'loop');
     if (!followsFailure(unit, call) && !(loop && endsOnSuccess(loop))) return [];
-    const pauses = call.construct ? pausesLocally : isSleep;
-    if (!isTimer && !pauses(program, { unit, call })) return [];
     const subject = call.construct ? 'A timer' : calleeName(unit, call);
     const site = siteAt(unit, 'failure-pause', subject, loop?.headSpan ?? call.span, declarationSpan(unit, call));
     return [{ ...site, policy: pausePolicy(program, { unit, call }, isTimer) }];
