@@ -28,10 +28,13 @@ it.each(rows)('the topic "%s" names existing items', (_, ids) => {
   expect(items.map(({ id }) => id)).toEqual(idsIn(ids));
 });
 
-it.each(topicsIn('lab/README.md'))('the topic "%s" of the lab is a topic of the checklist, and its scenarios have run', (topic, scenarios) => {
-  expect(rows.map(([name]) => name)).toContain(topic);
-  for (const scenario of idsIn(scenarios)) expect(allScenarios).toContain(`${scenario}.json`);
-});
+it.each(topicsIn('lab/README.md'))(
+  'the topic "%s" of the lab is a topic of the checklist, and its scenarios have run',
+  (topic, scenarios) => {
+    expect(rows.map(([name]) => name)).toContain(topic);
+    for (const scenario of idsIn(scenarios)) expect(allScenarios).toContain(`${scenario}.json`);
+  },
+);
 
 it('every rule of the checklist has a topic', () => {
   const covered = rows.flatMap(([, ids]) => idsIn(ids));
