@@ -30,6 +30,20 @@ it('reports each finding once, with its whole path, until the baseline of its ow
   expect(await check(root)).toEqual({ code: 0, files: [] });
 });
 
+it('gives whole paths for hotspots, unknown sites and every place of a risk', async () => {
+  const root = scratch({
+    '.git/': '',
+    'orders/fallacies.config.json': ROOT,
+    'orders/design-review.yml': 'version: 1\nrisks: [{ title: Charged twice, severity: high, places: ["main.js:1", "main.js:2"] }]\n',
+    'orders/main.js': `import Stripe from 'stripe';
+      export const pay = (amount) => new Stripe('key').charges.create({ amount });
+      export const load = (options) => fetch('https://api.example', options);`,
+  });
+  const { stdout } = await fallacies(root, 'check', '--all-roots', '--format', 'compact', '--show', 'risks,unknown');
+  expect(stdout).toMatch(/hotspot\][^]+Also at [^]+unknown\]/);
+  expect(new Set(stdout.match(/\S*main\.js/g))).toEqual(new Set(['orders/main.js']));
+});
+
 it('fails on a new root with --new-since, although the later roots are clean', async () => {
   const root = monorepo();
   write(root, 'billing/fallacies.config.yml', 'root: true\n');

@@ -1,11 +1,13 @@
 import type { CheckReport } from './check-report.ts';
 import { riskLevel, riskMessage, RISKS_RULE, shownAt } from './listed-risks.ts';
+import { prefixPaths } from './prefix-paths.ts';
 import { visible } from '../visible.ts';
 
 const LEVELS = { critical: 'error', high: 'error', medium: 'warning', low: 'note' } as const;
 
 /** One line for each open finding, hotspot, listed risk and listed unknown site: `path:line:column: level: message [rule, severity]`. */
-export function toCompact({ findings, hotspots = [], reviewerRisks = [], unknown = [] }: CheckReport, pathPrefix = ''): string {
+export function toCompact(report: CheckReport, pathPrefix = ''): string {
+  const { findings, hotspots = [], reviewerRisks = [], unknown = [] } = prefixPaths(report, pathPrefix);
   const rows = [
     ...findings
       .filter(({ suppression }) => !suppression)
@@ -22,5 +24,5 @@ export function toCompact({ findings, hotspots = [], reviewerRisks = [], unknown
     })),
     ...unknown.map(({ rule, reason, ...place }) => ({ ...place, text: `note: ${reason} [${rule}, unknown]` })),
   ];
-  return rows.map(({ path, line, column, text }) => `${visible(`${pathPrefix}${path}:${line}:${column}: ${text}`)}\n`).join('');
+  return rows.map(({ path, line, column, text }) => `${visible(`${path}:${line}:${column}: ${text}`)}\n`).join('');
 }
