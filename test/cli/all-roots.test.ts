@@ -66,6 +66,16 @@ it('names each root in the terminal, and skips one without sources of its own', 
   expect((await fallacies(root, 'check', '--all-roots', '--format', 'github')).stdout).toContain('file=orders/main.js,');
 });
 
+it('does not warn about an outer root with only tooling, since its services have server code', async () => {
+  const root = scratch({
+    '.git/': '',
+    'eslint.config.js': 'export default [];',
+    'orders/fallacies.config.json': ROOT,
+    'orders/main.js': fetching('old'),
+  });
+  expect((await fallacies(root, 'check', '--all-roots')).stderr).not.toContain('no file was judged');
+});
+
 it('warns in a repository without sources', async () => {
   expect((await fallacies(scratch({ '.git/': '' }), 'check', '--all-roots')).stderr).toContain('no file was judged');
 });

@@ -119,8 +119,9 @@ export async function runCheck(given: readonly string[], options: CheckOptions, 
     ...(showsRisks && recorded.closed.length > 0 && { closedRisks: recorded.closed }),
     ...(recorded.warnings[0] && { risksError: recorded.warnings[0] }),
   };
-  // A commit without server code is no sign of a wrong setup, as long as the repository has some.
-  const mayJudgeNothing = subset !== undefined && analysis.files.some(({ context }) => options.context.includes(context));
+  // A commit or an outer root without server code is no sign of a wrong setup, as long as the repository has some.
+  const judgesOnePart = subset !== undefined || options.pathPrefix !== undefined;
+  const mayJudgeNothing = judgesOnePart && analysis.files.some(({ context }) => options.context.includes(context));
   const whyEmpty = mayJudgeNothing ? undefined : whyNothingJudged(analysis, options.context, input.paths);
   const summary = {
     ...report.summary,
