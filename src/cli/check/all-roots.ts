@@ -1,6 +1,6 @@
 import path from 'node:path';
 import { InputError } from '../../base/input-error.ts';
-import { createFileHost, discoverFiles, findRoot, workTreeOf } from '../../discover/index.ts';
+import { createFileHost, discoverFiles, findRoot, portablePath, workTreeOf } from '../../discover/index.ts';
 import { visible } from '../../report/index.ts';
 import type { ExitCode } from '../io.ts';
 import { selectPaths } from '../select-paths.ts';
@@ -37,6 +37,6 @@ function rootPrefixes(outermost: string): readonly string[] {
   const { files } = discoverFiles(createFileHost(outermost));
   const roots = new Set(files.map((file) => findRoot(path.join(outermost, file)) ?? outermost));
   const prefixOf = (root: string): string =>
-    root === outermost || workTreeOf(root) !== workTreeOf(outermost) ? '' : `${path.relative(outermost, root).replaceAll(path.sep, '/')}/`;
+    root === outermost || workTreeOf(root) !== workTreeOf(outermost) ? '' : `${portablePath(outermost, root)}/`;
   return [...new Set([...roots].map(prefixOf))].sort();
 }
