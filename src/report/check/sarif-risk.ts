@@ -19,9 +19,9 @@ export const RISKS_DESCRIPTOR: ReportingDescriptor = {
 };
 
 /** Gives the text of a file, or undefined if it cannot be read. */
-export type SourceText = (path: string) => string | undefined;
+export type ReadSource = (path: string) => string | undefined;
 
-export function riskResult(risk: ListedRisk, ruleIndex: number, source: SourceText): Result {
+export function riskResult(risk: ListedRisk, ruleIndex: number, source: ReadSource): Result {
   const { id, origin, severity, items, places, entry, fingerprint, owner, ticket, proposed = false, stale = false } = risk;
   // Each file's lines are split as they were numbered: the YAML parser counts only line feeds.
   const locate = (place: CitedLines): Location =>

@@ -6,7 +6,7 @@ import { prefixPaths } from './prefix-paths.ts';
 import { helpAsMarkdown, helpAsText } from '../rule-help.ts';
 import { levelOf } from './sarif-level.ts';
 import { resultOf } from './sarif-result.ts';
-import { riskResult, RISKS_DESCRIPTOR, type SourceText } from './sarif-risk.ts';
+import { riskResult, RISKS_DESCRIPTOR, type ReadSource } from './sarif-risk.ts';
 import { placeInFile } from '../sarif-location.ts';
 import { visible } from '../visible.ts';
 
@@ -22,7 +22,7 @@ export interface SarifOptions {
   /** Leads from the git root to the analysed root. */
   readonly pathPrefix?: string;
   /** Reads a file by its path from the analysed root, for the column at which a risk ends. */
-  readonly source?: SourceText;
+  readonly source?: ReadSource;
 }
 
 /** SARIF 2.1.0, for code scanning and for other tools. */
@@ -32,7 +32,7 @@ export function toSarif(
   { category, omitSuppressed = false, pathPrefix = '', source }: SarifOptions = {},
 ): string {
   const findings = omitSuppressed ? report.findings.filter(({ suppression }) => !suppression) : report.findings;
-  const prefixedSource: SourceText = (path) => source?.(path.slice(pathPrefix.length));
+  const prefixedSource: ReadSource = (path) => source?.(path.slice(pathPrefix.length));
   const run = runOf(
     prefixPaths({ ...report, findings }, pathPrefix),
     rulePage,
@@ -47,7 +47,7 @@ export function toSarif(
   return toJson(log);
 }
 
-function runOf(report: CheckReport, rulePage: RulePage, category: string, source: SourceText): Run {
+function runOf(report: CheckReport, rulePage: RulePage, category: string, source: ReadSource): Run {
   const { tool, rules, findings, reviewerRisks, warnings, notes } = report;
   const positions = new Map(rules.map(({ id }, index) => [id, index]));
   return {
