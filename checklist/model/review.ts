@@ -7,6 +7,7 @@ import type { ReviewedAnswer, ReviewedHotspotAnswer } from './review-answers.ts'
 import type { ReviewChanges, ReviewScope } from './review-changes.ts';
 import type { Conclusion, Decision, NamedDependency, PlannedAction } from './review-conclusion.ts';
 import type { Action, ClosedRisk, ReviewedTriage, ReviewerRisk } from './review-decisions.ts';
+import type { InventoryRow } from './review-inventory.ts';
 import type { GuidelineReview, OpenCause } from './review-items.ts';
 import type { BlindSpot, Chain, MeetingQuestion, Question, Service, ServiceDependency, SystemRisk, TopicFlow } from './review-system.ts';
 import type { BackgroundWork, Dependency, EntryPoint, FallacyCount, Lock, LookedAt, Risk } from './review-tables.ts';
@@ -20,6 +21,7 @@ export type * from './review-changes.ts';
 export type * from './review-citations.ts';
 export type * from './review-conclusion.ts';
 export type * from './review-decisions.ts';
+export type * from './review-inventory.ts';
 export type * from './review-items.ts';
 export type * from './review-system.ts';
 export type * from './review-tables.ts';
@@ -48,6 +50,8 @@ export interface Review {
   readonly background?: readonly BackgroundWork[];
   /** All background work, pollers included; the most harmful first. */
   readonly workers?: readonly Worker[];
+  /** By kind, and within a kind the most important first. */
+  readonly inventory?: readonly InventoryRow[];
   readonly looked: LookedAt;
   /** Sorted by path, line, column, rule; suppressed ones too. */
   readonly findings: readonly Finding[];
