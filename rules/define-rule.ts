@@ -1,16 +1,13 @@
 import type { FileSites, Location, DelayChange, OptionChange, OptionEdit, Related, Unknown } from '../src/link/program-facts.ts';
 import type { Fallacy, Judgement, Severity, TimeoutGroup, YieldsTo } from './finding.ts';
 import { isMigration } from './low-severity.ts';
+import { worded, type MessageParts } from './message-parts.ts';
 import { judgeWithinLimits } from './truncated.ts';
 
 export { breaks, duration, holds, notApplicable, unknown, withCaution } from './verdicts.ts';
 
 /** What, why and what to write instead; `{name}` is filled in from the data. */
-export interface Message {
-  readonly what: string;
-  readonly why: string;
-  readonly fix: string;
-}
+export type Message = MessageParts;
 
 /** A rule's options with their defaults; `strict` are those of the strict preset where they differ. */
 export interface OptionsOf<Options extends object> {
@@ -90,7 +87,7 @@ function judgement<Options extends object, MessageId extends string>(
     related,
     messageId,
     data,
-    message: [what, why, fix].map((sentence) => fill(sentence, data)).join(' '),
+    ...worded({ what: fill(what, data), why: fill(why, data), fix: fill(fix, data) }),
     // Running only once makes a failure cheaper, but not a leaked credential.
     severity: isMigration(site.location.path) && definition.fallacy !== 'the network is secure' ? 'low' : severity,
     edits,

@@ -1,4 +1,5 @@
 import type { DelayChange, HotspotKind, Location, OptionChange, OptionEdit, Related, RepeatedWrite, Suggestion, UnsafeSuggestion } from '../src/link/program-facts.ts';
+import type { MessageParts } from './message-parts.ts';
 
 export type Severity = 'critical' | 'high' | 'medium' | 'low';
 
@@ -16,7 +17,7 @@ export type FileContext = 'server' | 'browser' | 'test' | 'tooling' | 'generated
 export type Verdict = 'holds' | 'breaks' | 'unknown' | 'not-applicable';
 
 /** One judged site; a finding is one that breaks. */
-export interface Judgement {
+export interface Judgement extends Partial<MessageParts> {
   readonly rule: string;
   readonly verdict: Verdict;
   readonly location: Location;
@@ -24,7 +25,7 @@ export interface Judgement {
   /** For 'breaks': which message, and what to fill in. */
   readonly messageId?: string;
   readonly data?: Readonly<Record<string, string>>;
-  /** For 'breaks': the message in full, three sentences: what, why, fix. */
+  /** For 'breaks': the message in full: `what`, `why` and `fix`, joined. */
   readonly message?: string;
   readonly severity?: Severity;
   readonly edits?: readonly OptionEdit[];
@@ -66,10 +67,11 @@ export interface YieldsTo {
 }
 
 /** A judgement that breaks, as the hosts and reports get it. */
-export interface Finding {
+export interface Finding extends Partial<MessageParts> {
   readonly rule: string;
   readonly fallacy: Fallacy;
   readonly severity: Severity;
+  /** The whole text. A finding of a report stored by an earlier release has only this, and no parts. */
   readonly message: string;
   readonly messageId: string;
   readonly location: Location;

@@ -2,6 +2,7 @@
 import type { FileSites, HotspotSite, Location, LockAcquisition, RepeatedEffect, Usage } from '../src/link/program-facts.ts';
 import { questionsAboutClaim, questionsAboutRace } from './claims.ts';
 import type { Hotspot, Judgement } from './finding.ts';
+import { whatOf } from './message-parts.ts';
 import { dependsOnlyOnCallers, fencesEveryVisibleWrite } from './require-fencing/index.ts';
 import { doubtAboutLeader } from './require-lease-renewal/index.ts';
 import { guardsCacheFill, isInDevelopmentScript } from './hotspot-noise.ts';
@@ -360,9 +361,9 @@ function lostMessages({ sites, ran }: HotspotInput): readonly Raised[] {
   return [...ofConsumers, ...ofWebhooks];
 }
 
-function inUnusedCode({ rule, location, message = '' }: Judgement): Raised {
-  const [what = message] = message.split(/(?<=\.) (?=[A-Z])/, 1);
-  const question = `${what} ${UNUSED_CODE_QUESTION}`;
+function inUnusedCode(judgement: Judgement): Raised {
+  const { rule, location } = judgement;
+  const question = `${whatOf(judgement)} ${UNUSED_CODE_QUESTION}`;
   return { rule, source: 'unused-code', location, question, items: firstItemOf(rule) };
 }
 

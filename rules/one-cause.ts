@@ -1,4 +1,5 @@
 import type { Judgement } from './finding.ts';
+import { labelled } from './message-parts.ts';
 import type { Location, Related } from '../src/link/program-facts.ts';
 
 /** For each rule, the rules that may yield to it from a different location, and so from another file. */
@@ -69,7 +70,7 @@ function primaryFor({ yieldsTo, severity }: Judgement, byLocation: ReadonlyMap<s
 }
 
 function withNotes(judgement: Judgement, notes: readonly Judgement[] = []): Judgement {
-  const related = notes.flatMap((note) => [{ location: note.location, message: `${note.rule}: ${note.message ?? ''}` }, ...note.related]);
+  const related = notes.flatMap((note) => [{ location: note.location, ...labelled(note.rule, note) }, ...note.related]);
   return related.length === 0 ? judgement : { ...judgement, related: [...judgement.related, ...related] };
 }
 

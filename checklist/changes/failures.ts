@@ -1,9 +1,11 @@
 /** The failures of a review, and which of them two reviews share. */
+import { whatOf } from '../../rules/message-parts.ts';
 import { findingRounds, identityOf, pair, type Exists, type Identity, type Round } from '../../src/baseline/index.ts';
 import { placeOf } from '../model/place.ts';
 import type { Change, Review } from '../model/review.ts';
 
 interface FindingFailure extends Identity {
+  readonly what: string;
   readonly change: Change;
 }
 
@@ -35,7 +37,7 @@ export function compareFailures(earlier: Review, current: Review, exists: Exists
 function findingsOf({ findings }: Review): readonly FindingFailure[] {
   return findings.map((finding) => {
     const { item, severity, message, location, rule, fingerprint } = finding;
-    return { ...identityOf(finding), change: { item, severity, message, at: placeOf(location), rule, fingerprint } };
+    return { ...identityOf(finding), what: whatOf(finding), change: { item, severity, message, at: placeOf(location), rule, fingerprint } };
   });
 }
 
@@ -44,9 +46,9 @@ function positionRounds(exists: Exists): readonly Round<FindingFailure>[] {
   return [
     { keyOf: ({ rule, path, change }) => key(rule, path, change.at.line), allows: ({ traits }) => traits === undefined },
     {
-      // The first sentence states the fault. The advice after it may differ between releases.
-      keyOf: ({ rule, change: { at, message } }) => key(rule, at.line, at.column, ...message.split('. ', 1)),
-      allows: ({ traits, path }) => traits === undefined && !exists(path),
+      // A message starts with the fault. The advice after it may differ between releases.
+      keyOf: ({ rule, change: { at } }) => key(rule, at.line, at.column),
+      allows: ({ traits, path, change }, { what }) => traits === undefined && !exists(path) && change.message.startsWith(what),
     },
   ];
 }

@@ -10,7 +10,7 @@ type At = Location | Line;
 
 /** `note` is one short sentence, which can become the headline of the risk. */
 export function breaks(risk: RiskId, at: At, note: string, service?: ServiceModel): Evidence {
-  return { ...evidence('breaks', at, note, service), risk, severity: riskKinds[risk].severity };
+  return { ...evidence('breaks', at, note, service), what: note, risk, severity: riskKinds[risk].severity };
 }
 
 /** The item is met at this place. */

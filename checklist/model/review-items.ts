@@ -92,6 +92,10 @@ export interface Evidence extends Place {
   readonly severity?: Severity;
   /** What is wrong there, why it is not known, or what decided. */
   readonly note: string;
+  /** For what a rule or a check finds broken, even if it is dismissed or accepted: the fault alone. */
+  readonly what?: string;
+  /** With `what`: the fix for this place. A check has only that of its `risk`. */
+  readonly fix?: string;
   readonly fingerprint?: string;
   /** The services that it concerns. */
   readonly services?: readonly string[];

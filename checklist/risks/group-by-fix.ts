@@ -58,12 +58,11 @@ function bySharedFix(judgements: readonly Judgement[]): Grouping {
   return (findings) => groupBy(findings, (finding) => keys.get(idOf(finding)));
 }
 
-/** A message's first sentence names the call. The rest, its effect and its fix, must be the same. */
+/** A message's `what` names the call. The rest, its effect and its fix, must be the same. */
 function byAdviceInFile(findings: readonly Finding[]): readonly Cause[] {
-  return groupBy(findings, ({ rule, messageId, location, message }) => {
-    const advice = message.slice(message.search(/\. [A-Z]/) + 1);
-    return [rule, messageId, location.path, advice].join('\n');
-  });
+  return groupBy(findings, ({ rule, messageId, location, message, why, fix = message }) =>
+    [rule, messageId, location.path, why, fix].join('\n'),
+  );
 }
 
 /** Findings without a key are left out. */

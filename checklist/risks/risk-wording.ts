@@ -101,8 +101,8 @@ const CHECK_PHRASES: Readonly<Record<string, string>> = {
 /** One sentence that says what fails at the site. */
 export function headline(site: RiskSite): string {
   const { evidence, service, entries } = site;
-  // Without a service there is only the code to speak of, as the finding's first sentence does.
-  if (service === undefined && !site.isUnattributed) return evidence.note.split(/(?<=\.) /, 1).join('');
+  // Without a service there is only the code to speak of, as the finding's `what` does.
+  if (service === undefined && !site.isUnattributed) return evidence.what ?? evidence.note;
   const phrase = phraseOf(site);
   if (phrase === undefined) return evidence.note;
   if (service === undefined) return `Shared code in ${evidence.path} ${phrase}.`;

@@ -1,4 +1,5 @@
 /** Matches the entries of `triage` to the risks and findings of the analysis. */
+import { whatOf } from '../../rules/message-parts.ts';
 import { assignmentOf } from '../answers/assignment.ts';
 import { missingPlace, whyStale } from '../answers/cited-code.ts';
 import { whyLapsed } from '../answers/covers.ts';
@@ -44,13 +45,8 @@ function coveredBy(entry: TriageEntry, sites: readonly Evidence[]): readonly Evi
 function findingTarget({ id }: TriageEntry, { findings }: Reviewed): TriageTarget | undefined {
   const finding = findings.find(({ fingerprint }) => namesFingerprint(id, fingerprint));
   if (finding === undefined) return undefined;
-  const { message, severity, location, fingerprint } = finding;
-  return { kind: 'finding', what: firstSentence(message), severity, at: placeOf(location), count: 1, fingerprint };
-}
-
-function firstSentence(message: string): string {
-  const end = message.indexOf('. ');
-  return end < 0 ? message : message.slice(0, end + 1);
+  const { severity, location, fingerprint } = finding;
+  return { kind: 'finding', what: whatOf(finding), severity, at: placeOf(location), count: 1, fingerprint };
 }
 
 function riskTarget(sites: readonly Evidence[], describe: (site: Evidence) => string): TriageTarget | undefined {

@@ -102,9 +102,14 @@ function evidenceOf(judgement: Judgement, reviewed: Reviewed): readonly Evidence
 }
 
 function broken(judgement: Judgement, reviewed: Reviewed): Omit<Evidence, keyof Place | 'rule'> {
-  const { rule, message = '', severity } = judgement;
+  const { rule, message = '', what, fix, severity } = judgement;
   const finding = findingFor(judgement, reviewed);
-  const known = { ...(severity && { severity }), ...(finding?.rule === rule && { fingerprint: finding.fingerprint }) };
+  const known = {
+    ...(what && { what }),
+    ...(fix && { fix }),
+    ...(severity && { severity }),
+    ...(finding?.rule === rule && { fingerprint: finding.fingerprint }),
+  };
   const { suppression } = finding ?? {};
   if (!suppression) return { verdict: 'breaks', note: message, ...known };
   const lacks = missingFrom(suppression, reviewed.date);

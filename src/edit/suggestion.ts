@@ -31,7 +31,7 @@ export interface Fixable {
 export function suggestionFor(judgement: Fixable, text: string, settings: EditSettings): Suggestion | UnsafeSuggestion | undefined {
   const suggestion = writeEdit(judgement, text, settings);
   return suggestion && judgement.editNote !== undefined
-    ? { ...suggestion, title: `${suggestion.title} ${judgement.editNote}` }
+    ? { ...suggestion, title: `${suggestion.title} ${judgement.editNote}`, note: judgement.editNote }
     : suggestion;
 }
 

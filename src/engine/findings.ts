@@ -1,5 +1,6 @@
 import type { FileContext, Finding, Judgement, Suppression } from '../../rules/finding.ts';
 import type { Rule } from '../../rules/define-rule.ts';
+import { wordsOf } from '../../rules/message-parts.ts';
 import { rules } from '../../rules/registry.ts';
 import { baselineKey } from '../baseline/index.ts';
 import { ruleUrl } from '../base/tool.ts';
@@ -37,7 +38,7 @@ function baselineKeyOf({ rule, location: { path, start, end } }: Judgement, { te
 }
 
 function descriptionOf(judgement: Judgement): Omit<Finding, 'fingerprint' | 'context' | 'suppression'> {
-  const { rule: id, message = '', messageId = '', location, related, edits = [] } = judgement;
+  const { rule: id, messageId = '', location, related, edits = [] } = judgement;
   const rule = byId.get(id);
   if (rule === undefined) throw new Error(`a judgement of a rule that does not exist: ${id}`);
   const [item] = rule.items;
@@ -45,7 +46,7 @@ function descriptionOf(judgement: Judgement): Omit<Finding, 'fingerprint' | 'con
     rule: id,
     fallacy: rule.fallacy,
     severity: judgement.severity ?? rule.severity,
-    message,
+    ...wordsOf(judgement),
     messageId,
     location,
     related,

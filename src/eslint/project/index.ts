@@ -1,5 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { Judgement } from '../../../rules/finding.ts';
+import { wordsOf } from '../../../rules/message-parts.ts';
 import { byPlace, shownIn, type Workspace } from '../../engine/index.ts';
 import { escapeLogCommands } from '../../base/log-commands.ts';
 import type { Setup } from '../lint-settings.ts';
@@ -112,12 +113,12 @@ function applyToEdited({ shown: saved, text: savedText }: Saved, local: LocalAna
   const relocate = createRelocator(savedText, source);
   const relocated = (judgements: readonly Judgement[]): readonly Judgement[] =>
     judgements.flatMap((judgement) => {
-      const { rule, verdict, severity, message = '', messageId = '', data = {} } = judgement;
+      const { rule, verdict, severity, messageId = '', data = {} } = judgement;
       const location = relocate(judgement.location);
       // Edits and related locations hold offsets into the saved text, so they are left out.
       return location === undefined
         ? []
-        : [{ rule, verdict, ...(severity && { severity }), message, messageId, data, location, related: [] }];
+        : [{ rule, verdict, ...(severity && { severity }), ...wordsOf(judgement), messageId, data, location, related: [] }];
     });
   const savedLocally = local.withText(savedText).shown();
   const added = without(relocated(without(saved, savedLocally)), current);

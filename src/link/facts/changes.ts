@@ -64,6 +64,8 @@ export interface Replacement {
 export interface Suggestion {
   /** For example `Write timeout: 5000.` */
   readonly title: string;
+  /** What the edit leaves to do. `title` ends with it. */
+  readonly note?: string;
   /** Sorted by offset; they do not overlap. */
   readonly replacements: readonly Replacement[];
 }

@@ -18,6 +18,10 @@ export interface Position {
 export interface Related {
   readonly location: Location;
   readonly message: string;
+  /** The parts of `message`, if it is that of another rule's finding with the same cause. */
+  readonly what?: string;
+  readonly why?: string;
+  readonly fix?: string;
 }
 
 /** A search that stopped at a limit while a list of sites was computed. */

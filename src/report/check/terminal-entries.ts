@@ -1,12 +1,12 @@
 /** The findings of the terminal report: one entry for each fix. */
 import type { Place } from '../../../checklist/index.ts';
 import type { Finding, Severity, TimeoutGroup } from '../../../rules/finding.ts';
+import { whatOf, type Worded } from '../../../rules/message-parts.ts';
 import type { CheckReport } from './check-report.ts';
 import { codeFrame } from './code-frame.ts';
 import { byRank, findingsOf, SHORT_REPORT } from './fix-first.ts';
 import { colourOf, type Palette } from '../palette.ts';
 import { groupBy } from '../group-by.ts';
-import { sentencesOf } from './sentences.ts';
 import { listItem, placeOf, placeText } from './terminal-text.ts';
 import { timeoutEntries, type TimeoutEntry, MIN_FINDINGS } from './timeout-entries.ts';
 import { visible } from '../visible.ts';
@@ -59,9 +59,7 @@ function timeoutLines({ library, packageDirectory, findings, fix, sections }: Ti
   if (example === undefined) return [];
   const scope = packageDirectory === '' ? '' : ` in ${packageDirectory}`;
   const title = `${findings.length} uses of ${library}${scope} have no timeout.`;
-  const why = sentencesOf(example)
-    .slice(1, -1)
-    .filter((sentence) => isFirstPrint(sentence, example, printer));
+  const why = example.why !== undefined && isFirstPrint(example.why, example, printer) ? [example.why] : [];
   const paragraph = (text: string): string => wrap(`  ${visible(text)}`, width, '  ');
   const places = (group: readonly Finding[]): readonly string[] =>
     [...groupBy(group, ({ location }) => location.path).values()].map((inFile) =>
@@ -103,12 +101,12 @@ function causeLines(findings: readonly Finding[], shared: Place | undefined, pri
   const difference = (finding: Finding): string => {
     const isAlike = finding.rule === first.rule && finding.severity === first.severity;
     const labels = isAlike ? [] : [colourOf(finding.severity, palette), palette.bold(finding.rule)];
-    const sentences = newSentences(finding, inEntry, printer).filter((sentence) => sentence !== sentencesOf(first)[0]);
-    return [placeText(placeOf(finding)), ...labels, visible(sentences.join(' '))].join('  ').trimEnd();
+    const parts = newParts(finding, inEntry, printer).filter((part) => part !== whatOf(first));
+    return [placeText(placeOf(finding)), ...labels, visible(parts.join(' '))].join('  ').trimEnd();
   };
   return [
     heading(first, printer),
-    wrap(`  ${visible(newSentences(first, inEntry, printer).join(' '))}`, width, '  '),
+    wrap(`  ${visible(newParts(first, inEntry, printer).join(' '))}`, width, '  '),
     ...frameLines(first, printer),
     ...relatedLines(first, printer).map((related) => listItem(related, width)),
     ...(rest.length === 0 ? [] : [listItem(palette.bold(othersHeading(rest, shared)), width)]),
@@ -117,17 +115,21 @@ function causeLines(findings: readonly Finding[], shared: Place | undefined, pri
   ];
 }
 
-/** The first sentence names the code and is always kept. A fix that an earlier entry gives becomes a reference, if that is much shorter. */
-function newSentences(finding: Finding, inEntry: Set<string>, printer: Printer): readonly string[] {
-  return sentencesOf(finding).flatMap((sentence, index, { length }) => {
-    if (index === 0) return sentence;
-    if (inEntry.has(sentence)) return [];
-    inEntry.add(sentence);
-    if (isFirstPrint(sentence, finding, printer)) return sentence;
-    if (index < length - 1) return [];
-    const { path, start } = (printer.printed.get(sentence) ?? finding).location;
+function partsOf(words: Worded): readonly string[] {
+  return [whatOf(words), words.why, words.fix].filter((part) => part !== undefined);
+}
+
+/** The first part names the code and is always kept. A fix that an earlier entry gives becomes a reference, if that is much shorter. */
+function newParts(finding: Finding, inEntry: Set<string>, printer: Printer): readonly string[] {
+  return partsOf(finding).flatMap((part, index) => {
+    if (index === 0) return part;
+    if (inEntry.has(part)) return [];
+    inEntry.add(part);
+    if (isFirstPrint(part, finding, printer)) return part;
+    if (part !== finding.fix) return [];
+    const { path, start } = (printer.printed.get(part) ?? finding).location;
     const reference = `Fix as for ${path}:${start.line}.`;
-    return 2 * reference.length < sentence.length ? reference : sentence;
+    return 2 * reference.length < part.length ? reference : part;
   });
 }
 
@@ -157,9 +159,9 @@ function relatedLines(finding: Finding, printer: Printer): readonly string[] {
   const { path, start } = finding.location;
   const { palette, isDense, long = false } = printer;
   // A note may be the whole message of another rule.
-  const textOf = (note: Pick<Finding, 'message'>): string =>
-    sentencesOf(note)
-      .filter((sentence, index) => index === 0 || long || isFirstPrint(sentence, finding, printer))
+  const textOf = (note: Worded): string =>
+    partsOf(note)
+      .filter((part, index) => index === 0 || long || isFirstPrint(part, finding, printer))
       .join(' ');
   const groups = groupBy(related.slice(0, RELATED), (note) => (isDense ? '' : placeText(placeOf(note))) + note.message);
   const shown = [...groups.values()].map((notes) =>
@@ -174,10 +176,8 @@ function othersHeading(others: readonly Finding[], shared: Place | undefined): s
   return hasCallers ? `${others.length} more through ${placeText(shared)}:` : `${others.length} more to fix with it:`;
 }
 
-/** What the rule says about its edit. It follows the first sentence of the suggestion's title. */
 function editNote({ suggestion }: Finding): string {
-  const [, ...note] = sentencesOf({ message: suggestion?.title ?? '' });
-  return note.length === 0 ? '' : ` (${visible(note.join(' '))})`;
+  return suggestion?.note === undefined ? '' : ` (${visible(suggestion.note)})`;
 }
 
 function nextSteps(findings: readonly Finding[], printer: Printer): readonly string[] {

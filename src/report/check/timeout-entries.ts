@@ -1,7 +1,7 @@
 /** Joins the missing timeouts of one library in one package, which one change can fix. */
 import type { Finding, TimeoutGroup } from '../../../rules/finding.ts';
+import { whatOf } from '../../../rules/message-parts.ts';
 import { groupBy } from '../group-by.ts';
-import { sentencesOf } from './sentences.ts';
 
 /** Fewer findings are as quickly fixed one by one. */
 export const MIN_FINDINGS = 3;
@@ -56,8 +56,7 @@ function entryOf(members: readonly [Member, ...Member[]]): TimeoutEntry {
 }
 
 function ownFixOf({ ownFix, fix, finding }: Member): string {
-  const [what = '', , ...advice] = sentencesOf(finding);
-  return ownFix ?? fix ?? [what, ...advice].join(' ');
+  return ownFix ?? fix ?? [whatOf(finding), finding.fix].filter((part) => part !== undefined).join(' ');
 }
 
 function sectionOf(heading: string, members: readonly Member[]): Section {
