@@ -240,6 +240,7 @@ const LINK_FOLDERS = within('src', [
     'topology',
     'schedules',
     'hotspots',
+    'inventory',
     'infrastructure',
     '.',
   ]),

@@ -2,6 +2,7 @@ import type { FileContext, Finding, Judgement } from '../../rules/finding.ts';
 import { renumbered } from '../../rules/ranking.ts';
 import type { Analysis } from '../../src/engine/result.ts';
 import type { DeadlineSite, FileSites, Location } from '../../src/link/program-facts.ts';
+import type { ListedPlace } from '../../src/recognisers/index.ts';
 import { isRunOnlyByOthers, type DependencyModel, type ServiceModel, type SystemModel } from '../../src/system/index.ts';
 import { dependencyRows } from '../dependencies/dependency-rows.ts';
 import { placeOf, siteKey } from '../model/place.ts';
@@ -39,6 +40,8 @@ export type ArtefactKind = 'decision-record' | 'kubernetes' | 'helm' | 'compose'
 export interface ReviewRun {
   /** The files, directories or globs that were judged; absent: all. */
   readonly paths?: readonly string[];
+  /** The ranked rows of the inventory, in every service. */
+  readonly inventory?: () => readonly ListedPlace[];
   /** Runs part of the review. If that throws, the result is undefined and the analysis gains a warning. */
   readonly contain: <T>(task: string, work: () => T) => T | undefined;
 }
@@ -55,6 +58,8 @@ export interface Reviewed extends Pick<ReviewRun, 'contain'> {
   readonly isPartial: boolean;
   /** Whether a file of any kind concerns the part under review. */
   readonly includesPath: (path: string) => boolean;
+  /** Whether the code at a location is under review. */
+  readonly includes: (at: { readonly location: Location }) => boolean;
   /** By `findingKey`. */
   readonly findingAt: ReadonlyMap<string, Finding>;
   readonly sites: readonly FileSites[];
@@ -111,6 +116,7 @@ export function selectReviewed(
     dismissals,
     isPartial,
     includesPath: (path) => !isPartial || (!unjudged.has(path) && concernsServices(path, system.services, whole.services)),
+    includes: isReviewed,
     judgements: analysis.judgements.filter(isReviewed),
     findings,
     hotspots: hotspots.filter(isReviewed).map((hotspot) => {

@@ -6,6 +6,7 @@ import { findNegligibleHotspots } from '../engine/hotspots.ts';
 import { provenanceOf, type Provenance } from '../engine/provenance.ts';
 import type { Analysis } from '../engine/result.ts';
 import type { ListName } from '../link/index.ts';
+import type { InventoryRequest } from '../recognisers/index.ts';
 import type { Settings } from '../settings/index.ts';
 import type { SystemData } from '../system/index.ts';
 import { findArtefacts } from './artefacts.ts';
@@ -38,9 +39,15 @@ export function gatherEvidence(analysis: Analysis, options: GatherOptions): Revi
     artefacts,
     hotspots,
     negligibleHotspots: record(() => (provenance ? findNegligibleHotspots(provenance.judged, provenance.world) : [])),
+    inventory: record(() => provenance?.world.inventory(inventoryRequest(analysis)) ?? { rows: [], warnings: [] }),
     ...(provenance && { run: { paths: provenance.options.paths ?? [], rules: rulesByFile(provenance) } }),
     notes: undeployedServices(system?.services ?? [], manifests),
   };
+}
+
+function inventoryRequest({ files }: Analysis): InventoryRequest {
+  const served = files.filter(({ context }) => context === 'server');
+  return { files: served.map(({ path }) => path), searched: served.filter(({ judged }) => judged).map(({ path }) => path) };
 }
 
 function rulesByFile({ options, settings, judged }: Provenance): ReadonlyMap<string, readonly string[]> {

@@ -3,7 +3,7 @@ import { buildReview, scopeOf, type AnswersFile, type Review, type ReviewMeta } 
 import { resultOf } from '../base/recording.ts';
 import { homepage, name, version } from '../base/tool.ts';
 import type { Analysis } from '../engine/result.ts';
-import type { World } from '../engine/world.ts';
+import type { Inventory, World } from '../engine/world.ts';
 import { lazySites } from '../recognisers/index.ts';
 import { openSystem } from '../system/index.ts';
 import { misplacedAnswers } from './answers-file.ts';
@@ -30,9 +30,13 @@ export function judgeEvidence(evidence: ReviewEvidence, judging: Judging, world?
   const paths = run?.paths ?? [];
   const contain = <T>(task: string, work: () => T): T | undefined => (world ? world.faults.contain('.', task, work) : work());
   const { answers, hotspots } = matchAnswers(judging.answers, root, evidence);
-  const judged = withLateFaults(analysis, world, (current) => buildReview(current, meta, system, answers, hotspots, { paths, contain }));
+  const inventory = (): Inventory['rows'] => resultOf(evidence.inventory).rows;
+  const judged = withLateFaults(analysis, world, (current) =>
+    buildReview(current, meta, system, answers, hotspots, { paths, contain, inventory }),
+  );
+  const warnings = [...judged.looked.warnings, ...resultOf(evidence.inventory).warnings];
   const notes = [...judged.looked.notes, ...misplacedAnswers(root, judged, paths), ...evidence.notes];
-  const review: Review = { ...judged, looked: { ...judged.looked, notes }, ...(run && { scope: scopeOf(paths) }) };
+  const review: Review = { ...judged, looked: { ...judged.looked, warnings, notes }, ...(run && { scope: scopeOf(paths) }) };
   return since === undefined ? review : { ...review, changes: changesSince(since, review, root, evidence) };
 }
 

@@ -3,6 +3,7 @@ import type { Artefacts, Repository } from '../../checklist/index.ts';
 import type { FileContext, Hotspot } from '../../rules/finding.ts';
 import type { Recording } from '../base/recording.ts';
 import type { Analysis } from '../engine/result.ts';
+import type { Inventory } from '../engine/world.ts';
 import type { FileSites, ListName } from '../link/index.ts';
 import type { SystemData } from '../system/index.ts';
 
@@ -17,6 +18,8 @@ export interface ReviewEvidence {
   readonly hotspots: readonly Hotspot[];
   /** Hotspots that are not asked about, but may have an answer from an earlier release. */
   readonly negligibleHotspots: Recording<[], readonly Hotspot[]>;
+  /** Computed after the verdicts, so that it cannot affect them. */
+  readonly inventory: Recording<[], Inventory>;
   /** Absent for an analysis that the engine did not make in this process. */
   readonly run?: {
     readonly paths: readonly string[];

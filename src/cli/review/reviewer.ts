@@ -7,6 +7,7 @@ import { judgeEvidence, type Judging } from '../../api/judge-evidence.ts';
 import { readRepository } from '../../api/repository.ts';
 import type { ReviewEvidence } from '../../api/review-evidence.ts';
 import { InputError } from '../../base/input-error.ts';
+import { resultOf } from '../../base/recording.ts';
 import { cacheDirectory, ResultCache } from '../../cache/index.ts';
 import { createFileHost, portablePath, type DiskHost } from '../../discover/index.ts';
 import type { Analysis } from '../../engine/result.ts';
@@ -93,7 +94,9 @@ export class Reviewer {
 
 function reviewOf({ evidence, world }: Pick<FreshEvidence, 'evidence' | 'world'>, judging: Judging): Reviewed {
   const review = judgeEvidence(evidence, judging, world);
-  return { review, analysis: { ...evidence.analysis, root: judging.root, sites: [], warnings: review.looked.warnings } };
+  // A fault in the inventory hides no finding, so it must not fail `--strict-input`.
+  const warnings = review.looked.warnings.filter((warning) => !resultOf(evidence.inventory).warnings.includes(warning));
+  return { review, analysis: { ...evidence.analysis, root: judging.root, sites: [], warnings } };
 }
 
 /** Undefined if the evidence lacks a result, or the checklist fails. A fresh analysis computes the one and reports the other. */

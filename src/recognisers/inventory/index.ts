@@ -1,0 +1,40 @@
+/** Lists the places where the design must answer a question. They are facts, and no findings. */
+import type { FileUnit } from '../../link/ir/unit.ts';
+import type { Program } from '../../link/values/program.ts';
+import { checksThenWritesIn } from './check-then-write.ts';
+import { ranked } from './rank.ts';
+import type { ListedPlace, RowFinder } from './row.ts';
+import { separateWritesIn } from './separate-writes.ts';
+import { servedCode } from './served-code.ts';
+
+export type { ListedPlace };
+
+const FINDERS: readonly RowFinder[] = [separateWritesIn, checksThenWritesIn];
+
+export interface InventoryRequest {
+  /** The server files, whose entry points tell which code is served. */
+  readonly files: readonly string[];
+  /** Those to search for rows. */
+  readonly searched: readonly string[];
+}
+
+/** A search that throws or exceeds its budget loses the rows of one kind in one file, and is passed to `onFault`. */
+export function inventoryOf(
+  program: Program,
+  { files, searched }: InventoryRequest,
+  onFault: (path: string, error: unknown) => void,
+): readonly ListedPlace[] {
+  const unitsAt = (paths: readonly string[]): readonly FileUnit[] => paths.flatMap((path) => program.unit(path) ?? []);
+  function contained<T>({ path }: FileUnit, find: () => readonly T[]): readonly T[] {
+    try {
+      const found = program.effort.within('inventory', find);
+      if (found === undefined) onFault(path, 'the search did not end');
+      return found ?? [];
+    } catch (error) {
+      onFault(path, error);
+      return [];
+    }
+  }
+  const code = servedCode(program, unitsAt(files), contained);
+  return ranked(unitsAt(searched).flatMap((unit) => FINDERS.flatMap((find) => contained(unit, () => find(program, unit, code)))));
+}

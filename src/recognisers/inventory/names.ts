@@ -1,0 +1,52 @@
+/** The names that rows show for functions and remote calls. */
+import type { FunctionFacts } from '../../extract/file-facts.ts';
+import { enclosingClassName } from '../../link/ir/class-around.ts';
+import { nearestFunctionName } from '../../link/ir/functions.ts';
+import { contains } from '../../link/ir/span.ts';
+import type { FileUnit } from '../../link/ir/unit.ts';
+import { calleeName } from '../../link/values/name.ts';
+import { variableNamesOf } from '../../link/values/words.ts';
+import type { Entry } from '../../models/entries/entries.ts';
+import { shortName } from '../../models/side-effects/exposure.ts';
+import type { Step } from './steps.ts';
+
+const MAX_NAME_LENGTH = 80;
+
+/** A name as a row's text has it: in backticks, on one line, and without a backtick or quotation mark of its own. */
+export function quoted(name: string): string {
+  const plain = name
+    .replaceAll(/[`'"]/g, '')
+    .replaceAll(/[\s\p{C}]+/gu, ' ')
+    .trim();
+  return `\`${plain.length > MAX_NAME_LENGTH ? `${plain.slice(0, MAX_NAME_LENGTH - 1)}…` : plain || '…'}\``;
+}
+
+/** `Orders.pay`, `POST /orders`, or for an anonymous function the nearest name around it. `entry` has the function as a handler. */
+export function functionShown(unit: FileUnit, fn: FunctionFacts, entry: Entry | undefined): string {
+  const isInPlace = entry !== undefined && (entry.call === undefined || contains(entry.span, fn.span));
+  const [path] = isInPlace ? entry.paths : [];
+  const route = path === undefined ? undefined : `${entry?.what.split('.').at(-1)?.toUpperCase() ?? ''} ${path}`;
+  const own = fn.name === 'default' ? undefined : fn.name;
+  if (own !== undefined && isInPlace && entry.call === undefined && fn.class === undefined) return route ?? asCode(own);
+  const owner = fn.class === undefined ? '' : enclosingClassName(unit, fn.id);
+  if (own !== undefined) return asCode(owner === '' ? own : `${owner}.${own}`);
+  const receiver = unit.index.passedTo.get(fn.id)?.call;
+  const [assigned] = receiver ? variableNamesOf(unit, receiver.result) : [];
+  if (assigned === undefined && route !== undefined) return route;
+  const near = assigned ?? nearestFunctionName(unit, fn.id) ?? (receiver && calleeName(unit, receiver));
+  return near === undefined || near === 'default' ? unit.path.split('/').slice(-2).join('/') : asCode(near);
+}
+
+/** A remote call by the name that the function calls, as `sendReceipt` says more than `fetch`. */
+export function serviceShown({ effect, site }: Step): string {
+  return site.call === effect.ref.call ? asCode(shortName(effect).replace(' ', '.')) : asCode(calleeName(site.unit, site.call));
+}
+
+/** Drops `this.`, and any member that is a string rather than an identifier. */
+function asCode(name: string): string {
+  return name
+    .replace(/^this\./, '')
+    .split('.')
+    .map((part) => (/^[\p{ID_Continue}$#@/…-]*(?:\(\)|\[\]|\[…\])*$/u.test(part) ? part : '…'))
+    .join('.');
+}

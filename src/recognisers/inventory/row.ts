@@ -1,0 +1,41 @@
+/** What each kind of the inventory reports. */
+import type { Location } from '../../link/program-facts.ts';
+import type { FileUnit } from '../../link/ir/unit.ts';
+import type { Program } from '../../link/values/program.ts';
+import type { ServedCode } from './served-code.ts';
+
+/** In the order of the review. */
+export const KINDS = [
+  'separate-writes',
+  'check-then-write',
+  'failure-continues',
+  'write-on-failure',
+  'process-state',
+  'every-request',
+] as const;
+
+/** The most important first. `incidental` is for logs, audit rows, telemetry, caches and other best-effort work. */
+export const STAKES = ['money', 'data', 'notification', 'incidental'] as const;
+
+export type Stakes = (typeof STAKES)[number];
+
+/** A place where the design must answer a question. */
+export interface ListedPlace {
+  readonly kind: (typeof KINDS)[number];
+  /** One sentence that is true as stated. Every name in it comes from `quoted`. */
+  readonly text: string;
+  readonly location: Location;
+  /** The other places that the sentence rests on. */
+  readonly also: readonly Location[];
+}
+
+export interface Row extends ListedPlace {
+  /** The function or state that the row is about. Of the rows of one kind and owner, only the most important is listed. */
+  readonly owner: object;
+  readonly stakes: Stakes;
+  /** Orders rows of equal stakes, the highest first. */
+  readonly weight: number;
+}
+
+/** Finds the rows of one kind in a file. */
+export type RowFinder = (program: Program, unit: FileUnit, code: ServedCode) => readonly Row[];

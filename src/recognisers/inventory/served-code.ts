@@ -1,0 +1,126 @@
+/** The functions that get a row, and whether each serves requests or jobs. */
+import type { CallEvent, FunctionFacts, FunctionId } from '../../extract/file-facts.ts';
+import { factsOf, functionOf, type FunctionRef } from '../../link/callgraph/callers.ts';
+import { search } from '../../link/dataflow/index.ts';
+import { directCalls } from '../../link/ir/calls.ts';
+import { functionAndParents } from '../../link/ir/functions.ts';
+import type { FileUnit } from '../../link/ir/unit.ts';
+import { defineLocalQuery } from '../../link/query/query.ts';
+import { projectCallees } from '../../link/values/callee.ts';
+import type { Program } from '../../link/values/program.ts';
+import { callsRunNow, registersCallback } from '../../models/calls/index.ts';
+import { entriesIn, type Entry } from '../../models/entries/entries.ts';
+import { middlewareOf } from '../../models/entries/middleware.ts';
+import { mayRun } from '../../models/may-run.ts';
+import { mayBeStartUpRoot, triggersOf } from '../../models/start-up/index.ts';
+import { pollerEntriesIn } from '../background/index.ts';
+import { workersIn } from '../messaging/index.ts';
+import { functionShown } from './names.ts';
+import { stepsOf, type Step } from './steps.ts';
+
+/** A function together with the callbacks that it runs in place. */
+export interface Host {
+  readonly unit: FileUnit;
+  readonly fn: FunctionFacts;
+  /** For `quoted`. */
+  readonly name: string;
+  readonly calls: ReadonlySet<CallEvent>;
+  /** Its side effects, in the order of its calls. */
+  readonly steps: () => readonly Step[];
+}
+
+export interface ServedCode {
+  readonly entries: readonly (readonly [FileUnit, Entry])[];
+  /** The host of which the function is a part. */
+  readonly hostOf: (fn: FunctionRef) => Host;
+  /** The hosts of a file that `serves` accepts. */
+  readonly hostsIn: (unit: FileUnit) => readonly Host[];
+  /** An entry point leads to it. */
+  readonly isReached: (fn: FunctionRef) => boolean;
+  readonly isOnlyStartUp: (fn: FunctionRef) => boolean;
+  /** It is reached, or else may run and is not only start-up code. */
+  readonly serves: (fn: FunctionRef) => boolean;
+}
+
+/** Runs a search in a file. One that fails gives nothing. */
+type Contained = <T>(unit: FileUnit, find: () => readonly T[]) => readonly T[];
+
+const runNowBy = defineLocalQuery((fn: FunctionFacts, unit: FileUnit): ReadonlySet<CallEvent> => new Set(callsRunNow(unit, fn.id)));
+
+export function servedCode(program: Program, units: readonly FileUnit[], contained: Contained): ServedCode {
+  const entries = units.flatMap((unit) =>
+    contained(unit, () => [...entriesIn(program, unit), ...pollerEntriesIn(program, unit)]).map((entry) => [unit, entry] as const),
+  );
+  const handlers = [
+    ...entries.flatMap(([unit, entry]) => contained(unit, () => [...entry.handlers, ...middlewareOf(program, unit, entry)])),
+    ...units.flatMap((unit) => contained(unit, () => workersIn(program, unit).flatMap(({ handler }) => handler ?? []))),
+  ].filter((fn) => fn.function !== 0);
+  const isHandler = new Set(handlers.map(factsOf));
+  const entryOf = new Map<FunctionFacts | undefined, Entry>();
+  for (const [unit, entry] of entries.toReversed()) {
+    for (const handler of entry.handlers) if (handler.unit === unit) entryOf.set(factsOf(handler), entry);
+  }
+  const next = ({ unit, function: id }: FunctionRef): readonly FunctionRef[] => [
+    ...(unit.index.childrenOf.get(id) ?? []).map((child) => ({ unit, function: child })),
+    ...contained(unit, () => directCalls(unit, id).flatMap((call) => projectCallees(program, { unit, call }))),
+  ];
+  const reached = new Set(search<FunctionRef>(handlers, { key: factsOf, next }).visited.map(factsOf));
+  const isReached = (fn: FunctionRef): boolean => reached.has(factsOf(fn));
+
+  function isOnlyStartUp(start: FunctionRef): boolean {
+    return !search([start], {
+      key: factsOf,
+      matches: (fn) => {
+        if (isReached(fn)) return true;
+        const triggers = mayBeStartUpRoot(fn) || factsOf(fn)?.kind === 'field' ? undefined : triggersOf(program, fn);
+        return (
+          triggers?.length === 0 ||
+          triggers?.some(({ label, unit, call }) => label === 'callback' && registersCallback(unit, call)) === true
+        );
+      },
+      next: (fn) => (mayBeStartUpRoot(fn) ? [] : triggersOf(program, fn).map(functionOf)),
+    }).found;
+  }
+
+  function serves(fn: FunctionRef): boolean {
+    if (isReached(fn)) return true;
+    const call = { ...fn.unit.facts.calls[0], function: fn.function } as CallEvent;
+    return !isOnlyStartUp(fn) && mayRun(program, { unit: fn.unit, call });
+  }
+
+  function hostId(unit: FileUnit, id: FunctionId): FunctionId {
+    const host = functionAndParents(unit, id).find((fn) => {
+      const parent = unit.facts.functions[fn.parent ?? 0];
+      if (parent === undefined || parent.id === 0 || isHandler.has(fn) || !unit.index.passedTo.has(fn.id)) return true;
+      const [first] = directCalls(unit, fn.id);
+      return first !== undefined && !runNowBy(parent, unit).has(first);
+    });
+    return host?.id ?? id;
+  }
+
+  const hosts = new Map<FunctionFacts, Host>();
+  function hostOf({ unit, function: inner }: FunctionRef): Host {
+    const fn = unit.facts.functions[hostId(unit, inner)] as FunctionFacts;
+    let host = hosts.get(fn);
+    if (host === undefined) {
+      const calls = new Set(callsRunNow(unit, fn.id).filter((call) => hostId(unit, call.function) === fn.id));
+      let steps: readonly Step[] | undefined;
+      host = { unit, fn, name: functionShown(unit, fn, entryOf.get(fn)), calls, steps: () => (steps ??= stepsOf(program, unit, calls)) };
+      hosts.set(fn, host);
+    }
+    return host;
+  }
+
+  const hostsByUnit = new Map<FileUnit, readonly Host[]>();
+  function hostsIn(unit: FileUnit): readonly Host[] {
+    const found =
+      hostsByUnit.get(unit) ??
+      unit.facts.functions
+        .filter(({ id }) => id !== 0 && hostId(unit, id) === id && serves({ unit, function: id }))
+        .map(({ id }) => hostOf({ unit, function: id }));
+    hostsByUnit.set(unit, found);
+    return found;
+  }
+
+  return { entries, hostOf, hostsIn, isReached, isOnlyStartUp, serves };
+}

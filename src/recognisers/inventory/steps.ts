@@ -1,0 +1,54 @@
+/** The side effects that a function leads to, each with the function's own call. */
+import type { CallEvent } from '../../extract/file-facts.ts';
+import { locate, type FileUnit } from '../../link/ir/unit.ts';
+import type { Location } from '../../link/program-facts.ts';
+import type { CallRef } from '../../link/values/abstract.ts';
+import type { Program } from '../../link/values/program.ts';
+import { pathOf } from '../../models/side-effects/idempotency/effect-order.ts';
+import { sideEffectsOfCalls, type ReachedEffect } from '../../models/side-effects/reached.ts';
+import { isWrite, type SideEffect } from '../../models/side-effects/side-effect.ts';
+
+const MAX_HOPS = 5;
+
+/** A side effect, and the host's own call that leads to it. */
+export interface Step extends ReachedEffect {
+  readonly site: CallRef;
+}
+
+/** A call in a callback is found twice. The path through the wrapper is kept, since it binds the callback's parameters. */
+export function stepsOf(program: Program, unit: FileUnit, calls: ReadonlySet<CallEvent>): readonly Step[] {
+  const { effects } = sideEffectsOfCalls(
+    program,
+    [...calls].map((call) => ({ unit, call })),
+    MAX_HOPS,
+  );
+  const steps = effects.map((one) => ({ ...one, site: pathOf(one).findLast(({ call }) => calls.has(call)) ?? one.effect.ref }));
+  const keyOf = (step: Step): string =>
+    pathOf(step)
+      .slice(pathOf(step).indexOf(step.site))
+      .map((ref) => `${ref.unit.path}#${String(ref.call.id)}`)
+      .join();
+  const distinct = new Map<string, Step>();
+  for (const step of steps) {
+    const known = distinct.get(keyOf(step));
+    if (known === undefined || (known.effect.resource.table === undefined && step.effect.resource.table !== undefined))
+      distinct.set(keyOf(step), step);
+  }
+  return [...distinct.values()].sort((a, b) => a.site.call.span[1] - b.site.call.span[1]);
+}
+
+/** The catalog gives `unknown` to a builder's update, since it may or may not be safe to repeat. It is still a write. */
+export function writes(effect: SideEffect): boolean {
+  const { operation, library } = effect.callee;
+  return (
+    isWrite(effect) ||
+    (effect.operation === 'unknown' &&
+      library.category === 'database' &&
+      operation.is === 'remote-call' &&
+      operation.effect === 'unknown' &&
+      effect.statement.sql === undefined &&
+      (effect.statement.verb !== 'other' || operation.hooks !== undefined || effect.statement.written.length > 0))
+  );
+}
+
+export const at = ({ unit, call }: CallRef): Location => locate(unit, call.span);
