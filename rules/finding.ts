@@ -127,6 +127,8 @@ export interface Hotspot {
   readonly location: Location;
   /** What was seen, and a question to which yes is the safe answer. */
   readonly question: string;
+  /** The part of `question` that says what was seen. Absent where the two cannot be told apart. */
+  readonly observation?: string;
   /** The checklist items that it keeps open. */
   readonly items: readonly string[];
   /** What is at stake if the answer is no. */

@@ -125,6 +125,7 @@ function ask(
     source: kind,
     location,
     question,
+    observation: observed,
     items: items ?? open.filter((id) => asked.includes(id) || isJudgedHere(id)).flatMap(firstItemOf),
     negligible: negligible || unanswered.length === 0,
     ...(repeats && { repeats }),

@@ -2,8 +2,10 @@
 import { cures } from '../../rules/cures.ts';
 import type { SystemRisk } from '../model/review.ts';
 
-export interface RiskKind extends Pick<SystemRisk, 'impact' | 'consequence' | 'fix'> {
-  /** Related kinds share a family, and the opening page shows one of each. */
+export interface RiskKind extends Pick<SystemRisk, 'impact' | 'consequence' | 'fix' | 'practice'> {
+  /** It must be true of every place of this kind. */
+  readonly title: string;
+  /** Related kinds share a family, and one of each is marked `firstPage`. */
   readonly family: string;
   /** For evidence from a check. A finding has its own. */
   readonly severity: SystemRisk['severity'];
@@ -14,6 +16,7 @@ export interface RiskKind extends Pick<SystemRisk, 'impact' | 'consequence' | 'f
 /** The order decides between equal scores. Ids are stored in reports, so they do not change. */
 export const riskKinds = {
   'double-payment': {
+    title: 'A retried payment has no idempotency key',
     family: 'payments',
     impact: 'money',
     severity: 'critical',
@@ -21,6 +24,7 @@ export const riskKinds = {
     fix: cures.idempotencyKey.fix,
   },
   'early-ack': {
+    title: 'Work is acknowledged although it can still fail',
     family: 'acknowledging',
     impact: 'messages',
     severity: 'high',
@@ -29,6 +33,7 @@ export const riskKinds = {
     fix: cures.lateAcknowledgement.fix,
   },
   'ignored-item-failures': {
+    title: 'Failed messages of a batch are lost',
     family: 'acknowledging',
     impact: 'messages',
     severity: 'high',
@@ -36,6 +41,7 @@ export const riskKinds = {
     fix: cures.itemFailures.fix,
   },
   'dual-write': {
+    title: 'A crash can separate a write from its message',
     family: 'publishing',
     impact: 'messages',
     severity: 'high',
@@ -44,6 +50,7 @@ export const riskKinds = {
     fix: cures.outbox.fix,
   },
   'floating-publish': {
+    title: 'Nothing waits for a publish or call to finish',
     family: 'publishing',
     impact: 'messages',
     severity: 'high',
@@ -52,6 +59,7 @@ export const riskKinds = {
     fix: cures.awaitSend.fix,
   },
   'poison-message': {
+    title: 'A failing message is retried with no limit',
     family: 'redelivery',
     impact: 'messages',
     severity: 'high',
@@ -59,6 +67,7 @@ export const riskKinds = {
     fix: cures.deadLetters.fix,
   },
   'discarded-message': {
+    title: 'Messages that keep failing are discarded',
     family: 'redelivery',
     impact: 'messages',
     severity: 'high',
@@ -66,6 +75,7 @@ export const riskKinds = {
     fix: cures.deadLetters.fix,
   },
   'volatile-broker': {
+    title: 'The broker keeps messages only in memory',
     family: 'publishing',
     impact: 'messages',
     severity: 'high',
@@ -73,6 +83,7 @@ export const riskKinds = {
     fix: cures.durableBroker.fix,
   },
   'visibility-timeout': {
+    title: 'A slow message is delivered twice',
     family: 'redelivery',
     impact: 'data',
     severity: 'medium',
@@ -80,6 +91,7 @@ export const riskKinds = {
     fix: cures.visibilityTimeout.fix,
   },
   'duplicate-write': {
+    title: 'A repeated write has no working idempotency key',
     family: 'duplicates',
     impact: 'data',
     severity: 'high',
@@ -88,6 +100,7 @@ export const riskKinds = {
     fix: cures.idempotencyKey.fix,
   },
   'lost-update': {
+    title: 'A value is read, changed and written back',
     family: 'updates',
     impact: 'data',
     severity: 'high',
@@ -96,6 +109,7 @@ export const riskKinds = {
     fix: cures.atomicUpdate.fix,
   },
   'check-then-act': {
+    title: 'A check and its action are separate steps',
     family: 'updates',
     impact: 'data',
     severity: 'high',
@@ -104,6 +118,7 @@ export const riskKinds = {
     fix: cures.claim.fix,
   },
   'unfenced-lock': {
+    title: 'A lock does not keep out a second writer',
     family: 'locks',
     impact: 'data',
     severity: 'high',
@@ -112,6 +127,7 @@ export const riskKinds = {
     fix: cures.fence.fix,
   },
   'short-lease': {
+    title: 'A lock can expire during its work',
     family: 'locks',
     impact: 'data',
     severity: 'high',
@@ -120,6 +136,7 @@ export const riskKinds = {
     fix: cures.longerLease.fix,
   },
   'unowned-release': {
+    title: 'A lock can be released by a former holder',
     family: 'locks',
     impact: 'data',
     severity: 'high',
@@ -128,6 +145,7 @@ export const riskKinds = {
     fix: cures.ownerCheckedRelease.fix,
   },
   'duplicate-schedule': {
+    title: 'Every replica runs the same scheduled work',
     family: 'duplicates',
     impact: 'data',
     severity: 'high',
@@ -136,6 +154,7 @@ export const riskKinds = {
     fix: cures.scheduleClaim.fix,
   },
   'split-brain': {
+    title: 'Two instances can both be the leader',
     family: 'locks',
     impact: 'data',
     severity: 'high',
@@ -144,6 +163,7 @@ export const riskKinds = {
     fix: cures.leaderElection.fix,
   },
   'lost-leadership': {
+    title: 'A leader can outlast its lease',
     family: 'locks',
     impact: 'data',
     severity: 'high',
@@ -152,6 +172,7 @@ export const riskKinds = {
     fix: cures.leaderElection.variants.keep,
   },
   'single-redis-lock': {
+    title: "A lock on one Redis is a write's only guard",
     family: 'locks',
     impact: 'data',
     severity: 'medium',
@@ -159,6 +180,7 @@ export const riskKinds = {
     fix: cures.versionCheck.fix,
   },
   'stale-coordination': {
+    title: 'A decision rests on stale coordination state',
     family: 'locks',
     impact: 'data',
     severity: 'medium',
@@ -167,6 +189,7 @@ export const riskKinds = {
     fix: cures.versionCheck.variants.insteadOfRead,
   },
   'clock-order': {
+    title: 'The wall clock decides what is newer',
     family: 'clocks',
     impact: 'data',
     severity: 'high',
@@ -175,6 +198,7 @@ export const riskKinds = {
     fix: cures.storeVersion.fix,
   },
   'clock-lease': {
+    title: 'A local clock decides who holds a lease',
     family: 'clocks',
     impact: 'data',
     severity: 'high',
@@ -183,6 +207,7 @@ export const riskKinds = {
     fix: cures.storeLease.fix,
   },
   'clock-id': {
+    title: 'An id is made from the clock',
     family: 'clocks',
     impact: 'data',
     severity: 'medium',
@@ -191,6 +216,7 @@ export const riskKinds = {
     fix: cures.randomId.fix,
   },
   'clock-duration': {
+    title: 'A time limit is measured with the wall clock',
     family: 'clocks',
     impact: 'outage',
     severity: 'low',
@@ -199,6 +225,7 @@ export const riskKinds = {
     fix: cures.monotonicClock.fix,
   },
   'call-cycle': {
+    title: 'Services wait for each other in a cycle',
     family: 'chains',
     impact: 'outage',
     severity: 'high',
@@ -206,6 +233,7 @@ export const riskKinds = {
     fix: cures.event.fix,
   },
   'liveness-dependency': {
+    title: 'A liveness probe depends on another system',
     family: 'health',
     impact: 'outage',
     severity: 'high',
@@ -214,6 +242,7 @@ export const riskKinds = {
     fix: cures.readiness.variants.dependencies,
   },
   'retry-amplification': {
+    title: 'Retries are nested',
     family: 'retries',
     impact: 'outage',
     severity: 'high',
@@ -222,6 +251,7 @@ export const riskKinds = {
     fix: cures.singleRetryLayer.fix,
   },
   'no-timeout': {
+    title: 'Remote calls lack a timeout',
     family: 'timeouts',
     impact: 'outage',
     severity: 'high',
@@ -230,6 +260,7 @@ export const riskKinds = {
     fix: cures.timeout.fix,
   },
   'stuck-lock': {
+    title: 'A lock or claim can stay held',
     family: 'locks',
     impact: 'outage',
     severity: 'high',
@@ -238,6 +269,8 @@ export const riskKinds = {
     fix: cures.lockExpiry.fix,
   },
   'no-health-check': {
+    title: 'No health check shows when the service cannot work',
+    practice: true,
     family: 'health',
     impact: 'outage',
     severity: 'high',
@@ -245,6 +278,7 @@ export const riskKinds = {
     fix: cures.readiness.fix,
   },
   'no-drain': {
+    title: 'Shutdown cuts off work in progress',
     family: 'shutdown',
     impact: 'outage',
     severity: 'high',
@@ -252,6 +286,7 @@ export const riskKinds = {
     fix: cures.drain.fix,
   },
   'grace-period': {
+    title: 'Shutdown can outlast its grace period',
     family: 'shutdown',
     impact: 'outage',
     severity: 'medium',
@@ -259,6 +294,7 @@ export const riskKinds = {
     fix: cures.drain.variants.gracePeriod,
   },
   'outlives-caller': {
+    title: "Work can outlast its caller's time limit",
     family: 'timeouts',
     impact: 'outage',
     severity: 'high',
@@ -267,6 +303,7 @@ export const riskKinds = {
     fix: cures.nestedTimeouts.fix,
   },
   'endless-retry': {
+    title: 'Retries have no limit',
     family: 'retries',
     impact: 'outage',
     severity: 'high',
@@ -275,6 +312,7 @@ export const riskKinds = {
     fix: cures.retryLimit.fix,
   },
   'call-in-transaction': {
+    title: 'A remote call runs inside a transaction or lock',
     family: 'transactions',
     impact: 'outage',
     severity: 'high',
@@ -283,6 +321,7 @@ export const riskKinds = {
     fix: cures.shortSection.fix,
   },
   'unbounded-fanout': {
+    title: 'Concurrent calls have no limit',
     family: 'load',
     impact: 'outage',
     severity: 'medium',
@@ -291,6 +330,7 @@ export const riskKinds = {
     fix: cures.boundedConcurrency.fix,
   },
   'unbounded-read': {
+    title: 'Reads have no limit',
     family: 'load',
     impact: 'outage',
     severity: 'medium',
@@ -299,6 +339,7 @@ export const riskKinds = {
     fix: cures.boundedRead.fix,
   },
   'retry-storm': {
+    title: 'Retries lack backoff or jitter',
     family: 'retries',
     impact: 'outage',
     severity: 'medium',
@@ -307,6 +348,7 @@ export const riskKinds = {
     fix: cures.backoff.fix,
   },
   'lost-watch': {
+    title: 'A watch is not resumed correctly',
     family: 'discovery',
     impact: 'outage',
     severity: 'medium',
@@ -315,6 +357,7 @@ export const riskKinds = {
     fix: cures.resumeWatch.fix,
   },
   'weak-quorum': {
+    title: 'A cluster has a weak quorum',
     family: 'quorum',
     impact: 'outage',
     severity: 'medium',
@@ -322,6 +365,7 @@ export const riskKinds = {
     fix: cures.redundancy.variants.quorum,
   },
   'swallowed-error': {
+    title: 'An outage looks like a normal result',
     family: 'errors',
     impact: 'degradation',
     severity: 'medium',
@@ -330,6 +374,7 @@ export const riskKinds = {
     fix: cures.propagateError.fix,
   },
   'unchecked-response': {
+    title: 'Error responses are not checked',
     family: 'errors',
     impact: 'degradation',
     severity: 'medium',
@@ -338,6 +383,7 @@ export const riskKinds = {
     fix: cures.responseCheck.fix,
   },
   'chatty-loop': {
+    title: 'A loop makes one call for each element',
     family: 'load',
     impact: 'degradation',
     severity: 'medium',
@@ -346,6 +392,7 @@ export const riskKinds = {
     fix: cures.boundedConcurrency.variants.loop,
   },
   plaintext: {
+    title: 'A connection is not protected',
     family: 'transport',
     impact: 'security',
     severity: 'medium',
@@ -354,6 +401,7 @@ export const riskKinds = {
     fix: cures.tls.fix,
   },
   'per-call-resilience': {
+    title: 'A client, breaker or limiter is made anew for each call',
     family: 'breakers',
     impact: 'degradation',
     severity: 'medium',
@@ -362,6 +410,7 @@ export const riskKinds = {
     fix: cures.sharedInstance.variants.anyKind,
   },
   'inert-breaker': {
+    title: 'A circuit breaker does not work',
     family: 'breakers',
     impact: 'degradation',
     severity: 'medium',
@@ -370,6 +419,7 @@ export const riskKinds = {
     fix: cures.breaker.variants.failures,
   },
   'permanent-retry': {
+    title: 'Permanent errors are retried',
     family: 'retries',
     impact: 'degradation',
     severity: 'medium',
@@ -378,6 +428,7 @@ export const riskKinds = {
     fix: cures.transientRetries.fix,
   },
   'hot-path-lock': {
+    title: 'Every request needs a lock or coordinator',
     family: 'contention',
     impact: 'degradation',
     severity: 'medium',
@@ -386,6 +437,7 @@ export const riskKinds = {
     fix: cures.versionCheck.variants.insteadOfLock,
   },
   'dropped-deadline': {
+    title: "A caller's deadline is not passed on",
     family: 'timeouts',
     impact: 'degradation',
     severity: 'medium',
@@ -394,6 +446,7 @@ export const riskKinds = {
     fix: cures.passDeadline.fix,
   },
   'hardcoded-address': {
+    title: 'An address is hard-coded',
     family: 'addresses',
     impact: 'degradation',
     severity: 'medium',
@@ -402,6 +455,7 @@ export const riskKinds = {
     fix: cures.configuredAddress.fix,
   },
   'stale-registration': {
+    title: 'A stopped instance stays registered',
     family: 'discovery',
     impact: 'degradation',
     severity: 'medium',
@@ -410,6 +464,7 @@ export const riskKinds = {
     fix: cures.deregistration.fix,
   },
   'unhealthy-instance': {
+    title: 'Requests go to failing instances',
     family: 'discovery',
     impact: 'degradation',
     severity: 'medium',
@@ -418,6 +473,7 @@ export const riskKinds = {
     fix: cures.healthyInstances.fix,
   },
   'long-chain': {
+    title: 'A request waits for a long chain of services',
     family: 'chains',
     impact: 'degradation',
     severity: 'medium',
@@ -425,6 +481,7 @@ export const riskKinds = {
     fix: cures.event.fix,
   },
   'pinned-dns': {
+    title: 'An address is resolved once and kept',
     family: 'addresses',
     impact: 'degradation',
     severity: 'low',
@@ -433,6 +490,7 @@ export const riskKinds = {
     fix: cures.freshAddress.fix,
   },
   'call-under-lock': {
+    title: 'A lock is held during a remote call',
     family: 'contention',
     impact: 'degradation',
     severity: 'low',
@@ -440,6 +498,7 @@ export const riskKinds = {
     fix: cures.shortSection.variants.lock,
   },
   'early-close': {
+    title: 'The server closes before traffic has stopped',
     family: 'shutdown',
     impact: 'degradation',
     severity: 'low',
@@ -447,6 +506,8 @@ export const riskKinds = {
     fix: cures.drain.variants.preStop,
   },
   capacity: {
+    title: 'Replicas, limits or disruption budgets are missing',
+    practice: true,
     family: 'capacity',
     impact: 'degradation',
     severity: 'low',
@@ -454,6 +515,8 @@ export const riskKinds = {
     fix: cures.redundancy.fix,
   },
   'no-breaker': {
+    title: 'No circuit breaker was recognised',
+    practice: true,
     family: 'breakers',
     impact: 'degradation',
     severity: 'low',
@@ -461,6 +524,8 @@ export const riskKinds = {
     fix: cures.breaker.fix,
   },
   'no-retry-budget': {
+    title: 'No retry budget was recognised',
+    practice: true,
     family: 'breakers',
     impact: 'degradation',
     severity: 'low',
@@ -468,6 +533,8 @@ export const riskKinds = {
     fix: cures.breaker.fix,
   },
   'hand-made-lock': {
+    title: 'A lock is made by hand',
+    practice: true,
     family: 'locks',
     impact: 'degradation',
     severity: 'low',
@@ -475,6 +542,8 @@ export const riskKinds = {
     fix: cures.lockLibrary.fix,
   },
   'scattered-policy': {
+    title: 'Timeouts and retries are set in many places',
+    practice: true,
     family: 'policy',
     impact: 'degradation',
     severity: 'low',
@@ -482,6 +551,8 @@ export const riskKinds = {
     fix: cures.sharedInstance.variants.policy,
   },
   'no-decision-record': {
+    title: 'No recent decision record was found',
+    practice: true,
     family: 'decisions',
     impact: 'degradation',
     severity: 'low',

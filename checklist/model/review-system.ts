@@ -122,6 +122,10 @@ export interface Chain {
 export interface SystemRisk {
   /** Names the kind of failure; stable between reviews, and unique in one. */
   readonly id: string;
+  /** The kind of failure in a few words. */
+  readonly title?: string;
+  /** A practice that nearly every service lacks. The page mentions it, and does not call it a problem. */
+  readonly practice?: true;
   readonly impact: 'money' | 'messages' | 'data' | 'outage' | 'security' | 'degradation';
   readonly severity: Severity;
   /** What fails at `at`. */

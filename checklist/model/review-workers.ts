@@ -12,6 +12,8 @@ export interface Worker {
   readonly at: Place;
   /** The reviewed services that may run it. */
   readonly services: readonly string[];
+  /** Of a schedule or poller: how many replicas start it. Absent if that is not known. */
+  readonly startedBy?: 'every replica' | 'one replica';
   /** Its broker, schedule or sender, and what it polls. */
   readonly driver: readonly BackgroundFact[];
   readonly attempts: readonly BackgroundFact[];

@@ -69,6 +69,8 @@ function riskOf(id: string, kind: RiskKind, sites: readonly RiskSite[], items: r
   const peer = peerLabel(lead.peer);
   return {
     id,
+    title: kind.title,
+    ...(kind.practice && { practice: true }),
     impact,
     stakes: lead.stakes,
     severity: lead.severity,

@@ -92,6 +92,7 @@ function rowOf(
     ...(entry?.handlerName !== undefined && !name.includes(entry.handlerName) && entry.by !== 'request' && { handler: entry.handlerName }),
     at,
     services,
+    ...startedBy(worker, confined.length > 0),
     driver: cell(driverOf(worker, work)),
     attempts: cell(attempts),
     delay: cell(delay),
@@ -100,6 +101,12 @@ function rowOf(
     failure: cell(failure.facts),
   };
   return { row, harm: failure.losesWork ? Math.min(harmOf(write), LOST_WORK) - 0.5 : harmOf(write) };
+}
+
+function startedBy({ entry }: FoundWorker, isConfined: boolean): Pick<Worker, 'startedBy'> {
+  const everywhere = entry?.poller === undefined ? entry?.delivery?.runsOnEveryReplica : true;
+  if (isConfined || everywhere === false) return { startedBy: 'one replica' };
+  return everywhere ? { startedBy: 'every replica' } : {};
 }
 
 /** Lost work ranks after repeated payments, credits and bulk messages. */

@@ -39,8 +39,11 @@ export const pageFormatOption = (formats: readonly string[]): Option =>
   formatOption(formats, 'output format; md by default, or html if --output ends in .html');
 
 /** The format of a page: the one that was asked for, else HTML for an output file that is named so. */
-export function pageFormat<Format extends string>(options: { readonly format?: Format; readonly output?: string }): Format | 'html' | 'md' {
-  return options.format ?? (/\.html?$/i.test(options.output ?? '') ? 'html' : 'md');
+export function pageFormat<Format extends string>(
+  options: { readonly format?: Format; readonly output?: string },
+  otherwise: Format | 'md' = 'md',
+): Format | 'html' | 'md' {
+  return options.format ?? (/\.html?$/i.test(options.output ?? '') ? 'html' : otherwise);
 }
 
 /** Rejects two different formats, and prints a note if the name of the output suggests another one. */

@@ -9,7 +9,7 @@ export { toJobSummary } from './check/job-summary.ts';
 export { toJson } from './json.ts';
 export { RISKS_RULE, riskText } from './check/listed-risks.ts';
 export { toMarkdown } from './review/markdown.ts';
-export { toMarkdownChecklist } from './review/markdown-checklist.ts';
+export { toMarkdownChecklist } from './review/item-table.ts';
 export { maskedSlice } from './check/mask-secrets.ts';
 export { toMergedHtml, toMergedMarkdown } from './review/merged/formats.ts';
 export { toRuleTable } from './check/rule-table.ts';

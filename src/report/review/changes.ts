@@ -106,8 +106,7 @@ function conclusionNotes(changes: ConclusionChanges): readonly string[] {
 export function changeSections({ changes }: Review, markup: Markup): readonly Section[] {
   if (changes === undefined) return [];
   const { text, code, place, verdict } = markup;
-  const row = ({ message, severity, item, service }: Change, where: string): Row => ({
-    services: service === undefined ? undefined : [service],
+  const row = ({ message, severity, item }: Change, where: string): Row => ({
     cells: [text(message), where, text(severity), text(item)],
   });
   const added = changes.new.map((change) => row(change, place(change.at)));
@@ -115,11 +114,9 @@ export function changeSections({ changes }: Review, markup: Markup): readonly Se
   const fixed = changes.fixed.map((change) => row(change, code(placeLabel(change.at))));
   const verdicts = changes.verdicts.map(({ item, from, to }) => ({ cells: [text(item), text(from), verdict(to)] }));
   const dependencies = (changes.newDependencies ?? []).map(({ service, peer, at }) => ({
-    services: [service, peer],
     cells: [text(`${service} → ${peer}`), at ? place(at) : '–'],
   }));
-  const workers = (changes.newWorkers ?? []).map(({ kind, name, at, services }) => ({
-    services,
+  const workers = (changes.newWorkers ?? []).map(({ kind, name, at }) => ({
     cells: [code(name), text(kind), place(at)],
   }));
   const blocks = [

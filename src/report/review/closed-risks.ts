@@ -4,12 +4,12 @@ import { count } from '../markdown-text.ts';
 import { assignmentLine } from './assignment.ts';
 import type { Markup, Row, Section } from './markup.ts';
 import { countEach, placeLabel } from './phrases.ts';
-import { marks, prose, spaced, titleOf } from './prose.ts';
+import { marks, prose, spaced, stacked, titleOf } from './prose.ts';
 import { outcomeSentence, placesOf, recordedBy } from './risks.ts';
 
 export const OUTCOMES: readonly Outcome[] = ['rejected', 'accepted', 'fixed'];
 
-/** Tells a reader of the opening page how many risks were taken off it. */
+/** Tells a reader of the page how many risks were taken off it. */
 export function closedRiskNotes({ closedRisks = [] }: Review): readonly string[] {
   if (closedRisks.length === 0) return [];
   const outcomes = closedRisks.map(({ outcome }) => outcome.status);
@@ -27,7 +27,7 @@ export function closedRiskSection({ closedRisks = [] }: Review, markup: Markup):
 
 function closedRiskRow(risk: ClosedRisk, markup: Markup): Row {
   const { text, code, bold, place } = markup;
-  const { id, reason, outcome, problem = '', services } = risk;
+  const { id, reason, outcome, problem = '' } = risk;
   // A fix may have removed these lines, so they get no link.
   const places = placesOf(risk).map((one) => (outcome.status === 'fixed' ? code(placeLabel(one)) : place(one)));
   const cells = [
@@ -35,5 +35,5 @@ function closedRiskRow(risk: ClosedRisk, markup: Markup): Row {
     [...places, `id ${code(id)}`],
     [prose(outcomeSentence(outcome), risk, markup), assignmentLine(risk, markup), text(problem)],
   ];
-  return { services, cells: cells.map((lines) => lines.filter(Boolean).join('<br>')) };
+  return { cells: cells.map((lines) => stacked(markup, ...lines)) };
 }

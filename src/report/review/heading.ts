@@ -1,8 +1,7 @@
 /** What a report says of itself, as plain text. */
 import type { Review } from '../../../checklist/index.ts';
-import { answerNotes } from './appendix/answers.ts';
-import { hotspotNotes } from './appendix/hotspots.ts';
-import { dismissalNotes } from './appendix/triage.ts';
+import { answerNotes } from './checklist/answers.ts';
+import { dismissalNotes } from './checklist/triage.ts';
 import { closedRiskNotes } from './closed-risks.ts';
 
 export function subjectOf({ repository, service }: Review): string {
@@ -25,5 +24,5 @@ export function bylineOf(review: Review, age: readonly string[] = [review.date, 
 
 /** Sentences on what the verdicts rest on, besides the rules. */
 export function verdictNotes(review: Review): readonly string[] {
-  return [...hotspotNotes(review), ...answerNotes(review), ...dismissalNotes(review), ...closedRiskNotes(review)];
+  return [...answerNotes(review), ...dismissalNotes(review), ...closedRiskNotes(review)];
 }

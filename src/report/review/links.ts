@@ -27,12 +27,15 @@ export function withShortLabels<T>(markup: Markup, write: (markup: Markup) => T,
     paths.add(path);
     return path;
   };
-  write({ ...markup, place: collect });
-  return write({ ...markup, place: (place) => link(placeLabel({ ...place, path: shortPath(place.path, [...paths]) }), place) });
+  write({ ...markup, place: collect, excerpt: () => '' });
+  const sharers = new Map<string, number>();
+  for (const ending of [...paths].flatMap(endingsOf)) sharers.set(ending, (sharers.get(ending) ?? 0) + 1);
+  const shortPath = (path: string): string =>
+    endingsOf(path).findLast((ending) => !GENERIC_NAME.test(ending) && sharers.get(ending) === 1) ?? path;
+  return write({ ...markup, place: (place) => link(placeLabel({ ...place, path: shortPath(place.path) }), place) });
 }
 
-function shortPath(path: string, paths: readonly string[]): string {
-  const endings = path.split('/').map((_, index, parts) => parts.slice(index).join('/'));
-  const isShared = (ending: string): boolean => paths.some((other) => other !== path && `/${other}`.endsWith(`/${ending}`));
-  return endings.findLast((ending) => !GENERIC_NAME.test(ending) && !isShared(ending)) ?? path;
+/** The whole path first. */
+function endingsOf(path: string): readonly string[] {
+  return path.split('/').map((_, index, parts) => parts.slice(index).join('/'));
 }

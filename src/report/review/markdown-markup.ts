@@ -3,7 +3,7 @@ import { code, section, table, text } from '../markdown-text.ts';
 import { ticketUrl } from './assignment.ts';
 import { riskStates, type RecordedRisks } from './labels.ts';
 import { placeUrl } from './links.ts';
-import type { ListItem, Markup, Page } from './markup.ts';
+import type { ListItem, Markup, Page, Row } from './markup.ts';
 import { placeLabel } from './phrases.ts';
 import { citedLine } from './risks.ts';
 
@@ -21,8 +21,8 @@ export function markdownMarkup({ repository, ...risks }: Pick<Review, 'repositor
   const link = (label: string, url: string | undefined): string => (url === undefined ? label : `[${label}](${url})`);
   return {
     riskStates: riskStates(risks),
-    concise: true,
-    limits: { evidence: 10, rows: 60 },
+    maxRows: 60,
+    cross: SYMBOLS.fail,
     text,
     code,
     strong: (words) => `**${text(words.trim())}**`,
@@ -37,21 +37,28 @@ export function markdownMarkup({ repository, ...risks }: Pick<Review, 'repositor
       const line = cited.note === undefined ? citedLine(cited) : undefined;
       return line === undefined ? '' : `: ${code(line)}`;
     },
-    references: () => [],
+    toHeading: (content, id) => `[${content}](#${id})`,
+    explanation: () => '',
     heading: (content) => `### ${content}`,
     ticket: (ticket) => link(text(ticket), ticketUrl(ticket)),
-    rule: code,
     verdict: (verdict) => `${SYMBOLS[verdict]} ${verdict}`,
     bar: () => '',
     excerpt: () => '',
     paragraph: (content) => content,
-    fold: (title, block) => `<details>\n<summary>${text(title)}</summary>\n\n${block}\n\n</details>`,
-    list: (items, ordered = false) => listLines(items, ordered).join('\n'),
-    table: (head, rows) => {
-      const cells = rows.map((row) => row.cells);
-      return rows.length === 0 ? '' : table(head, cells);
-    },
+    fold,
+    list: (items, ordered = false) => listLines(items, ordered).join('\n').trimEnd(),
+    table: rowTable,
+    grid: rowTable,
   };
+}
+
+function rowTable(head: readonly string[], rows: readonly Row[]): string {
+  const cells = rows.map((row) => row.cells);
+  return rows.length === 0 ? '' : table(head, cells);
+}
+
+function fold(title: string, block: string): string {
+  return `<details>\n<summary>${text(title)}</summary>\n\n${block}\n\n</details>`;
 }
 
 /** The page, followed by further blocks. */
@@ -61,8 +68,10 @@ export function markdownPage({ title, byline, sections }: Page, ...further: read
 }
 
 function listLines(items: readonly ListItem[], ordered: boolean): readonly string[] {
-  return items.flatMap(({ content, children = [] }, index) => {
+  return items.flatMap(({ content, children = [], folded }, index) => {
     const marker = ordered ? `${index + 1}. ` : '- ';
-    return [marker + content, ...listLines(children, false).map((line) => ' '.repeat(marker.length) + line)];
+    // Without the blank line, the end of the fold would swallow what follows.
+    const rest = folded ? [...fold(folded.title, listLines(folded.items, false).join('\n')).split('\n'), ''] : [];
+    return [marker + content, ...[...listLines(children, false), ...rest].map((line) => line && ' '.repeat(marker.length) + line)];
   });
 }

@@ -1,28 +1,25 @@
 /** The interface through which Markdown, HTML and the terminal share every page of a review. */
-import type { CitedLines, EvidenceCounts, ItemVerdict, Place, RankedRisk } from '../../../checklist/index.ts';
+import type { CitedLines, EvidenceCounts, ItemVerdict, ReviewerRisk } from '../../../checklist/index.ts';
 import type { RiskPlace } from './risks.ts';
 
-/** What the HTML report can link to and filter by. Markdown ignores it. */
-export interface Tags {
+export interface Row {
+  /** What the HTML report can link to. */
   readonly id?: string;
-  readonly services?: readonly string[] | undefined;
-  readonly verdict?: ItemVerdict;
-}
-
-export interface Row extends Tags {
   readonly cells: readonly string[];
 }
 
-export interface ListItem extends Tags {
+export interface ListItem {
+  readonly id?: string;
   readonly content: string;
   readonly children?: readonly ListItem[];
+  /** Collapsed below the children, under a title of plain text. A terminal prints only the title. */
+  readonly folded?: { readonly title: string; readonly items: readonly ListItem[] };
 }
 
 /** The title is plain text, and may be empty. The blocks are markup. */
 export interface Section {
   readonly id: string;
   readonly title: string;
-  readonly verdict?: ItemVerdict;
   readonly blocks: readonly string[];
 }
 
@@ -34,7 +31,7 @@ export interface Page {
 }
 
 export interface PageOptions {
-  /** Gives the evidence even if the review has a conclusion. */
+  /** Gives the checklist page even if the review has a conclusion. */
   readonly evidence?: boolean | undefined;
   /** The path from the report's folder to the repository, for relative links. */
   readonly base?: string;
@@ -48,10 +45,10 @@ export interface Markup {
   readonly riskStates?: ReadonlyMap<number, string>;
   /** The format has no links to set a citation apart, and does not print the title of a table's first column. */
   readonly isPlain?: boolean;
-  /** The format is read from top to bottom, without links or filters, so its details leave out what it has stated. */
-  readonly concise: boolean;
-  /** The length at which lists and tables are cut. */
-  readonly limits: { readonly evidence: number; readonly rows: number };
+  /** The length at which tables of changes are cut. */
+  readonly maxRows: number;
+  /** Marks a problem. */
+  readonly cross: string;
   readonly text: (text: string) => string;
   readonly code: (text: string) => string;
   readonly strong: (text: string) => string;
@@ -63,34 +60,51 @@ export interface Markup {
   readonly badge: (label: string, tone: ItemVerdict) => string;
   /** Links to an element of the report, where the format can. */
   readonly link: (content: string, id: string) => string;
+  /** Like `link`, for a heading whose id is its `headingId`, which Markdown can link to as well. */
+  readonly toHeading: (content: string, id: string) => string;
   readonly place: (place: CitedLines) => string;
   /** Follows a place of a risk: its code, as far as the format shows any. */
-  readonly source: (place: RiskPlace, risk: RankedRisk) => string;
-  /** Links to a risk's item and rule, where the format can. */
-  readonly references: (risk: RankedRisk) => readonly string[];
+  readonly source: (place: RiskPlace, risk: ReviewerRisk) => string;
+  /** Links to the explanation of a rule; empty where the format has none. */
+  readonly explanation: (rule: string) => string;
   /** A link if the ticket is an HTTP or HTTPS address. */
   readonly ticket: (ticket: string) => string;
-  readonly rule: (id: string) => string;
   readonly verdict: (verdict: ItemVerdict) => string;
   /** Empty where the format has no graphics. */
   readonly bar: (counts: EvidenceCounts) => string;
   /** Empty where the format or the file has no excerpts. */
-  readonly excerpt: (place: Place) => string;
+  readonly excerpt: (place: CitedLines) => string;
   /** Within a section. */
   readonly heading: (content: string, id: string) => string;
-  /** A block that is collapsed under a title of plain text. */
+  /** A block that is collapsed under a title of plain text. A terminal prints only the title. */
   readonly fold: (title: string, block: string) => string;
   /** Paragraphs, lists and tables with no content are empty strings. */
   readonly paragraph: (content: string) => string;
   readonly list: (items: readonly ListItem[], ordered?: boolean) => string;
   readonly table: (head: readonly string[], rows: readonly Row[]) => string;
+  /** A table of short cells that need no column titles to be understood. */
+  readonly grid: (head: readonly string[], rows: readonly Row[]) => string;
+}
+
+/** The id that GitHub gives a heading. */
+export function headingId(title: string): string {
+  return title
+    .toLowerCase()
+    .replace(/[^\w -]/g, '')
+    .replaceAll(' ', '-');
+}
+
+/** The first items are `visible`, and the others folded. */
+export function foldedAfter(items: readonly ListItem[], visible: number): Pick<ListItem, 'children' | 'folded'> {
+  const rest = items.slice(visible);
+  return { children: items.slice(0, visible), ...(rest.length > 0 && { folded: { title: `${rest.length} more`, items: rest } }) };
 }
 
 /** A table that is cut at the format's limit, and says so. */
 export function limitedTable(markup: Markup, head: readonly string[], rows: readonly Row[]): readonly string[] {
   if (rows.length === 0) return [];
-  const omitted = rows.length - markup.limits.rows;
-  const table = markup.table(head, rows.slice(0, markup.limits.rows));
+  const omitted = rows.length - markup.maxRows;
+  const table = markup.table(head, rows.slice(0, markup.maxRows));
   const title = markup.isPlain ? [markup.paragraph(markup.bold(head[0] ?? ''))] : [];
   return [...title, table, ...(omitted > 0 ? [markup.paragraph(`${omitted} more in the JSON review.`)] : [])];
 }

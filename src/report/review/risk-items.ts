@@ -1,8 +1,8 @@
-/** A risk in full, for the evidence, the checklist and the merged page. */
-import type { RankedRisk } from '../../../checklist/index.ts';
+/** A risk's anchor and marks, and a reviewer's risk in full. */
+import type { RankedRisk, ReviewerRisk } from '../../../checklist/index.ts';
 import { assignmentLine, authorOf } from './assignment.ts';
 import type { ListItem, Markup } from './markup.ts';
-import { andMore, asSentence } from './phrases.ts';
+import { asSentence } from './phrases.ts';
 import { citedPlace, marks, prose, spaced, stacked, titleOf } from './prose.ts';
 import { DISMISSAL_MARK, dismissalReason, isFromReviewer, isSerious, outcomeProposal, placePrefix, placesOf, reasonOf } from './risks.ts';
 
@@ -16,34 +16,23 @@ export function riskMarks(risk: RankedRisk, markup: Markup): string {
   return risk.proposedDismissal === undefined ? '' : markup.badge(DISMISSAL_MARK, 'review');
 }
 
-export function riskBadges(risk: RankedRisk, markup: Markup): string {
-  return spaced(markup.badge(risk.severity, isSerious(risk) ? 'fail' : 'partial'), riskMarks(risk, markup));
-}
-
 /** What a draft proposes for the risk. */
 export function remarksOn(risk: RankedRisk, markup: Markup): string {
   return prose(isFromReviewer(risk) ? outcomeProposal(risk) : dismissalReason(risk), risk, markup);
 }
 
-export function riskItem(risk: RankedRisk, markup: Markup): ListItem {
-  const { text, code, bold, muted } = markup;
-  const number = isFromReviewer(risk) && risk.number !== undefined ? [`R${risk.number}`] : [];
-  const names = muted([...number, code(risk.id), ...markup.references(risk)].join(', '));
-  const title = spaced(bold(titleOf(risk, markup)), riskBadges(risk, markup), names);
-  const source = isFromReviewer(risk)
-    ? asSentence(spaced(`By ${authorOf(risk)}`, risk.on && `on ${risk.on}`))
-    : spaced(risk.coveredBy && `Covered by ${risk.coveredBy.join(', ')}.`);
-  const problem = isFromReviewer(risk) && text(risk.problem ?? '');
-  const origin = spaced(text(source), assignmentLine(risk, markup), remarksOn(risk, markup), problem);
+export function riskItem(risk: ReviewerRisk, markup: Markup): ListItem {
+  const { text, code, bold, badge, muted } = markup;
+  const names = muted([...(risk.number === undefined ? [] : [`R${risk.number}`]), code(risk.id)].join(', '));
+  const title = spaced(bold(titleOf(risk, markup)), badge(risk.severity, isSerious(risk) ? 'fail' : 'partial'), marks(risk, markup), names);
+  const author = asSentence(spaced(`By ${authorOf(risk)}`, risk.on && `on ${risk.on}`));
+  const origin = spaced(text(author), assignmentLine(risk, markup), remarksOn(risk, markup), text(risk.problem ?? ''));
+  const places = placesOf(risk).map(
+    (cited) => (cited.lost ? '' : placePrefix(risk)) + citedPlace(cited, markup) + markup.source(cited, risk),
+  );
   return {
     id: riskAnchor(risk),
-    services: risk.services,
     content: stacked(markup, title, prose(reasonOf(risk), risk, markup), risk.fix && `Fix: ${prose(risk.fix, risk, markup)}`),
-    children: [...placeLines(risk, markup), ...(origin ? [muted(origin)] : [])].map((content) => ({ content })),
+    children: [...places, muted(origin)].map((content) => ({ content })),
   };
-}
-
-function placeLines(risk: RankedRisk, markup: Markup): readonly string[] {
-  if (!isFromReviewer(risk)) return [markup.place(risk.at) + andMore(risk.count) + markup.source(risk.at, risk)];
-  return placesOf(risk).map((cited) => (cited.lost ? '' : placePrefix(risk)) + citedPlace(cited, markup) + markup.source(cited, risk));
 }

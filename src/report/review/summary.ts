@@ -3,11 +3,10 @@ import { groupBy } from '../group-by.ts';
 import { createPalette, type Palette } from '../palette.ts';
 import { visible } from '../visible.ts';
 import { wrap } from '../wrap.ts';
-import { changeSections } from './changes.ts';
+import { checklistPage } from './checklist/page.ts';
 import { hasConclusion } from './conclusion.ts';
-import { openingPage } from './evidence/opening-page.ts';
 import { riskStates } from './labels.ts';
-import { withContent, type Page, type PageOptions } from './markup.ts';
+import type { PageOptions } from './markup.ts';
 import { meetingDocument } from './meeting/document.ts';
 import { peersOfEdge, serviceMap, type ServiceMap } from './service-map.ts';
 import { terminalMarkup } from './terminal-markup.ts';
@@ -20,20 +19,16 @@ export interface SummaryOptions extends PageOptions {
 
 const ARROWS = { out: '→', in: '←', both: '↔' } as const;
 
-/** The meeting document, or the opening page of the evidence with the reviewers' other risks, for a terminal. */
+/** The meeting document or the checklist page, for a terminal. */
 export function toSummary(review: Review, { colours, width, evidence = false }: SummaryOptions): string {
   const palette = createPalette(colours);
   const markup = { ...terminalMarkup(palette, width), riskStates: riskStates(review) };
   const draw = (map: ServiceMap): string => mapLines(map, palette, width).join('\n');
   const heading = (title: string): string => title && `${wrap(markup.strong(title), width)}\n`;
-  const print = (page: Page, sections = page.sections): string => {
-    const parts = sections.map(({ title, blocks }) => heading(title) + blocks.join('\n\n'));
-    return `${heading(page.title)}${wrap(palette.dim(visible(page.byline)), width)}\n\n${parts.join('\n\n')}\n`;
-  };
-  if (hasConclusion(review) && !evidence) return print(meetingDocument(review, markup, draw));
-  const page = openingPage(review, markup, [draw(serviceMap(review))]);
-  const sections = [...page.sections.toSpliced(1, 0, ...withContent(changeSections(review, markup))), ...page.overflow];
-  return `${print(page, sections)}\n${wrap('For the appendix and the checklist, use --format html --output review.html', width)}\n`;
+  const page =
+    hasConclusion(review) && !evidence ? meetingDocument(review, markup, draw) : checklistPage(review, markup, [draw(serviceMap(review))]);
+  const parts = page.sections.map(({ title, blocks }) => heading(title) + blocks.join('\n\n'));
+  return `${heading(page.title)}${wrap(palette.dim(visible(page.byline)), width)}\n\n${parts.join('\n\n')}\n`;
 }
 
 function mapLines(map: ServiceMap, palette: Palette, width: number | undefined): readonly string[] {

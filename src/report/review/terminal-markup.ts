@@ -1,4 +1,5 @@
 /** Writes the parts of a review for a terminal. */
+import { stripVTControlCharacters } from 'node:util';
 import type { ItemVerdict } from '../../../checklist/index.ts';
 import type { Palette } from '../palette.ts';
 import { visible } from '../visible.ts';
@@ -18,6 +19,11 @@ const COLOURS = {
 
 /** The width of a range of minutes or a tick box, which shares its line with the next cell. */
 const RANGE_WIDTH = 6;
+/** The columns that a grid needs beside its first, and the most that it fills with joined cells. */
+const MIN_GRID_ROOM = 48;
+const MAX_GRID_ROOM = 100;
+
+const widthOf = (text: string): number => stripVTControlCharacters(text).length;
 
 /** Blocks are indented, and wrapped at `width`. */
 export function terminalMarkup(palette: Palette, width: number | undefined): Markup {
@@ -29,8 +35,32 @@ export function terminalMarkup(palette: Palette, width: number | undefined): Mar
       .join('\n');
   }
 
-  function listItem({ content, children = [] }: ListItem, lead: string): string {
-    return [hang(lead, content), ...children.map((child) => hang(' '.repeat(lead.length), child.content))].join('\n');
+  function listItem({ content, children = [], folded }: ListItem, lead: string): string {
+    const indent = ' '.repeat(lead.length);
+    const lines = [...children.map((child) => child.content), ...(folded ? [more(folded.title)] : [])];
+    return [hang(lead, content), ...lines.map((line) => hang(`${indent}  `, line, `${indent}    `))].join('\n');
+  }
+
+  const more = (title: string): string => palette.dim(`… ${visible(title)}`);
+
+  /** The first cells form a column if they leave room for the others, which share a line if they fit. */
+  function grid(rows: readonly Row[]): string {
+    const column = 4 + Math.max(...rows.map(({ cells: [first = ''] }) => widthOf(first)));
+    const room = (width ?? Infinity) - column;
+    const lines = rows.flatMap(({ cells: [first = '', ...cells] }) => {
+      const parts = cells.flatMap((cell) => cell.split('\n')).filter(Boolean);
+      const lead = `  ${first}`;
+      const joined = parts.join(' · ');
+      if (room < MIN_GRID_ROOM) {
+        const fits = widthOf(`${lead}  ${joined}`) <= (width ?? Infinity);
+        return fits ? `${lead}  ${joined}` : [hang('  ', first), ...parts.map((part) => hang('     ', part, '       '))];
+      }
+      const indent = ' '.repeat(column);
+      return (widthOf(joined) <= Math.min(room, MAX_GRID_ROOM) ? [joined] : parts).map((part, index) =>
+        wrap((index === 0 ? lead + indent.slice(widthOf(lead)) : indent) + part, width, `${indent}  `),
+      );
+    });
+    return lines.map((line) => line.trimEnd()).join('\n');
   }
 
   /** A terminal is too narrow for columns of prose, so a row becomes a line for each cell. */
@@ -47,13 +77,13 @@ export function terminalMarkup(palette: Palette, width: number | undefined): Mar
 
   return {
     isPlain: true,
-    concise: true,
-    limits: { evidence: 5, rows: 5 },
-    rule: visible,
+    maxRows: 5,
+    cross: palette.red('✗'),
+    toHeading: (content) => content,
     verdict: visible,
     bar: () => '',
     excerpt: () => '',
-    fold: (_title, block) => block,
+    fold: (title) => hang('  ', more(title)),
     bold: palette.bold,
     italic: palette.italic,
     heading: (content) => hang('  ', palette.bold(content)),
@@ -67,10 +97,11 @@ export function terminalMarkup(palette: Palette, width: number | undefined): Mar
     muted: palette.dim,
     link: (content) => content,
     source: (cited) => (cited.note === undefined ? `  ${visible(citedLine(cited) ?? '')}`.trimEnd() : ''),
-    references: () => [],
+    explanation: () => '',
     paragraph: (content) => content && hang('  ', content),
     list: (items, ordered = false) =>
       items.map((item, index) => listItem(item, ordered ? `  ${index + 1}. ` : '   - ')).join(items.some(({ id }) => id) ? '\n\n' : '\n'),
     table: (head, rows) => rows.map((row) => tableRow(head, row)).join('\n'),
+    grid: (_head, rows) => grid(rows),
   };
 }

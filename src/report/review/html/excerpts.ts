@@ -1,4 +1,4 @@
-import type { CodeExcerpt, Place } from '../../../../checklist/index.ts';
+import type { CitedLines, CodeExcerpt } from '../../../../checklist/index.ts';
 import type { HtmlSources } from '../html.ts';
 import { truncate } from '../phrases.ts';
 import { element, escapeHtml } from './element.ts';
@@ -9,7 +9,7 @@ const LINES_AFTER = 4;
 const MAX_COLUMNS = 160;
 
 /** Returns a function that renders the redacted lines around a place, collapsed. Each file is read once. */
-export function excerptRenderer(source: HtmlSources['source']): (place: Place) => string {
+export function excerptRenderer(source: HtmlSources['source']): (place: CitedLines) => string {
   const files = new Map<string, readonly string[] | undefined>();
   return ({ path, line }) => {
     if (!files.has(path)) {

@@ -1,7 +1,7 @@
 /** The script that runs in the reader's browser. It writes text from the review with `append`, never as markup. */
 export const SCRIPT = `
 const byId = (id) => document.getElementById(id);
-const all = (selector, root = document) => [...root.querySelectorAll(selector)];
+const all = (selector) => [...document.querySelectorAll(selector)];
 
 function create(tag, ...children) {
   const element = document.createElement(tag);
@@ -58,40 +58,14 @@ function setUpMap() {
   });
 }
 
-function applyFilters() {
-  const service = byId('service-filter').value;
-  const verdict = byId('verdict-filter').value;
-  const active = service !== '' || verdict !== '';
-  const tagged = '[data-services], [data-verdict]';
-  for (const row of all(tagged, byId('appendix'))) {
-    const otherService = service !== '' && row.dataset.services?.split(' ').includes(service) === false;
-    const otherVerdict = verdict !== '' && (row.dataset.verdict ?? verdict) !== verdict;
-    row.hidden = otherService || otherVerdict;
-  }
-  for (const section of all('#details .section')) {
-    const rows = all(':scope > ul > li, tbody > tr', section);
-    section.hidden = rows.length > 0 && rows.every((row) => row.hidden);
-    if (section.querySelector(service === '' ? '[data-verdict]' : tagged)) section.open = active;
-  }
-  const items = all('.guideline > ul > li');
-  const shown = items.filter((item) => !item.hidden).length + ' of ' + items.length + ' items shown.';
-  const scope = service === '' ? '' : ' Verdicts and counts still cover all services.';
-  byId('filter-status').textContent = active ? shown + scope : '';
-}
-
 function reveal(hash) {
   const target = byId(hash.slice(1));
   if (!target) return;
-  if (target.closest('[hidden]')) {
-    for (const filter of all('#filters select')) filter.value = '';
-    applyFilters();
-  }
   target.closest('details')?.setAttribute('open', '');
   target.scrollIntoView();
 }
 
 if (byId('map-data')) setUpMap();
-byId('filters').addEventListener('change', applyFilters);
 byId('theme').addEventListener('change', (event) => {
   document.documentElement.dataset.theme = event.target.value;
 });
@@ -100,7 +74,7 @@ if (location.hash) reveal(location.hash);
 
 addEventListener('beforeprint', () => {
   if (!byId('print-details').checked) return;
-  const closed = all(':is(#background, #details) :is(.section, .fold):not([open])');
+  const closed = all('.fold:not([open])');
   for (const section of closed) section.open = true;
   addEventListener('afterprint', () => {
     for (const section of closed) section.open = false;

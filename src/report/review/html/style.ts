@@ -18,13 +18,12 @@ export const STYLE = `
 @media screen and (prefers-color-scheme: dark) { :root:not([data-theme=light]) { ${DARK} } }
 
 * { box-sizing: border-box; }
-[hidden] { display: none !important; }
 :focus-visible { outline: 2px solid var(--accent); outline-offset: 2px; }
 body {
   max-width: 86rem; margin: auto; padding: 1.6rem min(2rem, 4vw) 4rem;
   background: var(--page); color: var(--text); overflow-wrap: break-word;
 }
-header, nav, #filters { display: flex; flex-wrap: wrap; align-items: baseline; gap: .4rem 1rem; }
+header, nav { display: flex; flex-wrap: wrap; align-items: baseline; gap: .4rem 1rem; }
 header { justify-content: space-between; }
 h1 { margin: 0; font-size: 1.75rem; letter-spacing: -.02em; overflow-wrap: anywhere; }
 h2 { margin: 1.3rem 0 .5rem; font-size: 1.15rem; }
@@ -37,8 +36,7 @@ pre { margin: .4rem 0; padding: .6rem; border-radius: 6px; background: var(--ins
 select { max-width: 100%; padding: .25rem .4rem; border: 1px solid var(--edge); border-radius: 6px; background: var(--card); color: inherit; font: inherit; }
 summary, [data-outage] { cursor: pointer; }
 .muted, label { color: var(--muted); font-size: .87rem; }
-.card { margin: .5rem 0; padding: 0; border: 1px solid var(--line); border-radius: 10px; background: var(--card); list-style: none; }
-.card > li + li, .section + .section { border-top: 1px solid var(--line); }
+.card { margin: .5rem 0; padding: 0; border: 1px solid var(--line); border-radius: 10px; background: var(--card); }
 
 [data-tone] { --tone: var(--muted); }
 [data-tone=fail] { --tone: var(--fail); }
@@ -103,62 +101,45 @@ nav > span { display: contents; }
 body:has(#evidence:target, #evidence :target) #document,
 body:has(#document):not(:has(#evidence:target, #evidence :target)) :is(#evidence, nav > span) { display: none; }
 
+/* Both pages */
+:is(#document, #evidence) section > :is(p, ul, ol), #rules details { max-width: 58rem; margin: .6rem 0; }
+:is(#document, #evidence) section > * > li { margin: .35rem 0; }
+:is(#document, #evidence) h2 { margin-top: 1.8rem; padding-bottom: .2rem; border-bottom: 1px solid var(--line); font-size: 1.3rem; }
+:is(#document, #evidence) section > h3 { margin-top: 1.4rem; font-size: 1.1rem; }
+:is(#document, #evidence) .badge { min-width: 0; }
+:is(#document, #evidence) .scroll { border: 1px solid var(--line); border-radius: 10px; background: var(--card); }
+:is(#document, #evidence) tr:last-child td { border-bottom: 0; }
+
 /* Meeting document */
-#document :is(p, ul, ol) { max-width: 58rem; margin: .6rem 0; }
-#document li { margin: .35rem 0; }
-#document h2 { margin-top: 1.8rem; padding-bottom: .2rem; border-bottom: 1px solid var(--line); font-size: 1.3rem; }
-#document h3 { margin-top: 1.4rem; font-size: 1.1rem; }
 #document svg { display: block; max-width: 100%; margin: .8rem 0; }
 #document td { min-width: 4.5rem; overflow-wrap: break-word; }
 #document :is(th, td) + * { border-left: 1px solid var(--line); }
 #doc-opening > p:first-child { font-size: 1.15rem; }
 .cite { font-size: .87em; overflow-wrap: anywhere; }
 
-/* Opening page of the evidence */
-#overview > section > p { max-width: 62rem; }
-#document .badge, #overview .badge, #reviewer-risks .badge, #other-risks .badge { min-width: 0; }
-#overview td:first-child a { color: inherit; }
-:is(#document, #overview) .scroll { border: 1px solid var(--line); border-radius: 10px; background: var(--card); }
-:is(#document, #overview) tr:last-child td { border-bottom: 0; }
-#guidelines td:last-child { min-width: 0; white-space: nowrap; }
-#guidelines td:first-child { min-width: 11rem; font-weight: 600; }
-#guidelines td:nth-child(3) { width: 48%; }
-#overview td .muted { font-size: inherit; font-weight: 400; }
-:is(#risks, #reviewer-risks, #meeting) > :is(ul, ol) {
-  margin: .5rem 0; padding: 0 1rem 0 2.2rem; border: 1px solid var(--line); border-radius: 10px; background: var(--card);
-}
-:is(#risks, #reviewer-risks, #meeting, #other-risks) > * > li { margin: .7rem 0; }
-:is([id^=recorded-], [id^=found-]) > ul { margin: .2rem 0; padding: 0; font-size: .87rem; list-style: none; }
-:is([id^=recorded-], [id^=found-]) .excerpt:not([open]) { display: inline-block; margin-left: .6rem; }
-#scope { font-size: .9rem; }
-#scope ul { margin: 0; padding-left: 1.1rem; }
-.divider { margin-top: 2.5rem; padding-top: .6rem; border-top: 2px solid var(--edge); font-size: 1.4rem; font-weight: 600; }
+/* Checklist page */
+.cross { color: var(--fail); font-weight: 700; }
+#summary td:first-child { font-weight: 600; }
+#checklist > ul { padding-left: 0; list-style: none; }
+:is(#checklist, #fixes, #reviewer-risks) li ul { margin: .2rem 0; padding-left: 2.2rem; font-size: .93rem; list-style: disc; }
+:is(#checklist, #fixes, #reviewer-risks) li li { margin: .15rem 0; }
+#evidence #fixes > ol > li { margin: .8rem 0; }
+#record td { height: 2.2rem; }
+#record :is(th, td) + * { width: 18%; border-left: 1px solid var(--line); }
+.fold > summary, .excerpt > summary { width: fit-content; color: var(--accent); font-size: .87rem; font-weight: 400; }
+li > .fold > summary { margin-left: 1.2rem; }
+.excerpt:not([open]) { display: inline-block; margin-left: .6rem; }
+.explain { font-size: .87rem; }
+#rules h3 { margin-top: .8rem; }
+
+/* Merged page */
 .bar .holds { color: var(--pass); }
 .bar .breaks { color: var(--fail); }
 .bar .accepted { color: var(--accepted); }
 .bar { display: block; width: 100%; height: .5rem; border-radius: 3px; background: var(--inset); fill: currentColor; }
 .bar .unknown { fill: #e0b75a; }
-#questions li { margin: .5rem 0; }
 
-
-/* Details */
-#filters { position: sticky; top: 0; z-index: 1; padding: .6rem 0; background: var(--page); }
-.section { padding: 0 1rem; }
-.section[open] { padding-bottom: .8rem; }
-.section > summary { padding: .6rem 0; }
-.section > summary .badge { float: right; }
-.section h3 { margin-top: .8rem; }
-.guideline > p { margin: .7rem 0 .2rem; color: var(--muted); font-size: .8rem; letter-spacing: .04em; text-transform: uppercase; }
-.guideline > p:not(:has(+ ul > li:not([hidden]))) { display: none; }
-.guideline > ul { margin: 0; padding: 0; list-style: none; }
-.guideline > ul > li { padding: .35rem 0 .35rem 4.7rem; border-top: 1px solid var(--inset); }
-.guideline > ul > li > :first-child { margin-left: -4.7rem; }
-.guideline ul ul { padding-left: 1.1rem; font-size: .9rem; }
-.guideline ul ul li { margin: .35rem 0; }
-.guideline .fold:not([open]) { display: inline-block; margin-left: .6rem; }
-.guideline .fold > summary { width: fit-content; color: var(--accent); font-size: .87rem; font-weight: 400; }
-.excerpt[open] { width: 100%; }
-.excerpt summary { width: fit-content; color: var(--accent); font-weight: 400; }
+/* Code and tables */
 [data-line] { display: block; padding-left: 3rem; color: inherit; }
 [data-line]::before { content: attr(data-line); display: inline-block; width: 3rem; margin-left: -3rem; color: var(--muted); }
 mark { background: color-mix(in srgb, var(--fail) 13%, var(--card)); }
@@ -180,23 +161,12 @@ td:has(code) { min-width: 12rem; }
 @media print {
   :root { --page: #fff; font-size: 10px; line-height: 1.3; print-color-adjust: exact; }
   body { padding: 0; }
-  nav, .panel, .excerpt:not([open]), #filters:has(#filter-status:empty) { display: none; }
-  #rules:not(:has([open])), #rules .section:not([open]) { display: none; }
-  body:not(:has(#print-details:checked)) :is(#background, #details, #rules) { display: none; }
-  #appendix { break-before: page; }
-  #document svg { max-height: 56mm; }
-  #questions ol { columns: 2; column-gap: 3rem; font-size: .9rem; }
-  #questions li { margin-top: 0; }
-  #details { break-before: page; }
-  #filters { position: static; }
-  #details .card, .section { padding: 0; border: 0; }
+  nav, .panel, .explain, .excerpt:not([open]), #rules:not(:has([open])), #rules details:not([open]) { display: none; }
+  #document svg, .canvas svg { max-height: 56mm; }
   .map { display: block; }
-  .canvas svg { max-height: 56mm; }
-  #overview h2 { margin-top: .8rem; }
-  #overview :is(th, td) { padding: .2rem .4rem; }
   .scroll { overflow: visible; }
   td, td:has(code) { min-width: 6.4rem; }
-  tr, pre, #document li, .map, [id^=recorded-], [id^=found-], .card > li, li li, .guideline > ul > li:not(:has([open])), #questions li { break-inside: avoid; }
-  h2, h3, #document p:has(+ :is(ol, .scroll)), summary, .guideline > p { break-after: avoid; }
+  tr, pre, #document li, .map, [id^=recorded-], li li { break-inside: avoid; }
+  h2, h3, #document p:has(+ :is(ol, .scroll)), .fold[open] > summary { break-after: avoid; }
 }
 `;

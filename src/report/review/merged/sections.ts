@@ -1,13 +1,13 @@
 /** The content of the merged page, written once for Markdown and HTML. */
 import type { Acceptance, MergedReview, Review } from '../../../../checklist/index.ts';
 import { count } from '../../markdown-text.ts';
-import { POLICY_COLUMNS, policyCells } from '../appendix/tables.ts';
 import { ownerCell } from '../assignment.ts';
 import { withContent, type Markup, type Page, type Section } from '../markup.ts';
 import { EVIDENCE_LEGEND, firstOf, VERDICT_LEGEND } from '../phrases.ts';
 import { prose } from '../prose.ts';
 import { conclusionSections } from './conclusions.ts';
 import { describeCounts } from './counts.ts';
+import { POLICY_COLUMNS, policyCells } from './policy-cells.ts';
 import { dismissalSection, riskSection } from './risks.ts';
 import { MAX_SUBJECTS, subjectsCell, type MarkupFor } from './subjects.ts';
 

@@ -7,7 +7,7 @@ import { printedId } from '../phrases.ts';
 import { prose } from '../prose.ts';
 import { marksOf } from '../risks.ts';
 
-/** Tells a reader of the opening page that not every verdict comes from evidence. */
+/** Tells a reader of the page that not every verdict comes from evidence. */
 export function answerNotes({ answers = [], hotspotAnswers = [], triage = [] }: Review): readonly string[] {
   const applied = answers.filter(({ status }) => status === 'applied').length;
   const entries = [...answers, ...hotspotAnswers, ...triage.map((entry) => ({ ...entry, stale: entry.status === 'stale' }))];
@@ -35,17 +35,17 @@ export function answerSection({ answers = [], hotspotAnswers = [] }: Review, mar
 }
 
 function answerRow(given: ReviewedAnswer, markup: Markup): Row {
-  const { text, code, strong, place } = markup;
+  const { text, code, strong, place, lineBreak } = markup;
   const { item, answer, why = '–', on = '–', expires = '–', evidence, citations = [], problem, at } = given;
   const status = marksOf(given).join(', ') || given.status;
   return {
     cells: [
-      `${strong(`${item}: ${answer}`)}<br>${place(at)}`,
+      `${strong(`${item}: ${answer}`)}${lineBreak}${place(at)}`,
       [prose(why, given, markup), assignmentLine(given, markup), ...citations.map(place), ...evidence.map(code)]
         .filter(Boolean)
-        .join('<br>'),
+        .join(lineBreak),
       ...[authorOf(given, '–'), on, expires].map(text),
-      problem === undefined ? status : `${strong(status)}<br>${text(problem)}`,
+      problem === undefined ? status : `${strong(status)}${lineBreak}${text(problem)}`,
     ],
   };
 }

@@ -7,7 +7,7 @@ import { prose } from '../prose.ts';
 
 const isDismissed = ({ dismissed, status }: ReviewedTriage): boolean => dismissed !== undefined && status === 'applied';
 
-/** Tells a reader of the opening page that something was taken off it. */
+/** Tells a reader of the page that something was taken off it. */
 export function dismissalNotes({ triage = [] }: Review): readonly string[] {
   const dismissed = triage.filter(isDismissed).length;
   return dismissed > 0 ? [`${count(dismissed, 'risk or finding was', 'risks or findings were')} dismissed.`] : [];
@@ -21,18 +21,20 @@ export function triageSection({ triage = [] }: Review, markup: Markup): Section 
 }
 
 function triageRow(entry: ReviewedTriage, markup: Markup): Row {
-  const { text, code, strong, place } = markup;
+  const { text, code, strong, place, lineBreak } = markup;
   const { id, target, dismissed, on = '–', status, problem, at } = entry;
   const subject = target === undefined ? [] : [text(target.what), `${place(target.at)} (${count(target.count, 'place')})`];
   const unapplied = status === 'proposed' ? 'Dismissal proposed:' : 'Dismissal not applied:';
   const dismissal = dismissed && `${strong(isDismissed(entry) ? 'Dismissed:' : unapplied)} ${prose(dismissed, entry, markup)}`;
   return {
     cells: [
-      [...subject, `id ${code(id)}`].join('<br>'),
-      [dismissal, entry.risk && `Covered by ${code(entry.risk)}.`, assignmentLine(entry, markup), place(at)].filter(Boolean).join('<br>'),
+      [...subject, `id ${code(id)}`].join(lineBreak),
+      [dismissal, entry.risk && `Covered by ${code(entry.risk)}.`, assignmentLine(entry, markup), place(at)]
+        .filter(Boolean)
+        .join(lineBreak),
       text(authorOf(entry, '–')),
       text(on),
-      problem === undefined ? text(status) : `${strong(status)}<br>${text(problem)}`,
+      problem === undefined ? text(status) : `${strong(status)}${lineBreak}${text(problem)}`,
     ],
   };
 }

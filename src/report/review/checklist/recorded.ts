@@ -1,0 +1,30 @@
+/** What people recorded, in `design-review.yml` or in ignore comments. */
+import type { Review } from '../../../../checklist/index.ts';
+import { closedRiskSection } from '../closed-risks.ts';
+import type { Markup, Section } from '../markup.ts';
+import { spaced } from '../prose.ts';
+import { riskItem } from '../risk-items.ts';
+import { answerSection } from './answers.ts';
+import { triageSection } from './triage.ts';
+
+export function reviewerRiskSection({ reviewerRisks = [] }: Review, markup: Markup): Section {
+  return {
+    id: 'reviewer-risks',
+    title: 'Risks from reviewers',
+    blocks: [markup.list(reviewerRisks.map((risk) => riskItem(risk, markup)))],
+  };
+}
+
+/** What was answered, accepted, dismissed, assigned or closed. */
+export function recordedSections(review: Review, markup: Markup): readonly Section[] {
+  return [answerSection, triageSection, closedRiskSection, acceptedSection].map((section) => section(review, markup));
+}
+
+function acceptedSection({ findings, guidelines }: Review, { text, place, list }: Markup): Section {
+  const evidence = guidelines.flatMap(({ items }) => items.flatMap((item) => item.evidence));
+  const rows = findings.flatMap(({ suppression, fingerprint, what, message }) => {
+    const site = suppression && evidence.find((one) => one.fingerprint === fingerprint && one.verdict === 'accepted');
+    return site ? { content: spaced(place(site), text(what ?? message), text(`(${site.note})`)) } : [];
+  });
+  return { id: 'accepted', title: `Accepted in the code (${rows.length})`, blocks: [list(rows)] };
+}

@@ -1,0 +1,26 @@
+/** How much of its lists the page shows unfolded. */
+import type { Severity } from '../../../../rules/finding.ts';
+
+/** A reader's limit for one service, in words outside the folds. What people recorded does not count. */
+export const MAX_WORDS = 1750;
+
+export interface Room {
+  /** Problems of these severities show their words and fix under their guideline. Others fold them. */
+  readonly stated: readonly Severity[];
+  readonly placesOfFix: number;
+  readonly dependencies: number;
+  /** The other places that a row links to. */
+  readonly otherPlaces: number;
+  /** Of a question that no list of the inventory answers. The others always show five. */
+  readonly lesserPlaces: number;
+}
+
+export const TIGHTEST: Room = { stated: [], placesOfFix: 1, dependencies: 4, otherPlaces: 0, lesserPlaces: 1 };
+
+/** The page takes the first that keeps it within `MAX_WORDS`, or else the tightest. */
+export const ROOMS: readonly Room[] = [
+  { stated: ['critical', 'high', 'medium', 'low'], placesOfFix: 3, dependencies: 10, otherPlaces: 2, lesserPlaces: 5 },
+  { stated: ['critical', 'high'], placesOfFix: 3, dependencies: 8, otherPlaces: 1, lesserPlaces: 5 },
+  { stated: ['critical'], placesOfFix: 2, dependencies: 6, otherPlaces: 1, lesserPlaces: 3 },
+  { stated: [], placesOfFix: 1, dependencies: 5, otherPlaces: 1, lesserPlaces: 2 },
+];

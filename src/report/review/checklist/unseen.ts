@@ -1,0 +1,62 @@
+/** What the analysis did not see. */
+import type { BlindSpot, Review } from '../../../../checklist/index.ts';
+import { count } from '../../markdown-text.ts';
+import { type Markup } from '../markup.ts';
+import { firstOf } from '../phrases.ts';
+import { spaced } from '../prose.ts';
+
+const MAX_NAMED = 4;
+const VISIBLE_GAPS = 2;
+const LIMITS = 'Static analysis misses most lock, clock and idempotency bugs, and all calls through libraries that it does not know.';
+
+const DATA_PACKAGES: ReadonlySet<string> = new Set(['unknown store package', 'unknown queue package']);
+
+/** For the top of the page: the stores, queues and payment providers whose calls were not followed. Empty if there are none. */
+export function mainGaps({ blindSpots = [], serviceDependencies = [] }: Review, markup: Markup): string {
+  const { text, code, strong } = markup;
+  const nothing = blindSpots.find(({ kind }) => kind === 'nothing judged');
+  if (nothing) return strong(nothing.reason);
+  const names = new Map<string, string>();
+  for (const spot of blindSpots) {
+    const peer = serviceDependencies.find(
+      ({ at, peerKind, payments = false }) =>
+        spot.kind === 'untraced client' &&
+        (payments || ['database', 'cache', 'broker'].includes(peerKind)) &&
+        at.some(({ path, line }) => path === spot.path && line === spot.line),
+    )?.peer;
+    const name = DATA_PACKAGES.has(spot.kind) ? spot.package && code(spot.package) : peer && text(peer);
+    if (name !== undefined && !names.has(name)) names.set(name, `${name} (${where(spot, markup)})`);
+  }
+  if (names.size === 0) return '';
+  return `${strong('Not followed:')} calls through ${firstOf([...names.values()], MAX_NAMED)}. The lists below lack what runs through them.`;
+}
+
+export function unseenBlocks({ blindSpots = [], unseenWork = [], services = [] }: Review, markup: Markup): readonly string[] {
+  const { text, code, place, paragraph, list, fold } = markup;
+  const packages = [...new Set(blindSpots.flatMap((spot) => spot.package ?? []))];
+  const foreign = services.filter(({ analysed }) => !analysed).map(({ name, language }) => `${name} (${language})`);
+  const variants = [...new Set(services.flatMap(({ variant }) => variant?.others ?? []))];
+  const gaps = [
+    ...unseenWork.map(({ at, what }) => spaced(place(at), text(what))),
+    ...blindSpots
+      .toSorted((a, b) => b.blocks.length - a.blocks.length)
+      .flatMap((spot) => (spot.package === undefined ? spaced(spot.path !== '.' && where(spot, markup), text(spot.reason)) : [])),
+  ];
+  const items = gaps.map((content) => ({ content }));
+  return [
+    paragraph(
+      spaced(
+        LIMITS,
+        packages.length > 0 && `Calls through ${count(packages.length, 'package')} may be missed: ${packages.map(code).join(', ')}.`,
+        foreign.length > 0 && text(`Services that were not read: ${foreign.join(', ')}.`),
+        variants.length > 0 && text(`Deployment files that were not judged: ${firstOf(variants, MAX_NAMED)}.`),
+      ),
+    ),
+    list(items.slice(0, VISIBLE_GAPS)),
+    items.length > VISIBLE_GAPS ? fold(`${items.length - VISIBLE_GAPS} more`, list(items.slice(VISIBLE_GAPS))) : '',
+  ];
+}
+
+function where({ path, line }: BlindSpot, { code, place }: Markup): string {
+  return line === undefined ? code(path) : place({ path, line });
+}

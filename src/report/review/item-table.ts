@@ -1,0 +1,69 @@
+/** Every item of the checklist in one table, as Markdown for a pull request or design document. */
+import type { Evidence, GuidelineRating, ItemReview, Review } from '../../../checklist/index.ts';
+import { groupBy } from '../group-by.ts';
+import { actionTable } from './actions.ts';
+import { authorOf } from './assignment.ts';
+import { changeCounts } from './changes.ts';
+import { recordedSections, reviewerRiskSection } from './checklist/recorded.ts';
+import { hasConclusion, RATING_COLUMNS, ratingCells } from './conclusion.ts';
+import { bylineOf, subjectOf, verdictNotes } from './heading.ts';
+import { labelOf, riskLabels } from './labels.ts';
+import { markdownMarkup, markdownPage } from './markdown-markup.ts';
+import { withContent, type Markup, type PageOptions } from './markup.ts';
+import { printedId, VERDICT_LEGEND } from './phrases.ts';
+import { ageOf, progressOf } from './progress.ts';
+import { marks, spaced, stacked } from './prose.ts';
+
+export function toMarkdownChecklist(review: Review, { base = '' }: PageOptions = {}): string {
+  const markup = markdownMarkup(review, base);
+  const { text, strong, verdict, table } = markup;
+  const { changes, guidelines } = review;
+  const rows = guidelines.flatMap(({ number, title, verdict: worst, rating, items }) => [
+    { cells: [strong(`${number}. ${title}`), verdict(worst), rating ? ratingLines(rating, review, markup) : ''] },
+    ...items.map((item) => ({ cells: [text(`${item.id} ${item.title}`), verdict(item.verdict), itemPlaces(item, review, markup)] })),
+  ]);
+  const notes = [changes ? strong(changeCounts(changes)) : '', text(verdictNotes(review).join(' ')), text(progressOf(review))];
+  return markdownPage({
+    title: `Design review checklist: ${subjectOf(review)}`,
+    byline: `${bylineOf(review, hasConclusion(review) ? ageOf(review) : undefined)} ${review.statement}`,
+    sections: withContent([
+      { id: 'items', title: '', blocks: [...notes, table(['Item', 'Result', 'Places'], rows), VERDICT_LEGEND] },
+      { id: 'actions', title: 'Actions', blocks: [actionTable(review, markup)] },
+      reviewerRiskSection(review, markup),
+      ...recordedSections(review, markup),
+    ]),
+  });
+}
+
+/** Every failing place and open hotspot, under the id that `fallacies answer` takes, and what people recorded. */
+function itemPlaces({ id, evidence, hotspots = [] }: ItemReview, { answers = [], reviewerRisks = [] }: Review, markup: Markup): string {
+  const { text, code, place } = markup;
+  const idOf = ({ reviewerRisk, risk }: Evidence): string => reviewerRisk ?? risk ?? '';
+  const listed = (verdict: Evidence['verdict'], label: string): readonly string[] =>
+    [
+      ...groupBy(
+        evidence.filter((site) => site.verdict === verdict),
+        idOf,
+      ),
+    ].map(([risk, sites]) => `${spaced(label, risk && `(${code(risk)})`)}: ${[...new Set(sites.map(place))].join(', ')}`);
+  const open = hotspots
+    .filter(({ status }) => status === 'open')
+    .map(({ location: { path, start }, fingerprint }) => `${place({ path, line: start.line })} (${code(printedId(fingerprint))})`);
+  const drafts = reviewerRisks.filter(({ proposed, items }) => proposed === true && items.includes(id));
+  const answer = answers.find(({ item, status }) => item === id && status === 'applied');
+  return stacked(
+    markup,
+    ...listed('breaks', 'Fails'),
+    ...listed('accepted', 'Accepted or dismissed'),
+    open.length > 0 && `To check: ${open.join(', ')}`,
+    answer && text(`Answered ${answer.answer} by ${authorOf(answer)}`),
+    drafts.length > 0 && text(`Draft risks: ${drafts.map((risk) => labelOf('R', risk)).join(', ')}`),
+  );
+}
+
+function ratingLines(given: GuidelineRating, review: Review, markup: Markup): string {
+  const rated = markup.strong(`Rated ${given.rating}${given.by === undefined ? '' : ` by ${authorOf(given)}`}.`);
+  const reasons = ratingCells(given, markup).map((cell, index) => cell && `${RATING_COLUMNS[index] ?? ''}: ${cell}`);
+  const risks = markup.text(riskLabels(given, review));
+  return stacked(markup, spaced(rated, marks(given, markup)), ...reasons, risks && `Risks: ${risks}`);
+}
