@@ -22,4 +22,5 @@ export { isReviewerRisk, rankedRisks } from './risks/risk-order.ts';
 export { groupByCause, type Cause } from './risks/root-cause.ts';
 export { whyNothingJudged } from './scope/nothing-judged.ts';
 export type { Artefacts, ArtefactKind, ReviewMeta } from './scope/reviewed.ts';
+export { withContextApart } from './sections/analysis-coverage.ts';
 export { missingFromConclusion } from './sections/missing-from-conclusion.ts';

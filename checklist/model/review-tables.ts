@@ -157,7 +157,7 @@ export interface LookedAt {
   };
   readonly sites: readonly RuleCount[];
   readonly unknown: { readonly total: number; readonly reasons: readonly UnknownReason[] };
-  /** Judged, and counted apart: browser code. */
+  /** Judged, and counted apart: browser code. The `review` command counts it only for JSON. */
   readonly apart: readonly ContextFindings[];
   readonly imports: {
     readonly total: number;

@@ -27,6 +27,16 @@ export function lookedAt(analysis: Analysis, meta: ReviewMeta, reviewed: Reviewe
   };
 }
 
+/** Adds the counts of a context that another analysis has judged. */
+export function withContextApart(looked: LookedAt, context: FileContext, analysis: Analysis): LookedAt {
+  const apart = [...looked.apart, ...countApart(context, analysis)];
+  return {
+    ...looked,
+    files: looked.files.map((row) => (row.context === context ? countContext(context, analysis) : row)),
+    apart: CONTEXTS.flatMap((one) => apart.filter((row) => row.context === one)),
+  };
+}
+
 const CONTEXTS = ['server', 'browser', 'test', 'tooling', 'generated'] as const satisfies readonly FileContext[];
 
 function countContext(context: FileContext, analysis: Analysis): ContextCount {

@@ -11,10 +11,10 @@ import { scratch } from '../support/scratch.ts';
 const COMMIT = '0123456789abcdef0123456789abcdef01234567';
 
 describe('review', () => {
-  it('runs all rules over server code, and browser code to be counted apart', async () => {
+  it('runs all rules over server code', async () => {
     const root = scratch({ '.git/': '' });
     const { code, stdout, asked } = await runCli(['review', root]);
-    expect(asked).toMatchObject({ root, paths: [], contexts: ['server', 'browser'], preset: 'all' });
+    expect(asked).toMatchObject({ root, paths: [], contexts: ['server'], preset: 'all' });
     expect(code).toBe(0);
     expect(stdout.split('\n')[0]).toBe(`# Design review: ${path.basename(root)}`);
     expect(stdout).toContain('2026-03-01, by fallacies');

@@ -1,0 +1,23 @@
+import type { Review } from '../../../checklist/index.ts';
+import { browserRequest, withBrowserCounts } from '../../api/browser-counts.ts';
+import type { Analysis } from '../../engine/result.ts';
+import { withCache, type CacheFlags } from '../check/cached-engine.ts';
+import { progressTo } from '../progress.ts';
+import type { Session } from '../session.ts';
+import type { ReviewSubject } from './reviewer.ts';
+
+/** Fills `looked.apart`, which only JSON shows. The pass has a cache entry of its own, so every format shares that of the review. */
+export async function countBrowserCode(
+  { review, analysis }: { readonly review: Review; readonly analysis: Analysis },
+  { root, paths, examples, contexts }: ReviewSubject,
+  flags: CacheFlags,
+  session: Session,
+): Promise<Review> {
+  const request = browserRequest({ root, paths, ...(examples && { examples }), contexts, preset: 'all' }, analysis);
+  if (request === undefined) return review;
+  const progress = progressTo(session.io.stderr);
+  const { analyse } = await withCache(session, flags).engine();
+  const browser = await analyse({ ...request, onProgress: progress.tell });
+  await progress.clear();
+  return withBrowserCounts(review, browser);
+}

@@ -1,0 +1,79 @@
+import { expect, it } from 'vitest';
+import type { Review } from '../../checklist/index.ts';
+import { analyse, buildReview } from '../../src/index.ts';
+import { cached, cachedAndFresh } from '../cache/cached-review.ts';
+import { write } from '../support/git-repository.ts';
+import { checkJson, fallacies } from '../support/real-cli.ts';
+import { scratch } from '../support/scratch.ts';
+
+/** The browser's copy of each shared module gets another timeout or another dependency than the server's. */
+const MONOREPO = {
+  '.git/': '',
+  'package.json': JSON.stringify({ workspaces: ['api', 'web'] }),
+  'api/package.json': JSON.stringify({ name: 'api', main: 'main.ts', dependencies: { axios: '1', express: '5' } }),
+  'api/client.ts': `import axios from 'axios';
+export const stock = axios.create({ baseURL: process.env.STOCK_URL });
+`,
+  'api/loader.ts': `export function makeLoader({ repo }) {
+  return { async run() { for (;;) { try { return await repo.load(); } catch {} } } };
+}
+`,
+  'api/main.ts': `import axios from 'axios';
+import express from 'express';
+import { stock } from './client';
+import { makeLoader } from './loader';
+const repo = { load: () => axios.get(process.env.PRICE_URL, { timeout: 1000 }) };
+const loader = makeLoader({ repo });
+express().get('/', async (req, res) => res.json([await stock.get('/'), await loader.run()])).listen(80);
+`,
+  'web/package.json': JSON.stringify({ name: 'web', dependencies: { react: '19', 'react-dom': '19' } }),
+  'web/src/app.jsx': `import { createRoot } from 'react-dom/client';
+import { stock } from '../../api/client';
+import { makeLoader } from '../../api/loader';
+stock.defaults.timeout = 5000;
+makeLoader({ repo: { load: async () => localStorage.getItem('price') } }).run();
+createRoot(document.body).render(<p onClick={() => fetch('https://shop.test/clicks')} />);
+`,
+};
+
+const APART = [{ context: 'browser', critical: 0, high: 1, medium: 0, low: 0, unknown: 2 }];
+const parse = ({ stdout }: { stdout: string }) => JSON.parse(stdout) as Review;
+
+it('has the findings of check, whatever browser code does with a shared module', async () => {
+  const root = scratch(MONOREPO);
+  const { findings } = await checkJson(root, '--preset', 'all');
+  expect(findings.map(({ rule, location }) => `${rule} ${location.path}`)).toEqual(
+    expect.arrayContaining(['require-timeout api/client.ts', 'require-backoff api/loader.ts']),
+  );
+  const ofLibrary = buildReview(await analyse({ root }));
+  for (const review of [parse(await fallacies(root, 'review', '--json')), ofLibrary]) {
+    expect(review.findings).toEqual(findings);
+    expect(review.looked.apart).toEqual(APART);
+    expect(review.looked.files).toContainEqual(expect.objectContaining({ context: 'browser', files: 1, judged: 1 }));
+  }
+});
+
+it.each(['md', 'html', 'summary', 'checklist'])('judges no browser file for the format %s', async (format) => {
+  expect((await fallacies(scratch(MONOREPO), 'review', '--format', format)).asked?.contexts).toEqual(['server']);
+});
+
+it('counts only the browser files of the reviewed paths, and none apart that it reviews', async () => {
+  const root = scratch(MONOREPO);
+  expect(parse(await fallacies(root, 'review', 'api/main.ts', '--json')).looked.apart).toEqual([]);
+  expect(parse(await fallacies(root, 'review', '--context', 'server,browser', '--json')).looked.apart).toEqual([]);
+});
+
+it('says when a browser file could not be counted in full', async () => {
+  const root = scratch({ ...MONOREPO, 'web/src/app.jsx': `${MONOREPO['web/src/app.jsx']}const = ;\n` });
+  expect(parse(await fallacies(root, 'review', '--json')).looked.notes).toEqual([expect.stringMatching(/app\.jsx: syntax error.*too low/)]);
+});
+
+it('keeps the cache right when JSON and a page alternate', async () => {
+  const [root, cache] = [scratch(MONOREPO), scratch()];
+  const isCached = async (...argv: string[]) => (await cachedAndFresh(root, cache, 'review', ...argv)).isCached;
+  expect([await isCached(), await isCached('--json'), await isCached(), await isCached('--json')]).toEqual([false, false, true, true]);
+
+  write(root, 'web/src/app.jsx', MONOREPO['web/src/app.jsx'].replace("clicks')", "clicks', { signal: AbortSignal.timeout(5000) })"));
+  expect(parse(await cached(root, cache, 'review', '--json')).looked.apart).toEqual([{ ...APART[0], high: 0 }]);
+  expect([await isCached(), await isCached('--json')]).toEqual([true, true]);
+});
