@@ -48,6 +48,7 @@ export interface ReviewerRisk extends Assignment {
   readonly problem?: string;
   /** Its position among `systemRisks` and `reviewerRisks` together, from 1. */
   readonly rank: number;
+  /** Deprecated. */
   readonly firstPage: boolean;
 }
 

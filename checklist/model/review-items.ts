@@ -19,9 +19,9 @@ export interface GuidelineReview {
   readonly question?: string;
   /** The worst of its items. */
   readonly verdict: ItemVerdict;
-  /** Items by verdict. */
+  /** Deprecated. Items by verdict. */
   readonly counts: Readonly<Record<ItemVerdict, number>>;
-  /** Absent from stored reports of earlier releases. */
+  /** Deprecated. Absent from stored reports of earlier releases. */
   readonly evidence?: EvidenceCounts;
   readonly items: readonly ItemReview[];
   /** Absent if no reviewer rated it. */
@@ -49,9 +49,9 @@ export interface ItemReview {
   readonly lookedFor?: string;
   /** With `lookedFor`: a feature of the code that the item concerns, and that they did not decide. */
   readonly appliesBecause?: { readonly feature: string; readonly at: Place };
-  /** For a 'partial' under a blind spot: `because` also names code that no rule decided. */
+  /** Deprecated. For a 'partial' under a blind spot: `because` also names code that no rule decided. */
   readonly namesUndecidedCode?: true;
-  /** For a 'pass' or 'n/a': the ids of the drafts in `Review.reviewerRisks` that name the item. */
+  /** Deprecated. For a 'pass' or 'n/a': the ids of the drafts in `Review.reviewerRisks` that name the item. */
   readonly disputedBy?: readonly string[];
   /** Service code first, then ranked by source; absent if there are none. An open one prevents pass and n/a. */
   readonly hotspots?: readonly ReviewedHotspot[];
@@ -105,7 +105,7 @@ export interface Evidence extends Place {
   readonly reviewerRisk?: string;
   /** For what is accepted because it was dismissed: the id of its entry in `Review.triage`. */
   readonly dismissedBy?: string;
-  /** For what is unknown because no manifest describes the service. */
+  /** Deprecated. For what is unknown because no manifest describes the service. */
   readonly needsManifest?: true;
 }
 

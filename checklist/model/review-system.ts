@@ -14,30 +14,32 @@ export interface Service {
   readonly analysed: boolean;
   /** Other names that `--service` and `--since` accept for it. */
   readonly aliases?: readonly string[];
-  /** Its code is what its entry files import, or else its whole package with what that uses. */
+  /** Deprecated. Its code is what its entry files import, or else its whole package with what that uses. */
   readonly tracing?: 'entry' | 'package';
   /** The platform that hosts it. Absent for containers, and when the repository does not say. */
   readonly platform?: 'lambda' | 'workers' | 'vercel' | 'netlify' | 'supabase' | 'firebase' | 'convex' | 'amplify' | 'fly' | 'procfile';
   /** Relative to the root, which is ''. Absent when its source is not in the repository. */
   readonly directory?: string;
-  /** The Dockerfiles, manifests and scripts that declare it. */
+  /** Deprecated. The Dockerfiles, manifests and scripts that declare it. */
   readonly declaredAt: readonly Place[];
-  /** Number of source files that it reaches. */
+  /** Deprecated. Number of source files that it reaches. */
   readonly files: number;
   /** The lowest count among its workloads. */
   readonly replicas?: number;
   /** Which description of its deployment was judged, such as `k8s/overlays/prod`, and which were not. */
   readonly variant?: { readonly judged: string; readonly others: readonly string[] };
   readonly entryPoints: readonly ServiceEntryPoint[];
-  /** Fingerprints of the findings in its code. */
+  /** Deprecated. Fingerprints of the findings in its code. */
   readonly findings: readonly string[];
 }
 
 export interface ServiceEntryPoint {
   readonly name: string;
   readonly by: EntryPoint['by'];
+  /** Deprecated. */
   readonly poller?: NonNullable<EntryPoint['poller']>;
   readonly at: Place;
+  /** Deprecated. */
   readonly delivery?: EntryPointDelivery;
 }
 
@@ -80,9 +82,13 @@ export interface ServiceDependency {
   readonly calls: number;
   readonly timeouts: readonly Timeout[];
   readonly retries: readonly Retry[];
+  /** Deprecated. */
   readonly idempotency: Dependency['idempotency'];
+  /** Deprecated. */
   readonly latency?: Latency;
+  /** Deprecated. */
   readonly breaker: 'code' | 'mesh' | 'none' | 'unknown';
+  /** Deprecated. */
   readonly transport: 'encrypted' | 'plaintext' | 'unknown';
   /** Attempts that the service mesh makes for each request of the code. */
   readonly meshAttempts?: number;
@@ -142,14 +148,15 @@ export interface SystemRisk {
   readonly items: readonly string[];
   /** The rule that reports `at`, if one does. */
   readonly rule?: string;
-  /** Whether the opening page shows it. True for at most five, which come first. */
+  /** True for at most five risks of different kinds, which rank first. The map never groups their peers. */
   readonly firstPage?: boolean;
   /** The one of `services` that `what` is about. */
   readonly service?: string;
   /** The peer concerned at `at`, if exactly one was identified. */
   readonly peer?: string;
-  /** The entry points that were seen to reach `at`; at most 20 of `entryPointCount`. */
+  /** Deprecated. The entry points that were seen to reach `at`; at most 20 of `entryPointCount`. */
   readonly entryPoints?: readonly { readonly service: string; readonly name: string; readonly at: Place }[];
+  /** Deprecated. */
   readonly entryPointCount?: number;
   readonly stakes?: Stakes;
   readonly score?: RiskScore;
@@ -195,8 +202,7 @@ export interface BlindSpot {
   readonly blocks: readonly string[];
 }
 
-/** A question for the meeting about one place in this repository. */
-/** An open hotspot that the opening page asks about. */
+/** An open hotspot that is worth a meeting's time. */
 export interface MeetingQuestion {
   /** Its fingerprint. */
   readonly hotspot: string;
@@ -213,6 +219,7 @@ export interface MeetingQuestion {
   readonly service?: string;
 }
 
+/** A question for the meeting about one place in this repository. */
 export interface Question {
   readonly item: string;
   /** The items of one guideline that were left undecided and share this question, `item` first. */

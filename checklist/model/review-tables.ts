@@ -120,14 +120,21 @@ export interface Retry {
 }
 
 export interface Lock {
+  /** Deprecated. */
   readonly what: string;
+  /** Deprecated. */
   readonly library: string;
   readonly at: Place;
   readonly scope: 'lease' | 'session' | 'transaction' | 'row';
+  /** Deprecated. */
   readonly purpose: 'mutual-exclusion' | 'cooldown' | 'leadership' | 'claim' | 'for-callers';
+  /** Deprecated. */
   readonly ttl: { readonly state: 'finite' | 'none' | 'bound' | 'unknown'; readonly ms?: number; readonly text: string };
+  /** Deprecated. */
   readonly release: 'finally' | 'callback' | 'using' | 'transaction' | 'every-path' | 'some-paths' | 'never' | 'unknown';
+  /** Deprecated. */
   readonly extends: boolean;
+  /** Deprecated. */
   readonly section: {
     readonly seen: 'here' | 'elsewhere';
     /** False when a call inside could not be followed. */
@@ -149,6 +156,7 @@ export interface LockedEffect {
 export interface LookedAt {
   readonly contexts: readonly FileContext[];
   readonly files: readonly ContextCount[];
+  /** Deprecated. */
   readonly remoteCalls: {
     readonly clients: number;
     readonly callsOnClients: number;
@@ -157,8 +165,9 @@ export interface LookedAt {
   };
   readonly sites: readonly RuleCount[];
   readonly unknown: { readonly total: number; readonly reasons: readonly UnknownReason[] };
-  /** Judged, and counted apart: browser code. The `review` command counts it only for JSON. */
+  /** Deprecated. Judged, and counted apart: browser code. The `review` command counts it only for JSON. */
   readonly apart: readonly ContextFindings[];
+  /** Deprecated. */
   readonly imports: {
     readonly total: number;
     readonly unresolvedInternal: number;

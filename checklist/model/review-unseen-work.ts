@@ -3,9 +3,9 @@ import type { Place } from './place.ts';
 
 /** A queue or workflow library behind which work runs that `workers` does not list. */
 export interface UnseenWork {
-  /** A product or a package. */
+  /** Deprecated. A product or a package. */
   readonly library: string;
-  /** The first of these that applies. */
+  /** Deprecated. The first of these that applies. */
   readonly reason:
     | 'unresolved-handler'
     | 'shared-registration'
@@ -16,10 +16,11 @@ export interface UnseenWork {
     | 'unknown-package';
   /** One sentence: the service, the library, and what was not seen. */
   readonly what: string;
+  /** Deprecated. */
   readonly question: string;
   readonly at: Place;
-  /** Those for which any reason applies. */
+  /** Deprecated. Those for which any reason applies. */
   readonly services: readonly string[];
-  /** The queues and topics that are sent to, and for which no worker was found. */
+  /** Deprecated. The queues and topics that are sent to, and for which no worker was found. */
   readonly queues?: readonly string[];
 }

@@ -16,13 +16,14 @@ export interface Worker {
   readonly startedBy?: 'every replica' | 'one replica';
   /** Its broker, schedule or sender, and what it polls. */
   readonly driver: readonly BackgroundFact[];
+  /** Deprecated. */
   readonly attempts: readonly BackgroundFact[];
-  /** Between attempts. */
+  /** Deprecated. Between attempts. */
   readonly delay: readonly BackgroundFact[];
   /** The most harmful write that a second run would make again. */
   readonly repeats: readonly BackgroundFact[];
-  /** Keys, checks, claims and locks. That one was seen does not prove that it covers every write. */
+  /** Deprecated. Keys, checks, claims and locks. That one was seen does not prove that it covers every write. */
   readonly guards: readonly BackgroundFact[];
-  /** Where failed work ends, and what recovers a claim. */
+  /** Deprecated. Where failed work ends, and what recovers a claim. */
   readonly failure: readonly BackgroundFact[];
 }

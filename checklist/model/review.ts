@@ -1,6 +1,6 @@
 /**
  * The design review of one repository, as plain data: the JSON that `fallacies review --format json` writes
- * (schema/review.schema.json) and all that a report of it needs.
+ * (schema/review.schema.json) and all that a report of it needs. A deprecated field is still filled, but no page or command uses it.
  */
 import type { Finding } from '../../rules/finding.ts';
 import type { ReviewedAnswer, ReviewedHotspotAnswer } from './review-answers.ts';
@@ -41,12 +41,14 @@ export interface Review {
   readonly guidelines: readonly GuidelineReview[];
   /** Worst first; findings of one cause are one risk. */
   readonly risks: readonly Risk[];
+  /** Deprecated. */
   readonly fallacies: readonly FallacyCount[];
+  /** Deprecated. */
   readonly dependencies: readonly Dependency[];
-  /** Those that wait for a remote call, the worst first. */
+  /** Deprecated. Those that wait for a remote call, the worst first. */
   readonly entries: readonly EntryPoint[];
   readonly locks: readonly Lock[];
-  /** Absent if there is none. */
+  /** Deprecated. Absent if there is none. */
   readonly background?: readonly BackgroundWork[];
   /** All background work, pollers included; the most harmful first. */
   readonly workers?: readonly Worker[];
@@ -61,17 +63,18 @@ export interface Review {
   readonly services?: readonly Service[];
   /** One row for each service and peer. */
   readonly serviceDependencies?: readonly ServiceDependency[];
+  /** Deprecated. */
   readonly topics?: readonly TopicFlow[];
-  /** Cycles first, then the longest chains. */
+  /** Deprecated. Cycles first, then the longest chains. */
   readonly chains?: readonly Chain[];
-  /** Distinct kinds of failure, the worst first. The opening page shows those marked `firstPage`. */
+  /** Distinct kinds of failure, the worst first. */
   readonly systemRisks?: readonly SystemRisk[];
   readonly blindSpots?: readonly BlindSpot[];
-  /** At most three, the most important first; absent if there are none. */
+  /** Deprecated. At most three, the most important first; absent if there are none. */
   readonly meeting?: readonly MeetingQuestion[];
-  /** Further questions for the meeting, one for each library; absent if there are none. */
+  /** Background work that `workers` lacks, one entry for each library; absent if there are none. */
   readonly unseenWork?: readonly UnseenWork[];
-  /** Absent if no open items share a cause. */
+  /** Deprecated. Absent if no open items share a cause. */
   readonly openCauses?: readonly OpenCause[];
   /** At most ten. */
   readonly questions?: readonly Question[];

@@ -1,4 +1,4 @@
-/** Ranks the analysis's risks and the reviewers' together, and selects those of the opening page. */
+/** Ranks the analysis's risks and the reviewers' together, and marks the first few as `firstPage`. */
 import { compareHarm, compareStakes, SEVERITY_WEIGHT, type Priority } from '../../rules/ranking.ts';
 import type { UnrankedRisk } from '../answers/reviewer-risks.ts';
 import { riskKinds, type RiskKind } from '../guidelines/risk-kinds.ts';
@@ -12,7 +12,7 @@ const FAMILIES = new Map(Object.entries<RiskKind>(riskKinds).map(([id, { family 
 
 type Candidate = SystemRisk | UnrankedRisk;
 
-/** Reviewers' high and critical risks, then the rest of the opening page, then the others. Drafts rank like confirmed risks. */
+/** Reviewers' high and critical risks, then the rest of those marked `firstPage`, then the others. Drafts rank like confirmed risks. */
 export function rankRisks(ofAnalysis: readonly SystemRisk[], ofReviewers: readonly UnrankedRisk[]): readonly RankedRisk[] {
   const inFileOrder = ofReviewers.toSorted((a, b) => comparePlaces(a.entry, b.entry));
   const ordered = [...inFileOrder, ...ofAnalysis].sort(

@@ -1,7 +1,7 @@
 /** The one order of the analysis's risks and the reviewers'. */
 import type { RankedRisk, Review, ReviewerRisk } from '../model/review.ts';
 
-/** All risks of a review, those of the opening page first. Stored reports without ranks keep their order. */
+/** All risks of a review, by rank. Stored reports without ranks keep their order. */
 export function rankedRisks({
   systemRisks = [],
   reviewerRisks = [],

@@ -1,4 +1,4 @@
-/** The open hotspots that the opening page asks about. */
+/** The open hotspots that are most worth a meeting's time, for `Review.meeting`. */
 import { compareForMeeting, consequenceOf } from '../../rules/meeting-order.ts';
 import type { Location } from '../../src/link/program-facts.ts';
 import { comparePlaces, placeOf, siteKey } from '../model/place.ts';
