@@ -2,6 +2,7 @@ export { webFrameworks } from './web-frameworks.ts';
 export { sharedTimeouts, type SharedTimeout } from './shared-timeouts.ts';
 export { advisedMs, ORDINARY_MS, SLOW_MS, suggestedMs, withDuration, withSuggestedTimeout } from './advice.ts';
 export * from './local-packages.ts';
+export * from './process-state.ts';
 export * from './schema.ts';
 export { intervalTimer, overlapOptions } from './shared/schedulers.ts';
 export { nodeServerLibraries, signalHandlers, type SignalHandlerFacts } from './signal-handlers.ts';

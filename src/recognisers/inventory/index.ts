@@ -2,14 +2,27 @@
 import type { FileUnit } from '../../link/ir/unit.ts';
 import type { Program } from '../../link/values/program.ts';
 import { checksThenWritesIn } from './check-then-write.ts';
+import { waitingMiddlewareIn } from './every-request.ts';
+import { continuedFailuresIn } from './failure-continues.ts';
+import { localStoresIn } from './local-stores.ts';
+import { processStateIn } from './process-state.ts';
 import { ranked } from './rank.ts';
 import type { ListedPlace, RowFinder } from './row.ts';
 import { separateWritesIn } from './separate-writes.ts';
 import { servedCode } from './served-code.ts';
+import { writesOnFailureIn } from './write-on-failure.ts';
 
 export type { ListedPlace };
 
-const FINDERS: readonly RowFinder[] = [separateWritesIn, checksThenWritesIn];
+const FINDERS: readonly RowFinder[] = [
+  separateWritesIn,
+  checksThenWritesIn,
+  continuedFailuresIn,
+  writesOnFailureIn,
+  processStateIn,
+  localStoresIn,
+  waitingMiddlewareIn,
+];
 
 export interface InventoryRequest {
   /** The server files, whose entry points tell which code is served. */

@@ -1,0 +1,133 @@
+/** State that a package keeps in the process, and files on its disk. */
+import { diskUploads, fileSystem, localStores } from '../../catalog/index.ts';
+import type { CallEvent, ValueId } from '../../extract/file-facts.ts';
+import { flowsFrom } from '../../link/dataflow/index.ts';
+import { DISPOSABLE_PATH } from '../../link/heuristics/process-state.ts';
+import { snakeCase } from '../../link/heuristics/tokenise.ts';
+import { argumentIds, callsNamed, callsWithin } from '../../link/ir/calls.ts';
+import { literalProperty } from '../../link/ir/literals.ts';
+import { ALIAS, EXPRESSION } from '../../link/ir/operands.ts';
+import type { FileUnit } from '../../link/ir/unit.ts';
+import { usesIn } from '../../link/ir/uses.ts';
+import { possibleValuesOf, type Abstract } from '../../link/values/abstract.ts';
+import { callees } from '../../link/values/callee.ts';
+import { optionAt } from '../../link/values/option-path.ts';
+import type { Program } from '../../link/values/program.ts';
+import { callName, variableNamesOf, wordOf } from '../../link/values/words.ts';
+import { quoted } from './names.ts';
+import type { Row } from './row.ts';
+import type { ServedCode } from './served-code.ts';
+import { at } from './steps.ts';
+
+export function localStoresIn(program: Program, unit: FileUnit, code: ServedCode): readonly Row[] {
+  const hasStore = unit.facts.values.some(
+    (value) =>
+      (value.kind === 'import' || value.kind === 'module') && (localStores.has(value.specifier) || value.specifier === diskUploads.package),
+  );
+  return [
+    ...(hasStore ? unit.facts.calls : []).flatMap((call) => packageStore(program, unit, call) ?? []),
+    ...callsNamed(unit, [...fileSystem.writes.keys()]).flatMap((call) => fileWrite(program, unit, call, code) ?? []),
+  ];
+}
+
+/** The package and export that an expression names. */
+function exportAt(unit: FileUnit, start: ValueId): readonly [string, string] | undefined {
+  const path: string[] = [];
+  for (let value = unit.facts.values[start]; value !== undefined;) {
+    if (value.kind === 'import' || value.kind === 'module') {
+      const names = [...(value.kind === 'import' ? [value.name] : []), ...path].filter((name) => name !== '*' && name !== 'default');
+      return [value.specifier, names.join('.') || 'default'];
+    }
+    if (value.kind === 'member') path.unshift(String(value.property));
+    value = unit.facts.values[value.kind === 'member' ? value.object : value.kind === 'awaited' ? value.value : -1];
+  }
+  return undefined;
+}
+
+/** `rateLimit({ max: 5 })` or `app.register(rateLimit, { max: 5 })`. */
+function packageStore(program: Program, unit: FileUnit, call: CallEvent): Row | undefined {
+  const [created = -1, options] = callName(unit, call) === 'register' ? argumentIds(call) : [call.callee, ...argumentIds(call)];
+  const [name = '', member = ''] = exportAt(unit, created) ?? [];
+  const row = { kind: 'process-state', location: at({ unit, call }), also: [], stakes: 'data' } as const;
+  if (name === diskUploads.package) {
+    const folder = literalProperty(unit, options ?? -1, diskUploads.folderOptions.get(member) ?? '');
+    if (folder === undefined || isDisposable(program, unit, folder)) return undefined;
+    return {
+      ...row,
+      text: `${quoted(name)} saves uploaded files on the disk of the replica that receives them.`,
+      owner: diskUploads,
+      weight: 2,
+    };
+  }
+  const facts = localStores.get(name);
+  if (facts?.exports.includes(member) !== true) return undefined;
+  // A limiter that is an option of another stands in while that one's store is down.
+  if (
+    usesIn(unit)
+      .get(call.result)
+      ?.some((use) => use.as === 'property' && use.key === 'insuranceLimiter') === true
+  )
+    return undefined;
+  const given = options === undefined ? undefined : program.evaluate({ unit, id: options });
+  if (given !== undefined && !facts.unless.every((path) => isUnset(program, given, path))) return undefined;
+  return {
+    ...row,
+    text: `${quoted(name)} keeps its ${facts.keeps} in each process's memory, as no shared store is set.`,
+    owner: facts,
+    weight: 8,
+  };
+}
+
+/** False if the options are not all known. A list has no options. */
+function isUnset(program: Program, options: Abstract, path: string): boolean {
+  const [head = '', ...rest] = path.split('.');
+  return possibleValuesOf(options).every((one) => {
+    if (one.is === 'array' || one.is === 'undefined') return true;
+    return head !== '' && isUnsetBelow(program, optionAt(program, one, head), rest.join('.'));
+  });
+}
+
+function isUnsetBelow(program: Program, value: Abstract, path: string): boolean {
+  return path === '' ? value.is === 'undefined' : isUnset(program, value, path);
+}
+
+/** A file that a request or job writes, unless it is temporary or the function removes a file. */
+function fileWrite(program: Program, unit: FileUnit, call: CallEvent, code: ServedCode): Row | undefined {
+  const name = callName(unit, call);
+  const path = call.arguments[fileSystem.writes.get(name) ?? -1]?.value;
+  const writer = { unit, function: call.function };
+  const isOfFileSystem = callees(program, { unit, call }).some((one) => one.is === 'external' && fileSystem.packages.includes(one.package));
+  if (path === undefined || !isOfFileSystem || !code.isReached(writer) || isDisposable(program, unit, path)) return undefined;
+  const host = code.hostOf(writer);
+  if (
+    DISPOSABLE_PATH.test(snakeCase(host.name)) ||
+    callsWithin(unit, host.fn.id).some((one) => fileSystem.removals.includes(callName(unit, one)))
+  )
+    return undefined;
+  return {
+    kind: 'process-state',
+    text: `${quoted(host.name)} writes a file on the replica that runs it, with ${quoted(name)}.`,
+    location: at({ unit, call }),
+    also: [],
+    owner: host.fn,
+    stakes: 'data',
+    weight: 2,
+  };
+}
+
+/** Whether a name or text that the path is built from says so. */
+function isDisposable(program: Program, unit: FileUnit, path: ValueId): boolean {
+  return flowsFrom(unit, path, {
+    edges: [...EXPRESSION, ...ALIAS],
+    matches: (value, id) => {
+      const known = program.evaluate({ unit, id });
+      const texts = [
+        wordOf(unit, id) ?? '',
+        ...variableNamesOf(unit, id),
+        ...(value.kind === 'template' ? value.quasis : []),
+        known.is === 'constant' ? String(known.value) : '',
+      ];
+      return texts.some((text) => DISPOSABLE_PATH.test(snakeCase(text)));
+    },
+  }).found;
+}

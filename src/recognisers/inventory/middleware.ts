@@ -1,0 +1,108 @@
+/** Where functions are mounted before the handlers of requests. */
+import type { FunctionFacts, ValueId } from '../../extract/file-facts.ts';
+import { factsOf, unitsMentioning } from '../../link/callgraph/callers.ts';
+import { ROUTER_NAME } from '../../link/heuristics/inventory.ts';
+import { MIDDLEWARE_REGISTRATION } from '../../link/heuristics/webhooks.ts';
+import { argumentIds, callsNamed } from '../../link/ir/calls.ts';
+import { arrayElements, literalProperty } from '../../link/ir/literals.ts';
+import { rootOf } from '../../link/ir/operands.ts';
+import type { FileUnit } from '../../link/ir/unit.ts';
+import { defineQuery } from '../../link/query/query.ts';
+import type { Program } from '../../link/values/program.ts';
+import { stringOf } from '../../link/values/constant-string.ts';
+import { callName, callOf, wordOf } from '../../link/values/words.ts';
+import type { Entry } from '../../models/entries/entries.ts';
+import { middlewareOf } from '../../models/entries/middleware.ts';
+import type { ServedCode } from './served-code.ts';
+
+const NEST_HOOKS: readonly string[] = ['canActivate', 'intercept'];
+const NEST_GLOBAL_TOKENS: readonly string[] = ['APP_GUARD', 'APP_INTERCEPTOR'];
+const NEST_GLOBAL_CALLS: readonly string[] = ['useGlobalGuards', 'useGlobalInterceptors'];
+const FASTIFY_HOOKS_BEFORE: readonly string[] = ['onRequest', 'preParsing', 'preValidation', 'preHandler'];
+/** The Passport strategies that check a credential of each request. Others run only at sign-in. */
+const PASSPORT_TOKEN_PACKAGES: readonly string[] = ['passport-jwt', 'passport-http-bearer', 'passport-http', 'passport-headerapikey'];
+
+export interface Mount {
+  readonly routes: number;
+  /** It is mounted on an application, with no path. */
+  readonly isGlobal: boolean;
+  /** It runs before the handler without having to call `next`. */
+  readonly isHook: boolean;
+}
+
+export const mountsOf = defineQuery((program: Program, code: ServedCode): ReadonlyMap<FunctionFacts | undefined, Mount> => {
+  const mounts = new Map<FunctionFacts | undefined, Mount>();
+  function add(fn: FunctionFacts | undefined, { routes, isGlobal, isHook }: Mount): void {
+    const known = mounts.get(fn) ?? { routes: 0, isGlobal: false, isHook: false };
+    mounts.set(fn, { routes: known.routes + routes, isGlobal: known.isGlobal || isGlobal, isHook: known.isHook || isHook });
+  }
+  const entries = code.entries.filter(([, { by }]) => by === 'request');
+  for (const [unit, entry] of entries) {
+    const isShared = MIDDLEWARE_REGISTRATION.test(entry.what);
+    const isGlobal = isShared && entry.paths.every((path) => ['', '/', '*', '/*'].includes(path)) && !ROUTER_NAME.test(entry.what);
+    const mount = { routes: 1, isGlobal, isHook: addsHookBefore(program, unit, entry) };
+    for (const fn of entry.handlers) add(factsOf(fn), mount);
+    if (isShared) continue;
+    for (const fn of middlewareOf(program, unit, entry))
+      add(factsOf(fn), { routes: 1, isGlobal: false, isHook: isHookOption(program, unit, entry, factsOf(fn)) });
+  }
+  const [from] = entries[0] ?? [];
+  const units = from ? [...NEST_GLOBAL_TOKENS, ...NEST_GLOBAL_CALLS].flatMap((word) => unitsMentioning(program, from, word)) : [];
+  for (const unit of new Set(units)) {
+    for (const fn of globalNestHooks(program, unit)) add(fn, { routes: 0, isGlobal: true, isHook: true });
+  }
+  return mounts;
+});
+
+function addsHookBefore(program: Program, unit: FileUnit, { what, call }: Entry): boolean {
+  return what.endsWith('addHook') && FASTIFY_HOOKS_BEFORE.includes(stringOf(program, { unit, id: call?.arguments[0]?.value ?? -1 }) ?? '');
+}
+
+/** `app.get(path, { preHandler: [verify] }, handler)` */
+function isHookOption(program: Program, unit: FileUnit, { call }: Entry, fn: FunctionFacts | undefined): boolean {
+  const given = (call ? argumentIds(call) : []).flatMap((id) =>
+    FASTIFY_HOOKS_BEFORE.flatMap((key) => literalProperty(unit, id, key) ?? []),
+  );
+  return given
+    .flatMap((id) => arrayElements(unit, id) ?? id)
+    .map((id) => program.evaluate({ unit, id }))
+    .some((value) => value.is === 'function' && factsOf(value) === fn);
+}
+
+/** `{ provide: APP_GUARD, useClass: Guard }` and `app.useGlobalGuards(new Guard())`. */
+function globalNestHooks(program: Program, unit: FileUnit): readonly (FunctionFacts | undefined)[] {
+  const provided = unit.index.objects
+    .filter(({ id }) => NEST_GLOBAL_TOKENS.includes(wordOf(unit, literalProperty(unit, id, 'provide') ?? -1) ?? ''))
+    .flatMap(({ id }) => literalProperty(unit, id, 'useClass') ?? literalProperty(unit, id, 'useExisting') ?? []);
+  const passed = callsNamed(unit, NEST_GLOBAL_CALLS)
+    .flatMap(argumentIds)
+    .flatMap((id) => callOf(unit, id)?.callee ?? []);
+  return [...provided, ...passed].flatMap((id) => {
+    const value = program.evaluate({ unit, id });
+    if (value.is !== 'class') return [];
+    const { classes, functions } = value.unit.facts;
+    return (classes[value.class]?.methods ?? []).filter(({ name }) => NEST_HOOKS.includes(name)).map((one) => functions[one.function]);
+  });
+}
+
+/** NestJS guards and interceptors run on some routes, and so does Passport. The middleware file of Next.js is global. */
+export function frameworkHookOf(unit: FileUnit, fn: FunctionFacts): 'global' | 'routes' | 'authentication' | undefined {
+  const { name = '', class: id = -1, parent } = fn;
+  const receiver = unit.index.passedTo.get(fn.id)?.call;
+  if (receiver && (callName(unit, receiver) === 'deserializeUser' || isTokenStrategy(unit, receiver.callee))) return 'authentication';
+  const owner = unit.facts.classes[id];
+  if (owner === undefined) {
+    const isEntryFile = [`/${name}.ts`, `/${name}.js`].some((file) => `/${unit.path}`.endsWith(file));
+    return parent === 0 && ['middleware', 'proxy'].includes(name) && isEntryFile && importsNext(unit) ? 'global' : undefined;
+  }
+  const base = callOf(unit, owner.extends ?? -1);
+  if (name === 'validate' && isTokenStrategy(unit, base?.arguments[0]?.value)) return 'authentication';
+  return NEST_HOOKS.includes(name) && owner.decorators.length > 0 ? 'routes' : undefined;
+}
+
+function isTokenStrategy({ facts }: FileUnit, id: ValueId = -1): boolean {
+  const root = facts.values[rootOf(facts, id)];
+  return (root?.kind === 'import' || root?.kind === 'module') && PASSPORT_TOKEN_PACKAGES.includes(root.specifier);
+}
+
+const importsNext = ({ facts }: FileUnit): boolean => facts.imports.some(({ specifier }) => specifier === 'next/server');
