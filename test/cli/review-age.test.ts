@@ -60,6 +60,13 @@ describe('the age of a review', () => {
     expect(text).toContain('[outdated: R2 fixed]');
   });
 
+  it.each(['md', 'html', 'summary'])('recognises the checklist page in %s as its own output', async (format) => {
+    const root = commitAll(await reviewed());
+    write(root, 'docs/README.md', await run(root, ['review', '--evidence', '--format', format]));
+    const isOwn = ownFilesIn(root, {} as Io);
+    expect(readdirSync(`${root}/docs`, { withFileTypes: true }).map((entry) => isOwn(`${root}/docs`, entry))).toEqual([true]);
+  });
+
   it.each(['md', 'checklist'])('recognises an aged %s report as its own output', async (format) => {
     const root = commitAll(await reviewed());
     write(root, 'docs/README.md', await run(root, ['review', '--format', format]));
@@ -119,7 +126,7 @@ describe('a risk that closes on the day of the review', () => {
   it('still shows that a reviewer read the code if it was the last one', async () => {
     const root = await reviewed([RISK]);
     await run(root, ['answer', 'R1', '--fixed']);
-    expect(await page(root)).toContain('No reviewer has recorded a conclusion');
+    expect(await page(root)).toMatch(/Risks: 1 fixed, 0 open\.[^]+## Closed risks \(1\)/);
   });
 
   it.each([

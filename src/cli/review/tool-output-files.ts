@@ -14,6 +14,7 @@ const MAY_BE_MANIFEST =
 const REPORT_HEADS = [
   /^(?:# )?Design review.*\s+\d{4}-\d\d-\d\d, (?:commit [\w ]+, )?by fallacies /,
   /^(?:# )?Design review.*\s+Against the ten guidelines · (?:\d{4}-|reviewed )/,
+  /^(?:# )?Design review checklist.*\s+\d{4}-\d\d-\d\d\s·[\w\s,·]*\sby\s+fallacies\s/,
   /^# Design review checklist.*\s+reviewed .*, by fallacies /,
   /^<!doctype html>[^]*"Content-Security-Policy" content="default-src 'none'; img-src data:;[^]*<title>[^<]*design review/i,
   /^# Merged design review\s+\d{4}-\d\d-\d\d, from \d+ report/,
