@@ -4,7 +4,7 @@ import { count } from '../../markdown-text.ts';
 import { assignmentLine, authorOf } from '../assignment.ts';
 import type { Markup, Row, Section } from '../markup.ts';
 import { printedId } from '../phrases.ts';
-import { prose } from '../prose.ts';
+import { citedPlace, prose } from '../prose.ts';
 import { marksOf } from '../risks.ts';
 
 /** Tells a reader of the page that not every verdict comes from evidence. */
@@ -41,7 +41,12 @@ function answerRow(given: ReviewedAnswer, markup: Markup): Row {
   return {
     cells: [
       `${strong(`${item}: ${answer}`)}${lineBreak}${place(at)}`,
-      [prose(why, given, markup), assignmentLine(given, markup), ...citations.map(place), ...evidence.map(code)]
+      [
+        prose(why, given, markup),
+        assignmentLine(given, markup),
+        ...citations.map((cited) => citedPlace(cited, markup)),
+        ...evidence.map(code),
+      ]
         .filter(Boolean)
         .join(lineBreak),
       ...[authorOf(given, '–'), on, expires].map(text),

@@ -47,7 +47,7 @@ export function checklistPage(review: Review, markup: Markup, map: readonly stri
 
 function pageWithin(room: Room, given: Review, markup: Markup, map: readonly string[]): Page {
   const { text, code, link, heading, paragraph, list, grid, cross } = markup;
-  // The meeting document states the reviewers' open risks.
+  // The meeting document states the reviewers' open risks, so here they are only on record.
   const isConcluded = hasConclusion(given);
   const review = isConcluded ? { ...given, reviewerRisks: [] } : given;
   const [problems, questions, seen] = [problemsOf(review), questionsOf(review), seenByGuideline(review, markup)];
@@ -104,6 +104,7 @@ function pageWithin(room: Room, given: Review, markup: Markup, map: readonly str
       { id: 'services', title: 'Dependencies', blocks: [...map, ...dependencyBlocks(review, room.dependencies, markup)] },
       { id: 'checklist', title: 'Checklist', blocks: checklist },
       { id: 'record', title: 'Decision record', blocks: [paragraph(OUTCOME), actionGrid(fixes, review, markup)] },
+      ...(isConcluded ? [reviewerRiskSection(given, markup)] : []),
       ...recordedSections({ ...review, triage }, markup),
       {
         id: 'unseen',
