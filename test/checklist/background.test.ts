@@ -210,9 +210,9 @@ describe('the table of background work', () => {
 
   it('escapes names', async () => {
     const review = await reviewOf('setInterval(() => redis.lpop("<img>|x"), 1000);', '');
-    expect(toMarkdown(review)).toContain('`poll <img>\\|x`');
+    expect(toMarkdown(review)).toContain('`poll <img>|x`');
     const html = await toHtml(review, { source: () => undefined, rulePage: () => undefined });
-    expect(html).toContain('Background work (1)');
+    expect(html).toContain('<code>poll &#60;img&#62;|x</code>');
     expect(html).not.toContain('<img>');
   });
 });

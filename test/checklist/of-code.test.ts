@@ -138,7 +138,10 @@ describe('the items of a service', () => {
     });
     expect(itemOf(review, '7.3')).toMatchObject({ verdict: 'pass', sites: { holds: 1 } });
     expect(itemOf(review, '2.6')?.verdict).toBe('fail');
-    expect(toMarkdown(review)).toContain('| when its callback ends | `fetch` ×2 (no fence seen) | `fetch` ×2 |');
+    const [write, wait] = [{ callee: 'fetch', fence: 'none' }, { callee: 'fetch' }];
+    expect(review.locks).toMatchObject([
+      { release: 'callback', section: { complete: true, effects: [write, write], waits: [wait, wait] } },
+    ]);
     expect(itemOf(review, '3.1')).toMatchObject({
       verdict: 'partial',
       evidence: [{ note: expect.stringContaining('ioredis retries by itself without a limit') as string }, { verdict: 'holds' }],
@@ -172,5 +175,7 @@ it('merge identical risks and retry attempts within one file', async () => {
     `export const ${name} = () => retry(() => fetch('https://stock.acme.dev'), { retries: 2, randomize: true });`;
   const review = await reviewOf({ 'service.ts': ["import retry from 'p-retry';", ask('north'), ask('south')].join('\n') });
   expect(review.risks.filter(({ rule }) => rule === 'require-timeout').map(({ also }) => also.length)).toEqual([1]);
-  expect(toMarkdown(review)).toContain('| 3 (retry, `service.ts:2`, 1 more) |');
+  const retries = [2, 3].map((line) => ({ by: 'code', what: 'retry', attempts: 3, at: { path: 'service.ts', line } }));
+  expect(review.dependencies).toMatchObject([{ retries }]);
+  expect(toMarkdown(review)).toContain('| up to 3 attempts by the code |');
 });

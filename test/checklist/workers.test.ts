@@ -279,26 +279,33 @@ await run({ taskList: { mail: async () => note('a'), print: async () => note('b'
     });
   });
 
-  it('folds the rows after the tenth', async () => {
-    const root = service(...Array.from({ length: 12 }, (_, index) => `new Worker('<b>${index}', async (job) => note(job.data));`));
-    for (const format of ['md', 'html']) {
-      const { stdout } = await fallacies(root, 'review', '--format', format);
-      const [shown = '', folded = ''] = stdout.slice(stdout.indexOf('Background work (12)')).split('<summary>2 more workers</summary>');
-      expect([shown, folded].map((part) => part.match(/as a failed job in BullMQ/g)?.length)).toEqual([10, 2]);
-      if (format === 'html') expect(stdout).not.toContain('<b>1');
-    }
+  it('has every worker, however many, and the page folds those after the fifth', async () => {
+    const root = service(...Array.from({ length: 12 }, (_, index) => `new Worker('q${index}', async (job) => note(job.data));`));
+    const { workers = [] } = await reviewOf(root);
+    expect(workers.map((one) => cells(one)[5])).toEqual(Array(12).fill(expect.stringContaining('as a failed job in BullMQ')));
+    const { stdout } = await fallacies(root, 'review');
+    const question = /webhook runs twice[^☐]+/.exec(stdout)?.[0] ?? '';
+    expect(question.split('<summary>7 more</summary>').map((part) => part.match(/- \[server\.ts:/g)?.length)).toEqual([5, 7]);
   });
 
-  it.each([
-    ['md', '<summary>G1 '],
-    ['html', '<details id="g1"'],
-  ])('stands above the checklist in %s, and says "unknown" where nothing was traced', async (format, checklist) => {
-    const { stdout } = await fallacies(service("new Worker('idle', async () => {});"), 'review', '--format', format);
-    const [start, end] = [stdout.lastIndexOf('Background work (1)'), stdout.indexOf(checklist)];
-    expect(start).toBeLessThan(end);
-    const row = /A failure ends[^]*?as a failed job/.exec(stdout.slice(start, end))?.[0] ?? '';
-    expect(row.match(/unknown/g)).toHaveLength(3);
-    expect(row).not.toContain('the default of BullMQ');
+  it('has names that the page escapes', async () => {
+    const { stdout } = await fallacies(service("new Worker('<b>idle', async () => {});"), 'review', '--format', 'html');
+    expect(stdout).toContain('<code>&#60;b&#62;idle</code>');
+    expect(stdout).not.toContain('<b>idle');
+  });
+
+  it('says "not seen" where nothing was traced', async () => {
+    const { workers } = await reviewOf(service("new Worker('idle', async () => {});"));
+    const notSeen = [{ state: 'not-seen' }];
+    expect(workers).toMatchObject([
+      {
+        attempts: notSeen,
+        delay: notSeen,
+        repeats: notSeen,
+        guards: notSeen,
+        failure: [{ text: expect.stringContaining('as a failed job') as string }],
+      },
+    ]);
   });
 
   it('lists the workers of one service with --service, and a shared worker once', async () => {
@@ -317,10 +324,11 @@ await run({ taskList: { mail: async () => note('a'), print: async () => note('b'
     expect(await listed('--service', 'pay')).toEqual(['pay: pay', 'sweep: pay']);
   });
 
-  it('shows the pollers of a stored review that has no workers', async () => {
+  it('keeps a poller in `background` too, and prints a stored review that has no workers', async () => {
     const { workers, ...stored } = await reviewOf(service(POLLER));
     expect(workers).toHaveLength(1);
-    expect(toMarkdown(stored)).toMatch(/Background work \(1\)[^]*\| Claim \| Recovery \|[^]*sets running/);
+    expect(stored.background).toMatchObject([{ claim: { text: expect.stringContaining('sets running') as string } }]);
+    expect(toMarkdown(stored)).toContain('## Checklist');
   });
 });
 

@@ -83,12 +83,14 @@ describe('hotspots', () => {
     expect(stderr).toMatch(/design-review.yml:3.*without their answers/);
   });
 
-  it.each([
-    ['md', QUESTION],
-    ['html', QUESTION],
-    ['summary', '1 open hotspot'],
-  ])('are in the %s review', async (format, text) => {
-    expect((await fallacies(project(), 'review', '--format', format)).stdout).toContain(text);
+  it.each(['md', 'html', 'summary'])('are in the %s review', async (format) => {
+    expect((await fallacies(project(), 'review', '--format', format)).stdout).toMatch(/loses its lock\?[^☐]+main\.js:1/);
+  });
+
+  it('have their question in the JSON review', async () => {
+    expect((await reviewed(project()))?.hotspots).toMatchObject([
+      { status: 'open', question: expect.stringContaining(QUESTION) as string },
+    ]);
   });
 
   it.each([

@@ -1,6 +1,5 @@
 import { describe, expect, it } from 'vitest';
 import type { Review } from '../../src/index.ts';
-import { toHtml, toMarkdown } from '../../src/report/index.ts';
 import { write } from '../support/git-repository.ts';
 import { fallacies } from '../support/real-cli.ts';
 import { violations } from '../support/schemas.ts';
@@ -13,7 +12,6 @@ const LOCKING = server(
 app.post('/a', async (req, res) => { await withLock('stock', async () => {}, { ttl: 5000 }); res.end(); });`,
   { '@acme/coordination': '1.0.0' },
 );
-const IMPORTING = server('api', "import '@acme/locks';", { '@acme/locks': '1.0.0' });
 const LOCK_ITEMS = ['2.6', '7.1', '7.2', '7.4'];
 
 const project = (files: Files) => scratch({ '.git/': '', 'design-review.yml': 'version: 1\nby: shop\n', ...files });
@@ -34,25 +32,12 @@ describe('open items that wait on one cause', () => {
     const grouped = found.openCauses?.flatMap(({ items }) => items) ?? [];
     expect(stillOpen(found, grouped)).toEqual([...new Set(grouped)]);
     expect(causeOf(found, 'blind-spot')?.items).toEqual(LOCK_ITEMS);
-
-    const html = (await fallacies(root, 'review', '--format', 'html')).stdout;
-    expect(html.slice(html.indexOf('id="open-causes"')).split('</details>')[0]).toContain(`Items ${LOCK_ITEMS.join(', ')}.`);
-    expect(html.match(/ id="item-/g)).toHaveLength(61);
-
-    const markdown = (await fallacies(root, 'review')).stdout;
-    expect(markdown).toMatch(/^- \*\*A blind spot.+7\.1, .+7\.4\. .+`fallacies explain @acme\/coordination`/m);
-    expect(markdown).toContain('the code that releases the lock could not be resolved');
-    expect((await fallacies(root, 'review', '--format', 'checklist')).stdout.match(/^- /gm)).toHaveLength(61);
-  });
-
-  it('have a row each in a report that was stored without causes', async () => {
-    const stored = { ...(await review(project(IMPORTING))) };
-    expect(toMarkdown(stored)).toContain('What would close');
-    delete stored.openCauses;
-    expect(toMarkdown(stored)).toMatch(/\*\*7\.1 /);
-    expect(toMarkdown(stored) + (await toHtml(stored, { source: () => undefined, rulePage: () => undefined }))).not.toContain(
-      'What would close',
-    );
+    expect(causeOf(found, 'blind-spot')).toMatchObject({
+      what: expect.stringMatching(/^A blind spot/) as string,
+      step: expect.stringContaining('`fallacies explain @acme/coordination`') as string,
+    });
+    expect(found.guidelines.flatMap(({ items }) => items)).toHaveLength(61);
+    expect(JSON.stringify(itemOf(found, '7.3'))).toContain('the code that releases the lock could not be resolved');
   });
 
   it('close when their package is declared as explain drafts it', async () => {

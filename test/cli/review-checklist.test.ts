@@ -6,10 +6,10 @@ import { sampleOf } from '../support/sample.ts';
 
 const report = async (format: string) => (await fallacies(answeredDemo(), 'review', '--date', DEMO_DATE, '--format', format)).stdout;
 
-it("prints ten guidelines, one line for each item, then the actions and the reviewers' risks", async () => {
+it("prints ten guidelines, one row for each item, then the actions and the reviewers' risks", async () => {
   const [checklist = '', actions] = (await report('checklist')).split('\n## Actions\n');
-  expect(checklist.match(/^## G\d+ /gm)).toHaveLength(10);
-  expect(checklist.match(/^- /gm)).toHaveLength(61);
+  expect(checklist.match(/^\| \*\*\d+\\\. /gm)).toHaveLength(10);
+  expect(checklist.match(/^\| \d+\.\d+ /gm)).toHaveLength(61);
   expect(actions).toContain('| early-ack | shipping team | 2027-02-01 |');
   for (const title of RISK_TITLES) expect(actions).toContain(title);
 });

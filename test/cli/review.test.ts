@@ -16,8 +16,8 @@ describe('review', () => {
     const { code, stdout, asked } = await runCli(['review', root]);
     expect(asked).toMatchObject({ root, paths: [], contexts: ['server'], preset: 'all' });
     expect(code).toBe(0);
-    expect(stdout.split('\n')[0]).toBe(`# Design review: ${path.basename(root)}`);
-    expect(stdout).toContain('2026-03-01, by fallacies');
+    expect(stdout.split('\n')[0]).toBe(`# Design review checklist: ${path.basename(root)}`);
+    expect(stdout).toMatch(/^2026-03-01 · .*by fallacies /m);
   });
 
   it('is JSON when asked', async () => {

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import type { Review } from '../../checklist/index.ts';
 import { checkJson, fallacies } from '../support/real-cli.ts';
 import { scratch } from '../support/scratch.ts';
 
@@ -35,7 +36,8 @@ it('cites no limit of Node in a Deno project', async () => {
 it('does not call communication not applicable in a function that only uses Netlify Blobs', async () => {
   const code =
     "import { getStore } from '@netlify/blobs';\nexport default async () => new Response(await getStore('notes').get('latest'));\n";
-  const { stdout } = await fallacies(scratch({ ...FRONT_END, 'netlify/functions/notes.ts': code }), 'review', '--format', 'summary');
-  expect(stdout).toContain('Netlify Blobs');
-  expect(stdout).toMatch(/Assume communication will fail\n.+\s+Evidence: \[question\]/);
+  const { stdout } = await fallacies(scratch({ ...FRONT_END, 'netlify/functions/notes.ts': code }), 'review', '--format', 'json');
+  const { serviceDependencies, guidelines } = JSON.parse(stdout) as Review;
+  expect(serviceDependencies).toMatchObject([{ peer: 'Netlify Blobs' }]);
+  expect(guidelines[0]?.verdict).toBe('partial');
 });

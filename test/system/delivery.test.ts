@@ -23,5 +23,6 @@ it('gives each entry point of the review its delivery semantics', async () => {
     { sources: ['node-cron'], runsOnEveryReplica: true },
     { sources: ['BullMQ'], acknowledgedBy: 'return' },
   ]);
+  expect(review.workers?.find(({ kind }) => kind === 'schedule')?.startedBy).toBe('every replica');
   expect(toMarkdown(review)).toContain('runs on every replica');
 });

@@ -83,18 +83,22 @@ describe('Ask in the meeting', () => {
     const root = project(consumerOf('hello', MAIL), others);
     const { hotspots = [] } = await checkJson(root, '--preset', 'all', '--show', 'hotspots');
     expect(hotspots.map(({ source }) => source)).toEqual(expect.arrayContaining(['consumer-write', 'unknown-fanout', 'failure-pause']));
-    expect((await reviewOf(root)).meeting).toBeUndefined();
+    const { meeting, unseenWork } = await reviewOf(root);
+    expect(meeting).toBeUndefined();
     // The prelude's queue is asked about, since it has no worker.
-    const section = /## Ask in the meeting\n([^#]+)/.exec((await fallacies(root, 'review')).stdout)?.[1];
-    expect(section?.trim().split('\n')).toEqual([expect.stringContaining('uses BullMQ')]);
+    expect(unseenWork?.map(({ what }) => what)).toEqual([expect.stringContaining('uses BullMQ')]);
   });
 
-  it.each(['summary', 'md', 'html'])('stands on the opening page of %s, with the place and id', async (format) => {
+  it('has the question and its place, which the page asks about and the table gives an id', async () => {
     const root = project(consumerOf('top-ups', CREDIT));
     const [asked] = (await reviewOf(root)).meeting ?? [];
-    const { stdout } = await fallacies(root, 'review', '--format', format);
-    const block = stdout.slice(stdout.indexOf('Ask in the meeting')).slice(0, 700).replaceAll('\\', '').replaceAll(/\s+/g, ' ');
-    for (const part of [asked?.what, 'Is it safe to run twice?', 'main.ts:5', asked?.id]) expect(block).toContain(part);
+    expect(asked).toMatchObject({
+      question: expect.stringContaining('Is it safe to run twice?') as string,
+      at: { path: 'main.ts', line: 5 },
+    });
+    const printed = async (format: string) => (await fallacies(root, 'review', '--format', format)).stdout;
+    for (const format of ['summary', 'md', 'html']) expect(await printed(format)).toMatch(/webhook runs twice\?[^☐]+main\.ts:5/);
+    expect(await printed('checklist')).toContain(`(\`${asked?.id}\`)`);
   });
 
   it('drops a question once it is answered by its id', async () => {

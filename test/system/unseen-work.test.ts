@@ -91,8 +91,8 @@ describe('the question about unseen background work', () => {
     expect(await unseenIn(listed)).toBeUndefined();
   });
 
-  it.each(['summary', 'markdown', 'html'])('stands under "Ask in the meeting" in %s', async (format) => {
+  it.each(['summary', 'markdown', 'html'])('stands under "What was not seen" in %s', async (format) => {
     const { stdout } = await fallacies(project(`${BOSS} await boss.send('mail', {});`), 'review', '--format', format);
-    expect(stdout).toMatch(/Ask in the meeting.+no worker was found.+What runs there/s);
+    expect(stdout).toMatch(/What was not seen.+no worker was found/s);
   });
 });
