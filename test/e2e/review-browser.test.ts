@@ -9,7 +9,7 @@ import type { Review } from '../../checklist/index.ts';
 import { toHtml, toMarkdown } from '../../src/report/index.ts';
 import { answeredDemo, concludedDemo, CONCLUSION_TEXTS, HOSTILE_TEXT, RISK_TITLES } from '../report/answered-demo.ts';
 import { MEETING_TEXTS, meetingDemo } from '../report/meeting-demo.ts';
-import { DEMO, DEMO_DATE, HOSTILE_NAMES, withHostileText, withoutConclusion } from '../report/reviews.ts';
+import { DEMO, DEMO_DATE, HOSTILE_NAMES, withHostileText, withoutConclusion, withRows } from '../report/reviews.ts';
 import { isBrowserMissing, launchChromium, skipWithoutBrowser } from '../support/browser.ts';
 import { runDist } from '../support/dist-cli.ts';
 import { fallacies } from '../support/real-cli.ts';
@@ -25,6 +25,7 @@ const html = runDist(['review', DEMO, '--evidence', '--date', DEMO_DATE, '--form
 let answered: Promise<string> | undefined;
 const answeredHtml = (): Promise<string> => (answered ??= report('html', concludedDemo()));
 const review = JSON.parse(await report('json')) as Review;
+const NO_SOURCES = { source: () => undefined, rulePage: () => undefined };
 
 let browser: Browser;
 /** Console errors, exceptions, dialogs and requests. No test may cause one. */
@@ -55,7 +56,7 @@ async function open(content: string, options: BrowserContextOptions = {}): Promi
   return page;
 }
 
-const showEvidence = (page: Page) => page.getByRole('link', { name: 'Evidence', exact: true }).click();
+const showEvidence = (page: Page) => page.getByRole('link', { name: 'Checklist page', exact: true }).click();
 
 async function tabTo(page: Page, selector: string): Promise<void> {
   for (let presses = 0; presses < 80; presses += 1) {
@@ -77,9 +78,9 @@ describe('the HTML report', () => {
 
   it('works with the keyboard alone', async () => {
     const page = await open(await report('html', answeredDemo()));
-    await tabTo(page, '#found-double-payment summary');
+    await tabTo(page, '#fix-1 summary');
     await page.keyboard.press('Space');
-    expect(await page.locator('#risks mark:visible').innerText()).toContain('stripe.paymentIntents.create');
+    expect(await page.locator('#fixes mark:visible').innerText()).toContain('stripe.paymentIntents.create');
 
     await tabTo(page, '[aria-label^=Stripe]');
     await page.keyboard.press('Enter');
@@ -91,7 +92,7 @@ describe('the HTML report', () => {
     await page.keyboard.press('Escape');
     expect(await page.locator('#impact li').count()).toBe(0);
 
-    await page.locator('#risks [href^="#rule-"]').first().focus();
+    await page.locator('#fixes [href^="#rule-"]').first().focus();
     await page.keyboard.press('Enter');
     expect(await page.locator('#rules h3:visible').allInnerTexts()).toEqual(['Why', 'Wrong', 'Right', 'When not to use it']);
   });
@@ -102,22 +103,6 @@ describe('the HTML report', () => {
     expect(await page.locator('#impact summary').allInnerTexts()).toEqual(['orders: 2 of 5 entry points']);
     await page.getByLabel('What fails with').selectOption({ label: 'api.carrier.example' });
     expect(await page.locator('#impact summary').allInnerTexts()).toEqual(['shipping: 1 of 1 entry points']);
-  });
-
-  slowIt('filters by verdict and service, and clears the filter for a link to a hidden item', async () => {
-    const page = await open(html);
-    const failing = review.guidelines.flatMap(({ items }) => items).filter(({ verdict }) => verdict === 'fail');
-    await page.selectOption('#verdict-filter', 'fail');
-    expect(await page.locator('.guideline li > .badge:visible').allInnerTexts()).toEqual(failing.map(() => 'fail'));
-    await page.selectOption('#service-filter', { label: 'shipping' });
-    expect(await page.locator('#dependencies td:first-child strong:visible').allInnerTexts()).toEqual([
-      'shipping → Kafka',
-      'shipping → api.carrier.example',
-      'orders → shipping',
-    ]);
-    expect(await page.locator('[id="item-3.9"]').isVisible()).toBe(false);
-    await page.locator('#overview').getByRole('link', { name: 'item 3.9' }).first().click();
-    expect(await page.locator('[id="item-3.9"]').isVisible()).toBe(true);
   });
 
   it.each(sampleOf(['light', 'dark'] as const))('has no serious accessibility violation in the %s theme', async (colorScheme) => {
@@ -145,7 +130,7 @@ describe('the HTML report', () => {
     [
       'none',
       () => toHtml({ ...withoutConclusion(review), reviewerRisks: [] }, { source: () => undefined, rulePage: () => undefined }),
-      'moves money',
+      'A retried payment has no idempotency key',
     ],
   ])('shows the most harmful risk on the first screen of a laptop and a phone, with %s', async (_name, content, title) => {
     for (const viewport of [
@@ -158,25 +143,43 @@ describe('the HTML report', () => {
     }
   });
 
-  it.each(isSampled ? [] : ['A4', 'Letter'])('prints at most five %s sheets, and the details only on request', async (format) => {
-    const page = await open(await answeredHtml());
-    await showEvidence(page);
+  it.each(isSampled ? ['A4'] : ['A4', 'Letter'])('prints at most four %s sheets, and the folded places only on request', async (format) => {
+    const page = await open(await toHtml(withRows(review, 300), NO_SOURCES));
     const sheets = async (): Promise<number> => (await page.pdf({ format })).toString('latin1').split(/\/Type \/Page\b/).length - 1;
-    expect(await sheets()).toBeLessThanOrEqual(5);
-    await page.getByLabel('Print details').check();
-    expect(await sheets()).toBeGreaterThan(7);
-    await page.getByLabel('Print details').uncheck();
+    expect(await sheets()).toBeLessThanOrEqual(4);
+    await page.getByLabel('Print folded places').check();
+    expect(await sheets()).toBeGreaterThan(5);
+    await page.getByLabel('Print folded places').uncheck();
+    await page.emulateMedia({ media: 'print' });
+    const printed = await page.locator('main').innerText();
+    expect(printed).toMatch(/Fix first[^]+Row 4 [^]+295 more[^]+Rating: ☐ Met[^]+Decision record/);
+    expect(printed).not.toContain('Row 5 ');
+  });
+
+  it.each(['html', 'md'])('opens a fold inside its question, and shows markup in names and paths as text, in %s', async (format) => {
+    const named = withRows(review, 7, `${BEFORE_BACKTICKS} **b** _i_`);
+    const content = format === 'html' ? await toHtml(named, NO_SOURCES) : marked.parse(toMarkdown(named), { async: false });
+    const page = await open(`<!doctype html><meta charset="utf-8">${content}`, { bypassCSP: true });
+    const question = page.locator('li', { hasText: 'What does each process keep for itself' });
+    expect(await question.locator('li:visible').count()).toBe(5);
+    await question.getByText('2 more').click();
+    const name = `${BEFORE_BACKTICKS} **b** _i_`;
+    expect(await question.locator('li:visible').last().innerText()).toBe(`${name.split('/').at(-1) ?? ''}.ts:7 Row 6 ${name} is kept.`);
+    expect(await page.locator(INJECTED).count()).toBe(0);
+  });
+
+  it("shows a reviewer's risks in print where there is no conclusion", async () => {
+    const page = await open(await report('html', answeredDemo()));
     await page.emulateMedia({ media: 'print' });
     const printed = await page.locator('main').innerText();
     for (const text of RISK_TITLES) expect(printed).toContain(text);
-    expect(await page.locator('#appendix h2:visible').allInnerTexts()).toEqual(['More risks from reviewers', 'Questions']);
   });
 
-  it('opens the checklist of a guideline from the opening page, and has a target for every link', async () => {
-    const page = await open(await answeredHtml());
+  it('leads from the summary to a guideline, and has a target for every link', async () => {
+    const page = await open(await answeredHtml(), { viewport: { width: 1280, height: 500 } });
     await showEvidence(page);
-    await page.locator('#guidelines').getByRole('link', { name: 'G3 ' }).click();
-    expect(await page.locator('[id="item-3.3"]').isVisible()).toBe(true);
+    await page.locator('#summary').getByRole('link', { name: '3. Retries' }).click();
+    expect((await page.getByRole('heading', { name: '3. Retries' }).boundingBox())?.y).toBeLessThan(100);
     const dangling =
       '[...document.querySelectorAll(\'a[href^="#"]\')].map((a) => a.hash).filter((hash) => !document.getElementById(hash.slice(1)))';
     expect(await page.evaluate(dangling)).toEqual([]);
@@ -231,7 +234,7 @@ describe('the HTML report', () => {
     expect(await page.locator('.node title').allTextContents()).toEqual(HOSTILE_NAMES);
     await page.locator('.node').last().click();
     expect(await page.locator('#impact').innerText()).toContain(HOSTILE_NAMES[0]);
-    expect(await page.locator('img, [onerror], a:not([href^="#"])').count()).toBe(0);
+    expect(await page.locator('img, [onerror], a[href]:not([href^="#"], [href*="#L"])').count()).toBe(0);
     expect(await page.locator('script').count()).toBe(2);
   });
 });
@@ -285,7 +288,7 @@ describe('the Markdown report, rendered with Mermaid', () => {
   it('keeps hostile names as text', async () => {
     const page = await render(toMarkdown(withHostileText(review), { evidence: true }));
     expect(await page.locator('.nodeLabel').allTextContents()).toEqual(HOSTILE_NAMES);
-    expect(await page.locator('img, [onerror], svg a, a:not([href*="/rules/"]), .nodeLabel p *').count()).toBe(0);
+    expect(await page.locator('img, [onerror], svg a, a:not([href^="#"], [href*="#L"]), .nodeLabel p *').count()).toBe(0);
   });
 });
 

@@ -1,25 +1,12 @@
 import { cpSync } from 'node:fs';
 import { beforeEach, describe, expect, it } from 'vitest';
 import { toChecklist, type Review } from '../../src/index.ts';
-import { toHtml, toMarkdown } from '../../src/report/index.ts';
 import { write } from '../support/git-repository.ts';
 import { fallacies } from '../support/real-cli.ts';
 import { violations } from '../support/schemas.ts';
 import { scratch } from '../support/scratch.ts';
 import { itemOf, server } from '../system/support.ts';
 import { DEMO, DEMO_DATE } from './reviews.ts';
-
-/** Each format's checklist as plain text, with an item or a group's label at the start of a line. */
-const FORMATS = {
-  checklist: (review: Review) => plain(toChecklist(review).split('\n## Actions')[0] ?? ''),
-  md: (review: Review) => plain(/<summary>G1 [^]+<summary>G10 [^]+?<\/details>/.exec(toMarkdown(review))?.[0] ?? ''),
-  html: async (review: Review) => {
-    const html = await toHtml(review, { source: () => undefined, rulePage: () => undefined });
-    return plain(/<details id="g1"[^]+id="item-10\.\d"[^]+?<details id=/.exec(html)?.[0].replaceAll(/<(?:p|li)\b/g, '\n$&') ?? '');
-  },
-};
-
-const plain = (markup: string): string => markup.replaceAll(/<[^>]*>|[*`\\]/g, '');
 
 async function reviewOf(root: string): Promise<Review> {
   const { code, stdout, stderr } = await fallacies(root, 'review', '--date', DEMO_DATE, '--format', 'json');
@@ -61,35 +48,38 @@ it('records which drafts dispute a pass or n/a, and keeps the verdict', () => {
   expect(violations('review', review)).toEqual([]);
 });
 
-describe.each(Object.entries(FORMATS))('the checklist in %s', (_format, render) => {
-  it('groups the items of a guideline, and leaves out empty groups', async () => {
-    const second = /G2 [^]+?G3 /.exec(await render(review))?.[0] ?? '';
-    const outline = second.match(
-      /^(?:Problems|Accepted or dismissed|Checked, nothing found|Questions|Not applicable)$|(?<= )2\.\d(?= [A-Z])/gm,
-    );
-    expect(outline?.join(' ')).toBe('Problems 2.2 2.3 Accepted or dismissed 2.1 Checked, nothing found 2.4 2.6 Questions 2.5');
+describe('the table of items', () => {
+  const row = (id: string) =>
+    toChecklist(review)
+      .split('\n')
+      .find((line) => line.startsWith(`| ${id} `));
+
+  it('has all 61 items, and every failing place under the id of its risk', () => {
+    expect(toChecklist(review).match(/^\| \d+\.\d+ /gm)).toHaveLength(61);
+    const failing = review.guidelines.flatMap(({ items }) => items).filter(({ verdict }) => verdict === 'fail');
+    expect(failing.length).toBeGreaterThan(10);
+    for (const { id, evidence } of failing) {
+      for (const { path, line, risk } of evidence.filter(({ verdict }) => verdict === 'breaks')) {
+        expect(row(id)).toMatch(new RegExp(`Fails \\(\`${risk ?? ''}\`\\): [^<]*\`${path}:${String(line)}\``));
+      }
+    }
   });
 
-  it('asks the question of an open item, and says where to start', async () => {
-    const text = await render(review);
-    expect(text).not.toMatch(/checked by this tool|Only a person|needs a person|Looked for|Not decided/);
-    expect(text).toMatch(/1\.3 .+ When a caller gives up, does the work that it started stop\?/);
-    expect(text).toMatch(/6\.5 .+ lost update prevented\? Start at orders\/src\/main\.ts:\d+\./);
+  it('prints no count of passing places, and calls an item without recognised code "not seen"', () => {
+    expect(toChecklist(review)).not.toMatch(/\d+ of \d+|Start at/);
+    expect(row('4.3')).toContain('| not seen |');
   });
 
-  it('gives the sentence of an answer, and marks one that does not count', async () => {
-    const text = await render(review);
-    expect(text).toMatch(/9\.7 .+Answered yes by Ada.*: The mesh exports them\./);
-    expect(text).toMatch(/\[\w+\] Answered yes by Ada: Orders are queued\./);
-    expect(text).toMatch(/Nothing is cached\. The answer .+ expired on 2027-01-05\./);
+  it('gives the sentence of an answer, and marks one that does not count', () => {
+    const text = toChecklist(review);
+    expect(row('9.7')).toContain('✅ pass | Answered yes by Ada');
+    expect(text).toMatch(/9\.7: yes.+The mesh exports them\./);
+    expect(text).toMatch(/Orders are queued\..+proposed/);
+    expect(text).toMatch(/Nothing is cached\..+The answer .+ expired on 2027-01-05\./);
   });
 
-  it('names the risk that disputes an item, without its reason', async () => {
-    const text = await render(review);
-    expect(text).toMatch(/Disputed pass: 7\.4 [^]+?\[\w+\] Risk kept-lock: A crash keeps the lock\./);
-    expect(text).toContain('Disputed n/a: 2.3 ');
-    expect(text).toContain('G7 Prefer safety over false progress (1 disputed)');
-    expect(text).not.toContain('The long reason.');
+  it('names the draft that disputes a pass', () => {
+    expect(row('7.4')).toMatch(/✅ pass \| Draft risks: (?:kept-lock|R\d)/);
   });
 });
 
@@ -106,7 +96,9 @@ it("gives a guideline's rating and its reason in the format checklist", () => {
   } as const;
   const guidelines = review.guidelines.map((one) => (one.number === 1 ? { ...one, rating } : one));
   const text = toChecklist({ ...review, guidelines });
-  expect(text).toMatch(/## G1 .+\n\n.+\?\n\n\*\*Rated partly by Ada\.\*\* \[draft\]<br>Why: One .+hangs.*<br>Next step: Add a timeout/);
+  expect(text).toMatch(
+    /\| \*\*1\\?\. Assume.+ \| \*\*Rated partly by Ada\.\*\* \[draft\]<br>Why: One .+hangs.*<br>Next step: Add a timeout/,
+  );
   expect(text).not.toContain('<b>');
 });
 
@@ -118,6 +110,6 @@ it.each(['api/admin/fill.js', 'api/scripts/fill.js'])('cites the service before 
   });
   const found = await reviewOf(scratch({ ...api, 'api/store.js': code, [script]: code }));
   expect(itemOf(found, '1.1').evidence[0]?.path).toBe('api/store.js');
-  expect(toChecklist(found)).toMatch(/1\.1 .+api\/store\.js/);
-  expect(toChecklist(found)).toMatch(/6\.5 .+Start at `api\/store\.js/);
+  expect(toChecklist(found)).toMatch(/1\.1 .+\): `api\/store\.js/);
+  expect(itemOf(found, '6.5').appliesBecause?.at.path).toBe('api/store.js');
 });

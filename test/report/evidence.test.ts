@@ -22,15 +22,9 @@ async function run(root: string, ...args: string[]) {
 }
 
 describe('the evidence of a guideline', () => {
-  it('counts four routes and their calls once each, in every format, with questions apart', async () => {
-    const root = shop();
-    const review = JSON.parse(await run(root, 'review', '--format', 'json')) as Review;
+  it('counts four routes and their calls once each, with questions apart', async () => {
+    const review = JSON.parse(await run(shop(), 'review', '--format', 'json')) as Review;
     expect(review.guidelines[0]?.evidence).toEqual({ total: 8, holds: 6, breaks: 2, accepted: 0, unknown: 0, questions: 2 });
-    expect(await run(root, 'review')).toMatch(
-      /^\| G1 Assume communication will fail<br>.+\? \| \*\*\[problem\]\*\* \| .+ no timeout.+ \| 2 \|$/m,
-    );
-    expect(await run(root, 'review', '--format', 'summary')).toMatch(/G1 [^]+?Open findings: 2\n +G2 /);
-    expect(await run(root, 'review', '--format', 'html')).toMatch(/href="#g1">.+<td>2<\/td><\/tr>/);
   });
 
   it('is compared and merged, also from a report that has no counts', async () => {
@@ -39,7 +33,8 @@ describe('the evidence of a guideline', () => {
     const guidelines = review.guidelines.map((guideline) => ({ ...guideline, evidence: undefined }));
     writeFileSync(path.join(root, 'old.json'), JSON.stringify({ ...review, guidelines }));
     writeFileSync(path.join(root, 'src/rates.ts'), source([TIMED, TIMED, TIMED, TIMED]));
-    expect(await run(root, 'review', '--since', 'old.json')).toMatch(/^\| G1 .+ \| 0 \(-2\) \|$/m);
+    const { changes } = JSON.parse(await run(root, 'review', '--since', 'old.json', '--json')) as Review;
+    expect(changes?.evidence?.[0]).toMatchObject({ guideline: 1, from: { breaks: 2 } });
     expect(await run(root, 'merge', 'old.json')).toContain('6 hold<br>2 fail<br>2 questions');
   });
 });

@@ -31,48 +31,30 @@ const OWN_HTML = /^(?:<br>|<details>\n<summary>[^<]*<\/summary>|<\/details>)$/;
 const isTable = (token: Token): token is Tokens.Table => token.type === 'table';
 
 describe('the review as Markdown', () => {
-  it('has the opening page first, and the evidence collapsed below it', () => {
+  it('has its parts in order', () => {
     expect([...plain.matchAll(/^##? (.+)$/gm)].map(([, heading]) => heading)).toEqual([
-      'Design review: orders',
+      'Design review checklist: orders',
       'Summary',
-      'Top risks',
-      'The ten guidelines',
-      'Scope and blind spots',
-      'Appendix',
+      'Fix first',
+      'Checklist',
+      'Decision record',
+      'What was not seen',
     ]);
     expect(plain).toMatch(
-      /^1\. \*\*require-timeout breaks here\.\*\* \*\*\[high\]\*\* `no-timeout`<br>.+<br>Fix: .+\n +- `src\/a\.ts:12`$/m,
-    );
-    expect(plain).toContain(
-      [
-        '<details>',
-        '<summary>G1 Assume communication will fail: ❌ fail</summary>',
-        '',
-        '**Problems**',
-        '',
-        '- ❌ fail **1.1 Every remote call has a deadline.** 1 of 1 fails.',
-        '  - **Fails (high)** `src/a.ts:12` (id ',
-      ].join('\n'),
+      /^1\. \*\*Remote calls lack a timeout\*\* \(high, 1 place\)\. .+<br>\*Fix:\* .+\n +- \[a\.ts:12\] require-timeout breaks/m,
     );
   });
 
-  it('states that the review does not prove the system correct', () => {
-    expect(plain).toContain('It does not say that the system is correct.');
-    expect(toMarkdown(buildReview(analysis(), meta()))).toContain('does not prove that there is none');
+  it('states that the review proves nothing, also where it found nothing', () => {
+    for (const page of [plain, toMarkdown(buildReview(analysis(), meta()))])
+      expect(page).toContain('Nothing here proves that a guideline is met.');
   });
 
   it('renders every table with the same number of cells in each row', () => {
     const tables = tokensOf(toMarkdown(buildReview(fullAnalysis, fullMeta))).filter(isTable);
-    expect(tables.map(({ header }) => header[0]?.text)).toEqual([
-      'Guideline',
-      'Dependency',
-      'Entry point',
-      'Lock',
-      'Blind spot',
-      'Context',
-    ]);
+    expect(tables.map(({ header }) => header[0]?.text)).toEqual(['Guideline', 'Action']);
     for (const { header, rows } of tables) for (const row of rows) expect(row).toHaveLength(header.length);
-    expect(tables[1]?.rows).toHaveLength(4);
+    expect(tables[0]?.rows).toHaveLength(10);
   });
 
   it('escapes Markdown and HTML in text from the repository', () => {
@@ -80,9 +62,10 @@ describe('the review as Markdown', () => {
     expect(markdown).not.toMatch(ACTING);
     const tokens = tokensOf(markdown);
     expect(tokens.filter(({ type, raw }) => type === 'html' && !OWN_HTML.test(raw.trim()))).toEqual([]);
-    expect(tokens.filter(({ type }) => type === 'image' || type === 'em' || type === 'del')).toEqual([]);
+    expect(tokens.filter(({ type }) => type === 'image' || type === 'del')).toEqual([]);
+    expect(tokens.filter(({ type, raw }) => type === 'em' && !/^\*(?:Fix|Also there)/.test(raw))).toEqual([]);
     const addresses = tokens.flatMap((token) => (token.type === 'link' ? [(token as Tokens.Link).href] : []));
-    expect(addresses.filter((href) => !href.startsWith('https://github.com/owner/name/blob/'))).toEqual([]);
+    expect(addresses.filter((href) => !/^#\d|^https:\/\/github\.com\/owner\/name\/blob\//.test(href))).toEqual([]);
     expect(
       addresses.some((href) => href.startsWith('https://github.com/owner/name/blob/0123456789abcdef0123456789abcdef01234567/src/%3C')),
     ).toBe(true);
@@ -93,8 +76,8 @@ describe('the review as Markdown', () => {
 
   it('links locations to the repository host when it is known', () => {
     const markdown = toMarkdown(buildReview(fullAnalysis, fullMeta));
-    expect(markdown).toContain('[`src/b.ts:4`](https://github.com/owner/name/blob/0123456789abcdef0123456789abcdef01234567/src/b.ts#L4)');
-    expect(plain).not.toContain('](');
+    expect(markdown).toContain('[b.ts:4]: https://github.com/owner/name/blob/0123456789abcdef0123456789abcdef01234567/src/b.ts#L4');
+    expect(plain).toContain('[a.ts:12]: src/a.ts#L12');
   });
 
   it('is the same for the same input', () => {

@@ -56,18 +56,17 @@ describe('drafts and answers', () => {
     });
   });
 
-  it.each(Object.entries(PAGES))('leads with the high and critical drafts, and marks them, in %s', async (_format, render) => {
-    const [, top = ''] = (await render(review)).split(/Top risks|Ask in the meeting/);
-    expect(top.match(/Draft \w+(?=.+\bdraft\b)|moves money/g)?.slice(0, 3)).toEqual(['Draft critical', 'Draft high', 'moves money']);
-    expect(top).not.toContain('Draft low');
-    expect(top).toMatch(/Recorded in \S*design-review\.yml:1/);
+  it.each(Object.entries(PAGES))('lists the drafts, the worst first, and marks them, in %s', async (_format, render) => {
+    const [, recorded = ''] = (await render(review)).split(/Risks from reviewers|Dependencies(?!<\/a)/);
+    expect(recorded.match(/Draft \w+(?=.+\bdraft\b)/g)).toEqual(['Draft critical', 'Draft high', 'Draft medium', 'Draft low']);
+    expect(recorded).toMatch(/Recorded in .*design-review\.yml:1/);
   });
 
   it.each(Object.entries({ ...PAGES, merged }))(
     'marks a proposed dismissal, and gives the reason for a no, in %s',
     async (_format, render) => {
       const text = await render(review);
-      expect(text).toMatch(/moves money.+dismissal proposed|dismissal proposed.+moves money/);
+      expect(text).toMatch(/(?:moves money|no idempotency key).+dismissal proposed|dismissal proposed.+moves money/);
       expect(text).toContain('Reason to dismiss: Test mode only.');
       expect(text).toContain('Checkout shows a blank page.');
       expect(text).not.toContain('? Answered no.');
@@ -84,49 +83,25 @@ describe('a small service', () => {
   const firstHotspot = () =>
     review.guidelines.flatMap(({ items }) => items.flatMap(({ hotspots = [] }) => hotspots))[0] ?? expect.unreachable('no hotspot');
 
-  it('has each message and risk once in Markdown, with every place and id', () => {
+  it('states each problem once, with three places visible and the others folded', () => {
     const text = toMarkdown(review);
-    expect(occurrences(text, 'fetch has no timeout')).toBe(1);
-    for (const { consequence } of review.systemRisks ?? []) expect(occurrences(text, consequence)).toBe(1);
-    expect(text).toMatch(/9\.3 .+ See risk `no-drain`\./);
-    expect(review.findings.length).toBeGreaterThanOrEqual(7);
-    for (const { location, fingerprint } of review.findings) {
-      expect(occurrences(text, `main.js:${location.start.line}\` (id \`${fingerprint.slice(0, 8)}\`)`)).toBe(1);
-    }
-    const byCause = [...text.matchAll(/^Under Open items by cause: (.+)\.$/gm)].flatMap(([, ids = '']) => ids.split(', '));
-    expect(text.match(/\*\*\d+\.\d+ /g)).toHaveLength(61 - byCause.length);
+    expect(occurrences(text, 'One stalled dependency holds up')).toBe(1);
+    const [visible = '', folded = ''] =
+      /Remote calls lack a timeout\*\* \(high, 7 places\)[^]+?<\/details>/.exec(text)?.[0].split('<details>') ?? [];
+    expect([visible, folded].map((part) => occurrences(part, 'fetch has no timeout.'))).toEqual([3, 4]);
     expect(text).not.toContain(review.tool.homepage);
-  });
-
-  it.each([true, false])('states a hotspot of several items once (among the questions: %s)', (isAsked) => {
-    const hotspot = firstHotspot();
-    const guidelines = review.guidelines.map((one) => ({ ...one, items: one.items.map((item) => ({ ...item, hotspots: [hotspot] })) }));
-    const text = toMarkdown({ ...review, guidelines, ...(!isAsked && { questions: [] }) });
-    expect(occurrences(text, hotspot.question)).toBe(1);
-    expect(occurrences(text, hotspot.fingerprint.slice(0, 8))).toBe(1);
-    expect(text).toMatch(isAsked ? /10\.5 .+ See question \d\./ : /10\.5 .+ See item 1\.1\./);
   });
 
   it.each([
     ['list', 0],
     ['another list', 1],
-  ])('asks one question for each cause: %s', async (cause, times) => {
-    const first = { ...firstHotspot(), cause: 'list' };
-    const hotspots = [first, { ...first, cause, question: 'Is this one short?', fingerprint: 'f'.repeat(32) }];
-    const guidelines = review.guidelines.map((one) => ({
-      ...one,
-      items: one.items.map((item) => (item.id === '2.2' ? { ...item, hotspots } : item)),
-    }));
-    for (const render of [PAGES.md, PAGES.html]) {
-      const text = await render({ ...review, guidelines, questions: [] });
-      expect(occurrences(text, 'Is this one short?')).toBe(times);
-      expect(text).toContain('ffffffff');
-    }
-  });
-
-  it('leaves all but the worst routes to HTML', async () => {
-    expect(toMarkdown(review)).toContain('3 more routes in the HTML and JSON reviews.');
-    expect(occurrences(await PAGES.html(review), '<td>request</td>')).toBe(8);
+  ])('gives the hotspots of one cause one row, however many items have them: %s', (cause, times) => {
+    const first = { ...firstHotspot(), cause: 'list', observation: 'The first list.' };
+    const location = { ...first.location, path: 'other.js' };
+    const hotspots = [first, { ...first, cause, location, observation: 'The second list.', fingerprint: 'f'.repeat(32) }];
+    const guidelines = review.guidelines.map((one) => ({ ...one, items: one.items.map((item) => ({ ...item, hotspots })) }));
+    const text = PAGES.summary({ ...review, guidelines });
+    expect(['The first list.', 'The second list.', 'other.js'].map((part) => occurrences(text, part))).toEqual([1, times, 1]);
   });
 
   it('gives the reason for a no to a hotspot in place of its question', async () => {
@@ -134,16 +109,15 @@ describe('a small service', () => {
     const answered = await reviewWith(service(), { hotspots: { [fingerprint]: { answer: 'no', why: 'It waits for ever.' } } });
     for (const render of [toMarkdown, toChecklist, PAGES.summary, PAGES.html]) {
       expect(await render(answered)).toContain('It waits for ever.');
-      // The details in HTML keep each question beside its answer.
-      expect((await render(answered)).split('id="details"')[0]).not.toContain(question);
+      expect(await render(answered)).not.toContain(question);
     }
   });
 
-  it.each(['finding', 'risk'])('marks only the place that the draft for a %s would dismiss', async (kind) => {
+  it.each(['finding', 'risk'])('shows the draft that would dismiss a %s, and keeps the problem', async (kind) => {
     const finding = review.findings.find(({ rule, location }) => rule === 'require-timeout' && location.start.line === 5);
     const id = kind === 'risk' ? 'no-timeout' : String(finding?.fingerprint);
     const drafted = await reviewWith(service(), { triage: { [id]: { dismissed: 'Unused', places: ['main.js:5'], proposed: true } } });
-    expect(toMarkdown(drafted).match(/dismissal proposed.+?\): /g)).toEqual([expect.stringMatching(/\*\* `main\.js:5` \(id `\w+`\): $/)]);
-    expect(toChecklist(drafted)).toMatch(/1\.1 .+dismissal proposed/);
+    for (const render of [toMarkdown, toChecklist]) expect(render(drafted)).toMatch(/main\.js:5.+Dismissal proposed:\*\* Unused/);
+    expect(toMarkdown(drafted)).toContain('Remote calls lack a timeout** (high, 7 places)');
   });
 });

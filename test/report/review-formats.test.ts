@@ -6,11 +6,10 @@ import { toHtml, toMarkdown, toSummary } from '../../src/report/index.ts';
 import { ACTING } from '../support/hostile.ts';
 import { fallacies } from '../support/real-cli.ts';
 import { scratch } from '../support/scratch.ts';
-import { DEMO, DEMO_DATE, withHostileText, withoutConclusion, withSystem } from './reviews.ts';
+import { DEMO, DEMO_DATE, visibleWords, withHostileText, withoutConclusion, withSystem } from './reviews.ts';
 
 const FORMATS = ['md', 'html', 'summary'];
 const NO_SOURCES = { source: () => undefined, rulePage: () => undefined };
-const wordsOf = (text: string): number => text.trim().split(/[\s|]+/).length;
 const numbered = (name: string, length: number): string[] => Array.from({ length }, (_, index) => `${name}-${index}`);
 
 async function report(root: string, format: string, ...more: readonly string[]): Promise<string> {
@@ -54,19 +53,17 @@ describe('the demo', () => {
   });
 
   it.each(FORMATS)('names the one service that was reviewed in %s', async (format) => {
-    expect(await report(DEMO, format, '--service', 'orders')).toContain('Design review: demo, service orders');
+    expect(await report(DEMO, format, '--service', 'orders', '--evidence')).toContain('Design review checklist: demo, service orders');
   });
 });
 
-describe('the opening page', () => {
-  it('stays within 1,200 words without a conclusion, for 80 services, 60 peers and 300 blind spots', async () => {
+describe('the checklist page', () => {
+  it('stays within 1,800 words outside the folds, for 80 services, 60 peers and 300 blind spots', async () => {
     const blindSpots = numbered('kind', 300).map((kind) => ({ kind, path: `${kind}.yaml`, reason: 'Broken.', blocks: [] }));
     const large = { ...withSystem(demo, numbered('service', 80), numbered('peer', 60)), blindSpots, reviewerRisks: [], actions: [] };
-    const [opening = ''] = toMarkdown(large).split('\n---\n');
-    const limit = 1200;
-    expect(wordsOf(opening)).toBeLessThanOrEqual(limit);
-    expect(wordsOf(toSummary(large, { colours: false }))).toBeLessThanOrEqual(limit);
-    expect(opening).toMatch(/more services.+more external APIs.+52 more dependencies.+80 services analysed.+296 more kinds/s);
+    const page = toMarkdown(large);
+    expect(visibleWords(page)).toBeLessThanOrEqual(1800);
+    expect(page).toMatch(/more services.+more external APIs.+<summary>50 more<.+<summary>298 more gaps</s);
     const html = await toHtml(large, NO_SOURCES);
     expect(html).toContain('>peer-59</option>');
     expect(Buffer.byteLength(html)).toBeLessThan(1_000_000);
@@ -79,28 +76,16 @@ describe('the opening page', () => {
       ...(one.peer === 'Redis' && { peerKind: 'cache' as const }),
       ...(one.peer === 'service-0' && { peerKind: 'service' as const, inferred: true as const }),
     }));
-    const [opening = ''] = toMarkdown({ ...system, serviceDependencies }).split('## Actions');
+    const [opening = ''] = toMarkdown({ ...system, serviceDependencies }).split('| Dependency | Timeout');
     expect(opening.match(/>\|inferred\|s0/g)).toHaveLength(7);
     expect(opening.match(/(?<=^\| )[\w -]+(?= \| service)/gm)).toEqual(['Redis', ...numbered('vendor', 11), '6 more external APIs']);
     const html = await toHtml({ ...system, serviceDependencies }, NO_SOURCES);
     expect(html.match(/title="uses it"/g)).toHaveLength(8 * 13);
   });
 
-  it('says which deployment was judged, and where tracing failed', () => {
-    const variant = { judged: 'k8s/prod', others: ['k8s/dev'] };
-    const services = (demo.services ?? []).map((one) => ({
-      ...one,
-      variant,
-      ...(one.name === 'orders' && { tracing: 'package' as const }),
-    }));
-    expect(toSummary({ ...demo, services }, { colours: false })).toContain(
-      'no entry file was traced: orders. Deployment judged: k8s/prod. Not judged: k8s/dev.',
-    );
-  });
-
-  it('does not deny the risks that rank too low for it', () => {
-    const minor = (demo.systemRisks ?? []).map((risk) => ({ ...risk, severity: 'low' as const, firstPage: false }));
-    expect(toMarkdown({ ...demo, systemRisks: minor, reviewerRisks: [] })).toMatch(/Top risks\s+The appendix has 15 minor risks/);
+  it('says which deployment was not judged', () => {
+    const services = (demo.services ?? []).map((one) => ({ ...one, variant: { judged: 'k8s/prod', others: ['k8s/dev'] } }));
+    expect(toSummary({ ...demo, services }, { colours: false })).toContain('Deployment files that were not judged: k8s/dev.');
   });
 
   it('gives a service only its own members of a group', () => {
@@ -131,16 +116,16 @@ describe('the opening page', () => {
 
   it.each(FORMATS)('draws no map for a repository without remote calls in %s', async (format) => {
     const text = await report(scratch({ 'package.json': '{}', 'sum.ts': 'export const sum = 1 + 2;' }), format);
-    expect(text).toContain('Evidence');
+    expect(text).toContain('Summary');
     expect(text).not.toMatch(/Service map|mermaid|undefined/);
   });
 });
 
 describe('code excerpts', () => {
   async function excerptOf(file: string, source: string): Promise<string | undefined> {
-    const systemRisks = (demo.systemRisks ?? []).map((risk) => ({ ...risk, at: { path: file, line: 1, column: 1 } }));
+    const inventory = [{ kind: 'process-state' as const, text: 'A map.', at: { path: file, line: 1, column: 1 }, also: [] }];
     const html = await toHtml(
-      { ...demo, systemRisks, reviewerRisks: [] },
+      { ...demo, inventory, reviewerRisks: [] },
       { ...NO_SOURCES, source: (asked) => (asked === file ? source : undefined) },
     );
     return /<pre>(.*?)<\/pre>/
@@ -168,7 +153,7 @@ describe('code excerpts', () => {
     expect(await excerptOf(file, source)).toBe(expected);
   });
 
-  it.each(FORMATS)('leave no credential of a repository in %s', async (format) => {
+  it.each([...FORMATS, 'checklist'])('leave no credential of a repository in %s', async (format) => {
     const root = scratch({
       'package.json': '{ "name": "api", "scripts": { "start": "node main.js" }, "dependencies": { "express": "5.1.0" } }',
       Dockerfile: 'FROM node\nENV DB=swordfish\nCMD ["node", "main.js"]',
@@ -181,6 +166,7 @@ describe('code excerpts', () => {
         "  await fetch('http://admin:swordfish@10.0.0.7/pay?key=swordfish');",
         "  await require('stripe')('sk_swordfish').charges.create({});",
         "  await new Redis('redis://:swordfish@10.0.0.8').get(await cache.get('a'));",
+        "  try { await cache.set('swordfish', 1); } catch { return 'swordfish'; }",
         '}).listen(80);',
       ].join('\n'),
     });

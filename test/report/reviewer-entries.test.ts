@@ -40,7 +40,8 @@ describe.each(Object.entries(RENDERERS))('the format %s', (_format, render) => {
 
   it('has the actions, and counts drafts, stale answers and dismissals', async () => {
     const text = await render(await answered());
-    expect(text).toMatch(/Actions[^]+payments team[^]+2027-01-10.+overdue[^]+early-ack[^]+shipping team[^]+2027-02-01/);
+    expect(text).toMatch(/(?:Actions|Decision record)[^]+payments team[^]+2027-01-10.+overdue/);
+    expect(text).toMatch(/(?:Actions|Decision record)[^]+acknowledge.+(?:\n.+){0,4}shipping team.+2027-02-01/);
     expect(text).toContain('1 proposed answer awaits confirmation.');
     expect(text).toContain('Recheck 1 answer whose code has changed.');
     expect(text).toContain('1 risk or finding was dismissed.');
@@ -53,28 +54,27 @@ describe.each(Object.entries(RENDERERS))('the format %s', (_format, render) => {
   it.each(['review-v1.json', 'pay/review.json'])('renders the stored review %s', async (name) => {
     const stored = JSON.parse(readFileSync(path.join(import.meta.dirname, '../../fixtures/compatibility', name), 'utf8')) as Review;
     const text = await render(stored);
-    expect(text).toContain(stored.statement);
+    expect(text).toContain(`Design review checklist: ${stored.repository.name}`);
     expect(text).not.toMatch(/undefined|NaN/);
   });
 });
 
-it('keeps dismissals, drafts and stale answers in the details, and names each finding', async () => {
-  const [opening, details] = toMarkdown(await answered()).split('\n## Appendix\n');
-  expect(opening).not.toContain('clock-order');
-  expect(details).toMatch(/id `clock-order` \| \*\*Dismissed:\*\* There is one writer\..+\| Ada \|/);
-  expect(details).toMatch(/\*\*2\.5: yes\*\*.+\| \**proposed/);
-  expect(details).toMatch(/\*\*5\.6: yes\*\*.+\| \**recheck/);
-  for (const { fingerprint } of (await answered()).findings) expect(details).toContain(`(id \`${fingerprint.slice(0, 8)}\`)`);
+it.each([toMarkdown, toChecklist])('keeps dismissals, drafts and stale answers visible, outside the folds', async (render) => {
+  const text = render(await answered()).replaceAll(/<details>[^]+?<\/details>/g, '');
+  expect(text).not.toContain('The wall clock decides');
+  expect(text).toMatch(/id `clock-order` \| \*\*Dismissed:\*\* There is one writer\..+\| Ada \|/);
+  expect(text).toMatch(/\*\*2\.5: yes\*\*.+\| \**proposed/);
+  expect(text).toMatch(/\*\*5\.6: yes\*\*.+\| \**recheck/);
 });
 
 it.each([
-  ['1.1', /❌ fail .+ fetch has no timeout\. `shipping\/src\/main\.ts:7` \(id `\w{8}`\)$/],
-  ['1.6', /◐ partial .+ is not known\. `/],
-  ['4.1', /☑ accepted .+ Dismissed: There is one writer\./],
-  ['6.3', /❌ fail .+Charged before recorded.+`payments\/src\/main\.ts:20`/],
-  ['7.4', /✅ pass .+ Holds: released by finally\. `/],
-  ['9.7', /✅ pass .+ Answered yes by Ada: The mesh exports them\./],
-])('gives item %s of the checklist the evidence for its verdict', async (id, expected) => {
+  ['1.1', /❌ fail \| Fails \(`no-timeout`\): `shipping\/src\/main\.ts:7` \|$/],
+  ['1.6', /◐ partial/],
+  ['4.1', /☑ accepted \| Accepted or dismissed .+`orders\/src\/main\.ts:27`/],
+  ['6.3', /❌ fail .+`risk-0`\): `payments\/src\/main\.ts:20`/],
+  ['7.4', /✅ pass \| {2}\|$/],
+  ['9.7', /✅ pass \| Answered yes by Ada/],
+])('gives item %s of the checklist its verdict and places', async (id, expected) => {
   const lines = toChecklist(await answered()).split('\n');
-  expect(lines.find((line) => line.includes(`**${id} `))).toMatch(expected);
+  expect(lines.find((line) => line.startsWith(`| ${id} `))).toMatch(expected);
 });

@@ -1,5 +1,6 @@
 /** Reviews for the tests of the formats: the demo's, and variations of it. */
 import path from 'node:path';
+import { marked } from 'marked';
 import type { Review } from '../../checklist/index.ts';
 import { hostile } from '../support/hostile.ts';
 
@@ -52,4 +53,22 @@ export function withHostileText(review: Review): Review {
 export function withoutConclusion(review: Review): Review {
   const concluded = new Set(['conclusion', 'decisions', 'rating', 'plannedActions', 'namedDependencies']);
   return JSON.parse(JSON.stringify(review, (key, value: unknown) => (concluded.has(key) ? undefined : value))) as Review;
+}
+
+/** The words of a Markdown page that a reader sees before opening a fold. */
+export function visibleWords(markdown: string): number {
+  const html = marked.parse(markdown.replaceAll(/```mermaid[^]+?```/g, ''), { async: false });
+  const shown = html.replaceAll(/<\/summary>[^]+?<\/details>/g, '').replaceAll(/<\/?(?:a|code|strong|em)\b[^>]*>/g, '');
+  return shown.split(/<[^>]+>|\s/).filter((word) => /\w/.test(word)).length;
+}
+
+/** The review without what reviewers recorded, and with an inventory of `length` rows. `name` is in each text and path. */
+export function withRows(review: Review, length: number, name = 'cache'): Review {
+  const inventory = Array.from({ length }, (_, index) => ({
+    kind: 'process-state' as const,
+    text: `Row ${String(index)} \`${name}\` is kept.`,
+    at: { path: `src/${name}.ts`, line: index + 1, column: 1 },
+    also: [],
+  }));
+  return { ...withoutConclusion(review), reviewerRisks: [], actions: [], answers: [], triage: [], inventory };
 }

@@ -7,7 +7,7 @@ const LOCKS = `import Redis from 'ioredis'; import Redlock from 'redlock'; const
 const reviewed = (code: string) => reviewOf(server('api', code));
 const calling = (...urls: string[]) => reviewed(urls.map((url, index) => route(`/r${index}`, `fetch('${url}')`)).join(''));
 
-describe('the evidence', () => {
+describe('the review', () => {
   it.each([
     ['b', true],
     ['a', false],
@@ -24,22 +24,16 @@ describe('the evidence', () => {
     expect(serviceMap(review).nodes.some(({ isGroup }) => isGroup)).toBe(groups);
   });
 
-  it('names a local peer with its port, and prints only timeouts and attempts', async () => {
-    const page = toMarkdown(await calling('http://localhost:7001/a', 'https://a.acme.dev:8443/a'));
-    expect(page).toMatch(/→ localhost:7001\*\*[^|]*\|[^|]*\| unknown \|\n/);
-    expect(page).toContain('→ a.acme.dev**');
-    expect(page).not.toMatch(/reads only|Worst case|Not followed/);
+  it('names a local peer with its port', async () => {
+    const { serviceDependencies = [] } = await calling('http://localhost:7001/a', 'https://a.acme.dev:8443/a');
+    expect(serviceDependencies.map(({ peer }) => peer).sort()).toEqual(['a.acme.dev', 'localhost:7001']);
   });
 
-  it('names an uncatalogued client under the map', async () => {
+  it('names an uncatalogued client', async () => {
     const review = await reviewed(
       `import { Client } from 'acme-sdk'; const client = new Client({ baseUrl: 'https://a.acme.dev', apiKey: 'k' });\n${route('/a', 'client.orders.list()')}`,
     );
-    expect(toMarkdown(review)).toContain('Not followed: `acme-sdk`.');
-  });
-
-  it('calls an item without recognised code "not seen"', async () => {
-    expect(toMarkdown(await calling('https://a.acme.dev'))).toMatch(/\[not seen\] .*7\.4 Every path releases/);
+    expect(toMarkdown(review)).toContain('Calls through 1 package may be missed: `acme-sdk`.');
   });
 
   it.each([

@@ -20,7 +20,9 @@ export function toMarkdownChecklist(review: Review, { base = '' }: PageOptions =
   const { changes, guidelines } = review;
   const rows = guidelines.flatMap(({ number, title, verdict: worst, rating, items }) => [
     { cells: [strong(`${number}. ${title}`), verdict(worst), rating ? ratingLines(rating, review, markup) : ''] },
-    ...items.map((item) => ({ cells: [text(`${item.id} ${item.title}`), verdict(item.verdict), itemPlaces(item, review, markup)] })),
+    ...items.map((item) => ({
+      cells: [text(`${item.id} ${item.title}`), resultOf(item, review, markup), itemPlaces(item, review, markup)],
+    })),
   ]);
   const notes = [changes ? strong(changeCounts(changes)) : '', text(verdictNotes(review).join(' ')), text(progressOf(review))];
   return markdownPage({
@@ -33,6 +35,12 @@ export function toMarkdownChecklist(review: Review, { base = '' }: PageOptions =
       ...recordedSections(review, markup),
     ]),
   });
+}
+
+/** Only a person can say that an item does not apply. */
+function resultOf({ id, verdict }: ItemReview, { answers = [] }: Review, markup: Markup): string {
+  const isAnswered = answers.some(({ item, status }) => item === id && status === 'applied');
+  return verdict === 'n/a' && !isAnswered ? 'not seen' : markup.verdict(verdict);
 }
 
 /** Every failing place and open hotspot, under the id that `fallacies answer` takes, and what people recorded. */

@@ -6,6 +6,7 @@ import { firstOf } from '../phrases.ts';
 import { spaced } from '../prose.ts';
 
 const MAX_NAMED = 4;
+const MAX_PACKAGES = 8;
 const VISIBLE_GAPS = 2;
 const LIMITS = 'Static analysis misses most lock, clock and idempotency bugs, and all calls through libraries that it does not know.';
 
@@ -39,21 +40,24 @@ export function unseenBlocks({ blindSpots = [], unseenWork = [], services = [] }
   const gaps = [
     ...unseenWork.map(({ at, what }) => spaced(place(at), text(what))),
     ...blindSpots
-      .toSorted((a, b) => b.blocks.length - a.blocks.length)
-      .flatMap((spot) => (spot.package === undefined ? spaced(spot.path !== '.' && where(spot, markup), text(spot.reason)) : [])),
+      // The paragraph names the packages.
+      .toSorted((a, b) => Number(a.package !== undefined) - Number(b.package !== undefined) || b.blocks.length - a.blocks.length)
+      .map((spot) => spaced(spot.path !== '.' && where(spot, markup), text(spot.reason))),
   ];
   const items = gaps.map((content) => ({ content }));
+  const visible = Math.min(VISIBLE_GAPS, gaps.length - blindSpots.filter((spot) => spot.package !== undefined).length);
   return [
     paragraph(
       spaced(
         LIMITS,
-        packages.length > 0 && `Calls through ${count(packages.length, 'package')} may be missed: ${packages.map(code).join(', ')}.`,
-        foreign.length > 0 && text(`Services that were not read: ${foreign.join(', ')}.`),
+        packages.length > 0 &&
+          `Calls through ${count(packages.length, 'package')} may be missed: ${firstOf(packages.map(code), MAX_PACKAGES)}.`,
+        foreign.length > 0 && text(`Services that were not read: ${firstOf(foreign, MAX_NAMED)}.`),
         variants.length > 0 && text(`Deployment files that were not judged: ${firstOf(variants, MAX_NAMED)}.`),
       ),
     ),
-    list(items.slice(0, VISIBLE_GAPS)),
-    items.length > VISIBLE_GAPS ? fold(`${items.length - VISIBLE_GAPS} more`, list(items.slice(VISIBLE_GAPS))) : '',
+    list(items.slice(0, visible)),
+    items.length > visible ? fold(count(items.length - visible, visible > 0 ? 'more gap' : 'gap'), list(items.slice(visible))) : '',
   ];
 }
 

@@ -1,0 +1,158 @@
+import { beforeAll, describe, expect, it } from 'vitest';
+import type { InventoryKind, Review } from '../../checklist/index.ts';
+import { analyse } from '../../src/index.ts';
+import { toHtml, toMarkdown, toSummary } from '../../src/report/index.ts';
+import { fallacies } from '../support/real-cli.ts';
+import { runCli } from '../support/run-cli.ts';
+import { scratch } from '../support/scratch.ts';
+import { get, reviewOf, route, server } from '../system/support.ts';
+import { DEMO, DEMO_DATE, visibleWords, withRows } from './reviews.ts';
+
+const terminal = (review: Review): string => toSummary(review, { colours: false, evidence: true });
+const FORMATS = {
+  md: (review: Review) => toMarkdown(review, { evidence: true }),
+  summary: terminal,
+  html: (review: Review) => toHtml(review, { source: () => undefined, rulePage: () => undefined }, { evidence: true }),
+};
+const part = (review: Review, heading: string): string =>
+  toMarkdown(review)
+    .split(/^#+ /m)
+    .find((text) => text.startsWith(heading)) ?? '';
+const summaryRow = (review: Review, number: number): string =>
+  part(review, 'Summary')
+    .split('\n')
+    .find((line) => line.startsWith(`| [${String(number)}. `)) ?? '';
+
+const KINDS: readonly (readonly [InventoryKind, number])[] = [
+  ['failure-continues', 1],
+  ['write-on-failure', 3],
+  ['process-state', 5],
+  ['check-then-write', 6],
+  ['separate-writes', 7],
+  ['every-request', 8],
+];
+
+let concluded: Review;
+let demo: Review;
+beforeAll(async () => {
+  concluded = JSON.parse((await fallacies(DEMO, 'review', '--date', DEMO_DATE, '--json')).stdout) as Review;
+  demo = withRows(concluded, 0);
+});
+
+describe.each(Object.entries(FORMATS))('the checklist page in %s', (_format, render) => {
+  it('has its parts in order, and mentions the skill once', async () => {
+    const text = await render(demo);
+    expect(
+      text.match(/(?<=^|^## |<h2>)(?:Summary|Fix first|Dependencies|Checklist|Decision record|What was not seen)(?=$|<\/h2)/gm),
+    ).toEqual(['Summary', 'Fix first', 'Dependencies', 'Checklist', 'Decision record', 'What was not seen']);
+    expect(text.match(/fallacies skill/g)).toHaveLength(1);
+    expect(text).not.toMatch(/Start at|cannot answer|No rule decides|\d+ of \d+ (?:pass|fail)|undefined/);
+  });
+
+  it("leaves a reviewer's risks to the meeting document, and keeps the answers and owners", async () => {
+    const text = await render(concluded);
+    for (const { what } of concluded.reviewerRisks ?? expect.unreachable()) expect(text).not.toContain(what);
+    expect(text).toMatch(/Owner: checkout team[^]+Traffic is too low for a breaker/);
+  });
+});
+
+describe('the fixes', () => {
+  it('are at most five, by severity, in the words of their findings', () => {
+    const fixes = part(demo, 'Fix first');
+    expect(fixes.match(/(?<=^\d\. \*\*[^*]+\*\* \()\w+/gm)).toEqual(['critical', 'high', 'high', 'high', 'high']);
+    const { what, fix } = demo.findings.find(({ rule }) => rule === 'require-fencing') ?? expect.unreachable();
+    for (const words of [what, fix]) expect(terminal(demo)).toContain(words?.replaceAll('`', ''));
+  });
+
+  it('join two problems of one retry', async () => {
+    const loop = `async function send() { for (let i = 0; i < 3; i += 1) { try { return await ${get('https://a.acme.dev')}; } catch (error) { console.warn(error); } } }\n`;
+    const review = await reviewOf(server('api', loop + route('/a', 'send()')));
+    const [, number] = /Retries lack backoff or jitter\.\*\* See fix (\d)/.exec(toMarkdown(review)) ?? expect.unreachable();
+    expect(toMarkdown(review)).toContain(`Permanent errors are retried.** See fix ${String(number)}.`);
+    expect(part(review, 'Decision record').match(/retries|retried/gi)).toHaveLength(1);
+  });
+
+  it('name the place that the advice is for, where the places need different advice', async () => {
+    const code = `import axios from 'axios';\n${route('/a', "fetch('https://a.acme.dev')")}`;
+    expect(part(await reviewOf(server('api', code)), 'Fix first')).toMatch(/lack a timeout.+\*Fix:\* .+AbortSignal/);
+    const mixed = await reviewOf(server('api', code + route('/b', "axios.get('https://b.acme.dev')")));
+    expect(part(mixed, 'Fix first')).toMatch(/lack a timeout.+\*Fix at \[main\.js:\d\]/);
+  });
+});
+
+describe('a guideline', () => {
+  it('is no problem for lack of a practice that nearly every service lacks', async () => {
+    const review = await reviewOf(server('api', route('/a', get('https://a.acme.dev'))));
+    expect(review.systemRisks?.filter(({ practice }) => practice).map(({ id }) => id)).toEqual(
+      expect.arrayContaining(['no-breaker', 'no-decision-record']),
+    );
+    for (const number of [2, 10]) expect(summaryRow(review, number)).toContain('None found');
+    expect(part(review, '2. ')).toMatch(/^No circuit breaker was recognised/m);
+    expect(part(review, '10. ')).toMatch(/^No decision records were found/m);
+  });
+
+  it.each(KINDS)('shows five rows of %s under guideline %i, and folds the rest', (kind, number) => {
+    const { inventory = [] } = withRows(demo, 8);
+    const review = { ...demo, systemRisks: [], inventory: inventory.map((row) => ({ ...row, kind })) };
+    const [visible = '', folded = ''] = part(review, `${String(number)}. `).split('<summary>3 more</summary>');
+    expect([visible, folded].map((text) => text.match(/Row \d/g)?.length)).toEqual([5, 3]);
+    expect(summaryRow(review, number)).toMatch(/☐ 8 /);
+    expect(summaryRow(review, number)).not.toContain('None found');
+    expect(terminal(review)).toMatch(/Row 4 cache is kept\.\n +… 3 more\n/);
+  });
+
+  it('lists every schedule, with the replicas that run it', async () => {
+    const code = `import cron from 'node-cron';\ncron.schedule('0 * * * *', async function remind() { await ${get('https://a.acme.dev')}; });`;
+    const review = await reviewOf(server('api', code, { 'node-cron': '3.0.3' }));
+    expect(review.workers).toMatchObject([{ kind: 'schedule', startedBy: 'every replica' }]);
+    expect(part(review, '7. ')).toMatch(/several replicas.+\n +- \[main\.js:6\] The schedule `remind` runs on every replica\./);
+  });
+
+  it('keeps a finding that a comment accepts, and marks one that is only ignored', async () => {
+    const call = (comment: string): string =>
+      `// fallacies-ignore require-timeout ${comment}\n${route('/a', "fetch('https://a.acme.dev')")}`;
+    const review = await reviewOf(server('api', call('-- slow by design by @ada until 2999-01-01') + call('-- slow by design')));
+    expect(part(review, 'Accepted in the code')).toMatch(/main\.js:6.+ada until 2999-01-01/);
+    expect(part(review, 'Fix first')).toMatch(/main\.js:8.+\[ignored in the code, not accepted\]/);
+    expect(part(review, '10. ')).toMatch(/main\.js:7.+without an owner/);
+  });
+});
+
+it.each([
+  ["import Redis from 'ioredis';\nexport const cache = new Redis();", /^\*\*Not followed:\*\* calls through Redis \(\[main\.js:6\]\)/m],
+  ['', /guideline is met\.\n\n## Summary/],
+])('names a store whose calls were not followed above the summary: %j', async (code, expected) => {
+  expect(toMarkdown(await reviewOf(server('api', code))).split('| Guideline')[0]).toMatch(expected);
+});
+
+it('folds more until a crowded page has at most 1,800 words, and drops nothing', () => {
+  const name = 'writes `orders` and `payments` in `OrderService.checkout`, then sends `receipt`, with no common transaction; it';
+  const inventory = KINDS.flatMap(([kind]) =>
+    (withRows(demo, 40).inventory ?? []).map((row) => ({ ...row, kind, text: `${name} ${row.text}`, also: [{ ...row.at, line: 99 }] })),
+  );
+  const [roomy = '', crowded = ''] = [demo, { ...demo, inventory }].map((review) => toMarkdown(review));
+  expect(visibleWords(crowded)).toBeLessThanOrEqual(1800);
+  expect([roomy, crowded].map((page) => page.includes('<summary>Details</summary>'))).toEqual([false, true]);
+  expect(crowded.match(/Row \d+ /g)).toHaveLength(240);
+  expect(crowded).toContain('Add a preStop sleep');
+});
+
+it('says in the terminal how many changes it leaves out, and which new risks were only confirmed', () => {
+  const at = { path: 'a.ts', line: 1, column: 1 };
+  const entries = Array.from({ length: 7 }, (_, index) => ({ id: `r${String(index)}`, what: 'It repeats', at, confirmed: index > 0 }));
+  const reviewers = { new: entries, closed: [], recheck: [], dismissed: [], unchanged: 0 };
+  const changes = { since: { date: DEMO_DATE }, new: [], fixed: [], unchanged: 0, notCompared: [], verdicts: [], notes: [], reviewers };
+  const text = terminal({ ...demo, changes });
+  expect(text).toContain('7 new (1 from reviewers, 6 confirmed)');
+  expect(text).toMatch(/\[confirmed\] It repeats\n[^]+ 2 more /);
+});
+
+it.each([
+  [true, [], /^Design review checklist: /],
+  [false, [], /^# Design review checklist: /],
+  [true, ['--format', 'md'], /^# Design review checklist: /],
+])('with a terminal: %s, and the flags %j, starts with %s', async (isTerminal, flags, start) => {
+  const cwd = scratch(server('api'));
+  const { stdout } = await runCli(['review', ...flags], { cwd, analyse, terminal: isTerminal, env: { NO_COLOR: '1' } });
+  expect(stdout).toMatch(start);
+});
