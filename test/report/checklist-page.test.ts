@@ -65,7 +65,7 @@ describe('the fixes', () => {
   });
 
   it('join two problems of one retry', async () => {
-    const loop = `async function send() { for (let i = 0; i < 3; i += 1) { try { return await ${get('https://a.acme.dev')}; } catch (error) { console.warn(error); } } }\n`;
+    const loop = `import axios from 'axios';\nasync function send() { for (let i = 0; i < 3; i += 1) { try { return await axios.get('https://a.acme.dev', { timeout: 900 }); } catch (error) { console.warn(error); } } }\n`;
     const review = await reviewOf(server('api', loop + route('/a', 'send()')));
     const [, number] = /Retries lack backoff or jitter\.\*\* See fix (\d)/.exec(toMarkdown(review)) ?? expect.unreachable();
     expect(toMarkdown(review)).toContain(`Permanent errors are retried.** See fix ${String(number)}.`);
@@ -110,7 +110,7 @@ describe('a guideline', () => {
 
   it('keeps a finding that a comment accepts, and marks one that is only ignored', async () => {
     const call = (comment: string): string =>
-      `// fallacies-ignore require-timeout ${comment}\n${route('/a', "fetch('https://a.acme.dev')")}`;
+      `// fallacies-ignore-next-line require-timeout ${comment}\n${route('/a', "fetch('https://a.acme.dev')")}`;
     const review = await reviewOf(server('api', call('-- slow by design by @ada until 2999-01-01') + call('-- slow by design')));
     expect(part(review, 'Accepted in the code')).toMatch(/main\.js:6.+ada until 2999-01-01/);
     expect(part(review, 'Fix first')).toMatch(/main\.js:8.+\[ignored in the code, not accepted\]/);
@@ -126,7 +126,7 @@ it.each([
 });
 
 it('folds more until a crowded page has at most 1,800 words, and drops nothing', () => {
-  const name = 'writes `orders` and `payments` in `OrderService.checkout`, then sends `receipt`, with no common transaction; it';
+  const name = '`OrderService.checkout` writes `orders` and `payments` with no common transaction.';
   const inventory = KINDS.flatMap(([kind]) =>
     (withRows(demo, 40).inventory ?? []).map((row) => ({ ...row, kind, text: `${name} ${row.text}`, also: [{ ...row.at, line: 99 }] })),
   );

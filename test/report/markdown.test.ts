@@ -71,12 +71,12 @@ describe('the review as Markdown', () => {
     ).toBe(true);
     expect(
       tokens.flatMap((token) => (token.type === 'heading' ? [(token as Tokens.Heading).depth] : [])).filter((depth) => depth < 3),
-    ).toHaveLength(6);
+    ).toHaveLength(7);
   });
 
   it('links locations to the repository host when it is known', () => {
     const markdown = toMarkdown(buildReview(fullAnalysis, fullMeta));
-    expect(markdown).toContain('[b.ts:4]: https://github.com/owner/name/blob/0123456789abcdef0123456789abcdef01234567/src/b.ts#L4');
+    expect(markdown).toContain('[b.ts:9]: https://github.com/owner/name/blob/0123456789abcdef0123456789abcdef01234567/src/b.ts#L9');
     expect(plain).toContain('[a.ts:12]: src/a.ts#L12');
   });
 

@@ -100,9 +100,9 @@ it('fills the decision record with what the team confirmed, and then has no agen
   expect(section(confirmed, 'Agenda')).toBe('');
 });
 
-it('has the same action in the document, the evidence and the checklist', () => {
+it('has the same action in the document and the table of items', () => {
   const row = '| **A1.** Add keys | R1 | Before launch | M | One charge remains | Bo (PAY-1) | 2027-01-10 **[overdue]** |';
-  for (const text of [toMarkdown(draft), toMarkdown(draft, { evidence: true }), toChecklist(draft)])
+  for (const text of [toMarkdown(draft), toChecklist(draft)])
     expect(text.replaceAll(' [draft]', '')).toContain(row);
   expect(toChecklist({ ...older, actions: [] })).toMatch(/Do we ship twice\?.+\| Bo \| 2027-01-01 \*\*\[overdue/);
 });

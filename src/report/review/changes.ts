@@ -80,7 +80,7 @@ function changeNotes({ conclusion, notCompared, notes }: ReviewChanges): readonl
   ];
 }
 
-/** The opening page shows the current recommendation, so only the earlier one is quoted. */
+/** The meeting document shows the current recommendation, so only the earlier one is quoted. */
 function conclusionNotes(changes: ConclusionChanges): readonly string[] {
   const { recommendation, newDecisions, removedDecisions, decided, ratings, actions = [], dependencies = [], meeting } = changes;
   const describe = (label: string, entry: EntryChange): string =>

@@ -1,9 +1,8 @@
 /** Plain-text phrases that every format of the review uses. */
-import type { CitedLines, ItemVerdict, Service, SystemRisk } from '../../../checklist/index.ts';
+import type { CitedLines, Service, SystemRisk } from '../../../checklist/index.ts';
 import type { Severity } from '../../../rules/finding.ts';
 
 /** From worst to best. */
-export const VERDICTS: readonly ItemVerdict[] = ['fail', 'partial', 'review', 'accepted', 'pass', 'n/a'];
 export const SEVERITIES: readonly Severity[] = ['critical', 'high', 'medium', 'low'];
 
 export const VERDICT_LEGEND =
@@ -52,25 +51,10 @@ export function firstOf(names: readonly string[], limit: number, separator = ', 
   return [...names.slice(0, limit), ...rest].join(separator);
 }
 
-/** Cuts prose at a word, to at most `length` code points. A word that would take half of them with it is cut instead. */
-export function shorten(text: string, length: number): string {
-  const characters = Array.from(text);
-  if (characters.length <= length) return text;
-  const end = characters.lastIndexOf(' ', length - 1);
-  if (end < length / 2) return truncate(text, length);
-  const words = characters.slice(0, end).join('');
-  return `${words.replace(/[,;:.]$/, '')}…`;
-}
-
 /** Cuts a name or a line of code to `length` code points, the ellipsis included. */
 export function truncate(text: string, length: number): string {
   const characters = Array.from(text);
   return characters.length > length ? `${characters.slice(0, length - 1).join('')}…` : text;
-}
-
-/** A text up to the end of its first sentence. */
-export function firstSentence(text: string): string {
-  return text.split(/(?<=\.) /, 1)[0] ?? text;
 }
 
 /** Joins the lines of a text that a person wrote. */

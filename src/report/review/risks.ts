@@ -1,5 +1,5 @@
 /** The risks of the analysis and of reviewers, as every format words them. */
-import type { ClosedRisk, RankedRisk, ResolvedCitation, Review, ReviewerRisk, RiskOutcome, SystemRisk } from '../../../checklist/index.ts';
+import type { ClosedRisk, RankedRisk, ResolvedCitation, ReviewerRisk, RiskOutcome, SystemRisk } from '../../../checklist/index.ts';
 import { authorOf } from './assignment.ts';
 import { asSentence, oneLine, truncate } from './phrases.ts';
 
@@ -8,11 +8,6 @@ const MAX_CODE_COLUMNS = 100;
 export const NO_RISKS = 'No open risk was found. That is no proof that there is none: see the blind spots.';
 export const DISMISSAL_MARK = 'dismissal proposed';
 export const OUTCOME_MARKS = { rejected: 'rejection proposed', accepted: 'acceptance proposed', fixed: 'proposed as fixed' } as const;
-
-/** Both kinds of risk in one order. A stored review without ranks keeps its own. */
-export function risksByRank({ systemRisks = [], reviewerRisks = [] }: Review): readonly RankedRisk[] {
-  return [...systemRisks, ...reviewerRisks].sort((a, b) => (a.rank ?? 0) - (b.rank ?? 0));
-}
 
 export function isFromReviewer(risk: RankedRisk): risk is ReviewerRisk {
   return 'origin' in risk;

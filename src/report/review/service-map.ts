@@ -67,7 +67,7 @@ const GROUP_LABELS: Readonly<Record<NodeKind, string>> = {
 
 const DRAWN_AS = { queue: 'broker', search: 'database', storage: 'database' } as const;
 
-/** Maps services, then stores and queues, then folded vendors. The peers of top risks and of payments are never grouped. */
+/** Maps services, then stores and queues, then folded vendors. The peers of the worst risks and of payments are never grouped. */
 export function serviceMap({ services: declared = [], serviceDependencies = [], systemRisks = [] }: Review): ServiceMap {
   const dependencies = worthDrawing(serviceDependencies, declared);
   const members = membersOf(dependencies, declared);
@@ -99,7 +99,7 @@ export function serviceMap({ services: declared = [], serviceDependencies = [], 
 }
 
 /** Code that was not traced to a service may still run in one. */
-export function serviceLabel(name: string, services: readonly Service[]): string {
+function serviceLabel(name: string, services: readonly Service[]): string {
   return services.some((one) => one.name === name && one.kind === 'unassigned') ? '(service not traced)' : name;
 }
 
@@ -111,7 +111,7 @@ export function peersOfEdge({ peer, dependencies }: MapEdge): string {
 }
 
 /** The number of entry points that reach a dependency. */
-export function blastRadius({ failsWith }: ServiceDependency): number {
+function blastRadius({ failsWith }: ServiceDependency): number {
   return failsWith.reduce((sum, { entryPoints }) => sum + entryPoints.length, 0);
 }
 

@@ -69,6 +69,7 @@ function pageWithin(room: Room, given: Review, markup: Markup, map: readonly str
   ]);
   const fixes = fixesOf(problems);
   const opening = [
+    headline(problems, markup),
     `${cross} is a problem that a rule found. ☐ is for the meeting to decide, from the places under it. Nothing here proves that a guideline is met.`,
     mainGaps(review, markup),
     text(spaced(...verdictNotes(review), !isConcluded && progressOf(review))),
@@ -113,6 +114,13 @@ function pageWithin(room: Room, given: Review, markup: Markup, map: readonly str
       },
     ]),
   };
+}
+
+function headline(problems: readonly Problem[], { strong, text }: Markup): string {
+  const [worst] = problems;
+  if (worst === undefined) return strong('The rules found no problem.');
+  const lead = problems.length > 1 ? `The rules found ${problems.length} problems. The worst:` : 'The rules found one problem:';
+  return `${lead} ${strong(worst.title)} ${text(extentOf(worst))}.`;
 }
 
 function bylineOf(review: Review): string {
