@@ -1,7 +1,6 @@
 /** The findings of the terminal report: one entry for each fix. */
 import type { Place } from '../../../checklist/index.ts';
 import type { Finding, Severity, TimeoutGroup } from '../../../rules/finding.ts';
-import { whatOf, type Worded } from '../../../rules/message-parts.ts';
 import type { CheckReport } from './check-report.ts';
 import { codeFrame } from './code-frame.ts';
 import { byRank, findingsOf, SHORT_REPORT } from './fix-first.ts';
@@ -29,6 +28,8 @@ interface Printer extends EntryOptions {
   /** The explanations, fixes and next steps that are already printed, each with the finding that has it. */
   readonly printed: Map<string, Finding>;
 }
+
+type Worded = Pick<Finding, 'message' | 'what' | 'why' | 'fix'>;
 
 const RANK: Readonly<Record<Severity, number>> = { critical: 0, high: 1, medium: 2, low: 3 };
 const RELATED = 5;
@@ -101,7 +102,7 @@ function causeLines(findings: readonly Finding[], shared: Place | undefined, pri
   const difference = (finding: Finding): string => {
     const isAlike = finding.rule === first.rule && finding.severity === first.severity;
     const labels = isAlike ? [] : [colourOf(finding.severity, palette), palette.bold(finding.rule)];
-    const parts = newParts(finding, inEntry, printer).filter((part) => part !== whatOf(first));
+    const parts = newParts(finding, inEntry, printer).filter((part) => part !== partsOf(first)[0]);
     return [placeText(placeOf(finding)), ...labels, visible(parts.join(' '))].join('  ').trimEnd();
   };
   return [
@@ -115,8 +116,9 @@ function causeLines(findings: readonly Finding[], shared: Place | undefined, pri
   ];
 }
 
-function partsOf(words: Worded): readonly string[] {
-  return [whatOf(words), words.why, words.fix].filter((part) => part !== undefined);
+/** A message without parts is one part. */
+function partsOf({ message, what = message, why, fix }: Worded): readonly string[] {
+  return [what, why, fix].filter((part) => part !== undefined);
 }
 
 /** The first part names the code and is always kept. A fix that an earlier entry gives becomes a reference, if that is much shorter. */

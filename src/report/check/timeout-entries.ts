@@ -1,6 +1,5 @@
 /** Joins the missing timeouts of one library in one package, which one change can fix. */
 import type { Finding, TimeoutGroup } from '../../../rules/finding.ts';
-import { whatOf } from '../../../rules/message-parts.ts';
 import { groupBy } from '../group-by.ts';
 
 /** Fewer findings are as quickly fixed one by one. */
@@ -56,7 +55,7 @@ function entryOf(members: readonly [Member, ...Member[]]): TimeoutEntry {
 }
 
 function ownFixOf({ ownFix, fix, finding }: Member): string {
-  return ownFix ?? fix ?? [whatOf(finding), finding.fix].filter((part) => part !== undefined).join(' ');
+  return ownFix ?? fix ?? [finding.what ?? finding.message, finding.fix].filter((part) => part !== undefined).join(' ');
 }
 
 function sectionOf(heading: string, members: readonly Member[]): Section {
