@@ -1,9 +1,12 @@
 /** Does anything run a call? A safeguard in unused code protects nothing. */
+import type { ValueId } from '../extract/file-facts.ts';
 import { callersOf, factsOf, functionOf, unitsMentioning, type FunctionRef } from '../link/callgraph/callers.ts';
 import { isFileLocal } from '../link/callgraph/file-local.ts';
 import { search } from '../link/dataflow/index.ts';
 import { HOOK_NAME } from '../link/heuristics/job-tables.ts';
+import type { FileUnit } from '../link/ir/unit.ts';
 import { usesIn } from '../link/ir/uses.ts';
+import { defineLocalQuery } from '../link/query/query.ts';
 import type { CallRef } from '../link/values/abstract.ts';
 import type { Program } from '../link/values/program.ts';
 import { wordOf } from '../link/values/words.ts';
@@ -29,10 +32,19 @@ function hasUnresolvedUse(program: Program, fn: FunctionRef): boolean {
   const resolved = new Set(callersOf(program, fn).map(({ call }) => call));
   const units = isFileLocal(fn.unit, fn.function) ? [fn.unit] : unitsMentioning(program, fn.unit, name);
   return units.some((unit) =>
-    [...usesIn(unit)].some(
-      ([id, uses]) =>
-        ((unit === fn.unit && id === value) || wordOf(unit, id) === name) &&
-        uses.some((use) => (use.as === 'callee' ? !resolved.has(use.call) : use.as !== 'property' || use.key !== name || unit !== fn.unit)),
-    ),
+    [...(usedValuesByWord(unit).get(name) ?? []), ...(unit === fn.unit ? [value] : [])]
+      .flatMap((id) => usesIn(unit).get(id) ?? [])
+      .some((use) => (use.as === 'callee' ? !resolved.has(use.call) : use.as !== 'property' || use.key !== name || unit !== fn.unit)),
   );
 }
+
+const usedValuesByWord = defineLocalQuery((unit: FileUnit): ReadonlyMap<string | undefined, readonly ValueId[]> => {
+  const byWord = new Map<string | undefined, ValueId[]>();
+  for (const id of usesIn(unit).keys()) {
+    const word = wordOf(unit, id);
+    const ids = byWord.get(word) ?? [];
+    ids.push(id);
+    byWord.set(word, ids);
+  }
+  return byWord;
+});
