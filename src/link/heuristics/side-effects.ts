@@ -55,3 +55,5 @@ export const FINAL_FLAG = heuristic(
   ['enabled', 'pending'],
 );
 export const TIMESTAMP_COLUMN = heuristic(/(?:[a-z]At|_at|[a-z]On|_on)$/, ['updatedAt', 'sent_at'], ['format']);
+/** A table or function whose work is to tell someone. */
+export const NOTIFICATION_NAME = heuristic(/notif|(?:send|queue)\w*mail/i, ['notifications', 'sendWelcomeEmail'], ['mailboxes']);

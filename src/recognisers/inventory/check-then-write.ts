@@ -1,186 +1,210 @@
-/** A read of a table that decides a later insert into it, or an update that does not repeat the check. */
-import { UPSERT_METHOD } from '../../link/heuristics/lock-queries.ts';
+/** A read that decides a later insert into its table, or a later write that does not repeat the condition. */
+import { LOCK_TABLE } from '../../link/heuristics/lock-columns.ts';
+import { CONFLICT_METHOD } from '../../link/heuristics/lock-queries.ts';
+import { SURROGATE_KEY } from '../../link/heuristics/schema-files.ts';
+import { tokenise } from '../../link/heuristics/tokenise.ts';
 import { whereClause } from '../../link/sql/clauses.ts';
-import { directCalls } from '../../link/ir/calls.ts';
-import { cannotFollow } from '../../link/ir/dominance.ts';
-import { conditionsKnownAt, guardsUpTo } from '../../link/ir/guards.ts';
-import type { CallRef, Ref } from '../../link/values/abstract.ts';
+import { calleeName } from '../../link/values/name.ts';
 import type { Program } from '../../link/values/program.ts';
+import { callName } from '../../link/values/words.ts';
 import { isQuantityName } from '../../models/money/index.ts';
-import { isNoise } from '../../models/side-effects/harm.ts';
-import { knownCallPath } from '../../models/side-effects/holds/hold-order.ts';
+import { canRejectDuplicate } from '../../models/side-effects/duplicate-check.ts';
 import { heldProtectionOf } from '../../models/side-effects/holds/protection.ts';
 import { databaseLockAt } from '../../models/side-effects/holds/session-commands.ts';
-import { sessionHeldAt } from '../../models/side-effects/holds/session-holds.ts';
+import { sessionHeldAt, sessionHoldsAt, type SessionHold } from '../../models/side-effects/holds/session-holds.ts';
 import { pathOf, runsOnFailure } from '../../models/side-effects/idempotency/effect-order.ts';
+import type { SideEffect } from '../../models/side-effects/side-effect.ts';
 import { filterOf } from '../../models/side-effects/statements/filter.ts';
 import type { Access } from '../../models/side-effects/statements/operation.ts';
 import { normaliseColumnName } from '../../models/side-effects/statements/statement.ts';
 import { tableKey } from '../../models/side-effects/statements/table.ts';
-import { isDeduplicatedByUniqueKey } from '../../models/unique-keys.ts';
 import { lockedAt } from '../locks/index.ts';
-import { assertedBy, isStatusName } from '../races/index.ts';
-import { isVersionedEntity, originsOf, writesAt } from '../updates/index.ts';
-import { hasDeclaredKey } from './declared-keys.ts';
-import { quoted } from './names.ts';
+import { isStatusName } from '../races/index.ts';
+import { isSameRecord, isVersionedEntity, writesAt } from '../updates/index.ts';
+import { checksBefore, type Check } from './checks.ts';
+import { quoted, serviceShown } from './names.ts';
 import type { Row, RowFinder } from './row.ts';
 import type { Host } from './served-code.ts';
-import { highest, stakesOf } from './stakes.ts';
+import { highest, isAboutMoney, stakesOf } from './stakes.ts';
 import { at, writes, type Step } from './steps.ts';
 import { readOfRecord, tableShown } from './tables.ts';
+import { mayHaveUniqueKey } from './unique-keys.ts';
 
-/** The members in which drivers wrap rows, or count them. They are no columns. */
-const RESULT_WRAPPERS: readonly string[] = [
-  'rows',
-  'data',
-  'rowCount',
-  'count',
-  'length',
-  'Item',
-  'Items',
-  'recordset',
-  'results',
-  'dataValues',
-];
+/** Only the first writes of a function that follow a read of their table are examined. */
+const WRITES_PER_FUNCTION = 24;
 
-const NO_LOCKS: readonly string[] = ['transaction', 'level', 'write', 'end', 'watch', 'unwatch'];
-
-interface Check {
-  readonly read: Access;
-  readonly site: CallRef;
-  /** Undefined if only the presence or number of rows is tested. */
-  readonly field: string | undefined;
+interface Found {
+  readonly check: Check;
+  /** The sentence after the function's name. */
+  readonly says: string;
+  /** How surely two requests that both pass do harm. At 0, the write leaves the checked value as it is, which is listed only for money. */
+  readonly strength: number;
 }
 
-export const checksThenWritesIn: RowFinder = (program, unit, code) => code.hostsIn(unit).flatMap((host) => checksThenWrites(program, host));
+export const checksThenWritesIn: RowFinder = (program, unit, code) => code.hostsIn(unit).flatMap((host) => rowsOf(program, host));
 
-function checksThenWrites(program: Program, host: Host): readonly Row[] {
+function rowsOf(program: Program, host: Host): readonly Row[] {
   const steps = host.steps();
-  const keyOf = ({ effect }: Step): string => tableKey(tableShown(program, effect) ?? '');
-  const reads = steps.filter(({ effect }) => effect.operation === 'read');
-  if (reads.length === 0) return [];
-  return steps
-    .filter((step) => writes(step.effect) && step.effect.operation !== 'delete' && !runsOnFailure(step))
-    .flatMap((write) => {
-      const shown = tableShown(program, write.effect);
-      if (shown === undefined || isNoise(program, write)) return [];
-      const own = checksBefore(
-        program,
-        host,
-        write,
-        reads.filter((read) => keyOf(read) === tableKey(shown)),
-      );
-      if (own.length === 0) return [];
-      const { operation, statement } = write.effect;
-      const isInsert =
-        operation === 'insert' ||
-        (operation === 'unknown' && statement.verb === 'insert' && readOfRecord(program, write.effect) === undefined);
-      const found = isInsert ? insertAfter(program, own, write) : updateAfter(program, own, write);
-      if (found === undefined || isLocked(program, found.check, write)) return [];
-      const { check, column, strength } = found;
-      const later = steps.filter((one) => one.site.call.span[1] > check.site.call.span[1] && writes(one.effect) && !runsOnFailure(one));
-      return {
-        kind: 'check-then-write' as const,
-        text:
-          column === undefined
-            ? `${quoted(host.name)} checks ${quoted(shown)}, then inserts separately; no lock or unique key seen.`
-            : `${quoted(host.name)} checks ${quoted(`${shown}.${column}`)}, then updates without that condition; no lock seen.`,
+  const written = steps.filter((step) => writes(step.effect) && !runsOnFailure(step));
+  if (written.length === 0 || steps[0]?.site.call === steps.at(-1)?.site.call) return [];
+  const readsByResource = new Map<string | undefined, Step[]>();
+  for (const read of steps.filter(({ effect }) => effect.operation === 'read')) {
+    const resource = resourceOf(program, read.effect);
+    const known = readsByResource.get(resource) ?? [];
+    if (resource !== undefined) readsByResource.set(resource, known);
+    known.push(read);
+  }
+  const candidates = written.flatMap((write) => {
+    const reads = write.effect.operation === 'delete' ? undefined : readsByResource.get(resourceOf(program, write.effect));
+    return reads?.[0] !== undefined && reads[0].site.call.span[1] < write.site.call.span[1] ? { write, reads } : [];
+  });
+  return candidates.slice(0, WRITES_PER_FUNCTION).flatMap(({ write, reads }): readonly Row[] => {
+    if (stakesOf(program, write) === 'incidental' || !['none', 'condition'].includes(write.effect.guard)) return [];
+    const found = uncheckedWrite(program, checksBefore(program, host, write, reads), write);
+    const site = found?.check.site;
+    if (found === undefined || site === undefined || mayBeLocked(program, host, found.check, write)) return [];
+    if (found.strength === 0 && stakesOf(program, write) !== 'money') return [];
+    // If the write changes what was checked, a second request also repeats all that follows the check.
+    const repeated = found.strength > 0 ? written.filter((one) => one.site.call.span[1] > site.call.span[1]) : [write];
+    const stakes = highest(repeated.map((step) => stakesOf(program, step)));
+    return [
+      {
+        kind: 'check-then-write',
+        text: `${quoted(host.name)} ${found.says}`,
         location: at(write.site),
-        also: [at(check.site), at(check.read.ref), at(write.effect.ref)],
+        also: [site, found.check.read.ref, write.effect.ref].map(at),
         owner: host.fn,
-        stakes: highest((strength > 0 ? later : [write]).map((step) => stakesOf(program, step))),
-        weight: strength * 4 + Math.min(3, new Set(later.map(keyOf)).size),
-      };
-    });
+        stakes: stakes === 'data' && isAboutMoney(host) ? 'money' : stakes,
+        weight:
+          found.strength * 3 + Math.min(3, new Set(repeated.map(({ site: { call } }) => call)).size) - Math.max(0, write.hops.length - 2),
+      },
+    ];
+  });
 }
 
-/** The reads, in an earlier call of the host, that a test on the way to the write depends on. */
-function checksBefore(program: Program, host: Host, write: Step, reads: readonly Step[]): readonly Check[] {
-  const earlier = reads.filter(({ site: { call } }) => call !== write.site.call && call.span[1] <= write.site.call.span[1]);
-  if (earlier.length === 0) return [];
-  const path = pathOf(write).slice(pathOf(write).indexOf(write.site));
-  const tests = path.flatMap((ref, index) => testsBefore(program, ref, index === 0 ? host.fn.id : ref.call.function));
-  return tests
-    .flatMap((test) => originsOf(program, test, [], true))
-    .flatMap(({ read, path: members, change }) => {
-      const { operation } = read.callee;
-      const isError =
-        operation.is === 'remote-call' && members.some((name) => operation.failureIn?.includes(name) === true && name === members[0]);
-      const callers = new Set(knownCallPath(read.ref).map(({ call }) => call));
-      const site = earlier.find((one) => one.effect.ref.call === read.ref.call && callers.has(one.site.call))?.site;
-      if (site === undefined || isError || change === 'remote') return [];
-      const field = members.find((name) => !RESULT_WRAPPERS.includes(name) && name !== '*' && Number.isNaN(Number(name)));
-      return { read, site, field };
-    });
+/** A table, or one key of a key-value store. */
+function resourceOf(program: Program, access: Access): string | undefined {
+  if (access.callee.library.category === 'cache') return access.resource.key && `key ${access.resource.key.exact}`;
+  const table = tableShown(program, access);
+  return table && tableKey(table);
 }
 
-function testsBefore(program: Program, { unit, call, frame }: CallRef, root: number): readonly Ref[] {
-  const guards = [...guardsUpTo(unit, call, root).map(({ test }) => test), ...conditionsKnownAt(unit, call).map(({ value }) => value)];
-  const asserted = [...new Set([call.function, root])]
-    .flatMap((id) => directCalls(unit, id))
-    .filter((one) => one.span[1] <= call.span[0] && (one.function !== call.function || !cannotFollow(unit, one, call)))
-    .flatMap((one) => assertedBy(program, { unit, call: one, frame }).map(({ ref }) => ref));
-  return [...[...new Set(guards)].map((id) => ({ unit, id, frame })), ...asserted];
+function uncheckedWrite(program: Program, checks: readonly Check[], write: Step): Found | undefined {
+  const { effect } = write;
+  // What a callee checks again is its own row.
+  const inner = new Set(
+    checks.filter(({ site, needs, field }) => site === undefined && (field !== undefined || needs !== 'found')).map(({ field }) => field),
+  );
+  const own = checks.filter(({ site, field }) => site !== undefined && !inner.has(field));
+  if (own.length === 0) return undefined;
+  const table = tableShown(program, effect);
+  if (table === undefined) return keyWrite(program, own, write);
+  const isInsert =
+    effect.operation === 'insert' ||
+    (effect.operation === 'unknown' && effect.statement.verb === 'insert' && readOfRecord(program, effect) === undefined);
+  return isInsert ? insert(program, own, effect, table) : update(program, own, write, table);
 }
 
-type Found = { readonly check: Check; readonly column?: string; readonly strength: number } | undefined;
+/** A marker or a counter. A key that is filled with a computed value after a miss is a cache. */
+function keyWrite(program: Program, checks: readonly Check[], write: Step): Found | undefined {
+  const { operation, ref } = write.effect;
+  const stored = ref.call.arguments[1];
+  const isMarker = stored !== undefined && program.evaluate({ ...ref, id: stored.value }).is === 'constant';
+  const check = checks.find(({ needs }) => needs === 'other');
+  if (
+    check === undefined ||
+    canRejectDuplicate(program, write.effect) ||
+    (operation !== 'increment' && !(operation === 'overwrite' && isMarker))
+  )
+    return undefined;
+  return { check, says: `checks a key, then writes it separately with ${quoted(serviceShown(write))}; no lock seen.`, strength: 0.5 };
+}
 
 const columnsTested = (program: Program, access: Access): readonly string[] => [
   ...filterOf(program, access).map(({ column }) => column),
   ...access.statement.condition.map(({ name }) => normaliseColumnName(name)),
 ];
 
-function insertAfter(program: Program, checks: readonly Check[], { effect }: Step): Found {
-  if (effect.guard === 'unique-key' || isDeduplicatedByUniqueKey(program, effect.ref, effect.resource.table)) return undefined;
-  // A row that is looked up by its id is a parent or a template of the new one.
-  const check = checks.find(({ read }) => {
+function insert(program: Program, checks: readonly Check[], effect: SideEffect, table: string): Found | undefined {
+  const { ref, statement } = effect;
+  if (
+    statement.chain.some((call) => CONFLICT_METHOD.test(callName(ref.unit, call))) ||
+    /\bon (?:conflict|duplicate)\b/i.test(statement.sql ?? '')
+  )
+    return undefined;
+  const check = checks.find(({ read, field, needs }) => {
+    // A row that must exist, or that is looked up by its id, is a parent or a template of the new one.
+    if (needs === 'found' || checks.some((other) => other.read.ref.call === read.ref.call && other.needs === 'found')) return false;
     const columns = columnsTested(program, read);
-    if (hasDeclaredKey(program, read.ref.unit, tableShown(program, effect) ?? '', columns)) return false;
-    return columns.length === 0 ? !/ById$|ByPk$/.test(read.callee.name) : !columns.includes('id');
+    const isById =
+      columns.length === 0
+        ? /ById$|ByPk$/.test(read.callee.name) || read.callee.name === 'findUnique'
+        : columns.some((column) => SURROGATE_KEY.test(column));
+    return !isById && (field === undefined || !SURROGATE_KEY.test(field)) && !mayHaveUniqueKey(program, ref.unit.path, table, columns);
   });
-  return check && { check, strength: 1 };
+  return check && { check, says: `checks ${quoted(table)}, then inserts into it separately; no lock or unique key seen.`, strength: 1 };
 }
 
-function updateAfter(program: Program, checks: readonly Check[], { effect, site }: Step): Found {
-  const saved = [site, effect.ref].flatMap((ref) => writesAt(program, ref));
+function update(program: Program, checks: readonly Check[], { effect, site }: Step, table: string): Found | undefined {
+  const saved = [site, effect.ref]
+    .flatMap((ref) => writesAt(program, ref))
+    .filter((one) => one.effect === undefined || one.effect.ref.call === effect.ref.call);
+  if (checks.some(({ read }) => saved.some((one) => isVersionedEntity(program, read, one)))) return undefined;
   const names = [
     ...effect.assignments.map(({ column }) => column),
     ...effect.statement.written.map(({ name }) => name),
     ...saved.flatMap(({ field }) => field ?? []),
   ];
-  const written = new Set(names.map(normaliseColumnName));
+  const written = new Map(names.map((name) => [normaliseColumnName(name), name]));
+  const constants = new Set(
+    effect.assignments.filter(({ constant }) => constant !== undefined).map(({ column }) => normaliseColumnName(column)),
+  );
   const filtered = new Set([
     ...columnsTested(program, effect),
     ...whereClause(effect.statement.sql ?? '')
       .split(/\W+/)
       .map(normaliseColumnName),
   ]);
-  if (effect.guard === 'version' || checks.some(({ read }) => saved.some((one) => isVersionedEntity(program, read, one)))) return undefined;
-  const isUpsert = effect.statement.verb === 'insert' || UPSERT_METHOD.test(effect.callee.name);
   const candidates = checks.flatMap((check) => {
-    // Without a field, the read's own filter is the check: `findOne({ id, status: 'open' })`.
-    const inFilter = columnsTested(program, check.read).filter((column) => written.has(column) && (isStatusName(column) || !isUpsert));
-    return (check.field === undefined ? inFilter : [check.field]).flatMap((column) => {
+    // Without a field, the read's own filter is the check: `findOne({ id, status: 'open' })`. A column that only selects the row is none.
+    const columns =
+      check.field === undefined
+        ? columnsTested(program, check.read).filter((column) => written.has(column) && (isStatusName(column) || constants.has(column)))
+        : [check.field];
+    return columns.flatMap((column) => {
       const key = normaliseColumnName(column);
       const isState = isStatusName(column) || isQuantityName(column);
-      if (key === 'id' || (!written.has(key) && !isState)) return [];
+      // A test that only spares a needless write decides nothing.
+      const isNeedless =
+        check.field !== undefined && !isState && (check.needs === 'differs' || (check.needs === 'found' && !constants.has(key)));
+      if (SURROGATE_KEY.test(key) || isNeedless || (!written.has(key) && !isState)) return [];
+      const shown = written.get(key) ?? column;
       return {
         check,
-        column: names.find((name) => name !== key && normaliseColumnName(name) === key) ?? column,
+        column: shown === key ? column : shown,
         isRepeated: filtered.has(key),
-        strength: Number(written.has(key)) * (isState ? 2 : 1),
+        strength: written.has(key) ? (isState ? 2 : 1) : 0,
       };
     });
   });
   if (candidates.some(({ isRepeated, strength }) => isRepeated && strength > 0)) return undefined;
-  return candidates.filter(({ isRepeated }) => !isRepeated).sort((a, b) => b.strength - a.strength)[0];
+  const best = candidates
+    .filter(({ isRepeated }) => !isRepeated)
+    .sort((a, b) => b.strength - a.strength)
+    .find(({ check }) => saved.length === 0 || saved.some((one) => isSameRecord(program, check.read, one) !== false));
+  return best && { ...best, says: `checks ${quoted(`${table}.${best.column}`)}, then updates without that condition; no lock seen.` };
 }
 
-function isLocked(program: Program, { read }: Check, { site, effect }: Step): boolean {
+const isLock = ({ kind }: SessionHold): boolean => kind.endsWith('-lock') || kind === 'watch';
+
+function mayBeLocked(program: Program, host: Host, { read }: Check, write: Step): boolean {
+  const { site, effect } = write;
   return (
     databaseLockAt(program, read.ref) !== undefined ||
+    [...host.calls].some((call) => tokenise(calleeName(host.unit, call)).some((word) => LOCK_TABLE.test(word))) ||
+    pathOf(write).some((ref) => sessionHoldsAt(program, ref).some(isLock)) ||
     lockedAt(program, site) !== 'none' ||
-    sessionHeldAt(program, site, ({ kind }) => !NO_LOCKS.includes(kind)) !== 'none' ||
+    sessionHeldAt(program, site, isLock) !== 'none' ||
     heldProtectionOf(program, { site, read, write: effect.ref }, lockedAt) !== 'none'
   );
 }

@@ -1,116 +1,122 @@
 /** Writes to two tables, or to a table and a service, that share no transaction. */
-import { cannotFollow } from '../../link/ir/dominance.ts';
-import { sourcesOf } from '../../link/dataflow/index.ts';
-import { enclosingCallbackCalls, functionArguments } from '../../link/ir/calls.ts';
-import { parameterIds } from '../../link/ir/functions.ts';
-import { ALIAS } from '../../link/ir/operands.ts';
-import type { CallRef } from '../../link/values/abstract.ts';
 import type { CallEvent } from '../../extract/file-facts.ts';
+import { SCHEMA_METHOD } from '../../link/heuristics/lock-queries.ts';
 import type { Program } from '../../link/values/program.ts';
-import { isInBatch } from '../../models/side-effects/duplicate-check.ts';
 import { repeatedWriteOf } from '../../models/side-effects/harm.ts';
-import { connectionOf, runsOn } from '../../models/side-effects/holds/connections.ts';
-import { connectionOfHold, sessionHeldAt, sessionHoldsAt } from '../../models/side-effects/holds/session-holds.ts';
 import { runsOnFailure } from '../../models/side-effects/idempotency/effect-order.ts';
+import { purposeOf } from '../../models/side-effects/requests/purpose.ts';
 import { databaseFunctionOf } from '../../models/side-effects/statements/postgrest.ts';
 import { tableKey } from '../../models/side-effects/statements/table.ts';
+import { valueMovedBy } from '../../models/side-effects/value-movement.ts';
 import { isStore } from '../updates/index.ts';
+import { mayBothRun } from './both-run.ts';
+import { mayShareTransaction } from './common-transaction.ts';
 import { quoted, serviceShown } from './names.ts';
-import type { Row, RowFinder } from './row.ts';
+import { compareImportance } from './rank.ts';
+import type { Row, RowFinder, Stakes } from './row.ts';
 import type { Host } from './served-code.ts';
-import { highest, stakesOf } from './stakes.ts';
+import { highest, isAboutMoney, stakesOf } from './stakes.ts';
 import { at, writes, type Step } from './steps.ts';
 import { tableShown } from './tables.ts';
 
-interface Write extends Step {
+/** Only the most important writes of a function, and of each of its calls, are paired. */
+const WRITES_PER_FUNCTION = 24;
+const WRITES_PER_CALL = 3;
+
+interface Write extends Step, Pick<Row, 'stakes' | 'weight'> {
+  /** `store`: a write to a store whose table has no name here. It is shown by its call, as a service is. */
+  readonly target: 'table' | 'store' | 'service';
   readonly name: string;
-  readonly isTable: boolean;
-  readonly weight: number;
 }
 
-export const separateWritesIn: RowFinder = (program, unit, code) => code.hostsIn(unit).flatMap((host) => separateWrites(program, host));
-
-function separateWrites(program: Program, host: Host): readonly Row[] {
-  const all = host.steps().flatMap((step) => (runsOnFailure(step) ? [] : (writeOf(program, step) ?? [])));
-  const distinct = [...new Map(all.map((one) => [`${String(one.site.call.id)} ${one.name} ${String(one.weight)}`, one])).values()];
-  const pairs = distinct.flatMap((a, index) =>
-    distinct
-      .slice(index + 1)
-      .filter((b) => (a.isTable || b.isTable) && tableKey(a.name) !== tableKey(b.name) && canFollow(host, a.site.call, b.site.call))
-      .filter((b) => !a.isTable || !b.isTable || !shareTransaction(program, host, a, b))
-      .map((b) => [a, b] as const),
-  );
-  const [best] = pairs.toSorted((x, y) => y[0].weight + y[1].weight - x[0].weight - x[1].weight);
-  if (best === undefined) return [];
-  const involved = [...new Set(pairs.flat())];
-  const count = new Set(involved.map(({ name }) => tableKey(name))).size;
-  const [first, second] = best.map(
-    ({ name, isTable }, index) => `${isTable ? (index > 0 && best[0].isTable ? '' : 'writes ') : 'calls '}${quoted(name)}`,
-  );
-  return [
-    {
-      kind: 'separate-writes',
-      text: `${quoted(host.name)} ${first ?? ''} and ${second ?? ''} with no common transaction.`,
-      location: at(best[0].site),
-      also: [best[1], ...involved].map(({ site }) => at(site)),
-      owner: host.fn,
-      stakes: highest(involved.map((step) => stakesOf(program, step))),
-      weight: Math.min(count, 5) + best[0].weight + best[1].weight - Math.min(...best.map(({ hops }) => hops.length)),
-    },
-  ];
+interface Pair extends Pick<Row, 'stakes' | 'weight'> {
+  readonly first: Write;
+  readonly second: Write;
 }
 
+export const separateWritesIn: RowFinder = (program, unit, code) => code.hostsIn(unit).flatMap((host) => rowOf(program, host) ?? []);
+
+function rowOf(program: Program, host: Host): Row | undefined {
+  const steps = host.steps().filter((step) => mayWrite(program, step) && !runsOnFailure(step));
+  if (steps[0]?.site.call === steps.at(-1)?.site.call) return undefined;
+  const all = mostImportant(steps.flatMap((step) => writeOf(program, step) ?? []));
+  const pairs = all.flatMap((first, index) => all.slice(index + 1).flatMap((second) => pairOf(host, first, second) ?? []));
+  program.effort.step(pairs.length);
+  const best = pairs
+    .sort(compareImportance)
+    .find(
+      ({ first, second }) =>
+        mayBothRun(host, first, second) && !(mayJoin(first) && mayJoin(second) && mayShareTransaction(program, host, first, second)),
+    );
+  if (best === undefined) return undefined;
+  const { first, second, stakes, weight } = best;
+  const verbOf = ({ target }: Write): string => (target === 'table' ? 'writes ' : 'calls ');
+  const secondVerb = verbOf(first) === verbOf(second) ? '' : verbOf(second);
+  return {
+    kind: 'separate-writes',
+    text: `${quoted(host.name)} ${verbOf(first)}${quoted(first.name)} and ${secondVerb}${quoted(second.name)} with no common transaction.`,
+    location: at(first.site),
+    also: [second.site, first.effect.ref, second.effect.ref].map(at),
+    owner: host.fn,
+    stakes,
+    weight,
+  };
+}
+
+/** A database function counts only if its name says that it moves a value, since many only read. */
+function mayWrite(program: Program, { effect }: Step): boolean {
+  if (SCHEMA_METHOD.test(effect.callee.name) || /^\s*(?:create|alter|drop)\b/i.test(effect.statement.sql ?? '')) return false;
+  return databaseFunctionOf(program, effect) === undefined ? writes(effect) : valueMovedBy(program, effect) !== undefined;
+}
+
+/** Undefined for a log, a cache, a lock, and a request that may only ask a question. */
 function writeOf(program: Program, step: Step): Write | undefined {
-  const { effect } = step;
-  const procedure = databaseFunctionOf(program, effect);
-  if (!writes(effect) && procedure === undefined) return undefined;
-  const { kind } = repeatedWriteOf(program, step);
-  const weight = kind === 'payment' ? 4 : kind === 'credit' ? 3 : 1;
-  if (kind === 'incidental') return undefined;
-  if (procedure !== undefined) return kind === 'credit' ? { ...step, name: procedure, isTable: true, weight } : undefined;
-  const table = tableShown(program, effect);
-  if (table !== undefined) return { ...step, name: table, isTable: true, weight: weight + 0.5 };
+  const { effect, hops } = step;
   const { category } = effect.callee.library;
-  if (isStore(effect) || category === 'lock') return undefined;
-  // Many POSTs only ask a question.
-  const hasEffect = kind !== 'other' || ['queue', 'broker', 'cloud'].includes(category) || effect.operation !== 'send';
-  return hasEffect ? { ...step, name: serviceShown(step), isTable: false, weight } : undefined;
+  const stakes = stakesOf(program, step);
+  if (stakes === 'incidental' || category === 'lock' || category === 'coordination') return undefined;
+  const movesValue = valueMovedBy(program, effect) !== undefined;
+  // A write behind many calls, or in the background, is a detail of another task. An overwrite is repaired by running it again.
+  const distance = Math.max(0, hops.length - 1) / 2 + Number(step.site.call.used === 'dropped');
+  const weight = (movesValue ? 6 : stakes === 'money' ? 2 : 0) + Number(effect.operation !== 'overwrite') - distance;
+  const write = { ...step, stakes, weight };
+  const procedure = databaseFunctionOf(program, effect);
+  if (procedure !== undefined) return { ...write, target: 'store', name: procedure };
+  const table = tableShown(program, effect);
+  if (table !== undefined) return { ...write, target: 'table', name: table };
+  const name = serviceShown(step);
+  // Most keys are expendable, whatever they are called.
+  if (category === 'cache' && !movesValue) return undefined;
+  if (isStore(effect)) return { ...write, target: 'store', name, weight: weight - 1 };
+  const hasEffect =
+    ['queue', 'broker'].includes(category) ||
+    (category === 'cloud' && effect.operation !== 'unknown') ||
+    purposeOf(program, effect.ref, effect.callee) === 'payments' ||
+    repeatedWriteOf(program, step).kind !== 'other';
+  return hasEffect ? { ...write, target: 'service', name, weight: category === 'cloud' ? weight - 0.5 : weight + 1 } : undefined;
 }
 
-/** Two calls in callbacks are compared at the calls that receive those. */
-function canFollow({ unit, fn }: Host, a: CallEvent, b: CallEvent): boolean {
-  const [first = [], second = []] = [a, b].map((call) => [call, ...enclosingCallbackCalls(unit, call, fn.id)]);
-  const x = first.find((one) => second.some((other) => other.function === one.function));
-  const y = second.find((other) => other.function === x?.function);
-  return a !== b && x !== undefined && y !== undefined && (x === y || !cannotFollow(unit, x, y));
-}
-
-/** `Order.query(trx)`, whose argument `connectionOf` does not know as a connection. */
-function isGivenHandle({ unit, call }: CallRef, opening: CallEvent): boolean {
-  const lent = functionArguments(unit, opening).flatMap((id) => parameterIds(unit, id));
-  const { ids } = sourcesOf(unit, call.result, {
-    edges: [...ALIAS, 'argument', 'receiver', 'property'],
-    barrier: (value) => value.span[0] < call.span[0] && value.kind === 'result',
+/** Distinct writes, in their order. */
+function mostImportant(all: readonly Write[]): readonly Write[] {
+  const namesByCall = new Map<CallEvent, Set<string>>();
+  const kept = all.toSorted(compareImportance).filter(({ site, name }) => {
+    const names = namesByCall.get(site.call) ?? new Set();
+    if (names.has(name) || names.size === WRITES_PER_CALL) return false;
+    namesByCall.set(site.call, names.add(name));
+    return true;
   });
-  return ids.some((id) => id === opening.result || lent.includes(id));
+  const chosen = new Set(kept.slice(0, WRITES_PER_FUNCTION));
+  return all.filter((one) => chosen.has(one));
 }
 
-function shareTransaction(program: Program, { unit, fn }: Host, a: Write, b: Write): boolean {
-  if (isInBatch(a) && isInBatch(b)) return true;
-  const [first = [], second = []] = [a, b].map(({ site }) =>
-    [site, ...enclosingCallbackCalls(unit, site.call, fn.id).map((call) => ({ unit, call }))]
-      .flatMap((ref) => sessionHoldsAt(program, ref))
-      .filter(({ kind }) => kind === 'transaction'),
-  );
-  if (first.length + second.length === 0)
-    return [a, b].every(({ site }) => sessionHeldAt(program, site, ({ kind }) => kind === 'transaction') !== 'none');
-  return first.some(
-    (hold) =>
-      second.some((other) => other.at.call === hold.at.call) &&
-      (('isImplicit' in hold && hold.isImplicit !== undefined) ||
-        [a, b].every(
-          ({ effect, site }) =>
-            isGivenHandle(site, hold.at.call) || runsOn(connectionOf(program, effect.ref), connectionOfHold(program, hold)) !== 'no',
-        )),
-  );
+function pairOf(host: Host, first: Write, second: Write): Pair | undefined {
+  if ((first.target === 'service' && second.target === 'service') || tableKey(first.name) === tableKey(second.name)) return undefined;
+  if (first.site.call === second.site.call) return undefined;
+  const both: readonly Stakes[] = [first.stakes, second.stakes];
+  // If one of the two only notifies, a notification is all that can be lost.
+  const stakes = both.includes('notification') ? 'notification' : isAboutMoney(host) ? 'money' : highest(both);
+  return { first, second, stakes, weight: first.weight + second.weight };
 }
+
+/** Some queues keep their jobs in the service's database. */
+const mayJoin = ({ target, effect }: Write): boolean => target !== 'service' || effect.callee.library.category === 'queue';

@@ -1,11 +1,14 @@
 /** What is at stake in a step. */
+import { NOTIFICATION_NAME } from '../../link/heuristics/side-effects.ts';
 import type { Program } from '../../link/values/program.ts';
 import { moneyInNames } from '../../models/money/index.ts';
 import { isNoise } from '../../models/side-effects/harm.ts';
-import type { ReachedEffect } from '../../models/side-effects/reached.ts';
+import { functionNames, type ReachedEffect } from '../../models/side-effects/reached.ts';
 import { purposeOf } from '../../models/side-effects/requests/purpose.ts';
 import { involvesMoney } from '../../models/side-effects/side-effect.ts';
+import { tableNameOf } from '../../models/side-effects/statements/selectors.ts';
 import { valueMovedBy } from '../../models/side-effects/value-movement.ts';
+import { isStore } from '../updates/index.ts';
 import { STAKES, type Stakes } from './row.ts';
 import type { Host } from './served-code.ts';
 
@@ -14,8 +17,15 @@ export function stakesOf(program: Program, step: ReachedEffect): Stakes {
   if (valueMovedBy(program, step.effect) !== undefined) return 'money';
   const purpose = purposeOf(program, ref, callee, resource);
   if (purpose === 'telemetry' || purpose === 'cache' || isNoise(program, step)) return 'incidental';
-  if (purpose === 'payments' || involvesMoney(program, step.effect)) return 'money';
-  return purpose === 'mail' ? 'notification' : 'data';
+  if (purpose === 'mail' || onlyNotifies(step)) return 'notification';
+  return purpose === 'payments' || involvesMoney(program, step.effect) ? 'money' : 'data';
+}
+
+/** A table of notifications, a push to browsers, or a request in a function that is named for notifying. */
+function onlyNotifies(step: ReachedEffect): boolean {
+  const { category } = step.effect.callee.library;
+  const names = isStore(step.effect) ? [tableNameOf(step.effect)] : functionNames(step);
+  return category === 'realtime' || names.some((name) => NOTIFICATION_NAME.test(name ?? ''));
 }
 
 /** The highest of the stakes; `incidental` if there are none. */

@@ -1,9 +1,10 @@
 /** The table that a step accesses. */
+import { MODEL_SUFFIX } from '../../link/heuristics/lock-columns.ts';
+import { stringOf } from '../../link/values/constant-string.ts';
 import type { Program } from '../../link/values/program.ts';
-import { receiverOf } from '../../link/values/words.ts';
+import { callName, receiverOf } from '../../link/values/words.ts';
 import type { Access } from '../../models/side-effects/statements/operation.ts';
 import { isPostgrestQuery } from '../../models/side-effects/statements/postgrest.ts';
-import { tableNameOf } from '../../models/side-effects/statements/selectors.ts';
 import { isRowStore, receiverName } from '../../models/side-effects/statements/store.ts';
 import { originsOf } from '../updates/index.ts';
 
@@ -15,9 +16,15 @@ export function tableShown(program: Program, access: Access): string | undefined
   if (statement.sql !== undefined || takesSql(access)) return undefined;
   const read = access.operation === 'read' ? undefined : readOfRecord(program, access);
   if (read !== undefined) return tableShown(program, read);
+  // A client that is known only by its calls has no table of its own.
+  const collection = statement.chain.find((call) => callName(ref.unit, call) === 'collection')?.arguments[0];
+  if (collection !== undefined) return stringOf(program, { ...ref, id: collection.value });
   // `Order.query().where(…).first()` starts at its model.
   const [head = ref.call] = statement.chain.toSorted((a, b) => a.span[1] - b.span[1]);
-  return receiverName({ ...ref, call: head.construct ? ref.call : head }) ?? tableNameOf(access);
+  const name = receiverName({ ...ref, call: head.construct ? ref.call : head }) ?? '';
+  // `Order` and `orderRepository` name a table. `db`, `manager` and `Model` do not.
+  const stem = name.replace(MODEL_SUFFIX, '');
+  return stem !== '' && (stem !== name || /^[A-Z][a-z]/.test(name)) ? stem : undefined;
 }
 
 /** The read that loaded the record on which a method is called, or that is passed to it. */

@@ -1,0 +1,103 @@
+/** The reads that the tests on the way to a write depend on. */
+import type { CallEvent } from '../../extract/file-facts.ts';
+import { atomsOf, type Atom } from '../../link/ir/atoms.ts';
+import { directCalls } from '../../link/ir/calls.ts';
+import { cannotFollow } from '../../link/ir/dominance.ts';
+import { conditionsKnownAt, guardsUpTo } from '../../link/ir/guards.ts';
+import type { CallRef, Ref } from '../../link/values/abstract.ts';
+import type { Program } from '../../link/values/program.ts';
+import { knownCallPath } from '../../models/side-effects/holds/hold-order.ts';
+import { pathOf } from '../../models/side-effects/idempotency/effect-order.ts';
+import type { Access } from '../../models/side-effects/statements/operation.ts';
+import { assertedBy } from '../races/index.ts';
+import { originsOf } from '../updates/index.ts';
+import type { Host } from './served-code.ts';
+import type { Step } from './steps.ts';
+
+/** The members in which drivers wrap rows, or count them. They are no columns. */
+const RESULT_WRAPPERS: readonly string[] = [
+  'rows',
+  'data',
+  'rowCount',
+  'count',
+  'length',
+  'size',
+  'empty',
+  'exists',
+  'docs',
+  'Item',
+  'Items',
+  'recordset',
+  'results',
+  'dataValues',
+  'value',
+  '*',
+];
+
+export interface Check {
+  readonly read: Access;
+  /** The function's own call that leads to the read. Undefined if the read is behind the same call as the write. */
+  readonly site: CallRef | undefined;
+  /** Undefined if only the presence or number of rows is tested. */
+  readonly field: string | undefined;
+  /** `found`: the write needs the value to be present. `differs`: it needs it to differ from another value, which is no constant. */
+  readonly needs: 'found' | 'differs' | 'other';
+}
+
+interface Test {
+  readonly ref: Ref;
+  readonly truth: boolean;
+}
+
+/** `reads` are the steps whose results count. */
+export function checksBefore(program: Program, host: Host, write: Step, reads: readonly Step[]): readonly Check[] {
+  const path = pathOf(write).slice(pathOf(write).indexOf(write.site));
+  const tests = path.flatMap((ref, index) => testsBefore(program, ref, index === 0 ? host.fn.id : ref.call.function));
+  return tests.flatMap((test) =>
+    originsOf(program, test.ref, [], true).flatMap(({ read, path: members, change }) => {
+      const { operation } = read.callee;
+      const isError = operation.is === 'remote-call' && operation.failureIn?.includes(members[0] ?? '') === true;
+      const callers = new Set<CallEvent>(knownCallPath(read.ref).map(({ call }) => call));
+      const step = reads.find((one) => one.effect.ref.call === read.ref.call && callers.has(one.site.call));
+      if (step === undefined || isError || change === 'remote') return [];
+      const field = members.find((name) => !RESULT_WRAPPERS.includes(name) && Number.isNaN(Number(name)));
+      return { read, site: step.site.call === write.site.call ? undefined : step.site, field, needs: needsOf(program, test) };
+    }),
+  );
+}
+
+function testsBefore(program: Program, { unit, call, frame }: CallRef, root: number): readonly Test[] {
+  const known: readonly Atom[] = [
+    ...guardsUpTo(unit, call, root).flatMap(({ test, wanted }) => atomsOf(unit.facts, test, wanted)),
+    ...conditionsKnownAt(unit, call),
+  ];
+  const asserted = [...new Set([call.function, root])]
+    .flatMap((id) => directCalls(unit, id))
+    .filter((one) => one.span[1] <= call.span[0] && (one.function !== call.function || !cannotFollow(unit, one, call)))
+    .flatMap((one) => assertedBy(program, { unit, call: one, frame }));
+  const distinct = new Map(known.map(({ value, truth }) => [value, { ref: { unit, id: value, frame }, truth }]));
+  return [...distinct.values(), ...asserted];
+}
+
+function needsOf(program: Program, { ref, truth }: Test): Check['needs'] {
+  const value = ref.unit.facts.values[ref.id];
+  // `!user || user.name !== name`
+  if (value?.kind === 'choice' && value.operator === '||' && truth)
+    return atomsOf(ref.unit.facts, ref.id, false).some((one) => differs(program, { ref: { ...ref, id: one.value }, truth: !one.truth }))
+      ? 'differs'
+      : 'other';
+  if (value?.kind !== 'binary') return truth && isRowItself(program, ref) ? 'found' : 'other';
+  return differs(program, { ref, truth }) ? 'differs' : 'other';
+}
+
+function differs(program: Program, { ref, truth }: Test): boolean {
+  const value = ref.unit.facts.values[ref.id];
+  if (value?.kind !== 'binary' || !(truth ? ['!==', '!='] : ['===', '==']).includes(value.operator)) return false;
+  return ![value.left, value.right].some((id) => ['constant', 'undefined'].includes(program.evaluate({ ...ref, id }).is));
+}
+
+/** The value is what a read returned, and no verdict that was computed from it. */
+function isRowItself(program: Program, ref: Ref): boolean {
+  const kind = ref.unit.facts.values[ref.id]?.kind;
+  return kind !== 'choice' && originsOf(program, ref).some(({ change }) => change === 'none');
+}

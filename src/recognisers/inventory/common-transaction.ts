@@ -1,0 +1,121 @@
+/** Whether two writes of a function may be in one transaction. Any sign of one that cannot be ruled out counts. */
+import type { CallEvent, FunctionFacts, ValueId } from '../../extract/file-facts.ts';
+import { callbackEdgeOf, functionOf } from '../../link/callgraph/callers.ts';
+import { sourcesOf } from '../../link/dataflow/index.ts';
+import { TRANSACTION_CONTROL, TRANSACTION_HANDLE } from '../../link/heuristics/transactions.ts';
+import { argumentIds, callsNamed, callsWithin, enclosingCallbackCalls, functionArguments } from '../../link/ir/calls.ts';
+import { parameterIds } from '../../link/ir/functions.ts';
+import { ALIAS, OBJECT } from '../../link/ir/operands.ts';
+import type { FileUnit } from '../../link/ir/unit.ts';
+import { defineLocalQuery, defineQuery } from '../../link/query/query.ts';
+import type { CallRef } from '../../link/values/abstract.ts';
+import { filesMentioning, unitsOf } from '../../link/values/mentions.ts';
+import type { Program } from '../../link/values/program.ts';
+import { callName, callOf, namesInChain, variableNamesOf, wordOf } from '../../link/values/words.ts';
+import { connectionOf, runsOn } from '../../models/side-effects/holds/connections.ts';
+import { defineHeld, edgesInto } from '../../models/side-effects/holds/held.ts';
+import { connectionOfHold, sessionHoldsAt, type SessionHold } from '../../models/side-effects/holds/session-holds.ts';
+import { transactionControlOf } from '../../models/transaction-controls.ts';
+import type { Host } from './served-code.ts';
+import type { Step } from './steps.ts';
+
+/** Methods that send a list of statements which were built before. */
+const BATCH_METHODS: readonly string[] = ['$transaction', 'transaction', 'batch'];
+
+export function mayShareTransaction(program: Program, host: Host, a: Step, b: Step): boolean {
+  const both = [a, b];
+  const [first = [], second = []] = both.map(({ site }) => transactionsAround(program, host, site));
+  const common = first.filter((hold) => second.some((other) => other.at.call === hold.at.call));
+  if (common.some((hold) => both.every((step) => mayRunIn(program, step, hold)))) return true;
+  if (sendsBatch(host.fn, host.unit) && both.every(({ site }) => site.call.used !== 'awaited')) return true;
+  if (both.some(({ site }) => isNamedForTransaction(program, host, site))) return true;
+  if (edgesInto(program, { unit: host.unit, function: host.fn.id }).some((edge) => mayBeHeldAt(program, edge) !== 'none')) return true;
+  // A handle that the function did not open comes from its caller, or from the context of the request.
+  const isLent = (step: Step, own: readonly SessionHold[]): boolean => own.length === 0 && mayUseHandle(program, step);
+  return (isLent(a, first) && isLent(b, second)) || wrapsRequestsInTransaction(program);
+}
+
+const transactionsAt = (program: Program, ref: CallRef): readonly SessionHold[] =>
+  sessionHoldsAt(program, ref).filter(({ kind }) => kind === 'transaction');
+
+/** The call, and those that its callbacks are passed to within the function. */
+function withRunners({ unit, fn }: Host, site: CallRef): readonly CallRef[] {
+  return [site, ...enclosingCallbackCalls(unit, site.call, fn.id).map((call) => ({ unit, call }))];
+}
+
+function transactionsAround(program: Program, host: Host, site: CallRef): readonly SessionHold[] {
+  return withRunners(host, site).flatMap((ref) => transactionsAt(program, ref));
+}
+
+/** A write stays outside an open transaction only if that needs a handle, and the write is known to use another connection. */
+function mayRunIn(program: Program, step: Step, hold: SessionHold): boolean {
+  if (hold.kind !== 'transaction' || hold.isImplicit === 'yes' || hold.isImplicit === 'maybe') return true;
+  const { unit, call } = hold.at;
+  const handles = [call.result, ...functionArguments(unit, call).flatMap((id) => parameterIds(unit, id))];
+  return (
+    valuesGivenTo(step.site).some((id) => handles.includes(id)) ||
+    mayUseHandle(program, step) ||
+    runsOn(connectionOf(program, step.effect.ref), connectionOfHold(program, hold)) !== 'no'
+  );
+}
+
+/** What a call is made on and with, including the members of object literals. */
+function valuesGivenTo({ unit, call }: CallRef): readonly ValueId[] {
+  const chain = sourcesOf(unit, call.callee, { edges: [...ALIAS, 'member', 'callee'] }).ids;
+  const given = [call, ...chain.flatMap((id) => callOf(unit, id) ?? [])].flatMap(argumentIds);
+  return [...chain, ...sourcesOf(unit, given, { edges: [...ALIAS, ...OBJECT] }).ids];
+}
+
+/** Whether the call is given something that is named like a transaction, or the statement's connection cannot be traced. */
+function mayUseHandle(program: Program, { site, effect }: Step): boolean {
+  if (unitsWithTransactions(program).length === 0) return false;
+  const names = valuesGivenTo(site).flatMap((id) => [wordOf(site.unit, id) ?? '', ...variableNamesOf(site.unit, id)]);
+  // A field has a string as its id. It holds a transaction only if a caller opened one, which the callers show.
+  const isUntraced = (): boolean =>
+    connectionOf(program, effect.ref).some(({ kind, id }) => kind === 'unresolved' && typeof id !== 'string');
+  return names.some((name) => TRANSACTION_HANDLE.test(name)) || isUntraced();
+}
+
+const sendsBatch = defineLocalQuery((fn: FunctionFacts, unit: FileUnit): boolean =>
+  callsWithin(unit, fn.id).some(
+    (call) => BATCH_METHODS.includes(callName(unit, call)) && call.arguments.length > 0 && functionArguments(unit, call).length === 0,
+  ),
+);
+
+/** A wrapper that is not known as a transaction, but is named for one: a decorator, a middleware, or a function that runs a callback. */
+function isNamedForTransaction(program: Program, host: Host, site: CallRef): boolean {
+  return withRunners(host, site).some((ref) => namedWrappers(ref).length > 0 && transactionsAt(program, ref).length === 0);
+}
+
+function namedWrappers(ref: CallRef): readonly string[] {
+  const { unit, call } = ref;
+  const fn = unit.facts.functions[call.function];
+  const decorators = [...(fn?.decorators ?? []), ...(unit.facts.classes[fn?.class ?? -1]?.decorators ?? [])];
+  const runner = callbackEdgeOf(functionOf(ref))?.call;
+  const calls = [...decorators.flatMap((id) => callOf(unit, id) ?? []), ...(runner ? [runner] : [])];
+  const givenNames = (one: CallEvent): readonly string[] => [one.callee, ...argumentIds(one)].map((id) => lastName(unit, id));
+  return [...decorators.map((id) => lastName(unit, id)), ...calls.flatMap(givenNames)].filter((name) => TRANSACTION_CONTROL.test(name));
+}
+
+const lastName = (unit: FileUnit, id: ValueId): string => namesInChain(unit, id).at(-1) ?? '';
+
+const mayBeHeldAt = defineHeld<unknown>((program, ref) => [...transactionsAt(program, ref), ...namedWrappers(ref)]);
+
+const unitsWithTransactions = defineQuery((program: Program): readonly FileUnit[] =>
+  unitsOf(program, filesMentioning(program, /transaction|\bbegin\b|\btx\(/i)).filter((unit) =>
+    unit.facts.calls.some(
+      (call) => TRANSACTION_CONTROL.test(callName(unit, call)) || transactionControlOf(program, { unit, call }) !== undefined,
+    ),
+  ),
+);
+
+/** A middleware or interceptor runs the rest of each request in a transaction that statements join without a handle. */
+const wrapsRequestsInTransaction = defineQuery((program: Program): boolean =>
+  unitsWithTransactions(program).some((unit) =>
+    callsNamed(unit, ['next', 'handle'])
+      .filter((call) => call.arguments.length === 0 && namesInChain(unit, call.callee)[0] === 'next')
+      .flatMap((call) => [call, ...enclosingCallbackCalls(unit, call, 0)])
+      .flatMap((call) => transactionsAt(program, { unit, call }))
+      .some((hold) => hold.kind === 'transaction' && (hold.isImplicit === 'yes' || hold.isImplicit === 'maybe')),
+  ),
+);
