@@ -49,9 +49,10 @@ describe.each(Object.entries(FORMATS))('the checklist page in %s', (_format, ren
     expect(text).not.toMatch(/Start at|cannot answer|No rule decides|\d+ of \d+ (?:pass|fail)|undefined/);
   });
 
-  it("leaves a reviewer's risks to the meeting document, and keeps the answers and owners", async () => {
+  it('folds the risks that the meeting document states, and keeps the answers and owners', async () => {
     const text = await render(concluded);
-    for (const { what } of concluded.reviewerRisks ?? expect.unreachable()) expect(text).not.toContain(what);
+    const unfolded = text.replace(/risks from the meeting document<\/summary>[^]+?(?=Answers \(3\))/, '');
+    for (const { what } of concluded.reviewerRisks ?? expect.unreachable()) expect(unfolded).not.toContain(what);
     expect(text).toMatch(/Owner: checkout team[^]+Traffic is too low for a breaker/);
   });
 });

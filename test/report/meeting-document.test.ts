@@ -102,8 +102,7 @@ it('fills the decision record with what the team confirmed, and then has no agen
 
 it('has the same action in the document and the table of items', () => {
   const row = '| **A1.** Add keys | R1 | Before launch | M | One charge remains | Bo (PAY-1) | 2027-01-10 **[overdue]** |';
-  for (const text of [toMarkdown(draft), toChecklist(draft)])
-    expect(text.replaceAll(' [draft]', '')).toContain(row);
+  for (const text of [toMarkdown(draft), toChecklist(draft)]) expect(text.replaceAll(' [draft]', '')).toContain(row);
   expect(toChecklist({ ...older, actions: [] })).toMatch(/Do we ship twice\?.+\| Bo \| 2027-01-01 \*\*\[overdue/);
 });
 

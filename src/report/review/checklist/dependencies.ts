@@ -41,11 +41,13 @@ function timeoutCell(timeouts: readonly Timeout[], { text, strong }: Markup): st
 
 function retriesOf({ retries, meshAttempts }: ServiceDependency): readonly string[] {
   const extent = (attempts: Retry['attempts']): string => {
-    if (typeof attempts === 'number') return `up to ${count(attempts, 'attempt')}`;
-    return attempts === 'endless' ? 'retried with no limit seen' : 'retried';
+    if (typeof attempts === 'number') return ` (${count(attempts, 'attempt')})`;
+    return attempts === 'endless' ? ' (no limit seen)' : '';
   };
   return [
-    ...retries.map(({ by, attempts }) => `${extent(attempts)} by ${by === 'library' ? 'its library' : 'the code'}`),
-    ...(meshAttempts === undefined ? [] : [`${extent(meshAttempts)} by the mesh`]),
+    ...retries
+      .filter(({ attempts }) => attempts !== 1)
+      .map(({ by, attempts }) => `${by === 'library' ? 'its library' : 'the code'} retries${extent(attempts)}`),
+    ...(meshAttempts === undefined ? [] : [`the mesh retries${extent(meshAttempts)}`]),
   ];
 }

@@ -16,7 +16,7 @@ import { terminalMarkup } from '../terminal-markup.ts';
 import { dependencyBlocks } from './dependencies.ts';
 import { extentOf, fixesOf, fixItem, problemItem, problemsOf, type Problem } from './problems.ts';
 import { leadCount, questionItem, questionsOf, type AskedQuestion } from './questions.ts';
-import { recordedSections, reviewerRiskSection } from './recorded.ts';
+import { foldedRiskSection, recordedSections, reviewerRiskSection } from './recorded.ts';
 import { MAX_WORDS, ROOMS, TIGHTEST, type Room } from './room.ts';
 import { seenByGuideline } from './seen.ts';
 import { mainGaps, unseenBlocks } from './unseen.ts';
@@ -47,7 +47,7 @@ export function checklistPage(review: Review, markup: Markup, map: readonly stri
 
 function pageWithin(room: Room, given: Review, markup: Markup, map: readonly string[]): Page {
   const { text, code, link, heading, paragraph, list, grid, cross } = markup;
-  // The meeting document states the reviewers' open risks, so here they are only on record.
+  // The meeting document states the reviewers' open risks, so here they are folded.
   const isConcluded = hasConclusion(given);
   const review = isConcluded ? { ...given, reviewerRisks: [] } : given;
   const [problems, questions, seen] = [problemsOf(review), questionsOf(review), seenByGuideline(review, markup)];
@@ -105,7 +105,7 @@ function pageWithin(room: Room, given: Review, markup: Markup, map: readonly str
       { id: 'services', title: 'Dependencies', blocks: [...map, ...dependencyBlocks(review, room.dependencies, markup)] },
       { id: 'checklist', title: 'Checklist', blocks: checklist },
       { id: 'record', title: 'Decision record', blocks: [paragraph(OUTCOME), actionGrid(fixes, review, markup)] },
-      ...(isConcluded ? [reviewerRiskSection(given, markup)] : []),
+      ...(isConcluded ? [foldedRiskSection(given, markup)] : []),
       ...recordedSections({ ...review, triage }, markup),
       {
         id: 'unseen',

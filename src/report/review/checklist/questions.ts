@@ -42,10 +42,11 @@ const listed =
   ({ inventory = [] }) =>
     inventory.filter((row) => row.kind === kind);
 
-/** The open hotspots, in the order of the sources. Those with one cause share a row. */
+/** The open hotspots, in the order of the sources. Those with one cause share a row, and one at a worker names it. */
 const hotspots =
   (...sources: readonly ReviewedHotspot['source'][]): Source =>
-  ({ guidelines }) => {
+  ({ guidelines, workers = [] }) => {
+    const names = new Map(workers.map(({ at, name }) => [lineKey(at), `\`${name}\`: `]));
     const open = guidelines
       .flatMap(({ items }) => items.flatMap((item) => item.hotspots ?? []))
       .filter(({ status, source }) => status === 'open' && sources.includes(source))
@@ -53,7 +54,7 @@ const hotspots =
     const startOf = ({ path, start }: ReviewedHotspot['location']): Lines => ({ path, line: start.line });
     return [...groupBy(open, ({ cause, fingerprint }) => cause ?? fingerprint).values()].map(([first, ...others]) => ({
       at: startOf(first.location),
-      text: first.observation ?? first.question,
+      text: (names.get(lineKey(startOf(first.location))) ?? '') + (first.observation ?? first.question),
       also: [first.repeats ?? [], others].flat().map(({ location }) => startOf(location)),
     }));
   };

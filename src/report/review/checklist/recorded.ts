@@ -1,5 +1,6 @@
 /** What people recorded, in `design-review.yml` or in ignore comments. */
 import type { Review } from '../../../../checklist/index.ts';
+import { count } from '../../markdown-text.ts';
 import { closedRiskSection } from '../closed-risks.ts';
 import type { Markup, Section } from '../markup.ts';
 import { spaced } from '../prose.ts';
@@ -13,6 +14,12 @@ export function reviewerRiskSection({ reviewerRisks = [] }: Review, markup: Mark
     title: 'Risks from reviewers',
     blocks: [markup.list(reviewerRisks.map((risk) => riskItem(risk, markup)))],
   };
+}
+
+export function foldedRiskSection(review: Review, markup: Markup): Section {
+  const section = reviewerRiskSection(review, markup);
+  const title = `${count(review.reviewerRisks?.length ?? 0, 'risk')} from the meeting document`;
+  return { ...section, blocks: section.blocks.map((block) => block && markup.fold(title, block)) };
 }
 
 /** What was answered, accepted, dismissed, assigned or closed. */

@@ -10,9 +10,9 @@ const MAX_PACKAGES = 8;
 const VISIBLE_GAPS = 2;
 const LIMITS = 'Static analysis misses most lock, clock and idempotency bugs, and all calls through libraries that it does not know.';
 
-const DATA_PACKAGES: ReadonlySet<string> = new Set(['unknown store package', 'unknown queue package']);
+const CLIENT_PACKAGES: ReadonlySet<string> = new Set(['unknown store package', 'unknown queue package', 'unknown client package']);
 
-/** For the top of the page: the stores, queues and payment providers whose calls were not followed. Empty if there are none. */
+/** For the top of the page: the stores, queues, payment providers and unknown client packages whose calls were not followed. Empty if there are none. */
 export function mainGaps({ blindSpots = [], serviceDependencies = [] }: Review, markup: Markup): string {
   const { text, code, strong } = markup;
   const nothing = blindSpots.find(({ kind }) => kind === 'nothing judged');
@@ -25,7 +25,7 @@ export function mainGaps({ blindSpots = [], serviceDependencies = [] }: Review, 
         (payments || ['database', 'cache', 'broker'].includes(peerKind)) &&
         at.some(({ path, line }) => path === spot.path && line === spot.line),
     )?.peer;
-    const name = DATA_PACKAGES.has(spot.kind) ? spot.package && code(spot.package) : peer && text(peer);
+    const name = CLIENT_PACKAGES.has(spot.kind) ? spot.package && code(spot.package) : peer && text(peer);
     if (name !== undefined && !names.has(name)) names.set(name, `${name} (${where(spot, markup)})`);
   }
   if (names.size === 0) return '';
