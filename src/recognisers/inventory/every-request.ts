@@ -72,15 +72,13 @@ function callsOfNext(unit: FileUnit, fn: FunctionFacts, isMounted: boolean): rea
 
 /** The first stores and services, each with the first table that is used in it. */
 function dependenciesShown(program: Program, steps: readonly Step[]): string {
-  const byName = new Map<string, string | undefined>();
+  const shown = new Map<string, string>();
   for (const step of steps) {
-    const name = dependencyOf(program, step);
-    if (byName.get(name) === undefined) byName.set(name, tableShown(program, step.effect));
+    const [name, table] = [dependencyOf(program, step), tableShown(program, step.effect)];
+    const key = step.effect.callee.library.category === 'database' ? 'database' : name;
+    if (!shown.has(key)) shown.set(key, table === undefined ? name : `${quoted(table)} in ${name}`);
   }
-  return [...byName]
-    .slice(0, MAX_SHOWN)
-    .map(([name, table]) => (table === undefined ? name : `${quoted(table)} in ${name}`))
-    .join(' and ');
+  return [...shown.values()].slice(0, MAX_SHOWN).join(' and ');
 }
 
 function dependencyOf(program: Program, step: Step): string {

@@ -17,8 +17,9 @@ import { callName, callOf, receiverOf } from '../../link/values/words.ts';
 import { moneyInNames } from '../../models/money/index.ts';
 import { isLongLived, stateOf, stateOfBinding, stateOfField, type State } from './long-lived-state.ts';
 import { quoted } from './names.ts';
+import { compareImportance } from './rank.ts';
 import type { Row } from './row.ts';
-import type { ServedCode } from './served-code.ts';
+import type { Host, ServedCode } from './served-code.ts';
 import { isAboutMoney } from './stakes.ts';
 
 const ADDS: readonly string[] = ['set', 'add', 'push', 'unshift'];
@@ -50,7 +51,11 @@ export function processStateIn(program: Program, unit: FileUnit, code: ServedCod
       byState.set(use.state.owner, uses);
     }
   }
-  return [...byState.values()].flatMap((uses) => rowOf(program, unit, uses, code) ?? []);
+  // Of the states that one function changes, the first tells the reader enough.
+  const rows = [...byState.values()].flatMap((uses) => rowOf(program, unit, uses, code) ?? []).sort(compareImportance);
+  const byWriter = new Map<Host, Row>();
+  for (const row of rows) if (!byWriter.has(row.host)) byWriter.set(row.host, row);
+  return [...byWriter.values()];
 }
 
 function accessByCall(program: Program, unit: FileUnit, node: CallEvent): Omit<Access, 'function'> | undefined {
@@ -81,7 +86,7 @@ function isSum(unit: FileUnit, id: ValueId = -1): boolean {
   return value?.kind === 'binary' && value.operator === '+' && literalAt(unit, value.right) === 1;
 }
 
-function rowOf(program: Program, unit: FileUnit, uses: readonly Access[], code: ServedCode): Row | undefined {
+function rowOf(program: Program, unit: FileUnit, uses: readonly Access[], code: ServedCode): (Row & { readonly host: Host }) | undefined {
   const state = uses[0]?.state;
   const role = state && roleOf(program, unit, state, uses);
   if (state === undefined || role === undefined || !isLongLived(program, state, code)) return undefined;
@@ -107,6 +112,7 @@ function rowOf(program: Program, unit: FileUnit, uses: readonly Access[], code: 
     location: locate(state.unit, state.span),
     also: [change, ...changes].map(({ node }) => locate(unit, node.span)),
     owner: state.owner,
+    host,
     stakes: isMoney && role.is !== 'records' ? 'money' : 'data',
     weight: WEIGHTS[role.is] + Number(isMoney) + Number(code.isReached(writer)),
   };

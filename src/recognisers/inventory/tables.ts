@@ -12,7 +12,7 @@ import { originsOf } from '../updates/index.ts';
 export function tableShown(program: Program, access: Access): string | undefined {
   const { ref, callee, resource, statement } = access;
   if (!isRowStore(program, ref, callee) && !isPostgrestQuery(callee)) return undefined;
-  if (resource.table !== undefined && !/[:?*]/.test(resource.table)) return resource.table;
+  if (resource.table !== undefined && /^[^:?*…]+$/.test(resource.table)) return resource.table;
   if (statement.sql !== undefined || takesSql(access)) return undefined;
   const read = access.operation === 'read' ? undefined : readOfRecord(program, access);
   if (read !== undefined) return tableShown(program, read);

@@ -54,7 +54,8 @@ function isCompensation(program: Program, step: Step): boolean {
   const stakes = stakesOfWrite(program, step);
   if (stakes === 'incidental' || stakes === 'notification') return false;
   const { unit, call } = step.site;
-  return isPayment(program, step.effect) || tableShown(program, step.effect) !== undefined || COMPENSATING_CALL.test(callName(unit, call));
+  const isRow = step.effect.callee.library.category === 'database' || isPostgrestQuery(step.effect.callee);
+  return isRow || isPayment(program, step.effect) || COMPENSATING_CALL.test(callName(unit, call));
 }
 
 function rowsOf(program: Program, host: Host, request: Step, candidates: readonly Step[]): readonly Row[] {

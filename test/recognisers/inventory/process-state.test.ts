@@ -20,6 +20,7 @@ describe('process-state', () => {
   it.each([
     ['const hits = new Map();', 'hits.set(id, (hits.get(id) ?? 0) + 1);', kept('hits', '`run` counts in it')],
     ['const seen = new Set();', 'if (seen.has(id)) return; seen.add(id);', kept('seen', '`run` adds to it')],
+    ['const seen = new Set(), locks = new Set();', 'seen.add(id); locks.add(id);', kept('seen', '`run` adds to it')],
     ['const rateLimitCache = {};', 'rateLimitCache[id] = Date.now();', kept('rateLimitCache', '`run` adds to it')],
     ['const mails = []; setInterval(() => console.log(mails.shift()), 9);', 'mails.push(data);', kept('mails', '`run` adds to it')],
     [
