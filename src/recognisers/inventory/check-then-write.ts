@@ -86,7 +86,7 @@ function rowsOf(program: Program, host: Host): readonly Row[] {
 function resourceOf(program: Program, access: Access): string | undefined {
   if (access.callee.library.category === 'cache') return access.resource.key && `key ${access.resource.key.exact}`;
   const table = tableShown(program, access);
-  return table && tableKey(table);
+  return table === undefined ? undefined : tableKey(table);
 }
 
 function uncheckedWrite(program: Program, checks: readonly Check[], write: Step): Found | undefined {

@@ -4,6 +4,7 @@ import { enclosingClassName } from '../../link/ir/class-around.ts';
 import { nearestFunctionName } from '../../link/ir/functions.ts';
 import { contains } from '../../link/ir/span.ts';
 import type { FileUnit } from '../../link/ir/unit.ts';
+import { usesIn } from '../../link/ir/uses.ts';
 import { calleeName } from '../../link/values/name.ts';
 import { variableNamesOf } from '../../link/values/words.ts';
 import type { Entry } from '../../models/entries/entries.ts';
@@ -33,7 +34,9 @@ export function functionShown(unit: FileUnit, fn: FunctionFacts, entry: Entry | 
   const receiver = unit.index.passedTo.get(fn.id)?.call;
   const [assigned] = receiver ? variableNamesOf(unit, receiver.result) : [];
   if (assigned === undefined && route !== undefined) return route;
-  const near = assigned ?? nearestFunctionName(unit, fn.id) ?? (receiver && calleeName(unit, receiver));
+  // `{ submit: procedure.mutation(async () => …) }`
+  const [key] = (usesIn(unit).get(receiver?.result ?? -1) ?? []).flatMap((use) => (use.as === 'property' ? use.key : []));
+  const near = assigned ?? key ?? nearestFunctionName(unit, fn.id) ?? (receiver && calleeName(unit, receiver));
   return near === undefined || near === 'default' ? unit.path.split('/').slice(-2).join('/') : asCode(near);
 }
 

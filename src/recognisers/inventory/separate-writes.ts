@@ -89,7 +89,7 @@ function writeOf(program: Program, step: Step): Write | undefined {
   if (category === 'cache' && !movesValue) return undefined;
   if (isStore(effect)) return { ...write, target: 'store', name, weight: weight - 1 };
   const hasEffect =
-    ['queue', 'broker'].includes(category) ||
+    (['queue', 'broker'].includes(category) && effect.operation !== 'delete') ||
     (category === 'cloud' && effect.operation !== 'unknown') ||
     purposeOf(program, effect.ref, effect.callee) === 'payments' ||
     repeatedWriteOf(program, step).kind !== 'other';

@@ -1,4 +1,5 @@
 import { afterEach, describe, expect, it, vi } from 'vitest';
+import type { Review } from '../../../checklist/index.ts';
 import { World } from '../../../src/engine/world.ts';
 import { Effort } from '../../../src/link/query/effort.ts';
 import { inventoryOf, serviceWith } from '../../support/inventory.ts';
@@ -23,7 +24,7 @@ const TWO_SERVICES = {
 };
 const reviewOf = async (root: string, ...argv: string[]) => {
   const { code, stdout, stderr, asked } = await fallacies(root, 'review', '--format', 'json', ...argv);
-  return { code, stderr, asked, review: JSON.parse(stdout) };
+  return { code, stderr, asked, review: JSON.parse(stdout) as Review };
 };
 
 afterEach(() => vi.restoreAllMocks());
@@ -49,6 +50,15 @@ describe('the inventory of a review', () => {
     expect(row?.text).toMatch(/^`POST \/ab c` writes/);
   });
 
+  it('names an anonymous procedure by its key', async () => {
+    const source = service('/orders').replace(
+      "app.post('/orders',",
+      'const t = initTRPC.create(); export const router = t.router({ submit: t.procedure.mutation(',
+    );
+    const [row] = await inventoryOf(`import { initTRPC } from '@trpc/server'; ${source.slice(0, -1)} });`);
+    expect(row?.text).toMatch(/^`submit` writes/);
+  });
+
   it.each([
     [[], ['apps/admin/src/app.ts', 'apps/shop/src/app.ts']],
     [['--service', 'shop'], ['apps/shop/src/app.ts']],
@@ -72,16 +82,15 @@ describe('the inventory of a review', () => {
     expect([warm.asked, one.asked]).toEqual([undefined, undefined]);
     expect(cold.review.inventory).toHaveLength(2);
     expect(warm.review.inventory).toEqual(cold.review.inventory);
-    expect(one.review.inventory).toEqual(cold.review.inventory.slice(1));
+    expect(one.review.inventory).toEqual(cold.review.inventory?.slice(1));
   });
 
   it('reports a fault of its own, which changes nothing else and is not cached', async () => {
     const root = serviceWith(service('/orders'));
     const argv = ['--cache-location', scratch(), '--strict-input'];
-    const { within } = Effort.prototype;
-    const broken = vi.spyOn(Effort.prototype, 'within').mockImplementation(function (this: Effort, kind, work) {
+    const broken = vi.spyOn(Effort.prototype, 'within').mockImplementation((kind, work) => {
       if (kind === 'inventory') throw new Error('broken');
-      return within.call(this, kind, work);
+      return work();
     });
     const faulty = await reviewOf(root, ...argv);
     broken.mockRestore();
@@ -90,6 +99,10 @@ describe('the inventory of a review', () => {
     expect(faulty.review.looked.warnings).toMatchObject([{ internal: true }]);
     expect(sound.review.inventory).toHaveLength(1);
     expect(faulty.code).toBe(sound.code);
-    expect(faulty.review).toEqual({ ...sound.review, inventory: [], looked: { ...sound.review.looked, warnings: expect.any(Array) } });
+    expect(faulty.review).toEqual({
+      ...sound.review,
+      inventory: [],
+      looked: { ...sound.review.looked, warnings: faulty.review.looked.warnings },
+    });
   });
 });

@@ -148,6 +148,11 @@ describe('separate writes', () => {
     expect(await rows(setup, body)).toEqual([]);
   });
 
+  it('are shown by their call where the table has no name', async () => {
+    const body = "await db.send(new PutCommand({ TableName: '', Item: { id } })); await stripe.charges.create({ amount: 1 });";
+    expect(await rows(DYNAMO + STRIPE, body)).toEqual(['`place` calls `db.send` and `stripe.charges.create` with no common transaction.']);
+  });
+
   it('include a payment, even inside a transaction', async () => {
     const body = "await db.transaction(async (t) => { await stripe.charges.create({ amount: 1 }); await t('orders').insert({ id }); });";
     expect(await rows(KNEX + STRIPE, body)).toEqual([
