@@ -13,7 +13,7 @@ export function tableShown(program: Program, access: Access): string | undefined
   const { ref, callee, resource, statement } = access;
   if (!isRowStore(program, ref, callee) && !isPostgrestQuery(callee)) return undefined;
   if (resource.table !== undefined && /^[^:?*…]+$/.test(resource.table)) return resource.table;
-  if (statement.sql !== undefined || takesSql(access)) return undefined;
+  if (statement.sql !== undefined || statement.item !== undefined || takesSql(access)) return undefined;
   const read = access.operation === 'read' ? undefined : readOfRecord(program, access);
   if (read !== undefined) return tableShown(program, read);
   // A client that is known only by its calls has no table of its own.
