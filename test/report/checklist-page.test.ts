@@ -87,7 +87,7 @@ describe('a guideline', () => {
     expect(review.systemRisks?.filter(({ practice }) => practice).map(({ id }) => id)).toEqual(
       expect.arrayContaining(['no-breaker', 'no-decision-record']),
     );
-    for (const number of [2, 10]) expect(summaryRow(review, number)).toContain('None found');
+    for (const number of [2, 10]) expect(summaryRow(review, number)).toContain('Nothing seen either way');
     expect(part(review, '2. ')).toMatch(/^No circuit breaker was recognised/m);
     expect(part(review, '10. ')).toMatch(/^No decision records were found/m);
   });
@@ -98,7 +98,7 @@ describe('a guideline', () => {
     const [visible = '', folded = ''] = part(review, `${String(number)}. `).split('<summary>3 more</summary>');
     expect([visible, folded].map((text) => text.match(/Row \d/g)?.length)).toEqual([5, 3]);
     expect(summaryRow(review, number)).toMatch(/☐ 8 /);
-    expect(summaryRow(review, number)).not.toContain('None found');
+    expect(summaryRow(review, number)).not.toContain('Nothing seen either way');
     expect(terminal(review)).toMatch(/Row 4 cache is kept\.\n +… 3 more\n/);
   });
 
@@ -106,7 +106,7 @@ describe('a guideline', () => {
     const code = `import cron from 'node-cron';\ncron.schedule('0 * * * *', async function remind() { await ${get('https://a.acme.dev')}; });`;
     const review = await reviewOf(server('api', code, { 'node-cron': '3.0.3' }));
     expect(review.workers).toMatchObject([{ kind: 'schedule', startedBy: 'every replica' }]);
-    expect(part(review, '7. ')).toMatch(/several replicas.+\n +- \[main\.js:6\] The schedule `remind` runs on every replica\./);
+    expect(part(review, '7. ')).toMatch(/several replicas.+\n +- \[main\.js:6\] The schedule `remind` is started by every replica\./);
   });
 
   it('keeps a finding that a comment accepts, and marks one that is only ignored', async () => {

@@ -63,7 +63,7 @@ describe('the review as Markdown', () => {
     const tokens = tokensOf(markdown);
     expect(tokens.filter(({ type, raw }) => type === 'html' && !OWN_HTML.test(raw.trim()))).toEqual([]);
     expect(tokens.filter(({ type }) => type === 'image' || type === 'del')).toEqual([]);
-    expect(tokens.filter(({ type, raw }) => type === 'em' && !/^\*(?:Fix|Also there)/.test(raw))).toEqual([]);
+    expect(tokens.filter(({ type, raw }) => type === 'em' && !/^\*(?:Fix|With it)/.test(raw))).toEqual([]);
     const addresses = tokens.flatMap((token) => (token.type === 'link' ? [(token as Tokens.Link).href] : []));
     expect(addresses.filter((href) => !/^#\d|^https:\/\/github\.com\/owner\/name\/blob\//.test(href))).toEqual([]);
     expect(

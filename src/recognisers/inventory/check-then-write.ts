@@ -39,6 +39,8 @@ interface Found {
   readonly says: string;
   /** How surely two requests that both pass do harm. At 0, the write leaves the checked value as it is, which is listed only for money. */
   readonly strength: number;
+  /** The write sets the checked column to a constant, and that is no status or quantity. */
+  readonly setsFlag?: boolean;
 }
 
 export const checksThenWritesIn: RowFinder = (program, unit, code) => code.hostsIn(unit).flatMap((host) => rowsOf(program, host));
@@ -67,6 +69,8 @@ function rowsOf(program: Program, host: Host): readonly Row[] {
     // If the write changes what was checked, a second request also repeats all that follows the check.
     const repeated = found.strength > 0 ? written.filter((one) => one.site.call.span[1] > site.call.span[1]) : [write];
     const stakes = highest(repeated.map((step) => stakesOf(program, step)));
+    // Two requests that only set the same flag leave the same result.
+    if (found.setsFlag === true && repeated.length === 1 && stakes !== 'money') return [];
     return [
       {
         kind: 'check-then-write',
@@ -159,6 +163,11 @@ function update(program: Program, checks: readonly Check[], { effect, site }: St
   const constants = new Set(
     effect.assignments.filter(({ constant }) => constant !== undefined).map(({ column }) => normaliseColumnName(column)),
   );
+  const savesConstant = (key: string): boolean =>
+    saved.some(
+      ({ field = '', value, path = [] }) =>
+        normaliseColumnName(field) === key && path.length === 0 && program.evaluate(value).is === 'constant',
+    );
   const filtered = new Set([
     ...columnsTested(program, effect),
     ...whereClause(effect.statement.sql ?? '')
@@ -183,6 +192,7 @@ function update(program: Program, checks: readonly Check[], { effect, site }: St
         check,
         column: shown === key ? column : shown,
         isRepeated: filtered.has(key),
+        setsFlag: !isState && (constants.has(key) || savesConstant(key)),
         strength: written.has(key) ? (isState ? 2 : 1) : 0,
       };
     });

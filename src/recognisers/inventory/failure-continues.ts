@@ -137,7 +137,8 @@ function rowOf(program: Program, { host, span, steps, fallback, logs, isDelibera
   const isWrite = writes(step.effect);
   // From a write, `false` or `null` tells the caller that it was not done.
   const tellsCaller = isWrite && ['`false`', '`null`'].includes(fallback ?? '');
-  if (tellsCaller && worst.stakes !== 'money') return undefined;
+  // The next run of a schedule does the work again.
+  if ((tellsCaller || host.isScheduled) && worst.stakes !== 'money') return undefined;
   // A read that is only logged loses nothing, and is not mistaken for a result.
   const isMinor = isDeliberate || tellsCaller || (!isWrite && fallback === undefined);
   const isOfMoney = isWrite && !isMinor && isAboutMoney(host) && stakesOfWrite(program, step) === 'data';

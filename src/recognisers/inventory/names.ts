@@ -27,7 +27,7 @@ export function functionShown(unit: FileUnit, fn: FunctionFacts, entry: Entry | 
   const isInPlace = entry !== undefined && (entry.call === undefined || contains(entry.span, fn.span));
   const [path] = isInPlace ? entry.paths : [];
   const route = path === undefined ? undefined : `${entry?.what.split('.').at(-1)?.toUpperCase() ?? ''} ${path}`;
-  const own = fn.name === 'default' ? undefined : fn.name;
+  const own = isModuleItself(fn.name) ? undefined : fn.name;
   if (own !== undefined && isInPlace && entry.call === undefined && fn.class === undefined) return route ?? asCode(own);
   const owner = fn.class === undefined ? '' : enclosingClassName(unit, fn.id);
   if (own !== undefined) return asCode(owner === '' ? own : `${owner}.${own}`);
@@ -37,8 +37,10 @@ export function functionShown(unit: FileUnit, fn: FunctionFacts, entry: Entry | 
   // `{ submit: procedure.mutation(async () => …) }`
   const [key] = (usesIn(unit).get(receiver?.result ?? -1) ?? []).flatMap((use) => (use.as === 'property' ? use.key : []));
   const near = assigned ?? key ?? nearestFunctionName(unit, fn.id) ?? (receiver && calleeName(unit, receiver));
-  return near === undefined || near === 'default' ? unit.path.split('/').slice(-2).join('/') : asCode(near);
+  return near === undefined || isModuleItself(near) ? unit.path.split('/').slice(-2).join('/') : asCode(near);
 }
+
+const isModuleItself = (name: string | undefined): boolean => name === 'default' || name === 'exports';
 
 /** A remote call by the name that the function calls, as `sendReceipt` says more than `fetch`. */
 export function serviceShown({ effect, site }: Step): string {

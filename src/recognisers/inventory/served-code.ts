@@ -25,6 +25,8 @@ export interface Host {
   /** For `quoted`. */
   readonly name: string;
   readonly calls: ReadonlySet<CallEvent>;
+  /** A schedule or a poller runs it, again and again. */
+  readonly isScheduled: boolean;
   /** Its side effects, in the order of its calls. */
   readonly steps: () => readonly Step[];
 }
@@ -56,6 +58,7 @@ export function servedCode(program: Program, units: readonly FileUnit[], contain
     ...units.flatMap((unit) => contained(unit, () => workersIn(program, unit).flatMap(({ handler }) => handler ?? []))),
   ].filter((fn) => fn.function !== 0);
   const isHandler = new Set(handlers.map(factsOf));
+  const scheduled = new Set(entries.flatMap(([, { by, handlers: own }]) => (by === 'cron' ? own.map(factsOf) : [])));
   const entryOf = new Map<FunctionFacts | undefined, Entry>();
   for (const [unit, entry] of entries.toReversed()) {
     for (const handler of entry.handlers) if (handler.unit === unit) entryOf.set(factsOf(handler), entry);
@@ -105,7 +108,14 @@ export function servedCode(program: Program, units: readonly FileUnit[], contain
     if (host === undefined) {
       const calls = new Set(callsRunNow(unit, fn.id).filter((call) => hostId(unit, call.function) === fn.id));
       let steps: readonly Step[] | undefined;
-      host = { unit, fn, name: functionShown(unit, fn, entryOf.get(fn)), calls, steps: () => (steps ??= stepsOf(program, unit, calls)) };
+      host = {
+        unit,
+        fn,
+        name: functionShown(unit, fn, entryOf.get(fn)),
+        calls,
+        isScheduled: scheduled.has(fn),
+        steps: () => (steps ??= stepsOf(program, unit, calls)),
+      };
       hosts.set(fn, host);
     }
     return host;

@@ -1,5 +1,6 @@
 /** The table that a step accesses. */
 import { MODEL_SUFFIX } from '../../link/heuristics/lock-columns.ts';
+import { callees } from '../../link/values/callee.ts';
 import { stringOf } from '../../link/values/constant-string.ts';
 import type { Program } from '../../link/values/program.ts';
 import { callName, receiverOf } from '../../link/values/words.ts';
@@ -21,6 +22,9 @@ export function tableShown(program: Program, access: Access): string | undefined
   if (collection !== undefined) return stringOf(program, { ...ref, id: collection.value });
   // `Order.query().where(…).first()` starts at its model.
   const [head = ref.call] = statement.chain.toSorted((a, b) => a.span[1] - b.span[1]);
+  // `Object.assign(new Order(), …).save()` and `source.getRepository(entity).save()` do not.
+  const isBuiltin = callees(program, { ...ref, call: head }).some(({ is }) => is === 'builtin');
+  if (isBuiltin || callName(ref.unit, head) === 'getRepository') return undefined;
   const name = receiverName({ ...ref, call: head.construct ? ref.call : head }) ?? '';
   // `Order` and `orderRepository` name a table. `db`, `manager` and `Model` do not.
   const stem = name.replace(MODEL_SUFFIX, '');

@@ -173,3 +173,12 @@ describe('a check of a key', () => {
     expect(await rows(REDIS, body)).toEqual([]);
   });
 });
+
+it.each([
+  ['', 0],
+  ['await db.gift.create({ data: { name } });', 1],
+])('lists a check of a flag only if another write follows: %j', async (rest, length) => {
+  const body = `const user = await db.user.findUnique({ where: { id } }); if (user.agreed) return;
+    await db.user.update({ where: { id }, data: { agreed: true } }); ${rest}`;
+  expect(await rows(PRISMA, body)).toHaveLength(length);
+});

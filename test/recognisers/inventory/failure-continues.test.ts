@@ -74,3 +74,28 @@ describe('failure-continues', () => {
     expect(found.map((text) => /, `(\w+)`/.exec(text)?.[1])).toEqual(['pay', 'keep', 'mail']);
   });
 });
+
+describe('failure-continues in a schedule', () => {
+  const scheduled = (call: string) =>
+    rows(
+      '',
+      `import cron from 'node-cron';\ncron.schedule('0 * * * *', async function sweep() { try { ${call} } catch (error) { console.error(error); } });`,
+    );
+
+  it('leaves out what the next run repeats, but not a payment', async () => {
+    expect(await scheduled('await db.order.updateMany({ data: { seen: true } });')).toEqual([]);
+    expect(await scheduled("await stripe.refunds.create({ charge: 'a' });")).toEqual([
+      'If `stripe.refunds.create` fails, `sweep` only logs the error.',
+    ]);
+  });
+});
+
+it('names an anonymous CommonJS export after its file, and no table after a built-in', async () => {
+  const found = await listed('failure-continues', {
+    'src/app.js':
+      "const run = require('./run');\nrequire('express')().post('/run', async (req, res) => { res.json(await run(req.body)); });",
+    'src/run.js': `const Order = require('mongoose').model(process.env.MODEL);
+module.exports = async (body) => { try { await Object.assign(new Order(), body).save(); } catch (error) { console.error(error); } };`,
+  });
+  expect(found).toEqual([expect.stringMatching(/^If (?!writing `Object`).+ fails, `src\/run\.js` only logs the error\.$/)]);
+});

@@ -141,7 +141,7 @@ function summaryRow({ number, id, title, problems, questions }: Entry, { reviewe
   return {
     cells: [
       markup.toHeading(title, id),
-      isEmpty ? markup.muted('None found') : stacked(markup, ...found, ...recorded),
+      isEmpty ? markup.muted('Nothing seen either way') : stacked(markup, ...found, ...recorded),
       stacked(markup, ...leads),
     ],
   };

@@ -18,7 +18,7 @@ export interface Problem {
   readonly guideline: number;
   /** The most harmful first. */
   readonly places: readonly Evidence[];
-  /** The number of the fix that states it, if one does. Problems at the same lines share a fix. */
+  /** The number of the fix that states it, if one does. Problems with the same worst line, and no line of their own, share a fix. */
   readonly fix?: number;
 }
 
@@ -29,14 +29,14 @@ export function problemsOf({ systemRisks = [], guidelines }: Review): readonly P
   const failing = guidelines.flatMap(({ items }) =>
     items.flatMap(({ evidence }) => evidence.filter(({ verdict }) => verdict === 'breaks')),
   );
-  const fixed: ReadonlySet<string>[] = [];
+  const fixed: (readonly string[])[] = [];
   return systemRisks
     .filter(({ practice }) => !practice)
     .sort((a, b) => SEVERITIES.indexOf(a.severity) - SEVERITIES.indexOf(b.severity) || (a.rank ?? 0) - (b.rank ?? 0))
     .map((risk) => {
       const places = placesOf(risk, failing);
-      let index = fixed.findIndex((lines) => places.every((place) => lines.has(lineKey(place))));
-      if (index < 0 && fixed.length < MAX_FIXES && risk.severity !== 'low') index = fixed.push(new Set(places.map(lineKey))) - 1;
+      let index = fixed.findIndex((lines) => lines[0] === lineKey(risk.at) && places.every((place) => lines.includes(lineKey(place))));
+      if (index < 0 && fixed.length < MAX_FIXES && risk.severity !== 'low') index = fixed.push(places.map(lineKey)) - 1;
       const guideline = Number.parseInt(risk.items.at(-1) ?? '', 10);
       return { risk, title: risk.title ?? risk.what.replace(/\.$/, ''), guideline, places, ...(index >= 0 && { fix: index + 1 }) };
     });
@@ -66,7 +66,13 @@ export function fixItem(problem: Problem, problems: readonly Problem[], review: 
   const joined = problems
     .filter((other) => other.fix === problem.fix && other !== problem)
     .map((other) =>
-      spaced(italic('Also there:'), text(`${other.title} ${extentOf(other)}.`), recorded(other, markup), adviceOf(other, markup)),
+      spaced(
+        italic('With it:'),
+        text(`${other.title} ${extentOf(other)}:`),
+        `${other.places.map(markup.place).join(', ')}.`,
+        recorded(other, markup),
+        adviceOf(other, markup),
+      ),
     );
   const headline = spaced(strong(problem.title), `${extentOf(problem)}.`, text(problem.risk.consequence), recorded(problem, markup));
   return {

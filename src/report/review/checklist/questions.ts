@@ -62,13 +62,13 @@ const hotspots =
 const isScheduled = ({ kind }: Worker): boolean => kind === 'schedule' || kind === 'poller';
 
 const redelivered: Source = ({ workers = [] }) =>
-  workers.filter((worker) => !isScheduled(worker)).map(({ kind, name, at }) => ({ at, text: `The ${kind} \`${name}\`.` }));
+  workers.filter((worker) => !isScheduled(worker)).map(({ kind, name, at }) => ({ at, text: `\`${name}\` (${kind})` }));
 
 const schedules: Source = ({ workers = [] }) =>
   workers.filter(isScheduled).map(({ kind, name, handler = name, at, startedBy }) => ({
     at,
     text: startedBy
-      ? `The ${kind} \`${handler}\` runs on ${startedBy}.`
+      ? `The ${kind} \`${handler}\` is started by ${startedBy}.`
       : `The ${kind} \`${handler}\`; it was not seen how many replicas run it.`,
   }));
 

@@ -38,12 +38,16 @@ export function seenByGuideline(review: Review, markup: Markup): Readonly<Record
   const lacks = (id: string, sentence: string): readonly string[] => (practices.has(id) ? [sentence] : []);
 
   const retries = review.serviceDependencies?.flatMap((dependency) => dependency.retries) ?? [];
-  const own = retries.flatMap(({ by, at }) => (by === 'code' && at ? at : []));
+  const judged = (evidence.get('3.1') ?? []).filter(({ rule }) => rule !== undefined);
+  const own = [...retries.flatMap(({ by, at }) => (by === 'code' && at ? at : [])), ...judged];
   const libraries = [...new Set(retries.flatMap(({ by, what }) => (by === 'library' ? text(what) : [])))];
   const locks = [...groupBy(review.locks, ({ scope }) => scope).values()].map((same) => {
     const noun = LOCK_NOUNS[same[0].scope];
     return `${count(same.length, noun, noun.replace(/lock|lease/g, '$&s'))}: ${links(same.map(({ at }) => at))}.`;
   });
+  const mayLock = review.guidelines.some(({ items }) =>
+    items.some(({ hotspots = [] }) => hotspots.some(({ source }) => /\block\b/.test(source))),
+  );
   const handMade = lacking('hand-made-lock');
   return {
     2: [
@@ -59,7 +63,7 @@ export function seenByGuideline(review: Review, markup: Markup): Readonly<Record
       ...lacks('no-retry-budget', 'No retry budget was seen.'),
     ],
     4: held('4.6'),
-    6: locks.length + handMade.length > 0 ? locks : ['No lock was recognised.'],
+    6: locks.length + handMade.length > 0 || mayLock ? locks : ['No lock was recognised.'],
     8: handMade.length > 0 ? [`Locks that use no lock library: ${links(handMade)}.`] : [],
     9: [
       ...stated(lacking('no-health-check')),
