@@ -18,12 +18,12 @@ interface Lead {
 /** The most specific first. Each completes "The service uses the library, but …". */
 const REASONS: Readonly<Record<Reason, string>> = {
   'unresolved-handler': 'the code that one of its workers runs was not found',
-  'shared-registration': 'one row of the table stands for several of its jobs',
+  'shared-registration': 'several of its jobs share one registration and are listed as one',
   'unlisted-workflows': 'the workflows that its worker loads were not found',
   'no-trigger': 'nothing was seen to start several of its functions',
   'no-worker': 'no worker was found for what is sent',
   untraced: 'no send or worker was traced',
-  'unknown-package': 'that package is not in the catalog, so its workers are not listed',
+  'unknown-package': 'that package is unknown, so its workers are not listed',
 };
 
 const OF_REGISTRATION: Partial<Record<QueueUse['kind'], Reason>> = {

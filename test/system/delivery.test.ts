@@ -24,5 +24,5 @@ it('gives each entry point of the review its delivery semantics', async () => {
     { sources: ['BullMQ'], acknowledgedBy: 'return' },
   ]);
   expect(review.workers?.find(({ kind }) => kind === 'schedule')?.startedBy).toBe('every replica');
-  expect(toMarkdown(review)).toContain('runs on every replica');
+  expect(toMarkdown(review)).toContain('is started by every replica');
 });

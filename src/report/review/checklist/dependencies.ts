@@ -1,7 +1,6 @@
 /** One row for each dependency, with its timeouts and retries. */
-import type { Retry, Review, ServiceDependency, Timeout } from '../../../../checklist/index.ts';
+import type { Review, ServiceDependency, Timeout } from '../../../../checklist/index.ts';
 import { groupBy } from '../../group-by.ts';
-import { count } from '../../markdown-text.ts';
 import type { Markup } from '../markup.ts';
 import { firstOf } from '../phrases.ts';
 
@@ -19,10 +18,10 @@ export function dependencyBlocks({ serviceDependencies = [] }: Review, visible: 
     .sort((a, b) => weightOf(b) - weightOf(a))
     .map((uses) => {
       const timeouts = uses.flatMap((use) => use.timeouts);
-      const retries = [...new Set(uses.flatMap(retriesOf))];
+      const retries = retriesOf(uses);
       const [example] = uses.flatMap(({ at }) => at);
       return {
-        cells: [text(uses[0].peer), timeoutCell(timeouts, markup), firstOf(retries, PER_CELL, '; '), example ? place(example) : ''],
+        cells: [text(uses[0].peer), timeoutCell(timeouts, markup), retries.join('; '), example ? place(example) : ''],
       };
     });
   const rest = rows.slice(visible);
@@ -39,15 +38,16 @@ function timeoutCell(timeouts: readonly Timeout[], { text, strong }: Markup): st
   return [firstOf(known, PER_CELL, '; '), ...unseen].filter(Boolean).join('; ');
 }
 
-function retriesOf({ retries, meshAttempts }: ServiceDependency): readonly string[] {
-  const extent = (attempts: Retry['attempts']): string => {
-    if (typeof attempts === 'number') return ` (${count(attempts, 'attempt')})`;
-    return attempts === 'endless' ? ' (no limit seen)' : '';
-  };
-  return [
-    ...retries
-      .filter(({ attempts }) => attempts !== 1)
-      .map(({ by, attempts }) => `${by === 'library' ? 'its library' : 'the code'} retries${extent(attempts)}`),
-    ...(meshAttempts === undefined ? [] : [`the mesh retries${extent(meshAttempts)}`]),
-  ];
+/** One phrase for each layer that retries. Different limits belong to different calls. */
+function retriesOf(uses: readonly ServiceDependency[]): readonly string[] {
+  const layers = uses.flatMap(({ retries, meshAttempts }) => [
+    ...retries.map(({ by, attempts }) => ({ who: by === 'library' ? 'its library' : 'the code', attempts })),
+    ...(meshAttempts === undefined ? [] : [{ who: 'the mesh', attempts: meshAttempts }]),
+  ]);
+  const retrying = layers.filter(({ attempts }) => attempts !== 1);
+  return [...groupBy(retrying, ({ who }) => who)].map(([who, same]) => {
+    const limits = [...new Set(same.flatMap(({ attempts }) => (typeof attempts === 'number' ? attempts : [])))].sort((a, b) => a - b);
+    if (same.some(({ attempts }) => attempts === 'endless')) return `${who} retries (no limit seen)`;
+    return limits.length === 0 ? `${who} retries` : `${who} retries (${limits.join(' or ')} attempts)`;
+  });
 }

@@ -1,8 +1,8 @@
 /** How much of its lists the page shows unfolded. */
 import type { Severity } from '../../../../rules/finding.ts';
 
-/** A reader's limit for one service, in words outside the folds. What people recorded does not count. */
-export const MAX_WORDS = 1750;
+/** Words outside the folds, which leaves room for the title and the map within 1,800. What people recorded does not count. */
+export const MAX_WORDS = 1720;
 
 export interface Room {
   /** Problems of these severities show their words and fix under their guideline. Others fold them. */

@@ -38,7 +38,7 @@ export function seenByGuideline(review: Review, markup: Markup): Readonly<Record
   const lacks = (id: string, sentence: string): readonly string[] => (practices.has(id) ? [sentence] : []);
 
   const retries = review.serviceDependencies?.flatMap((dependency) => dependency.retries) ?? [];
-  const judged = (evidence.get('3.1') ?? []).filter(({ rule }) => rule !== undefined);
+  const judged = ['3.1', '3.2', '3.3'].flatMap((id) => evidence.get(id) ?? []).filter(({ rule }) => rule !== undefined);
   const own = [...retries.flatMap(({ by, at }) => (by === 'code' && at ? at : [])), ...judged];
   const libraries = [...new Set(retries.flatMap(({ by, what }) => (by === 'library' ? text(what) : [])))];
   const locks = [...groupBy(review.locks, ({ scope }) => scope).values()].map((same) => {

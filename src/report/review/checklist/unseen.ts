@@ -3,7 +3,7 @@ import type { BlindSpot, Review } from '../../../../checklist/index.ts';
 import { count } from '../../markdown-text.ts';
 import { type Markup } from '../markup.ts';
 import { firstOf } from '../phrases.ts';
-import { spaced } from '../prose.ts';
+import { spaced, withCodeSpans } from '../prose.ts';
 
 const MAX_NAMED = 4;
 const MAX_PACKAGES = 8;
@@ -29,7 +29,7 @@ export function mainGaps({ blindSpots = [], serviceDependencies = [] }: Review, 
     if (name !== undefined && !names.has(name)) names.set(name, `${name} (${where(spot, markup)})`);
   }
   if (names.size === 0) return '';
-  return `${strong('Not followed:')} calls through ${firstOf([...names.values()], MAX_NAMED)}. The lists below lack what runs through them.`;
+  return `${strong('Not followed:')} calls through ${firstOf([...names.values()], MAX_NAMED)}. The lists below may lack what runs through them.`;
 }
 
 export function unseenBlocks({ blindSpots = [], unseenWork = [], services = [] }: Review, markup: Markup): readonly string[] {
@@ -42,7 +42,13 @@ export function unseenBlocks({ blindSpots = [], unseenWork = [], services = [] }
     ...blindSpots
       // The paragraph names the packages.
       .toSorted((a, b) => Number(a.package !== undefined) - Number(b.package !== undefined) || b.blocks.length - a.blocks.length)
-      .map((spot) => spaced(spot.path !== '.' && where(spot, markup), text(spot.reason))),
+      .map((spot) =>
+        spaced(
+          spot.path !== '.' && where(spot, markup),
+          spot.kind === 'source file' && 'was not fully read:',
+          withCodeSpans(spot.reason, markup),
+        ),
+      ),
   ];
   const items = gaps.map((content) => ({ content }));
   const visible = Math.min(VISIBLE_GAPS, gaps.length - blindSpots.filter((spot) => spot.package !== undefined).length);
