@@ -8,7 +8,8 @@ import { pathOf } from '../../models/side-effects/idempotency/effect-order.ts';
 import { sideEffectsOfCalls, type ReachedEffect } from '../../models/side-effects/reached.ts';
 import { isWrite, type SideEffect } from '../../models/side-effects/side-effect.ts';
 
-const MAX_HOPS = 5;
+/** Enough for a service, a repository and its base class. Five takes twice as long. */
+const MAX_HOPS = 3;
 
 /** A side effect, and the host's own call that leads to it. */
 export interface Step extends ReachedEffect {

@@ -8,6 +8,7 @@ import { hasConclusion } from '../conclusion.ts';
 import { commitOf, subjectOf, verdictNotes } from '../heading.ts';
 import { labelOf } from '../labels.ts';
 import { headingId, withContent, type Markup, type Page, type Row } from '../markup.ts';
+import { firstOf } from '../phrases.ts';
 import { progressOf } from '../progress.ts';
 import { spaced, stacked, titleOf } from '../prose.ts';
 import { riskAnchor, riskMarks } from '../risk-items.ts';
@@ -83,7 +84,7 @@ function pageWithin(room: Room, given: Review, markup: Markup, map: readonly str
     ({ id, status, dismissed, problem }) =>
       status !== 'applied' || (dismissed ?? problem) !== undefined || !problems.some(({ risk }) => risk.id === id),
   );
-  const summary = entries.map((entry) => summaryRow(entry, review, markup));
+  const summary = entries.map((entry) => summaryRow(entry, review, room, markup));
   return {
     title: `Design review checklist: ${subjectOf(review)}`,
     byline: bylineOf(review),
@@ -130,12 +131,13 @@ function bylineOf(review: Review): string {
   return [date, commitOf(review), files, `static analysis by ${tool.name} ${tool.version}`].filter(Boolean).join(' · ');
 }
 
-function summaryRow({ number, id, title, problems, questions }: Entry, { reviewerRisks = [] }: Review, markup: Markup): Row {
+function summaryRow({ number, id, title, problems, questions }: Entry, { reviewerRisks = [] }: Review, room: Room, markup: Markup): Row {
   const { text, link, cross } = markup;
   const recorded = reviewerRisks
     .filter((risk) => !isProposedFixed(risk) && guidelinesOf(risk).includes(number))
     .map((risk) => spaced('Recorded:', link(text(labelOf('R', risk)), riskAnchor(risk)), `(${risk.severity})`, riskMarks(risk, markup)));
-  const found = problems.map((problem) => spaced(cross, text(problem.title), extentOf(problem)));
+  const named = problems.map((problem) => spaced(cross, text(problem.title), extentOf(problem)));
+  const found = named.length > 0 ? [firstOf(named, room.problemsInSummary, markup.lineBreak)] : [];
   const leads = questions.map(leadCount).map((words) => words && `☐ ${words}`);
   const isEmpty = ![...found, ...recorded, ...leads].some(Boolean);
   return {

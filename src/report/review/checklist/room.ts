@@ -7,6 +7,8 @@ export const MAX_WORDS = 1720;
 export interface Room {
   /** Problems of these severities show their words and fix under their guideline. Others fold them. */
   readonly stated: readonly Severity[];
+  /** For each guideline. The checklist names them all. */
+  readonly problemsInSummary: number;
   readonly placesOfFix: number;
   readonly dependencies: number;
   /** The other places that a row links to. */
@@ -15,12 +17,19 @@ export interface Room {
   readonly lesserPlaces: number;
 }
 
-export const TIGHTEST: Room = { stated: [], placesOfFix: 1, dependencies: 4, otherPlaces: 0, lesserPlaces: 1 };
+export const TIGHTEST: Room = { stated: [], problemsInSummary: 1, placesOfFix: 1, dependencies: 3, otherPlaces: 0, lesserPlaces: 1 };
 
 /** The page takes the first that keeps it within `MAX_WORDS`, or else the tightest. */
 export const ROOMS: readonly Room[] = [
-  { stated: ['critical', 'high', 'medium', 'low'], placesOfFix: 3, dependencies: 10, otherPlaces: 2, lesserPlaces: 5 },
-  { stated: ['critical', 'high'], placesOfFix: 3, dependencies: 8, otherPlaces: 1, lesserPlaces: 5 },
-  { stated: ['critical'], placesOfFix: 2, dependencies: 6, otherPlaces: 1, lesserPlaces: 3 },
-  { stated: [], placesOfFix: 1, dependencies: 5, otherPlaces: 1, lesserPlaces: 2 },
+  {
+    stated: ['critical', 'high', 'medium', 'low'],
+    problemsInSummary: Infinity,
+    placesOfFix: 3,
+    dependencies: 10,
+    otherPlaces: 2,
+    lesserPlaces: 5,
+  },
+  { stated: ['critical', 'high'], problemsInSummary: Infinity, placesOfFix: 3, dependencies: 8, otherPlaces: 1, lesserPlaces: 5 },
+  { stated: ['critical'], problemsInSummary: Infinity, placesOfFix: 2, dependencies: 6, otherPlaces: 1, lesserPlaces: 3 },
+  { stated: [], problemsInSummary: 2, placesOfFix: 1, dependencies: 5, otherPlaces: 1, lesserPlaces: 2 },
 ];
