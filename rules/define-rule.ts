@@ -1,4 +1,4 @@
-import type { FileSites, Location, DelayChange, OptionChange, OptionEdit, Related, Unknown } from '../src/link/program-facts.ts';
+import type { FileSites, Location, DelayChange, Note, OptionChange, OptionEdit, Related, Unknown } from '../src/link/program-facts.ts';
 import type { Fallacy, Judgement, Severity, TimeoutGroup, YieldsTo } from './finding.ts';
 import { isMigration } from './low-severity.ts';
 import { worded, type MessageParts } from './message-parts.ts';
@@ -7,7 +7,7 @@ import { judgeWithinLimits } from './truncated.ts';
 export { breaks, duration, holds, notApplicable, unknown, withCaution } from './verdicts.ts';
 
 /** What, why and what to write instead; `{name}` is filled in from the data. */
-export type Message = MessageParts;
+export type Message = Pick<MessageParts, 'what' | 'why' | 'fix'>;
 
 /** A rule's options with their defaults; `strict` are those of the strict preset where they differ. */
 export interface OptionsOf<Options extends object> {
@@ -45,6 +45,8 @@ export type SiteVerdict<MessageId extends string> =
       readonly messageId: MessageId;
       readonly data: Readonly<Record<string, string>>;
       readonly related?: readonly Related[];
+      /** Only those whose condition this site shows, the most serious first. */
+      readonly notes?: readonly Note[] | undefined;
       readonly severity?: Severity;
       readonly edits?: readonly OptionEdit[];
       readonly changes?: readonly OptionChange[] | undefined;
@@ -87,7 +89,7 @@ function judgement<Options extends object, MessageId extends string>(
     related,
     messageId,
     data,
-    ...worded({ what: fill(what, data), why: fill(why, data), fix: fill(fix, data) }),
+    ...worded({ what: fill(what, data), why: fill(why, data), fix: fill(fix, data) }, site.notes ?? []),
     // Running only once makes a failure cheaper, but not a leaked credential.
     severity: isMigration(site.location.path) && definition.fallacy !== 'the network is secure' ? 'low' : severity,
     edits,

@@ -24,7 +24,17 @@ export function breaks<MessageId extends string>(
   data: Break<MessageId>['data'],
   more: Pick<
     Break<MessageId>,
-    'related' | 'severity' | 'edits' | 'changes' | 'delayChanges' | 'editNote' | 'sharedFix' | 'timeoutGroup' | 'cause' | 'yieldsTo'
+    | 'related'
+    | 'notes'
+    | 'severity'
+    | 'edits'
+    | 'changes'
+    | 'delayChanges'
+    | 'editNote'
+    | 'sharedFix'
+    | 'timeoutGroup'
+    | 'cause'
+    | 'yieldsTo'
   > = {},
 ): SiteVerdict<MessageId> {
   return { verdict: 'breaks', location, messageId, data, ...more };

@@ -1,11 +1,10 @@
 /** The failures of a review, and which of them two reviews share. */
-import { whatOf } from '../../rules/message-parts.ts';
 import { findingRounds, identityOf, pair, type Exists, type Identity, type Round } from '../../src/baseline/index.ts';
 import { placeOf } from '../model/place.ts';
 import type { Change, Review } from '../model/review.ts';
 
 interface FindingFailure extends Identity {
-  readonly what: string;
+  readonly messageId: string;
   readonly change: Change;
 }
 
@@ -36,8 +35,8 @@ export function compareFailures(earlier: Review, current: Review, exists: Exists
 /** Suppressed and accepted findings are included, because accepting one does not fix it. */
 function findingsOf({ findings }: Review): readonly FindingFailure[] {
   return findings.map((finding) => {
-    const { item, severity, message, location, rule, fingerprint } = finding;
-    return { ...identityOf(finding), what: whatOf(finding), change: { item, severity, message, at: placeOf(location), rule, fingerprint } };
+    const { item, severity, message, messageId, location, rule, fingerprint } = finding;
+    return { ...identityOf(finding), messageId, change: { item, severity, message, at: placeOf(location), rule, fingerprint } };
   });
 }
 
@@ -46,9 +45,8 @@ function positionRounds(exists: Exists): readonly Round<FindingFailure>[] {
   return [
     { keyOf: ({ rule, path, change }) => key(rule, path, change.at.line), allows: ({ traits }) => traits === undefined },
     {
-      // A message starts with the fault. The advice after it may differ between releases.
-      keyOf: ({ rule, change: { at } }) => key(rule, at.line, at.column),
-      allows: ({ traits, path, change }, { what }) => traits === undefined && !exists(path) && change.message.startsWith(what),
+      keyOf: ({ rule, messageId, change: { at } }) => key(rule, messageId, at.line, at.column),
+      allows: ({ traits, path }) => traits === undefined && !exists(path),
     },
   ];
 }

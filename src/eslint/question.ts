@@ -1,4 +1,5 @@
 import type { Judgement, Severity } from '../../rules/finding.ts';
+import { briefOf } from '../../rules/message-parts.ts';
 import { suggestionFor } from '../edit/index.ts';
 import { baselineAt, suppressionsIn, withoutBaselined } from '../engine/index.ts';
 import type { Suggestion } from '../link/index.ts';
@@ -44,7 +45,9 @@ export function answer(question: Question): readonly Report[] {
   return shown
     .filter((judgement) => suppressions.of(judgement) === undefined)
     .map((judgement) => {
-      const { rule, location, severity = 'high', message = '', messageId = '', data = {} } = judgement;
+      const { rule, location, severity = 'high', messageId = '', notes: [note] = [] } = judgement;
+      const message = briefOf(judgement);
+      const data = { ...judgement.data, firstNote: note === undefined ? '' : ` ${note}` };
       const suggestion = suggestionFor(judgement, buffer.text, local.settings);
       const isDisabled = withLinters.of(judgement) !== undefined;
       return { rule, location, severity, message, messageId, data, suggestion, isDisabled, isBaselined: !fresh.has(judgement) };

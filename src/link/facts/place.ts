@@ -22,6 +22,16 @@ export interface Related {
   readonly what?: string;
   readonly why?: string;
   readonly fix?: string;
+  readonly notes?: readonly string[];
+  readonly tags?: readonly string[];
+}
+
+/** A caution that prevents harm at one site. */
+export interface Note {
+  /** A word or two that stand for it beside a place: `payment`, `stream`. Notes with one tag should have one text. */
+  readonly tag: string;
+  /** One sentence, with code in backticks. */
+  readonly text: string;
 }
 
 /** A search that stopped at a limit while a list of sites was computed. */
