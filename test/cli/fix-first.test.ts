@@ -55,9 +55,13 @@ describe('Fix first', () => {
     const root = project({ ...copies('a', 4, add('user', 'visits')), 'src/b.js': add('user', 'likes'), 'src/c.js': add('page', 'visits') });
     expect(firstFixes(await output(root, '--preset', 'strict'))).toEqual([
       expect.stringMatching(/a0.js.+\(and 3 more\)$/),
-      expect.stringMatching(/b.js.+update$/),
       expect.stringMatching(/c.js.+update$/),
     ]);
+  });
+
+  it('puts a higher severity above higher stakes', async () => {
+    const settings = JSON.stringify({ rules: { 'require-idempotency-key': { maxSeverity: 'medium' } } });
+    expect(firstFixes(await output(project({ ...files, 'fallacies.config.json': settings }))).at(-1)).toContain('src/pay.js');
   });
 
   it('opens the CI summary, which has one row for each cause', async () => {
@@ -71,7 +75,17 @@ describe('Fix first', () => {
   it('needs more than five open findings', async () => {
     const ignored = `// fallacies-ignore-next-line require-timeout -- The caller has a deadline.\n${LOOKUP}`;
     expect(firstFixes(await output(project({ ...copies('a', 5, LOOKUP), 'src/b.js': ignored })))).toEqual([]);
-    expect(firstFixes(await output(project(copies('a', 6, LOOKUP))))).toHaveLength(3);
+    expect(firstFixes(await output(project(copies('a', 6, LOOKUP))))).toEqual([expect.stringMatching(/a0.js.+\(and 5 more\)$/)]);
+  });
+
+  it('gives one sentence once, also where the calls are in different packages', async () => {
+    const packages = Object.fromEntries(
+      ['a', 'b', 'c', 'd', 'e', 'f'].flatMap((name) => [
+        [`${name}/package.json`, JSON.stringify({ name })],
+        [`${name}/main.js`, LOOKUP],
+      ]),
+    );
+    expect(firstFixes(await output(project(packages)))).toHaveLength(1);
   });
 
   it('leaves out low findings', async () => {
@@ -93,14 +107,16 @@ describe('the callers of one lock helper', () => {
     const root = project({ 'src/lock.js': LOCK_HELPER, ...copies('note', 4, LOCK_CALLER) });
     const text = await output(root);
     expect(text.match(/^src\/.*require-fencing$/gm)).toHaveLength(1);
-    expect(text).toMatch(/3 more through src\/lock.js:6:\d+:\n {4}src\/note1.js:2:.*\n {4}src\/note2.js:2:.*\n {4}src\/note3.js:2:/);
+    expect(text).toMatch(
+      /4 places, through src\/lock.js:6:\d+:\n {4}src\/note0.js:2:.*\n {4}src\/note1.js:2:.*\n {4}src\/note2.js:2:.*\n {4}src\/note3.js:2:/,
+    );
     expect(new Set((await checkJson(root)).findings.map(({ fingerprint }) => fingerprint)).size).toBe(4);
   });
 });
 
 describe('hotspots without --show', () => {
   it('are listed, three at most, when there is no finding', async () => {
-    const root = project(copies('free', 4, HOTSPOT));
+    const root = project(Object.fromEntries(['a', 'b', 'c', 'd'].map((name) => [`src/${name}.js`, HOTSPOT.replaceAll('store', name)])));
     const text = await output(root);
     expect(text.match(/ {2}hotspot {2}/g)).toHaveLength(3);
     expect(text).toContain('4 open hotspots: --show hotspots');

@@ -52,10 +52,10 @@ describe('grouping by fix', () => {
   it('prints one frame, and still names every rule and call', async () => {
     const text = await output(['check'], { 'src/a.ts': retry('prices'), 'src/b.ts': calls });
     expect(text.match(/^ {2}> /gm)).toHaveLength(3);
-    expect(text).toContain('This retry has no jitter');
-    expect(text).toContain('    src/a.ts:2:3  low  require-backoff  This retry waits a fixed 2 s (up to 5 attempts).');
+    expect(text).toMatch(/^src\/a.ts:2:3 {2}\w+ {2}require-jitter\n.+jitter/m);
+    expect(text).toMatch(/^src\/a.ts:2:3 {2}low {2}require-backoff\n.+2 s.*\n {2}why .+\n {2}fix /m);
     expect(text).toContain('Details: fallacies explain require-jitter');
-    expect(text).toMatch(/^ {4}src\/b.ts:4:29 {2}axios.delete has no \w+\.$/m);
+    expect(text).toContain('  2 places:\n    src/b.ts:2:27\n    src/b.ts:4:29');
   });
 });
 

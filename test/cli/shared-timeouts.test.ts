@@ -18,8 +18,8 @@ const times = (text: string, part: string) => text.split(part).length - 1;
 describe('missing timeouts in the terminal', () => {
   it('are one entry with one frame, the shared fix first, and every place', async () => {
     const output = await run(service(THREE), 'check');
-    expect(output.split('\n')[1]).toMatch(/^ {2}3 uses of fetch have no timeout\. .*fallacies explain fetch$/);
-    expect(output).toContain('The fix covers 3:\n    a.js:1:29\n    b.js:1:29\n    c.js:1:29\n');
+    expect(output.split('\n')[1]).toBe('  3 uses of fetch have no timeout.');
+    expect(output).toMatch(/^ {2}fix {2}.*fallacies explain fetch.*\n {2}3 places:\n {4}a\.js:1:29\n {4}b\.js:1:29\n {4}c\.js:1:29\n/m);
     expect(times(output, '> 1 │')).toBe(1);
   });
 
@@ -31,12 +31,13 @@ describe('missing timeouts in the terminal', () => {
       'ask.js': "export const ask = (body) => fetch('https://api.openai.com/v1/chat/completions', { method: 'POST', body });\n",
     });
     const output = await run(root, 'check');
-    expect(output).toContain('The fix covers 3:');
-    expect(output).toMatch(/Fix separately: possible payments\..*<its longest healthy time>.*\n {4}pay\.js:1/);
-    expect(output).toMatch(/Fix separately: streams and transfers\..*\n {4}feed\.js:1/);
-    expect(output).toMatch(
-      /Fix separately: possibly slow calls\. Use signal: AbortSignal\.timeout\(<its longest healthy time>\).*\n {4}ask\.js:1/,
-    );
+    const entries = output.split('\n\n');
+    expect(entries[0]).toMatch(/3 uses of fetch/);
+    const [shared, own] = [/ a\.js:1:29/, /pay\.js/].map((place) => entries.find((entry) => place.test(entry)) ?? '');
+    expect([shared, own].map((entry) => entry?.match(/^ {2}fix/gm)?.length)).toEqual([1, 1]);
+    expect(shared).not.toMatch(/pay\.js|feed\.js|ask\.js/);
+    expect(own).toMatch(/note payment: /);
+    expect(own).not.toMatch(/timeout\(\d|<.+>/);
   });
 
   it.each([
@@ -46,13 +47,13 @@ describe('missing timeouts in the terminal', () => {
   ])('does not count %s, but still explains once', async (_, third) => {
     const output = await run(service({ 'a.js': LOAD, 'b.js': LOAD, ...third }), 'check');
     expect(output).not.toContain('uses of');
-    expect(output).toContain('fetch has no timeout. Fix as for a.js:1.');
-    expect([times(output, 'Node gives up'), times(output, 'Details:')]).toEqual([1, 1]);
+    expect(times(output, '\n  fix  ')).toBe(times(output, '  require-timeout\n'));
+    expect(times(output, 'Details:')).toBe(1);
   });
 
   it('are listed one by one with --long and in JSON', async () => {
     const root = service(THREE);
-    expect(times(await run(root, 'check', '--long'), 'If the server stops responding')).toBe(3);
+    expect(times(await run(root, 'check', '--long'), '\n  why  ')).toBe(3);
     expect(JSON.parse(await run(root, 'check', '--format', 'json'))).toMatchObject({ findings: { length: 3 }, causes: { length: 3 } });
   });
 });

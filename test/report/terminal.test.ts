@@ -18,12 +18,10 @@ describe('the terminal report', () => {
     expect(print({ findings: [finding('require-timeout', span, { related })] })).toBe(`src/http.ts:3:20  high  require-timeout
   require-timeout breaks here.
 
-    2 │
   > 3 │ export const api = axios.create({ baseURL });
       │                    ^^^^^^^^^^^^
-    4 │ export const other = 1;
-
   src/orders.ts:40:3  called here
+
   Details: fallacies explain require-timeout
 
 1 high in 1 file
@@ -35,8 +33,58 @@ describe('the terminal report', () => {
     const found = print({
       findings: [finding('require-timeout', at('src/a.ts', 1), { related }), finding('require-timeout', at('src/b.ts', 2), { related })],
     });
-    expect(found).toContain('  src/http.ts:1:3  the client\n  1 more through src/http.ts:1:3:\n    src/b.ts:2:3\n');
+    expect(found).toContain('  src/http.ts:1:3  the client\n  2 places, through src/http.ts:1:3:\n    src/a.ts:1:3\n    src/b.ts:2:3\n');
     expect(found.match(/breaks here/g)).toHaveLength(1);
+  });
+
+  const parts = { what: '`get` has no timeout.', why: 'It hangs.', fix: 'Pass `timeout`.' };
+  const noted = (...tags: string[]) => ({ ...parts, tags, notes: tags.map((tag) => `Mind the ${tag}.`) });
+
+  it('labels related code of the same file, and prints each part on its own row', () => {
+    const start = { line: 4, column: 14, offset: text.indexOf('other') };
+    const related = [
+      { location: { path: span.path, start, end: { ...start, column: 19, offset: start.offset + 5 } }, message: 'used here' },
+    ];
+    expect(print({ findings: [finding('require-timeout', span, { ...noted('payment', 'stream'), related })] })).toContain(`require-timeout
+  \`get\` has no timeout.
+
+  > 3 │ export const api = axios.create({ baseURL });
+      │                    ^^^^^^^^^^^^
+    4 │ export const other = 1;
+      │              ───── used here
+
+  why  It hangs.
+  fix  Pass \`timeout\`.
+  note payment: Mind the payment.
+  note stream: Mind the stream.
+`);
+  });
+
+  it('tags the places of a group, explains each tag and reason once, and never drops a fix', () => {
+    const related = [{ location: at('src/http.ts', 1), message: 'the client' }];
+    const merged = {
+      location: at('src/d.ts', 9),
+      message: 'whole',
+      what: 'no-dual-write: It publishes.',
+      why: 'It is lost.',
+      fix: 'Use an outbox.',
+    };
+    const found = print({
+      findings: [
+        finding('require-timeout', at('src/a.ts', 1), { ...noted('payment'), related }),
+        finding('require-timeout', at('src/b.ts', 1), { ...noted('payment', 'stream'), related }),
+        finding('require-timeout', at('src/c.ts', 1), { ...parts, fix: 'Pass `signal`.', related }),
+        finding('require-timeout', at('src/d.ts', 1), { ...noted('stream'), related: [merged] }),
+        finding('require-timeout', at('src/e.ts', 1), { ...parts, related: [{ ...merged, location: at('src/e.ts', 9) }] }),
+      ],
+    });
+    expect(found).toContain('    src/a.ts:1:3  payment\n    src/b.ts:1:3  payment, stream\n    src/c.ts:1:3  fix 2\n');
+    expect(found).toContain('  fix 2 Pass `signal`.');
+    expect(found).toContain('  note stream (see above)');
+    const times = ['Mind the payment.', 'Mind the stream.', 'It hangs.', 'Pass `timeout`.', 'Use an outbox.'].map(
+      (part) => found.split(part).length - 1,
+    );
+    expect(times).toEqual([1, 1, 1, 3, 2]);
   });
 
   it('counts by severity, files, suppressed and unknown in its last line', () => {
@@ -122,8 +170,8 @@ describe('a code frame', () => {
   });
 
   it('keeps the caret under the code with tabs, CRLF and composed characters before it', () => {
-    const [code = '', caret = ''] = frameOf('a;\r\n\tconst é = "👩‍👩‍👧"; fetch(u);\r\nb;', 'fetch(u)').split('\n').slice(1);
-    expect(code).toContain('  const é');
+    const [code = '', caret = ''] = frameOf('a;\r\n\tconst é = "👩‍👩‍👧"; fetch(u);\r\nb;', 'fetch(u)').split('\n');
+    expect(code).toContain('│ const é');
     expect(caret.trim()).toMatch(/│ +\^{8}$/);
   });
 

@@ -1,5 +1,6 @@
 import type { Finding } from '../../../rules/finding.ts';
 import { codeFrame } from './code-frame.ts';
+import { messageLines } from './message-lines.ts';
 import { colourOf, createPalette } from '../palette.ts';
 import type { TerminalOptions } from './terminal.ts';
 import { visible } from '../visible.ts';
@@ -8,18 +9,17 @@ import { wrap } from '../wrap.ts';
 /** One finding with every place that explains it, each with its code. */
 export function toChain(finding: Finding, { colours, source, width }: Pick<TerminalOptions, 'colours' | 'source' | 'width'>): string {
   const palette = createPalette(colours);
-  const { location, severity, rule, message, related, fingerprint } = finding;
+  const { location, severity, rule, related, fingerprint } = finding;
   const at = (place: Finding['location']) => `${visible(place.path)}:${String(place.start.line)}:${String(place.start.column)}`;
   const framed = (place: Finding['location']): readonly string[] => {
     const text = source(place.path);
-    const frame = text === undefined ? undefined : codeFrame(text, place, palette, width);
-    return frame === undefined ? [] : frame.split('\n').map((line) => `  ${line}`);
+    return text === undefined ? [] : codeFrame(text, place, [], { palette, width });
   };
   return [
     `${palette.underline(at(location))}  ${colourOf(severity, palette)}  ${palette.bold(rule)}`,
     ...framed(location),
     '',
-    wrap(visible(message), width),
+    ...messageLines(finding).map((line) => wrap(visible(line), width, '  ')),
     ...related.flatMap((step, index) => [
       '',
       wrap(`${String(index + 1)}. ${visible(step.message)}  ${palette.dim(at(step.location))}`, width, '   '),

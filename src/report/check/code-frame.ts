@@ -2,50 +2,80 @@ import type { Location } from '../../link/program-facts.ts';
 import { maskedSlice } from './mask-secrets.ts';
 import type { Palette } from '../palette.ts';
 import { visible } from '../visible.ts';
+import { wrap } from '../wrap.ts';
 
 const BEFORE = 40;
 const SHOWN = 110;
 /** Columns beside the code and the line number: indentation, marker, rule and an ellipsis at each end. */
 const MARGIN = 9;
+/** Of a related line in a dense frame, which its label follows. */
+const MIN_BESIDE_LABEL = 24;
+const MAX_BESIDE_LABEL = 60;
+/** A longer underline would push its label to the next line. */
+const MAX_UNDERLINE = 16;
 
-/**
- * The line of a place with the line before and after it, and a caret under it; undefined where the text does not reach so far.
- * A dense frame is the line alone.
- */
-export function codeFrame(
-  text: string,
-  { path, start, end }: Location,
-  palette: Palette,
-  columns = Infinity,
-  isDense = false,
-): string | undefined {
-  if (start.offset > text.length || start.column - 1 > start.offset) return undefined;
-  const from = start.offset - (start.column - 1);
+/** Code that explains the reported place, in the same file. */
+export interface Label {
+  readonly location: Location;
+  readonly message: string;
+}
+
+interface FrameOptions {
+  readonly palette: Palette;
+  readonly width?: number | undefined;
+  /** Nothing is underlined, and a label follows its code. */
+  readonly isDense?: boolean;
+}
+
+/** The reported line with a caret under its code, and the labelled lines, in order. Empty where the text does not reach so far. */
+export function codeFrame(text: string, reported: Location, labels: readonly Label[], options: FrameOptions): readonly string[] {
+  const { palette, width, isDense = false } = options;
+  const marks = [{ location: reported, message: '' }, ...labels].filter(
+    ({ location: { start } }) => start.offset <= text.length && start.column - 1 <= start.offset,
+  );
+  if (marks[0]?.location !== reported) return [];
+  const digits = Math.max(...marks.map(({ location }) => String(location.start.line).length));
+  const gutter = (marker: string, line: string): string => `  ${marker} ${line.padStart(digits)} ${palette.dim('│')} `;
+  const room = Math.min(SHOWN, (width ?? Infinity) - MARGIN - digits);
+  const lines = marks
+    .sort((a, b) => a.location.start.line - b.location.start.line)
+    .map(({ location, message }) => {
+      const isReported = location === reported;
+      const shown = isDense && !isReported ? Math.max(MIN_BESIDE_LABEL, Math.min(room - message.length - 4, MAX_BESIDE_LABEL)) : room;
+      return { isReported, message, line: location.start.line, ...codeAt(text, location, shown) };
+    });
+  return lines.flatMap(({ isReported, message, line, lead, marked, rest }, index) => {
+    const code = gutter(isReported ? palette.bold('>') : ' ', String(line)) + lead + (isReported ? palette.bold(marked) : marked) + rest;
+    const previous = lines[index - 1];
+    const isRepeated = previous?.line === line && previous.lead + previous.marked + previous.rest === lead + marked + rest;
+    const labelled = (start: string, label: string): string =>
+      wrap(`${start} ${palette.dim(visible(label))}`, width, `${gutter(' ', '')}  `);
+    if (isDense) return isReported ? code : labelled(isRepeated ? gutter(' ', '') : `${code} `, `← ${message}`);
+    const length = Math.max(1, lengthOf(marked));
+    const indent = gutter(' ', '') + ' '.repeat(lengthOf(lead));
+    return [
+      ...(isRepeated ? [] : [code]),
+      isReported ? indent + palette.red('^'.repeat(length)) : labelled(indent + '─'.repeat(Math.min(length, MAX_UNDERLINE)), message),
+    ];
+  });
+}
+
+/** The first line of a span, without its indentation, in three parts and masked. A line of more than `shown` columns is cut around the span. */
+function codeAt(text: string, { path, start, end }: Location, shown: number): Record<'lead' | 'marked' | 'rest', string> {
+  const column = start.column - 1;
+  const from = start.offset - column;
   const line = lineFrom(text, from);
-  const span = (end.line === start.line ? end.column : line.length + 1) - start.column;
-  const width = String(start.line + 1).length;
-  const shown = Math.min(SHOWN, columns - MARGIN - width);
-  const window = line.length <= shown ? 0 : Math.max(0, start.column - 1 - Math.min(BEFORE, Math.floor(shown / 2)));
-  const masked = maskedSlice(path, text, from + window, from + Math.min(window + shown, line.length));
-  const part = (first: number, last: number): string => masked.slice(first - window, last - window);
-  const lead = drawn(part(window, start.column - 1), window > 0);
-  const marked = drawn(part(start.column - 1, Math.min(start.column - 1 + span, window + shown)));
-  const rest = drawn(part(start.column - 1 + span, window + shown));
-  const cut = line.length > window + shown ? '…' : '';
-  const ownRow = `${palette.bold('>')} ${String(start.line).padStart(width)} ${palette.dim('│')} ${lead}${palette.bold(marked)}${rest}${cut}`;
-  if (isDense) return ownRow;
-  const rows = [
-    ...neighbour(text, from, -1).map((offset) => row(start.line - 1, offset)),
-    ownRow,
-    `  ${' '.repeat(width)} ${palette.dim('│')} ${' '.repeat(lengthOf(lead))}${palette.red('^'.repeat(Math.max(1, lengthOf(marked))))}`,
-    ...neighbour(text, from + line.length, 1).map((offset) => row(start.line + 1, offset)),
-  ];
-  return rows.join('\n');
-
-  function row(number: number, offset: number): string {
-    const code = maskedSlice(path, text, offset, offset + Math.min(lineFrom(text, offset).length, shown + 1));
-    return palette.dim(`  ${String(number).padStart(width)} │ ${drawn(code.slice(0, shown))}${code.length > shown ? '…' : ''}`.trimEnd());
-  }
+  const indentation = Math.min(column, line.length - line.trimStart().length);
+  const window = line.length - indentation <= shown ? indentation : Math.max(indentation, column - Math.min(BEFORE, Math.floor(shown / 2)));
+  const last = Math.min(window + shown, line.length);
+  const masked = maskedSlice(path, text, from + window, from + last);
+  const part = (first: number, after: number): string => visible(masked.slice(first - window, after - window).replaceAll('\t', '  '));
+  const spanEnd = Math.min(end.line === start.line ? end.column - 1 : line.length, last);
+  return {
+    lead: (window > indentation ? '…' : '') + part(window, column),
+    marked: part(column, spanEnd),
+    rest: part(spanEnd, last) + (line.length > last ? '…' : ''),
+  };
 }
 
 const BREAK = /\r\n|[\n\r\u2028\u2029]/g;
@@ -53,22 +83,6 @@ const BREAK = /\r\n|[\n\r\u2028\u2029]/g;
 function lineFrom(text: string, from: number): string {
   BREAK.lastIndex = from;
   return text.slice(from, BREAK.exec(text)?.index ?? text.length);
-}
-
-/** The offset of the line before (from its successor's start) or after (from its predecessor's end); none at the edges of the file. */
-function neighbour(text: string, offset: number, direction: -1 | 1): readonly number[] {
-  if (direction === 1) {
-    if (offset >= text.length) return [];
-    return [offset + (text.startsWith('\r\n', offset) ? 2 : 1)];
-  }
-  if (offset === 0) return [];
-  let start = offset - (text.startsWith('\r\n', offset - 2) ? 2 : 1);
-  while (start > 0 && !'\n\r\u2028\u2029'.includes(text.charAt(start - 1))) start--;
-  return [start];
-}
-
-function drawn(code: string, cut = false): string {
-  return `${cut ? '…' : ''}${visible(code.replaceAll('\t', '  '))}`;
 }
 
 /** Made when it is needed: most code is ASCII, and the tables that it loads took 14 ms of a check. */

@@ -1,9 +1,8 @@
 /** Chooses the findings that a report leads with. */
 import type { Finding } from '../../../rules/finding.ts';
-import type { CauseGroup, CheckReport } from './check-report.ts';
+import type { CheckReport } from './check-report.ts';
+import { bySeverity, entriesOf, SHORT_REPORT, type TimeoutGroups } from './entries.ts';
 
-/** A report of up to this many findings is read whole. */
-export const SHORT_REPORT = 5;
 const ENTRIES = 3;
 
 export interface FirstFix {
@@ -12,29 +11,21 @@ export interface FirstFix {
   readonly reason: string;
 }
 
-/** The worst finding of each of the three worst causes, on different lines. Low findings are left out. */
-export function fixFirst(report: CheckReport): readonly FirstFix[] {
-  const groups = report.causes.map((cause) => findingsOf(cause, report));
-  if (groups.flat().length <= SHORT_REPORT) return [];
-  const worstFirst = groups
-    .flatMap((group) => {
-      const finding = group.toSorted(byRank).find(({ severity }) => severity !== 'low');
-      return finding ? [{ finding, reason: reasonFor(finding, group.length - 1) }] : [];
+/** The worst finding of each of three different causes, by severity. Low findings are left out. */
+export function fixFirst(report: CheckReport, timeoutGroups?: TimeoutGroups): readonly FirstFix[] {
+  const entries = entriesOf(report, timeoutGroups);
+  if (entries.flatMap(({ findings }) => findings).length <= SHORT_REPORT) return [];
+  const named = new Set<string>();
+  return entries
+    .filter(({ findings: [worst] }) => worst.severity !== 'low')
+    .sort((a, b) => bySeverity(a.findings[0], b.findings[0]))
+    .flatMap(({ findings: [finding, ...others] }) => {
+      const { rule, location, message, what = message, rankReason = what } = finding;
+      // A second entry at one line, or with the same words, tells nothing new.
+      const keys = [`${location.path}:${location.start.line}`, `${rule} ${rankReason}`];
+      if (keys.some((key) => named.has(key))) return [];
+      for (const key of keys) named.add(key);
+      return { finding, reason: others.length === 0 ? rankReason : `${rankReason} (and ${others.length} more)` };
     })
-    .sort((a, b) => byRank(a.finding, b.finding));
-  const lines = worstFirst.map(({ finding: { location } }) => `${location.path}:${location.start.line}`);
-  return [...new Set(lines)].slice(0, ENTRIES).flatMap((line) => worstFirst[lines.indexOf(line)] ?? []);
-}
-
-export function findingsOf(cause: CauseGroup, { findings }: CheckReport): readonly Finding[] {
-  return cause.findings.flatMap((index) => findings[index] ?? []);
-}
-
-export function byRank(a: Finding, b: Finding): number {
-  return (a.rank ?? 0) - (b.rank ?? 0);
-}
-
-function reasonFor({ rankReason, message }: Finding, others: number): string {
-  const reason = rankReason ?? message;
-  return others === 0 ? reason : `${reason} (and ${others} more)`;
+    .slice(0, ENTRIES);
 }

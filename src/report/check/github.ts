@@ -2,6 +2,7 @@ import type { ListedRisk } from '../../../checklist/index.ts';
 import type { Finding, Severity } from '../../../rules/finding.ts';
 import type { CheckReport } from './check-report.ts';
 import { closedLines, missingRisks, riskLevel, riskMessage, RISKS_RULE, shownAt } from './listed-risks.ts';
+import { messageLines } from './message-lines.ts';
 import { prefixPaths } from './prefix-paths.ts';
 import { summaryLine } from './summary-line.ts';
 import { visible } from '../visible.ts';
@@ -43,10 +44,9 @@ function annotation(finding: Finding): string {
     title: `fallacies/${rule} (${severity})`,
   };
   // The job log shows the message without the properties, so it repeats the location.
-  const evidence = [finding, ...related.slice(0, MAX_RELATED)].map(
-    ({ location, message }) => `${location.path}:${location.start.line}: ${message}`,
-  );
-  const lines = [...evidence, `More: fallacies explain ${rule}`];
+  const [headline = '', ...advice] = messageLines(finding);
+  const evidence = related.slice(0, MAX_RELATED).map(({ location, message }) => `${location.path}:${location.start.line}: ${message}`);
+  const lines = [`${path}:${start.line}: ${headline}`, ...advice, ...evidence, `More: fallacies explain ${rule}`];
   return command(COMMANDS[severity], properties, lines);
 }
 

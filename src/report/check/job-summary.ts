@@ -1,6 +1,8 @@
 import type { Finding } from '../../../rules/finding.ts';
 import type { CheckReport } from './check-report.ts';
-import { byRank, findingsOf, fixFirst } from './fix-first.ts';
+import { byRank, findingsOf } from './entries.ts';
+import { fixFirst } from './fix-first.ts';
+import { messageLines } from './message-lines.ts';
 import { closingSentence, riskMessage, riskTitle, shownAt } from './listed-risks.ts';
 import { code, section, table, text } from '../markdown-text.ts';
 import { withCodeSpans } from '../review/prose.ts';
@@ -42,23 +44,23 @@ function causeRows(report: CheckReport, maxCallers: number): readonly (readonly 
       worst.severity,
       placeOf(worst),
       text(worst.rule),
-      text(worst.message) + sameCause(others, worst, maxCallers),
+      messageLines(worst).map(withCode).join('<br>') + sameCause(others, worst, maxCallers),
     ]);
 }
 
-function riskCell(line: string): string {
+function withCode(line: string): string {
   return withCodeSpans(line, { text, code });
 }
 
 function riskRows({ reviewerRisks = [] }: CheckReport): readonly (readonly string[])[] {
   return reviewerRisks.map((risk) => {
     const { path, line } = shownAt(risk);
-    return [risk.severity, code(`${path}:${line}`), text(risk.id), riskCell(riskMessage(risk))];
+    return [risk.severity, code(`${path}:${line}`), text(risk.id), withCode(riskMessage(risk))];
   });
 }
 
 function closedRows({ closedRisks = [] }: CheckReport): readonly (readonly string[])[] {
-  return closedRisks.map((risk) => [risk.severity, text(risk.id), riskCell(riskTitle(risk)), riskCell(closingSentence(risk))]);
+  return closedRisks.map((risk) => [risk.severity, text(risk.id), withCode(riskTitle(risk)), withCode(closingSentence(risk))]);
 }
 
 function sameCause(others: readonly Finding[], worst: Finding, maxCallers: number): string {

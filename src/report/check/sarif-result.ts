@@ -1,17 +1,18 @@
 import type { CodeFlow, Fix, Location as SarifLocation, Result, Suppression as SarifSuppression } from 'sarif';
 import type { Finding, Suppression } from '../../../rules/finding.ts';
 import type { Suggestion } from '../../link/program-facts.ts';
+import { messageLines } from './message-lines.ts';
 import { physicalLocation, toUri } from '../sarif-location.ts';
 import { levelOf } from './sarif-level.ts';
 import { visible } from '../visible.ts';
 
 export function resultOf(finding: Finding, ruleIndex: number | undefined): Result {
-  const { rule, severity, message, location, related, fingerprint, suppression, fallacy, guideline, item, context } = finding;
+  const { rule, severity, location, related, fingerprint, suppression, fallacy, guideline, item, context } = finding;
   return {
     ruleId: rule,
     ...(ruleIndex !== undefined && { ruleIndex }),
     level: levelOf(severity),
-    message: { text: plain(message) },
+    message: { text: messageLines(finding).map(plain).join('\n') },
     locations: [{ physicalLocation: physicalLocation(location) }],
     ...(related.length > 0 && {
       relatedLocations: related.map((one, index) => ({ id: index + 1, ...noted(one) })),
@@ -36,8 +37,8 @@ function fixOf({ title, replacements }: Suggestion, path: string): Fix {
 }
 
 /** What explains the finding, in its order, and then the finding itself. */
-function codeFlow({ related, location, message }: Finding): CodeFlow {
-  const steps = [...related, { location, message }];
+function codeFlow({ related, location, message, what = message }: Finding): CodeFlow {
+  const steps = [...related, { location, message: what }];
   return { threadFlows: [{ locations: steps.map((step, index) => ({ location: noted(step), executionOrder: index + 1 })) }] };
 }
 

@@ -1,15 +1,13 @@
-/** The findings of the terminal report: one entry for each fix. */
-import type { Place } from '../../../checklist/index.ts';
-import type { Finding, Severity, TimeoutGroup } from '../../../rules/finding.ts';
-import type { CheckReport } from './check-report.ts';
-import { codeFrame } from './code-frame.ts';
-import { byRank, findingsOf, SHORT_REPORT } from './fix-first.ts';
-import { colourOf, type Palette } from '../palette.ts';
+/** Prints the entries of the terminal report: a headline, labelled code, why, the fix and notes. */
+import type { Finding } from '../../../rules/finding.ts';
 import { groupBy } from '../group-by.ts';
-import { listItem, placeOf, placeText } from './terminal-text.ts';
-import { timeoutEntries, type TimeoutEntry, MIN_FINDINGS } from './timeout-entries.ts';
+import { colourOf, type Palette } from '../palette.ts';
 import { visible } from '../visible.ts';
 import { wrap } from '../wrap.ts';
+import type { CheckReport } from './check-report.ts';
+import { codeFrame } from './code-frame.ts';
+import { entriesOf, SHORT_REPORT, type Entry, type TimeoutGroups } from './entries.ts';
+import { listItem, placeOf, placeText } from './terminal-text.ts';
 
 export interface EntryOptions {
   /** The column to wrap at. Without it, lines are not wrapped. */
@@ -18,176 +16,110 @@ export interface EntryOptions {
   readonly source: (path: string) => string | undefined;
   /** Print every entry in full, and do not join timeouts by library. */
   readonly long?: boolean | undefined;
-  readonly timeoutGroups?: ReadonlyMap<Finding, TimeoutGroup>;
+  readonly timeoutGroups?: TimeoutGroups;
 }
 
 interface Printer extends EntryOptions {
   readonly palette: Palette;
-  /** Frames show only the reported line. */
+  /** Many findings: frames have no underlines, and fewer related places are shown. */
   readonly isDense: boolean;
-  /** The explanations, fixes and next steps that are already printed, each with the finding that has it. */
-  readonly printed: Map<string, Finding>;
+  /** Tells whether a reason, a note or a next step is yet to be printed, and records it. */
+  readonly isNew: (text: string) => boolean;
 }
 
-type Worded = Pick<Finding, 'message' | 'what' | 'why' | 'fix'>;
-
-const RANK: Readonly<Record<Severity, number>> = { critical: 0, high: 1, medium: 2, low: 3 };
-const RELATED = 5;
+const RELATED = { roomy: 5, dense: 2 };
 
 export function terminalEntries(report: CheckReport, palette: Palette, options: EntryOptions): readonly string[] {
-  const { long = false, timeoutGroups } = options;
-  const timeouts = long || timeoutGroups === undefined ? [] : timeoutEntries(timeoutGroups);
-  const joined = new Set(timeouts.flatMap(({ findings }) => findings));
-  const isDense = !long && report.causes.flatMap(({ findings }) => findings).length > SHORT_REPORT;
-  const printer: Printer = { ...options, palette, isDense, printed: new Map() };
-  return [
-    ...timeouts.map((entry) => timeoutLines(entry, printer)),
-    ...report.causes.map((cause) => {
-      const findings = findingsOf(cause, report).filter((finding) => !joined.has(finding));
-      return causeLines(findings, cause.shared, long ? { ...printer, printed: new Map() } : printer);
-    }),
-  ].flatMap((lines) => (lines.length === 0 ? [] : lines.join('\n')));
-}
-
-function worstFirst(findings: readonly Finding[]): readonly Finding[] {
-  return findings.toSorted((a, b) => RANK[a.severity] - RANK[b.severity] || byRank(a, b));
-}
-
-/** The shared fix, one frame, the places that the fix covers, and then those that it must not. */
-function timeoutLines({ library, packageDirectory, findings, fix, sections }: TimeoutEntry, printer: Printer): readonly string[] {
-  const { palette, width } = printer;
-  const [example] = worstFirst(sections[0]?.findings ?? []);
-  if (example === undefined) return [];
-  const scope = packageDirectory === '' ? '' : ` in ${packageDirectory}`;
-  const title = `${findings.length} uses of ${library}${scope} have no timeout.`;
-  const why = example.why !== undefined && isFirstPrint(example.why, example, printer) ? [example.why] : [];
-  const paragraph = (text: string): string => wrap(`  ${visible(text)}`, width, '  ');
-  const places = (group: readonly Finding[]): readonly string[] =>
-    [...groupBy(group, ({ location }) => location.path).values()].map((inFile) =>
-      wrap(`    ${inFile.map((finding) => labelledPlace(finding, example, palette)).join('  ')}`, width, '    '),
-    );
-  const helpers = findings.flatMap(({ messageId, related: [call] }) => (messageId === 'wrapper' && call ? placeText(placeOf(call)) : []));
-  const shared = [...groupBy(helpers, (place) => place).values()]
-    .filter(({ length }) => length >= MIN_FINDINGS)
-    .sort((a, b) => b.length - a.length);
-  const others = [...new Set(helpers)].filter((place) => !shared.some(([one]) => one === place));
-  const leads = shared.map(
-    (uses) => `${uses.length} go through ${uses[0]}: start with a default there, and keep longer limits for slow calls.`,
-  );
-  return [
-    heading(example, printer),
-    paragraph([title, ...leads, ...(fix === undefined ? [] : [fix])].join(' ')),
-    ...why.map(paragraph),
-    ...frameLines(example, printer),
-    ...sections.flatMap((section) => [
-      paragraph(section.heading),
-      ...places(section.findings),
-      ...(section.cautions.length === 0 ? [] : [wrap(`    Caution: ${visible(section.cautions.join('; '))}.`, width, '    ')]),
-    ]),
-    ...(others.length === 0 ? [] : [listItem(`Some go through your own code at ${others.join(', ')}`, width)]),
-    ...nextSteps(findings, printer),
-  ];
-}
-
-function labelledPlace(finding: Finding, head: Finding, palette: Palette): string {
-  return placeText(placeOf(finding)) + (finding.severity === head.severity ? '' : ` (${colourOf(finding.severity, palette)})`);
-}
-
-/** The most severe finding of a group, then what differs in the others. */
-function causeLines(findings: readonly Finding[], shared: Place | undefined, printer: Printer): readonly string[] {
-  const { palette, width } = printer;
-  const [first, ...rest] = worstFirst(findings);
-  if (first === undefined) return [];
-  const inEntry = new Set<string>();
-  const difference = (finding: Finding): string => {
-    const isAlike = finding.rule === first.rule && finding.severity === first.severity;
-    const labels = isAlike ? [] : [colourOf(finding.severity, palette), palette.bold(finding.rule)];
-    const parts = newParts(finding, inEntry, printer).filter((part) => part !== partsOf(first)[0]);
-    return [placeText(placeOf(finding)), ...labels, visible(parts.join(' '))].join('  ').trimEnd();
-  };
-  return [
-    heading(first, printer),
-    wrap(`  ${visible(newParts(first, inEntry, printer).join(' '))}`, width, '  '),
-    ...frameLines(first, printer),
-    ...relatedLines(first, printer).map((related) => listItem(related, width)),
-    ...(rest.length === 0 ? [] : [listItem(palette.bold(othersHeading(rest, shared)), width)]),
-    ...rest.map((other) => wrap(`    ${difference(other)}`, width, '      ')),
-    ...nextSteps([first, ...rest], printer),
-  ];
-}
-
-/** A message without parts is one part. */
-function partsOf({ message, what = message, why, fix }: Worded): readonly string[] {
-  return [what, why, fix].filter((part) => part !== undefined);
-}
-
-/** The first part names the code and is always kept. A fix that an earlier entry gives becomes a reference, if that is much shorter. */
-function newParts(finding: Finding, inEntry: Set<string>, printer: Printer): readonly string[] {
-  return partsOf(finding).flatMap((part, index) => {
-    if (index === 0) return part;
-    if (inEntry.has(part)) return [];
-    inEntry.add(part);
-    if (isFirstPrint(part, finding, printer)) return part;
-    if (part !== finding.fix) return [];
-    const { path, start } = (printer.printed.get(part) ?? finding).location;
-    const reference = `Fix as for ${path}:${start.line}.`;
-    return 2 * reference.length < part.length ? reference : part;
+  const { long = false, timeoutGroups, width } = options;
+  const entries = entriesOf(report, long ? undefined : timeoutGroups);
+  const findings = entries.flatMap((entry) => entry.findings);
+  const isDense = !long && findings.length > SHORT_REPORT;
+  const printed = new Set<string>();
+  const isNew = (text: string): boolean => printed.size < printed.add(text).size;
+  const blocks = entries.map((entry, index) => {
+    if (long) printed.clear();
+    return entryLines(entry, entries[index - 1], { ...options, palette, isDense, isNew }).join('\n');
   });
+  if (!isDense) return blocks;
+  const steps = [
+    ...(findings.some(({ suggestion }) => suggestion) ? ['Suggested edits: fallacies fix --dry-run'] : []),
+    'Details: fallacies explain RULE. All related places: fallacies explain --finding PATH:LINE',
+  ];
+  return [...blocks, steps.map((step) => wrap(palette.dim(step), width, '  ')).join('\n')];
 }
 
-/** Also records the text as printed. */
-function isFirstPrint(text: string, finding: Finding, { printed }: Printer): boolean {
-  if (printed.has(text)) return false;
-  printed.set(text, finding);
-  return true;
-}
-
-function heading(finding: Finding, { palette, width }: Printer): string {
-  const parts = [palette.underline(placeText(placeOf(finding))), colourOf(finding.severity, palette), palette.bold(finding.rule)];
-  return wrap(parts.join('  '), width, '  ');
-}
-
-function frameLines({ location }: Finding, { source, palette, width, isDense }: Printer): readonly string[] {
-  const text = source(location.path);
-  const frame = text === undefined ? undefined : codeFrame(text, location, palette, width, isDense);
-  if (frame === undefined) return [];
-  const shown = isDense ? [frame] : ['', ...frame.split('\n'), ''];
-  return shown.map((row) => (row === '' ? '' : `  ${row}`));
-}
-
-/** In a dense report, the places with the same note share a line. */
-function relatedLines(finding: Finding, printer: Printer): readonly string[] {
-  const { related } = finding;
-  const { path, start } = finding.location;
-  const { palette, isDense, long = false } = printer;
-  // A note may be the whole message of another rule.
-  const textOf = (note: Worded): string =>
-    partsOf(note)
-      .filter((part, index) => index === 0 || long || isFirstPrint(part, finding, printer))
-      .join(' ');
-  const groups = groupBy(related.slice(0, RELATED), (note) => (isDense ? '' : placeText(placeOf(note))) + note.message);
-  const shown = [...groups.values()].map((notes) =>
-    [...new Set(notes.map((note) => placeText(placeOf(note)))), palette.dim(visible(textOf(notes[0])))].join('  '),
-  );
-  if (related.length <= RELATED) return shown;
-  return [...shown, palette.dim(`and ${related.length - RELATED} more: fallacies explain --finding ${visible(path)}:${start.line}`)];
-}
-
-function othersHeading(others: readonly Finding[], shared: Place | undefined): string {
-  const hasCallers = shared !== undefined && others.some((finding) => placeText(placeOf(finding)) !== placeText(shared));
-  return hasCallers ? `${others.length} more through ${placeText(shared)}:` : `${others.length} more to fix with it:`;
-}
-
-function editNote({ suggestion }: Finding): string {
-  return suggestion?.note === undefined ? '' : ` (${visible(suggestion.note)})`;
-}
-
-function nextSteps(findings: readonly Finding[], printer: Printer): readonly string[] {
-  const fixable = findings.filter(({ suggestion }) => suggestion !== undefined);
+function entryLines(entry: Entry, previous: Entry | undefined, printer: Printer): readonly string[] {
+  const { palette, width, isDense, isNew } = printer;
+  const [first] = entry.findings;
+  const row = (label: string, text: string): string => wrap(`  ${palette.bold(label.padEnd(4))} ${visible(text)}`, width, '       ');
+  const fixes = [...new Set(entry.findings.flatMap((finding) => entry.fix ?? finding.fix ?? []))];
+  const heading = [palette.underline(placeText(placeOf(first))), colourOf(first.severity, palette), palette.bold(first.rule)];
+  const isFramed =
+    previous === undefined || first.related.length > 0 || placeText(placeOf(previous.findings[0])) !== placeText(placeOf(first));
+  // Another rule's finding with the same cause has a fix of its own.
+  const merged = first.related.flatMap(({ what, fix }) => (what === undefined ? [] : row('also', `${what} ${fix ?? ''}`)));
   return [
-    ...fixable.map((finding) => [`Suggested edit: fallacies fix --rule ${finding.rule} --dry-run${editNote(finding)}`, finding] as const),
-    ...findings.map((finding) => [`Details: fallacies explain ${finding.rule}`, finding] as const),
-  ]
-    .filter(([step, finding]) => isFirstPrint(step, finding, printer))
-    .map(([step]) => listItem(printer.palette.dim(step), printer.width));
+    wrap(heading.join('  '), width, '  '),
+    wrap(`  ${visible(entry.what ?? first.what ?? first.message)}`, width, '  '),
+    ...(isFramed ? evidenceLines(entry, printer) : []),
+    ...(first.why !== undefined && isNew(first.why) ? [row('why', first.why)] : []),
+    ...fixes.map((fix, index) => row(index === 0 ? 'fix' : `fix ${index + 1}`, fix)),
+    ...placeLines(entry, fixes, printer),
+    ...noteTexts(entry, printer).map((note) => row('note', note)),
+    ...merged,
+    ...(isDense ? [] : nextSteps(entry.findings).filter(isNew)).map((step) => listItem(palette.dim(step), width)),
+  ];
+}
+
+/** The frame, with the related places of its file, and then those of other files. Joined timeouts list their own places instead. */
+function evidenceLines({ findings, what }: Entry, { source, palette, width, isDense }: Printer): readonly string[] {
+  const [{ location, related }] = findings;
+  const all = what === undefined ? related.filter((one) => one.what === undefined) : [];
+  const shown = all.slice(0, isDense ? RELATED.dense : RELATED.roomy);
+  const text = source(location.path);
+  const labels = shown.filter((one) => one.location.path === location.path);
+  const frame = text === undefined ? [] : codeFrame(text, location, labels, { palette, width, isDense });
+  const others = shown.filter((one) => frame.length === 0 || !labels.includes(one));
+  const lines = [...groupBy(others, ({ message }) => message)].map(([message, same]) =>
+    [...new Set(same.map((one) => placeText(placeOf(one)))), palette.dim(visible(message))].join('  '),
+  );
+  const rest = all.length - shown.length;
+  const pointer = `and ${rest} more: fallacies explain --finding ${visible(location.path)}:${location.start.line}`;
+  const listed = [...lines, ...(rest > 0 && !isDense ? [palette.dim(pointer)] : [])].map((line) => listItem(line, width));
+  return isDense || frame.length === 0 ? [...frame, ...listed] : ['', ...frame, ...listed, ''];
+}
+
+/** One line for each place of a group, with what sets it apart. */
+function placeLines({ findings, through, fix }: Entry, fixes: readonly string[], { palette, width }: Printer): readonly string[] {
+  if (findings.length === 1) return [];
+  const places = findings
+    .toSorted((a, b) => a.location.path.localeCompare(b.location.path, 'en') || a.location.start.offset - b.location.start.offset)
+    .map((finding) => {
+      const number = fixes.indexOf(fix ?? finding.fix ?? '') + 1;
+      const severity = finding.severity === findings[0].severity ? [] : [colourOf(finding.severity, palette)];
+      const tags = [...severity, ...(number > 1 ? [`fix ${number}`] : []), ...(finding.tags ?? []).map(visible)];
+      return wrap(`    ${placeText(placeOf(finding))}  ${tags.join(', ')}`.trimEnd(), width, '      ');
+    });
+  return [listItem(`${findings.length} places${through ? `, through ${placeText(through)}` : ''}:`, width), ...places];
+}
+
+/** Each tag is explained where it first appears. A group's places show their own tags. */
+function noteTexts({ findings }: Entry, { isNew }: Printer): readonly string[] {
+  const notes = findings.flatMap(({ notes: texts = [], tags = [] }) =>
+    tags.map((tag, index) => ({ tag, text: `${tag}: ${texts[index] ?? ''}` })),
+  );
+  const fresh = notes.filter(({ text }) => isNew(text));
+  const known = findings.length > 1 ? [] : notes.filter((note) => !fresh.includes(note)).map(({ tag }) => tag);
+  return [...fresh.map(({ text }) => text), ...(known.length > 0 ? [`${known.join(', ')} (see above)`] : [])];
+}
+
+function nextSteps(findings: readonly Finding[]): readonly string[] {
+  return [
+    ...findings.flatMap(({ rule, suggestion }) =>
+      suggestion
+        ? `Suggested edit: fallacies fix --rule ${rule} --dry-run${suggestion.note === undefined ? '' : ` (${visible(suggestion.note)})`}`
+        : [],
+    ),
+    ...findings.map(({ rule }) => `Details: fallacies explain ${rule}`),
+  ];
 }

@@ -1,10 +1,11 @@
 import type { Finding } from '../../../rules/finding.ts';
 import type { ReviewedHotspot } from '../../../checklist/index.ts';
 import type { CheckReport, Summary, UnknownSite } from './check-report.ts';
-import { findingsOf, fixFirst } from './fix-first.ts';
+import { findingsOf } from './entries.ts';
+import { firstHotspots, groupByCause } from './first-hotspots.ts';
+import { fixFirst } from './fix-first.ts';
 import { count } from '../markdown-text.ts';
 import { colourOf, createPalette, type Palette } from '../palette.ts';
-import { groupBy } from '../group-by.ts';
 import { printedId } from '../review/phrases.ts';
 import { summaryLine } from './summary-line.ts';
 import { terminalEntries, type EntryOptions } from './terminal-entries.ts';
@@ -25,8 +26,6 @@ export interface TerminalOptions extends EntryOptions {
   readonly silencePage?: string;
 }
 
-const FIRST_HOTSPOTS = 3;
-
 /** Findings for people: one block for each fix, unknown sites when asked for, the totals, and what to fix first. */
 export function toTerminal(report: CheckReport, options: TerminalOptions): string {
   const { colours, quiet, width, openHotspots = [], onlyFile, silencePage } = options;
@@ -44,9 +43,7 @@ export function toTerminal(report: CheckReport, options: TerminalOptions): strin
   else if (openHotspots.length > 0 && report.summary.baselined === undefined)
     blocks.push(
       wrap('These are questions for a reviewer, and do not fail the run:', width),
-      ...groupByCause(openHotspots)
-        .slice(0, FIRST_HOTSPOTS)
-        .map((one) => hotspotBlock(one, palette, width)),
+      ...firstHotspots(openHotspots).map((one) => hotspotBlock(one, palette, width)),
     );
   if (report.reviewerRisks && !report.risksError) blocks.push(...riskBlocks(report, palette, width));
   if (unknown.length > 0) blocks.push([palette.bold('unknown'), ...unknown.map((text) => listItem(text, width))].join('\n'));
@@ -56,7 +53,7 @@ export function toTerminal(report: CheckReport, options: TerminalOptions): strin
   if (isClean && onlyFile !== undefined) summary.push(palette.dim(`To see what was recognised: fallacies explain ${asArgument(onlyFile)}`));
   else if (silencePage !== undefined && isSilentWithMostSkipped(report.summary))
     summary.push(palette.dim(`Why was nothing reported? See ${visible(silencePage)}`));
-  return `${[...blocks, summary.join('\n'), ...fixFirstBlock(report, palette, width)].join('\n\n')}\n`;
+  return `${[...blocks, summary.join('\n'), ...fixFirstBlock(report, palette, options)].join('\n\n')}\n`;
 }
 
 /** Nothing was found, not even an accepted finding, and most files were skipped. Skipping tests and ignored files surprises nobody. */
@@ -72,8 +69,8 @@ function asArgument(path: string): string {
   return /^[\w./:@\\-]+$/.test(path) ? path : `'${visible(path).replaceAll("'", "'\\''")}'`;
 }
 
-function fixFirstBlock(report: CheckReport, palette: Palette, width: number | undefined): readonly string[] {
-  const lines = fixFirst(report).map(({ finding, reason }, index) =>
+function fixFirstBlock(report: CheckReport, palette: Palette, { width, timeoutGroups }: EntryOptions): readonly string[] {
+  const lines = fixFirst(report, timeoutGroups).map(({ finding, reason }, index) =>
     wrap(`  ${index + 1}. ${palette.underline(placeText(placeOf(finding)))}  ${finding.rule}  ${visible(reason)}`, width, '     '),
   );
   return lines.length === 0 ? [] : [[palette.bold('Fix first'), ...lines].join('\n')];
@@ -88,10 +85,6 @@ function hotspotBlocks(hotspots: readonly ReviewedHotspot[], palette: Palette, w
   const blocks = groupByCause(hotspots).map((group) => hotspotBlock(group, palette, width));
   const advice = 'To settle one, add a fallacies-ignore comment, or run: fallacies answer ID --answer yes --why REASON';
   return [...blocks, wrap(`${count(hotspots.length, 'hotspot')}. ${advice}`, width)];
-}
-
-function groupByCause(hotspots: readonly ReviewedHotspot[]): readonly (readonly ReviewedHotspot[])[] {
-  return [...groupBy(hotspots, ({ cause, fingerprint }) => cause ?? fingerprint).values()];
 }
 
 function hotspotBlock([first, ...others]: readonly ReviewedHotspot[], palette: Palette, width: number | undefined): string {

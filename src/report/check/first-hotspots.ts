@@ -1,0 +1,29 @@
+/** Chooses the hotspots that a default run shows. */
+import type { ReviewedHotspot } from '../../../checklist/index.ts';
+import { groupBy } from '../group-by.ts';
+
+const SHOWN = 3;
+
+type Group = readonly [ReviewedHotspot, ...ReviewedHotspot[]];
+
+/** Readers found about half of these useful: payments, repeated writes and fan-out. */
+const FIRST: readonly ReviewedHotspot['source'][] = ['keyless-payment', 'consumer-write', 'retried-write', 'unknown-fanout'];
+/** Readers found one of 27 useful. */
+const LAST: readonly ReviewedHotspot['source'][] = ['clock-order', 'clock-key', 'transaction-await', 'unused-code'];
+
+export function groupByCause(hotspots: readonly ReviewedHotspot[]): readonly Group[] {
+  return [...groupBy(hotspots, ({ cause, fingerprint }) => cause ?? fingerprint).values()];
+}
+
+/** No two say the same, and at most one is of a kind that is seldom useful. Within each tier, the given order stays. */
+export function firstHotspots(hotspots: readonly ReviewedHotspot[]): readonly Group[] {
+  const tierOf = ([{ source, repeats }]: Group): number => {
+    if (LAST.includes(source)) return 3;
+    if (source === 'keyless-payment' || repeats?.kind === 'payment') return 0;
+    return FIRST.includes(source) ? 1 : 2;
+  };
+  const distinct = [...groupBy(groupByCause(hotspots), ([{ question }]) => question).values()].map(([first]) => first);
+  const ordered = distinct.sort((a, b) => tierOf(a) - tierOf(b));
+  const firstOfLast = ordered.findIndex(([{ source }]) => LAST.includes(source));
+  return ordered.slice(0, firstOfLast < 0 ? SHOWN : Math.min(SHOWN, firstOfLast + 1));
+}
