@@ -3,9 +3,9 @@ import type { WebhookSite } from '../src/link/program-facts.ts';
 import { breaks, holds, unknown, type SiteVerdict } from './define-rule.ts';
 
 export function judgeWebhook<Id extends string>(
-  { location, sender, callee, outcome, related }: WebhookSite,
+  { location, sender, callee, outcome, related, repeats }: WebhookSite,
   messageId: Id,
 ): SiteVerdict<Id> {
-  if (outcome.kind === 'unsafe') return breaks(location, messageId, { sender, callee }, { related });
+  if (outcome.kind === 'unsafe') return breaks(location, messageId, { sender, callee }, { related, cause: repeats?.location });
   return outcome.kind === 'safe' ? holds(location, outcome.reason) : unknown(location, { reason: outcome.reason });
 }

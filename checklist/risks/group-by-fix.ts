@@ -10,6 +10,9 @@ const RETRY_POLICY: ReadonlySet<string> = new Set([
   'no-retry-on-permanent-error',
 ]);
 
+/** Rules that are all satisfied by rewriting one lock helper. No such rewrite adds fencing. */
+const LOCK_HELPER: ReadonlySet<string> = new Set(['no-lease-shorter-than-work', 'require-lock-ttl']);
+
 type Grouping = (findings: readonly Finding[]) => readonly Cause[];
 
 /**
@@ -38,13 +41,13 @@ function idOf({ rule, location }: Finding | Judgement): string {
   return `${rule}\n${siteKey(location)}`;
 }
 
-/** The callers of one helper that takes a lock, publishes or makes a remote call. No other fix of a lock adds fencing, so that stands apart. */
+/** The callers of one helper that takes a lock, publishes or makes a remote call. */
 function byHelper(judgements: readonly Judgement[]): Grouping {
   const causes = new Map(judgements.flatMap((judgement) => (judgement.cause ? [[idOf(judgement), judgement.cause] as const] : [])));
   const causeOf = (finding: Finding): Judgement['cause'] => causes.get(idOf(finding));
   const keyOf = (finding: Finding): string | undefined => {
     const cause = causeOf(finding);
-    return cause && `${finding.rule === 'require-fencing' ? 'fencing' : 'helper'}\n${siteKey(cause)}`;
+    return cause && `${LOCK_HELPER.has(finding.rule) ? 'lock' : finding.rule}\n${siteKey(cause)}`;
   };
   return (findings) =>
     groupBy(findings, keyOf).map((group) => ({ ...group, shared: causeOf(group.findings[0]) ?? group.findings[0].location }));

@@ -70,6 +70,7 @@ function judgeWork(work: UnfinishedWork): SiteVerdict<MessageId> {
     { callee, platform, exception, advice },
     {
       related: [...path, { location: entry, message: `runs on ${platform}` }],
+      cause: path.at(-1)?.location,
       yieldsTo: { rules: ['no-early-ack'], at: [location] },
     },
   );
@@ -77,7 +78,12 @@ function judgeWork(work: UnfinishedWork): SiteVerdict<MessageId> {
 
 function judge({ location, callee, broker, result, path, unobserved }: PublishSite): SiteVerdict<MessageId> {
   if (result === 'dropped') {
-    return breaks(location, 'floating', { callee, broker }, { related: path, yieldsTo: { rules: ['no-early-ack'], at: [location] } });
+    return breaks(
+      location,
+      'floating',
+      { callee, broker },
+      { related: path, cause: path.at(-1)?.location, yieldsTo: { rules: ['no-early-ack'], at: [location] } },
+    );
   }
   if (result === 'unconfirmed') return notApplicable(location, 'this call returns no confirmation of delivery');
   if (result === 'used' && unobserved === true) return unknown(location, { reason: 'cannot tell whether anything waits for the promise' });

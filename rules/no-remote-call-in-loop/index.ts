@@ -26,7 +26,12 @@ export default defineRule<object, MessageId>({
 function judge({ location, callee, reaches, collection, pattern, path }: CallLoop): SiteVerdict<MessageId> {
   switch (pattern) {
     case 'per-element':
-      return breaks(location, 'perElement', { callee, library: reaches.library.title, collection }, { related: path });
+      return breaks(
+        location,
+        'perElement',
+        { callee, library: reaches.library.title, collection },
+        { related: path, cause: path.at(-1)?.location },
+      );
     case 'batched':
       return holds(location, 'each call handles a batch');
     case 'bounded':

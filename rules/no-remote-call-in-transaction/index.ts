@@ -83,7 +83,7 @@ function judgeLock({
         call.location,
         'underLock',
         { ...messageData(call), what },
-        { related: [{ location, message: `${what} takes the lock` }, ...call.path] },
+        { related: [{ location, message: `${what} takes the lock` }, ...call.path], cause: call.path.at(-1)?.location },
       ),
     );
   return [

@@ -56,9 +56,9 @@ function judgeHandler({ location, calls, outcome, gives }: RemoteErrorHandler): 
   const related = calls.map((call) => ({ location: call.location, message: `${call.callee} may fail` }));
   switch (outcome) {
     case 'dropped':
-      return breaks(location, 'dropped', data, { related });
+      return breaks(location, 'dropped', data, { related, cause: first.location });
     case 'indistinguishable':
-      return breaks(location, 'indistinguishable', data, { related });
+      return breaks(location, 'indistinguishable', data, { related, cause: first.location });
     case 'unknown':
       return unknown(location, { reason: 'cannot tell how the error is handled' });
     default:

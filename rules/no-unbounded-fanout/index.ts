@@ -76,7 +76,7 @@ function judgeFanOut(
           why: size.why,
           ...(underWay === undefined ? {} : { underWay: String(underWay) }),
         },
-        { related },
+        { related, cause: call.location },
       );
   }
 }

@@ -172,6 +172,7 @@ function breaksAt(retry: RetryConstruct, first: RepeatedEffect, harmful: readonl
     },
     {
       severity: harmful.every(isHarmlessDuplicate) ? 'low' : 'high',
+      cause: first.location,
       related: [...harmful.map((effect) => ({ location: effect.location, message: `${effect.callee} is repeated` })), ...related],
     },
   );
