@@ -17,7 +17,10 @@ export const cures = {
   // Messages and requests that are lost or repeated.
   outbox: {
     fix: 'Write the message to an outbox table in the same transaction, and publish it from there.',
-    variants: { d1: 'Insert the message into an outbox table in one batch() with the write, and publish it from there.' },
+    variants: {
+      publish: 'Publish it from an outbox table written in the same transaction.',
+      d1: 'Publish it from an outbox table written in the same `batch()`.',
+    },
     condition:
       'A relay publishes each row before it removes it, and the receiver deduplicates. The relay delays a row that fails, and sets aside one that is always refused.',
     prevents: 'lost',
@@ -26,17 +29,18 @@ export const cures = {
   idempotencyKey: {
     fix: 'Send one idempotency key per operation, to a receiver that deduplicates.',
     variants: {
-      retry:
-        'Create a key before the first attempt and send it every time, to a receiver that deduplicates on it (an Idempotency-Key header, a unique column).',
-      job: "Store a unique id for each operation in the job's data, and send it as the key of that call, to a receiver that deduplicates on it.",
-      operation:
-        "Derive the key from the operation's id, created outside the retry, so that its attempts share a key that no other operation has.",
-      unsupported: 'Since {library} takes no key, send as the last step, and retry only failures that precede the send.',
-      smtp: "Since {library} takes no key, send as the last step, and retry only if error.responseCode is below 500 or error.syscall is 'connect'.",
+      retry: 'Create a key before the first attempt, and send it every time.',
+      header: 'Send the same `Idempotency-Key` header, created outside the retry, on every attempt.',
+      row: 'In one transaction, first insert an id created outside the retry into a unique column, and stop if it exists.',
+      job: "Store an id for each operation in the job's data, and send it as the key.",
+      operation: "Derive the key from the operation's own id, created outside the retry.",
+      unsupported: 'Since {library} takes no key, send last, and retry only failures that precede the send.',
+      smtp: "Send last, and retry only if `error.responseCode < 500 || error.syscall === 'connect'`.",
       event: "Derive the key from the event's id.",
       underLock: "Give it a key from the operation's id, on which the receiver deduplicates (an Idempotency-Key header, a unique column).",
-      inOptions: 'Pass the key in the options argument of the call; for an HTTP request, in the headers of those options.',
-      step: "Move it into a step of its own: await step.run('name', () => …). A failed step is retried, so also send a key derived from the event's id.",
+      inOptions: "Pass the key in the call's options argument.",
+      inHeaders: "Pass the key in the `headers` of the request's options.",
+      step: "Move it into its own `step.run()`, with an idempotency key derived from the event's id.",
     },
     condition:
       'The receiver deduplicates on the key for as long as repeats can arrive. Each operation, such as each partial refund, has its own key. The default id of a Bull or BullMQ job is not unique across queues, and SMTP has no key.',
@@ -45,7 +49,10 @@ export const cures = {
   },
   deduplication: {
     fix: 'Insert the event id under a unique key in the same transaction and stop if it exists; send it as an idempotency key with any call to another service.',
-    variants: { d1: 'Insert the event id under a unique key in one batch() with the write, and treat a violation of that key as success.' },
+    variants: {
+      webhook: 'Insert the event id under a unique key in the same transaction, and stop if it exists.',
+      d1: "Insert the event id under a unique key in the write's `batch()`, and treat a conflict as success.",
+    },
     condition:
       'The id and the effect commit together. A rollback does not undo a call to another service, so that service must deduplicate too.',
     prevents: 'repeated',
@@ -89,7 +96,7 @@ export const cures = {
     proof: { scenarios: ['permanent-claim'] },
   },
   scheduleClaim: {
-    fix: 'Insert a row with a unique key for the period in the same transaction as the work, and stop if it exists.',
+    fix: "In the work's transaction, first insert a unique row for the period, and stop if it exists.",
     condition:
       'All the work is in that transaction. A claim that commits first loses the run after a crash. For mail and other remote work, write an outbox row with the claim.',
     prevents: 'repeated',
@@ -98,12 +105,11 @@ export const cures = {
   lateAcknowledgement: {
     fix: 'Acknowledge only after the work succeeds, and report failures to the broker.',
     variants: {
-      setting: 'Use {setting} and acknowledge after the work has succeeded. {advice}',
-      reorder: 'Acknowledge after the work has succeeded, and make the work safe to repeat. {advice}',
-      awaited: 'Await the call in the handler. {advice}',
-      onSuccess: 'Acknowledge only when the work has succeeded. {advice}',
+      setting: 'Use `{setting}`, and acknowledge after the work succeeds.',
+      reorder: 'Acknowledge only after that call succeeds.',
+      awaited: 'Await that call in the handler.',
       storeFirst: 'Put the event in a durable queue before answering, and let a worker retry the work.',
-      webhook: 'Answer with 5xx and make the work safe to repeat.',
+      webhook: 'Answer with 5xx when the work fails, and make it safe to repeat.',
     },
     condition: 'The work is safe to repeat, because a crash before the acknowledgement delivers the message again.',
     prevents: 'lost',
@@ -114,14 +120,9 @@ export const cures = {
   failMessage: {
     fix: 'Report a failure so that the message is delivered again, a limited number of times.',
     variants: {
-      unhandled: 'A throw ends the process, so catch the error and {how}.',
-      failed: 'Rethrow unexpected errors, and {how}; by default a failed job is never retried.',
-      blocks:
-        'Rethrow unexpected errors; after a few attempts, produce the message to a dead-letter topic and move on, as it blocks its partition.',
-      stops:
-        'Throw a new Error with the failure as its cause, since a TypeError, as from fetch, stops the consumer; after a few attempts, produce the message to a dead-letter topic and move on.',
-      redelivered: 'Rethrow unexpected errors so that the message is delivered again, and limit its deliveries.',
-      redeliveredWith: 'Rethrow unexpected errors, and {how}.',
+      rethrow: 'Rethrow unexpected errors.',
+      stops: 'Rethrow it as the `cause` of a new `Error`, since a `TypeError` stops the consumer.',
+      redelivered: 'Rethrow unexpected errors, and limit how often the message is delivered.',
     },
     condition: 'The work is safe to repeat, and someone replays the messages that were given up.',
     prevents: 'lost',
@@ -130,9 +131,11 @@ export const cures = {
   awaitSend: {
     fix: 'Await the publish and handle its failure.',
     variants: {
-      inLoop: 'Await it (in for...of, not forEach); where nothing can wait, as in a constructor, catch its failure.',
-      beforeReturn: 'Await it before answering (not in forEach or a timer).',
-      keepAlive: 'Pass its promise to {keepAlive} before answering (not in a timer). Await it only if the caller must learn of a failure.',
+      inForEach: 'Replace `forEach` with `for...of`, and await the call.',
+      cannotWait: 'Handle its failure with `.catch()`, since nothing can wait here.',
+      inTimer: 'Move it out of the timer, and await it before answering.',
+      beforeReturn: 'Await it before answering.',
+      keepAlive: 'Before answering, pass its promise to {keepAlive}.',
       inCallers: 'Have every caller await the send.',
       beforeResponse: 'Await it before sending the response.',
     },
@@ -378,9 +381,12 @@ export const cures = {
   backoff: {
     fix: 'Add capped exponential backoff with full jitter.',
     variants: {
-      jitter: 'Add full jitter (Math.random() * delay).',
-      addedJitter: 'Add jitter that cannot shorten a Retry-After (delay * (1 + Math.random() / 2)).',
-      serverDelay: 'Add capped exponential backoff with jitter, and never wait less than a Retry-After.',
+      jitter: 'Multiply the delay by `Math.random()`.',
+      addedJitter: 'Multiply the delay by `1 + Math.random() / 2`.',
+      missing: 'Wait before every retry, with capped exponential backoff and jitter.',
+      fixed: 'Double the delay after each failure, up to a cap, and add jitter.',
+      random: "Double the delay's range after each failure, up to a cap.",
+      seconds: 'Multiply it by 1000, and add capped exponential backoff with jitter.',
       row: 'Store a due time that backs off to minutes, and poll only rows that are due.',
       job: 'Enqueue it with a jittered delay that backs off to minutes.',
       reconnect: 'Add capped exponential backoff, which makes unlimited reconnects safe.',
@@ -389,37 +395,38 @@ export const cures = {
   },
   retryLimit: {
     fix: 'Limit the number of attempts.',
+    variants: {
+      rethrow: 'Limit the number of attempts, then throw the last error.',
+      lock: 'Limit the number of attempts, then fail if the lock is still held.',
+    },
     condition: 'The call is safe to repeat, and the caller handles the last error.',
   },
   singleRetryLayer: {
     fix: 'Retry at one layer only, and let the others propagate the error.',
     variants: {
-      remove: 'Retry at one layer only: remove the retry around the call, and raise the {option} option of {library} by as many retries.',
-      keepRateLimit: 'Retry at one layer only: remove the retry around the call for every error but 429, which {library} does not retry.',
-      removeOuter: 'Retry at one layer only: remove this retry, and keep the inner one.',
-      removeInJob: "Retry at one layer only: remove the retry around the call, and keep the queue's attempts.",
-      otherErrors: 'Retry at one layer only: let this retry skip the errors that the inner one handles.',
-      move: 'Retry at one layer only: turn off the inner one.',
-      option: 'Retry at one layer only: move the call out of this retry, or set {off} for {library}{duty}.',
-      keepKeyed:
-        'Retry at one layer only: remove the retry around the call, because {library} reuses its idempotency key only within one call.',
-      moveKeyed:
-        'Retry at one layer only: move the call out of this retry, because {library} reuses its idempotency key only within one call.',
-      keyFirst:
-        'Retry at one layer only: move the call out of this retry, or, once every attempt passes the same idempotency key, set {off} for {library}{duty}.',
+      remove: 'Remove the outer retry, and add its retries to `{option}` of {library}.',
+      keepRateLimit: 'Remove the outer retry for every error but 429, which {library} does not retry.',
+      removeOuter: 'Remove the outer retry, and keep the inner one.',
+      removeInJob: "Remove the retry inside the job, and keep the queue's attempts.",
+      otherErrors: 'Make the outer retry skip the errors that the inner one handles.',
+      move: 'Turn off the inner retry.',
+      option: 'Set `{off}` for {library}{duty}.',
+      keepKeyed: 'Remove the retry around the call, since {library} reuses its idempotency key only within one call.',
+      moveKeyed: 'Move the call out of the outer retry, since {library} reuses its idempotency key only within one call.',
+      keyFirst: 'Pass the same idempotency key on every attempt, then set `{off}` for {library}{duty}.',
     },
     condition:
       'The default retries of libraries count as a layer. The layer that remains retries every failure that should be retried, and for long enough.',
   },
   transientRetries: {
-    fix: 'Check the error, and retry only network errors, timeouts, 429, 5xx and throttling errors, which AWS may send as 400 and GitHub as 403.',
+    fix: 'Retry only network errors, timeouts, 429, 5xx and throttling errors.',
     variants: {
-      status:
-        'Test the status, and retry only network errors, timeouts, 429, 5xx and throttling errors, which AWS may send as 400 and GitHub as 403.',
-      clientErrors: 'Check the error, and retry only network errors, timeouts, {statuses}, 429 and 5xx.',
-      smtp: "Retry only if error.responseCode is below 500 or error.syscall is 'connect', since other connection errors may follow the send.",
+      status: 'Retry only network errors, timeouts, {statuses} and 5xx.',
+      noStatus: 'Retry only temporary errors, such as timeouts and lost connections.',
+      smtp: "Retry only if `error.responseCode < 500 || error.syscall === 'connect'`.",
     },
-    condition: 'The call is safe to repeat, because a request with no response may have succeeded.',
+    condition:
+      'The call is safe to repeat, because a request with no response may have succeeded. AWS may report throttling as 400, and GitHub as 403.',
     proof: { scenarios: ['retry-conditions'] },
   },
   breaker: {
@@ -428,20 +435,18 @@ export const cures = {
       failures: 'Let failures reach the breaker, with the retry and timeout inside it.',
       filter: 'Use a synchronous filter that excludes only expected errors, such as 4xx.',
       rethrow: 'Rethrow the error, and apply the fallback outside the breaker.',
-      status: 'Throw inside the action if response.status is 500 or more.',
-      threshold: 'Use a lower threshold, such as 50.',
-      reset: 'Use a finite time, such as 30000 ms.',
-      timeout: 'Give the call a timeout. The order from the outside in is breaker, retry, timeout.',
-      order: 'Nest from the outside in: breaker, retry, timeout.',
+      status: 'Throw inside the action if `response.status` is 500 or more.',
+      threshold: 'Use a lower error threshold, such as 50%.',
+      reset: 'Use a finite reset time, such as 30000 ms.',
+      timeout: 'Give the call a timeout, inside the breaker and any retry.',
+      order: 'Move the retry inside the breaker.',
     },
     condition: 'Calls to one dependency share the breaker, and their failures reach it.',
   },
   sharedInstance: {
-    fix: 'Create it once, such as at module level, and share it between calls.',
+    fix: 'Create it once, at module level, and share it between calls.',
     variants: {
-      pool: 'Create one Pool, such as at module level, and check out a connection for each transaction.',
-      afterDrop: 'To survive a dropped connection, {needs}.',
-      unchecked: "Check whether it emits 'error' when a connection drops (if so, listen for it), and that it reconnects.",
+      pool: 'Create one `Pool` at module level, and check out a connection per transaction.',
       anyKind: "Create it once and share it; for SQL connections, share a pool. Listen for a client's 'error' event, and let it reconnect.",
       policy: 'Share one client and one retry helper.',
     },

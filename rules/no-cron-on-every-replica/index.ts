@@ -1,6 +1,12 @@
 import { cures } from '../cures.ts';
 import { breaks, defineRule, holds, unknown, type SiteVerdict } from '../define-rule.ts';
-import type { ScheduleSite } from '../../src/link/program-facts.ts';
+import type { Note, RepeatedWrite, ScheduleSite } from '../../src/link/program-facts.ts';
+
+const REMOTE_WORK: ReadonlySet<RepeatedWrite['kind']> = new Set(['payment', 'bulk', 'message']);
+const OUTBOX: Note = {
+  tag: 'scheduled send',
+  text: 'A send cannot roll back, so write an outbox row in that transaction, and send from there.',
+};
 
 export default defineRule<object, 'duplicated'>({
   id: 'no-cron-on-every-replica',
@@ -12,8 +18,8 @@ export default defineRule<object, 'duplicated'>({
   items: ['7.5'],
   messages: {
     duplicated: {
-      what: 'This {scheduler} schedule calls {callee} with no lock, claim or leader, and {file} runs {count}.',
-      why: 'Each replica has its own timer, so the work is done once per replica.',
+      what: 'The scheduled `{callee}` call runs on each of {count}.',
+      why: 'Each replica in `{file}` has its own {scheduler} timer, with no lock, claim or leader.',
       fix: cures.scheduleClaim.fix,
     },
   },
@@ -28,5 +34,10 @@ function judgeSchedule({ location, scheduler, work, replicas }: ScheduleSite): S
   if (work.kind === 'safe') return holds(location, work.reason);
   if (work.kind === 'unknown') return unknown(location, work);
   if (replicas === undefined) return unknown(location, { reason: work.doubt ?? 'no manifest shows several replicas' });
-  return breaks(location, 'duplicated', { scheduler, callee: work.callee, ...replicas }, { related: work.related });
+  return breaks(
+    location,
+    'duplicated',
+    { scheduler, callee: work.callee, ...replicas },
+    { related: work.related, notes: REMOTE_WORK.has(work.repeats.kind) ? [OUTBOX] : [] },
+  );
 }

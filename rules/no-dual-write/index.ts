@@ -14,12 +14,12 @@ export default defineRule<object, MessageId>({
   items: ['3.9'],
   messages: {
     dualWrite: {
-      what: '{write} writes to the database, then {publish} publishes to {broker} as a separate step.',
+      what: '`{publish}` publishes to {broker} separately from the database write `{write}`.',
       why: 'A crash or broker outage between the two keeps the change and loses the message.',
-      fix: cures.outbox.fix,
+      fix: cures.outbox.variants.publish,
     },
     d1: {
-      what: '{write} writes to the database, then {publish} publishes to {broker} as a separate step.',
+      what: '`{publish}` publishes to {broker} separately from the database write `{write}`.',
       why: 'A crash or broker outage between the two keeps the change and loses the message.',
       fix: cures.outbox.variants.d1,
     },

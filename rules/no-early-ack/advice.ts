@@ -1,18 +1,30 @@
-import type { Acknowledgement } from '../../src/link/program-facts.ts';
+/** How to fail a message with each library. */
+import type { Acknowledgement, Note } from '../../src/link/program-facts.ts';
 import { cures } from '../cures.ts';
-import { fill } from '../define-rule.ts';
 
-/** How to fail a message with this library. */
-export function failureAdvice(site: Acknowledgement): string {
-  const advice = fill(cureFor(site), { how: site.failure?.how ?? '' });
-  // A handler that acknowledges in `finally` may rethrow already.
-  const acknowledgesFailure = site.timing.kind === 'swallowed' && site.isExplicit === true;
-  return acknowledgesFailure ? fill(cures.lateAcknowledgement.variants.onSuccess, { advice }) : advice;
+const REPORT: Note = { tag: 'failed message', text: cures.failMessage.fix };
+const STOPS: Note = {
+  tag: 'type error',
+  text: 'A thrown `TypeError`, as from `fetch`, stops the consumer, so wrap failures in a new `Error`.',
+};
+const BLOCKS: Note = {
+  tag: 'partition',
+  text: 'A failing message blocks its partition, so move it to a dead-letter topic after a few attempts.',
+};
+
+/** What a failure needs, once it is no longer acknowledged. */
+export function failureNotes({ failure, stopsOn = [] }: Acknowledgement): readonly Note[] {
+  const notes = failure?.how ?? [failure?.onThrow === 'blocks' ? BLOCKS : REPORT];
+  return stopsOn.includes('TypeError') ? [STOPS, ...notes] : notes;
 }
 
-function cureFor({ failure, stopsOn = [] }: Acknowledgement): string {
+/** For a handler that acknowledges failed work. A note that the fix already states is left out. */
+export function swallowedAdvice(site: Acknowledgement): { readonly fix: string; readonly notes: readonly Note[] } {
   const { fix, variants } = cures.failMessage;
-  if (failure === undefined) return fix;
-  if (stopsOn.includes('TypeError')) return variants.stops;
-  return variants[failure.onThrow === 'redelivered' && failure.how !== undefined ? 'redeliveredWith' : failure.onThrow];
+  const notes = failureNotes(site);
+  // A handler that acknowledges in `finally` may rethrow already.
+  if (site.isExplicit === true || site.failure?.onThrow === 'unhandled') return { fix: cures.lateAcknowledgement.variants.reorder, notes };
+  if (notes.includes(STOPS)) return { fix: variants.stops, notes: notes.filter((note) => note !== STOPS) };
+  if (notes.includes(REPORT)) return { fix: site.failure === undefined ? fix : variants.redelivered, notes: [] };
+  return { fix: variants.rethrow, notes };
 }

@@ -1,8 +1,9 @@
 import { cures } from '../cures.ts';
 import { breaks, defineRule, holds, notApplicable, unknown, type SiteVerdict } from '../define-rule.ts';
 import type { Acknowledgement } from '../../src/link/program-facts.ts';
+import { retryNotes } from '../retry-notes.ts';
 import { judgeWebhook } from '../webhooks.ts';
-import { failureAdvice } from './advice.ts';
+import { failureNotes, swallowedAdvice } from './advice.ts';
 
 export type MessageId = 'webhook' | 'webhookBeforeWork' | 'onDelivery' | 'beforeWork' | 'notAwaited' | 'swallowed';
 
@@ -16,32 +17,32 @@ export default defineRule<object, MessageId>({
   items: ['3.8', '1.5'],
   messages: {
     onDelivery: {
-      what: 'This {broker} consumer acknowledges each message on delivery.',
+      what: 'The {broker} consumer acknowledges each message before handling it.',
       why: 'If the handler fails or the process stops, the message is lost.',
       fix: cures.lateAcknowledgement.variants.setting,
     },
     beforeWork: {
-      what: 'This acknowledges the {broker} message before {work} runs.',
+      what: 'The {broker} message is acknowledged before `{work}` runs.',
       why: 'If that call fails or the process stops, the message is lost.',
       fix: cures.lateAcknowledgement.variants.reorder,
     },
     notAwaited: {
-      what: 'The {broker} message is acknowledged while {work} is still running.',
+      what: 'The {broker} message is acknowledged while `{work}` is still running.',
       why: 'If that call fails or the process stops, the message is lost.',
       fix: cures.lateAcknowledgement.variants.awaited,
     },
     swallowed: {
-      what: 'The {broker} message is acknowledged even when {work} fails.',
+      what: 'The {broker} message is acknowledged even when `{work}` fails.',
       why: 'A brief outage then loses it: it is neither retried nor dead-lettered.',
       fix: '{advice}',
     },
     webhookBeforeWork: {
-      what: 'This {sender} webhook is answered with 2xx before {callee} runs.',
+      what: 'The {sender} webhook is answered with 2xx before `{callee}` runs.',
       why: 'If that call fails or the process stops, the event is lost.',
       fix: cures.lateAcknowledgement.variants.storeFirst,
     },
     webhook: {
-      what: 'This {sender} webhook is answered with 2xx even when {callee} fails.',
+      what: 'The {sender} webhook is answered with 2xx even when `{callee}` fails.',
       why: 'The sender takes the event as delivered, so a brief outage loses it.',
       fix: cures.lateAcknowledgement.variants.webhook,
     },
@@ -65,17 +66,20 @@ function judge(site: Acknowledgement): SiteVerdict<MessageId> {
     case 'unknown':
       return unknown(location, timing);
     case 'on-delivery':
-      return breaks(location, 'onDelivery', { broker, setting: timing.setting, advice: failureAdvice(site) }, { related });
-    default:
-      // A swallowed failure is reported once, by this rule or by the one for empty handlers.
+      return breaks(location, 'onDelivery', { broker, setting: timing.setting }, { related, notes: failureNotes(site) });
+    default: {
+      const { fix, notes } = timing.kind === 'swallowed' ? swallowedAdvice(site) : { fix: '', notes: failureNotes(site) };
       return breaks(
         location,
         messageIds[timing.kind],
-        { broker, work: timing.work, advice: failureAdvice(site) },
+        { broker, work: timing.work, advice: fix },
         {
           related,
+          notes: timing.kind === 'before-work' ? [...notes, retryNotes.repeatable] : notes,
+          // A swallowed failure is reported once, by this rule or by the one for empty handlers.
           yieldsTo: { rules: ['no-swallowed-remote-error'], at: [location] },
         },
       );
+    }
   }
 }

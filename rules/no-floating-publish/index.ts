@@ -1,6 +1,6 @@
 import { cures } from '../cures.ts';
 import { breaks, defineRule, fill, holds, notApplicable, unknown, type SiteVerdict } from '../define-rule.ts';
-import type { FileSites, PublishSite, UnfinishedWork } from '../../src/link/program-facts.ts';
+import type { FileSites, Note, PublishSite, UnfinishedWork } from '../../src/link/program-facts.ts';
 
 export type MessageId = 'floating' | 'leftRunning' | 'afterResponse' | 'logger';
 
@@ -9,6 +9,11 @@ const DOUBTS = {
   promise: 'cannot tell whether the client finishes this call before the function stops',
   streaming: 'cannot tell whether the streamed response outlasts this call',
 };
+
+const { inForEach, inTimer, cannotWait, beforeReturn } = cures.awaitSend.variants;
+const AWAIT_PUBLISH = { forEach: inForEach, timer: cannotWait, synchronous: cannotWait };
+const AWAIT_BEFORE_ANSWER = { forEach: inForEach, timer: inTimer, synchronous: beforeReturn };
+const IN_TIMER: Note = { tag: 'in timer', text: 'Move the call out of the timer, which may never fire once the function has answered.' };
 
 export default defineRule<object, MessageId>({
   id: 'no-floating-publish',
@@ -20,23 +25,23 @@ export default defineRule<object, MessageId>({
   items: ['1.5'],
   messages: {
     floating: {
-      what: '{callee} publishes to {broker}, and nothing awaits or catches the result.',
+      what: '`{callee}` publishes to {broker}, and nothing waits for the result.',
       why: 'If the publish fails, the message is lost after the caller has moved on, and the rejection is unhandled.',
-      fix: cures.awaitSend.variants.inLoop,
+      fix: '{advice}',
     },
     leftRunning: {
-      what: '{callee} starts a send or write that nothing waits for, in a function on {platform}.',
-      why: 'The platform may stop the function once it has answered. The work is then lost, and no .catch runs.',
+      what: '`{callee}` may still be running when the {platform} function stops.',
+      why: 'Once the function has answered, its unfinished work can be lost, and no `.catch` runs.',
       fix: '{advice}',
     },
     logger: {
-      what: '{callee} sends log entries over the network, and its callers on {platform} do not wait for it.',
-      why: 'The platform may stop a function once it has answered, so the last entries can be lost{exception}.',
+      what: '`{callee}` sends logs, and its callers on {platform} do not wait.',
+      why: 'The platform may stop a function once it has answered, so the last entries can be lost.',
       fix: cures.awaitSend.variants.inCallers,
     },
     afterResponse: {
-      what: '{callee} starts a send or write after the response, in a function on {platform}.',
-      why: 'The platform may stop the function once it has answered, even if the handler is still waiting{exception}.',
+      what: '`{callee}` starts after the {platform} function has answered.',
+      why: 'The platform may stop the function once it has answered, even if the handler is still waiting.',
       fix: cures.awaitSend.variants.beforeResponse,
     },
   },
@@ -57,18 +62,19 @@ function judgeFile({ publishPromises, unfinishedWork }: FileSites): readonly Sit
 }
 
 function judgeWork(work: UnfinishedWork): SiteVerdict<MessageId> {
-  const { location, callee, platform, entry, keepAlive, afterResponse, path, doubt, logger } = work;
+  const { location, callee, platform, entry, keepAlive, afterResponse, path, doubt, logger, noWait } = work;
   if (doubt !== undefined) return unknown(location, { reason: DOUBTS[doubt] });
-  const exception = keepAlive === undefined ? '' : ` (only work passed to ${keepAlive} is kept running)`;
-  if (logger === true) return breaks(location, 'logger', { callee, platform, exception }, { related: path, severity: 'medium' });
+  if (logger === true) return breaks(location, 'logger', { callee, platform }, { related: path, severity: 'medium' });
   // Awaiting puts the send into the response time, which can reveal whether an account exists.
-  const { variants } = cures.awaitSend;
-  const advice = keepAlive === undefined ? variants.beforeReturn : fill(variants.keepAlive, { keepAlive });
+  const advice =
+    keepAlive === undefined ? AWAIT_BEFORE_ANSWER[noWait ?? 'synchronous'] : fill(cures.awaitSend.variants.keepAlive, { keepAlive });
+  const notes = keepAlive !== undefined && noWait === 'timer' && !afterResponse ? [IN_TIMER] : [];
   return breaks(
     location,
     afterResponse ? 'afterResponse' : 'leftRunning',
-    { callee, platform, exception, advice },
+    { callee, platform, advice },
     {
+      notes,
       related: [...path, { location: entry, message: `runs on ${platform}` }],
       cause: path.at(-1)?.location,
       yieldsTo: { rules: ['no-early-ack'], at: [location] },
@@ -76,12 +82,13 @@ function judgeWork(work: UnfinishedWork): SiteVerdict<MessageId> {
   );
 }
 
-function judge({ location, callee, broker, result, path, unobserved }: PublishSite): SiteVerdict<MessageId> {
+function judge({ location, callee, broker, result, path, unobserved, noWait }: PublishSite): SiteVerdict<MessageId> {
   if (result === 'dropped') {
+    const advice = noWait === undefined ? cures.awaitSend.fix : AWAIT_PUBLISH[noWait];
     return breaks(
       location,
       'floating',
-      { callee, broker },
+      { callee, broker, advice },
       { related: path, cause: path.at(-1)?.location, yieldsTo: { rules: ['no-early-ack'], at: [location] } },
     );
   }

@@ -1,6 +1,7 @@
-import { asClause, cures } from '../cures.ts';
+import { cures } from '../cures.ts';
 import { breaks, defineRule, fill, holds, notApplicable, unknown, type SiteVerdict } from '../define-rule.ts';
-import type { Location, RetryConstruct, RetryLayer, RetryNest } from '../../src/link/program-facts.ts';
+import { retryNotes } from '../retry-notes.ts';
+import type { Location, Note, RetryConstruct, RetryLayer, RetryNest } from '../../src/link/program-facts.ts';
 
 export type MessageId = 'product' | 'unknown';
 
@@ -14,14 +15,14 @@ export default defineRule<object, MessageId>({
   items: ['3.6'],
   messages: {
     product: {
-      what: 'This retry wraps another retry, so one call to {callee} can become {product} requests.',
-      why: "That multiplies both the load on a failing service and the caller's wait.",
-      fix: '{remedy}.',
+      what: 'Nested retries can turn one `{callee}` call into {total} requests.',
+      why: "Their attempts multiply, {product}, and so does the caller's wait.",
+      fix: '{remedy}',
     },
     unknown: {
-      what: 'This retry wraps another retry, so one call to {callee} can become {product} requests, times an attempt count that could not be resolved.',
-      why: "That multiplies both the load on a failing service and the caller's wait.",
-      fix: '{remedy}.',
+      what: 'Nested retries multiply the requests of one `{callee}` call.',
+      why: 'It can become {product} requests, times an attempt count that could not be resolved.',
+      fix: '{remedy}',
     },
   },
   options: { schema: { type: 'object', properties: {}, additionalProperties: false }, defaults: {} },
@@ -38,14 +39,17 @@ function judgeNest(nest: RetryNest): SiteVerdict<MessageId> {
   if (layers.slice(1).every(({ attempts }) => attempts === undefined))
     return unknown(location, { reason: 'cannot tell whether the inner call makes more than one attempt' });
   const total = totalOf(layers);
+  const { fix, notes } = remedyOf(nest);
   const data = {
     what: outermost.what,
     callee: call.callee,
     product: productOf(layers.filter(({ attempts }) => attempts !== undefined)),
-    remedy: asClause(remedyOf(nest)),
+    total: String(total ?? ''),
+    remedy: fix,
   };
   return breaks(location, total === undefined ? 'unknown' : 'product', data, {
     related,
+    notes,
     yieldsTo: { rules: ['require-retry-limit', 'require-backoff'], at: [location] },
   });
 }
@@ -72,29 +76,27 @@ function noteOf({ by, library, answers }: RetryLayer): string {
 }
 
 /** Prefers to keep the innermost layer, which understands the service: its statuses, its Retry-After and its keys. */
-function remedyOf({ layers, repeatsOnlyCall, innerIsNarrower }: RetryNest): string {
+function remedyOf({ layers, repeatsOnlyCall, innerIsNarrower }: RetryNest): { readonly fix: string; readonly notes?: readonly Note[] } {
   const { variants } = cures.singleRetryLayer;
   const { library = 'the library', key, off, attemptsOption, obeysRetryAfter, clientErrors } = layers.at(-1) ?? {};
   const isInJob = layers[0]?.by === 'queue';
   const removable = repeatsOnlyCall === true && innerIsNarrower !== true;
-  if (removable && !isInJob && clientErrors?.includes(429) === false) return fill(variants.keepRateLimit, { library });
+  if (removable && !isInJob && clientErrors?.includes(429) === false) return { fix: fill(variants.keepRateLimit, { library }) };
   // Turning off a layer that makes its own key would leave only retries that send a new one.
-  if (key === 'automatic') return fill(repeatsOnlyCall === true || isInJob ? variants.keepKeyed : variants.moveKeyed, { library });
-  if (isInJob) return variants.removeInJob;
-  if (innerIsNarrower === true) return variants.otherErrors;
-  if (removable) return attemptsOption === undefined ? variants.removeOuter : fill(variants.remove, { library, option: attemptsOption });
-  if (off === undefined) return variants.move;
-  return fill(key === 'given' ? variants.keyFirst : variants.option, {
-    off,
-    library,
-    duty: dutyOf(obeysRetryAfter === true, clientErrors),
-  });
+  if (key === 'automatic') return { fix: fill(repeatsOnlyCall === true || isInJob ? variants.keepKeyed : variants.moveKeyed, { library }) };
+  if (isInJob) return { fix: variants.removeInJob };
+  if (innerIsNarrower === true) return { fix: variants.otherErrors };
+  if (removable)
+    return { fix: attemptsOption === undefined ? variants.removeOuter : fill(variants.remove, { library, option: attemptsOption }) };
+  if (off === undefined) return { fix: variants.move };
+  const duty = dutyOf(obeysRetryAfter === true, clientErrors);
+  return { fix: fill(key === 'given' ? variants.keyFirst : variants.option, { off, library, duty }), notes: [retryNotes.sharedClient] };
 }
 
 /** What the outer retry must take over from a library whose retries are turned off. */
 function dutyOf(obeysRetryAfter: boolean, clientErrors: readonly number[] = []): string {
-  const duties = [...(obeysRetryAfter ? ['wait for Retry-After'] : []), ...clientErrors.map((status) => `retry ${String(status)}`)];
-  return duties.length === 0 ? '' : ` and ${duties.join(' and ')} yourself`;
+  const duties = [...(obeysRetryAfter ? ['wait for `Retry-After`'] : []), ...clientErrors.map((status) => `retry ${String(status)}`)];
+  return duties.length === 0 ? '' : `, and ${duties.join(' and ')} yourself`;
 }
 
 function placeOf({ path, start }: Location): string {

@@ -1,6 +1,6 @@
 import { cures } from '../cures.ts';
-import { breaks, defineRule, fill, holds, unknown, type SiteVerdict } from '../define-rule.ts';
-import type { ShortLivedGuard } from '../../src/link/program-facts.ts';
+import { breaks, defineRule, holds, unknown, type SiteVerdict } from '../define-rule.ts';
+import type { Note, ShortLivedGuard } from '../../src/link/program-facts.ts';
 
 type MessageId = ShortLivedGuard['sort'];
 
@@ -14,17 +14,17 @@ export default defineRule<object, MessageId>({
   items: ['2.1', '2.2'],
   messages: {
     breaker: {
-      what: '{what} creates a new instance on every call of this function.',
+      what: '`{what}` creates a new circuit breaker on every call.',
       why: 'A circuit breaker that sees only one call never opens.',
       fix: cures.sharedInstance.fix,
     },
     limiter: {
-      what: '{what} creates a new instance on every call of this function.',
+      what: '`{what}` creates a new limiter on every call.',
       why: 'A limiter that sees only one call limits nothing.',
       fix: cures.sharedInstance.fix,
     },
     connections: {
-      what: '{what} ({library}) opens new connections every time this function runs.',
+      what: '`{what}` opens new connections every time its function runs.',
       why: 'Every request pays for the handshakes, and under load the server runs out of connections.',
       fix: '{advice}',
     },
@@ -36,11 +36,17 @@ export default defineRule<object, MessageId>({
   judge: ({ shortLived }) => shortLived.map(judgeGuard),
 });
 
-function adviceFor({ isSingleConnection, isSafeToShare, needsWhenShared: needs }: ShortLivedGuard): string {
-  const { fix, variants } = cures.sharedInstance;
-  const share = isSingleConnection === true ? variants.pool : fix;
-  if (isSafeToShare === true) return share;
-  return `${share} ${needs === undefined ? variants.unchecked : fill(variants.afterDrop, { needs })}`;
+const UNCHECKED: Note = {
+  tag: 'reconnect',
+  text: "Check that it reconnects after a dropped connection, and listen for any `'error'` event.",
+};
+
+function adviceFor({ isSingleConnection }: ShortLivedGuard): string {
+  return isSingleConnection === true ? cures.sharedInstance.variants.pool : cures.sharedInstance.fix;
+}
+
+function notesFor({ sort, isSafeToShare, needsWhenShared }: ShortLivedGuard): readonly Note[] {
+  return sort !== 'connections' || isSafeToShare === true ? [] : [needsWhenShared ?? UNCHECKED];
 }
 
 function judgeGuard(guard: ShortLivedGuard): SiteVerdict<MessageId> {
@@ -51,6 +57,6 @@ function judgeGuard(guard: ShortLivedGuard): SiteVerdict<MessageId> {
     case 'unknown':
       return unknown(location, life);
     case 'call':
-      return breaks(location, sort, { what, library: library.title, advice: adviceFor(guard) }, { related });
+      return breaks(location, sort, { what, library: library.title, advice: adviceFor(guard) }, { related, notes: notesFor(guard) });
   }
 }

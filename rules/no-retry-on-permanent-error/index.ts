@@ -1,6 +1,7 @@
-import { asClause, cures } from '../cures.ts';
+import { cures } from '../cures.ts';
 import { breaks, defineRule, fill, holds, unknown, type SiteVerdict } from '../define-rule.ts';
-import type { PermanentErrorRetry } from '../../src/link/program-facts.ts';
+import { retryNotes, throttlingNote } from '../retry-notes.ts';
+import type { Note, PermanentErrorRetry } from '../../src/link/program-facts.ts';
 
 type MessageId = 'all' | 'filter' | 'smtp';
 
@@ -14,18 +15,18 @@ export default defineRule<object, MessageId>({
   items: ['3.5'],
   messages: {
     all: {
-      what: 'This retry repeats {callee} after any error, including 4xx responses and bugs in this code.',
-      why: 'Those fail again every time, which adds load and delays the error.',
-      fix: '{remedy}.',
+      what: '`{callee}` is retried after any error, even a permanent one.',
+      why: 'Such a request fails again every time, which adds load and delays the error.',
+      fix: '{remedy}',
     },
     filter: {
-      what: 'This retry tests the error, but still repeats {callee} after a 400, 401, 403, 404 or 422 response.',
-      why: 'Those fail again every time, which adds load and delays the error.',
-      fix: cures.transientRetries.variants.status,
+      what: '`{callee}` is retried even after 400, 401, 403, 404 and 422.',
+      why: 'Such a request fails again every time, which adds load and delays the error.',
+      fix: '{remedy}',
     },
     smtp: {
-      what: 'This retry repeats {callee} after any error, including SMTP 5xx replies and bugs in this code.',
-      why: 'Those fail again every time, which adds load and delays the error.',
+      what: '`{callee}` is retried even after a permanent SMTP 5xx reply.',
+      why: 'Such a request fails again every time, which adds load and delays the error.',
       fix: cures.transientRetries.variants.smtp,
     },
   },
@@ -36,7 +37,8 @@ export default defineRule<object, MessageId>({
   judge: ({ permanents }) => permanents.map(judgeRetry),
 });
 
-function judgeRetry({ location, what, call, tried, replyCodes, clientErrors }: PermanentErrorRetry): SiteVerdict<MessageId> {
+function judgeRetry(retry: PermanentErrorRetry): SiteVerdict<MessageId> {
+  const { location, what, call, tried, replyCodes } = retry;
   switch (tried.kind) {
     case 'some':
       return holds(location, 'only some errors are retried');
@@ -46,14 +48,21 @@ function judgeRetry({ location, what, call, tried, replyCodes, clientErrors }: P
     case 'all':
       return breaks(
         location,
-        tried.kind === 'permanent' ? 'filter' : (replyCodes ?? 'all'),
-        { what, callee: call.callee, library: call.library.title, remedy: asClause(remedyFor(clientErrors)) },
-        { related: [{ location: call.location, message: `${call.callee} is retried` }] },
+        tried.kind === 'permanent' ? 'filter' : replyCodes === 'smtp' ? 'smtp' : 'all',
+        { what, callee: call.callee, library: call.library.title, remedy: remedyFor(retry) },
+        { related: [{ location: call.location, message: `${call.callee} is retried` }], notes: notesFor(retry) },
       );
   }
 }
 
-function remedyFor(clientErrors: PermanentErrorRetry['clientErrors']): string {
-  const { fix, variants } = cures.transientRetries;
-  return clientErrors === undefined ? fix : fill(variants.clientErrors, { statuses: clientErrors.join(', ') });
+function remedyFor({ replyCodes, clientErrors = [] }: PermanentErrorRetry): string {
+  const { variants } = cures.transientRetries;
+  return replyCodes === undefined
+    ? fill(variants.status, { statuses: [...new Set([...clientErrors, 429])].join(', ') })
+    : variants.noStatus;
+}
+
+function notesFor({ replyCodes, throttlesWith }: PermanentErrorRetry): readonly Note[] {
+  if (replyCodes === 'smtp') return [retryNotes.smtp];
+  return throttlesWith === undefined ? [] : [throttlingNote(throttlesWith)];
 }

@@ -1,6 +1,7 @@
-import { asClause, cures } from '../cures.ts';
+import { cures } from '../cures.ts';
 import { breaks, defineRule, duration, holds, notApplicable, unknown, type SiteVerdict } from '../define-rule.ts';
 import { lowIfPerProcess } from '../low-severity.ts';
+import { retryNotes } from '../retry-notes.ts';
 import { whySlowEnough } from '../slow-retries.ts';
 import { doubtedVerdict, isSpentInShortOutage, judgeStoredBackoff } from '../stored-retries.ts';
 import type { Delay, RetryConstruct, StoredRetry } from '../../src/link/program-facts.ts';
@@ -17,39 +18,39 @@ export default defineRule<object, MessageId>({
   items: ['3.2'],
   messages: {
     none: {
-      what: 'This retry has no delay between attempts{times}.',
+      what: 'The retry has no delay between attempts{times}.',
       why: 'Immediate retries add load to a service that is already failing.',
-      fix: '{remedy}.',
+      fix: '{remedy}',
     },
     partly: {
-      what: 'This retry waits after some failures but not after others{times}.',
+      what: 'The retry has no delay after some failures{times}.',
       why: 'Immediate retries add load to a service that is already failing.',
-      fix: '{remedy} on every retry path.',
+      fix: '{remedy}',
     },
     seconds: {
-      what: 'This retry barely waits{times}: its delay is in seconds where milliseconds are expected.',
+      what: 'The retry delay is in seconds where milliseconds are expected{times}.',
       why: 'Immediate retries add load to a service that is already failing.',
-      fix: 'Multiply it by 1000. {remedy}.',
+      fix: cures.backoff.variants.seconds,
     },
     constant: {
-      what: 'This retry waits a fixed {figure}{times}.',
+      what: 'The retry waits a fixed {figure} with no backoff{times}.',
       why: 'The load on a failing service never eases, which slows its recovery.',
-      fix: '{remedy}.',
+      fix: '{remedy}',
     },
     random: {
-      what: 'This retry waits a random delay that never grows{times}.',
+      what: 'The retry delay is random but never grows{times}.',
       why: 'The load on a failing service never eases, which slows its recovery.',
-      fix: '{remedy}.',
+      fix: '{remedy}',
     },
     branch: {
-      what: 'This retry waits a fixed {figure} in the branch at line {line}{times}.',
+      what: 'The retry waits a fixed {figure} at line {line}{times}.',
       why: 'The other branches back off, but this kind of failure is retried at full rate.',
-      fix: '{remedy} in that branch too.',
+      fix: '{remedy}',
     },
     spent: {
-      what: 'A failed {item} waits only {figure} in total before it is given up{times}.',
+      what: 'A failed {item} is given up after only {figure}{times}.',
       why: 'An outage as short as a restart uses up every attempt, and the work is never done.',
-      fix: '{remedy}.',
+      fix: '{remedy}',
     },
   },
   options: {
@@ -77,7 +78,7 @@ function judgeRetry(retry: RetryConstruct): SiteVerdict<MessageId> {
 
 function judgeStored(retry: RetryConstruct, stored: StoredRetry): SiteVerdict<MessageId> {
   if (!isSpentInShortOutage(stored)) return doubtedVerdict(retry, 'require-backoff') ?? judgeStoredBackoff(retry, stored);
-  const data = { ...messageData(retry, stored.spentWithinMs), item: stored.in, remedy: asClause(cures.backoff.variants[stored.in]) };
+  const data = { ...messageData(retry, stored.spentWithinMs), item: stored.in, remedy: cures.backoff.variants[stored.in] };
   return breaks(retry.location, 'spent', data, { severity: 'medium', related: retry.related });
 }
 
@@ -122,7 +123,8 @@ function judgeFlat(retry: RetryConstruct, delay: FlatDelay): SiteVerdict<Message
   const { location, related, backoffChanges: changes } = retry;
   if (retry.unsupported?.backoff === true) return unknown(location, { reason: 'the library has no backoff option' });
   if (!seemsRemote(retry)) return unknown(location, { reason: 'cannot tell whether the retried call is remote' });
-  const more = { changes, severity: severityOf(retry), ...lowIfPerProcess(retry) };
+  const notes = [...(retry.remedy?.delayNotes ?? []), ...(delay.kind === 'none' && delay.seconds === true ? [retryNotes.retryAfter] : [])];
+  const more = { changes, notes, severity: severityOf(retry), ...lowIfPerProcess(retry) };
   if (delay.kind === 'none') return breaks(location, noDelayMessage(delay), messageData(retry), { ...more, related });
   const { branch } = delay;
   const ms = delay.least === true ? undefined : delay.ms;
@@ -159,14 +161,14 @@ function noDelayMessage({ seconds, partly }: Extract<Delay, { kind: 'none' }>): 
   return seconds === true ? 'seconds' : partly === true ? 'partly' : 'none';
 }
 
-function messageData({ what, library, attempts, delay, remedy }: RetryConstruct, ms?: number): Readonly<Record<string, string>> {
-  const cure = delay.kind === 'none' && delay.seconds === true ? cures.backoff.variants.serverDelay : cures.backoff.fix;
+function messageData({ what, library, attempts, delay, jitter, remedy }: RetryConstruct, ms?: number): Readonly<Record<string, string>> {
+  const cure = delay.kind === 'none' ? 'missing' : jitter.kind === 'yes' ? 'random' : 'fixed';
   return {
     what,
     library: library?.title ?? '',
     times: attemptsNote(attempts),
     figure: ms === undefined ? 'delay' : duration(ms),
-    remedy: remedy?.backoff === undefined ? asClause(cure) : `Use ${remedy.backoff}`,
+    remedy: remedy?.backoff ?? cures.backoff.variants[cure],
   };
 }
 

@@ -1,6 +1,7 @@
-import { asClause, cures } from '../cures.ts';
+import { cures } from '../cures.ts';
 import { breaks, defineRule, fill, holds, notApplicable, unknown, type SiteVerdict } from '../define-rule.ts';
-import type { RepeatedEffect, RetryConstruct } from '../../src/link/program-facts.ts';
+import type { Note, RepeatedEffect, RetryConstruct } from '../../src/link/program-facts.ts';
+import { retryNotes } from '../retry-notes.ts';
 import { judgeWebhook } from '../webhooks.ts';
 
 export type MessageId =
@@ -29,47 +30,47 @@ export default defineRule<Options, MessageId>({
   items: ['3.4'],
   messages: {
     none: {
-      what: '{callee} is retried by {what} without an idempotency key.',
+      what: '`{callee}` is retried without an idempotency key.',
       why: 'If an attempt succeeds but its response is lost, the retry creates a duplicate.',
-      fix: '{remedy}.',
+      fix: '{remedy}',
     },
     redelivered: {
-      what: '{callee} has no idempotency key, and runs again whenever {what} redelivers the job.',
+      what: '`{callee}` has no idempotency key, and reruns on every redelivery.',
       why: 'If the job fails after this call, the next attempt creates a duplicate.',
-      fix: '{remedy}.',
+      fix: '{remedy}',
     },
     perAttempt: {
-      what: '{callee} gets a new idempotency key each time {what} retries it.',
+      what: '`{callee}` gets a new idempotency key on every retry.',
       why: 'The receiver treats every attempt as a new request, so the key prevents no duplicates.',
       fix: cures.idempotencyKey.variants.operation,
     },
     constant: {
-      what: '{callee} is retried by {what} with an idempotency key that all operations share.',
+      what: '`{callee}` sends the same idempotency key for different operations.',
       why: 'The receiver takes the next operation for a duplicate of the first, and skips or rejects it.',
       fix: cures.idempotencyKey.variants.operation,
     },
     misplaced: {
-      what: '{callee} is retried by {what}, and its idempotency key is not where the library reads it.',
+      what: 'The idempotency key of `{callee}` is in the wrong place.',
       why: 'The key is dropped or sent as ordinary data, so it prevents no duplicates.',
-      fix: cures.idempotencyKey.variants.inOptions,
+      fix: '{remedy}',
     },
     outsideStep: {
-      what: '{callee} is outside a step, so it runs again when the function resumes after {what}.',
+      what: '`{callee}` is outside a step, so it reruns after `{what}`.',
       why: 'The function runs from its start on every resume and retry, and only completed steps are skipped.',
       fix: cures.idempotencyKey.variants.step,
     },
     unasked: {
-      what: '{callee} has no idempotency key, and {library} retries it by default ({times}{off}).',
-      why: 'If an attempt succeeds but its response is lost, the retry creates a duplicate.',
+      what: '`{callee}` has no idempotency key, and {library} retries it by default.',
+      why: 'If a response is lost, the retry creates a duplicate ({times}{off}).',
       fix: cures.idempotencyKey.variants.retry,
     },
     webhook: {
-      what: '{callee} runs again whenever this webhook ({sender}) is redelivered.',
+      what: '`{callee}` runs again whenever the {sender} webhook is redelivered.',
       why: 'A slow or failed response makes a sender repeat the event, and nothing here detects the duplicate.',
-      fix: cures.deduplication.fix,
+      fix: cures.deduplication.variants.webhook,
     },
     webhookD1: {
-      what: '{callee} runs again whenever this webhook ({sender}) is redelivered.',
+      what: '`{callee}` runs again whenever the {sender} webhook is redelivered.',
       why: 'A slow or failed response makes a sender repeat the event, and nothing here detects the duplicate.',
       fix: cures.deduplication.variants.d1,
     },
@@ -82,7 +83,9 @@ export default defineRule<Options, MessageId>({
   judge: ({ retries, resent, unasked, webhookRepeats = [] }, { libraryDefaults }) => [
     ...[...retries, ...resent].map((retry) => judgeRetry(retry, libraryDefaults)),
     ...(libraryDefaults ? unasked.map(judgeDefaultRetry) : []),
-    ...webhookRepeats.map((site) => judgeWebhook(site, site.inD1 === true ? 'webhookD1' : 'webhook')),
+    ...webhookRepeats.map((site) =>
+      site.inD1 === true ? judgeWebhook(site, 'webhookD1') : judgeWebhook(site, 'webhook', [retryNotes.rollback]),
+    ),
   ],
 });
 
@@ -161,16 +164,19 @@ function messageFor({ form, outsideStep }: RetryConstruct, { key, keyFault }: Re
 
 function breaksAt(retry: RetryConstruct, first: RepeatedEffect, harmful: readonly RepeatedEffect[]): SiteVerdict<MessageId> {
   const { location, what, library, related } = retry;
+  const messageId = messageFor(retry, first);
+  const { fix, notes } = remedyFor(messageId, first);
   return breaks(
     location,
-    messageFor(retry, first),
+    messageId,
     {
       callee: first.callee,
-      what: retryName(what, first.callee),
+      what,
       library: library?.title ?? first.library.title,
-      remedy: asClause(remedyFor(retry, first)),
+      remedy: fix,
     },
     {
+      notes,
       severity: harmful.every(isHarmlessDuplicate) ? 'low' : 'high',
       cause: first.location,
       related: [...harmful.map((effect) => ({ location: effect.location, message: `${effect.callee} is repeated` })), ...related],
@@ -178,17 +184,19 @@ function breaksAt(retry: RetryConstruct, first: RepeatedEffect, harmful: readonl
   );
 }
 
-function remedyFor({ form }: RetryConstruct, { takesNoKey, replyCodes, library }: RepeatedEffect): string {
+/** A message with a fix of its own ignores this one. */
+function remedyFor(
+  messageId: MessageId,
+  { takesNoKey, replyCodes, keyIn, library }: RepeatedEffect,
+): { readonly fix: string; readonly notes?: readonly Note[] } {
   const { variants } = cures.idempotencyKey;
-  const keyless = replyCodes === 'smtp' && form !== 'queue' ? variants.smtp : variants.unsupported;
-  if (takesNoKey === true) return fill(keyless, { library: library.title });
-  return form === 'queue' ? variants.job : variants.retry;
-}
-
-/** Avoids "retried by retry" and "got.post is retried by the retry option of got.post". */
-function retryName(what: string, callee: string): string {
-  if (what === 'retry') return 'retry()';
-  return what.endsWith(` option of ${callee}`) ? what.slice(0, -` of ${callee}`.length).replace(/^the /, 'its ') : what;
+  if (messageId !== 'none' && messageId !== 'redelivered') return { fix: keyIn === 'header' ? variants.inHeaders : variants.inOptions };
+  if (takesNoKey === true)
+    return replyCodes === 'smtp' && messageId === 'none'
+      ? { fix: variants.smtp, notes: [retryNotes.smtp] }
+      : { fix: fill(variants.unsupported, { library: library.title }) };
+  if (messageId === 'redelivered') return { fix: variants.job, notes: [retryNotes.receiver] };
+  return keyIn === 'row' ? { fix: variants.row } : { fix: variants[keyIn ?? 'retry'], notes: [retryNotes.receiver] };
 }
 
 /** Judges a call that the library retries by default, with no retry option in the code. */
@@ -204,9 +212,10 @@ function judgeDefaultRetry({ location, library, attempts, runs, related, remedy 
     library: library?.title ?? first.library.title,
     times:
       attempts.kind === 'finite' && attempts.count !== undefined ? `up to ${String(attempts.count)} attempts` : 'no known attempt limit',
-    off: remedy?.none === undefined ? '' : `, unless you set ${remedy.none}`,
+    off: remedy?.none === undefined ? '' : `, unless you set \`${remedy.none}\``,
   };
   return breaks(location, 'unasked', data, {
+    notes: [retryNotes.receiver],
     severity: harmful.every(isHarmlessDuplicate) ? 'low' : 'medium',
     related: [...harmful.map((effect) => ({ location: effect.location, message: `${effect.callee} is repeated` })), ...related],
   });

@@ -1,4 +1,4 @@
-import { asClause, cures } from '../cures.ts';
+import { cures } from '../cures.ts';
 import { breaks, defineRule, holds, notApplicable, unknown, type SiteVerdict } from '../define-rule.ts';
 import { lowIfPerProcess, lowIfQueueOption } from '../low-severity.ts';
 import { whySlowEnough } from '../slow-retries.ts';
@@ -17,19 +17,19 @@ export default defineRule<object, MessageId>({
   items: ['3.3'],
   messages: {
     none: {
-      what: 'This retry has no jitter in its delay.',
+      what: 'The delay between retry attempts has no jitter.',
       why: 'Clients that fail together retry together, and can overload the service as it recovers.',
-      fix: '{remedy}.',
+      fix: '{remedy}',
     },
     branch: {
-      what: 'This retry has no jitter in the branch at line {line}.',
+      what: 'The retry delay at line {line} has no jitter.',
       why: 'Clients that fail together retry together, and can overload the service as it recovers.',
-      fix: '{remedy} in that branch too.',
+      fix: '{remedy}',
     },
     contention: {
-      what: 'This retry polls for a lock without jitter.',
+      what: 'The delay between attempts to take a lock has no jitter.',
       why: 'Waiting clients all try at the same moment and keep colliding.',
-      fix: '{remedy}.',
+      fix: '{remedy}',
     },
   },
   options: {
@@ -88,10 +88,11 @@ function breaksAt(retry: RetryConstruct, branch: RetryConstruct['location'] | un
     what,
     library: library?.title ?? '',
     line: String(branch?.start.line ?? ''),
-    remedy: remedy?.jitter === undefined ? asClause(cures.backoff.variants[isConflict ? 'jitter' : 'addedJitter']) : `Use ${remedy.jitter}`,
+    remedy: remedy?.jitter ?? cures.backoff.variants[isConflict ? 'jitter' : 'addedJitter'],
   };
   return breaks(location, messageId, data, {
     related: branch ? [{ location: branch, message: 'this delay has no jitter' }, ...related] : related,
+    notes: remedy?.delayNotes,
     changes: jitterChanges,
     delayChanges,
     ...(retry.delay.kind === 'constant' &&

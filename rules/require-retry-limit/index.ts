@@ -1,4 +1,4 @@
-import { asClause, cures } from '../cures.ts';
+import { cures } from '../cures.ts';
 import { breaks, defineRule, holds, unknown, type SiteVerdict } from '../define-rule.ts';
 import { lowIfPerProcess } from '../low-severity.ts';
 import { isSlowEnoughToRunForever } from '../slow-retries.ts';
@@ -16,17 +16,17 @@ export default defineRule<object, MessageId>({
   items: ['3.1'],
   messages: {
     endless: {
-      what: 'This retry never gives up.',
+      what: 'The retry has no limit, so it never gives up.',
       why: 'During an outage, requests and jobs pile up and their callers never see the error.',
-      fix: '{remedy}, and propagate the last error.',
+      fix: '{remedy}',
     },
     contention: {
-      what: 'This retry waits for a lock forever.',
+      what: 'The retry waits for a lock forever.',
       why: 'If the holder is stuck or dead, everyone who needs the lock piles up behind it.',
-      fix: '{remedy}, and fail if the lock is still held.',
+      fix: '{remedy}',
     },
     keeper: {
-      what: 'This retry reconnects without slowing down, and no attempt limit was seen.',
+      what: 'The client reconnects without backoff, and no limit was seen.',
       why: 'Every instance keeps calling at full rate while the service is down.',
       fix: cures.backoff.variants.reconnect,
     },
@@ -110,7 +110,7 @@ function breaksAt(retry: RetryConstruct): SiteVerdict<MessageId> {
   const data = {
     what,
     library: library?.title ?? '',
-    remedy: remedy?.limit === undefined ? asClause(cures.retryLimit.fix) : `Use ${remedy.limit}`,
+    remedy: remedy?.limit ?? cures.retryLimit.variants[purpose === 'contention' ? 'lock' : 'rethrow'],
   };
   return breaks(location, purpose === 'contention' ? 'contention' : 'endless', data, { related, ...lowIfPerProcess(retry) });
 }

@@ -16,6 +16,7 @@ import type { RoutingFacts } from './schema/routing.ts';
 import type { Meaning, TermFacts } from './schema/terms.ts';
 import type { Traits } from './schema/traits.ts';
 import type { UrlTimeouts } from './schema/url-timeouts.ts';
+import type { Caution } from './schema/caution.ts';
 
 export type * from './schema/delivery.ts';
 export type * from './schema/answers.ts';
@@ -63,8 +64,10 @@ export interface LibraryFacts {
   readonly product?: string;
   /** A Cloudflare Worker receives it as a binding of this kind. Its `exports` are also global types. */
   readonly binding?: 'kv' | 'd1';
-  /** Its errors carry SMTP reply codes: 4xx is temporary and 5xx permanent, the reverse of HTTP. */
-  readonly replyCodes?: 'smtp';
+  /** Its errors carry a mail protocol's replies, not HTTP statuses. In SMTP, 4xx is temporary and 5xx permanent. */
+  readonly replyCodes?: 'smtp' | 'imap';
+  /** The status besides 429 with which the service may report throttling. */
+  readonly throttlesWith?: number;
   /** Version that was looked at last. */
   readonly checked: string;
   /**
@@ -128,11 +131,11 @@ export interface LibraryFacts {
 }
 
 /**
- * What a shared client needs to survive a dropped connection: a clause for messages, 'none' or 'not-known'.
+ * What a shared client needs to survive a dropped connection: a note for messages, 'none' or 'not-known'.
  * Where a library offers both a pool and single connections, this describes the pool.
  */
 type SharingFact = { readonly when?: Condition } & (
-  | { readonly needs: string; readonly evidence: readonly Evidence[] }
+  | { readonly needs: Caution; readonly evidence: readonly Evidence[] }
   | Exclude<Unstated, { readonly is: 'not-applicable' }>
 );
 

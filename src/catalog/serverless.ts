@@ -87,9 +87,9 @@ export const serverlessPlatforms: readonly ServerlessPlatform[] = [
     packages: ['wrangler', '@opennextjs/cloudflare', '@cloudflare/next-on-pages', '@sveltejs/adapter-cloudflare'],
     conventions: ['cloudflare-workers', 'cloudflare-pages'],
     connectsPerRequest: true,
-    keepAlive: 'ctx.waitUntil()',
+    keepAlive: '`ctx.waitUntil()`',
     keepAliveNeedsOwnHandler: true,
-    keepAliveInRegisteredRoute: 'waitUntil() from cloudflare:workers',
+    keepAliveInRegisteredRoute: '`waitUntil()` from `cloudflare:workers`',
     bindings: { holder: 'env', writes: /^(?:put|delete|send|sendBatch|run|batch|exec|create|insert|upsert)$/ },
     evidence: [{ kind: 'documented', address: 'https://developers.cloudflare.com/changelog/2025-08-08-add-waituntil-cloudflare-workers' }],
   },
@@ -104,7 +104,7 @@ export const serverlessPlatforms: readonly ServerlessPlatform[] = [
     hasAmbiguousFolder: true,
     browserPackages: ['@vercel/analytics', '@vercel/speed-insights'],
     detectsServer: { files: /^(?:src\/)?(?:app|index|server)\.[cm]?[jt]s$/, frameworks: ['express', 'fastify', 'hono', 'koa', 'nestjs'] },
-    keepAlive: 'waitUntil() from @vercel/functions',
+    keepAlive: '`waitUntil()` from `@vercel/functions`',
     evidence: [
       { kind: 'documented', address: 'https://www.vercel.com/docs/functions/functions-api-reference' },
       { kind: 'documented', address: 'https://vercel.com/guides/using-express-with-vercel' },
@@ -117,7 +117,7 @@ export const serverlessPlatforms: readonly ServerlessPlatform[] = [
     manifest: manifestOf('netlify'),
     packages: ['@netlify/functions', '@netlify/edge-functions', '@netlify/plugin-nextjs', '@sveltejs/adapter-netlify'],
     conventions: ['netlify'],
-    keepAlive: 'context.waitUntil()',
+    keepAlive: '`context.waitUntil()`',
     keepAliveNeedsOwnHandler: true,
     evidence: [{ kind: 'types', version: '2.8.0', says: 'Context of @netlify/types has waitUntil(promise)' }],
   },
@@ -128,7 +128,7 @@ export const serverlessPlatforms: readonly ServerlessPlatform[] = [
     title: 'Supabase',
     conventions: ['supabase'],
     // It ignores anything but a native promise, so a query builder passed directly is never sent.
-    keepAlive: 'EdgeRuntime.waitUntil(Promise.resolve(…))',
+    keepAlive: '`EdgeRuntime.waitUntil()`, wrapped in `Promise.resolve()`',
     evidence: [{ kind: 'documented', address: 'https://supabase.com/docs/guides/functions/background-tasks' }],
   },
   {
@@ -163,5 +163,5 @@ export const nextServer = {
   clientDirective: 'use client',
   pagesRouter: /^(?:src\/)?pages\//,
   versionsWithAfter: '>=15.1.0-0',
-  keepAlive: 'after() from next/server',
+  keepAlive: '`after()` from `next/server`',
 };

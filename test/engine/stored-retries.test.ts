@@ -38,8 +38,7 @@ async function reported(code: string, edits: Record<string, string> = {}) {
   ];
 }
 
-const spent = (time: string, attempts = 5, item = 'row') =>
-  `A failed ${item} waits only ${time} in total before it is given up (up to ${attempts} attempts)`;
+const spent = (time: string, attempts = 5, item = 'row') => `A failed ${item} is given up after only ${time} (up to ${attempts} attempts)`;
 
 const SEND = 'await axios.put(`${process.env.DEPOT}/messages`, { text: row.text });';
 const poller = (client: string, poll: string, onFailure: string) => `${client}

@@ -41,5 +41,5 @@ it('advises no key for a library that takes none', async () => {
       export async function welcome(to) { ${retry('smtp.sendMail({ to })')} }`,
   });
   const { findings } = await analyse({ root, contexts: ['server'], rules: ['require-idempotency-key'] });
-  expect(findings[0]?.message).toMatch(/nodemailer takes no key/i);
+  expect(findings[0]?.message).toMatch(/SMTP takes no idempotency key/);
 });

@@ -17,8 +17,8 @@ function hasRequiredProof({ prevents, proof }: Pick<Cure, 'prevents' | 'proof'>)
   });
 }
 
-/** These list thresholds, conditions and mistakes, not cures. Only the user knows whether a call can leave its outer retry. */
-const NO_CHOICE = /\d or (?:more|error)|\(not in [^()]*\)|out of this retry, or/g;
+/** These list thresholds, conditions and mistakes, not cures. */
+const NO_CHOICE = /\d or (?:more|error)|\(not in [^()]*\)/g;
 const offersChoice = (text: string) => /\b(?:or|either|alternatively)\b/i.test(text.replace(NO_CHOICE, ''));
 
 describe('a cure', () => {

@@ -19,6 +19,7 @@ const SAVE = "await pool.query('INSERT INTO orders VALUES ($1)', [message]);";
 const HANDLER = `async (message) => { try { ${SAVE} } catch (error) { console.error(error); SLOT } }`;
 const STRIPE = "import Stripe from 'stripe'; const stripe = new Stripe(process.env.KEY, { maxNetworkRetries: 2 });";
 const TRANSFER = 'stripe.transfers.create({ amount: 5 })';
+const CREDIT = 'wallet.update({ where: { id }, data: { balance: { increment: amount } } })';
 const RABBIT = 'const channel = await (await connect(process.env.BROKER)).createChannel();';
 
 const retried = (call: string, filter = ''): string => `for (let i = 0; ; i++) {
@@ -72,7 +73,7 @@ const EXAMPLES: readonly Example[] = [
       `import { connect } from '${name}'; ${RABBIT} await channel.consume('orders', async (message) => { SLOT });`,
       'channel.ack(message);',
       'channel.nack(message, false, false);',
-      'Acknowledge only when the work has succeeded. A throw ends the process, so catch the error and call nack(message, false, false); give the queue a dead-letter exchange',
+      'Acknowledge only after that call succeeds. A throw ends the process, so catch it and call `nack(message, false, false)`, once the queue has a dead-letter exchange',
     ),
   ),
   acknowledged(
@@ -80,19 +81,19 @@ const EXAMPLES: readonly Example[] = [
     "import { PubSub } from '@google-cloud/pubsub'; new PubSub().subscription('orders').on('message', async (message) => { SLOT });",
     'message.ack();',
     'message.nack();',
-    'call message.nack()',
+    'call `message.nack()`',
   ),
   acknowledged(
     'NATS Streaming',
     "import type { Message } from 'node-nats-streaming'; export async function handle(message: Message) { SLOT }",
     'message.ack();',
     '',
-    'without calling ack()',
+    'without calling `ack()`',
   ),
-  rethrown('BullMQ', `import { Worker } from 'bullmq'; new Worker('orders', ${HANDLER});`, 'attempts and backoff'),
+  rethrown('BullMQ', `import { Worker } from 'bullmq'; new Worker('orders', ${HANDLER});`, 'only if it has `attempts`; add `backoff'),
   rethrown('Bee-Queue', `import Queue from 'bee-queue'; new Queue('orders').process(${HANDLER});`, 'activateDelayedJobs: true'),
   { ...rethrown('pg-boss 9', BOSS, 'retryLimit'), dependencies: { 'pg-boss': '9.0.3' } },
-  { ...rethrown('pg-boss 10', BOSS, 'Rethrow unexpected errors so that'), dependencies: { 'pg-boss': '10.4.2' } },
+  { ...rethrown('pg-boss 10', BOSS, 'Rethrow unexpected errors, and limit'), dependencies: { 'pg-boss': '10.4.2' } },
   rethrown(
     'a broker without the fact',
     `import type { SQSHandler } from 'aws-lambda'; export const handler: SQSHandler = ${HANDLER};`,
@@ -124,16 +125,16 @@ const EXAMPLES: readonly Example[] = [
     dependencies: { stripe },
     code: `${STRIPE} export async function pay() { SLOT }`,
     wrong: retried(TRANSFER),
-    says: 'remove the retry around the call',
+    says: 'Remove the outer retry',
     advised: `return ${TRANSFER};`,
   })),
   ...[
     {
       name: 'a write with a key',
       call: 'stripe.transfers.create({ amount: 5 }, { idempotencyKey: id })',
-      says: 'same idempotency key, set maxNetworkRetries: 0 for stripe and retry 409 yourself',
+      says: 'same idempotency key on every attempt, then set `maxNetworkRetries: 0` for stripe, and retry 409 yourself',
     },
-    { name: 'a read', call: 'stripe.transfers.retrieve(id)', says: 'or set maxNetworkRetries: 0' },
+    { name: 'a read', call: 'stripe.transfers.retrieve(id)', says: 'Set `maxNetworkRetries: 0`' },
   ].map(({ name, call, says }) => ({
     name,
     rule: 'no-nested-retry',
@@ -148,7 +149,7 @@ const EXAMPLES: readonly Example[] = [
     code: `${STRIPE} import { Queue, Worker } from 'bullmq';
       await new Queue('fees').add('fee', {}, { attempts: 3 }); new Worker('fees', async () => { SLOT });`,
     wrong: retried(TRANSFER),
-    says: 'remove the retry around the call',
+    says: 'Remove the outer retry',
     advised: `await ${TRANSFER};`,
   },
   {
@@ -174,7 +175,7 @@ const EXAMPLES: readonly Example[] = [
     code: `export async function load(url) { for (let i = 0; i < 4; i++) { const reply = await fetch(url); if (reply.status !== 429) return reply;
       const delay = Number(reply.headers.get('retry-after')) * 1000 || 500 * 2 ** i; await sleep(SLOT); } }`,
     wrong: 'delay',
-    says: 'Retry-After (delay * (1 + Math.random() / 2))',
+    says: 'Multiply the delay by `1 + Math.random() / 2`',
     advised: 'delay * (1 + Math.random() / 2)',
   },
   ...Object.entries(SERVER_DELAYS).map(([name, call]) => ({
@@ -182,7 +183,7 @@ const EXAMPLES: readonly Example[] = [
     rule: 'require-jitter',
     code: afterRefusal(call),
     wrong: 'delay',
-    says: 'cannot shorten a Retry-After',
+    says: 'cannot shorten a `Retry-After`',
     advised: 'delay * (1 + Math.random() / 2)',
   })),
   {
@@ -191,16 +192,106 @@ const EXAMPLES: readonly Example[] = [
     code: `import { DynamoDBClient, GetItemCommand } from '@aws-sdk/client-dynamodb'; const db = new DynamoDBClient({});
       export async function read(input) { ${retried('db.send(new GetItemCommand(input))', 'SLOT')} }`,
     wrong: '',
-    says: 'throttling',
+    says: 'throttling as 400',
     advised: "if (error.$metadata?.httpStatusCode < 500 && error.name !== 'ProvisionedThroughputExceededException') throw error;",
   },
+  {
+    name: 'Kafka',
+    rule: 'no-retry-on-permanent-error',
+    code: `import { Kafka } from 'kafkajs'; const producer = new Kafka({}).producer();
+      export async function send(record) { ${retried('producer.send(record)', 'SLOT')} }`,
+    wrong: '',
+    says: 'Retry only temporary errors',
+    advised: 'if (!error.retriable) throw error;',
+  },
+  {
+    name: 'an HTTP request',
+    rule: 'require-idempotency-key',
+    code: `import axios from 'axios'; export async function pay(amount) { const key = crypto.randomUUID();
+      ${retried("axios.post('https://pay.acme.dev/charges', { amount }, { SLOT })")} }`,
+    wrong: '',
+    says: 'Send the same `Idempotency-Key` header',
+    advised: "headers: { 'Idempotency-Key': key }",
+  },
+  {
+    name: 'a database',
+    rule: 'require-idempotency-key',
+    code: `import { PrismaClient } from '@prisma/client'; const prisma = new PrismaClient();
+      export async function credit(id, amount) { const key = crypto.randomUUID();
+      ${retried('SLOT')} }`,
+    wrong: `prisma.${CREDIT}`,
+    says: 'into a unique column, and stop if it exists',
+    advised: `prisma.$transaction(async (tx) => {
+      const { count } = await tx.operation.createMany({ data: [{ id: key }], skipDuplicates: true });
+      if (count === 0) return; await tx.${CREDIT}; })`,
+  },
+  ...[
+    { name: 'a function', wrong: "mails.add('a', {});", says: 'Await the publish', advised: "await mails.add('a', {});" },
+    {
+      name: 'forEach',
+      wrong: "ids.forEach(async (id) => { await mails.add('a', { id }); });",
+      says: 'Replace `forEach` with `for...of`',
+      advised: "for (const id of ids) await mails.add('a', { id });",
+    },
+    {
+      name: 'a constructor',
+      wrong: "return class { constructor() { mails.add('a', {}); } };",
+      says: 'with `.catch()`',
+      advised: "return class { constructor() { mails.add('a', {}).catch((error) => console.error(error)); } };",
+    },
+  ].map((example) => ({
+    ...example,
+    rule: 'no-floating-publish',
+    code: "import { Queue } from 'bullmq'; const mails = new Queue('mails'); export async function send(ids) { SLOT }",
+  })),
+  ...[
+    { name: 'a fixed delay', wrong: '1000', says: 'Double the delay after' },
+    { name: 'a random delay', wrong: 'Math.random() * 1000', says: "Double the delay's range" },
+  ].map((example) => ({
+    ...example,
+    rule: 'require-backoff',
+    code: `export async function load(url) { ${retried('fetch(url)').replace('Math.random() * 200 * 2 ** i', 'SLOT')} }`,
+    advised: 'Math.random() * Math.min(1000 * 2 ** i, 30000)',
+  })),
+  {
+    name: 'a string option',
+    rule: 'require-jitter',
+    code: "import { backOff } from 'exponential-backoff'; export const load = (url) => backOff(() => fetch(url), { SLOT });",
+    wrong: '',
+    says: "Set `jitter: 'full'`.",
+    advised: "jitter: 'full'",
+  },
+  ...[
+    { rule: 'require-backoff', says: 'createExponetialDelay', advised: 'delay: createExponetialDelay(20)' },
+    { rule: 'require-jitter', says: 'createRandomDelay', advised: 'delay: createRandomDelay(100, 900)' },
+  ].map((example) => ({
+    ...example,
+    name: 'ts-retry',
+    code: `import { retryAsync, ${example.says} } from 'ts-retry'; export const load = (url) => retryAsync(() => fetch(url), { SLOT });`,
+    wrong: '',
+  })),
+  ...[
+    { rule: 'require-backoff', says: 'backOffPolicy: BackOffPolicy.ExponentialBackOffPolicy', advised: '' },
+    {
+      rule: 'require-jitter',
+      says: 'ExponentialBackoffStrategy.FullJitter',
+      advised: 'exponentialOption: { backoffStrategy: ExponentialBackoffStrategy.FullJitter }',
+    },
+  ].map((example) => ({
+    ...example,
+    name: 'typescript-retry-decorator',
+    code: `import { Retryable, BackOffPolicy, ExponentialBackoffStrategy } from 'typescript-retry-decorator';
+      export class Rates { @Retryable({ maxAttempts: 5, backOff: 1000, SLOT }) async load(url) { return await fetch(url); } }`,
+    wrong: '',
+    advised: `backOffPolicy: BackOffPolicy.ExponentialBackOffPolicy, ${example.advised}`,
+  })),
   {
     name: 'Octokit',
     rule: 'no-retry-on-permanent-error',
     code: `import { Octokit } from '@octokit/rest'; const github = new Octokit();
       export async function read(input) { ${retried('github.rest.repos.get(input)', 'SLOT')} }`,
     wrong: '',
-    says: 'GitHub as 403',
+    says: 'throttling as 403',
     advised:
       "if (!(error.status >= 500 || error.status === 429 || (error.status === 403 && error.response.headers['x-ratelimit-remaining'] === '0'))) throw error;",
   },
@@ -217,7 +308,7 @@ const EXAMPLES: readonly Example[] = [
     rule: 'no-per-call-resilience',
     code: "app.get('/notes', async () => { const client = SLOT; await client.query('SELECT 1'); });",
     wrong: 'new Client()',
-    says: 'Create one Pool',
+    says: 'Create one `Pool`',
     advised: 'await pool.connect()',
   },
   {

@@ -28,8 +28,8 @@ describe('a failed message', () => {
 
   it.each([
     [KAFKAJS, caught(''), cures.failMessage.variants.stops],
-    [KAFKAJS, batch, cures.failMessage.variants.stops],
-    [CONFLUENT, caught(''), cures.failMessage.variants.blocks],
+    [KAFKAJS, batch, 'wrap failures in a new `Error`'],
+    [CONFLUENT, caught(''), 'Rethrow unexpected errors. A failing message blocks its partition'],
   ])('is wrapped only where a TypeError stops the consumer: %s %s', async (imports, handler, advice) => {
     expect(await messages('no-early-ack', consumer(imports, handler))).toEqual(saying(advice));
   });
@@ -42,7 +42,7 @@ describe('a failed message', () => {
     const code = `import { PubSub } from '@google-cloud/pubsub';
       new PubSub().subscription('parcels').on('message', async (message) => { message.ack(); ${POST} });`;
     expect(await messages('no-early-ack', code)).toEqual([
-      expect.stringMatching(/a retry policy.*Let Pub\/Sub forward to that topic, and subscribe to it/),
+      expect.stringMatching(/a retry policy.*let Pub\/Sub forward to it, and subscribe/),
     ]);
   });
 });
@@ -81,27 +81,22 @@ it("gives no figure for Smithy's default delay, which depends on another package
 describe('a client that is to be shared', () => {
   const AMQP = 'const client = await connect(process.env.BROKER); await client.createChannel();';
   const REDIS = "const client = createClient(); await client.get('a');";
+  const LISTENER = "Give it an `'error'` listener, or a dropped connection ends the process.";
 
   it.each([
-    ['pg', '8.23.1', 'Client', "const client = new Client(); await client.query('SELECT 1');", "give the pool an 'error' listener."],
-    ['redis', '3.1.2', 'createClient', REDIS, "give it an 'error' listener."],
-    ['redis', '4.7.1', 'createClient', REDIS, "give it an 'error' listener."],
-    ['redis', '6.4.0', 'createClient', REDIS, "give it an 'error' listener."],
-    ['amqplib', '2.4.4', 'connect', AMQP, "{ recovery: true }, give it an 'error' listener, and open a channel for each call."],
-    ['amqplib', '0.10.9', 'connect', AMQP, "forget it on 'close' or a failed connect, and connect on the next call."],
-    [
-      'rabbitmq-client',
-      '5.0.8',
-      'Connection',
-      'const client = new Connection(); await client.queueDeclare();',
-      "give it an 'error' listener.",
-    ],
+    ['pg', '8.23.1', 'Client', "const client = new Client(); await client.query('SELECT 1');", LISTENER],
+    ['redis', '3.1.2', 'createClient', REDIS, LISTENER],
+    ['redis', '4.7.1', 'createClient', REDIS, LISTENER],
+    ['redis', '6.4.0', 'createClient', REDIS, LISTENER],
+    ['amqplib', '2.4.4', 'connect', AMQP, "`{ recovery: true }`, add an `'error'` listener, and open a channel per call."],
+    ['amqplib', '0.10.9', 'connect', AMQP, "after `'close'` or a failed connect, reconnect on the next call."],
+    ['rabbitmq-client', '5.0.8', 'Connection', 'const client = new Connection(); await client.queueDeclare();', LISTENER],
     [
       '@prisma/client',
       '6.19.0',
       'PrismaClient',
       'const client = new PrismaClient(); await client.user.count();',
-      cures.sharedInstance.variants.unchecked,
+      "Check that it reconnects after a dropped connection, and listen for any `'error'` event.",
     ],
     ['ioredis', '5.11.1', 'Redis', "const client = new Redis(); await client.get('a');", cures.sharedInstance.fix],
   ])('survives a dropped connection in %s %s', async (name, version, imported, body, ending) => {
@@ -119,8 +114,13 @@ describe('a send that is left running', () => {
     });
 
   it('is handed to the platform if that can keep it running', async () => {
-    expect(await onWorkers(`void ${SEND}`)).toEqual(saying('Pass its promise to ctx.waitUntil()'));
+    expect(await onWorkers(`void ${SEND}`)).toEqual(saying('pass its promise to `ctx.waitUntil()`'));
     expect(await onWorkers(`ctx.waitUntil(${SEND})`)).toEqual([]);
+  });
+
+  it('is taken out of a timer only if it is in one', async () => {
+    expect(await onWorkers(`setTimeout(() => ${SEND}, 10)`)).toEqual(saying('out of the timer'));
+    expect(await onWorkers(`void ${SEND}`)).toEqual([expect.not.stringContaining('timer')]);
   });
 
   async function inFiles(files: Record<string, string>, dependencies = {}) {
@@ -130,7 +130,7 @@ describe('a send that is left running', () => {
 
   it.each([
     ['14.2.0', `export async function POST() { void ${SEND}; }`, 'Await it before answering'],
-    ['15.1.0', `export async function POST() { void ${SEND}; }`, 'Pass its promise to after()'],
+    ['15.1.0', `export async function POST() { void ${SEND}; }`, 'pass its promise to `after()`'],
     ['15.1.0', "import { ship } from '../../ship'; export async function POST() { ship(); }", 'Await it before answering'],
   ])("is not handed to Netlify's context by a route of Next.js %s: %s", async (next, route, advice) => {
     const files = { 'netlify.toml': '', 'app/ship/route.ts': route, 'ship.ts': `export function ship() { void ${SEND}; }` };
@@ -144,7 +144,7 @@ describe('a send that is left running', () => {
         'src/main.ts': `import { Hono } from 'hono'; import { waitUntil } from 'cloudflare:workers'; const app = new Hono();
           app.post('/', (c) => { ${body}; return c.text('ok'); }); export default app;`,
       });
-    expect(await inHono(`void ${SEND}`)).toEqual(saying('Pass its promise to waitUntil() from cloudflare:workers'));
+    expect(await inHono(`void ${SEND}`)).toEqual(saying('pass its promise to `waitUntil()` from `cloudflare:workers`'));
     expect(await inHono(`waitUntil(${SEND})`)).toEqual([]);
     const route = { 'wrangler.toml': '', 'app/ship/route.ts': `export async function POST() { void ${SEND}; }` };
     expect(await inFiles(route, { next: '14.2.0' })).toEqual(saying('Await it before answering'));
@@ -156,7 +156,7 @@ describe('a send that is left running', () => {
         'supabase/functions/log/index.ts': `import { createClient } from 'npm:@supabase/supabase-js@2'; const db = createClient(url, key);
           Deno.serve(async () => { ${wrap("db.from('log').insert({})")}; return new Response(); });`,
       });
-    expect(await onSupabase((query) => `void ${query}`)).toEqual(saying('EdgeRuntime.waitUntil(Promise.resolve(…))'));
+    expect(await onSupabase((query) => `void ${query}`)).toEqual(saying('`EdgeRuntime.waitUntil()`, wrapped in `Promise.resolve()`'));
     expect(await onSupabase((query) => `EdgeRuntime.waitUntil(Promise.resolve(${query}))`)).toEqual([]);
   });
 
@@ -171,7 +171,7 @@ describe("got's calculateDelay", () => {
     export const tides = (signal) => got('https://tides.acme.dev', { ${options}
       retry: { limit: 3, ${retry} calculateDelay: ({ computedValue, attemptCount }) => ${delay} } });`;
   const GOT_14 = { got: '14.6.6' };
-  const STOP = 'return 0 when computedValue is 0';
+  const STOP = 'return 0 when `computedValue` is 0';
   const ADDED = 'computedValue + Math.random() * 100';
 
   describe.each(['require-jitter', 'require-backoff'])('is advised by %s', (rule) => {
@@ -196,7 +196,7 @@ describe("got's calculateDelay", () => {
   it.each([ADDED, '1000', 'attemptCount * 500', 'Math.min(Math.pow(2, attemptCount) * 20, 200)', 'Math.max(500, 2 ** attemptCount)'])(
     'never stops with %s',
     async (delay) => {
-      expect(await messages('require-retry-limit', request(delay), GOT_14)).toEqual(saying('returns 0 when computedValue is 0'));
+      expect(await messages('require-retry-limit', request(delay), GOT_14)).toEqual(saying(STOP));
       expect(await messages('no-retry-on-permanent-error', request(delay), GOT_14)).toHaveLength(1);
     },
   );

@@ -25,9 +25,9 @@ describe('no-nested-retry', () => {
     const judgement = judgeOne(rule, { nests: [nest([layer(1, { attempts: 3 }), layer(5, { attempts: 4 }), sdk])] });
     expect(judgement).toMatchObject({ verdict: 'breaks', messageId: 'product', severity: 'high' });
     expect(judgement.message).toContain(
-      'This retry wraps another retry, so one call to s3.send can become 3 × 4 × 3 (AWS SDK default) = 36 requests.',
+      'Nested retries can turn one `s3.send` call into 36 requests. Their attempts multiply, 3 × 4 × 3 (AWS SDK default) = 36,',
     );
-    expect(judgement.message).toContain('set maxAttempts: 1 for AWS SDK');
+    expect(judgement.message).toContain('Set `maxAttempts: 1` for AWS SDK');
   });
 
   const job = layer(1, { by: 'queue', attempts: 4 });
@@ -35,13 +35,13 @@ describe('no-nested-retry', () => {
   const ONLY = { repeatsOnlyCall: true } as const;
 
   it.each<[string, readonly RetryLayer[], Partial<RetryNest>]>([
-    ['remove the retry around the call, and raise the maxAttempts option of AWS SDK by as many retries.', [loop, sdk], ONLY],
-    ['move the call out of this retry, or set maxAttempts: 1 for AWS SDK.', [loop, sdk], {}],
-    ['remove this retry, and keep the inner one.', [loop, layer(3, { attempts: 2 })], ONLY],
-    ['turn off the inner one.', [loop, layer(3, { attempts: 2 })], {}],
-    ["remove the retry around the call, and keep the queue's attempts.", [job, loop, sdk], ONLY],
-    ['let this retry skip the errors that the inner one handles.', [loop, sdk], { ...ONLY, innerIsNarrower: true }],
-    ['move the call out of this retry, because AWS SDK reuses', [loop, { ...sdk, key: 'automatic' }], {}],
+    ['Remove the outer retry, and add its retries to `maxAttempts` of AWS SDK.', [loop, sdk], ONLY],
+    ['Set `maxAttempts: 1` for AWS SDK.', [loop, sdk], {}],
+    ['Remove the outer retry, and keep the inner one.', [loop, layer(3, { attempts: 2 })], ONLY],
+    ['Turn off the inner retry.', [loop, layer(3, { attempts: 2 })], {}],
+    ["Remove the retry inside the job, and keep the queue's attempts.", [job, loop, sdk], ONLY],
+    ['Make the outer retry skip the errors that the inner one handles.', [loop, sdk], { ...ONLY, innerIsNarrower: true }],
+    ['Move the call out of the outer retry, since AWS SDK reuses', [loop, { ...sdk, key: 'automatic' }], {}],
   ])('advises: %s', (advice, layers, facts) => {
     expect(judgeOne(rule, { nests: [{ ...nest(layers), ...facts }] }).message).toContain(advice);
   });
@@ -56,7 +56,7 @@ describe('no-nested-retry', () => {
       nests: [nest([layer(1, { attempts: 6 }), layer(9, { by: 'default', attempts: 12, library: 'ethers', answers: [429] })])],
     });
     expect(judgement).toMatchObject({ messageId: 'product', severity: 'high' });
-    expect(judgement.message).toContain('can become 6 × 12 (ethers default, only on 429) = 72 requests.');
+    expect(judgement.message).toContain('6 × 12 (ethers default, only on 429) = 72');
   });
 
   it('gives no product when an attempt count is unresolved', () => {

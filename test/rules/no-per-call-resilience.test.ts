@@ -15,10 +15,10 @@ describe('no-per-call-resilience', () => {
       location: at(2),
       related: [{ location: at(3), message: 'used here' }],
     });
-    expect(judgement.message).toContain('new CircuitBreaker creates a new instance on every call of this function.');
+    expect(judgement.message).toContain('`new CircuitBreaker` creates a new circuit breaker on every call.');
     expect(judge({ sort: 'limiter', what: 'pLimit' }).message).toContain('limits nothing');
     expect(judge({ sort: 'connections', what: 'new Pool', library: { id: 'pg', title: 'pg' } }).message).toContain(
-      'new Pool (pg) opens new connections every time this function runs.',
+      '`new Pool` opens new connections every time its function runs.',
     );
   });
 

@@ -15,7 +15,7 @@ describe('no-retry-on-permanent-error', () => {
       location: at(2),
       related: [{ location: at(4), message: 'billing.get is retried' }],
     });
-    expect(judgement.message).toContain('This retry repeats billing.get after any error');
+    expect(judgement.message).toContain('`billing.get` is retried after any error');
   });
 
   it('accepts a retry that filters errors, and is unknown when the filter is unresolved', () => {

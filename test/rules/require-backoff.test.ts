@@ -11,29 +11,29 @@ describe('require-backoff: what breaks', () => {
     const judgement = judge({ delay: { kind: 'none' } });
     expect(judgement).toMatchObject({ verdict: 'breaks', messageId: 'none', severity: 'high' });
     expect(judgement.message).toBe(
-      'This retry has no delay between attempts (up to 5 attempts). Immediate retries add load to a service that is already failing. Add capped exponential backoff with full jitter.',
+      'The retry has no delay between attempts (up to 5 attempts). Immediate retries add load to a service that is already failing. Wait before every retry, with capped exponential backoff and jitter.',
     );
   });
 
   it('says when only some failures are retried without a delay', () => {
-    expect(judge({ delay: { kind: 'none', partly: true } }).message).toContain('waits after some failures but not after others');
+    expect(judge({ delay: { kind: 'none', partly: true } }).message).toContain('has no delay after some failures');
   });
 
   it('reports a delay given in seconds where milliseconds are expected', () => {
     expect(judge({ delay: { kind: 'none', seconds: true } }).message).toContain(
-      'barely waits (up to 5 attempts): its delay is in seconds where milliseconds are expected.',
+      'is in seconds where milliseconds are expected (up to 5 attempts).',
     );
   });
 
   it('reports a constant delay, with its length', () => {
     const judgement = judge({ delay: { kind: 'constant', ms: 1500 }, jitter: { kind: 'no' }, attempts: { kind: 'endless' } });
     expect(judgement).toMatchObject({ verdict: 'breaks', messageId: 'constant' });
-    expect(judgement.message).toContain('waits a fixed 1.5 s (no attempt limit).');
+    expect(judgement.message).toContain('waits a fixed 1.5 s with no backoff (no attempt limit).');
   });
 
   it('omits the length of a fixed delay that differs between paths', () => {
     expect(judge({ delay: { kind: 'constant', ms: 10, least: true }, jitter: { kind: 'no' } }).message).toContain(
-      'waits a fixed delay (up to',
+      'waits a fixed delay with no backoff (up to',
     );
   });
 
@@ -44,16 +44,16 @@ describe('require-backoff: what breaks', () => {
   it('names the branch that does not back off', () => {
     const judgement = judge({ delay: { kind: 'constant', ms: 1000, branch: at(9) }, jitter: { kind: 'no' } });
     expect(judgement).toMatchObject({ messageId: 'branch', related: [{ location: at(9), message: 'this branch does not back off' }] });
-    expect(judgement.message).toContain('waits a fixed 1 s in the branch at line 9');
+    expect(judgement.message).toContain('waits a fixed 1 s at line 9');
   });
 
   it("advises the library's own backoff option", () => {
     const judgement = judge({
       what: "the queue's attempts",
       delay: { kind: 'none' },
-      remedy: { backoff: "backoff: { type: 'exponential', delay: 1000 }" },
+      remedy: { backoff: "Set `backoff: { type: 'exponential', delay: 1000 }`." },
     });
-    expect(judgement.message).toContain("Use backoff: { type: 'exponential', delay: 1000 }.");
+    expect(judgement.message).toContain("Set `backoff: { type: 'exponential', delay: 1000 }`.");
   });
 
   it.each([

@@ -10,14 +10,12 @@ describe('require-jitter', () => {
   it('reports a delay without randomness', () => {
     const judgement = judge({});
     expect(judgement).toMatchObject({ verdict: 'breaks', messageId: 'none', severity: 'medium' });
-    expect(judgement.message).toContain('This retry has no jitter in its delay.');
-    expect(judgement.message).toContain('Add jitter that cannot shorten a Retry-After (delay * (1 + Math.random() / 2)).');
+    expect(judgement.message).toContain('The delay between retry attempts has no jitter.');
+    expect(judgement.message).toContain('Multiply the delay by `1 + Math.random() / 2`.');
   });
 
   it("advises the library's own jitter option", () => {
-    expect(judge({ what: 'pRetry', remedy: { jitter: 'randomize: true in the options' } }).message).toContain(
-      'Use randomize: true in the options.',
-    );
+    expect(judge({ what: 'pRetry', remedy: { jitter: 'Set `randomize: true`.' } }).message).toContain('Set `randomize: true`.');
   });
 
   it('points to the branch that has no jitter', () => {

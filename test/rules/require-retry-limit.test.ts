@@ -9,9 +9,9 @@ describe('require-retry-limit', () => {
   it('reports a retry without end', () => {
     const judgement = judge({});
     expect(judgement).toMatchObject({ verdict: 'breaks', messageId: 'endless', severity: 'high' });
-    expect(judgement.message).toContain('This retry never gives up.');
-    expect(judgement.message).toContain('Limit the number of attempts, and propagate the last error.');
-    expect(judge({ remedy: { limit: 'maxAttempts: 4' } }).message).toContain('Use maxAttempts: 4, and propagate the last error.');
+    expect(judgement.message).toContain('The retry has no limit, so it never gives up.');
+    expect(judgement.message).toContain('Limit the number of attempts, then throw the last error.');
+    expect(judge({ remedy: { limit: 'Set `maxAttempts: 4`.' } }).message).toContain('Set `maxAttempts: 4`.');
   });
 
   it('reports an unlimited retry even if it retries only some errors', () => {

@@ -26,10 +26,10 @@ describe.each([
   ['p-retry', inHelper],
 ])('%s', (_, retried) => {
   const ASK = 'const answer = await ai.responses.create({ input });';
-  const TURN_OFF = 'move the call out of this retry, or set maxRetries: 0 for openai and wait for Retry-After yourself.';
+  const TURN_OFF = 'Set `maxRetries: 0` for openai, and wait for `Retry-After` yourself.';
 
   it.each([
-    [`${ASK} return answer.output_text;`, 'remove the retry around the call, and raise the maxRetries option of openai'],
+    [`${ASK} return answer.output_text;`, 'Remove the outer retry, and add its retries to `maxRetries` of openai'],
     [`${ASK} return await fetch(process.env.STORE, { method: 'PUT', body: answer.output_text });`, TURN_OFF],
     [`${ASK} return await store.save(answer);`, TURN_OFF],
     [`${ASK} if (answer.output_text === '') throw new Error('empty'); return answer;`, TURN_OFF],
@@ -86,7 +86,7 @@ it('lists 409 as transient only for a library that retries it', async () => {
       `${STRIPE} import axios from 'axios'; export function load(id) { ${inHelper(`return ${call};`)} }`,
     );
   expect(await adviceFor('stripe.transfers.retrieve(id)')).toContain('timeouts, 409, 429 and 5xx.');
-  expect(await adviceFor('axios.get(id)')).toContain('timeouts, 429, 5xx');
+  expect(await adviceFor('axios.get(id)')).toContain('timeouts, 429 and 5xx.');
 });
 
 describe('a retried mail', () => {
@@ -108,7 +108,7 @@ describe('a retried mail', () => {
   });
 
   it.each(['require-idempotency-key', 'no-retry-on-permanent-error'])('gets one filter from %s, which clears the finding', async (rule) => {
-    expect(await messageOf(rule, mail(''))).toContain("only if error.responseCode is below 500 or error.syscall is 'connect'");
+    expect(await messageOf(rule, mail(''))).toContain("only if `error.responseCode < 500 || error.syscall === 'connect'`");
     expect(await messageOf(rule, mail(ADVISED))).toBe('');
   });
 });

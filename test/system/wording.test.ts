@@ -79,7 +79,7 @@ it('tells the receiver of a webhook to record the event id', async () => {
     consequence: 'A slow or failed response makes the sender repeat the event.',
     fix: cures.deduplication.fix,
   });
-  expect(failures(review, '3.4')).toEqual([expect.stringContaining(cures.deduplication.fix)]);
+  expect(failures(review, '3.4')).toEqual([expect.stringContaining(cures.deduplication.variants.webhook)]);
 });
 
 it('fails no item about clocks for a lost update of a counter', async () => {

@@ -17,6 +17,7 @@ export default {
   title: 'AWS SDK v2',
   packages: ['aws-sdk'],
   category: 'cloud',
+  throttlesWith: 400,
   checked: '2.1693.0',
   exports: {
     '*': 'Service',

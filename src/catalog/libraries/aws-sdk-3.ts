@@ -137,6 +137,7 @@ export default {
   title: 'AWS SDK v3',
   packages: ['@aws-sdk/client-*', '@aws-sdk/lib-dynamodb', '@aws-sdk/lib-storage'],
   category: 'cloud',
+  throttlesWith: 400,
   checked: '3.1169.0',
   exports: {
     ...serviceExports,

@@ -8,6 +8,7 @@ export default {
   title: 'aws4fetch',
   packages: ['aws4fetch'],
   category: 'http',
+  throttlesWith: 400,
   checked: '1.0.20',
   exports: { AwsClient: 'AwsClient' },
   kinds: {

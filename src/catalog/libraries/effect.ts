@@ -79,7 +79,7 @@ export default {
       delay: { byDefault: 'none', shape: { path: 'schedule', growing, constant, none } },
       jitter: { byDefault: false },
       predicate: 'while',
-      write: { backoff: "schedule: Schedule.exponential('100 millis')", jitter: 'schedule: Schedule.exponential(…).pipe(Schedule.jittered)', limit: 'times: 5' },
+      write: { backoff: "Set `schedule: Schedule.exponential('100 millis')`.", jitter: 'Add `.pipe(Schedule.jittered)` to the `schedule`.', limit: 'Set `times: 5`.' },
       evidence: [{ kind: 'proven', result: 'lab/results/effect.json#retries.options' }],
     },
     schedule: {
@@ -88,7 +88,7 @@ export default {
       attempts: { paths: [''], counts: 'retries', byDefault: 'endless', kinds: endless },
       delay: { byDefault: 'none', shape: { path: '', growing, constant, none } },
       jitter: { byDefault: false },
-      write: { backoff: "Schedule.exponential('100 millis')", jitter: '.pipe(Schedule.jittered) after the schedule', limit: '{ schedule, times: 5 } in place of the schedule' },
+      write: { backoff: "Use `Schedule.exponential('100 millis')`.", jitter: 'Add `.pipe(Schedule.jittered)` to the schedule.', limit: 'Pass `{ schedule, times: 5 }` in place of the schedule.' },
       evidence: [
         { kind: 'proven', result: 'lab/results/effect.json#retries.schedule' },
         { kind: 'source', version: '3.22.4', file: 'src/internal/schedule.ts', says: 'exponential has no limit, base * 2 ** n' },

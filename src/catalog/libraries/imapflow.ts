@@ -7,6 +7,7 @@ export default {
   title: 'imapflow',
   packages: ['imapflow'],
   category: 'mail',
+  replyCodes: 'imap',
   checked: '2.10.2',
   exports: { ImapFlow: 'Client' },
   kinds: {

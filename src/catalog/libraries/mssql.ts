@@ -1,5 +1,6 @@
 import type { LibraryFacts } from '../schema.ts';
 import { mssql as misses } from '../misses/drivers.ts';
+import { errorListener } from '../shared/cautions.ts';
 
 const sql = { is: 'remote-call', effect: { sql: 0 }, judged: 'client' } as const;
 const connect = { is: 'client', returns: 'pool', keeps: 'connections', options: [0], deadline: 'request', retry: 'connect', url: { argument: 0, carriesOptions: true } } as const;
@@ -49,7 +50,7 @@ export default {
   },
   misses,
   whenShared: [{
-    needs: "give the pool an 'error' listener",
+    needs: errorListener,
     evidence: [{ kind: 'source', version: '12.7.14', file: 'lib/tedious/connection-pool.js', says: "a connection's error is emitted on the pool unless its code is ESOCKET; a failed connection is replaced" }],
   }],
   baseError: { names: ['MSSQLError'], evidence: [{ kind: 'source', version: '12.8.9', file: 'lib/error/mssql-error.js', says: 'the errors for a refusal and a lost connection extend it' }] },

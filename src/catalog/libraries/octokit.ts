@@ -10,6 +10,7 @@ export default {
   title: 'octokit',
   packages: ['@octokit/core', '@octokit/rest', '@octokit/action', '@octokit/app', '@octokit/plugin-retry'],
   category: 'vendor',
+  throttlesWith: 403,
   checked: '7.0.8',
   exports: { Octokit: 'Octokit', App: 'App', retry: 'retryPlugin' },
   kinds: {
@@ -121,7 +122,7 @@ export default {
       delay: { byDefault: 'server' },
       jitter: { byDefault: false },
       predicate: '',
-      write: { limit: 'return retryCount < 3, by the fourth parameter of the handler' },
+      write: { limit: "Return `retryCount < 3`, where `retryCount` is the handler's fourth parameter." },
       evidence: [
         { kind: 'proven', result: 'lab/results/octokit.json#retries.throttle' },
         { kind: 'source', version: '11.0.5', file: '@octokit/plugin-throttling/dist-src/index.js', says: 'while the handler returns true, it waits as the response directs and retries; it passes the count to the handler but sets no limit' },

@@ -30,7 +30,7 @@ export default {
       },
     },
   },
-  brokers: [{ ...boss.brokers[0], consume: { ...boss.brokers[0].consume, failure: { onThrow: 'failed', how: 'give the job a retryLimit and retryBackoff: true' } } }],
+  brokers: [{ ...boss.brokers[0], consume: { ...boss.brokers[0].consume, failure: { onThrow: 'failed', how: [{ tag: 'retry limit', text: 'A failed job is retried only if it has a `retryLimit`; add `retryBackoff: true` too.' }] } } }],
   deadlines: { query: queryProvenIn('pg-boss-9') },
   retries: {
     job: { ...redelivery, inherits: 'client', optionByOption: true, evidence: evidence('job') },

@@ -2,6 +2,7 @@ import type { LibraryFacts } from '../schema.ts';
 import { pgDefaults, pgTimeouts, poolWithoutTransactions, poolWithTransactions, suggestPgTimeouts } from '../shared/pg-advice.ts';
 import { pgUrl } from '../shared/connection-urls.ts';
 import { pg as misses } from '../misses/drivers.ts';
+import { errorListener } from '../shared/cautions.ts';
 
 const query = { is: 'remote-call', effect: { sql: 0 }, judged: 'client', deadline: 'query', options: [0] } as const;
 
@@ -37,7 +38,7 @@ export default {
   urlTimeouts: pgUrl,
   misses,
   whenShared: [{
-    needs: "give the pool an 'error' listener",
+    needs: errorListener,
     evidence: [{ kind: 'source', version: '8.23.1', file: 'pg-pool/index.js', says: 'makeIdleListener() emits the error of an idle client on its pool' }],
   }],
   baseError: 'none',

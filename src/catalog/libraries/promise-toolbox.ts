@@ -11,7 +11,7 @@ const facts = {
   delay: { byDefault: 'constant', baseMs: 1000, base: 'delay' },
   jitter: { byDefault: false },
   predicate: 'when',
-  write: { backoff: 'delays: a list of times that grow, in place of delay and the count', jitter: 'delays: a list of times that are drawn at random, in place of delay and the count' },
+  write: { backoff: 'Replace `delay` and the count with `delays`, a list of growing times.', jitter: 'Replace `delay` and the count with `delays`, a list of random times.' },
 } as const;
 const evidence = (name: string) => [
   { kind: 'proven', result: `lab/results/promise-toolbox.json#retries.${name}` },

@@ -1,5 +1,6 @@
 import type { LibraryFacts } from '../schema.ts';
 import { firstArgument, inOption, setOnBroker } from '../shared/brokers.ts';
+import { errorListener } from '../shared/cautions.ts';
 
 const call = { is: 'remote-call', judged: 'client' } as const;
 const idempotent = { ...call, effect: 'idempotent' } as const;
@@ -34,13 +35,13 @@ export default {
     publish: { topic: [...firstArgument, ...inOption('exchange', 'routingKey')] },
     consume: {
       topic: inOption('queue'), ack: 'on-return', outcomeBy: 'value', ...setOnBroker,
-      failure: { onThrow: 'redelivered', how: "give the consumer a listener for 'error', or a throw ends the process; with a dead-letter exchange and requeue: false, the message is not redelivered for ever" },
+      failure: { onThrow: 'redelivered', how: [{ tag: 'consumer error', text: "Give the consumer an `'error'` listener, or a throw ends the process." }, { tag: 'requeue', text: 'Use a dead-letter exchange and `requeue: false`, or a failing message returns forever.' }] },
       switches: [{ argument: 0, option: 'noAck', equals: true, ack: 'on-delivery' }],
       manualSetting: 'noAck: false',
     },
   }],
   whenShared: [{
-    needs: "give it an 'error' listener",
+    needs: errorListener,
     evidence: [{ kind: 'source', version: '5.0.8', file: 'lib/Connection.js', says: "a lost connection is emitted as 'error', and it reconnects" }],
   }],
   baseError: 'unknown',

@@ -3,6 +3,7 @@ import { setNx, setnxCommand } from '../shared/redis-locks.ts';
 import type { LibraryFacts } from '../schema.ts';
 import { timerRace } from '../shared/timer-race.ts';
 import { redisBrokers } from '../shared/brokers.ts';
+import { errorListener } from '../shared/cautions.ts';
 
 const client = {
   is: 'client', returns: 'redis', keeps: 'connections', options: 'any', deadline: 'command', retry: 'reconnect', url: { argument: 0, option: 'url', carriesOptions: false },
@@ -42,7 +43,7 @@ export default {
   },
   brokers: redisBrokers,
   whenShared: [{
-    needs: "give it an 'error' listener",
+    needs: errorListener,
     evidence: [{ kind: 'source', version: '3.1.2', file: 'index.js', says: "a socket error is emitted as 'error'" }],
   }],
   baseError: 'unknown',

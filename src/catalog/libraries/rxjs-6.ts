@@ -1,7 +1,7 @@
 import rxjs from './rxjs.ts';
 import type { LibraryFacts } from '../schema.ts';
 
-const instead = 'retryWhen with a timer that grows with the attempt and has a random part: the retry of RxJS 6 takes no delay';
+const instead = 'Replace `retry` with `retryWhen` and a growing, partly random `timer`.';
 
 /** `retry` takes a count and nothing else. */
 export default {
@@ -16,7 +16,7 @@ export default {
       ...rxjs.retries.retry,
       attempts: { paths: [''], counts: 'retries', byDefault: 'endless', endless: ['Infinity', -1] },
       delay: { byDefault: 'none' },
-      write: { backoff: instead, jitter: instead, limit: 'retry(5)' },
+      write: { backoff: instead, jitter: instead, limit: 'Use `retry(5)`.' },
       evidence: [
         { kind: 'proven', result: 'lab/results/rxjs-6.json#retries.retry' },
         { kind: 'source', version: '6.6.7', file: 'src/internal/operators/retry.ts', says: 'takes only a count; -1, the default, means no limit' },

@@ -25,6 +25,7 @@ export default {
       delay: {
         byDefault: 'constant', baseMs: 250, constant: 'delay', computed: 'delay', shape: { path: 'delay', growing: ['growing'], constant: ['random'] },
       },
+      write: { backoff: 'Create the `delay` with `createExponetialDelay`.', jitter: 'Create the `delay` with `createRandomDelay`.' },
       jitter: { byDefault: false, path: 'delay', on: ['random'] },
       evidence: [
         { kind: 'proven', result: 'lab/results/ts-retry.json#retries.retry' },

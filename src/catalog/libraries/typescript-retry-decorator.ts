@@ -25,6 +25,7 @@ export default {
         factor: { path: 'exponentialOption.multiplier', byDefault: 2 }, cap: 'exponentialOption.maxInterval',
         shape: { path: 'backOffPolicy', growing: ['exponential'], constant: ['fixed'] },
       },
+      write: { backoff: 'Set `backOffPolicy: BackOffPolicy.ExponentialBackOffPolicy`.', jitter: 'Set `exponentialOption.backoffStrategy: ExponentialBackoffStrategy.FullJitter`.' },
       jitter: { byDefault: false, path: 'exponentialOption.backoffStrategy', on: ['jittered', 'FullJitter', 'EqualJitter'] },
       predicate: 'doRetry',
       evidence: [

@@ -1,4 +1,5 @@
 /** How a library publishes to and consumes from a broker or job queue. */
+import type { Caution } from './caution.ts';
 
 /**
  * Where a value is passed: an argument position, and optionally an `option` path inside that argument.
@@ -39,10 +40,10 @@ export interface FailureFacts {
    */
   readonly onThrow: 'unhandled' | 'failed' | 'blocks' | 'redelivered';
   /**
-   * A clause of advice for the finding's message. For `unhandled`, it says what to do instead of throwing.
-   * For `failed`, it says how to get the job retried. Otherwise it says what else a rethrow needs.
+   * Notes for the finding, the most serious first. For `unhandled`, they say what to do instead of throwing.
+   * For `failed`, they say how to get the job retried. Otherwise they say what else a rethrow needs.
    */
-  readonly how?: string;
+  readonly how?: readonly Caution[];
   /** The source of this fact, if `lab acks` does not test it. */
   readonly source?: string;
 }

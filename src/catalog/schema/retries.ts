@@ -141,7 +141,7 @@ export interface RetryFacts {
   readonly countedIf?: { readonly path: string; readonly since: string };
   /** Jitter only lengthens the delay, and the cap is applied after it. */
   readonly capsJitter?: true;
-  /** The code that messages recommend, if it cannot be derived from the paths above: `backoff: new ExponentialBackoff()`. */
+  /** The fix for messages, if it cannot be derived from the paths above: a sentence with code in backticks. */
   readonly write?: { readonly backoff?: string; readonly jitter?: string; readonly limit?: string };
   /**
    * 'never': the library does not resend a write that may have taken effect. 'recognised': the server detects the duplicate.

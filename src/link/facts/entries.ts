@@ -1,6 +1,6 @@
 /** The site types for liveness checks, coordination in handlers, and resources that are created on every call. */
 import type { LibraryRef } from './deadlines.ts';
-import type { Location, Related, Unknown } from './place.ts';
+import type { Location, Note, Related, Unknown } from './place.ts';
 
 /** The handler of a liveness check. */
 export interface LivenessCheck {
@@ -53,8 +53,8 @@ export interface ShortLivedGuard {
   readonly sort: 'breaker' | 'limiter' | 'connections';
   /** It is one connection of a library that also offers a pool. */
   readonly isSingleConnection?: boolean;
-  /** What it needs to survive a dropped connection once it is shared, as a clause. */
-  readonly needsWhenShared?: string | undefined;
+  /** What it needs to survive a dropped connection once it is shared. */
+  readonly needsWhenShared?: Note | undefined;
   /** It is known to survive a dropped connection as it is. */
   readonly isSafeToShare?: boolean;
   /** 'kept': the object outlives the function, or is used there more than once. `how` is the explanation to show. */

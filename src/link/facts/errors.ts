@@ -46,7 +46,10 @@ export interface PermanentErrorRetry {
   /** The name of the retry in messages: `this loop`. */
   readonly what: string;
   readonly call: { readonly location: Location; readonly callee: string; readonly library: LibraryRef };
-  readonly replyCodes?: 'smtp';
+  /** What the errors carry in place of an HTTP status. */
+  readonly replyCodes?: 'smtp' | 'imap' | 'other';
+  /** The status besides 429 with which the service may report throttling. */
+  readonly throttlesWith?: number;
   /** The 4xx statuses that the library itself treats as transient, if they are known. */
   readonly clientErrors?: readonly number[];
   /** 'permanent': it has an error filter, which admits the permanent HTTP statuses. */

@@ -1,6 +1,6 @@
 /** Publishers and consumers of messages and jobs. */
 import type { LibraryRef } from './deadlines.ts';
-import type { Location, Related, Unknown } from './place.ts';
+import type { Location, Note, Related, Unknown } from './place.ts';
 
 /** A topic, subject, exchange or queue. */
 export type Topic =
@@ -31,7 +31,11 @@ export interface PublishSite extends BrokerSite {
   readonly result: 'used' | 'caught' | 'dropped' | 'unconfirmed';
   /** The promise is stored or returned, but no code was found that uses it afterwards. */
   readonly unobserved?: true;
+  readonly noWait?: NoWait | undefined;
 }
+
+/** Why an `await` at the call would not help: `forEach` and timers drop their callback's promise, and a constructor cannot be async. */
+export type NoWait = 'forEach' | 'timer' | 'synchronous';
 
 /** A send or write that may still be running when a serverless function answers. */
 export interface UnfinishedWork extends Pick<BrokerSite, 'location' | 'callee' | 'path'> {
@@ -42,6 +46,7 @@ export interface UnfinishedWork extends Pick<BrokerSite, 'location' | 'callee' |
   readonly keepAlive: string | undefined;
   /** It starts after the response is sent, so awaiting it does not help. */
   readonly afterResponse: boolean;
+  readonly noWait?: NoWait | undefined;
   /** It calls a logging function, and `path` also lists the other calls that leave it running. */
   readonly logger?: true;
   /** What is not proved: that it writes, that it returns a promise, or that the response ends first. */
@@ -79,7 +84,7 @@ export interface Acknowledgement {
   readonly location: Location;
   readonly broker: string;
   /** What a throw in the handler does and how to fail a message, if the catalog knows. */
-  readonly failure?: { readonly onThrow: 'unhandled' | 'failed' | 'blocks' | 'redelivered'; readonly how?: string } | undefined;
+  readonly failure?: { readonly onThrow: 'unhandled' | 'failed' | 'blocks' | 'redelivered'; readonly how?: readonly Note[] } | undefined;
   /** A thrown error of these classes stops the consumer. */
   readonly stopsOn?: readonly string[] | undefined;
   /** A call acknowledges, not the handler's return. */

@@ -2,7 +2,7 @@
 import type { RepeatedWrite } from './exposure.ts';
 import type { DelayChange, OptionChange } from './changes.ts';
 import type { LibraryRef, PlainEffect } from './deadlines.ts';
-import type { Location, Related, Unknown } from './place.ts';
+import type { Location, Note, Related, Unknown } from './place.ts';
 
 export interface RetryConstruct {
   /** The loop's head, the recursive call, the helper call or the option. */
@@ -57,12 +57,13 @@ export interface RetryConstruct {
   /** For a loop or recursion: every possibly remote call whose failure is retried. */
   readonly retriedAt?: readonly Location[];
   readonly related: readonly Related[];
-  /** The library's options to recommend in messages: `randomize: true in the options`. Absent for a hand-written retry. */
+  /** Advice on the library's options, each a sentence with code in backticks. Absent for a hand-written retry. */
   readonly remedy?: {
     readonly backoff?: string;
     readonly jitter?: string;
     readonly limit?: string;
-    /** Disables retries. */ readonly none?: string;
+    /** The option that disables retries, as code. */ readonly none?: string;
+    /** Cautions for `backoff` and `jitter`. */ readonly delayNotes?: readonly Note[];
   };
   /** The features for which the library has no option. */
   readonly unsupported?: { readonly backoff: boolean; readonly jitter: boolean };
@@ -170,7 +171,9 @@ export interface RepeatedEffect {
   readonly doubt?: 'kind' | 'stored' | 'far' | 'business-id' | 'checked';
   /** The library has no idempotency key. */
   readonly takesNoKey?: true;
-  readonly replyCodes?: 'smtp';
+  readonly replyCodes?: 'smtp' | 'imap';
+  /** Where a key belongs, if the kind of library tells. */
+  readonly keyIn?: 'header' | 'row';
   /** A duplicate is only noise: telemetry, a log record or an alert to operators. */
   readonly harmlessDuplicate?: boolean;
   /** What a duplicate does, for a write without a key. */

@@ -1,8 +1,10 @@
 /** What becomes of the promise of a call. */
-import type { CallEvent } from '../../extract/file-facts.ts';
+import type { CallEvent, FunctionFacts } from '../../extract/file-facts.ts';
 import { PROMISE_CHAIN_METHOD } from '../../link/heuristics/callbacks.ts';
+import { DETACHES_CALLBACK } from '../../link/heuristics/serverless.ts';
 import { methodCalls } from '../../link/ir/calls.ts';
 import { functionLiteral } from '../../link/ir/literals.ts';
+import type { NoWait } from '../../link/program-facts.ts';
 import { usesOf } from '../../link/ir/uses.ts';
 import { firstMethodCallOnResult, isInBackground, settlesAwaitedPromise } from '../../models/calls/index.ts';
 import { isResultUsed } from '../../models/side-effects/results/result-use.ts';
@@ -35,6 +37,17 @@ export function isDiscarded(ref: CallRef): boolean {
   if (last.used === 'dropped') return !settlesAwaitedPromise(unit, last);
   const host = unit.index.passedTo.get(last.function)?.call;
   return last.used !== 'kept' && host !== undefined && calledName(unit, host) === 'forEach' && host.used === 'dropped';
+}
+
+const NEVER_ASYNC: ReadonlySet<FunctionFacts['kind'] | undefined> = new Set(['constructor', 'getter', 'setter', 'static-block', 'field']);
+
+/** Why an `await` at the call would not make its caller wait, if the code shows a reason. */
+export function whyNoWait({ unit, call }: CallRef): NoWait | undefined {
+  if (NEVER_ASYNC.has(unit.facts.functions[call.function]?.kind)) return 'synchronous';
+  const host = unit.index.passedTo.get(call.function)?.call;
+  const name = (host && calledName(unit, host)) ?? '';
+  if (name === 'forEach') return 'forEach';
+  return DETACHES_CALLBACK.test(name) ? 'timer' : undefined;
 }
 
 /** `const sent = publish();` that is never read, or `setTimeout(() => publish())`, whose host is not known to use the promise. */

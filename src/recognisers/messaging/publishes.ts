@@ -21,7 +21,7 @@ import { calleeName } from '../../link/values/name.ts';
 import type { Program } from '../../link/values/program.ts';
 import { followFailure } from '../errors/index.ts';
 import { libraryCall, publishesTo, topicsAt } from '../../models/broker-calls.ts';
-import { ignoresError, isDiscarded, isUnobserved } from './promise-use.ts';
+import { ignoresError, isDiscarded, isUnobserved, whyNoWait } from './promise-use.ts';
 
 export interface Publish {
   /** The call in the file at hand. */
@@ -93,6 +93,7 @@ function siteOf(program: Program, publish: Publish): PublishSite {
     origin: outgoing.hops.length === 0 || (topics.length > 0 && JSON.stringify(topics) !== JSON.stringify(inner)),
     result,
     ...(unobserved && { unobserved: true }),
+    ...(result === 'dropped' && { noWait: whyNoWait(publish.ref) }),
   };
 }
 

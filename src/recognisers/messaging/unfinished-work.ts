@@ -19,7 +19,7 @@ import type { Program } from '../../link/values/program.ts';
 import { calledName, callOf, receiverOf } from '../../link/values/words.ts';
 import { followsResponse, functionsAround, isAbandoned, isBesideStream, isDrainedLater, mayLeaveWork } from './abandoned.ts';
 import { publishesTo } from '../../models/broker-calls.ts';
-import { methodChain } from './promise-use.ts';
+import { methodChain, whyNoWait } from './promise-use.ts';
 import { hasCallback, mayReturnPromise, sendingCall } from './publishes.ts';
 
 type LocatedEntry = ServerlessEntry & { readonly location: Location };
@@ -57,6 +57,7 @@ function siteAt(program: Program, ref: CallRef): UnfinishedWork | undefined {
       // A helper in another file may also serve entries that lack the framework's own call.
       keepAlive: entry.location.path === unit.path ? (entry.frameworkKeepAlive ?? entry.keepAlive) : entry.keepAlive,
       afterResponse,
+      noWait: whyNoWait(ref),
     }
   );
 }

@@ -26,22 +26,27 @@ describe('a retry helper of a library', () => {
 
   it('names the options of p-retry in its remedy', () => {
     const text = `import pRetry from 'p-retry';\nexport const load = () => pRetry(() => fetch('https://a.dev'));`;
-    expect(retryIn(text).remedy).toEqual({ backoff: 'factor: 2', jitter: 'randomize: true', limit: 'retries: 5', none: 'retries: 0' });
+    expect(retryIn(text).remedy).toEqual({
+      backoff: 'Set `factor: 2`.',
+      jitter: 'Set `randomize: true`.',
+      limit: 'Set `retries: 5`.',
+      none: 'retries: 0',
+    });
   });
 
   it('suggests a numeric jitter option for bullmq', () => {
     const text = `import { Queue } from 'bullmq';\nexport const mails = new Queue('mails', { connection: {}, defaultJobOptions: { attempts: 5, backoff: { type: 'exponential', delay: 1000 } } });`;
-    expect(retryIn(text).remedy?.jitter).toBe('defaultJobOptions.backoff.jitter: 0.5');
+    expect(retryIn(text).remedy?.jitter).toBe('Set `defaultJobOptions.backoff.jitter: 0.5`.');
   });
 
   it.each([
-    ['5.53.3', 'after upgrading bullmq to 5.54.0 or later .*'],
-    ['^5.54.0', 'jitter: 0.5'],
-    ['^5.40.0', 'jitter: 0.5'],
+    ['5.53.3', 'Upgrade bullmq to at least 5.54.0, and set'],
+    ['^5.54.0', 'Set'],
+    ['^5.40.0', 'Set'],
   ])('gives jitter advice that fits bullmq %s', (version, told) => {
     const text = `import { Queue } from 'bullmq';\nexport const mails = new Queue('mails', { connection: {}, defaultJobOptions: { attempts: 5, backoff: { type: 'exponential', delay: 1000 } } });`;
     const manifest = JSON.stringify({ name: 'mails', dependencies: { bullmq: version } });
-    expect(retryIn(text, { 'package.json': manifest }).remedy?.jitter).toMatch(new RegExp(`${told}${told.includes('which') ? '' : '$'}`));
+    expect(retryIn(text, { 'package.json': manifest }).remedy?.jitter).toBe(`${told} \`defaultJobOptions.backoff.jitter: 0.5\`.`);
   });
 
   it('takes attempts and delay from the operators in RxJS retryWhen', () => {

@@ -224,6 +224,8 @@ export class EffectSearch {
           harm.effect === 'write' &&
           harm.harmlessDuplicate !== true && { repeats: this.repeatedWrite(ref, callee, state) }),
         ...(takesNoKey(callee) && { takesNoKey: true }),
+        ...(callee.library.category === 'http' && { keyIn: 'header' }),
+        ...(callee.library.category === 'database' && { keyIn: 'row' }),
         ...(callee.library.replyCodes && { replyCodes: callee.library.replyCodes }),
         ...(!state.laterCallMayFail && { last: true }),
       });

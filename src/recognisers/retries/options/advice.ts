@@ -1,22 +1,23 @@
-/** What should a message advise for a library retry? The advice uses the library's option names, such as `randomize: true`. */
-import type { RetryFacts } from '../../../catalog/schema.ts';
+/** What should a message advise for a library retry? Each piece is a sentence with the library's option names. */
+import type { LibraryFacts, RetryFacts } from '../../../catalog/schema.ts';
 import { versionSatisfies } from '../../../link/bind/index.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
 import type { RetryConstruct } from '../../../link/program-facts.ts';
 import { singleAttemptOption } from './attempt-limit.ts';
+import { isWritableAsLiteral } from './changes.ts';
 import { optionValues, unsplitOptionValues, strategyName, type RetryConfig } from './config.ts';
 import { lacksBaseDelay } from './delay-options.ts';
 import { mayHaveExactBaseDelay } from './base-delay-source.ts';
 
-export function adviceFor(config: RetryConfig, unit: FileUnit): NonNullable<RetryConstruct['remedy']> {
+export function adviceFor(config: RetryConfig, library: LibraryFacts, unit: FileUnit): NonNullable<RetryConstruct['remedy']> {
   const { facts } = config;
-  const backoff = backoffAdvice(config);
-  const jitter = jitterAdvice(config, unit);
+  const backoff = backoffAdvice(config, library);
+  const jitter = jitterAdvice(config, library, unit);
   // `facts.write` is the catalog's wording for advice that cannot be derived from an option path.
   return { ...limitAdvice(facts), ...facts.write, ...(backoff !== undefined && { backoff }), ...(jitter !== undefined && { jitter }) };
 }
 
-function backoffAdvice(config: RetryConfig): string | undefined {
+function backoffAdvice(config: RetryConfig, library: LibraryFacts): string | undefined {
   const {
     delay: { base, shape, factor },
     write,
@@ -25,40 +26,48 @@ function backoffAdvice(config: RetryConfig): string | undefined {
     shape !== undefined &&
     lacksBaseDelay(config) &&
     optionValues(config, shape.path).some((value) => shape.growing.includes(strategyName(value) ?? ''));
-  if (needsOnlyBaseDelay) return `${base ?? ''}: 1000 (without it there is no delay)`;
+  if (needsOnlyBaseDelay) return `Set \`${base ?? ''}: 1000\`, without which there is no delay.`;
   if (write?.backoff !== undefined) return write.backoff;
   const strategy = shape?.growing.find((name) => name !== false);
   if (shape !== undefined && strategy !== undefined)
-    return strategyAdvice(shape.path, String(strategy), lacksBaseDelay(config) ? base : undefined);
-  if (factor !== undefined) return `${factor.path}: 2`;
+    return strategyAdvice(shape.path, asCode(library, strategy), lacksBaseDelay(config) ? base : undefined);
+  if (factor !== undefined) return `Set \`${factor.path}: 2\`.`;
   const functionOption = delayFunctionOption(config.facts);
-  return functionOption === undefined ? undefined : `a ${functionOption} that grows with each attempt, up to a cap`;
+  return functionOption === undefined
+    ? undefined
+    : `Make \`${functionOption}\` a function whose wait grows with each attempt, up to a cap.`;
+}
+
+/** Quotes a string, unless it names something that the library exports. */
+function asCode(library: LibraryFacts, value: string | number | boolean): string {
+  return typeof value === 'string' && isWritableAsLiteral(library, value) ? `'${value}'` : String(value);
 }
 
 /** Without its base delay a strategy does not wait, so both are named: `backoff: { type: 'exponential', delay: 1000 }`. */
 function strategyAdvice(path: string, strategy: string, missingBase: string | undefined): string {
-  if (missingBase === undefined) return `${path}: ${strategy}`;
+  if (missingBase === undefined) return `Set \`${path}: ${strategy}\`.`;
   const dot = path.lastIndexOf('.');
-  if (dot === -1) return `${path}: ${strategy} and ${missingBase}: 1000`;
-  return `${path.slice(0, dot)}: { ${path.slice(dot + 1)}: '${strategy}', ${missingBase.slice(dot + 1)}: 1000 }`;
+  if (dot === -1) return `Set \`${path}: ${strategy}\` and \`${missingBase}: 1000\`.`;
+  return `Set \`${path.slice(0, dot)}: { ${path.slice(dot + 1)}: ${strategy}, ${missingBase.slice(dot + 1)}: 1000 }\`.`;
 }
 
-function jitterAdvice(config: RetryConfig, unit: FileUnit): string | undefined {
+function jitterAdvice(config: RetryConfig, library: LibraryFacts, unit: FileUnit): string | undefined {
   const { program, facts, options } = config;
   const { path, since, on: enablingValues, amount: suggestedAmount } = facts.jitter;
   const functionOption = delayFunctionOption(facts);
   const randomiseFunction =
-    functionOption === undefined ? undefined : `a function that adds a random amount to the wait as the ${functionOption} option`;
+    functionOption === undefined ? undefined : `Make \`${functionOption}\` a function that adds a random amount to the wait.`;
+  const written = unsplitOptionValues(program, options, functionOption);
   // The library adds no jitter to the result of a custom delay function.
-  if (unsplitOptionValues(program, options, functionOption).length > 0) return randomiseFunction;
-  if (mayHaveExactBaseDelay(config))
-    return 'a delay with jitter on top (delay * (1 + Math.random() / 2)), which cannot shorten a Retry-After';
+  if (written.some(({ is }) => is === 'function')) return `Add a random amount to the wait that \`${functionOption ?? ''}\` returns.`;
+  if (written.length > 0) return randomiseFunction;
+  if (mayHaveExactBaseDelay(config)) return 'Multiply the delay by `1 + Math.random() / 2`, which cannot shorten a `Retry-After`.';
   if (path === undefined) return facts.write?.jitter ?? randomiseFunction;
   if (since !== undefined && versionSatisfies(program.binder.packageVersion(unit.path, since.package), `>=${since.version}`) === 'no') {
     const option = `${path}: ${String(suggestedAmount ?? true)}`;
-    return `${option} after upgrading ${since.package} to ${since.version} or later (this version ignores it)`;
+    return `Upgrade ${since.package} to at least ${since.version}, and set \`${option}\`.`;
   }
-  return facts.write?.jitter ?? `${path}: ${String(enablingValues?.[0] ?? suggestedAmount ?? true)}`;
+  return facts.write?.jitter ?? `Set \`${path}: ${asCode(library, enablingValues?.[0] ?? suggestedAmount ?? true)}\`.`;
 }
 
 /** `limit` bounds the retries, and `none` turns them off. */
@@ -66,7 +75,7 @@ function limitAdvice({ attempts, unless }: RetryFacts): { readonly limit?: strin
   const [path] = attempts.paths;
   if (path === undefined || path === '') return {};
   const singleAttempt = singleAttemptOption(attempts, path);
-  return { limit: `${path}: 5`, none: unless === undefined ? singleAttempt : `${unless.path}: ${String(unless.equals)}` };
+  return { limit: `Set \`${path}: 5\`.`, none: unless === undefined ? singleAttempt : `${unless.path}: ${String(unless.equals)}` };
 }
 
 /** The name of the option that takes a delay function. An empty path means that the function is a positional argument. */

@@ -86,7 +86,7 @@ function growthOption(retry: FoundRetry): WantedOption | undefined {
 }
 
 /** The catalog also uses strings to name classes and enum members, which would need an import. */
-function isWritableAsLiteral({ kinds }: LibraryFacts, value: string | number | boolean): boolean {
+export function isWritableAsLiteral({ kinds }: LibraryFacts, value: string | number | boolean): boolean {
   return typeof value !== 'string' || !(value in kinds || value.includes('.'));
 }
 

@@ -47,12 +47,11 @@ export function delayAsLimit(program: Program, site: OptionSite, { remedy = {} }
   const enforces = written.length === 0 ? 'yes' : enforcesRules(program, site);
   if (enforces === 'yes') return {};
 
-  const stop = `${String(over)} when ${decision} is ${String(over)}`;
+  const stop = `return ${String(over)} when \`${decision}\` is ${String(over)}`;
   const advice = {
     ...remedy,
-    limit: `a ${path} that returns ${stop}`,
-    ...(remedy.backoff !== undefined && { backoff: `${remedy.backoff} (it must return ${stop})` }),
-    ...(remedy.jitter !== undefined && { jitter: `${remedy.jitter} (it must return ${stop})` }),
+    limit: `Make \`${path}\` ${stop}.`,
+    delayNotes: [{ tag: 'stop value', text: `The function must ${stop}, or the retries never end.` }],
   };
   if (enforces === 'unknown' || open || !written.every(({ value }) => neverStops(program, site.facts, value))) return { remedy: advice };
   const otherEnd = site.facts.delay.alsoEndedBy?.find((option) =>

@@ -93,7 +93,7 @@ export function describeOptions(found: FoundRetry): RetryConstruct {
     ...UNKNOWN_EFFECTS,
     related: [],
     ...(!isReplaceable && { unsupported: unsupportedFeatures(facts) }),
-    remedy: adviceFor(config, unit),
+    remedy: adviceFor(config, library, unit),
   });
 }
 

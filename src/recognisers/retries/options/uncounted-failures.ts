@@ -26,7 +26,7 @@ export function withUncountedFailures(found: FoundRetry, retry: RetryConstruct):
   const unknown: Unknown = { kind: 'unknown', reason: `${path} may skip the count and the delay` };
   const isCertain = skipsTransientFailure(config, path);
   const timeLimit: AttemptLimit | undefined = hasOption(config, facts.elapsed) ? { kind: 'finite', by: 'time' } : limitFromSignal(found);
-  const remedy = `a ${path} that returns true`;
+  const remedy = `Make \`${path}\` return \`true\`.`;
   return {
     ...retry,
     attempts: timeLimit ?? (isCertain ? { kind: 'endless' } : unknown),

@@ -1,4 +1,5 @@
 /** Decides, for each retry of a request to a peer, whether it also retries permanent errors such as HTTP 400. */
+import type { Category } from '../../../catalog/schema.ts';
 import type { FunctionFacts, FunctionId, Span } from '../../../extract/file-facts.ts';
 import { methodName } from '../../../link/ir/chain.ts';
 import { functionBody } from '../../../link/ir/enclosing.ts';
@@ -26,6 +27,8 @@ import { statusFilterOf } from './status-filter.ts';
 const EXAMINED_FORMS: ReadonlySet<RetryConstruct['form']> = new Set(['loop', 'recursion', 'helper']);
 /** These retries may repeat a request to a peer. 'handed' is the purpose of a helper that retries its callers' callbacks. */
 const EXAMINED_PURPOSES: ReadonlySet<RetryConstruct['purpose']> = new Set(['remote', 'handed', 'unknown']);
+/** The errors of these libraries carry an HTTP status. */
+const HTTP_CATEGORIES: ReadonlySet<Category> = new Set(['http', 'graphql', 'cloud', 'vendor', 'mail']);
 
 export function permanentErrorRetriesOf(
   program: Program,
@@ -59,10 +62,19 @@ function examineRetry(program: Program, unit: FileUnit, retry: RetryConstruct): 
 }
 
 function siteFor(program: Program, { location, what }: RetryConstruct, request: Outgoing, errors: RetriedErrors): PermanentErrorRetry {
-  const { replyCodes, retries = {} } = request.callee.library;
+  const { category, throttlesWith, retries = {} } = request.callee.library;
+  const replyCodes = request.callee.library.replyCodes ?? (HTTP_CATEGORIES.has(category) ? undefined : 'other');
   const clientErrors = Object.values(retries).flatMap((facts) => facts.clientErrors ?? []);
   const call = describeRequest(program, request);
-  return { location, what, call, tried: errors, ...(replyCodes && { replyCodes }), ...(clientErrors.length > 0 && { clientErrors }) };
+  return {
+    location,
+    what,
+    call,
+    tried: errors,
+    ...(replyCodes && { replyCodes }),
+    ...(throttlesWith !== undefined && { throttlesWith }),
+    ...(clientErrors.length > 0 && { clientErrors }),
+  };
 }
 
 /** A filter may deliberately retry one of these, such as 404 after a write, but not all of them. */
