@@ -72,11 +72,11 @@ describe('wrapping', () => {
   it.each(['check', 'explain --file src/a.ts', 'explain --finding src/a.ts:2'])('fits %s to the terminal', async (command) => {
     const text = await output(command.split(' '), files, narrow);
     expect(widest(text)).toBeLessThanOrEqual(50);
-    expect(text.replace(/\s+/g, ' ')).toContain('which slows its recovery. Add capped exponential backoff with full jitter.');
+    expect(text.replace(/\s+/g, ' ')).toMatch(/waits a fixed 2 s .+ up to a cap/);
   });
 
-  it('keeps a message on one line in a pipe and with --quiet', async () => {
-    const whole = /This retry waits .* full jitter\./;
+  it('keeps each part on one line in a pipe and with --quiet', async () => {
+    const whole = /Clients that fail together .* as it recovers\./;
     expect(await output(['check'], files)).toMatch(whole);
     expect(await output(['check', '--quiet'], files, narrow)).toMatch(whole);
   });

@@ -54,8 +54,7 @@ function entryLines(entry: Entry, previous: Entry | undefined, printer: Printer)
   const row = (label: string, text: string): string => wrap(`  ${palette.bold(label.padEnd(4))} ${visible(text)}`, width, '       ');
   const fixes = [...new Set(entry.findings.flatMap((finding) => entry.fix ?? finding.fix ?? []))];
   const heading = [palette.underline(placeText(placeOf(first))), colourOf(first.severity, palette), palette.bold(first.rule)];
-  const isFramed =
-    previous === undefined || first.related.length > 0 || placeText(placeOf(previous.findings[0])) !== placeText(placeOf(first));
+  const isFramed = previous === undefined || evidenceKey(previous) !== evidenceKey(entry);
   // Another rule's finding with the same cause has a fix of its own.
   const merged = first.related.flatMap(({ what, fix }) => (what === undefined ? [] : row('also', `${what} ${fix ?? ''}`)));
   return [
@@ -69,6 +68,11 @@ function entryLines(entry: Entry, previous: Entry | undefined, printer: Printer)
     ...merged,
     ...(isDense ? [] : nextSteps(entry.findings).filter(isNew)).map((step) => listItem(palette.dim(step), width)),
   ];
+}
+
+/** Two rules about one retry show the same code, which is printed once. */
+function evidenceKey({ findings: [first] }: Entry): string {
+  return [first, ...first.related].map((one) => placeText(placeOf(one))).join();
 }
 
 /** The frame, with the related places of its file, and then those of other files. Joined timeouts list their own places instead. */
