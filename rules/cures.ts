@@ -350,10 +350,9 @@ export const cures = {
   shortSection: {
     fix: 'Move the call outside the transaction; if a row lock guards it, claim the row first.',
     variants: {
-      recorded:
-        'Move the call outside the transaction; if it must follow the commit, record the request in the transaction so it can be retried. If a row lock guards the call, first claim the row with a conditional update.',
+      outside: 'Move the call outside the transaction.',
       unused: 'Move the call outside the transaction, and pass the transaction to the writes.',
-      lock: 'Make the call before taking the lock, and hold the lock only for work that must be exclusive.',
+      lock: 'Move the call outside the lock, unless the lock exists to guard it.',
     },
     condition: 'The call need not be atomic with the writes. If it must follow them, use an outbox.',
   },
@@ -454,23 +453,33 @@ export const cures = {
       'The platform lets requests share it, and it survives a dropped connection. A single connection cannot be shared during a transaction or a Redis WATCH.',
   },
   propagateError: {
-    fix: 'Log the error (in a log transport, to stderr). Rethrow it only if a caller handles it; in a route, answer with an error unless that reveals who has an account.',
+    fix: 'Log the error, and rethrow it only if a caller handles it.',
+    variants: {
+      log: 'Log the error in this handler.',
+      fallback: 'Log the error before using the fallback.',
+      stderr: 'Write the error to `process.stderr`, since the logger may call this code again.',
+    },
     condition:
       'Nothing is rethrown from an unawaited promise, a timer or an async Express 4 route, where it ends the process. A forgot-password route answers alike for every address, and a log transport does not call its own logger.',
   },
   responseCheck: {
     fix: 'Check the status before reading the body.',
-    variants: { property: 'Test the {advice} property of the result first, and handle the failure.' },
+    variants: { property: "Check the result's `{advice}` first, and handle a failure." },
     condition: 'The check is inside any retry or breaker.',
     proof: { scenarios: ['response-check'] },
   },
   boundedConcurrency: {
     fix: 'Limit the concurrency (p-limit, p-map with concurrency and stopOnError: false).',
-    variants: { loop: 'If order does not matter, run the calls with bounded concurrency.' },
+    variants: {
+      limiter: 'Run the calls through one `pLimit(10)` limiter from the p-limit package.',
+      loop: 'If order does not matter, run the calls with bounded concurrency.',
+      mapped: 'Replace the loop with `pMap` from p-map, and set its `concurrency`.',
+      batch: 'Process the elements in batches, with one {request} for each batch.',
+    },
     condition: 'The order of the calls does not matter. Chunks, and p-map by default, skip the remaining items after a failure.',
   },
   boundedRead: {
-    fix: 'Read it in pages.',
+    fix: 'Read it in pages, with a limit and a stable order.',
     variants: { body: 'Set it to the largest size that you expect.' },
     condition: 'The parts are not all kept in memory.',
   },
@@ -483,23 +492,26 @@ export const cures = {
   configuredAddress: {
     fix: 'Read the address from configuration.',
     variants: {
-      hostName: 'Read the host name from configuration, and resolve it through DNS.',
-      variable: 'Read it from configuration (process.env.SERVICE_URL), with no fallback in production.',
-      required: 'Fail at start-up if the variable is unset.',
+      hostName: 'Use a host name from an environment variable instead.',
+      variable: 'Read it from an environment variable, with no fallback in production.',
+      required: 'Remove the fallback, and fail at start-up if the variable is unset.',
     },
     condition: 'Each environment sets the value.',
   },
   freshAddress: {
     fix: 'Look the address up again for each connection.',
-    variants: { hostName: 'Give the client the host name.', registry: 'Refresh the answer on a timer.' },
+    variants: {
+      hostName: 'Give the client the host name instead of the address.',
+      registry: 'Repeat the lookup on a timer, and use its latest answer.',
+    },
     condition: 'Connections to the old address are closed eventually.',
   },
   tls: {
     fix: 'Use TLS with certificate checks.',
     variants: {
-      option: 'Remove it, and trust a private certificate authority with NODE_EXTRA_CA_CERTS.',
-      url: 'Write {verified} instead, and trust a private certificate authority with NODE_EXTRA_CA_CERTS.',
-      scheme: 'Use {secure} with the TLS port of the server.',
+      option: 'Remove the setting, and trust any private certificate authority through `NODE_EXTRA_CA_CERTS`.',
+      url: 'Write `{verified}` instead, and trust any private certificate authority through `NODE_EXTRA_CA_CERTS`.',
+      scheme: "Connect with `{secure}` to the server's TLS port.",
     },
     condition: 'The server has a certificate for that host name.',
   },
@@ -507,10 +519,10 @@ export const cures = {
     fix: 'Resume the watch whenever it ends, from the last index.',
     variants: {
       rearm: 'Repeat the read from the watcher, and pass the watcher again.',
-      onClose: 'In the done callback, list and watch again after a delay.',
-      onError: "In an 'error' listener, reload the state and start the watch again, with capped exponential backoff.",
+      onClose: 'In the `done` callback, list and watch again after a delay.',
+      onError: 'On `error`, reload the state and watch again, with capped exponential backoff.',
       revision: 'Read the keys again, and watch from the revision after that read.',
-      index: 'Pass that index to the next query.',
+      index: "Pass each response's index to the next query.",
     },
     condition: 'The reader needs the current state, not every change that led to it.',
     prevents: 'lost',
@@ -521,9 +533,9 @@ export const cures = {
   deregistration: {
     fix: 'Let the registration expire, and deregister on SIGTERM.',
     variants: {
-      expiry: '{advice}, and remove the instance on SIGTERM.',
-      handler: 'Use {advice} in a SIGTERM handler, then drain and exit.',
-      nest: 'Call app.enableShutdownHooks() before app.listen().',
+      expiry: '{advice}, and remove the instance on `SIGTERM`.',
+      handler: 'Use `{advice}` in a `SIGTERM` handler, then finish open requests and exit.',
+      nest: 'Call `app.enableShutdownHooks()` before `app.listen()`.',
     },
     condition: 'The registration also expires, because a crash runs no handler.',
   },
@@ -535,7 +547,7 @@ export const cures = {
     fix: 'Add a readiness probe that fails while the service cannot work.',
     variants: {
       dependencies: 'Check dependencies in the readiness probe only.',
-      liveness: 'Return 200 without calling anything here, and check dependencies in the readiness handler.',
+      liveness: 'Move this call to the readiness check, and just return 200 here.',
     },
     condition: 'The platform routes traffic by the readiness probe.',
   },

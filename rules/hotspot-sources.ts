@@ -3,6 +3,7 @@ import type { HotspotSite } from '../src/link/program-facts.ts';
 import type { HotspotSource } from './finding.ts';
 
 export interface SourceDefinition {
+  /** Names from the code arrive in backticks. */
   readonly observation: (subject: string) => string;
   /** What `explain` writes for the subject. Default: `a call`. */
   readonly anySubject?: string;
@@ -73,7 +74,7 @@ export const SOURCES: Readonly<Record<Exclude<HotspotSource, 'unused-code'>, Sou
     questions: PAY_ONCE,
   },
   'expiring-lock': {
-    observation: (call) => `${call} takes a lock that may expire, and the work under it could not be shown to be fenced.`,
+    observation: (call) => `${call} takes a lock that may expire, and no check was found that rejects a late write.`,
     questions: FENCED,
   },
   'leader-deadline': {
@@ -99,7 +100,7 @@ export const SOURCES: Readonly<Record<Exclude<HotspotSource, 'unused-code'>, Sou
   },
   'unguarded-schedule': {
     anySubject: 'another service',
-    observation: (call) => `This schedule calls ${call}, and no lock, claim or leader is known to guard it.`,
+    observation: (call) => `This schedule calls ${call}, and nothing was found that limits it to one instance.`,
     questions: { 'no-cron-on-every-replica': 'Does only one instance run it, or is a duplicate harmless?' },
   },
   'status-claim': {
@@ -107,11 +108,11 @@ export const SOURCES: Readonly<Record<Exclude<HotspotSource, 'unused-code'>, Sou
     questions: { 'require-lock-ttl': 'Is the row picked up again if its worker crashes?' },
   },
   'write-back': {
-    observation: (call) => `${call} writes a value that depends on an earlier read, and nothing was proved to exclude a second writer.`,
+    observation: (call) => `${call} writes a value that depends on an earlier read, and nothing was found that stops a second writer.`,
     questions: { 'no-lost-update': 'Is the result still right if two requests read before either writes?' },
   },
   'clock-order': {
-    anySubject: 'such as updatedAt',
+    anySubject: 'such as `updatedAt`',
     observation: (field) => `A wall-clock time (${field}) decides which record is newer.`,
     questions: { 'no-wall-clock-ordering': 'Does one clock produce both values, or is a wrong order harmless?' },
     coveredBy: ['no-wall-clock-lease'],
@@ -128,8 +129,8 @@ export const SOURCES: Readonly<Record<Exclude<HotspotSource, 'unused-code'>, Sou
     questions: REPEAT,
   },
   'consumer-write': {
-    anySubject: 'another service',
-    observation: (call) => `This consumer calls ${call} again when a message is redelivered.`,
+    anySubject: 'a write',
+    observation: (write) => `A redelivered message repeats ${write}.`,
     questions: REPEAT,
     items: ['3.4', '3.8'],
   },
@@ -138,7 +139,7 @@ export const SOURCES: Readonly<Record<Exclude<HotspotSource, 'unused-code'>, Sou
     questions: { 'require-idempotency-key': 'Is it safe for the receiver to get it twice?' },
   },
   'transaction-await': {
-    observation: (call) => `${call} is awaited in a transaction and does not use its handle.`,
+    observation: (call) => `${call} is awaited in a transaction and is not given that transaction.`,
     questions: { 'no-remote-call-in-transaction': 'Does it finish without calling another service?' },
   },
   'unfiltered-instances': {
@@ -146,11 +147,11 @@ export const SOURCES: Readonly<Record<Exclude<HotspotSource, 'unused-code'>, Sou
     questions: { 'require-healthy-discovery': 'Are failing instances left out, or is it harmless to call one?' },
   },
   'kept-instances': {
-    observation: (call) => `An answer of ${call} is kept from start-up, and no refresh was proved.`,
+    observation: (call) => `An answer of ${call} is kept from start-up, and no refresh was found.`,
     questions: { 'no-pinned-dns': 'Is the address replaced when its instance moves?' },
   },
   'untraced-removal': {
-    observation: (call) => `${call} registers an instance, and its removal on SIGTERM was not proved.`,
+    observation: (call) => `${call} registers an instance, and its removal could not be traced to \`SIGTERM\`.`,
     questions: { 'require-deregistration': 'Does the instance leave the registry before the process exits?' },
   },
   'endless-default': {
@@ -170,7 +171,7 @@ export const SOURCES: Readonly<Record<Exclude<HotspotSource, 'unused-code'>, Sou
     questions: { 'require-timeout': 'Does the production URL, or the database itself, limit how long a query takes?' },
   },
   'uncatalogued-client': {
-    observation: (call) => `${call} seems to create a client that is not in the catalog, and no timeout was found.`,
+    observation: (call) => `${call} seems to create a client of an unfamiliar library, and no timeout was found.`,
     questions: { 'require-timeout': 'Do its calls have a time limit?' },
   },
   'unseen-client': {
@@ -179,7 +180,8 @@ export const SOURCES: Readonly<Record<Exclude<HotspotSource, 'unused-code'>, Sou
     questions: { 'require-timeout': 'Does that client have a timeout?' },
   },
   'unknown-fanout': {
-    observation: (calls) => `${calls} runs concurrently, and the size of the list is unknown.`,
+    anySubject: 'a call runs concurrently for each element of a list',
+    observation: (calls) => `${calls}, and the size of the list is unknown.`,
     questions: { 'no-unbounded-fanout': 'Is the list always short?' },
   },
 };

@@ -1,6 +1,7 @@
 /** Turns suspicious code into questions, wherever the rules have no verdict. */
 import type { FileSites, HotspotSite, Location, LockAcquisition, RepeatedEffect, Usage } from '../src/link/program-facts.ts';
 import { questionsAboutClaim, questionsAboutRace } from './claims.ts';
+import { elementsOf, quoted } from './code-names.ts';
 import type { Hotspot, Judgement } from './finding.ts';
 import { whatOf } from './message-parts.ts';
 import { dependsOnlyOnCallers, fencesEveryVisibleWrite } from './require-fencing/index.ts';
@@ -118,7 +119,9 @@ function ask(
   const asked = unanswered.length > 0 ? unanswered : open;
   // An answer also decides what a rule left unknown here.
   const isJudgedHere = (id: string): boolean => file.judgements.some((judgement) => judgement.rule === id && isHere(judgement));
-  const observed = (observedAs ? SOURCES[observedAs].observation : observation)(subject);
+  const write = kind === 'consumer-write' ? repeats?.location : undefined;
+  const named = write ? `${quoted(subject)} (${write.path}:${String(write.start.line)})` : quoted(subject);
+  const observed = (observedAs ? SOURCES[observedAs].observation : observation)(named);
   const question = [observed, ...asked.map((id) => questionAboutLack(policy, id) ?? questions[id])].join(' ');
   return {
     rule,
@@ -127,10 +130,20 @@ function ask(
     question,
     observation: observed,
     items: items ?? open.filter((id) => asked.includes(id) || isJudgedHere(id)).flatMap(firstItemOf),
-    negligible: negligible || unanswered.length === 0,
+    negligible: negligible || unanswered.length === 0 || (write !== undefined && isReportedAsRepeated(write, broken)),
     ...(repeats && { repeats }),
     ...(cause !== undefined && { cause }),
   };
+}
+
+/** A finding of another rule, such as a missing timeout, says nothing about a second run. */
+function isReportedAsRepeated(write: Location, broken: readonly Judgement[]): boolean {
+  return broken
+    .filter(({ rule }) => rule === 'require-idempotency-key')
+    .flatMap((finding) => [finding, ...finding.related])
+    .some(
+      ({ location: { path, start, end } }) => path === write.path && start.offset === write.start.offset && end.offset === write.end.offset,
+    );
 }
 
 /** A passing verdict does not answer these: it is about the whole transaction, an SDK's own retries, a presumed display order or a leader. */
@@ -245,9 +258,9 @@ function writeBacks({ sites, ran }: HotspotInput): readonly Candidate[] {
 function webhookWrites({ sites, ran }: HotspotInput): readonly Candidate[] {
   if (!ran.has('require-idempotency-key')) return [];
   const suspects = (sites.webhookRepeats ?? []).filter(({ outcome }) => outcome.kind === 'suspect');
-  return suspects.map(({ callee, repeats, location }) => ({
+  return suspects.map(({ callee, write, repeats, location }) => ({
     kind: 'consumer-write',
-    subject: repeats?.call ?? callee,
+    subject: write ?? callee,
     repeats,
     location,
     extent: location,
@@ -265,13 +278,13 @@ function fanouts({ sites, ran }: HotspotInput): readonly Candidate[] {
   if (!ran.has('no-unbounded-fanout')) return [];
   return sites.fanouts
     .filter(({ pooled }) => pooled !== true)
-    .map(({ location, call, collection, likelyShort = false }) => ({
+    .map((site) => ({
       kind: 'unknown-fanout',
-      subject: `${call.callee} for ${collection}`,
-      negligible: likelyShort,
-      ...(NAMED_LIST.test(collection) && { cause: `${sites.path} ${collection}` }),
-      location,
-      extent: location,
+      subject: `${quoted(site.call.callee)} runs concurrently for ${elementsOf(site)}`,
+      negligible: site.likelyShort ?? false,
+      ...(NAMED_LIST.test(site.collection) && { cause: `${sites.path} ${site.collection}` }),
+      location: site.location,
+      extent: site.location,
     }));
 }
 
@@ -289,7 +302,9 @@ function leaders({ sites, ran }: HotspotInput): readonly Candidate[] {
   return sites.leaderLeases.flatMap((lease): Candidate[] => {
     const { location, what } = lease;
     const doubt = doubtAboutLeader(lease);
-    return doubt === undefined ? [] : [{ kind: 'leader-deadline', subject: `${what}: ${doubt.reason}`, location, extent: location }];
+    return doubt === undefined
+      ? []
+      : [{ kind: 'leader-deadline', subject: `${quoted(what)}: ${doubt.reason}`, location, extent: location }];
   });
 }
 
@@ -332,7 +347,7 @@ function unsweptLocks({ sites, ran }: HotspotInput): readonly Raised[] {
   const rule = 'require-lock-ttl';
   return (ran.has(rule) ? sites.locks : []).flatMap(({ location, what, ttl, purpose }): Raised[] => {
     if (ttl.kind !== 'unknown' || ttl.suspected !== true || purpose === 'for-callers') return [];
-    const question = `${what} takes a lock, and ${ttl.reason}. Is it freed if its holder crashes?`;
+    const question = `${quoted(what)} takes a lock, and ${ttl.reason}. Is it freed if its holder crashes?`;
     return [{ rule, source: 'lock-write', location, question, items: firstItemOf(rule) }];
   });
 }

@@ -12,8 +12,8 @@ export default defineRule<object, 'dependency'>({
   items: ['5.3'],
   messages: {
     dependency: {
-      what: 'The liveness check {route}{known} waits for {reached} ({library}).',
-      why: 'If that dependency is slow or down, every instance looks dead and the orchestrator restarts them all.',
+      what: 'The liveness check `{route}`{known} waits for `{reached}`.',
+      why: 'When that dependency is down, every instance looks dead and is restarted.',
       fix: cures.readiness.variants.liveness,
     },
   },
@@ -48,8 +48,8 @@ function howKnown(known: LivenessCheck['known']): string {
     case 'path':
       return '';
     case 'handler':
-      return ` (named ${known.name})`;
+      return ` (named \`${known.name}\`)`;
     case 'manifest':
-      return ` (the livenessProbe in ${known.at})`;
+      return ` (the \`livenessProbe\` in ${known.at})`;
   }
 }

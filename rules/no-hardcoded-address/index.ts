@@ -31,27 +31,27 @@ export default defineRule<Options, MessageId>({
   items: ['5.1'],
   messages: {
     ip: {
-      what: '{text} is a hard-coded IP address.',
+      what: '`{text}` is a hard-coded IP address.',
       why: 'If the service moves or scales out, this code keeps calling the old machine.',
       fix: cures.configuredAddress.variants.hostName,
     },
     'host-port': {
-      what: '{text} is a hard-coded service address.',
-      why: 'It cannot differ between environments, and moving the service means releasing every caller.',
+      what: '`{text}` is a hard-coded service address.',
+      why: 'Moving the service then means releasing every caller.',
       fix: cures.configuredAddress.variants.variable,
     },
     url: {
-      what: '{text} is a hard-coded URL of an internal service.',
-      why: 'It cannot differ between environments, and moving the service means releasing every caller.',
+      what: '`{text}` is a hard-coded URL of an internal service.',
+      why: 'Moving the service then means releasing every caller.',
       fix: cures.configuredAddress.variants.variable,
     },
     fallback: {
-      what: '{text} is the fallback whenever the environment variable is unset, even in production.',
+      what: 'The fallback address `{text}` also applies in production.',
       why: 'A missing variable then sends traffic to the wrong host instead of failing at start-up.',
       fix: cures.configuredAddress.variants.required,
     },
     clusterName: {
-      what: '{text} is a hard-coded cluster DNS name.',
+      what: '`{text}` is a hard-coded cluster DNS name.',
       why: 'Running in another cluster or namespace needs a code change.',
       fix: cures.configuredAddress.variants.variable,
     },

@@ -19,17 +19,17 @@ export default defineRule<Options, MessageId>({
   items: ['1.6'],
   messages: {
     unverified: {
-      what: 'This {setting} setting turns the TLS certificate check off.',
+      what: 'The `{setting}` setting turns off the TLS certificate check.',
       why: 'Anyone on the network path can impersonate the server and read credentials and data.',
       fix: cures.tls.variants.option,
     },
     unverifiedUrl: {
-      what: 'The URL parameter {setting} turns the TLS certificate check off.',
+      what: 'The URL parameter `{setting}` turns off the TLS certificate check.',
       why: 'Anyone on the network path can impersonate the server and read credentials and data.',
       fix: cures.tls.variants.url,
     },
     plaintext: {
-      what: 'The connection to {host} is not encrypted.',
+      what: 'The connection to `{host}` is not encrypted.',
       why: 'Anyone on the network path can read and change the traffic.',
       fix: cures.tls.variants.scheme,
     },

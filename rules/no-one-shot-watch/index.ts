@@ -14,27 +14,27 @@ export default defineRule<object, MessageId>({
   items: ['5.6'],
   messages: {
     firesOnce: {
-      what: 'The watch of {what} is not set again.',
+      what: 'The watch of `{what}` is not set again after it fires.',
       why: 'It fires once, so every later change is missed.',
       fix: cures.resumeWatch.variants.rearm,
     },
     endsOnClose: {
-      what: 'The watch of {what} is not resumed when it closes.',
+      what: 'The watch of `{what}` is not resumed when it closes.',
       why: 'The server closes watches routinely, and later changes are missed.',
       fix: cures.resumeWatch.variants.onClose,
     },
     endsOnError: {
-      what: 'The watch of {what} is not restarted after an error.',
+      what: 'The watch of `{what}` is not restarted after an error.',
       why: 'The client does not resume a failed watch, so later changes are missed.',
       fix: cures.resumeWatch.variants.onError,
     },
     skipsChanges: {
-      what: 'The watch of {what} is restarted without reloading its keys.',
+      what: 'The watch of `{what}` is restarted without reloading its keys.',
       why: 'After a compaction the missed changes are never delivered, so the loaded state stays stale.',
       fix: cures.resumeWatch.variants.revision,
     },
     dropsIndex: {
-      what: '{what} repeats a blocking query without the index of the last response.',
+      what: "`{what}` repeats a blocking query without the last response's index.",
       why: 'The query returns at once instead of waiting for a change.',
       fix: cures.resumeWatch.variants.index,
     },

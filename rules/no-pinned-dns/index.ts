@@ -14,12 +14,12 @@ export default defineRule<object, MessageId>({
   items: ['5.5'],
   messages: {
     pinned: {
-      what: '{what} resolves a name once at start-up, and the address is kept.',
+      what: 'The address from `{what}` is resolved only once, at start-up.',
       why: 'After a failover, connections go to the old address until the process restarts.',
       fix: cures.freshAddress.variants.hostName,
     },
     pinnedInstance: {
-      what: '{what} asks the registry once, and the address is kept.',
+      what: 'The address from `{what}` is never looked up again.',
       why: 'When that instance fails or is replaced, requests go to its address until the process restarts.',
       fix: cures.freshAddress.variants.registry,
     },

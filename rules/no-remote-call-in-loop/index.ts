@@ -1,8 +1,11 @@
+import { quoted, targetOf } from '../code-names.ts';
 import { cures } from '../cures.ts';
-import { breaks, defineRule, holds, notApplicable, unknown, type SiteVerdict } from '../define-rule.ts';
-import type { CallLoop } from '../../src/link/program-facts.ts';
+import { breaks, defineRule, fill, holds, notApplicable, unknown, type SiteVerdict } from '../define-rule.ts';
+import type { CallLoop, Note } from '../../src/link/program-facts.ts';
 
 export type MessageId = 'perElement';
+
+const ORDER: Note = { tag: 'order', text: 'Keep the loop if the order of the calls matters.' };
 
 export default defineRule<object, MessageId>({
   id: 'no-remote-call-in-loop',
@@ -14,24 +17,20 @@ export default defineRule<object, MessageId>({
   items: ['2.3'],
   messages: {
     perElement: {
-      what: '{callee} waits for {library} once for each element of {collection}.',
+      what: '`{callee}` waits for {target} once per element of {list}.',
       why: 'The round trips add up, so latency grows with the data.',
-      fix: cures.boundedConcurrency.variants.loop,
+      fix: '{advice}',
     },
   },
   options: { schema: { type: 'object', properties: {}, additionalProperties: false }, defaults: {} },
   judge: (sites) => sites.callLoops.map(judge),
 });
 
-function judge({ location, callee, reaches, collection, pattern, path }: CallLoop): SiteVerdict<MessageId> {
+function judge(loop: CallLoop): SiteVerdict<MessageId> {
+  const { location, pattern } = loop;
   switch (pattern) {
     case 'per-element':
-      return breaks(
-        location,
-        'perElement',
-        { callee, library: reaches.library.title, collection },
-        { related: path, cause: path.at(-1)?.location },
-      );
+      return breaksAt(loop);
     case 'batched':
       return holds(location, 'each call handles a batch');
     case 'bounded':
@@ -45,4 +44,19 @@ function judge({ location, callee, reaches, collection, pattern, path }: CallLoo
     case 'unresolved':
       return unknown(location, { reason: 'the size of the collection could not be resolved' });
   }
+}
+
+/** A store gets batches: concurrent queries would take its whole pool, and in a transaction they share one connection. */
+function breaksAt(loop: CallLoop): SiteVerdict<MessageId> {
+  const { location, callee, reaches, collection, store, path } = loop;
+  const { batch, mapped } = cures.boundedConcurrency.variants;
+  const data = {
+    callee,
+    library: reaches.library.title,
+    collection,
+    list: quoted(collection),
+    target: store === undefined ? targetOf(loop) : `the ${store}`,
+    advice: store === undefined ? mapped : fill(batch, { request: store === 'database' ? 'query' : 'round trip' }),
+  };
+  return breaks(location, 'perElement', data, { related: path, cause: path.at(-1)?.location, notes: store === undefined ? [ORDER] : [] });
 }

@@ -1,6 +1,7 @@
+import { targetOf } from '../code-names.ts';
 import { cures } from '../cures.ts';
 import { breaks, defineRule, holds, notApplicable, unknown, type SiteVerdict } from '../define-rule.ts';
-import type { LeavingCall, LockAcquisition, TransactionSite } from '../../src/link/program-facts.ts';
+import type { LeavingCall, LockAcquisition, Note, TransactionSite } from '../../src/link/program-facts.ts';
 
 export interface Options {
   /** Also report calls made while a distributed lock is held. */
@@ -8,6 +9,15 @@ export interface Options {
 }
 
 export type MessageId = 'waits' | 'unused' | 'sends' | 'underLock';
+
+const ROW_LOCK: Note = {
+  tag: 'row lock',
+  text: 'First claim the locked row with a conditional update, or two runs can both make the call.',
+};
+const SIDE_EFFECT: Note = {
+  tag: 'side effect',
+  text: 'If it must follow the commit, record it in the transaction and retry it until it succeeds.',
+};
 
 export default defineRule<Options, MessageId>({
   id: 'no-remote-call-in-transaction',
@@ -19,22 +29,22 @@ export default defineRule<Options, MessageId>({
   items: ['2.6'],
   messages: {
     waits: {
-      what: '{callee} waits for {library}{through} inside a transaction opened by {what}.',
-      why: 'A slow response holds the database connection and its locks, and a rollback cannot undo the remote call.',
-      fix: cures.shortSection.variants.recorded,
+      what: '`{callee}` waits for {target} inside a database transaction.',
+      why: 'A slow response holds the connection and its locks, and a rollback cannot undo the call.',
+      fix: cures.shortSection.variants.outside,
     },
     unused: {
-      what: '{callee} waits for {library}{through} inside a transaction opened by {what}.',
-      why: 'A slow response holds the database connection, and because the callback never uses the transaction, its writes are not rolled back either.',
+      what: '`{callee}` waits for {target} inside a database transaction.',
+      why: 'A slow response holds the connection, and the writes do not even use the transaction.',
       fix: cures.shortSection.variants.unused,
     },
     sends: {
-      what: '{callee} sends a {delivers} to {library}{through} inside a transaction opened by {what}.',
+      what: '`{callee}` sends a {delivers} before the database transaction commits.',
       why: 'It can be processed before the commit, and a rollback cannot take it back.',
       fix: cures.outbox.fix,
     },
     underLock: {
-      what: '{callee} waits for {library}{through} while holding a lock ({what}).',
+      what: '`{callee}` waits for {target} while holding a lock.',
       why: 'A slow response blocks everyone who needs the lock, or outlasts it and lets a second holder in.',
       fix: cures.shortSection.variants.lock,
     },
@@ -114,19 +124,16 @@ function judgeTransaction(site: TransactionSite): readonly SiteVerdict<MessageId
   ];
 }
 
-function breaksAt({ what, opened, unused = false }: TransactionSite, call: LeavingCall): SiteVerdict<MessageId> {
-  const { location, delivers, path, beside = [] } = call;
+function breaksAt({ what, opened, unused = false, takesLock = false }: TransactionSite, call: LeavingCall): SiteVerdict<MessageId> {
+  const { location, delivers, path, beside = [], onlyReads = false } = call;
   const data = { ...messageData(call), what, ...(delivers === undefined ? {} : { delivers }) };
   return breaks(location, delivers !== undefined ? 'sends' : unused ? 'unused' : 'waits', data, {
     related: [{ location: opened, message: `${what} opens the transaction` }, ...path, ...beside],
     cause: path.at(-1)?.location,
+    notes: delivers !== undefined || onlyReads ? [] : [...(takesLock ? [ROW_LOCK] : []), SIDE_EFFECT],
   });
 }
 
-function messageData({ callee, reaches, path }: LeavingCall): Readonly<Record<'callee' | 'library' | 'through', string>> {
-  return {
-    callee,
-    library: reaches.library.title,
-    through: path.length > 0 && reaches.callee !== callee ? ` (through ${reaches.callee})` : '',
-  };
+function messageData(call: LeavingCall): Readonly<Record<'callee' | 'library' | 'target', string>> {
+  return { callee: call.callee, library: call.reaches.library.title, target: targetOf(call) };
 }

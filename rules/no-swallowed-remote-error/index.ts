@@ -1,3 +1,4 @@
+import { quoted } from '../code-names.ts';
 import { cures } from '../cures.ts';
 import { breaks, defineRule, holds, notApplicable, unknown, type SiteVerdict } from '../define-rule.ts';
 import type { RemoteErrorHandler } from '../../src/link/program-facts.ts';
@@ -25,14 +26,14 @@ export default defineRule<object, MessageId>({
   items: ['1.5'],
   messages: {
     dropped: {
-      what: 'Errors from {callee} are caught and ignored here.',
+      what: 'Errors from `{callee}` are caught and ignored.',
       why: 'The work looks successful, so an outage goes unnoticed.',
-      fix: cures.propagateError.fix,
+      fix: '{advice}',
     },
     indistinguishable: {
-      what: 'Errors from {callee} are turned into {gives}, which looks like a normal result.',
-      why: 'The caller cannot tell an outage from a real response.',
-      fix: cures.propagateError.fix,
+      what: 'Errors from `{callee}` are silently turned into {gives}.',
+      why: 'An outage looks like a real answer, and leaves no trace.',
+      fix: '{advice}',
     },
   },
   options: {
@@ -42,16 +43,15 @@ export default defineRule<object, MessageId>({
   judge: ({ handlers }) => handlers.map(judgeHandler),
 });
 
-function judgeHandler({ location, calls, outcome, gives }: RemoteErrorHandler): SiteVerdict<MessageId> {
-  const [first, ...others] = calls;
+function judgeHandler({ location, calls, outcome, gives, guarded, inLogger }: RemoteErrorHandler): SiteVerdict<MessageId> {
+  const [first] = calls;
   if (!first) return notApplicable(location, 'no remote call can fail here');
+  const { log, fallback, stderr } = cures.propagateError.variants;
   const data = {
-    callee:
-      others.length === 0
-        ? first.callee
-        : `${first.callee} and ${others.length === 1 ? 'another call' : `${String(others.length)} other calls`}`,
+    callee: guarded ?? first.callee,
     library: first.library.title,
-    gives: gives ?? 'a value',
+    gives: gives === undefined ? 'a normal result' : quoted(gives),
+    advice: inLogger ? stderr : outcome === 'dropped' ? log : fallback,
   };
   const related = calls.map((call) => ({ location: call.location, message: `${call.callee} may fail` }));
   switch (outcome) {

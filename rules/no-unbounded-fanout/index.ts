@@ -1,3 +1,4 @@
+import { elementsOf } from '../code-names.ts';
 import { cures } from '../cures.ts';
 import { breaks, defineRule, holds, unknown, type SiteVerdict } from '../define-rule.ts';
 import type { FanOut } from '../../src/link/program-facts.ts';
@@ -19,19 +20,19 @@ export default defineRule<Options, MessageId>({
   items: ['2.2'],
   messages: {
     unbounded: {
-      what: '{what} runs {callee} concurrently for {collection}, and {why}.',
-      why: "A long list can overload the service and exhaust this process's sockets and memory.",
-      fix: cures.boundedConcurrency.fix,
+      what: '`{what}` calls {library} for {elements}, all at once.',
+      why: 'A long list can overload the service and this process, and {why}.',
+      fix: cures.boundedConcurrency.variants.limiter,
     },
     queued: {
-      what: '{what} runs {callee} concurrently for {collection}, and {why}.',
-      why: 'The client sends {underWay} at a time, so a long list queues in memory and delays its other calls.',
-      fix: cures.boundedConcurrency.fix,
+      what: '`{what}` calls {library} for {elements}, all at once.',
+      why: 'The client sends {underWay} at a time, so a long list delays its other calls, and {why}.',
+      fix: cures.boundedConcurrency.variants.limiter,
     },
     pooled: {
-      what: '{what} runs {callee} concurrently for {collection}, and {why}.',
-      why: 'A long list takes every pooled connection, so other queries wait or time out.',
-      fix: cures.boundedConcurrency.fix,
+      what: '`{what}` calls {library} for {elements}, all at once.',
+      why: 'A long list takes every pooled connection from other queries, and {why}.',
+      fix: cures.boundedConcurrency.variants.limiter,
     },
   },
   options: {
@@ -52,10 +53,8 @@ export default defineRule<Options, MessageId>({
   judge: ({ fanouts }, options) => fanouts.map((site) => judgeFanOut(site, options)),
 });
 
-function judgeFanOut(
-  { location, what, collection, call, underWay, pooled, size, related }: FanOut,
-  { unseen }: Options,
-): SiteVerdict<MessageId> {
+function judgeFanOut(site: FanOut, { unseen }: Options): SiteVerdict<MessageId> {
+  const { location, what, collection, call, underWay, pooled, size, related } = site;
   switch (size.kind) {
     case 'bounded':
       return holds(location, `bounded by ${size.by}`);
@@ -73,6 +72,7 @@ function judgeFanOut(
           callee: call.callee,
           library: call.library.title,
           collection,
+          elements: elementsOf(site),
           why: size.why,
           ...(underWay === undefined ? {} : { underWay: String(underWay) }),
         },

@@ -14,12 +14,12 @@ export default defineRule<object, MessageId>({
   items: ['2.2'],
   messages: {
     unlimited: {
-      what: '{what} reads with no limit while a request waits.',
-      why: 'Its time and memory grow with the data.',
+      what: '`{what}` reads an unlimited number of records during a request.',
+      why: 'As the data grows, the request slows down and may fail.',
       fix: '{advice}.',
     },
     bodyLimitOff: {
-      what: 'This {what} setting allows a response of any size.',
+      what: '`{what}` allows a response of any size.',
       why: 'One large response can exhaust the memory of the process.',
       fix: cures.boundedRead.variants.body,
     },

@@ -14,18 +14,18 @@ export default defineRule<object, MessageId>({
   items: ['5.4'],
   messages: {
     noExpiry: {
-      what: '{what} registers an instance with no TTL or health check.',
+      what: '`{what}` registers an instance with no TTL or health check.',
       why: 'After a crash, clients keep getting its address.',
       fix: cures.deregistration.variants.expiry,
     },
     notRemoved: {
-      what: 'The instance that {what} registers is not removed on SIGTERM.',
+      what: 'The instance that `{what}` registers is not removed on `SIGTERM`.',
       why: 'After each deployment, clients call a stopped instance until the registry notices.',
       fix: cures.deregistration.variants.handler,
     },
     hooksDisabled: {
-      what: 'The instance that {what} registers is removed in a NestJS shutdown hook, but the hooks are not enabled.',
-      why: 'SIGTERM ends the process without running them, so clients call a stopped instance until the registry notices.',
+      what: 'The shutdown hook that undoes `{what}` never runs on `SIGTERM`.',
+      why: 'NestJS shutdown hooks are off by default, so clients keep calling a stopped instance.',
       fix: cures.deregistration.variants.nest,
     },
   },

@@ -13,7 +13,7 @@ export default defineRule<object, MessageId>({
   items: ['5.2'],
   messages: {
     unfiltered: {
-      what: '{what} also lists failing instances, and its answer decides where requests go.',
+      what: 'Requests go to instances from `{what}`, including failing ones.',
       why: 'An instance that fails its health check gets traffic for as long as it is registered.',
       fix: '{advice}.',
     },

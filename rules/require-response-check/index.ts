@@ -14,13 +14,13 @@ export default defineRule<object, MessageId>({
   items: ['1.5'],
   messages: {
     unchecked: {
-      what: 'The response of {what} is used without a status check.',
+      what: 'The response of `{what}` is used without a status check.',
       why: 'The call also resolves on 4xx and 5xx, so an error body is taken for data.',
       fix: cures.responseCheck.variants.property,
     },
     errorIgnored: {
-      what: 'The {advice} that {what} resolves with is never read.',
-      why: 'The call does not throw when it fails, so the code continues as if it had worked.',
+      what: 'The `{advice}` that `{what}` returns is never checked.',
+      why: 'The call does not throw, so a failure passes for success.',
       fix: cures.responseCheck.variants.property,
     },
   },

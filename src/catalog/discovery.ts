@@ -35,7 +35,7 @@ export const registries: readonly RegistryFacts[] = [
     removedBy: ['deregister'],
     expiry: {
       options: ['check', 'checks', 'Check', 'Checks'],
-      advice: "Add check: { http: healthUrl, interval: '10s' }",
+      advice: 'Add a `check` with an `http` URL and an `interval`',
     },
     evidence: source('2.0.1', 'lib/utils.js', 'a service has a health check only if check or checks is given'),
   },
@@ -44,7 +44,7 @@ export const registries: readonly RegistryFacts[] = [
     methods: ['put'],
     generalStore: true,
     removedBy: ['revoke', 'delete'],
-    expiry: { lease: 'lease', advice: 'Write the key through a lease, with client.lease(10).put(key)' },
+    expiry: { lease: 'lease', advice: 'Write the key with `client.lease(10).put(key)`' },
     evidence: source('1.1.2', 'lib/lease.js', 'put attaches the key to the lease, and revoke evicts its keys'),
   },
   {

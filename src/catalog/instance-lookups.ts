@@ -37,7 +37,8 @@ export interface InstanceLookupFacts extends ApiFact {
   readonly advice: string;
 }
 
-const CONSUL_HTTP_ADVICE = 'Request /v1/health/service/NAME?passing=true, and read Service.Address and Service.Port';
+const CONSUL_HTTP_ADVICE =
+  'Query the service under `/v1/health/service/` with `passing=true`, and read `Service.Address` and `Service.Port`';
 const consul = {
   packages: ['consul'],
   byDefault: 'all',
@@ -48,14 +49,14 @@ const consul = {
     failing: 'critical',
     healthRequests: ['checks', 'state', '/health/checks/', '/health/state/', '/agent/checks', '/agent/health/'],
   },
-  advice: 'Use health.service({ service, passing: true }), and read Service.Address and Service.Port',
+  advice: 'Use `health.service({ service, passing: true })`, and read `Service.Address` and `Service.Port`',
 } as const;
 const consulAgent = { ...consul, evidence: source('2.0.1', 'lib/agent/service.js', 'list has no health parameter') };
 
 const nacos = {
   packages: NACOS,
   fields: { address: ['ip', 'port'], health: ['healthy', 'valid'], healthy: true, failing: false, healthRequests: [] },
-  advice: 'Use selectInstances(service), which returns healthy instances',
+  advice: 'Use `selectInstances(service)`, which returns healthy instances',
   evidence: [
     ...source('2.6.0', 'nacos-naming/lib/naming/host_reactor.js', 'hosts are fetched with healthyOnly false'),
     ...source('2.6.0', 'nacos-naming/lib/naming/client.js', 'only selectInstances filters them; healthy defaults to true'),
@@ -71,7 +72,7 @@ const cloudMap = {
     failing: 'UNHEALTHY',
     healthRequests: ['GetInstancesHealthStatusCommand', 'getInstancesHealthStatus'],
   },
-  advice: "Use DiscoverInstances with HealthStatus: 'HEALTHY'",
+  advice: "Use `DiscoverInstances` with `HealthStatus: 'HEALTHY'`",
   evidence: [{ kind: 'types', version: '3.1188.0', says: 'only DiscoverInstances takes HealthStatus, and no default is stated' }],
 } as const;
 
@@ -80,10 +81,10 @@ export const instanceLookups: readonly InstanceLookupFacts[] = [
     ...consul,
     methods: ['service'],
     under: ['health'],
-    http: { path: '/health/service/', advice: 'Add passing=true to the query' },
+    http: { path: '/health/service/', advice: 'Add `passing=true` to the query' },
     setting: { at: 0, option: 'passing', values: { true: 'healthy', 1: 'healthy', false: 'all', 0: 'all' } },
     expression: 'filter',
-    advice: 'Pass { service, passing: true }',
+    advice: 'Pass `{ service, passing: true }`',
     evidence: source('2.0.1', 'lib/health.js', 'passing is sent only if the option is set'),
   },
   {
@@ -102,7 +103,7 @@ export const instanceLookups: readonly InstanceLookupFacts[] = [
     methods: ['subscribe'],
     listener: 1,
     byDefault: 'all',
-    advice: 'Keep only hosts.filter((host) => host.healthy && host.enabled)',
+    advice: 'Keep only `hosts.filter((host) => host.healthy && host.enabled)`',
   },
   {
     packages: ['eureka-js-client'],
@@ -116,7 +117,7 @@ export const instanceLookups: readonly InstanceLookupFacts[] = [
       failing: false,
       healthRequests: [],
     },
-    advice: 'Remove filterUpInstances: false from the client',
+    advice: 'Remove `filterUpInstances: false` from the client',
     evidence: source('4.5.0', 'lib/EurekaClient.js', 'with filterUpInstances, the default, only instances that are UP are added'),
   },
   {

@@ -32,9 +32,9 @@ export interface KeyScan extends ApiCalls {
 
 /** Reads of a whole key space. */
 export const keyScans: readonly KeyScan[] = [
-  { packages: REDIS, methods: ['keys'], ignoresPrefix: true, advice: 'Iterate with SCAN' },
-  { packages: ['etcd3'], methods: ['getAll'], advice: 'Read one page at a time with limit()' },
-  { packages: ['consul'], methods: ['keys'], advice: 'Read a narrow prefix' },
-  { packages: ['consul'], methods: ['get'], requires: 'recurse', advice: 'Read a narrow prefix' },
-  { packages: ZOOKEEPER, methods: ['listSubTreeBFS'], advice: 'Read a narrow path' },
+  { packages: REDIS, methods: ['keys'], ignoresPrefix: true, advice: 'Iterate over the keys with `SCAN` instead' },
+  { packages: ['etcd3'], methods: ['getAll'], advice: 'Read one page at a time with `limit()`' },
+  { packages: ['consul'], methods: ['keys'], advice: 'Read only the keys under a narrow prefix' },
+  { packages: ['consul'], methods: ['get'], requires: 'recurse', advice: 'Read only the keys under a narrow prefix' },
+  { packages: ZOOKEEPER, methods: ['listSubTreeBFS'], advice: 'Read only the nodes under a narrow path' },
 ];

@@ -51,7 +51,7 @@ describe('a swallowed error', () => {
   it.each([
     [
       'a forgot-password route',
-      'unless that reveals who has an account',
+      'Log the error in this handler.',
       `${APP} app.post('/forgot', async (req, res) => {
         try { await axios.post('https://mail.acme.dev/send', req.body); } catch (error) { SLOT }
         res.sendStatus(202); });`,
@@ -59,11 +59,11 @@ describe('a swallowed error', () => {
     ],
     [
       'a log transport',
-      'in a log transport, to stderr',
-      `export class Shipper { async write(line) { try { await axios.post('https://sink.acme.dev/lines', line); } catch (error) { SLOT } } }`,
+      'Write the error to `process.stderr`',
+      `export class Shipper { async log(line) { try { await axios.post('https://sink.acme.dev/lines', line); } catch (error) { SLOT } } }`,
       'process.stderr.write(String(error));',
     ],
-  ])('in %s gets the caution "%s", and following it clears the finding', async (_, caution, code, advised) => {
+  ])('in %s is told "%s", and following it clears the finding', async (_, caution, code, advised) => {
     const handledBy = (handler: string) =>
       messages('no-swallowed-remote-error', `import axios from 'axios'; ${code.replace('SLOT', handler)}`);
     expect(await handledBy('')).toEqual(saying(caution));

@@ -15,12 +15,14 @@ describe('no-dependency-check-in-liveness', () => {
       location: at(4),
       related: [{ location: at(3), message: 'answers /livez' }],
     });
-    expect(judgement.message).toContain('The liveness check /livez waits for pool.query (pg).');
+    expect(judgement.message).toContain('The liveness check `/livez` waits for `pool.query`.');
   });
 
   it('names the manifest or handler that identifies the liveness check', () => {
-    expect(judge({ known: { by: 'manifest', at: 'k8s/api.yaml' } }).message).toContain('/livez (the livenessProbe in k8s/api.yaml) waits');
-    expect(judge({ known: { by: 'handler', name: 'isAlive' } }).message).toContain('/livez (named isAlive) waits');
+    expect(judge({ known: { by: 'manifest', at: 'k8s/api.yaml' } }).message).toContain(
+      '`/livez` (the `livenessProbe` in k8s/api.yaml) waits',
+    );
+    expect(judge({ known: { by: 'handler', name: 'isAlive' } }).message).toContain('`/livez` (named `isAlive`) waits');
   });
 
   it('accepts a handler that checks no dependency', () => {

@@ -12,14 +12,14 @@ describe('no-hardcoded-address', () => {
     'redis://10.1.2.3:6379?token=a@secret',
     'redis://10.1.2.3:6379;password=secret',
   ])('prints no credentials of %s', (text) => {
-    expect(judge({ text }).message?.split(' ')[0]).toBe('redis://10.1.2.3:6379');
+    expect(judge({ text }).message?.split(' ')[0]).toBe('`redis://10.1.2.3:6379`');
     expect(judge({ text, verdict: 'unknown' }).reason).toBe('cannot tell what redis://10.1.2.3:6379 points to');
   });
 
   it.each([
-    ['ip', '10.0.0.1', '10.0.0.1 is a hard-coded IP address.'],
-    ['host-port', 'orders-2:8080', 'orders-2:8080 is a hard-coded service address'],
-    ['url', 'http://orders.acme.internal', 'http://orders.acme.internal is a hard-coded URL'],
+    ['ip', '10.0.0.1', '`10.0.0.1` is a hard-coded IP address.'],
+    ['host-port', 'orders-2:8080', '`orders-2:8080` is a hard-coded service address'],
+    ['url', 'http://orders.acme.internal', '`http://orders.acme.internal` is a hard-coded URL'],
   ] as const)('reports a hardcoded %s', (form, text, what) => {
     const judgement = judge({ form, text });
     expect(judgement).toMatchObject({ verdict: 'breaks', messageId: form, severity: 'medium' });

@@ -31,13 +31,13 @@ describe('no-remote-call-in-transaction', () => {
         { location: at(9, 'pay.ts'), message: 'calls axios.post' },
       ],
     });
-    expect(judgement.message).toContain('charge waits for axios (through axios.post) inside a transaction opened by db.transaction.');
+    expect(judgement.message).toContain('`charge` waits for axios inside a database transaction.');
   });
 
   it('reports a job sent in a transaction with a specific message', () => {
     const judgement = judgeOne(rule, { transactions: [site({ calls: [{ ...call, callee: 'axios.post', path: [], delivers: 'job' }] })] });
     expect(judgement).toMatchObject({ messageId: 'sends' });
-    expect(judgement.message).toContain('axios.post sends a job to axios inside a transaction');
+    expect(judgement.message).toContain('`axios.post` sends a job before the database transaction commits.');
   });
 
   it('does not mention locked rows when the callback ignores its transaction', () => {

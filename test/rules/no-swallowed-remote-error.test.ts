@@ -15,19 +15,21 @@ describe('no-swallowed-remote-error', () => {
       location: at(4),
       related: [{ location: at(2), message: 'files.get may fail' }],
     });
-    expect(judgement.message).toContain('Errors from files.get are caught and ignored here.');
+    expect(judgement.message).toContain('Errors from `files.get` are caught and ignored.');
   });
 
   it('reports an error that is turned into a normal-looking result', () => {
     const judgement = judge({ outcome: 'indistinguishable', gives: '[]' });
     expect(judgement).toMatchObject({ verdict: 'breaks', messageId: 'indistinguishable' });
-    expect(judgement.message).toContain('Errors from files.get are turned into [], which looks like a normal result.');
-    expect(judge({ outcome: 'indistinguishable' }).message).toContain('turned into a value');
+    expect(judgement.message).toContain('Errors from `files.get` are silently turned into `[]`.');
+    expect(judge({ outcome: 'indistinguishable' }).message).toContain('turned into a normal result');
   });
 
-  it('names the first of three caught calls and counts the others', () => {
+  it('names the first of three caught calls, and relates all', () => {
     const call = { location: at(3), callee: 'files.put', library: axios };
-    expect(judge({ calls: [...handler({}).calls, call, call] }).message).toContain('Errors from files.get and 2 other calls are caught');
+    const { message, related } = judge({ calls: [...handler({}).calls, call, call] });
+    expect(message).toContain('Errors from `files.get` are caught');
+    expect(related).toHaveLength(3);
   });
 
   it.each(['rethrown', 'logged', 'reported', 'passed-on', 'distinguishable', 'cleanup'] as const)(

@@ -16,7 +16,7 @@ describe('no-unbounded-fanout', () => {
       related: [{ location: at(3), message: 'calls files.delete' }],
     });
     expect(judgement.message).toContain(
-      'Promise.all runs files.delete concurrently for each element of keys, and callers make keys as long as they like.',
+      '`Promise.all` calls axios for each element of keys, all at once. A long list can overload the service and this process, and callers make keys as long as they like.',
     );
   });
 

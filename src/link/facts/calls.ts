@@ -12,6 +12,8 @@ export interface FanOut {
   readonly what: string;
   /** The collection as a message describes it: `each element of ids`. */
   readonly collection: string;
+  /** The list as written: `ids`. Absent if a loop starts the calls. */
+  readonly list?: string;
   readonly call: { readonly location: Location; readonly callee: string; readonly library: LibraryRef };
   /** The client's limit on concurrent requests. Further requests are queued. */
   readonly underWay?: number;
@@ -54,6 +56,8 @@ export interface DeadlineHandOff {
 export interface CallLoop extends LeavingCall {
   /** As written: `order.lines`. */
   readonly collection: string;
+  /** The kind of store that is called. Absent for another service. */
+  readonly store?: 'database' | 'cache';
   /** 'unresolved': nothing is known of the collection's size. */
   readonly pattern: 'per-element' | 'batched' | 'bounded' | 'paced' | 'possibly-paced' | 'stops-early' | 'unresolved';
 }

@@ -37,6 +37,10 @@ export interface RemoteErrorHandler {
     | 'unknown';
   /** For 'indistinguishable': the fallback value that replaces the error, as written. */
   readonly gives?: string;
+  /** For a swallowed error: the call under the handler that leads to the first of `calls`, as written. */
+  readonly guarded?: string;
+  /** For a swallowed error: the code seems to send log entries, so logging its error could run it again. */
+  readonly inLogger?: true;
 }
 
 /** A hand-written or library retry of a remote request, and the errors that it retries. */

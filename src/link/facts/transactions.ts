@@ -17,6 +17,8 @@ export interface TransactionSite {
   readonly callersUnseen?: boolean;
   /** The code inside does not take the transaction handle, so its writes run outside the transaction. */
   readonly unused?: boolean;
+  /** It asks for a lock, as with `FOR UPDATE`, which may keep two runs from making one of `calls`. */
+  readonly takesLock?: boolean;
   /**
    * Why the calls inside are not reported. 'for-lock': the transaction was opened to hold an advisory lock, and has written nothing yet.
    * 'told-inside': a called function has its own transaction around the call. 'remembered': the call runs only on an in-process cache miss.
@@ -31,6 +33,8 @@ export interface LeavingCall {
   readonly reaches: { readonly callee: string; readonly library: LibraryRef };
   /** It sends something that a rollback cannot take back. */
   readonly delivers?: 'message' | 'mail' | 'job';
+  /** The remote call is known to change nothing. Set only in a transaction. */
+  readonly onlyReads?: boolean;
   /** The call path from the statement to the remote call. */
   readonly path: readonly Related[];
   /** The statement's other awaited calls to services. */

@@ -9,6 +9,8 @@ export interface WebhookSite {
   readonly callee: string;
   /** What a duplicate does. */
   readonly repeats?: RepeatedWrite | undefined;
+  /** `repeats` in words. */
+  readonly write?: string | undefined;
   /** It writes to Cloudflare D1, whose only transaction is a batch. */
   readonly inD1?: boolean;
   /** The response is sent before the side effect starts. */

@@ -32,6 +32,16 @@ export function repeatedWriteOf(program: Program, reached: ReachedEffect, repeat
   return { kind: kindOf(program, reached, repeated), call: shortName(reached.effect), location: locate(unit, call.span) };
 }
 
+/** A write in words that lead a reader to it: its call, and its table or else the function that makes it. */
+export function describeWrite(reached: ReachedEffect): string {
+  const { table } = reached.effect.resource;
+  const name = shortName(reached.effect);
+  const call = name.includes(' ') ? name : `\`${name}\``;
+  if (table !== undefined && !call.toLowerCase().includes(table.toLowerCase())) return `${call} on \`${table}\``;
+  const [host] = functionNames(reached);
+  return host === undefined ? call : `${call} in \`${host}\``;
+}
+
 function kindOf(program: Program, { effect, hops }: ReachedEffect, repeated: readonly CallRef[]): RepeatedWrite['kind'] {
   const { ref, callee, operation, resource } = effect;
   const value = valueMovedBy(program, effect);

@@ -9,7 +9,7 @@ import { nodesIn } from '../../link/ir/nodes.ts';
 import { contains } from '../../link/ir/span.ts';
 import type { FileUnit } from '../../link/ir/unit.ts';
 import { waitsOf } from '../../models/sleep/index.ts';
-import type { CallLoop, LeavingCall } from '../../link/program-facts.ts';
+import type { CallLoop } from '../../link/program-facts.ts';
 import { withLimitsAttributedTo } from '../../link/query/truncation.ts';
 import { outgoingOfCall, type Outgoing } from '../../models/outgoing.ts';
 import { isOnCacheMiss } from '../../models/cache-misses.ts';
@@ -54,7 +54,7 @@ function collectionOf({ facts: { values } }: FileUnit, loop: LoopRegion): ValueI
   return stepsByOne && limit?.kind === 'member' && limit.property === 'length' ? limit.object : undefined;
 }
 
-function remoteCallOf(program: Program, unit: FileUnit, awaited: CallEvent): LeavingCall | undefined {
+function remoteCallOf(program: Program, unit: FileUnit, awaited: CallEvent): Omit<CallLoop, 'collection' | 'pattern'> | undefined {
   const isRoundTrip = (one: Outgoing): boolean =>
     one.waited &&
     one.hops.length <= MAX_DEPTH &&
@@ -65,7 +65,12 @@ function remoteCallOf(program: Program, unit: FileUnit, awaited: CallEvent): Lea
   for (let call: CallEvent | undefined = awaited; call?.span[0] === awaited.span[0]; call = callOf(unit, receiverOf(unit, call) ?? -1)) {
     const candidates = outgoingOfCall(program, { unit, call }, 'any', MAX_DEPTH).filter(isRoundTrip);
     const remote = firstFeasible(program, candidates, 'any', isRoundTrip, (_, step) => isOnCacheMiss(step));
-    if (remote !== undefined) return describeOutgoingCall(program, unit, call, remote);
+    if (remote === undefined) continue;
+    const { category } = remote.callee.library;
+    return {
+      ...describeOutgoingCall(program, unit, call, remote),
+      ...((category === 'database' || category === 'cache') && { store: category }),
+    };
   }
   return undefined;
 }

@@ -1,10 +1,15 @@
 /** Builds the site of a handler: classifies it, then applies the exemptions if it swallows the error. */
 import type { Span } from '../../extract/file-facts.ts';
+import { LOGGING_FUNCTION } from '../../link/heuristics/serverless.ts';
+import { LOG_MESSAGE } from '../../link/heuristics/side-effects.ts';
+import { functionAndParents } from '../../link/ir/functions.ts';
 import { locate } from '../../link/ir/unit.ts';
 import type { RemoteErrorHandler } from '../../link/program-facts.ts';
-import { libraryRef } from '../../link/values/effect.ts';
+import type { CallRef } from '../../link/values/abstract.ts';
+import { effectOf, libraryRef } from '../../link/values/effect.ts';
 import { calleeName } from '../../link/values/name.ts';
 import type { Program } from '../../link/values/program.ts';
+import { reachOfCall, type ReachedCall } from '../../models/calls/index.ts';
 import { mayBeIntended } from './exemptions/intended.ts';
 import { followsLoggedAttempt, isLoggedByInterceptor, isReportedByLaterTest } from './exemptions/reported-elsewhere.ts';
 import type { Handler, Outcome } from './handler.ts';
@@ -33,7 +38,26 @@ export function sitesOfHandler(
     callee: calleeName(unit, call),
     library: libraryRef(program, callee.library, unit.path),
   }));
-  return [{ location: locate(handler.unit, span), calls, ...outcome }];
+  const isSwallowed = outcome.outcome === 'dropped' || outcome.outcome === 'indistinguishable';
+  const guarded = isSwallowed ? handler.guardedCalls.find((call) => leadsTo(program, { unit: handler.unit, call }, shown[0])) : undefined;
+  return [
+    {
+      location: locate(handler.unit, span),
+      calls,
+      ...outcome,
+      ...(guarded && { guarded: calleeName(handler.unit, guarded) }),
+      ...(isSwallowed && isInLogger(program, handler) && { inLogger: true }),
+    },
+  ];
+}
+
+function leadsTo(program: Program, from: CallRef, remote: ReachedCall | undefined): boolean {
+  return reachOfCall(program, from).calls.some(({ ref }) => ref.call === remote?.ref.call);
+}
+
+function isInLogger(program: Program, { unit, fn, remoteCalls }: Handler): boolean {
+  const isNamedSo = LOG_MESSAGE.test(unit.path) || functionAndParents(unit, fn.id).some(({ name = '' }) => LOGGING_FUNCTION.test(name));
+  return isNamedSo && remoteCalls.some(({ ref, callee }) => effectOf(program, ref, callee) !== 'read');
 }
 
 function outcomeWithExemptions(program: Program, handler: Handler, failures: Failures): Outcome {

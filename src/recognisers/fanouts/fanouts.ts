@@ -114,10 +114,12 @@ function describeFanOut(
   started: PerElementCalls,
   shown: Outgoing,
 ): Omit<FanOut, 'others' | 'size'> {
+  const list = 'loop' in started.over ? undefined : valueName(unit, started.over.collection);
   return {
     location: locate(unit, gathering.ref.call.span),
     what: gathering.what,
-    collection: 'loop' in started.over ? 'each iteration of the loop' : `each element of ${valueName(unit, started.over.collection)}`,
+    collection: list === undefined ? 'each iteration of the loop' : `each element of ${list}`,
+    ...(list !== undefined && { list }),
     call: {
       location: locate(shown.ref.unit, shown.ref.call.span),
       callee: calleeName(shown.ref.unit, shown.ref.call),

@@ -20,6 +20,6 @@ export function uncataloguedClients(program: Program, unit: FileUnit): readonly 
     const given = call.arguments.flatMap(({ value }) => [wordOf(unit, value) ?? '', ...keysOf(unit.facts.values[value])]);
     const isClient = !call.construct || CLIENT_TYPE.test(name) || given.some((option) => CONNECTION_OPTION.test(option));
     if (!isClient || anyMatches(TIME_LIMIT_WORDS, argumentNames({ unit, call }))) return [];
-    return [siteAt(unit, 'uncatalogued-client', `${name} (${callee.package})`, call.span)];
+    return [siteAt(unit, 'uncatalogued-client', `\`${name}\` (${callee.package})`, call.span)];
   });
 }

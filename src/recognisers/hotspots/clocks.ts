@@ -51,7 +51,7 @@ export function clockKeys(program: Program, unit: FileUnit): readonly HotspotSit
     .filter((call) => STORE_WRITE_METHOD.test(calledName(unit, call) ?? '') && mayCallStore(program, { unit, call }))
     .filter(({ arguments: [key] }) => key !== undefined && containsReading(program, unit, key.value))
     .filter((call) => mayWriteToStore(program, { unit, call }))
-    .flatMap((call) => call.arguments.slice(0, 1).map(({ value }) => ({ key: `the key of ${calleeName(unit, call)}`, value })));
+    .flatMap((call) => call.arguments.slice(0, 1).map(({ value }) => ({ key: `the key of \`${calleeName(unit, call)}\``, value })));
   return [...named, ...passed].flatMap(({ key, value }) => {
     const span = unit.facts.values[value]?.span;
     if (span === undefined || !containsReading(program, unit, value) || anyMatches(RANDOM_WORDS, namesIn(unit, [value]))) return [];

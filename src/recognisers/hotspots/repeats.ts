@@ -22,10 +22,10 @@ export function consumerWrites(program: Program, unit: FileUnit): readonly Hotsp
   const workflows = new Map(consumers.filter(isTask).map(({ handler, resumed }) => [handler, resumed?.fn]));
   return consumers.flatMap(({ site: { location, redelivery }, handler }): HotspotSite[] => {
     if (handler === undefined || redelivery.kind === 'none') return [];
-    const repeats = mostHarmful(secondRunOf(program, handler, workflows.get(handler)).duplicates)?.repeats;
-    if (repeats === undefined) return [];
+    const worst = mostHarmful(secondRunOf(program, handler, workflows.get(handler)).duplicates);
+    if (worst === undefined) return [];
     const cause = `${handler.unit.path} ${handler.function}`;
-    return [{ kind: 'consumer-write', subject: repeats.call, repeats, location, extent: location, cause }];
+    return [{ kind: 'consumer-write', subject: worst.write, repeats: worst.repeats, location, extent: location, cause }];
   });
 }
 

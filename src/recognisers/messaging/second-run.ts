@@ -5,7 +5,7 @@ import type { Location, RepeatedWrite } from '../../link/program-facts.ts';
 import { outgoingOfFunction } from '../../models/outgoing.ts';
 import { bestDuplicateCheck, type DuplicateCheck } from '../../models/side-effects/duplicate-check.ts';
 import { shortName } from '../../models/side-effects/exposure.ts';
-import { repeatedWriteOf } from '../../models/side-effects/harm.ts';
+import { describeWrite, repeatedWriteOf } from '../../models/side-effects/harm.ts';
 import { functionNames, functionsEntered, sideEffectsOfFunction } from '../../models/side-effects/reached.ts';
 import { harmOfRepeating, type RepeatHarm } from '../../models/side-effects/repeat-harm.ts';
 import { enclosingFunctionAsAttempt, handlerAsAttempt } from '../../models/side-effects/requests/fresh-values.ts';
@@ -14,8 +14,8 @@ import type { FunctionValue } from '../../link/values/abstract.ts';
 import type { Program } from '../../link/values/program.ts';
 
 export interface SecondRun {
-  /** The writes that have a second effect, each with a check before it that is not proved to stop it. */
-  readonly duplicates: readonly { readonly repeats: RepeatedWrite; readonly guard?: RunGuard | undefined }[];
+  /** The writes that have a second effect, each in words and with a check before it that is not proved to stop it. */
+  readonly duplicates: readonly { readonly repeats: RepeatedWrite; readonly write: string; readonly guard?: RunGuard | undefined }[];
   /** What protects the other writes. */
   readonly guards: readonly RunGuard[];
   /** The calls for which the effect of a second run is unknown. */
@@ -49,7 +49,7 @@ export function secondRunOf(program: Program, handler: FunctionValue, workflow =
       const best = bestDuplicateCheck(program, reached, work, attempt);
       const guard = best && { kind: best.check, location: locationOf(best.by.effect) };
       if (guard?.kind === 'stops') guards.push({ ...guard, protects: repeatedWriteOf(program, reached) });
-      else duplicates.push({ repeats: repeatedWriteOf(program, reached), guard });
+      else duplicates.push({ repeats: repeatedWriteOf(program, reached), write: describeWrite(reached), guard });
     } else if (outcome === 'keyed') guards.push({ kind: 'idempotency-key', location: locationOf(effect) });
     else if (effect.guard === 'unique-key' || effect.guard === 'version') guards.push({ kind: effect.guard, location: locationOf(effect) });
     else if (outcome === 'unknown') undecided.push({ call: shortName(effect), location: locationOf(effect) });
@@ -59,7 +59,7 @@ export function secondRunOf(program: Program, handler: FunctionValue, workflow =
     if (work.effects.some(({ effect }) => effect.ref.call === ref.call)) continue;
     const reached = { effect: sideEffectOf(program, ref, callee), hops: [] };
     const { outcome } = harmOfRepeating(program, reached.effect, enclosingFunctionAsAttempt(ref), functionNames(reached));
-    if (DUPLICATING.has(outcome)) duplicates.push({ repeats: repeatedWriteOf(program, reached) });
+    if (DUPLICATING.has(outcome)) duplicates.push({ repeats: repeatedWriteOf(program, reached), write: describeWrite(reached) });
   }
   return { duplicates, guards, undecided, isComplete: work.complete };
 }

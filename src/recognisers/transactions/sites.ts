@@ -9,8 +9,10 @@ import { isOnCacheMiss } from '../../models/cache-misses.ts';
 import { isStream, describeOutgoingCall } from '../../models/describe-path.ts';
 import { arePathsTruncated, firstFeasible, stepsOf, type StepExclusion } from '../../models/feasible-paths.ts';
 import { outgoingOf, outgoingOfCall, type Outgoing } from '../../models/outgoing.ts';
+import { databaseLockAt } from '../../models/side-effects/holds/session-commands.ts';
 import { possibleValuesOf, type CallRef, type ParameterValue } from '../../link/values/abstract.ts';
 import { callees } from '../../link/values/callee.ts';
+import { effectOf } from '../../link/values/effect.ts';
 import type { Program } from '../../link/values/program.ts';
 import type { Body } from './body.ts';
 import { isAwaitedInside, holdsOnlyLockUntil } from './exemptions.ts';
@@ -39,17 +41,31 @@ function siteOf(program: Program, unit: FileUnit, body: Body, reported: Set<Call
     opened: locate(opening.ref.unit, opening.ref.call.span),
     calls: byStatement(
       body.calls,
-      calls.map(({ call, reached }) => ({ call, description: describeOutgoingCall(program, unit, call, reached) })),
+      calls.map(({ call, reached }) => ({ call, description: describeCall(program, { unit, call }, reached) })),
     ),
     complete: found.length > 0 || (!statements.some((call) => mayHideCalls(program, { unit, call })) && isWorkResolved(program, body)),
     ...(calls.length === 0 && excused !== undefined ? { excused } : {}),
     ...(opening.unused === true ? { unused: true } : {}),
+    ...(calls.length > 0 && takesLock(program, unit, body) ? { takesLock: true } : {}),
     ...(program.files === undefined &&
     makesRemoteCallsItself(program, unit, body) &&
     statements.some((call) => parametersCalled(program, { unit, call }).length > 0)
       ? { callersUnseen: true }
       : {}),
   };
+}
+
+function describeCall(program: Program, { unit, call }: CallRef, reached: Outgoing): LeavingCall {
+  const onlyReads = effectOf(program, reached.ref, reached.callee) === 'read';
+  return { ...describeOutgoingCall(program, unit, call, reached), ...(onlyReads && { onlyReads }) };
+}
+
+/** The lock may be taken in the body, in a function that it calls, or in the wrapper that opens the transaction. */
+function takesLock(program: Program, unit: FileUnit, { at, calls }: Body): boolean {
+  return [at, ...calls]
+    .map((call) => ({ unit, call }))
+    .flatMap((ref) => [ref, ...outgoingOfCall(program, ref, 'any').map((one) => one.ref)])
+    .some((ref) => databaseLockAt(program, ref) !== undefined);
 }
 
 /** `db.transaction(work)`, where `work` is defined elsewhere. */

@@ -8,7 +8,7 @@ import { limits } from '../../link/query/limits.ts';
 import { defineQuery } from '../../link/query/query.ts';
 import { sitesAt } from '../../link/query/truncation.ts';
 import { hasWebhookHint, possibleWebhooks, senderVerifiedBy, webhooksIn, type WebhookEntry } from '../../models/entries/webhooks.ts';
-import { isNoise, mostHarmful, repeatedWriteOf } from '../../models/side-effects/harm.ts';
+import { describeWrite, isNoise, mostHarmful, repeatedWriteOf } from '../../models/side-effects/harm.ts';
 import { functionNames } from '../../models/side-effects/reached.ts';
 import { harmOfRepeating, type RepeatHarm } from '../../models/side-effects/repeat-harm.ts';
 import { countsByOne } from '../../models/side-effects/requests/harmless-duplicates.ts';
@@ -45,7 +45,8 @@ export function webhookRepeatsOf(program: Program, unit: FileUnit): readonly Web
 /** A question keeps its place, and names the most harmful of the writes that it stands for. */
 function namingWorst(site: WebhookSite, others: readonly WebhookSite[]): WebhookSite {
   const suspects = site.outcome.kind === 'suspect' ? others.filter(({ outcome }) => outcome.kind === 'suspect') : [];
-  return { ...site, repeats: (mostHarmful(suspects) ?? site).repeats };
+  const { repeats, write } = mostHarmful(suspects) ?? site;
+  return { ...site, repeats, write };
 }
 
 /** A controller or service that calls a sender's SDK to verify is a handler, wherever its route is registered. */
@@ -87,6 +88,7 @@ function repeatsOf(program: Program, unit: FileUnit, entry: WebhookEntry): reado
       sender,
       callee: step.name,
       repeats: repeatedWriteOf(program, step),
+      write: describeWrite(step),
       ...(step.effect.callee.library.binding === 'd1' && { inD1: true }),
       outcome: outcomeOf(program, entry, step, steps),
       related: [{ location: locate(step.effect.ref.unit, step.effect.ref.call.span), message: `${step.name} is repeated` }],
