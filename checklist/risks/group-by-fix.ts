@@ -50,7 +50,16 @@ function byHelper(judgements: readonly Judgement[]): Grouping {
     return cause && `${LOCK_HELPER.has(finding.rule) ? 'lock' : finding.rule}\n${siteKey(cause)}`;
   };
   return (findings) =>
-    groupBy(findings, keyOf).map((group) => ({ ...group, shared: causeOf(group.findings[0]) ?? group.findings[0].location }));
+    groupBy(findings, keyOf)
+      .filter((group) => group.findings.length > 1 && !isPartOfFileGroup(group, findings))
+      .map((group) => ({ ...group, shared: causeOf(group.findings[0]) ?? group.findings[0].location }));
+}
+
+/** Such a group would only split the entry that its findings share with others in their file. */
+function isPartOfFileGroup({ findings }: Cause, all: readonly Finding[]): boolean {
+  const [first] = findings;
+  const alike = all.filter((one) => one.location.path === first.location.path && adviceKey(one) === adviceKey(first));
+  return alike.length > findings.length && findings.every((one) => alike.includes(one));
 }
 
 function bySharedFix(judgements: readonly Judgement[]): Grouping {
@@ -61,11 +70,13 @@ function bySharedFix(judgements: readonly Judgement[]): Grouping {
   return (findings) => groupBy(findings, (finding) => keys.get(idOf(finding)));
 }
 
-/** A message's `what` names the call. The rest, its effect and its fix, must be the same. */
 function byAdviceInFile(findings: readonly Finding[]): readonly Cause[] {
-  return groupBy(findings, ({ rule, messageId, location, message, why, fix = message }) =>
-    [rule, messageId, location.path, why, fix].join('\n'),
-  );
+  return groupBy(findings, adviceKey);
+}
+
+/** A message's `what` names the call. The rest, its effect and its fix, must be the same. */
+function adviceKey({ rule, messageId, location, message, why, fix = message }: Finding): string {
+  return [rule, messageId, location.path, why, fix].join('\n');
 }
 
 /** Findings without a key are left out. */

@@ -20,11 +20,11 @@ export async function charge(amount) {
 const IN_LOOP = 'for (const user of users) await sendMail(user);';
 const SWALLOWED = 'try { await sendMail(users); } catch {}';
 
-/** Each of eleven files runs `body`. Gives the rules of each entry's findings. */
-function entriesOf(body: string, rules: string[]): Promise<string[][]> {
+/** Each of `files` files runs `body`. Gives the rules of each entry's findings. */
+function entriesOf(body: string, rules: string[], files = 11): Promise<string[][]> {
   const caller = `import { charge, pool, queueMail, sendMail } from './helpers.js';
     export async function run(users) { ${body} }`;
-  const callers = Array.from({ length: 11 }, (_, index) => [`caller${index}.js`, caller] as const);
+  const callers = Array.from({ length: files }, (_, index) => [`caller${index}.js`, caller] as const);
   return inDirectory(new Map([['package.json', '{}'], ['helpers.js', HELPERS], ...callers]), async (root) => {
     const { findings, judgements } = await analyse({ root, rules, contexts: ['server'] });
     return groupByFix(findings, judgements).map((entry) => entry.findings.map(({ rule }) => rule));
@@ -52,6 +52,11 @@ describe('eleven calls of one helper', () => {
   it('are one entry for each rule', async () => {
     const rules = ['no-remote-call-in-loop', 'no-swallowed-remote-error'];
     expect(await entriesOf(`${IN_LOOP}\n${SWALLOWED}`, rules)).toEqual(rules.map(eleven));
+  });
+
+  it('do not split the entry of their file', async () => {
+    const body = `${`${SWALLOWED}\n`.repeat(11)} try { await charge(users); } catch {}`;
+    expect((await entriesOf(body, ['no-swallowed-remote-error'], 1)).map((entry) => entry.length)).toEqual([12]);
   });
 
   it('stay apart from calls that share no helper', async () => {

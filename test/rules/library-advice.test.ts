@@ -300,7 +300,7 @@ const EXAMPLES: readonly Example[] = [
     rule: 'no-swallowed-remote-error',
     code: "import axios from 'axios'; app.post('/orders', (request, response) => { axios.post(`${process.env.SHOP}/orders`, request.body).catch(SLOT); response.end(); });",
     wrong: '() => {}',
-    says: 'only if a caller handles it',
+    says: 'Log the error in this handler.',
     advised: '(error) => { console.error(error); }',
   },
   {

@@ -208,7 +208,7 @@ describe('a review', () => {
 
   it('asks about the code of the repository', async () => {
     const { questions = [] } = await reviewOf(shop);
-    expect(questions[0]?.question).toMatch(/^stripe.charges.create moves money/);
+    expect(questions[0]?.question).toMatch(/^`stripe.charges.create` moves money/);
     const general = questions.find(({ hotspots }) => hotspots === undefined);
     expect(general?.question).toBe('If orders crashes right after Stripe moves the money, what reconciles the payment?');
     expect(questions.filter(({ at }) => !(at.path in shop))).toEqual([]);
