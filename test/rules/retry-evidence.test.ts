@@ -106,7 +106,7 @@ describe('permanent errors', () => {
     const text = `import { createTransport } from 'nodemailer'; const smtp = createTransport({}); ${loop('smtp.sendMail(mail)')}`;
     const root = scratch({ 'src/app.ts': text });
     const { findings } = await analyse({ root, rules: ['no-retry-on-permanent-error'], contexts: ['server'] });
-    expect(findings[0]?.message).toContain('including SMTP 5xx replies');
+    expect(findings[0]?.message).toContain('a permanent SMTP 5xx reply');
   });
 
   it.each([
