@@ -16,3 +16,8 @@ export function elementsOf({ list, collection }: FanOut): string {
   if (list === undefined) return collection;
   return `each element of ${list.includes('…') ? 'a list' : quoted(list)}`;
 }
+
+/** Like `quoted`, for the start of a sentence. */
+export function quotedFirst(name: string): string {
+  return quoted(name).replace(/^[a-z]/, (letter) => letter.toUpperCase());
+}

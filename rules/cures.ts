@@ -37,7 +37,6 @@ export const cures = {
       unsupported: 'Since {library} takes no key, send last, and retry only failures that precede the send.',
       smtp: "Send last, and retry only if `error.responseCode < 500 || error.syscall === 'connect'`.",
       event: "Derive the key from the event's id.",
-      underLock: "Give it a key from the operation's id, on which the receiver deduplicates (an Idempotency-Key header, a unique column).",
       inOptions: "Pass the key in the call's options argument.",
       inHeaders: "Pass the key in the `headers` of the request's options.",
       step: "Move it into its own `step.run()`, with an idempotency key derived from the event's id.",
@@ -61,28 +60,20 @@ export const cures = {
   claim: {
     fix: 'Repeat the check in the filter of the update, and stop if no row changed.',
     variants: {
-      job: 'Put the waiting status in the filter of the update, and skip the row if the update changed nothing.',
-      method:
-        "Use {advised}, since {used} does not test that filter as it writes. Filter by the row's id too, so that no other row changes.",
-      oneStep: 'Test and write in one step. {advice}',
-      kv: 'KV has no conditional write, so keep the record in a Durable Object.',
-      script: 'Do both in one script, and stop if it refuses.',
-      limit: 'Repeat the limit in the filter of the update, and stop if no row changed.',
-      payment:
-        "Claim first: put the expected {field} in the filter of the update, and stop if no row changed. Then pay with an idempotency key made from the record's id, and retry unfinished claims.",
-      transaction:
-        'Claim first: put the expected {field} in the filter of the update, and stop if no row changed. Then move the value in the same transaction.',
+      job: 'Filter the update by the waiting status, and skip the row if nothing changed.',
+      method: 'Write first with `{advised}`, not `{used}`, filtered by id and the tested condition, and stop if nothing matched.',
+      kv: 'Keep the record in a Durable Object, since KV has no conditional write.',
+      script: 'Test and write in one Lua script, and stop if it refuses.',
+      limit: "Repeat the limit in the update's filter, and stop if no row changed.",
+      status: 'Update first, filtered by the expected `{field}`, and stop if no row changed.',
       d1Transaction:
-        'In one batch(), first move the value WHERE EXISTS a row with the expected {field}, then change {field} under the same condition.',
-      dynamodbLimit: 'Repeat the limit in a ConditionExpression, and stop if it fails.',
-      dynamodbPayment:
-        "Claim first: put the expected {field} in a ConditionExpression, and stop if it fails. Then pay with an idempotency key made from the record's id, and retry unfinished claims.",
-      dynamodbTransaction:
-        'Claim first: put the expected {field} in a ConditionExpression, and stop if it fails. Send the claim and the movement in one TransactWriteItems request.',
-      supabasePayment:
-        "Claim first: update with .eq() on the expected {field} and .select(), and stop if no row comes back. Then pay with an idempotency key made from the record's id, and retry unfinished claims.",
+        'In one `batch()`, first move the value `WHERE EXISTS` a row with the expected `{field}`, then change `{field}` under the same condition.',
+      dynamodbLimit: 'Repeat the limit in a `ConditionExpression`, and stop if it fails.',
+      dynamodbPayment: 'Update first, with the expected `{field}` in a `ConditionExpression`, and stop if it fails.',
+      dynamodbTransaction: 'Send both writes in one `TransactWriteItems`, with the expected `{field}` in a `ConditionExpression`.',
+      supabasePayment: 'Update first, with `.eq()` on the expected `{field}` and `.select()`, and stop if no row comes back.',
       supabaseTransaction:
-        'In one database function called with rpc(), update with the expected {field} in the filter, and move the value only if a row changed.',
+        'In one `rpc()` function, filter the update by the expected `{field}`, and move the value only if a row changed.',
     },
     condition:
       'The update changes the value that it tests. If the work is outside the transaction, a recovery job repeats unfinished claims with the same key.',
@@ -91,6 +82,9 @@ export const cures = {
   },
   permanentClaim: {
     fix: 'Delete the claim only when the work certainly did not happen.',
+    variants: {
+      first: "First insert the operation's id under a unique key, and stop if it exists.",
+    },
     condition: 'The work may run at most once: a crash after the claim loses it. A timeout does not show that the work did not happen.',
     prevents: 'repeated',
     proof: { scenarios: ['permanent-claim'] },
@@ -173,8 +167,9 @@ export const cures = {
   atomicUpdate: {
     fix: 'Let the database compute the value in one atomic update.',
     variants: {
-      supabase: 'Compute the value in one UPDATE, in a function called with rpc().',
-      kv: 'KV has no atomic update, so keep the value in D1 and change it in one UPDATE.',
+      field: 'Have the database compute {name} from its stored value, in the update itself.',
+      supabase: 'Compute the value in one `UPDATE`, in a function called with `rpc()`.',
+      kv: 'Move the value from KV to D1, and change it in one `UPDATE`.',
     },
     condition:
       'The store can compute the value, with COALESCE if it may be NULL. A repeated call still applies twice, unless it is deduplicated.',
@@ -184,13 +179,12 @@ export const cures = {
   versionCheck: {
     fix: 'Increment a version on every write, and have the store reject writes based on an older version.',
     variants: {
-      lastWrite:
-        'Increment a version on every write and have the store reject writes based on an older one; for data from another system, use its version.',
-      dynamodb: 'Add a ConditionExpression on the old value, and read again if it fails.',
-      etcd: "Read with get(key).exec(), write with if(key, 'Mod', '==', mod_revision).then(put).commit(), and read again unless it succeeded.",
-      zookeeper: 'Pass the stat.version of that read to setData, and read again on BAD_VERSION.',
-      consul: 'Pass the ModifyIndex of that read as cas, and read again if kv.set gives false.',
-      kubernetes: 'Send the metadata.resourceVersion of the Lease whose holder you checked, and treat status 409 as a lost election.',
+      lastWrite: 'Increment a version on every write, and reject writes based on an older one.',
+      dynamodb: 'Add a `ConditionExpression` on the old value, and read again if it fails.',
+      etcd: "Write with `if(key, 'Mod', '==', mod_revision).then(put).commit()`, using the revision from `get(key).exec()`, and read again unless it succeeded.",
+      zookeeper: "Pass the read's `stat.version` to `setData`, and read again on `BAD_VERSION`.",
+      consul: "Pass the read's `ModifyIndex` as `cas`, and read again if `kv.set` gives `false`.",
+      kubernetes: 'Send the `metadata.resourceVersion` that you read, and treat status 409 as a lost election.',
       insteadOfLock: 'Replace the lock with a conditional write that the store rejects on a conflict.',
       insteadOfRead: 'Decide with a conditional write.',
     },
@@ -201,8 +195,9 @@ export const cures = {
   compareAndSet: {
     fix: 'Compare and write in one atomic step, such as a Lua script.',
     variants: {
-      keys: 'Change the value in the store in one atomic step (a command such as INCRBY, a Lua script).',
-      rows: 'Repeat the comparison in the condition of the write, such as WHERE version < $2.',
+      keys: 'Write with a Lua script that refuses if the value has changed, and then retry.',
+      script: 'Compare and write in one Lua script.',
+      rows: "Repeat the comparison in the write's filter.",
     },
     condition: 'Every writer of the key does so, and compared versions come from one source and are never NULL. A key keeps its expiry.',
     prevents: 'reordered',
@@ -211,9 +206,8 @@ export const cures = {
   storeVersion: {
     fix: 'Order by a version that a single store assigns.',
     variants: {
-      order: 'Order by a version that a single store assigns. If the sender signs the time, keep this test: it rejects replays.',
-      increment: 'Have the store assign the number as part of the write (in a SQL update, version = GREATEST($1, version + 1)).',
-      message: "Send the version that the record's store assigned when it saved the change, and order by that.",
+      increment: 'Replace the time with a counter that one store increments on each write.',
+      message: 'Send the version that the store assigned when it saved the change.',
     },
     condition: 'One store assigns every version of the record. This orders the writes to one record, not the commits of a table.',
     prevents: 'reordered',
@@ -221,6 +215,9 @@ export const cures = {
   },
   cursor: {
     fix: 'Page by time and id (a Date drops microseconds, so keep such a time as text), start each run a margin before the cursor to cover late commits and clock skew, and make the work safe to repeat.',
+    variants: {
+      margin: 'Start each run some minutes before the cursor, and page by time and id.',
+    },
     condition:
       'That margin exceeds the longest transaction plus the clock skew. Without a margin, both a time and a serial id skip rows that commit late.',
     prevents: 'lost',
@@ -229,7 +226,7 @@ export const cures = {
   randomId: {
     fix: 'Use randomUUID().',
     variants: {
-      keepsOrder: 'Use randomUUID(). If a text key also gives the order, as a sort key does, keep the time and append randomUUID().',
+      keepsOrder: 'Append `randomUUID()` to the time, as text, which keeps any sort order.',
     },
     condition: 'The id is created once, outside any retry, and is stored as text or a UUID. For a number, use a sequence.',
     prevents: 'lost',
@@ -243,7 +240,9 @@ export const cures = {
   },
   monotonicClock: {
     fix: 'Measure elapsed time with performance.now().',
-    variants: { readings: 'Use performance.now() for both readings. Keep Date.now() for any time that leaves the process.' },
+    variants: {
+      readings: 'Use `performance.now()` for both readings.',
+    },
     condition: 'Both readings come from one process.',
   },
 
@@ -251,11 +250,15 @@ export const cures = {
   fence: {
     fix: 'Test and store a fencing token in both the read and the write.',
     variants: {
-      statements:
-        'Give each holder a fencing token from a counter, save it on the record at both the read and the write, and have the store reject a lower token each time.',
-      read: 'Store the token when reading too (UPDATE … SET fence = $2 WHERE … fence <= $2 RETURNING …), and let the write accept an equal token.',
-      callback: 'Pass the callback a fencing token to test and store in both its reads and its writes.',
-      atomicLock: 'Take the lock atomically (SET with NX and a TTL), check the result, and guard the write as well.',
+      statements: 'Store a fencing token from a counter at the read and the write, and reject a lower one.',
+      script: 'Read and write through Lua scripts that store a fencing token from `INCR` and reject a lower one.',
+      read: 'Store the token at the read too, and let the write accept an equal token.',
+      callback: 'Pass the callback a fencing token from a counter, to test and store at its reads and writes.',
+      atomicLock: 'Take the lock with one atomic set-if-absent that has a TTL, and check the result.',
+      header: "Send an `Idempotency-Key` header made from the operation's id.",
+      key: "Pass an idempotency key made from the operation's id.",
+      insert: "Insert under a unique key made from the operation's id, and skip duplicates.",
+      increment: "In the same transaction, first insert the operation's id under a unique key, and stop if it exists.",
     },
     condition:
       'The token grows with each holder, and the store that holds the data tests it in a column that is never NULL. A call to another service needs an idempotency key.',
@@ -269,9 +272,9 @@ export const cures = {
     proof: { scenarios: ['advisory-lock'] },
   },
   sessionLock: {
-    fix: 'Release it in a finally block on the same connection, and close that connection if the unlock fails.',
+    fix: 'Release the lock in `finally`, on the same connection.',
     variants: {
-      pooled: 'Check out one connection for both lock and unlock, and close it if the unlock fails.',
+      pooled: 'Check out one connection for both lock and unlock.',
       pooledUnlock: 'Unlock on the connection that took the lock, before returning it to the pool.',
     },
     condition: 'No proxy pools by transaction. An unlock fails inside a failed transaction, but closing the connection frees the lock.',
@@ -280,8 +283,9 @@ export const cures = {
   ownerCheckedRelease: {
     fix: 'Compare the owner and delete in one atomic step (a Lua script, a conditional DELETE).',
     variants: {
-      storeToken: 'Store a random token when taking the lock, then compare and delete in one atomic step.',
-      randomToken: 'Generate a random owner token (randomUUID()) each time the lock is taken, and compare with that.',
+      storeToken: 'Store a random token in the lock, then compare and release in one {step}.',
+      oneStep: 'Compare the owner and release in one {step}.',
+      randomToken: 'Use a new `randomUUID()` as the owner each time the lock is taken.',
     },
     condition: 'Each acquisition has its own owner token. A holder that outlasts its lease still needs a fence.',
     prevents: 'repeated',
@@ -290,25 +294,26 @@ export const cures = {
   lockExpiry: {
     fix: 'Give the lock an expiry, and release it in a finally block with an atomic owner check.',
     variants: {
-      ttl: 'Set a TTL longer than the work in the command that takes the lock{example}, and release it with an atomic owner check.',
+      ttl: 'Take the lock with a TTL longer than the work{example}.',
       sameCommand: 'Set the TTL in the command that takes the lock{example}.',
-      session: "Create the session with ttl: '30s', and renew it if the work can take longer.",
-      row: 'Store an expiry time from the database clock, let the next holder take over an expired row, and release it with an owner check.',
-      dynamodb:
-        "Store an expiry time, let the next holder take over after a further margin for clock skew, fence the holder's writes, and release it with an owner check.",
-      job: 'Store the time of the claim from the database clock, let the poll take over old claims, and make the work safe to repeat.',
-      optionsObject: 'Pass the same flags in one options object, such as set(key, owner, { NX: true, PX: 30000 }).',
-      release: 'Release the lock in a finally block.',
+      session: "Create the session with `ttl: '30s'`, and renew it while the work runs.",
+      row: "Store an expiry from the database's clock, and let the next holder take over after it.",
+      dynamodb: 'Store an expiry, and let the next holder take over after a further margin for clock skew.',
+      job: "Store each claim's time from the database's clock, and let the poll take over old claims.",
+      optionsObject: 'Pass the flags in one object, as in `set(key, owner, { NX: true, PX: 30000 })`.',
+      release: 'Open a `try` right after taking the lock, and release it in `finally`.',
     },
     condition:
       "The key is a lock, not a permanent claim. Once it can expire, a release that ignores the owner can delete the next holder's lock.",
     proof: { scenarios: ['owner-checked-release', 'job-table'] },
   },
   storeLease: {
-    fix: 'Let the store both set and check the expiry with its own clock (in SQL, now()), and fence any write that is still unguarded.',
+    fix: 'Let the store both set and check the expiry with its own clock, and fence any write that is still unguarded.',
     variants: {
-      dynamodb:
-        "DynamoDB has no clock to test, so take over only after a margin for clock skew, fence the holder's writes, and then suppress this finding.",
+      any: "Set and test the expiry with the store's own clock.",
+      sql: 'Set and test the expiry in SQL, with `CURRENT_TIMESTAMP`.',
+      mongodb: 'Set the time from `$$NOW` in a pipeline update, and test it against `$$NOW` in `$expr`.',
+      dynamodb: "Take over only after a margin for clock skew, and fence the holder's writes.",
     },
     condition: 'Each run has its own owner, even on one node. A margin makes an early takeover rarer, and the fence makes it harmless.',
     prevents: 'repeated',
@@ -316,7 +321,10 @@ export const cures = {
   },
   longerLease: {
     fix: 'Make the lease longer than the worst case of the work.',
-    variants: { raise: 'Raise the TTL above the worst case.', timeout: 'Give that call a timeout shorter than the TTL.' },
+    variants: {
+      raise: "Raise the lock's TTL well above {work}.",
+      timeout: "Give `{call}` a timeout well below the lock's TTL.",
+    },
     condition: 'The writes are fenced too: this only makes a second holder rarer.',
     prevents: 'repeated',
     proof: { whyNotRun: 'No lease outlasts every pause, so a forced overlap always defeats it.' },
@@ -324,12 +332,10 @@ export const cures = {
   leaderElection: {
     fix: "Elect through a quorum service, and fence the leader's writes.",
     variants: {
-      quorum:
-        "Elect through a quorum service (a Kubernetes Lease, etcd, ZooKeeper, Consul), check a monotonic deadline shorter than the lease before each action, and fence the leader's writes.",
+      quorum: 'Elect the leader through a quorum service, such as etcd.',
       keep: 'Renew the lease, check a monotonic deadline before each action, and fence the writes.',
-      renew:
-        "Call {member} at least every third of the TTL. Before each action, check a performance.now() deadline: two thirds of the granted TTL after the last acknowledged renewal was sent. Fence the leader's writes.",
-      stop: "Before each action, check a performance.now() deadline: two thirds of the granted TTL after the last acknowledged renewal was sent. Also stop {advice}, and fence the leader's writes.",
+      renew: 'Call {renewal} at least every third of the TTL.',
+      stop: 'Stop leading {advice}.',
     },
     condition: 'The store tests the fence, because a leader can pause after checking its deadline.',
     prevents: 'repeated',
@@ -338,7 +344,7 @@ export const cures = {
     },
   },
   durableObjectLock: {
-    fix: 'KV has no conditional write, so keep the lock in a Durable Object.',
+    fix: 'Keep the lock in a Durable Object, since KV has no conditional write.',
     condition: 'Every contender asks the same object.',
     prevents: 'repeated',
     proof: { whyNotRun: 'It needs Cloudflare Workers.' },

@@ -15,8 +15,6 @@ export interface Harm {
   readonly certainty: number;
   /** What goes wrong. `{call}` is the affected call. */
   readonly reason: string;
-  /** How the evidence labels an affected call, after its name. The reason names only such a call, and never the lock. */
-  readonly label?: string;
   /** What it affects, if not the calls in its evidence. */
   readonly scope?: ExposureRequest['scope'];
   /** On this target the fault does not count as lost or duplicated work, as with a rare second copy of an e-mail. */
@@ -36,7 +34,7 @@ const HARMS: Readonly<Record<string, Harm>> = {
   'no-check-then-act': harm('value', 1, 'two requests can pass the check and both act'),
   'no-check-then-act/job': harm('work', 1, 'two runs can both take the same job'),
 
-  'require-idempotency-key': { ...harm('work', 1, 'a retry can repeat {call}'), label: ' is repeated' },
+  'require-idempotency-key': harm('work', 1, 'a retry can repeat {call}'),
   'require-idempotency-key/constant': harm('work', 1, 'a constant key can drop {call}'),
   'require-idempotency-key/redelivered': harm('work', 1, 'a redelivery can repeat {call}'),
   'require-idempotency-key/webhook': harm('work', 1, 'a resent webhook can repeat {call}'),
@@ -57,7 +55,7 @@ const HARMS: Readonly<Record<string, Harm>> = {
   'no-wall-clock-ordering/watermark': harm('write', 0.25, 'rows behind the watermark are never read'),
   'no-wall-clock-ordering/cursor': harm('write', 0.25, 'rows at or behind the cursor are never read'),
 
-  'require-fencing': { ...harm('write', 0.25, '{call} can run after the lock is lost'), label: ' is not fenced' },
+  'require-fencing': harm('write', 0.25, '{call} can run after the lock is lost'),
   'require-fencing/nothingHanded': harm('write', 0.25, 'the protected code can run after the lock is lost'),
   'require-fencing/kv': harm('write', 0.25, 'two processes can take the lock at once'),
   'require-fencing/twoSteps': harm('write', 0.75, 'two processes can take the lock at once'),

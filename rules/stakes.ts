@@ -37,7 +37,7 @@ function assessCall(harm: Harm, call: ExposedCall | undefined, evidence: readonl
   return {
     stakes: stakesOf(harm, call),
     certainty: harm.certainty * (call === undefined ? CERTAINTY_WITHOUT_CALL : CERTAINTY_BY_TARGET[call.target]),
-    reason: reasonFor(harm, affectedName(harm, call?.callee, evidence)),
+    reason: reasonFor(harm, affectedName(call?.callee, evidence)),
   };
 }
 
@@ -58,9 +58,8 @@ function stakesOf({ damages, tolerableFor }: Harm, call: ExposedCall | undefined
 }
 
 /** The ranked call, if the evidence lists it. Otherwise the first that it lists, which may be unresolved. */
-function affectedName({ label }: Harm, ranked: string | undefined, evidence: readonly Related[]): string | undefined {
-  if (label === undefined) return ranked;
-  const listed = evidence.flatMap(({ message }) => (message.endsWith(label) ? [message.slice(0, -label.length)] : []));
+function affectedName(ranked: string | undefined, evidence: readonly Related[]): string | undefined {
+  const listed = evidence.flatMap(({ call }) => call ?? []);
   // A long chain is ranked under its library's name: `Kysely execute`.
   const isListed = listed.some((name) => name === ranked || (name.includes('()') && ranked?.includes(' ') === true));
   return isListed ? ranked : (listed[0] ?? ranked);

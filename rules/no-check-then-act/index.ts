@@ -1,10 +1,10 @@
 import { cures } from '../cures.ts';
 import { breaks, defineRule, fill, holds, unknown, type SiteVerdict } from '../define-rule.ts';
-import type { CheckThenAct, ClaimSite } from '../../src/link/program-facts.ts';
+import type { CheckThenAct, ClaimSite, Note } from '../../src/link/program-facts.ts';
 
 export type MessageId = 'status' | 'claim' | 'limit' | 'job';
 
-const MOVES_TWICE = 'Two concurrent runs both pass the test, so {movement} moves {value} twice.';
+const MOVES_TWICE = 'Two concurrent runs both pass the test, so `{movement}` moves {value} twice.';
 
 export default defineRule<object, MessageId>({
   id: 'no-check-then-act',
@@ -16,31 +16,31 @@ export default defineRule<object, MessageId>({
   items: ['6.5'],
   messages: {
     status: {
-      what: '{callee} writes {field} after a test of it, with no condition on the tested value.',
+      what: '`{callee}` writes `{field}` after a check that two runs can both pass.',
       why: MOVES_TWICE,
-      fix: cures.claim.variants.oneStep,
+      fix: '{advice}',
     },
     claim: {
-      what: '{callee} writes {field} conditionally, but {movement} runs even if no row matches.',
+      what: '`{movement}` runs even if the conditional update of `{field}` matches nothing.',
       why: MOVES_TWICE,
-      fix: cures.claim.variants.oneStep,
+      fix: '{advice}',
     },
     job: {
-      what: "{callee} marks a polled row as '{state}', but {fault}.",
+      what: '`{callee}` marks a job as `{state}`{fault}.',
       why: 'Two overlapping runs both read the row, and both do its work.',
       fix: '{advice}',
     },
     limit: {
-      what: '{callee} moves {field} towards a limit that was tested only on an earlier read.',
+      what: '`{callee}` changes `{field}` after a separate check of its limit.',
       why: 'Two concurrent runs both pass the test, and together exceed the limit.',
-      fix: cures.claim.variants.oneStep,
+      fix: '{advice}',
     },
   },
   options: { schema: { type: 'object', properties: {}, additionalProperties: false }, defaults: {} },
   judge: ({ races, claims = [] }) => [...races.map(judge), ...claims.flatMap((claim) => judgeClaim(claim, races))],
 });
 
-const FAULTS = { unconditional: 'does not test that it is still waiting', ignored: 'the work runs even if no row matches' };
+const FAULTS = { unconditional: ' without testing that it is still waiting', ignored: ', but runs it even if no row matched' };
 
 function judgeClaim(
   { location, callee, state, polledAt, race, methodChange }: ClaimSite,
@@ -75,28 +75,39 @@ function judge(site: CheckThenAct): SiteVerdict<MessageId> {
   if (protection !== 'none') return holds(location, PROTECTIONS[protection]);
   const value = VALUES[movement.value];
   const related = [
-    { location: read, message: `${field} is read here` },
+    { location: read, message: `\`${field}\` is read here` },
     { location: test, message: 'and tested here' },
     ...(kind === 'limit' ? [] : [{ location: movement.location, message: `${value} moves here` }]),
   ];
-  const advice = withMethod(fill(adviceFor(site), { field }), site.methodChange);
-  return breaks(location, kind, { callee, field, movement: movement.callee, value, advice }, { related });
+  const [fix, ...notes] = adviceFor(site);
+  const advice = withMethod(fill(fix, { field }), site.methodChange);
+  return breaks(location, kind, { callee, field, movement: movement.callee, value, advice }, { related, notes });
 }
 
+/** A method that does not test its filter as it writes defeats every other advice. */
 function withMethod(advice: string, change: CheckThenAct['methodChange']): string {
-  return change === undefined ? advice : `${advice} ${fill(cures.claim.variants.method, { ...change })}`;
+  return change === undefined ? advice : fill(cures.claim.variants.method, { ...change });
 }
 
-function adviceFor({ kind, store, movement }: CheckThenAct): string {
+const UNFINISHED_PAYMENT: Note = {
+  tag: 'unfinished payment',
+  text: "Pay with an idempotency key made from the record's id, and retry payments that a crash left unfinished.",
+};
+const ONE_TRANSACTION: Note = {
+  tag: 'one transaction',
+  text: 'Make both writes in one transaction, or a crash between them loses the second.',
+};
+
+function adviceFor({ kind, store, movement }: CheckThenAct): readonly [fix: string, ...notes: Note[]] {
   const { variants } = cures.claim;
   const isPayment = movement.value === 'money';
-  if (store === 'kv') return variants.kv;
-  if (store === 'keys') return variants.script;
+  if (store === 'kv') return [variants.kv];
+  if (store === 'keys') return [variants.script];
   // No transaction spans two Supabase queries, and an update that matches no row is no error.
-  if (store === 'supabase') return isPayment ? variants.supabasePayment : variants.supabaseTransaction;
-  if (kind === 'limit') return store === 'dynamodb' ? variants.dynamodbLimit : variants.limit;
-  if (store === 'dynamodb') return isPayment ? variants.dynamodbPayment : variants.dynamodbTransaction;
+  if (store === 'supabase') return isPayment ? [variants.supabasePayment, UNFINISHED_PAYMENT] : [variants.supabaseTransaction];
+  if (kind === 'limit') return [store === 'dynamodb' ? variants.dynamodbLimit : variants.limit];
+  if (store === 'dynamodb') return isPayment ? [variants.dynamodbPayment, UNFINISHED_PAYMENT] : [variants.dynamodbTransaction];
   // D1 has no interactive transaction, and a batch continues after an update that matches no row.
-  if (store === 'd1' && !isPayment) return variants.d1Transaction;
-  return isPayment ? variants.payment : variants.transaction;
+  if (store === 'd1' && !isPayment) return [variants.d1Transaction];
+  return [variants.status, isPayment ? UNFINISHED_PAYMENT : ONE_TRANSACTION];
 }

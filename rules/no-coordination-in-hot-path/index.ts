@@ -1,4 +1,4 @@
-import { asClause, cures } from '../cures.ts';
+import { cures } from '../cures.ts';
 import { breaks, defineRule, holds, unknown, type SiteVerdict } from '../define-rule.ts';
 import type { CoordinationOnEntry } from '../../src/link/program-facts.ts';
 
@@ -12,14 +12,14 @@ export default defineRule<object, 'lock' | 'service'>({
   items: ['6.2'],
   messages: {
     lock: {
-      what: '{callee} ({library}) takes a distributed lock on every request to {entry}.',
-      why: 'Requests queue behind each other, and the route slows down or fails whenever the lock store does.',
+      what: '`{callee}` takes a distributed lock on every request to `{entry}`.',
+      why: 'Requests queue behind each other, and fail whenever the lock store does.',
       fix: cures.versionCheck.variants.insteadOfLock,
     },
     service: {
-      what: '{callee} ({library}) is called on every request to {entry}.',
-      why: 'A coordination service is not built for request traffic, and the route slows down or fails whenever that service does.',
-      fix: '{advice}.',
+      what: '`{callee}` calls a coordination service on every request to `{entry}`.',
+      why: 'Such a service is not built for request traffic, and the route fails with it.',
+      fix: '{advice}',
     },
   },
   options: {
@@ -35,7 +35,7 @@ function judgeCoordination({ location, entry, operation, reached, related }: Coo
   if (entry.by !== 'request') return holds(location, `it is reached from ${others[entry.by]}, not from a request`);
   if (reached.kind === 'unknown') return unknown(location, reached);
   if (operation === undefined) return unknown(location, { reason: 'the operation could not be resolved' });
-  const advice = asClause(operation.mayWrite === true ? cures.offCoordinator.variants.writes : cures.offCoordinator.fix);
+  const advice = operation.mayWrite === true ? cures.offCoordinator.variants.writes : cures.offCoordinator.fix;
   return breaks(
     location,
     operation.kind,

@@ -1,4 +1,5 @@
 import { cures } from '../cures.ts';
+import { FENCE, LEADER_DEADLINE } from '../lock-notes.ts';
 import { breaks, defineRule, duration, holds, notApplicable, unknown, type SiteVerdict } from '../define-rule.ts';
 import type { LockAcquisition } from '../../src/link/program-facts.ts';
 
@@ -14,13 +15,13 @@ export default defineRule<object, MessageId>({
   items: ['7.5'],
   messages: {
     lease: {
-      what: '{what} elects a leader by holding {lease}.',
-      why: 'A paused or disconnected leader keeps working after its lease expires, and a store failover can grant the lease twice, so two leaders can run at once.',
+      what: '`{what}` elects a leader by holding {lease}.',
+      why: 'A pause or a failover of the store can leave two leaders running.',
       fix: cures.leaderElection.variants.quorum,
     },
     row: {
-      what: '{what} elects a leader by holding a database row.',
-      why: 'A paused or disconnected leader keeps working after the row is taken over, so two leaders can run at once.',
+      what: '`{what}` elects a leader by holding a database row.',
+      why: 'A paused leader keeps working after another has taken the row over.',
       fix: cures.leaderElection.variants.quorum,
     },
   },
@@ -34,6 +35,7 @@ export default defineRule<object, MessageId>({
 function judgeLock({ location, purpose, what, scope, ttl, quorum, pooled, related }: LockAcquisition): SiteVerdict<MessageId> {
   if (purpose !== 'leadership') return notApplicable(location, 'the lock is not used for leader election');
   if (quorum === true) return holds(location, 'a quorum service elects the leader');
+  const notes = [LEADER_DEADLINE, FENCE];
   switch (scope) {
     case 'session':
     case 'transaction':
@@ -41,13 +43,13 @@ function judgeLock({ location, purpose, what, scope, ttl, quorum, pooled, relate
         return unknown(location, { reason: `the lock is taken through a pool, so its ${scope} can end while the leader runs` });
       return holds(location, `leadership ends with its ${scope} on the primary`);
     case 'row':
-      return breaks(location, 'row', { what }, { related });
+      return breaks(location, 'row', { what }, { related, notes });
     case 'lease':
       return breaks(
         location,
         'lease',
         { what, lease: ttl.kind === 'finite' && ttl.ms !== undefined ? `a key for ${duration(ttl.ms)}` : 'a key' },
-        { related },
+        { related, notes },
       );
   }
 }

@@ -15,13 +15,13 @@ export default defineRule<object, MessageId>({
   items: ['6.4'],
   messages: {
     longer: {
-      what: 'The lock taken by {lock} expires after {ttl}, but the work under it can take {work}{formula}.',
-      why: 'Another process can then take the lock while this one is still working.',
+      what: '`{lock}` locks for {ttl}, but the work can take {work}.',
+      why: 'Another process can take the lock before the work{formula} ends.',
       fix: cures.longerLease.variants.raise,
     },
     endless: {
-      what: 'The lock taken by {lock} expires after {ttl}, but the work under it can hang: {because}.',
-      why: 'One slow response lets another process take the lock while this one is still working.',
+      what: '`{call}` has no timeout, so it can outlast {lease}.',
+      why: 'One slow response lets another process take the lock during the work.',
       fix: cures.longerLease.variants.timeout,
     },
   },
@@ -89,20 +89,30 @@ function isSafeToOverlap({ effects, looksUp }: Section): boolean {
 const HALF_A_DAY = 12 * 3_600_000;
 
 /** Work that can hang outlasts any lease, so the TTL need not be known. */
-function judgeUnresolvedTtl({ location, what, related }: Site, { end, endless, because = '' }: SectionTime): SiteVerdict<MessageId> {
+function judgeUnresolvedTtl({ location, what, related }: Site, { end, endless, endlessCall = what }: SectionTime): SiteVerdict<MessageId> {
   if (end !== 'unbounded' || endless === undefined) return unknown(location, { reason: 'the TTL could not be resolved' });
-  return breaks(location, 'endless', { lock: what, ttl: 'a fixed time', because }, { related: [...endless, ...related] });
+  return breaks(
+    location,
+    'endless',
+    { lock: what, ttl: 'a fixed time', lease: 'the lock', call: endlessCall },
+    { related: [...endless, ...related] },
+  );
 }
 
 function judgeDuration(
   { location, what, related }: Site,
   ttl: number,
-  { ms, end, formula, because = '', endless }: SectionTime,
+  { ms, end, formula, because = '', endless, endlessCall = what }: SectionTime,
 ): SiteVerdict<MessageId> {
-  const data = { lock: what, ttl: duration(ttl), work: duration(ms), formula: sumOf(formula, ms), because };
+  const data = { lock: what, ttl: duration(ttl), work: duration(ms), formula: sumOf(formula, ms) };
   // This comes before the comparison of durations, because a longer lease would not fix it.
   if (end === 'unbounded' && endless !== undefined && ttl < HALF_A_DAY)
-    return breaks(location, 'endless', data, { related: [...endless, ...related] });
+    return breaks(
+      location,
+      'endless',
+      { ...data, lease: `the ${data.ttl} lock`, call: endlessCall },
+      { related: [...endless, ...related] },
+    );
   if (ms > ttl) return breaks(location, 'longer', data, { related });
   if (end === 'known') return holds(location, `at most ${duration(ms)} of ${duration(ttl)}`);
   return unknown(location, { reason: because === '' ? 'the duration of the work is unknown' : because });
@@ -114,5 +124,5 @@ function sumOf(formula: string, ms: number): string {
     .split(' + ')
     .filter((step) => step !== '?' && step !== '∞')
     .join(' + ');
-  return known === duration(ms) || /[?∞…]/.test(known) ? '' : `: ${known}`;
+  return known === duration(ms) || /[?∞…]/.test(known) ? '' : ` (${known})`;
 }

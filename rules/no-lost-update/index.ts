@@ -1,4 +1,5 @@
 import { cures } from '../cures.ts';
+import { quoted } from '../code-names.ts';
 import { breaks, defineRule, holds, unknown, type SiteVerdict } from '../define-rule.ts';
 import type { ReadModifyWrite } from '../../src/link/program-facts.ts';
 
@@ -16,52 +17,52 @@ export default defineRule<object, MessageId>({
   items: ['6.5'],
   messages: {
     rows: {
-      what: '{callee} overwrites {field} with a value computed from an earlier read of it.',
+      what: '`{callee}` overwrites {name} with a value computed from an earlier read.',
       why: WHY,
-      fix: cures.atomicUpdate.fix,
+      fix: cures.atomicUpdate.variants.field,
     },
     keys: {
-      what: '{callee} overwrites a key with a value computed from an earlier read of it.',
+      what: '`{callee}` overwrites a key with a value computed from an earlier read.',
       why: WHY,
       fix: cures.compareAndSet.variants.keys,
     },
     kv: {
-      what: '{callee} overwrites a key with a value computed from an earlier read of it.',
+      what: '`{callee}` overwrites a key with a value computed from an earlier read.',
       why: WHY,
       fix: cures.atomicUpdate.variants.kv,
     },
     d1: {
-      what: '{callee} overwrites {field} with a value computed from an earlier read of it.',
+      what: '`{callee}` overwrites {name} with a value computed from an earlier read.',
       why: WHY,
-      fix: cures.atomicUpdate.fix,
+      fix: cures.atomicUpdate.variants.field,
     },
     supabase: {
-      what: '{callee} overwrites {field} with a value computed from an earlier read of it.',
+      what: '`{callee}` overwrites {name} with a value computed from an earlier read.',
       why: WHY,
       fix: cures.atomicUpdate.variants.supabase,
     },
     dynamodb: {
-      what: '{callee} overwrites {field} with a value computed from an earlier read of it.',
+      what: '`{callee}` overwrites {name} with a value computed from an earlier read.',
       why: WHY,
       fix: cures.versionCheck.variants.dynamodb,
     },
     etcd: {
-      what: '{callee} overwrites a key with a value computed from an earlier read of it.',
+      what: '`{callee}` overwrites a key with a value computed from an earlier read.',
       why: WHY,
       fix: cures.versionCheck.variants.etcd,
     },
     zookeeper: {
-      what: '{callee} overwrites a key with a value computed from an earlier read of it.',
+      what: '`{callee}` overwrites a key with a value computed from an earlier read.',
       why: WHY,
       fix: cures.versionCheck.variants.zookeeper,
     },
     consul: {
-      what: '{callee} overwrites a key with a value computed from an earlier read of it.',
+      what: '`{callee}` overwrites a key with a value computed from an earlier read.',
       why: WHY,
       fix: cures.versionCheck.variants.consul,
     },
     compared: {
-      what: '{callee} overwrites a value after comparing its {compared} in a separate step.',
+      what: '`{callee}` overwrites a value after comparing its `{compared}` in a separate step.',
       why: 'Two concurrent runs both pass the comparison, and the older value can be written last.',
       fix: '{advice}',
     },
@@ -81,7 +82,7 @@ const ATOMIC_COMPARISONS: Readonly<Record<ReadModifyWrite['store'], string>> = {
   rows: cures.compareAndSet.variants.rows,
   d1: cures.compareAndSet.variants.rows,
   supabase: cures.compareAndSet.variants.rows,
-  keys: cures.compareAndSet.fix,
+  keys: cures.compareAndSet.variants.script,
   kv: cures.atomicUpdate.variants.kv,
   dynamodb: cures.versionCheck.variants.dynamodb,
   etcd: cures.versionCheck.variants.etcd,
@@ -115,5 +116,5 @@ function judge({
   const related = [{ location: read, message: 'the value is read here' }];
   if (write !== undefined) related.push({ location: write, message: 'the value is written here' });
   if (compared !== undefined) return breaks(location, 'compared', { callee, compared, advice: ATOMIC_COMPARISONS[store] }, { related });
-  return breaks(location, store, { callee, field }, { related, sharedFix: columnKey });
+  return breaks(location, store, { callee, field, name: quoted(field) }, { related, sharedFix: columnKey });
 }

@@ -13,7 +13,7 @@ export default defineRule<object, MessageId>({
   items: ['5.6'],
   messages: {
     stale: {
-      what: '{what} reads coordination state that may be stale, and the code decides on it.',
+      what: '`{what}` decides a leader, lock or membership from a possibly stale read.',
       why: 'A lagging replica can still show the previous leader, holder or members.',
       fix: '{advice}.',
     },

@@ -1,5 +1,8 @@
 import { cures } from '../cures.ts';
 import { breaks, defineRule, holds } from '../define-rule.ts';
+import type { Note } from '../../src/link/program-facts.ts';
+
+const SHARED_TIME: Note = { tag: 'shared time', text: 'Keep `Date.now()` for any time that leaves the process.' };
 
 export type MessageId = 'loop' | 'operation';
 
@@ -13,12 +16,12 @@ export default defineRule<object, MessageId>({
   items: ['4.4'],
   messages: {
     loop: {
-      what: 'The time limit of this loop is measured with the wall clock.',
+      what: "The loop's time limit is measured with the wall clock.",
       why: 'If the clock is adjusted, the loop gives up early or runs past its limit.',
       fix: cures.monotonicClock.variants.readings,
     },
     operation: {
-      what: 'Elapsed wall-clock time decides whether this operation fails.',
+      what: "The operation's time limit is measured with the wall clock.",
       why: 'If the clock is adjusted, the limit is reached too early or too late.',
       fix: cures.monotonicClock.variants.readings,
     },
@@ -30,6 +33,6 @@ export default defineRule<object, MessageId>({
   judge: ({ timeLimits }) =>
     timeLimits.map(({ location, clock, ends, start }) => {
       if (clock === 'monotonic') return holds(location, 'measured with a monotonic clock');
-      return breaks(location, ends, {}, { related: [{ location: start, message: 'the measurement starts here' }] });
+      return breaks(location, ends, {}, { notes: [SHARED_TIME], related: [{ location: start, message: 'the measurement starts here' }] });
     }),
 });

@@ -1,4 +1,5 @@
 import { cures } from '../cures.ts';
+import { quotedFirst } from '../code-names.ts';
 import { breaks, defineRule, holds, unknown, type SiteVerdict } from '../define-rule.ts';
 import type { ClockDecision } from '../../src/link/program-facts.ts';
 import { undecidedClocks } from '../undecided-clocks.ts';
@@ -15,22 +16,22 @@ export default defineRule<object, MessageId>({
   items: ['4.3'],
   messages: {
     clockAlone: {
-      what: 'This identifier ({subject}) is built only from the current time.',
-      why: 'Two requests in the same millisecond get the same value, and one can overwrite the other.',
+      what: '{name} is an identifier built only from the current time.',
+      why: 'Two requests in the same millisecond get the same value.',
       fix: cures.randomId.variants.keepsOrder,
     },
     ownRow: {
-      what: 'This code uses a timestamp ({subject}) to tell whether it wrote the row.',
+      what: '{name}, a timestamp, decides whether this call wrote the row.',
       why: 'Two writers in the same millisecond both conclude that the row is theirs.',
       fix: cures.insertResult.fix,
     },
     repetition: {
-      what: 'This deduplication key ({subject}) contains the current time.',
-      why: 'A resent message gets a new key and is processed twice, while two messages in the same millisecond can share a key and one is dropped.',
+      what: '{name} is a deduplication key that contains the current time.',
+      why: 'A resent message gets a new key, so it is processed twice.',
       fix: cures.idempotencyKey.variants.event,
     },
     shortSuffix: {
-      what: 'This identifier ({subject}) is built from the current time and only a few random digits.',
+      what: '{name} is built from the time and too few random digits.',
       why: 'Under load, values created in the same millisecond can collide.',
       fix: cures.randomId.variants.keepsOrder,
     },
@@ -58,7 +59,7 @@ function judgeId(site: ClockDecision, all: readonly ClockDecision[]): SiteVerdic
   return breaks(
     location,
     ofRepetition === true ? 'repetition' : idMessage,
-    { subject },
+    { subject, name: quotedFirst(subject) },
     {
       related: readings,
       ...(leases.length > 0 && { yieldsTo: { rules: ['no-wall-clock-lease'], at: leases.map((lease) => lease.location) } }),

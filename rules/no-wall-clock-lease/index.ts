@@ -1,12 +1,18 @@
 import { cures } from '../cures.ts';
+import { quoted } from '../code-names.ts';
 import { breaks, defineRule, holds, unknown, type SiteVerdict } from '../define-rule.ts';
-import type { ClockDecision, LockAcquisition } from '../../src/link/program-facts.ts';
+import type { ClockDecision, LockAcquisition, Note } from '../../src/link/program-facts.ts';
 import { undecidedClocks } from '../undecided-clocks.ts';
 
 export type MessageId = 'lease';
 
 /** Synchronised clocks rarely differ by a significant part of a lease this long. */
 const LONG_LEASE_MS = 60_000;
+
+const NO_STORE_CLOCK: Note = {
+  tag: 'no clock',
+  text: 'DynamoDB has no clock to test, so suppress this finding once the writes are fenced.',
+};
 
 export default defineRule<object, MessageId>({
   id: 'no-wall-clock-lease',
@@ -18,8 +24,8 @@ export default defineRule<object, MessageId>({
   items: ['4.5'],
   messages: {
     lease: {
-      what: 'Lease ownership is decided by comparing {subject} with the local clock.',
-      why: 'With clock skew, one machine can take over the lease while another still holds it.',
+      what: 'Comparing {name} with the local clock decides who holds the lease.',
+      why: 'With clock skew, one machine takes over a lease that another still holds.',
       fix: '{advice}',
     },
   },
@@ -35,8 +41,14 @@ export default defineRule<object, MessageId>({
 });
 
 function judgeLease({ location, subject, readings, minLeaseMs = 0, store }: ClockDecision): SiteVerdict<MessageId> {
-  const advice = store === undefined ? cures.storeLease.fix : cures.storeLease.variants[store];
-  return breaks(location, 'lease', { subject, advice }, { related: readings, ...(minLeaseMs >= LONG_LEASE_MS && { severity: 'low' }) });
+  const advice = cures.storeLease.variants[store ?? 'any'];
+  const notes = store === 'dynamodb' ? [NO_STORE_CLOCK] : [];
+  return breaks(
+    location,
+    'lease',
+    { subject, name: quoted(subject), advice },
+    { related: readings, notes, ...(minLeaseMs >= LONG_LEASE_MS && { severity: 'low' }) },
+  );
 }
 
 /** A lock that the store expires needs no local clock. Lock rows are judged at their timestamp comparison instead. */

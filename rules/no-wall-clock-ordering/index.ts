@@ -1,6 +1,7 @@
 import { cures } from '../cures.ts';
+import { quoted } from '../code-names.ts';
 import { breaks, defineRule, holds, unknown, type SiteVerdict } from '../define-rule.ts';
-import type { ClockDecision } from '../../src/link/program-facts.ts';
+import type { ClockDecision, Note } from '../../src/link/program-facts.ts';
 import { undecidedClocks } from '../undecided-clocks.ts';
 
 export type MessageId = 'order' | 'lastWriteWins' | 'version' | 'watermark' | 'cursor' | 'monotonicAcross';
@@ -10,6 +11,20 @@ const MESSAGES: Partial<Record<ClockDecision['decides'], MessageId>> = {
   'last-write-wins': 'lastWriteWins',
   version: 'version',
   watermark: 'watermark',
+};
+
+const CURSOR_NOTES: readonly Note[] = [
+  {
+    tag: 'overlap margin',
+    text: 'The overlap must exceed the longest transaction plus clock skew, and its rows be safe to process again.',
+  },
+  { tag: 'microseconds', text: "Keep a row's time as text: a `Date` drops microseconds, so one page can repeat forever." },
+];
+
+const NOTES: Partial<Record<MessageId, readonly Note[]>> = {
+  version: [{ tag: 'counter start', text: 'Start the counter above the times already in use.' }],
+  watermark: CURSOR_NOTES,
+  cursor: CURSOR_NOTES,
 };
 
 const HARMLESS: Readonly<Record<Exclude<ClockDecision['harmless'], 'other' | undefined>, string>> = {
@@ -33,32 +48,32 @@ export default defineRule<object, MessageId>({
   items: ['4.1', '4.2', '4.3', '4.6'],
   messages: {
     order: {
-      what: 'Order is decided by a time ({subject}) that each writer sets from its own clock.',
+      what: "Order is decided by {name}, a time from each writer's own clock.",
       why: 'With clock skew, a later change can get an earlier timestamp.',
-      fix: cures.storeVersion.variants.order,
+      fix: cures.storeVersion.fix,
     },
     lastWriteWins: {
-      what: 'The write with the later time ({subject}) wins, but each writer uses its own clock.',
+      what: 'The later {name} wins, but each writer uses its own clock.',
       why: 'A writer whose clock runs ahead can overwrite newer data.',
       fix: cures.versionCheck.variants.lastWrite,
     },
     version: {
-      what: 'The value of {subject} comes from the wall clock.',
-      why: 'Two writes in the same millisecond get the same number, and a clock adjustment can make it go backwards.',
+      what: 'The wall clock supplies {name}, a number that orders changes.',
+      why: 'Two changes can get the same number, and a later one a lower number.',
       fix: '{advice}',
     },
     watermark: {
-      what: 'This watermark ({subject}) comes from the local clock, but is compared with timestamps from other machines.',
-      why: 'A row written with a slower clock, or committed late, falls behind the watermark and is never read.',
-      fix: cures.cursor.fix,
+      what: "Reading resumes from {name}, a time from this machine's clock.",
+      why: 'A row that commits late or comes from a slower clock is never read.',
+      fix: cures.cursor.variants.margin,
     },
     cursor: {
-      what: 'This query resumes after a time ({subject}), with no tie-break and no margin.',
-      why: 'A row that has the same time as the cursor, commits late or comes from a slower clock is never read.',
-      fix: cures.cursor.fix,
+      what: 'The query resumes after {name}, with no overlap or tie-break.',
+      why: 'A row that shares that time or commits late is never read.',
+      fix: cures.cursor.variants.margin,
     },
     monotonicAcross: {
-      what: 'This monotonic clock reading ({subject}) is compared with one from another process.',
+      what: 'Monotonic times in {name} are compared across processes.',
       why: 'Monotonic clocks have no common starting point, so the comparison is meaningless.',
       fix: cures.storeVersion.fix,
     },
@@ -76,16 +91,19 @@ function judgeSite(site: ClockDecision, all: readonly ClockDecision[]): readonly
     if (harmless === 'other') return [unknown(location, { reason: `nothing shows whether ${subject} orders events across processes` })];
     return [holds(location, HARMLESS[harmless])];
   }
-  if (site.fromRows === true) return [breaks(location, 'cursor', { subject }, { severity: 'medium' })];
-  const messageId = MESSAGES[decides];
-  if (messageId === undefined) return [];
+  const name = quoted(subject);
+  if (site.fromRows === true) return [breaks(location, 'cursor', { subject, name }, { severity: 'medium', notes: NOTES.cursor })];
+  const ofWallClock = MESSAGES[decides];
+  if (ofWallClock === undefined) return [];
+  const messageId = clock === 'monotonic' ? 'monotonicAcross' : ofWallClock;
   return [
     breaks(
       location,
-      clock === 'monotonic' ? 'monotonicAcross' : messageId,
-      { subject, advice: cures.storeVersion.variants[site.inMessage === true ? 'message' : 'increment'] },
+      messageId,
+      { subject, name, advice: cures.storeVersion.variants[site.inMessage === true ? 'message' : 'increment'] },
       {
         related: readings,
+        notes: NOTES[messageId],
         ...yieldsTo(site, all),
       },
     ),

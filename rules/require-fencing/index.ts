@@ -1,9 +1,11 @@
 import { cures } from '../cures.ts';
 import { breaks, defineRule, duration, holds, notApplicable, unknown, type SiteVerdict } from '../define-rule.ts';
-import type { LockAcquisition, SectionEffect, TwoStepLock } from '../../src/link/program-facts.ts';
+import type { LockAcquisition, Related, SectionEffect, TwoStepLock } from '../../src/link/program-facts.ts';
 import type { Severity } from '../finding.ts';
 import { isKv } from '../kv-locks.ts';
+import { FENCE } from '../lock-notes.ts';
 import { judgeLocks } from '../verdicts.ts';
+import { adviceFor } from './advice.ts';
 
 export type MessageId = 'unfenced' | 'otherConnection' | 'nothingHanded' | 'twoSteps' | 'kv' | 'unfencedRead';
 
@@ -17,33 +19,33 @@ export default defineRule<object, MessageId>({
   items: ['7.2'],
   messages: {
     unfenced: {
-      what: '{effect} runs under a lock ({what}) but still succeeds after {lease} has expired.',
-      why: 'If a pause or a slow call outlasts the lease, a second process takes the lock and both write.',
+      what: '`{effect}` still succeeds after {lease} has expired.',
+      why: 'A pause can outlast the lease, and then two holders write.',
       fix: '{advice}',
     },
     otherConnection: {
-      what: '{effect} runs on a different connection than the lock taken by {what}.',
+      what: '`{effect}` runs on another connection than the lock of `{what}`.',
       why: "If the lock's connection drops, the lock is released but the write still succeeds.",
       fix: cures.lockConnection.fix,
     },
     unfencedRead: {
-      what: '{effect} writes back a value that was read under a lock ({what}) before the fencing token was stored.',
-      why: "After {lease} {ended}, the old holder can still write between the new holder's read and write, and its update is lost.",
+      what: '`{effect}` writes back a value that was read without the fencing token.',
+      why: "After {lease} {ended}, the old holder can still write between the new holder's read and write.",
       fix: cures.fence.variants.read,
     },
     nothingHanded: {
-      what: '{what} takes a lock but passes no fencing token to the code it protects.',
-      why: 'Neither that code nor the store it writes to can tell when {lease} {ended}.',
+      what: '`{what}` passes no fencing token to the code under its lock.',
+      why: 'That code can still write after {lease} {ended}.',
       fix: cures.fence.variants.callback,
     },
     twoSteps: {
-      what: '{what} takes a lock after checking in a separate step that it is free.',
-      why: 'Two processes can both find it free and both run {effect}.',
+      what: '`{what}` takes a lock after a separate check that it is free.',
+      why: 'Two processes can both find it free, and both run `{effect}`.',
       fix: cures.fence.variants.atomicLock,
     },
     kv: {
-      what: '{what} takes a lock after checking in a separate step that it is free.',
-      why: 'Two processes can both find it free and both run {effect}.',
+      what: '`{what}` takes a lock after a separate check that it is free.',
+      why: 'Two processes can both find it free, and both run `{effect}`.',
       fix: cures.durableObjectLock.fix,
     },
   },
@@ -118,10 +120,8 @@ function judgeTwoSteps({ location, what, looked, library, effects, complete }: T
     { what, effect: first.callee },
     {
       severity: severityOf(unfenced),
-      related: [
-        { location: looked, message: 'the lock is checked here' },
-        ...unfenced.map((effect) => ({ location: effect.location, message: `${effect.callee} is not fenced` })),
-      ],
+      notes: [FENCE],
+      related: [{ location: looked, message: 'the lock is checked here' }, ...unfenced.map(unfencedPlace)],
     },
   );
 }
@@ -174,21 +174,23 @@ function isRarelyLost(lock: LockAcquisition): boolean {
 }
 
 function breaksAt(lock: LockAcquisition, first: SectionEffect, others: readonly SectionEffect[]): SiteVerdict<MessageId> {
+  const messageId = first.unfencedRead === true ? 'unfencedRead' : isConnectionBound(lock.scope) ? 'otherConnection' : 'unfenced';
+  const { fix, notes } = adviceFor(first);
   return breaks(
     lock.location,
-    first.unfencedRead === true ? 'unfencedRead' : isConnectionBound(lock.scope) ? 'otherConnection' : 'unfenced',
-    { ...messageData(lock), effect: first.callee, advice: adviceFor(first) },
+    messageId,
+    { ...messageData(lock), effect: first.callee, advice: fix },
     {
+      ...(messageId === 'unfenced' && { notes }),
       severity: severityUnder(lock, [first, ...others]),
-      related: [first, ...others].map(({ location, callee }) => ({ location, message: `${callee} is not fenced` })).concat(lock.related),
+      related: [first, ...others].map(unfencedPlace).concat(lock.related),
       ...(lock.purpose === 'leadership' && { yieldsTo: { rules: ['no-homegrown-leader-election'], at: [lock.location] } }),
     },
   );
 }
 
-/** A fencing token cannot stop an insert or a payment from running twice. */
-function adviceFor({ late }: SectionEffect): string {
-  return late === 'duplicate' ? cures.idempotencyKey.variants.underLock : cures.fence.variants.statements;
+function unfencedPlace({ location, callee }: SectionEffect): Related {
+  return { location, message: 'this write is not fenced', call: callee };
 }
 
 function judgeCallerSection(lock: LockAcquisition): SiteVerdict<MessageId> {
@@ -214,5 +216,5 @@ function messageData({ what, library, scope, ttl }: LockAcquisition): Readonly<R
 const isConnectionBound = (scope: LockAcquisition['scope']) => scope === 'session' || scope === 'transaction';
 
 function leaseOf(ttl: LockAcquisition['ttl']): string {
-  return ttl.kind === 'finite' && ttl.ms !== undefined ? `the ${duration(ttl.ms)} lease` : 'the lease';
+  return ttl.kind === 'finite' && ttl.ms !== undefined ? `the lock's ${duration(ttl.ms)} lease` : "the lock's lease";
 }

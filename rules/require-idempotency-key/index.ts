@@ -179,7 +179,10 @@ function breaksAt(retry: RetryConstruct, first: RepeatedEffect, harmful: readonl
       notes,
       severity: harmful.every(isHarmlessDuplicate) ? 'low' : 'high',
       cause: first.location,
-      related: [...harmful.map((effect) => ({ location: effect.location, message: `${effect.callee} is repeated` })), ...related],
+      related: [
+        ...harmful.map((effect) => ({ location: effect.location, message: `${effect.callee} is repeated`, call: effect.callee })),
+        ...related,
+      ],
     },
   );
 }
@@ -217,6 +220,9 @@ function judgeDefaultRetry({ location, library, attempts, runs, related, remedy 
   return breaks(location, 'unasked', data, {
     notes: [retryNotes.receiver],
     severity: harmful.every(isHarmlessDuplicate) ? 'low' : 'medium',
-    related: [...harmful.map((effect) => ({ location: effect.location, message: `${effect.callee} is repeated` })), ...related],
+    related: [
+      ...harmful.map((effect) => ({ location: effect.location, message: `${effect.callee} is repeated`, call: effect.callee })),
+      ...related,
+    ],
   });
 }

@@ -1,4 +1,6 @@
 import { cures } from '../cures.ts';
+import { FENCE, LEADER_DEADLINE } from '../lock-notes.ts';
+import { quoted } from '../code-names.ts';
 import { breaks, defineRule, holds, unknown, type SiteVerdict } from '../define-rule.ts';
 import type { LeaderLease, Unknown } from '../../src/link/program-facts.ts';
 
@@ -14,28 +16,28 @@ export default defineRule<object, MessageId>({
   items: ['7.6'],
   messages: {
     notRenewed: {
-      what: '{what} creates {noun} for leadership, and nothing renews it.',
-      why: 'When its TTL ends, another instance is elected while this one still acts as leader.',
+      what: '`{what}` creates {noun} for leadership, and nothing renews it.',
+      why: 'When its TTL ends, a second leader is elected beside this one.',
       fix: cures.leaderElection.variants.renew,
     },
     lossIgnored: {
-      what: '{what} creates {noun} for leadership, and nothing stops the leader when it is lost.',
-      why: 'After a pause or a network partition, another instance is elected and both act as leader.',
+      what: 'Nothing stops the leader when it loses {noun} from `{what}`.',
+      why: 'After a pause or a network partition, two instances act as leader.',
       fix: cures.leaderElection.variants.stop,
     },
     workContinues: {
-      what: '{what} creates {noun} for leadership, and {running} when it is lost.',
-      why: 'After a pause or a network partition, another instance is elected and both act as leader.',
+      what: 'When the leader loses {noun} from `{what}`, {running}.',
+      why: 'After a pause or a network partition, two instances act as leader.',
       fix: cures.leaderElection.variants.stop,
     },
     holderOverwritten: {
-      what: '{what} sets the holder of {noun} without a resourceVersion.',
+      what: '`{what}` sets the holder of {noun} without a `resourceVersion`.',
       why: 'The patch succeeds for every candidate, so several instances act as leader.',
       fix: cures.versionCheck.variants.kubernetes,
     },
     updateRejected: {
-      what: '{what} replaces {noun} without a resourceVersion.',
-      why: 'The server rejects that with status 422, so this call can neither renew the Lease nor take it over.',
+      what: '`{what}` replaces {noun} without a `resourceVersion`.',
+      why: 'The server rejects that with status 422, so the Lease is never renewed or taken over.',
       fix: cures.versionCheck.variants.kubernetes,
     },
   },
@@ -47,12 +49,13 @@ function judgeLease(lease: LeaderLease): SiteVerdict<MessageId> {
   const { location, what, noun, renewal, loss, deadline } = lease;
   if (lease.withoutVersion === 'overwrites') return breaks(location, 'holderOverwritten', { what, noun });
   if (lease.withoutVersion === 'rejects') return breaks(location, 'updateRejected', { what, noun });
-  if (renewal.kind === 'none') return breaks(location, 'notRenewed', { what, noun, member: renewal.member });
+  const notes = [LEADER_DEADLINE, FENCE];
+  if (renewal.kind === 'none') return breaks(location, 'notRenewed', { what, noun, renewal: quoted(renewal.member) }, { notes });
   if (loss.kind === 'ignored' && deadline === undefined) {
     const { advice, running } = loss;
     return running === undefined
-      ? breaks(location, 'lossIgnored', { what, noun, advice })
-      : breaks(location, 'workContinues', { what, noun, advice, running });
+      ? breaks(location, 'lossIgnored', { what, noun, advice }, { notes })
+      : breaks(location, 'workContinues', { what, noun, advice, running }, { notes });
   }
   const doubt = doubtAboutLeader(lease);
   return doubt === undefined

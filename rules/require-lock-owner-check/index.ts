@@ -1,6 +1,6 @@
 import { cures } from '../cures.ts';
 import { breaks, defineRule, holds, unknown, type SiteVerdict } from '../define-rule.ts';
-import type { LockAcquisition, LockRelease, TwoStepLock } from '../../src/link/program-facts.ts';
+import type { LibraryRef, LockAcquisition, LockRelease, TwoStepLock } from '../../src/link/program-facts.ts';
 import { isKv } from '../kv-locks.ts';
 
 export type MessageId = 'plainDelete' | 'constantOwner' | 'readThenDelete' | 'kv';
@@ -23,23 +23,23 @@ export default defineRule<object, MessageId>({
   items: ['7.3'],
   messages: {
     plainDelete: {
-      what: '{what} deletes the lock without checking who holds it.',
-      why: "If the lock has expired and another process has taken it, this releases that process's lock.",
+      what: '`{what}` releases the lock without checking who holds it.',
+      why: "Once the lock has expired, this can release the next holder's lock.",
       fix: cures.ownerCheckedRelease.variants.storeToken,
     },
     constantOwner: {
-      what: "{what} checks the lock's owner against a value that all holders share.",
+      what: '`{what}` checks an owner value that all holders share.',
       why: 'The check also passes when another process holds the lock.',
       fix: cures.ownerCheckedRelease.variants.randomToken,
     },
     readThenDelete: {
-      what: '{what} deletes the lock in a separate step from the owner check.',
-      why: "The lock can expire and be taken in between, so this can release another process's lock.",
-      fix: cures.ownerCheckedRelease.fix,
+      what: '`{what}` releases the lock in a separate step from the owner check.',
+      why: 'The lock can expire and pass to another holder in between.',
+      fix: cures.ownerCheckedRelease.variants.oneStep,
     },
     kv: {
-      what: '{what} deletes the lock, whoever holds it at that moment.',
-      why: "If the lock has expired and another process has taken it, this releases that process's lock.",
+      what: '`{what}` releases the lock, whoever holds it.',
+      why: "Once the lock has expired, this can release the next holder's lock.",
       fix: cures.durableObjectLock.fix,
     },
   },
@@ -54,6 +54,11 @@ export default defineRule<object, MessageId>({
   ],
 });
 
+/** A library with neither a module nor a version was inferred from the call alone, and may not be Redis. */
+function atomicStepOf({ id, module, version }: LibraryRef): string {
+  return /redis|valkey/.test(id) && (module ?? version) !== undefined ? 'Lua script' : 'atomic step';
+}
+
 function judgeRelease({ location, owner, what, library, related, elects }: LockRelease): SiteVerdict<MessageId> {
   switch (owner.kind) {
     case 'checked':
@@ -64,7 +69,7 @@ function judgeRelease({ location, owner, what, library, related, elects }: LockR
       return breaks(
         location,
         isKv(library) ? 'kv' : MESSAGES[owner.why],
-        { what, library: library.title },
+        { what, library: library.title, step: atomicStepOf(library) },
         {
           related,
           // If the lock implements a leader election, the finding about the election covers it.
@@ -91,7 +96,7 @@ function judgeTwoSteps({ freed, library, location }: TwoStepLock): readonly Site
     breaks(
       freed.location,
       isKv(library) ? 'kv' : 'plainDelete',
-      { what: freed.what, library: library.title },
+      { what: freed.what, library: library.title, step: atomicStepOf(library) },
       { related: [{ location, message: 'the lock is taken here' }] },
     ),
   ];

@@ -1,6 +1,7 @@
 import { cures } from '../cures.ts';
+import { quoted } from '../code-names.ts';
 import { breaks, defineRule, holds, notApplicable, unknown, type SiteVerdict } from '../define-rule.ts';
-import type { LockAcquisition } from '../../src/link/program-facts.ts';
+import type { LockAcquisition, Note } from '../../src/link/program-facts.ts';
 
 export type MessageId = 'somePaths' | 'gone' | 'never' | 'pooled' | 'pooledUnlock';
 
@@ -14,28 +15,28 @@ export default defineRule<object, MessageId>({
   items: ['7.4'],
   messages: {
     gone: {
-      what: '{what} takes a lock that line {line} fails to release: this version of {library} has no such method.',
+      what: 'Line {line} releases the lock with a method that {library} has removed.',
       why: 'The call throws, and other processes wait {until}.',
       fix: 'Call {instead}.',
     },
     somePaths: {
-      what: '{what} takes a lock that is not released if the code throws or exits at line {line}.',
+      what: 'The lock of `{what}` stays held if line {line} throws or exits.',
       why: 'Other processes then wait {until}.',
       fix: cures.lockExpiry.variants.release,
     },
     pooled: {
-      what: '{what} takes a session lock through a pool, so the release may run on a different connection.',
-      why: 'The lock then stays held by a pooled connection and blocks other processes.',
+      what: '`{what}` takes a session lock through a pool.',
+      why: 'The unlock may run on another connection, and then the lock stays held.',
       fix: cures.sessionLock.variants.pooled,
     },
     pooledUnlock: {
-      what: '{what} takes a session lock on one connection, but line {line} sends the unlock through a pool.',
-      why: 'On another connection the unlock does nothing, so the lock stays held and blocks other processes.',
+      what: 'Line {line} unlocks through a pool, not on the connection that locked.',
+      why: 'On another connection the unlock does nothing, so the lock stays held.',
       fix: cures.sessionLock.variants.pooledUnlock,
     },
     never: {
-      what: '{what} takes a lock that is never released.',
-      why: 'It is held until its connection closes, and a pooled connection can live as long as the process.',
+      what: '`{what}` takes a lock that is never released.',
+      why: 'It stays held until its connection closes, which in a pool may be never.',
       fix: cures.sessionLock.fix,
     },
   },
@@ -46,11 +47,22 @@ export default defineRule<object, MessageId>({
   judge: ({ locks }) => locks.map(judgeLock),
 });
 
+const FAILED_UNLOCK: Note = {
+  tag: 'failed unlock',
+  text: 'Close the connection if the unlock fails, as it does inside a failed transaction.',
+};
+
+/** The session of a coordination service is no database connection. */
+function notesFor({ scope, sessionExpires }: LockAcquisition): readonly Note[] {
+  return scope === 'session' && sessionExpires !== true ? [FAILED_UNLOCK] : [];
+}
+
 function judgeLock(lock: LockAcquisition): SiteVerdict<MessageId> {
   const { location, purpose, release, ttl, what, library, related } = lock;
   if ((purpose === 'cooldown' || purpose === 'claim') && release.kind !== 'unknown')
     return notApplicable(location, 'left to expire on purpose');
   if (purpose === 'leadership') return notApplicable(location, 'held for as long as its holder runs');
+  const notes = notesFor(lock);
   switch (release.kind) {
     case 'unknown':
       return unknown(location, release);
@@ -60,30 +72,32 @@ function judgeLock(lock: LockAcquisition): SiteVerdict<MessageId> {
       const data = { what, library: library.title, line: String(release.leak.start.line), until };
       if (release.onPool === true)
         return breaks(location, 'pooledUnlock', data, {
+          notes,
           related: [{ location: release.leak, message: 'this may run on another connection' }, ...related],
         });
       if (release.instead !== undefined)
         return breaks(
           location,
           'gone',
-          { ...data, instead: release.instead },
+          { ...data, instead: quoted(release.instead) },
           { related: [{ location: release.leak, message: 'this does not release the lock' }, ...related] },
         );
       return breaks(location, 'somePaths', data, {
+        notes,
         related: [{ location: release.leak, message: 'exits without releasing the lock' }, ...related],
       });
     }
     case 'other-connection':
-      return breaks(location, 'pooled', { what }, { related });
+      return breaks(location, 'pooled', { what }, { related, notes });
     case 'never':
-      return judgeNever(lock);
+      return judgeNever(lock, notes);
     default:
       return holds(location, `released by ${release.kind === 'every-path' ? 'every path' : release.kind}`);
   }
 }
 
-function judgeNever({ location, scope, what, library, related }: LockAcquisition): SiteVerdict<MessageId> {
+function judgeNever({ location, scope, what, library, related }: LockAcquisition, notes: readonly Note[]): SiteVerdict<MessageId> {
   if (scope === 'transaction') return holds(location, 'it ends with its transaction');
-  if (scope === 'session') return breaks(location, 'never', { what, library: library.title }, { related });
+  if (scope === 'session') return breaks(location, 'never', { what, library: library.title }, { related, notes });
   return unknown(location, { reason: 'no release was found, and nothing shows that the lock is meant to stay' });
 }

@@ -1,5 +1,6 @@
-import type { LibraryRef } from '../../src/link/program-facts.ts';
+import type { LibraryRef, Note } from '../../src/link/program-facts.ts';
 import { cures } from '../cures.ts';
+import { FENCE } from '../lock-notes.ts';
 
 /** By catalog id. A client ignores the syntax of the others, and then sets the key with neither NX nor a TTL. */
 const SET_OPTIONS: readonly (readonly [RegExp, string])[] = [
@@ -13,10 +14,21 @@ export function expiringLockExample({ id, module, version }: LibraryRef): string
   // Neither imported nor installed: the library was inferred from the call alone.
   if (module === undefined && version === undefined) return '';
   const options = SET_OPTIONS.find(([ids]) => ids.test(id))?.[1];
-  return options === undefined ? '' : `, such as set(key, owner, ${options})`;
+  return options === undefined ? '' : `, as in \`set(key, owner, ${options})\``;
 }
 
 /** A lock row of the AWS SDK is in DynamoDB, whose conditions cannot read the time. */
-export function lockRowAdvice({ id }: LibraryRef): string {
-  return cures.lockExpiry.variants[id.startsWith('aws-sdk-') ? 'dynamodb' : 'row'];
+const isDynamoDb = ({ id }: LibraryRef): boolean => id.startsWith('aws-sdk-');
+
+export function lockRowAdvice(library: LibraryRef): string {
+  return cures.lockExpiry.variants[isDynamoDb(library) ? 'dynamodb' : 'row'];
+}
+
+const OWNER_CHECK: Note = { tag: 'owner check', text: 'Once the lock can expire, release it only with an atomic owner check.' };
+
+export const TAKEN_OVER: Note = { tag: 'taken over', text: 'A job that is taken over may have run already, so make it safe to repeat.' };
+
+/** For a lock that could not expire before. */
+export function newExpiryNotes(library: LibraryRef): readonly Note[] {
+  return isDynamoDb(library) ? [OWNER_CHECK, FENCE] : [OWNER_CHECK];
 }

@@ -1,8 +1,9 @@
 import { cures } from '../cures.ts';
+import { quoted } from '../code-names.ts';
 import { breaks, defineRule, duration, holds, notApplicable, unknown, type SiteVerdict } from '../define-rule.ts';
 import type { ClaimSite, LockAcquisition, TwoStepLock } from '../../src/link/program-facts.ts';
 import { judgeLocks } from '../verdicts.ts';
-import { expiringLockExample, lockRowAdvice } from './advice.ts';
+import { expiringLockExample, lockRowAdvice, newExpiryNotes, TAKEN_OVER } from './advice.ts';
 
 export type MessageId = 'none' | 'later' | 'row' | 'session' | 'claim' | 'ignoredFlags';
 
@@ -16,33 +17,33 @@ export default defineRule<object, MessageId>({
   items: ['7.1'],
   messages: {
     none: {
-      what: '{what} takes a lock that never expires{because}.',
-      why: 'If the holder crashes or is redeployed, the lock stays until someone removes it manually.',
+      what: '`{what}` takes a lock that never expires{because}.',
+      why: 'If the holder crashes, the lock stays until someone removes it.',
       fix: cures.lockExpiry.variants.ttl,
     },
     later: {
-      what: '{what} takes a lock whose TTL is set by a separate command.',
-      why: 'If the holder crashes between the two, the lock stays until someone removes it manually.',
+      what: '`{what}` takes a lock whose TTL is set by a separate command.',
+      why: 'A crash between the two leaves the lock until someone removes it.',
       fix: cures.lockExpiry.variants.sameCommand,
     },
     ignoredFlags: {
-      what: '{what} takes a lock with positional {flags}, which {library} ignores.',
-      why: 'Without NX every caller gets the lock, and without a TTL the key never expires.',
+      what: '`{what}` passes positional {flags}, which {library} ignores.',
+      why: 'Without `NX` every caller gets the lock, and without a TTL it never expires.',
       fix: cures.lockExpiry.variants.optionsObject,
     },
     session: {
-      what: '{what} takes a lock with a session that has no TTL.',
+      what: '`{what}` takes a lock with a session that has no TTL.',
       why: 'The session lasts as long as the agent, so the lock stays after its holder crashes.',
       fix: cures.lockExpiry.variants.session,
     },
     claim: {
-      what: "{callee} marks a polled row as '{state}', and nothing that runs frees an old claim.",
-      why: 'If the worker crashes or is redeployed, the row keeps that status and its work is never finished.',
+      what: '`{callee}` marks a job as `{state}`, and nothing frees an abandoned one.',
+      why: 'If the worker crashes, the job is never finished.',
       fix: cures.lockExpiry.variants.job,
     },
     row: {
-      what: '{what} takes a lock row that never expires{because}.',
-      why: 'If the holder crashes, the row blocks other processes until someone deletes it manually.',
+      what: '`{what}` takes a lock row that never expires{because}.',
+      why: 'If the holder crashes, the row blocks others until someone deletes it.',
       fix: '{advice}',
     },
   },
@@ -59,7 +60,7 @@ export default defineRule<object, MessageId>({
 
 function judgeFlags({ location, what, library, purpose, ignoredFlags, related }: LockAcquisition): SiteVerdict<MessageId> | undefined {
   if (ignoredFlags === undefined || purpose === 'for-callers') return undefined;
-  return breaks(location, 'ignoredFlags', { what, library: library.title, flags: ignoredFlags.join(' and ') }, { related });
+  return breaks(location, 'ignoredFlags', { what, library: library.title, flags: ignoredFlags.map(quoted).join(' and ') }, { related });
 }
 
 function judgeClaim({ location, callee, state, polledAt, recovery, isLock }: ClaimSite): readonly SiteVerdict<MessageId>[] {
@@ -68,7 +69,7 @@ function judgeClaim({ location, callee, state, polledAt, recovery, isLock }: Cla
   if (recovery !== 'none') return [holds(location, 'an abandoned claim is freed')];
   const isOwnPoll = polledAt.path === location.path && polledAt.start.offset === location.start.offset;
   const related = isOwnPoll ? [] : [{ location: polledAt, message: 'waiting rows are polled here' }];
-  return [breaks(location, 'claim', { callee, state }, { severity: 'medium', related })];
+  return [breaks(location, 'claim', { callee, state }, { severity: 'medium', related, notes: [TAKEN_OVER] })];
 }
 
 type Lock = Pick<LockAcquisition, 'location' | 'what' | 'library' | 'purpose' | 'scope' | 'ttl' | 'related' | 'sessionExpires'>;
@@ -107,8 +108,10 @@ function judgeEndless({ location, scope, what, library, purpose, related }: Lock
     advice: lockRowAdvice(library),
     because: why === undefined ? '' : `: ${why}`,
   };
-  return breaks(location, scope === 'row' || scope === 'session' ? scope : later === true ? 'later' : 'none', data, {
+  const messageId = scope === 'row' || scope === 'session' ? scope : later === true ? 'later' : 'none';
+  return breaks(location, messageId, data, {
     related,
+    ...((messageId === 'none' || messageId === 'row') && { notes: newExpiryNotes(library) }),
     // The two commands are in a helper, so the fix belongs there and not at its callers.
     ...(later === true && related.length > 0 && { yieldsTo: { rules: ['require-lock-ttl'], at: related.map((one) => one.location) } }),
     // If the lock implements a leader election, the finding about the election covers it.

@@ -198,7 +198,7 @@ export const readConsistency: readonly ConsistencyFacts[] = [
     methods: ['get', 'getAll'],
     settings: { serializable: [true] },
     confirmedBy: ['if', 'acquire'],
-    advice: 'Remove serializable(true)',
+    advice: 'Remove `serializable(true)`',
     evidence: source('1.1.2', 'lib/builder.js', 'a serializable read is local to one member'),
   },
   {
@@ -206,7 +206,7 @@ export const readConsistency: readonly ConsistencyFacts[] = [
     methods: ['get', 'keys', 'service', 'nodes'],
     confirmedBy: ['cas', 'acquire', 'release'],
     settings: { consistent: [], stale: [true], 'defaults.stale': [true] },
-    advice: 'Pass consistent: true',
+    advice: 'Pass `consistent: true`',
     evidence: source('2.0.1', 'lib/utils.js', 'consistent takes precedence over stale'),
   },
   {
@@ -241,7 +241,7 @@ export const readConsistency: readonly ConsistencyFacts[] = [
     methods: ['find', 'findOne', 'findById', 'countDocuments', 'exists'],
     settings: { read: SECONDARY, withReadPreference: SECONDARY, readPreference: SECONDARY },
     confirmedBy: ['findOneAndUpdate', 'insertOne'],
-    advice: "Set the read preference of this query to 'primary'",
+    advice: 'Set the read preference of this query to `primary`',
     evidence: source('7.10.1', 'mongodb/lib/read_preference.js', 'the modes of a read preference'),
   },
   {
@@ -251,7 +251,7 @@ export const readConsistency: readonly ConsistencyFacts[] = [
     staleByDefault: true,
     settings: { ConsistentRead: [false] },
     confirmedBy: ['ConditionExpression'],
-    advice: 'Read the table itself, not a global index, with ConsistentRead: true',
+    advice: 'Read the table itself, not a global index, with `ConsistentRead: true`',
     evidence: [{ kind: 'types', version: '3.1189.0', says: 'GetItem is eventually consistent by default' }],
   },
 ];

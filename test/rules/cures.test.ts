@@ -61,22 +61,7 @@ describe('a message', () => {
   });
 
   it.each([
-    ["pool.query('UPDATE pages SET body = $2 WHERE id = $1', [id, body])", [cures.fence.variants.statements]],
-    ["axios.post('https://pay.acme.dev/charges', body)", [cures.idempotencyKey.variants.underLock]],
-    ["axios.post('https://pay.acme.dev/charges', body, { headers: { 'Idempotency-Key': id } })", []],
-  ])('advises the cure that fits %s under a lock', async (write, fixes) => {
-    const text = `import axios from 'axios'; import Redlock from 'redlock'; import { Pool } from 'pg';
-      const pool = new Pool(); const redlock = new Redlock([]);
-      export async function save(id, body) {
-        const lock = await redlock.acquire([id], 5000);
-        try { await ${write}; } finally { await lock.release(); }
-      }`;
-    const findings = await findingsOf(new Map([['service.ts', text]]), { rules: ['require-fencing'] });
-    expect(findings.map(({ message }) => message.split('. ').at(-1))).toEqual(fixes);
-  });
-
-  it.each([
-    [1, [cures.cursor.fix]],
+    [1, [cures.cursor.variants.margin]],
     [60_000, []],
   ])('names a margin that clears the finding: %i ms', async (margin, fixes) => {
     const text = `import { PrismaClient } from '@prisma/client';
@@ -88,6 +73,6 @@ describe('a message', () => {
         lastSync = Date.now();
       }`;
     const findings = await findingsOf(new Map([['service.ts', text]]), { rules: ['no-wall-clock-ordering'] });
-    expect(findings.map(({ message }) => message.split('. ').at(-1))).toEqual(fixes);
+    expect(findings.map(({ fix }) => fix)).toEqual(fixes);
   });
 });

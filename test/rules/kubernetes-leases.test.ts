@@ -38,7 +38,7 @@ describe('an election through a Kubernetes Lease', () => {
       'nothing renews',
       `${create}process.on('SIGTERM', async () => { lease.spec.holderIdentity = ''; ${replace} });`,
     ],
-    ['whose failures are only logged', 'breaks', 'nothing stops', create + every(renew, 'console.error(error);')],
+    ['whose failures are only logged', 'breaks', 'Nothing stops', create + every(renew, 'console.error(error);')],
     ['taken by a merge patch', 'breaks', 'resourceVersion', every(patch(`{ spec: ${spec} }`))],
     ['taken by a JSON patch', 'breaks', 'resourceVersion', every(patch(`[${takeHolder}]`))],
     ['replaced without a version', 'breaks', '422', create + every(`await api.replaceNamespacedLease('digest', 'jobs', ${fresh});`)],

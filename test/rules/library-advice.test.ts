@@ -320,7 +320,7 @@ const EXAMPLES: readonly Example[] = [
         SLOT }`,
     wrong: `await db.prepare("UPDATE vouchers SET status = 'redeemed' WHERE id = ?").bind(id).run();
       await db.prepare('UPDATE wallets SET balance = balance + ? WHERE id = ?').bind(voucher.amount, voucher.owner).run();`,
-    says: 'In one batch(), first move the value WHERE EXISTS',
+    says: 'In one `batch()`, first move the value `WHERE EXISTS`',
     advised: `await db.batch([
       db.prepare("UPDATE wallets SET balance = balance + ? WHERE id = ? AND EXISTS (SELECT 1 FROM vouchers WHERE id = ? AND status = 'open')")
         .bind(voucher.amount, voucher.owner, id),

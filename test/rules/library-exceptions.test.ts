@@ -243,9 +243,11 @@ describe('a claim', () => {
 
   it('names the method of Prisma 8 that tests its filter', async () => {
     expect(await messages(RULE, bonus('where({ memberId: id }).updateFirst'), PRISMA)).toEqual(
-      saying("Use updateAndCount, since updateFirst does not test that filter as it writes. Filter by the row's id too"),
+      saying('with `updateAndCount`, not `updateFirst`, filtered by id and the tested condition'),
     );
-    expect(await messages(RULE, bonus('where({ memberId: id }).updateAndCount'), PRISMA)).toEqual([expect.not.stringContaining('since')]);
+    expect(await messages(RULE, bonus('where({ memberId: id }).updateAndCount'), PRISMA)).toEqual([
+      expect.not.stringContaining('updateFirst'),
+    ]);
   });
 
   it.each([
@@ -269,7 +271,7 @@ describe('a claim', () => {
   });
 
   it.each([
-    ['findByIdAndUpdate', saying('Use findOneAndUpdate, since findByIdAndUpdate')],
+    ['findByIdAndUpdate', saying('with `findOneAndUpdate`, not `findByIdAndUpdate`')],
     ['findOneAndUpdate', []],
   ])('by %s of Mongoose', async (method, expected) => {
     const code = `import mongoose from 'mongoose'; import Stripe from 'stripe';
@@ -287,10 +289,12 @@ describe('a claim', () => {
 describe('a lease', () => {
   const CLIENTS = `import { DynamoDBClient } from '@aws-sdk/client-dynamodb'; import { Pool } from 'pg';
     import { DynamoDBDocumentClient, GetCommand, PutCommand } from '@aws-sdk/lib-dynamodb';
+    import { MongoClient } from 'mongodb'; import { PrismaClient } from '@prisma/client';
+    const mongo = new MongoClient(process.env.URL).db().collection('locks'); const prisma = new PrismaClient();
     const db = DynamoDBDocumentClient.from(new DynamoDBClient({})); const pool = new Pool();`;
   const put = (more: string): string =>
     `await db.send(new PutCommand({ TableName: 'locks', Item: { name, owner, expiresAt: Date.now() + 30000 }, ${more} }));`;
-  const { fix, variants } = cures.storeLease;
+  const { variants } = cures.storeLease;
 
   it.each([
     [put("ConditionExpression: 'expiresAt < :now', ExpressionAttributeValues: { ':now': Date.now() }"), variants.dynamodb],
@@ -299,7 +303,9 @@ describe('a lease', () => {
       if (lease.expiresAt > Date.now()) return; ${put('')}`,
       variants.dynamodb,
     ],
-    [`${put('')} await pool.query('UPDATE locks SET owner = $1 WHERE expires_at < $2', [owner, new Date()]);`, fix],
+    [`${put('')} await pool.query('UPDATE locks SET owner = $1 WHERE expires_at < $2', [owner, new Date()]);`, variants.sql],
+    ['await mongo.updateOne({ name, expiresAt: { $lt: new Date() } }, { $set: { owner } });', variants.mongodb],
+    ['await prisma.lock.updateMany({ where: { name, expiresAt: { lt: new Date() } }, data: { owner } });', variants.any],
   ])("is left to the store's clock only if it has one: %s", async (body, advice) => {
     const code = `${CLIENTS} export async function acquireLease(name, owner) { ${body} }`;
     expect(await messages('no-wall-clock-lease', code)).toEqual(saying(advice));

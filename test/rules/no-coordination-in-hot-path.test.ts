@@ -15,12 +15,12 @@ describe('no-coordination-in-hot-path', () => {
       location: at(5),
       related: [{ location: at(9), message: 'calls redlock.acquire' }],
     });
-    expect(judgement.message).toContain('redlock.acquire (redlock) takes a distributed lock on every request to app.post /orders.');
+    expect(judgement.message).toContain('`redlock.acquire` takes a distributed lock on every request to `app.post /orders`.');
   });
 
   it('reports an etcd call on every request with a specific message', () => {
     const judgement = judge({ operation: { kind: 'service', callee: 'etcd.get', library: { id: 'etcd3', title: 'etcd3' } } });
-    expect(judgement.message).toContain('etcd.get (etcd3) is called on every request to app.post /orders.');
+    expect(judgement.message).toContain('`etcd.get` calls a coordination service on every request to `app.post /orders`.');
   });
 
   it.each([

@@ -23,7 +23,7 @@ describe('no-lease-shorter-than-work', () => {
     const judgement = judge({ ms: 20_100, formula: '2 × 10 s + 100 ms' });
     expect(judgement).toMatchObject({ verdict: 'breaks', messageId: 'longer', severity: 'high' });
     expect(judgement.message).toContain(
-      'The lock taken by redlock.acquire expires after 10 s, but the work under it can take 20.1 s: 2 × 10 s + 100 ms.',
+      '`redlock.acquire` locks for 10 s, but the work can take 20.1 s. Another process can take the lock before the work (2 × 10 s + 100 ms) ends.',
     );
     expect(judge({ ms: 20_000, end: 'unknown', because: 'n' }).verdict).toBe('breaks');
   });
@@ -38,8 +38,8 @@ describe('no-lease-shorter-than-work', () => {
     expect(judge({ ms: 90_000, end: 'unbounded', endless: [{ location: at(7), message: 'calls fetch' }] })).toMatchObject({
       messageId: 'endless',
     });
-    expect(judge({ ms: 60_000, end: 'unknown', formula: '2 × 30 s + ?' }).message).toContain('can take 60 s: 2 × 30 s.');
-    expect(judge({ ms: 60_000, end: 'unknown', formula: 'n × ? + ? × 60 s' }).message).toContain('can take 60 s.');
+    expect(judge({ ms: 60_000, end: 'unknown', formula: '2 × 30 s + ?' }).message).toContain('the work (2 × 30 s) ends.');
+    expect(judge({ ms: 60_000, end: 'unknown', formula: 'n × ? + ? × 60 s' }).message).toContain('before the work ends.');
   });
 
   it('accepts work that fits in the lease, and a lease that is extended', () => {

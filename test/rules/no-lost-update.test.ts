@@ -30,9 +30,9 @@ describe('an update with a trillion call paths', () => {
 
 describe('the message of a write that is not atomic with its read', () => {
   it.each([
-    ['no-lost-update', 'compare-then-set', 'redis.set overwrites a value after comparing its version', 'Lua script'],
-    ['no-lost-update', 'compare-then-set', 'pool.query overwrites a value after comparing its version', 'WHERE version < $2'],
-    ['require-fencing', 'token-at-read', 'before the fencing token was stored', 'RETURNING'],
+    ['no-lost-update', 'compare-then-set', '`redis.set` overwrites a value after comparing its `version`', 'Lua script'],
+    ['no-lost-update', 'compare-then-set', '`pool.query` overwrites a value after comparing its `version`', "the write's filter"],
+    ['require-fencing', 'token-at-read', 'read without the fencing token', 'at the read too'],
   ])('%s in %s says: %s', async (rule, fixture, fault, cure) => {
     const code = readFileSync(new URL(`../../fixtures/rules/${rule}/${fixture}.ts`, import.meta.url), 'utf8');
     const { findings } = await analyse({ root: scratch({ 'main.ts': code }), rules: [rule] });

@@ -9,7 +9,7 @@ describe('no-wall-clock-id', () => {
   it('reports an id built only from the current time', () => {
     const judgement = judge({});
     expect(judgement).toMatchObject({ verdict: 'breaks', messageId: 'clockAlone', severity: 'medium' });
-    expect(judgement.message).toContain('This identifier (id) is built only from the current time.');
+    expect(judgement.message).toContain('`id` is an identifier built only from the current time.');
     expect(judge({ entropy: 'none' }).messageId).toBe('clockAlone');
   });
 

@@ -12,7 +12,7 @@ describe('no-wall-clock-lease', () => {
       location: at(2),
       related: [{ location: at(1) }],
     });
-    expect(judgement.message).toContain('comparing expiresAt with the local clock.');
+    expect(judgement.message).toContain('Comparing `expiresAt` with the local clock');
   });
 
   it('ignores clock readings that do not decide a lease', () => {

@@ -7,10 +7,10 @@ const judge = (some: Partial<ClockDecision>) => judgeOne(rule, { clocks: [clock(
 
 describe('no-wall-clock-ordering', () => {
   it.each([
-    ['order', 'order', 'Order is decided by a time (updatedAt)'],
-    ['last-write-wins', 'lastWriteWins', 'The write with the later time (updatedAt) wins'],
-    ['version', 'version', 'The value of updatedAt comes from the wall clock.'],
-    ['watermark', 'watermark', 'This watermark (updatedAt) comes from the local clock'],
+    ['order', 'order', 'Order is decided by `updatedAt`'],
+    ['last-write-wins', 'lastWriteWins', 'The later `updatedAt` wins'],
+    ['version', 'version', 'The wall clock supplies `updatedAt`'],
+    ['watermark', 'watermark', 'Reading resumes from `updatedAt`'],
   ] as const)('reports %s', (decides, messageId, what) => {
     const judgement = judge({ decides });
     expect(judgement).toMatchObject({ verdict: 'breaks', messageId, severity: 'high', related: [{ location: at(1) }] });

@@ -6,11 +6,11 @@ const POSITIONAL = "'NX', 'PX', 30000";
 
 describe('the flags of a node-redis SET', () => {
   it.each([
-    ['5.8.0', 'createClient()', POSITIONAL, 'positional NX and PX, which node-redis ignores'],
-    ['^4.6.0', 'await createClient({ url: process.env.URL }).connect()', "'ex', 30, 'nx'", 'positional EX and NX'],
-    ['5.8.0', 'createClient()', "{ PX: 30000 }, 'NX'", 'positional NX,'],
-    ['5.8.0', 'createClient()', "{ NX: true }, 'PX', 30000", 'positional PX,'],
-    ['5.8.0', 'createClient({ legacyMode: true })', POSITIONAL, 'positional NX and PX'],
+    ['5.8.0', 'createClient()', POSITIONAL, 'positional `NX` and `PX`, which node-redis ignores'],
+    ['^4.6.0', 'await createClient({ url: process.env.URL }).connect()', "'ex', 30, 'nx'", 'positional `EX` and `NX`'],
+    ['5.8.0', 'createClient()', "{ PX: 30000 }, 'NX'", 'positional `NX`,'],
+    ['5.8.0', 'createClient()', "{ NX: true }, 'PX', 30000", 'positional `PX`,'],
+    ['5.8.0', 'createClient({ legacyMode: true })', POSITIONAL, 'positional `NX` and `PX`'],
     ['5.8.0', 'createClient()', '{ NX: true, PX: 30000 }', 'holds'],
     ['5.8.0', 'createClient().legacy()', POSITIONAL, 'holds'],
     ['4.7.1', 'createClient({ legacyMode: true })', POSITIONAL, 'holds'],

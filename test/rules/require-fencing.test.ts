@@ -19,13 +19,11 @@ describe('require-fencing: what breaks', () => {
       messageId: 'unfenced',
       severity: 'critical',
       related: [
-        { location: at(3), message: 'pool.query is not fenced' },
-        { location: at(4), message: 'bank.post is not fenced' },
+        { location: at(3), message: 'this write is not fenced', call: 'pool.query' },
+        { location: at(4), message: 'this write is not fenced', call: 'bank.post' },
       ],
     });
-    expect(judgement.message).toContain(
-      'pool.query runs under a lock (redlock.acquire) but still succeeds after the 10 s lease has expired.',
-    );
+    expect(judgement.message).toContain("`pool.query` still succeeds after the lock's 10 s lease has expired.");
   });
 
   it('reports an unfenced read-modify-write as high', () => {
@@ -103,7 +101,7 @@ describe('require-fencing, of several writes', () => {
   it('names the write that is fewest calls away from the lock holder', () => {
     const effects = [effect({ callee: 'tally.insert', hops: 4 }), effect({ callee: 'orders.insert', hops: 1 })];
     expect(judgeOne(rule, { locks: [lock({ section: { seen: 'here', effects, complete: true } })] }).message).toMatch(
-      /^orders\.insert runs under/,
+      /^`orders\.insert` still succeeds/,
     );
   });
 });

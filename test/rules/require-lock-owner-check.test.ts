@@ -7,9 +7,9 @@ const judge = (owner: LockRelease['owner']) => judgeOne(rule, { releases: [relea
 
 describe('require-lock-owner-check', () => {
   it.each([
-    ['plain-delete', 'plainDelete', 'redis.del deletes the lock without checking who holds it.'],
-    ['constant-owner', 'constantOwner', "redis.del checks the lock's owner against a value that all holders share."],
-    ['read-then-delete', 'readThenDelete', 'redis.del deletes the lock in a separate step from the owner check.'],
+    ['plain-delete', 'plainDelete', '`redis.del` releases the lock without checking who holds it.'],
+    ['constant-owner', 'constantOwner', '`redis.del` checks an owner value that all holders share.'],
+    ['read-then-delete', 'readThenDelete', '`redis.del` releases the lock in a separate step from the owner check.'],
   ] as const)('reports %s', (why, messageId, what) => {
     const judgement = judge({ kind: 'unchecked', why });
     expect(judgement).toMatchObject({ verdict: 'breaks', messageId, severity: 'high' });

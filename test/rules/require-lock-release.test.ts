@@ -17,7 +17,7 @@ describe('require-lock-release', () => {
       messageId: 'somePaths',
       related: [{ location: at(7), message: 'exits without releasing the lock' }],
     });
-    expect(judgement.message).toContain(`not released if the code throws or exits at line 7. Other processes then wait ${until}.`);
+    expect(judgement.message).toContain(`stays held if line 7 throws or exits. Other processes then wait ${until}.`);
   });
 
   it('reports a session lock that nobody releases', () => {

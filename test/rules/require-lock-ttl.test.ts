@@ -10,7 +10,7 @@ describe('require-lock-ttl', () => {
     const judgement = judge({ what: 'redis.setnx', ttl: { kind: 'none', why: 'the expiry is set by a second command' } });
     expect(judgement).toMatchObject({ verdict: 'breaks', messageId: 'none', severity: 'high' });
     expect(judgement.message).toBe(
-      'redis.setnx takes a lock that never expires: the expiry is set by a second command. If the holder crashes or is redeployed, the lock stays until someone removes it manually. Set a TTL longer than the work in the command that takes the lock, and release it with an atomic owner check.',
+      '`redis.setnx` takes a lock that never expires: the expiry is set by a second command. If the holder crashes, the lock stays until someone removes it. Take the lock with a TTL longer than the work. Once the lock can expire, release it only with an atomic owner check.',
     );
   });
 

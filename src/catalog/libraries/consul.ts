@@ -62,7 +62,7 @@ export default {
       events: [],
       emitter: 'receiver',
       probes: ['watch', 'get', 'info'],
-      advice: 'when session.renew fails, or when a watch on the key no longer shows this session',
+      advice: 'when `session.renew` fails or the key no longer shows this session',
       evidence: [{ kind: 'source', version: '2.0.1', file: 'lib/session.js', says: 'create takes a ttl, and renew renews a session that has one' }],
     },
   ],

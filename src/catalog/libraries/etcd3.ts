@@ -73,7 +73,7 @@ export default {
       events: ['lost', 'keepaliveFailed'],
       emitter: 'result',
       probes: ['revoked', 'watch'],
-      advice: "in the lease's 'lost' listener",
+      advice: "in the lease's `lost` listener",
       evidence: [{ kind: 'source', version: '1.1.2', file: 'lib/lease.js', says: "it renews itself unless autoKeepAlive is false, and emits 'lost'" }],
     },
     {
@@ -85,7 +85,7 @@ export default {
       events: ['error'],
       emitter: 'result',
       probes: ['observe', 'leader'],
-      advice: 'when a renewal fails (campaign() hides them: use lease() with keepaliveOnce)',
+      advice: 'when a renewal fails, which takes `lease()` with `keepaliveOnce` instead of `campaign()`',
       evidence: [{ kind: 'source', version: '1.1.2', file: 'lib/election.js', says: "a campaign emits the loss of its lease as 'error'" }],
     },
     {
@@ -95,7 +95,7 @@ export default {
       events: [],
       emitter: 'result',
       probes: ['watch', 'leaseId'],
-      advice: 'when a renewal fails (lock() hides them: use lease() with keepaliveOnce)',
+      advice: 'when a renewal fails, which takes `lease()` with `keepaliveOnce` instead of `lock()`',
       evidence: [{ kind: 'source', version: '1.1.2', file: 'lib/lock.js', says: 'a lock keeps its lease private, and does not report its loss' }],
     },
   ],

@@ -47,7 +47,7 @@ export default {
       events: ['disconnected', 'expired', 'state'],
       emitter: 'receiver',
       probes: ['getState'],
-      advice: "in the client's 'disconnected' and 'expired' listeners",
+      advice: "in the client's `disconnected` and `expired` listeners",
       evidence: [{ kind: 'source', version: '1.1.3', file: 'index.js', says: 'the client emits each change of its session state' }],
     },
   ],

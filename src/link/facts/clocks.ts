@@ -26,8 +26,8 @@ export interface ClockDecision {
   readonly redrawn?: true;
   /** The lease lasts at least this long. It is 0 if its length is unresolved. */
   readonly minLeaseMs?: number;
-  /** For 'lease': it is kept in DynamoDB, whose conditions cannot read the time. */
-  readonly store?: 'dynamodb';
+  /** For 'lease': where it is kept, if that decides how to read the store's clock. DynamoDB's conditions cannot. */
+  readonly store?: 'dynamodb' | 'mongodb' | 'sql';
   /** The name to show in the message: `version`, `updatedAt`. */
   readonly subject: string;
   readonly readings: readonly Related[];

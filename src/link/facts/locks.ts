@@ -100,6 +100,8 @@ export interface SectionTime {
   readonly extended: boolean;
   /** The call path to a remote call that has no timeout. */
   readonly endless?: readonly Related[];
+  /** The name of that call. */
+  readonly endlessCall?: string;
   /** The search stopped at an analysis limit, so calls to other services may be missing. */
   readonly truncated?: true;
   /** Statements inside that wait for another service. */
@@ -117,6 +119,8 @@ export interface SectionEffect {
   readonly callee: string;
   readonly effect: PlainEffect;
   readonly operation: SideEffectOperation;
+  /** The catalog's category of its library, such as 'database' or 'http'. */
+  readonly category?: string;
   readonly late: LateOutcome;
   /** A duplicate moves money. */
   readonly money?: true;

@@ -18,6 +18,8 @@ export interface Position {
 export interface Related {
   readonly location: Location;
   readonly message: string;
+  /** The name of the call here, if it is one that the fault repeats or leaves unguarded. */
+  readonly call?: string;
   /** The parts of `message`, if it is that of another rule's finding with the same cause. */
   readonly what?: string;
   readonly why?: string;

@@ -1,6 +1,6 @@
 /** What a webhook's handler does about redelivery and failure. */
 import type { RepeatedWrite } from './exposure.ts';
-import type { Location } from './place.ts';
+import type { Location, Related } from './place.ts';
 
 export interface WebhookSite {
   readonly location: Location;
@@ -19,5 +19,5 @@ export interface WebhookSite {
   readonly outcome:
     | { readonly kind: 'unsafe' }
     | { readonly kind: 'safe' | 'unknown' | 'suspect'; readonly reason: string; readonly isChecked?: true };
-  readonly related: readonly { readonly location: Location; readonly message: string }[];
+  readonly related: readonly Related[];
 }

@@ -91,7 +91,9 @@ function repeatsOf(program: Program, unit: FileUnit, entry: WebhookEntry): reado
       write: describeWrite(step),
       ...(step.effect.callee.library.binding === 'd1' && { inD1: true }),
       outcome: outcomeOf(program, entry, step, steps),
-      related: [{ location: locate(step.effect.ref.unit, step.effect.ref.call.span), message: `${step.name} is repeated` }],
+      related: [
+        { location: locate(step.effect.ref.unit, step.effect.ref.call.span), message: `${step.name} is repeated`, call: step.name },
+      ],
     }));
   if (entry.delivery === UNVERIFIED) {
     const first = sites.find(({ outcome }) => outcome.kind === 'suspect');

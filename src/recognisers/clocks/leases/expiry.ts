@@ -34,7 +34,7 @@ import { isLeaseCheck } from './classify.ts';
 import { leaseLengthMs } from './length.ts';
 import { isFromLockTable, isLibraryLockHandle } from './lock-rows.ts';
 import { selectsOwnClaims } from './own-claims.ts';
-import { isInDynamoDb } from './store.ts';
+import { leaseStoreOf } from './store.ts';
 
 /** Matches `if (lease.expiresAt > Date.now()) return;` where the function or a caller changes external state. */
 export function leaseExpiryInCode(program: Program, unit: FileUnit, comparison: Comparison): ClockDecision | undefined {
@@ -89,8 +89,8 @@ function leaseDecision(check: AgeCheck): ClockDecision | undefined {
   const reading = findReading();
   // `leasesBehindInterfaces` reports a reading that goes through an interface.
   if (reading?.clock !== 'wall' || reading.viaInterface === true) return undefined;
-  const store = isInDynamoDb(check) && ({ store: 'dynamodb' } as const);
-  return decisionAt(unit, span, { decides: 'lease', subject: column, minLeaseMs: leaseLengthMs(check), ...store }, reading);
+  const store = leaseStoreOf(check);
+  return decisionAt(unit, span, { decides: 'lease', subject: column, minLeaseMs: leaseLengthMs(check), ...(store && { store }) }, reading);
 }
 
 function isConditionOfWrite(program: Program, unit: FileUnit, condition: QueryCondition): boolean {

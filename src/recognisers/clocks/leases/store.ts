@@ -1,14 +1,21 @@
-/** Which store keeps a lease? One that has no clock needs other advice. */
+/** Which store keeps a lease? Each reads its own clock in another way, or has none. */
 import { callsWithin } from '../../../link/ir/calls.ts';
 import { contains } from '../../../link/ir/span.ts';
+import type { ClockDecision } from '../../../link/program-facts.ts';
 import { limits } from '../../../link/query/limits.ts';
 import { sideEffectsOfCalls } from '../../../models/side-effects/reached.ts';
 import type { AgeCheck } from './age-checks.ts';
 
+const MONGODB_PACKAGES: ReadonlySet<string> = new Set(['mongodb', 'mongoose']);
+
 /** The request that contains the check decides. For a check outside any request, the first one of its function does: it reads the lease. */
-export function isInDynamoDb({ program, unit, scope, span }: AgeCheck): boolean {
+export function leaseStoreOf({ program, unit, scope, span }: AgeCheck): ClockDecision['store'] {
   const calls = callsWithin(unit, scope.id).map((call) => ({ unit, call, frame: undefined }));
   const { effects } = sideEffectsOfCalls(program, calls, limits.updates.wrapperHops);
   const request = effects.find(({ effect: { ref } }) => ref.unit === unit && contains(ref.call.span, span)) ?? effects[0];
-  return request?.effect.statement.item !== undefined;
+  if (request === undefined) return undefined;
+  const { statement, callee } = request.effect;
+  if (statement.item !== undefined) return 'dynamodb';
+  if (statement.sql !== undefined) return 'sql';
+  return callee.library.packages.some((name) => MONGODB_PACKAGES.has(name)) ? 'mongodb' : undefined;
 }

@@ -62,7 +62,7 @@ export function workLeftRunning(program: Program, lease: ServiceLease, onLoss: r
   const changed = onLoss.filter(({ node }) => !flags.some((flag) => flag.node === node)).flatMap(nameWritten);
   if (mayStopOnChange(lease.ref.unit, changed)) return undefined;
   const running = starts.find((ref) => !mayNoticeChange(program, ref, changed));
-  if (running !== undefined) return `the work of ${calleeName(running.unit, running.call)} keeps running`;
+  if (running !== undefined) return `the work of \`${calleeName(running.unit, running.call)}\` keeps running`;
 
   const tested = namesTestedOutside(lease.ref.unit, onLoss);
   const controlsWork = (name: string): boolean => tested.has(name) || LEADER_FLAG.test(name);

@@ -55,10 +55,12 @@ function describeDuration(program: Program, time: Time, unit: FileUnit, calls: r
   });
   const duration = { ms, end, formula, waits, ...(truncated && { truncated }), ...(because !== undefined && { because }) };
   if (endless === undefined) return duration;
+  const endlessCall = calleeName(endless.ref.unit, endless.ref.call);
   return {
     ...duration,
     end: 'unbounded',
-    because: `${calleeName(endless.ref.unit, endless.ref.call)} has no timeout`,
+    because: `${endlessCall} has no timeout`,
+    endlessCall,
     endless: describeCallPath(endless),
   };
 }

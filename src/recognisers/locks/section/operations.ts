@@ -113,6 +113,7 @@ function describeWrite(visit: Visit, write: SideEffect): SectionEffect {
   return {
     location: locate(unit, call.span),
     callee: calleeName(unit, call),
+    category: write.callee.library.category,
     effect: plainEffect(write, late),
     operation,
     late,
