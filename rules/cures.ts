@@ -375,12 +375,17 @@ export const cures = {
   },
   nestedTimeouts: {
     fix: 'Shorten the inner timeouts and retries to fit.',
-    variants: { retry: 'Fit the attempts and delays into {outer}.', call: 'Set the inner timeout below {outer}.' },
+    variants: { retry: 'Shorten the attempts and delays to fit into {outer}.', call: 'Set the inner timeout below {outer}.' },
     condition: 'Healthy calls still fit the inner limit.',
   },
   passDeadline: {
     fix: "Pass the caller's deadline on.",
-    variants: { option: 'Pass it on: {fix}.' },
+    variants: {
+      option: 'Pass `{code}` in the options.',
+      argument: 'Pass `{given}` as an argument of `{callee}`.',
+      time: "Set the call's deadline from `{given}`.",
+      instant: 'Limit the call to the time left until `{given}`, with a fixed timeout as the default.',
+    },
     condition: 'The work may stop when its caller gives up.',
   },
   backoff: {

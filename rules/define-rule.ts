@@ -4,7 +4,7 @@ import { isMigration } from './low-severity.ts';
 import { worded, type MessageParts } from './message-parts.ts';
 import { judgeWithinLimits } from './truncated.ts';
 
-export { breaks, duration, holds, notApplicable, unknown, withCaution } from './verdicts.ts';
+export { breaks, duration, holds, notApplicable, sentence, unknown } from './verdicts.ts';
 
 /** What, why and what to write instead; `{name}` is filled in from the data. */
 export type Message = Pick<MessageParts, 'what' | 'why' | 'fix'>;

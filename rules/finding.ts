@@ -52,11 +52,11 @@ readonly delayChanges?: readonly DelayChange[];
 export interface TimeoutGroup {
   readonly library: string;
   readonly packageDirectory: string;
-  /** The shared fix. Absent if it must not cover this call. */
+  /** One action that is right for every finding that has it. Absent if this call needs the finding's own fix. */
   readonly fix?: string;
-  /** How a timeout could fail healthy traffic here. */
+  /** The finding's notes, joined. */
   readonly caution?: string;
-  /** For a payment, a stream or a slow call: its kind and what to write. */
+  /** For a payment, a stream or a slow call: the finding's fix. */
   readonly ownFix?: string;
 }
 

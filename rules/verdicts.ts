@@ -62,7 +62,7 @@ function round(value: number): number {
   return Math.round(value * 10) / 10;
 }
 
-/** Advice, followed by how it could fail healthy traffic. */
-export function withCaution(fix: string, warning: string | undefined): string {
-  return warning === undefined ? fix : `${fix} (caution: ${warning})`;
+/** Makes a sentence of a clause of advice, which starts with a verb. */
+export function sentence(clause: string): string {
+  return `${clause.charAt(0).toUpperCase()}${clause.slice(1)}.`;
 }

@@ -2,13 +2,21 @@
 import { compileFunction } from 'node:vm';
 import type { Options } from './case.ts';
 
+/** Where the code ends in a text without backticks, as stored results and rejected advice are. */
 const EXPLANATION = / \(seconds\)| in the | in new | for PostgreSQL| before the |, once/;
-const RACE = /^Promise\.race with a timer of (\d+) ms/;
+const RACE = /Promise\.race`? with a timer of (\d+) ms/;
 
-/** Evaluates the code at the start of a text of advice. `a: 1, b: 2` gives an object, and `a=1&b=2` its `query`. */
+/** The part of a text of advice that the lab runs. Two texts with the same code have the same results. */
+export function advisedCode(fix: string): string {
+  const ms = RACE.exec(fix)?.[1];
+  if (ms !== undefined) return `Promise.race with a timer of ${ms} ms`;
+  return /`([^`]+)`/.exec(fix)?.[1] ?? fix.split(EXPLANATION)[0] ?? '';
+}
+
+/** Evaluates the code of a text of advice. `a: 1, b: 2` gives an object, and `a=1&b=2` its `query`. */
 export function evaluateAdvice(fix: string, scope: object = {}): Options {
   if (RACE.test(fix)) return {};
-  const [code = ''] = fix.split(EXPLANATION);
+  const code = advisedCode(fix);
   if (/^\w+=/.test(code)) return { query: new URLSearchParams(code) };
   const expression = /^\w+: /.test(code) ? `{ ${code} }` : code;
   return (compileFunction(`return (${expression});`, [], { contextExtensions: [scope] }) as () => Options)();

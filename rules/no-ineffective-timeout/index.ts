@@ -1,4 +1,4 @@
-import { breaks, defineRule, holds, withCaution, type SiteVerdict } from '../define-rule.ts';
+import { breaks, defineRule, holds, type SiteVerdict } from '../define-rule.ts';
 import { withSuggestedTimeout } from '../../src/link/index.ts';
 import type { DeadlineSite, IneffectiveOption } from '../../src/link/program-facts.ts';
 
@@ -19,24 +19,24 @@ export default defineRule<Options, MessageId>({
   items: ['1.1'],
   messages: {
     ineffective: {
-      what: 'The {option} option of {callee} does not work as intended: {why}.',
-      why: 'The call appears to have a time limit, but this option will not end it.',
-      fix: 'Write {fix} instead.',
+      what: 'The `{option}` option of `{callee}` does not limit the wait.',
+      why: 'The call can still hang: {why}.',
+      fix: 'Instead, {fix}.',
     },
     failsAtOnce: {
-      what: 'The {option} option of {callee} does not work as intended: {why}.',
-      why: 'Healthy calls fail, and it looks like a server outage.',
-      fix: 'Write {fix} instead.',
+      what: 'The `{option}` option of `{callee}` makes healthy calls fail.',
+      why: 'It looks like an outage, but {why}.',
+      fix: 'Instead, {fix}.',
     },
     cutsStreams: {
-      what: 'The {option} option of {callee} does not work as intended: {why}.',
-      why: 'Healthy watches and lease keep-alives are cut each time it passes.',
-      fix: 'Write {fix} instead.',
+      what: 'The `{option}` option of `{callee}` cuts healthy streams.',
+      why: 'Watches and lease keep-alives end, because {why}.',
+      fix: 'Instead, {fix}.',
     },
     staysLimited: {
-      what: 'The {option} option of {callee} does not work as intended: {why}.',
-      why: 'The call appears to have no time limit, but it still times out.',
-      fix: 'Set an explicit limit: {fix}.',
+      what: 'The `{option}` option of `{callee}` does not disable the timeout.',
+      why: 'The call still times out: {why}.',
+      fix: 'Instead, {fix}.',
     },
   },
   options: {
@@ -57,11 +57,11 @@ const MESSAGE_OF: Readonly<Record<IneffectiveOption['does'], MessageId>> = {
 };
 
 function judgeOption(site: IneffectiveOption, { suggestedTimeout }: Options): SiteVerdict<MessageId> {
-  const { location, option, callee, library, why, does, changes } = site;
-  const fix = withCaution(withSuggestedTimeout(site.fix, suggestedTimeout, site.written), site.warning);
+  const { location, option, callee, library, why, does, changes, notes } = site;
+  const fix = withSuggestedTimeout(site.fix, suggestedTimeout, site.written);
   const data = { option, callee, library: library.title, why: why.replace(/\.$/, ''), fix };
   const callsStillWork = does === 'stays-limited' || does === 'cuts-streams';
-  return breaks(location, MESSAGE_OF[does], data, { changes, ...(callsStillWork && { severity: 'medium' }) });
+  return breaks(location, MESSAGE_OF[does], data, { changes, notes, ...(callsStillWork && { severity: 'medium' }) });
 }
 
 /** A timeout that is set and takes effect passes. */

@@ -1,3 +1,4 @@
+import { quoted } from '../code-names.ts';
 import { cures } from '../cures.ts';
 import { breaks, defineRule, duration, holds, unknown, type SiteVerdict } from '../define-rule.ts';
 import type { TimeoutBound } from '../../src/link/program-facts.ts';
@@ -14,12 +15,12 @@ export default defineRule<object, MessageId>({
   items: ['1.4'],
   messages: {
     retry: {
-      what: 'The outer timeout ({bound}) is {outer}, but the retry inside it ({what}) can take {inner}: {formula}.',
-      why: 'The last attempts run after the caller has given up, and only add load to a slow service.',
+      what: 'The retry in {what} can take {inner}, but {bound} allows {outer}.',
+      why: 'It takes {formula}, so its last attempts only add load after the caller has given up.',
       fix: cures.nestedTimeouts.variants.retry,
     },
     call: {
-      what: 'The outer timeout ({bound}) is {outer}, but {what} inside it can take {inner}.',
+      what: '{what} can take {inner}, but {bound} allows only {outer}.',
       why: 'The caller gives up first, and the call keeps running unless it is cancelled.',
       fix: cures.nestedTimeouts.variants.call,
     },
@@ -36,6 +37,6 @@ function judgeBound({ location, outer, inner, unknown: reason, related }: Timeou
     return holds(location, `at most ${duration(inner.ms)} inside ${duration(outer.ms)}`);
   // If the attempts have no timeout, only the delays contribute.
   const formula = inner.formula.includes('×') ? inner.formula : 'the sum of its delays';
-  const data = { what: inner.what, inner: duration(inner.ms), formula, bound: outer.what, outer: duration(outer.ms) };
+  const data = { what: quoted(inner.what), inner: duration(inner.ms), formula, bound: quoted(outer.what), outer: duration(outer.ms) };
   return breaks(location, inner.by, data, { related });
 }

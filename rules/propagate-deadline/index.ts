@@ -1,5 +1,5 @@
 import { cures } from '../cures.ts';
-import { breaks, defineRule, holds, unknown, withCaution, type SiteVerdict } from '../define-rule.ts';
+import { breaks, defineRule, fill, holds, unknown, type SiteVerdict } from '../define-rule.ts';
 import type { DeadlineHandOff } from '../../src/link/program-facts.ts';
 
 type MessageId = 'signal' | 'time';
@@ -14,14 +14,14 @@ export default defineRule<object, MessageId>({
   items: ['1.3'],
   messages: {
     signal: {
-      what: 'This function receives {given} but does not pass it to {callee}.',
+      what: '`{given}` is received but not passed to `{callee}`.',
       why: 'The call keeps running after the caller cancels, so work piles up when the server is slow.',
-      fix: cures.passDeadline.variants.option,
+      fix: '{advice}',
     },
     time: {
-      what: 'This function receives {given} but does not pass it to {callee}, which has no timeout of its own.',
+      what: '`{given}` is not passed to `{callee}`, which has no timeout.',
       why: 'The caller expects a result within that time but may wait forever.',
-      fix: cures.passDeadline.variants.option,
+      fix: '{advice}',
     },
   },
   options: {
@@ -33,22 +33,23 @@ export default defineRule<object, MessageId>({
 
 function judgeHandOff(handOff: DeadlineHandOff): SiteVerdict<MessageId> {
   const { location, callee, given, kind, library, passed, related, changes } = handOff;
-  const fix = withCaution(fixFor(handOff), changes?.find(({ warning }) => warning !== undefined)?.warning);
+  const data = { callee, given, library: library?.title ?? 'this project', advice: fixFor(handOff) };
   switch (passed.kind) {
     case 'yes':
       return holds(location, `it gets ${given}`);
     case 'unknown':
       return unknown(location, passed);
     case 'no':
-      return breaks(location, kind, { callee, given, library: library?.title ?? 'this project', fix }, { related, changes });
+      return breaks(location, kind, data, { related, changes, notes: changes?.[0]?.notes });
   }
 }
 
-function fixFor({ given, kind, library, isInstant, option }: DeadlineHandOff): string {
-  if (isInstant === true) return `limit the call to the time that ${given} leaves, and to a fixed timeout if there is no deadline`;
-  if (library === undefined) return `${given} as its argument`;
-  if (option === undefined && kind === 'time') return `set the call's deadline from ${given}`;
+function fixFor({ callee, given, kind, library, isInstant, option }: DeadlineHandOff): string {
+  const { variants } = cures.passDeadline;
+  if (isInstant === true) return fill(variants.instant, { given });
+  if (library === undefined) return fill(variants.argument, { given, callee });
+  if (option === undefined && kind === 'time') return fill(variants.time, { given });
   const { path, isSignal } = option ?? { path: 'signal', isSignal: true };
   const value = kind === 'time' && isSignal ? `AbortSignal.timeout(${given})` : given;
-  return value === path ? `${value} in the options` : `${path}: ${value} in the options`;
+  return fill(variants.option, { code: value === path ? value : `${path}: ${value}` });
 }

@@ -1,8 +1,18 @@
-import { breaks, defineRule, duration, holds, notApplicable, unknown, withCaution, type SiteVerdict } from '../define-rule.ts';
-import { advisedMs, withDuration, withSuggestedTimeout } from '../../src/link/index.ts';
-import type { Coverage, Deadline, DeadlineSite, Location, Related, RuntimeFault, UnseenClient } from '../../src/link/program-facts.ts';
+import { breaks, defineRule, duration, holds, notApplicable, sentence, unknown, type SiteVerdict } from '../define-rule.ts';
+import { advisedMs, withDuration, withSuggestedTimeout, withUnknownDuration } from '../../src/link/index.ts';
+import type {
+  Coverage,
+  Deadline,
+  DeadlineSite,
+  Location,
+  Note,
+  Related,
+  Remedy,
+  RuntimeFault,
+  UnseenClient,
+} from '../../src/link/program-facts.ts';
 import { messages, type MessageId } from './messages.ts';
-import { HEALTHY_TIME, timeoutGroupOf } from './timeout-group.ts';
+import { timeoutGroupOf } from './timeout-group.ts';
 
 export interface Options {
   /** How much a deadline must bound: any wait for the peer, or the whole attempt. */
@@ -38,7 +48,7 @@ export default defineRule<Options, MessageId>({
     strict: { coverage: 'attempt' },
   },
   judge: ({ deadlines, unseenClients = [] }, options) => [
-    ...deadlines.map((site) => judgeSite(withAdvisedDuration(site, options), options)),
+    ...deadlines.map((site) => judgeSite(site, options)),
     ...unseenClients.map((site) => judgeUnresolvedClient(site, options)),
   ],
 });
@@ -53,14 +63,9 @@ const EXEMPTIONS: Readonly<Record<Extract<Deadline, { kind: 'not-applicable' }>[
 type NoDeadline = Extract<Deadline, { kind: 'none' }>;
 type Limit = Extract<Deadline, { kind: 'set' | 'default' }>;
 
-/** The message names the duration that the edit writes. */
-function withAdvisedDuration(site: DeadlineSite, { suggestedTimeout }: Options): DeadlineSite {
-  const { fix, written, needsDuration } = site.remedy;
-  const advised =
-    needsDuration && suggestedTimeout === undefined
-      ? withDuration(fix, HEALTHY_TIME)
-      : withSuggestedTimeout(fix, suggestedTimeout, written);
-  return { ...site, remedy: { ...site.remedy, fix: advised } };
+/** The advice with the duration that the edit writes. */
+function withAdvisedDuration({ fix, written, needsDuration }: Remedy, { suggestedTimeout }: Options): string {
+  return needsDuration && suggestedTimeout === undefined ? withUnknownDuration(fix) : withSuggestedTimeout(fix, suggestedTimeout, written);
 }
 
 function judgeSite(site: DeadlineSite, options: Options): SiteVerdict<MessageId> {
@@ -73,7 +78,7 @@ function judgeSite(site: DeadlineSite, options: Options): SiteVerdict<MessageId>
     case 'not-applicable':
       return notApplicable(location, EXEMPTIONS[deadline.why]);
     case 'none':
-      return judgeNone(site, deadline);
+      return judgeNone(site, deadline, options);
     default:
       return judgeLimit(site, deadline, options);
   }
@@ -86,22 +91,32 @@ function judgeUnresolvedClient({ location, callee, module }: UnseenClient, { ign
   return unknown(location, { reason: `the client of ${callee} could not be resolved` });
 }
 
-function judgeNone(site: DeadlineSite, deadline: NoDeadline): SiteVerdict<MessageId> {
+const WORKER: Note = {
+  tag: 'worker',
+  text: 'Its options suggest that workers block on this connection; if so, give them their own first.',
+};
+
+function judgeNone(site: DeadlineSite, deadline: NoDeadline, options: Options): SiteVerdict<MessageId> {
   const { remedy, ineffectiveAt = [] } = site;
+  const messageId = messageOf(site, deadline);
+  const fix = withAdvisedDuration({ ...remedy, fix: fixAt(remedy, deadline, messageId) }, options);
+  const notes = [...(messageId === 'perhapsShared' ? [WORKER] : []), ...(remedy.notes ?? [])];
   return breaks(
     site.location,
-    messageOf(site, deadline),
+    messageId,
     {
-      ...messageData(besideExistingSignal(withoutOptionSet(site, deadline), deadline), deadline.says),
+      ...messageData(site, fix, deadline.says),
+      paths: deadline.onSomePaths ? ' on some paths' : '',
       ...(deadline.option !== undefined && { says: deadline.option }),
       ...(deadline.fault && { node: deadline.fault.node }),
     },
     {
       related: relatedOf(site, deadline.at),
+      notes,
       ...((site.letGo === true || site.inLambda === true) && { severity: 'medium' }),
       ...(site.unawaitedTelemetry === true && { severity: 'low' }),
       sharedFix: site.sharedFix,
-      timeoutGroup: timeoutGroupOf(site, messageOf(site, deadline)),
+      timeoutGroup: timeoutGroupOf(site, messageId, sentence(fix)),
       changes: remedy.changes,
       ...(remedy.edit && { edits: [remedy.edit] }),
       ...(ineffectiveAt.length > 0 && { yieldsTo: { rules: ['no-ineffective-timeout'], at: ineffectiveAt } }),
@@ -109,19 +124,24 @@ function judgeNone(site: DeadlineSite, deadline: NoDeadline): SiteVerdict<Messag
   );
 }
 
+/** The advice, fitted to what the code already has. */
+function fixAt(remedy: Remedy, { cause, option }: NoDeadline, messageId: MessageId): string {
+  if (cause === 'signal-without-timer') return besideExistingSignal(remedy);
+  const fix = cause === 'connect-only' ? withoutOption(remedy.fix, option) : remedy.fix;
+  return messageId === 'takenOver' ? `${fix}, and unset it on the blocking connection that copies them` : fix;
+}
+
 /** A second signal needs `AbortSignal.any`, in which Node 20 can lose an `AbortSignal.timeout`. */
-function besideExistingSignal(site: DeadlineSite, { cause }: NoDeadline): DeadlineSite {
-  const ms = cause === 'signal-without-timer' ? /AbortSignal\.timeout\(([^)]+)\)/.exec(site.remedy.fix)?.[1] : undefined;
-  if (ms === undefined) return site;
-  const where = site.remedy.retriedIn === undefined ? '' : `, a new one for each attempt inside ${site.remedy.retriedIn}`;
-  return { ...site, remedy: { ...site.remedy, fix: `an AbortController that a timer aborts after ${ms} ms${where}` } };
+function besideExistingSignal({ fix, retriedIn }: Remedy): string {
+  if (!fix.includes('AbortSignal.timeout')) return `${fix}, and keep the existing signal`;
+  const when = retriedIn === undefined ? '' : `for each attempt inside \`${retriedIn}\`, `;
+  return `${when}use \`AbortSignal.any\` to add an \`AbortController\` signal that a timer aborts after ${advisedMs(fix)} ms`;
 }
 
 /** Leaves out the connection timeout that the client already has, as the edit does. */
-function withoutOptionSet(site: DeadlineSite, { cause, option }: NoDeadline): DeadlineSite {
-  const name = cause === 'connect-only' ? /\w+$/.exec(option ?? '')?.[0] : undefined;
-  if (name === undefined) return site;
-  return { ...site, remedy: { ...site.remedy, fix: site.remedy.fix.replace(new RegExp(`, ${name}: \\d+`), '') } };
+function withoutOption(fix: string, option = ''): string {
+  const name = /\w+$/.exec(option)?.[0];
+  return name === undefined ? fix : fix.replace(new RegExp(`, ${name}: \\d+`), '');
 }
 
 const MESSAGE_OF_CAUSE: Readonly<Record<Exclude<NoDeadline['cause'], 'nothing-set'>, MessageId>> = {
@@ -159,33 +179,40 @@ const BOUNDED: Partial<Record<Coverage, string>> = {
   idle: 'the gaps between chunks of data',
 };
 
-function judgeLimit(site: DeadlineSite, deadline: Limit, { coverage, max }: Options): SiteVerdict<MessageId> {
+function judgeLimit(site: DeadlineSite, deadline: Limit, options: Options): SiteVerdict<MessageId> {
+  const { coverage, max } = options;
+  const { remedy, wholeAttemptFix } = site;
   const how = deadline.kind === 'set' ? deadline.how : `the default of ${site.library.title}, ${duration(deadline.ms)}`;
   const at = deadline.kind === 'set' ? deadline.at : undefined;
-  if (deadline.coverage === 'connect') return judgeNone(site, { kind: 'none', cause: 'connect-only', says: how, ...(at && { at }) });
-  const more = { severity: 'medium', related: relatedOf(site, at) } as const;
+  if (deadline.coverage === 'connect')
+    return judgeNone(site, { kind: 'none', cause: 'connect-only', says: how, ...(at && { at }) }, options);
+  const more = { severity: 'medium', related: relatedOf(site, at), notes: remedy.notes } as const;
   const bounded = coverage === 'attempt' ? BOUNDED[deadline.coverage] : undefined;
   if (bounded !== undefined) {
-    const advice = site.wholeAttemptFix === undefined ? undefined : { fix: site.wholeAttemptFix };
-    return breaks(site.location, 'partial', { ...messageData(site), ...advice, how, bounded }, more);
+    const whole: Remedy =
+      wholeAttemptFix === undefined ? remedy : { fix: wholeAttemptFix, notes: site.wholeAttemptNotes, needsDuration: true };
+    const data = { ...messageData(site, withAdvisedDuration(whole, options)), how, bounded };
+    return breaks(site.location, 'partial', data, { ...more, notes: whole.notes });
   }
   if (max === undefined) return holds(site.location, how);
   if (deadline.ms === undefined) return unknown(site.location, { reason: `the duration could not be resolved (${how})` });
   if (deadline.ms <= max) return holds(site.location, how);
-  const fix = withCaution(withDuration(site.remedy.fix, Math.min(max, advisedMs(site.remedy.fix))), site.remedy.warning);
-  return breaks(site.location, 'tooLong', { ...messageData(site), fix, ms: duration(deadline.ms), max: duration(max) }, more);
+  const fix = withDuration(remedy.fix, Math.min(max, advisedMs(withAdvisedDuration(remedy, options))));
+  return breaks(site.location, 'tooLong', { ...messageData(site, fix), ms: duration(deadline.ms), max: duration(max) }, more);
 }
 
 function messageData(
   { callee, library, remedy, ineffective, whenOff, urlEvidence }: DeadlineSite,
+  fix: string,
   says?: string,
 ): Readonly<Record<string, string>> {
   return {
     callee,
     ...(urlEvidence !== undefined && { urlEvidence }),
     library: library.title,
-    fix: remedy.noSafeOption === undefined ? withCaution(remedy.fix, remedy.warning) : `${remedy.fix} (${remedy.noSafeOption})`,
-    otherwise: (says ?? `${library.title} has no default timeout`).replace(/\.$/, ''),
+    fix,
+    advice: sentence(fix),
+    otherwise: remedy.noSafeOption ?? (says ?? `${library.title} has no default timeout`).replace(/\.$/, ''),
     then: whenOff === undefined ? ' forever' : `: ${whenOff}`,
     says: says ?? (ineffective.join(', ') || 'by its options'),
   };

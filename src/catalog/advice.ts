@@ -9,13 +9,13 @@ export const SLOW_MS = 30_000;
 /** How much longer a client waits than its server, so that the server's own timeout is reported first. */
 export const SERVER_MARGIN_MS = 1000;
 
-const MILLISECONDS = /(?<![\w.])\d{4,}\b/g;
+const MILLISECONDS = /(?<![\w.])(\d{4,})\b( ms\b)?/g;
 const SECONDS = /(?<=: |=)\d+(?:\.\d+)?/;
 
 /** The duration that a text of advice names, in ms. */
 export function advisedMs(fix: string): number {
   if (isInSeconds(fix)) return Number(SECONDS.exec(fix)?.[0]) * 1000;
-  return Number(fix.match(MILLISECONDS)?.[0] ?? ORDINARY_MS);
+  return Number([...fix.matchAll(MILLISECONDS)][0]?.[1] ?? ORDINARY_MS);
 }
 
 /** The duration to write where the catalog advises `advised` and the user has set `suggestedTimeout`. */
@@ -24,16 +24,24 @@ export function suggestedMs(advised: number, suggestedTimeout: number = ORDINARY
   return suggestedTimeout === ORDINARY_MS ? advised : suggestedTimeout;
 }
 
-/** The same advice for another duration, or for a placeholder. A client-side limit keeps its margin over the server's. */
+/** The same advice for another duration, or for a variable. A client-side limit keeps its margin over the server's. */
 export function withDuration(fix: string, ms: number | string): string {
   if (isInSeconds(fix)) return fix.replace(SECONDS, () => (typeof ms === 'string' ? ms : String(ms / 1000)));
   const advised = advisedMs(fix);
-  return fix.replace(MILLISECONDS, (written) => {
-    const margin = Number(written) - advised;
+  return fix.replace(MILLISECONDS, (written, digits: string, unit: string | undefined) => {
+    const margin = Number(digits) - advised;
     if (margin !== 0 && margin !== SERVER_MARGIN_MS) return written;
-    if (typeof ms === 'number') return String(ms + margin);
+    if (typeof ms === 'number') return `${ms + margin}${unit ?? ''}`;
+    if (unit !== undefined) return `\`${ms}\` milliseconds`;
     return margin === 0 ? ms : `${ms} + ${margin}`;
   });
+}
+
+/** The same advice with a variable for its duration, and words that say how to choose it. */
+export function withUnknownDuration(fix: string, choice = 'above the slowest healthy call'): string {
+  const variable = isInSeconds(fix) ? 'seconds' : 'ms';
+  const open = withDuration(fix, variable);
+  return open === fix ? fix : `${open}, with \`${variable}\` ${choice}`;
 }
 
 /** The text of advice as a user with this `suggestedTimeout` reads it. A duration that is written in the code comes first. */
@@ -42,10 +50,10 @@ export function withSuggestedTimeout(
   suggestedTimeout?: number,
   written?: { readonly option: string; readonly ms?: number },
 ): string {
+  if (written === undefined) return withDuration(fix, suggestedMs(advisedMs(fix), suggestedTimeout));
+  if (written.ms !== undefined) return withDuration(fix, written.ms);
   // The written option may be in milliseconds.
-  const unit = isInSeconds(fix) ? ', converted to seconds' : '';
-  if (written !== undefined) return withDuration(fix, written.ms ?? `<your ${written.option} value${unit}>`);
-  return withDuration(fix, suggestedMs(advisedMs(fix), suggestedTimeout));
+  return withUnknownDuration(fix, `${isInSeconds(fix) ? 'converted' : 'taken'} from your \`${written.option}\` value`);
 }
 
 function isInSeconds(fix: string): boolean {

@@ -1,12 +1,12 @@
 export { webFrameworks } from './web-frameworks.ts';
 export { sharedTimeouts, type SharedTimeout } from './shared-timeouts.ts';
-export { advisedMs, ORDINARY_MS, SLOW_MS, suggestedMs, withDuration, withSuggestedTimeout } from './advice.ts';
+export { advisedMs, ORDINARY_MS, SLOW_MS, suggestedMs, withDuration, withSuggestedTimeout, withUnknownDuration } from './advice.ts';
 export * from './local-packages.ts';
 export * from './process-state.ts';
 export * from './schema.ts';
 export { intervalTimer, overlapOptions } from './shared/schedulers.ts';
 export { nodeServerLibraries, signalHandlers, type SignalHandlerFacts } from './signal-handlers.ts';
-export { describeNoSafeOption, unlistedOptions } from './shared/timer-race.ts';
+export { describeNoSafeOption, timerRace, unlistedOptions } from './shared/timer-race.ts';
 export { validate } from './validate.ts';
 
 /** What is known of each library; sorted by id. */
@@ -36,5 +36,5 @@ export { slowEndpoints, uploads, urlOptions } from './slow-requests.ts';
 export { mixedRouteExports, serverConventions } from './server-conventions.ts';
 export * from './serverless.ts';
 export { hmacSender, webhookSenders, type WebhookSender } from './webhook-senders.ts';
-export { inProcessMigrators, preconditionsOf, preconditionWarnings, withoutTimeoutSignal } from './preconditions.ts';
+export { bySeriousness, inProcessMigrators, preconditionNotes, preconditionsOf, withoutTimeoutSignal } from './preconditions.ts';
 export * from './stores.ts';

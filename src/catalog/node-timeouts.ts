@@ -8,7 +8,7 @@ export const collectedTimeoutSignal = {
   node: '20 || >=22.0.0 <22.16.0',
   /** A bare `22` installs a release that has the fix, whereas no release of this line has it. */
   neverFixed: '20',
-  fix: 'an AbortController in place of AbortSignal.timeout, with a timer that aborts it and is cleared after the body is read',
+  fix: 'replace `AbortSignal.timeout` with an `AbortController` and a timer, cleared once the body is read',
 } as const;
 
 /** undici's dispatchers under the built-in `fetch`. Those of undici 5 to 7 ended the request on Node 20, 22, 24 and 25. */
@@ -28,11 +28,11 @@ export interface DispatcherConflict {
 
 export const dispatcherConflicts: readonly DispatcherConflict[] = [
   // On 26.10.0, undici 5.29.0, 6.29.2, 7.0.0 and 7.26.0 hung. From 7.27.0, `lib/global.js` sets `undici.globalDispatcher.2`.
-  { effect: 'ignored', node: '>=26', undici: '<7.27.0', fix: 'undici 7.27 or later' },
+  { effect: 'ignored', node: '>=26', undici: '<7.27.0', fix: 'upgrade to undici 7.27 or later' },
   // On 26.10.0, undici 5.29.0 and 6.29.2 failed with UND_ERR_INVALID_ARG, and 7.0.0 worked.
-  { effect: 'rejected', node: '>=26', undici: '<7', fix: 'undici 7.27 or later', replacesGlobal: true },
+  { effect: 'rejected', node: '>=26', undici: '<7', fix: 'upgrade to undici 7.27 or later', replacesGlobal: true },
   // undici 8.0.0 and 8.14.1 failed in the same way on 22.22.3, 24.16.0 and 25.8.2, and worked on 26.10.0.
-  { effect: 'rejected', node: '<26', undici: '>=8', fix: 'the fetch that undici exports' },
+  { effect: 'rejected', node: '<26', undici: '>=8', fix: 'use the `fetch` that undici exports' },
 ];
 
 /** A library whose calls take a model in `option`. The packages of `scope` create its providers, and accept a `fetch` for them. */

@@ -1,35 +1,79 @@
 /** What must hold before a timeout is added. An edit with an unmet precondition is applied only by `fix --unsafe`. */
-import type { Advice, Category, LibraryFacts, Precondition } from './schema.ts';
+import type { Advice, Category, LibraryFacts, Note, Precondition } from './schema.ts';
 
-const UNKNOWN_OUTCOME = 'retry with the same idempotency key, or look up the outcome, before compensating';
-
-/** The warning for each unmet precondition, as messages, suggestions and `fix` show it. */
-export const preconditionWarnings: Readonly<Record<Precondition, string>> = {
-  'no-pooler': 'PgBouncer by default refuses server timeouts in the options, and every query fails; behind it, set them with ALTER ROLE',
-  'no-idle-transaction': 'the idle limit rolls back a transaction that awaits a slow call',
-  'no-idle-connection': 'a socket timeout may also close a healthy idle connection',
-  'small-payloads': 'this library transfers bodies of any size, and a timeout can cut a healthy upload, download or stream',
-  'timeout-signal': 'the Node.js, @types/node or TypeScript version of this package may lack AbortSignal.timeout',
-  'no-transaction': 'if another file runs transactions on this pool, half of one that timed out can be committed',
-  'no-upload': 'a timeout can cut a healthy upload',
-  'no-download': 'a timeout can cut a healthy download',
-  'no-stream': 'a timeout can cut a healthy stream',
-  'no-long-poll': 'a timeout can cut a long poll',
-  'no-remote-job': 'the call may wait for a job of unknown length, which a timeout would cut',
-  'no-repeated-write': `a write that timed out may still complete, and is sent again; ${UNKNOWN_OUTCOME}`,
-  'no-created-id': `a write that timed out may still complete, losing the id of what it created; ${UNKNOWN_OUTCOME}`,
-  'no-keyless-write': `a write that timed out may still complete; ${UNKNOWN_OUTCOME}`,
-  'no-keyless-payment': `a payment that timed out may still complete, so raise the duration above the provider's own limit; ${UNKNOWN_OUTCOME}`,
-  'no-compensation': `a write that timed out may still complete, while its failure may trigger another write; ${UNKNOWN_OUTCOME}`,
-  'known-requests': `this client's requests are unresolved, and a write that timed out may still complete; ${UNKNOWN_OUTCOME}`,
-  'proven-form': 'this form of the edit has not been run against the library; check that the timeout fires',
-  'handled-error': 'a timeout adds an error that may end the process or be lost; first handle it, here or in every caller',
-  'no-stored-promise': 'the promise is stored, so one timeout may fail later calls too; clear it when it fails',
-  'no-error-filter': 'a handler selects errors by type; check that it covers the timeout error (from a signal, a TimeoutError)',
-  'known-error-path': 'the timeout error could not be followed to a handler; check that it has one',
-  'no-blocking-command': 'a timeout can cut a blocking command or subscription',
-  'no-long-statement': 'a timeout can cut a migration, a bulk statement or a wait for a lock',
+/** The note for each unmet precondition, as messages, suggestions and `fix` show it. The most serious come first. */
+export const preconditionNotes: Readonly<Record<Precondition, Note>> = {
+  'no-idle-transaction': {
+    tag: 'idle transaction',
+    text: 'The idle limit rolls back a transaction that awaits a slow call, so set it above such waits.',
+  },
+  'no-pooler': {
+    tag: 'pgbouncer',
+    text: 'Behind PgBouncer, set server timeouts such as `statement_timeout` with `ALTER ROLE` instead, or every query fails.',
+  },
+  'no-keyless-payment': {
+    tag: 'payment',
+    text: "A timed-out payment may still complete: exceed the provider's own limit, and check before you retry or refund.",
+  },
+  'no-repeated-write': {
+    tag: 'retried write',
+    text: 'A timed-out write may still complete and is then sent again, so give it an idempotency key.',
+  },
+  'no-compensation': {
+    tag: 'compensation',
+    text: 'A timed-out write may still complete, so check its outcome before the failure triggers another write.',
+  },
+  'no-created-id': {
+    tag: 'created id',
+    text: 'A timed-out write may still create a record whose id you lose, so look it up before retrying.',
+  },
+  'no-transaction': {
+    tag: 'transaction',
+    text: 'If this pool runs transactions, end failed ones with `client.release(true)`, or half of one can be committed.',
+  },
+  'handled-error': {
+    tag: 'unhandled error',
+    text: 'The timeout error may end the process or be lost, so handle it here or in every caller.',
+  },
+  'no-keyless-write': { tag: 'write', text: 'A timed-out write may still complete, so check its outcome before you retry or undo it.' },
+  'known-requests': {
+    tag: 'unseen requests',
+    text: "This client's requests could not be followed, and a timed-out write may still complete.",
+  },
+  'no-stored-promise': {
+    tag: 'stored promise',
+    text: 'The promise is stored, so clear it on failure, or one timeout fails later calls too.',
+  },
+  'no-idle-connection': { tag: 'idle connection', text: 'A socket timeout may also close a healthy idle connection.' },
+  'small-payloads': { tag: 'transfer', text: 'A timeout can cut a healthy upload, download or stream, so allow for the largest.' },
+  'no-upload': { tag: 'upload', text: 'A timeout can cut a healthy upload.' },
+  'no-download': { tag: 'download', text: 'A timeout can cut a healthy download.' },
+  'no-stream': { tag: 'stream', text: 'A timeout can cut a healthy stream.' },
+  'no-long-poll': { tag: 'long poll', text: 'A timeout can cut a long poll.' },
+  'no-remote-job': { tag: 'slow', text: 'The call may wait for a long job, which a short timeout would cut.' },
+  'no-blocking-command': { tag: 'blocking', text: 'A timeout can cut a blocking command or subscription.' },
+  'no-long-statement': { tag: 'long statement', text: 'A timeout can cut a migration, a bulk statement or a wait for a lock.' },
+  'timeout-signal': {
+    tag: 'node version',
+    text: "This package's version of Node.js, `@types/node` or TypeScript may lack `AbortSignal.timeout`.",
+  },
+  'no-error-filter': {
+    tag: 'error type',
+    text: "A handler selects errors by type, so check that it covers timeouts, such as a signal's `TimeoutError`.",
+  },
+  'known-error-path': { tag: 'error path', text: 'The timeout error could not be followed to a handler, so check that it has one.' },
+  'proven-form': {
+    tag: 'untested edit',
+    text: 'This form of the edit has not been run against the library, so check that the timeout fires.',
+  },
 };
+
+/** Orders notes, the most serious first. A library's own come after those on lost data and crashes, and before those on slow calls. */
+export function bySeriousness(notes: readonly Note[]): readonly Note[] {
+  const order = Object.values(preconditionNotes);
+  const rank = (note: Note): number => (order.includes(note) ? order.indexOf(note) : order.indexOf(preconditionNotes['no-stored-promise']));
+  return [...new Set(notes)].sort((a, b) => rank(a) - rank(b));
+}
 
 const OF_REQUESTS: readonly Precondition[] = [
   'no-upload',

@@ -51,7 +51,7 @@ function writeEdit(judgement: Fixable, text: string, settings: EditSettings): Su
   replacements.sort((a, b) => a.start - b.start);
   const title = `Write ${[...described].join(' and ')}.`;
   const reason = judgement.changes?.find(({ warning }) => warning !== undefined)?.warning;
-  return reason === undefined ? { title, replacements } : { title: `${title} Unsafe: ${reason}.`, replacements, reason };
+  return reason === undefined ? { title, replacements } : { title: `${title} Unsafe: ${reason}`, replacements, reason };
 }
 
 function asChange({ path, value, target }: OptionEdit): OptionChange {

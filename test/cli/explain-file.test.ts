@@ -47,9 +47,9 @@ describe('explain --file', () => {
     const { code, stdout } = await explained('./src/orders.ts');
     expect(code).toBe(0);
     expect(stdout).toMatch(/^src\/orders.ts is server code: its package has no UI code\.\n/);
-    expect(stdout).toMatch(/^ {2}1:27 {2}breaks {2}require-timeout {2}fetch has no timeout/m);
+    expect(stdout).toMatch(/^ {2}1:27 {2}breaks {2}require-timeout {2}`fetch` has no timeout/m);
     expect(stdout).toMatch(/^ {2}2:28 {2}holds {2}require-timeout {2}\S/m);
-    expect(stdout).toMatch(/^ {2}4:28 {2}breaks {2}require-timeout {2}suppressed: fetch/m);
+    expect(stdout).toMatch(/^ {2}4:28 {2}breaks {2}require-timeout {2}suppressed: `fetch`/m);
   });
 
   it.each([

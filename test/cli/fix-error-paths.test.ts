@@ -6,7 +6,7 @@ import { checkJson, fallacies } from '../support/real-cli.ts';
 import { scratch } from '../support/scratch.ts';
 
 const CRASH = 'may end the process';
-const STORED = 'the promise is stored';
+const STORED = 'The promise is stored';
 const FILTER = 'selects errors by type';
 const SAFE = 'safe';
 
@@ -145,7 +145,7 @@ describe('the edit and the caution of a missing timeout', () => {
     const root = service({ 'a.js': `import { every } from 'some-scheduler';\n${REQUESTS[0]}\n${use}` });
     const [finding] = (await checkJson(root, '--rule', 'require-timeout')).findings;
     expect(finding?.unsafeSuggestion?.reason).toContain('could not be followed');
-    expect(finding?.message).not.toContain('caution');
+    expect(finding?.notes).toBeUndefined();
   });
 });
 

@@ -16,7 +16,7 @@ const POST = "axios.post('https://vms.internal/assignVM', { size, uid })";
 const KEYED = "axios.post('https://vms.internal/assignVM', { size }, { headers: { 'Idempotency-Key': key } })";
 const PUT = "axios.put('https://vms.internal/vm', { size })";
 const REFUND = "axios.post('https://wallet.internal/refunds', { uid }, { timeout: 5000 })";
-const KEYLESS = 'may still complete; retry with the same idempotency key, or look up the outcome, before compensating';
+const KEYLESS = 'check its outcome before you retry';
 
 const inFunction = (body: string): string => `${AXIOS}export async function f(size, uid, key, all) { ${body} }`;
 
@@ -55,9 +55,12 @@ describe('the preconditions of an edit', () => {
     ['sent again', `import again from 'p-retry';\n${inFunction(`await again(() => ${POST});`)}`],
     ['sent again', `import again from 'axios-retry';\n${inFunction(`await ${POST};`)}\nagain(axios, { retryCondition: () => true });`],
     ['sent again', inFunction(`for (;;) { const key = crypto.randomUUID(); try { return await ${KEYED}; } catch {} }`)],
-    ['id of what', inFunction(`const response = await ${POST}; return response.data.server.id;`)],
-    ['id of what', inFunction(`const go = () => ${POST}; return go().then(({ data }) => data.vm_id);`)],
-    ['id of what', inFunction("const { id } = await (await fetch('https://vms.internal/vms', { method: 'POST' })).json(); return id;")],
+    ['whose id you lose', inFunction(`const response = await ${POST}; return response.data.server.id;`)],
+    ['whose id you lose', inFunction(`const go = () => ${POST}; return go().then(({ data }) => data.vm_id);`)],
+    [
+      'whose id you lose',
+      inFunction("const { id } = await (await fetch('https://vms.internal/vms', { method: 'POST' })).json(); return id;"),
+    ],
     [KEYLESS, inFunction(`return (await ${POST}).data.valid;`)],
     [KEYLESS, inFunction(`for (const uid of all) { try { await ${POST}; } catch {} }`)],
     [KEYLESS, inFunction(`for (let i = 0; i < all.length; i++) { const uid = all[i]; try { await ${POST}; } catch {} }`)],
@@ -88,7 +91,7 @@ describe('the preconditions of an edit', () => {
     const { findings } = await checkJson(service({ 'a.ts': source }, { fallacies: { suggestedTimeout: 5000 } }));
     const finding = findings.find(({ rule }) => rule.endsWith('timeout'));
     expect(finding?.unsafeSuggestion?.reason).toContain(word);
-    expect(finding?.message).toContain(finding?.unsafeSuggestion?.reason);
+    expect(finding?.notes?.join(' ')).toContain(finding?.unsafeSuggestion?.reason);
     expect([finding?.suggestion, finding?.edits]).toEqual([undefined, []]);
   });
 
@@ -120,10 +123,10 @@ describe('the preconditions of an edit', () => {
   });
 
   it.each([
-    [/caution: .*upload, download/, "import { S3Client as Store } from '@aws-sdk/client-s3';\nexport const s3 = new Store({});"],
-    [/caution: .*upload, download/, "import AWS from 'aws-sdk';\nexport const s3 = new AWS.S3({ httpOptions: { timeout: 0 } });"],
+    [/healthy upload, download/, "import { S3Client as Store } from '@aws-sdk/client-s3';\nexport const s3 = new Store({});"],
+    [/healthy upload, download/, "import AWS from 'aws-sdk';\nexport const s3 = new AWS.S3({ httpOptions: { timeout: 0 } });"],
     [/^(?!.*caution)/, "import { SWFClient } from '@aws-sdk/client-swf';\nexport const swf = new SWFClient({});"],
-    [/caution: PgBouncer/, "import { createPool } from 'slonik';\nexport default createPool('', { statementTimeout: 'DISABLE_TIMEOUT' });"],
+    [/Behind PgBouncer/, "import { createPool } from 'slonik';\nexport default createPool('', { statementTimeout: 'DISABLE_TIMEOUT' });"],
   ])('apply to advice without an edit, %s: %s', async (pattern, source) => {
     const {
       findings: [finding],
@@ -137,7 +140,7 @@ describe('the preconditions of an edit', () => {
     { devDependencies: { '@types/node': '18.0.0' } },
     { devDependencies: { '@types/node': '^14.0.0' } },
   ])('minds %j', async (manifest) => {
-    expect((await fallacies(service({ 'a.ts': PLAIN }, manifest), 'fix')).stdout).toContain('may lack AbortSignal.timeout');
+    expect((await fallacies(service({ 'a.ts': PLAIN }, manifest), 'fix')).stdout).toContain('may lack `AbortSignal.timeout`');
   });
 
   it('follow a failure into the catch of a caller in another file', async () => {
@@ -145,27 +148,27 @@ describe('the preconditions of an edit', () => {
       'a.ts': inFunction(`await ${KEYED};`),
       'b.ts': `${AXIOS}import { f } from './a';\nconst g = (uid) => f(1, uid, uid);\nexport async function h(uid) { try { await g(uid); } catch { await ${REFUND}; } }`,
     });
-    expect((await fallacies(root, 'fix')).stdout).toMatch(/skipped +a\.ts.*may trigger another write/);
+    expect((await fallacies(root, 'fix')).stdout).toMatch(/skipped +a\.ts.*triggers another write/);
   });
 
   it.each([
     ['has not been run', "import { Cluster } from 'ioredis';\nexport const f = () => new Cluster([{ host: 'a' }]).get('a');"],
     ['could not be followed', "import Redis from 'ioredis';\nexport const redis = new Redis();"],
-    ['requests are unresolved', `${AXIOS}export const api = axios.create();`],
+    ['requests could not be followed', `${AXIOS}export const api = axios.create();`],
   ])('mark only the edit when it %s', async (words, source) => {
     const { findings } = await checkJson(service({ 'a.ts': source }), '--rule', 'require-timeout');
     expect(findings[0]?.unsafeSuggestion?.reason).toContain(words);
-    expect(findings[0]?.message).not.toContain('caution');
+    expect(findings[0]?.notes).toBeUndefined();
   });
 
   it('reach ESLint messages and suggestions', () => {
     const cwd = service({ 'a.js': UPLOAD, 'b.js': POOL });
     const config: Linter.Config = { plugins: { fallacies: plugin }, rules: { 'fallacies/require-timeout': 2 } };
     const [problem] = new Linter({ cwd }).verify(UPLOAD, config, join(cwd, 'a.js'));
-    expect(problem?.message).toContain('a timeout can cut a healthy upload');
-    expect(problem?.suggestions?.[0]?.desc).toContain('Unsafe: a timeout can cut a healthy upload');
+    expect(problem?.message).toContain('A timeout can cut a healthy upload');
+    expect(problem?.suggestions?.[0]?.desc).toContain('Unsafe: A timeout can cut a healthy upload');
     const [exported] = new Linter({ cwd }).verify(POOL, config, join(cwd, 'b.js'));
-    expect(exported?.suggestions?.[0]?.desc).toMatch(/^Write query_timeout.*Unsafe: if another file runs transactions/);
+    expect(exported?.suggestions?.[0]?.desc).toMatch(/^Write query_timeout.*Unsafe: If this pool runs transactions/);
   });
 });
 
@@ -173,7 +176,7 @@ describe('fallacies fix', () => {
   it('lists an unsafe edit, and applies it only with --unsafe', async () => {
     const root = service({ 'a.js': UPLOAD });
     const { code, stdout } = await fallacies(root, 'fix');
-    expect(stdout).toMatch(/skipped +a\.js.*needs --unsafe: a timeout can cut a healthy upload/);
+    expect(stdout).toMatch(/skipped +a\.js.*needs --unsafe: A timeout can cut a healthy upload/);
     expect([code, read(root, 'a.js')]).toEqual([1, UPLOAD]);
     expect((await fallacies(root, 'fix', '--unsafe')).stdout).toMatch(/fixed +a\.js.*Unsafe: /);
     expect(read(root, 'a.js')).toContain('AbortSignal.timeout');

@@ -104,13 +104,13 @@ describe('the duration of an edit', () => {
     ['axios.get(url, { timeoutSeconds: 120 })', 'timeout: 120000', true],
     ['axios.get(url, { timeout: 20 })', 'timeout: 20000', true],
     ["new Pool({ host: 'db', queryTimeout: 20000 }).query('SELECT 1')", 'query_timeout: 20000', true],
-    ['axios.post(url, { timeout: 20000 })', 'timeout: 20000 in the config', false],
+    ['axios.post(url, { timeout: 20000 })', '`timeout: 20000` in the config', false],
     ['got(url, { timeout: 20000 })', 'request: 20000', false],
-    ['axios.get(url, { timeoutMs: Number(process.env.WAIT) })', 'timeout: <your timeoutMs value>', false],
+    ['axios.get(url, { timeoutMs: Number(process.env.WAIT) })', 'with `ms` taken from your `timeoutMs` value', false],
   ])('is the one written in %s', async (call, expected, isEdited) => {
     const code = `import axios from 'axios';\nimport got from 'got';\nimport { Pool } from 'pg';\nexport const run = (url) => ${call};\n`;
     const { message, text } = await fixed(code, '{ "suggestedTimeout": 7777 }');
-    expect(message).toContain(expected);
+    expect(message.replaceAll(/\s+/g, ' ')).toContain(expected);
     expect(message + text).not.toContain('7777');
     expect(text).toContain(isEdited ? expected : code);
   });

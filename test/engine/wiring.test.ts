@@ -27,7 +27,7 @@ describe('advice for a Redis factory', () => {
 
 it('does not advise passing a point in time as a duration', async () => {
   const source = 'export async function load(url: string, deadline: number) { return fetch(url); }';
-  expect(await messages({ 'load.ts': source }, 'propagate-deadline')).toEqual([expect.stringContaining('the time that deadline leaves')]);
+  expect(await messages({ 'load.ts': source }, 'propagate-deadline')).toEqual([expect.stringContaining('the time left until `deadline`')]);
 });
 
 it('does not take the advice in a saved report for a setting', async () => {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { evaluateAdvice } from '../../lab/advice/advised-code.ts';
+import { advisedCode, evaluateAdvice } from '../../lab/advice/advised-code.ts';
 import { cases } from '../../lab/advice/cases/index.ts';
 import { nameAndVersion } from '../../lab/advice/packages.ts';
 import { adviceOf, failedTrials, readAdviceResult } from '../../lab/advice/results.ts';
@@ -9,8 +9,8 @@ import { advisedMs } from '../../src/catalog/index.ts';
 describe.each(Object.entries(cases))('the advice for %s', (name, library) => {
   const result = readAdviceResult(name);
 
-  it('was run as the catalog states it, at the pinned version', () => {
-    expect(result.advised.fix, `run: npm run lab -- advice ${name}`).toBe(adviceOf(library).fix);
+  it("was run with the catalog's code, at the pinned version", () => {
+    expect(advisedCode(result.advised.fix), `run: npm run lab -- advice ${name}`).toBe(advisedCode(adviceOf(library).fix));
     expect(result.package).toContain(library.package === 'node' ? 'node@' : nameAndVersion(library.package));
   });
 

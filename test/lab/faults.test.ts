@@ -1,5 +1,6 @@
 import { readdirSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
+import { advisedCode } from '../../lab/advice/advised-code.ts';
 import { FAULTS, SPECIFIC_FAULTS, type FaultCase, type Harm } from '../../lab/faults/case.ts';
 import { cases } from '../../lab/faults/cases/index.ts';
 import { harmsOf, problemsOf } from '../../lab/faults/judge.ts';
@@ -30,7 +31,7 @@ describe('the table', () => {
 
 describe.each(Object.entries(cases))('%s', (name, subject) => {
   it(`was run with today's versions and advice, or needs \`npm run lab -- faults ${name}\``, () => {
-    expect(readFaultResult(name).inputs).toEqual(inputsOf(subject));
+    expect(readFaultResult(name).inputs.map(advisedCode)).toEqual(inputsOf(subject).map(advisedCode));
   });
 
   it('does no worse after the cure than is stated, and its control fails', () => {

@@ -327,7 +327,7 @@ describe('a timeout', () => {
       ${pool} const utils = await makeWorkerUtils({ ${options} }); export const add = () => utils.addJob('mail', {});`;
     const pool = `const pgPool = new Pool({ statement_timeout: 5000, query_timeout: 6000, connectionTimeoutMillis: 5000 });
       pgPool.on('error', console.error);`;
-    expect(await messages('require-timeout', code('', ''))).toEqual(saying("give that pool an 'error' listener"));
+    expect(await messages('require-timeout', code('', ''))).toEqual(saying('give that pool an `error` listener'));
     expect(await messages('require-timeout', code(pool, 'pgPool'))).toEqual([]);
   });
 });

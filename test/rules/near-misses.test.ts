@@ -139,12 +139,9 @@ it.each([
 
 it.each([
   ["await fetch('https://api.openai.com/v1/models');", 'timeout(5000)'],
-  ["await fetch('https://api.openai.com/v1/responses', { method: 'POST' });", 'timeout(<its longest healthy time>)'],
-  [`await (await fetch(${URL})).arrayBuffer();`, 'timeout(<its longest healthy time>)'],
-  [
-    `const body = new FormData(); body.append('name', 'a'); await fetch(${URL}, { method: 'POST', body });`,
-    'timeout(<its longest healthy time>)',
-  ],
+  ["await fetch('https://api.openai.com/v1/responses', { method: 'POST' });", 'timeout(ms)'],
+  [`await (await fetch(${URL})).arrayBuffer();`, 'timeout(ms)'],
+  [`const body = new FormData(); body.append('name', 'a'); await fetch(${URL}, { method: 'POST', body });`, 'timeout(ms)'],
   [`const body = new FormData(); body.append('a', new Blob([])); await fetch(${URL}, { method: 'POST', body });`, 'timeout(600000)'],
 ])('advises for %s a signal with %s', async (body, advice) => {
   expect(await messages('require-timeout', '', body)).toContain(advice);
@@ -154,6 +151,6 @@ it('leads with the function that several findings go through, and advises a sign
   const setUp =
     'async function load(url, init) { for (;;) { const reply = await fetch(url, init); if (reply.status < 500) return reply; } }';
   const body = `await load(${URL}, { signal: AbortSignal.timeout(900) });${`\nawait load(${URL}, {});`.repeat(3)}`;
-  expect((await fallacies(project(setUp, body), 'check')).stdout).toMatch(/have no timeout\. 3 go through main\.js:2/);
-  expect(await messages('require-timeout', setUp, body)).toContain('for each attempt inside load');
+  expect((await fallacies(project(setUp, body), 'check')).stdout).toMatch(/3 places, through main\.js:2/);
+  expect(await messages('require-timeout', setUp, body)).toContain('each attempt inside `load`');
 });

@@ -11,14 +11,14 @@ describe('no-ineffective-timeout', () => {
       library: axios,
       why: 'the second argument is the body.',
       does: 'nothing',
-      fix: '{ timeout: 5000 } as the third argument',
+      fix: 'pass `{ timeout: 5000 }` as the third argument',
     } as const;
     expect(judgeOne(rule, { ineffective: [option] })).toMatchObject({
       verdict: 'breaks',
       location: at(4),
       severity: 'high',
       message:
-        'The timeout option of axios.post does not work as intended: the second argument is the body. The call appears to have a time limit, but this option will not end it. Write { timeout: 5000 } as the third argument instead.',
+        'The `timeout` option of `axios.post` does not limit the wait. The call can still hang: the second argument is the body. Instead, pass `{ timeout: 5000 }` as the third argument.',
     });
   });
 
@@ -29,17 +29,17 @@ describe('no-ineffective-timeout', () => {
       callee: 'got',
       library: axios,
       why: '0 does not switch it off',
-      fix: 'timeout: 5000',
+      fix: 'set `timeout: 5000`',
     } as const;
     expect(judgeOne(rule, { ineffective: [{ ...option, does: 'fails-at-once' }] })).toMatchObject({
       severity: 'high',
       message:
-        'The timeout option of got does not work as intended: 0 does not switch it off. Healthy calls fail, and it looks like a server outage. Write timeout: 5000 instead.',
+        'The `timeout` option of `got` makes healthy calls fail. It looks like an outage, but 0 does not switch it off. Instead, set `timeout: 5000`.',
     });
     expect(judgeOne(rule, { ineffective: [{ ...option, does: 'stays-limited' }] })).toMatchObject({
       severity: 'medium',
       message:
-        'The timeout option of got does not work as intended: 0 does not switch it off. The call appears to have no time limit, but it still times out. Set an explicit limit: timeout: 5000.',
+        'The `timeout` option of `got` does not disable the timeout. The call still times out: 0 does not switch it off. Instead, set `timeout: 5000`.',
     });
   });
 

@@ -11,10 +11,10 @@ describe('no-timeout-inversion', () => {
     const judgement = judge({ inner: { what: 'this loop', ms: 15_600, formula: '3 × 5 s + 600 ms', by: 'retry' } });
     expect(judgement).toMatchObject({ verdict: 'breaks', messageId: 'retry', severity: 'medium' });
     expect(judgement.message).toContain(
-      'The outer timeout (pTimeout) is 10 s, but the retry inside it (this loop) can take 15.6 s: 3 × 5 s + 600 ms.',
+      'The retry in this loop can take 15.6 s, but `pTimeout` allows 10 s. It takes 3 × 5 s + 600 ms, so',
     );
     expect(judge({ inner: { what: 'pRetry', ms: 31_000, formula: '31 s', by: 'retry' } }).message).toContain(
-      'can take 31 s: the sum of its delays.',
+      '`pRetry` can take 31 s, but `pTimeout` allows 10 s. It takes the sum of its delays,',
     );
   });
 

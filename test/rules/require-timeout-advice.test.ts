@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import permanentErrors from '../../rules/no-retry-on-permanent-error/index.ts';
 import rule from '../../rules/require-timeout/index.ts';
-import { advisedMs, catalog, withDuration } from '../../src/catalog/index.ts';
+import { advisedMs, catalog, preconditionNotes, withDuration } from '../../src/catalog/index.ts';
 import { analyse } from '../../src/engine/analyse.ts';
 import { sitesOf } from '../../src/recognisers/index.ts';
 import { programOf } from '../support/program.ts';
@@ -22,10 +22,22 @@ const everyAdvice = catalog
   .flatMap((facts) => [facts, ...(facts.variants ?? [])]);
 
 describe('the catalog', () => {
+  it('words each advice as one action, with no alternative or placeholder', () => {
+    const prose = (fix: string) => fix.replaceAll(/`[^`]+`/g, 'CODE').replace(' or later', '');
+    expect(everyAdvice.map(({ fix }) => fix).filter((fix) => /^[^a-z]|\bor\b|[`();<{]|\.$/.test(prose(fix)))).toEqual([]);
+  });
+
+  it('gives each tag one short sentence', () => {
+    const ofPools = catalog.flatMap(({ deadlines = {} }) => Object.values(deadlines)).flatMap((facts) => facts.withTransactions ?? []);
+    const notes = [...Object.values(preconditionNotes), ...[...everyAdvice, ...ofPools].flatMap((advice) => advice.notes ?? [])];
+    const texts = new Map(notes.map(({ tag, text }) => [tag, text]));
+    expect(notes.filter(({ tag, text }) => texts.get(tag) !== text || text.split(' ').length > 20)).toEqual([]);
+  });
+
   it('never advises query_timeout without statement_timeout for transactions, except in Sequelize and postgres.js', () => {
     const written = everyAdvice
       // The option of postgres.js has only the name of pg's, and passes both transaction trials.
-      .filter(({ fix }) => !fix.startsWith('dialectOptions') && !fix.includes('(seconds)'))
+      .filter(({ fix }) => !fix.includes('dialectOptions') && !fix.includes('in seconds'))
       .flatMap(({ fix, suggest }) => [fix, JSON.stringify(suggest ?? {})]);
     expect(written.filter((text) => text.includes('query_timeout') && !text.includes('statement_timeout'))).toEqual([]);
   });
@@ -88,7 +100,7 @@ describe('AWS SDK v3', () => {
     ['ssm', 'SSMClient', 'socketTimeout: 30000'],
     ['bedrock-runtime', 'BedrockRuntimeClient', 'NodeHttp2Handler({ requestTimeout: 300000'],
   ])('advises %s (%s) what clears the finding', (module, name, expected) => {
-    const advised = /Use (.*) in the config/.exec(client(module, name).message ?? '')?.[1];
+    const advised = /Set `(.*)` in the config/.exec(client(module, name).message ?? '')?.[1];
     expect(advised).toContain(expected);
     expect(client(module, name, advised).verdict).toBe('holds');
   });
@@ -121,7 +133,7 @@ describe.each(['3.1.2', '4.7.1', '6.4.0'])('redis %s', (version) => {
 
   it('has no safe option, and a race clears the finding', () => {
     expect(reading("redis.get('a')")).toMatchObject({ verdict: 'breaks', hasEdit: false });
-    expect(reading("redis.get('a')").message).toContain('no safe option is known in version');
+    expect(reading("redis.get('a')")).toMatchObject({ fix: expect.stringContaining('`Promise.race`') as string, tags: ['race'] });
     expect(reading("Promise.race([redis.get('a'), new Promise((_, reject) => setTimeout(reject, 5000))])").verdict).toBe('holds');
   });
 });
@@ -142,7 +154,7 @@ it('skips the start-up waits of BullMQ only where that is safe', () => {
 it('reports a KafkaJS timeout that is not enforced', () => {
   const kafka = (enforce: string) =>
     judged(`import { Kafka } from 'kafkajs'; export const kafka = new Kafka({ requestTimeout: 9000, enforceRequestTimeout: ${enforce} });`);
-  expect(kafka('false').message).toContain('Use enforceRequestTimeout: true');
+  expect(kafka('false').message).toContain('Set `enforceRequestTimeout: true');
   expect(kafka('true').verdict).toBe('holds');
   expect(kafka("process.env.ENFORCE === '1'").verdict).toBe('unknown');
 });
@@ -206,8 +218,11 @@ it.each([
 });
 
 it.each([
-  ['30000', 'query_timeout: 30 (seconds)'],
-  ['Number(process.env.LIMIT_MS)', 'query_timeout: <your statement_timeout value, converted to seconds>'],
+  ['30000', '`query_timeout: 30` in the options, in seconds.'],
+  [
+    'Number(process.env.LIMIT_MS)',
+    '`query_timeout: seconds` in the options, in seconds, with `seconds` converted from your `statement_timeout`',
+  ],
 ])('does not pass on a statement_timeout of %s as seconds', async (duration, advice) => {
   const root = scratch({
     'package.json': JSON.stringify({ dependencies: { postgres: '4.4.0' } }),
@@ -216,4 +231,24 @@ it.each([
   });
   const { findings } = await analyse({ root, contexts: ['server'], rules: ['no-ineffective-timeout'] });
   expect(findings.map(({ message }) => message).join()).toContain(advice);
+});
+
+it('names the version for which no safe option is known', () => {
+  const text =
+    "import { createClient } from 'redis'; const redis = createClient({ url: 'redis://cache' }); await redis.connect(); export const read = () => redis.get('a');";
+  expect(judged(text, { redis: '4.7.1' }).why).toContain('no safe option is known in version 4.7.1');
+});
+
+it("advises a fetch for Supabase's client, which clears the finding", () => {
+  const client = (options: string) =>
+    judged(`import { createClient } from '@supabase/supabase-js'; const db = createClient('https://db.acme.dev', 'key', { ${options} });
+      export const all = async () => await db.from('orders').select();`);
+  expect(client('').fix).toBe('Give `createClient` a `global: { fetch }` that adds `signal: AbortSignal.timeout(5000)`.');
+  expect(client('global: { fetch: (url, init) => fetch(url, { ...init, signal: AbortSignal.timeout(5000) }) }').verdict).toBe('holds');
+});
+
+it('says in words where no duration is known, and puts a crash before a slow call', () => {
+  const { fix, tags } = judged('export function start(url) { fetch(url).then((response) => response.blob()); }');
+  expect(fix).toBe('Pass `signal: AbortSignal.timeout(ms)` in the options, with `ms` above the slowest healthy call.');
+  expect(tags).toEqual(['unhandled error', 'download']);
 });

@@ -61,7 +61,7 @@ describe('a timeout inside AbortSignal.any', () => {
     'is not advised for %s',
     async (text) => {
       const found = JSON.stringify(await judge(text, manifest('20')));
-      expect(found).toContain('Use an AbortController');
+      expect(found).toContain('an `AbortController`');
       expect(found).not.toContain('AbortSignal.timeout(');
     },
   );

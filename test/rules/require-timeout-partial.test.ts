@@ -15,7 +15,7 @@ describe('the advice for a partial timeout', () => {
       "import { SquareClient } from 'square'; const square = new SquareClient({});",
     ],
   ])('is a race for %s, which clears the finding', async (call, client) => {
-    expect(await check(client, call)).toEqual([expect.stringContaining('use Promise.race with a timer')]);
+    expect(await check(client, call)).toEqual([expect.stringContaining('`Promise.race` with a timer')]);
     expect(await check(client, `Promise.race([${call}, new Promise((_, reject) => setTimeout(reject, 5000))])`)).toEqual([]);
   });
 

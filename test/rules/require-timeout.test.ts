@@ -15,25 +15,25 @@ describe('require-timeout: what breaks', () => {
     const judgement = judge({
       callee: 'fetch',
       deadline: none('nothing-set', 'undici waits 300 s for the headers.'),
-      remedy: { fix: 'signal: AbortSignal.timeout(5000)' },
+      remedy: { fix: 'pass `signal: AbortSignal.timeout(5000)`' },
     });
     expect(judgement).toMatchObject({ verdict: 'breaks', messageId: 'call', severity: 'high' });
     expect(judgement.message).toBe(
-      'fetch has no timeout. If the server stops responding, this call hangs: undici waits 300 s for the headers. Use signal: AbortSignal.timeout(5000).',
+      '`fetch` has no timeout. The call can hang: undici waits 300 s for the headers. Pass `signal: AbortSignal.timeout(5000)`.',
     );
   });
 
   it('reports a client without a timeout once, whatever its number of calls', () => {
     const { message } = judge({ subject: 'client', callee: 'axios.create', uses: 40 });
-    expect(message).toContain('axios.create creates a client with no timeout. ');
-    expect(message).toContain('axios has no default timeout. Use timeout: 5000 in the config.');
+    expect(message).toContain('`axios.create` creates a client with no timeout. ');
+    expect(message).toContain('axios has no default timeout. Set `timeout: 5000` in the config.');
   });
 
   it('names the option when only a connection timeout is set', () => {
     const { message } = judge({
       deadline: { kind: 'none', cause: 'connect-only', says: 'a command waits for ever', option: 'connectTimeout' },
     });
-    expect(message).toContain('only has a connection timeout (connectTimeout).');
+    expect(message).toContain('which connectTimeout does not cover.');
   });
 
   it('reports the caller of a wrapper', () => {
@@ -41,10 +41,10 @@ describe('require-timeout: what breaks', () => {
   });
 
   it.each([
-    ['disabled', 'disabled', 'disabled (timeout: 0).'],
-    ['connect-only', 'connectOnly', 'only has a connection timeout (timeout: 0).'],
+    ['disabled', 'disabled', 'disabled by `timeout: 0`.'],
+    ['connect-only', 'connectOnly', 'only has a connection timeout.'],
     ['signal-without-timer', 'signalWithoutTimer', 'no timer aborts it.'],
-    ['no-effect', 'noEffect', 'no working timeout (timeout: 0 does not limit the wait).'],
+    ['no-effect', 'noEffect', 'no working timeout: `timeout: 0` does not limit the wait.'],
   ] as const)('has a specific message for the cause %s', (cause, messageId, words) => {
     const judgement = judge({ deadline: none(cause, 'timeout: 0') });
     expect(judgement.messageId).toBe(messageId);
@@ -142,7 +142,7 @@ describe('require-timeout: options', () => {
     expect(judge({ deadline: idle }, { max: 5000 }).verdict).toBe('holds');
     const judgement = judge({ deadline: { kind: 'default', ms: 80_000, coverage: 'idle' } }, { max: 10_000 });
     expect(judgement).toMatchObject({ verdict: 'breaks', messageId: 'tooLong', severity: 'medium' });
-    expect(judgement.message).toContain('axios.get can wait 80 s, longer than the configured maximum of 10 s.');
+    expect(judgement.message).toContain('`axios.get` can wait 80 s, longer than the configured maximum of 10 s.');
   });
 
   it('is unknown when max is set and the duration is unresolved', () => {

@@ -25,25 +25,25 @@ describe('a signal for a helper', () => {
     'try { return await fetch(url, init); } catch { return fetch(url, init); }',
     'try { return await fetch(url, init); } catch (error) { if (left === 0) throw error; return get(url, init, left - 1); }',
   ])('is created for each attempt of: %s', async (body) => {
-    expect(await helper(body)).toContain('a new AbortSignal.timeout(5000) for each attempt inside get');
+    expect(await helper(body)).toContain('each attempt inside `get` a new `AbortSignal.timeout(5000)`');
   });
 
   it.each(['return fetch(url, init);', 'try { return await fetch(url, init); } catch { return null; }'])(
     'is passed through: %s',
     async (body) => {
-      expect(await helper(body)).toContain('passed through get');
+      expect(await helper(body)).toContain('through the second argument of `get`');
     },
   );
 
   it('is passed through if the retry is around the helper', async () => {
     expect(await helper('return fetch(url, init);', CALLS.replace("get('https://a.acme.dev', {})", 'pRetry(() => $&)'))).toContain(
-      'passed through get',
+      'through the second argument of `get`',
     );
   });
 
   it('is created for each attempt beside a signal that only cancels', async () => {
     expect(await helper(LOOP, CALLS.replace('{}', '{ signal: new AbortController().signal }'))).toContain(
-      'a new one for each attempt inside get',
+      'For each attempt inside `get`, use `AbortSignal.any`',
     );
   });
 });
@@ -57,7 +57,7 @@ describe('a pool', () => {
   it.each(['900', 'process.env.CONNECT_MS'])('is not advised the connection timeout that it has: %s', async (value) => {
     const message = await pool(`connectionTimeoutMillis: ${value}`);
     expect(message).toContain('only has a connection timeout');
-    expect(message).toContain('query_timeout: 5000 in the options');
+    expect(message).toContain('`query_timeout: 5000` in the options');
   });
 
   it.each(['', 'connectionTimeoutMillis: 0'])('is advised one that it lacks: %s', async (options) => {
@@ -79,7 +79,7 @@ describe.each([
 describe('MySQL', () => {
   it('gets a lifetime for the connections that Knex reuses after a cancel', async () => {
     const code = "import knex from 'knex'; export const db = knex({ client: 'mysql2', connection: { host: 'db' } });";
-    expect(await messageOf(code)).toContain('maxConnectionLifetimeMillis: 30000');
+    expect(await messageOf(code)).toContain('`pool.maxConnectionLifetimeMillis` to 30 s');
   });
 
   it.each([
@@ -89,6 +89,6 @@ describe('MySQL', () => {
     ['@nestjs/sequelize', 'SequelizeModule', "forRootAsync({ useFactory: () => ({ dialect: 'mysql', host: 'db' }) })"],
   ])('needs a suppression after the race under %s: %s.%s', async (name, module, call) => {
     const code = `import { ${module} } from '${name}'; export const database = ${module}.${call};`;
-    expect(await messageOf(code, { mysql2: '^3.0.0' })).toContain('around each call, and then suppress this finding');
+    expect(await messageOf(code, { mysql2: '^3.0.0' })).toContain('5000 ms, and then suppress this finding');
   });
 });

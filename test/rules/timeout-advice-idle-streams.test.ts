@@ -21,8 +21,8 @@ describe('dockerode', () => {
   it('is advised a limit that outlasts a stop and spares streams, which clears the finding', async () => {
     const signal = 'abortSignal: AbortSignal.timeout(30000)';
     const [finding] = await findingsIn(service(''));
-    expect(finding?.message).toContain(`${signal} in the options of each call except streams and wait`);
-    expect(finding?.message).not.toContain('or timeout in new Docker');
+    expect(finding?.message).toContain(`\`${signal}\` to each call except streams and \`wait\``);
+    expect(finding?.message).not.toContain('timeout in');
     expect(await findingsIn(service(`{ ${signal} }`))).toEqual([]);
   });
 });
@@ -41,16 +41,16 @@ describe('a tailable cursor that waits 30 s', () => {
     [{ mongoose: '6.8.4' }, mongoose],
   ])('is advised a longer limit, and gets no safe edit: %j', async (dependencies, service) => {
     const [finding] = await findingsIn(service(''), dependencies);
-    expect(finding?.message).toContain('above any maxAwaitTimeMS');
+    expect(finding?.message).toContain('above any `maxAwaitTimeMS`');
     expect(finding?.message).not.toContain('AbortSignal');
     expect(finding?.suggestion).toBeUndefined();
-    expect(finding?.message).toContain('caution');
+    expect(finding?.notes).toHaveLength(1);
     expect(await findingsIn(service(', { socketTimeoutMS: 35000 }'), dependencies)).toEqual([]);
   });
 
   it('is not advised a signal', async () => {
     const { findings } = await runCase({ rule: 'require-timeout', files: project(driver('')), marks: [], options: { max: 20_000 } });
-    expect(findings[0]?.message).toContain('except change streams and tailable cursors');
+    expect(findings[0]?.fix).toMatch(/^Set `socketTimeoutMS: \d+` in the options, above any `maxAwaitTimeMS`\.$/);
   });
 });
 
@@ -59,5 +59,5 @@ it('tells an imapflow client that a shorter limit needs an open mailbox', async 
     const client = new ImapFlow({ host: 'imap.acme.dev', port: 993 });
     export const count = () => client.status('INBOX', { messages: true });`);
   const { findings } = await runCase({ rule: 'require-timeout', files, marks: [], options: { max: 60_000 } });
-  expect(findings[0]?.message).toContain('socketTimeout: 30000 in the options of new ImapFlow, and keep a mailbox open');
+  expect(findings[0]?.message).toContain('`socketTimeout: 30000` in the options of `new ImapFlow`. Keep a mailbox open');
 });

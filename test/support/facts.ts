@@ -42,7 +42,7 @@ export const deadlineSite = (some: Partial<DeadlineSite>): DeadlineSite => ({
   deadline: { kind: 'none', cause: 'nothing-set' },
   related: [],
   uses: 0,
-  remedy: { fix: 'timeout: 5000 in the config' },
+  remedy: { fix: 'set `timeout: 5000` in the config' },
   ineffective: [],
   effect: 'read',
   kind: 'sync',

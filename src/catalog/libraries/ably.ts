@@ -47,7 +47,7 @@ export default {
           evidence: [{ kind: 'proven', result: 'lab/results/ably.json#deadlines.client.options[httpRequestTimeout]' }],
         },
       ],
-      fix: 'httpRequestTimeout: 5000 in the options of new Ably.Rest',
+      fix: 'set `httpRequestTimeout: 5000` in the options of `new Ably.Rest`',
     },
   },
   retries: {

@@ -34,7 +34,7 @@ export default {
           evidence: [{ kind: 'proven', result: 'lab/results/adyen.json#deadlines.client.options[connectionTimeoutMillis]' }],
         },
       ],
-      fix: 'connectionTimeoutMillis: 10000 in the options of new Client',
+      fix: 'set `connectionTimeoutMillis: 10000` in the options of `new Client`',
       suggest: { option: 'connectionTimeoutMillis', value: 'ms', argument: 0 },
     },
   },

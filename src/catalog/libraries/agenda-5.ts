@@ -34,7 +34,7 @@ export default {
           evidence: [{ kind: 'proven', result: 'lab/results/agenda-5.json#deadlines.database.options[db.options.socketTimeoutMS]' }],
         },
       ],
-      fix: 'db: { address, options: { socketTimeoutMS: 10000 } }, or a mongo of your own with it',
+      fix: 'set `db: { address, options: { socketTimeoutMS: 10000 } }` in the options',
     },
   },
   idempotency: { ...agenda.idempotency, evidence: [{ kind: 'types', version: '5.0.0', says: "a job's unique() sets its uniqueness condition; no option does" }] },

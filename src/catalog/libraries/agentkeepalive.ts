@@ -36,7 +36,7 @@ export default {
       ],
       // The requests that it is given to are judged, and not the agent.
       bounds: [],
-      fix: 'timeout: 5000 in the options',
+      fix: 'set `timeout: 5000` in the options',
       suggest: { option: 'timeout', value: 'ms', argument: 0 },
     },
   },

@@ -36,7 +36,7 @@ const agentSettings = timeouts('agent', 'client').flatMap((row): DeadlineOption[
 ]);
 
 const advice = {
-  fix: 'abortSignal: AbortSignal.timeout(300000) in the options',
+  fix: 'pass `abortSignal: AbortSignal.timeout(300000)` in the options',
   suggest: { option: 'abortSignal', value: 'abort-signal', argument: 0 },
 } as const;
 
@@ -81,7 +81,7 @@ export default {
     agent: {
       byDefault: noDefault('agent'),
       options: [abortSignal('agent'), ...timeouts('agent', 'call'), ...agentSettings],
-      fix: 'abortSignal: AbortSignal.timeout(300000) in the options of each generate()',
+      fix: 'pass `abortSignal: AbortSignal.timeout(300000)` to each `generate()`',
     },
   },
   retries: {

@@ -38,7 +38,7 @@ export default {
           evidence: [{ kind: 'proven', result: 'lab/results/airtable.json#deadlines.client.options[requestTimeout]' }],
         },
       ],
-      fix: 'requestTimeout: 10000 in the options',
+      fix: 'set `requestTimeout: 10000` in the options',
     },
   },
   retries: {

@@ -31,7 +31,7 @@ export default {
           evidence: [{ kind: 'proven', result: 'lab/results/alchemy-sdk.json#deadlines.client.options[requestTimeout]' }],
         },
       ],
-      fix: 'requestTimeout: 5000 in the settings of new Alchemy',
+      fix: 'set `requestTimeout: 5000` in the settings of `new Alchemy`',
       suggest: { option: 'requestTimeout', value: 'ms', argument: 0 },
     },
   },

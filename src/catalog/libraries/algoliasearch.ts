@@ -74,7 +74,7 @@ export default {
           evidence: [{ kind: 'proven', result: 'lab/results/algoliasearch.json#deadlines.client.options[timeouts.connect]' }],
         },
       ],
-      fix: 'timeouts: { connect: 1000, read: 2000, write: 5000 } in the options',
+      fix: 'set `timeouts: { connect: 1000, read: 2000, write: 5000 }` in the options',
     },
   },
   retries: {

@@ -47,7 +47,7 @@ export default {
         },
       ],
       bounds: ['publish', 'sendToQueue'],
-      fix: 'publishTimeout: 5000 in the options of createChannel',
+      fix: 'set `publishTimeout: 5000` in the options of `createChannel`',
       suggest: { option: 'publishTimeout', value: 'ms', argument: 0 },
     },
   },

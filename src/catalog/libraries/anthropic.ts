@@ -68,7 +68,7 @@ export default {
           evidence: [{ kind: 'proven', result: 'lab/results/anthropic.json#deadlines.client.options[signal]' }],
         },
       ],
-      fix: 'timeout: 300000 in the options of new Anthropic',
+      fix: 'set `timeout: 300000` in the options of `new Anthropic`',
       suggest: { option: 'timeout', value: 'ms', argument: 0 },
     },
   },

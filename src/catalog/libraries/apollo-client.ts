@@ -86,7 +86,7 @@ export default {
           evidence: [{ kind: 'proven', result: 'lab/results/apollo-client.json#deadlines.link.options[context.timeout]' }],
         },
       ],
-      fix: 'a fetch in the options of HttpLink that adds signal: AbortSignal.timeout(5000)',
+      fix: 'give `HttpLink` a `fetch` option that adds `signal: AbortSignal.timeout(5000)`',
     },
   },
   retries: {

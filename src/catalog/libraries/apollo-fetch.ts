@@ -21,7 +21,7 @@ export default {
     client: {
       byDefault: { kind: 'none', says: 'only the fetch underneath ends it, after 300 s', on: 'node', evidence: proven('deadlines.client.byDefault') },
       options: [replaced('customFetch', 'it takes the place of the global fetch'), replaced('constructOptions', 'it returns the fetch options')],
-      fix: 'customFetch: (url, init) => fetch(url, { ...init, signal: AbortSignal.timeout(10000) }) in the options',
+      fix: 'set `customFetch: (url, init) => fetch(url, { ...init, signal: AbortSignal.timeout(10000) })` in the options',
     },
   },
   unstated: {

@@ -36,7 +36,7 @@ export default {
           evidence: [{ kind: 'proven', result: 'lab/results/arangojs.json#deadlines.client.options[timeout]' }],
         },
       ],
-      fix: 'timeout: 10000 in the config',
+      fix: 'set `timeout: 10000` in the config',
     },
   },
   unstated: {

@@ -39,7 +39,7 @@ export default {
           evidence: [{ kind: 'source', version: '0.21.0', file: 'dist/atp-agent.js', says: 'sends each request' }],
         },
       ],
-      fix: 'signal: AbortSignal.timeout(10000) in the options of each call',
+      fix: 'pass `signal: AbortSignal.timeout(10000)` in the options of each call',
     },
   },
   idempotency: {

@@ -38,7 +38,7 @@ export default {
           evidence: [{ kind: 'proven', result: 'lab/results/auth0-4.json#deadlines.client.options[timeoutDuration]' }],
         },
       ],
-      fix: 'timeoutDuration: 5000 in the options',
+      fix: 'set `timeoutDuration: 5000` in the options',
     },
   },
   retries: {

@@ -35,7 +35,7 @@ export default {
           evidence: [{ kind: 'proven', result: 'lab/results/auth0.json#deadlines.client.options[timeoutInSeconds]' }],
         },
       ],
-      fix: 'timeoutInSeconds: 10 in the options of new ManagementClient',
+      fix: 'set `timeoutInSeconds: 10` in the options of `new ManagementClient`',
     },
   },
   retries: {

@@ -80,7 +80,7 @@ export default {
           evidence: [{ kind: 'proven', result: 'lab/results/aws-sdk-2.json#deadlines.service.options[httpOptions.connectTimeout]' }],
         },
       ],
-      fix: 'httpOptions: { timeout: 5000 } in the options, but at least 30 s for SQS, where a receive may wait 20 s',
+      fix: 'set `httpOptions: { timeout: 5000 }` in the options, but at least 30 s for SQS',
       transferClients: ['S3', 'Glacier'],
     },
   },

@@ -95,7 +95,7 @@ const client = {
     },
   ],
   // The SDK repeats a request that timed out, writes included, so the limit is far above a healthy call.
-  fix: `${http1Handler(30_000)} in the config`,
+  fix: `set \`${http1Handler(30_000)}\` in the config`,
 } as const;
 
 const http2Idle = {
@@ -115,10 +115,13 @@ const http2 = {
     { ...http2Idle, path: 'requestTimeout', at: 'call' },
     ...client.options.filter(({ form }) => form === 'abort-signal'),
   ],
-  fix: `${http2Handler(30_000)} in the config`,
+  fix: `set \`${http2Handler(30_000)}\` in the config`,
 } as const;
 
-const invokeOnce = 'maxAttempts: 1 in the config: wait longer than the function may run, and do not invoke it again after a timeout';
+const invokeOnce = (handler: string) => ({
+  fix: `set \`${handler}, maxAttempts: 1\` in the config`,
+  notes: [{ tag: 'invocation', text: 'Wait longer than the function may run, and do not invoke it again after a timeout.' }],
+});
 
 const retries = {
   asked: 'option',
@@ -191,13 +194,13 @@ export default {
   baseError: 'none',
   deadlines: {
     client,
-    queues: { ...client, fix: 'requestHandler: new NodeHttpHandler({ socketTimeout: 30000 }) in the config, above the 20 s that a receive may wait for messages' },
-    slow: { ...client, fix: `${http1Handler(120_000)} in the config`, transferClients: ['S3', 'S3Client', 'Glacier', 'GlacierClient'] },
-    models: { ...client, fix: `${http1Handler(300_000)} in the config` },
-    functions: { ...client, fix: `${http1Handler(910_000)}, ${invokeOnce}` },
+    queues: { ...client, fix: 'set `requestHandler: new NodeHttpHandler({ socketTimeout: 30000 })` in the config', notes: [{ tag: 'sqs poll', text: 'Keep the timeout above the 20 s that a receive may wait for messages.' }] },
+    slow: { ...client, fix: `set \`${http1Handler(120_000)}\` in the config`, transferClients: ['S3', 'S3Client', 'Glacier', 'GlacierClient'] },
+    models: { ...client, fix: `set \`${http1Handler(300_000)}\` in the config` },
+    functions: { ...client, ...invokeOnce(http1Handler(910_000)) },
     http2,
-    modelsHttp2: { ...http2, fix: `${http2Handler(300_000)} in the config` },
-    functionsHttp2: { ...http2, fix: `${http2Handler(910_000)}, ${invokeOnce}` },
+    modelsHttp2: { ...http2, fix: `set \`${http2Handler(300_000)}\` in the config` },
+    functionsHttp2: { ...http2, ...invokeOnce(http2Handler(910_000)) },
   },
   retries: {
     client: retries,

@@ -158,7 +158,7 @@ export default {
           evidence: [{ kind: 'source', version: '0.21.4', file: 'lib/adapters/http.js', says: 'aborts the request when the promise of cancelToken resolves' }],
         },
       ],
-      fix: 'timeout: 5000 in the config',
+      fix: 'set `timeout: 5000` in the config',
       suggest: { option: 'timeout', value: 'ms' },
     },
   },

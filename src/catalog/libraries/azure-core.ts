@@ -45,7 +45,7 @@ export default {
           evidence: [{ kind: 'proven', result: 'lab/results/azure-core.json#deadlines.request.options[abortSignal]' }],
         },
       ],
-      fix: 'timeout: 5000 or abortSignal: AbortSignal.timeout(5000) in the request',
+      fix: 'set `timeout: 5000` in the request',
       suggest: { option: 'timeout', value: 'ms', argument: 0 },
     },
   },

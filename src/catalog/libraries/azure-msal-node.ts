@@ -31,7 +31,7 @@ export default {
           evidence: [{ kind: 'types', version: '7.2.5', says: 'networkClient takes the place of its own HTTP client' }],
         },
       ],
-      fix: 'system: { networkClient } with one that ends its requests',
+      fix: 'set `system: { networkClient }` to a client whose requests time out',
     },
   },
   idempotency: {

@@ -51,7 +51,7 @@ export default {
           evidence: [{ kind: 'proven', result: 'lab/results/azure-sdk.json#deadlines.client.options[abortSignal]' }],
         },
       ],
-      fix: '{ abortSignal: AbortSignal.timeout(10000) } as the last argument of each call',
+      fix: 'pass `{ abortSignal: AbortSignal.timeout(10000) }` as the last argument of each call',
     },
   },
   retries: {

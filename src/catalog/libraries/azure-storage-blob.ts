@@ -105,7 +105,7 @@ export default {
           ],
         },
       ],
-      fix: '{ abortSignal: AbortSignal.timeout(600000) } as the last argument of each call',
+      fix: 'pass `{ abortSignal: AbortSignal.timeout(600000) }` as the last argument of each call',
     },
   },
   retries: {

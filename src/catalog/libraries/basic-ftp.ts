@@ -50,7 +50,7 @@ export default {
           evidence: [{ kind: 'proven', result: 'lab/results/basic-ftp.json#deadlines.client.options[]' }],
         },
       ],
-      fix: 'the first argument of new Client, in ms',
+      fix: 'pass a timeout in milliseconds as the first argument of `new Client`',
     },
   },
   unstated: {

@@ -51,7 +51,7 @@ export default {
           evidence: [{ kind: 'proven', result: 'lab/results/braintree.json#deadlines.client.options[timeout]' }],
         },
       ],
-      fix: 'gateway.config.timeout = 10000',
+      fix: 'set `gateway.config.timeout = 10000`',
     },
   },
   idempotency: {

@@ -33,7 +33,7 @@ export default {
           evidence: [{ kind: 'proven', result: 'lab/results/brevo.json#deadlines.client.options[timeoutInSeconds]' }],
         },
       ],
-      fix: 'timeoutInSeconds: 10 in the options of new BrevoClient',
+      fix: 'set `timeoutInSeconds: 10` in the options of `new BrevoClient`',
       suggest: { option: 'timeoutInSeconds', value: 's', argument: 0 },
     },
   },

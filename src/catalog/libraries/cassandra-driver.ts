@@ -57,7 +57,7 @@ export default {
           evidence: [{ kind: 'proven', result: 'lab/results/cassandra-driver.json#deadlines.read.options[socketOptions.connectTimeout]' }],
         },
       ],
-      fix: 'socketOptions: { readTimeout: 5000 } in the options',
+      fix: 'set `socketOptions: { readTimeout: 5000 }` in the options',
       suggest: { option: 'socketOptions.readTimeout', value: 'ms', argument: 0 },
     },
   },

@@ -37,7 +37,7 @@ export default {
           evidence: [{ kind: 'types', version: '1.23.1', says: 'abort_signal of each call' }],
         },
       ],
-      fix: 'request_timeout: 10000 in the options',
+      fix: 'set `request_timeout: 10000` in the options',
       suggest: { option: 'request_timeout', value: 'ms', argument: 0 },
     },
   },

@@ -34,7 +34,7 @@ export default {
           evidence: [{ kind: 'proven', result: 'lab/results/cloudflare.json#deadlines.client.options[timeout]' }],
         },
       ],
-      fix: 'timeout: 10000 in the options',
+      fix: 'set `timeout: 10000` in the options',
     },
   },
   retries: {

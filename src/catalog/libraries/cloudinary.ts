@@ -48,7 +48,7 @@ export default {
           evidence: [{ kind: 'proven', result: 'lab/results/cloudinary.json#deadlines.upload.options[timeout]' }],
         },
       ],
-      fix: 'timeout: 600000 in the options of the upload',
+      fix: 'set `timeout: 600000` in the options of the upload',
     },
     api: {
       byDefault: {

@@ -55,7 +55,7 @@ export default {
           evidence: [{ kind: 'types', version: '8.1.0', says: 'abortSignal in the request options' }],
         },
       ],
-      fix: 'timeoutInSeconds: 300 in the request options',
+      fix: 'set `timeoutInSeconds: 300` in the request options',
     },
   },
   retries: {

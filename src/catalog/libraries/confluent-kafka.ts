@@ -49,7 +49,7 @@ export default {
           evidence: [{ kind: 'types', version: '1.10.1', says: 'message.timeout.ms, 300000 by default; 0 is infinite' }],
         },
       ],
-      fix: "kafkaJS: { requestTimeout: 10000 } in the options",
+      fix: 'set `kafkaJS: { requestTimeout: 10000 }` in the options',
     },
   },
   retries: {

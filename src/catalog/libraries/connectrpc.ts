@@ -67,7 +67,7 @@ export default {
           evidence: [{ kind: 'proven', result: 'lab/results/connectrpc.json#deadlines.transport.options[signal]' }],
         },
       ],
-      fix: 'defaultTimeoutMs: 5000 in the options of the transport, or timeoutMs in the call',
+      fix: 'set `defaultTimeoutMs: 5000` in the options of the transport',
       suggest: { option: 'defaultTimeoutMs', value: 'ms', argument: 0 },
     },
   },

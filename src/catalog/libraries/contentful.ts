@@ -37,7 +37,7 @@ export default {
           evidence: [{ kind: 'proven', result: 'lab/results/contentful.json#deadlines.client.options[timeout]' }],
         },
       ],
-      fix: 'timeout: 10000 in the options of createClient',
+      fix: 'set `timeout: 10000` in the options of `createClient`',
       suggest: { option: 'timeout', value: 'ms', argument: 0 },
     },
   },

@@ -27,8 +27,8 @@ export default {
   },
   baseError: 'unknown',
   deadlines: {
-    address: { byDefault, options: [], fix: 'create(new HttpClient(url, 10000)) in the place of connect(url), or a race with a timer in versions that take no time' },
-    single: { byDefault, options: [{ ...time, path: '', argument: 1 }], fix: '10000 as its second argument, or a race with a timer in versions that take none' },
-    batch: { byDefault, options: [{ ...time, path: 'httpTimeout' }], fix: 'httpTimeout: 10000 in the options, or a race with a timer in versions that do not support it' },
+    address: { byDefault, options: [], fix: 'replace `connect(url)` with `create(new HttpClient(url, 10000))`', notes: [{ tag: 'cosmjs version', text: 'Older versions of CosmJS take no timeout; there, race each call with a timer.' }] },
+    single: { byDefault, options: [{ ...time, path: '', argument: 1 }], fix: 'pass `10000` as the second argument', notes: [{ tag: 'cosmjs version', text: 'Older versions of CosmJS take no timeout; there, race each call with a timer.' }] },
+    batch: { byDefault, options: [{ ...time, path: 'httpTimeout' }], fix: 'set `httpTimeout: 10000` in the options', notes: [{ tag: 'cosmjs version', text: 'Older versions of CosmJS take no timeout; there, race each call with a timer.' }] },
   },
 } as const satisfies LibraryFacts;

@@ -26,7 +26,7 @@ export default {
         { path: 'fetchTimeout', at: 'client', form: 'duration', unit: 'ms', coverage: 'attempt', off: [0], evidence: proven('deadlines.client.options[fetchTimeout]') },
         { path: 'signal', at: 'both', form: 'abort-signal', coverage: 'attempt', evidence: proven('deadlines.client.options[signal]') },
       ],
-      fix: 'fetchTimeout: 30000 in the options of the client',
+      fix: 'set `fetchTimeout: 30000` in the options of the client',
     },
   },
   unstated: {

@@ -44,7 +44,7 @@ export default {
           evidence: [{ kind: 'proven', result: 'lab/results/discord-rest.json#deadlines.client.options[timeout]' }],
         },
       ],
-      fix: 'timeout: 5000 in the options of new REST',
+      fix: 'set `timeout: 5000` in the options of `new REST`',
       suggest: { option: 'timeout', value: 'ms', argument: 0 },
     },
   },

@@ -88,7 +88,7 @@ export default {
         },
       ],
       // By default, stop and restart give a container 10 s to exit.
-      fix: 'abortSignal: AbortSignal.timeout(30000) in the options of each call except streams and wait (timeout in new Docker cuts those when they are idle)',
+      fix: 'pass `abortSignal: AbortSignal.timeout(30000)` to each call except streams and `wait`',
     },
   },
   unstated: {

@@ -30,7 +30,7 @@ export default {
           evidence: [{ kind: 'source', version: '10.34.0', file: 'cjs/src/dropbox.js', says: 'takes the place of node-fetch' }],
         },
       ],
-      fix: 'a fetch in the options of new Dropbox that adds signal: AbortSignal.timeout(600000)',
+      fix: 'give `new Dropbox` a `fetch` option that adds `signal: AbortSignal.timeout(600000)`',
     },
   },
   idempotency: {

@@ -36,7 +36,7 @@ export default {
           evidence: [{ kind: 'proven', result: 'lab/results/dub.json#deadlines.client.options[timeoutMs]' }],
         },
       ],
-      fix: 'timeoutMs: 5000 in the options of new Dub',
+      fix: 'set `timeoutMs: 5000` in the options of `new Dub`',
       suggest: { option: 'timeoutMs', value: 'ms', argument: 0 },
     },
   },

@@ -55,7 +55,7 @@ export default {
           evidence: [{ kind: 'proven', result: 'lab/results/elasticsearch-9.json#deadlines.request.options[signal]' }],
         },
       ],
-      fix: 'requestTimeout: 10000 in the options of the client',
+      fix: 'set `requestTimeout: 10000` in the options of the client',
       suggest: { option: 'requestTimeout', value: 'ms', argument: 0 },
     },
   },

@@ -41,7 +41,7 @@ export default {
           evidence: [{ kind: 'proven', result: 'lab/results/elevenlabs.json#deadlines.client.options[timeoutInSeconds]' }],
         },
       ],
-      fix: 'timeoutInSeconds: 300 in the request options',
+      fix: 'set `timeoutInSeconds: 300` in the request options',
     },
   },
   retries: {

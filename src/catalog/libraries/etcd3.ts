@@ -127,7 +127,7 @@ export default {
           evidence: [{ kind: 'proven', result: 'lab/results/etcd3.json#deadlines.call.options[dialTimeout]' }],
         },
       ],
-      fix: 'defaultCallOptions: (context) => (context.isStream ? {} : { deadline: Date.now() + 5000 }) in the options',
+      fix: 'set `defaultCallOptions: (context) => (context.isStream ? {} : { deadline: Date.now() + 5000 })` in the options',
       suggest: { option: 'defaultCallOptions', value: 'call-options', argument: 0 },
     },
   },

@@ -45,7 +45,7 @@ export default {
       options: [
         { path: 'timeout', at: 'client', form: 'duration', unit: 'ms', coverage: 'call', evidence: [{ ...web, says: 'connection.timeout is used if it is above 0' }] },
       ],
-      fix: '{ url, timeout: 10000 } as the first argument of the provider',
+      fix: 'pass `{ url, timeout: 10000 }` as the first argument of the provider',
     },
   },
   retries: {

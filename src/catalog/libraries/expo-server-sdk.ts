@@ -32,7 +32,7 @@ export default {
           evidence: [{ kind: 'proven', result: 'lab/results/expo-server-sdk.json#deadlines.client.options[httpAgent.headersTimeout]' }],
         },
       ],
-      fix: 'httpAgent: new Agent({ headersTimeout: 10000, bodyTimeout: 10000 }) in the options, with Agent from undici 7',
+      fix: 'set `httpAgent: new Agent({ headersTimeout: 10000, bodyTimeout: 10000 })` in the options, using `Agent` from undici 7',
     },
     before5: {
       byDefault: {
@@ -45,7 +45,7 @@ export default {
           evidence: [{ kind: 'proven', result: 'lab/results/expo-server-sdk.json#deadlines.before5.options[httpAgent]' }],
         },
       ],
-      fix: 'httpAgent: new HttpsAgent({ timeout: 10000 }) in the options, with HttpsAgent from agentkeepalive',
+      fix: 'set `httpAgent: new HttpsAgent({ timeout: 10000 })` in the options, using `HttpsAgent` from agentkeepalive',
     },
   },
   retries: {

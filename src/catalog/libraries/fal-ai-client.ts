@@ -34,7 +34,7 @@ export default {
           evidence: [{ kind: 'proven', result: 'lab/results/fal-ai-client.json#deadlines.client.options[abortSignal]' }],
         },
       ],
-      fix: 'abortSignal: AbortSignal.timeout(300000) in the options of the call',
+      fix: 'pass `abortSignal: AbortSignal.timeout(300000)` in the options of the call',
     },
   },
   retries: {

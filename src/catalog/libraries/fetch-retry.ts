@@ -30,7 +30,7 @@ export default {
         { path: 'timeout', at: 'call', form: 'duration', unit: 'ms', coverage: 'attempt', off: [0], evidence },
         { path: 'dispatcher', at: 'call', form: 'agent', coverage: 'idle', evidence },
       ],
-      fix: 'signal: AbortSignal.timeout(15000) in the options',
+      fix: 'pass `signal: AbortSignal.timeout(15000)` in the options',
       streamed: whileSilent,
       suggest: { option: 'signal', value: 'abort-signal', argument: 1 },
     },

@@ -54,7 +54,7 @@ export default {
           evidence: [{ kind: 'proven', result: 'lab/results/follow-redirects.json#deadlines.request.options[setTimeout]' }],
         },
       ],
-      fix: 'signal: AbortSignal.timeout(5000) in the options',
+      fix: 'pass `signal: AbortSignal.timeout(5000)` in the options',
       streamed: whileSilent,
       suggest: { option: 'signal', value: 'abort-signal' },
     },

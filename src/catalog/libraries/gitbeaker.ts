@@ -33,7 +33,7 @@ export default {
           evidence: [{ kind: 'proven', result: 'lab/results/gitbeaker.json#deadlines.client.options[queryTimeout]' }],
         },
       ],
-      fix: 'queryTimeout: 10000 in the options of new Gitlab',
+      fix: 'set `queryTimeout: 10000` in the options of `new Gitlab`',
       suggest: { option: 'queryTimeout', value: 'ms', argument: 0 },
     },
   },

@@ -40,7 +40,7 @@ export default {
           evidence: [{ kind: 'source', version: '1.23.0', file: 'dist/index.js', says: 'sends each request' }],
         },
       ],
-      fix: 'signal: AbortSignal.timeout(10000) in the last argument of each call',
+      fix: 'pass `signal: AbortSignal.timeout(10000)` in the last argument of each call',
     },
   },
   idempotency: {

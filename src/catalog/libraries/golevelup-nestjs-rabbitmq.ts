@@ -30,7 +30,7 @@ export default {
           evidence: [{ kind: 'source', version: '9.3.0', file: 'lib/amqp/connection.js', says: 'requestOptions.timeout || this.config.defaultRpcTimeout' }],
         },
       ],
-      fix: 'timeout: 5000 in the options of the request',
+      fix: 'set `timeout: 5000` in the options of the request',
     },
   },
   unstated: {

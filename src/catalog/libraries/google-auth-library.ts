@@ -49,7 +49,7 @@ export default {
           evidence: [{ kind: 'proven', result: 'lab/results/google-auth-library.json#deadlines.client.options[transporterOptions.timeout]' }],
         },
       ],
-      fix: 'transporterOptions: { timeout: 10000 } in the options of the client',
+      fix: 'set `transporterOptions: { timeout: 10000 }` in the options of the client',
     },
   },
   retries: {

@@ -65,7 +65,7 @@ export default {
           evidence: [{ kind: 'proven', result: 'lab/results/google-cloud-bigquery-7.json#deadlines.client.options[timeout]' }],
         },
       ],
-      fix: 'timeout: 30000 in the options of new BigQuery',
+      fix: 'set `timeout: 30000` in the options of `new BigQuery`',
       suggest: { option: 'timeout', value: 'ms', argument: 0 },
     },
   },

@@ -64,7 +64,7 @@ export default {
           evidence: [{ kind: 'proven', result: 'lab/results/google-cloud-storage-7.json#deadlines.client.options[timeout]' }],
         },
       ],
-      fix: 'timeout: 600000 in the options of new Storage, and resumable: false in those of file.save, whose resumable upload it does not bound',
+      fix: 'set `timeout: 600000` in `new Storage`, and `resumable: false` in each `file.save`',
       suggest: { option: 'timeout', value: 'ms', argument: 0, requires: ['small-payloads'] },
     },
   },

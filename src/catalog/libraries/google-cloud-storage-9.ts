@@ -20,7 +20,8 @@ export default {
           evidence: [{ kind: 'proven', result: 'lab/results/google-cloud-storage-9.json#deadlines.client.options[timeout]' }],
         },
       ],
-      fix: 'timeout: 600000 and retryOptions: { autoRetry: false } in the options of new Storage (with retries on, a read outlasts its timeout; retry in your own code), and resumable: false in those of file.save',
+      fix: 'set `timeout: 600000, retryOptions: { autoRetry: false }` in `new Storage`, and `resumable: false` in each `file.save`',
+      notes: [{ tag: 'no retries', text: 'Built-in retries outlast the timeout and must be off, so retry in your own code.' }],
     },
   },
   retries: {

@@ -36,7 +36,7 @@ export default {
           evidence: [{ kind: 'proven', result: 'lab/results/google-cloud-tasks.json#deadlines.client.options[timeout]' }],
         },
       ],
-      fix: '{ timeout: 5000 } after the request',
+      fix: 'pass `{ timeout: 5000 }` after the request',
     },
   },
   idempotency: {

@@ -63,7 +63,7 @@ export default {
           ],
         },
       ],
-      fix: 'httpOptions: { timeout: 300000 } in the options of new GoogleGenAI',
+      fix: 'set `httpOptions: { timeout: 300000 }` in the options of `new GoogleGenAI`',
     },
   },
   idempotency: {

@@ -56,7 +56,7 @@ export default {
           ],
         },
       ],
-      fix: '{ timeout: 300000 } as the second argument of getGenerativeModel',
+      fix: 'pass `{ timeout: 300000 }` as the second argument of `getGenerativeModel`',
       suggest: { option: 'timeout', value: 'ms', argument: 1 },
     },
   },

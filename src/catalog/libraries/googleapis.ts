@@ -53,7 +53,7 @@ export default {
           evidence: [{ kind: 'proven', result: 'lab/results/googleapis.json#deadlines.client.options[signal]' }],
         },
       ],
-      fix: 'timeout: 10000 in the options of the service, next to version and auth',
+      fix: 'set `timeout: 10000` in the options of the service, next to `version` and `auth`',
       suggest: { option: 'timeout', value: 'ms', argument: 0 },
     },
   },

@@ -117,7 +117,7 @@ export default {
           evidence: [{ kind: 'proven', result: 'lab/results/got.json#deadlines.request.options[signal]' }],
         },
       ],
-      fix: 'timeout: { request: 5000 } in the options',
+      fix: 'set `timeout: { request: 5000 }` in the options',
       suggest: { option: 'timeout.request', value: 'ms' },
     },
   },

@@ -18,7 +18,7 @@ export default {
         { ...fetch, evidence: [{ kind: 'source', version: '3.7.0', file: 'dist/index.js', says: 'fetch in the options takes the place of cross-fetch' }] },
       ],
       // Its calls take no options: `request(url, document, variables)`.
-      fix: 'a client with a time, new GraphQLClient(url, { timeout: 5000 }), and its request',
+      fix: 'send the request through `new GraphQLClient(url, { timeout: 5000 })`',
     },
   },
   unstated: {

@@ -48,7 +48,7 @@ export default {
           evidence: [{ kind: 'source', version: '6.1.0', file: 'build/esm/index.js', says: 'fetch in the config takes the place of cross-fetch' }],
         },
       ],
-      fix: 'signal: AbortSignal.timeout(5000) in the call, request({ document, variables, signal })',
+      fix: 'call `request({ document, variables, signal: AbortSignal.timeout(5000) })`',
     },
   },
   unstated: {

@@ -40,7 +40,7 @@ export default {
           evidence: [{ kind: 'proven', result: 'lab/results/graphql-request-7.json#deadlines.request.options[timeout]' }],
         },
       ],
-      fix: 'signal: AbortSignal.timeout(5000) in the call, request({ document, variables, signal })',
+      fix: 'call `request({ document, variables, signal: AbortSignal.timeout(5000) })`',
     },
   },
 } as const satisfies LibraryFacts;

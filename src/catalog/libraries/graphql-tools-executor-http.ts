@@ -38,7 +38,7 @@ export default {
           evidence: [{ kind: 'proven', result: 'lab/results/graphql-tools-executor-http.json#deadlines.request.options[fetch]' }],
         },
       ],
-      fix: 'timeout: 5000 in the options',
+      fix: 'set `timeout: 5000` in the options',
       suggest: { option: 'timeout', value: 'ms', argument: 0 },
     },
   },

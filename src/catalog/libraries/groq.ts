@@ -53,7 +53,7 @@ export default {
           ],
         },
       ],
-      fix: 'timeout: 300000 in the options of new Groq',
+      fix: 'set `timeout: 300000` in the options of `new Groq`',
       suggest: { option: 'timeout', value: 'ms', argument: 0 },
     },
   },

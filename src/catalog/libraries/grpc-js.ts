@@ -88,7 +88,7 @@ export default {
           evidence: [{ kind: 'proven', result: 'lab/results/grpc-js.json#deadlines.call.options[deadline@client]' }],
         },
       ],
-      fix: '{ deadline: Date.now() + 5000 } before the callback',
+      fix: 'pass `{ deadline: Date.now() + 5000 }` before the callback',
     },
   },
   retries: {

@@ -40,7 +40,7 @@ export default {
           evidence: [{ kind: 'proven', result: 'lab/results/hapi-wreck.json#deadlines.request.options[timeout]' }],
         },
       ],
-      fix: 'timeout: 5000 in the options',
+      fix: 'set `timeout: 5000` in the options',
       suggest: { option: 'timeout', value: 'ms' },
     },
   },

@@ -26,7 +26,7 @@ export default {
         evidence: [{ kind: 'proven', result: 'lab/results/hey-api-axios.json#deadlines.client.byDefault' }],
       },
       options: [{ ...timeout, evidence: [{ kind: 'proven', result: 'lab/results/hey-api-axios.json#deadlines.client.options[timeout]' }] }, signal],
-      fix: 'timeout: 5000 in createClient',
+      fix: 'set `timeout: 5000` in `createClient`',
       suggest: { option: 'timeout', value: 'ms', argument: 0 },
     },
   },

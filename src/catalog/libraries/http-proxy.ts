@@ -42,7 +42,7 @@ export default {
           evidence: [{ kind: 'source', version: '1.18.1', file: 'lib/http-proxy/passes/web-incoming.js', says: 'timeout sets the incoming socket, proxyTimeout the outgoing request' }],
         },
       ],
-      fix: 'proxyTimeout: 30000 in the options',
+      fix: 'set `proxyTimeout: 30000` in the options',
       suggest: { option: 'proxyTimeout', value: 'ms', argument: 0, requires: ['small-payloads'] },
     },
   },

@@ -49,7 +49,7 @@ export default {
           evidence: [{ kind: 'types', version: '4.13.30', says: 'takes the place of the global fetch' }],
         },
       ],
-      fix: '{ signal: AbortSignal.timeout(300000) } as the second argument of the call',
+      fix: 'pass `{ signal: AbortSignal.timeout(300000) }` as the second argument of the call',
     },
   },
   retries: {

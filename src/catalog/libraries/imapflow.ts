@@ -72,7 +72,8 @@ export default {
           ],
         },
       ],
-      fix: 'socketTimeout: 30000 in the options of new ImapFlow, and keep a mailbox open or log out between calls (with none open, a pause that long emits an error and closes the connection)',
+      fix: 'set `socketTimeout: 30000` in the options of `new ImapFlow`',
+      notes: [{ tag: 'mailbox', text: 'Keep a mailbox open or log out between calls, or a long pause emits an error and disconnects.' }],
     },
   },
   unstated: {

@@ -33,7 +33,7 @@ export default {
           evidence: [{ kind: 'proven', result: 'lab/results/influx.json#deadlines.client.options[pool.requestTimeout]' }],
         },
       ],
-      fix: 'pool: { requestTimeout: 10000 } in the options',
+      fix: 'set `pool: { requestTimeout: 10000 }` in the options',
     },
   },
   unstated: {

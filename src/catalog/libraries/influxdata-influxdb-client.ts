@@ -36,7 +36,7 @@ export default {
           evidence: [{ kind: 'proven', result: 'lab/results/influxdata-influxdb-client.json#deadlines.client.options[timeout]' }],
         },
       ],
-      fix: 'timeout: 10000 in the options',
+      fix: 'set `timeout: 10000` in the options',
     },
   },
   unstated: {

@@ -34,7 +34,7 @@ export default {
           evidence: [{ kind: 'proven', result: 'lab/results/intercom.json#deadlines.client.options[timeoutInSeconds]' }],
         },
       ],
-      fix: 'timeoutInSeconds: 10 in the options of new IntercomClient',
+      fix: 'set `timeoutInSeconds: 10` in the options of `new IntercomClient`',
     },
   },
   retries: {

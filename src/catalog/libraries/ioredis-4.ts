@@ -28,14 +28,14 @@ export default {
           evidence: [{ kind: 'proven', result: 'lab/results/ioredis-4.json#deadlines.command.options[socketTimeout]' }],
         },
       ],
-      fix: 'ioredis 4.25 or later with commandTimeout: 5000, or a race with a timer around the command',
+      fix: 'upgrade to ioredis 4.25 or later, and set `commandTimeout: 5000` in the options',
     },
     cluster: {
       byDefault: { ...cluster.byDefault, evidence: [absent] },
       options: [
         { path: 'redisOptions.commandTimeout', at: 'client', form: 'duration', unit: 'ms', coverage: 'attempt', ineffective: came, evidence: [absent] },
       ],
-      fix: 'ioredis 4.25 or later with redisOptions: { commandTimeout: 5000 }, or a race with a timer around the command',
+      fix: 'upgrade to ioredis 4.25 or later, and set `redisOptions: { commandTimeout: 5000 }` in the options',
     },
   },
   notes: ['Before 4.25.0 no option ends a command: a silent server holds it forever.', ...ioredis.notes.slice(0, 2)],

@@ -95,7 +95,7 @@ export default {
           evidence: [{ kind: 'proven', result: 'lab/results/ioredis.json#deadlines.command.options[socketTimeout]' }],
         },
       ],
-      fix: 'commandTimeout: 5000 in the options',
+      fix: 'set `commandTimeout: 5000` in the options',
       suggest: { option: 'commandTimeout', value: 'ms' },
     },
     cluster: {
@@ -114,7 +114,7 @@ export default {
           evidence: [{ kind: 'source', version: '5.11.1', file: 'built/cluster/index.js', says: 'bounds the refresh of the slot table only; 0 starts a timer like any number' }],
         },
       ],
-      fix: 'redisOptions: { commandTimeout: 5000 } in the options',
+      fix: 'set `redisOptions: { commandTimeout: 5000 }` in the options',
       suggest: { option: 'redisOptions.commandTimeout', value: 'ms', argument: 1 },
     },
   },

@@ -27,7 +27,7 @@ export default {
         { path: 'timeout', at: 'both', form: 'duration', unit: 'ms', coverage: 'headers', evidence },
         { path: 'signal', at: 'call', form: 'abort-signal', coverage: 'call', evidence: [{ kind: 'source', version: '7.1.0', file: 'kubo-rpc-client/dist/src/lib/http.js', says: 'the signal of a call goes to fetch' }] },
       ],
-      fix: 'signal: AbortSignal.timeout(600000) in the options of each call',
+      fix: 'pass `signal: AbortSignal.timeout(600000)` in the options of each call',
     },
   },
 } as const satisfies LibraryFacts;

@@ -48,7 +48,7 @@ export default {
           ],
         },
       ],
-      fix: 'signal: AbortSignal.timeout(5000) in the options',
+      fix: 'pass `signal: AbortSignal.timeout(5000)` in the options',
       streamed: whileSilent,
       suggest: { option: 'signal', value: 'abort-signal', argument: 1 },
     },

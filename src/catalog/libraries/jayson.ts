@@ -31,7 +31,7 @@ export default {
           evidence: [{ kind: 'proven', result: 'lab/results/jayson.json#deadlines.client.options[timeout]' }],
         },
       ],
-      fix: 'timeout: 5000 in the options',
+      fix: 'set `timeout: 5000` in the options',
     },
   },
   unstated: {

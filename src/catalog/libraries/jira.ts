@@ -32,7 +32,7 @@ export default {
           evidence: [{ kind: 'proven', result: 'lab/results/jira.json#deadlines.client.options[baseRequestConfig.timeout]' }],
         },
       ],
-      fix: 'baseRequestConfig: { timeout: 10000 } in the options of the client',
+      fix: 'set `baseRequestConfig: { timeout: 10000 }` in the options of the client',
     },
   },
   idempotency: {

@@ -40,7 +40,7 @@ export default {
           evidence: [{ kind: 'proven', result: 'lab/results/jwks-rsa.json#deadlines.client.options[timeout]' }],
         },
       ],
-      fix: 'timeout: 5000 in the options',
+      fix: 'set `timeout: 5000` in the options',
       suggest: { option: 'timeout', value: 'ms', argument: 0 },
     },
   },

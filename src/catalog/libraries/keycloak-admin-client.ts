@@ -38,7 +38,7 @@ export default {
         },
       ],
       whenOff: 'only the fetch underneath ends it, in Node after 300 s',
-      fix: 'timeout: 5000 in the options of the client',
+      fix: 'set `timeout: 5000` in the options of the client',
       suggest: { option: 'timeout', value: 'ms', argument: 0 },
     },
   },

@@ -22,7 +22,7 @@ export default {
           evidence: [{ kind: 'source', version: '3.0.1', file: 'dist/index.js', says: 'both arguments are laid over each other and go to new Redis of ioredis' }],
         },
       ],
-      fix: 'commandTimeout: 5000 in the options',
+      fix: 'set `commandTimeout: 5000` in the options',
     },
   },
   unstated: {

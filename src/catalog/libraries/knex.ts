@@ -14,7 +14,10 @@ const builder = { is: 'value', returns: 'builder' } as const;
 const last = [{ ...read, returns: 'builder', when: { awaited: true } }, builder] as const;
 const raw = { ...call, effect: { sql: 0 } } as const;
 /** After a cancel, Knex reuses the connection even if it is dead. Without one, timed-out queries pile up on the server. */
-const mysqlTimeouts = '.timeout(5000, { cancel: true }) at the end of each query, and from knex 3.2 pool: { maxConnectionLifetimeMillis: 30000 }';
+const mysqlTimeouts = {
+  fix: 'end each query with `.timeout(5000, { cancel: true })`',
+  notes: [{ tag: 'dead connection', text: 'From knex 3.2, also set `pool.maxConnectionLifetimeMillis` to 30 s, or a dead connection is reused forever.' }],
+} as const;
 const make = [
   { is: 'client', returns: 'local', options: [0], when: { option: 'client', oneOf: ['sqlite3', 'better-sqlite3', 'sqlite'] } },
   // Only SQLite takes the name of a file, whatever class its dialect is given as.
@@ -123,12 +126,12 @@ export default {
           evidence: [{ kind: 'proven', result: 'lab/results/knex.json#deadlines.query.options[connection.connectionTimeoutMillis]' }],
         },
       ],
-      fix: `connection: { ${ormTimeouts} } for PostgreSQL, or for MySQL ${mysqlTimeouts}`,
+      fix: `set \`connection: { ${ormTimeouts} }\` for PostgreSQL`,
       suggest: { ...suggestOrmTimeouts('connection.'), argument: 0 },
       variants: [
-        { when: { option: 'client', oneOf: ['mysql', 'mysql2'] }, fix: mysqlTimeouts },
-        { when: { option: 'client', oneOf: ['mssql', 'oracledb'] }, fix: '.timeout(5000) on each query' },
-        { when: onlyMysqlDriver, fix: mysqlTimeouts },
+        { when: { option: 'client', oneOf: ['mysql', 'mysql2'] }, ...mysqlTimeouts },
+        { when: { option: 'client', oneOf: ['mssql', 'oracledb'] }, fix: 'add `.timeout(5000)` to each query' },
+        { when: onlyMysqlDriver, ...mysqlTimeouts },
       ],
       processDefaults: pgDefaults,
     },

@@ -1,4 +1,5 @@
 import type { LibraryFacts } from '../schema.ts';
+import { raceNote } from '../shared/timer-race.ts';
 
 const byName = { is: 'remote-call', effect: 'by-name', judged: 'client', options: [0] } as const;
 
@@ -44,7 +45,8 @@ export default {
           ],
         },
       ],
-      fix: 'a race with a timer around the call, or, from version 1.4.0 on, a middleware that calls context.setSignal(AbortSignal.timeout(10000))',
+      fix: 'wrap each call in `Promise.race` with a timer of 10000 ms',
+      notes: [raceNote],
     },
   },
   idempotency: {

@@ -47,7 +47,7 @@ export default {
         },
       ],
       whenOff: 'only the fetch underneath ends it, in Node after 300 s',
-      fix: 'timeout: 5000 in the options',
+      fix: 'set `timeout: 5000` in the options',
       suggest: { option: 'timeout', value: 'ms', argument: 1 },
     },
   },

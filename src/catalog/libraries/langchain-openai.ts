@@ -69,7 +69,7 @@ export default {
           ],
         },
       ],
-      fix: 'timeout: 300000 in the options of new ChatOpenAI',
+      fix: 'set `timeout: 300000` in the options of `new ChatOpenAI`',
       suggest: { option: 'timeout', value: 'ms', argument: 0 },
     },
   },

@@ -51,7 +51,7 @@ export default {
           evidence: [{ kind: 'source', version: '3.0.7', file: 'lib/client/client.js', says: 'connecting alone' }],
         },
       ],
-      fix: 'timeout: 5000 in the options of createClient',
+      fix: 'set `timeout: 5000` in the options of `createClient`',
       suggest: { option: 'timeout', value: 'ms', argument: 0 },
     },
   },

@@ -55,7 +55,7 @@ export default {
           ],
         },
       ],
-      fix: 'timeout: 5000 in the options of new Client',
+      fix: 'set `timeout: 5000` in the options of `new Client`',
       suggest: { option: 'timeout', value: 'ms', argument: 0 },
     },
   },

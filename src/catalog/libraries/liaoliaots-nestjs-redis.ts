@@ -32,7 +32,7 @@ export default {
     command: {
       byDefault,
       options: [{ ...commandTimeout, path: 'config.commandTimeout' }],
-      fix: 'config: { commandTimeout: 5000 } in the options',
+      fix: 'set `config: { commandTimeout: 5000 }` in the options',
     },
     factory: {
       byDefault,
@@ -41,7 +41,7 @@ export default {
         { path: 'useClass', ...asClass },
         { path: 'useExisting', ...asClass },
       ],
-      fix: 'config: { commandTimeout: 5000 } in the options that useFactory returns',
+      fix: 'set `config: { commandTimeout: 5000 }` in the options that `useFactory` returns',
     },
   },
   unstated: {

@@ -50,7 +50,7 @@ export default {
           evidence: [{ kind: 'proven', result: 'lab/results/libsql.json#deadlines.query.options[timeout]' }],
         },
       ],
-      fix: 'fetch: (request) => fetch(request, { signal: AbortSignal.timeout(5000) }) in the config',
+      fix: 'set `fetch: (request) => fetch(request, { signal: AbortSignal.timeout(5000) })` in the config',
     },
     socket: {
       byDefault: {

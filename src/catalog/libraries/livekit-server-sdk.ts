@@ -33,7 +33,7 @@ export default {
           evidence: [{ kind: 'proven', result: 'lab/results/livekit-server-sdk.json#deadlines.client.options[requestTimeout]' }],
         },
       ],
-      fix: 'requestTimeout: 10 in the options, in seconds',
+      fix: 'set `requestTimeout: 10` in the options, in seconds',
     },
   },
   unstated: {

@@ -1,4 +1,5 @@
 import type { LibraryFacts } from '../schema.ts';
+import { raceNote } from '../shared/timer-race.ts';
 
 const call = { is: 'remote-call', effect: 'by-name', judged: 'call', deadline: 'call' } as const;
 
@@ -25,7 +26,8 @@ export default {
         ],
       },
       options: [],
-      fix: 'a race with a timer around the call',
+      fix: 'wrap each call in `Promise.race` with a timer of 5000 ms',
+      notes: [raceNote],
     },
   },
   idempotency: {

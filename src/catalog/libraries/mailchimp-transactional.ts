@@ -35,7 +35,7 @@ export default {
           evidence: [{ kind: 'proven', result: 'lab/results/mailchimp-transactional.json#deadlines.client.options[]' }],
         },
       ],
-      fix: 'client.setDefaultTimeoutMs(10000)',
+      fix: 'call `client.setDefaultTimeoutMs(10000)`',
     },
   },
   idempotency: {

@@ -41,7 +41,7 @@ export default {
           evidence: [{ kind: 'proven', result: 'lab/results/mailgun-js.json#deadlines.client.options[timeout]' }],
         },
       ],
-      fix: 'timeout: 10000 in the options',
+      fix: 'set `timeout: 10000` in the options',
       suggest: { option: 'timeout', value: 'ms', argument: 0 },
     },
   },

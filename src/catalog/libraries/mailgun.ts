@@ -33,7 +33,7 @@ export default {
           evidence: [{ kind: 'proven', result: 'lab/results/mailgun.json#deadlines.client.options[timeout]' }],
         },
       ],
-      fix: 'timeout: 10000 in the options of client()',
+      fix: 'set `timeout: 10000` in the options of `client()`',
       suggest: { option: 'timeout', value: 'ms', argument: 0 },
     },
   },

@@ -43,7 +43,7 @@ export default {
           evidence: [{ kind: 'proven', result: 'lab/results/make-fetch-happen.json#deadlines.request.options[timeout]' }],
         },
       ],
-      fix: 'timeout: 5000 in the options',
+      fix: 'set `timeout: 5000` in the options',
       streamed: whileSilent,
       suggest: { option: 'timeout', value: 'ms', argument: 1 },
     },

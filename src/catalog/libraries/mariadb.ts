@@ -100,7 +100,7 @@ export default {
           evidence: [{ kind: 'source', version: '3.5.5', file: 'lib/cmd/query.js', says: 'a timeout of query, and of no other method, is SET STATEMENT max_statement_time' }],
         },
       ],
-      fix: 'socketTimeout: 10000 in the config',
+      fix: 'set `socketTimeout: 10000` in the config',
       suggest: { option: 'socketTimeout', value: 'ms', argument: 0, requires: ['no-idle-connection'] },
     },
   },

@@ -19,7 +19,7 @@ export function requestDeadline(id: string, optionsPlace: string) {
         evidence: proven('options[maxTotalTimeout]'),
       },
     ],
-    fix: `timeout: 30000 in the request options, ${optionsPlace}`,
+    fix: `set \`timeout: 30000\` in ${optionsPlace}`,
   } as const;
 }
 
@@ -45,7 +45,7 @@ export default {
     },
   },
   baseError: 'none',
-  deadlines: { request: requestDeadline('mcp-sdk', 'which callTool takes third: callTool(params, undefined, options)') },
+  deadlines: { request: requestDeadline('mcp-sdk', 'the request options, the third argument of `callTool`') },
   unstated: {
     retries: { is: 'none', evidence: [{ kind: 'proven', result: 'lab/results/mcp-sdk.json#unstated.retries' }] },
   },

@@ -43,7 +43,7 @@ export default {
           evidence: [{ kind: 'proven', result: 'lab/results/meilisearch.json#deadlines.client.options[timeout]' }],
         },
       ],
-      fix: 'timeout: 5000 in the options of new MeiliSearch',
+      fix: 'set `timeout: 5000` in the options of `new MeiliSearch`',
       suggest: { option: 'timeout', value: 'ms', argument: 0 },
     },
   },

@@ -1,4 +1,5 @@
 import type { LibraryFacts } from '../schema.ts';
+import { raceNote } from '../shared/timer-race.ts';
 
 const call = { is: 'remote-call', judged: 'client' } as const;
 const read = { ...call, effect: 'read' } as const;
@@ -45,7 +46,8 @@ export default {
           ],
         },
       ],
-      fix: 'a race with a timer around the command, or memjs, which gives up after half a second',
+      fix: 'wrap each command in `Promise.race` with a timer of 5000 ms',
+      notes: [raceNote],
     },
   },
   retries: {

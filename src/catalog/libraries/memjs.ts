@@ -45,7 +45,7 @@ export default {
           ],
         },
       ],
-      fix: 'timeout: 0.5 in the options, in seconds',
+      fix: 'set `timeout: 0.5` in the options, in seconds',
     },
   },
   retries: {

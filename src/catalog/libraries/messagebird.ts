@@ -33,7 +33,7 @@ export default {
           evidence: [{ kind: 'proven', result: 'lab/results/messagebird.json#deadlines.client.options[]' }],
         },
       ],
-      fix: 'the second argument, in ms',
+      fix: 'pass a timeout in milliseconds as the second argument',
     },
   },
   idempotency: {

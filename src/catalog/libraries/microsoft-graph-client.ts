@@ -66,7 +66,7 @@ export default {
           evidence: [{ kind: 'source', version: '3.0.7', file: 'lib/es/src/HTTPClient.js', says: 'the chain sends the request, and may add a signal' }],
         },
       ],
-      fix: '.options({ signal: AbortSignal.timeout(10000) }) on each request, or a middleware that adds such a signal',
+      fix: 'add `.options({ signal: AbortSignal.timeout(10000) })` to each request',
     },
   },
   retries: {

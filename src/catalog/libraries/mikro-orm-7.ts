@@ -37,7 +37,7 @@ export default {
         { ...statementTimeout, ...proven('driverOptions.statement_timeout') },
         { ...connectTimeout, ...proven('driverOptions.connectionTimeoutMillis') },
       ],
-      fix: `driverOptions: { ${ormTimeouts} } for PostgreSQL`,
+      fix: `set \`driverOptions: { ${ormTimeouts} }\` for PostgreSQL`,
       suggest: { ...suggestOrmTimeouts('driverOptions.'), argument: 0 },
       variants: [mysqlVariant],
       processDefaults: pgDefaults,

@@ -85,7 +85,7 @@ export default {
           evidence: [{ kind: 'source', version: '6.6.16', file: '@mikro-orm/knex/AbstractSqlConnection.js', says: 'a knex client given here is used as it is' }],
         },
       ],
-      fix: `driverOptions: { connection: { ${ormTimeouts} } } for PostgreSQL`,
+      fix: `set \`driverOptions: { connection: { ${ormTimeouts} } }\` for PostgreSQL`,
       suggest: { ...suggestOrmTimeouts('driverOptions.connection.'), argument: 0 },
       variants: [mysqlVariant],
       processDefaults: pgDefaults,

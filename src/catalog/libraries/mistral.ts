@@ -42,7 +42,7 @@ export default {
           evidence: [{ kind: 'proven', result: 'lab/results/mistral.json#deadlines.client.options[timeoutMs]' }],
         },
       ],
-      fix: 'timeoutMs: 300000 in the options of new Mistral',
+      fix: 'set `timeoutMs: 300000` in the options of `new Mistral`',
       suggest: { option: 'timeoutMs', value: 'ms', argument: 0 },
     },
   },

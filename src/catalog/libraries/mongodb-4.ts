@@ -24,7 +24,7 @@ export default {
         },
         ...others,
       ],
-      fix: 'socketTimeoutMS: 10000 in the options, above any maxAwaitTimeMS',
+      fix: 'set `socketTimeoutMS: 10000` in the options, above any `maxAwaitTimeMS`',
     },
   },
   notes: [mongodb.notes[0]],

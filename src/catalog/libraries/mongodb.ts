@@ -129,7 +129,7 @@ export default {
           evidence: [{ kind: 'proven', result: 'lab/results/mongodb.json#deadlines.operation.options[connectTimeoutMS]' }],
         },
       ],
-      fix: 'socketTimeoutMS: 10000 in the options, above any maxAwaitTimeMS, or, from 6.13 on, signal: AbortSignal.timeout(5000) with each operation except change streams and tailable cursors',
+      fix: 'set `socketTimeoutMS: 10000` in the options, above any `maxAwaitTimeMS`',
       suggest: { option: 'socketTimeoutMS', value: 'ms', argument: 1 },
     },
   },

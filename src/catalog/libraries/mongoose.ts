@@ -148,7 +148,7 @@ export default {
           evidence: [{ kind: 'proven', result: 'lab/results/mongoose.json#deadlines.operation.options[bufferTimeoutMS]' }],
         },
       ],
-      fix: 'socketTimeoutMS: 10000 in the options of connect, above any maxAwaitTimeMS (it limits one attempt, and the driver repeats a read)',
+      fix: 'set `socketTimeoutMS: 10000` in the connection options, above any `maxAwaitTimeMS`',
       // A model's calls are not traced to its connection, so a tailable cursor that waits longer cannot be ruled out.
       suggest: { option: 'socketTimeoutMS', value: 'ms', argument: 1, requires: ['no-idle-connection'] },
     },

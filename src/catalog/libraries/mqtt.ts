@@ -1,5 +1,6 @@
 import type { LibraryFacts } from '../schema.ts';
 import { firstArgument } from '../shared/brokers.ts';
+import { raceNote } from '../shared/timer-race.ts';
 
 const call = { is: 'remote-call', judged: 'client' } as const;
 const send = { ...call, effect: 'write', delivers: 'message' } as const;
@@ -40,7 +41,8 @@ export default {
           evidence: [{ kind: 'proven', result: 'lab/results/mqtt.json#deadlines.publish.options[connectTimeout]' }],
         },
       ],
-      fix: 'a race with a timer around publishAsync; no option of the client bounds it',
+      fix: 'wrap each `publishAsync` in `Promise.race` with a timer of 5000 ms',
+      notes: [raceNote],
     },
   },
   retries: {

@@ -73,7 +73,7 @@ export default {
           evidence: [{ kind: 'proven', result: 'lab/results/mssql.json#deadlines.request.options[connectionTimeout]' }],
         },
       ],
-      fix: 'requestTimeout: 5000 in the config',
+      fix: 'set `requestTimeout: 5000` in the config',
       suggest: { option: 'requestTimeout', value: 'ms', argument: 0 },
     },
   },

@@ -63,7 +63,7 @@ export default {
           evidence: [{ kind: 'proven', result: 'lab/results/mysql.json#deadlines.query.options[acquireTimeout]' }],
         },
       ],
-      fix: 'query({ sql, timeout: 5000 }) for each query; the config has no query timeout',
+      fix: 'run each query as `query({ sql, timeout: 5000 })`',
     },
   },
   unstated: {

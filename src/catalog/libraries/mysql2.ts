@@ -90,7 +90,7 @@ export default {
           evidence: [{ kind: 'proven', result: 'lab/results/mysql2.json#deadlines.query.options[connectTimeout]' }],
         },
       ],
-      fix: 'query({ sql, timeout: 5000 }) for each query; the config has no query timeout',
+      fix: 'run each query as `query({ sql, timeout: 5000 })`',
     },
   },
   unstated: {

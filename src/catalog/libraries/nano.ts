@@ -41,7 +41,7 @@ export default {
           evidence: [{ kind: 'source', version: '11.0.7', file: 'lib/nano.js', says: 'an Agent of undici takes the place of its own' }],
         },
       ],
-      fix: 'agentOptions: new Agent({ headersTimeout: 10000 }) of undici',
+      fix: 'set `agentOptions: new Agent({ headersTimeout: 10000 })`, using `Agent` from undici',
     },
   },
   unstated: {

@@ -55,7 +55,7 @@ export default {
           ],
         },
       ],
-      fix: '{ timeout: 2000 } with the request',
+      fix: 'pass `{ timeout: 2000 }` with the request',
     },
     jetstream: {
       byDefault: {
@@ -72,7 +72,7 @@ export default {
           ],
         },
       ],
-      fix: '{ timeout: 2000 } with the publish',
+      fix: 'pass `{ timeout: 2000 }` with the message',
     },
   },
   retries: {

@@ -87,7 +87,7 @@ export default {
           evidence: [{ kind: 'proven', result: 'lab/results/needle.json#deadlines.request.options[timeout]' }],
         },
       ],
-      fix: 'response_timeout: 5000 in the options (timeout only covers connecting), and read_timeout for the body',
+      fix: 'set `response_timeout: 5000` in the options, and `read_timeout` for the body',
       suggest: { option: 'response_timeout', value: 'ms' },
     },
   },

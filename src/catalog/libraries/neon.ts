@@ -44,7 +44,7 @@ export default {
         { path: 'fetchOptions.signal', at: 'both', form: 'abort-signal', coverage: 'call', evidence: proven('http.options[fetchOptions.signal]') },
         { path: 'fetchFunction', at: 'client', form: 'function', coverage: 'call', evidence: proven('http.options[fetchFunction]') },
       ],
-      fix: 'neonConfig.fetchFunction = (url, init) => fetch(url, { ...init, signal: AbortSignal.timeout(5000) }), once',
+      fix: 'set `neonConfig.fetchFunction = (url, init) => fetch(url, { ...init, signal: AbortSignal.timeout(5000) })` once',
       processDefaults: { library: 'neon', kind: 'config', deadline: 'http' },
     },
     query: {
@@ -55,8 +55,8 @@ export default {
         { ...connectTimeout, evidence: proven('query.options[connectionTimeoutMillis]') },
       ],
       fix,
-      withTransactions: { fix: withTransactions.fix },
-      withoutTransactions: { fix: withoutTransactions.fix },
+      withTransactions: { fix: withTransactions.fix, notes: withTransactions.notes },
+      withoutTransactions: { fix: withoutTransactions.fix, notes: withoutTransactions.notes },
     },
   },
   unstated: {

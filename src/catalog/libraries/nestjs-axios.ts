@@ -49,7 +49,7 @@ export default {
         { ...timeout, evidence: [asAxios] },
         { ...signal, at: 'call' },
       ],
-      fix: 'HttpModule.register({ timeout: 5000 })',
+      fix: 'import the module as `HttpModule.register({ timeout: 5000 })`',
       suggest: { option: 'timeout', value: 'ms', argument: 0 },
     },
     moduleAsync: {
@@ -79,7 +79,7 @@ export default {
           evidence: [{ kind: 'source', version: '12.0.1', file: 'dist/http.module.js', says: 'createHttpOptions() returns the config' }],
         },
       ],
-      fix: 'timeout: 5000 in the options that useFactory returns',
+      fix: 'set `timeout: 5000` in the options that `useFactory` returns',
     },
   },
   unstated: {

@@ -35,7 +35,7 @@ export default {
         evidence: [{ kind: 'proven', result: 'lab/results/nestjs-microservices.json#deadlines.reply.byDefault' }],
       },
       options: [],
-      fix: '.pipe(timeout(5000)) on its result',
+      fix: 'add `.pipe(timeout(5000))` to its result',
     },
   },
   // send and emit hand a packet over once: what reconnects is the transport.

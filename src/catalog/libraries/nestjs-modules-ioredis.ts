@@ -35,7 +35,7 @@ export default {
     command: {
       byDefault,
       options: [{ ...commandTimeout, path: 'options.commandTimeout' }],
-      fix: 'options: { commandTimeout: 5000 } in the options',
+      fix: 'set `options: { commandTimeout: 5000 }` in the options',
     },
     factory: {
       byDefault,
@@ -44,7 +44,7 @@ export default {
         { path: 'useClass', ...asClass },
         { path: 'useExisting', ...asClass },
       ],
-      fix: 'options: { commandTimeout: 5000 } in the options that useFactory returns',
+      fix: 'set `options: { commandTimeout: 5000 }` in the options that `useFactory` returns',
     },
   },
   unstated: {

@@ -33,7 +33,7 @@ export default {
         { path: 'useClass', ...asClass },
         { path: 'useExisting', ...asClass },
       ],
-      fix: 'socketTimeoutMS: 10000 in the options that useFactory returns, above any maxAwaitTimeMS (it limits one attempt, and the driver repeats a read)',
+      fix: 'set `socketTimeoutMS: 10000` in the options that `useFactory` returns, above any `maxAwaitTimeMS`',
     },
   },
   retries: mongoose.retries,

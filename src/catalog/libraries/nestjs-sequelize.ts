@@ -39,7 +39,7 @@ export default {
           evidence: [{ kind: 'source', version: '12.0.0', file: 'dist/sequelize-core.module.js', says: 'createSequelizeOptions() returns the options' }],
         },
       ],
-      fix: `dialectOptions: { ${pgTimeouts} } in the options that useFactory returns, for PostgreSQL`,
+      fix: `set \`dialectOptions: { ${pgTimeouts} }\` in the options that \`useFactory\` returns, for PostgreSQL`,
       variants: [suppressAfterRace(mysqlVariant)],
       processDefaults: pgDefaults,
     },

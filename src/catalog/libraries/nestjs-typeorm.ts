@@ -1,4 +1,4 @@
-import typeorm, { measured, mysqlFix } from './typeorm.ts';
+import typeorm, { measured, mysqlAdvice } from './typeorm.ts';
 import type { LibraryFacts } from '../schema.ts';
 import { mysqlVariant, ormTimeouts, pgDefaults } from '../shared/pg-advice.ts';
 import { suppressAfterRace } from '../shared/timer-race.ts';
@@ -42,7 +42,7 @@ export default {
     mysqlFactory: {
       byDefault: mysql.byDefault,
       options: [{ ...mysqlTimeout, path: 'useFactory().maxQueryExecutionTime', requires: { path: 'useFactory().enableQueryTimeout', equals: true } }],
-      fix: mysqlFix('the options that useFactory returns'),
+      ...mysqlAdvice('the options that `useFactory` returns'),
     },
     factory: {
       byDefault: query.byDefault,
@@ -52,7 +52,7 @@ export default {
         { path: 'useClass', ...asClass },
         { path: 'useExisting', ...asClass },
       ],
-      fix: `extra: { ${ormTimeouts} } in the options that useFactory returns, for PostgreSQL`,
+      fix: `set \`extra: { ${ormTimeouts} }\` in the options that \`useFactory\` returns, for PostgreSQL`,
       variants: [suppressAfterRace(mysqlVariant)],
       processDefaults: pgDefaults,
     },

@@ -62,7 +62,7 @@ export default {
           evidence: [{ kind: 'source', version: '2.1.18', file: 'lib/client/ClientFactory.d.ts', says: "default call options per method, or '*' for all" }],
         },
       ],
-      fix: '{ signal: AbortSignal.timeout(5000) } as the second argument',
+      fix: 'pass `{ signal: AbortSignal.timeout(5000) }` as the second argument',
       suggest: { option: 'signal', value: 'abort-signal', argument: 1 },
     },
   },

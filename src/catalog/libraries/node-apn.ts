@@ -49,7 +49,7 @@ export default {
           evidence: [{ kind: 'proven', result: 'lab/results/node-apn.json#deadlines.client.options[requestTimeout]' }],
         },
       ],
-      fix: 'requestTimeout: 5000 in the options of new Provider',
+      fix: 'set `requestTimeout: 5000` in the options of `new Provider`',
     },
   },
   retries: {

@@ -52,7 +52,7 @@ export default {
           evidence: [{ kind: 'source', version: '2.7.0', file: 'lib/index.js', says: 'passes it to the request unchanged' }],
         },
       ],
-      fix: 'timeout: 5000 in the options',
+      fix: 'set `timeout: 5000` in the options',
       suggest: { option: 'timeout', value: 'ms', argument: 1 },
     },
   },

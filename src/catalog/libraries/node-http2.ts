@@ -51,7 +51,7 @@ export default {
           evidence: [{ kind: 'proven', result: 'lab/results/node-http2.json#deadlines.request.options[timeout]' }],
         },
       ],
-      fix: 'signal: AbortSignal.timeout(5000) in the options of request',
+      fix: 'pass `signal: AbortSignal.timeout(5000)` in the options of `request`',
       suggest: { option: 'signal', value: 'abort-signal', argument: 1 },
     },
   },

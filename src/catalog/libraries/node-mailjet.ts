@@ -53,7 +53,7 @@ export default {
           evidence: [{ kind: 'proven', result: 'lab/results/node-mailjet.json#deadlines.client.options[options.timeout]' }],
         },
       ],
-      fix: 'options: { timeout: 10000 } in the options of the client',
+      fix: 'set `options: { timeout: 10000 }` in the options of the client',
     },
   },
   idempotency: {

@@ -62,7 +62,7 @@ export default {
           ],
         },
       ],
-      fix: 'request: { timeout: 60000 } in the options of new TelegramBot, above the wait of an idle long poll',
+      fix: 'set `request: { timeout: 60000 }` in `new TelegramBot`, above the wait of an idle long poll',
     },
   },
   idempotency: {

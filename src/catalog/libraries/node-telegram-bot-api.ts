@@ -37,7 +37,7 @@ export default {
           evidence: [{ kind: 'proven', result: 'lab/results/node-telegram-bot-api.json#deadlines.client.options[timeoutMs]' }],
         },
       ],
-      fix: 'timeoutMs: 10000 in the options',
+      fix: 'set `timeoutMs: 10000` in the options',
     },
   },
   retries: {

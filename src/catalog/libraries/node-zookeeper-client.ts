@@ -1,5 +1,6 @@
 import type { LibraryFacts } from '../schema.ts';
 import { source } from '../shared/api.ts';
+import { raceNote } from '../shared/timer-race.ts';
 
 const call = { is: 'remote-call', judged: 'client' } as const;
 const read = { ...call, effect: 'read' } as const;
@@ -73,7 +74,8 @@ export default {
           ],
         },
       ],
-      fix: 'a race with a timer around the operation; no option of the client bounds it',
+      fix: 'wrap each operation in `Promise.race` with a timer of 5000 ms',
+      notes: [raceNote],
     },
   },
   retries: {

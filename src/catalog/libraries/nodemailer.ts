@@ -70,7 +70,7 @@ export default {
           ],
         },
       ],
-      fix: 'socketTimeout: 10000 in the options of createTransport',
+      fix: 'set `socketTimeout: 10000` in the options of `createTransport`',
       suggest: { option: 'socketTimeout', value: 'ms', argument: 0 },
     },
   },

@@ -34,7 +34,7 @@ export default {
           evidence: [{ kind: 'proven', result: 'lab/results/notion.json#deadlines.client.options[timeoutMs]' }],
         },
       ],
-      fix: 'timeoutMs: 10000 in the options of new Client',
+      fix: 'set `timeoutMs: 10000` in the options of `new Client`',
       suggest: { option: 'timeoutMs', value: 'ms', argument: 0 },
     },
   },

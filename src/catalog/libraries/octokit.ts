@@ -42,7 +42,7 @@ export default {
     app: {
       byDefault: { kind: 'none', says: 'only the fetch underneath ends it, after 300 s', on: 'node', evidence: ofApp },
       options: [{ path: 'Octokit', at: 'client', form: 'function', coverage: 'call', evidence: ofApp }],
-      fix: 'Octokit: Octokit.defaults({ request: { fetch } }) in the options, with a fetch that adds AbortSignal.timeout(10000)',
+      fix: 'set `Octokit: Octokit.defaults({ request: { fetch } })` in the options, using a `fetch` that adds `AbortSignal.timeout(10000)`',
     },
     client: {
       byDefault: {
@@ -90,7 +90,7 @@ export default {
           ],
         },
       ],
-      fix: 'request: { signal: AbortSignal.timeout(5000) } in the parameters of each call, or a fetch in new Octokit({ request: { fetch } }) that adds it',
+      fix: 'pass `request: { signal: AbortSignal.timeout(5000) }` in the parameters of each call',
     },
   },
   retries: {

@@ -40,7 +40,7 @@ export default {
           evidence: [{ kind: 'proven', result: 'lab/results/ollama.json#deadlines.client.options[fetch]' }],
         },
       ],
-      fix: 'new Ollama({ fetch }) with a fetch that adds signal: AbortSignal.timeout(300000)',
+      fix: 'give `new Ollama` a `fetch` option that adds `signal: AbortSignal.timeout(300000)`',
     },
   },
   idempotency: {

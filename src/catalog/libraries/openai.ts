@@ -70,7 +70,7 @@ export default {
           evidence: [{ kind: 'proven', result: 'lab/results/openai.json#deadlines.client.options[signal]' }],
         },
       ],
-      fix: 'timeout: 300000 in the options of new OpenAI',
+      fix: 'set `timeout: 300000` in the options of `new OpenAI`',
       suggest: { option: 'timeout', value: 'ms', argument: 0 },
     },
   },

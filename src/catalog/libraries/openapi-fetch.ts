@@ -46,7 +46,7 @@ export default {
           evidence: [{ kind: 'types', version: '0.17.0', says: 'fetch takes the place of the global one' }],
         },
       ],
-      fix: 'signal: AbortSignal.timeout(5000) in the call, or a fetch in createClient that adds it',
+      fix: 'pass `signal: AbortSignal.timeout(5000)` to each call',
     },
   },
   unstated: {

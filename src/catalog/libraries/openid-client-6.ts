@@ -38,7 +38,7 @@ export default {
           evidence: [{ kind: 'proven', result: 'lab/results/openid-client-6.json#deadlines.call.options[timeout]' }],
         },
       ],
-      fix: 'timeout: 5 (seconds) in the options of discovery',
+      fix: 'set `timeout: 5` in the options of `discovery`, in seconds',
     },
   },
   idempotency: {

@@ -21,7 +21,7 @@ export default {
           evidence: [{ kind: 'proven', result: 'lab/results/opensearch.json#deadlines.request.options[requestTimeout]' }],
         },
       ],
-      fix: 'requestTimeout: 10000 in the options of the client',
+      fix: 'set `requestTimeout: 10000` in the options of the client',
       suggest: { option: 'requestTimeout', value: 'ms', argument: 0 },
     },
   },

@@ -46,7 +46,7 @@ export default {
           ],
         },
       ],
-      fix: 'baseOptions: { timeout: 10000 } in new Configuration',
+      fix: 'set `baseOptions: { timeout: 10000 }` in `new Configuration`',
     },
   },
   idempotency: {

@@ -46,7 +46,7 @@ export default {
           evidence: [{ kind: 'source', version: '2.5.0', file: 'dist/esm/client.js', says: 'wins over timeout' }],
         },
       ],
-      fix: 'timeout: 10000 in the options of new Client',
+      fix: 'set `timeout: 10000` in the options of `new Client`',
       suggest: { option: 'timeout', value: 'ms', argument: 0 },
     },
   },

@@ -37,7 +37,7 @@ export default {
   deadlines: {
     query: {
       options: pg.deadlines.query.options,
-      fix: `${ormTimeouts} in the options`,
+      fix: `set \`${ormTimeouts}\` in the options`,
       suggest: { ...suggestOrmTimeouts(), argument: 0 },
       processDefaults: pgDefaults,
       byDefault: {

@@ -70,7 +70,7 @@ export default {
           evidence: [{ kind: 'proven', result: 'lab/results/pg.json#deadlines.query.options[connectionTimeoutMillis]' }],
         },
       ],
-      fix: `${pgTimeouts} in the options, and end any failed transaction with client.release(true)`,
+      fix: `set \`${pgTimeouts}\` in the options, and end failed transactions with \`client.release(true)\``,
       suggest: { ...suggestPgTimeouts(), argument: 0 },
       withTransactions: poolWithTransactions,
       withoutTransactions: poolWithoutTransactions,

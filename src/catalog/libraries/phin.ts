@@ -39,7 +39,7 @@ export default {
           evidence: [{ kind: 'proven', result: 'lab/results/phin.json#deadlines.request.options[timeout]' }],
         },
       ],
-      fix: 'timeout: 5000 in the options',
+      fix: 'set `timeout: 5000` in the options',
       suggest: { option: 'timeout', value: 'ms', argument: 0 },
     },
   },

@@ -42,7 +42,7 @@ export default {
           evidence: [{ kind: 'source', version: '8.2.0', file: 'dist/utils/fetch.js', says: 'takes the place of the global fetch' }],
         },
       ],
-      fix: 'a fetchApi in the options of new Pinecone that adds signal: AbortSignal.timeout(5000)',
+      fix: 'give `new Pinecone` a `fetchApi` option that adds `signal: AbortSignal.timeout(5000)`',
     },
   },
   retries: {

@@ -35,7 +35,7 @@ export default {
           evidence: [{ kind: 'types', version: '1.20.2', says: 'fetch in the config takes the place of the global one' }],
         },
       ],
-      fix: 'fetch in the config: one that adds signal: AbortSignal.timeout(5000)',
+      fix: 'give the config a `fetch` that adds `signal: AbortSignal.timeout(5000)`',
     },
   },
   unstated: {

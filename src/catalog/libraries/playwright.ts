@@ -63,7 +63,7 @@ export default {
           evidence: [{ kind: 'source', version: '1.65.1', file: 'lib/coreBundle.js', says: 'setDefaultNavigationTimeout' }],
         },
       ],
-      fix: 'timeout: 30000 in the options',
+      fix: 'set `timeout: 30000` in the options',
     },
   },
   unstated: {

@@ -32,7 +32,7 @@ export default {
           evidence: [{ kind: 'proven', result: 'lab/results/plivo.json#deadlines.client.options[timeout]' }],
         },
       ],
-      fix: 'timeout: 10000 in the options of new Client',
+      fix: 'set `timeout: 10000` in the options of `new Client`',
       suggest: { option: 'timeout', value: 'ms', argument: 2 },
     },
   },

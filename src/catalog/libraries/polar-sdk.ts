@@ -37,7 +37,7 @@ export default {
           evidence: [{ kind: 'proven', result: 'lab/results/polar-sdk.json#deadlines.client.options[timeoutMs]' }],
         },
       ],
-      fix: 'timeoutMs: 5000 in the options of the client',
+      fix: 'set `timeoutMs: 5000` in the options of the client',
       suggest: { option: 'timeoutMs', value: 'ms', argument: 0 },
     },
   },

@@ -3,7 +3,7 @@ import type { LibraryFacts } from '../schema.ts';
 import { source } from '../shared/api.ts';
 
 const { sql } = postgres.kinds;
-const { byDefault, options: [onServer, misplaced, connect], fix, suggest } = postgres.deadlines.query;
+const { byDefault, options: [onServer, misplaced, connect], fix, notes, suggest } = postgres.deadlines.query;
 // On begin and reserve, a signal ends only the wait for a connection.
 const setters = [{ member: 'signal', argument: 0, option: 'signal' }] as const;
 const query = { ...sql.call, setters } as const;
@@ -39,11 +39,12 @@ export default {
       ],
       // This entry also applies to an unresolved version, which may ignore query_timeout.
       fix,
+      notes,
       suggest,
       variants: [
         {
           when: { package: 'postgres', versions: '>=4.1' },
-          fix: 'query_timeout: 5 (seconds) in the options',
+          fix: 'set `query_timeout: 5` in the options, in seconds',
           suggest: { option: 'query_timeout', value: 's' },
         },
       ],

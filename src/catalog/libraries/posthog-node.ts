@@ -56,7 +56,7 @@ export default {
           evidence: [{ kind: 'proven', result: 'lab/results/posthog-node.json#deadlines.client.options[requestTimeout]' }],
         },
       ],
-      fix: 'requestTimeout: 3000 in the options of new PostHog',
+      fix: 'set `requestTimeout: 3000` in the options of `new PostHog`',
     },
   },
   retries: {

@@ -48,7 +48,7 @@ export default {
           ],
         },
       ],
-      fix: 'timeout: 10 (seconds) in the options of new ServerClient',
+      fix: 'set `timeout: 10` in the options of `new ServerClient`, in seconds',
       suggest: { option: 'timeout', value: 's', argument: 1 },
     },
   },

@@ -90,7 +90,7 @@ export default {
           evidence: [{ kind: 'proven', result: 'lab/results/prisma-8.json#deadlines.query.options[poolOptions.connectionTimeoutMillis]' }],
         },
       ],
-      fix: 'statement_timeout=5000&query_timeout=6000 in the query of the URL',
+      fix: 'add `statement_timeout=5000&query_timeout=6000` to the query of the URL',
       processDefaults: pgDefaults,
     },
   },

@@ -40,7 +40,7 @@ export default {
           evidence: [{ kind: 'proven', result: 'lab/results/prisma-adapter-pg.json#deadlines.query.options[query_timeout]' }],
         },
       ],
-      fix: `${ormTimeouts} in the options of the adapter`,
+      fix: `set \`${ormTimeouts}\` in the options of the adapter`,
       suggest: { ...suggestOrmTimeouts(), argument: 0 },
       processDefaults: pgDefaults,
     },

@@ -7,7 +7,7 @@ const idempotent = { ...call, effect: 'idempotent' } as const;
 const write = { ...call, effect: 'write' } as const;
 const change = { ...call, effect: { update: 0 } } as const;
 const sql = { ...call, effect: { sql: 0 } } as const;
-const inAdapter = 'the timeouts of the driver adapter: for pg, a statement_timeout and a longer query_timeout';
+const inAdapter = 'give the driver adapter timeouts: for pg, `statement_timeout` and a longer `query_timeout`';
 
 export default {
   id: 'prisma',
@@ -60,7 +60,7 @@ export default {
         evidence: [{ kind: 'documented', address: 'https://www.prisma.io/docs/orm/overview/databases/postgresql', says: 'socket_timeout of the URL bounds a query, and has no default' }],
       },
       options: [],
-      fix: `socket_timeout=10 (seconds) in the URL if there is no driver adapter, and otherwise ${inAdapter}`,
+      fix: 'add `socket_timeout=10` to the database URL, in seconds',
       variants: [
         { when: { written: 'adapter' }, fix: inAdapter },
         // Version 7 has no built-in driver that would read the URL.

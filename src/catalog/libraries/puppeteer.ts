@@ -69,7 +69,7 @@ export default {
           ],
         },
       ],
-      fix: 'timeout: 30000 in the options',
+      fix: 'set `timeout: 30000` in the options',
     },
   },
   unstated: {

@@ -41,7 +41,7 @@ export default {
           evidence: [{ kind: 'proven', result: 'lab/results/pusher.json#deadlines.client.options[timeout]' }],
         },
       ],
-      fix: 'timeout: 5000 in the options of new Pusher',
+      fix: 'set `timeout: 5000` in the options of `new Pusher`',
       suggest: { option: 'timeout', value: 'ms', argument: 0 },
     },
   },

@@ -47,7 +47,7 @@ export default {
           evidence: [{ kind: 'proven', result: 'lab/results/qdrant.json#deadlines.client.options[timeout]' }],
         },
       ],
-      fix: 'timeout: 10000 in the options of new QdrantClient',
+      fix: 'set `timeout: 10000` in the options of `new QdrantClient`',
       suggest: { option: 'timeout', value: 'ms', argument: 0 },
     },
   },

@@ -55,7 +55,7 @@ export default {
           evidence: [{ kind: 'proven', result: 'lab/results/rabbitmq-client.json#deadlines.connection.options[acquireTimeout]' }],
         },
       ],
-      fix: 'heartbeat: 10 in the options of the connection',
+      fix: 'set `heartbeat: 10` in the options of the connection',
     },
   },
   unstated: {

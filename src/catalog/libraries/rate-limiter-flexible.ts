@@ -28,7 +28,7 @@ export default {
         evidence: [{ kind: 'proven', result: 'lab/results/rate-limiter-flexible.json#deadlines.command.byDefault' }],
       },
       options: [],
-      fix: 'a timeout on the storeClient: for ioredis, commandTimeout: 5000',
+      fix: 'give the `storeClient` a timeout: for ioredis, `commandTimeout: 5000`',
     },
   },
   unstated: {

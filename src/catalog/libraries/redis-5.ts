@@ -89,7 +89,7 @@ export default {
           evidence: [{ kind: 'proven', result: 'lab/results/redis-5.json#deadlines.inFlight.options[commandOptions.timeout]' }],
         },
       ],
-      fix: 'commandOptions: { timeout: 5000, rejectInFlight: true } in the options',
+      fix: 'set `commandOptions: { timeout: 5000, rejectInFlight: true }` in the options',
     },
     cluster: {
       ...redis4.deadlines.cluster,

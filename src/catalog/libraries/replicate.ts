@@ -51,7 +51,7 @@ export default {
           ],
         },
       ],
-      fix: 'a fetch in the options of new Replicate that adds signal: AbortSignal.timeout(300000)',
+      fix: 'give `new Replicate` a `fetch` option that adds `signal: AbortSignal.timeout(300000)`',
     },
   },
   retries: {

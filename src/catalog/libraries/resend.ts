@@ -38,11 +38,13 @@ export default {
           evidence: [{ kind: 'proven', result: 'lab/results/resend.json#deadlines.client.options[signal]' }],
         },
       ],
-      fix: 'signal: AbortSignal.timeout(5000) in the request options of each call, as in emails.send(mail, { signal }); a timeout is returned in error',
+      fix: 'pass `{ signal: AbortSignal.timeout(5000) }` to each call, after its payload',
+      notes: [{ tag: 'returned error', text: 'A timeout does not throw: it is returned in `error`.' }],
       variants: [
         {
           when: { package: 'resend', versions: '<6.38.0' },
-          fix: 'signal: AbortSignal.timeout(5000) in the request options of each call, as in emails.send(mail, { signal }); upgrade resend if its types lack signal',
+          fix: 'pass `{ signal: AbortSignal.timeout(5000) }` to each call, after its payload',
+          notes: [{ tag: 'resend version', text: 'Upgrade resend if its types lack `signal`.' }],
         },
       ],
     },

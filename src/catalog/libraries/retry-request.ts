@@ -21,7 +21,7 @@ export default {
     request: {
       byDefault: { kind: 'none', evidence: proven('deadlines.request.byDefault') },
       options: [{ path: 'timeout', at: 'call', form: 'duration', unit: 'ms', coverage: 'idle', off: [0], evidence: proven('deadlines.request.options[timeout]') }],
-      fix: 'timeout: 5000 in the options of the request',
+      fix: 'set `timeout: 5000` in the options of the request',
     },
   },
   retries: {

@@ -33,7 +33,7 @@ export default {
           evidence: [{ kind: 'proven', result: 'lab/results/rss-parser.json#deadlines.client.options[timeout]' }],
         },
       ],
-      fix: 'timeout: 5000 in the options of new Parser',
+      fix: 'set `timeout: 5000` in the options of `new Parser`',
     },
   },
   unstated: {

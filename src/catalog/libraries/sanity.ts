@@ -52,7 +52,7 @@ export default {
           ],
         },
       ],
-      fix: 'timeout: 10000 in the options of createClient',
+      fix: 'set `timeout: 10000` in the options of `createClient`',
       suggest: { option: 'timeout', value: 'ms', argument: 0 },
     },
   },

@@ -39,7 +39,7 @@ export default {
           evidence: [{ kind: 'source', version: '3.1.0', file: 'dist/esm/lib/http-client.js', says: 'aborts the request' }],
         },
       ],
-      fix: 'httpRequestTimeout: 5000 in the options of new Analytics',
+      fix: 'set `httpRequestTimeout: 5000` in the options of `new Analytics`',
     },
   },
   retries: {

@@ -32,7 +32,7 @@ export default {
           evidence: [{ kind: 'proven', result: 'lab/results/sendgrid-client.json#deadlines.request.options[timeout]' }],
         },
       ],
-      fix: 'setDefaultRequest(\'timeout\', 5000), once, beside setApiKey',
+      fix: "call `setDefaultRequest('timeout', 5000)` once, beside `setApiKey`",
       setOnce: true,
     },
   },

@@ -43,7 +43,7 @@ export default {
           evidence: [{ kind: 'proven', result: 'lab/results/sendgrid-mail.json#deadlines.send.options[]' }],
         },
       ],
-      fix: 'sgMail.setTimeout(5000), once, beside setApiKey',
+      fix: 'call `sgMail.setTimeout(5000)` once, beside `setApiKey`',
       setOnce: true,
     },
   },

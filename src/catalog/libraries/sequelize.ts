@@ -128,15 +128,15 @@ export default {
           evidence: [{ kind: 'proven', result: 'lab/results/sequelize.json#deadlines.query.options[pool.acquire]' }],
         },
       ],
-      fix: `dialectOptions: { ${pgTimeouts} } for PostgreSQL`,
+      fix: `set \`dialectOptions: { ${pgTimeouts} }\` for PostgreSQL`,
       suggest: suggestPgTimeouts('dialectOptions.'),
       variants: [
-        { when: { option: 'dialect', equals: 'mssql' }, fix: 'dialectOptions: { options: { requestTimeout: 5000 } } in the options' },
+        { when: { option: 'dialect', equals: 'mssql' }, fix: 'set `dialectOptions: { options: { requestTimeout: 5000 } }` in the options' },
         { when: { option: 'dialect', oneOf: ['mysql', 'mariadb', 'oracle', 'db2', 'snowflake'] }, ...timerRace('the known timeouts are for other databases') },
         // Sequelize discards a connection whose ROLLBACK fails, so client-side timers suffice, and they work behind a pooler.
         {
           when: { option: 'dialect', equals: 'postgres' },
-          fix: `dialectOptions: { ${clientTimeouts} } for PostgreSQL`,
+          fix: `set \`dialectOptions: { ${clientTimeouts} }\` for PostgreSQL`,
           suggest: suggestClientTimeouts('dialectOptions.'),
         },
         mysqlVariant,

@@ -34,7 +34,7 @@ export default {
           evidence: [{ kind: 'proven', result: 'lab/results/shopify-api-node.json#deadlines.client.options[timeout]' }],
         },
       ],
-      fix: 'timeout: 10000 in the options of new Shopify',
+      fix: 'set `timeout: 10000` in the options of `new Shopify`',
       suggest: { option: 'timeout', value: 'ms', argument: 0 },
     },
   },

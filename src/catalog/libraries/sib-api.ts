@@ -26,7 +26,7 @@ export default {
         ],
       },
       options: [],
-      fix: 'ApiClient.instance.timeout = 10000',
+      fix: 'set `ApiClient.instance.timeout = 10000`',
       setOnce: true,
     },
   },

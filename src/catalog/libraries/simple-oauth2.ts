@@ -33,7 +33,7 @@ export default {
           evidence: [{ kind: 'proven', result: 'lab/results/simple-oauth2.json#deadlines.client.options[http.timeout]' }],
         },
       ],
-      fix: 'http: { timeout: 5000 } next to client and auth',
+      fix: 'set `http: { timeout: 5000 }` next to `client` and `auth`',
     },
   },
   idempotency: {

@@ -25,7 +25,7 @@ export default {
         { ...timeout, path: 'clientOptions.timeout', evidence: [handsOn, ...timeout.evidence] },
         { path: 'clientOptions.fetch', at: 'client', form: 'function', coverage: 'attempt', evidence: [handsOn] },
       ],
-      fix: 'clientOptions: { timeout: 10000 } in the options',
+      fix: 'set `clientOptions: { timeout: 10000 }` in the options',
     },
   },
 } as const satisfies LibraryFacts;

@@ -51,7 +51,7 @@ export default {
         },
       ],
       whenOff: 'only the fetch underneath ends an attempt, in Node after 300 s, and ten retries follow',
-      fix: 'timeout: 5000 in the options of new WebClient',
+      fix: 'set `timeout: 5000` in the options of `new WebClient`',
       suggest: { option: 'timeout', value: 'ms', argument: 1 },
     },
   },

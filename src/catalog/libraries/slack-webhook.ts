@@ -35,7 +35,7 @@ export default {
         },
       ],
       whenOff: 'nothing ends it, or from version 8 on the fetch underneath, in Node after 300 s',
-      fix: 'timeout: 5000 in the options of new IncomingWebhook',
+      fix: 'set `timeout: 5000` in the options of `new IncomingWebhook`',
       suggest: { option: 'timeout', value: 'ms', argument: 1 },
     },
   },

@@ -47,7 +47,7 @@ export default {
           evidence: [{ kind: 'proven', result: 'lab/results/slonik.json#deadlines.query.options[connectionTimeout]' }],
         },
       ],
-      fix: 'statementTimeout: 5000 in the configuration',
+      fix: 'set `statementTimeout: 5000` in the configuration',
     },
   },
   retries: {

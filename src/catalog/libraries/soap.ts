@@ -56,7 +56,7 @@ export default {
           ],
         },
       ],
-      fix: 'wsdl_options: { timeout: 10000 } in the options, and timeout in those of each method',
+      fix: 'set `wsdl_options: { timeout: 10000 }` in the options, and pass `timeout` to each method',
     },
   },
   idempotency: {

@@ -59,7 +59,7 @@ export default {
           evidence: [{ kind: 'proven', result: 'lab/results/socket-io-client.json#deadlines.ack.options[timeout]' }],
         },
       ],
-      fix: 'socket.timeout(5000).emitWithAck(…)',
+      fix: 'add `.timeout(5000)` before `.emitWithAck`',
     },
   },
   retries: {

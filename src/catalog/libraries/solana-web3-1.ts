@@ -32,7 +32,7 @@ export default {
           evidence: [{ kind: 'proven', result: 'lab/results/solana-web3-1.json#deadlines.client.options[fetch]' }],
         },
       ],
-      fix: 'fetch in the config of new Connection: one that adds signal: AbortSignal.timeout(10000)',
+      fix: 'give `new Connection` a `fetch` option that adds `signal: AbortSignal.timeout(10000)`',
     },
   },
   retries: {

@@ -34,7 +34,7 @@ export default {
           evidence: [{ kind: 'proven', result: 'lab/results/square.json#deadlines.client.options[timeoutInSeconds]' }],
         },
       ],
-      fix: 'timeoutInSeconds: 10 in the options of new SquareClient',
+      fix: 'set `timeoutInSeconds: 10` in the options of `new SquareClient`',
       suggest: { option: 'timeoutInSeconds', value: 's', argument: 0 },
     },
   },

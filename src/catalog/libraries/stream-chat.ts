@@ -36,7 +36,7 @@ export default {
           evidence: [{ kind: 'proven', result: 'lab/results/stream-chat.json#deadlines.client.options[timeout]' }],
         },
       ],
-      fix: 'timeout: 3000 in the options',
+      fix: 'set `timeout: 3000` in the options',
     },
   },
   unstated: {

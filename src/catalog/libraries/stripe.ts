@@ -83,7 +83,7 @@ export default {
           evidence: [{ kind: 'proven', result: 'lab/results/stripe.json#deadlines.client.options[timeout@call]' }],
         },
       ],
-      fix: 'timeout: 10000 in the options of new Stripe',
+      fix: 'set `timeout: 10000` in the options of `new Stripe`',
       suggest: { option: 'timeout', value: 'ms', argument: 1 },
     },
   },

@@ -117,7 +117,7 @@ export default {
           evidence: [{ kind: 'proven', result: 'lab/results/supabase.json#deadlines.client.options[timeout]' }, { kind: 'types', version: '2.109.0', says: 'timeout of functions.invoke, in ms' }],
         },
       ],
-      fix: '.abortSignal(AbortSignal.timeout(5000)) on the query, or global: { fetch } in createClient with a fetch that adds it',
+      fix: 'give `createClient` a `global: { fetch }` that adds `signal: AbortSignal.timeout(5000)`',
     },
   },
   retries: {

@@ -84,7 +84,7 @@ export default {
           evidence: [{ kind: 'source', version: '10.4.2', file: 'lib/node/index.js', says: 'passes it to the request unchanged' }],
         },
       ],
-      fix: '.timeout(5000) on the request',
+      fix: 'add `.timeout(5000)` to the request',
     },
   },
   retries: {

@@ -34,9 +34,9 @@ export default {
           evidence: [{ kind: 'proven', result: 'lab/results/svix.json#deadlines.client.options[requestTimeout]' }],
         },
       ],
-      fix: 'requestTimeout: 10000 in the options of new Svix',
+      fix: 'set `requestTimeout: 10000` in the options of `new Svix`',
       suggest: { option: 'requestTimeout', value: 'ms', argument: 1 },
-      variants: [{ when: { package: 'svix', versions: '<1.57.0' }, fix: 'requestTimeout: 10000 in the options of new Svix, after upgrading svix to 1.57 or later' }],
+      variants: [{ when: { package: 'svix', versions: '<1.57.0' }, fix: 'upgrade to svix 1.57 or later, and set `requestTimeout: 10000` in `new Svix`' }],
     },
   },
   retries: {

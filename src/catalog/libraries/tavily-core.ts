@@ -33,7 +33,7 @@ export default {
           evidence: [{ kind: 'proven', result: 'lab/results/tavily-core.json#deadlines.client.options[timeout]' }],
         },
       ],
-      fix: 'timeout: 10 in the options of the call, in seconds',
+      fix: 'set `timeout: 10` in the options of the call, in seconds',
     },
   },
   idempotency: {

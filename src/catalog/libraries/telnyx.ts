@@ -42,7 +42,7 @@ export default {
           evidence: [{ kind: 'proven', result: 'lab/results/telnyx.json#deadlines.client.options[signal]' }],
         },
       ],
-      fix: 'timeout: 10000 in the options of new Telnyx',
+      fix: 'set `timeout: 10000` in the options of `new Telnyx`',
     },
   },
   retries: {

@@ -71,7 +71,7 @@ export default {
           evidence: [{ kind: 'proven', result: 'lab/results/temporal-client.json#deadlines.connection.options[connectTimeout]' }],
         },
       ],
-      fix: 'client.withDeadline(Date.now() + 10000, () => …) around the calls',
+      fix: 'make the calls inside `client.withDeadline(Date.now() + 10000, callback)`',
     },
   },
   retries: {

@@ -23,7 +23,7 @@ export default {
         evidence: [{ kind: 'proven', result: 'lab/results/tronweb.json#deadlines.client.byDefault' }],
       },
       options: [],
-      fix: 'fullNode: new HttpProvider(url, 10000) in the options',
+      fix: 'set `fullNode: new HttpProvider(url, 10000)` in the options',
     },
   },
   unstated: {

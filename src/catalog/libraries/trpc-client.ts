@@ -61,7 +61,7 @@ export default {
           evidence: [{ kind: 'proven', result: 'lab/results/trpc-client.json#deadlines.link.options[signal]' }],
         },
       ],
-      fix: 'a fetch in the options of the link that adds signal: AbortSignal.timeout(5000), or { signal } as the second argument of the call',
+      fix: 'give the link a `fetch` option that adds `signal: AbortSignal.timeout(5000)`',
     },
   },
   retries: {

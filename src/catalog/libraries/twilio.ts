@@ -47,7 +47,7 @@ export default {
           evidence: [{ kind: 'proven', result: 'lab/results/twilio.json#deadlines.client.options[timeout]' }],
         },
       ],
-      fix: 'timeout: 10000 in the options of twilio()',
+      fix: 'set `timeout: 10000` in the options of `twilio()`',
       suggest: { option: 'timeout', value: 'ms', argument: 2 },
     },
   },

@@ -33,7 +33,7 @@ export default {
         },
         { path: 'httpAgent', at: 'client', form: 'agent', coverage: 'idle', evidence: [{ kind: 'types', version: '1.31.0' }] },
       ],
-      fix: 'plugins: [{ onBeforeRequestConfig({ params }) { params.timeout ??= 10000; } }] in the second argument of new TwitterApi',
+      fix: 'set `plugins: [{ onBeforeRequestConfig({ params }) { params.timeout ??= 10000; } }]` in the second argument of `new TwitterApi`',
     },
   },
   idempotency: {

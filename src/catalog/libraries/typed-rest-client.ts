@@ -33,7 +33,7 @@ export default {
           evidence: [{ kind: 'proven', result: 'lab/results/typed-rest-client.json#deadlines.client.options[socketTimeout]' }],
         },
       ],
-      fix: 'socketTimeout: 10000 in the options',
+      fix: 'set `socketTimeout: 10000` in the options',
     },
   },
   unstated: {

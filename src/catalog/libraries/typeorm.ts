@@ -87,8 +87,13 @@ const mysqlTimeout = {
   evidence: [{ kind: 'proven', result: 'lab/results/typeorm.json#deadlines.mysql.options[maxQueryExecutionTime]' }],
 } as const;
 
-export const mysqlFix = (place: string): string =>
-  `enableQueryTimeout: true, maxQueryExecutionTime: 5000 in ${place} (needs TypeORM 0.3.23 or later; it also limits migrations, and the server keeps running a timed-out query, for which the next one on that connection waits without a limit)`;
+export const mysqlAdvice = (place: string) => ({
+  fix: `set \`enableQueryTimeout: true, maxQueryExecutionTime: 5000\` in ${place}`,
+  notes: [
+    { tag: 'typeorm version', text: 'These options need TypeORM 0.3.23 or later, and also limit migrations.' },
+    { tag: 'running query', text: 'A timed-out query keeps running, and the next one on that connection waits for it without a limit.' },
+  ],
+});
 
 export default {
   id: 'typeorm',
@@ -167,11 +172,11 @@ export default {
   deadlines: {
     query: {
       ...waits,
-      fix: `extra: { ${ormTimeouts} } for PostgreSQL`,
+      fix: `set \`extra: { ${ormTimeouts} }\` for PostgreSQL`,
       suggest: { ...suggestOrmTimeouts('extra.'), argument: 0 },
       variants: [
-        { when: { option: 'type', equals: 'mssql' }, fix: 'requestTimeout: 5000 in the options' },
-        { when: { option: 'type', equals: 'mongodb' }, fix: 'socketTimeoutMS: 10000 in the options' },
+        { when: { option: 'type', equals: 'mssql' }, fix: 'set `requestTimeout: 5000` in the options' },
+        { when: { option: 'type', equals: 'mongodb' }, fix: 'set `socketTimeoutMS: 10000` in the options' },
         { when: { option: 'type', oneOf: ['oracle', 'sap', 'spanner'] }, ...timerRace('the known timeouts are for other databases') },
       ],
       processDefaults: pgDefaults,
@@ -185,7 +190,7 @@ export default {
         evidence: [{ kind: 'proven', result: 'lab/results/mysql2.json#deadlines.query.byDefault' }],
       },
       options: [mysqlTimeout, ...waits.options],
-      fix: mysqlFix('the options'),
+      ...mysqlAdvice('the options'),
       variants: [{ when: { option: 'type', equals: 'aurora-mysql' }, ...timerRace('the known timeouts are for other drivers') }],
     },
   },

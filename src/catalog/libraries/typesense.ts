@@ -50,7 +50,7 @@ export default {
           ],
         },
       ],
-      fix: 'connectionTimeoutSeconds: 2 in the options of new Client',
+      fix: 'set `connectionTimeoutSeconds: 2` in the options of `new Client`',
       suggest: { option: 'connectionTimeoutSeconds', value: 's', argument: 0 },
     },
   },

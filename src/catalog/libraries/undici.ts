@@ -132,7 +132,7 @@ export default {
           evidence: [{ kind: 'proven', result: 'lab/results/undici.json#deadlines.fetch.options[timeout]' }],
         },
       ],
-      fix: 'signal: AbortSignal.timeout(5000) in the options',
+      fix: 'pass `signal: AbortSignal.timeout(5000)` in the options',
       streamed: whileSilent,
       suggest: { option: 'signal', value: 'abort-signal', argument: 1 },
     },
@@ -155,7 +155,7 @@ export default {
           ],
         },
       ],
-      fix: 'headersTimeout and bodyTimeout, or signal: AbortSignal.timeout(5000) in the options of the request',
+      fix: 'pass `signal: AbortSignal.timeout(5000)` in the options of each request',
     },
   },
   retries: {

@@ -45,7 +45,7 @@ export default {
           evidence: [{ kind: 'proven', result: 'lab/results/unirest.json#deadlines.request.options[]' }],
         },
       ],
-      fix: '.timeout(5000) on the request',
+      fix: 'add `.timeout(5000)` to the request',
     },
   },
   unstated: {

@@ -38,7 +38,7 @@ export default {
           evidence: [{ kind: 'proven', result: 'lab/results/unkey-api.json#deadlines.client.options[timeoutMs]' }],
         },
       ],
-      fix: 'timeoutMs: 5000 in the options of the client',
+      fix: 'set `timeoutMs: 5000` in the options of the client',
       suggest: { option: 'timeoutMs', value: 'ms', argument: 0 },
     },
   },

@@ -57,7 +57,7 @@ export default {
         { ...commandTimeout, evidence: proven('options[commandTimeout]') },
         { ...connectTimeout, evidence: proven('options[connectTimeout]') },
       ],
-      fix: 'commandTimeout: 5000 in the options of the driver',
+      fix: 'set `commandTimeout: 5000` in the options of the driver',
       suggest: { option: 'commandTimeout', value: 'ms', argument: 0 },
     },
   },

@@ -33,7 +33,7 @@ export default {
           evidence: [{ kind: 'proven', result: 'lab/results/upstash-ratelimit.json#deadlines.limit.options[timeout]' }],
         },
       ],
-      fix: 'timeout: 1000 in the options of new Ratelimit',
+      fix: 'set `timeout: 1000` in the options of `new Ratelimit`',
     },
   },
   notes: ['After the timeout the request is allowed, without waiting any longer for Redis.'],

@@ -54,7 +54,7 @@ export default {
           evidence: [{ kind: 'proven', result: 'lab/results/upstash-redis.json#deadlines.request.options[signal]' }],
         },
       ],
-      fix: 'signal: () => AbortSignal.timeout(2000) in the options',
+      fix: 'set `signal: () => AbortSignal.timeout(2000)` in the options',
     },
   },
   retries: {

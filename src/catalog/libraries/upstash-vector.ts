@@ -35,7 +35,8 @@ export default {
           evidence: [{ kind: 'proven', result: 'lab/results/upstash-vector.json#deadlines.client.options[signal]' }],
         },
       ],
-      fix: 'signal: () => AbortSignal.timeout(10000) in the options (needs version 1.2.2 or later)',
+      fix: 'set `signal: () => AbortSignal.timeout(10000)` in the options',
+      notes: [{ tag: 'upstash version', text: 'This form needs `@upstash/vector` 1.2.2 or later.' }],
     },
   },
   retries: {

@@ -34,7 +34,7 @@ export default {
           evidence: [{ kind: 'proven', result: 'lab/results/urllib.json#deadlines.request.options[timeout]' }],
         },
       ],
-      fix: 'timeout: 5000 in the options',
+      fix: 'set `timeout: 5000` in the options',
     },
   },
   retries: {

@@ -54,7 +54,7 @@ export default {
           ],
         },
       ],
-      fix: 'fetch: (input, init) => fetch(input, { ...init, signal: AbortSignal.timeout(5000) }) in the options of the client',
+      fix: 'set `fetch: (input, init) => fetch(input, { ...init, signal: AbortSignal.timeout(5000) })` in the options of the client',
     },
   },
   unstated: {

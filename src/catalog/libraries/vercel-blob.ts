@@ -22,7 +22,7 @@ export default {
     request: {
       byDefault: { kind: 'none', says: 'only the fetch underneath ends an attempt, after 300 s', evidence },
       options: [{ path: 'abortSignal', at: 'call', form: 'abort-signal', coverage: 'call', evidence }],
-      fix: 'abortSignal: AbortSignal.timeout(600000) in the options',
+      fix: 'pass `abortSignal: AbortSignal.timeout(600000)` in the options',
       suggest: { option: 'abortSignal', value: 'abort-signal', requires: ['small-payloads'] },
     },
   },

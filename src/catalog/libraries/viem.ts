@@ -64,7 +64,7 @@ export default {
           evidence: [{ kind: 'proven', result: 'lab/results/viem.json#deadlines.transport.options[timeout]' }],
         },
       ],
-      fix: 'timeout: 5000 in the options of http()',
+      fix: 'set `timeout: 5000` in the options of `http()`',
       suggest: { option: 'timeout', value: 'ms', argument: 1 },
     },
   },

@@ -32,7 +32,7 @@ export default {
           evidence: [{ kind: 'proven', result: 'lab/results/vonage.json#deadlines.client.options[timeout]' }],
         },
       ],
-      fix: 'timeout: 10000 in the second argument of new Vonage',
+      fix: 'set `timeout: 10000` in the second argument of `new Vonage`',
       suggest: { option: 'timeout', value: 'ms', argument: 1 },
     },
   },

@@ -60,7 +60,7 @@ export default {
           ],
         },
       ],
-      fix: 'timeout: { query: 10, insert: 30 } (seconds) in the options',
+      fix: 'set `timeout: { query: 10, insert: 30 }` in the options, in seconds',
     },
   },
   idempotency: {

@@ -29,7 +29,7 @@ export default {
           evidence: [{ kind: 'proven', result: 'lab/results/web-push.json#deadlines.call.options[timeout]' }],
         },
       ],
-      fix: 'timeout: 5000 in the options, the third argument',
+      fix: 'set `timeout: 5000` in the third argument',
       suggest: { option: 'timeout', value: 'ms', argument: 2 },
     },
   },

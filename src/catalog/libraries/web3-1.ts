@@ -54,7 +54,7 @@ export default {
           evidence: [{ kind: 'proven', result: 'lab/results/web3-1.json#deadlines.provider.options[timeout]' }],
         },
       ],
-      fix: 'new HttpProvider(url, { timeout: 10000 })',
+      fix: 'create the provider with `new HttpProvider(url, { timeout: 10000 })`',
       suggest: { option: 'timeout', value: 'ms', argument: 1 },
     },
   },

@@ -34,7 +34,7 @@ export default {
           evidence: [{ kind: 'proven', result: 'lab/results/workos-inc-node.json#deadlines.client.options[timeout]' }],
         },
       ],
-      fix: 'timeout: 5000 in the options of new WorkOS',
+      fix: 'set `timeout: 5000` in the options of `new WorkOS`',
     },
   },
   idempotency: {

@@ -68,7 +68,7 @@ export default {
           ],
         },
       ],
-      fix: '.addon(AbortAddon()) and .setTimeout(5000), or signal: AbortSignal.timeout(5000) in the options',
+      fix: 'add `.addon(AbortAddon())` to the client and `.setTimeout(5000)` to the request',
     },
   },
   retries: {

@@ -38,7 +38,8 @@ export default {
           evidence: [{ kind: 'proven', result: 'lab/results/ws.json#deadlines.handshake.options[timeout]' }],
         },
       ],
-      fix: 'handshakeTimeout: 5000 in the options, and a ping from a timer that terminates the socket when no pong comes',
+      fix: 'set `handshakeTimeout: 5000` in the options',
+      notes: [{ tag: 'ping', text: 'The option covers only the handshake: also ping from a timer, and terminate the socket without a pong.' }],
     },
   },
   unstated: {

@@ -5,10 +5,23 @@ import type { Evidence } from './evidence.ts';
 /** What a deadline covers, from narrowest to widest. A connect timeout alone does not count as a deadline. */
 export type Coverage = 'connect' | 'headers' | 'idle' | 'attempt' | 'call';
 
+/** A caution that prevents harm at one site. */
+export interface Note {
+  /** A word or two that stand for it beside a place: `payment`, `stream`. Notes with one tag should have one text. */
+  readonly tag: string;
+  /** One sentence, with code in backticks. */
+  readonly text: string;
+}
+
 /** How to give a call a deadline. */
 export interface Advice {
-  /** The change that the message recommends: `timeout: 5000 in the config`. The suggested edit uses the first duration in this text. */
+  /**
+   * One action, as a clause with its code in backticks: "set `timeout: 5000` in the config". The suggested edit uses the first duration in
+   * this text, and the lab runs its first code.
+   */
   readonly fix: string;
+  /** What else a reader must know wherever `fix` is advised. They name no duration that `suggestedTimeout` would change. */
+  readonly notes?: readonly Note[] | undefined;
   /** The edit that applies `fix`. If absent, no edit is offered. */
   readonly suggest?: Suggestion;
   /** Why no safe option is known. `fix` is then a workaround, and there is no `suggest`. */

@@ -3,6 +3,7 @@
  * it times out too and the next borrower commits half a transaction. `statement_timeout` alone misses a silent server.
  */
 import { SERVER_MARGIN_MS } from '../advice.ts';
+import { preconditionNotes } from '../preconditions.ts';
 import type { Advice, Condition, Suggestion } from '../schema.ts';
 import { timerRace } from './timer-race.ts';
 
@@ -38,7 +39,13 @@ export const serverTimeouts = 'statement_timeout: 5000, connectionTimeoutMillis:
 
 /** For a bare pool that runs transactions: `query_timeout` is safe only with a change to the code that releases clients. */
 export const poolWithTransactions: Advice = {
-  fix: `${serverTimeouts} in the options; to detect a silent server add query_timeout: 6000, but only if every failed transaction ends in client.release(true)`,
+  fix: `set \`${serverTimeouts}\` in the options`,
+  notes: [
+    {
+      tag: 'silent database',
+      text: 'To detect a silent server, add a longer `query_timeout`, but only if failed transactions end in `client.release(true)`.',
+    },
+  ],
   suggest: { option: 'statement_timeout', value: 'ms', argument: 0, together: [{ option: 'connectionTimeoutMillis', plusMs: 0 }] },
 };
 
@@ -52,7 +59,8 @@ export function suggestClientTimeouts(prefix = ''): Suggestion {
 
 /** Without a transaction, a timed-out query leaves nothing for the next borrower to commit. */
 export const poolWithoutTransactions: Advice = {
-  fix: `${clientTimeouts} in the options, and end any failed transaction with client.release(true)`,
+  fix: `set \`${clientTimeouts}\` in the options`,
+  notes: [preconditionNotes['no-transaction']],
   suggest: { ...suggestClientTimeouts(), argument: 0, requires: ['no-transaction'] },
 };
 

@@ -16,6 +16,7 @@ export function signalled(version: string, file: string): DeadlineFacts {
       ...SIGNALS.map((path) => ({ path, at: 'call', form: 'abort-signal', coverage: 'call', evidence }) as const),
       { path: 'timeoutMs', at: 'call', form: 'duration', unit: 'ms', coverage: 'attempt', off: [0], ignoredBeside: 'signal', evidence },
     ],
-    fix: 'a signal that a timer also aborts (timeoutMs is ignored beside a signal)',
+    fix: 'pass a signal that a timer also aborts',
+    notes: [{ tag: 'signal', text: '`timeoutMs` is ignored when a signal is passed.' }],
   };
 }

@@ -1,16 +1,18 @@
-import type { Advice } from '../schema.ts';
+import type { Advice, Note } from '../schema.ts';
 
 const NONE_KNOWN = 'no timeout option is known';
 
-/** Why a race is advised, for messages. It claims only what is known of the version that was checked. */
+/** Why a race is advised. It claims only what is known of the version that was checked. */
 export function describeNoSafeOption(reason: string, checked: string | undefined): string {
   const version = checked === undefined ? '' : ` in version ${checked}`;
-  return reason === NONE_KNOWN ? `${reason}${version}` : `no safe option is known${version}: ${reason}`;
+  return reason === NONE_KNOWN ? `${reason}${version}` : `no safe option is known${version}, because ${reason}`;
 }
+
+export const raceNote: Note = { tag: 'race', text: 'A race ends only the wait: the request may still succeed.' };
 
 /** Advice where no safe option is known, for the given reason. The race frees the caller; it does not cancel the request. */
 export function timerRace(noSafeOption = NONE_KNOWN, ms = 5000): Advice {
-  return { fix: `Promise.race with a timer of ${ms} ms around each call`, noSafeOption };
+  return { fix: `wrap each call in \`Promise.race\` with a timer of ${ms} ms`, notes: [raceNote], noSafeOption };
 }
 
 /** For a NestJS module. Calls on its injected repositories are not traced back to it, so a race does not clear its finding. */

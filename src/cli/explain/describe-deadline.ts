@@ -1,5 +1,12 @@
 import { duration } from '../../../rules/define-rule.ts';
-import { describeNoSafeOption, type Coverage, type DeadlineFacts, type DeadlineOption, type LibraryFacts } from '../../catalog/index.ts';
+import {
+  describeNoSafeOption,
+  type Advice,
+  type Coverage,
+  type DeadlineFacts,
+  type DeadlineOption,
+  type LibraryFacts,
+} from '../../catalog/index.ts';
 import { because } from './describe-evidence.ts';
 
 const BOUNDS: Readonly<Record<Coverage, string>> = {
@@ -36,11 +43,15 @@ export function describeDeadlines({ deadlines = {}, checked }: LibraryFacts): re
       `Deadline: ${name}`,
       ...(same === undefined ? describeBehaviour(facts) : [`  default and options: the same as for ${same[0]}`]),
       ...(facts.noSafeOption === undefined ? [] : [`  ${describeNoSafeOption(facts.noSafeOption, checked)}`]),
-      `  to write: ${facts.fix}`,
-      ...(facts.withTransactions ? [`  with transactions: ${facts.withTransactions.fix}`] : []),
-      ...(facts.withoutTransactions ? [`  without transactions: ${facts.withoutTransactions.fix}`] : []),
+      ...describeAdvice('advice', facts),
+      ...describeAdvice('with transactions', facts.withTransactions),
+      ...describeAdvice('without transactions', facts.withoutTransactions),
     ];
   });
+}
+
+function describeAdvice(label: string, advice: Advice | undefined): readonly string[] {
+  return advice === undefined ? [] : [`  ${label}: ${advice.fix}`, ...(advice.notes ?? []).map(({ text }) => `    ${text}`)];
 }
 
 function describeBehaviour({ byDefault, options, disabledBy }: DeadlineFacts): readonly string[] {

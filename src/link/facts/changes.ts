@@ -1,13 +1,16 @@
 /** Source changes that fix a finding. Link plans them from facts; `src/edit` turns them into text. */
 import type { Span } from '../../extract/file-facts.ts';
 import type { OptionEdit } from './deadlines.ts';
+import type { Note } from './place.ts';
 
 /** Options to write at one place. The changes of a finding are applied together or not at all. */
 export interface OptionChange {
   readonly target: ChangeTarget;
   readonly options: readonly NewOption[];
-  /** How the change could fail healthy traffic. It makes the whole edit unsafe. */
+  /** Why the change needs `--unsafe`, in sentences. It makes the whole edit unsafe. */
   readonly warning?: string;
+  /** The harms that the code shows, the most serious first. Without any, `warning` is only about the edit. */
+  readonly notes?: readonly Note[];
   /** The duration must not be guessed, so the change is only written if `suggestedTimeout` is set. */
   readonly needsDuration?: true;
 }

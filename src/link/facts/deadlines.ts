@@ -1,7 +1,7 @@
 /** Deadlines of remote calls. */
 import type { Coverage } from '../../catalog/schema.ts';
 import type { OptionChange } from './changes.ts';
-import type { Location, Related, Unknown } from './place.ts';
+import type { Location, Note, Related, Unknown } from './place.ts';
 
 /** A remote call, or a client's construction, that must have a deadline. */
 export interface DeadlineSite {
@@ -19,6 +19,8 @@ export interface DeadlineSite {
   readonly remedy: Remedy;
   /** Replaces the advice of `remedy` where that would not limit a slow response. */
   readonly wholeAttemptFix?: string;
+  /** The notes on `wholeAttemptFix`. */
+  readonly wholeAttemptNotes?: readonly Note[] | undefined;
   /** Options written at this site that have no effect. */
   readonly ineffective: readonly string[];
   /** Where those options are written: the locations of their `IneffectiveOption`. */
@@ -76,7 +78,7 @@ export type NoNeed = 'same-machine' | 'passed-through';
 export interface RuntimeFault {
   readonly kind: 'collected-signal' | 'ignored-dispatcher' | 'rejected-dispatcher';
   readonly node: string;
-  /** Completes "Use …". */
+  /** One action, as a clause. */
   readonly fix: string;
 }
 
@@ -102,6 +104,8 @@ export type Deadline =
       readonly says?: string;
       readonly option?: string;
       readonly on?: 'node';
+      /** Other paths to the call set a timeout. */
+      readonly onSomePaths?: true;
       readonly fault?: RuntimeFault;
       readonly at?: Location;
     }
@@ -119,11 +123,13 @@ export interface WrittenDuration {
 }
 
 export interface Remedy {
-  /** The advice for the message: `timeout: 5000 in the config`. */
+  /** One action, as a clause: "set `timeout: 5000` in the config". */
   readonly fix: string;
   /** Why no option of the library is safe here; `fix` is then a workaround. */
   readonly noSafeOption?: string;
-  /** How `fix` could fail healthy traffic here. */
+  /** How `fix` could do harm here, the most serious first. */
+  readonly notes?: readonly Note[] | undefined;
+  /** @deprecated Never set: read `notes`. */
   readonly warning?: string;
   readonly special?: SpecialCall;
   /** The wrapper that repeats the request, so that each attempt needs a signal of its own. */
@@ -169,7 +175,9 @@ export interface IneffectiveOption {
   /** `fails-at-once`: it expires before a response can arrive. `stays-limited`: it was meant to disable a limit, and does not. */
   readonly does: 'nothing' | 'fails-at-once' | 'stays-limited' | 'cuts-streams';
   readonly fix: string;
-  /** How `fix` could fail healthy traffic here. */
+  /** How `fix` could do harm here, the most serious first. */
+  readonly notes?: readonly Note[] | undefined;
+  /** @deprecated Never set: read `notes`. */
   readonly warning?: string;
   /** Replaces the duration in `fix`. */
   readonly written?: WrittenDuration;

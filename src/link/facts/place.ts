@@ -28,13 +28,7 @@ export interface Related {
   readonly tags?: readonly string[];
 }
 
-/** A caution that prevents harm at one site. */
-export interface Note {
-  /** A word or two that stand for it beside a place: `payment`, `stream`. Notes with one tag should have one text. */
-  readonly tag: string;
-  /** One sentence, with code in backticks. */
-  readonly text: string;
-}
+export type { Note } from '../../catalog/schema.ts';
 
 /** A search that stopped at a limit while a list of sites was computed. */
 export interface Truncation {

@@ -57,7 +57,10 @@ describe('Redis connections that run blocking commands', () => {
   it('are marked as alike if a factory creates one per caller, and the timeout advice excludes them', () => {
     const site = madeBy(`const open = () => new Redis({ host: 'redis' });`);
     expect(site?.blocking).toBe('alike');
-    expect(site?.remedy).toEqual({ fix: 'commandTimeout: 5000 in the options, only for the connections that run no blocking command' });
+    expect(site?.remedy).toEqual({
+      fix: 'set `commandTimeout: 5000` in the options, only for connections that run no blocking command',
+      notes: [],
+    });
   });
 
   it.each([

@@ -11,22 +11,22 @@ test.each<[string, string, string]>([
   [
     'a duration parameter',
     `const get = (url: string, ms?: number) => fetch(url, { signal: ms === undefined ? undefined : AbortSignal.timeout(ms) }); get('x');`,
-    'a duration for ms, the second argument of get',
+    'pass a duration as `ms`, the second argument of `get`',
   ],
   [
     'a signal',
     `const get = (url: string, signal?: AbortSignal) => fetch(url, { signal }); get('x');`,
-    'AbortSignal.timeout(5000) for signal, the second argument of get',
+    'pass `AbortSignal.timeout(5000)` as `signal`, the second argument of `get`',
   ],
   [
     'an option of its own',
     `import axios from 'axios'; const get = (url: string, options: { patience?: number }) => axios.get(url, { timeout: options.patience }); get('x', {});`,
-    'a duration for patience in the second argument of get',
+    'pass a duration as `patience` in the second argument of `get`',
   ],
   [
     'forwarded options',
     `const get = (url: string, init: RequestInit) => fetch(url, init); get('x', {}); get('y', { signal: AbortSignal.timeout(900) });`,
-    'signal: AbortSignal.timeout(5000) in the options, passed through get (its second argument)',
+    'pass `signal: AbortSignal.timeout(5000)` in the options, through the second argument of `get`',
   ],
 ])('the advice for a caller names %s', (_, text, fix) => {
   expect(fixOf(text)).toBe(fix);

@@ -1,5 +1,13 @@
 /** Chooses the timeout advice that is safe for one call or client. */
-import { advisedMs, describeNoSafeOption, slowEndpoints, uploads, urlOptions, withDuration } from '../../../catalog/index.ts';
+import {
+  advisedMs,
+  describeNoSafeOption,
+  preconditionNotes,
+  slowEndpoints,
+  uploads,
+  urlOptions,
+  withDuration,
+} from '../../../catalog/index.ts';
 import type { Advice, DeadlineFacts } from '../../../catalog/schema.ts';
 import type { ValueId } from '../../../extract/file-facts.ts';
 import { search } from '../../../link/dataflow/index.ts';
@@ -34,7 +42,8 @@ export function adviceAt(program: Program, facts: DeadlineFacts, ref: CallRef): 
 
 function chooseAdvice(program: Program, facts: DeadlineFacts, ref: CallRef): Advice {
   // `facts` is itself the default advice. `streamed`, `withTransactions`, `withoutTransactions` and `variants` are alternatives to it.
-  if (facts.streamed !== undefined && isStreamed(ref.unit, ref.call)) return { fix: facts.streamed };
+  if (facts.streamed !== undefined && isStreamed(ref.unit, ref.call))
+    return { fix: facts.streamed, notes: [preconditionNotes['no-stream']] };
   const callee = libraryCalleeOf(program, ref);
   if (callee === undefined) return facts;
   if (facts.withTransactions && usesOfClient(program, ref.unit, ref.call).some((use) => mayBeginTransaction(program, use.ref))) {
@@ -57,8 +66,8 @@ function mayBeginTransaction(program: Program, use: CallRef): boolean {
 }
 
 /** The advice as text alone. */
-export function withoutEdit({ fix, noSafeOption }: Advice): Remedy {
-  return { fix, ...(noSafeOption !== undefined && { noSafeOption }) };
+export function withoutEdit({ fix, notes, noSafeOption }: Advice): Remedy {
+  return { fix, ...(notes && { notes }), ...(noSafeOption !== undefined && { noSafeOption }) };
 }
 
 /** The longer timeout to advise for a known slow endpoint (a model API, a function URL) or an upload. 0 for an ordinary request. */

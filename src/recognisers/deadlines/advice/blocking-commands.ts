@@ -1,11 +1,12 @@
 /** Adjusts the remedy for a client that runs blocking commands such as `BLPOP`, which a client-wide timeout would interrupt. */
+import { preconditionNotes } from '../../../catalog/index.ts';
 import type { DeadlineSite, Remedy } from '../../../link/program-facts.ts';
 import type { Program } from '../../../link/values/program.ts';
 import type { ClientUse } from '../clients/uses.ts';
 import { isCreatedForWorkers } from '../clients/worker-connections.ts';
 import type { Client } from '../model/client.ts';
 
-/** The remedy and the `DeadlineSite.blocking` tag for a client. A remedy that is reduced to its `fix` text offers no automatic edit. */
+/** The remedy and the `DeadlineSite.blocking` tag for a client. A remedy that is reduced to its text offers no automatic edit. */
 export function adjustForBlockingCommands(
   program: Program,
   client: Client,
@@ -15,17 +16,19 @@ export function adjustForBlockingCommands(
   const adviceExemptsStreams = client.facts?.suggest?.value === 'call-options';
   if (adviceExemptsStreams) return { remedy };
   const { fix } = remedy;
+  // The messages for these connections already say how to spare the blocking commands.
+  const notes = (remedy.notes ?? []).filter((note) => note !== preconditionNotes['no-blocking-command']);
   const blockingUses = uses.filter(({ blocksConnection }) => blocksConnection);
-  if (blockingUses.length === 0) return isCreatedForWorkers(program, client) ? { blocking: 'perhaps', remedy: { fix } } : { remedy };
+  if (blockingUses.length === 0) return isCreatedForWorkers(program, client) ? { blocking: 'perhaps', remedy: { fix, notes } } : { remedy };
   // The workaround is a race around each call, so the connection needs no splitting.
-  if (remedy.noSafeOption !== undefined) return { remedy: { ...remedy, fix: `${fix} that does not block` } };
+  if (remedy.noSafeOption !== undefined) return { remedy: { ...remedy, fix: `${fix}, except the blocking commands` } };
   const ordinaryUses = uses.filter(({ blocking }) => !blocking);
   if (ordinaryUses.length === 0) return { remedy };
 
   const sharesInstance = blockingUses.some(({ instanceKey }) => ordinaryUses.some((use) => use.instanceKey === instanceKey));
   // One factory creates both kinds of connection, so an option there would apply to both.
-  if (!sharesInstance) return { blocking: 'alike', remedy: { fix: `${fix}, only for the connections that run no blocking command` } };
+  if (!sharesInstance) return { blocking: 'alike', remedy: { fix: `${fix}, only for connections that run no blocking command`, notes } };
   const adopterAdvice = uses.find((use) => use.adopterAdvice !== undefined)?.adopterAdvice;
-  if (adopterAdvice !== undefined) return { blocking: 'alike', remedy: { fix: adopterAdvice } };
-  return { blocking: blockingUses.every(({ onDuplicate }) => onDuplicate) ? 'inherited' : 'shared', remedy: { fix } };
+  if (adopterAdvice !== undefined) return { blocking: 'alike', remedy: { fix: adopterAdvice, notes } };
+  return { blocking: blockingUses.every(({ onDuplicate }) => onDuplicate) ? 'inherited' : 'shared', remedy: { fix, notes } };
 }

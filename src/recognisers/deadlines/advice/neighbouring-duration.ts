@@ -1,19 +1,20 @@
 /** Advises the timeout that the same file already gives to other requests to a peer. */
-import { preconditionWarnings } from '../../../catalog/index.ts';
+import { preconditionNotes } from '../../../catalog/index.ts';
 import type { CallEvent } from '../../../extract/file-facts.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
-import type { DeadlineSite } from '../../../link/program-facts.ts';
+import type { DeadlineSite, Note } from '../../../link/program-facts.ts';
 import { addressText } from '../../../models/side-effects/requests/safe-posts.ts';
 import type { Program } from '../../../link/values/program.ts';
 import { namesInExpression } from '../../../link/values/words.ts';
 import { SHORTEST_PLAUSIBLE_MS, withWrittenDuration } from './written-duration.ts';
 
-/** Warnings about error handling. A call with one of these can still use an ordinary duration. */
-const ERROR_WARNINGS: readonly string[] = [
-  preconditionWarnings['handled-error'],
-  preconditionWarnings['no-stored-promise'],
-  preconditionWarnings['no-error-filter'],
+/** Notes on error handling. A call with only these can still use an ordinary duration. */
+const ERROR_NOTES: readonly Note[] = [
+  preconditionNotes['handled-error'],
+  preconditionNotes['no-stored-promise'],
+  preconditionNotes['no-error-filter'],
 ];
+const HAZARDS = Object.values(preconditionNotes);
 
 /**
  * Advises each call without a timeout to use the longest one that the file sets for the same peer. Calls that need their own duration, such
@@ -26,7 +27,10 @@ export function withNeighbouringDurations(
 ): ReadonlyMap<CallEvent, DeadlineSite> {
   const ordinary = [...sites].filter(
     ([, { subject, remedy }]) =>
-      subject === 'call' && !remedy.special && (!remedy.warning || ERROR_WARNINGS.includes(remedy.warning)) && !remedy.written,
+      subject === 'call' &&
+      !remedy.special &&
+      (remedy.notes ?? []).every((note) => ERROR_NOTES.includes(note) || !HAZARDS.includes(note)) &&
+      !remedy.written,
   );
   const missing = ordinary.filter(([, { deadline }]) => deadline.kind === 'none');
   if (missing.length === 0) return sites;

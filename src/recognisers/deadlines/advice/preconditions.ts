@@ -1,9 +1,10 @@
 /** Warns when the advised timeout could break healthy traffic. The catalog lists the preconditions of each advice, such as `no-upload`. */
 import {
   advisedMs,
+  bySeriousness,
   inProcessMigrators,
   preconditionsOf,
-  preconditionWarnings,
+  preconditionNotes,
   SLOW_MS,
   withoutTimeoutSignal,
 } from '../../../catalog/index.ts';
@@ -11,7 +12,7 @@ import type { DeadlineFacts, Precondition } from '../../../catalog/schema.ts';
 import { versionSatisfies } from '../../../link/bind/version-range.ts';
 import { QUEUE_OR_STREAM_PACKAGE } from '../../../link/heuristics/long-calls.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
-import type { Deadline, Remedy } from '../../../link/program-facts.ts';
+import type { Deadline, Note, Remedy } from '../../../link/program-facts.ts';
 import type { CallRef } from '../../../link/values/abstract.ts';
 import { libraryCalleeOf } from '../../../link/values/callee.ts';
 import type { Program } from '../../../link/values/program.ts';
@@ -30,60 +31,58 @@ import { misspeltDuration, withWrittenDuration } from './written-duration.ts';
 /** These depend on the deployment or the traffic, so source code never proves them. */
 const UNPROVABLE: ReadonlySet<Precondition> = new Set(['no-pooler', 'no-idle-transaction', 'no-idle-connection', 'small-payloads']);
 
-/** Warns of healthy traffic that the advised timeout could interrupt and, unless `advice-only`, of harm that its error could cause. */
-export function warningAt(program: Program, facts: DeadlineFacts, ref: CallRef, scope?: 'advice-only'): string | undefined {
-  return joined(trafficWarning(program, facts, ref, scope), scope === undefined ? errorWarning(program, ref) : undefined);
+/** The healthy traffic that the advised timeout could interrupt and, unless `advice-only`, the harm that its error could cause. */
+export function hazardsAt(program: Program, facts: DeadlineFacts, ref: CallRef, scope?: 'advice-only'): readonly Note[] {
+  return notesOn([...trafficHazards(program, facts, ref, scope), ...(scope === undefined ? errorHazards(program, ref) : [])]);
 }
 
-function joined(first: string | undefined, second: string | undefined): string | undefined {
-  return first !== undefined && second !== undefined ? `${first}; ${second}` : (first ?? second);
+function notesOn(unmet: readonly Precondition[]): readonly Note[] {
+  return bySeriousness(unmet.map((precondition) => preconditionNotes[precondition]));
 }
 
-function errorWarning(program: Program, ref: CallRef, judged: FileUnit = ref.unit): string | undefined {
+function errorHazards(program: Program, ref: CallRef, judged: FileUnit = ref.unit): readonly Precondition[] {
   const hazard = errorHazardOf(program, callsAt(program, ref, judged));
-  return hazard === undefined || hazard === 'known-error-path' ? undefined : preconditionWarnings[hazard];
+  return hazard === undefined || hazard === 'known-error-path' ? [] : [hazard];
 }
 
 /**
- * Warns of healthy traffic that a timeout could interrupt. Unprovable preconditions come first. Otherwise the first violated one is used, a
+ * The unmet preconditions that concern healthy traffic: the unprovable ones, or else the first that is violated, a
  * check that `advice-only` skips. `judged` is the file being checked, which for a client from a factory is the caller's file.
  */
-function trafficWarning(
+function trafficHazards(
   program: Program,
   facts: DeadlineFacts,
   ref: CallRef,
   scope?: 'advice-only',
   judged: FileUnit = ref.unit,
-): string | undefined {
+): readonly Precondition[] {
   const callee = libraryCalleeOf(program, ref);
-  if (callee === undefined) return undefined;
-  if (facts.transferClients?.includes(callee.name) === true) return preconditionWarnings['small-payloads'];
+  if (callee === undefined) return [];
+  if (facts.transferClients?.includes(callee.name) === true) return ['small-payloads'];
   const preconditions = preconditionsOf(callee.library, adviceAt(program, facts, ref));
   const unprovable = preconditions.filter((precondition) => UNPROVABLE.has(precondition));
-  if (unprovable.length > 0) return unprovable.map((precondition) => preconditionWarnings[precondition]).join('; ');
-  if (preconditions.length === 0 || scope === 'advice-only') return undefined;
+  if (unprovable.length > 0) return unprovable;
+  if (preconditions.length === 0 || scope === 'advice-only') return [];
 
   const uses = remoteUses(program, ref, judged);
   if (preconditions.includes('no-blocking-command')) {
     const blocks =
       uses.some(({ blocksConnection }) => blocksConnection) ||
       isPassedToPackage(program, ref, (name) => QUEUE_OR_STREAM_PACKAGE.test(name));
-    return blocks ? preconditionWarnings['no-blocking-command'] : undefined;
+    return blocks ? ['no-blocking-command'] : [];
   }
   const dependsOnMigrator = inProcessMigrators.some((name) => program.binder.packageVersion(ref.unit.path, name)?.range !== undefined);
-  if (dependsOnMigrator && preconditions.includes('no-long-statement')) return preconditionWarnings['no-long-statement'];
+  if (dependsOnMigrator && preconditions.includes('no-long-statement')) return ['no-long-statement'];
   const calls = [ref, ...uses.map((use) => use.ref)];
   for (const call of calls) {
     const violated = violatedByCall(program, call, callee.library.category, preconditions);
-    if (violated !== undefined) return preconditionWarnings[violated];
+    if (violated !== undefined) return [violated];
   }
   for (const call of preconditions.includes('no-keyless-write') ? calls : []) {
     const violated = violatedByWrite(program, call);
-    if (violated !== undefined) return preconditionWarnings[violated];
+    if (violated !== undefined) return [violated];
   }
-  return preconditions.includes('timeout-signal') && mayLackTimeoutSignal(program, ref)
-    ? preconditionWarnings['timeout-signal']
-    : undefined;
+  return preconditions.includes('timeout-signal') && mayLackTimeoutSignal(program, ref) ? ['timeout-signal'] : [];
 }
 
 /** The requests on the client that `ref` creates, if it creates one. */
@@ -96,8 +95,8 @@ function callsAt(program: Program, ref: CallRef, judged: FileUnit): readonly Cal
   return [ref, ...remoteUses(program, ref, judged).map((use) => use.ref)];
 }
 
-/** Adds warnings to a remedy, keeps the duration of a misspelt option, and marks calls for which the user must choose the duration. */
-export function withWarning(
+/** Adds notes to a remedy, keeps the duration of a misspelt option, and marks calls for which the user must choose the duration. */
+export function withNotes(
   program: Program,
   facts: DeadlineFacts,
   ref: CallRef,
@@ -106,7 +105,7 @@ export function withWarning(
   judged: FileUnit = ref.unit,
 ): Remedy {
   // Only a missing timeout is reported, so the calls of other sites are not inspected.
-  if (deadline.kind !== 'none') return warned(advised, warningAt(program, facts, ref, 'advice-only'));
+  if (deadline.kind !== 'none') return withHazards(advised, hazardsAt(program, facts, ref, 'advice-only'));
   const special = specialCallAt(program, facts, ref, callsAt(program, ref, judged));
   const remedy = withWrittenDuration({ ...advised, ...(special && { special }) }, misspeltDuration(program, facts, ref));
   const isKeylessPayment = special === 'keyless-payment' && remedy.written === undefined;
@@ -120,22 +119,22 @@ export function withWarning(
         remedy.changes?.map((change) => ({ ...change, needsDuration: true }) as const),
       )
     : remedy;
-  const traffic = isKeylessPayment ? preconditionWarnings['no-keyless-payment'] : trafficWarning(program, facts, ref, undefined, judged);
-  const warning = joined(traffic, errorWarning(program, ref, judged));
-  return warned(planned, warning, warning ?? (remedy.changes && editOnlyWarning(program, facts, ref)));
+  const traffic = isKeylessPayment ? (['no-keyless-payment'] as const) : trafficHazards(program, facts, ref, undefined, judged);
+  const hazards = notesOn([...traffic, ...errorHazards(program, ref, judged)]);
+  return withHazards(planned, hazards, () => editOnlyHazard(program, facts, ref));
 }
 
-function warned(remedy: Remedy, warning: string | undefined, editWarning = warning): Remedy {
-  if (editWarning === undefined) return remedy;
-  return withChanges({ ...remedy, ...(warning !== undefined && { warning }) }, markUnsafe(remedy.changes, editWarning));
+function withHazards(remedy: Remedy, hazards: readonly Note[], ofEdit?: () => Precondition | undefined): Remedy {
+  const changes = markUnsafe(remedy.changes, hazards, ofEdit);
+  if (hazards.length === 0) return changes === remedy.changes ? remedy : withChanges(remedy, changes);
+  return withChanges({ ...remedy, notes: bySeriousness([...hazards, ...(remedy.notes ?? [])]) }, changes);
 }
 
 /** Why the edit needs `--unsafe` although the code shows no hazard. The finding's message does not repeat it. */
-export function editOnlyWarning(program: Program, facts: DeadlineFacts, ref: CallRef): string | undefined {
-  if (!isProvenEdit(program, facts, ref)) return preconditionWarnings['proven-form'];
-  if (hasUnresolvedRequests(program, facts, ref)) return preconditionWarnings['known-requests'];
-  const hazard = errorHazardOf(program, callsAt(program, ref, ref.unit));
-  return warningForOtherFiles(program, facts, ref) ?? (hazard && preconditionWarnings[hazard]);
+export function editOnlyHazard(program: Program, facts: DeadlineFacts, ref: CallRef): Precondition | undefined {
+  if (!isProvenEdit(program, facts, ref)) return 'proven-form';
+  if (hasUnresolvedRequests(program, facts, ref)) return 'known-requests';
+  return mayRunTransactionsElsewhere(program, facts, ref) ? 'no-transaction' : errorHazardOf(program, callsAt(program, ref, ref.unit));
 }
 
 /**
@@ -150,19 +149,18 @@ function hasUnresolvedRequests(program: Program, facts: DeadlineFacts, ref: Call
   return program.files === undefined ? !staysInFile(program, ref) : isPassedToPackage(program, ref, () => true);
 }
 
-/**
- * In single-file analysis, warns that other files may run transactions on the client. The advice text already states this condition, so the
- * warning is only for the edit.
- */
-function warningForOtherFiles(program: Program, facts: DeadlineFacts, ref: CallRef): string | undefined {
-  if (program.files !== undefined || facts.withoutTransactions === undefined) return undefined;
-  const isRequired = adviceAt(program, facts, ref).suggest?.requires?.includes('no-transaction') === true;
-  return isRequired && !staysInFile(program, ref) ? preconditionWarnings['no-transaction'] : undefined;
+/** In single-file analysis, other files may run transactions on the client. */
+function mayRunTransactionsElsewhere(program: Program, facts: DeadlineFacts, ref: CallRef): boolean {
+  if (program.files !== undefined || facts.withoutTransactions === undefined) return false;
+  return adviceAt(program, facts, ref).suggest?.requires?.includes('no-transaction') === true && !staysInFile(program, ref);
 }
 
-/** Attaches the warning, if there is one, to every change of a plan. */
-export function markUnsafe(plan: Plan, warning: string | undefined): Plan {
-  return warning === undefined ? plan : plan?.map((change) => ({ ...change, warning }));
+/** Marks every change of a plan as unsafe for the hazards of its site or, without any, for that of the edit itself. */
+export function markUnsafe(plan: Plan, notes: readonly Note[], ofEdit?: () => Precondition | undefined): Plan {
+  if (plan === undefined) return undefined;
+  if (notes.length > 0) return plan.map((change) => ({ ...change, notes, warning: notes.map(({ text }) => text).join(' ') }));
+  const unmet = ofEdit?.();
+  return unmet === undefined ? plan : plan.map((change) => ({ ...change, warning: preconditionNotes[unmet].text }));
 }
 
 /** Whether the project's Node version, or one of its packages, does not support `AbortSignal.timeout`. */

@@ -8,21 +8,21 @@ import type { Program } from '../../../link/values/program.ts';
 import { planInCall, type Plan, type WantedOption } from '../../changes/index.ts';
 import { mergeRequestOptions } from '../clients/call-outcome.ts';
 import { mayServeBlockingCalls } from '../clients/worker-connections.ts';
-import { adviceAt } from './advice.ts';
+import { adviceAt, withoutEdit } from './advice.ts';
 import { editFormAt } from './edit-form.ts';
 import { receivedDeadlines } from './received-deadlines.ts';
 
 /** `positions` says which arguments take options, and selects the matching overload of the operation. */
 export function remedyFor(program: Program, facts: DeadlineFacts, ref: CallRef, positions: OptionPositions | undefined): Remedy {
-  const { fix, suggest, noSafeOption } = adviceAt(program, facts, ref);
+  const advice = adviceAt(program, facts, ref);
+  const { fix, suggest } = advice;
   const callee = callees(program, ref)
     .filter((candidate) => candidate.is === 'operation')
     .find(({ operation }) => operation.options === positions);
   const changes = suggest && callee && planTimeout(program, ref, callee.operation, suggest, advisedMs(fix));
   const edit = suggest?.together === undefined && changes !== undefined ? asSingleInsertion(changes) : undefined;
   return {
-    fix,
-    ...(noSafeOption !== undefined && { noSafeOption }),
+    ...withoutEdit(advice),
     ...(changes && { changes, editForm: editFormAt(program, facts, ref) }),
     ...(edit && { edit }),
   };

@@ -1,4 +1,5 @@
 /** Advice for partial timeouts, which limit only connecting, waiting for headers or idling. A slow response can outlast them. */
+import { ORDINARY_MS, timerRace } from '../../../catalog/index.ts';
 import type { Coverage, DeadlineFacts } from '../../../catalog/schema.ts';
 import type { Deadline, DeadlineSite } from '../../../link/program-facts.ts';
 import type { CallRef } from '../../../link/values/abstract.ts';
@@ -18,7 +19,7 @@ export function wholeAttemptAdvice(
   facts: DeadlineFacts,
   ref: CallRef,
   deadline: Deadline,
-): Pick<DeadlineSite, 'wholeAttemptFix'> {
+): Pick<DeadlineSite, 'wholeAttemptFix' | 'wholeAttemptNotes'> {
   if (!isPartial(deadline)) return {};
   const words = adviceAt(program, facts, ref).fix.replaceAll('AbortSignal.timeout', 'signal').split(/\W+/);
   const advised = facts.options.filter(({ path }) => words.includes(lastSegment(path)));
@@ -26,10 +27,8 @@ export function wholeAttemptAdvice(
   const signal = facts.options.find(
     ({ form, at, coverage }) => form === 'abort-signal' && at !== 'client' && !PARTIAL_COVERAGES.has(coverage),
   );
-  return {
-    wholeAttemptFix:
-      signal === undefined
-        ? 'Promise.race with a timer around each call (this ends the wait, but the request may still succeed)'
-        : `AbortSignal.timeout() as the ${signal.path} option of each call`,
-  };
+  if (signal !== undefined)
+    return { wholeAttemptFix: `pass \`AbortSignal.timeout(${ORDINARY_MS})\` as the \`${signal.path}\` of each call` };
+  const { fix, notes } = timerRace();
+  return { wholeAttemptFix: fix, wholeAttemptNotes: notes };
 }

@@ -13,13 +13,26 @@ import { withoutEdit } from './advice.ts';
 
 const ORDINALS = ['first', 'second', 'third', 'fourth', 'fifth', 'sixth', 'seventh', 'eighth', 'ninth', 'tenth'];
 
-/** The advice for a caller of the wrapper `name`, given the advice for the call inside it. `isRetried` says that the wrapper repeats that call. */
-export function remedyForCaller(name: string, wrapped: WrappedCall, advice: Advice, isRetried: boolean): Remedy {
-  if (advice.noSafeOption !== undefined || advice.fix === wrapped.facts.streamed) return withoutEdit(advice);
-  const wording = wordingForCaller(name, wrapped, advice);
-  if (!isRetried || !wording.includes('AbortSignal.timeout')) return { fix: withDuration(wording, advisedMs(advice.fix)) };
-  const fix = `a new AbortSignal.timeout(${advisedMs(advice.fix)}) for each attempt inside ${name} when no signal is passed`;
-  return { fix: `${fix} (after a timeout, a shared signal aborts every later attempt)`, retriedIn: name };
+/** What is known of one call of a wrapper. */
+interface WrapperCall {
+  readonly name: string;
+  /** The wrapper repeats the call inside it. */
+  readonly isRetried: boolean;
+  /** The argument that reaches that call is a signal. */
+  readonly passesSignal: boolean;
+}
+
+/** The advice for a caller of a wrapper, given the advice for the call inside it. */
+export function remedyForCaller(caller: WrapperCall, wrapped: WrappedCall, advice: Advice): Remedy {
+  const remedy = withoutEdit(advice);
+  if (advice.noSafeOption !== undefined || advice.fix === wrapped.facts.streamed) return remedy;
+  const { name, isRetried } = caller;
+  const wording = wordingForCaller(caller, wrapped, advice);
+  const ms = advisedMs(advice.fix);
+  if (!isRetried || !wording.includes('AbortSignal.timeout')) return { ...remedy, fix: withDuration(wording, ms) };
+  // After a timeout, a shared signal aborts every later attempt.
+  const fix = `give each attempt inside \`${name}\` a new \`AbortSignal.timeout(${ms})\` when no signal is passed`;
+  return { ...remedy, fix, retriedIn: name };
 }
 
 /** Whether a wrapper may send its request again after a failure: in a loop, by recursion, through a helper or by a second call. */
@@ -36,22 +49,17 @@ export function retriesRequest(program: Program, wrapped: readonly WrappedCall[]
   return wrapped.some(({ forwarded }) => isRetried(forwarded));
 }
 
-/** `a duration for timeout, the sixth argument of getJson`, `timeout: 5000 in the options, passed through getJson`. */
-function wordingForCaller(wrapperName: string, { facts, parameter }: WrappedCall, { fix }: Advice): string {
-  const passedThrough = `${fix}, passed through ${wrapperName}`;
-  if (parameter === undefined) return passedThrough;
-  const ordinal = ORDINALS[parameter.index] ?? 'last';
-  const position = `the ${ordinal} argument of ${wrapperName}`;
+/** "pass a duration as `timeout`, the sixth argument of `getJson`", "set `timeout: 5000` in the options, passed through `getJson`". */
+function wordingForCaller({ name: wrapper, passesSignal }: WrapperCall, { facts, parameter }: WrappedCall, { fix }: Advice): string {
+  if (parameter === undefined) return `${fix}, passed through \`${wrapper}\``;
+  const position = `the ${ORDINALS[parameter.index] ?? 'last'} argument of \`${wrapper}\``;
+  const valueFor = (name = '', type = ''): string =>
+    passesSignal || SIGNAL_WORD.test(name) || type.startsWith('AbortSignal') ? '`AbortSignal.timeout(5000)`' : 'a duration';
   const option = parameter.path.join('.');
   if (option !== '') {
     const isLibraryOption = facts.options.some(({ path }) => path === option);
-    return isLibraryOption ? `${passedThrough} (its ${ordinal} argument)` : `${valueToPass(option)} for ${option} in ${position}`;
+    return isLibraryOption ? `${fix}, through ${position}` : `pass ${valueFor(option)} as \`${option}\` in ${position}`;
   }
   const { name, type } = parameter.unit.facts.functions[parameter.function]?.parameters[parameter.index] ?? {};
-  const value = valueToPass(name, type?.text);
-  return name === undefined ? `${value} as ${position}` : `${value} for ${name}, ${position}`;
-}
-
-function valueToPass(name = '', type = ''): string {
-  return SIGNAL_WORD.test(name) || type.startsWith('AbortSignal') ? 'AbortSignal.timeout(5000)' : 'a duration';
+  return `pass ${valueFor(name, type?.text)} as ${name === undefined ? '' : `\`${name}\`, `}${position}`;
 }

@@ -1,4 +1,5 @@
 /** Finds timeout options that do not do what their author intended: ignored options, wrong values, and options in the request body. */
+import { bySeriousness } from '../../../catalog/index.ts';
 import type { DeadlineFacts, Operation } from '../../../catalog/schema.ts';
 import type { Span, Value, ValueId } from '../../../extract/file-facts.ts';
 import { literalProperties } from '../../../link/ir/literals.ts';
@@ -14,7 +15,7 @@ import { creationOptions } from '../../../link/values/option-path.ts';
 import type { Program } from '../../../link/values/program.ts';
 import type { Plan } from '../../changes/index.ts';
 import { adviceAt } from '../advice/advice.ts';
-import { editOnlyWarning, markUnsafe, warningAt } from '../advice/preconditions.ts';
+import { editOnlyHazard, hazardsAt, markUnsafe } from '../advice/preconditions.ts';
 import { durationOfOption } from '../advice/written-duration.ts';
 import { hasUnlistedOption } from '../exemptions/unlisted-options.ts';
 import { deadlineFacts } from '../model/callees.ts';
@@ -108,8 +109,10 @@ function toIneffectiveOption(
   const span = optionSpan(program, ref, mistake);
   // A timeout that already fails every call has no healthy traffic to protect.
   const isBroken = mistake.does === 'fails-at-once';
-  const warning = warningAt(program, facts, ref, isBroken ? 'advice-only' : undefined);
-  const changes = span && markUnsafe(mistake.plan?.(span), isBroken ? undefined : (warning ?? editOnlyWarning(program, facts, ref)));
+  const hazards = hazardsAt(program, facts, ref, isBroken ? 'advice-only' : undefined);
+  const plan = span && mistake.plan?.(span);
+  const changes = isBroken ? plan : markUnsafe(plan, hazards, () => editOnlyHazard(program, facts, ref));
+  const { fix, notes = [] } = adviceAt(program, facts, ref);
   return {
     location: locate(ref.unit, span ?? ref.call.span),
     option: mistake.option,
@@ -117,8 +120,8 @@ function toIneffectiveOption(
     library: libraryRef(program, callee.library, ref.unit.path, ref.call.callee),
     why: mistake.why,
     does: mistake.does,
-    fix: adviceAt(program, facts, ref).fix,
-    ...(warning !== undefined && { warning }),
+    fix,
+    notes: bySeriousness([...hazards, ...notes]),
     ...(mistake.written && { written: mistake.written }),
     ...(changes && { changes }),
   };

@@ -26,7 +26,8 @@ export function toDeadline(outcome: Outcome, facts: DeadlineFacts | undefined): 
     case 'partial': {
       const { timeout } = outcome;
       const otherwise = defaultDeadline(facts);
-      if (otherwise.kind !== 'default') return { kind: 'none', cause: 'nothing-set', says: `${timeout.how} is set on some paths only` };
+      if (otherwise.kind !== 'default')
+        return { kind: 'none', cause: 'nothing-set', onSomePaths: true, says: `${timeout.how} is set on some paths only` };
       // The other paths keep the library's default, so the weaker of the two limits counts.
       return timeout.coverage === otherwise.coverage && (timeout.ms ?? 0) > otherwise.ms ? toDeadline(timeout, facts) : otherwise;
     }

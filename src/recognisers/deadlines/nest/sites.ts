@@ -40,7 +40,7 @@ export function moduleImportSites(program: Program, unit: FileUnit): readonly De
           'used here',
         ),
         uses: uses.length,
-        remedy: { fix: facts.fix },
+        remedy: { fix: facts.fix, notes: facts.notes },
       },
     ];
   });

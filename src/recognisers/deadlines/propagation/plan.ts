@@ -9,7 +9,7 @@ import { callees } from '../../../link/values/callee.ts';
 import type { Program } from '../../../link/values/program.ts';
 import { planInArgument, planInCall, type Plan, type WantedOption } from '../../changes/index.ts';
 import { adviceAt } from '../advice/advice.ts';
-import { editOnlyWarning, markUnsafe, warningAt } from '../advice/preconditions.ts';
+import { editOnlyHazard, hazardsAt, markUnsafe } from '../advice/preconditions.ts';
 import { receivedDeadlines, type ReceivedDeadline } from '../advice/received-deadlines.ts';
 import { acceptsTimeoutSignal } from '../advice/remedy.ts';
 import { isRemote, type FunctionCallee, type RemoteCallee } from '../model/callees.ts';
@@ -54,7 +54,7 @@ function planForLibrary(program: Program, ref: CallRef, callee: RemoteCallee, re
   const needsTimer = received.kind === 'time' && row.form === 'abort-signal';
   if (needsTimer && !acceptsTimeoutSignal(program, ref, operation)) return undefined;
   const plan = planInCall(program, ref, operation, [optionWithCode(row.path, needsTimer ? `AbortSignal.timeout(${code})` : code)]);
-  return received.kind === 'time' ? markUnsafe(plan, warningAt(program, facts, ref) ?? editOnlyWarning(program, facts, ref)) : plan;
+  return received.kind === 'time' ? markUnsafe(plan, hazardsAt(program, facts, ref), () => editOnlyHazard(program, facts, ref)) : plan;
 }
 
 /** Changes `load(id)` to `load(id, signal)`, if `load` accepts the same kind of deadline. */

@@ -4,7 +4,7 @@ import type { Deadline, DeadlineSite } from '../../../link/program-facts.ts';
 import type { CallRef } from '../../../link/values/abstract.ts';
 import { effectOf } from '../../../link/values/effect.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { withWarning } from '../advice/preconditions.ts';
+import { withNotes } from '../advice/preconditions.ts';
 import { remedyFor } from '../advice/remedy.ts';
 import { wholeAttemptAdvice } from '../advice/whole-attempt.ts';
 import { callOutcome, defersToDerivedClient } from '../clients/call-outcome.ts';
@@ -37,7 +37,7 @@ export function callSite(program: Program, ref: CallRef, callee: RemoteCallee): 
     ...describeLibraryCall(program, ref, library),
     subject: 'call',
     deadline,
-    remedy: withWarning(program, facts, ref, remedyFor(program, facts, ref, operation.options), deadline),
+    remedy: withNotes(program, facts, ref, remedyFor(program, facts, ref, operation.options), deadline),
     ...wholeAttemptAdvice(program, facts, ref, deadline),
     ...(facts.whenOff !== undefined && { whenOff: facts.whenOff }),
     // One process-wide setting fixes all such calls in the package.

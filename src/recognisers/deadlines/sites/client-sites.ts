@@ -8,7 +8,7 @@ import type { CallRef } from '../../../link/values/abstract.ts';
 import { callees, type OperationCallee } from '../../../link/values/callee.ts';
 import type { Program } from '../../../link/values/program.ts';
 import { adjustForBlockingCommands } from '../advice/blocking-commands.ts';
-import { withWarning } from '../advice/preconditions.ts';
+import { withNotes } from '../advice/preconditions.ts';
 import { remedyFor } from '../advice/remedy.ts';
 import { isPartial, PARTIAL_COVERAGES, wholeAttemptAdvice } from '../advice/whole-attempt.ts';
 import { adoptsClient } from '../clients/adoption.ts';
@@ -48,7 +48,7 @@ export function clientSite(program: Program, ref: CallRef, callee: OperationCall
     ...describeLibraryCall(program, ref, callee.library),
     subject: 'client',
     deadline,
-    ...adjustForBlockingCommands(program, client, uses, withWarning(program, facts, ref, remedy, deadline)),
+    ...adjustForBlockingCommands(program, client, uses, withNotes(program, facts, ref, remedy, deadline)),
     ...urlEvidenceOf(program, client, deadline),
     ...wholeAttemptAdvice(program, facts, ref, deadline),
     ...(facts.whenOff !== undefined && { whenOff: facts.whenOff }),

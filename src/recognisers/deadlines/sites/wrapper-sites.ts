@@ -7,7 +7,7 @@ import { calleeName } from '../../../link/values/name.ts';
 import type { Program } from '../../../link/values/program.ts';
 import { adviceAt, withoutEdit } from '../advice/advice.ts';
 import { wholeAttemptAdvice } from '../advice/whole-attempt.ts';
-import { withWarning } from '../advice/preconditions.ts';
+import { withNotes } from '../advice/preconditions.ts';
 import { remedyForCaller, retriesRequest } from '../advice/wrapper-advice.ts';
 import { deadlineFromUses } from '../clients/per-call-timeouts.ts';
 import { usesOfInstance } from '../clients/uses.ts';
@@ -60,7 +60,8 @@ function siteOfFirstWrapped(program: Program, caller: CallRef, all: readonly Wra
   const deadline = unknownIfIntentionalWait(caller, toDeadline(outcome, facts));
   if (deadline.kind === 'none' && hasCommonCause(program, caller.unit, wrapped)) return [];
   const isRetried = isRemote(callee) && retriesRequest(program, all);
-  const remedy = remedyForCaller(calleeName(caller.unit, caller.call), wrapped, adviceAt(program, facts, inner), isRetried);
+  const name = calleeName(caller.unit, caller.call);
+  const remedy = remedyForCaller({ name, isRetried, passesSignal: outcome.kind === 'no-timer' }, wrapped, adviceAt(program, facts, inner));
   const exemption = deadline.kind === 'none' && !isRemote(callee) ? instanceExemption(program, caller, wrapped) : undefined;
   return [
     {
@@ -74,7 +75,7 @@ function siteOfFirstWrapped(program: Program, caller: CallRef, all: readonly Wra
         isRemote(callee) &&
         isUnawaitedTelemetry(program, inner, callee, [caller]) && { unawaitedTelemetry: true }),
       uses: 1,
-      remedy: withWarning(program, facts, inner, remedy, deadline, caller.unit),
+      remedy: withNotes(program, facts, inner, remedy, deadline, caller.unit),
       ...wholeAttemptAdvice(program, facts, inner, deadline),
       ...(hasWorkerOptions(program, { creation: inner, operation: callee.operation }) && { blocking: 'perhaps' }),
       ...(facts.whenOff !== undefined && { whenOff: facts.whenOff }),
@@ -109,7 +110,7 @@ export function commonCauseSites(program: Program, ref: CallRef): readonly Deadl
       deadline: defaultDeadline(facts),
       related: [...(isRequestItself ? [] : relatedCalls([request], 'the request is made here')), ...omittingCallers(cause)],
       uses: cause.omitting.length,
-      remedy: withWarning(program, facts, request, withoutEdit(adviceAt(program, facts, request)), defaultDeadline(facts)),
+      remedy: withNotes(program, facts, request, withoutEdit(adviceAt(program, facts, request)), defaultDeadline(facts)),
     },
   ];
 }
