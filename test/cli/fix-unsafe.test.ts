@@ -119,7 +119,8 @@ describe('the preconditions of an edit', () => {
       findings: [finding],
     } = await checkJson(service({ 'a.ts': source }), '--rule', 'require-timeout');
     expect(finding?.suggestion?.title).toContain(`Write ${option}`);
-    expect(finding?.message).not.toMatch(/caution|statement_timeout/);
+    expect(finding?.message).not.toContain('statement_timeout');
+    expect(finding?.tags?.filter((tag) => tag !== 'transaction') ?? []).toEqual([]);
   });
 
   it.each([

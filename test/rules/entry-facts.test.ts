@@ -244,7 +244,7 @@ describe('postgres', () => {
   });
 
   it.each([
-    ['^4.4.0', 'query_timeout: 5 (seconds)'],
+    ['^4.4.0', '`query_timeout: 5` in the options, in seconds'],
     ['4.0.0', 'connection: { statement_timeout: 5000 }'],
     ['*', 'connection: { statement_timeout: 5000 }'],
   ])('%s is advised %s', async (version, advice) => {
