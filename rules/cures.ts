@@ -414,7 +414,7 @@ export const cures = {
   singleRetryLayer: {
     fix: 'Retry at one layer only, and let the others propagate the error.',
     variants: {
-      remove: 'Remove the outer retry, and add its retries to `{option}` of {library}.',
+      remove: 'Remove the retry around the call, and add its retries to `{option}` of {library}.',
       keepRateLimit: 'Remove the outer retry for every error but 429, which {library} does not retry.',
       removeOuter: 'Remove the outer retry, and keep the inner one.',
       removeInJob: "Remove the retry inside the job, and keep the queue's attempts.",

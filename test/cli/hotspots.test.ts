@@ -66,7 +66,7 @@ describe('hotspots', () => {
   });
 
   it('are listed after findings, three at most, unless the run is quiet', async () => {
-    const files = Object.fromEntries(['a', 'b', 'c', 'd'].map((name) => [`${name}.js`, CODE]));
+    const files = Object.fromEntries(['a', 'b', 'c', 'd'].map((name) => [`${name}.js`, CODE.replaceAll('store', name)]));
     const root = scratch({ ...files, 'load.js': FINDING });
     const { code, stdout } = await fallacies(root, 'check');
     expect(code).toBe(1);

@@ -164,7 +164,7 @@ describe('messages', () => {
   ])('name undici only if it is imported: %s', async (imports, isNamed) => {
     const code = `${imports} export async function load(ids: string[]) { for (const id of ids) await fetch('https://a.acme.dev/' + id); }`;
     const [finding] = await judge('no-remote-call-in-loop', {}, { 'src/app.ts': code });
-    expect(finding?.message?.includes('undici')).toBe(isNamed);
+    expect(finding?.data?.library?.includes('undici')).toBe(isNamed);
   });
 
   it.each([

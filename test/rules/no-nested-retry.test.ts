@@ -35,7 +35,7 @@ describe('no-nested-retry', () => {
   const ONLY = { repeatsOnlyCall: true } as const;
 
   it.each<[string, readonly RetryLayer[], Partial<RetryNest>]>([
-    ['Remove the outer retry, and add its retries to `maxAttempts` of AWS SDK.', [loop, sdk], ONLY],
+    ['Remove the retry around the call, and add its retries to `maxAttempts` of AWS SDK.', [loop, sdk], ONLY],
     ['Set `maxAttempts: 1` for AWS SDK.', [loop, sdk], {}],
     ['Remove the outer retry, and keep the inner one.', [loop, layer(3, { attempts: 2 })], ONLY],
     ['Turn off the inner retry.', [loop, layer(3, { attempts: 2 })], {}],

@@ -29,7 +29,7 @@ describe.each([
   const TURN_OFF = 'Set `maxRetries: 0` for openai, and wait for `Retry-After` yourself.';
 
   it.each([
-    [`${ASK} return answer.output_text;`, 'Remove the outer retry, and add its retries to `maxRetries` of openai'],
+    [`${ASK} return answer.output_text;`, 'Remove the retry around the call, and add its retries to `maxRetries` of openai'],
     [`${ASK} return await fetch(process.env.STORE, { method: 'PUT', body: answer.output_text });`, TURN_OFF],
     [`${ASK} return await store.save(answer);`, TURN_OFF],
     [`${ASK} if (answer.output_text === '') throw new Error('empty'); return answer;`, TURN_OFF],

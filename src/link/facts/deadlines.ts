@@ -129,7 +129,7 @@ export interface Remedy {
   readonly noSafeOption?: string;
   /** How `fix` could do harm here, the most serious first. */
   readonly notes?: readonly Note[] | undefined;
-  /** @deprecated Never set: read `notes`. */
+  /** The texts of `notes`, joined. */
   readonly warning?: string;
   readonly special?: SpecialCall;
   /** The wrapper that repeats the request, so that each attempt needs a signal of its own. */
@@ -177,7 +177,7 @@ export interface IneffectiveOption {
   readonly fix: string;
   /** How `fix` could do harm here, the most serious first. */
   readonly notes?: readonly Note[] | undefined;
-  /** @deprecated Never set: read `notes`. */
+  /** The texts of `notes`, joined. */
   readonly warning?: string;
   /** Replaces the duration in `fix`. */
   readonly written?: WrittenDuration;

@@ -54,7 +54,16 @@ export function deadlinesOf(program: Program, unit: FileUnit, retryAt: RetryLook
   }
   const advised = withNeighbouringDurations(program, unit, librarySites);
   deadlines.push(...mergeAlternativeClients(unit, advised), ...moduleImportSites(program, unit));
-  return { deadlines: adjustForRuntime(program, unit, deadlines), ineffective };
+  return {
+    deadlines: adjustForRuntime(program, unit, deadlines).map((site) => ({ ...site, remedy: withWarning(site.remedy) })),
+    ineffective: ineffective.map(withWarning),
+  };
+}
+
+/** Programs written against earlier releases read the notes as one text. */
+function withWarning<Advice extends Pick<IneffectiveOption, 'notes'>>(advice: Advice): Advice {
+  const { notes = [] } = advice;
+  return notes.length === 0 ? advice : { ...advice, warning: notes.map(({ text }) => text).join(' ') };
 }
 
 /** Prefers the library operation, as for `customFetch ?? fetch`, and otherwise needs exactly one project function. */
