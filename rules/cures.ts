@@ -179,6 +179,7 @@ export const cures = {
   versionCheck: {
     fix: 'Increment a version on every write, and have the store reject writes based on an older version.',
     variants: {
+      row: 'Filter the update by a version that it increments, and read again if no row changed.',
       lastWrite: 'Increment a version on every write, and reject writes based on an older one.',
       dynamodb: 'Add a `ConditionExpression` on the old value, and read again if it fails.',
       etcd: "Write with `if(key, 'Mod', '==', mod_revision).then(put).commit()`, using the revision from `get(key).exec()`, and read again unless it succeeded.",
@@ -419,7 +420,7 @@ export const cures = {
       removeOuter: 'Remove the outer retry, and keep the inner one.',
       removeInJob: "Remove the retry inside the job, and keep the queue's attempts.",
       otherErrors: 'Make the outer retry skip the errors that the inner one handles.',
-      move: 'Turn off the inner retry.',
+      move: 'Turn off the inner retry, at {inner}.',
       option: 'Set `{off}` for {library}{duty}.',
       keepKeyed: 'Remove the retry around the call, since {library} reuses its idempotency key only within one call.',
       moveKeyed: 'Move the call out of the outer retry, since {library} reuses its idempotency key only within one call.',
@@ -490,7 +491,7 @@ export const cures = {
     condition: 'The order of the calls does not matter. Chunks, and p-map by default, skip the remaining items after a failure.',
   },
   boundedRead: {
-    fix: 'Read it in pages, with a limit and a stable order.',
+    fix: 'Read it in pages, with a limit and a cursor.',
     variants: { body: 'Set it to the largest size that you expect.' },
     condition: 'The parts are not all kept in memory.',
   },

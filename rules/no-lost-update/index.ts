@@ -1,6 +1,6 @@
 import { cures } from '../cures.ts';
 import { quoted } from '../code-names.ts';
-import { breaks, defineRule, holds, unknown, type SiteVerdict } from '../define-rule.ts';
+import { breaks, defineRule, fill, holds, unknown, type SiteVerdict } from '../define-rule.ts';
 import type { ReadModifyWrite } from '../../src/link/program-facts.ts';
 
 export type MessageId = 'rows' | 'keys' | 'kv' | 'd1' | 'supabase' | 'dynamodb' | 'etcd' | 'zookeeper' | 'consul' | 'compared';
@@ -19,7 +19,7 @@ export default defineRule<object, MessageId>({
     rows: {
       what: '`{callee}` overwrites {name} with a value computed from an earlier read.',
       why: WHY,
-      fix: cures.atomicUpdate.variants.field,
+      fix: '{advice}',
     },
     keys: {
       what: '`{callee}` overwrites a key with a value computed from an earlier read.',
@@ -34,7 +34,7 @@ export default defineRule<object, MessageId>({
     d1: {
       what: '`{callee}` overwrites {name} with a value computed from an earlier read.',
       why: WHY,
-      fix: cures.atomicUpdate.variants.field,
+      fix: '{advice}',
     },
     supabase: {
       what: '`{callee}` overwrites {name} with a value computed from an earlier read.',
@@ -108,6 +108,7 @@ function judge({
   protection,
   doubt,
   compared,
+  isArithmetic,
 }: ReadModifyWrite): SiteVerdict<MessageId> {
   if (protection === 'possible')
     return unknown(location, { reason: 'a lock or condition was found, but may not exclude every other writer' });
@@ -116,5 +117,7 @@ function judge({
   const related = [{ location: read, message: 'the value is read here' }];
   if (write !== undefined) related.push({ location: write, message: 'the value is written here' });
   if (compared !== undefined) return breaks(location, 'compared', { callee, compared, advice: ATOMIC_COMPARISONS[store] }, { related });
-  return breaks(location, store, { callee, field, name: quoted(field) }, { related, sharedFix: columnKey });
+  const name = quoted(field);
+  const advice = isArithmetic ? fill(cures.atomicUpdate.variants.field, { name }) : cures.versionCheck.variants.row;
+  return breaks(location, store, { callee, field, name, advice }, { related, sharedFix: columnKey });
 }

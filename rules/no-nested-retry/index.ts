@@ -78,7 +78,7 @@ function noteOf({ by, library, answers }: RetryLayer): string {
 /** Prefers to keep the innermost layer, which understands the service: its statuses, its Retry-After and its keys. */
 function remedyOf({ layers, repeatsOnlyCall, innerIsNarrower }: RetryNest): { readonly fix: string; readonly notes?: readonly Note[] } {
   const { variants } = cures.singleRetryLayer;
-  const { library = 'the library', key, off, attemptsOption, obeysRetryAfter, clientErrors } = layers.at(-1) ?? {};
+  const { location, library = 'the library', key, off, attemptsOption, obeysRetryAfter, clientErrors } = layers.at(-1) ?? {};
   const isInJob = layers[0]?.by === 'queue';
   const removable = repeatsOnlyCall === true && innerIsNarrower !== true;
   if (removable && !isInJob && clientErrors?.includes(429) === false) return { fix: fill(variants.keepRateLimit, { library }) };
@@ -88,7 +88,7 @@ function remedyOf({ layers, repeatsOnlyCall, innerIsNarrower }: RetryNest): { re
   if (innerIsNarrower === true) return { fix: variants.otherErrors };
   if (removable)
     return { fix: attemptsOption === undefined ? variants.removeOuter : fill(variants.remove, { library, option: attemptsOption }) };
-  if (off === undefined) return { fix: variants.move };
+  if (off === undefined) return { fix: fill(variants.move, { inner: location ? placeOf(location) : 'the call' }) };
   const duty = dutyOf(obeysRetryAfter === true, clientErrors);
   return { fix: fill(key === 'given' ? variants.keyFirst : variants.option, { off, library, duty }), notes: [retryNotes.sharedClient] };
 }

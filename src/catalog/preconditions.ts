@@ -55,7 +55,7 @@ export const preconditionNotes: Readonly<Record<Precondition, Note>> = {
   'no-long-statement': { tag: 'long statement', text: 'A timeout can cut a migration, a bulk statement or a wait for a lock.' },
   'timeout-signal': {
     tag: 'node version',
-    text: "This package's version of Node.js, `@types/node` or TypeScript may lack `AbortSignal.timeout`.",
+    text: "This package's Node.js or types may lack `AbortSignal.timeout`; upgrade them, or abort a controller from a timer.",
   },
   'no-error-filter': {
     tag: 'error type',

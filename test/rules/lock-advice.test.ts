@@ -92,6 +92,16 @@ describe('following the advice clears the finding', () => {
       ],
       cures.compareAndSet.variants.keys,
     ],
+    [
+      'no-lost-update',
+      `const { rows: [bot] } = await pool.query('SELECT meta, version FROM bots WHERE id = $1', [id]);
+        const meta = JSON.stringify({ ...JSON.parse(bot.meta), body }); await pool.query(SLOT);`,
+      [
+        "'UPDATE bots SET meta = $2 WHERE id = $1', [id, meta]",
+        "'UPDATE bots SET meta = $2, version = version + 1 WHERE id = $1 AND version = $3', [id, meta, bot.version]",
+      ],
+      cures.versionCheck.variants.row,
+    ],
   ])('of %s', async (rule, code, [wrong = '', advised = ''], fix) => {
     expect(
       await fixesOf(

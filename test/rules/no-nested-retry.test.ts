@@ -38,7 +38,7 @@ describe('no-nested-retry', () => {
     ['Remove the retry around the call, and add its retries to `maxAttempts` of AWS SDK.', [loop, sdk], ONLY],
     ['Set `maxAttempts: 1` for AWS SDK.', [loop, sdk], {}],
     ['Remove the outer retry, and keep the inner one.', [loop, layer(3, { attempts: 2 })], ONLY],
-    ['Turn off the inner retry.', [loop, layer(3, { attempts: 2 })], {}],
+    ['Turn off the inner retry, at ', [loop, layer(3, { attempts: 2 })], {}],
     ["Remove the retry inside the job, and keep the queue's attempts.", [job, loop, sdk], ONLY],
     ['Make the outer retry skip the errors that the inner one handles.', [loop, sdk], { ...ONLY, innerIsNarrower: true }],
     ['Move the call out of the outer retry, since AWS SDK reuses', [loop, { ...sdk, key: 'automatic' }], {}],

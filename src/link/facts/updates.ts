@@ -17,6 +17,8 @@ export interface ReadModifyWrite {
   readonly columnKey?: string | undefined;
   /** Absent where the whole value of a key is written. */
   readonly field?: string;
+  /** The new value was seen to come from arithmetic, which a database can do itself. */
+  readonly isArithmetic?: true;
   /** Set if the read only decides whether to write: the field that was compared between the stored value and the new one. */
   readonly compared?: string;
   readonly store: StoreKind | 'etcd' | 'zookeeper' | 'consul';

@@ -14,6 +14,7 @@ import { READS_SYSTEM_CATALOG } from '../../link/sql/row-counts.ts';
 import { AGGREGATE_CALL, NAMES_TABLE, SELECTS_FROM_FUNCTION, SELECTS_FROM_LIST } from '../../link/sql/row-lists.ts';
 import { SELECT_STATEMENT } from '../../link/sql/verbs.ts';
 import { argumentTerms, isApiCall, requestChain, undecided, usageAt } from '../../models/api-calls.ts';
+import { sideEffectsAt } from '../../models/side-effects/side-effect.ts';
 import { absent, isDisablingValue, possibleValuesOf, type Abstract, type CallRef } from '../../link/values/abstract.ts';
 import { argument, argumentsFrom } from '../../link/values/arguments.ts';
 import { callees } from '../../link/values/callee.ts';
@@ -40,6 +41,8 @@ export function bulkReadsOf(program: Program, unit: FileUnit): readonly BulkRead
     if (callee === undefined || seen.has(call) || callee.operation.stream === true) return [];
     const chain = requestChain(program, ref).filter((link) => !['then', 'catch', 'finally'].includes(calledName(unit, link) ?? ''));
     for (const link of chain) seen.add(link);
+    // `insert().values(…).execute()` ends like a query.
+    if (sideEffectsAt(program, ref).some(({ statement }) => statement.verb !== 'other' || statement.written.length > 0)) return [];
     const scan = keyScans.find(
       (facts) => isApiCall(program, ref, facts) && (facts.requires === undefined || argumentTerms(program, ref).includes(facts.requires)),
     );

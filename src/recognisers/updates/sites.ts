@@ -5,6 +5,7 @@ import { tokenise } from '../../link/heuristics/tokenise.ts';
 import { chainOf } from '../../link/ir/chain.ts';
 import { ALIAS, OBJECT, operands, OPERATOR, type Edges } from '../../link/ir/operands.ts';
 import { locate, type FileUnit } from '../../link/ir/unit.ts';
+import { isQuantityName } from '../../models/money/index.ts';
 import { reachOfCall } from '../../models/calls/index.ts';
 import type { ReadModifyWrite } from '../../link/program-facts.ts';
 import { defineQuery } from '../../link/query/query.ts';
@@ -23,7 +24,7 @@ import { calleeName } from '../../link/values/name.ts';
 import type { Program } from '../../link/values/program.ts';
 import { bindingNameOf } from '../../link/values/worker-stores.ts';
 import { comparedOrigins, comparisonsGuarding } from './compared-writes.ts';
-import { holdsValues, originsOf, type Origin } from './origins.ts';
+import { ARITHMETIC, holdsValues, originsOf, type Origin } from './origins.ts';
 import { protectionOf } from './protection.ts';
 import { isSameRecord } from './same-record.ts';
 import { storeKindOf } from './store-kind.ts';
@@ -147,8 +148,14 @@ function describe(program: Program, ref: CallRef, origin: Origin, write: FieldWr
     store: keyFactsOf(read.callee)?.store ?? storeKindOf(read),
     protection: protectionOf(program, ref, read, write),
     ...(hasFields && write.field !== undefined && { field: write.field }),
+    ...(isArithmetic(write) && { isArithmetic: true }),
     ...(doubt && { doubt }),
   };
+}
+
+function isArithmetic({ field = '', value: { unit, id } }: FieldWrite): boolean {
+  const { values } = sourcesOf(unit, id, { edges: ALIAS });
+  return isQuantityName(field) || values.some((one) => (one.kind === 'binary' || one.kind === 'unary') && ARITHMETIC.has(one.operator));
 }
 
 function columnKeyOf(program: Program, read: Access, { effect, field }: FieldWrite): string | undefined {
