@@ -46,7 +46,7 @@ describe('the documented hook', () => {
       last_assistant_message: 'I set "stop_hook_active": true and "loop_count": 1.',
     });
     expect([status, stdout]).toEqual([2, '']);
-    expect(withoutProgress(stderr)).toMatch(/^lib\/new\.js:2:\d+: error: fetch has no timeout.*\n$/);
+    expect(withoutProgress(stderr)).toMatch(/^lib\/new\.js:2:\d+: error: `fetch` has no timeout.*\n$/);
     expect(stop(root, { stop_hook_active: true })).toMatchObject({ status: 0, stderr: '' });
   });
 

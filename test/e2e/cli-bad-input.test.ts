@@ -87,7 +87,7 @@ describe('bad input ends in a clear message, with the rest of the work done', ()
       ['review', '--format', 'json'],
     ]) {
       const { stdout } = await fallacies(root, ...argv);
-      expect(stdout).toContain('fetch has no timeout');
+      expect(stdout).toMatch(/fetch`? has no timeout/);
       expect(stdout).not.toMatch(/(?!\n)[\p{Cc}\p{Cf}]/u);
     }
   });

@@ -81,7 +81,12 @@ describe.each(sampleOf(['eslint8', 'eslint9', 'eslint']))('the command of %s', (
       ['src/blanket.js', 'src/routes/r00.js'],
     );
     expect(messages).toMatchObject([
-      { file: 'blanket.js', ruleId: 'fallacies/require-timeout', severity: 2, message: expect.stringMatching(/^Line 2: fetch/) as string },
+      {
+        file: 'blanket.js',
+        ruleId: 'fallacies/require-timeout',
+        severity: 2,
+        message: expect.stringMatching(/^Line 2: `fetch`/) as string,
+      },
       { file: 'r00.js', ruleId: 'fallacies/below-threshold', severity: 1 },
     ]);
     expect(status).toBe(1);

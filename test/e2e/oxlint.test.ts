@@ -53,7 +53,10 @@ describe('oxlint', () => {
     const { findings } = await analyse({ root: demo, contexts: ['server'], preset: 'recommended' });
     const expected = findings
       .filter(({ suppression }) => suppression === undefined)
-      .map(({ location: { path: file, start }, rule, message }) => `${file}:${start.line}:${start.column} fallacies(${rule}): ${message}`);
+      .map(
+        ({ location: { path: file, start }, rule, what, fix, notes = [] }) =>
+          `${file}:${start.line}:${start.column} fallacies(${rule}): ${[what, fix, ...notes.slice(0, 1)].join(' ')}`,
+      );
     expect(expected.length).toBeGreaterThan(5);
     expect(await lint(demo, { 'fallacies/project': true })).toEqual(expected.sort());
   });
@@ -64,6 +67,6 @@ describe('oxlint', () => {
     mkdirSync(directory);
     writeFileSync(path.join(directory, 'page.vue'), text);
     const [found] = await lint(directory, { fallacies: { contexts: { server: ['*.vue'] } } });
-    expect(found).toMatch(/^page\.vue:3:7 fallacies\(require-timeout\): fetch has no /);
+    expect(found).toMatch(/^page\.vue:3:7 fallacies\(require-timeout\): `fetch` has no /);
   });
 });
