@@ -18,7 +18,7 @@ const BOTH = ['--staged', ...SINCE_HEAD];
 describe('check --staged', () => {
   it('judges and shows the staged text, whatever is on disk', async () => {
     const root = commitAll(scratch({ ...OLD, 'removed.ts': fetching('r'), 'lib/b ü.ts': fetching('b') }));
-    stage(root, 'a.ts', fetching('a', 'staged'));
+    stage(root, 'a.ts', fetching('staged', 'a'));
     write(root, 'a.ts', 'export {};\n');
     write(root, 'untracked.ts', fetching('u'));
     write(root, SETTINGS, RULE_OFF);

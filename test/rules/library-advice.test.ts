@@ -125,7 +125,7 @@ const EXAMPLES: readonly Example[] = [
     dependencies: { stripe },
     code: `${STRIPE} export async function pay() { SLOT }`,
     wrong: retried(TRANSFER),
-    says: 'Remove the retry around the call',
+    says: 'Remove the outer retry for every error but 429',
     advised: `return ${TRANSFER};`,
   })),
   ...[
@@ -149,7 +149,7 @@ const EXAMPLES: readonly Example[] = [
     code: `${STRIPE} import { Queue, Worker } from 'bullmq';
       await new Queue('fees').add('fee', {}, { attempts: 3 }); new Worker('fees', async () => { SLOT });`,
     wrong: retried(TRANSFER),
-    says: 'Remove the retry around the call',
+    says: 'Remove the outer retry for every error but 429',
     advised: `await ${TRANSFER};`,
   },
   {
