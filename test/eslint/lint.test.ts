@@ -50,7 +50,7 @@ describe('a finding', () => {
   it('has its exact place, its message and a suggestion that puts it right', () => {
     const [message] = lint(`async function charge() {\n\n  ${CALL}}`);
     expect(message).toMatchObject({ line: 3, column: 9, endLine: 3, endColumn: 50, messageId: 'call' });
-    expect(message?.message).toMatch(/^fetch has no timeout\. .* Use signal: AbortSignal\.timeout\(5000\) in the options\.$/);
+    expect(message?.message).toBe('`fetch` has no timeout. Pass `signal: AbortSignal.timeout(5000)` in the options.');
     expect(message?.suggestions).toMatchObject([
       { desc: 'Write signal: AbortSignal.timeout(5000).', fix: { range: [75, 75], text: ', { signal: AbortSignal.timeout(5000) }' } },
     ]);
@@ -105,7 +105,7 @@ export class Summaries {
 }
 `;
     const [message] = lint(text, 'summaries.ts', { rules: { 'fallacies/no-nested-retry': 'error' } });
-    expect(message?.message).toMatch(/4 × 3 \(.* default\) = 12 requests/);
+    expect(message?.message).toMatch(/call into 12 requests\./);
   });
 
   it('is reported at the call of a wrapper from another file', () => {
