@@ -88,7 +88,7 @@ describe('a small service', () => {
     expect(occurrences(text, 'One stalled dependency holds up')).toBe(1);
     const [visible = '', folded = ''] =
       /Remote calls lack a timeout\*\* \(high, 7 places\)[^]+?<\/details>/.exec(text)?.[0].split('<details>') ?? [];
-    expect([visible, folded].map((part) => occurrences(part, 'fetch has no timeout.'))).toEqual([3, 4]);
+    expect([visible, folded].map((part) => occurrences(part, '`fetch` has no timeout.'))).toEqual([3, 4]);
     expect(text).not.toContain(review.tool.homepage);
   });
 
