@@ -129,7 +129,7 @@ describe('a finding below the threshold', () => {
   it('is a warning that names its rule and keeps its suggestion', async () => {
     const messages = await lint(repository(LOW), plugin.configs.check);
     expect(messages).toMatchObject([{ ruleId: 'fallacies/below-threshold', severity: 1, suggestions: [{}] }]);
-    expect(messages[0]?.message).toMatch(/^fetch .*\(low, require-timeout\)$/);
+    expect(messages[0]?.message).toMatch(/^`fetch` .*\(low, require-timeout\)$/);
   });
 
   it('keeps the disable comment for its rule in use', async () => {

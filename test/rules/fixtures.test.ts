@@ -1,5 +1,7 @@
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
+import { RULE_PHRASES } from '../../checklist/risks/risk-wording.ts';
+import { fill } from '../../rules/define-rule.ts';
 import { rulesSharingCauses } from '../../rules/one-cause.ts';
 import { hasRow } from '../safeguards/table/index.ts';
 import { readCases } from '../support/cases.ts';
@@ -27,6 +29,13 @@ describe('fixtures of the rules', () => {
     expect(differences(fixture, judgements, findings)).toEqual([]);
     const ungrouped = judgements.filter(({ rule, yieldsTo }) => yieldsTo?.rules.some((other) => !rulesSharingCauses(rule).includes(other)));
     expect(ungrouped, 'yields to a rule outside its group in rules/one-cause.ts').toEqual([]);
+    const unfilled = judgements
+      .filter(({ verdict }) => verdict === 'breaks')
+      .map(({ rule, messageId = '', data }) =>
+        fill(RULE_PHRASES[`${rule}/${messageId}`] ?? RULE_PHRASES[rule] ?? '', { ...data, peer: '', store: '', retried: '' }),
+      )
+      .filter((phrase) => /\{\w+\}/.test(phrase));
+    expect(unfilled, "data that the review's phrase needs").toEqual([]);
     const withoutTwin = judgements.filter(({ verdict, rule, reason }) => verdict === 'holds' && !hasRow(rule, reason));
     expect(
       withoutTwin.map(({ rule, reason = '' }) => `${rule}: ${reason}`),

@@ -79,14 +79,12 @@ describe('the ranking of risks', () => {
 });
 
 describe('the wording of risks', () => {
-  it('has a phrase for every message, filled only from the data of that message', () => {
+  // test/rules/fixtures.test.ts checks that each finding has the data for its phrase.
+  it('has a phrase for every message', () => {
     const faults = rules.flatMap(({ id, messages }) =>
-      Object.entries(messages)
-        .filter(([messageId, message]) => {
-          const phrase = RULE_PHRASES[`${id}/${messageId}`] ?? RULE_PHRASES[id] ?? '{missing}';
-          return phrase.match(/\{\w+\}/g)?.some((name) => !`{peer}{store}{retried}${JSON.stringify(message)}`.includes(name));
-        })
-        .map(([messageId]) => `${id}/${messageId}`),
+      Object.keys(messages)
+        .map((messageId) => `${id}/${messageId}`)
+        .filter((key) => (RULE_PHRASES[key] ?? RULE_PHRASES[id]) === undefined),
     );
     expect(faults).toEqual([]);
   });
