@@ -60,10 +60,10 @@ it.each([
   "use('redis-server --requirepass hunter2 --port 6379');",
   "use(['--requirepass', 'hunter2']);",
 ])('masks the secret of %s in a code frame', async (line) => {
-  const root = scratch({ 'package.json': '{}', 'src/index.js': `${line}\nawait fetch('https://a.test/');\nsetStatus('paid');\n` });
+  const root = scratch({ 'package.json': '{}', 'src/index.js': `${line} await fetch('https://a.test'); set('paid');\n` });
   const { stdout } = await fallacies(root, 'check');
   expect(stdout).toContain(line.split('\n').at(-1)?.replace('hunter2', '*******'));
-  expect(stdout).toContain("setStatus('paid')");
+  expect(stdout).toContain("set('paid')");
 });
 
 it.each([
