@@ -109,7 +109,10 @@ function ask(
     overlaps(other.location, extent) || (reading !== undefined && overlaps(other.location, reading));
   const reported = broken.filter((finding) => isHere(finding) || finding.related.some(isHere));
   if (reported.some(({ rule }) => coveredBy.includes(rule))) return undefined;
-  const decided = [...reported, ...file.judgements.filter((judgement) => isHere(judgement) && clears(judgement, kind))];
+  // A reopened stream has a hotspot of its own.
+  const retries = kind === 'failure-pause' ? file.sites.retries : [];
+  const askedApart = retries.filter((retry) => retry.reopensAtOnce === true && isHere(retry)).flatMap(doubtsAbout);
+  const decided = [...reported, ...askedApart, ...file.judgements.filter((judgement) => isHere(judgement) && clears(judgement, kind))];
   const open = Object.keys(questions).filter((id) => file.ran.has(id) && !decided.some(({ rule }) => rule === id));
   // The rule is part of the fingerprint, so a limit must not change it.
   const atLimit = file.judgements.filter((judgement) => isHere(judgement) && isUnknownAtLimit(judgement));

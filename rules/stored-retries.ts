@@ -18,8 +18,14 @@ export function isSpentInShortOutage({ spentWithinMs = Infinity, isInternal, nev
   return spentWithinMs <= SHORT_OUTAGE_MS && !isInternal && neverRuns === undefined;
 }
 
-export function doubtsAbout({ stored, attempts, jitter, runs, location }: RetryConstruct): readonly Doubt[] {
-  if (stored === undefined) return [];
+const ENDED_STREAM: Doubt = {
+  rule: 'require-backoff',
+  observation: 'a stream that ends without an error is reopened with no delay',
+  question: 'Is it harmless if the server keeps closing it at once?',
+};
+
+export function doubtsAbout({ stored, attempts, jitter, runs, location, delay, reopensAtOnce }: RetryConstruct): readonly Doubt[] {
+  if (stored === undefined) return reopensAtOnce === true && delay.kind !== 'unknown' ? [ENDED_STREAM] : [];
   if (stored.neverRuns !== undefined)
     return [
       { rule: 'require-backoff', observation: `this retry may never run: ${stored.neverRuns}`, question: 'Is failed work tried again?' },

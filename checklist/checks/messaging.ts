@@ -1,5 +1,6 @@
 /** Checks of consumers and their queues, and of handlers that both write to a database and publish. */
 import { duration } from '../../rules/define-rule.ts';
+import { resultOf } from '../../src/base/recording.ts';
 import type { ConsumerModel, ServiceModel } from '../../src/system/index.ts';
 import type { Evidence } from '../model/review.ts';
 import type { Reviewed } from '../scope/reviewed.ts';
@@ -49,7 +50,10 @@ const NOT_DEAD_LETTERED: Readonly<Partial<Record<NonNullable<ConsumerModel['fail
 };
 
 function deadLetter(service: ServiceModel, consumer: ConsumerModel): Evidence {
-  const { at, broker, redelivery } = consumer;
+  const { at, broker, redelivery, entry } = consumer;
+  const removedBy = redelivery === 'job-options' ? entry && resultOf(entry.work)?.removedBy : undefined;
+  if (removedBy !== undefined)
+    return unknown(at, `${broker} deletes a failed job where ${removedBy} applies; whether a job may be lost is not stated.`, service);
   if (consumer.deadLetter === 'yes' && redelivery !== 'unlimited') return holds(at, `${broker} keeps the messages that fail.`, service);
   const instead = consumer.failure && NOT_DEAD_LETTERED[consumer.failure.kind];
   if (instead !== undefined)

@@ -123,7 +123,7 @@ export function failureOf(
     .map(({ recovery }) => ({ ...recovery, text: `recovery after a crash: ${recovery.text}` }));
   const { sources: [sender] = [], redelivery } = entry?.delivery ?? {};
   const never = endless.map((fact) => ({ ...fact, text: 'never: it is retried without limit' }));
-  const ends = [...(never.length > 0 ? never : consumers.flatMap(endOf)), ...consumers.flatMap(stopOf)];
+  const ends = [...(never.length > 0 ? never : consumers.flatMap((one) => endOf(one, work))), ...consumers.flatMap(stopOf)];
   if (ends.length === 0 && work?.engine !== undefined) ends.push(seen(`as a failed run in ${work.engine}`, at));
   if (ends.length === 0 && entry?.webhook && sender !== undefined && redelivery !== undefined) {
     const ofWebhook =
@@ -151,13 +151,17 @@ function lossOfWebhook({ outcome, callee, location }: WebhookSite): readonly Los
   return [{ fact: seen(`${isCertain ? 'lost' : 'may be lost'}: answers with success even if ${callee} fails`, location), isCertain }];
 }
 
-function endOf({ broker, deadLetter, redelivery, deletesAfterRetries, queue, failure, at }: ConsumerModel): Facts {
+function endOf(
+  { broker, deadLetter, redelivery, deletesAfterRetries, queue, failure, at }: ConsumerModel,
+  work: EntryWork | undefined,
+): Facts {
   if (failure?.kind === 'throws') return [seen('back in its queue: the handler throws, which ends the process by default', at)];
   if (failure?.kind === 'requeues') return [seen('back in its queue: the handler requeues it', at)];
   if (failure?.kind === 'unknown')
     return [{ state: 'unknown', text: 'unknown: the handler was not seen to reject it to the dead-letter exchange', at: placeOf(at) }];
   if (deadLetter === 'unknown') return [{ state: 'not-seen', text: 'dead-letter queue not seen' }];
   if (deadLetter === 'yes') {
+    if (work?.removedBy !== undefined) return [seen(`deleted where ${work.removedBy} applies`, at)];
     if (queue?.isDeadLetterQueue === true && queue.deadLetter.value !== true) return [seen('back in this dead-letter queue', at)];
     return [seen(redelivery === 'limited' ? 'in a dead-letter queue, if uncaught' : `as a failed job in ${broker}, if uncaught`, at)];
   }

@@ -73,7 +73,8 @@ function judgeRetry(retry: RetryConstruct): SiteVerdict<MessageId> {
   if (purpose === 'local-conflict' && attempts.kind === 'endless')
     return unknown(location, { reason: 'the number of competing writers is unknown' });
   const reason = whyFewEnough(retry) ?? whyStartUpWait(retry) ?? whySlowEnough(retry);
-  return reason === undefined ? judgeDelay(retry) : holds(location, reason);
+  const verdict = reason === undefined ? judgeDelay(retry) : holds(location, reason);
+  return (verdict.verdict === 'holds' ? doubtedVerdict(retry, 'require-backoff') : undefined) ?? verdict;
 }
 
 function judgeStored(retry: RetryConstruct, stored: StoredRetry): SiteVerdict<MessageId> {

@@ -40,6 +40,8 @@ export interface RetryFacts {
    * If the range in package.json only partly overlaps `absent`, the default is unknown unless a lock file gives the version.
    */
   readonly defaultIn?: { readonly present?: string; readonly absent?: string };
+  /** The path of the option that deletes a job after its last attempt, if it is `true`, 0 or `{ count: 0 }`. */
+  readonly removesFailed?: string;
   /** The path of the option that limits the total elapsed time, in ms. */
   readonly elapsed?: string;
   /** Path of an abort signal that ends the retries, and the version that added it. */

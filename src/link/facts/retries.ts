@@ -31,6 +31,8 @@ export interface RetryConstruct {
   readonly rolledBack?: boolean;
   /** The loop's purpose is unknown, and its counter is not named like attempts. It may count hops, pages or list entries. */
   readonly countsOthers?: true;
+  /** The loop reads a stream, and opens it again with no delay if it ends without an error. */
+  readonly reopensAtOnce?: true;
   /** It is part of a health check, which the caller repeats anyway. */
   readonly healthCheck?: boolean;
   /**

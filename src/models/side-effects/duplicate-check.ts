@@ -48,23 +48,41 @@ export type DuplicateCheck = (typeof CHECKS)[number] | 'none';
 
 /** The best of the claims and lookups before `write`. `work` lists all the side effects of the attempt. */
 export function duplicateCheckOf(program: Program, write: ReachedEffect, work: ReachedEffects, attempt: Attempt): DuplicateCheck {
-  return bestDuplicateCheck(program, write, work, attempt)?.check ?? 'none';
+  return checksBefore(program, write, work, attempt)[0]?.check ?? 'none';
 }
 
-/** Like `duplicateCheckOf`, but also returns the claim or lookup that performs the check. */
-export function bestDuplicateCheck(
-  program: Program,
-  write: ReachedEffect,
-  work: ReachedEffects,
-  attempt: Attempt,
-): { readonly check: Exclude<DuplicateCheck, 'none'>; readonly by: ReachedEffect } | undefined {
+interface FoundCheck {
+  readonly check: Exclude<DuplicateCheck, 'none'>;
+  readonly by: ReachedEffect;
+}
+
+/** The best check with its claim or lookup. A lookup of ordinary data that the attempt is not seen to write is none. */
+export function bestDuplicateCheck(program: Program, write: ReachedEffect, work: ReachedEffects, attempt: Attempt): FoundCheck | undefined {
+  return checksBefore(program, write, work, attempt).find(
+    ({ by }) => by.effect.operation !== 'read' || readsCompletionRecord(by) || writesTo(by, work).length > 0,
+  );
+}
+
+function readsCompletionRecord({ effect: { resource } }: ReachedEffect): boolean {
+  return COMPLETION_RECORD.test(resource.table ?? resource.key?.pattern ?? '');
+}
+
+/** Whether this is the insert of a find-or-create. A second attempt finds the row, and never reaches the insert that would reject it. */
+export function isFindOrCreate(insert: ReachedEffect, work: ReachedEffects): boolean {
+  const { operation, resource } = insert.effect;
+  if (operation !== 'insert' || resource.table === undefined || EVENT_RECORD.test(resource.table)) return false;
+  return work.effects.some((read) => read.effect.operation === 'read' && precedes(read, insert) && writesTo(read, work).includes(insert));
+}
+
+/** The best first. */
+function checksBefore(program: Program, write: ReachedEffect, work: ReachedEffects, attempt: Attempt): readonly FoundCheck[] {
   const found = work.effects
     .filter((earlier) => isStored(program, earlier.effect) && precedes(earlier, write))
     .map((by) => ({
       by,
       check: by.effect.operation === 'read' ? judgeLookup(program, by, write, work) : judgeClaim(program, by, write, work, attempt),
     }));
-  return CHECKS.flatMap((check) => found.filter((one) => one.check === check).map(({ by }) => ({ check, by })))[0];
+  return CHECKS.flatMap((check) => found.filter((one) => one.check === check).map(({ by }) => ({ check, by })));
 }
 
 /** `if (!(await redis.set(key, '1', 'NX'))) return;`, an insert under a unique key, or an update that changes the status it requires. */
@@ -87,7 +105,7 @@ function judgeClaim(program: Program, claim: ReachedEffect, write: ReachedEffect
   const later = writesTo(claim, work).filter((other) => precedes(claim, other));
   const releases = later.filter((other) => other.effect.operation === 'delete');
   if (releases.some((release) => pathOf(release).some(({ unit, call }) => isInFinally(unit, call)))) return 'broken';
-  if (releases.length > 0 || later.some(runsOnFailure)) return 'unresolved';
+  if (releases.length > 0 || later.some(runsOnFailure) || isFindOrCreate(claim, work)) return 'unresolved';
   return hasConstantKey(program, effect) ? 'doubtful' : 'stops';
 }
 
@@ -128,8 +146,7 @@ function hasConstantKey(program: Program, effect: SideEffect): boolean {
 function judgeLookup(program: Program, lookup: ReachedEffect, write: ReachedEffect, work: ReachedEffects): DuplicateCheck {
   const { any, found, missing } = resultsOf(program, lookup);
   const path = pathOf(write);
-  const { table, key } = lookup.effect.resource;
-  const isCompletionRecord = COMPLETION_RECORD.test(table ?? key?.pattern ?? '');
+  const isCompletionRecord = readsCompletionRecord(lookup);
   if (claimMissStops(program, any, path) === 'no') return isCompletionRecord ? 'broken' : 'none';
   const ifFound = claimMissStops(program, found, path);
   if (ifFound === 'no' && claimMissStops(program, missing, path) === 'yes') return isCompletionRecord ? 'broken' : 'none';

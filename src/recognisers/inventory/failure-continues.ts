@@ -1,18 +1,15 @@
 /** A failed remote call that is only logged, ignored, or replaced by a default value. */
 import type { Block, Span } from '../../extract/file-facts.ts';
-import { sourcesOf } from '../../link/dataflow/index.ts';
 import { ERROR_REPORTER } from '../../link/heuristics/error-handling.ts';
-import { atomsOf } from '../../link/ir/atoms.ts';
-import { enclosuresOf, functionBody, isInCatchOrFinally } from '../../link/ir/enclosing.ts';
+import { enclosuresOf, isInCatchOrFinally } from '../../link/ir/enclosing.ts';
 import { alwaysLeaves, containsThrow, endsInReturnOrThrow } from '../../link/ir/exits.ts';
-import { nodesIn } from '../../link/ir/nodes.ts';
-import { ALIAS } from '../../link/ir/operands.ts';
 import { contains } from '../../link/ir/span.ts';
 import { locate, type FileUnit } from '../../link/ir/unit.ts';
 import type { Program } from '../../link/values/program.ts';
 import { pathOf } from '../../models/side-effects/idempotency/effect-order.ts';
 import {
   commentGivesReason,
+  errorTests,
   guardsAuxiliaryCalls,
   isBookkeeping,
   isCleanup,
@@ -87,31 +84,6 @@ function rejects(step: Step): boolean {
   const { unit, call } = step.effect.ref;
   if (!resolvesWithError(step)) return true;
   return errorTests(unit, call.function).some(({ sources, then }) => sources.includes(call.result) && containsThrow(then));
-}
-
-interface ErrorTest {
-  readonly span: Span;
-  readonly then: Block;
-  readonly errors: readonly number[];
-  /** The values whose `error` is tested. */
-  readonly sources: readonly number[];
-}
-
-/** The statements `if (error) …` and `if (error || !data) …` of a function. */
-function errorTests(unit: FileUnit, fn: number): readonly ErrorTest[] {
-  return nodesIn(functionBody(unit, fn)).flatMap((node) => {
-    if (node.kind !== 'branch' || node.form !== 'if') return [];
-    const tested = atomsOf(unit.facts, node.test, false).flatMap(({ value: id, truth }) => {
-      const value = unit.facts.values[id];
-      return !truth && value?.kind === 'member' && value.property === 'error' ? { id, result: value.object } : [];
-    });
-    const sources = sourcesOf(
-      unit,
-      tested.map(({ result }) => result),
-      { edges: [...ALIAS, 'receiver'] },
-    ).ids;
-    return tested.length === 0 ? [] : { span: node.span, then: node.then, errors: tested.map(({ id }) => id), sources };
-  });
 }
 
 /** `const { error } = await insert(row); if (error) return null;` */

@@ -6,6 +6,7 @@ import { outgoingOfFunction } from '../../models/outgoing.ts';
 import { bestDuplicateCheck, type DuplicateCheck } from '../../models/side-effects/duplicate-check.ts';
 import { shortName } from '../../models/side-effects/exposure.ts';
 import { describeWrite, repeatedWriteOf } from '../../models/side-effects/harm.ts';
+import { keyIsOnlyPayloadId } from '../../models/side-effects/idempotency/idempotency.ts';
 import { functionNames, functionsEntered, sideEffectsOfFunction } from '../../models/side-effects/reached.ts';
 import { harmOfRepeating, type RepeatHarm } from '../../models/side-effects/repeat-harm.ts';
 import { enclosingFunctionAsAttempt, handlerAsAttempt } from '../../models/side-effects/requests/fresh-values.ts';
@@ -45,14 +46,15 @@ export function secondRunOf(program: Program, handler: FunctionValue, workflow =
     // An anonymous handler is not described by the function that makes it, such as `getProcessor`.
     const names = functionNames(reached).slice(0, factsOf(handler)?.name === undefined ? -1 : undefined);
     const { outcome } = harmOfRepeating(program, effect, attempt, names);
+    const isUnproved = outcome === 'keyed' && keyIsOnlyPayloadId(program, effect.ref, effect.callee, attempt);
     if (DUPLICATING.has(outcome)) {
       const best = bestDuplicateCheck(program, reached, work, attempt);
       const guard = best && { kind: best.check, location: locationOf(best.by.effect) };
       if (guard?.kind === 'stops') guards.push({ ...guard, protects: repeatedWriteOf(program, reached) });
       else duplicates.push({ repeats: repeatedWriteOf(program, reached), write: describeWrite(reached), guard });
-    } else if (outcome === 'keyed') guards.push({ kind: 'idempotency-key', location: locationOf(effect) });
+    } else if (outcome === 'keyed' && !isUnproved) guards.push({ kind: 'idempotency-key', location: locationOf(effect) });
     else if (effect.guard === 'unique-key' || effect.guard === 'version') guards.push({ kind: effect.guard, location: locationOf(effect) });
-    else if (outcome === 'unknown') undecided.push({ call: shortName(effect), location: locationOf(effect) });
+    else if (outcome === 'unknown' || isUnproved) undecided.push({ call: shortName(effect), location: locationOf(effect) });
   }
   // In a large handler the search with arguments ends early. The call-graph summary reaches further.
   for (const { ref, callee } of work.complete ? [] : outgoingOfFunction(program, handler, 'any')) {

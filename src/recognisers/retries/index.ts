@@ -25,4 +25,5 @@ export { effectsInHandler, effectsOfAttempt, libraryIdsOf } from './effects/effe
 export { unresolvedHelperRetries } from './helpers/unresolved-helpers.ts';
 export { retriesOf } from './sites.ts';
 export { nacksIn } from './requeue/nacked.ts';
+export { removingOptionOfWorker } from './options/removed-jobs.ts';
 export { defaultJobPolicy, jobPolicies, type JobPolicy } from './options/job-policies.ts';

@@ -18,6 +18,7 @@ import { returnsOf } from '../../link/values/result.ts';
 import { sourceCallsOf } from './attempts/retried-calls.ts';
 import { asPropertyRead } from './conditions/expressions.ts';
 import { isRestartFunction } from './conditions/names.ts';
+import { isLifelong } from './loops/lifelong.ts';
 import { loopsIn, loopPathsOf } from './loops/loop.ts';
 import { retryLoopsIn } from './loops/recognise-loop.ts';
 import { functionAtOffset, isInEventListener, isWithin } from './policy/nested-functions.ts';
@@ -34,13 +35,20 @@ export function startUpFacts(program: Program, unit: FileUnit, retry: RetryConst
   if (phase === 'truncated' && retry.delay.kind === 'constant' && hasStartUpPace(retry)) {
     return { delay: { kind: 'unknown', reason: 'it has too many callers to tell whether it runs only at start-up' }, lifetime: 'unknown' };
   }
-  const waitsForDependency = hasStartUpPace(retry) && (beginsAtStart || exitsWhenExhausted(unit, fn, retry));
+  const servesUntilStopped = beginsAtStart && isLifelongLoop(program, unit, retry);
+  const waitsForDependency = hasStartUpPace(retry) && !servesUntilStopped && (beginsAtStart || exitsWhenExhausted(unit, fn, retry));
   const runsOnlyAtStart = (beginsAtStart || isRescheduledFromStart(program, unit, retry)) && endsBeforeServing(program, unit, retry);
   return {
     ...(waitsForDependency ? { lifetime: 'start' } : {}),
+    ...(servesUntilStopped && hasStartUpPace(retry) ? { lifetime: 'process' } : {}),
     ...(beginsAtStart && retry.attempts.kind === 'endless' ? { beforeServing: true } : {}),
     ...(runsOnlyAtStart ? { atStartUp: true } : {}),
   };
+}
+
+function isLifelongLoop(program: Program, unit: FileUnit, retry: RetryConstruct): boolean {
+  if (retry.form !== 'loop' || givesUp(retry)) return false;
+  return retryLoopsIn(program, unit).some((one) => one.loop.region.headSpan[0] === retry.location.start.offset && isLifelong(program, one));
 }
 
 function givesUp({ attempts }: RetryConstruct): boolean {

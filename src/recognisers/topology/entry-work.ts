@@ -4,7 +4,7 @@ import { libraryCalleeOf } from '../../link/values/callee.ts';
 import type { Program } from '../../link/values/program.ts';
 import { periodOf, pollsOf, repeatersIn, scheduleText } from '../background/index.ts';
 import { hasRepeatingJob, isTask, secondRunOf, type WorkflowTask } from '../messaging/index.ts';
-import { defaultJobPolicy, jobPolicies, type JobPolicy } from '../retries/index.ts';
+import { defaultJobPolicy, jobPolicies, removingOptionOfWorker, type JobPolicy } from '../retries/index.ts';
 import { ofActivity } from './entry-delivery.ts';
 import type { EntryWork } from './facts.ts';
 import { registrationOf, workersBehind, type WorkerEntry } from './worker-entry.ts';
@@ -12,14 +12,17 @@ import { registrationOf, workersBehind, type WorkerEntry } from './worker-entry.
 export function workOfEntry(program: Program, unit: FileUnit, entry: WorkerEntry): EntryWork {
   const { by, handlers, span } = entry;
   const repeater = repeatersIn(program, unit).find((one) => one.span === span);
-  const tasks = registrationOf(unit, entry) ? workersBehind(program, unit, entry).filter(isTask) : [];
+  const registration = registrationOf(unit, entry);
+  const tasks = registration ? workersBehind(program, unit, entry).filter(isTask) : [];
   const steps = tasks.flatMap(({ handler, resumed }) => (handler ? secondRunOf(program, handler, resumed?.fn) : []));
+  const policies = by === 'request' || repeater ? [] : policiesOf(program, unit, entry, tasks[0]);
   return {
     periodMs: repeater && periodOf(program, repeater),
     schedule: repeater && scheduleText(program, repeater),
     polls: pollsOf(program, unit, entry, repeater),
     isScheduledJob: tasks.some(({ scheduled }) => scheduled) || (by === 'job' && handlers.some((fn) => hasRepeatingJob(program, fn, unit))),
-    policies: by === 'request' || repeater ? [] : policiesOf(program, unit, entry, tasks[0]),
+    policies,
+    removedBy: policies.find(({ removedBy }) => removedBy)?.removedBy ?? (registration && removingOptionOfWorker(program, registration)),
     // A workflow may also write outside its steps.
     runs: [...steps, ...handlers.map((handler) => secondRunOf(program, handler))],
     engine: tasks.find(({ isTriggered }) => !isTriggered)?.site.broker ?? ofActivity(program, unit, entry)[0]?.title,

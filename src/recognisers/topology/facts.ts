@@ -199,6 +199,8 @@ export interface EntryWork {
   /** Its queue or workflow engine starts it on a schedule. */
   readonly isScheduledJob: boolean;
   readonly policies: readonly JobPolicy[];
+  /** The option of the worker, its queue or a job that may delete a job after its last attempt. */
+  readonly removedBy: string | undefined;
 }
 
 /** A value is read from a store, changed in memory and written back under the same key, with no condition. */

@@ -10,7 +10,7 @@ import { conditionsUpTo, guardsUpTo, conditionsKnownAt } from '../../link/ir/gua
 import { ALIAS, OPERATOR, type Edges } from '../../link/ir/operands.ts';
 import type { FileUnit } from '../../link/ir/unit.ts';
 import { senderVerifiedBy } from '../../models/entries/webhooks.ts';
-import { consumedRowOf, duplicateCheckOf } from '../../models/side-effects/duplicate-check.ts';
+import { consumedRowOf, duplicateCheckOf, isFindOrCreate } from '../../models/side-effects/duplicate-check.ts';
 import { sideEffectsOfCalls } from '../../models/side-effects/reached.ts';
 import { skipsDuplicates } from '../../models/side-effects/statements/unique.ts';
 import type { CallRef } from '../../link/values/abstract.ts';
@@ -41,11 +41,12 @@ export function deduplicationOf(program: Program, write: Step, steps: readonly S
 function apparentDeduplication(program: Program, write: Step, steps: readonly Step[]): Deduplication {
   const others = steps.filter((step) => step.effect.ref.call !== write.effect.ref.call && isInStore(step));
   const earlier = others.filter((step) => runsBefore(step, write) || sharesTransaction(step, write));
-  if (earlier.some((step) => rejectsDuplicate(program, step))) return 'likely';
+  const rejecting = earlier.filter((step) => rejectsDuplicate(program, step));
+  if (rejecting.some((step) => !isFindOrCreate(step, { effects: steps, complete: false }))) return 'likely';
   const found = write.path.flatMap((ref) => decidingCalls(ref).map((call) => judgeTest(program, ref, call, write, steps)));
   if (found.includes('likely')) return 'likely';
   const mayStop = (step: Step): boolean => step.effect.operation !== 'read' && (step.stage < write.stage || mayBeUnique(step));
-  return found.includes('possible') || earlier.some(mayStop) || followsCheck(write) ? 'possible' : 'none';
+  return found.includes('possible') || rejecting.length > 0 || earlier.some(mayStop) || followsCheck(write) ? 'possible' : 'none';
 }
 
 /** An insert of the sender's id. Only a Prisma schema is sure to list every unique key. */

@@ -84,7 +84,7 @@ function keyOptions(callee: OperationCallee): readonly string[] {
   return (callee.library.idempotency?.options ?? []).filter((option) => !isUnsentOption(callee, option));
 }
 
-function keySent(program: Program, ref: CallRef, callee: OperationCallee, attempt: Attempt): Key {
+function keySent(program: Program, ref: CallRef, callee: OperationCallee, attempt: Attempt, keyOfBody = bodyKey): Key {
   const own = callee.operation.is === 'remote-call' ? callee.operation.keyOption : undefined;
   const paths = own === undefined ? keyOptions(callee) : [own];
   const options = optionsArgument(program, ref, callee.operation.options ?? 'any');
@@ -97,10 +97,16 @@ function keySent(program: Program, ref: CallRef, callee: OperationCallee, attemp
     return attempt.by === 'library' ? 'automatic' : identifierKey(program, ref, attempt);
   const header = headerKey(program, ref, callee, attempt);
   if (header !== 'none' && header !== 'unproved') return header;
-  const body = queryKey(program, ref, attempt) ?? bodyKey(program, ref, callee, attempt);
+  const body = queryKey(program, ref, attempt) ?? keyOfBody(program, ref, callee, attempt);
   if (body !== 'none' && body !== 'business-id') return body;
   if (header === 'unproved') return header;
   return mayHaveUnknownMembers(program, options) || (callee.library.category === 'http' && assignsKeyHeader(ref)) ? 'unknown' : body;
+}
+
+/** For a write with a stable key: whether that is only an id in the payload, which the receiver may just store or pass on. */
+export function keyIsOnlyPayloadId(program: Program, ref: CallRef, callee: OperationCallee, attempt: Attempt): boolean {
+  const isNamedAsKey = memberSent(program, ref, (name) => PER_OPERATION_KEY.test(name)) !== undefined;
+  return !isNamedAsKey && keySent(program, ref, callee, attempt, () => 'none') !== 'stable';
 }
 
 /** Whether an unresolved body is the only part of an HTTP request that may hold a key. */

@@ -16,6 +16,7 @@ import { callsAwaitedBy, functionProperties } from './awaited-calls.ts';
 import { boundByExecutorTimer } from './executor-timers.ts';
 import { boundArguments, boundAt, boundByLibrary, libraryOperatorOutcome, type BoundOperand } from './library-bounds.ts';
 import { isAwaitedOutsideRace } from './mistimed.ts';
+import { isOptionalRace, isSkippedByCaller } from './optional-races.ts';
 import { withoutPartialBounds, type Bound, type BoundsByCall } from './partial-bounds.ts';
 import { executorOf, isTimerPromise, startsTimer, timerDuration } from './timer-promises.ts';
 
@@ -24,7 +25,13 @@ export function boundAround(program: Program, unit: FileUnit, call: CallEvent): 
   return completeBoundsIn(program, unit).get(call.id)?.at(-1)?.outcome;
 }
 
-/** Whether the call is in a function that is raced in one place, but may also run without a bound. */
+/** The bound of a race that other paths skip, for a caller that judges each path itself. */
+export function optionalBoundAround(program: Program, unit: FileUnit, call: CallEvent): Outcome | undefined {
+  const bounds = candidateBoundsIn(program, unit).get(call.id);
+  return bounds?.findLast(({ isOptional }) => isOptional === true)?.outcome;
+}
+
+/** Whether the call is raced in one place, but may also run or be awaited without a bound. */
 export function isPartlyBounded(program: Program, { unit, call }: CallRef): boolean {
   return candidateBoundsIn(program, unit).has(call.id) && boundAround(program, unit, call) === undefined;
 }
@@ -40,7 +47,10 @@ const candidateBoundsIn = defineQuery(
     for (const call of unit.facts.calls) {
       for (const { operand, outcome } of boundedOperands(program, unit, call)) {
         if (isAwaitedOutsideRace(unit, call, operand)) continue;
-        for (const id of callsAwaitedBy(program, unit, operand)) if (id !== call.id) append(bounds, id, { appliedBy: call, outcome });
+        const isOptional = isOptionalRace({ unit, call }, operand);
+        if (isOptional && isSkippedByCaller(program, { unit, call })) continue;
+        const bound = { appliedBy: call, outcome, isOptional };
+        for (const id of callsAwaitedBy(program, unit, operand)) if (id !== call.id) append(bounds, id, bound);
       }
       for (const [id, outcome] of boundByExecutorTimer(program, unit, call)) append(bounds, id, { appliedBy: call, outcome });
     }

@@ -16,7 +16,7 @@ import { trapOf } from '../../../link/values/proxies.ts';
 import { receiverOf } from '../../../link/values/words.ts';
 import { absentOutcome, combineAlternativeOutcomes, strongest, type Outcome } from '../model/outcome.ts';
 import { callsAwaitedBy } from './awaited-calls.ts';
-import { boundAround, boundedOperands } from './bounds.ts';
+import { boundAround, boundedOperands, optionalBoundAround } from './bounds.ts';
 import { boundByExecutorTimer } from './executor-timers.ts';
 
 const mayBeRaced: Outcome = { kind: 'unknown', reason: 'a proxy races some of its calls with a timer' };
@@ -74,7 +74,7 @@ function resultOutcome(program: Program, unit: FileUnit, result: ValueId): Outco
     (call) => boundedOperands(program, unit, call).length > 0 || [...boundByExecutorTimer(program, unit, call)].length > 0,
   );
   const original = isRace ? awaited.find((call) => callsDynamicMethod(unit, call)) : undefined;
-  return (original && boundAround(program, unit, original)) ?? absentOutcome;
+  return (original && (boundAround(program, unit, original) ?? optionalBoundAround(program, unit, original))) ?? absentOutcome;
 }
 
 /** `target[name](…)`, `method.apply(…)`, `method.call(…)`, `Reflect.apply(…)` or `method.bind(target)(…)`. */

@@ -12,13 +12,15 @@ export interface Bound {
   /** The call that applies the timeout, such as `Promise.race(…)`. */
   readonly appliedBy: CallEvent;
   readonly outcome: Outcome;
+  /** Another path waits for the same promise without it. */
+  readonly isOptional?: boolean;
 }
 
 export type BoundsByCall = ReadonlyMap<CallId, readonly Bound[]>;
 
 /** Keeps the calls that are bounded every time they run. */
 export function withoutPartialBounds(program: Program, unit: FileUnit, candidates: BoundsByCall): BoundsByCall {
-  const kept = new Map(candidates);
+  const kept = new Map([...candidates].filter(([, bounds]) => bounds.some(({ isOptional }) => isOptional !== true)));
   const boundingCalls = new Set([...candidates.values()].flat().map(({ appliedBy }) => appliedBy));
   const isCovered = (call: CallEvent): boolean => kept.has(call.id) || boundingCalls.has(call);
   // A removed call may be the caller of another bounded function, so this repeats until nothing changes.

@@ -15,6 +15,7 @@ import { errorsRetried } from '../policy/retried-errors.ts';
 import { purposeOf } from '../policy/purpose.ts';
 import { rollbackFacts } from '../policy/conflicts.ts';
 import { mentionsAttempts } from './attempt-counters.ts';
+import { reopensAtOnce } from './lifelong.ts';
 import type { RetryLoop } from './recognise-loop.ts';
 import { paginationOf } from './same-page.ts';
 import { uncountedPaths } from './uncounted-paths.ts';
@@ -57,6 +58,7 @@ export function describeLoop(program: Program, retry: RetryLoop): RetryConstruct
     what: 'this loop',
     attempts: unlessEndedByThrow(unit, region.span, { attempts, retries }),
     delay: isWorkflowStep ? { kind: 'unknown', reason: 'the engine that runs it adds its own delay' } : delay,
+    ...(pagination === undefined && reopensAtOnce(program, retry) && { reopensAtOnce: true }),
     jitter,
     ...(jitter.kind === 'no' && jitterEdit({ program, iteration, scope: { unit }, failing: paths.failurePaths }, attempts)),
     purpose,

@@ -11,6 +11,7 @@ import { isBypassedQueue } from './bypassed-queues.ts';
 import type { AttemptLimit, RetryConfig } from './config.ts';
 import { configuredDelay, configuredDelayTimes } from './effective-delay.ts';
 import { allJobsRunOnce, sitesPerCaller } from './overridden-defaults.ts';
+import { removingOption } from './removed-jobs.ts';
 import { reportedRetryOption } from './report-location.ts';
 import { optionSitesInScope, retryConfigOf, type OptionSite } from './site.ts';
 import { attemptsWithPredicate } from './stop-conditions.ts';
@@ -25,6 +26,8 @@ export interface JobPolicy {
   readonly attempts: AttemptLimit;
   readonly delay?: Delay;
   readonly firstDelayMs?: number | undefined;
+  /** The option that may delete a job after its last attempt. */
+  readonly removedBy?: string | undefined;
 }
 
 /** One policy for each queue and each call that adds a job for these handlers. `registration` tells apart the users of one helper. */
@@ -58,6 +61,7 @@ function scheduleOf(config: RetryConfig): Omit<JobPolicy, 'origin'> {
     attempts: attemptsWithPredicate(config),
     delay: configuredDelay(config).delay,
     firstDelayMs: configuredDelayTimes(config).first,
+    removedBy: removingOption(config),
   };
 }
 

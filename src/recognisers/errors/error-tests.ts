@@ -1,0 +1,33 @@
+/** Finds tests of the error that a call resolves with: `const { data, error } = await load(); if (error) return [];`. */
+import type { Block, Span } from '../../extract/file-facts.ts';
+import { sourcesOf } from '../../link/dataflow/index.ts';
+import { atomsOf } from '../../link/ir/atoms.ts';
+import { functionBody } from '../../link/ir/enclosing.ts';
+import { nodesIn } from '../../link/ir/nodes.ts';
+import { ALIAS } from '../../link/ir/operands.ts';
+import type { FileUnit } from '../../link/ir/unit.ts';
+
+export interface ErrorTest {
+  readonly span: Span;
+  readonly then: Block;
+  readonly errors: readonly number[];
+  /** The values whose `error` is tested. */
+  readonly sources: readonly number[];
+}
+
+/** The statements `if (error) …` and `if (error || !data) …` of a function. */
+export function errorTests(unit: FileUnit, fn: number): readonly ErrorTest[] {
+  return nodesIn(functionBody(unit, fn)).flatMap((node) => {
+    if (node.kind !== 'branch' || node.form !== 'if') return [];
+    const tested = atomsOf(unit.facts, node.test, false).flatMap(({ value: id, truth }) => {
+      const value = unit.facts.values[id];
+      return !truth && value?.kind === 'member' && value.property === 'error' ? { id, result: value.object } : [];
+    });
+    const sources = sourcesOf(
+      unit,
+      tested.map(({ result }) => result),
+      { edges: [...ALIAS, 'receiver'] },
+    ).ids;
+    return tested.length === 0 ? [] : { span: node.span, then: node.then, errors: tested.map(({ id }) => id), sources };
+  });
+}
