@@ -1,6 +1,9 @@
 import type { LibraryFacts } from '../schema.ts';
 
 const call = { is: 'remote-call', effect: 'by-name', judged: 'client', options: 'any' } as const;
+const read = { ...call, effect: 'read' } as const;
+// Content is addressed by its hash, so adding it again stores nothing new.
+const add = { ...call, effect: 'idempotent' } as const;
 const evidence = [{ kind: 'source', version: '60.0.1', file: 'ipfs-http-client/src/lib/core.js', says: 'timeout is undefined unless the options set it' }] as const;
 
 export default {
@@ -12,7 +15,7 @@ export default {
   exports: { create: 'create', createKuboRPCClient: 'create', IPFSHTTPClient: 'client', KuboRPCClient: 'client' },
   kinds: {
     create: { call: { is: 'client', returns: 'client', options: [0], deadline: 'request' } },
-    client: { deep: true, members: { subscribe: { ...call, stream: true }, '*': call }, notMembers: ['getEndpointConfig', 'codecs', 'hashers', 'bases'] },
+    client: { deep: true, members: { subscribe: { ...call, stream: true }, cat: read, ls: read, add, addAll: add, '*': call }, notMembers: ['getEndpointConfig', 'codecs', 'hashers', 'bases'] },
   },
   store: false,
   baseError: 'unknown',

@@ -4,8 +4,8 @@ const random = { is: 'random', gives: 'id' } as const;
 
 export default {
   id: 'nanoid',
-  title: 'nanoid, cuid2',
-  packages: ['nanoid', '@paralleldrive/cuid2'],
+  title: 'nanoid, cuid, cuid2',
+  packages: ['nanoid', '@paralleldrive/cuid2', 'cuid'],
   category: 'clock',
   checked: '5.1.16',
   exports: {

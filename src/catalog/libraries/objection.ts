@@ -18,7 +18,7 @@ export default {
   packages: ['objection'],
   category: 'database',
   checked: '3.1.5',
-  exports: { Model: 'Model', transaction: 'run', knexSnakeCaseMappers: 'mappers', knexIdentifierMapping: 'mappers' },
+  exports: { Model: 'Model', mixin: 'mixin', compose: 'compose', transaction: 'run', knexSnakeCaseMappers: 'mappers', knexIdentifierMapping: 'mappers' },
   kinds: {
     // What is spread into the options of Knex: wrapIdentifier and postProcessResponse, and nothing else (lib/utils/identifierMapping.js of 4.4.3).
     mappers: { call: { is: 'value', returns: 'mapping' } },
@@ -34,6 +34,9 @@ export default {
       },
       instance: 'row',
     },
+    // Both apply plugins to a model class, and return the subclass (lib/utils/mixin.js).
+    mixin: { call: { is: 'value', returns: 'Model' } },
+    compose: { call: { is: 'value', returns: 'mixin' } },
     row: { members: { $query: own, $relatedQuery: start } },
     run: { call: { is: 'transaction', runs: -1, handle: 0 }, members: { start: begin } },
     builder: {
