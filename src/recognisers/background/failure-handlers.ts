@@ -33,15 +33,20 @@ export function failureHandlersIn(program: Program, unit: FileUnit): readonly Fa
   });
   return [...unit.index.callsOf.values()].flatMap((calls) => {
     const onFailure = calls
-      .filter((call) => RECORDS_FAILURE.test(callName(unit, call)) || (mentionsRetry && call.used !== 'dropped'))
+      .filter((call) => RECORDS_FAILURE.test(callName(unit, call)) || mentionsRetry)
       .map((call) => ({ ref: { unit, call }, work: failedWorkAt(unit, call) }))
-      .filter(({ work }) => work.length > 0);
+      .filter(({ ref, work }) => work.length > 0 && mayRecordFailure(program, ref));
     const refs = onFailure.map(({ ref }) => ref);
     const { effects } = effectsReached(program, refs, MAX_HOPS);
     const work = new Set(onFailure.filter(({ ref }) => effects.some((one) => startOf(one).call === ref.call)).flatMap((one) => one.work));
     for (const { call } of refs) work.delete(call);
     return effects.length === 0 ? [] : [{ work: [...work], effects }];
   });
+}
+
+/** A statement counts even if its result is dropped, since a driver such as SQLite's is synchronous. */
+function mayRecordFailure(program: Program, ref: CallRef): boolean {
+  return ref.call.used !== 'dropped' || RECORDS_FAILURE.test(callName(ref.unit, ref.call)) || statementsAt(program, ref).length > 0;
 }
 
 /** Includes `row.update(…)` on a record whose model is unresolved, which only the table index recognises. */

@@ -139,7 +139,7 @@ function leaseByExpiredColumn(program: Program, statement: RowStatement): RowLea
   if (column === undefined) return undefined;
   const isLease =
     setsHolder(statement) ||
-    (bounded.includes(column) && LEASE_COLUMN.test(column) && usesOutcome(program, ref)) ||
+    (bounded.includes(column) && (LEASE_COLUMN.test(column) || statement.lockTable !== undefined) && usesOutcome(program, ref)) ||
     rowReleasesOf(program, { statement, column }).some((release) => arePaired(statement, release));
   if (!isLease) return undefined;
   return { statement, column, allowsTakeover: true, ttl: leaseLength(program, ref, (name) => normaliseColumnName(name) === column) };
