@@ -36,7 +36,7 @@ const CASES: Readonly<Record<string, readonly (readonly [string, string, string,
       'null',
       'other',
     ],
-    ['an unset claim', inFunction('await store.update({ id }, { $unset: { claimedBy: 1 } });'), '$unset', '$set'],
+    ['an unset claim', inFunction('await store.update({ id }, { $unset: { lockedBy: 1 } });'), '$unset', '$set'],
     ['null outside the filter', inFunction('await store.update({ lockedBy: null }, { where: { id } });'), 'where: { id }', 'owner: id'],
     ['a claim cleared in SQL', inFunction("await pool.query('UPDATE jobs SET locked_by = NULL WHERE id = $1', [id]);", PG), 'NULL', '$1'],
     ['a team leader', inFunction('await store.create({ teamLeader: id });'), 'teamLeader', 'clusterLeader'],
@@ -47,8 +47,59 @@ const CASES: Readonly<Record<string, readonly (readonly [string, string, string,
       '{ lockedBy: id }',
     ],
     ['a description', inFunction("await store.create({ description: 'door lock' });"), 'description', 'key'],
+    ['a claim by a person', inFunction('await store.update({ id }, { claimedBy: other.userId });'), 'userId', 'workerId'],
+    ['a claim without an end', inFunction('await store.update({ id }, { claimedBy: id, note: other });'), 'note', 'expiresAt'],
+    ['a lockout', inFunction("await redis.set('ratelimit:lock', '1', 'EX', 900);", REDIS), 'ratelimit', 'reindex'],
+    ['an unlock date', inFunction('await store.create({ unlockDate: other });'), 'unlockDate', 'leaseUntil'],
+  ],
+  'lock-delete': [['an insert', inFunction('await prisma.perk.create({ data: { unlock: id } });', PRISMA), 'create', 'update']],
+  'failure-pause': [
+    [
+      'a delayed rethrow',
+      inFunction('try { await other(); } catch (error) { await new Promise((wake) => setTimeout(wake, 800)); throw error; }'),
+      'throw error',
+      'store.again()',
+    ],
+  ],
+  'uncatalogued-client': [
+    [
+      'a wrapper of a client',
+      `${REDIS} import { Inbox } from 'inbox'; export const inbox = new Inbox({ via: redis, endpoint: 'a' });`,
+      'via: redis',
+      'via: 1',
+    ],
+  ],
+  'consumer-write': [
+    [
+      'a route that registers a webhook',
+      `${REDIS} import express from 'express';
+      async function createHook(req) { await redis.rpush('targets', req.body.url); }
+      express().post('/webhooks', createHook);`,
+      'createHook',
+      'receive',
+    ],
+    [
+      'a read from IPFS',
+      `import { Worker } from 'bullmq'; import { create } from 'kubo-rpc-client'; const node = create({ timeout: 900 });
+      new Worker('files', async (job) => { await node.files.ls(job.data.path); });`,
+      '.ls(',
+      '.cp(',
+    ],
   ],
   'clock-order': [
+    [
+      'a sync stamp that nothing reads',
+      inFunction('await store.update({ id, lastSyncedAt: new Date() }); return other.name;'),
+      '.name',
+      '.lastSyncedAt',
+    ],
+    [
+      'two members of one parameter',
+      `const isOpen = ({ loan, days, visitDate }) => { if (loan.dueDate >= visitDate) return null; return loan.cents; };
+      export const check = (loan, days) => isOpen({ loan, days, visitDate: new Date().toISOString() });`,
+      'loan.dueDate',
+      'days[loan.id].dueDate',
+    ],
     ['a listing, unlike a pick', inFunction(`return rows.${NEWEST_FIRST}.slice(0, 9);`), '.slice(0, 9)', '[0]'],
     ['a listing, unlike a merge', inFunction(`return [...rows].${OLDEST_FIRST};`), '...rows', '...rows, ...other'],
     ['a feed, unlike two logs', inFunction(`return [...store.posts, ...other.posts].${NEWEST_FIRST};`), 'posts', 'log'],
@@ -67,8 +118,20 @@ const CASES: Readonly<Record<string, readonly (readonly [string, string, string,
       'outbox',
     ],
   ],
-  'clock-key': [['a placeholder', inFunction('return { taskId: `mock-${Date.now()}` };'), 'mock', 'sync']],
+  'clock-key': [
+    ['a placeholder', inFunction('return { taskId: `mock-${Date.now()}` };'), 'mock', 'sync'],
+    ['an id with a cuid', inFunction('return { taskId: `${Date.now()}${fresh()}` };', "import fresh from 'cuid';"), "'cuid'", "'kit'"],
+  ],
   'unknown-fanout': [
+    [
+      'a model with plugins',
+      inFunction(
+        'await Promise.all(rows.map(async () => { await Bucket.startTransaction(); }));',
+        "import { compose, Model } from 'objection'; class Bucket extends compose([])(Model) {}",
+      ),
+      'objection',
+      'kit',
+    ],
     ['one delivery', inFunction(fanOut('other.Records')), 'Records', 'links'],
     ['a setting', inFunction(fanOut('store.config.peers')), 'config', 'state'],
     [
@@ -80,6 +143,24 @@ const CASES: Readonly<Record<string, readonly (readonly [string, string, string,
   ],
   'transaction-await': [
     [
+      'an array method in `then`',
+      inFunction(
+        'await prisma.$transaction(async (unit) => { await unit.stay.findMany().then((all) => all.map((one) => one.id)); });',
+        PRISMA,
+      ),
+      'map((one) => one.id)',
+      'announce()',
+    ],
+    [
+      'a callback that uses the handle',
+      inFunction(
+        'await prisma.$transaction(async (unit) => { await unit.stay.count(); await each(rows, async () => { await unit.stay.count(); }); });',
+        `${PRISMA} import { each } from 'kit';`,
+      ),
+      'async () => { await unit.stay.count(); }',
+      'other',
+    ],
+    [
       'a wrapped result',
       inFunction(
         'await prisma.$transaction(async (unit) => { await unit.stay.create({ data: {} }); return ok(id); });',
@@ -90,6 +171,12 @@ const CASES: Readonly<Record<string, readonly (readonly [string, string, string,
     ],
   ],
   'expiring-lock': [
+    ...['res.status(429)', "res.json(await redis.ttl('slot'))"].map((refusal): [string, string, string, string] => [
+      `a slot whose refusal is ${refusal}`,
+      inFunction(`const res = store; if (!(await redis.set('slot', '1', 'EX', 300, 'NX'))) return ${refusal}; await other();`, REDIS),
+      refusal,
+      'null',
+    ]),
     [
       'a cache fill',
       inFunction(
@@ -145,6 +232,60 @@ describe('a question that is left out', () => {
   it('in a development script is still asked in a service', async () => {
     expect(await sourcesIn(inFunction(fanOut('rows')), 'src/debug_inbound.ts')).toEqual([]);
     expect(await sourcesIn(inFunction(fanOut('rows')), 'src/test-run.service.ts')).toEqual(['unknown-fanout']);
+  });
+});
+
+describe('a time in the key of a DynamoDB item', () => {
+  const client = `import { DynamoDBDocument } from '@aws-sdk/lib-dynamodb'; const documents = DynamoDBDocument.from(globalThis.base);`;
+  const template = (name: string, key: string) => ({
+    'template.yaml': `Resources: { A: { Type: 'AWS::DynamoDB::Table', Properties: { TableName: ${name}, KeySchema: [{ AttributeName: gate }, { AttributeName: ${key} }] } } }`,
+  });
+  const reader = (name: string) => ({
+    'src/read.ts': inFunction(`await documents.get({ TableName: '${name}', Key: { gate: id, seen: other } });`, client),
+  });
+
+  it.each([
+    ['in a template', template('Scans', 'seen'), 'id', 1],
+    ['in another file', reader('Scans'), 'id', 1],
+    ['beside a random part', template('Scans', 'seen'), 'crypto.randomUUID()', 0],
+    ['of another table in a template', template('Gates', 'seen'), 'id', 0],
+    ['of another table in code', reader('Gates'), 'id', 0],
+    ['with another attribute', template('Scans', 'ticket'), 'id', 0],
+  ])('declared %s', async (_name, files, gate, count) => {
+    const main = inFunction(
+      `await documents.put({ TableName: 'Scans', Item: { gate: ${gate}, seen: Date.now(), ticket: other } });`,
+      client,
+    );
+    const { hotspots = [] } = await analyse({ root: scratch({ 'package.json': '{}', 'src/main.ts': main, ...files }), hotspots: true });
+    expect(hotspots.filter(({ source }) => source === 'clock-key')).toHaveLength(count);
+  });
+});
+
+describe('a site that is easily missed', () => {
+  async function rulesRaisedBy(code: string): Promise<readonly string[]> {
+    const { findings, hotspots = [] } = await analysed(code);
+    return [...findings, ...hotspots].map(({ rule }) => rule);
+  }
+
+  it('is a lease without a holder in a lock table', async () => {
+    const code = inFunction(
+      `const won = await db('locks').where({ name: 'pay' }).andWhere('expires_at', '<', db.fn.now()).update({ expires_at: db.raw("now() + interval '30 seconds'") });
+      if (won === 0) return; await other.transfer(id);`,
+      "import knex from 'knex'; const db = knex({ client: 'pg', connection: process.env.DB });",
+    );
+    expect(await rulesRaisedBy(code)).toContain('require-fencing');
+    expect(await rulesRaisedBy(code.replace('locks', 'offers'))).not.toContain('require-fencing');
+  });
+
+  it('is a job whose failure is written synchronously', async () => {
+    const code = `import { DatabaseSync } from 'node:sqlite'; const db = new DatabaseSync('jobs.db');
+      setInterval(async () => {
+        const row = db.prepare("SELECT * FROM jobs WHERE status = 'pending' AND attempts < 5 LIMIT 1").get();
+        try { await ${post('/orders')}; db.prepare("UPDATE jobs SET status = 'sent' WHERE id = ?").run(row.id); }
+        catch { db.prepare("UPDATE jobs SET status = 'pending', attempts = attempts + 1 WHERE id = ?").run(row.id); }
+      }, 60000);`;
+    expect(await rulesRaisedBy(code)).toContain('require-idempotency-key');
+    expect(await rulesRaisedBy(code.replace("'pending', attempts = attempts + 1", "'failed'"))).not.toContain('require-idempotency-key');
   });
 });
 

@@ -30,10 +30,10 @@ describe('a clock reading that is written', () => {
     `await redis.zadd('events', Date.now(), id);`,
     `await redis.publish('tariffs', JSON.stringify({ tariffVersion: tag() }));`,
     `await redis.hset('tariff', 'revision', new Date().toISOString());`,
-    `await prisma.feed.update({ where: { id }, data: { lastSyncedAt: new Date() } });`,
-    `await pool.query('UPDATE feeds SET last_polled_at = $2 WHERE id = $1', [id, new Date()]);`,
+    `await prisma.feed.update({ where: { id }, data: { lastSyncedAt: new Date() } }); res.json(req.feed.lastSyncedAt);`,
+    `await pool.query('UPDATE feeds SET last_polled_at = $2 WHERE id = $1', [id, new Date()]); await pool.query('SELECT last_polled_at FROM feeds');`,
     `await redis.set('orders:watermark', new Date().toISOString());`,
-    `const feed = await req.feeds.get(id); feed.lastSync = new Date(); await feed.save();`,
+    `const feed = await req.feeds.get(id); res.json(feed.lastSync); feed.lastSync = new Date(); await feed.save();`,
   ])('is asked about once in %s', async (body) => {
     expect(await marksOf(body)).toEqual(['clock-order']);
   });
@@ -48,6 +48,8 @@ describe('a clock reading that is written', () => {
     `await prisma.member.update({ where: { id }, data: { lastReadAt: new Date(), readCursor: new Date(), syncedAt: new Date() } });`,
     `await prisma.user.update({ where: { id }, data: { passwordVersion: Date.now() } });`,
     `await prisma.feed.update({ where: { id }, data: { lastSyncedAt: new Date(Date.now() - 60000) } });`,
+    `await prisma.feed.update({ where: { id }, data: { lastSyncedAt: new Date() } });`,
+    `await pool.query('UPDATE feeds SET last_polled_at = $2 WHERE id = $1', [id, new Date()]);`,
     `new Map().set(id, { lastFetched: Date.now(), tariffVersion: Date.now() });`,
     `console.log(JSON.stringify({ tariffVersion: Date.now() }));`,
   ])('is not marked in %s', async (body) => {

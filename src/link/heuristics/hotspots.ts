@@ -17,6 +17,10 @@ export const OTHER_LOCK_WORDS = heuristic(
   [' failed login lock '],
   [' job lock '],
 );
+/** A client is shut out for a while. */
+export const LOCKOUT_WORDS = heuristic(/ (rate ?limit(s|er)?|failed attempts|lockout) /, [' ratelimit lock '], [' job lock ']);
+/** The holder is a process, and no person. */
+export const WORKER_WORDS = heuristic(/ (worker|runner|instance|node|pod|host(name)?|pid) /, [' worker id '], [' passenger id ']);
 export const VERSION_CONDITION = heuristic(/ (if match|if generation match|fencing) /, [' key if match '], [' if none match ']);
 export const STORE_WRITE_METHOD = heuristic(
   /^(h?set(nx|ex)?|p?expire|put|del|delete|remove|destroy|insert|create|update|upsert|save|upload|findOneAnd\w+)(One|Many|Item|Object|Async)?$/i,
@@ -61,7 +65,7 @@ export const TELEMETRY_PACKAGE = heuristic(/telemetry|metric|tracing|statsd|logg
 export const LOCK_OR_CLAIM_WORDS = heuristic(/ (lock(ed)?|leased?|claim(ed)?|leader|mutex) /, [' claim expires at '], [' blocked at ']);
 /** People, rentals and reserved funds. */
 export const BUSINESS_LOCK_PHRASE = heuristic(
-  / ((team|group|project|squad|crew|guild|clan|party|club|tour|shift|department) leader|leader (board|email|phone)|lease (agreement|contract|rent|amount|(start|end) date)|(un)?lock (funds|amount|achievement|badge)) /,
+  / ((team|group|project|squad|crew|guild|clan|party|club|tour|shift|department) leader|leader (board|email|phone)|lease (agreement|contract|rent|amount|(start|end) date)|(un)?lock (funds|amount|achievement|badge)|unlock (time|date)) /,
   [' team leader id ', ' lease agreement '],
   [' leader id ', ' team lock ', ' balance lock '],
 );

@@ -54,14 +54,38 @@ export function functionsOfNearestManifest(program: Program, path: string): read
   }
 }
 
-const functionsIn = defineQuery((_program: Program, directory: string, host: ManifestHost): readonly DeployedFunction[] => {
+/** The properties of the CloudFormation resources of one type, in the manifests of all directories above the file. */
+export function resourcesAround(program: Program, path: string, type: string): readonly unknown[] {
+  const { manifests } = program;
+  if (manifests === undefined) return [];
+  const segments = path.split('/');
+  return segments
+    .flatMap((_segment, length) => manifestsIn(program, segments.slice(0, length).join('/'), manifests))
+    .flatMap(({ document }) => entries(memberOf(memberOf(document, 'resources') ?? document, 'Resources')))
+    .flatMap(([, resource]) => (memberOf(resource, 'Type') === type ? [memberOf(resource, 'Properties')] : []));
+}
+
+const functionsIn = defineQuery((program: Program, directory: string, host: ManifestHost): readonly DeployedFunction[] =>
+  manifestsIn(program, directory, host).flatMap(({ document, read, ...source }) =>
+    read(document).flatMap((written) => deployed(written, directory, source)),
+  ),
+);
+
+interface Manifest {
+  readonly file: string;
+  readonly text: string;
+  readonly document: unknown;
+  readonly read: (document: unknown) => readonly Written[];
+}
+
+const manifestsIn = defineQuery((_program: Program, directory: string, host: ManifestHost): readonly Manifest[] => {
   return (host.listDirectory(directory) ?? []).flatMap((name) => {
     const read = serverless.test(name) ? ofServerless : cloudFormation.test(name) ? ofCloudFormation : undefined;
     const file = directory === '' ? name : `${directory}/${name}`;
     const text = read && host.readText(file);
     if (read === undefined || text === undefined || exceeds(text.length, 'summaries.functionManifestSize')) return [];
     const [document] = host.readDocuments(file);
-    return read(document).flatMap((written) => deployed(written, directory, { file, text }));
+    return [{ file, text, document, read }];
   });
 });
 

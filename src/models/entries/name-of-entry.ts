@@ -29,3 +29,10 @@ export function ownName(unit: FileUnit, { result }: CallEvent): string | undefin
   );
   return decorated?.name ?? key ?? variableNamesOf(unit, result)[0];
 }
+
+export function handlerName({ handlers }: Entry): string | undefined {
+  const handler = handlers.at(-1);
+  const { name, class: id } = handler?.unit.facts.functions[handler.function] ?? {};
+  const owner = handler?.unit.facts.classes[id ?? -1]?.name;
+  return name !== undefined && owner !== undefined ? `${owner}.${name}` : name;
+}

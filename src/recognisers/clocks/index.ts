@@ -14,5 +14,6 @@ export { isOrderingFunction, mayDecideOutcome, ordersEvents, sortCallsIn, sortsI
 export { clocksOf } from './sites.ts';
 export { sqlFieldsIn } from './storage/sql-parameters.ts';
 export { timeCursorsIn } from './watermarks/cursors.ts';
+export { declaredItemKeysIn } from './ids/item-keys.ts';
 export { clockPositionsIn } from './writes/positions.ts';
 export { clockScoresIn } from './writes/scores.ts';

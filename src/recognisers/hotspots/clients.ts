@@ -1,9 +1,12 @@
 import { CLIENT_FACTORY, CLIENT_TYPE, QUERY_CACHE_PACKAGE, TELEMETRY_PACKAGE, TIME_LIMIT_WORDS } from '../../link/heuristics/hotspots.ts';
 import { CONNECTION_OPTION } from '../../link/heuristics/unresolved-clients.ts';
+import { argumentIds } from '../../link/ir/calls.ts';
+import { literalProperties } from '../../link/ir/literals.ts';
 import type { FileUnit } from '../../link/ir/unit.ts';
 import type { HotspotSite } from '../../link/program-facts.ts';
 import { isUnresolvedCallee } from '../../models/unresolved-clients.ts';
-import { calleeOf } from '../../link/values/callee.ts';
+import type { CallRef } from '../../link/values/abstract.ts';
+import { calleeOf, libraryCallees } from '../../link/values/callee.ts';
 import { calleeName } from '../../link/values/name.ts';
 import type { Program } from '../../link/values/program.ts';
 import { wordOf } from '../../link/values/words.ts';
@@ -20,6 +23,17 @@ export function uncataloguedClients(program: Program, unit: FileUnit): readonly 
     const given = call.arguments.flatMap(({ value }) => [wordOf(unit, value) ?? '', ...keysOf(unit.facts.values[value])]);
     const isClient = !call.construct || CLIENT_TYPE.test(name) || given.some((option) => CONNECTION_OPTION.test(option));
     if (!isClient || anyMatches(TIME_LIMIT_WORDS, argumentNames({ unit, call }))) return [];
-    return [siteAt(unit, 'uncatalogued-client', `\`${name}\` (${callee.package})`, call.span)];
+    // What is named as a client may use another one only as its cache.
+    const negligible = call.construct && !CLIENT_TYPE.test(name) && isGivenClient(program, { unit, call });
+    return [{ ...siteAt(unit, 'uncatalogued-client', `\`${name}\` (${callee.package})`, call.span), negligible }];
   });
+}
+
+/** `new Mailbox({ sqs })` sends through a catalogued client, whose timeout is judged where it is made. */
+function isGivenClient(program: Program, { unit, call }: CallRef): boolean {
+  return argumentIds(call)
+    .flatMap((id) => [id, ...literalProperties(unit, id).map(({ value }) => value)])
+    .map((id) => program.evaluate({ unit, id }))
+    .flatMap((value) => (value.is === 'library' && value.creation !== undefined ? libraryCallees(program, value.creation) : []))
+    .some(({ operation }) => operation.is === 'client' && operation.deadline !== undefined);
 }

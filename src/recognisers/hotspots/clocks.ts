@@ -25,6 +25,7 @@ import {
   clockPositionsIn,
   clockScoresIn,
   comparisonsIn,
+  declaredItemKeysIn,
   isLogicalCounter,
   isOrderingFunction,
   lastWriteWinsInCode,
@@ -40,7 +41,7 @@ import {
 } from '../clocks/index.ts';
 import { anyMatches, mayCallStore, mayWriteToStore, namesIn, siteAt } from './site.ts';
 
-/** Clock readings in a property that is named like a key, or in the first argument of a store write. */
+/** Clock readings in a property that is named like a key or declared as one, or in the first argument of a store write. */
 export function clockKeys(program: Program, unit: FileUnit): readonly HotspotSite[] {
   const named = unit.index.objects.flatMap(({ id, members }) =>
     members
@@ -52,7 +53,7 @@ export function clockKeys(program: Program, unit: FileUnit): readonly HotspotSit
     .filter(({ arguments: [key] }) => key !== undefined && containsReading(program, unit, key.value))
     .filter((call) => mayWriteToStore(program, { unit, call }))
     .flatMap((call) => call.arguments.slice(0, 1).map(({ value }) => ({ key: `the key of \`${calleeName(unit, call)}\``, value })));
-  return [...named, ...passed].flatMap(({ key, value }) => {
+  return [...named, ...passed, ...declaredItemKeysIn(program, unit)].flatMap(({ key, value }) => {
     const span = unit.facts.values[value]?.span;
     if (span === undefined || !containsReading(program, unit, value) || anyMatches(RANDOM_WORDS, namesIn(unit, [value]))) return [];
     if (entropyOf(program, unit, value) === 'enough') return [];
@@ -83,6 +84,7 @@ export function clockWrites(program: Program, unit: FileUnit): readonly HotspotS
     .map(({ role, subject, span, reading }) => ({
       ...siteAt(unit, 'clock-order', subject, span),
       variant: `clock-${role}`,
+      negligible: writes.every((write) => write.reading.call !== reading.call || write.isUnread === true),
       reading: locate(reading.unit, reading.call.span),
       ...(role !== 'score' && { cause: `${reading.unit.path} ${subject}` }),
     }));

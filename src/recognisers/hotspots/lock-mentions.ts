@@ -1,7 +1,15 @@
 /** Store writes that mention a lock, but take none. */
 import type { ValueId } from '../../extract/file-facts.ts';
 import { sourcesOf } from '../../link/dataflow/index.ts';
-import { BUSINESS_LOCK_PHRASE, DESCRIPTIVE_KEY, LOCK_OR_CLAIM_WORDS, LOCK_WORDS } from '../../link/heuristics/hotspots.ts';
+import {
+  BUSINESS_LOCK_PHRASE,
+  DESCRIPTIVE_KEY,
+  LOCK_OR_CLAIM_WORDS,
+  LOCK_WORDS,
+  LOCKOUT_WORDS,
+  WORKER_WORDS,
+} from '../../link/heuristics/hotspots.ts';
+import { EXPIRY_COLUMN } from '../../link/heuristics/lock-expiry.ts';
 import { spacedWords } from '../../link/heuristics/tokenise.ts';
 import { argumentIds } from '../../link/ir/calls.ts';
 import { literalAt, literalProperties, literalProperty } from '../../link/ir/literals.ts';
@@ -29,6 +37,15 @@ export function mentionsLockIncidentally(ref: CallRef): boolean {
   );
   const names = [calleeName(unit, call), ...argumentNames(ref).filter((name) => !incidental.includes(name))];
   return !names.some((name) => LOCK_WORDS.test(spacedWords(name).replace(BUSINESS_PHRASES, ' ')));
+}
+
+/** A lockout after too many attempts, or a claim by a person. Neither names a worker, and such a claim does not expire. */
+export function concernsPerson(path: string, names: readonly string[]): boolean {
+  if (anyMatches(WORKER_WORDS, names)) return false;
+  if (anyMatches(LOCKOUT_WORDS, [...names, path])) return true;
+  return !names.some(
+    (name) => EXPIRY_COLUMN.test(name.toLowerCase()) || LOCK_WORDS.test(spacedWords(name).replaceAll(' claimed by ', ' ')),
+  );
 }
 
 /** Whether the write empties every lock column that it sets: `{ claimedBy: null }`, `$unset`, `SET locked_at = NULL`. */

@@ -5,13 +5,14 @@ import type { FileUnit } from '../../link/ir/unit.ts';
 import { lastOfChain } from '../../models/calls/index.ts';
 import type { HotspotSite } from '../../link/program-facts.ts';
 import { keyText } from '../../models/side-effects/statements/key-text.ts';
+import { sideEffectOf } from '../../models/side-effects/side-effect.ts';
 import type { CallRef } from '../../link/values/abstract.ts';
 import { libraryCallees } from '../../link/values/callee.ts';
 import { calleeName } from '../../link/values/name.ts';
 import type { Program } from '../../link/values/program.ts';
 import { maintainsRegistration } from '../discovery/index.ts';
 import { claimsForHolder, mayAcquireLock, mayChangeConnection } from '../locks/index.ts';
-import { clearsClaim, mentionsLockIncidentally } from './lock-mentions.ts';
+import { clearsClaim, concernsPerson, mentionsLockIncidentally } from './lock-mentions.ts';
 import { anyMatches, argumentNames, declarationSpan, mayCallStore, mayWriteToStore, siteAt } from './site.ts';
 
 /** Store writes with lock or lease vocabulary and no condition on a version. */
@@ -27,9 +28,16 @@ export function lockWrites(program: Program, unit: FileUnit): readonly HotspotSi
     if (anyMatches(OTHER_LOCK_WORDS, context) || anyMatches(VERSION_CONDITION, names)) return [];
     if (maintainsRegistration(program, { unit, call }) || storesExpiringData(program, { unit, call }, context)) return [];
     const kind = anyMatches(DELETE_WORDS, context) ? 'lock-delete' : 'lock-write';
-    const negligible = mentionsLockIncidentally({ unit, call }) || (kind === 'lock-write' && clearsClaim({ unit, call }));
+    const doesOpposite = kind === 'lock-write' ? clearsClaim({ unit, call }) : inserts(program, { unit, call });
+    const negligible = doesOpposite || mentionsLockIncidentally({ unit, call }) || concernsPerson(unit.path, context);
     return [{ ...siteAt(unit, kind, callee, call.span, declarationSpan(unit, call)), negligible }];
   });
+}
+
+function inserts(program: Program, ref: CallRef): boolean {
+  return libraryCallees(program, ref).some(
+    (callee) => callee.operation.is === 'remote-call' && sideEffectOf(program, ref, callee).operation === 'insert',
+  );
 }
 
 /** Session locks in SQL that are not visibly taken and released on one connection. */

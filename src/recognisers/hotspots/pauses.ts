@@ -1,16 +1,18 @@
 /** A pause on a failure path is the mark of a retry, whatever its control flow. */
 import type { CallEvent, LoopRegion } from '../../extract/file-facts.ts';
 import { FAILURE_WORDS, JITTER_WORDS, PAUSE_WORDS } from '../../link/heuristics/hotspots.ts';
-import { callsWithin } from '../../link/ir/calls.ts';
-import { enclosing, isInCatch } from '../../link/ir/enclosing.ts';
+import { callsInBlock, callsWithin } from '../../link/ir/calls.ts';
+import { enclosing, isCatchClause, isInCatch } from '../../link/ir/enclosing.ts';
 import { exitsOf } from '../../link/ir/exits.ts';
 import { testOfRegion } from '../../link/ir/guards.ts';
 import type { FileUnit } from '../../link/ir/unit.ts';
+import { entriesIn } from '../../models/entries/entries.ts';
 import { isSleep, pausesLocally } from '../../models/sleep/index.ts';
 import type { HotspotSite, PausePolicy } from '../../link/program-facts.ts';
 import { calleeName } from '../../link/values/name.ts';
 import type { Program } from '../../link/values/program.ts';
 import { calledName } from '../../link/values/words.ts';
+import { isLog } from '../errors/index.ts';
 import { pausePolicy, unresolvedHelperRetries } from '../retries/index.ts';
 import { anyMatches, argumentNames, declarationSpan, namesIn, siteAt } from './site.ts';
 
@@ -27,13 +29,30 @@ export function failurePauses(program: Program, unit: FileUnit): readonly Hotspo
     if (!followsFailure(unit, call) && !(loop && endsOnSuccess(loop))) return [];
     const subject = call.construct ? 'A timer' : calleeName(unit, call);
     const site = siteAt(unit, 'failure-pause', subject, loop?.headSpan ?? call.span, declarationSpan(unit, call));
-    return [{ ...site, policy: pausePolicy(program, { unit, call }, isTimer) }];
+    const negligible = !isTimer && loop === undefined && onlyDelaysError(program, unit, call);
+    return [{ ...site, negligible, policy: pausePolicy(program, { unit, call }, isTimer) }];
   });
   // One hotspot stands for all the pauses of a function.
   return sites.map((site) => {
     const siblings = sites.filter(({ extent }) => extent.start.offset === site.extent.start.offset);
-    return { ...site, policy: siblings.map(({ policy }) => policy).reduce(commonPolicy) };
+    return {
+      ...site,
+      negligible: siblings.every(({ negligible }) => negligible),
+      policy: siblings.map(({ policy }) => policy).reduce(commonPolicy),
+    };
   });
+}
+
+/** `catch (error) { await sleep(800); throw error; }` slows down a guesser. In a consumer, it delays the next delivery. */
+function onlyDelaysError(program: Program, unit: FileUnit, pause: CallEvent): boolean {
+  const clause = enclosing(unit, pause).findLast(isCatchClause)?.block ?? [];
+  if (clause.at(-1)?.kind !== 'throw' || anyMatches(FAILURE_WORDS, argumentNames({ unit, call: pause }))) return false;
+  const later = callsInBlock(clause).filter(({ span }) => span[0] >= pause.span[1]);
+  const consumers = entriesIn(program, unit).flatMap(({ by, handlers }) => (by === 'message' ? handlers : []));
+  return (
+    later.every((call) => call.construct || isLog(program, unit, call)) &&
+    !consumers.some((handler) => handler.unit === unit && handler.function === pause.function)
+  );
 }
 
 function commonPolicy(a: PausePolicy, b: PausePolicy): PausePolicy {

@@ -2,9 +2,10 @@ import type { CallEvent } from '../../extract/file-facts.ts';
 import { flowsFrom } from '../../link/dataflow/index.ts';
 import { DATABASE_WORDS, LOCAL_WORK } from '../../link/heuristics/hotspots.ts';
 import { SERVICE_CLIENT_NAME } from '../../link/heuristics/unresolved-clients.ts';
+import { callsWithin, functionArguments } from '../../link/ir/calls.ts';
 import { CONTENTS, EXPRESSION } from '../../link/ir/operands.ts';
 import type { FileUnit } from '../../link/ir/unit.ts';
-import { awaitsUnresolved } from '../../models/calls/index.ts';
+import { arrayCallbackOf, awaitsUnresolved } from '../../models/calls/index.ts';
 import type { HotspotSite } from '../../link/program-facts.ts';
 import { isOwnStore, outgoingOfCall } from '../../models/outgoing.ts';
 import { calleeName } from '../../link/values/name.ts';
@@ -23,10 +24,19 @@ export function transactionAwaits(program: Program, unit: FileUnit): readonly Ho
       if (!awaitsUnresolved(program, ref)) return [];
       const reached = outgoingOfCall(program, ref, 'any');
       if (reached.length > 0 && reached.every(({ callee }) => isOwnStore(callee.library.category))) return [];
-      const negligible = reached.length === 0 && LOCAL_WORK.test(callName(unit, call));
+      const negligible = (reached.length === 0 && LOCAL_WORK.test(callName(unit, call))) || onlyRunsCallbacks(program, unit, call, body);
       return [{ ...siteAt(unit, 'transaction-await', name, call.span), negligible, cause: `${unit.path} ${name}` }];
     }),
   );
+}
+
+/** An array method, or a call whose callback uses the handle, if the callback waits for no other unresolved code. */
+function onlyRunsCallbacks(program: Program, unit: FileUnit, call: CallEvent, body: Body): boolean {
+  const callbacks = functionArguments(unit, call);
+  const inner = callbacks.flatMap((id) => callsWithin(unit, id));
+  const others = inner.filter((one) => !usesHandle(unit, one, body));
+  const isArrayMethod = callbacks.length > 0 && arrayCallbackOf(unit, call) !== undefined;
+  return (isArrayMethod || others.length < inner.length) && !others.some((one) => awaitsUnresolved(program, { unit, call: one }));
 }
 
 /** Where the transaction is implicit no call has a handle, so only a name sets a service apart from a query. */

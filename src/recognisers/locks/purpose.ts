@@ -1,7 +1,10 @@
 /** What is an acquired key for: mutual exclusion, leader election, a cooldown that expires, or a permanent claim? */
+import type { CallEvent } from '../../extract/file-facts.ts';
 import { forwardSlice } from '../../link/dataflow/index.ts';
 import { mentionsDoneMarker, mentionsInProgress, mentionsLock, TIME_WINDOW_KEY } from '../../link/heuristics/lock-names.ts';
 import { snakeCase } from '../../link/heuristics/tokenise.ts';
+import { argumentIds, directCalls } from '../../link/ir/calls.ts';
+import { literalAt } from '../../link/ir/literals.ts';
 import type { LockAcquisition } from '../../link/program-facts.ts';
 import { keyText } from '../../models/side-effects/statements/key-text.ts';
 import type { CallRef } from '../../link/values/abstract.ts';
@@ -53,7 +56,18 @@ function isMeantToStay(program: Program, ref: CallRef, acquisition: Acquisition,
   // `digest:daily`, `sent:42`
   if (TIME_WINDOW_KEY.test(snakeCase(names)) || mentionsDoneMarker(names)) return true;
   const looksLikeLock = usesLockApi || primitive.row !== undefined || mentionsLock(names) || mentionsInProgress(names);
-  return !looksLikeLock && mayBePermanentClaim(primitive, ttl);
+  return !looksLikeLock && (mayBePermanentClaim(primitive, ttl) || tellsWhenToReturn(ref, primitive));
+}
+
+const TOO_MANY_REQUESTS = 429;
+
+/** A rate limit answers 429, or reads how long its key has left. */
+function tellsWhenToReturn(ref: CallRef, { ref: write }: Primitive): boolean {
+  const callsAfter = ({ unit, call }: CallRef): readonly CallEvent[] => directCalls(unit, call.function).filter(({ id }) => id > call.id);
+  return (
+    callsAfter(ref).some((call) => argumentIds(call).some((id) => literalAt(ref.unit, id) === TOO_MANY_REQUESTS)) ||
+    callsAfter(write).some((call) => ['ttl', 'pttl'].includes(callName(write.unit, call).toLowerCase()))
+  );
 }
 
 /** After `this.held.set(id, lock)`, other code can release the lock. */

@@ -18,7 +18,7 @@ import { callsRunNow } from '../../models/calls/index.ts';
 import { isClockOperation } from '../../models/clock/index.ts';
 import type { Entry } from '../../models/entries/entries.ts';
 import { classifyHealthPath } from '../../models/entries/route-purpose.ts';
-import { nameOfEntry } from '../../models/entries/name-of-entry.ts';
+import { handlerName, nameOfEntry } from '../../models/entries/name-of-entry.ts';
 import { webhooksIn } from '../../models/entries/webhooks.ts';
 import type { CallRef, FunctionValue } from '../../link/values/abstract.ts';
 import { argument } from '../../link/values/arguments.ts';
@@ -107,13 +107,6 @@ function displayName(unit: FileUnit, entry: Entry): string {
 function nameSpanOf(unit: FileUnit, call: CallEvent): Span {
   const [, end] = call.calleeSpan;
   return [end - (calledName(unit, call)?.length ?? 0), end];
-}
-
-function handlerName({ handlers }: Entry): string | undefined {
-  const handler = handlers.at(-1);
-  const { name, class: id } = handler?.unit.facts.functions[handler.function] ?? {};
-  const owner = handler?.unit.facts.classes[id ?? -1]?.name;
-  return name !== undefined && owner !== undefined ? `${owner}.${name}` : name;
 }
 
 /** A handler of a web framework that is no route. */

@@ -7,6 +7,8 @@ import type { WebhookSite } from '../../link/program-facts.ts';
 import { limits } from '../../link/query/limits.ts';
 import { defineQuery } from '../../link/query/query.ts';
 import { sitesAt } from '../../link/query/truncation.ts';
+import type { Entry } from '../../models/entries/entries.ts';
+import { handlerName } from '../../models/entries/name-of-entry.ts';
 import { hasWebhookHint, possibleWebhooks, senderVerifiedBy, webhooksIn, type WebhookEntry } from '../../models/entries/webhooks.ts';
 import { describeWrite, isNoise, mostHarmful, repeatedWriteOf } from '../../models/side-effects/harm.ts';
 import { functionNames } from '../../models/side-effects/reached.ts';
@@ -66,8 +68,14 @@ export const verifyingFunctions = defineQuery((program: Program, unit: FileUnit)
 function namedRoutes(program: Program, unit: FileUnit): readonly WebhookEntry[] {
   return possibleWebhooks(program, unit)
     .filter(({ paths }) => paths.some((path) => WEBHOOK_ROUTE.test(path) && !WEBHOOK_MANAGEMENT.test(path)))
+    .filter((route) => !addsWebhook(route))
     .filter(({ span }) => !webhooksIn(program, unit).some((verified) => verified.span === span))
     .map(({ span, handlers }) => ({ span, handlers, middleware: [], delivery: UNVERIFIED }));
+}
+
+/** `POST /webhooks` may create an outgoing webhook, which only its handler's name shows. */
+function addsWebhook(route: Entry): boolean {
+  return route.paths.some((path) => path.endsWith('hooks')) && WEBHOOK_MANAGEMENT.test(handlerName(route) ?? '');
 }
 
 function repeatsOf(program: Program, unit: FileUnit, entry: WebhookEntry): readonly WebhookSite[] {

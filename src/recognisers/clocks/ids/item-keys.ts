@@ -6,8 +6,13 @@ import { literalProperties } from '../../../link/ir/literals.ts';
 import { isSameSyntax } from '../../../link/ir/same.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
 import { entropyOf } from '../../../models/clock/index.ts';
+import { resourcesAround } from '../../../models/entries/deployed-functions.ts';
+import { defineQuery } from '../../../link/query/query.ts';
+import { stringOf } from '../../../link/values/constant-string.ts';
+import { filesMentioning, unitsOf } from '../../../link/values/mentions.ts';
+import { memberOf } from '../../../link/values/plain-data.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { callOf } from '../../../link/values/words.ts';
+import { callOf, wordOf } from '../../../link/values/words.ts';
 import { literalFieldsIn, type Property } from '../code/fields.ts';
 import { NO_VALUE } from '../code/values.ts';
 
@@ -20,11 +25,61 @@ export function isPrimaryKeyOfItem(program: Program, unit: FileUnit, attribute: 
   if (put === undefined) return false;
   const keyAttributes = keyAttributesOf(unit, tableOf(unit, put.container));
   const isKeyPart = (name: string): boolean => (keyAttributes.length > 0 ? keyAttributes.includes(name) : ITEM_KEY.test(name));
-  // A value may be wrapped in its type: `{ S: randomUUID() }`.
-  const isRandom = ({ value }: Property): boolean =>
-    entropyOf(program, unit, literalProperties(unit, value)[0]?.value ?? value) === 'enough';
   const otherKeyParts = literalProperties(unit, item).filter(({ key }) => key !== attribute && isKeyPart(key));
-  return isKeyPart(attribute) && !otherKeyParts.some(isRandom);
+  return isKeyPart(attribute) && !otherKeyParts.some((part) => isRandom(program, unit, part));
+}
+
+function isRandom(program: Program, unit: FileUnit, { value }: Property): boolean {
+  return entropyOf(program, unit, withoutType(unit, value)) === 'enough';
+}
+
+/** Returns `id` for `{ S: id }`. */
+function withoutType(unit: FileUnit, value: ValueId): ValueId {
+  return literalProperties(unit, value)[0]?.value ?? value;
+}
+
+/** The key attributes of the items that the file puts, by a template or by any file's `Key: { … }`, unless one of them is random. */
+export function declaredItemKeysIn(program: Program, unit: FileUnit): readonly Property[] {
+  return literalFieldsIn(unit).flatMap(({ key, value, container }) => {
+    const table = ITEM_OPTION.test(key) ? tableOf(unit, container) : NO_VALUE;
+    if (table === NO_VALUE) return [];
+    const item = literalProperties(unit, withoutMarshalling(unit, value));
+    const declared = [
+      ...keysInTemplates(program, unit.path, stringOf(program, { unit, id: table })),
+      ...unitsOf(program, filesMentioning(program, 'TableName')).flatMap(
+        (other) => keysUsedIn(program, other).get(nameOfTable(program, unit, table) ?? '') ?? [],
+      ),
+    ];
+    const names = declared.find((one) => one.length > 0 && one.every((name) => item.some((attribute) => attribute.key === name))) ?? [];
+    const parts = item.filter((attribute) => names.includes(attribute.key));
+    return parts.some((part) => isRandom(program, unit, part))
+      ? []
+      : parts.map((part) => ({ key: part.key, value: withoutType(unit, part.value) }));
+  });
+}
+
+/** The `KeySchema` of each table that is not known to have another name. */
+function keysInTemplates(program: Program, path: string, table: string | undefined): readonly (readonly string[])[] {
+  return resourcesAround(program, path, 'AWS::DynamoDB::Table').flatMap((properties) => {
+    const name = memberOf(properties, 'TableName');
+    const schema = memberOf(properties, 'KeySchema');
+    const isOther = table !== undefined && typeof name === 'string' && !name.includes('${') && name !== table;
+    return isOther || !Array.isArray(schema) ? [] : [schema.map((part) => String(memberOf(part, 'AttributeName')))];
+  });
+}
+
+const keysUsedIn = defineQuery((program: Program, unit: FileUnit): ReadonlyMap<string, readonly (readonly string[])[]> => {
+  const keys = new Map<string, readonly (readonly string[])[]>();
+  for (const { key, value, container } of literalFieldsIn(unit)) {
+    const table = ITEM_KEY_OPTION.test(key) ? nameOfTable(program, unit, tableOf(unit, container)) : undefined;
+    if (table !== undefined) keys.set(table, [literalProperties(unit, withoutMarshalling(unit, value)).map((part) => part.key)]);
+  }
+  return keys;
+});
+
+/** The table's name, or else that of the setting that holds it. */
+function nameOfTable(program: Program, unit: FileUnit, id: ValueId): string | undefined {
+  return id === NO_VALUE ? undefined : (stringOf(program, { unit, id }) ?? wordOf(unit, id));
 }
 
 function keyAttributesOf(unit: FileUnit, table: ValueId): readonly string[] {

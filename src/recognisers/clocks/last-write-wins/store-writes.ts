@@ -99,9 +99,14 @@ export function guardsWriteAsPredicate(conflict: Conflict): Evidence {
   const returnsFlag = controlled.some((node) => node.kind === 'return' && valueKind(unit, node.value) === 'constant');
   if (!returnsFlag && !conditionUses(program, unit, comparison.value).includes('return')) return 'none';
   // With `known.get(change.id)`, each change is compared with its own counterpart, and not with a common cutoff.
-  const storedSources = sourcesOf(unit, stored.base, { edges: [...ALIAS, 'member', 'argument', 'key', 'template'] }).ids;
-  if (!comparesSameField(conflict) && !storedSources.includes(parameterId)) return 'none';
-  return filtersAppliedChanges(conflict) || guardsWriteInCaller(conflict, parameter.index) ? 'certain' : 'possible';
+  const storedSources = sourcesOf(unit, stored.base, { edges: [...ALIAS, 'member', 'argument', 'key', 'template'] });
+  if (!comparesSameField(conflict) && !storedSources.ids.includes(parameterId)) return 'none';
+  if (filtersAppliedChanges(conflict) || guardsWriteInCaller(conflict, parameter.index)) return 'certain';
+  // Without a lookup, the two sides are only members of one parameter, such as `{ loan, today }`.
+  const isLookedUp = storedSources.values.some(
+    (value) => value.kind === 'result' || (value.kind === 'member' && typeof value.property !== 'string'),
+  );
+  return comparesSameField(conflict) || isLookedUp ? 'possible' : 'none';
 }
 
 function filtersAppliedChanges({ program, unit, comparison }: Conflict): boolean {

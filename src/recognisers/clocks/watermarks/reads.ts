@@ -2,10 +2,11 @@
 import type { FunctionId, ValueId } from '../../../extract/file-facts.ts';
 import { callersByName } from '../../../link/callgraph/callers.ts';
 import { GENERIC_TIME_FIELD, GETTER_PREFIX, isProgressTime, WATERMARK } from '../../../link/heuristics/clock-watermarks.ts';
-import { spacedWords } from '../../../link/heuristics/tokenise.ts';
+import { snakeCase, spacedWords } from '../../../link/heuristics/tokenise.ts';
 import { callsWithin } from '../../../link/ir/calls.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
 import { projectCallees } from '../../../link/values/callee.ts';
+import { filesMentioning, unitsOf } from '../../../link/values/mentions.ts';
 import type { Program } from '../../../link/values/program.ts';
 import { findValues } from '../code/values.ts';
 import { queryConditionsIn } from '../comparisons/in-queries.ts';
@@ -28,6 +29,20 @@ export function readsOfField(unit: FileUnit, field: string): readonly ValueId[] 
   const accesses = findValues(unit, (value) => value.kind === 'member' && typeof value.property === 'string' && isField(value.property));
   const getters = [...unit.index.callsNamed].flatMap(([name, calls]) => (isField(name.replace(GETTER_PREFIX, '')) ? calls : []));
   return [...accesses, ...getters.map(({ result }) => result)];
+}
+
+/** False only if all files are known, and none reads the field or names it in a text, except to assign it in SQL. */
+export function mayBeReadAnywhere(program: Program, field: string): boolean {
+  if (program.files === undefined || !/^\w+$/.test(field)) return true;
+  const snake = snakeCase(field);
+  // Without its first letter, the name is also found in `getLastSync`.
+  const camel = snake.replaceAll(/_[a-z]/g, (part) => part.slice(1).toUpperCase()).slice(1);
+  const spellings = [...new Set([field, snake, camel])];
+  const inText = new RegExp(String.raw`(?:${spellings.join('|')})(?!"?\s*=)`);
+  const files = new Set(spellings.flatMap((spelling) => filesMentioning(program, spelling)));
+  return unitsOf(program, [...files]).some(
+    (unit) => readsOfField(unit, field).length > 0 || unit.index.texts.some((text) => inText.test(text)),
+  );
 }
 
 /** Matches `indexed_at` in a file that queries `indexed_at > cursor`. That field is the timestamp of each row, not the watermark. */

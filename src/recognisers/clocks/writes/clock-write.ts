@@ -8,4 +8,6 @@ export interface ClockWrite {
   readonly subject: string;
   readonly span: Span;
   readonly reading: ClockReading;
+  /** A field such as `lastSyncedAt` that no file reads, so it only records when something ran. */
+  readonly isUnread?: boolean;
 }

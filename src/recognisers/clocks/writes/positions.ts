@@ -3,7 +3,7 @@ import type { CallEvent, Span, ValueId } from '../../../extract/file-facts.ts';
 import { forwardSlice } from '../../../link/dataflow/index.ts';
 import { isVersion, UNORDERED_VERSION, VERSION_WORD } from '../../../link/heuristics/clock-ordering.ts';
 import { CONDITION_KEY, PERSISTING_CALL, VALUE_PRESERVING_CALL } from '../../../link/heuristics/clock-storage.ts';
-import { CURSOR_SETTER, RESPONDER, SYNC_POSITION } from '../../../link/heuristics/clock-watermarks.ts';
+import { CURSOR_SETTER, LAST_PREFIX, RESPONDER, SYNC_POSITION } from '../../../link/heuristics/clock-watermarks.ts';
 import { READ_RECEIPT } from '../../../link/heuristics/time-names.ts';
 import { argumentIds } from '../../../link/ir/calls.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
@@ -19,6 +19,7 @@ import { isAssignmentPersisted } from '../storage/entities.ts';
 import { sinksOf } from '../storage/sinks.ts';
 import { sqlFieldsIn } from '../storage/sql-parameters.ts';
 import { usesClockOnlyInitially } from '../times/latest-reading.ts';
+import { mayBeReadAnywhere } from '../watermarks/reads.ts';
 import type { ClockWrite } from './clock-write.ts';
 import { writtenReading } from './written-reading.ts';
 
@@ -35,13 +36,19 @@ export function clockPositionsIn(program: Program, unit: FileUnit): readonly Clo
       const write = clockWriteOf(program, unit, field);
       return write !== undefined && isShared(field, write) ? [write] : [];
     });
-  return [
+  const fields = [
     ...writesAmong(literalFieldsIn(unit), ({ container }, { role }) => isStoredOrSent(program, unit, container, role)),
     ...writesAmong(
       assignedFieldsIn(unit),
       (field, { role }) => isAssignmentPersisted(program, unit, field) || isStoredOrSent(program, unit, field.container, role),
     ),
     ...writesAmong(sqlFieldsIn(program, unit), () => true),
+  ];
+  return [
+    ...fields.map((write) => ({
+      ...write,
+      isUnread: write.role === 'watermark' && LAST_PREFIX.test(write.subject) && !mayBeReadAnywhere(program, write.subject),
+    })),
     ...writesAmong(
       unit.facts.calls.flatMap((call) => setterArguments(unit, call)),
       ({ call }) => isWaitedFor(call) || sendsCacheCommand(program, unit, call),
