@@ -4,7 +4,7 @@ import { isExampleFolder, isInExampleFolder } from '../base/example-folders.ts';
 import { isWorkspaceRoot } from '../base/workspace-root.ts';
 import type { ContextHost } from './host.ts';
 import { fields } from './manifest.ts';
-import { startsService } from './npm-scripts.ts';
+import { startsService } from '../base/script-names.ts';
 import { readPackages, type Package } from './packages.ts';
 import { SOURCE_ROOT } from './path-parts.ts';
 import { isAmbiguousTestFolder, isTestFolder } from './tests.ts';

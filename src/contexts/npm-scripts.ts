@@ -1,4 +1,5 @@
 /** Finds the files that npm scripts run. A file that developers or CI run is tooling and not part of the service. */
+import { runsTool, startsService } from '../base/script-names.ts';
 import { keepsRunning } from './keeps-running.ts';
 import type { Place } from './path-parts.ts';
 import { isPipelineScript } from './pipelines.ts';
@@ -13,11 +14,6 @@ export interface NpmScripts {
   readonly services: ReadonlySet<string>;
 }
 
-/** Words in a script name that mark a tool. Any other script may be a scheduled production job. */
-const TOOL =
-  /^(build|bundle|compile|codegen|typegen|gen|generate|docs?|changelog|release|publish|version|db|seed|migrate|migrations?|migrator|setup|download|upload|(pre|post)?install|prepare|(pre|post)?pack|test|lint|check|verify|bench|clean|reset|create|drop|deploy|i18n|assets)$/;
-const SERVICE = /^(start|serve|server|dev|watch|worker|workers|prod|production|run|cron|jobs?)$/;
-
 const RUNNER = /^(node|nodemon|tsx|ts-node|ts-node-dev|tsnd|bun|babel-node|vite-node|esno|jiti)$/;
 /** A file argument, with or without an extension: `tsx ./src/scripts/seed`, `node app`. */
 const FILE = /^(?:[\w.-][\w./-]*(?:\.[cm]?[jt]s|\/[\w-]+)|app|server)$/;
@@ -25,20 +21,13 @@ const EXTENSION = /\.[cm]?[jt]sx?$/;
 /** Options of a runner whose value is a file as well. */
 const TAKES_FILE = /^(--?(loader|experimental-loader|require|r|import|config|c|project|p|env-file|tsconfig))$/i;
 
-/** `start`, `worker:dev`. */
-export function startsService(name: string): boolean {
-  return name.split(/[^a-z0-9]+/i).some((word) => SERVICE.test(word));
-}
-
 export function readNpmScripts(scripts: Readonly<Record<string, unknown>>): NpmScripts {
   const tools = new Map<string, string>();
   const others = new Map<string, string>();
   const services = new Set<string>();
   for (const [name, command] of Object.entries(scripts)) {
     if (typeof command !== 'string') continue;
-    const words = name.split(/[^a-z0-9]+/i);
-    // `sync-assets-dev` is a tool despite the word `dev`.
-    const isTool = !SERVICE.test(words[0] ?? '') && words.some((word) => TOOL.test(word));
+    const isTool = runsTool(name);
     const isService = startsService(name);
     for (const file of filesIn(command)) {
       if (isTool) tools.set(file, name);

@@ -2,7 +2,8 @@
 import type { ContextHost } from './host.ts';
 import { isForInfrastructure, isForTerminal, isServerJsx, impliesServer } from './libraries.ts';
 import { SERVING_LIBRARY, ENTRY_FIELDS, fields, type Manifest } from './manifest.ts';
-import { readNpmScripts, startsService } from './npm-scripts.ts';
+import { startsService } from '../base/script-names.ts';
+import { readNpmScripts } from './npm-scripts.ts';
 
 /** A documentation site needs one of these generators and a matching name, because a service may include its own docs. */
 const DOCUMENTATION =

@@ -1,3 +1,4 @@
+import { runsTool } from '../../base/script-names.ts';
 import type { CodeIndex, Deployment, GatewayRoute, ServiceOverride, Workload } from '../deployment.ts';
 import { readDockerfile } from '../docker/dockerfile.ts';
 import type { DeclaredWorkload, Inventory } from '../inventory.ts';
@@ -18,7 +19,7 @@ import { manifestOf, nameOf, packageDirectories, runtimeLanguage } from './packa
 import { Projects } from './projects.ts';
 import { reassign, serviceNamedBy } from './reassign.ts';
 import { Registry, addEvidence } from './registry.ts';
-import type { Draft } from './registry.ts';
+import type { Code, Draft } from './registry.ts';
 
 interface FoundServices extends Pick<Deployment, 'services' | 'stores' | 'otherWorkloads'> {
   readonly functionRoutes: readonly GatewayRoute[];
@@ -90,6 +91,7 @@ function addBuiltWorkloads(
   const stores: DeclaredStore[] = [];
   const unbuilt: DeclaredWorkload[] = [];
   const built = new Set<string>();
+  const tools = new Set<Workload>();
   // The first workload names its service, so one-off jobs and development setups come last.
   const rank = ({ workload, command }: DeclaredWorkload): number => Number(workload.development) * 2 + Math.sign(command.words.length);
   for (const declared of inventory.workloads.toSorted((a, b) => rank(a) - rank(b))) {
@@ -103,9 +105,21 @@ function addBuiltWorkloads(
       const code = codeInImage(repository, build, dockerfile, command);
       attach(registry.add(code, { kind: 'dockerfile', at: dockerfile.image.at }, serviceName(workload)), workload);
       built.add(build.dockerfile);
+      if (runsTooling(declared, code)) tools.add(workload);
     } else unbuilt.push(declared);
   }
+  for (const draft of registry.drafts) {
+    const namer = draft.workloads.find((workload) => !tools.has(workload));
+    if (namer !== draft.workloads[0]) registry.rename(draft, namer ? serviceName(namer) : nameOf(repository, draft.directory));
+  }
   return { stores, unbuilt, built };
+}
+
+/** A compose service that runs tests or another tool in the image of a service, and so does not name that service. */
+function runsTooling({ workload, command: { words, at } }: DeclaredWorkload, { entry }: Code): boolean {
+  if (workload.format !== 'compose' || words.length === 0 || entry?.at === at) return false;
+  const [manager = '', script = ''] = words.slice(words.findLastIndex((word) => '&;'.includes(word)) + 1).filter((word) => word !== 'run');
+  return isOneOff(workload.name) || (['npm', 'yarn', 'pnpm'].includes(manager) && runsTool(script));
 }
 
 function serviceName(workload: Workload): string {

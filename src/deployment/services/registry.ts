@@ -60,6 +60,13 @@ export class Registry {
     return draft;
   }
 
+  /** Stored reviews, answers and settings may use the earlier name, so it stays as an alias. A name that is taken changes nothing. */
+  rename(draft: Draft, name: string): void {
+    if (name === '' || this.drafts.some((other) => other.name === name)) return;
+    draft.aliases = [...(draft.aliases ?? []), draft.name];
+    draft.name = name;
+  }
+
   remove(drafts: readonly Draft[]): void {
     this.drafts.splice(0, this.drafts.length, ...this.drafts.filter((draft) => !drafts.includes(draft)));
   }
