@@ -37,7 +37,8 @@ function servesTraffic({ kind, entries, directory }: ServiceModel): boolean {
 export function probes(reviewed: Reviewed): readonly Evidence[] {
   return longRunningServices(reviewed).flatMap((service) => {
     const workloads = service.workloads.filter(({ format }) => format !== 'compose' && format !== 'procfile');
-    if (workloads.length === 0) return [withoutProbes(service)];
+    if (workloads.length === 0)
+      return [needsManifest(defaultLocationOf(service), `No Kubernetes manifest says how ${service.name} is probed.`, service)];
     return workloads.flatMap((workload) => {
       const [live, ready] = ['liveness', 'readiness'].map((kind) =>
         service.probes.find((one) => one.workload === workload && one.probe.kind === kind),
@@ -51,13 +52,6 @@ export function probes(reviewed: Reviewed): readonly Evidence[] {
 function constantRoute({ entries }: ServiceModel): ServiceModel['entries'][number] | undefined {
   const routes = entries.filter(({ isHealthRoute }) => isHealthRoute);
   return routes.every(({ status }) => status === 'constant') ? routes[0] : undefined;
-}
-
-function withoutProbes(service: ServiceModel): Evidence {
-  const route = servesTraffic(service) && service.platform !== 'procfile' ? constantRoute(service) : undefined;
-  if (route === undefined)
-    return needsManifest(defaultLocationOf(service), `No Kubernetes manifest says how ${service.name} is probed.`, service);
-  return breaks('no-health-check', route.location, `${route.paths.join(', ')} of ${service.name} always reports success.`, service);
 }
 
 function readiness(service: ServiceModel, workload: Workload, ready: ProbeModel | undefined): Evidence {
@@ -75,7 +69,7 @@ function readiness(service: ServiceModel, workload: Workload, ready: ProbeModel 
   if (handler.status === 'conditional') return holds(probe.at, `${subject}, which can fail.`, service);
   if (handler.status === 'unknown') return unknown(probe.at, `${subject}, whose calls could not be followed.`, service);
   if (!servesTraffic(service)) return unknown(probe.at, `${subject}, but ${name} was not seen to serve requests.`, service);
-  return breaks('no-health-check', handler.location, `${subject}, which always reports success.`, service);
+  return { ...breaks('no-health-check', handler.location, `${subject}, which always reports success.`, service), severity: 'high' };
 }
 
 function liveness(

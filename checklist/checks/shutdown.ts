@@ -101,12 +101,16 @@ function handling(service: ServiceModel, signal: string): Evidence {
 function gracePeriod(service: ServiceModel, { gracePeriodMs: grace, preStop }: Workload): readonly Evidence[] {
   const { name, shutdowns } = service;
   if (grace.value === undefined) return [unknown(grace.at, `The grace period of ${name} could not be resolved.`, service)];
-  const slowest = slowestMs(service.entries);
-  const inCode = Math.max(...shutdowns.map(({ timeoutMs, delayMs = 0 }) => timeoutMs ?? delayMs + slowest));
-  const needed = (preStop?.sleepMs ?? 0) + inCode;
-  if (needed === 0) return [];
-  const note = `${name} can take ${duration(needed)} to shut down, and is killed after ${duration(grace.value)}.`;
-  return [needed > grace.value ? breaks('grace-period', grace.at, note, service) : holds(grace.at, note, service)];
+  const neededWith = (workMs: number): number =>
+    (preStop?.sleepMs ?? 0) + Math.max(...shutdowns.map(({ timeoutMs, delayMs = 0 }) => timeoutMs ?? delayMs + workMs));
+  const [written, longest] = [neededWith(0), neededWith(slowestMs(service.entries))];
+  if (longest === 0) return [];
+  const killed = `is killed after ${duration(grace.value)}`;
+  const takes = (ms: number): string => `${name} can take ${duration(ms)} to shut down, and ${killed}.`;
+  if (written > grace.value) return [breaks('grace-period', grace.at, takes(written), service)];
+  if (longest <= grace.value) return [holds(grace.at, takes(longest), service)];
+  // Timeouts bound the work, and do not say how long it takes.
+  return [unknown(grace.at, `${name} ${killed}, and its timeouts allow work in progress to run longer.`, service)];
 }
 
 /** A library that closes the server can give up on requests before they end. */

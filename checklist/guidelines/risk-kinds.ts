@@ -7,7 +7,7 @@ export interface RiskKind extends Pick<SystemRisk, 'impact' | 'consequence' | 'f
   readonly title: string;
   /** Related kinds share a family, and one of each is marked `firstPage`. */
   readonly family: string;
-  /** For evidence from a check. A finding has its own. */
+  /** For evidence from a check. A finding has its own. A practice is a problem where a check gives it a higher one. */
   readonly severity: SystemRisk['severity'];
   /** Rules whose findings are of this kind. */
   readonly rules?: readonly string[];
@@ -273,7 +273,7 @@ export const riskKinds = {
     practice: true,
     family: 'health',
     impact: 'outage',
-    severity: 'high',
+    severity: 'low',
     consequence: 'Traffic keeps reaching instances that cannot serve it.',
     fix: cures.readiness.fix,
   },

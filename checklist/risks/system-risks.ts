@@ -70,7 +70,7 @@ function riskOf(id: string, kind: RiskKind, sites: readonly RiskSite[], items: r
   return {
     id,
     title: kind.title,
-    ...(kind.practice && { practice: true }),
+    ...(kind.practice && lead.severity === kind.severity && { practice: true }),
     impact,
     stakes: lead.stakes,
     severity: lead.severity,

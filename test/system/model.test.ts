@@ -189,7 +189,7 @@ describe('a review', () => {
   it('ranks lost money first, and replicas and breakers low', async () => {
     const { systemRisks = [] } = await reviewOf(shop);
     const opening = systemRisks.slice(0, 5);
-    expect(opening.map(({ id }) => id)).toEqual(['double-payment', 'poison-message', 'dual-write', 'no-timeout', 'no-health-check']);
+    expect(opening.map(({ id }) => id)).toEqual(['double-payment', 'poison-message', 'dual-write', 'no-timeout', 'no-drain']);
     expect(opening[0]).toMatchObject({
       what: 'orders moves money through Stripe with no idempotency key, in POST /orders/:id.',
       services: ['orders'],

@@ -73,7 +73,7 @@ describe('the ranking of risks', () => {
       ...workload('stock'),
     };
     const { systemRisks = [] } = await reviewOf(files);
-    expect(systemRisks.filter(({ firstPage }) => firstPage).map(({ id }) => id)).toEqual(['no-health-check', 'no-drain']);
+    expect(systemRisks.filter(({ firstPage }) => firstPage).map(({ id }) => id)).toEqual(['no-drain']);
     expect(systemRisks.map(({ id }) => id)).toEqual(expect.arrayContaining(['plaintext', 'no-breaker', 'capacity']));
   });
 });

@@ -78,7 +78,7 @@ export function reachOfEntry(
     unguarded: [...reaches].some(({ behindBreaker }) => behindBreaker) ? over(({ guarded }) => !guarded) : reaches,
     // The time that a binding takes is not known.
     latency: latency?.end === 'known' && [...waitsFor].some(({ binding }) => binding) ? { ...latency, end: 'unknown' } : latency,
-    isHealthRoute: by === 'request' && isHealthRoute(unit, entry, served),
+    isHealthRoute: by === 'request' && !onlyWrites([name, ...otherNames]) && isHealthRoute(unit, entry, served),
     isMiddleware: routes.length + paths.length === 0 && (REQUEST_HOOK.test(entry.what) || isHook(program, unit, entry)),
     status: waitsFor.size > 0 ? 'conditional' : statusOf(program, handlers.at(-1)),
     checksDependency: record(() => handlers.some((handler) => handlerDependencies(program, handler).dependencies.length > 0)),
@@ -112,6 +112,11 @@ function nameSpanOf(unit: FileUnit, call: CallEvent): Span {
 /** A handler of a web framework that is no route. */
 function isHook(program: Program, unit: FileUnit, { call }: Entry): boolean {
   return call !== undefined && libraryCalleeOf(program, { unit, call })?.library.routing !== undefined;
+}
+
+/** A probe sends GET or HEAD, so it reaches no route that takes only these methods. */
+function onlyWrites(routeNames: readonly string[]): boolean {
+  return routeNames.every((name) => ['POST', 'PUT', 'PATCH', 'DELETE'].includes(name.split(' ')[0] ?? ''));
 }
 
 /** A router's `/status` is none if the router is mounted below `/orders/:id`. */
