@@ -27,7 +27,7 @@ export default {
         cancel: idempotent,
         '*': write,
       },
-      notMembers: ['webhooks', 'errors', 'constructEvent', 'constructEventAsync', 'parseThinEvent', 'parseEventNotification', 'on', 'off', 'once', 'setAppInfo', 'getApiField', 'getConstant'],
+      notMembers: ['webhooks', 'errors', 'constructEvent', 'constructEventAsync', 'parseThinEvent', 'parseEventNotification', 'on', 'off', 'once', 'setAppInfo', 'getApiField', 'getConstant', 'authorizeUrl', 'setClientId', 'getClientId'],
     },
   },
   traits: { refundsRemainder: true, keysConfiguredRetries: true },

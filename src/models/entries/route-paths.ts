@@ -3,11 +3,27 @@ import type { HandlerOperation } from '../../catalog/schema.ts';
 import type { CallEvent, ValueId } from '../../extract/file-facts.ts';
 import type { FileUnit } from '../../link/ir/unit.ts';
 import { possibleValuesOf, type CallRef } from '../../link/values/abstract.ts';
+import { argument } from '../../link/values/arguments.ts';
 import type { Program } from '../../link/values/program.ts';
 import { callName, callOf, previousCallInChain } from '../../link/values/words.ts';
 
 export function routePaths(program: Program, ref: CallRef, operation: HandlerOperation): readonly string[] {
-  return operation.runs === 'decorated' ? decoratorPaths(program, ref) : registeredPaths(program, ref);
+  if (operation.runs !== 'decorated') return registeredPaths(program, ref);
+  return operation.entry === 'job' ? jobNames(program, ref) : decoratorPaths(program, ref);
+}
+
+/** A job has a name and no path: that in `@Process('welcome')`, or else that of its queue, in the decorator of its class. */
+function jobNames(program: Program, { unit, call }: CallRef): readonly string[] {
+  const namesIn = (decorator: CallEvent): readonly string[] => {
+    const first = argument(program, { unit, call: decorator }, 0);
+    const name = first?.is === 'object' ? program.property(first, 'name') : first;
+    return name?.is === 'constant' && typeof name.value === 'string' ? [name.value] : [];
+  };
+  const own = namesIn(call);
+  if (own.length > 0) return own;
+  const method = unit.facts.functions.find(({ decorators }) => decorators.includes(call.result));
+  const ofClass = (unit.facts.classes[method?.class ?? -1]?.decorators ?? []).flatMap((id) => callOf(unit, id) ?? []);
+  return ofClass.flatMap(namesIn).slice(0, 1);
 }
 
 /** `app.get('/livez', …)`, `app.on('GET', '/livez', …)`, `server.route({ url: '/livez' })`, `app.openapi(createRoute({ path: '/livez' }), …)`. */

@@ -52,8 +52,10 @@ function kindOf(program: Program, { effect, hops }: ReachedEffect, repeated: rea
   // A dead letter or an alert is sent only after a failure.
   if (repeated.some(({ unit, call }) => isInCatch(unit, call))) return 'incidental';
   if (purpose === 'mail' || isPaymentOrMessage(program, ref, callee, names)) {
-    if (repeated.some((hop) => runsForEachElement(program, hop))) return 'bulk';
-    return ['queue', 'broker'].includes(callee.library.category) ? 'other' : 'message';
+    if (['queue', 'broker'].includes(callee.library.category)) return 'other';
+    // A store can publish too, and its subscribers are programs.
+    const isPublish = callee.operation.is === 'remote-call' && callee.operation.delivers === 'message';
+    return !isPublish && repeated.some((hop) => runsForEachElement(program, hop)) ? 'bulk' : 'message';
   }
   const creates = operation === 'insert' ? purpose !== 'key-value' : operation === 'send' && isNonIdempotent(program, ref, callee, names);
   return creates ? 'creation' : 'other';

@@ -13,6 +13,7 @@ import { describeOptionSite } from './options/describe.ts';
 import { reportedRetryOption, callSpan } from './options/report-location.ts';
 import { configuredAttempts } from './options/attempt-limit.ts';
 import { configuredDelay } from './options/effective-delay.ts';
+import { isWriteSentOnce } from './options/http-methods.ts';
 import { switchInOptions } from './options/retry-switch.ts';
 import { retryConfigOf, defaultRetrySites, type OptionSite } from './options/site.ts';
 
@@ -27,7 +28,7 @@ export function libraryDefaultRetries(program: Program, unit: FileUnit): readonl
 /** The default attempts and delay of a client or call, for the design review. Undefined if it makes a single attempt. */
 export function implicitRetry(program: Program, ref: CallRef): ImplicitRetry | undefined {
   const [site] = activeDefaultsAt(program, ref);
-  if (site === undefined) return undefined;
+  if (site === undefined || sendsEachRequestOnce(program, site)) return undefined;
   const attempts = configuredAttempts(retryConfigOf(program, site));
   if (attempts.kind === 'unknown') return undefined;
   const count = attempts.kind === 'finite' ? attempts.count : 'endless';
@@ -38,6 +39,14 @@ export function implicitRetry(program: Program, ref: CallRef): ImplicitRetry | u
   const shape = delay.kind === 'none' || delay.kind === 'constant' ? delay.kind : 'growing';
   const hasJitter = !endsBeforeBackoff && jitter.kind === 'yes';
   return { attempts: count, delay: endsBeforeBackoff ? 'constant' : shape, jitter: hasJitter, asked: site.facts.asked };
+}
+
+/** The call, or every call on the client, has an HTTP method that the library does not retry. */
+function sendsEachRequestOnce(program: Program, site: OptionSite): boolean {
+  if (site.facts.methods === undefined) return false;
+  if (site.callee.operation.is !== 'client') return isWriteSentOnce(program, site);
+  const requests = usesOfClient(program, site.ref.unit, site.ref.call).flatMap(({ ref }) => defaultRetrySites(program, ref));
+  return requests.length > 0 && requests.every((request) => isWriteSentOnce(program, request));
 }
 
 /** The default retries of a client or call that the code neither disables nor configures. */

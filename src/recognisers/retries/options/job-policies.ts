@@ -8,7 +8,7 @@ import { absent, type CallRef, type FunctionValue } from '../../../link/values/a
 import type { Program } from '../../../link/values/program.ts';
 import { isOtherQueue, jobHandlers, jobRegistrationAt, registeredHandlers, type RegisteredHandler } from '../effects/job-handlers.ts';
 import { isBypassedQueue } from './bypassed-queues.ts';
-import type { AttemptLimit, RetryConfig } from './config.ts';
+import { UNRESOLVED_OPTIONS, type AttemptLimit, type RetryConfig } from './config.ts';
 import { configuredDelay, configuredDelayTimes } from './effective-delay.ts';
 import { allJobsRunOnce, sitesPerCaller } from './overridden-defaults.ts';
 import { removingOption } from './removed-jobs.ts';
@@ -46,8 +46,15 @@ export function jobPolicies(
     const option = reportedRetryOption(program, site);
     const location = option?.unit && option.span ? locate(option.unit, option.span) : locate(site.ref.unit, site.ref.call.span);
     const hasNoQueue = site.facts.asked === 'implicit';
-    return [{ origin: option === undefined ? 'default' : 'option', location, hasNoQueue, ...scheduleOf(retryConfigOf(program, site)) }];
+    const config = retryConfigOf(program, site);
+    if (option === undefined && hasUnresolvedQueue(config)) return [{ origin: 'default', location, attempts: UNRESOLVED_OPTIONS }];
+    return [{ origin: option === undefined ? 'default' : 'option', location, hasNoQueue, ...scheduleOf(config) }];
   });
+}
+
+/** The job's queue may set its attempts, and the options of that queue were not found, as when its name is computed. */
+function hasUnresolvedQueue({ inherited }: RetryConfig): boolean {
+  return inherited?.facts.attempts.leftToOthers === true && inherited.options === undefined;
 }
 
 /** What the library does with a job that has no options. */
