@@ -3,14 +3,17 @@
  * recognised even if the call that receives it is unresolved.
  */
 import type { LibraryFacts } from '../../../catalog/schema.ts';
-import type { TypeFacts, ValueId } from '../../../extract/file-facts.ts';
+import type { Span, TypeFacts, ValueId } from '../../../extract/file-facts.ts';
+import { contains } from '../../../link/ir/span.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
-import type { RetryConstruct } from '../../../link/program-facts.ts';
+import type { RetryConstruct, Unknown } from '../../../link/program-facts.ts';
 import type { Abstract } from '../../../link/values/abstract.ts';
+import { libraryCallees } from '../../../link/values/callee.ts';
 import { lastSegment } from '../../../link/values/name.ts';
 import type { Program } from '../../../link/values/program.ts';
 import { returnsOf } from '../../../link/values/result.ts';
 import type { RetryConfig } from './config.ts';
+import { explicitDelay } from './delay-options.ts';
 import { describeOptions } from './describe.ts';
 import { isWrittenInFile, reportedRetryOption } from './report-location.ts';
 import { optionSitesInFile, retryFactsNamed } from './site.ts';
@@ -72,7 +75,19 @@ export function describeOptionsObject(unit: FileUnit, library: LibraryFacts, con
   // Without the call, the options of its queue or client are unresolved.
   const inherited = parentFacts && { facts: parentFacts, options: undefined };
   const label = `the ${lastSegment(option.path)} option of ${library.title}`;
-  return describeOptions({ unit, span: option.span, config: { ...config, inherited }, library, label });
+  const retry = describeOptions({ unit, span: option.span, config: { ...config, inherited }, library, label });
+  const omitsDelay = retry.delay.kind === 'none' && explicitDelay(config) === undefined;
+  return omitsDelay && !isInLibraryCall(config.program, unit, option.span)
+    ? { ...retry, delay: MAY_BE_ADDED, jitter: MAY_BE_ADDED }
+    : retry;
+}
+
+const MAY_BE_ADDED: Unknown = { kind: 'unknown', reason: 'the code that receives these options may add a delay' };
+
+/** Options in `registerQueueAsync({ useFactory: () => ({ … }) })` reach the library as they are written. */
+function isInLibraryCall(program: Program, unit: FileUnit, span: Span): boolean {
+  const around = unit.facts.calls.filter((call) => contains(call.span, span));
+  return around.length > 0 && around.every((call) => libraryCallees(program, { unit, call }).length > 0);
 }
 
 /** If the file also has `pRetry(load, options)`, that call is the site, and the object would be a duplicate. */
