@@ -16,6 +16,7 @@ export default {
       elapsed: 'maxRetryTime',
       delay: { byDefault: 'growing', baseMs: 1000, base: 'minTimeout', factor: { path: 'factor', byDefault: 2 }, cap: 'maxTimeout' },
       jitter: { byDefault: true, path: 'randomize' },
+      capsJitter: true,
       evidence: [
         { kind: 'proven', result: 'lab/results/async-retry.json#retries.retry' },
         { kind: 'source', version: '1.3.3', file: 'lib/index.js', says: "if (!('randomize' in options)) options.randomize = true" },

@@ -18,6 +18,7 @@ export default {
       signal: { path: 'signal' },
       delay: { byDefault: 'growing', baseMs: 1000, base: 'minTimeout', factor: { path: 'factor', byDefault: 2 }, cap: 'maxTimeout', hook: 'onFailedAttempt' },
       jitter: { byDefault: false, path: 'randomize' },
+      capsJitter: true,
       predicate: 'shouldRetry',
       evidence: [
         { kind: 'proven', result: 'lab/results/p-retry-6.json#retries.pRetry' },

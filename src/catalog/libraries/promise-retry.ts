@@ -23,6 +23,7 @@ export default {
       elapsed: 'maxRetryTime',
       delay: { byDefault: 'growing', baseMs: 1000, base: 'minTimeout', factor: { path: 'factor', byDefault: 2 }, cap: 'maxTimeout' },
       jitter: { byDefault: false, path: 'randomize' },
+      capsJitter: true,
       askedBy: 0,
       evidence: [
         { kind: 'proven', result: 'lab/results/promise-retry.json#retries.promiseRetry' },

@@ -22,6 +22,7 @@ export default {
       elapsed: 'maxRetryTime',
       delay: { byDefault: 'growing', baseMs: 1000, base: 'minTimeout', factor: { path: 'factor', byDefault: 2 }, cap: 'maxTimeout' },
       jitter: { byDefault: false, path: 'randomize' },
+      capsJitter: true,
       evidence: [
         { kind: 'proven', result: 'lab/results/retry.json#retries.operation' },
         { kind: 'source', version: '0.13.1', file: 'lib/retry.js', says: 'retries 10, factor 2, minTimeout 1000, maxTimeout Infinity, randomize false' },

@@ -3,18 +3,42 @@ import type { LibraryFacts, RetryFacts } from '../../../catalog/schema.ts';
 import { versionSatisfies } from '../../../link/bind/index.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
 import type { RetryConstruct } from '../../../link/program-facts.ts';
-import { singleAttemptOption } from './attempt-limit.ts';
-import { isWritableAsLiteral } from './changes.ts';
-import { optionValues, unsplitOptionValues, strategyName, type RetryConfig } from './config.ts';
-import { lacksBaseDelay } from './delay-options.ts';
+import { foreverFlag, singleAttemptOption } from './attempt-limit.ts';
+import { CAP_MS, isWritableAsLiteral } from './changes.ts';
+import { msPerUnit, optionValues, unsplitOptionValues, strategyName, type RetryConfig } from './config.ts';
+import { delayFunctionOf } from './delay-functions.ts';
+import { capAtBaseDelay, lacksBaseDelay } from './delay-options.ts';
+import { configuredDelay } from './effective-delay.ts';
+import { capRemovesJitter } from './jitter-options.ts';
 import { mayHaveExactBaseDelay } from './base-delay-source.ts';
 
 export function adviceFor(config: RetryConfig, library: LibraryFacts, unit: FileUnit): NonNullable<RetryConstruct['remedy']> {
   const { facts } = config;
-  const backoff = backoffAdvice(config, library);
-  const jitter = jitterAdvice(config, library, unit);
+  const raise = raiseCapAdvice(config);
+  const growth = raise !== undefined && growsWithoutCap(config) ? undefined : backoffAdvice(config, library);
+  const backoff = both(raise, growth);
+  const jitter = both(capRemovesJitter(config) ? raise : undefined, jitterAdvice(config, library, unit));
   // `facts.write` is the catalog's wording for advice that cannot be derived from an option path.
-  return { ...limitAdvice(facts), ...facts.write, ...(backoff !== undefined && { backoff }), ...(jitter !== undefined && { jitter }) };
+  return { ...limitAdvice(config), ...facts.write, ...(backoff !== undefined && { backoff }), ...(jitter !== undefined && { jitter }) };
+}
+
+/** No other option can lengthen a delay that starts at its cap. */
+function raiseCapAdvice(config: RetryConfig): string | undefined {
+  const capMs = capAtBaseDelay(config);
+  if (capMs === undefined || capMs <= 0 || delayFunctionOf(config) !== undefined) return undefined;
+  return `Raise \`${config.facts.delay.cap ?? ''}\` to ${String(Math.max(CAP_MS, capMs * 4) / msPerUnit(config))}.`;
+}
+
+function growsWithoutCap(config: RetryConfig): boolean {
+  const delay = { ...config.facts.delay };
+  delete delay.cap;
+  return configuredDelay({ ...config, facts: { ...config.facts, delay } }).delay.kind === 'growing';
+}
+
+/** Joins two sentences of advice into one. */
+function both(first: string | undefined, second: string | undefined): string | undefined {
+  if (first === undefined || second === undefined) return first ?? second;
+  return `${first.slice(0, -1)}, and ${second.charAt(0).toLowerCase()}${second.slice(1)}`;
 }
 
 function backoffAdvice(config: RetryConfig, library: LibraryFacts): string | undefined {
@@ -71,10 +95,13 @@ function jitterAdvice(config: RetryConfig, library: LibraryFacts, unit: FileUnit
 }
 
 /** `limit` bounds the retries, and `none` turns them off. */
-function limitAdvice({ attempts, unless }: RetryFacts): { readonly limit?: string; readonly none?: string } {
+function limitAdvice(config: RetryConfig): { readonly limit?: string; readonly none?: string } {
+  const { attempts, unless } = config.facts;
   const [path] = attempts.paths;
   if (path === undefined || path === '') return {};
   const singleAttempt = singleAttemptOption(attempts, path);
+  const flag = foreverFlag(config);
+  if (flag !== undefined) return { limit: `Remove \`${flag}\`, and set \`${path}: 5\`.`, none: `${singleAttempt}, ${flag}: false` };
   return { limit: `Set \`${path}: 5\`.`, none: unless === undefined ? singleAttempt : `${unless.path}: ${String(unless.equals)}` };
 }
 

@@ -25,7 +25,7 @@ function limitFromOptions(config: RetryConfig): AttemptLimit | undefined {
   const { program, facts, count, inherited } = config;
   const { paths } = facts.attempts;
   if (count !== undefined) return largestLimit(valuesAssumingDefaults(count).map((value) => limitFromValue(config, value)));
-  if (hasForeverFlag(config)) return ENDLESS;
+  if (foreverFlag(config) !== undefined) return ENDLESS;
   const switches = optionValues(config, facts.attempts.disabledByFalse);
   if (switches.length > 0 && switches.every((value) => value.is === 'constant' && value.value === false))
     return { kind: 'finite', by: 'count', count: 1 };
@@ -53,10 +53,10 @@ function defaultLimit({ facts, defaultAttempts }: RetryConfig): AttemptLimit {
   return byDefault === 'endless' ? ENDLESS : limitFromNumber(facts, byDefault);
 }
 
-/** `forever: true` overrides any count, even `retries: 0`. */
-function hasForeverFlag(config: RetryConfig): boolean {
+/** The path of a flag such as `forever: true`, which overrides any count, even `retries: 0`. Undefined unless it is on. */
+export function foreverFlag(config: RetryConfig): string | undefined {
   const { endless = [], paths } = config.facts.attempts;
-  return endless.includes(true) && paths.some((path) => optionValues(config, path).some((value) => equalsConstant(value, true)));
+  return endless.includes(true) ? paths.find((path) => optionValues(config, path).some((value) => equalsConstant(value, true))) : undefined;
 }
 
 /** The paths that hold a count can also hold other values: `retry: { … }`, `forever: false`. */

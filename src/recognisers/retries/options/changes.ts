@@ -8,17 +8,19 @@ import { equalsConstant, hasOption, msPerUnit, optionValues, readOption, type Re
 import { delayFunctionOf } from './delay-functions.ts';
 import { lacksBaseDelay } from './delay-options.ts';
 import type { FoundRetry } from './describe.ts';
+import { capRemovesJitter } from './jitter-options.ts';
 import { mayHaveExactBaseDelay } from './base-delay-source.ts';
 
 const FIRST_DELAY_MS = 1000;
-const CAP_MS = 30_000;
+export const CAP_MS = 30_000;
 /** Many short waits can grow into hours. Above this total the number of attempts has to change too. */
 const LONGEST_TOTAL_MS = 600_000;
 
 /** The fixes for a retry that is configured by options. A delay function that the user wrote is never replaced. */
 export function retryChanges(retry: FoundRetry, schedule: RetrySchedule): Pick<RetryConstruct, 'backoffChanges' | 'jitterChanges'> {
   if (delayFunctionOf(retry.config) !== undefined) return {};
-  const jitter = schedule.jitter.kind === 'no' && !mayHaveExactBaseDelay(retry.config) ? jitterOptions(retry) : [];
+  const canAddJitter = !mayHaveExactBaseDelay(retry.config) && !capRemovesJitter(retry.config);
+  const jitter = schedule.jitter.kind === 'no' && canAddJitter ? jitterOptions(retry) : [];
   const backoff = backoffOptions(retry, schedule);
   const jitterChanges = jitter.length === 0 ? undefined : planEdit(retry, jitter);
   const backoffChanges = backoff.length === 0 ? undefined : planEdit(retry, [...backoff, ...jitter]);

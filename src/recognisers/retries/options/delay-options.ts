@@ -147,6 +147,12 @@ function growingUnlessFlat(config: RetryConfig, shape: 'linear' | 'exponential')
   return { delay: base.ms !== undefined && capMs <= base.ms ? { kind: 'constant', ms: capMs } : { kind: 'growing', shape } };
 }
 
+/** The cap in milliseconds, if the first delay already reaches it. */
+export function capAtBaseDelay(config: RetryConfig): number | undefined {
+  const capMs = (numericOption(config, config.facts.delay.cap) ?? Infinity) * msPerUnit(config);
+  return capMs <= (baseDelay(config).ms ?? 0) ? capMs : undefined;
+}
+
 /** The delay before the first retry, from the options or the library's default. */
 export function baseDelay(config: RetryConfig): Extract<Delay, { kind: 'constant' }> {
   const { base, baseMs: defaultMs } = config.facts.delay;

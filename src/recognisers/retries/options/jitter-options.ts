@@ -4,17 +4,8 @@ import type { RetryConstruct } from '../../../link/program-facts.ts';
 import { isUnresolvedValue } from '../../../models/written-options.ts';
 import type { Abstract } from '../../../link/values/abstract.ts';
 import { hasRandomBaseDelay } from './base-delay-source.ts';
-import {
-  hasOption,
-  msPerUnit,
-  numericOption,
-  optionValues,
-  readOption,
-  strategyName,
-  UNRESOLVED_OPTIONS,
-  type RetryConfig,
-} from './config.ts';
-import { baseDelay } from './delay-options.ts';
+import { hasOption, optionValues, readOption, strategyName, UNRESOLVED_OPTIONS, type RetryConfig } from './config.ts';
+import { capAtBaseDelay } from './delay-options.ts';
 
 export function configuredJitter(config: RetryConfig): RetryConstruct['jitter'] {
   const { path, off, alone: repeatPath } = config.facts.jitter;
@@ -31,9 +22,8 @@ export function configuredJitter(config: RetryConfig): RetryConstruct['jitter'] 
 }
 
 /** `{ minTimeout: 1000, maxTimeout: 1000, randomize: true }` always waits a second. */
-function capRemovesJitter(config: RetryConfig): boolean {
-  const capMs = (numericOption(config, config.facts.delay.cap) ?? Infinity) * msPerUnit(config);
-  return config.facts.capsJitter === true && capMs <= (baseDelay(config).ms ?? 0);
+export function capRemovesJitter(config: RetryConfig): boolean {
+  return config.facts.capsJitter === true && capAtBaseDelay(config) !== undefined;
 }
 
 function defaultJitter(config: RetryConfig): RetryConstruct['jitter'] {
