@@ -15,7 +15,7 @@ import { truthThatEntersThen } from '../../../link/ir/guards.ts';
 import { append } from '../../../link/ir/unit.ts';
 import { limits } from '../../../link/query/limits.ts';
 import { awaitOperandsIn } from '../conditions/expressions.ts';
-import { mergePaths, type Path } from '../conditions/path.ts';
+import { mergePaths, type Failure, type Path } from '../conditions/path.ts';
 
 /** An 'attempt' may throw, and a 'wait' is a delay. 'swallows' is an attempt whose rejection a `.catch()` discards. */
 export type AwaitKind = 'attempt' | 'wait' | 'attempt-or-wait' | 'swallows' | 'nothing';
@@ -174,7 +174,12 @@ export class PathWalker {
     const call = this.semantics.swallowingCall(value);
     if (call === undefined) return paths;
     const resolved = this.withEventDelay(value, paths);
-    return [...resolved, ...resolved.map((path): Path => ({ ...path, failure: path.failure ?? { by: 'rejected', call } }))];
+    return [...resolved, ...resolved.map((path) => this.afterHandledFailure(path, { by: 'rejected', call }))];
+  }
+
+  /** A clean-up whose failure is handled inside `finally` is not a failed attempt. */
+  private afterHandledFailure(path: Path, failure: Failure): Path {
+    return this.finallyDepth > 0 ? path : { ...path, failure: path.failure ?? failure };
   }
 
   /** After a failure, waiting for an event counts as a possible delay even if the wait is rejected. */
@@ -277,7 +282,7 @@ export class PathWalker {
     this.catchStack.push(failing);
     const completed = this.block(region.block, paths);
     this.catchStack.pop();
-    const caught = mergePaths([...failing]).map((path): Path => ({ ...path, failure: path.failure ?? { by: 'catch', region } }));
+    const caught = mergePaths([...failing]).map((path) => this.afterHandledFailure(path, { by: 'catch', region }));
     return [...completed, ...this.block(handler, caught)];
   }
 
