@@ -4,7 +4,7 @@ import { madeOf } from '../../../link/dataflow/expression-parts.ts';
 import { ADMINISTRATIVE_RELEASE, OWNER_VALUE } from '../../../link/heuristics/lock-releases.ts';
 import { DELETE_KEY_COMMAND } from '../../../link/heuristics/lock-stores.ts';
 import { callsWithin } from '../../../link/ir/calls.ts';
-import { isInCatch } from '../../../link/ir/enclosing.ts';
+import { isInCatch, isInFinally } from '../../../link/ir/enclosing.ts';
 import { conditionsUpTo, guardsUpTo } from '../../../link/ir/guards.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
 import type { LockRelease } from '../../../link/program-facts.ts';
@@ -56,8 +56,17 @@ export function releaseSite(program: Program, unit: FileUnit, { call, owner }: R
 }
 
 /** The `del` in `if (claimed) try { … } catch { await redis.del(key); }`, which only the winner of the claim reaches. */
-export function isUndoByWinner({ unit, call: acquire }: CallRef, release: CallEvent): boolean {
-  if (release.function !== acquire.function || !isInCatch(unit, release)) return false;
+export function isUndoByWinner(acquire: CallRef, release: CallEvent): boolean {
+  return isInCatch(acquire.unit, release) && needsWonLock(acquire, release);
+}
+
+/** Like `isUndoByWinner`, but the release may also be in `finally`. */
+export function isCleanUpByWinner(acquire: CallRef, release: CallEvent): boolean {
+  return isUndoByWinner(acquire, release) || (isInFinally(acquire.unit, release) && needsWonLock(acquire, release));
+}
+
+function needsWonLock({ unit, call: acquire }: CallRef, release: CallEvent): boolean {
+  if (release.function !== acquire.function) return false;
   const results = resultValues(unit, acquire);
   return guardsUpTo(unit, release, release.function).some(({ test, wanted }) => {
     const [id, runsIfTrue] = withoutNegation(unit.facts, test, wanted);

@@ -8,6 +8,8 @@ import type { SectionTime } from '../../../link/program-facts.ts';
 import { limits } from '../../../link/query/limits.ts';
 import { isStream, describeOutgoingCall, describeCallPath } from '../../../models/describe-path.ts';
 import { isOutgoingTruncated, outgoingOfCall, type Outgoing } from '../../../models/outgoing.ts';
+import { databaseFunctionOf } from '../../../models/side-effects/statements/postgrest.ts';
+import { isRowStore } from '../../../models/side-effects/statements/store.ts';
 import type { CallRef, FunctionValue } from '../../../link/values/abstract.ts';
 import { libraryCallees } from '../../../link/values/callee.ts';
 import { calleeName } from '../../../link/values/name.ts';
@@ -50,7 +52,7 @@ function describeDuration(program: Program, time: Time, unit: FileUnit, calls: r
     .find((request) => hasNoTimeout(program, request) && (end === 'unbounded' || !mayBeBoundedByCaller(program, request)));
   const truncated = calls.some((call) => isOutgoingTruncated(program, { unit, call }, 'peers'));
   const waits = steps.flatMap(({ call, requests }) => {
-    const request = requests.find((candidate) => !isStream(candidate));
+    const request = requests.find((candidate) => !isStream(candidate) && !isOwnQuery(program, candidate));
     return request !== undefined && isWaitedFor({ unit, call }) ? [describeOutgoingCall(program, unit, call, request)] : [];
   });
   const duration = { ms, end, formula, waits, ...(truncated && { truncated }), ...(because !== undefined && { because }) };
@@ -63,6 +65,11 @@ function describeDuration(program: Program, time: Time, unit: FileUnit, calls: r
     endlessCall,
     endless: describeCallPath(endless),
   };
+}
+
+/** A hosted database, such as Supabase or DynamoDB, holds the data that the lock protects. */
+function isOwnQuery(program: Program, request: Outgoing): boolean {
+  return isRowStore(program, request.ref, request.callee) || databaseFunctionOf(program, request) !== undefined;
 }
 
 /** The sum of very many timeouts is unrealistic. The longest one counts instead, and the total becomes unknown. */
