@@ -1,9 +1,11 @@
 /** Finds last-write-wins in code: a comparison of two write times decides which data is kept. Any clock may have produced the times. */
-import type { ValueId } from '../../../extract/file-facts.ts';
+import type { CallEvent, Node, ValueId } from '../../../extract/file-facts.ts';
 import { sourcesOf } from '../../../link/dataflow/index.ts';
-import { OTHER_COPY } from '../../../link/heuristics/clock-conflicts.ts';
+import { DEADLINE, isWriteTime, OTHER_COPY } from '../../../link/heuristics/clock-conflicts.ts';
 import { RANGE_BOUND } from '../../../link/heuristics/clock-ordering.ts';
+import { atomsOf } from '../../../link/ir/atoms.ts';
 import { argumentIds } from '../../../link/ir/calls.ts';
+import { guardsUpTo } from '../../../link/ir/guards.ts';
 import { rootOf } from '../../../link/ir/operands.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
 import type { ClockDecision } from '../../../link/program-facts.ts';
@@ -36,6 +38,7 @@ export function lastWriteWinsInCode(program: Program, unit: FileUnit, comparison
   if (subject === undefined || cannotConflict(program, unit, left, right)) return undefined;
 
   const controlled = controlledNodes(program, unit, comparison);
+  if (testsDeadline(unit, comparison, controlled, left, right)) return undefined;
   const evidence = [
     { incoming: left, stored: right },
     { incoming: right, stored: left },
@@ -55,6 +58,31 @@ function cannotConflict(program: Program, unit: FileUnit, left: ComparedTime, ri
   if (left.record !== undefined && right.record !== undefined && isSameExpression(unit, left.record, right.record)) return true;
   if (sides.some(({ name }) => isSetByDatabase(program, unit, name))) return true;
   return sides.every(({ name, record }) => isUpdateTimeOfDatabaseRow(program, unit, name, record));
+}
+
+/**
+ * `poll.closeTime < now` asks whether a period is over. So does a test that lets a write through only while the stored time lies ahead,
+ * since last-write-wins would keep the later time.
+ */
+function testsDeadline(
+  unit: FileUnit,
+  comparison: Comparison,
+  controlled: readonly Node[],
+  left: ComparedTime,
+  right: ComparedTime,
+): boolean {
+  const [stored, now] = left.reading === undefined ? [left, right] : [right, left];
+  if (now.reading === undefined || isWriteTime(stored.name)) return false;
+  if (hasWords(DEADLINE, stored.name)) return true;
+  const test = unit.facts.values[comparison.value];
+  if (test?.kind !== 'binary') return false;
+  const isAheadIf = test.operator.startsWith('>') === (stored === left);
+  const writes = controlled.filter((node) => node.kind === 'call').filter((call) => looksLikeMutation(unit, call));
+  const needsTimeAhead = (call: CallEvent): boolean =>
+    guardsUpTo(unit, call, call.function)
+      .flatMap((guard) => atomsOf(unit.facts, guard.test, guard.wanted))
+      .some(({ value, truth }) => value === comparison.value && truth === isAheadIf);
+  return writes.length > 0 && writes.every(needsTimeAhead);
 }
 
 /** Matches `copies.find((copy) => copy.ts === Math.max(...times))`. It is certain only in a conflict resolver. */
