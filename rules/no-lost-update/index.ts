@@ -94,6 +94,7 @@ const DOUBTS = {
   'remote-call': 'the stored value is sent to another call, whose result is written back',
   record: 'the write may select another row than the read',
   comparison: 'the value is compared with the stored one in a separate step, which is safe only with a single writer',
+  tombstone: 'the write also marks the row so that the read no longer finds it, as a soft delete does',
   cache: 'the key is named as a cache, which may tolerate a lost update',
 };
 

@@ -24,5 +24,5 @@ export interface ReadModifyWrite {
   readonly store: StoreKind | 'etcd' | 'zookeeper' | 'consul';
   readonly protection: UpdateProtection;
   /** Why an unprotected update is not proved to lose data. */
-  readonly doubt?: 'remote-call' | 'record' | 'cache' | 'comparison';
+  readonly doubt?: 'remote-call' | 'record' | 'cache' | 'comparison' | 'tombstone';
 }

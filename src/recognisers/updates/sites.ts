@@ -28,6 +28,7 @@ import { ARITHMETIC, holdsValues, originsOf, type Origin } from './origins.ts';
 import { protectionOf } from './protection.ts';
 import { isSameRecord } from './same-record.ts';
 import { storeKindOf } from './store-kind.ts';
+import { renamesRetiredRow } from './tombstones.ts';
 import { transactionResults } from './transaction-results.ts';
 import { keyFactsOf, promisedKeyCalls } from './versioned-keys.ts';
 import { isQueuedSet, writesAt, type FieldWrite } from './writes.ts';
@@ -136,7 +137,7 @@ function describe(program: Program, ref: CallRef, origin: Origin, write: FieldWr
   const isSame = isSameRecord(program, read, write, ref);
   if (isSame === false) return undefined;
   const hasFields = read.callee.library.category !== 'cache';
-  const doubt = isSame ? doubtAbout(origin) : 'record';
+  const doubt = isSame ? doubtAbout(program, origin, write) : 'record';
   const writer = write.effect?.ref ?? ref;
   const isInHelper = writer.unit !== ref.unit || writer.call.function !== ref.call.function;
   return {
@@ -164,8 +165,9 @@ function columnKeyOf(program: Program, read: Access, { effect, field }: FieldWri
   return [program.binder.packageOf(read.ref.unit.path), tableKey(table), normaliseColumnName(field)].join('\n');
 }
 
-function doubtAbout({ read, change }: Origin): ReadModifyWrite['doubt'] {
+function doubtAbout(program: Program, { read, change }: Origin, write: FieldWrite): ReadModifyWrite['doubt'] {
   if (change === 'remote') return 'remote-call';
+  if (renamesRetiredRow(program, read, write)) return 'tombstone';
   const names = [read.resource.key?.pattern ?? '', bindingNameOf(read.callee.on) ?? ''];
   return CACHE_NAME.test(names.flatMap(tokenise).join(' ')) ? 'cache' : undefined;
 }
