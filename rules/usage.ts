@@ -4,11 +4,11 @@ import { breaks, holds, unknown, type SiteVerdict } from './define-rule.ts';
 
 /** The state `sound` holds for the given reason. Every other state breaks, with the message of its name. */
 export function judgeUsage<State extends string, Sound extends State>(
-  { location, what, state, advice, related = [] }: Usage<State>,
+  { location, what, state, advice, related = [], data }: Usage<State> & { readonly data?: Readonly<Record<string, string>> },
   sound: Sound,
   reason: string,
 ): SiteVerdict<Exclude<State, Sound>> {
   if (typeof state !== 'string') return unknown(location, state);
   if (state === sound) return holds(location, reason);
-  return breaks(location, state as Exclude<State, Sound>, { what, ...(advice !== undefined && { advice }) }, { related });
+  return breaks(location, state as Exclude<State, Sound>, { ...data, what, ...(advice !== undefined && { advice }) }, { related });
 }

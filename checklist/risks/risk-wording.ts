@@ -1,5 +1,6 @@
 /** Words a risk in the terms of the system: service, peer and entry point. */
 import { cures } from '../../rules/cures.ts';
+import { TRUNCATION } from '../../rules/no-unbounded-read/index.ts';
 import { entriesLabel, peerLabel } from './entry-label.ts';
 import type { RiskSite } from './risk-sites.ts';
 
@@ -150,11 +151,15 @@ const FIXES: Readonly<Record<string, string>> = {
 export function fixAt({ judgement }: RiskSite): string | undefined {
   // Its cure depends on whether the store has a clock.
   if (judgement?.rule === 'no-wall-clock-lease') return judgement.data?.advice;
+  // Queries are batched: they cannot run concurrently in a transaction.
+  if (judgement?.rule === 'no-remote-call-in-loop' && judgement.data?.advice !== cures.boundedConcurrency.variants.mapped)
+    return judgement.data?.advice;
   return judgement && FIXES[`${judgement.rule}/${judgement.messageId ?? ''}`];
 }
 
 /** Undefined where that of the kind applies. */
 export function consequenceAt({ judgement }: RiskSite): string | undefined {
+  if (judgement?.rule === 'no-unbounded-read' && judgement.data?.harm === TRUNCATION) return TRUNCATION;
   return judgement && CONSEQUENCES[`${judgement.rule}/${judgement.messageId ?? ''}`];
 }
 

@@ -4,6 +4,9 @@ import { judgeUsage } from '../usage.ts';
 
 export type MessageId = 'unlimited' | 'bodyLimitOff';
 
+const GROWTH = 'As the data grows, the request slows down and may fail.';
+export const TRUNCATION = 'Supabase silently omits the rows beyond its maximum, which is 1000 by default.';
+
 export default defineRule<object, MessageId>({
   id: 'no-unbounded-read',
   description: 'Disallow reads of unlimited size while a request is served.',
@@ -15,7 +18,7 @@ export default defineRule<object, MessageId>({
   messages: {
     unlimited: {
       what: '`{what}` reads an unlimited number of records during a request.',
-      why: 'As the data grows, the request slows down and may fail.',
+      why: '{harm}',
       fix: '{advice}.',
     },
     bodyLimitOff: {
@@ -26,7 +29,8 @@ export default defineRule<object, MessageId>({
   },
   options: { schema: { type: 'object', properties: {}, additionalProperties: false }, defaults: {} },
   judge: (sites) =>
-    sites.bulkReads.map((site) =>
-      judgeUsage({ advice: asClause(cures.boundedRead.fix), ...site }, 'limited', 'it has a limit, or is read in parts'),
-    ),
+    sites.bulkReads.map((site) => {
+      const data = { harm: site.capped ? TRUNCATION : GROWTH };
+      return judgeUsage({ advice: asClause(cures.boundedRead.fix), ...site, data }, 'limited', 'it has a limit, or is read in parts');
+    }),
 });

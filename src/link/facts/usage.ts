@@ -12,7 +12,10 @@ export interface Usage<State extends string> {
   readonly related?: readonly Related[];
 }
 
-export type BulkRead = Usage<'limited' | 'unlimited' | 'bodyLimitOff'>;
+export type BulkRead = Usage<'limited' | 'unlimited' | 'bodyLimitOff'> & {
+  /** The server cuts the result at a maximum of its own. */
+  readonly capped?: true;
+};
 export type ResponseUse = Usage<'checked' | 'unchecked' | 'errorIgnored'>;
 export type BreakerUse = Usage<
   'counting' | 'ignoresAll' | 'swallowed' | 'neverOpens' | 'neverCloses' | 'noTimeout' | 'insideRetry' | 'statusIgnored'

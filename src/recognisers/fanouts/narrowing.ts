@@ -9,9 +9,12 @@ import {
   WIDE_CONDITION,
 } from '../../link/heuristics/fanout-queries.ts';
 import { callsWithin } from '../../link/ir/calls.ts';
+import { literalAt, literalProperties } from '../../link/ir/literals.ts';
 import { rootOf } from '../../link/ir/operands.ts';
 import type { FileUnit } from '../../link/ir/unit.ts';
 import { limits } from '../../link/query/limits.ts';
+import { whereClause } from '../../link/sql/clauses.ts';
+import { comparisonsIn } from '../../link/sql/comparisons.ts';
 import { PLACEHOLDER_WITH_PREFIX, RANGE_OPERATOR, RANGE_PREFIX, READS_SYSTEM_CATALOG } from '../../link/sql/row-counts.ts';
 import { sqlText } from '../../link/values/effect.ts';
 import type { Program } from '../../link/values/program.ts';
@@ -48,6 +51,17 @@ function narrowsInSql(text: string): boolean {
   );
 }
 
+/** `WHERE id = 1` selects as few rows as `WHERE id = $1`. */
+function testsKeyInSql(text: string): boolean {
+  return comparisonsIn(whereClause(text)).some(
+    ({ column, operator, operand }) => column === 'id' && operator === '=' && /^['\d]/.test(operand),
+  );
+}
+
+function isKeyLiteral(unit: FileUnit, column: string, value: ValueId | undefined): boolean {
+  return column === 'id' && ['number', 'string'].includes(typeof literalAt(unit, value));
+}
+
 const valuesOf = (call: CallEvent): readonly ValueId[] => call.arguments.map(({ value }) => value);
 
 class FilterNarrowingCheck {
@@ -69,7 +83,11 @@ class FilterNarrowingCheck {
     const [first, second] = given.slice(0, 2).map((id) => sqlText(this.program.evaluate({ unit: this.unit, id })));
     const column = first ?? wordOf(this.unit, given[0] ?? -1) ?? '';
     if (first !== undefined && /[\s=<>]/.test(first))
-      return narrowsInSql(first) && (given.length === 1 || given.slice(1).some((id) => this.narrows(id, depth + 1)));
+      return (
+        testsKeyInSql(first) || (narrowsInSql(first) && (given.length === 1 || given.slice(1).some((id) => this.narrows(id, depth + 1))))
+      );
+    if (second === '=' && isKeyLiteral(this.unit, column, given[2])) return true;
+    if (given.length === 2 && isKeyLiteral(this.unit, column, given[1])) return true;
     if (given.length > 1 && (ROLE_COLUMN.test(column) || this.ignoredColumns?.test(column) === true)) return ROLE_COLUMN.test(column);
     return !RANGE_OPERATOR.test(second ?? '') && given.some((id) => this.narrows(id, depth + 1));
   }
@@ -109,7 +127,7 @@ class FilterNarrowingCheck {
     if (NON_FILTER_OPTION.test(key) || WIDE_CONDITION.test(key) || this.ignoredColumns?.test(key) === true) return false;
     if (this.isSelectiveCondition(key, member.value)) return true;
     const text = key === 'query' || key === 'text' ? sqlText(this.program.evaluate({ unit: this.unit, id: member.value })) : undefined;
-    return text === undefined ? this.narrows(member.value, depth + 1) : narrowsInSql(text);
+    return text === undefined ? this.narrows(member.value, depth + 1) : testsKeyInSql(text) || narrowsInSql(text);
   }
 
   /** A filtered join, `include: [{ model: Crate, where: { ship } }]`, may leave only the rows that have a match. */
@@ -123,10 +141,11 @@ class FilterNarrowingCheck {
     );
   }
 
-  /** Conditions that select few rows even with a fixed value: a role, a kind within a tenant, or a foreign key set to an import. */
+  /** Conditions that select few rows even with a fixed value: the id, a role, a kind within a tenant, or a foreign key set to an import. */
   private isSelectiveCondition(key: string, id: ValueId): boolean {
     return (
       ROLE_COLUMN.test(key) ||
+      (key === 'where' && literalProperties(this.unit, id).some((test) => isKeyLiteral(this.unit, test.key, test.value))) ||
       (this.ignoredColumns !== undefined && KIND_COLUMN.test(key)) ||
       (FOREIGN_KEY_COLUMN.test(key) && this.unit.facts.values[id]?.kind === 'import')
     );

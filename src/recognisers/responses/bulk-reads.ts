@@ -15,6 +15,7 @@ import { AGGREGATE_CALL, NAMES_TABLE, SELECTS_FROM_FUNCTION, SELECTS_FROM_LIST }
 import { SELECT_STATEMENT } from '../../link/sql/verbs.ts';
 import { argumentTerms, isApiCall, requestChain, undecided, usageAt } from '../../models/api-calls.ts';
 import { sideEffectsAt } from '../../models/side-effects/side-effect.ts';
+import { isPostgrestQuery } from '../../models/side-effects/statements/postgrest.ts';
 import { absent, isDisablingValue, possibleValuesOf, type Abstract, type CallRef } from '../../link/values/abstract.ts';
 import { argument, argumentsFrom } from '../../link/values/arguments.ts';
 import { callees } from '../../link/values/callee.ts';
@@ -56,6 +57,7 @@ export function bulkReadsOf(program: Program, unit: FileUnit): readonly BulkRead
       {
         ...usageAt(ref, limit === 'limited' ? (doubt ?? limit) : limit),
         ...(scan && { advice: scan.advice }),
+        ...(isPostgrestQuery(callee) && { capped: true }),
         related: [{ location: entry.location, message: `reached from ${entry.what}` }],
       },
     ];
