@@ -36,10 +36,12 @@ describe('the files of 0.6.0', () => {
     const root = copyOfService();
     const current = await reviewSinceRelease(root);
     expect(violations('review', current)).toEqual([]);
-    // The reason of a hotspot that was answered no begins with its question, which is the tool's text.
-    const reviewerRisks = released.reviewerRisks.map((risk) =>
-      risk.origin === 'hotspot' ? { ...risk, reason: expect.stringContaining(risk.reason.split('? ').at(-1)) as string } : risk,
-    );
+    // The tool supplies the rank among its own risks, and the question that begins the reason of a hotspot that was answered no.
+    const reviewerRisks = released.reviewerRisks.map((risk) => ({
+      ...risk,
+      rank: expect.any(Number) as number,
+      ...(risk.origin === 'hotspot' && { reason: expect.stringContaining(risk.reason.split('? ').at(-1)) as string }),
+    }));
     for (const field of ENTRY_FIELDS) expect(current).toMatchObject({ [field]: { ...released, reviewerRisks }[field] });
     expect(current.guidelines.map(({ rating }) => rating)).toMatchObject(released.guidelines.map(({ rating }) => rating));
     const json = JSON.stringify(current);
