@@ -18,7 +18,7 @@ describe('a group of hotspots', () => {
     const root = answerProject({ 'src/worker.js': WORKERS });
     const { questions = [] } = await review(root);
     expect(questions.filter(({ question }) => question.includes('twice')).map(({ hotspots }) => hotspots?.length)).toEqual([2]);
-    const bothMembers = /calls receipts\.sendMail.*\n.*calls reminders\.sendMail/;
+    const bothMembers = /repeats `receipts\.sendMail`.*\n.*repeats `reminders\.sendMail`/;
     expect((await fallacies(root, 'answer', '--list')).stdout).toMatch(bothMembers);
     expect((await fallacies(root, 'init', '--print')).stdout).toMatch(bothMembers);
   });

@@ -10,7 +10,9 @@ describe('the files of 0.5.0', () => {
     const root = copyOfService();
     const current = await checkJson(root, '--no-baseline', '--show', 'hotspots', '--show', 'risks');
     expect(releasedCheck.findings).toHaveLength(23);
-    expect(identities(current)).toEqual(identities(releasedCheck));
+    // The finding at src/server.ts:11 already reports the write of the consumer at line 22.
+    const hotspots = releasedCheck.hotspots.filter(({ location }) => location.path !== 'src/workers.ts' || location.start.line !== 22);
+    expect(identities(current)).toEqual(identities({ ...releasedCheck, hotspots }));
     expect((await fallacies(root, 'check', '--fail-on', 'low', '--strict-input')).code).toBe(0);
   });
 

@@ -13,6 +13,9 @@ const frozen = path.resolve(import.meta.dirname, '../../fixtures/compatibility')
 const service = path.join(frozen, 'service');
 const readJson = (file: string): unknown => JSON.parse(readFileSync(path.resolve(frozen, file), 'utf8'));
 
+// That finding was wrong: the service's lock never expires, so nobody else can hold it at its release.
+const remains = ({ rule }: { rule: string }): boolean => rule !== 'require-lock-owner-check';
+
 describe('released reports', () => {
   it.each(['findings', 'review'] as const)('%s JSON version 1 is valid by the current schema', (kind) => {
     expect(violations(kind, readJson(`${kind}-v1.json`))).toEqual([]);
@@ -20,7 +23,7 @@ describe('released reports', () => {
 
   it('have the fingerprints and suppressions that the same code gets now', async () => {
     const identity = ({ rule, location, fingerprint, suppression }: Finding): object => ({ rule, location, fingerprint, suppression });
-    const released = (readJson('findings-v1.json') as CheckReport).findings;
+    const released = (readJson('findings-v1.json') as CheckReport).findings.filter(remains);
     expect(released).not.toEqual([]);
     // Later rules may find more.
     expect((await checkJson(service)).findings.map(identity)).toEqual(expect.arrayContaining(released.map(identity)));
@@ -45,7 +48,7 @@ describe('a version 1 baseline', () => {
   it('still accepts each of its findings', async () => {
     const { root, file } = copyOfService();
     cpSync(path.join(frozen, 'baseline-v1.json'), file);
-    expect((await checkJson(root)).summary.baselined).toBe(sample.findings.length);
+    expect((await checkJson(root)).summary.baselined).toBe(sample.findings.filter(remains).length);
   });
 
   it('has the keys that are written now', async () => {
@@ -53,7 +56,7 @@ describe('a version 1 baseline', () => {
     await fallacies(root, 'baseline');
     const written = readJson(file) as typeof sample;
     const identities = written.findings.map((entry) => ({ ...entry, traits: undefined }));
-    expect(identities).toEqual(expect.arrayContaining(sample.findings));
+    expect(identities).toEqual(expect.arrayContaining(sample.findings.filter(remains)));
     expect(isValid(written)).toBe(true);
   });
 });
