@@ -42,7 +42,9 @@ describe('the files of 0.6.0', () => {
       rank: expect.any(Number) as number,
       ...(risk.origin === 'hotspot' && { reason: expect.stringContaining(risk.reason.split('? ').at(-1)) as string }),
     }));
-    for (const field of ENTRY_FIELDS) expect(current).toMatchObject({ [field]: { ...released, reviewerRisks }[field] });
+    // It also words the finding that a triage entry points to.
+    const triage: unknown = JSON.parse(JSON.stringify(released.triage, (key, value: unknown) => (key === 'what' ? undefined : value)));
+    for (const field of ENTRY_FIELDS) expect(current).toMatchObject({ [field]: { ...released, reviewerRisks, triage }[field] });
     expect(current.guidelines.map(({ rating }) => rating)).toMatchObject(released.guidelines.map(({ rating }) => rating));
     const json = JSON.stringify(current);
     expect(storedTexts(root).filter(([, text]) => !json.includes(text))).toEqual([]);
