@@ -2,6 +2,7 @@ import type { ESLint } from 'eslint';
 import { MOVES } from '../../src/contexts/index.ts';
 import type { Analysis, AnalysisOptions } from '../../src/engine/result.ts';
 import type { Judgement } from '../../rules/finding.ts';
+import { briefOf } from '../../rules/message-parts.ts';
 import { Explainer, type Place, type Reason } from './explain.ts';
 import { lint, type Shown } from './lint.ts';
 import { judgeOpen } from './judge-open.ts';
@@ -48,10 +49,10 @@ export async function compareHosts(root: string, { analyse, plugin }: Hosts, { p
   const eslint = linted.filter(({ rule }) => rule !== 'syntax');
   const cli = analysis.findings
     .filter(({ suppression, location }) => suppression?.by !== 'fallacies-ignore' && !refused.includes(location.path))
-    .map(({ rule, message, location: { path, start, end } }): Shown => ({
+    .map(({ rule, location: { path, start, end }, ...words }): Shown => ({
       path,
       rule,
-      message,
+      message: briefOf(words),
       span: `${start.line}:${start.column}-${end.line}:${end.column}`,
     }));
   const inCli = new Set(cli.map(keyOf));

@@ -1,5 +1,6 @@
 import { rules } from '../../rules/registry.ts';
 import type { Judgement } from '../../rules/finding.ts';
+import { briefOf } from '../../rules/message-parts.ts';
 import { catalog } from '../../src/catalog/index.ts';
 import { createFileHost } from '../../src/discover/index.ts';
 import { judge, World, type ChosenRule } from '../../src/engine/index.ts';
@@ -48,8 +49,8 @@ export class Explainer {
 
   #shows({ path, line, column, ...place }: Place, world: World): boolean {
     return judge(world.sites(path), this.#chosen).some(
-      ({ rule, message, location: { start } }) =>
-        rule === place.rule && message === place.message && start.line === line && start.column === column,
+      ({ rule, location: { start }, ...words }) =>
+        rule === place.rule && briefOf(words) === place.message && start.line === line && start.column === column,
     );
   }
 
