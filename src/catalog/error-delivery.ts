@@ -8,3 +8,17 @@ export const errorEventPackages: readonly string[] = ['request', '@cypress/reque
 
 /** The framework versions that ignore a handler's promise, and the package that patches them. */
 export const ignoredHandlerPromises = { framework: 'express', versions: '<5.0.0-0', patch: 'express-async-errors' } as const;
+
+/** A framework that the lab has seen survive a handler's rejection: the process stays up, and serves the next request or job. */
+export interface RejectionCatcher {
+  /** The id of a catalog library, or of a server convention (file routes and the like). */
+  readonly framework: string;
+  /** Absent if it holds for every version that the catalog entry covers. */
+  readonly versions?: string;
+  /** A package that makes the other versions catch rejections too. */
+  readonly patch?: string;
+}
+
+export const rejectionCatchers: readonly RejectionCatcher[] = [
+  { framework: 'express', versions: '>=5.0.0-0', patch: 'express-async-errors' },
+];
