@@ -164,6 +164,15 @@ function createProgram(finish: (exitCode: number) => void): Command {
     });
 
   program
+    .command('rejections')
+    .description("measure which frameworks survive a handler's rejection")
+    .argument('[framework...]', 'ids in lab/rejections/trials.ts, such as express')
+    .action(async (names: string[]) => {
+      const { main } = await import('./rejections/run.ts');
+      finish(await main(names));
+    });
+
+  program
     .command('systems')
     .description("compare the installed package's outputs across runtimes, before a release")
     .argument('[runtime...]', 'windows, node-26, bun-1.3, bun-1.5 or deno-2.9')

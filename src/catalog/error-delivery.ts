@@ -19,6 +19,37 @@ export interface RejectionCatcher {
   readonly patch?: string;
 }
 
+/**
+ * Measured by `npm run lab -- rejections`, and sorted by id. `versions` are those of the library's first package, or of the framework.
+ * Bull, also under NestJS, ignores the promise of a processor that takes `done`.
+ */
 export const rejectionCatchers: readonly RejectionCatcher[] = [
+  { framework: 'apollo-server', versions: '>=3.0.0-0' },
+  { framework: 'bee-queue', versions: '>=1.0.0-0' },
+  { framework: 'bull', versions: '>=3.0.0-0' },
+  { framework: 'bullmq', versions: '>=3.0.0-0' },
+  { framework: 'connectrpc', versions: '>=2.0.0-0' },
+  { framework: 'elysia', versions: '>=1.0.0-0' },
   { framework: 'express', versions: '>=5.0.0-0', patch: 'express-async-errors' },
+  { framework: 'fastify', versions: '>=4.0.0-0' },
+  { framework: 'graphile-worker', versions: '>=0.16.0-0' },
+  { framework: 'graphql-tools-schema', versions: '>=9.0.0-0' },
+  { framework: 'graphql-yoga', versions: '>=4.0.0-0' },
+  { framework: 'hapi', versions: '>=20.0.0-0' },
+  { framework: 'hono', versions: '>=3.0.0-0' },
+  { framework: 'koa', versions: '>=10.0.0-0' },
+  { framework: 'mcp-server', versions: '>=1.0.0-0' },
+  { framework: 'nestjs-bull', versions: '>=10.0.0-0' },
+  { framework: 'nestjs-bullmq', versions: '>=10.0.0-0' },
+  { framework: 'nestjs-common', versions: '>=9.0.0-0' },
+  { framework: 'nestjs-graphql', versions: '>=12.0.0-0' },
+  { framework: 'next', versions: '>=14.0.0-0' },
+  { framework: 'nice-grpc', versions: '>=2.0.0-0' },
+  { framework: 'pg-boss' },
+  { framework: 'pg-boss-11' },
+  { framework: 'pg-boss-9' },
+  { framework: 'remix', versions: '>=2.0.0-0' },
+  { framework: 'routing-controllers', versions: '>=0.10.0-0' },
+  { framework: 'trpc-server' },
+  { framework: 'tsoa', versions: '>=6.0.0-0' },
 ];

@@ -22,16 +22,27 @@ async function lab(line: string): Promise<{ exitCode: number; output: string }> 
   return { exitCode, output };
 }
 
-it.each(['proofs', 'faults', 'routes', 'systems', 'check', 'advice', 'edits', 'hazards', 'coordination', 'leaders', 'pgbouncer', 'acks'])(
-  '%s is listed, has its own help and hides no library',
-  async (name) => {
-    expect((await lab('--help')).output).toContain(`\n  ${name} `);
-    const { exitCode, output } = await lab(`${name} --help`);
-    expect(exitCode).toBe(0);
-    expect(output).toContain(`Usage: npm run lab -- ${name}`);
-    expect(proofIds()).not.toContain(name);
-  },
-);
+it.each([
+  'proofs',
+  'faults',
+  'routes',
+  'systems',
+  'check',
+  'advice',
+  'edits',
+  'hazards',
+  'coordination',
+  'leaders',
+  'pgbouncer',
+  'acks',
+  'rejections',
+])('%s is listed, has its own help and hides no library', async (name) => {
+  expect((await lab('--help')).output).toContain(`\n  ${name} `);
+  const { exitCode, output } = await lab(`${name} --help`);
+  expect(exitCode).toBe(0);
+  expect(output).toContain(`Usage: npm run lab -- ${name}`);
+  expect(proofIds()).not.toContain(name);
+});
 
 it.each([
   ['hazrds --update', "unknown command or library 'hazrds'; the nearest is 'hazards'"],
