@@ -1,5 +1,5 @@
 import { major, minor, minVersion } from 'semver';
-import { expect, it } from 'vitest';
+import { assert, expect, it } from 'vitest';
 import { readRejectionResult } from '../../lab/rejections/results.ts';
 import { nameOf, trials, type Trial } from '../../lab/rejections/trials.ts';
 import { catalog, rejectionCatchers, serverConventions, type RejectionCatcher } from '../../src/catalog/index.ts';
@@ -14,10 +14,11 @@ function catches({ framework, programs }: Trial, release: Trial['releases'][numb
 /** The entry that the stored results justify, if any. */
 function shownCatcher(framework: string): RejectionCatcher[] {
   const own = trials.filter((trial) => trial.framework === framework);
-  const plain = own.find(({ patch }) => patch === undefined)!;
+  const plain = own.find(({ patch }) => patch === undefined);
+  assert(plain !== undefined);
   const oldest = plain.releases[plain.releases.findLastIndex((release) => !catches(plain, release)) + 1];
   if (oldest === undefined) return [];
-  const version = Object.values(oldest)[0]!;
+  const [version = process.version] = Object.values(oldest);
   const floor = major(version) === 0 ? `0.${minor(version)}.0` : `${major(version)}.0.0`;
   const coversEntry = minVersion(catalog.find(({ id }) => id === framework)?.versions ?? '*')?.version === floor;
   const patch = own.find((trial) => trial.patch !== undefined && trial.releases.every((release) => catches(trial, release)))?.patch;
