@@ -137,7 +137,8 @@ export class Citations {
     const outline = this.#files.outline(path);
     const lineCount = this.#countLines(path);
     const line = Math.min(lineInEdited(outline, edited.start, first), lineCount);
-    const limit = edited.isEndEstimated ? line + (recorded.endLine ?? recorded.line) - recorded.line : lineCount;
+    const keepsLineCount = edited.isEndEstimated ?? (edited.spansUnits && recorded.endLine === undefined);
+    const limit = keepsLineCount ? line + (recorded.endLine ?? recorded.line) - recorded.line : lineCount;
     const endLine = Math.min(lineInEdited(outline, edited.end - 1, last), limit, lineCount);
     return endLine > line && subjectId === '' ? { path, line, endLine } : { path, line };
   }

@@ -36,7 +36,46 @@ export function findByHint(outline: Outline, digest: Digest): EditedLines | unde
   if (digest.inScope > 1) return undefined;
   const units = successors(outline, digest);
   const unit = only(units) ?? only(units.filter((one) => keepsOffset(outline, one, digest)));
-  return only(units.flatMap((one) => acrossInsertion(outline, one, digest) ?? [])) ?? (unit && findInUnit(outline, unit, digest));
+  const exact = only(units.flatMap((one) => acrossInsertion(outline, one, digest) ?? []));
+  if (exact || !unit) return exact;
+  const run = withFollowingUnits(outline, unit, digest);
+  return run ? findInRun(outline, run, digest) : findInUnit(outline, unit, digest);
+}
+
+/**
+ * A digest names only the first unit of a range that spans several. The others are those that follow it, if the words and the length
+ * fit better with them. Undefined for a range within one unit.
+ */
+function withFollowingUnits(outline: Outline, unit: Unit, { length, first, last, codeWords, fileWords }: Digest): Unit | undefined {
+  if (last.token - first.token < HINT_TOKENS) return undefined;
+  const measure = (end: number): { end: number; score: number; error: number } => {
+    const count = wordCounter(textOf(visibleTokens(outline, { start: unit.start, end })));
+    return { end, score: count(codeWords) - count(fileWords), error: Math.abs(end - unit.start - length) };
+  };
+  const alone = measure(unit.end);
+  const runs: (typeof alone)[] = [];
+  let { end } = unit;
+  for (const next of outline.units.toSorted((a, b) => a.start - b.start || b.end - a.end)) {
+    if (next.start < end) continue;
+    if (runs.length > 0 && next.start - unit.start > 2 * length) break;
+    ({ end } = next);
+    // The range ended in the last unit.
+    if (length - last.token <= 2 * (next.end - next.start)) runs.push(measure(end));
+  }
+  const fitting = runs.filter(({ score, error }) => {
+    if (score === alone.score) return error < alone.error && error <= length * SIMILAR_LENGTH;
+    return score > alone.score && (error < alone.error || score === codeWords.length);
+  });
+  const [best] = fitting.sort((a, b) => b.score - a.score || a.error - b.error);
+  return best && { ...unit, end: best.end };
+}
+
+/** The end is measured from the end of the last unit, so an edit in between does not move it. */
+function findInRun(outline: Outline, run: Unit, digest: Digest): EditedLines | undefined {
+  const found = acrossInsertion(outline, run, digest) ?? findInUnit(outline, run, digest);
+  if (!found || found.change === 'surroundings') return found;
+  const last = visibleTokens(outline, run).find(({ index }) => index >= run.end - (digest.length - digest.last.token));
+  return last && last.index >= found.start ? { start: found.start, end: last.index + 1, change: 'lines', spansUnits: true } : undefined;
 }
 
 /** Decides between units that have each lost a word: the line is exactly where it was, far into the unit. Clones keep all the words. */

@@ -9,6 +9,8 @@ export interface EditedLines extends TokenRange {
   readonly change?: 'lines' | 'surroundings';
   /** Only the start was found. The end is as many tokens away as it was. */
   readonly isEndEstimated?: boolean;
+  /** The end was found in a later unit, which cannot be right for a place of one line. */
+  readonly spansUnits?: boolean;
 }
 
 export interface IndexedToken extends Token {
