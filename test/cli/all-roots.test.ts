@@ -91,3 +91,27 @@ it.each(['.', '--json', '--output=out.txt', '--staged-only', '--watch', '--fail-
   const { code, stderr } = await fallacies(scratch(), 'check', '--all-roots', argument);
   expect([code, stderr]).toEqual([2, expect.stringContaining('--all-roots')]);
 });
+
+it.each([
+  ['orders', 'sales'],
+  ['orders/[eu] sync', 'sync'],
+])('keeps the old findings of the root %s when it moves to %s', async (from, to) => {
+  const root = monorepo();
+  git(root, 'mv', from, to);
+  expect(await check(root, '--new-since', 'HEAD')).toEqual({ code: 0, files: [] });
+  write(root, `${to}/main.js`, fetching('old', 'new'));
+  expect(await check(root, '--new-since', 'HEAD')).toEqual({ code: 1, files: [`${to}/main.js`] });
+});
+
+it('reports the findings of a root that is a copy of another', async () => {
+  const root = monorepo();
+  write(root, 'copy/fallacies.config.json', ROOT);
+  write(root, 'copy/main.js', fetching('old'));
+  expect(await check(root, '--new-since', 'HEAD')).toEqual({ code: 1, files: ['copy/main.js'] });
+});
+
+it('checks the later roots after one that cannot be checked', async () => {
+  const root = monorepo();
+  write(root, 'fallacies.config.json', '{ "rules": { "no-such-rule": "off" } }');
+  expect(await check(root)).toEqual({ code: 2, files: FILES.slice(1) });
+});

@@ -4,7 +4,7 @@ import { Baseline, toEntry, type Matches } from '../../baseline/index.ts';
 import { Recorder } from '../../cache/index.ts';
 import { createFileHost } from '../../discover/index.ts';
 import { openRepository } from '../../engine/repository.ts';
-import { listCommit } from '../git/list-files.ts';
+import { listMovedRoot } from '../git/list-files.ts';
 import { baseCommits, type GitContext } from '../git/merge-base.ts';
 import { Snapshot } from '../git/snapshot.ts';
 import type { Io } from '../io.ts';
@@ -39,7 +39,7 @@ export interface Paired extends Pick<Preexisting, 'damaged'> {
 /** The commits to compare with. Throws an `InputError` if the clone lacks them. */
 export function openBases(ref: string, root: string, env: Io['env'], index?: Snapshot): readonly Snapshot[] {
   const context: GitContext = { root, env, flag: '--new-since' };
-  return baseCommits(ref, context).map((commit) => new Snapshot(listCommit(commit, context), context, { similar: index }));
+  return baseCommits(ref, context).map((commit) => new Snapshot(listMovedRoot(commit, context), context, { similar: index }));
 }
 
 /** Analyses the bases with the current settings, so that turning on a rule makes no old code new. */

@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import { existsSync, realpathSync } from 'node:fs';
 import path from 'node:path';
 import { InputError } from '../../base/input-error.ts';
-import { git } from '../check/git.ts';
+import { git, gitPrefix } from '../check/git.ts';
 import { FETCH_HINT, type GitContext } from './merge-base.ts';
 
 /** A file as git stores it. */
@@ -27,15 +27,39 @@ const CONFLICTS_SHOWN = 5;
 
 /** The files of a commit below the root. */
 export function listCommit(commit: string, context: GitContext): readonly StoredFile[] {
-  const { root, env, flag } = context;
+  return rowsOf(commit, context).flatMap((row) => expand(row, context));
+}
+
+/** The same, or for a root that the commit lacks, the files of the directory from which most of its files were moved. */
+export function listMovedRoot(commit: string, context: GitContext): readonly StoredFile[] {
+  const own = listCommit(commit, context);
+  const prefix = own.length > 0 ? '' : gitPrefix(context.root);
+  if (prefix === '') return own;
+  const root = realpathSync(context.root);
+  const top = path.resolve(root, prefix.replace(/[^/]+/g, '..'));
+  const gone = rowsOf(commit, { ...context, root: top }).filter(({ file }) => !existsSync(path.join(top, file)));
+  const counts = new Map<string, number>();
+  for (const { file } of gone) {
+    const starts = [0, ...[...file.matchAll(/\//g)].map(({ index }) => index + 1)];
+    for (const start of starts.filter((one) => existsSync(path.join(root, file.slice(one)))))
+      counts.set(file.slice(0, start), (counts.get(file.slice(0, start)) ?? 0) + 1);
+  }
+  const [origin] = [...counts].sort(([, a], [, b]) => b - a)[0] ?? [];
+  if (origin === undefined) return [];
+  return gone
+    .filter(({ file }) => file.startsWith(origin))
+    .flatMap((row) => expand({ ...row, file: row.file.slice(origin.length) }, context));
+}
+
+function rowsOf(commit: string, { root, env, flag }: GitContext): readonly Row[] {
   const { ok, stdout } = git(root, ['ls-tree', '-r', '-z', commit], env);
   if (!ok) throw new InputError(`${flag}: the clone at ${root} lacks the files of commit ${commit}. ${FETCH_HINT}`);
   return stdout
     .split('\0')
     .slice(0, -1)
-    .flatMap((record) => {
+    .map((record) => {
       const [, mode = '', id = '', file = ''] = /^(\d+) \w+ (\w+)\t(.+)$/s.exec(record) ?? [];
-      return expand({ mode, id, file }, context);
+      return { mode, id, file };
     });
 }
 
