@@ -18,8 +18,13 @@ export function toGithub(report: CheckReport, pathPrefix: string): string {
   const { findings, reviewerRisks = [] } = prefixPaths(report, pathPrefix);
   const open = findings.filter(({ suppression }) => !suppression);
   // GitHub shows only the first few annotations of each level.
-  const worstFirst = Object.keys(COMMANDS).flatMap((severity) => open.filter((finding) => finding.severity === severity));
-  return `${[...incompleteAnnotations(report, pathPrefix), ...worstFirst.map(annotation), ...reviewerRisks.map(riskAnnotation), ...closedLines(report).map(visible), summaryLine(report)].join('\n')}\n`;
+  const confirmed = reviewerRisks.filter(({ proposed }) => !proposed);
+  const worstFirst = Object.keys(COMMANDS).flatMap((severity) => [
+    ...open.filter((finding) => finding.severity === severity).map(annotation),
+    ...confirmed.filter((risk) => risk.severity === severity).map(riskAnnotation),
+  ]);
+  const drafts = reviewerRisks.filter(({ proposed }) => proposed).map(riskAnnotation);
+  return `${[...incompleteAnnotations(report, pathPrefix), ...worstFirst, ...drafts, ...closedLines(report).map(visible), summaryLine(report)].join('\n')}\n`;
 }
 
 function incompleteAnnotations(report: CheckReport, pathPrefix: string): readonly string[] {
