@@ -1,5 +1,6 @@
 export { isLost } from './answers/cited-code.ts';
 export { outcomeKey } from './answers/closed-since.ts';
+export { hasUnseenChange, keptStateOf, whyNoDuplicate, type KeptEntries } from './answers/duplicates.ts';
 export { entryWarnings } from './answers/entry-warnings.ts';
 export { groupHotspots, openHotspotsOf, type HotspotGroup } from './answers/hotspot-groups.ts';
 export { fingerprintsOf, pendingHotspots } from './answers/hotspots.ts';
@@ -13,7 +14,7 @@ export type { Guideline, Item } from './guidelines/item.ts';
 export { riskKinds, type RiskKind } from './guidelines/risk-kinds.ts';
 export { mergeReviews } from './merge/merge-reviews.ts';
 export type { Acceptance, MergedDecision, MergedReview, MergedRisk } from './merge/merged-review.ts';
-export { numbersOf } from './model/numbers.ts';
+export { claimantsOf, numbersOf, statedNumber } from './model/numbers.ts';
 export type * from './model/review.ts';
 export { countSeverities, reaches, severities } from './model/severity.ts';
 export { namesFingerprint, printedId, shortId } from './model/short-id.ts';

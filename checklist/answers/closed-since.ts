@@ -14,10 +14,10 @@ export function outcomeKey(id: string, risk: Partial<Pick<RiskEntry, 'severity' 
 /** Without `behind`, the entry rests on every risk. A proposed fix counts, so that its author revises the entry too. */
 export function closedSince(
   { on = '', commit, knownOutcomes, holds, gaps }: Partial<StatementEntry & RatingEntry>,
-  { file: { risks = [], conclusion = [] }, reviewed }: RiskContext,
+  { file: { risks = [], conclusion = [], retired }, reviewed }: RiskContext,
   behind?: readonly string[],
 ): Pick<Provenance, 'closedSince'> {
-  const numbers = numbersOf(risks);
+  const numbers = numbersOf(risks, retired?.risks);
   // An entry that was typed by hand, or stored by an earlier release, has only its date.
   const knownBefore = (commit ?? knownOutcomes) === undefined ? on : '';
   // `answer` omits an empty `knownOutcomes`. Unless a key that 0.6.0 lacked shows that it was empty, the order within a day is unknown.
@@ -27,7 +27,7 @@ export function closedSince(
     const key = outcomeKey(id, risk);
     if (key === undefined || knownOutcomes?.includes(key) || behind?.includes(id) === false) return [];
     if (outcomeOn !== undefined && (outcomeOn < knownBefore || (outcomeOn === on && !tracksOutcomes))) return [];
-    const { outcome, proposedOutcome } = outcomeState(risk, risks, reviewed.date);
+    const { outcome, proposedOutcome } = outcomeState(risk, reviewed.date);
     const named = { id, number: numbers.get(id) ?? 0 };
     if (outcome) return { ...named, status: outcome.status };
     return proposedOutcome?.status === 'fixed' ? { ...named, status: 'proposed as fixed' } : [];

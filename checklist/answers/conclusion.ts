@@ -65,14 +65,14 @@ export function ratingOf({ number, items }: Guideline, context: RiskContext): Gu
 export function decisionsOf(context: RiskContext): readonly Decision[] {
   const { file, ranked, reviewed } = context;
   const { decisions = [] } = file;
-  const numbers = numbersOf(decisions);
+  const numbers = numbersOf(decisions, file.retired?.decisions);
   const rankOf = ({ risks: [worst] }: Decision): number =>
     worst === undefined ? ranked.length : ranked.findIndex(({ id }) => id === worst);
   return decisions
     .flatMap((entry): Decision | [] => {
       const named = resolveRisks(entry.risks, context);
       if (!concernsReview(entry, named.open, context)) return [];
-      return { ...tracked(entry, named, numbers), ...definedFields(entry, DECISION_TEXTS), ...overdueOn(reviewed.date, entry) };
+      return { ...tracked(entry, named, numbers, context), ...definedFields(entry, DECISION_TEXTS), ...overdueOn(reviewed.date, entry) };
     })
     .sort((a, b) => rankOf(a) - rankOf(b) || compareNumbers(a, b));
 }
@@ -80,15 +80,15 @@ export function decisionsOf(context: RiskContext): readonly Decision[] {
 /** By number. A review of one part has those with a risk there, open or closed. */
 export function plannedActionsOf(context: RiskContext): readonly PlannedAction[] {
   const { actions = [] } = context.file;
-  const numbers = numbersOf(actions);
+  const numbers = numbersOf(actions, context.file.retired?.actions);
   return actions
     .flatMap((entry): PlannedAction | [] => {
       const named = resolveRisks(entry.risks, context);
       if (!concernsReview(entry, [...named.open, ...named.closed], context)) return [];
       const terms = definedFields(entry, ['action', 'when', 'size', 'doneWhen', 'blocks']);
-      if (!named.areAllClosed) return { ...tracked(entry, named, numbers), ...terms, ...overdueOn(context.reviewed.date, entry) };
+      if (!named.areAllClosed) return { ...tracked(entry, named, numbers, context), ...terms, ...overdueOn(context.reviewed.date, entry) };
       // Doing the work changes the cited code, so that needs no recheck.
-      return { ...tracked({ ...entry, citations: [] }, named, numbers), citations: citationsOf(entry), ...terms, done: true };
+      return { ...tracked({ ...entry, citations: [] }, named, numbers, context), citations: citationsOf(entry), ...terms, done: true };
     })
     .sort(compareNumbers);
 }
@@ -120,8 +120,13 @@ function concernsReview(entry: DecisionEntry | ActionEntry, listed: readonly str
   return !reviewed.isPartial || (entry.risks.length > 0 ? listed.length > 0 : isInScope(entry, reviewed));
 }
 
-function tracked(entry: DecisionEntry | ActionEntry, named: RiskReferences, numbers: ReadonlyMap<string, number>): TrackedEntry {
-  const [noun, letter] = 'action' in entry ? ['action', 'A'] : ['decision', 'D'];
+function tracked(
+  entry: DecisionEntry | ActionEntry,
+  named: RiskReferences,
+  numbers: ReadonlyMap<string, number>,
+  { file }: RiskContext,
+): TrackedEntry {
+  const [section, noun, letter] = 'action' in entry ? (['actions', 'action', 'A'] as const) : (['decisions', 'decision', 'D'] as const);
   const number = numbers.get(entry.id);
   return {
     id: entry.id,
@@ -129,7 +134,10 @@ function tracked(entry: DecisionEntry | ActionEntry, named: RiskReferences, numb
     risks: named.open,
     ...(named.closed.length > 0 && { closedRisks: named.closed }),
     ...assignmentOf(entry),
-    ...provenanceOf(entry, `The ${noun} ${entry.id}`, [unmatchedRisks(named), numberClash(entry, number, letter)]),
+    ...provenanceOf(entry, `The ${noun} ${entry.id}`, [
+      unmatchedRisks(named),
+      numberClash(entry, number, letter, file[section] ?? [], file.retired?.[section]),
+    ]),
   };
 }
 

@@ -1,7 +1,6 @@
 /** The risks that people recorded: entries of `risks`, and answers of no. */
 import type { Hotspot, Severity, Stakes } from '../../rules/finding.ts';
 import { guidelines } from '../guidelines/index.ts';
-import { riskKinds } from '../guidelines/risk-kinds.ts';
 import type { Item } from '../guidelines/item.ts';
 import { numberClash, numbersOf } from '../model/numbers.ts';
 import { placeOf } from '../model/place.ts';
@@ -17,14 +16,14 @@ import type {
   ReviewerRisk,
   RiskEntry,
 } from '../model/review.ts';
-import { namesFingerprint, shortId } from '../model/short-id.ts';
+import { shortId } from '../model/short-id.ts';
 import type { Reviewed } from '../scope/reviewed.ts';
 import { isExpired } from './answer-validity.ts';
 import { assignmentOf } from './assignment.ts';
 import { citationsOf, isInScope, isStale, missingPlace, whyStale, withCurrentPlaces } from './cited-code.ts';
 import { compareHotspots } from './hotspot-groups.ts';
 import { fingerprintsOf } from './hotspots.ts';
-import { coverFinder, describeOutcome, isInDuplicateCycle, outcomeState } from './risk-outcome.ts';
+import { coverFinder, describeOutcome, outcomeState } from './risk-outcome.ts';
 
 export type UnrankedRisk = Omit<ReviewerRisk, 'rank' | 'firstPage'>;
 
@@ -54,7 +53,7 @@ export function reviewerRisks(file: AnswersFile, reviewed: RiskScope): RecordedR
   const coverOf = coverFinder(risks, reviewed.date);
   const isRisk = (given: Answer): boolean => given.answer === 'no' && !isExpired(given, reviewed.date);
   const covering = new Set(reviewed.hotspots.map(({ reviewerRisk }) => reviewerRisk));
-  const numbers = numbersOf(risks);
+  const numbers = numbersOf(risks, file.retired?.risks);
   const entries = risks
     .filter((entry) => isInScope(entry, reviewed) || covering.has(entry.id))
     .map((entry) => fromEntry(entry, numbers.get(entry.id), file, reviewed));
@@ -88,7 +87,7 @@ export function riskEvidence(risk: UnrankedRisk | ClosedRisk, item: string, revi
 
 function fromEntry(entry: RiskEntry, number: number | undefined, file: AnswersFile, reviewed: RiskScope): UnrankedRisk | ClosedRisk {
   const { id, title, item, severity, stakes = DEFAULT_HARM.stakes, reason, fix, exposure } = entry;
-  const state = outcomeState(entry, file.risks ?? [], reviewed.date);
+  const state = outcomeState(entry, reviewed.date);
   const { stale, ...risk } = riskOf(entry, reviewed, {
     id,
     ...(number !== undefined && { number }),
@@ -101,32 +100,35 @@ function fromEntry(entry: RiskEntry, number: number | undefined, file: AnswersFi
     stakes,
     items: item !== undefined && itemWithId(item) ? [item] : [],
   });
+  const clash = numberClash(entry, number, 'R', file.risks ?? [], file.retired?.risks);
   // A fix changes or removes the cited code.
-  if (state.outcome?.status === 'fixed') return { ...risk, ...state };
+  if (state.outcome?.status === 'fixed') return { ...risk, ...state, ...(clash && { problem: `The risk ${id} ${clash}` }) };
   const { expiredAcceptance, outcome } = state;
-  const clash = numberClash(entry, number, 'R');
   const problems = [
     clash && `The risk ${id} ${clash}`,
     expiredAcceptance && `The acceptance of the risk ${id} expired on ${expiredAcceptance.expires ?? ''}, so the risk is open again.`,
-    duplicateProblem(entry, file),
+    duplicateProblem(entry),
+    repeatedRejection(entry, file.risks ?? []),
     state.proposedOutcome?.status !== 'fixed' && problemOf(entry, `The ${outcome ? `${outcome.status} ` : ''}risk ${id}`)?.problem,
   ].filter(Boolean);
   return { ...risk, ...state, ...(stale && { stale }), ...(problems.length > 0 && { problem: problems.join(' ') }) };
 }
 
-function duplicateProblem(entry: RiskEntry, { risks = [], items, hotspots = [] }: AnswersFile): string | undefined {
-  const { id, duplicateOf } = entry;
-  if (duplicateOf === undefined) return undefined;
-  if (isInDuplicateCycle(entry, risks))
-    return `The risk ${id} is a duplicate of ${duplicateOf}, whose \`duplicateOf\` leads back to it, so it stays open. Use --reopen on the risk to keep.`;
-  if (Object.hasOwn(riskKinds, duplicateOf)) return undefined;
-  const exists =
-    risks.some((other) => other.id === duplicateOf && other.id !== id) ||
-    items.some(({ item, answer }) => answer === 'no' && item === duplicateOf) ||
-    hotspots.some(({ fingerprint, answer }) => answer === 'no' && namesFingerprint(duplicateOf, fingerprint));
-  return exists
-    ? undefined
-    : `The risk ${id} is a duplicate of ${duplicateOf}, but no other risk has that id. Correct \`duplicateOf\` or reopen it.`;
+function duplicateProblem({ id, duplicateOf = '', duplicateFault }: RiskEntry): string | undefined {
+  if (duplicateFault === undefined) return undefined;
+  return `The risk ${id} is a duplicate of ${duplicateOf}, ${duplicateFault}, so it stays open. Use --reopen to keep it, or give it an outcome again.`;
+}
+
+/** `answer` refuses such a draft, but one branch can add it while another rejects the risk. */
+function repeatedRejection({ id, title, proposed }: RiskEntry, risks: readonly RiskEntry[]): string | undefined {
+  if (!proposed) return undefined;
+  const rejected = risks.find(
+    (other) =>
+      other.outcome === 'rejected' && !other.outcomeProposed && !other.duplicateOf && other.title.toLowerCase() === title.toLowerCase(),
+  );
+  return rejected && rejected.id !== id
+    ? `The draft ${id} repeats the rejected risk ${rejected.id}. Remove it, or --reopen that one.`
+    : undefined;
 }
 
 function problemOf(entry: RiskEntry, subject: string): Pick<ReviewerRisk, 'problem'> | undefined {

@@ -4,9 +4,9 @@ import type { HotspotAnswer, ReviewerRisk, RiskEntry, RiskOutcome } from '../mod
 /** At most one field is present. Only `outcome` closes the risk. */
 type OutcomeState = Pick<ReviewerRisk, 'proposedOutcome' | 'expiredAcceptance'> & { readonly outcome?: RiskOutcome };
 
-export function outcomeState(entry: RiskEntry, risks: readonly RiskEntry[], date: string): OutcomeState {
+export function outcomeState(entry: RiskEntry, date: string): OutcomeState {
   const { outcome: status, why, expires, duplicateOf, outcomeBy: by, outcomeOn: on, outcomeProposed } = entry;
-  if (status === undefined || isInDuplicateCycle(entry, risks)) return {};
+  if (status === undefined || (entry.duplicateFault !== undefined && !outcomeProposed)) return {};
   const outcome = {
     status,
     ...(why !== undefined && { why }),
@@ -17,15 +17,6 @@ export function outcomeState(entry: RiskEntry, risks: readonly RiskEntry[], date
   };
   if (outcomeProposed) return { proposedOutcome: outcome };
   return expires !== undefined && expires < date ? { expiredAcceptance: outcome } : { outcome };
-}
-
-/** Two branches can each close one risk as a duplicate of the other. None would stay, so all risks of such a cycle are open. */
-export function isInDuplicateCycle(entry: RiskEntry, risks: readonly RiskEntry[]): boolean {
-  const keptFor = ({ duplicateOf, outcomeProposed }: RiskEntry): RiskEntry | undefined =>
-    duplicateOf === undefined || outcomeProposed ? undefined : risks.find(({ id }) => id === duplicateOf);
-  const chain = new Set<string>();
-  for (let next = keptFor(entry); next !== undefined && !chain.has(next.id); next = keptFor(next)) chain.add(next.id);
-  return chain.has(entry.id);
 }
 
 /** `Accepted by Ada until 2027-03-31: The job runs once a year.` */
@@ -57,7 +48,7 @@ export function coverFinder(risks: readonly RiskEntry[], date: string): CoverFin
 /** Finds the entry with an id or, for a duplicate, the last entry that its `duplicateOf` leads to. */
 export function keptRiskFinder(risks: readonly RiskEntry[], date: string): (id: string | undefined) => CoveringRisk | undefined {
   const byId = new Map(
-    risks.map((entry): [string, CoveringRisk] => [entry.id, { id: entry.id, outcome: outcomeState(entry, risks, date).outcome }]),
+    risks.map((entry): [string, CoveringRisk] => [entry.id, { id: entry.id, outcome: outcomeState(entry, date).outcome }]),
   );
   const find = (id: string | undefined): CoveringRisk | undefined => (id === undefined ? undefined : byId.get(id));
   return (id) => {

@@ -92,6 +92,10 @@ export interface RiskEntry extends FileEntry, Assignment {
   readonly expires?: string;
   /** Of a rejection: the id of the risk that stays. */
   readonly duplicateOf?: string;
+  /** The state in which `answer` last left the risk that stays. */
+  readonly keptState?: string;
+  /** Why `duplicateOf` closes nothing. Filled in when the file is read, since a host may pass on only some entries. */
+  readonly duplicateFault?: string;
   readonly outcomeBy?: string;
   readonly outcomeOn?: string;
   /** The outcome is a draft, and the risk stays open until it is confirmed. */
@@ -151,6 +155,12 @@ export interface RatingEntry extends FileEntry, RatingTexts, Pick<StatementEntry
   readonly risks?: readonly string[];
 }
 
+/** A number that an entry had before it was removed, or lost to another entry. */
+export interface RetiredNumber {
+  readonly id: string;
+  readonly number: number;
+}
+
 /** The content of `design-review.yml`, without its blank entries. */
 export interface AnswersFile {
   /** The defaults at the top of the file, which the entries already include. */
@@ -166,6 +176,8 @@ export interface AnswersFile {
   readonly actions?: readonly ActionEntry[];
   readonly dependencies?: readonly DependencyEntry[];
   readonly meeting?: MeetingEntry;
+  /** By section. No other entry is given one of these. */
+  readonly retired?: Readonly<Partial<Record<string, readonly RetiredNumber[]>>>;
 }
 
 /** Only an 'applied' answer decides a verdict. 'unneeded': the evidence settles the item. 'orphaned': no such item. */

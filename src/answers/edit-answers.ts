@@ -7,6 +7,7 @@ import { riskIdOf } from './ids.ts';
 import { ENTRY_KEYS, keysOf } from './keys.ts';
 import { parseAnswers, parseValidAnswers } from './parse-answers.ts';
 import { releaseHotspots } from './regroup-hotspots.ts';
+import { writeRetired } from './retired-labels.ts';
 import { addEntries, membersById, updateEntries, type EntryUpdate } from './section-editor.ts';
 import { contentOf, storedEntries, type Content, type StoredEntry } from './stored-entries.ts';
 import { FILE_START } from './template.ts';
@@ -21,6 +22,7 @@ interface Change extends Pick<StoredEntry, 'section' | 'id' | 'covers'> {
   readonly replaced: readonly StoredEntry[];
   /** All keys of the entry afterwards. Undefined for a removal. */
   readonly values: EntryValues | undefined;
+  readonly retires: readonly number[];
 }
 
 interface Revision {
@@ -50,7 +52,7 @@ function independentChanges(file: AnswersFile, edits: readonly EntryEdit[]): rea
   const entries = new Map(storedEntries(file).flatMap((entry) => entry.covers.map((id) => [`${entry.section} ${id}`, entry] as const)));
   const touched = new Set<string>();
   const changes: Change[] = [];
-  for (const { action, section, id, values = {} } of edits) {
+  for (const { action, section, id, values = {}, retires = [] } of edits) {
     const previous = entries.get(`${section} ${id}`);
     const removed = previous?.id === id ? previous.covers : [id];
     const covers = action === 'remove' ? removed : [...new Set([id, ...(values.also ?? [])])];
@@ -58,7 +60,7 @@ function independentChanges(file: AnswersFile, edits: readonly EntryEdit[]): rea
     const keys = [...covers, ...replaced.flatMap((entry) => entry.covers)].map((one) => `${section} ${one}`);
     if (keys.some((key) => touched.has(key))) break;
     for (const key of keys) touched.add(key);
-    changes.push({ section, id, covers, previous, replaced, values: action === 'remove' ? undefined : values });
+    changes.push({ section, id, covers, previous, replaced, retires, values: action === 'remove' ? undefined : values });
   }
   return changes;
 }
@@ -103,6 +105,11 @@ function whyRefused(file: AnswersFile, { section, id, previous, replaced, values
 }
 
 function apply(editor: YamlEditor, section: Section, changes: readonly Change[]): void {
+  writeRetired(
+    editor,
+    section,
+    changes.flatMap(({ id, retires }) => retires.map((number) => ({ id, number }))),
+  );
   const renamed = section === 'hotspots' ? releaseHotspots(editor, changes) : [];
   const members = membersById(editor.source, section);
   // A group that has a new key needs new marks.

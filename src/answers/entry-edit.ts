@@ -37,4 +37,6 @@ export interface EntryEdit {
   /** An item, a fingerprint, the id of a risk, decision, action or dependency, a key of `conclusion`, or a guideline as `G3`. */
   readonly id: string;
   readonly values?: EntryValues;
+  /** The numbers that this existing entry gives up, and that no other may take. */
+  readonly retires?: readonly number[];
 }

@@ -4,7 +4,7 @@ const ASSIGNMENT_KEYS = ['owner', 'due', 'ticket'] as const;
 const COMMON_KEYS = ['by', 'on', 'confirmedBy', 'proposed', 'places'] as const;
 const ANSWER_KEYS = ['answer', 'why', 'expires', 'evidence', ...ASSIGNMENT_KEYS, ...COMMON_KEYS] as const;
 
-export const OUTCOME_KEYS = ['outcome', 'why', 'expires', 'duplicateOf', 'outcomeBy', 'outcomeOn', 'outcomeProposed'] as const;
+export const OUTCOME_KEYS = ['outcome', 'why', 'expires', 'duplicateOf', 'keptState', 'outcomeBy', 'outcomeOn', 'outcomeProposed'] as const;
 export const DECISION_TEXT_KEYS = ['scenario', 'proposal', 'alternative', 'caution', 'ask', 'doneWhen', 'decided'] as const;
 export const STATEMENT_KEYS = ['text', ...COMMON_KEYS] as const;
 export const RECOMMENDATION_KEYS = ['text', 'commit', 'knownOutcomes', ...COMMON_KEYS] as const;

@@ -21,6 +21,7 @@ import { CONCLUSION_IDS, guidelineNumberOf, isFingerprint, isItemId, isReservedI
 import { DECISION_TEXT_KEYS, ENTRY_KEYS, FILE_KEYS, MEETING_KEYS, RECOMMENDATION_KEYS, STATEMENT_KEYS } from './keys.ts';
 import { parseOutcome } from './parse-outcome.ts';
 import { parsePlace, splitNote } from './places.ts';
+import { readRetired } from './retired-labels.ts';
 import { parseTextTree, type Field, type Problem, type TextTree } from './text-tree.ts';
 
 const YES = /^(?:yes|y|true)\.?$/i;
@@ -73,7 +74,7 @@ export function parseAnswers(path: string, text: string): { file: AnswersFile; p
   const tree = parseTextTree(text);
   if ('message' in tree) return { file: { items: [] }, problems: [tree] };
   const reader = new FieldReader(tree);
-  const file = new AnswersReader(path, tree, reader).file();
+  const file = { ...new AnswersReader(path, tree, reader).file(), ...readRetired(text) };
   return { file, problems: reader.problems.sort((a, b) => a.line - b.line) };
 }
 

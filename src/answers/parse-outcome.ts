@@ -60,6 +60,7 @@ export function parseOutcome(fields: Fields, read: FieldReader, isProposed: bool
   const why = read.text(fields.get('why'));
   const expires = read.date(fields.get('expires'));
   const duplicateOf = read.text(fields.get('duplicateof'));
+  const keptState = read.text(fields.get('keptstate'))?.toLowerCase();
   const outcomeBy = read.list(fields.get('outcomeby')).join(', ');
   const outcomeOn = read.date(fields.get('outcomeon'));
   // A misspelt outcome or date is already reported.
@@ -72,6 +73,7 @@ export function parseOutcome(fields: Fields, read: FieldReader, isProposed: bool
     ...(why && { why }),
     ...(expires && { expires }),
     ...(duplicateOf && { duplicateOf }),
+    ...(duplicateOf && keptState && { keptState }),
     ...(outcomeBy && { outcomeBy }),
     ...(outcomeOn && { outcomeOn }),
     ...(isProposed && { outcomeProposed: true }),

@@ -1,9 +1,9 @@
 /** What an entry refers to: risks, and the code that its texts cite. */
-import { numbersOf, type AnswersFile, type Citation } from '../../checklist/index.ts';
+import { claimantsOf, numbersOf, whyNoDuplicate, type AnswersFile, type Citation, type RiskEntry } from '../../checklist/index.ts';
 import { inlineCitations } from '../base/reviewer-text.ts';
 import type { EntryValues } from './entry-edit.ts';
 import { PROSE_KEYS } from './keys.ts';
-import { formatLabel } from './labels.ts';
+import { parseLabel } from './labels.ts';
 import { parsePlace } from './places.ts';
 
 type RiskReferences = Pick<EntryValues, 'risk' | 'risks' | 'duplicateOf'>;
@@ -18,17 +18,36 @@ export function mapRiskIds<Values extends RiskReferences>(values: Values, map: (
   };
 }
 
+/** Whether a text of the entry has the label as a word. */
+export function mentionsLabel(values: EntryValues, label: string): boolean {
+  return PROSE_KEYS.some((key) => values[key]?.split(/\W+/).includes(label));
+}
+
 /** The distinct citations in the texts of an entry, as they are spelled there. */
 export function citedSpellings(values: Pick<EntryValues, (typeof PROSE_KEYS)[number]>): readonly string[] {
   return [...new Set(PROSE_KEYS.flatMap((key) => inlineCitations(values[key] ?? '')))];
 }
 
-/** Reads what was typed by hand: a label becomes the id of its risk, and a citation in a text becomes a place without a digest. */
-export function resolveReferences(file: AnswersFile): AnswersFile {
-  const numbers = numbersOf(file.risks ?? []);
-  const ids = new Map([...numbers].map(([id, number]) => [formatLabel('risks', number), id]));
-  const withIds = <Entry extends EntryValues>(entry: Entry): Entry =>
-    mapRiskIds(entry, (typed) => (numbers.has(typed) ? typed : (ids.get(typed.toUpperCase()) ?? typed)));
+/** Resolves what was typed by hand, and marks the duplicates that no risk stands for. */
+export function resolveReferences(typed: AnswersFile): AnswersFile {
+  const file = withTypedReferences(typed);
+  const checked = (risk: RiskEntry): RiskEntry => {
+    const duplicateFault = whyNoDuplicate(risk, file);
+    return duplicateFault === undefined ? risk : { ...risk, duplicateFault };
+  };
+  return { ...file, ...(file.risks && { risks: file.risks.map(checked) }) };
+}
+
+/** A label that one risk claims becomes its id, and a citation in a text becomes a place without a digest. */
+function withTypedReferences(file: AnswersFile): AnswersFile {
+  const { risks = [], retired } = file;
+  const numbers = numbersOf(risks, retired?.risks);
+  const ids = new Map([...numbers].map(([id, number]) => [number, id]));
+  const idOf = (typed: string): string | undefined => {
+    const label = numbers.has(typed) ? undefined : parseLabel(typed);
+    return label?.section === 'risks' && claimantsOf(label.number, risks, retired?.risks).length < 2 ? ids.get(label.number) : undefined;
+  };
+  const withIds = <Entry extends EntryValues>(entry: Entry): Entry => mapRiskIds(entry, (typed) => idOf(typed) ?? typed);
   const resolved = <Entry extends EntryValues>(entry: Entry): Entry => withTypedPlaces(withIds(entry));
   return {
     ...file,

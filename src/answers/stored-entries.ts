@@ -33,7 +33,7 @@ export function storedEntries(file: AnswersFile): readonly StoredEntry[] {
   return [
     ...items.map(({ item, at, ...values }) => stored('answers', item, at.line, values)),
     ...hotspots.map(({ fingerprint, at, ...values }) => stored('hotspots', fingerprint, at.line, values)),
-    ...risks.map(({ id, at, ...values }) => stored('risks', id, at.line, values)),
+    ...risks.map(({ id, at, duplicateFault, ...values }) => stored('risks', id, at.line, values)),
     ...triage.map(({ id, at, ...values }) => stored('triage', id, at.line, values)),
     ...[...conclusion, ...meeting].map(({ id, at, ...values }) => stored('conclusion', id, at.line, values)),
     ...decisions.map(({ id, at, ...values }) => stored('decisions', id, at.line, values)),

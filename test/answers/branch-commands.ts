@@ -113,3 +113,9 @@ export const KINDS: Readonly<Record<string, Kind>> = {
     ],
   },
 };
+
+/** The commands that decide which risks are open, so that they meet often. */
+export const CLOSING: readonly Command[] = [
+  ...each(['one', 'two', 'draft'], [...OUTCOMES, ['--duplicate-of', 'no-timeout'], ['--remove'], ['--reopen'], ['--severity', 'critical']]),
+  ['no-timeout', '--dismiss', 'A proxy.'],
+];

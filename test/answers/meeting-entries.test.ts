@@ -62,7 +62,7 @@ describe('a conclusion', () => {
       conclusion: { meeting: { verdict: 'approved', proposed: true } },
     });
     expect(warnings(review)).toEqual([
-      expect.stringContaining('prices is shown as R2, because another is R1'),
+      expect.stringContaining('prices is shown as R2, because stock is R1'),
       expect.stringContaining('3 drafts'),
     ]);
   });

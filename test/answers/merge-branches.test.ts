@@ -6,7 +6,7 @@ import { commitAll, fetching, git, write } from '../support/git-repository.ts';
 import { checkJson, fallacies } from '../support/real-cli.ts';
 import { isSampled } from '../support/sample.ts';
 import { scratch } from '../support/scratch.ts';
-import { KINDS, type Command } from './branch-commands.ts';
+import { CLOSING, KINDS, type Command } from './branch-commands.ts';
 
 const FILE = 'design-review.yml';
 const FILES = { 'package.json': '{}', 'src/sync.js': SYNC, 'src/orders.js': fetching('orders'), [FILE]: SIGNED };
@@ -33,34 +33,32 @@ function factsOf(text: string) {
 
 async function branch(root: string, name: string, commands: readonly Command[]) {
   git(root, 'checkout', '-fB', name, 'main');
+  const effective: Command[] = [];
   for (const command of commands) {
     const before = answersText(root);
     const { code, stderr } = await fallacies(root, 'answer', ...command);
     expect(stderr).not.toMatch(/unknown option|cannot (?:record|remove) '/);
     if (code !== 0) expect(answersText(root)).toBe(before);
+    if (answersText(root) !== before) effective.push(command);
   }
   git(root, 'commit', '--allow-empty', '-am', name);
-  return factsOf(answersText(root));
+  return { facts: factsOf(answersText(root)), effective };
 }
 
-/** Risks that are duplicates of each other have no outcome to close them. */
-async function expectOpenRisks(root: string) {
-  const { risks = [] } = parseValidAnswers(FILE, answersText(root));
-  const closed = new Map(risks.filter((risk) => risk.outcome && !risk.outcomeProposed).map(({ id, duplicateOf }) => [id, duplicateOf]));
-  const isInCycle = (id: string) => {
-    let next = closed.get(id);
-    for (let step = 0; step < closed.size && next !== undefined && next !== id; step++) next = closed.get(next);
-    return next === id;
-  };
-  const open = risks.map(({ id }) => id).filter((id) => !closed.has(id) || isInCycle(id));
-  const report = await checkJson(root, '--show', 'risks');
-  expect(report.reviewerRisks?.map(({ id }) => id) ?? []).toEqual(expect.arrayContaining(open));
+const openRisks = async (root: string) => (await checkJson(root, '--show', 'risks')).reviewerRisks?.map(({ id }) => id) ?? [];
+
+/** The risks that are open if one person runs all the commands in this order. */
+async function openAfter(commands: readonly Command[]) {
+  const root = scratch({ ...FILES, [FILE]: baseText ?? SIGNED });
+  for (const command of commands) await fallacies(root, 'answer', ...command);
+  return openRisks(root);
 }
 
 /** Runs the commands on two branches, and checks the result if git merges them. */
 async function checkMerge(root: string, ours: readonly Command[], theirs: readonly Command[]) {
   const base = factsOf(baseText ?? '');
-  const sides = [await branch(root, 'theirs', theirs), await branch(root, 'ours', ours)];
+  const branches = [await branch(root, 'theirs', theirs), await branch(root, 'ours', ours)];
+  const sides = branches.map(({ facts }) => facts);
   try {
     git(root, 'merge', '--no-edit', 'theirs');
   } catch {
@@ -69,7 +67,11 @@ async function checkMerge(root: string, ours: readonly Command[], theirs: readon
   }
   const expected = sides.flat().filter((fact) => !base.includes(fact) || sides.every((side) => side.includes(fact)));
   expect(new Set(factsOf(answersText(root)))).toEqual(new Set(expected));
-  await expectOpenRisks(root);
+  const [first = [], second = []] = branches.map(({ effective }) => effective);
+  // A branch that closes a risk and reopens it leaves no trace for a merge to see.
+  const undone = [...first, ...second].flatMap(([id, flag]) => (flag === '--reopen' && id !== 'rejected' ? id : []));
+  const open = [...(await openAfter([...first, ...second])), ...(await openAfter([...second, ...first]))];
+  expect(await openRisks(root)).toEqual(expect.arrayContaining(open.filter((id) => !undone.includes(id))));
   return 'clean';
 }
 
@@ -87,27 +89,33 @@ describe('`answer` on two branches', () => {
     60_000,
   );
 
-  it('keeps every change and every open risk in a clean merge of any commands', { timeout: 60_000 + RUNS * 10_000 }, async () => {
-    const root = await repository();
-    const kinds = Object.values(KINDS).map(({ edits }) => edits);
-    // Commands on one kind of entry meet more often than commands on all kinds.
-    const pairs = fc.oneof(
-      ...[...kinds, kinds.flat()].map((edits) => {
-        const commands = fc.array(fc.constantFrom(...edits), { minLength: 1, maxLength: 3 });
-        return { arbitrary: fc.tuple(commands, commands), weight: edits.length };
-      }),
-    );
-    const results: string[] = [];
-    const property = fc.asyncProperty(pairs, async ([ours, theirs]) => {
-      results.push(await checkMerge(root, ours, theirs));
-    });
-    await fc.assert(property, {
-      numRuns: RUNS,
-      seed: Number(process.env.PROPERTY_SEED ?? 1),
-      examples: [[[[['one', '--duplicate-of', 'two']], [['two', '--duplicate-of', 'one']]]]],
-    });
-    expect(results).toContain('clean');
-  });
+  it(
+    'keeps every change in a clean merge, and every risk that either order of the commands leaves open',
+    { timeout: 60_000 + RUNS * 10_000 },
+    async () => {
+      const root = await repository();
+      const kinds = Object.values(KINDS).map(({ edits }) => edits);
+      // Commands on one kind of entry meet more often than commands on all kinds.
+      const pairs = fc.oneof(
+        ...[...kinds, kinds.flat(), CLOSING].map((edits) => {
+          const commands = fc.array(fc.constantFrom(...edits), { minLength: 1, maxLength: 3 });
+          return { arbitrary: fc.tuple(commands, commands), weight: edits.length };
+        }),
+      );
+      const results: string[] = [];
+      const property = fc.asyncProperty(pairs, async ([ours, theirs]) => {
+        results.push(await checkMerge(root, ours, theirs));
+      });
+      await fc.assert(property, {
+        numRuns: RUNS + 2,
+        seed: Number(process.env.PROPERTY_SEED ?? 1),
+        examples: [['--duplicate-of', 'two'], ['--dismiss', 'Harmless.'], ['--remove']].map((flags): [[Command[], Command[]]] => [
+          [[['one', ...flags]], [['two', '--duplicate-of', 'one']]],
+        ]),
+      });
+      expect(results).toContain('clean');
+    },
+  );
 });
 
 it.each([

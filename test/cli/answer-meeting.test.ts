@@ -150,7 +150,7 @@ describe('numbers', () => {
     expect(stderr).toContain('number new ones from R2');
   });
 
-  it('keeps every label through any commands, with missing and repeated numbers', { timeout: 60_000 }, async () => {
+  it('keeps every label and reuses none through any commands, with missing and repeated numbers', { timeout: 60_000 }, async () => {
     const root = answerProject();
     const severity = fc.constantFrom('critical', 'high', 'low');
     const stored = fc.array(fc.record({ severity, number: fc.constantFrom(undefined, undefined, 1, 3) }), { minLength: 2, maxLength: 5 });
@@ -165,13 +165,15 @@ describe('numbers', () => {
     const property = fc.asyncProperty(stored, steps, async (risks, commands) => {
       const lines = risks.map((one, index) => `  - ${JSON.stringify({ ...one, title: `T${9 - index}`, on: '2020-01-01' })}\n`);
       write(root, FILE, `${SIGNED}risks:\n${lines.join('')}`);
+      const numbers = () => numbersOf(fileOf(root).risks ?? [], fileOf(root).retired?.risks);
+      let highest = Math.max(...numbers().values());
       for (const [step, [index, change]] of commands.entries()) {
-        const expected = new Map(numbersOf(fileOf(root).risks ?? []));
-        const [id, number = 0] = [...expected][index] ?? [];
-        await record(root, id ? { id: `R${number}`, ...change } : risk(`N${step}`));
-        if (id === undefined) expected.set(`n${step}`, Math.max(0, ...expected.values()) + 1);
+        const expected = new Map(numbers());
+        const [id] = [...expected][index] ?? [];
+        await record(root, id ? { id, ...change } : risk(`N${step}`));
+        if (id === undefined) expected.set(`n${step}`, ++highest);
         else if ('remove' in change) expected.delete(id);
-        expect(numbersOf(fileOf(root).risks ?? [])).toEqual(expected);
+        expect(numbers()).toEqual(expected);
       }
     });
     await fc.assert(property, { numRuns: isSampled ? 8 : 60, seed: 1 });

@@ -1,9 +1,11 @@
 /** Applies requests in order, and reports the faults of all of them at once. Nothing is written here. */
 import { distance } from 'fastest-levenshtein';
+import type { AnswersFile } from '../../../checklist/index.ts';
 import { InputError } from '../../base/input-error.ts';
 import { applyRequest, type Change, type Context } from './apply-request.ts';
 import { citeTyped } from './cited-places.ts';
 import { keyOf, type Entry } from './entries.ts';
+import { withKeptStates } from './kept-states.ts';
 import { Numbering } from './numbering.ts';
 import { mapEntries, type Malformed, type Request } from './request.ts';
 import { withReviewedState } from './reviewed-state.ts';
@@ -17,8 +19,18 @@ interface Applied {
   readonly changes: readonly Change[];
 }
 
-export function applyBatch(before: readonly Entry[], typed: readonly (Request | Malformed)[], context: Context): Applied {
-  const numbering = new Numbering(before, typed);
+interface AppliedBatch extends Applied {
+  /** The numbers that entries gave up, by `keyOf`. */
+  readonly retired: ReadonlyMap<string, readonly number[]>;
+}
+
+export function applyBatch(
+  before: readonly Entry[],
+  typed: readonly (Request | Malformed)[],
+  context: Context,
+  retired: AnswersFile['retired'],
+): AppliedBatch {
+  const numbering = new Numbering(before, typed, retired);
   const { requests } = numbering;
   const riskIds = knownRiskIds(before, requests, context);
   const entries = new Map(before.map((entry) => [keyOf(entry), entry]));
@@ -38,10 +50,11 @@ export function applyBatch(before: readonly Entry[], typed: readonly (Request | 
     step.changes.map((change) => ({
       ...change,
       label: numbering.labelOf(change.entry),
-      notes: [...(change.notes ?? []), ...links.follow(change, step.request)],
+      notes: [...(change.notes ?? []), ...links.follow(change, step.request), ...numbering.notesOn(change, links.entries)],
     })),
   );
-  return { entries: withReviewedState(before, numbering.numbered(links.entries), steps, context), changes: changes.flat() };
+  const after = numbering.numbered(withKeptStates(before, links.entries, links.decided));
+  return { entries: withReviewedState(before, after, steps, context), changes: changes.flat(), retired: numbering.retiredBy(after) };
 }
 
 /** A wrong place or risk does not hide the other faults of its request. */

@@ -3,34 +3,49 @@ import path from 'node:path';
 import type { Review } from '../../../checklist/index.ts';
 import { formatPlace } from '../../answers/index.ts';
 import { ANSWERS_FILE, findAnswersFile } from '../../api/answers-file.ts';
+import { gitValue } from '../check/git.ts';
+import type { Io } from '../io.ts';
 import { shellWord } from '../shell-word.ts';
 import { changeAt } from './changed-places.ts';
 import type { CodeBase } from './cited-places.ts';
 import type { OpenEntry } from './open-entries.ts';
 
 /** Lists the files that changed. */
-export function reviewDiff(review: Review, code: CodeBase): string {
-  return `${gitAt(code)} diff --stat ${baseOf(review, code, undefined)}`;
+export function reviewDiff(review: Review, code: CodeBase, io: Io): string {
+  return `${gitAt(code)} diff --stat ${baseOf(review, code, undefined, io)}`;
 }
 
 /** Shows the files of the entry's changed places, under their old and new names. */
-export function entryDiff({ places, stored }: OpenEntry, review: Review, code: CodeBase): string | undefined {
+export function entryDiff({ places, stored }: OpenEntry, review: Review, code: CodeBase, io: Io): string | undefined {
   const changed = places.filter((place) => changeAt(place) !== undefined);
   const [first] = changed;
   if (first === undefined) return undefined;
   const recorded = stored?.values.places?.find((place) => formatPlace(place) === formatPlace(first.movedFrom ?? first));
   const files = new Set(changed.flatMap((place) => [(place.movedFrom ?? place).path, place.path]));
   const pathspecs = [...files].map((file) => shellWord(/^:|[*?[]/.test(file) ? `:(literal)${file}` : file));
-  return `${gitAt(code)} diff ${baseOf(review, code, recorded?.digest)} -- ${pathspecs.join(' ')}`;
+  return `${gitAt(code)} diff ${baseOf(review, code, recorded?.digest, io)} -- ${pathspecs.join(' ')}`;
 }
 
-/** The reviewed commit. Without one, a command that finds the commit that added the digest, or else the answers file. */
-function baseOf({ conclusion }: Review, code: CodeBase, digest: string | undefined): string {
-  const commit = conclusion?.recommendation?.commit ?? '';
-  if (/^[\da-f]{7,64}$/i.test(commit)) return commit;
-  const codeHash = /^\d+:[\da-f]+/.exec(digest ?? '')?.[0];
-  const search = codeHash === undefined ? '' : ` -S${codeHash}`;
+/**
+ * The reviewed commit, unless the clone lacks it, as after a squash merge.
+ * Otherwise a command that finds the commit that added the digest, or else the recommendation or the answers file.
+ */
+function baseOf(review: Review, code: CodeBase, digest: string | undefined, io: Io): string {
+  const commit = review.conclusion?.recommendation?.commit ?? '';
+  const isHash = /^[\da-f]{7,64}$/i.test(commit);
+  if (isHash && hasCommit(review, code, commit, io)) return commit;
+  const added = /^\d+:[\da-f]+/.exec(digest ?? '')?.[0] ?? (isHash ? commit : undefined);
+  const search = added === undefined ? '' : ` -S${added}`;
   return `"$(${gitAt(code)} log --format=%H${search} -- ${findAnswersFile(code.root) ?? ANSWERS_FILE} | tail -n 1)"`;
+}
+
+/** Every entry of a review asks about the same commit. */
+const HAS_COMMIT = new WeakMap<Review, boolean>();
+
+function hasCommit(review: Review, { root }: CodeBase, commit: string, io: Io): boolean {
+  const exists = HAS_COMMIT.get(review) ?? gitValue(root, ['rev-parse', '--verify', '--quiet', `${commit}^{commit}`], io) !== undefined;
+  HAS_COMMIT.set(review, exists);
+  return exists;
 }
 
 function gitAt({ root, cwd }: CodeBase): string {

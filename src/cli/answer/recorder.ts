@@ -19,7 +19,7 @@ import type { CodeBase } from './cited-places.ts';
 import { entryDiff } from './diff-command.ts';
 import { openEntries, type OpenEntry } from './open-entries.ts';
 import type { Malformed, Request } from './request.ts';
-import { editsBetween, isDraft, recordedIds, type Entry } from './entries.ts';
+import { editsBetween, isDraft, keyOf, recordedIds, type Entry } from './entries.ts';
 import { outcomeText } from './risk-outcome.ts';
 import { needsAnalysis, printedId } from './subjects.ts';
 
@@ -98,7 +98,7 @@ export class Recorder {
   async open(service?: string): Promise<readonly OpenEntry[]> {
     const whole = await this.review();
     const entries = openEntries(service === undefined ? whole : await this.#reviewOf(service), this.#reviewedEntries).map((entry) =>
-      entry.change ? { ...entry, diff: entryDiff(entry, whole, this.code) } : entry,
+      entry.change ? { ...entry, diff: entryDiff(entry, whole, this.code, this.#session.io) } : entry,
     );
     if (service === undefined) return entries;
     // A service's review keeps the answers and dismissals of other services, but none of its items has their code.
@@ -128,9 +128,9 @@ export class Recorder {
     // The edits are planned under the lock, since another run may have changed the file during the analysis.
     await writeAnswers(this.code.root, (current) => {
       const before = storedEntries(resolveReferences(current));
-      const applied = applyBatch(before, requests, context);
+      const applied = applyBatch(before, requests, context, current.retired);
       changes = applied.changes;
-      return editsBetween(before, applied.entries);
+      return editsBetween(before, applied.entries).map((edit) => ({ ...edit, retires: applied.retired.get(keyOf(edit)) ?? [] }));
     });
     const reviewed = changes.some(canBeContradicted) ? await this.review() : undefined;
     const marksExposure = requests.some((request) => 'exposure' in request);

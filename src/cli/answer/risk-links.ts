@@ -7,6 +7,7 @@ import type { Change, Context } from './apply-request.ts';
 import { distinctPlaces } from './cited-places.ts';
 import { checkNothingLost, describeInherited, inheritedValues } from './duplicate-risk.ts';
 import { entryOf, isDraft, recordedIds, type Entry } from './entries.ts';
+import { reopenedDuplicates } from './kept-states.ts';
 import type { Request } from './request.ts';
 import { describeClosed, hasConfirmedOutcome, isClosed, outcomeText, withoutOutcome } from './risk-outcome.ts';
 import { printedId } from './subjects.ts';
@@ -37,6 +38,9 @@ function findRisk(id: string, risks: Risks): Entry {
 
 export class RiskLinks {
   entries: readonly Entry[];
+  /** The risks that were given an outcome. */
+  readonly decided = new Set<string>();
+  readonly #reopened: ReadonlySet<string>;
   readonly #before: Risks;
   readonly #after: Risks;
   readonly #context: Context;
@@ -46,6 +50,7 @@ export class RiskLinks {
 
   constructor(before: readonly Entry[], after: readonly Entry[], context: Context) {
     this.entries = after;
+    this.#reopened = reopenedDuplicates(before);
     this.#before = risksById(before);
     this.#after = risksById(after);
     this.#context = context;
@@ -67,6 +72,7 @@ export class RiskLinks {
     const setsOutcome =
       (request.outcome ?? request.dismissed ?? request.answer ?? request.duplicateOf) !== undefined ||
       (request.confirm === true && earlier.outcomeProposed === true);
+    if (setsOutcome) this.decided.add(id);
     return [
       ...(action === 'recorded' ? this.#overlaps(entry) : []),
       ...(request.reopen && keptBy ? [`${keptBy} keeps the places that it gained from ${id}; --remove-place takes one out.`] : []),
@@ -139,9 +145,12 @@ export class RiskLinks {
       values.risks?.includes(id) ? { ...values, risks: values.risks.filter((one) => one !== id) } : undefined,
     );
     const hotspots = this.#update(({ values: { risk, ...rest } }) => (risk === id ? rest : undefined));
-    const duplicates = this.#update(({ values: { duplicateOf, ...rest } }) => {
+    const isOpen = (entry: Entry): boolean =>
+      entry.values.outcomeProposed === true || (this.#reopened.has(entry.id) && !this.decided.has(entry.id));
+    const duplicates = this.#update((entry) => {
+      const { duplicateOf, keptState, ...rest } = entry.values;
       if (duplicateOf !== id) return undefined;
-      return rest.outcomeProposed ? withoutOutcome(rest) : { ...rest, why: rest.why ?? `A duplicate of ${id}, which was removed.` };
+      return isOpen(entry) ? withoutOutcome(rest) : { ...rest, why: rest.why ?? `A duplicate of ${id}, which was removed.` };
     });
     const confirmed = [...covers, ...naming, ...hotspots, ...duplicates].filter(({ values }) => !isDraft(values));
     if (proposed && confirmed.length > 0)
@@ -151,8 +160,8 @@ export class RiskLinks {
       ...(naming.length > 0 ? [`These entries no longer name it: ${idsOf(naming)}.`] : []),
       ...hotspots.map((entry) => `The answer no to ${idsOf([entry])} stays, and is now a risk of its own.`),
       ...duplicates.map((entry) =>
-        entry.values.outcomeProposed
-          ? `${entry.id} is no longer proposed as its duplicate.`
+        isOpen(entry)
+          ? `${entry.id} is no longer ${entry.values.outcomeProposed ? 'proposed as ' : ''}its duplicate.`
           : `Its duplicate ${entry.id} stays rejected; \`fallacies answer ${entry.id} --reopen\` opens it.`,
       ),
     ];

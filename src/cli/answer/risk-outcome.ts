@@ -59,6 +59,7 @@ export function withOutcome({ id, values }: Entry, request: Request, context: Si
   return entryOf('risks', id, {
     ...values,
     ...{ outcome, why, expires, duplicateOf, outcomeBy: signer, outcomeOn: context.date, outcomeProposed: isDraft },
+    keptState: isNew ? undefined : values.keptState,
     proposed: isDraft && values.proposed,
     confirmedBy: confirm ? signer : values.confirmedBy,
     places: citesAgain ? values.places?.map((place) => citeIfFound(place, context)) : values.places,

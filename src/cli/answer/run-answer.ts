@@ -132,7 +132,7 @@ async function runList(recorder: Recorder, { service, hazard, format }: AnswerOp
   const missing = await recorder.missing(storedEntries(recorder.file()).some(({ values }) => values.proposed));
   const review = await recorder.review();
   const wasReviewed = review.conclusion !== undefined || entries.some(({ change }) => change);
-  const diff = wasReviewed ? reviewDiff(review, recorder.code) : undefined;
+  const diff = wasReviewed ? reviewDiff(review, recorder.code, io) : undefined;
   const width = terminalWidth(io);
   await io.stdout.write(
     format === 'json' ? listAsJson(entries, diff, missing) : listAsText(entries, diff, width) + missingAsText(missing, width),

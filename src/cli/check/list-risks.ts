@@ -86,8 +86,13 @@ async function select(
 }
 
 /** Other entries may cite many files, which need not be parsed. */
-function onlyRisks({ risks = [], items, hotspots = [] }: AnswersFile): AnswersFile {
-  return { risks, items: items.filter(({ answer }) => answer === 'no'), hotspots: hotspots.filter(({ answer }) => answer === 'no') };
+function onlyRisks({ risks = [], items, hotspots = [], retired = {} }: AnswersFile): AnswersFile {
+  return {
+    risks,
+    retired,
+    items: items.filter(({ answer }) => answer === 'no'),
+    hotspots: hotspots.filter(({ answer }) => answer === 'no'),
+  };
 }
 
 function citesMissingFile({ risks = [], items, hotspots = [] }: AnswersFile, host: DiskHost): boolean {

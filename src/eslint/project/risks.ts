@@ -34,7 +34,7 @@ export function risksInFile(question: Question, text: string): readonly ListedRi
   }
   const { risks: recorded = [], items, hotspots = [] } = answers.file;
   // A number depends on the risks of other files too.
-  const numbers = numbersOf(recorded);
+  const numbers = numbersOf(recorded, answers.file.retired?.risks);
   const risks = recorded.map((entry) => ({ ...entry, number: numbers.get(entry.id) ?? 0 }));
   const renamed = renameFinder(question);
   const citesFile = ({ places = [] }: FileEntry): boolean => places.some((place) => (renamed(place) ?? place).path === linted);
