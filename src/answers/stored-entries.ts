@@ -33,7 +33,7 @@ export function storedEntries(file: AnswersFile): readonly StoredEntry[] {
   return [
     ...items.map(({ item, at, ...values }) => stored('answers', item, at.line, values)),
     ...hotspots.map(({ fingerprint, at, ...values }) => stored('hotspots', fingerprint, at.line, values)),
-    ...risks.map(({ id, at, duplicateFault, ...values }) => stored('risks', id, at.line, values)),
+    ...risks.map(({ id, at, ...values }) => stored('risks', id, at.line, withoutFault(values))),
     ...triage.map(({ id, at, ...values }) => stored('triage', id, at.line, values)),
     ...[...conclusion, ...meeting].map(({ id, at, ...values }) => stored('conclusion', id, at.line, values)),
     ...decisions.map(({ id, at, ...values }) => stored('decisions', id, at.line, values)),
@@ -41,6 +41,11 @@ export function storedEntries(file: AnswersFile): readonly StoredEntry[] {
     ...dependencies.map(({ id, at, ...values }) => stored('dependencies', id, at.line, values)),
     ...guidelines.map(({ guideline, at, ...values }) => stored('guidelines', `G${guideline}`, at.line, values)),
   ];
+}
+
+/** It is derived from other entries, and never written. */
+function withoutFault(values: EntryValues): EntryValues {
+  return Object.fromEntries(Object.entries(values).filter(([key]) => key !== 'duplicateFault'));
 }
 
 function stored(section: Section, id: string, line: number, values: EntryValues): StoredEntry {

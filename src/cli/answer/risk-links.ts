@@ -148,9 +148,9 @@ export class RiskLinks {
     const isOpen = (entry: Entry): boolean =>
       entry.values.outcomeProposed === true || (this.#reopened.has(entry.id) && !this.decided.has(entry.id));
     const duplicates = this.#update((entry) => {
-      const { duplicateOf, keptState, ...rest } = entry.values;
+      const { duplicateOf, ...rest } = entry.values;
       if (duplicateOf !== id) return undefined;
-      return isOpen(entry) ? withoutOutcome(rest) : { ...rest, why: rest.why ?? `A duplicate of ${id}, which was removed.` };
+      return isOpen(entry) ? withoutOutcome(rest) : { ...rest, keptState: '', why: rest.why ?? `A duplicate of ${id}, which was removed.` };
     });
     const confirmed = [...covers, ...naming, ...hotspots, ...duplicates].filter(({ values }) => !isDraft(values));
     if (proposed && confirmed.length > 0)
