@@ -6,9 +6,6 @@ export const errorEventLibraries: readonly string[] = ['node-http', 'node-http2'
 /** Packages whose requests return a stream, which emits the error unless a callback takes it. */
 export const errorEventPackages: readonly string[] = ['request', '@cypress/request'];
 
-/** The framework versions that ignore a handler's promise, and the package that patches them. */
-export const ignoredHandlerPromises = { framework: 'express', versions: '<5.0.0-0', patch: 'express-async-errors' } as const;
-
 /** A framework that the lab has seen survive a handler's rejection: the process stays up, and serves the next request or job. */
 export interface RejectionCatcher {
   /** The id of a catalog library, or of a server convention (file routes and the like). */
@@ -17,6 +14,8 @@ export interface RejectionCatcher {
   readonly versions?: string;
   /** A package that makes the other versions catch rejections too. */
   readonly patch?: string;
+  /** A handler with more parameters takes a `done` callback, and its promise is ignored. */
+  readonly maxParameters?: number;
 }
 
 /**
@@ -26,7 +25,7 @@ export interface RejectionCatcher {
 export const rejectionCatchers: readonly RejectionCatcher[] = [
   { framework: 'apollo-server', versions: '>=3.0.0-0' },
   { framework: 'bee-queue', versions: '>=1.0.0-0' },
-  { framework: 'bull', versions: '>=3.0.0-0' },
+  { framework: 'bull', versions: '>=3.0.0-0', maxParameters: 1 },
   { framework: 'bullmq', versions: '>=3.0.0-0' },
   { framework: 'connectrpc', versions: '>=2.0.0-0' },
   { framework: 'elysia', versions: '>=1.0.0-0' },
@@ -39,7 +38,7 @@ export const rejectionCatchers: readonly RejectionCatcher[] = [
   { framework: 'hono', versions: '>=3.0.0-0' },
   { framework: 'koa', versions: '>=10.0.0-0' },
   { framework: 'mcp-server', versions: '>=1.0.0-0' },
-  { framework: 'nestjs-bull', versions: '>=10.0.0-0' },
+  { framework: 'nestjs-bull', versions: '>=10.0.0-0', maxParameters: 1 },
   { framework: 'nestjs-bullmq', versions: '>=10.0.0-0' },
   { framework: 'nestjs-common', versions: '>=9.0.0-0' },
   { framework: 'nestjs-graphql', versions: '>=12.0.0-0' },

@@ -44,6 +44,12 @@ export const preconditionNotes: Readonly<Record<Precondition, Note>> = {
     tag: 'stored promise',
     text: 'The promise is stored, so clear it on failure, or one timeout fails later calls too.',
   },
+  'no-skipped-cleanup': {
+    tag: 'skipped cleanup',
+    text: 'A timeout would skip a release or leave an outer variable set, so undo that on failure too.',
+  },
+  'guarded-response': { tag: 'no response', text: 'A handler reads `error.response`, which a timeout lacks, so test it first.' },
+  'no-cancelled-write': { tag: 'cancelled write', text: 'The signal can cancel a write that must follow the work before it.' },
   'no-idle-connection': { tag: 'idle connection', text: 'A socket timeout may also close a healthy idle connection.' },
   'small-payloads': { tag: 'transfer', text: 'A timeout can cut a healthy upload, download or stream, so allow for the largest.' },
   'no-upload': { tag: 'upload', text: 'A timeout can cut a healthy upload.' },
@@ -61,6 +67,12 @@ export const preconditionNotes: Readonly<Record<Precondition, Note>> = {
     tag: 'error type',
     text: "A handler selects errors by type, so check that it covers timeouts, such as a signal's `TimeoutError`.",
   },
+  'no-start-up': { tag: 'start-up code', text: 'This may run at start-up, where one timeout can keep the service from starting.' },
+  'no-background-work': {
+    tag: 'background work',
+    text: 'This may run in a timer, a listener or an endless loop, which one timeout can stop for good.',
+  },
+  'known-callers': { tag: 'unseen callers', text: 'Some callers could not be followed, so a timeout may fail more than one request.' },
   'known-error-path': { tag: 'error path', text: 'The timeout error could not be followed to a handler, so check that it has one.' },
   'proven-form': {
     tag: 'untested edit',

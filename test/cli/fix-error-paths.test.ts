@@ -8,7 +8,7 @@ import { scratch } from '../support/scratch.ts';
 const CRASH = 'may end the process';
 const STORED = 'The promise is stored';
 const FILTER = 'selects errors by type';
-const SAFE = 'safe';
+const PLAIN = 'plain';
 
 const service = (files: Record<string, string>, more: object = {}) =>
   scratch({ 'package.json': JSON.stringify({ dependencies: { request: '2.88.2', ioredis: '5.4.1', ...more } }), ...files });
@@ -40,14 +40,13 @@ const REQUESTS = [
 ] as const;
 
 const USES = [
-  [SAFE, 'return load(url);'],
-  [SAFE, 'try { await load(url); } catch (error) { console.warn(error instanceof Error ? error.message : error); }'],
-  [SAFE, 'load(url).catch(console.warn);'],
-  [SAFE, 'load(url).then(() => {}, () => {});'],
-  [SAFE, 'await Promise.all([url].map((one) => load(one)));'],
-  [SAFE, 'const all = []; all.push(load(url)); await Promise.allSettled(all);'],
-  [SAFE, 'kept ??= await load(url); return kept;'],
-  [SAFE, 'setImmediate(async () => { try { await load(url); } catch {} });'],
+  [PLAIN, 'return load(url);'],
+  [PLAIN, 'try { await load(url); } catch (error) { console.warn(error instanceof Error ? error.message : error); }'],
+  [PLAIN, 'load(url).catch(console.warn);'],
+  [PLAIN, 'load(url).then(() => {}, () => {});'],
+  [PLAIN, 'await Promise.all([url].map((one) => load(one)));'],
+  [PLAIN, 'const all = []; all.push(load(url)); await Promise.allSettled(all);'],
+  [PLAIN, 'kept ??= await load(url); return kept;'],
   [CRASH, 'void load(url);'],
   [CRASH, 'try { load(url); } catch {}'],
   [CRASH, 'load(url).then(() => {}).finally(() => {});'],
@@ -74,21 +73,21 @@ const programOf = (request: string, use: string) =>
 
 async function expectEdit(root: string, expected: string) {
   const [finding] = (await checkJson(root, '--rule', 'require-timeout')).findings;
-  expect(finding?.suggestion ? SAFE : finding?.unsafeSuggestion?.reason).toContain(expected);
-  expect(finding?.message).toMatch(expected === SAFE ? /^(?!.*caution)/ : expected);
+  expect(finding?.suggestion ? PLAIN : finding?.unsafeSuggestion?.reason).toContain(expected);
+  expect(finding?.message).toMatch(expected === PLAIN ? /^(?!.*caution)/ : expected);
 }
 
 describe('one slow response, then a healthy one', () => {
   it.each([
     ...USES.map(([expected, use], index) => [expected, use, REQUESTS[index % 2 === 0 ? 0 : 1]] as const),
     [CRASH, 'await new Promise((resolve) => { http.get(url, {}, (r) => resolve(r.resume())); });', "import http from 'node:http';"],
-    [SAFE, "const q = http.get(url, {}, (r) => r.resume()); q.on('error', () => {});", "import http from 'node:http';"],
+    [PLAIN, "const q = http.get(url, {}, (r) => r.resume()); q.on('error', () => {});", "import http from 'node:http';"],
   ] as const)('plain fix edits a program only if it survives the edit (%s): %s', async (expected, use, request) => {
     const source = programOf(request, use);
     const root = service({ 'a.mjs': source });
     await fallacies(root, 'fix', '--rule', 'require-timeout');
     const isEdited = readFileSync(join(root, 'a.mjs'), 'utf8') !== source;
-    expect([survives(root), isEdited]).toEqual([true, expected === SAFE]);
+    expect([survives(root), isEdited]).toEqual([true, expected === PLAIN]);
     if (isEdited) return;
     await expectEdit(root, expected);
     await fallacies(root, 'fix', '--rule', 'require-timeout', '--unsafe');
@@ -105,10 +104,10 @@ describe('the edit and the caution of a missing timeout', () => {
     [CRASH, "request.get(url).on('data', () => {}).on('end', use);"],
     [CRASH, 'await request.get(url);'],
     [CRASH, 'const get = (done) => { request.get({ url }, done); }; get((err, res) => use(res.body));'],
-    [SAFE, 'request.get({ url }, (err, res) => { if (err) return use(err); use(res.body); });'],
-    [SAFE, 'request.get({ url }, (err, res) => { if (!err && res.statusCode === 200) use(res.body); });'],
-    [SAFE, 'await new Promise((resolve, reject) => request.get({ url }, (err, res) => (err ? reject(err) : resolve(res.body))));'],
-    [SAFE, "request.get(url).on('error', () => {});"],
+    [PLAIN, 'request.get({ url }, (err, res) => { if (err) return use(err); use(res.body); });'],
+    [PLAIN, 'request.get({ url }, (err, res) => { if (!err && res.statusCode === 200) use(res.body); });'],
+    [PLAIN, 'await new Promise((resolve, reject) => request.get({ url }, (err, res) => (err ? reject(err) : resolve(res.body))));'],
+    [PLAIN, "request.get(url).on('error', () => {});"],
   ])('with request: %s for %s', async (expected, use) => {
     await expectEdit(service({ 'a.js': programOf("import request from 'request';", use) }), expected);
   });
@@ -116,15 +115,14 @@ describe('the edit and the caution of a missing timeout', () => {
   const APP = "import express from 'express';\nconst app = express();\n";
   it.each([
     [CRASH, `${APP}app.get('/', load);`, { express: '4.21.0' }],
-    [SAFE, `${APP}app.get('/', load);`, { express: '5.1.0' }],
-    [SAFE, `${APP}app.get('/', load);`, { express: '4.21.0', 'express-async-errors': '3.1.1' }],
-    [SAFE, `${APP}const wrap = (fn) => (req, res, next) => fn(req).catch(next);\napp.get('/', wrap(load));`, { express: '4.21.0' }],
+    [PLAIN, `${APP}app.get('/', load);`, { express: '5.1.0' }],
+    [PLAIN, `${APP}app.get('/', load);`, { express: '4.21.0', 'express-async-errors': '3.1.1' }],
+    [PLAIN, `${APP}const wrap = (fn) => (req, res, next) => fn(req).catch(next);\napp.get('/', wrap(load));`, { express: '4.21.0' }],
     [CRASH, 'await load();', {}],
     [CRASH, 'export class A { async onModuleInit() { await load(); } }', {}],
     [CRASH, 'export class A { tick() { return load(); } start() { setInterval(this.tick.bind(this), 9); } }', {}],
     [STORED, 'export class A { ready = load(); }', {}],
     [STORED, "import { memoize } from 'lodash';\nexport const get = memoize(load);", {}],
-    [SAFE, 'export async function walk(n) { await load(); if (n) await walk(n - 1); }', {}],
   ])('with a caller in another file: %s for %s %j', async (expected, caller, dependencies) => {
     await expectEdit(
       service({ 'a.js': `export ${REQUESTS[0]}`, 'b.js': `import { load } from './a.js';\n${caller}` }, dependencies),

@@ -51,7 +51,7 @@ describe('fallacies fix', () => {
   it('wraps its notes to the terminal, and never the diff', async () => {
     const { stdout } = await runCli(['fix', '--dry-run'], { cwd: service(), analyse, env: { COLUMNS: '40' } });
     expect(stdout).toContain('\n export const load = (url) => fetch(url, {\n');
-    expect(stdout).toContain('Review the diff: each timeout must be\n  longer');
+    expect(stdout).toContain('Review the diff: each timeout or signal\n  adds an error');
   });
 
   it.each<[string, (text: string) => Buffer]>([

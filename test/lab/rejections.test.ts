@@ -22,7 +22,9 @@ function shownCatcher(framework: string): RejectionCatcher[] {
   const floor = major(version) === 0 ? `0.${minor(version)}.0` : `${major(version)}.0.0`;
   const coversEntry = minVersion(catalog.find(({ id }) => id === framework)?.versions ?? '*')?.version === floor;
   const patch = own.find((trial) => trial.patch !== undefined && trial.releases.every((release) => catches(trial, release)))?.patch;
-  return [{ framework, ...(!coversEntry && { versions: `>=${floor}-0` }), ...(patch && { patch }) }];
+  const ignoresDone = !catches({ ...plain, programs: plain.withCallback ?? [] }, oldest);
+  const versions = `>=${floor}-0`;
+  return [{ framework, ...(!coversEntry && { versions }), ...(patch && { patch }), ...(ignoresDone && { maxParameters: 1 }) }];
 }
 
 it('lists exactly the frameworks and versions that the lab saw catch a rejection', () => {

@@ -6,7 +6,8 @@ import type { Session } from '../session.ts';
 const HELP = `
 Adds timeouts, replaces ineffective ones, turns on library backoff and jitter, and passes signals on. An edit is kept
 only if a new analysis shows that it clears its finding and adds no type error. Suppressed findings are left alone.
-An edit that could fail healthy traffic is listed with its reason, and applied only with --unsafe.
+Each timeout or signal adds an error that its caller must be ready for. An edit that could fail healthy traffic, or
+more than one request or job, is listed with its reason, and applied only with --unsafe.
 Without a path it edits the whole repository, also from a subdirectory.
 The exit code is decided by the findings that remain.
 
@@ -23,7 +24,7 @@ export function addFix(program: Command, session: Session): void {
     .argument('[paths...]', 'files, directories or globs to edit')
     .option('--rule <id>', 'fix this rule only; may be given several times', (id, ids?: string[]) => [...(ids ?? []), id])
     .option('--dry-run', 'print a diff and write nothing')
-    .option('--unsafe', 'also apply edits that could fail healthy traffic')
+    .option('--unsafe', 'also apply edits that could fail healthy traffic or lasting work')
     .addOption(new Option('--preset <preset>', 'which rules (default: recommended)').choices(['recommended', 'strict', 'all']))
     .addOption(contextOption())
     .addOption(failOnOption().default('medium'))

@@ -46,7 +46,7 @@ export function startTogether({ location: one }: Site, { location: other }: Site
   return one.path === other.path && one.start.offset === other.start.offset;
 }
 
-/** The edit of a finding, safe or not. */
+/** The edit of a finding, whether or not it needs `--unsafe`. */
 export function editOf({ suggestion, unsafeSuggestion }: Finding): Suggestion | undefined {
   return suggestion ?? unsafeSuggestion;
 }

@@ -32,9 +32,12 @@ export function describeFixes(plan: FixPlan, files: SourceFiles, dryRun: boolean
   ];
   const done = `${dryRun ? 'Would fix' : 'Fixed'} ${count(fixed.length, 'finding')} in ${count(texts.size, 'file')}.`;
   const summary = `${fixed.length === 0 ? 'No file was changed.' : done} ${describeRemaining(plan)}`;
-  const reminder = fixed.length === 0 ? [] : ['Review the diff: each timeout must be longer than the slowest healthy call.'];
+  const reminder = fixed.length === 0 ? [] : [REMINDER];
   return [...lines, ...(lines.length === 0 ? [] : ['']), summary, ...reminder, ''].join('\n');
 }
+
+const REMINDER = `Review the diff: each timeout or signal adds an error that its caller must be ready for.
+A timeout must also be longer than the slowest healthy call.`;
 
 const NEEDS_DURATION = 'no duration is guessed for a payment, a transfer or a slow call: write one, or set suggestedTimeout';
 

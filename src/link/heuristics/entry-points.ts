@@ -16,7 +16,11 @@ export const BUILD_FOLDER = heuristic(
   ['dist', '.webpack'],
   ['src'],
 );
-export const SERVER_LIFECYCLE_HOOK = heuristic(/^(on|pre)(Ready|Listen|Close|Route|Register)$/, ['onClose'], ['onRequest']);
+export const SERVER_LIFECYCLE_HOOK = heuristic(
+  /^((on|pre)(Ready|Listen|Close|Route|Register)|on(Pre|Post)(Start|Stop))$/,
+  ['onClose', 'onPreStart'],
+  ['onRequest', 'onPreHandler'],
+);
 /** Registers code that runs around the routes of a server. */
 export const REQUEST_HOOK = heuristic(/\.(?:use|ext|addHook|setErrorHandler|onError)$/, ['app.use', 'server.ext'], ['app.get']);
 export const ROUTE_DECORATOR = heuristic(/^(?:http)?(?:get|post|put|patch|delete)$/i, ['Get', 'httpPost'], ['Getter']);

@@ -12,6 +12,8 @@ import { SHORTEST_PLAUSIBLE_MS, withWrittenDuration } from './written-duration.t
 const ERROR_NOTES: readonly Note[] = [
   preconditionNotes['handled-error'],
   preconditionNotes['no-stored-promise'],
+  preconditionNotes['no-skipped-cleanup'],
+  preconditionNotes['guarded-response'],
   preconditionNotes['no-error-filter'],
 ];
 const HAZARDS = Object.values(preconditionNotes);

@@ -18,7 +18,7 @@ import { libraryCalleeOf } from '../../../link/values/callee.ts';
 import type { Program } from '../../../link/values/program.ts';
 import type { Plan } from '../../changes/index.ts';
 import { usesOfClient, type ClientUse } from '../clients/uses.ts';
-import { errorHazardOf } from '../error-paths/index.ts';
+import { errorHazardOf, failureHazardOf } from '../error-paths/index.ts';
 import { violatedByWrite } from './abandoned-writes.ts';
 import { adviceAt } from './advice.ts';
 import { isPassedToPackage, staysInFile } from './client-escapes.ts';
@@ -134,7 +134,7 @@ function withHazards(remedy: Remedy, hazards: readonly Note[], ofEdit?: () => Pr
 export function editOnlyHazard(program: Program, facts: DeadlineFacts, ref: CallRef): Precondition | undefined {
   if (!isProvenEdit(program, facts, ref)) return 'proven-form';
   if (hasUnresolvedRequests(program, facts, ref)) return 'known-requests';
-  return mayRunTransactionsElsewhere(program, facts, ref) ? 'no-transaction' : errorHazardOf(program, callsAt(program, ref, ref.unit));
+  return mayRunTransactionsElsewhere(program, facts, ref) ? 'no-transaction' : failureHazardOf(program, callsAt(program, ref, ref.unit));
 }
 
 /**

@@ -10,6 +10,7 @@ import { EXPRESSION, OBJECT } from '../../../link/ir/operands.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
 import { usesIn } from '../../../link/ir/uses.ts';
 import type { Program } from '../../../link/values/program.ts';
+import { skipsCleanup } from './cleanup.ts';
 import { stepsOfPromiseSettler, stepsOfHandler } from './handlers.ts';
 import type { ErrorCarrier, Step } from './model.ts';
 
@@ -31,6 +32,8 @@ export function stepsOfCallback(program: Program, carrier: ErrorCarrier): readon
   const nodes = nodesOnError(target.unit, fn, fn.body).nodes;
   const isRead = error !== undefined && usesIn(target.unit).has(error);
   if (kind === 'callback' && (!isRead || nodes.some((node) => needsResult(target.unit, fn, node)))) return ['handled-error'];
+  const skipped = nodesIn(fn.body).filter((node) => !nodes.includes(node));
+  if (skipsCleanup(target.unit, fn, { before: [], skipped, onError: nodes })) return ['no-skipped-cleanup'];
   return stepsOfHandler(program, { scope: { unit: target.unit }, fn, uncaught: ['handled-error'] }, nodes, error);
 }
 

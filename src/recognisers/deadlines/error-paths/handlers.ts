@@ -8,6 +8,7 @@ import { isPromiseClass } from '../../../link/ir/promise.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
 import { calleeName, valueName } from '../../../link/values/name.ts';
 import type { Program } from '../../../link/values/program.ts';
+import { skipsCleanup, splitAt } from './cleanup.ts';
 import { rejectionOf, type Scope, type Step } from './model.ts';
 
 export interface Frame {
@@ -20,6 +21,7 @@ export interface Frame {
 /** Where the exception of an `await` or `throw` goes. */
 export function stepsOfException(program: Program, frame: Frame, node: Node): readonly Step[] {
   const { scope, fn, uncaught } = frame;
+  if (skipsCleanup(scope.unit, fn, splitAt(fn, node))) return ['no-skipped-cleanup'];
   const clause = enclosuresOf(fn.body, node)
     .filter(isTryBlock)
     .flatMap(({ region }) => (region.kind === 'try' ? (region.catch ?? []) : []))
@@ -47,7 +49,8 @@ export function stepsOfHandler(program: Program, frame: Frame, nodes: readonly N
       const callsBack = CALLBACK_PARAMETER.test(name) && error !== undefined && call.arguments[0]?.value === error;
       return stepsOfPromiseSettler(scope, call.callee) ?? (callsBack ? [{ ...scope, kind: 'callback', id: call.callee }] : []);
     });
-  return [...passedOn, ...[...throws.values()].flatMap((node) => stepsOfException(program, frame, node))];
+  const caught: readonly Step[] = error === undefined ? [] : [{ unit, kind: 'caught', id: error }];
+  return [...caught, ...passedOn, ...[...throws.values()].flatMap((node) => stepsOfException(program, frame, node))];
 }
 
 /** The promise of `new Promise((resolve, reject) => …)`, if the value is one of those two parameters. */

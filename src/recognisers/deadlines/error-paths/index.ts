@@ -1,5 +1,6 @@
 /** Follows the error that a new timeout adds to a request, and finds where it could end the process or fail later calls. */
 import { errorEventLibraries, errorEventPackages } from '../../../catalog/index.ts';
+import type { Precondition } from '../../../catalog/schema.ts';
 import { forwardSlice, search } from '../../../link/dataflow/index.ts';
 import { methodName } from '../../../link/ir/chain.ts';
 import { callsOnReceiver } from '../../../link/ir/lookups.ts';
@@ -13,9 +14,23 @@ import type { Program } from '../../../link/values/program.ts';
 import { endsInCallback } from '../../../models/continuation.ts';
 import { operationsByCallers } from '../../../models/parameter-callees.ts';
 import { stepsOfCallback } from './callbacks.ts';
+import { callerHazardOf } from './callers.ts';
 import { stepsOfFunction } from './functions.ts';
 import type { ErrorCarrier, ErrorHazard, Step } from './model.ts';
+import { stepsOfCaughtError } from './response-reads.ts';
 import { stepsOfResult } from './results.ts';
+
+/** Why a new error of these calls may not stay within one request or job. The creation of a client cannot time out, so it is left out. */
+export function failureHazardOf(program: Program, calls: readonly CallRef[]): Precondition | undefined {
+  const hazard = errorHazardOf(program, calls);
+  if (hazard !== undefined && hazard !== 'known-error-path') return hazard;
+  return (
+    callerHazardOf(
+      program,
+      calls.filter((call) => firstSteps(program, call).length > 0),
+    ) ?? hazard
+  );
+}
 
 /** The nearest hazard on any error path from these calls. `known-error-path` means that none was found, but a path is unresolved. */
 export function errorHazardOf(program: Program, calls: readonly CallRef[]): ErrorHazard | undefined {
@@ -62,6 +77,7 @@ const STEPS: Readonly<Record<ErrorCarrier['kind'], (program: Program, carrier: E
   function: stepsOfFunction,
   callback: stepsOfCallback,
   listener: stepsOfCallback,
+  caught: stepsOfCaughtError,
 };
 
 const nextSteps = defineQuery(

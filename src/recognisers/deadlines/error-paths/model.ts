@@ -3,7 +3,10 @@ import type { Precondition } from '../../../catalog/schema.ts';
 import type { FunctionId, ValueId } from '../../../extract/file-facts.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
 
-export type ErrorHazard = Extract<Precondition, 'handled-error' | 'no-stored-promise' | 'no-error-filter' | 'known-error-path'>;
+export type ErrorHazard = Extract<
+  Precondition,
+  'handled-error' | 'no-stored-promise' | 'no-skipped-cleanup' | 'guarded-response' | 'no-error-filter' | 'known-error-path'
+>;
 
 export interface Scope {
   readonly unit: FileUnit;
@@ -16,9 +19,9 @@ export interface Scope {
 export interface ErrorCarrier extends Scope {
   /**
    * `promise` rejects, `emitter` emits `error`, and `function` returns a promise that rejects.
-   * `callback` is called with the error and no result, and `listener` with the error alone.
+   * `callback` is called with the error and no result, and `listener` with the error alone. `caught` is the error itself.
    */
-  readonly kind: 'promise' | 'emitter' | 'function' | 'callback' | 'listener';
+  readonly kind: 'promise' | 'emitter' | 'function' | 'callback' | 'listener' | 'caught';
   readonly id: ValueId;
 }
 

@@ -4,7 +4,8 @@ import { factsOf } from '../../../link/callgraph/callers.ts';
 import { forwardSlice } from '../../../link/dataflow/index.ts';
 import { ADDS_LISTENER } from '../../../link/heuristics/callbacks.ts';
 import { methodName } from '../../../link/ir/chain.ts';
-import { literalAt } from '../../../link/ir/literals.ts';
+import { functionLiteral, literalAt } from '../../../link/ir/literals.ts';
+import { callsOnReceiver } from '../../../link/ir/lookups.ts';
 import { nodesIn } from '../../../link/ir/nodes.ts';
 import { isPromiseClass } from '../../../link/ir/promise.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
@@ -12,6 +13,7 @@ import type { Use } from '../../../link/ir/uses.ts';
 import { defineLocalQuery } from '../../../link/query/query.ts';
 import type { Program } from '../../../link/values/program.ts';
 import { callOf, receiverOf } from '../../../link/values/words.ts';
+import { skipsCleanup } from './cleanup.ts';
 import { stepsOfArgument } from './functions.ts';
 import { stepsOfPromiseSettler, stepsOfException, stepsOfHandler } from './handlers.ts';
 import { rejectionOf, type ErrorCarrier, type Step } from './model.ts';
@@ -76,13 +78,24 @@ function stepsOfChain(program: Program, carrier: ErrorCarrier, call: CallEvent):
   const { unit } = carrier;
   const chained: ErrorCarrier = { ...carrier, id: call.result };
   const id = call.arguments[methodName(unit, call) === 'catch' ? 0 : 1]?.value;
-  if (id === undefined || carrier.isRecovered === true) return [chained];
+  if (carrier.isRecovered === true) return [chained];
+  if (skipsCleanupInThen(unit, call)) return ['no-skipped-cleanup'];
+  if (id === undefined) return [chained];
   const recovered: ErrorCarrier = { ...chained, isRecovered: true };
   const target = program.evaluate({ unit, id });
   const fn = target.is === 'function' ? factsOf(target) : undefined;
   if (target.is !== 'function' || fn === undefined) return stepsOfPromiseSettler(carrier, id) ?? [recovered];
   const frame = { scope: { ...carrier, unit: target.unit }, fn, uncaught: [chained] };
   return [...stepsOfHandler(program, frame, nodesIn(fn.body), fn.parameters[0]?.value), recovered];
+}
+
+/** `load().then(() => { running = false; })`, unless a later callback of the chain resets the variable too. */
+function skipsCleanupInThen(unit: FileUnit, call: CallEvent): boolean {
+  const fn = methodName(unit, call) === 'then' ? functionLiteral(unit, call.arguments[0]?.value ?? -1) : undefined;
+  if (fn === undefined) return false;
+  const others = [...call.arguments.slice(1), ...callsOnReceiver(unit, call.result).flatMap((next) => next.arguments)];
+  const onError = others.flatMap(({ value }) => nodesIn(functionLiteral(unit, value)?.body ?? []));
+  return skipsCleanup(unit, fn, { before: [], skipped: nodesIn(fn.body), onError });
 }
 
 interface Await {

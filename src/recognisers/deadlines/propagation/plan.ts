@@ -1,5 +1,5 @@
 /** Plans the edit that passes a function's signal or timeout to one of its calls. */
-import type { DeadlineOption } from '../../../catalog/schema.ts';
+import type { DeadlineOption, Precondition } from '../../../catalog/schema.ts';
 import type { FunctionFacts } from '../../../extract/file-facts.ts';
 import { TIMEOUT_IN_MILLISECONDS } from '../../../link/heuristics/deadline-names.ts';
 import { functionsWithin } from '../../../link/ir/calls.ts';
@@ -7,11 +7,14 @@ import type { FileUnit } from '../../../link/ir/unit.ts';
 import { absent, type CallRef } from '../../../link/values/abstract.ts';
 import { callees } from '../../../link/values/callee.ts';
 import type { Program } from '../../../link/values/program.ts';
+import { isOutgoingTruncated, outgoingOfCall } from '../../../models/outgoing.ts';
 import { planInArgument, planInCall, type Plan, type WantedOption } from '../../changes/index.ts';
 import { adviceAt } from '../advice/advice.ts';
 import { editOnlyHazard, hazardsAt, markUnsafe } from '../advice/preconditions.ts';
 import { receivedDeadlines, type ReceivedDeadline } from '../advice/received-deadlines.ts';
 import { acceptsTimeoutSignal } from '../advice/remedy.ts';
+import { possibleWrites } from '../advice/request-effects.ts';
+import { failureHazardOf } from '../error-paths/index.ts';
 import { isRemote, type FunctionCallee, type RemoteCallee } from '../model/callees.ts';
 import { requestFacts } from '../model/client.ts';
 import { applicableRows } from '../options/options.ts';
@@ -22,8 +25,22 @@ export function planDeadlinePropagation(program: Program, ref: CallRef, enclosin
   const [callee] = callees(program, ref);
   if (code === undefined || callee === undefined) return undefined;
   if (received.kind === 'time' && !isAlwaysMilliseconds(enclosing, received)) return undefined;
-  if (callee.is === 'function') return planForProjectFunction(program, ref, callee, received, code);
-  return isRemote(callee) ? planForLibrary(program, ref, callee, received, code) : undefined;
+  const hazard = (): Precondition | undefined => propagationHazard(program, ref);
+  if (callee.is === 'function') return markUnsafe(planForProjectFunction(program, ref, callee, received, code), [], hazard);
+  if (!isRemote(callee)) return undefined;
+  const plan = planForLibrary(program, ref, callee, received, code);
+  return received.kind === 'signal' ? markUnsafe(plan, [], hazard) : plan;
+}
+
+/** A caller's deadline may have passed before the call starts, so even a write that is safe to repeat may never be sent. */
+function propagationHazard(program: Program, ref: CallRef): Precondition | undefined {
+  const requests = outgoingOfCall(program, ref, 'any');
+  if (requests.some((request) => possibleWrites(program, request.ref, request.callee).length > 0)) return 'no-cancelled-write';
+  if (isOutgoingTruncated(program, ref, 'any')) return 'known-requests';
+  return failureHazardOf(
+    program,
+    requests.map((request) => ({ unit: request.ref.unit, call: request.ref.call })),
+  );
 }
 
 /** The option in which a remote call takes a signal, or a timeout in milliseconds. */

@@ -12,6 +12,7 @@ import type {
   WriteEvent,
 } from '../../../extract/file-facts.ts';
 import { truthThatEntersThen } from '../../../link/ir/guards.ts';
+import { groupBy } from '../../../link/ir/group-by.ts';
 import { append } from '../../../link/ir/unit.ts';
 import { limits } from '../../../link/query/limits.ts';
 import { awaitOperandsIn } from '../conditions/expressions.ts';
@@ -58,12 +59,6 @@ function withDelay(path: Path, value: ValueId): Path {
 
 function samePaths(before: Paths, after: Paths): boolean {
   return before === after || (before.length === after.length && before.every((path, index) => path === after[index]));
-}
-
-function groupBy<K, V>(values: readonly V[], keyOf: (value: V) => K): ReadonlyMap<K, readonly V[]> {
-  const groups = new Map<K, V[]>();
-  for (const value of values) append(groups, keyOf(value), value);
-  return groups;
 }
 
 export class PathWalker {

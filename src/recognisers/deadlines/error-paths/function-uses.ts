@@ -1,0 +1,167 @@
+/** Every way in which a function may come to run: its calls, the calls that receive it, and the entry points that it handles. */
+import type { ClassFacts, FunctionFacts, ValueId } from '../../../extract/file-facts.ts';
+import { callersByName, callersOf, factsOf, unitsInScope, unitsMentioning } from '../../../link/callgraph/callers.ts';
+import { isFileLocal } from '../../../link/callgraph/file-local.ts';
+import { forwardSlice } from '../../../link/dataflow/index.ts';
+import { methodOf } from '../../../link/ir/chain.ts';
+import { functionLiteral, literalProperties } from '../../../link/ir/literals.ts';
+import type { FileUnit } from '../../../link/ir/unit.ts';
+import { usesIn, type Use } from '../../../link/ir/uses.ts';
+import { groupBy } from '../../../link/ir/group-by.ts';
+import { defineLocalQuery, defineQuery, programOrFile } from '../../../link/query/query.ts';
+import { possibleValuesOf, type CallRef, type FunctionValue, type Ref } from '../../../link/values/abstract.ts';
+import { moduleExportsValue } from '../../../link/values/modules.ts';
+import type { Program } from '../../../link/values/program.ts';
+import { entriesIn, type Entry } from '../../../models/entries/entries.ts';
+
+/** A call that receives the function as its argument `index`. */
+export interface Host extends CallRef {
+  readonly index: number;
+}
+
+export interface Registration {
+  readonly unit: FileUnit;
+  readonly entry: Entry;
+  readonly handler: FunctionValue;
+}
+
+export interface FunctionUses {
+  readonly calls: readonly CallRef[];
+  readonly hosts: readonly Host[];
+  readonly registrations: readonly Registration[];
+  /** The function is returned, decorated, or stored where a search for its name does not find it. */
+  readonly escapes: boolean;
+}
+
+/** The uses of a function literal, or of a parameter that holds a function. */
+export const usesOfFunction = defineQuery(
+  (program: Program, unit: FileUnit, id: ValueId): FunctionUses => {
+    const fn = functionLiteral(unit, id);
+    const isShared = fn !== undefined && !isFileLocal(unit, fn.id);
+    const names = fn === undefined ? [] : namesOf(unit, fn);
+    const references = [{ unit, id }, ...(isShared ? referencesTo(program, unit, fn) : [])];
+    const slices = references.map((ref) => ({ unit: ref.unit, ...sliceOf(program, ref) }));
+    const callers = fn === undefined ? [] : [...callersOf(program, { unit, function: fn.id }), ...callersByName(program, unit, fn.id)];
+    const registrations = isShared ? registrationsInScope(program, unit) : registrationsIn(program, unit);
+    return {
+      calls: [
+        ...callers,
+        ...slices.flatMap(({ unit: file, ends }) => ends.flatMap((use) => (use.as === 'callee' ? { unit: file, call: use.call } : []))),
+      ],
+      hosts: slices.flatMap(({ unit: file, ends }) => ends.flatMap((use) => (use.as === 'argument' ? { unit: file, ...use } : []))),
+      registrations: registrations.get(fn) ?? [],
+      escapes:
+        (fn?.decorators.length ?? 0) > 0 ||
+        slices.some(({ unit: file, ids, ends }) => ends.some((use) => isEscape(file, use, names)) || isRenamed(file, ids, names)),
+    };
+  },
+  { key: (_program, unit) => unit, variant: (_program, _unit, id) => id },
+);
+
+/** Follows aliases, and `bind`, `call` and `apply`. */
+function sliceOf(program: Program, { unit, id }: Ref): ReturnType<typeof forwardSlice> {
+  return forwardSlice(program, unit, id, {
+    edges: ['same'],
+    follow: (use) => {
+      if (use.as === 'object') return ['bind', 'call', 'apply'].includes(String(use.property)) ? [use.by] : [];
+      return use.as === 'callee' && methodOf(unit, use.call) === 'bind' ? [use.call.result] : undefined;
+    },
+  });
+}
+
+function isEscape(unit: FileUnit, use: Use, names: readonly string[]): boolean {
+  if (use.as !== 'property') return use.as === 'return' || use.as === 'element';
+  return !names.includes(use.key) || (usesIn(unit).get(use.by) ?? []).some(({ as }) => as === 'argument' || as === 'element');
+}
+
+/** `this.tick = load`. */
+function isRenamed({ index }: FileUnit, ids: ReadonlySet<ValueId>, names: readonly string[]): boolean {
+  return [...index.memberWrites.values()]
+    .flat()
+    .some(({ event, property }) => ids.has(event.value ?? -1) && !names.includes(String(property)));
+}
+
+/** Whether a function that has no use is an export, or a method of an exported class, that no file refers to. */
+export function isUnreferencedExport(program: Program, unit: FileUnit, fn: FunctionFacts): boolean {
+  const owner = unit.facts.classes[fn.class ?? -1];
+  if (exportNames(unit, (owner ?? fn).value).length === 0 || modulesUsedWhole(program, unit).has(unit.path)) return false;
+  if (owner === undefined) return true;
+  const isUsedInFile = (usesIn(unit).get(owner.value) ?? []).some(({ as }) => as !== 'property');
+  return !isUsedInFile && referencesTo(program, unit, owner).length === 0;
+}
+
+type Declaration = FunctionFacts | ClassFacts;
+
+function namesOf(unit: FileUnit, { name, value }: Declaration): readonly string[] {
+  return [...new Set([...(name === undefined ? [] : [name]), ...exportNames(unit, value)])];
+}
+
+export function exportNames(unit: FileUnit, id: ValueId): readonly string[] {
+  return unit.facts.exports.flatMap((one) => {
+    if (one.kind !== 'module') return one.kind === 'value' && one.value === id ? [one.name] : [];
+    if (one.value === id) return ['default', 'exports'];
+    return literalProperties(unit, one.value).flatMap(({ key, value }) => (value === id ? [key] : []));
+  });
+}
+
+/** The imports and members that evaluate to the declaration. */
+function referencesTo(program: Program, unit: FileUnit, declaration: Declaration): readonly Ref[] {
+  return namesOf(unit, declaration).flatMap((name) => referencesNamed(program, unit, name).get(declaration) ?? []);
+}
+
+const referencesNamed = defineQuery(
+  (program: Program, seenFrom: FileUnit, name: string): ReadonlyMap<Declaration | undefined, readonly Ref[]> => {
+    const references = unitsMentioning(program, seenFrom, name)
+      .flatMap((unit) => (valuesByName(unit).get(name) ?? []).map((id) => ({ unit, id })))
+      .flatMap((ref) => declarationsAt(program, ref).map((declaration) => ({ ...ref, declaration })));
+    return groupBy(references, ({ declaration }) => declaration);
+  },
+  { key: programOrFile, variant: (_program, _unit, name) => name },
+);
+
+function declarationsAt(program: Program, ref: Ref): readonly (Declaration | undefined)[] {
+  const found = program.evaluate(ref);
+  return possibleValuesOf(found.is === 'namespace' ? (moduleExportsValue(program, found.path) ?? found) : found).map((value) => {
+    if (value.is === 'function') return factsOf(value);
+    return value.is === 'class' ? value.unit.facts.classes[value.class] : undefined;
+  });
+}
+
+/** A whole module, such as `require('./load')`, is listed under `default`. */
+const valuesByName = defineLocalQuery(({ facts: { values } }: FileUnit): ReadonlyMap<unknown, readonly ValueId[]> => {
+  return groupBy([...values.keys()], (id) => {
+    const value = values[id];
+    if (value?.kind === 'module') return 'default';
+    return value?.kind === 'import' ? value.name : value?.kind === 'member' && value.property;
+  });
+});
+
+/** The paths of the modules whose exports are reached without their names: `Object.values(jobs)`, `jobs[name]`. */
+const modulesUsedWhole = defineQuery(
+  (program: Program, seenFrom: FileUnit): ReadonlySet<string> => {
+    const paths = unitsInScope(program, seenFrom).flatMap((unit) =>
+      ['*', 'default']
+        .flatMap((name) => valuesByName(unit).get(name) ?? [])
+        .filter((id) => sliceOf(program, { unit, id }).ends.some((use) => use.as !== 'object' || typeof use.property !== 'string'))
+        .map((id) => program.evaluate({ unit, id }))
+        .flatMap((value) => (value.is === 'namespace' ? [value.path] : [])),
+    );
+    return new Set(paths);
+  },
+  { key: programOrFile },
+);
+
+type Registrations = ReadonlyMap<FunctionFacts | undefined, readonly Registration[]>;
+
+const registrationsIn = defineQuery((program: Program, unit: FileUnit): Registrations => registrationsOf(program, [unit]));
+const registrationsInScope = defineQuery(
+  (program: Program, unit: FileUnit): Registrations => registrationsOf(program, unitsInScope(program, unit)),
+  { key: programOrFile },
+);
+
+function registrationsOf(program: Program, units: readonly FileUnit[]): Registrations {
+  const all = units.flatMap((unit) =>
+    entriesIn(program, unit).flatMap((entry) => entry.handlers.map((handler) => ({ unit, entry, handler }))),
+  );
+  return groupBy(all, ({ handler }) => factsOf(handler));
+}

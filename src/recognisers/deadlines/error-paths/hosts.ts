@@ -1,0 +1,44 @@
+/** What a call does with a function or a promise that it receives. */
+import { isMemoiser } from '../../../catalog/index.ts';
+import type { ValueId } from '../../../extract/file-facts.ts';
+import { factsOf } from '../../../link/callgraph/callers.ts';
+import { DEFERS_CALLBACK, PROMISE_CHAIN_METHOD } from '../../../link/heuristics/callbacks.ts';
+import { rootOf } from '../../../link/ir/operands.ts';
+import { isPromiseClass } from '../../../link/ir/promise.ts';
+import type { CallRef, FunctionValue } from '../../../link/values/abstract.ts';
+import { libraryCalleeOf, projectCallees } from '../../../link/values/callee.ts';
+import type { Program } from '../../../link/values/program.ts';
+import { calledName } from '../../../link/values/words.ts';
+import type { Host } from './function-uses.ts';
+
+/**
+ * When the call runs its callback. `later`: from a timer or for an event. `ignored`: at once, and it drops the promise. `waited`: the
+ * call's result fails with the callback, which is assumed for any call that is awaited or returned.
+ */
+export function timingAt(program: Program, ref: CallRef): 'later' | 'ignored' | 'waited' | 'unknown' {
+  const { unit, call } = ref;
+  const name = calledName(unit, call) ?? '';
+  if (DEFERS_CALLBACK.test(name)) return 'later';
+  if (name === 'forEach' || isPromiseClass(unit.facts.values[call.callee])) return 'ignored';
+  const operation = libraryCalleeOf(program, { unit, call })?.operation.is;
+  if (operation === 'handler') return 'unknown';
+  const isWaited = call.used === 'awaited' || call.used === 'returned' || PROMISE_CHAIN_METHOD.test(name) || name === 'map';
+  return isWaited || operation === 'retry' ? 'waited' : 'unknown';
+}
+
+export function memoises({ unit, call }: CallRef): boolean {
+  const root = unit.facts.values[rootOf(unit.facts, call.callee)];
+  if (root?.kind !== 'import' && root?.kind !== 'module') return false;
+  return isMemoiser(root.specifier, calledName(unit, call) ?? '') || isMemoiser(root.specifier, 'default');
+}
+
+/** The parameter that takes the argument, for each project function that the call may invoke. Undefined where none has it alone. */
+export function parametersAt(
+  program: Program,
+  { unit, call, index }: Host,
+): readonly ({ readonly fn: FunctionValue; readonly id: ValueId } | undefined)[] {
+  return projectCallees(program, { unit, call }).map((fn) => {
+    const parameter = factsOf(fn)?.parameters[index];
+    return parameter === undefined || parameter.rest ? undefined : { fn, id: parameter.value };
+  });
+}

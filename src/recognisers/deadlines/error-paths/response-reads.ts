@@ -1,0 +1,52 @@
+/** Finds a handler that reads `error.response.status`, which throws for a timeout, since that has no response. */
+import type { Span, ValueId } from '../../../extract/file-facts.ts';
+import { flowsFrom, forwardSlice } from '../../../link/dataflow/index.ts';
+import { exitsOf } from '../../../link/ir/exits.ts';
+import { nodesIn } from '../../../link/ir/nodes.ts';
+import { EXPRESSION } from '../../../link/ir/operands.ts';
+import { contains } from '../../../link/ir/span.ts';
+import type { FileUnit } from '../../../link/ir/unit.ts';
+import type { Program } from '../../../link/values/program.ts';
+import { parametersAt } from './hosts.ts';
+import type { ErrorCarrier, Step } from './model.ts';
+
+/** Checks the reads of a caught error, and follows it into the project functions that receive it. */
+export function stepsOfCaughtError(program: Program, { unit, id }: ErrorCarrier): readonly Step[] {
+  const { uses } = forwardSlice(program, unit, id, { edges: ['same'] });
+  const responses = uses.flatMap((use) => (use.as === 'object' && use.property === 'response' ? [use.by] : []));
+  const { ids, ends } = forwardSlice(program, unit, responses, { edges: ['same'], barrier: (use) => suppliesFallback(unit, use) });
+  const reads = ends.flatMap((use) => (use.as === 'object' && !isOptional(unit, use.by) ? [use.by] : []));
+  const guarded = reads.length === 0 ? [] : guardedSpans(unit, ids, reads);
+  if (reads.some((read) => !guarded.some((span) => contains(span, unit.facts.values[read]?.span ?? [0, 0])))) return ['guarded-response'];
+  return uses
+    .flatMap((use) => (use.as === 'argument' ? parametersAt(program, { unit, ...use }) : []))
+    .flatMap((parameter) => (parameter === undefined ? [] : [{ unit: parameter.fn.unit, kind: 'caught', id: parameter.id }]));
+}
+
+/** `error.response ?? {}`, `{ response = {} }`. */
+function suppliesFallback({ facts }: FileUnit, use: { readonly as: string; readonly by?: ValueId }): boolean {
+  const value = facts.values[use.by ?? -1];
+  return value?.kind === 'default' || (value?.kind === 'choice' && (value.operator === '??' || value.operator === '||'));
+}
+
+function isOptional({ facts }: FileUnit, id: ValueId): boolean {
+  const value = facts.values[id];
+  return value?.kind === 'member' && value.optional;
+}
+
+/** The code behind a test of the response: a branch, what follows one that leaves, and the operands of `&&` and `?:`. */
+function guardedSpans(unit: FileUnit, responses: ReadonlySet<ValueId>, reads: readonly ValueId[]): readonly Span[] {
+  const tests = (test: ValueId): boolean =>
+    flowsFrom(unit, test, { edges: EXPRESSION, barrier: (_value, id) => reads.includes(id), matches: (_value, id) => responses.has(id) })
+      .found;
+  const branches = unit.facts.functions.flatMap((fn) =>
+    nodesIn(fn.body).flatMap((node): Span[] => {
+      if (node.kind !== 'branch' || !tests(node.test)) return [];
+      return [exitsOf([node]).length > 0 ? [node.span[0], fn.span[1]] : node.span];
+    }),
+  );
+  const choices = unit.facts.values.flatMap((value) =>
+    value.kind === 'choice' && tests(value.test ?? value.options[0]) ? [value.span] : [],
+  );
+  return [...branches, ...choices];
+}
