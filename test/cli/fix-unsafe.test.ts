@@ -111,7 +111,10 @@ describe('the preconditions of an edit', () => {
     ['timeout', inFunction("await axios.post('https://vms.internal/graphql', { query: '{ vms }' });")],
     ['timeout', `${AXIOS}const api = axios.create();\nexport const f = () => [api.get('/a'), api.delete('/b')];`],
     ['timeout', inFunction(`for (let i = 0; i < 3; i++) { try { return (await ${KEYED}).data.id; } catch {} }`)],
-    ['timeout', inFunction("for (let i = 0; i < 3; i++) { try { return (await axios.get('https://vms.internal/vm')).data.id; } catch {} }")],
+    [
+      'timeout',
+      inFunction("for (let i = 0; i < 3; i++) { try { return (await axios.get('https://vms.internal/vm')).data.id; } catch {} }"),
+    ],
     ['timeout', inFunction("return (await axios.post('https://vms.internal/search', { size })).data.id;")],
     ['commandTimeout', REDIS],
   ])('writes %s: %s', async (option, source) => {
