@@ -73,6 +73,10 @@ export const preconditionNotes: Readonly<Record<Precondition, Note>> = {
     text: 'This may run in a timer, a listener or an endless loop, which one timeout can stop for good.',
   },
   'known-callers': { tag: 'unseen callers', text: 'Some callers could not be followed, so a timeout may fail more than one request.' },
+  'catching-framework': {
+    tag: 'unguarded handler',
+    text: 'The handler may throw after a timeout, and its framework is not known to catch that.',
+  },
   'known-error-path': { tag: 'error path', text: 'The timeout error could not be followed to a handler, so check that it has one.' },
   'proven-form': {
     tag: 'untested edit',

@@ -9,7 +9,7 @@ const PLAIN = 'plain';
 const START_UP = 'at start-up';
 const BACKGROUND = 'a timer, a listener or an endless loop';
 const UNSEEN = 'callers could not be followed';
-const UNCAUGHT = 'could not be followed to a handler';
+const UNCAUGHT = 'not known to catch';
 const CRASH = 'may end the process';
 const CLEANUP = 'skip a release or leave an outer variable set';
 const RESPONSE = 'reads `error.response`';
@@ -90,6 +90,7 @@ describe('an edit that adds an error is plain only if every caller leads to a re
       `${EXPRESS}const routes = [{ path: '/', handler: load }];\nfor (const r of routes) app.get(r.path, r.handler);`,
     ],
     [CRASH, "import Queue from 'bull';\nnew Queue('mails').process(async (job, done) => done(null, await load()));"],
+    [UNCAUGHT, `${EXPRESS}const get = () => load().catch(() => null);\napp.get('/', async (req, res) => res.send((await get()).id));`],
     [CRASH, `${EXPRESS}app.get('/', async () => { await load(); });`],
   ])('%s: %s', async (expected, caller) => {
     expect(await editFor(caller)).toMatch(expected);

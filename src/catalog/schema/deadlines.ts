@@ -67,6 +67,7 @@ export type Precondition =
   | 'no-start-up'
   | 'no-background-work'
   | 'known-callers'
+  | 'catching-framework'
   | 'no-cancelled-write'
   | 'known-error-path'
   | 'no-upload'

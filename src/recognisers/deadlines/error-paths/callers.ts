@@ -4,7 +4,7 @@ import type { FunctionFacts, LoopRegion, ValueId } from '../../../extract/file-f
 import { factsOf, functionOf, unitsMentioning } from '../../../link/callgraph/callers.ts';
 import { isFileLocal } from '../../../link/callgraph/file-local.ts';
 import { flowsFrom, search } from '../../../link/dataflow/index.ts';
-import { enclosing } from '../../../link/ir/enclosing.ts';
+import { enclosing, enclosingTries } from '../../../link/ir/enclosing.ts';
 import { functionLiteral } from '../../../link/ir/literals.ts';
 import { EXPRESSION } from '../../../link/ir/operands.ts';
 import { contains } from '../../../link/ir/span.ts';
@@ -17,9 +17,10 @@ import type { Program } from '../../../link/values/program.ts';
 import { receiverOf } from '../../../link/values/words.ts';
 import { mayBeStartUpRoot } from '../../../models/start-up/index.ts';
 import { isUnreferencedExport, usesOfFunction, type Host } from './function-uses.ts';
+import { stepsOfFrameworks } from './functions.ts';
 import { parametersAt, timingAt } from './hosts.ts';
 
-type CallerHazard = Extract<Precondition, 'no-start-up' | 'no-background-work' | 'known-callers'>;
+type CallerHazard = Extract<Precondition, 'no-start-up' | 'no-background-work' | 'known-callers' | 'catching-framework'>;
 
 /** A function that leads to the call. Inside a `helper` that received it, the chain ends there: it goes on at the helper's one call. */
 interface Caller {
@@ -34,7 +35,7 @@ type Step = Caller | CallerHazard | 'contained';
 /** The nearest hazard on any chain of callers. Undefined only if every chain is contained. */
 export function callerHazardOf(program: Program, calls: readonly CallRef[]): CallerHazard | undefined {
   const { match, visited, truncated } = search<Step>(
-    calls.flatMap((call) => stepsOfCall(call)),
+    calls.flatMap((call) => stepsOfCall(program, call)),
     {
       order: 'breadth-first',
       maxNodes: limits.deadlines.errorPathSteps,
@@ -51,11 +52,14 @@ function keyInFile({ id, helper }: Caller): string {
   return `${id} ${helper?.id ?? ''}`;
 }
 
-function stepsOfCall(ref: CallRef, helper?: FunctionFacts): readonly Step[] {
+function stepsOfCall(program: Program, ref: CallRef, helper?: FunctionFacts): readonly Step[] {
   const { unit, call } = ref;
   const fn = unit.facts.functions[call.function];
   if (enclosing(unit, call).some(({ region }) => region.kind === 'loop' && mayBeEndless(unit, region))) return ['no-background-work'];
   if (fn === undefined || fn.kind === 'field' || fn.kind === 'static-block' || mayBeStartUpRoot(functionOf(ref))) return ['no-start-up'];
+  // A callee may have turned the error into a fallback value, on which the handler throws.
+  const isUnguarded = call.used === 'awaited' && enclosingTries(unit, call).every((region) => region.catch === undefined);
+  if (isUnguarded && stepsOfFrameworks(program, unit, fn.value).length > 0) return ['catching-framework'];
   return fn === helper ? [] : [{ unit, id: fn.value, helper }];
 }
 
@@ -74,7 +78,7 @@ const stepsOfCaller = defineQuery(
     if (isRecursive || hosts.some((host) => timingAt(program, host) === 'later')) return ['no-background-work'];
     const possibleCalls = fn === undefined ? [] : possibleCallsOf(program, unit, fn);
     if (possibleCalls.length > limits.callgraph.callsPerName) return ['known-callers'];
-    const callers = [...calls, ...possibleCalls].flatMap((call) => stepsOfCall(call, helper));
+    const callers = [...calls, ...possibleCalls].flatMap((call) => stepsOfCall(program, call, helper));
     // A platform runs an exported handler once for each event, whatever its trigger.
     const ends = registrations.map(({ entry: { by, call } }) =>
       by === 'request' || by === 'job' || !call ? 'contained' : 'no-background-work',
@@ -94,7 +98,7 @@ function stepsOfHost(program: Program, host: Host, helper: FunctionFacts | undef
     return parameter === undefined ? 'known-callers' : { unit: parameter.fn.unit, id: parameter.id, helper: factsOf(parameter.fn) };
   });
   if (inside.length === 0 && timingAt(program, host) === 'unknown') return ['known-callers'];
-  return [...inside, ...stepsOfCall(host, helper)];
+  return [...inside, ...stepsOfCall(program, host, helper)];
 }
 
 /** The unresolved method calls that have the name of a method, or of a function that leaves its file. */

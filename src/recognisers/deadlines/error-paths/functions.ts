@@ -1,8 +1,10 @@
 /** Where the rejection of a function goes: to its callers, to the calls that receive it, and to the framework that runs it. */
 import { rejectionCatchers } from '../../../catalog/index.ts';
+import type { ValueId } from '../../../extract/file-facts.ts';
 import { versionSatisfies } from '../../../link/bind/version-range.ts';
 import { factsOf } from '../../../link/callgraph/callers.ts';
 import { functionLiteral } from '../../../link/ir/literals.ts';
+import type { FileUnit } from '../../../link/ir/unit.ts';
 import { libraryCalleeOf } from '../../../link/values/callee.ts';
 import { installedName } from '../../../link/values/installed-name.ts';
 import type { Program } from '../../../link/values/program.ts';
@@ -16,16 +18,26 @@ export function stepsOfFunction(program: Program, carrier: ErrorCarrier): readon
   const fn = functionLiteral(unit, id);
   if (fn !== undefined && isStartUpRoot({ unit, function: fn.id })) return ['handled-error'];
   const { calls, hosts, registrations } = usesOfFunction(program, unit, id);
-  const wrappers = hosts.filter(({ call }) => !registrations.some(({ entry }) => entry.call === call));
-  // A handler that is only exported, as a file route is, counts as an export that nothing calls.
-  const direct = registrations
-    .filter(({ entry }) => entry.call !== undefined || entry.object !== undefined || exportNames(unit, id).length === 0)
-    .filter(({ entry }) => wrappers.length === 0 || hosts.some(({ call }) => entry.call === call));
   return [
     ...calls.map((ref): Step => ({ ...carrier, unit: ref.unit, kind: 'promise', id: ref.call.result })),
-    ...wrappers.flatMap((host) => stepsOfHost(program, carrier, host)),
-    ...direct.flatMap((registration) => stepsOfFramework(program, registration)),
+    ...hosts.filter((host) => !registers(host, registrations)).flatMap((host) => stepsOfHost(program, carrier, host)),
+    ...stepsOfFrameworks(program, unit, id),
   ];
+}
+
+/** The hazards of a handler that rejects, for each framework that runs it with no wrapper between. */
+export function stepsOfFrameworks(program: Program, unit: FileUnit, id: ValueId): readonly Step[] {
+  const { hosts, registrations } = usesOfFunction(program, unit, id);
+  const isWrapped = hosts.some((host) => !registers(host, registrations));
+  // A handler that is only exported, as a file route is, counts as an export that nothing calls.
+  return registrations
+    .filter(({ entry }) => entry.call !== undefined || entry.object !== undefined || exportNames(unit, id).length === 0)
+    .filter((registration) => !isWrapped || hosts.some((host) => registers(host, [registration])))
+    .flatMap((registration) => stepsOfFramework(program, registration));
+}
+
+function registers({ call }: Host, registrations: readonly Registration[]): boolean {
+  return registrations.some(({ entry }) => entry.call === call);
 }
 
 function stepsOfHost(program: Program, carrier: ErrorCarrier, host: Host): readonly Step[] {
