@@ -98,7 +98,7 @@ describe('a risk that closes on the day of the review', () => {
     const text = await page(root);
     for (const part of [`Risks: 1 ${state}, 0 open.`, `lost (R1, ${state})`, `R1 (${state}) loses`]) expect(text).toContain(part);
     expect(text.split(`[outdated: R1 ${state}]`)).toHaveLength(3);
-    expect(text.split('## Decisions')[0]).not.toMatch(/Do not wait|Skips|D1/);
+    expect(text.split('## Decisions')[0]).not.toMatch(/do not wait|Skips|D1/);
     expect(await run(root, ['answer', '--list'])).toContain(`The recommendation was recorded before R1 was ${state}`);
     const review = await json(root);
     expect(violations('review', review)).toEqual([]);

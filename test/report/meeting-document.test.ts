@@ -46,17 +46,17 @@ it.each(Object.entries(FORMATS))(
   },
 );
 
-it("opens with the design faults in the reviewer's order, and lists exposures apart", () => {
+it('opens with its author, the recommendation, a line for each decision and one box of fixes, worst first', () => {
   expect(toMarkdown(draft).split('\n## ')[0]?.split('\n').filter(Boolean).slice(1)).toEqual([
-    'Against the ten guidelines · reviewed 2027-01-04 · printed 2027-01-15 · a draft until the team confirms it',
+    'Against the ten guidelines · written by Ada in design-review.yml · reviewed 2027-01-04 · printed 2027-01-15 · a draft until the team confirms it',
     '**Recommendation: Do not launch.** A timeout is taken for a failure',
-    '1. **Fault urgent.** (R4, critical)',
-    '2. **Customers pay twice.** (R1, high; see D1)',
-    '3. **Fault abandoned.** (R2, high)',
-    '4. **Fault minor.** (R5, low)',
-    expect.stringContaining('(dual-write, '),
-    'Guidelines: 1 not met, 9 not rated. **Do not wait for the meeting: R4, and also:**',
-    '- **Fault exposed.** (R3, critical)',
+    '**Decisions**',
+    '- **D1.** What if the outcome is unknown? At stake: Customers pay twice.',
+    '> **To assign without debate, worst first**',
+    '>',
+    '> - **R3. Fault exposed.** (Critical; do not wait for the meeting)',
+    '> - **R4. Fault urgent.** (Critical; do not wait for the meeting)',
+    '> - **R2. Fault abandoned.** (High) Lock it.',
   ]);
   expect(section(draft, 'Decisions')).toMatch(
     /^\n### D1\. .+\n\n\*\*Scenario\.\*\*\n\n1\. Ann pays\.\n2\. Ann tries again\n\n\*\*Risks\.\*\*\n\n- \*\*R1\. /,
@@ -69,8 +69,18 @@ it('does not call the code uncommitted for a new answers file', () => {
   );
 });
 
-it("ends a decision with its actions' tests, and labels the map's arrows", () => {
-  expect(section(draft, 'Decisions')).toMatch(/\*\*Done when\.\*\* .+ \(A1\)/);
+it('frames the fixes in every format', async () => {
+  expect(marked.parse(toMarkdown(draft))).toMatch(/<blockquote>\n<p><strong>To assign[^]+Fault abandoned[^]+<\/ul>\n<\/blockquote>/);
+  expect(await FORMATS.html(draft)).toMatch(/<div class="box"><p><strong>To assign[^]+Fault abandoned/);
+  expect(FORMATS.summary(draft)).toMatch(/\n│ To assign.+\n│ +- R3\. Fault exposed/);
+});
+
+it("names a decision's actions without their tests", () => {
+  expect(section(draft, 'Decisions')).toContain('**Actions.** A1: Add keys.');
+  expect(section(draft, 'Decisions')).not.toContain('One charge remains');
+});
+
+it("labels the map's arrows", () => {
   expect(section(draft, 'The system')).toMatch(/-->\|"\w.*"\|/);
 });
 
@@ -110,6 +120,9 @@ it('closes with the serious risks of the rules that are not covered, dismissed o
   const closing = section(draft, 'From static analysis');
   expect(closing).toMatch(/`unfenced-lock`[^]+\d+ lesser risks\. `fallacies review --evidence`/);
   expect(closing).not.toMatch(/double-payment|early-ack|dual-write/);
+  const lesser = (draft.systemRisks ?? []).filter(({ severity }) => severity === 'medium' || severity === 'low');
+  expect(lesser).not.toEqual([]);
+  expect(toMarkdown({ ...draft, systemRisks: lesser })).not.toContain('From static analysis');
 });
 
 it('shows a fixed risk in the appendix, its action as done, and both among the changes', async () => {

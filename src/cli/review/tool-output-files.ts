@@ -13,7 +13,7 @@ const MAY_BE_MANIFEST =
   /package|lock|shrinkwrap|conf|setting|fallacies|project|deno|composer|vercel|firebase|convex|railway|fly|wrangler|serverless|cdk|sst|sam\.|cfn|cloudformation|stack|template|task-?def|jsonnet|\.tf|k8s|kube|deploy|manifests/i;
 const REPORT_HEADS = [
   /^(?:# )?Design review.*\s+\d{4}-\d\d-\d\d, (?:commit [\w ]+, )?by fallacies /,
-  /^(?:# )?Design review.*\s+Against the ten guidelines · (?:\d{4}-|reviewed )/,
+  /^(?:# )?Design review.*\s+Against the ten guidelines · (?:\d{4}-|reviewed |written\s)/,
   /^(?:# )?Design review checklist.*\s+\d{4}-\d\d-\d\d\s·[\w\s,·]*\sby\s+fallacies\s/,
   /^# Design review checklist.*\s+reviewed .*, by fallacies /,
   /^<!doctype html>[^]*"Content-Security-Policy" content="default-src 'none'; img-src data:;[^]*<title>[^<]*design review/i,

@@ -46,6 +46,7 @@ export function markdownMarkup({ repository, ...risks }: Pick<Review, 'repositor
     excerpt: () => '',
     paragraph: (content) => content,
     fold,
+    box: (blocks) => `> ${blocks.join('\n\n').replaceAll('\n', '\n> ')}`.replaceAll('> \n', '>\n'),
     list: (items, ordered = false) => listLines(items, ordered).join('\n').trimEnd(),
     table: rowTable,
     grid: rowTable,

@@ -78,6 +78,8 @@ export interface Markup {
   readonly heading: (content: string, id: string) => string;
   /** A block that is collapsed under a title of plain text. A terminal prints only the title. */
   readonly fold: (title: string, block: string) => string;
+  /** Sets blocks apart in a frame. */
+  readonly box: (blocks: readonly string[]) => string;
   /** Paragraphs, lists and tables with no content are empty strings. */
   readonly paragraph: (content: string) => string;
   readonly list: (items: readonly ListItem[], ordered?: boolean) => string;

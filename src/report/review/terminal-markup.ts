@@ -84,6 +84,8 @@ export function terminalMarkup(palette: Palette, width: number | undefined): Mar
     bar: () => '',
     excerpt: () => '',
     fold: (title) => hang('  ', more(title)),
+    // Every block is indented, so the bar takes the place of a space.
+    box: (blocks) => blocks.join('\n').replace(/^ ?/gm, palette.dim('│')),
     bold: palette.bold,
     italic: palette.italic,
     heading: (content) => hang('  ', palette.bold(content)),

@@ -61,6 +61,7 @@ export function htmlMarkup(
     excerpt,
     paragraph: (content) => content && element('p', {}, content),
     fold,
+    box: (blocks) => element('div', { class: 'box' }, ...blocks),
     list,
     table,
     grid: table,

@@ -115,6 +115,7 @@ body:has(#document):not(:has(#evidence:target, #evidence :target)) :is(#evidence
 #document td { min-width: 4.5rem; overflow-wrap: break-word; }
 #document :is(th, td) + * { border-left: 1px solid var(--line); }
 #doc-opening > p:first-child { font-size: 1.15rem; }
+.box { margin: 1rem 0; padding: .1rem 1rem; border: 1px solid var(--edge); border-radius: .5rem; background: var(--card); break-inside: avoid; }
 .cite { font-size: .87em; overflow-wrap: anywhere; }
 
 /* Checklist page */

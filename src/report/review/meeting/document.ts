@@ -1,5 +1,6 @@
 /** The meeting document, for every format: the reviewer's entries, in the reviewer's words and order. */
 import type { Provenance, Review, ReviewerStatement } from '../../../../checklist/index.ts';
+import { authorOf } from '../assignment.ts';
 import { changeSections } from '../changes.ts';
 import { concludedEntries, DEPENDENCY_COLUMNS, dependencyCells, tailOf } from '../conclusion.ts';
 import { subjectOf } from '../heading.ts';
@@ -16,7 +17,8 @@ import { backlogBlocks, closedRiskList, decisionBlocks, decisionFixes, ruleBlock
 
 export function meetingDocument(review: Review, format: Markup, draw: (map: ServiceMap) => string): Page {
   const { conclusion = {}, namedDependencies = [], reviewerRisks = [] } = review;
-  const { isDraft, status } = draftStatus([...concludedEntries(review), ...reviewerRisks]);
+  const entries = [...concludedEntries(review), ...reviewerRisks];
+  const { isDraft, status } = draftStatus(entries);
   const markup = { ...format, isDraft };
   const plan = planOf(review);
   const statement = (entry: ReviewerStatement | undefined): readonly string[] =>
@@ -40,9 +42,15 @@ export function meetingDocument(review: Review, format: Markup, draw: (map: Serv
   ]);
   return {
     title: `Design review: ${subjectOf(review)}`,
-    byline: ['Against the ten guidelines', ...ageOf(review), status].filter(Boolean).join(' · '),
+    byline: ['Against the ten guidelines', authorship(entries), ...ageOf(review), status].filter(Boolean).join(' · '),
     sections: sections.map((section) => ({ ...section, id: `doc-${section.id}` })),
   };
+}
+
+/** Says that the prose is a reviewer's, and where it is stored. */
+function authorship(entries: readonly Provenance[]): string {
+  const authors = [...new Set(entries.map(({ by }) => authorOf(by === undefined ? {} : { by })))].sort();
+  return `written by ${new Intl.ListFormat('en-GB').format(authors)} in ${entries[0]?.entry.path ?? 'design-review.yml'}`;
 }
 
 /** The byline states what holds for most entries, so that only the others need a mark. */

@@ -1,47 +1,61 @@
-/** The top of the meeting document: the recommendation, the worst design faults, and what cannot wait. */
-import type { RankedRisk, ReviewerStatement } from '../../../../checklist/index.ts';
+/** The top of the meeting document: the recommendation, a line for each decision, and the fixes to assign. */
+import type { Decision, RankedRisk, ReviewerStatement } from '../../../../checklist/index.ts';
+import { teamDecision } from '../assignment.ts';
 import { changeCounts } from '../changes.ts';
 import { tailOf } from '../conclusion.ts';
-import { labelOf, labelsNaming } from '../labels.ts';
+import { hasNoOpenRisk, labelOf } from '../labels.ts';
 import type { ListItem, Markup } from '../markup.ts';
-import { countEach, oneLine } from '../phrases.ts';
+import { capitalised, oneLine } from '../phrases.ts';
 import { progressOf } from '../progress.ts';
 import { prose, proseBlocks, spaced, titleOf } from '../prose.ts';
 import { riskMarks } from '../risk-items.ts';
 import { isFromReviewer, isSerious } from '../risks.ts';
-import type { Plan } from './plan.ts';
+import { worstFirst, type Plan } from './plan.ts';
 import { anchorOf } from './risks.ts';
 
-const OPENING_RISKS = 5;
-const RATINGS = ['not met', 'partly', 'met', 'n/a', 'unknown', 'not rated'];
 /** Up to the first full stop outside a code span, or to the end of the first paragraph. A list has none. */
 const FIRST_SENTENCE = /^(?![-*] |\d+[.)] )(?:`[^`]*`|[^`])*?(?:[.!?](?=\s+[^\sa-z])|(?=\n(?:\n|[-*] |\d+[.)] ))|$)/;
 
-export function openingBlocks({ review, risks: open, decisions }: Plan, markup: Markup): readonly string[] {
-  const { text, bold, strong, link, list, paragraph } = markup;
-  const { conclusion, guidelines, changes, service, plannedActions } = review;
-  const item = (risk: RankedRisk): ListItem => {
-    const next = labelsNaming('D', decisions, [risk.id]) || labelsNaming('A', plannedActions, [risk.id]);
-    const facts = `(${link(text(labelOf('R', risk)), anchorOf(risk))}, ${risk.severity}${next && text(`; see ${next}`)})`;
-    return { content: spaced(bold(titleOf(risk, markup)), facts, riskMarks(risk, markup)) };
-  };
-  const isExposure = (risk: RankedRisk): boolean => isFromReviewer(risk) && risk.exposure === true;
-  const faults = open.filter((risk) => !isExposure(risk));
-  const exposures = open.filter(isExposure).filter(isSerious);
-  const critical = faults.flatMap((risk) => (isFromReviewer(risk) && risk.severity === 'critical' ? labelOf('R', risk) : [])).join(', ');
-  const urgent = exposures.length > 0 ? `:${critical && ` ${critical}, and also:`}` : critical && `: ${critical}.`;
-  const ratings = guidelines.map(({ rating }) => rating?.rating ?? 'not rated');
-  const rated = guidelines.some(({ rating }) => rating) && `Guidelines: ${countEach(RATINGS, ratings).replace('partly', 'partly met')}.`;
-  const progress = progressOf(review);
+export function openingBlocks(plan: Plan, markup: Markup): readonly string[] {
+  const { text, strong, link, list, paragraph, box } = markup;
+  const { conclusion, changes, service } = plan.review;
+  const progress = progressOf(plan.review);
+  const decisions = plan.decisions.filter((decision) => !hasNoOpenRisk(decision, plan.review));
+  // An exposure is closed at once, even if a decision discusses its cause.
+  const fixes = worstFirst(plan.risks.filter((risk) => plan.fixes.includes(risk) || (isExposure(risk) && isSerious(risk))));
   return [
     paragraph(progress && spaced(strong('Progress.'), text(progress))),
     ...(conclusion?.recommendation ? recommendationBlocks(conclusion.recommendation, markup) : []),
     paragraph(service !== undefined && conclusion?.recommendation ? 'The recommendation covers the whole repository.' : ''),
-    list(faults.slice(0, OPENING_RISKS).map(item), true),
-    paragraph(spaced(rated, urgent && strong(`Do not wait for the meeting${urgent}`))),
-    list(exposures.map(item)),
+    paragraph(decisions.length > 0 ? strong('Decisions') : ''),
+    list(decisions.map((decision) => decisionLine(decision, plan, markup))),
+    fixes.length > 0
+      ? box([paragraph(strong('To assign without debate, worst first')), list(fixes.map((risk) => fixLine(risk, markup)))])
+      : '',
     paragraph(changes ? link(text(changeCounts(changes)), 'doc-changes') : ''),
   ];
+}
+
+function isExposure(risk: RankedRisk): boolean {
+  return isFromReviewer(risk) && risk.exposure === true;
+}
+
+/** The question, and the worst harm that depends on it. */
+function decisionLine(decision: Decision, { risks }: Plan, markup: Markup): ListItem {
+  const label = labelOf('D', decision);
+  const [worst] = worstFirst(risks.filter(({ id }) => decision.risks.includes(id)));
+  const stake = worst && `${worst.severity === 'critical' ? 'Critical' : 'At stake'}: ${titleOf(worst, markup)}`;
+  const state = teamDecision(decision) === undefined ? stake : markup.badge('decided', 'pass');
+  const lead = markup.link(markup.strong(`${label}.`), `doc-${label}`);
+  return { content: spaced(lead, prose(oneLine(decision.question), decision, markup), state) };
+}
+
+function fixLine(risk: RankedRisk, markup: Markup): ListItem {
+  const { text, bold, link } = markup;
+  const isUrgent = risk.severity === 'critical' || isExposure(risk);
+  const urgency = capitalised(risk.severity) + (isUrgent ? '; do not wait for the meeting' : '');
+  const title = bold(`${link(text(`${labelOf('R', risk)}.`), anchorOf(risk))} ${titleOf(risk, markup)}`);
+  return { content: spaced(title, `(${urgency})`, riskMarks(risk, markup), prose(oneLine(risk.fix ?? ''), risk, markup)) };
 }
 
 function recommendationBlocks(statement: ReviewerStatement, markup: Markup): readonly string[] {

@@ -18,11 +18,17 @@ export interface Plan {
   readonly unaddressed: readonly SystemRisk[];
 }
 
+const bySeverity = (a: RankedRisk, b: RankedRisk): number => SEVERITIES.indexOf(a.severity) - SEVERITIES.indexOf(b.severity);
+
+/** Risks of one severity keep their order. */
+export function worstFirst(risks: readonly RankedRisk[]): readonly RankedRisk[] {
+  return risks.toSorted(bySeverity);
+}
+
 export function planOf(review: Review): Plan {
   const { reviewerRisks = [], systemRisks = [], plannedActions = [] } = review;
   const decisions = decisionsOf(review);
   const named = new Set([...decisions, ...plannedActions].flatMap((entry) => entry.risks));
-  const bySeverity = (a: RankedRisk, b: RankedRisk): number => SEVERITIES.indexOf(a.severity) - SEVERITIES.indexOf(b.severity);
   const position = ({ number = Number.MAX_SAFE_INTEGER }: ReviewerRisk): number => number;
   const own = reviewerRisks.toSorted((a, b) => bySeverity(a, b) || position(a) - position(b));
   const risks = [...own.filter((risk) => !isProposedFixed(risk)), ...systemRisks.filter(({ id }) => named.has(id)).sort(bySeverity)];

@@ -4,12 +4,13 @@ import { actionTable, isAssigned } from '../actions.ts';
 import { decidedCell, RATING_COLUMNS, ratingCells, tailOf } from '../conclusion.ts';
 import { hasNoOpenRisk, labelOf, labelsNaming, riskLabels } from '../labels.ts';
 import { filledTable, type Markup } from '../markup.ts';
-import { capitalised } from '../phrases.ts';
+import { capitalised, countEach } from '../phrases.ts';
 import { marks, prose, proseBlocks, spaced } from '../prose.ts';
 import type { Plan } from './plan.ts';
 
 const BLANK = '________';
 const OUTCOMES: readonly MeetingVerdict[] = ['changes required', 'approved with conditions', 'approved'];
+const RATINGS = ['not met', 'partly', 'met', 'n/a', 'unknown', 'not rated'];
 const SIZES = 'Sizes are estimates: S is up to two days, M about a week, L more.';
 
 export function checklistBlocks({ review, decisions }: Plan, markup: Markup): readonly string[] {
@@ -35,7 +36,9 @@ export function checklistBlocks({ review, decisions }: Plan, markup: Markup): re
   const legend =
     `${strong('Met:')} holds on the paths that were read. ${strong('Partly:')} a deliberate mechanism has gaps. ` +
     `${strong('Not met:')} there is none, or a main path does the opposite.`;
-  return [paragraph(legend), filledTable(markup, ['Agreed', 'Guideline', 'Rating', ...RATING_COLUMNS], rows)];
+  const ratings = review.guidelines.map(({ rating }) => rating?.rating ?? 'not rated');
+  const counts = `Guidelines: ${countEach(RATINGS, ratings).replace('partly', 'partly met')}.`;
+  return [paragraph(counts), paragraph(legend), filledTable(markup, ['Agreed', 'Guideline', 'Rating', ...RATING_COLUMNS], rows)];
 }
 
 export function recordBlocks(plan: Plan, markup: Markup): readonly string[] {

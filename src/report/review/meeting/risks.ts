@@ -5,7 +5,7 @@ import { dueCell, ownerCell } from '../assignment.ts';
 import { DECISION_FIELDS, tailOf } from '../conclusion.ts';
 import { hasNoOpenRisk, labelOf, labelsNaming, riskLabels } from '../labels.ts';
 import { filledTable, type ListItem, type Markup } from '../markup.ts';
-import { andMore, capitalised } from '../phrases.ts';
+import { andMore, capitalised, oneLine } from '../phrases.ts';
 import { marks, otherPlaces, prose, proseBlocks, spaced, stacked, titleOf } from '../prose.ts';
 import { remarksOn, riskAnchor, riskMarks } from '../risk-items.ts';
 import { isFromReviewer, isSerious, outcomeSentence, placesOf, reasonOf } from '../risks.ts';
@@ -54,9 +54,9 @@ export function decisionBlocks(decision: Decision, plan: Plan, markup: Markup): 
     { ...decision, risks: plan.proposedFixed.map(({ id }) => id).filter((id) => decision.risks.includes(id)) },
     plan.review,
   );
-  const tests = (plan.review.plannedActions ?? [])
-    .filter(({ doneWhen, risks }) => doneWhen !== undefined && risks.some((id) => decision.risks.includes(id)))
-    .map((action) => `${prose(action.doneWhen, action, markup)} (${text(labelOf('A', action))})`);
+  const actions = (plan.review.plannedActions ?? [])
+    .filter(({ risks }) => risks.some((id) => decision.risks.includes(id)))
+    .map((action) => `${text(labelOf('A', action))}: ${titleOf({ ...action, what: oneLine(action.action) }, markup)}`);
   return [
     heading(`${label}. ${prose(decision.question, decision, markup)}`, `doc-${label}`),
     paragraph(
@@ -67,7 +67,7 @@ export function decisionBlocks(decision: Decision, plan: Plan, markup: Markup): 
     list(items),
     paragraph(tailOf(decision, markup)),
     ...DECISION_FIELDS.flatMap(([key, name]) => field(name, decision[key])),
-    paragraph(tests.length > 0 ? spaced(strong('Done when.'), prose(decision.doneWhen, decision, markup), ...tests) : ''),
+    paragraph(actions.length > 0 ? spaced(strong('Actions.'), ...actions) : ''),
     ...field(decision.proposed ? 'Proposed outcome' : 'Decided', decision.decided),
   ];
 }
@@ -109,10 +109,11 @@ export function ruleBlocks({ unaddressed }: Plan, { text, code, place, link, lis
   const items = unaddressed.filter(isSerious).map((risk) => ({
     content: `${text(risk.what)} (${capitalised(risk.severity)}, ${code(risk.id)}) ${place(risk.at)}${andMore(risk.count)}`,
   }));
+  if (items.length === 0) return [];
   const lesser = unaddressed.length - items.length;
   const rest = lesser > 0 && `The rules also report ${count(lesser, 'lesser risk')}.`;
   return [
-    paragraph(items.length > 0 ? 'The reviewer has neither covered nor dismissed these:' : ''),
+    paragraph('The tool found these, and the reviewer has neither covered nor dismissed them:'),
     list(items),
     paragraph(spaced(rest, `${code('fallacies review --evidence')} prints ${link('the evidence', 'evidence')}.`)),
   ];
