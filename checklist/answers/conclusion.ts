@@ -103,6 +103,11 @@ export function namedDependenciesOf(
   const shortName = (name: string): string => name.slice(name.lastIndexOf('/') + 1).toLowerCase();
   const isAmong = (known: typeof services, user: string): boolean => known.some(({ name }) => shortName(name) === shortName(user));
   return dependencies
+    .map(({ usedBy, ...entry }) => {
+      const purposes = usedBy?.filter((use) => typeof use !== 'string') ?? [];
+      const names = usedBy?.map((use) => (typeof use === 'string' ? use : use.user));
+      return { ...entry, ...(names && { usedBy: names }), ...(purposes.length > 0 && { purposes }) };
+    })
     .filter((entry) => {
       const { usedBy = [] } = entry;
       if (usedBy.some((user) => isAmong(reviewed.system.services, user))) return true;
@@ -111,7 +116,7 @@ export function namedDependenciesOf(
     })
     .sort((a, b) => (numbers.get(a.id) ?? 0) - (numbers.get(b.id) ?? 0))
     .map((entry) => ({
-      ...definedFields(entry, ['id', 'name', 'role', 'outage', 'usedBy']),
+      ...definedFields(entry, ['id', 'name', 'role', 'outage', 'usedBy', 'purposes']),
       ...provenanceOf(entry, `The dependency ${entry.id}`),
     }));
 }

@@ -75,8 +75,8 @@ function actionChange(
 
 function dependencyChange(entry: NamedDependency, previous: NamedDependency | undefined): string | undefined {
   if (previous === undefined) return 'New.';
-  const contentOf = ({ name, role, outage, usedBy = [] }: NamedDependency): string =>
-    [name, role, outage, ...usedBy].map(wordsOf).join('\n');
+  const contentOf = ({ name, role, outage, usedBy = [], purposes = [] }: NamedDependency): string =>
+    [name, role, outage, ...usedBy, ...purposes.flatMap(({ user, purpose }) => [user, purpose])].map(wordsOf).join('\n');
   return contentOf(entry) === contentOf(previous) ? undefined : 'Changed.';
 }
 

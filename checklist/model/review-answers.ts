@@ -2,7 +2,7 @@
 import type { Severity, Stakes } from '../../rules/finding.ts';
 import type { Place } from './place.ts';
 import type { ResolvedCitation } from './review-citations.ts';
-import type { ActionTerms, DecisionTexts, DependencyTexts, MeetingVerdict, RatingTexts } from './review-conclusion.ts';
+import type { ActionTerms, DecisionTexts, DependencyTexts, DependencyUse, MeetingVerdict, RatingTexts } from './review-conclusion.ts';
 import type { ItemVerdict } from './review-items.ts';
 
 /** Code that an entry cites, as the file has it: `src/db.ts:40` or `src/db.ts:40-52`. */
@@ -137,9 +137,11 @@ export interface ActionEntry extends FileEntry, Assignment, ActionTerms {
 }
 
 /** An entry of `dependencies`. */
-export interface DependencyEntry extends FileEntry, DependencyTexts {
+export interface DependencyEntry extends FileEntry, Omit<DependencyTexts, 'usedBy'> {
   readonly id: string;
   readonly number?: number;
+  /** A process without a purpose is only its name. */
+  readonly usedBy?: readonly (string | DependencyUse)[];
 }
 
 /** `conclusion.meeting`, whose `by` is the chair. */

@@ -118,9 +118,17 @@ export interface DependencyTexts {
   readonly usedBy?: readonly string[];
 }
 
+/** What one process uses a dependency for. */
+export interface DependencyUse {
+  readonly user: string;
+  readonly purpose: string;
+}
+
 /** A dependency as a reviewer describes it. */
 export interface NamedDependency extends Provenance, DependencyTexts {
   readonly id: string;
+  /** For those in `usedBy` that have a purpose. */
+  readonly purposes?: readonly DependencyUse[];
 }
 
 export type Rating = 'met' | 'partly' | 'not met' | 'n/a' | 'unknown';

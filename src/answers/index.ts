@@ -19,3 +19,4 @@ export { citedSpellings, explicitPlaces, mapRiskIds, mentionsLabel, resolveRefer
 export { storedEntries } from './stored-entries.ts';
 export { formatPlace, parsePlace, splitNote } from './places.ts';
 export { outcomeProblems } from './parse-outcome.ts';
+export { usedByOf, type UsePair } from './used-by.ts';

@@ -23,6 +23,7 @@ import { parseOutcome } from './parse-outcome.ts';
 import { parsePlace, splitNote } from './places.ts';
 import { readRetired } from './retired-labels.ts';
 import { parseTextTree, type Field, type Problem, type TextTree } from './text-tree.ts';
+import { readUsedBy } from './used-by.ts';
 
 const YES = /^(?:yes|y|true)\.?$/i;
 const NO = /^(?:no|n|false)\.?$/i;
@@ -209,7 +210,7 @@ class AnswersReader {
     const fields = this.#fields(entry, ENTRY_KEYS.dependencies);
     if ([...fields.values()].every(isBlank)) return undefined;
     const texts = this.#read.texts(fields, ['name', 'role', 'outage']);
-    const usedBy = this.#read.names(fields.get('usedby'));
+    const usedBy = readUsedBy(fields.get('usedby'), this.#read);
     return { id, name: id, ...texts, ...(usedBy.length > 0 && { usedBy }), ...this.#number(fields), ...this.#common(entry, fields) };
   }
 

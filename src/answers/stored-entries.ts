@@ -3,6 +3,7 @@ import type { AnswersFile, Citation } from '../../checklist/index.ts';
 import type { EntryValues, Section } from './entry-edit.ts';
 import { ENTRY_KEYS } from './keys.ts';
 import { formatPlace } from './places.ts';
+import { usedByValue } from './used-by.ts';
 import type { Value } from './yaml-format.ts';
 
 /** The keys of an entry that have a value, in the standard order and spelling. */
@@ -60,14 +61,14 @@ export function contentOf(section: Section, id: string, values: EntryValues): Co
     evidence: values.evidence?.map((text) => text.trim()).filter((text) => text !== ''),
     risks: [...new Set(values.risks)],
     knownOutcomes: [...new Set(values.knownOutcomes)],
-    usedBy: [...new Set(values.usedBy?.flatMap((name) => name.trim() || []))],
+    usedBy: usedByValue(values.usedBy),
     also: [...new Set(values.also)].filter((other) => other !== id),
   };
   const content: Content = {};
   for (const key of ENTRY_KEYS[section]) {
     const given = all[key];
     const value = typeof given === 'string' ? given.trim() : given;
-    if (value === true || typeof value === 'number' || (value && value.length > 0)) content[key] = value;
+    if (typeof value === 'number' || (value && !(Array.isArray(value) && value.length === 0))) content[key] = value;
   }
   return content;
 }

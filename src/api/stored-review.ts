@@ -73,7 +73,10 @@ const plannedAction = conclusionPart(
   { id: text, action: text, risks: list(text) },
   { ...tracking, when: text, size: { enum: ['S', 'M', 'L'] }, blocks: flag, done: flag },
 );
-const namedDependency = conclusionPart({ id: text, name: text }, { role: text, outage: text, usedBy: list(text) });
+const namedDependency = conclusionPart(
+  { id: text, name: text },
+  { role: text, outage: text, usedBy: list(text), purposes: list(object({ user: text, purpose: text })) },
+);
 const meeting = conclusionPart({ verdict: { enum: ['approved', 'approved with conditions', 'changes required'] } }, { why: text });
 const triage = object({ id: text, status: text }, { dismissed: text, risk: text, by: text, target: object({ what: text, at: place }) });
 const answersBy = (key: string): Schema =>

@@ -76,7 +76,10 @@ export function meetingDemo(suffix = '', proposed = true): string {
         proposed,
       },
     },
-    dependencies: { cards: { name, role, outage, usedBy: [`Payments${suffix}`], proposed }, kafka: { name: 'Kafka', proposed } },
+    dependencies: {
+      cards: { name, role, outage, usedBy: { [`Payments${suffix}`]: `charges${suffix}` }, proposed },
+      kafka: { name: 'Kafka', proposed },
+    },
     guidelines: { 3: { rating: 'not met', holds, gaps, risks: ['twice'], proposed } },
   };
   const root = scratch();

@@ -136,7 +136,11 @@ function recordedEntries(review: Review, entries: readonly Entry[]): readonly Op
     const places = cited.length > 0 ? cited : ids.flatMap((id) => ownPlaces(section, id, review));
     const stored = byId.get(`${section} ${ids[0] ?? ''}`);
     // The review lists only the risks that are still open.
-    const details = detailsOf(section, { ...entry, risks: stored?.values.risks ?? [] });
+    const details = detailsOf(section, {
+      ...entry,
+      risks: stored?.values.risks ?? [],
+      ...(stored?.values.usedBy && { usedBy: stored.values.usedBy }),
+    });
     return [{ kind, section, ids: ids.map(printedId), title: title ?? 'Not in the review any more', details, places, change, stored }];
   };
   return [
@@ -209,7 +213,8 @@ const SHOWN_KEYS = [
 ] as const;
 
 function detailsOf(section: Section, entry: Recorded): readonly string[] {
-  const fields = SHOWN_KEYS.flatMap((key) => (entry[key] ? `${key}: ${[entry[key]].flat().join(', ')}`.split(/[\r\n]+/).join(' ') : []));
+  const shown = { ...entry, usedBy: entry.usedBy?.map((use) => (typeof use === 'string' ? use : `${use.user} (${use.purpose})`)) };
+  const fields = SHOWN_KEYS.flatMap((key) => (shown[key] ? `${key}: ${[shown[key]].flat().join(', ')}`.split(/[\r\n]+/).join(' ') : []));
   const label = formatLabel(section, entry.number);
   if (label !== undefined) fields.push(`label: ${label}`);
   if (entry.outcome !== undefined) {

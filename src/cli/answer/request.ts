@@ -7,10 +7,12 @@ import {
   SIZES,
   STATEMENT_IDS,
   TITLED_SECTIONS,
+  usedByOf,
   VERDICTS,
   type EntryValues,
   type Section,
   type TitledSection,
+  type UsePair,
 } from '../../answers/index.ts';
 import { InputError } from '../../base/input-error.ts';
 import { violations, type Schema } from '../../settings/index.ts';
@@ -93,7 +95,7 @@ const OPTIONAL_TEXT_KEYS = [...DECISION_TEXT_KEYS.filter((key) => key !== 'decid
 const CHOICES = new Map<string, readonly (readonly [string, RegExp])[]>(
   Object.entries({ rating: RATINGS, size: SIZES, verdict: VERDICTS }),
 );
-const LIST_KEYS = ['usedBy', 'also', 'places', 'removePlaces', 'movePlaces', 'evidence', 'risks'];
+const LIST_KEYS = ['also', 'places', 'removePlaces', 'movePlaces', 'evidence', 'risks'];
 const TEXT: Schema = { type: 'string', minLength: 1 };
 
 const ENTRY: Schema = {
@@ -106,6 +108,7 @@ const ENTRY: Schema = {
     severity: { enum: severities },
     stakes: { enum: STAKES },
     guideline: TEXT,
+    usedBy: { type: 'array' },
     ...Object.fromEntries(OPTIONAL_TEXT_KEYS.map((key): [string, Schema] => [key, { type: 'string' }])),
     ...Object.fromEntries([...CHOICES].map(([key, spellings]) => [key, { enum: spellings.map(([value]) => value) }])),
     exposure: { type: 'boolean' },
@@ -157,6 +160,15 @@ export function toRequest(entry: object): Request {
   return { ...values, ...named };
 }
 
+/** `--used-by NAME=PURPOSE` stands for a mapping of one key. */
+export function requestFromFlags(flags: Readonly<Record<string, unknown>>): Request {
+  const usedBy = (flags.usedBy as readonly string[] | undefined)?.map((typed) => {
+    const sign = typed.indexOf('=');
+    return sign < 0 ? typed : { [typed.slice(0, sign)]: typed.slice(sign + 1) };
+  });
+  return toRequest({ ...flags, usedBy });
+}
+
 /** Spells `--accept` and `--fixed` as the keys that they stand for. */
 function expanded({ accept, fixed, reopen, rechecked, ...values }: Shorthand): Omit<Request, 'ids'> {
   const { answer, why, outcome, risk } = values;
@@ -202,12 +214,30 @@ export function changedKeys(request: Request): readonly string[] {
 /** As in the file, text is trimmed and one value can stand for a list. */
 function normalised(key: string, value: unknown): unknown {
   if (membersOf(value).flatMap(membersOf).flatMap(membersOf).length > 0) throw new InputError(`${key} is nested too deeply`);
-  if ((key === 'risks' || key === 'usedBy') && typeof value === 'string') return value.split(',').flatMap((id) => id.trim() || []);
+  if (key === 'usedBy') return usedByOf(usePairs(value));
+  if (key === 'risks' && typeof value === 'string') return value.split(',').flatMap((id) => id.trim() || []);
   if (key === 'guideline' && typeof value === 'number') return String(value);
   const spellings = CHOICES.get(key);
   if (spellings && typeof value === 'string') return spellings.find(([, pattern]) => pattern.test(value.trim()))?.[0] ?? value;
   if (LIST_KEYS.includes(key)) return [value].flat();
   return typeof value === 'string' ? value.trim() : value;
+}
+
+/** Names with commas, a mapping from name to purpose, or a list of names and mappings of one key. */
+function usePairs(value: unknown): readonly UsePair[] {
+  if (typeof value === 'string') return value.split(',').map((user) => [user, '']);
+  return [value].flat().flatMap((item: unknown): readonly UsePair[] => {
+    if (typeof item === 'string' && item !== '') return [[item, '']];
+    const isMapping = typeof item === 'object' && item !== null && !Array.isArray(item);
+    const members = isMapping ? Object.entries(item as Record<string, unknown>) : [];
+    const pairs = members.flatMap(([user, purpose]): readonly UsePair[] =>
+      user.trim() !== '' && (purpose === null || typeof purpose === 'string') ? [[user, purpose ?? '']] : [],
+    );
+    if (isMapping && pairs.length === members.length && (item === value || pairs.length === 1)) return pairs;
+    throw new InputError(
+      `usedBy takes names, or each name with its purpose: {"Orders": "stores orders"}, or --used-by 'Orders=stores orders'`,
+    );
+  });
 }
 
 function membersOf(value: unknown): readonly unknown[] {

@@ -22,7 +22,7 @@ import {
   missingAsText,
 } from './output.ts';
 import { Recorder, type Outcome } from './recorder.ts';
-import { requestsFromJson, toRequest } from './request.ts';
+import { requestFromFlags, requestsFromJson, toRequest } from './request.ts';
 import { warnOfUnionMerge } from './union-merge.ts';
 
 const ENTRY_FLAGS = [
@@ -116,7 +116,9 @@ export async function runAnswer(ids: readonly string[], options: AnswerOptions, 
   if (list) return runList(recorder, options, io);
   if (drafts || confirmDrafts !== undefined) return runDrafts(recorder, options, io);
   if (stdin || hasEntry) {
-    const requests = stdin ? requestsFromJson(await io.readStdin(), { by, proposed }) : [toRequest({ ...fields, also: ids, by, proposed })];
+    const requests = stdin
+      ? requestsFromJson(await io.readStdin(), { by, proposed })
+      : [requestFromFlags({ ...fields, also: ids, by, proposed })];
     return printOutcomes(recorder, await recorder.record(requests), format, io);
   }
   const terminal = io.terminal?.();

@@ -78,7 +78,7 @@ export function addAnswer(program: Command, session: Session): void {
     .option('--dependency <name>', 'record a dependency, by the name that the team uses')
     .option('--role <text>', 'what it is used for')
     .option('--outage <text>', 'what users get while it is slow or down')
-    .option('--used-by <name>', 'a process that uses it; repeatable', collect)
+    .option('--used-by <name>', 'a process that uses it, or NAME=PURPOSE; repeatable', collect)
     .option('--meeting <outcome>', 'approved, "approved with conditions" or "changes required"')
     .option('--guideline <number>', 'the guideline to rate, 1 to 10; or give its id, such as G3')
     .option('--rating <rating>', 'met, partly, "not met", n/a or unknown')

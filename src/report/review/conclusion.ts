@@ -1,9 +1,12 @@
 /** The parts of a conclusion that several pages show. */
-import type { Decision, GuidelineRating, NamedDependency, Provenance, Review } from '../../../checklist/index.ts';
-import type { Markup } from './markup.ts';
+import type { Decision, DependencyUse, GuidelineRating, NamedDependency, Provenance, Review } from '../../../checklist/index.ts';
+import { filledTable, type Markup } from './markup.ts';
+import { oneLine } from './phrases.ts';
 import { marks, otherPlaces, prose, spaced, stacked } from './prose.ts';
 
-export const DEPENDENCY_COLUMNS = ['Dependency', 'Used for', 'While it is slow or down'];
+export const DEPENDENCY_COLUMNS = ['Dependency', 'Used for', 'Used by', 'While it is slow or down'];
+/** A longer purpose is shortened on its arrow. */
+export const LONGEST_PURPOSE = 40;
 export const RATING_COLUMNS = ['What holds', 'What does not', 'Why', 'Next step'];
 export const DECISION_FIELDS = [
   ['proposal', 'Proposal'],
@@ -28,11 +31,28 @@ export function tailOf(entry: Provenance, markup: Markup): string {
   return spaced(otherPlaces(entry.citations, markup), marks(entry, markup));
 }
 
+/** Each process that uses the dependency, with an empty purpose if it has none. */
+export function usesOf({ usedBy = [], purposes = [] }: NamedDependency): readonly DependencyUse[] {
+  return [...new Set(usedBy)].map((user) => purposes.find((use) => use.user === user) ?? { user, purpose: '' });
+}
+
 export function dependencyCells(peer: NamedDependency, markup: Markup): readonly string[] {
-  // A dependency can be called R2.
-  const name = prose(peer.name, peer, { ...markup, riskStates: new Map() });
-  const rest = [peer.role, peer.outage].map((words) => prose(words, peer, markup));
-  return [spaced(markup.bold(name), tailOf(peer, markup)), ...rest];
+  // A dependency or a process can be called R2.
+  const named = (words: string): string => prose(words, peer, { ...markup, riskStates: new Map() });
+  const uses = usesOf(peer).map(({ user, purpose }) => named(oneLine(purpose === '' ? user : `${user} (${purpose})`)));
+  const name = spaced(markup.bold(named(peer.name)), tailOf(peer, markup));
+  return [name, prose(peer.role, peer, markup), uses.join(', '), prose(peer.outage, peer, markup)];
+}
+
+/** The table below the map. It says who uses what only if no map is drawn, or a purpose is too long for its arrow. */
+export function dependencyTable(peers: readonly NamedDependency[], markup: Markup): string {
+  const listsUses = markup.isPlain === true || peers.flatMap(usesOf).some(({ purpose }) => purpose.length > LONGEST_PURPOSE);
+  const rows = peers.map((peer) => dependencyCells(peer, markup));
+  return filledTable(
+    markup,
+    DEPENDENCY_COLUMNS,
+    rows.map((cells) => ({ cells: listsUses ? cells : cells.with(DEPENDENCY_COLUMNS.indexOf('Used by'), '') })),
+  );
 }
 
 /** The rating's other places follow its reason, or else its gaps, or else what holds. */

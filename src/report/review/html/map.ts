@@ -11,6 +11,7 @@ import { mapMatrix } from './map-matrix.ts';
 
 const NODE_HEIGHT = 42;
 const CHARACTER_WIDTH = 8.2;
+const CAPTION_CHARACTER_WIDTH = 6;
 const MAX_CHARACTERS = 28;
 
 /** Something that a reader can select, as the browser script gets it. */
@@ -107,12 +108,18 @@ export function mapFigure(review: Review): string {
 export function mapSketch(map: ServiceMap): string {
   const nameOf = ({ label }: MapNode): string => truncate(visible(label), MAX_CHARACTERS * 2);
   const longest = Math.max(14, ...map.nodes.map(nameOf).map(widthOf));
-  const { top, width, height, boxes, routes } = layOut(map, { width: Math.round(longest * CHARACTER_WIDTH) + 20, height: 30 });
+  const size = { width: Math.round(longest * CHARACTER_WIDTH) + 20, height: 30 };
+  const { top, width, height, boxes, routes, captions } = layOut(map, size, ({ label }) =>
+    label ? { width: Math.round(widthOf(visible(label)) * CAPTION_CHARACTER_WIDTH), height: 24 } : undefined,
+  );
   const nodes = [...boxes].map(([node, box]) => drawNode(node, box, [nameOf(node), ''], { class: `node ${node.kind}` }));
   const edges = [...routes].map(([edge, points]) => drawEdge(edge, points, undefined, 'doc-arrow'));
-  const label = map.edges.map(({ service, peer }) => `${service.label} uses ${peer.label}.`).join(' ');
-  const canvas = { viewBox: `0 ${top} ${width} ${height}`, width, role: 'img', 'aria-label': `Map. ${label}` };
-  return element('svg', canvas, arrowhead('doc-arrow'), ...edges, ...nodes);
+  const purposes = [...captions].map(([{ label = '' }, { x, y }]) =>
+    element('text', { x: Math.round(x), y: Math.round(y) - 4, class: 'purpose' }, escapeHtml(label)),
+  );
+  const spoken = map.edges.map(({ service, peer, label }) => `${service.label} uses ${peer.label}${label ? `: ${label}` : ''}.`).join(' ');
+  const canvas = { viewBox: `0 ${top} ${width} ${height}`, width, role: 'img', 'aria-label': `Map. ${spoken}` };
+  return element('svg', canvas, arrowhead('doc-arrow'), ...edges, ...purposes, ...nodes);
 }
 
 function legend({ edges, listed }: ServiceMap): string {

@@ -70,6 +70,7 @@ summary, [data-outage] { cursor: pointer; }
 .node.unaffected rect { fill: var(--card); stroke: var(--line); }
 .node text { fill: var(--text); font-size: 13px; font-weight: 600; text-anchor: middle; }
 .node .detail { fill: var(--muted); font-size: 11px; font-weight: 400; }
+.purpose { fill: var(--muted); font-size: 11px; text-anchor: middle; }
 .edge { fill: none; stroke: var(--edge); stroke-width: 1.2; }
 .edge.async { stroke-dasharray: 5 4; }
 .edge.inferred { stroke-dasharray: 1 4; stroke-linecap: round; stroke-width: 1.8; }

@@ -2,9 +2,9 @@
 import type { Provenance, Review, ReviewerStatement } from '../../../../checklist/index.ts';
 import { authorOf } from '../assignment.ts';
 import { changeSections } from '../changes.ts';
-import { concludedEntries, DEPENDENCY_COLUMNS, dependencyCells, tailOf } from '../conclusion.ts';
+import { concludedEntries, dependencyTable, tailOf } from '../conclusion.ts';
 import { subjectOf } from '../heading.ts';
-import { filledTable, withContent, type Markup, type Page } from '../markup.ts';
+import { withContent, type Markup, type Page } from '../markup.ts';
 import { ageOf } from '../progress.ts';
 import { proseBlocks } from '../prose.ts';
 import type { ServiceMap } from '../service-map.ts';
@@ -23,8 +23,7 @@ export function meetingDocument(review: Review, format: Markup, draw: (map: Serv
   const plan = planOf(review);
   const statement = (entry: ReviewerStatement | undefined): readonly string[] =>
     entry ? proseBlocks(entry.text, entry, markup, '', tailOf(entry, markup)) : [];
-  const peers = namedDependencies.map((peer) => ({ cells: dependencyCells(peer, markup) }));
-  const dependencies = peers.length > 0 ? [draw(namedMap(review)), filledTable(markup, DEPENDENCY_COLUMNS, peers)] : [];
+  const dependencies = namedDependencies.length > 0 ? [draw(namedMap(review)), dependencyTable(namedDependencies, markup)] : [];
   const sections = withContent([
     { id: 'opening', title: '', blocks: openingBlocks(plan, markup) },
     { id: 'agenda', title: 'Agenda', blocks: agendaBlocks(plan, markup) },

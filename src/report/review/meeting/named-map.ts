@@ -1,9 +1,8 @@
 import type { Review } from '../../../../checklist/index.ts';
-import { oneLine } from '../phrases.ts';
+import { LONGEST_PURPOSE, usesOf } from '../conclusion.ts';
+import { oneLine, truncate } from '../phrases.ts';
 import type { MapNode, ServiceMap } from '../service-map.ts';
 
-/** A longer role stands only in the table. */
-const LONGEST_LABEL = 40;
 const PLAIN_ARROW = { direction: 'out', async: false, unbounded: false, inferred: false, dependencies: [] } as const;
 
 /** The map by the team's names. A dependency that also uses others is one node. */
@@ -16,15 +15,15 @@ export function namedMap({ namedDependencies = [], repository, service = reposit
     return node;
   }
   const edges = namedDependencies
-    .flatMap(({ name, role = '', usedBy = [] }) =>
-      [...new Set(usedBy.length > 0 ? usedBy : [service])].map((user) => ({ name, role, user: nodeOf(user, 'service') })),
-    )
-    .map(({ name, role, user }) => ({
-      ...PLAIN_ARROW,
-      label: role.length > LONGEST_LABEL ? '' : plainLabel(role),
-      service: user,
-      peer: nodeOf(name, 'external'),
-    }));
+    .flatMap((peer) => {
+      const uses = usesOf(peer);
+      return (uses.length > 0 ? uses : [{ user: service, purpose: '' }]).map(({ user, purpose }) => ({
+        name: peer.name,
+        label: truncate(plainLabel(purpose), LONGEST_PURPOSE),
+        service: nodeOf(user, 'service'),
+      }));
+    })
+    .map(({ name, ...arrow }) => ({ ...PLAIN_ARROW, ...arrow, peer: nodeOf(name, 'external') }));
   return { nodes: [...nodes.values()], edges: edges.filter((edge) => edge.service !== edge.peer), listed: [] };
 }
 
