@@ -4,7 +4,7 @@ import { redactedLines } from '../report/index.ts';
 
 /** Cites and resolves places in a repository. It reads each file once, so it does not see later edits. */
 export function openCitations(root: string, fileSystem?: FileSystem): Citations {
-  return citationsIn(createFileHost(root, { fileSystem, listsStrays: true }));
+  return citationsIn(createFileHost(root, { fileSystem, forCitations: true }));
 }
 
 /** The same for the files of a host. */

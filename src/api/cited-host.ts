@@ -4,7 +4,7 @@ import { createFileHost, type DiskHost, type FileSystem } from '../discover/inde
 
 /** The files of a repository, with unsaved texts in place of the saved ones. */
 export function citedHost(root: string, fileSystem?: FileSystem, buffers: ReadonlyMap<string, string> = new Map()): DiskHost {
-  const host = createFileHost(root, { fileSystem, listsStrays: true });
+  const host = createFileHost(root, { fileSystem, forCitations: true });
   return {
     ...host,
     isFile: (file) => buffers.has(file) || host.isFile(file),

@@ -1,7 +1,7 @@
 import type { Citation, CitedLines, ResolvedCitation } from '../../checklist/index.ts';
 import { InputError } from '../base/input-error.ts';
 import { remembering } from '../base/memoise-by-key.ts';
-import type { DiskHost } from '../discover/index.ts';
+import { isMarkup, type DiskHost } from '../discover/index.ts';
 import { citedFiles, leavesRoot, type CitedFiles } from './cited-files.ts';
 import { formatDigest, hash, parseDigest, whyUnreadable, type Digest } from './digest.ts';
 import { excerptOf } from './excerpt.ts';
@@ -33,7 +33,8 @@ export class Citations {
     this.#files = citedFiles(host);
     this.#redacted = remembering((path) => {
       const text = this.#files.text(path)?.trimEnd();
-      return text === undefined ? [] : (redact(path, text) ?? redactOther(path, text) ?? []);
+      // The redactors go by the file's name, and would take the text between tags for code.
+      return text === undefined || isMarkup(text) ? [] : (redact(path, text) ?? redactOther(path, text) ?? []);
     });
   }
 

@@ -5,26 +5,42 @@ export type Decoded =
   /** It is no source text. */
   | { readonly refused: string };
 
+const BINARY: Decoded = { refused: 'it is a binary file' };
+
 /** The text of a source file, without byte-order mark. */
 export function decodeSource(bytes: Buffer): Decoded {
   if (utf16Encoding(bytes) !== undefined) return { text: decodeText(bytes) };
-  if (bytes.includes(0) && !hasStrayZeros(bytes)) return { refused: 'it is a binary file' };
+  if (isBinary(bytes, STRAY)) return BINARY;
   // Most sources are, and are read faster as that.
   const ascii = isAscii(bytes);
   const text = stripMark(bytes.toString(ascii ? 'latin1' : 'utf8'));
-  if (/^\s*<(\?xml|!DOCTYPE)\b/i.test(text.slice(0, 200))) return { refused: 'it is an XML document' };
+  if (isMarkup(text)) return { refused: 'it is an XML document' };
   if (ascii || isUtf8(bytes)) return { text };
   return { text, invalidAt: text.slice(0, text.indexOf('\uFFFD')).split('\n').length };
 }
 
-/** A stray one has more than so many other bytes beside it. */
+/** The text of a file that is cited and not analysed, so it may be of any kind that is not binary. */
+export function decodeCited(bytes: Buffer): Decoded {
+  return utf16Encoding(bytes) === undefined && isBinary(bytes, Infinity) ? BINARY : { text: decodeText(bytes) };
+}
+
+/** Whether the text is an XML or HTML document, whatever its name: Qt's translations end in `.ts`. */
+export function isMarkup(text: string): boolean {
+  return /^\s*<(\?xml|!DOCTYPE)\b/i.test(text.slice(0, 200));
+}
+
+/** A stray zero has more than so many other bytes beside it. */
 const AMONG = 10;
 /** So many, in a text that is one otherwise: somebody separates the parts of a key with the character itself, and not with an escape. */
 const STRAY = 8;
 
-function hasStrayZeros(bytes: Buffer): boolean {
+function isBinary(bytes: Buffer, mostZeros: number): boolean {
+  return bytes.includes(0) && !hasStrayZeros(bytes, mostZeros);
+}
+
+function hasStrayZeros(bytes: Buffer, most: number): boolean {
   let count = 0;
-  for (let at = bytes.indexOf(0); at !== -1; at = bytes.indexOf(0, at + 1)) if (++count > STRAY) return false;
+  for (let at = bytes.indexOf(0); at !== -1; at = bytes.indexOf(0, at + 1)) if (++count > most) return false;
   return (
     count * AMONG <= bytes.length &&
     isUtf8(bytes) &&

@@ -3,7 +3,7 @@ import path from 'node:path';
 import { withoutStrays } from '../base/stray-files.ts';
 import { parseData, parseDocuments } from './data-file.ts';
 import type { DataFile } from './data-file.ts';
-import { decodeSource, decodeText } from './decode.ts';
+import { decodeCited, decodeSource, decodeText } from './decode.ts';
 import type { Decoded } from './decode.ts';
 import { lineOfKey } from './key-line.ts';
 import type { KeyPath } from './key-line.ts';
@@ -57,17 +57,21 @@ interface HostOptions {
   /** Read in place of the disk. */
   readonly fileSystem?: FileSystem | undefined;
   readonly isHidden?: HiddenTest;
-  /** Also lists notes, logs and pictures. Never for an analysis, which must see the same files with and without the cache. */
-  readonly listsStrays?: boolean;
+  /**
+   * Also lists notes, logs and pictures, and reads any text file as a source. Never for an analysis, which must see the same files
+   * with and without the cache.
+   */
+  readonly forCitations?: boolean;
 }
 
 export function createFileHost(
   root: string,
-  { watch = false, fileSystem = DISK, isHidden, listsStrays = false }: HostOptions = {},
+  { watch = false, fileSystem = DISK, isHidden, forCitations = false }: HostOptions = {},
 ): DiskHost {
   const directories = new Directories(path.resolve(root), watch, fileSystem, isHidden);
   const open = (directory: string): Directory | undefined => directories.open(directory);
-  const list = listsStrays ? open : withoutStrays(open);
+  const list = forCitations ? open : withoutStrays(open);
+  const decode = forCitations ? decodeCited : decodeSource;
   const stamps = new Map<string, string>();
   const namedStamps = new Map<string, string>();
   let manifests: readonly string[] | undefined;
@@ -139,7 +143,7 @@ export function createFileHost(
     lineOf: (file, keys) => lineOfKey(file, readText(file) ?? '', keys),
     readSource(file) {
       const bytes = readBytes(file);
-      return typeof bytes === 'string' ? { warning: { path: file, message: `left out: ${bytes}` } } : sourceText(file, decodeSource(bytes));
+      return typeof bytes === 'string' ? { warning: { path: file, message: `left out: ${bytes}` } } : sourceText(file, decode(bytes));
     },
     directory: list,
     locate: named(locateFile),
