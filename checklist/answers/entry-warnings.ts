@@ -23,6 +23,6 @@ export function entryWarnings(review: Review): LookedAt['warnings'] {
 function draftWarning(drafts: readonly Place[]): LookedAt['warnings'] {
   const [first] = drafts;
   if (first === undefined) return [];
-  const subject = drafts.length === 1 ? '1 draft does' : `${drafts.length} drafts do`;
-  return [{ path: first.path, line: first.line, message: `${subject} not count until confirmed. Run \`fallacies answer --drafts\`.` }];
+  const subject = drafts.length === 1 ? '1 draft' : `${drafts.length} drafts`;
+  return [{ path: first.path, line: first.line, message: `The team has yet to confirm ${subject}: see \`fallacies answer --drafts\`.` }];
 }

@@ -1,4 +1,5 @@
 /** What a reviewer has yet to record. */
+import { joinNames } from '../../src/base/join-names.ts';
 import { inlineCitations } from '../../src/base/reviewer-text.ts';
 import type {
   Decision,
@@ -34,15 +35,27 @@ export function missingFromConclusion(review: Review): readonly string[] {
       `${unrated.length === 1 ? 'Guideline' : 'Guidelines'} ${unrated.join(', ')} ${unrated.length === 1 ? 'has' : 'have'} no rating. ` +
         'Under `guidelines`, record met, partly, not met, n/a or unknown, with `holds` and `gaps`.',
     ...guidelines.flatMap((guideline) => (guideline.rating ? gapsInRating(guideline, guideline.rating, serious) : [])),
-    ...undecided.map(
-      ({ id, number, severity }) =>
-        `The ${severity} risk ${id} is in no decision or action. Add ${number === undefined ? 'it' : `R${number}`} to the \`risks\` of one.`,
+    ...['critical', 'high'].map((severity) =>
+      gapInRisks(
+        severity,
+        undecided.filter((risk) => risk.severity === severity),
+      ),
     ),
     ...decisions.map((decision) => gapInDecision(decision, plannedActions)),
     outdated('The recommendation', conclusion.recommendation),
     ...guidelines.map(({ number, rating }) => outdated(`The rating of guideline ${number}`, rating)),
     ...conclusionParts(review).map(({ stale, problem = '' }) => stale === true && `${problem} Read the code, then record it again.`),
   ].filter((gap) => gap !== false);
+}
+
+function gapInRisks(severity: string, risks: readonly RankedRisk[]): string | false {
+  const names = joinNames(risks.map(nameOf));
+  if (risks.length === 1) return `The ${severity} risk ${names} is in no decision or action. Add it to the \`risks\` of one.`;
+  return risks.length > 0 && `The ${severity} risks ${names} are in no decision or action. Add each to the \`risks\` of one.`;
+}
+
+function nameOf(risk: RankedRisk): string {
+  return isReviewerRisk(risk) && risk.number !== undefined ? `R${risk.number}` : risk.id;
 }
 
 function outdated(subject: string, entry: Provenance | undefined): string | false {
@@ -70,7 +83,7 @@ function gapsInRating(
   const needsNoWork = rating === 'met' || rating === 'n/a';
   const open = serious
     .filter((risk) => risks.includes(risk.id) || items.some(({ id }) => risk.items.includes(id)))
-    .map(({ id, severity }) => `${id} (${severity})`);
+    .map((risk) => `${nameOf(risk)} (${risk.severity})`);
   const isUncited = gaps !== undefined && inlineCitations(gaps).length === 0 && citations.every(({ inline }) => inline !== undefined);
   return [
     (why ?? holds ?? gaps) === undefined && `${subject} without a reason. Add \`holds\`, \`gaps\` or \`why\`.`,
@@ -88,12 +101,12 @@ function gapsInRating(
 }
 
 function gapInDecision(decision: Decision, actions: readonly PlannedAction[]): string | false {
-  const { id, proposal, doneWhen } = decision;
+  const { id, number, proposal, doneWhen } = decision;
   const risksOf = ({ risks, closedRisks = [] }: TrackedEntry): readonly string[] => [...risks, ...closedRisks];
   const hasAction = actions.flatMap(risksOf).some((risk) => risksOf(decision).includes(risk));
   const missing = [
     proposal === undefined && '`proposal` (what to do)',
     doneWhen === undefined && !hasAction && '`doneWhen` (an observable test) or an action for one of its risks',
   ].filter(Boolean);
-  return missing.length > 0 && `The decision ${id} is incomplete. Add ${missing.join(' and ')}.`;
+  return missing.length > 0 && `The decision ${number === undefined ? id : `D${number}`} is incomplete. Add ${missing.join(' and ')}.`;
 }

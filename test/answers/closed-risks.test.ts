@@ -89,7 +89,7 @@ describe('a risk with an outcome', () => {
     const root = shop();
     const review = await reviewWith(root, { risks: [{ ...RISK, ...REJECTED, outcomeProposed: true }] });
     expect(review.reviewerRisks).toMatchObject([{ proposedOutcome: { status: 'rejected' } }]);
-    expect(warnings(review)).toEqual([expect.stringContaining('1 draft does not count')]);
+    expect(warnings(review)).toEqual([expect.stringContaining('yet to confirm 1 draft')]);
     expect(violations('findings', await checkJson(root, '--show', 'risks'))).toEqual([]);
     for (const report of [await printed(root, 'html'), (await fallacies(root, 'check', '--show', 'risks')).stdout]) {
       expect(report).toMatch(/rejection proposed.+Ids are unique/s);

@@ -68,7 +68,7 @@ describe('a conclusion', () => {
   });
 
   it.each([
-    ['no actions', { actions: {} }, ['Add R1 to the `risks`', 'The decision cache is incomplete']],
+    ['no actions', { actions: {} }, ['R1 is in no decision', 'The decision D1 is incomplete']],
     [
       'a citation only in holds',
       { guidelines: { ...RATINGS, 1: { ...RATING, holds: RATING.gaps, gaps: 'Calls wait.' } } },
@@ -77,7 +77,7 @@ describe('a conclusion', () => {
     [
       'a met guideline that names a high risk',
       { guidelines: { ...RATINGS, 4: { rating: 'met', holds: 'Yes.', risks: ['stock'] } } },
-      ['beside the open risk stock'],
+      ['beside the open risk R1'],
     ],
   ])('is incomplete with %s', async (_, change, expected) => {
     const review = await reviewWith(shop(), { ...COMPLETE, ...change });

@@ -126,7 +126,7 @@ describe('what is missing from a conclusion', () => {
     ['statements', { conclusion: {} }, ['`conclusion.recommendation`', '`conclusion.system`', '`conclusion.scope`']],
     ['ratings', { guidelines: { ...RATINGS, 2: undefined, 7: undefined } }, ['Guidelines 2, 7 have no rating']],
     ['a reason and a next step', { guidelines: { ...RATINGS, 2: 'unknown' } }, ['or `why`', 'or `next`']],
-    ['a decision for a high risk', { decisions: { one: decision('oversell') } }, ['The high risk prices is in no decision']],
+    ['a decision for a high risk', { decisions: { one: decision('oversell') } }, ['The high risk R2 is in no decision']],
     [
       'the parts of a decision',
       { decisions: { both: { question: 'Why?', risks: ['prices', 'oversell'] } } },
@@ -135,7 +135,7 @@ describe('what is missing from a conclusion', () => {
     [
       "agreement with a reviewer's risk",
       { guidelines: { ...RATINGS, 4: { rating: 'n/a', why: 'No state.' } } },
-      ["Guideline 4 is rated 'n/a' beside the open risk oversell"],
+      ["Guideline 4 is rated 'n/a' beside the open risk R1"],
     ],
   ])('is %s', async (_name, change, expected) => {
     const missing = missingFromConclusion(await reviewWith(shop(), { ...COMPLETE, ...change }));

@@ -56,7 +56,7 @@ describe('a conclusion', () => {
   it('is called complete only when nothing is missing', async () => {
     const root = answerProject();
     const first = await draft(root, RISK);
-    expect(first.stdout).toContain('skips is in no decision');
+    expect(first.stdout).toContain('R1 is in no decision');
     expect((await fallacies(root, 'answer', '--list')).stdout).toContain('The review is not complete');
     expect((await draft(root, WHOLE)).stdout).toContain('The review is complete');
     expect(JSON.parse((await fallacies(root, 'answer', '--list', '--json')).stdout)).toMatchObject({ missing: [] });

@@ -27,7 +27,7 @@ describe('drafts', () => {
     const { stderr } = await fallacies(root, 'review');
     expect(stderr.split('\n').filter((line) => line.includes('design-review.yml'))).toEqual([
       expect.stringContaining('99.9 matches no item'),
-      expect.stringContaining('4 drafts do not count until confirmed'),
+      expect.stringContaining('The team has yet to confirm 4 drafts'),
     ]);
   });
 
@@ -66,7 +66,7 @@ describe('drafts', () => {
     );
     write(root, 'src/sync.js', SYNC.replace('-1', '0'));
     const { stdout, stderr } = await fallacies(root, 'answer', '--confirm-drafts', await digestOf(root));
-    expect(stdout).toMatch(/^Confirmed no-timeout.*\nConfirmed 2\.5\.\n$/);
+    expect(stdout).toMatch(/^Confirmed 1 .*\(no-timeout\), 1 .*\(2\.5\)\.\nThe team has yet to confirm 3 drafts/);
     for (const id of ['cursor-skips-rows', '99.9', '2.4']) expect(stderr).toContain(`${id} stays a draft`);
     expect(answersText(root).match(/proposed/g)).toHaveLength(3);
   });

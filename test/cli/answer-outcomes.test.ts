@@ -62,7 +62,7 @@ describe("a risk's outcome", () => {
     const root = await drafted();
     await answer(root, 'one', '--dismiss', 'Unique.');
     expect(await refusal(root, 'again', ...riskFlags('one!'), ...AGENT)).toContain('one was rejected ("Unique.")');
-    expect((await answer(root, ...riskFlags('Three', 'src/sync.js:1-3'), ...AGENT)).stdout).toContain('the risk one (rejected)');
+    expect((await answer(root, ...riskFlags('Three', 'src/sync.js:1-3'), ...AGENT)).stdout).toContain('the risk R1 (rejected)');
   });
 
   it('can be proposed on a confirmed risk, discarded and confirmed', async () => {

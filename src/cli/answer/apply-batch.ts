@@ -45,7 +45,7 @@ export function applyBatch(
     for (const entry of applied.entries) entries.set(keyOf(entry), entry);
     return { request, changes: applied.changes };
   });
-  const links = new RiskLinks(before, [...entries.values()], context);
+  const links = new RiskLinks(before, [...entries.values()], context, (entry) => numbering.labelOf(entry) ?? entry.id);
   const changes = mapEntries(steps, (step) =>
     step.changes.map((change) => ({
       ...change,

@@ -1,10 +1,12 @@
 /** The text and JSON that `answer` prints. */
 import { isLost } from '../../../checklist/index.ts';
 import { formatPlace } from '../../answers/index.ts';
+import { joinNames } from '../../base/join-names.ts';
 import { visible, wrap } from '../../report/index.ts';
 import { changeAt, describePlace, type ListedPlace } from './changed-places.ts';
 import { codeExcerpt } from './code-excerpt.ts';
 import type { Drafts } from './drafts.ts';
+import type { Entry } from './entries.ts';
 import { describeMember, type OpenEntry } from './open-entries.ts';
 import type { Outcome } from './recorder.ts';
 
@@ -27,8 +29,15 @@ const HEADINGS: Readonly<Record<Group, readonly [title: string, flags: string]>>
 const SHOWN_PLACES = 3;
 const DRAFT_CODE_ROWS = 5;
 
+interface ListOptions {
+  readonly diff: string | undefined;
+  readonly width: number | undefined;
+  /** Prints the unanswered checklist items, which are otherwise only counted. */
+  readonly checklist: boolean;
+}
+
 /** Commands are not wrapped, so that they can be copied. */
-export function listAsText(entries: readonly OpenEntry[], diff: string | undefined, width: number | undefined): string {
+export function listAsText(entries: readonly OpenEntry[], { diff, width, checklist }: ListOptions): string {
   const fit = (line: string): string => wrap(visible(line), width, '    ');
   const block = (entry: OpenEntry): readonly string[] => [
     ...entryLines(entry).map(fit),
@@ -37,7 +46,10 @@ export function listAsText(entries: readonly OpenEntry[], diff: string | undefin
   ];
   const lines = Object.entries(HEADINGS).flatMap(([group, [title, flags]]) => {
     const listed = entries.filter((entry) => groupOf(entry) === group);
-    return listed.length === 0 ? [] : [fit(`${title} (${countOf(listed)}): fallacies answer ${flags}`), '', ...listed.flatMap(block)];
+    if (listed.length === 0) return [];
+    const heading = `${title} (${countOf(listed)})`;
+    if (group === 'item' && !checklist) return [fit(`${heading} need no answer. Add --checklist to list them.`), ''];
+    return [fit(`${heading}: fallacies answer ${flags}`), '', ...listed.flatMap(block)];
   });
   const since = diff === undefined ? '' : `Changes since the review:\n  ${visible(diff)}\n\n`;
   return since + (lines.length === 0 ? 'Nothing is open.\n' : lines.join('\n'));
@@ -127,7 +139,13 @@ export function missingAsText(missing: readonly string[] | undefined, width: num
   return `\n${lines.map((line) => `${wrap(visible(line), width, '    ')}\n`).join('')}`;
 }
 
-export function countDrafts({ length }: readonly OpenEntry[]): string {
+/** The drafts of the whole file, in one line. */
+export function unconfirmedAsText(drafts: readonly Entry[], width: number | undefined): string {
+  if (drafts.length === 0) return '';
+  return `${wrap(`The team has yet to confirm ${countDrafts(drafts)}: see \`fallacies answer --drafts\`.`, width, '    ')}\n`;
+}
+
+export function countDrafts({ length }: readonly unknown[]): string {
   return length === 1 ? '1 draft' : `${length} drafts`;
 }
 
@@ -135,15 +153,24 @@ export function describeExcluded({ excluded }: Drafts): readonly string[] {
   return excluded.map(({ ids, problem }) => `${ids.join(' ')} stays a draft, to be decided alone: ${problem}.`);
 }
 
-export function asJson(content: object): string {
+export function outcomesAsJson(outcomes: readonly Outcome[], missing: readonly string[] | undefined): string {
+  return asJson({ entries: outcomes.map((outcome) => ({ ...outcome, section: undefined, name: undefined })), missing });
+}
+
+function asJson(content: object): string {
   return `${JSON.stringify({ version: 1, ...content }, undefined, 2)}\n`;
 }
 
-const VERBS = { recorded: 'Recorded', updated: 'Updated', confirmed: 'Confirmed', removed: 'Removed' } as const;
+export const VERBS = { recorded: 'Recorded', updated: 'Updated', confirmed: 'Confirmed', removed: 'Removed' } as const;
+
+/** What happened to one entry, and its notes. Without a `name`, it goes by its ids. */
+export function outcomeLines(outcome: Outcome, name?: string): readonly string[] {
+  return [describeOutcome(outcome, name), ...(outcome.notes ?? []).map((note) => `  note: ${note}`)];
+}
 
 /** `Recorded 4.6 as a draft, citing src/ship.ts:40.` */
-export function describeOutcome({ action, ids, label, proposed, places, lostPlaces = [], outcome }: Outcome): string {
-  const done = `${VERBS[action]} ${ids.join(', ')}${label && action === 'recorded' ? ` (${label})` : ''}`;
+export function describeOutcome({ action, ids, label, proposed, places, lostPlaces = [], outcome }: Outcome, name?: string): string {
+  const done = `${VERBS[action]} ${name ?? ids.join(', ') + (label && action === 'recorded' ? ` (${label})` : '')}`;
   if (action === 'removed') return `${done}.`;
   if (outcome !== undefined) return `${done}: ${proposed ? 'proposed to be ' : ''}${outcome}.`;
   const cited = places.map((place) => (lostPlaces.includes(place) ? `${place} (lost)` : place));
@@ -155,7 +182,7 @@ export function exposureWarnings(outcomes: readonly Outcome[]): readonly string[
   const exposed = outcomes.flatMap(({ exposure, label, ids }) => (exposure ? (label ?? ids) : []));
   if (exposed.length === 0) return [];
   return [
-    `The answers file now describes an exposure (${exposed.join(', ')}). Warn the team before it or the review is committed to a public repository, and never record a secret's value.`,
+    `The answers file now describes an exposure (${joinNames(exposed)}). Warn the team before it or the review is committed to a public repository, and never record a secret's value.`,
   ];
 }
 

@@ -2,7 +2,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import { missingFromConclusion, type AnswersFile, type Review, isLost } from '../../../checklist/index.ts';
 import type { FileContext } from '../../../rules/finding.ts';
-import { formatPlace, resolveReferences, storedEntries } from '../../answers/index.ts';
+import { formatPlace, resolveReferences, storedEntries, type Section } from '../../answers/index.ts';
 import { readAnswers } from '../../api/answers-file.ts';
 import { openCitations } from '../../api/citations.ts';
 import { writeAnswers } from '../../api/write-answers.ts';
@@ -23,8 +23,11 @@ import { editsBetween, isDraft, keyOf, recordedIds, type Entry } from './entries
 import { outcomeText } from './risk-outcome.ts';
 import { needsAnalysis, printedId } from './subjects.ts';
 
-/** What happened to one entry, as `--format json` prints it. */
+/** What happened to one entry. `--format json` prints all but `section` and `name`. */
 export interface Outcome {
+  readonly section: Section;
+  /** What people call it: its label, a dependency's name, or else its ids. */
+  readonly name: string;
   readonly action: Change['action'];
   readonly ids: readonly string[];
   /** Such as R1. */
@@ -147,9 +150,12 @@ function outcomeOf(change: Change, review: Review | undefined, marksExposure: bo
   const { outcome, exposure, places = [] } = entry.values;
   const lostPlaces = places.filter((place) => place.digest !== undefined && isLost(citations.resolve(place))).map(formatPlace);
   const problem = canBeContradicted(change) ? review?.answers?.find(({ item }) => item === entry.id)?.problem : undefined;
+  const ids = recordedIds(entry).map(printedId);
   return {
+    section: entry.section,
+    name: label ?? entry.values.name ?? ids.join(', '),
     action,
-    ids: recordedIds(entry).map(printedId),
+    ids,
     ...(label && { label }),
     ...(exposure && marksExposure && { exposure }),
     proposed: isDraft(entry.values),

@@ -44,12 +44,14 @@ export class RiskLinks {
   readonly #before: Risks;
   readonly #after: Risks;
   readonly #context: Context;
+  readonly #nameOf: (entry: Entry) => string;
   /** The risks that a person has confirmed. An outcome also clears the draft mark, so the entries do not tell. */
   readonly #confirmed: Set<string>;
   #placesByPath: ReadonlyMap<string, readonly (readonly [Entry, Citation])[]> | undefined;
 
-  constructor(before: readonly Entry[], after: readonly Entry[], context: Context) {
+  constructor(before: readonly Entry[], after: readonly Entry[], context: Context, nameOf: (entry: Entry) => string) {
     this.entries = after;
+    this.#nameOf = nameOf;
     this.#reopened = reopenedDuplicates(before);
     this.#before = risksById(before);
     this.#after = risksById(after);
@@ -201,13 +203,13 @@ export class RiskLinks {
   }
 
   /** Two faults often share a line, so this only points them out. */
-  #overlaps({ id, values: { places = [] } }: Entry): readonly string[] {
+  #overlaps({ values: { places = [] } }: Entry): readonly string[] {
     const notes = new Map<string, string>();
     for (const place of places) {
       for (const [other, lines] of this.#untouchedPlaces().get(place.path) ?? []) {
         if (lines.line > (place.endLine ?? place.line) || place.line > (lines.endLine ?? lines.line)) continue;
         const state = hasConfirmedOutcome(other.values) ? outcomeText(other.values) : other.values.proposed ? 'a draft' : 'open';
-        notes.set(other.id, `${id} shares ${formatPlace(lines)} with the risk ${other.id} (${state}): ${other.values.title ?? ''}`);
+        notes.set(other.id, `It shares ${formatPlace(lines)} with the risk ${this.#nameOf(other)} (${state}): ${other.values.title ?? ''}`);
       }
     }
     return [...notes.values()];

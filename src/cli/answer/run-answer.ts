@@ -7,19 +7,22 @@ import type { Io } from '../io.ts';
 import { selectPaths } from '../select-paths.ts';
 import type { Session } from '../session.ts';
 import { terminalWidth } from '../terminal-width.ts';
+import { batchSummary } from './batch-summary.ts';
 import { reviewDiff } from './diff-command.ts';
 import { confirmationOf, readDrafts } from './drafts.ts';
+import { isDraft } from './entries.ts';
 import { hazardFilter } from './hazards.ts';
 import {
-  asJson,
   describeExcluded,
-  describeOutcome,
   draftsAsJson,
   draftsAsText,
   exposureWarnings,
   listAsJson,
   listAsText,
   missingAsText,
+  outcomeLines,
+  outcomesAsJson,
+  unconfirmedAsText,
 } from './output.ts';
 import { Recorder, type Outcome } from './recorder.ts';
 import { requestFromFlags, requestsFromJson, toRequest } from './request.ts';
@@ -86,6 +89,7 @@ export interface AnswerOptions extends CacheFlags, Readonly<Partial<Record<(type
   readonly context: readonly FileContext[];
   readonly format: 'text' | 'json';
   readonly list?: boolean;
+  readonly checklist?: boolean;
   readonly service?: string;
   readonly hazard?: string;
   readonly drafts?: boolean;
@@ -109,6 +113,7 @@ export async function runAnswer(ids: readonly string[], options: AnswerOptions, 
   if ([list, drafts, confirmDrafts !== undefined, stdin, hasEntry].filter(Boolean).length > 1)
     throw new InputError('use only one of --list, --drafts, --confirm-drafts, --stdin, and the ids and flags of an entry');
   if (!list && (options.service ?? options.hazard) !== undefined) throw new InputError('--service and --hazard need --list');
+  if (!list && options.checklist) throw new InputError('--checklist needs --list');
   const recorder = new Recorder(selectPaths([options.root], io.cwd, { ownRoot: true }), options, session);
   await warnOfUnionMerge(recorder.code.root, io);
   // A mistake in the file fails before the analysis.
@@ -119,7 +124,7 @@ export async function runAnswer(ids: readonly string[], options: AnswerOptions, 
     const requests = stdin
       ? requestsFromJson(await io.readStdin(), { by, proposed })
       : [requestFromFlags({ ...fields, also: ids, by, proposed })];
-    return printOutcomes(recorder, await recorder.record(requests), format, io);
+    return printOutcomes(recorder, await recorder.record(requests), { format, isBatch: stdin === true }, io);
   }
   const terminal = io.terminal?.();
   if (terminal === undefined) throw new InputError(NO_TERMINAL);
@@ -128,7 +133,7 @@ export async function runAnswer(ids: readonly string[], options: AnswerOptions, 
   return runPrompts(recorder, toRequest({ by, proposed }), terminal, terminalWidth(io));
 }
 
-async function runList(recorder: Recorder, { service, hazard, format }: AnswerOptions, io: Io): Promise<void> {
+async function runList(recorder: Recorder, { service, hazard, format, checklist = false }: AnswerOptions, io: Io): Promise<void> {
   const isWanted = hazard === undefined ? (): boolean => true : hazardFilter(hazard);
   const entries = (await recorder.open(service)).filter(isWanted);
   const missing = await recorder.missing(storedEntries(recorder.file()).some(({ values }) => values.proposed));
@@ -137,7 +142,9 @@ async function runList(recorder: Recorder, { service, hazard, format }: AnswerOp
   const diff = wasReviewed ? reviewDiff(review, recorder.code, io) : undefined;
   const width = terminalWidth(io);
   await io.stdout.write(
-    format === 'json' ? listAsJson(entries, diff, missing) : listAsText(entries, diff, width) + missingAsText(missing, width),
+    format === 'json'
+      ? listAsJson(entries, diff, missing)
+      : listAsText(entries, { diff, width, checklist }) + missingAsText(missing, width),
   );
 }
 
@@ -154,7 +161,7 @@ async function runDrafts(recorder: Recorder, { confirmDrafts, format, by, propos
     throw new InputError(
       `'${confirmDrafts}' is not the digest of the current drafts and their code; read them with \`fallacies answer --drafts\``,
     );
-  await printOutcomes(recorder, await recorder.record(drafts.ready.map(confirmationOf)), format, io);
+  await printOutcomes(recorder, await recorder.record(drafts.ready.map(confirmationOf)), { format, isBatch: true }, io);
   await io.stderr.write(
     describeExcluded(drafts)
       .map((line) => `warning: ${visible(line)}\n`)
@@ -162,14 +169,23 @@ async function runDrafts(recorder: Recorder, { confirmDrafts, format, by, propos
   );
 }
 
-async function printOutcomes(recorder: Recorder, outcomes: readonly Outcome[], format: AnswerOptions['format'], io: Io): Promise<void> {
-  const lines = outcomes.flatMap((outcome) => [describeOutcome(outcome), ...(outcome.notes ?? []).map((note) => `  note: ${note}`)]);
-  const text = lines.map((line) => `${visible(line)}\n`).join('');
+interface Layout extends Pick<AnswerOptions, 'format'> {
+  /** The entries are summarised, and not described one by one. */
+  readonly isBatch: boolean;
+}
+
+async function printOutcomes(recorder: Recorder, outcomes: readonly Outcome[], { format, isBatch }: Layout, io: Io): Promise<void> {
+  const width = terminalWidth(io);
+  const lines = isBatch ? batchSummary(outcomes, width) : outcomes.flatMap((outcome) => outcomeLines(outcome).map(visible));
+  const text = lines.map((line) => `${line}\n`).join('');
   // The analysis can take long, and the entries are already saved.
   if (format === 'text') await io.stdout.write(text);
   for (const warning of exposureWarnings(outcomes)) await io.stderr.write(`warning: ${visible(warning)}\n`);
   const missing = await missingAfter(recorder, outcomes, io);
-  await io.stdout.write(format === 'json' ? asJson({ entries: outcomes, missing }) : missingAsText(missing, terminalWidth(io)));
+  const drafts = isBatch || missing !== undefined ? storedEntries(recorder.file()).filter(({ values }) => isDraft(values)) : [];
+  await io.stdout.write(
+    format === 'json' ? outcomesAsJson(outcomes, missing) : missingAsText(missing, width) + unconfirmedAsText(drafts, width),
+  );
   await io.stderr.write(outcomes.map(({ problem }) => (problem ? `warning: ${visible(problem)} It does not count.\n` : '')).join(''));
 }
 

@@ -224,7 +224,10 @@ class Walkthrough {
   async #record(requests: readonly Request[]): Promise<boolean> {
     try {
       const outcomes = await this.#recorder.record(requests.map((request) => ({ ...request, proposed: this.#proposed })));
-      this.#dialog.say('success', outcomes.map(describeOutcome));
+      this.#dialog.say(
+        'success',
+        outcomes.map((outcome) => describeOutcome(outcome)),
+      );
       this.#hasChangedOthers ||= outcomes.some(({ action, outcome }) => action === 'removed' || outcome !== undefined);
       this.#dialog.say(
         'message',

@@ -1,0 +1,57 @@
+/** What a batch did, in a few lines. Entries go by their labels, since their ids are mostly made from titles. */
+import type { Section } from '../../answers/index.ts';
+import { joinNames } from '../../base/join-names.ts';
+import { groupBy, visible, wrap } from '../../report/index.ts';
+import { outcomeLines, VERBS } from './output.ts';
+import type { Outcome } from './recorder.ts';
+
+/** In the order of the summary. */
+const NOUNS: Readonly<Record<Section, readonly [one: string, several: string]>> = {
+  risks: ['risk', 'risks'],
+  decisions: ['decision', 'decisions'],
+  actions: ['action', 'actions'],
+  dependencies: ['dependency', 'dependencies'],
+  guidelines: ['rating', 'ratings'],
+  conclusion: ['statement', 'statements'],
+  triage: ['response to the analysis', 'responses to the analysis'],
+  hotspots: ['hotspot answer', 'hotspot answers'],
+  answers: ['checklist answer', 'checklist answers'],
+};
+
+/** One line for each kind of change, then the notes. Those are not wrapped, since they can hold a command to copy. */
+export function batchSummary(outcomes: readonly Outcome[], width: number | undefined): readonly string[] {
+  const [only, ...others] = outcomes;
+  if (only === undefined) return [];
+  if (others.length === 0) return outcomeLines(only, only.name).map(visible);
+  const changes = groupBy(outcomes, ({ action, outcome, proposed }) =>
+    outcome === undefined || action === 'removed' ? '' : `: ${proposed ? 'proposed to be ' : ''}${outcome}`,
+  );
+  return [
+    ...[...changes].flatMap(([ending, alike]) =>
+      [...groupBy(alike, ({ action }) => VERBS[action])].map(([verb, done]) =>
+        wrap(visible(`${verb} ${countsOf(done)}${ending}.`), width, '    '),
+      ),
+    ),
+    ...[...groupBy(outcomes.flatMap(notesOf), ({ note }) => note)].map(([note, noted]) => visible(`  note on ${namesOf(noted)}: ${note}`)),
+  ];
+}
+
+function notesOf({ action, name, lostPlaces = [], notes = [] }: Outcome): readonly { readonly name: string; readonly note: string }[] {
+  const lost = action === 'removed' ? [] : lostPlaces.map((place) => `It cites ${place} (lost).`);
+  return [...lost, ...notes].map((note) => ({ name, note }));
+}
+
+/** `2 risks (R1, R2), 1 rating (G3)` */
+function countsOf(outcomes: readonly Outcome[]): string {
+  return Object.entries(NOUNS)
+    .flatMap(([section, [one, several]]) => {
+      const listed = outcomes.filter((outcome) => outcome.section === section);
+      const count = new Set(listed.map(({ name }) => name)).size;
+      return count === 0 ? [] : `${count} ${count === 1 ? one : several} (${namesOf(listed)})`;
+    })
+    .join(', ');
+}
+
+function namesOf(named: readonly { readonly name: string }[]): string {
+  return joinNames(named.map(({ name }) => name));
+}
