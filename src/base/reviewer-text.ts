@@ -1,9 +1,12 @@
-/** The markup of a reviewer's text: code spans, citations, line breaks and lists. Everything else is plain text. */
+/** The markup of a reviewer's text: code spans, citations, bold, italics, line breaks and lists. Everything else is plain text. */
+import { markPairs, type Emphasis, type MarkPair } from './emphasis.ts';
 
 /** The value of a citation is what stands between its brackets: `src/db.ts:40-52`. */
 export interface TextSpan {
   readonly kind: 'text' | 'code' | 'citation';
   readonly value: string;
+  /** The outermost first. */
+  readonly styles?: readonly Emphasis[];
 }
 
 /** A paragraph with its lines, or a list with its items. */
@@ -14,7 +17,7 @@ export interface TextBlock {
 
 /** A path can hold brackets, as `app/[[...slug]]/route.ts` does. An index such as `rows[first:2]` and a time are no citations. */
 const SPAN =
-  /``((?:[^`]|`(?!`))+)``|`([^`]+)`|(?<!\w)\[(?![\d.:-]+\])((?:[^\s[\]:`]|\[{1,2}[^\s[\]:`]+\]{1,2})+:\d{1,9}(?:[-–]\d{1,9})?)\]/g;
+  /``((?:[^`]|`(?!`))+)``|`([^`]+)`|(?<!\w)\[(?![\d.:-]+\])((?:[^\s[\]:`]|\[{1,2}[^\s[\]:`]+\]{1,2}){1,500}:\d{1,9}(?:[-–]\d{1,9})?)\]/g;
 const LIST_MARKER = /^(?:([-*])|\d{1,2}[.)]) +/;
 
 export function parseReviewerText(text: string): readonly TextBlock[] {
@@ -35,7 +38,37 @@ export function parseReviewerText(text: string): readonly TextBlock[] {
       blocks.push(open);
     }
   }
-  return blocks.map(({ kind, lines }) => ({ kind, lines: lines.map(spansOf) }));
+  return blocks.map(({ kind, lines }) => ({ kind, lines: lines.map(styledSpansOf) }));
+}
+
+/** Code spans and citations hold no marks. */
+function emphasesOf(text: string): readonly MarkPair[] {
+  return markPairs(text.replace(SPAN, (whole) => whole.replace(/[*_]/g, 'x')));
+}
+
+/** The pieces of a text between its paired marks. */
+function styledPieces(text: string): readonly { readonly value: string; readonly styles: readonly Emphasis[] }[] {
+  const marks = emphasesOf(text)
+    .flatMap((pair) => [pair.open, pair.close].map((index) => ({ index, pair })))
+    .sort((a, b) => a.index - b.index);
+  const open = new Set<MarkPair>();
+  let end = 0;
+  const pieces = marks.map(({ index, pair }) => {
+    const piece = { value: text.slice(end, index), styles: [...new Set([...open].map(({ style }) => style))] };
+    if (!open.delete(pair)) open.add(pair);
+    end = index + pair.length;
+    return piece;
+  });
+  return [...pieces, { value: text.slice(end), styles: [] }];
+}
+
+function styledSpansOf(line: string): readonly TextSpan[] {
+  return styledPieces(line).flatMap(({ value, styles }) => spansOf(value).map((span) => (styles.length > 0 ? { ...span, styles } : span)));
+}
+
+/** The first position from `index` at which the text can be cut without parting two marks. */
+export function cutAfterEmphasis(text: string, index: number): number {
+  return emphasesOf(text).reduce((cut, { open, close, length }) => (open < cut ? Math.max(cut, close + length) : cut), index);
 }
 
 export function spansOf(line: string): readonly TextSpan[] {
@@ -56,7 +89,10 @@ export function inlineCitations(text: string): readonly string[] {
     .flatMap(({ kind, value }) => (kind === 'citation' ? value : []));
 }
 
-/** The text for a host without markup. `describe` gives today's place for the spelling of a citation. */
+/** The text for a host without markup, which loses the marks of bold and italics. `describe` gives today's place for the spelling of a citation. */
 export function plainText(text: string, describe: (spelling: string) => string): string {
-  return text.replace(SPAN, (whole, _fenced, _code, cited?: string) => (cited === undefined ? whole : `[${describe(cited)}]`));
+  const unmarked = styledPieces(text)
+    .map(({ value }) => value)
+    .join('');
+  return unmarked.replace(SPAN, (whole, _fenced, _code, cited?: string) => (cited === undefined ? whole : `[${describe(cited)}]`));
 }

@@ -77,7 +77,7 @@ describe('the fixes', () => {
     const code = `import axios from 'axios';\n${route('/a', "fetch('https://a.acme.dev')")}`;
     expect(part(await reviewOf(server('api', code)), 'Fix first')).toMatch(/lack a timeout.+\*Fix:\* .+AbortSignal/);
     const mixed = await reviewOf(server('api', code + route('/b', "axios.get('https://b.acme.dev')")));
-    expect(part(mixed, 'Fix first')).toMatch(/lack a timeout.+\*Fix at \[main\.js:\d\]/);
+    expect(part(mixed, 'Fix first')).toMatch(/lack a timeout.+\*Fix at \[\S*main\.js:\d\]/);
   });
 });
 
@@ -106,7 +106,7 @@ describe('a guideline', () => {
     const code = `import cron from 'node-cron';\ncron.schedule('0 * * * *', async function remind() { await ${get('https://a.acme.dev')}; });`;
     const review = await reviewOf(server('api', code, { 'node-cron': '3.0.3' }));
     expect(review.workers).toMatchObject([{ kind: 'schedule', startedBy: 'every replica' }]);
-    expect(part(review, '7. ')).toMatch(/several replicas.+\n +- \[main\.js:6\] The schedule `remind` is started by every replica\./);
+    expect(part(review, '7. ')).toMatch(/several replicas.+\n +- \[\S*main\.js:6\] The schedule `remind` is started by every replica\./);
   });
 
   it('keeps a finding that a comment accepts, and marks one that is only ignored', async () => {
@@ -120,7 +120,7 @@ describe('a guideline', () => {
 });
 
 it.each([
-  ["import Redis from 'ioredis';\nexport const cache = new Redis();", /^\*\*Not followed:\*\* calls through Redis \(\[main\.js:6\]\)/m],
+  ["import Redis from 'ioredis';\nexport const cache = new Redis();", /^\*\*Not followed:\*\* calls through Redis \(\[\S*main\.js:6\]\)/m],
   ['', /guideline is met\.\n\n## Summary/],
 ])('names a store whose calls were not followed above the summary: %j', async (code, expected) => {
   expect(toMarkdown(await reviewOf(server('api', code))).split('| Guideline')[0]).toMatch(expected);

@@ -41,7 +41,7 @@ describe('the review as Markdown', () => {
       'What was not seen',
     ]);
     expect(plain).toMatch(
-      /^1\. \*\*Remote calls lack a timeout\*\* \(high, 1 place\)\. .+<br>\*Fix:\* .+\n +- \[a\.ts:12\] require-timeout breaks/m,
+      /^1\. \*\*Remote calls lack a timeout\*\* \(high, 1 place\)\. .+<br>\*Fix:\* .+\n +- \[src\/a\.ts:12\] require-timeout breaks/m,
     );
   });
 
@@ -76,8 +76,8 @@ describe('the review as Markdown', () => {
 
   it('links locations to the repository host when it is known', () => {
     const markdown = toMarkdown(buildReview(fullAnalysis, fullMeta));
-    expect(markdown).toContain('[b.ts:9]: https://github.com/owner/name/blob/0123456789abcdef0123456789abcdef01234567/src/b.ts#L9');
-    expect(plain).toContain('[a.ts:12]: src/a.ts#L12');
+    expect(markdown).toContain('[src/b.ts:9]: https://github.com/owner/name/blob/0123456789abcdef0123456789abcdef01234567/src/b.ts#L9');
+    expect(plain).toContain('[src/a.ts:12]: src/a.ts#L12');
   });
 
   it('is the same for the same input', () => {

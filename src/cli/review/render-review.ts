@@ -1,5 +1,7 @@
 import path from 'node:path';
 import type { Review } from '../../../checklist/index.ts';
+import { citedHost } from '../../api/cited-host.ts';
+import { walk } from '../../discover/index.ts';
 import { toHtml, toJson, toMarkdown, toMarkdownChecklist, toSummary } from '../../report/index.ts';
 import { sourceReader } from '../check/source-reader.ts';
 import { wantsColours } from '../colours.ts';
@@ -27,12 +29,16 @@ export async function renderReview(review: Review, options: RenderOptions, io: I
     case 'json':
       return toJson(review);
     case 'md':
-      return toMarkdown(review, page);
+      return toMarkdown(review, { ...page, files: filesOf(root) });
     case 'checklist':
       return toMarkdownChecklist(review, page);
     case 'html': {
       const read = sourceReader(root);
-      return toHtml(review, { source: (file) => (withheld.includes(file) ? undefined : read(file)), rulePage }, page);
+      return toHtml(
+        review,
+        { source: (file) => (withheld.includes(file) ? undefined : read(file)), rulePage },
+        { ...page, files: filesOf(root) },
+      );
     }
     case 'summary':
       return toSummary(
@@ -40,4 +46,9 @@ export async function renderReview(review: Review, options: RenderOptions, io: I
         output === undefined ? { evidence, colours: wantsColours(io), width: terminalWidth(io) } : { evidence, colours: false },
       );
   }
+}
+
+function filesOf(root: string): readonly string[] {
+  const host = citedHost(root);
+  return [...walk({ open: (directory) => host.directory(directory) })];
 }

@@ -1,7 +1,9 @@
 /** Where a place links to, and its short label. */
+import { posix } from 'node:path';
 import type { CitedLines, Repository } from '../../../checklist/index.ts';
+import { groupBy } from '../group-by.ts';
 import { toUri } from '../sarif-location.ts';
-import type { Markup } from './markup.ts';
+import type { Markup, PageOptions } from './markup.ts';
 import { placeLabel } from './phrases.ts';
 import type { RiskPlace } from './risks.ts';
 
@@ -20,19 +22,17 @@ export function placeUrl(
   return `${start}${toUri(path)}#L${line}${endLine > line ? `-L${endLine}` : ''}`.replaceAll('(', '%28').replaceAll(')', '%29');
 }
 
-/** Runs `write` twice: to learn which files it cites, and then with the shortest labels that tell those apart. */
-export function withShortLabels<T>(markup: Markup, write: (markup: Markup) => T, link: (label: string, place: CitedLines) => string): T {
-  const paths = new Set<string>();
-  const collect = ({ path }: CitedLines): string => {
-    paths.add(path);
-    return path;
-  };
-  write({ ...markup, place: collect, excerpt: () => '' });
-  const sharers = new Map<string, number>();
-  for (const ending of [...paths].flatMap(endingsOf)) sharers.set(ending, (sharers.get(ending) ?? 0) + 1);
-  const shortPath = (path: string): string =>
-    endingsOf(path).findLast((ending) => !GENERIC_NAME.test(ending) && sharers.get(ending) === 1) ?? path;
-  return write({ ...markup, place: (place) => link(placeLabel({ ...place, path: shortPath(place.path) }), place) });
+/** Labels each place with the shortest ending of its path that no other of `files` has. Without `files`, paths stay whole. */
+export function withShortLabels(markup: Markup, files: PageOptions['files'], link: (label: string, place: CitedLines) => string): Markup {
+  const byName = groupBy(files ?? [], (file) => posix.basename(file));
+  function shortPath(path: string): string {
+    const namesakes: readonly string[] = byName.get(posix.basename(path)) ?? [];
+    const isFree = (ending: string): boolean => namesakes.every((file) => file === path || !`/${file}`.endsWith(`/${ending}`));
+    if (!isFree(path)) return `./${path}`;
+    if (!namesakes.includes(path)) return path;
+    return endingsOf(path).findLast((ending) => !GENERIC_NAME.test(ending) && isFree(ending)) ?? path;
+  }
+  return { ...markup, place: (place) => link(placeLabel({ ...place, path: shortPath(place.path) }), place) };
 }
 
 /** The whole path first. */

@@ -27,8 +27,10 @@ export function markdownMarkup({ repository, ...risks }: Pick<Review, 'repositor
     code,
     strong: (words) => `**${text(words.trim())}**`,
     place: (place) => link(code(placeLabel(place)), placeUrl(repository, place, repository.files && base)),
-    bold: (content) => `**${content}**`,
+    // Nested asterisks could pair up differently.
+    bold: (content) => (content.includes('**') ? `<strong>${content}</strong>` : `**${content}**`),
     italic: (content) => `*${content}*`,
+    emphasis: (content) => `_${content}_`,
     muted: (content) => content,
     lineBreak: '<br>',
     badge: (label, tone) => (tone === 'fail' ? `**[${text(label)}]**` : `[${text(label)}]`),

@@ -11,7 +11,7 @@ import { toMermaid } from './mermaid.ts';
 import { serviceMap, type ServiceMap } from './service-map.ts';
 
 /** The meeting document or the checklist page, as GitHub-flavoured Markdown. */
-export function toMarkdown(review: Review, { evidence = false, base = '' }: PageOptions = {}): string {
+export function toMarkdown(review: Review, { evidence = false, base = '', files }: PageOptions = {}): string {
   const write = (markup: Markup): Page =>
     hasConclusion(review) && !evidence
       ? meetingDocument(review, markup, chartOf)
@@ -27,7 +27,7 @@ export function toMarkdown(review: Review, { evidence = false, base = '' }: Page
     urls.set(name, url);
     return text(label).toLowerCase() === name ? `[${label}]\0` : `[${text(label)}][${name}]`;
   }
-  const page = withShortLabels(markdownMarkup(review, base), write, reference);
+  const page = write(withShortLabels(markdownMarkup(review, base), files, reference));
   const written = markdownPage(page, [...urls].map(([name, url]) => `[${name}]: ${url}`).join('\n'));
   // NUL, which no escaped text has, ends a bare reference. That needs `[]` where it would start another link or a definition.
   return written.replace(/\0(?=[(:[])/g, '[]').replaceAll('\0', '');

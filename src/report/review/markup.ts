@@ -35,6 +35,8 @@ export interface PageOptions {
   readonly evidence?: boolean | undefined;
   /** The path from the report's folder to the repository, for relative links. */
   readonly base?: string;
+  /** Every file of the repository, which a short label must not be mistaken for. */
+  readonly files?: readonly string[] | undefined;
 }
 
 /** `content`, blocks, items and cells are markup. Every other argument is escaped. */
@@ -54,6 +56,8 @@ export interface Markup {
   readonly strong: (text: string) => string;
   readonly bold: (content: string) => string;
   readonly italic: (content: string) => string;
+  /** A reviewer's italics, which can touch the edge of a bold text. */
+  readonly emphasis: (content: string) => string;
   readonly muted: (content: string) => string;
   readonly lineBreak: string;
   /** A short label in the colour of a verdict. */

@@ -1,5 +1,6 @@
 /** A reviewer's text as markup, with its citations at today's lines. */
 import type { Provenance, ResolvedCitation, ReviewerRisk } from '../../../checklist/index.ts';
+import type { Emphasis } from '../../base/emphasis.ts';
 import { parseReviewerText, spansOf, type TextSpan } from '../../base/reviewer-text.ts';
 import { withRiskStates } from './labels.ts';
 import type { Markup } from './markup.ts';
@@ -10,6 +11,11 @@ import { OUTCOME_MARKS, type RiskPlace } from './risks.ts';
 export type Entry = Partial<Pick<ReviewerRisk, 'id' | 'citations' | 'proposed' | 'proposedOutcome' | 'stale'>> &
   Pick<Provenance, 'closedSince'>;
 
+interface StyledPart {
+  readonly content: string;
+  readonly styles: readonly Emphasis[];
+}
+
 function lineOf(spans: readonly TextSpan[], { citations = [] }: Entry, markup: Markup): string {
   const written = spans.map(({ kind, value }, index) => {
     if (kind === 'text') return markup.text(withRiskStates(value, markup.riskStates));
@@ -19,6 +25,27 @@ function lineOf(spans: readonly TextSpan[], { citations = [] }: Entry, markup: M
     const cited = citations.find(({ inline }) => inline === value);
     if (cited === undefined) return gap + markup.text(`[${value}]`);
     return gap + (markup.isPlain ? `[${linkTo(cited, markup)}]` : linkTo(cited, markup));
+  });
+  return withStyles(
+    spans.map(({ styles = [] }, index) => ({ styles, content: written[index] ?? '' })),
+    markup,
+  );
+}
+
+/** Wraps each run of parts that share their outermost style. */
+function withStyles(parts: readonly StyledPart[], markup: Markup): string {
+  const runs: { readonly style: Emphasis | undefined; readonly inner: StyledPart[] }[] = [];
+  for (const {
+    content,
+    styles: [style, ...styles],
+  } of parts) {
+    const last = runs.at(-1);
+    if (last && last.style === style) last.inner.push({ content, styles });
+    else runs.push({ style, inner: [{ content, styles }] });
+  }
+  const written = runs.map(({ style, inner }) => {
+    if (style === undefined) return inner.map(({ content }) => content).join('');
+    return (style === 'bold' ? markup.bold : markup.emphasis)(withStyles(inner, markup));
   });
   return written.join('');
 }
@@ -44,9 +71,14 @@ export function prose(words: string | undefined, entry: Entry, markup: Markup): 
   return written.join(markup.lineBreak);
 }
 
-/** The title of a risk, as a sentence. */
+/** For a text that is bold as a whole. */
+export function withinBold(markup: Markup): Markup {
+  return { ...markup, bold: (content) => content };
+}
+
+/** The title of a risk, as a sentence. Most pages set all of it in bold. */
 export function titleOf(risk: Entry & { readonly what: string }, markup: Markup): string {
-  return prose(risk.what.trim().replace(/(?<![.?!…])$/, '.'), risk, markup);
+  return prose(risk.what.trim().replace(/(?<![.?!…][*_]{0,3})$/, '.'), risk, withinBold(markup));
 }
 
 /** Paragraphs and lists. `lead` and `tail` are markup, and join the first and the last paragraph. */

@@ -88,6 +88,7 @@ export function terminalMarkup(palette: Palette, width: number | undefined): Mar
     box: (blocks) => blocks.join('\n').replace(/^ ?/gm, palette.dim('│')),
     bold: palette.bold,
     italic: palette.italic,
+    emphasis: palette.italic,
     heading: (content) => hang('  ', palette.bold(content)),
     text: visible,
     code: visible,

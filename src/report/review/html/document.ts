@@ -25,15 +25,19 @@ const NAVIGATION = { fixes: 'Fix first', services: 'Dependencies', checklist: 'C
 const THEMES = Object.entries({ light: 'Light', dark: 'Dark' });
 
 /** Assembles the HTML report. All of its content is readable without the script. */
-export function htmlDocument(review: Review, { source, rulePage }: HtmlSources, { evidence = false, base = '' }: PageOptions): string {
+export function htmlDocument(
+  review: Review,
+  { source, rulePage }: HtmlSources,
+  { evidence = false, base = '', files }: PageOptions,
+): string {
   const explanations = ruleExplanations(review, rulePage);
   const markup = htmlMarkup(review, new Set(explanations.keys()), excerptRenderer(source), base);
   const cite = (label: string, place: CitedLines): string =>
     element('a', { class: 'cite', href: placeUrl(review.repository, place, base), title: placeLabel(place) }, escapeHtml(label));
   const map = mapFigure(review);
-  const page = withShortLabels(markup, (linked) => checklistPage(review, linked, [map]), cite);
-  const meeting =
-    hasConclusion(review) && !evidence && withShortLabels(markup, (linked) => meetingDocument(review, linked, mapSketch), cite);
+  const linked = withShortLabels(markup, files, cite);
+  const page = checklistPage(review, linked, [map]);
+  const meeting = hasConclusion(review) && !evidence && meetingDocument(review, linked, mapSketch);
   const rules = [...explanations].map(([rule, html]) =>
     element('details', { id: `rule-${rule}` }, element('summary', {}, escapeHtml(rule)), html),
   );

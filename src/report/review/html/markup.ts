@@ -47,6 +47,7 @@ export function htmlMarkup(
     place: (place) => link(code(placeLabel(place)), placeUrl(repository, place, repository.files && base)),
     bold: (content) => element('strong', {}, content),
     italic: (content) => element('i', {}, content),
+    emphasis: (content) => element('em', {}, content),
     muted: (content) => element('span', { class: 'muted' }, content),
     lineBreak: '<br>',
     badge,

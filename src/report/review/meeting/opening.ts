@@ -1,5 +1,6 @@
 /** The top of the meeting document: the recommendation, a line for each decision, and the fixes to assign. */
 import type { Decision, RankedRisk, ReviewerStatement } from '../../../../checklist/index.ts';
+import { cutAfterEmphasis } from '../../../base/reviewer-text.ts';
 import { teamDecision } from '../assignment.ts';
 import { changeCounts } from '../changes.ts';
 import { tailOf } from '../conclusion.ts';
@@ -7,14 +8,14 @@ import { hasNoOpenRisk, labelOf } from '../labels.ts';
 import type { ListItem, Markup } from '../markup.ts';
 import { capitalised, oneLine } from '../phrases.ts';
 import { progressOf } from '../progress.ts';
-import { prose, proseBlocks, spaced, titleOf } from '../prose.ts';
+import { prose, proseBlocks, spaced, titleOf, withinBold } from '../prose.ts';
 import { riskMarks } from '../risk-items.ts';
 import { isFromReviewer, isSerious } from '../risks.ts';
 import { worstFirst, type Plan } from './plan.ts';
 import { anchorOf } from './risks.ts';
 
 /** Up to the first full stop outside a code span, or to the end of the first paragraph. A list has none. */
-const FIRST_SENTENCE = /^(?![-*] |\d+[.)] )(?:`[^`]*`|[^`])*?(?:[.!?](?=\s+[^\sa-z])|(?=\n(?:\n|[-*] |\d+[.)] ))|$)/;
+const FIRST_SENTENCE = /^(?![-*] |\d+[.)] )(?:`[^`]*`|[^`])*?(?:[.!?](?=[*_]{0,3}\s+[^\sa-z])|(?=\n(?:\n|[-*] |\d+[.)] ))|$)/;
 
 export function openingBlocks(plan: Plan, markup: Markup): readonly string[] {
   const { text, strong, link, list, paragraph, box } = markup;
@@ -59,9 +60,10 @@ function fixLine(risk: RankedRisk, markup: Markup): ListItem {
 }
 
 function recommendationBlocks(statement: ReviewerStatement, markup: Markup): readonly string[] {
-  const [verdict = ''] = FIRST_SENTENCE.exec(statement.text) ?? [];
+  const [sentence = ''] = FIRST_SENTENCE.exec(statement.text) ?? [];
+  const verdict = statement.text.slice(0, cutAfterEmphasis(statement.text, sentence.length));
   const lead = markup.bold(
-    spaced(statement.closedSince ? 'Outdated recommendation:' : 'Recommendation:', prose(oneLine(verdict), statement, markup)),
+    spaced(statement.closedSince ? 'Outdated recommendation:' : 'Recommendation:', prose(oneLine(verdict), statement, withinBold(markup))),
   );
   const tail = tailOf(statement, markup);
   const blocks = proseBlocks(statement.text.slice(verdict.length), statement, markup, lead, tail);
