@@ -8,6 +8,7 @@ import { rootOf } from '../../../link/ir/operands.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
 import { defineQuery, programOrFile } from '../../../link/query/query.ts';
 import type { CallRef } from '../../../link/values/abstract.ts';
+import { filesMentioning, unitsOf } from '../../../link/values/mentions.ts';
 import type { Program } from '../../../link/values/program.ts';
 import { callOf } from '../../../link/values/words.ts';
 import type { RemoteCallee } from '../model/callees.ts';
@@ -30,16 +31,20 @@ export function replacedFetchOutcome(program: Program, { unit, call }: CallRef, 
 
 /** `globalThis.fetch = (url, init) => native(url, { ...init, signal })` */
 const filesReplacingFetch = defineQuery(
-  (program: Program, from: FileUnit): readonly FileUnit[] =>
-    GLOBAL_OBJECTS.flatMap((name) =>
-      unitsMentioning(program, from, name).filter((unit) =>
+  (program: Program, from: FileUnit): readonly FileUnit[] => {
+    // Both words narrow the search, since each file that is left must be parsed.
+    const withFetch = new Set(filesMentioning(program, 'fetch'));
+    return GLOBAL_OBJECTS.flatMap((name) => {
+      const paths = filesMentioning(program, name).filter((path) => withFetch.has(path));
+      return (program.files === undefined ? [from] : unitsOf(program, paths)).filter((unit) =>
         [...unit.index.memberWrites].some(([id, writes]) => {
           const object = unit.facts.values[id];
           const isGlobal = object?.kind === 'global' && object.name === name;
           return isGlobal && writes.some(({ property, event }) => property === 'fetch' && setsSignal(program, unit, event.value));
         }),
-      ),
-    ),
+      );
+    });
+  },
   { key: programOrFile },
 );
 
