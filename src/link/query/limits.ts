@@ -278,10 +278,10 @@ export const limits = {
     queryWrapperCalls: 60,
     /** The same for a wrapper that a critical section enters once for each call. */
     storeWrapperCalls: 6,
+    /** Definition: a call that reaches more remote calls is not a thin wrapper of a cache command. */
+    wrapperRemoteCalls: 6,
     /** Calls between the holder and an overwrite that is known by its verb alone; a deeper one is unknown. */
     verbWriteCalls: 2,
-    /** The same, counted in remote calls reached. */
-    wrapperRemoteCalls: 6,
     /** Steps in reconstructing the text of a key; the rest becomes a wildcard. */
     keyText: 12,
     /** Characters between an acquisition and the assignment that records its outcome. */
