@@ -78,7 +78,7 @@ function lossNotes(request: Request, earlier: Entry | undefined, { section, valu
     isCover &&
       before.risk !== undefined &&
       before.risk !== values.risk &&
-      `It replaces the cover by ${before.risk}. To use both, cover its findings one by one.`,
+      'It replaces the earlier cover. To use two risks, cover each place by its own id, which `answer --list` shows.',
   ].filter((note) => note !== false);
 }
 

@@ -17,7 +17,8 @@ const ASKED: Readonly<Record<RetryFacts['asked'], string>> = {
 
 export function describeRetry(name: string, facts: RetryFacts): readonly string[] {
   const { asked, form, attempts, delay, jitter, evidence } = facts;
-  const count = attempts.byDefault === 'endless' ? 'unlimited' : `${String(attempts.byDefault)} ${attempts.counts}`;
+  const noun = attempts.byDefault === 1 ? { attempts: 'attempt', retries: 'retry' }[attempts.counts] : attempts.counts;
+  const count = attempts.byDefault === 'endless' ? 'unlimited' : `${String(attempts.byDefault)} ${noun}`;
   return [
     `Retry: ${name}`,
     `  ${FORMS[form]}, ${ASKED[asked]}`,

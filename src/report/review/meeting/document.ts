@@ -49,7 +49,7 @@ export function meetingDocument(review: Review, format: Markup, draw: (map: Serv
 /** Says that the prose is a reviewer's, and where it is stored. */
 function authorship(entries: readonly Provenance[]): string {
   const authors = [...new Set(entries.map(({ by }) => authorOf(by === undefined ? {} : { by })))].sort();
-  return `written by ${new Intl.ListFormat('en-GB').format(authors)} in ${entries[0]?.entry.path ?? 'design-review.yml'}`;
+  return `written by ${new Intl.ListFormat('en-GB').format(authors)}, stored in ${entries[0]?.entry.path ?? 'design-review.yml'}`;
 }
 
 /** The byline states what holds for most entries, so that only the others need a mark. */

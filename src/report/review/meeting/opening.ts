@@ -19,11 +19,10 @@ const FIRST_SENTENCE = /^(?![-*] |\d+[.)] )(?:`[^`]*`|[^`])*?(?:[.!?](?=[*_]{0,3
 
 export function openingBlocks(plan: Plan, markup: Markup): readonly string[] {
   const { text, strong, link, list, paragraph, box } = markup;
-  const { conclusion, changes, service } = plan.review;
-  const progress = progressOf(plan.review);
-  const decisions = plan.decisions.filter((decision) => !hasNoOpenRisk(decision, plan.review));
-  // An exposure is closed at once, even if a decision discusses its cause.
-  const fixes = worstFirst(plan.risks.filter((risk) => plan.fixes.includes(risk) || (isExposure(risk) && isSerious(risk))));
+  const { review, fixes } = plan;
+  const { conclusion, changes, service } = review;
+  const progress = progressOf(review);
+  const decisions = plan.decisions.filter((decision) => !hasNoOpenRisk(decision, review));
   return [
     paragraph(progress && spaced(strong('Progress.'), text(progress))),
     ...(conclusion?.recommendation ? recommendationBlocks(conclusion.recommendation, markup) : []),
@@ -31,21 +30,24 @@ export function openingBlocks(plan: Plan, markup: Markup): readonly string[] {
     paragraph(decisions.length > 0 ? strong('Decisions') : ''),
     list(decisions.map((decision) => decisionLine(decision, plan, markup))),
     fixes.length > 0
-      ? box([paragraph(strong('To assign without debate, worst first')), list(fixes.map((risk) => fixLine(risk, markup)))])
+      ? box([paragraph(strong('Fixes to assign without debate, worst first')), list(fixes.map((risk) => fixLine(risk, markup)))])
       : '',
     paragraph(changes ? link(text(changeCounts(changes)), 'doc-changes') : ''),
   ];
 }
 
 function isExposure(risk: RankedRisk): boolean {
-  return isFromReviewer(risk) && risk.exposure === true;
+  return isFromReviewer(risk) && risk.exposure === true && isSerious(risk);
 }
 
 /** The question, and the worst harm that depends on it. */
 function decisionLine(decision: Decision, { risks }: Plan, markup: Markup): ListItem {
   const label = labelOf('D', decision);
-  const [worst] = worstFirst(risks.filter(({ id }) => decision.risks.includes(id)));
-  const stake = worst && `${worst.severity === 'critical' ? 'Critical' : 'At stake'}: ${titleOf(worst, markup)}`;
+  const named = risks.filter(({ id }) => decision.risks.includes(id));
+  const [worst] = worstFirst(named);
+  const exposed = named.filter(isExposure).map((risk) => labelOf('R', risk));
+  const urgency = exposed.length > 0 && markup.strong(`Close ${exposed.join(' and ')} before the meeting.`);
+  const stake = worst && spaced(`At stake (${worst.severity}):`, titleOf(worst, markup), urgency);
   const state = teamDecision(decision) === undefined ? stake : markup.badge('decided', 'pass');
   const lead = markup.link(markup.strong(`${label}.`), `doc-${label}`);
   return { content: spaced(lead, prose(oneLine(decision.question), decision, markup), state) };
