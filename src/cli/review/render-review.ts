@@ -9,7 +9,7 @@ import type { Io } from '../io.ts';
 import { rulePage } from '../rule-page.ts';
 import { terminalWidth } from '../terminal-width.ts';
 
-export type ReviewFormat = 'md' | 'html' | 'summary' | 'checklist' | 'json';
+export type ReviewFormat = 'md' | 'html' | 'summary' | 'brief' | 'checklist' | 'json';
 
 interface RenderOptions {
   readonly format: ReviewFormat;
@@ -41,10 +41,10 @@ export async function renderReview(review: Review, options: RenderOptions, io: I
       );
     }
     case 'summary':
-      return toSummary(
-        review,
-        output === undefined ? { evidence, colours: wantsColours(io), width: terminalWidth(io) } : { evidence, colours: false },
-      );
+    case 'brief': {
+      const screen = output === undefined ? { colours: wantsColours(io), width: terminalWidth(io) } : { colours: false };
+      return toSummary(review, { evidence, brief: format === 'brief', ...screen });
+    }
   }
 }
 

@@ -21,6 +21,7 @@ import { ownFilesIn } from './tool-output-files.ts';
 export interface ReviewSubject extends Selection {
   readonly contexts: readonly FileContext[];
   readonly manifests?: readonly RenderedManifests[];
+  readonly ignoresAnswers?: boolean;
 }
 
 interface Reviewed {
@@ -44,9 +45,14 @@ export class Reviewer {
   }
 
   async review(choices: Pick<Judging, 'date' | 'service' | 'since'>): Promise<Reviewed> {
-    const { root } = this.#subject;
+    const { root, ignoresAnswers = false } = this.#subject;
     const { io } = this.#session;
-    const judgingNow = (): Judging => ({ ...choices, root, repository: readRepository(root), answers: readAnswers(root) });
+    const judgingNow = (): Judging => ({
+      ...choices,
+      root,
+      repository: readRepository(root),
+      answers: ignoresAnswers ? undefined : readAnswers(root),
+    });
     if (this.#fresh !== undefined) return reviewOf(this.#fresh, judgingNow());
 
     const directory = this.#cacheDirectory();

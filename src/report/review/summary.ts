@@ -3,6 +3,7 @@ import { groupBy } from '../group-by.ts';
 import { createPalette, type Palette } from '../palette.ts';
 import { visible } from '../visible.ts';
 import { wrap } from '../wrap.ts';
+import { briefPage } from './checklist/brief.ts';
 import { checklistPage } from './checklist/page.ts';
 import { hasConclusion } from './conclusion.ts';
 import { riskStates } from './labels.ts';
@@ -15,18 +16,21 @@ export interface SummaryOptions extends PageOptions {
   readonly colours: boolean;
   /** Lines are not wrapped without it. */
   readonly width?: number | undefined;
+  /** Gives the checklist page in about two screens. */
+  readonly brief?: boolean;
 }
 
 const ARROWS = { out: '→', in: '←', both: '↔' } as const;
 
 /** The meeting document or the checklist page, for a terminal. */
-export function toSummary(review: Review, { colours, width, evidence = false }: SummaryOptions): string {
+export function toSummary(review: Review, { colours, width, evidence = false, brief = false }: SummaryOptions): string {
   const palette = createPalette(colours);
   const markup = { ...terminalMarkup(palette, width), riskStates: riskStates(review) };
   const draw = (map: ServiceMap): string => mapLines(map, palette, width).join('\n');
   const heading = (title: string): string => title && `${wrap(markup.strong(title), width)}\n`;
-  const page =
-    hasConclusion(review) && !evidence ? meetingDocument(review, markup, draw) : checklistPage(review, markup, [draw(serviceMap(review))]);
+  const isMeeting = hasConclusion(review) && !evidence && !brief;
+  const checklist = brief ? briefPage : checklistPage;
+  const page = isMeeting ? meetingDocument(review, markup, draw) : checklist(review, markup, [draw(serviceMap(review))]);
   const parts = page.sections.map(({ title, blocks }) => heading(title) + blocks.join('\n\n'));
   return `${heading(page.title)}${wrap(palette.dim(visible(page.byline)), width)}\n\n${parts.join('\n\n')}\n`;
 }

@@ -46,7 +46,7 @@ export function checklistPage(review: Review, markup: Markup, map: readonly stri
   return pageWithin(ROOMS.find(fits) ?? TIGHTEST, review, markup, map);
 }
 
-function pageWithin(room: Room, given: Review, markup: Markup, map: readonly string[]): Page {
+export function pageWithin(room: Room, given: Review, markup: Markup, map: readonly string[]): Page {
   const { text, code, link, heading, paragraph, list, grid, cross } = markup;
   // The meeting document states the reviewers' open risks, so here they are folded.
   const isConcluded = hasConclusion(given);
