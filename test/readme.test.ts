@@ -1,42 +1,52 @@
-import { readFileSync } from 'node:fs';
+import { cpSync, readFileSync, rmSync } from 'node:fs';
+import path from 'node:path';
 import { marked } from 'marked';
 import { expect, it } from 'vitest';
-import { analyse } from '../src/engine/analyse.ts';
+import type { CheckReport } from '../src/index.ts';
 import { DEMO, DEMO_DATE } from './report/reviews.ts';
 import { fallacies } from './support/real-cli.ts';
-import { runCli } from './support/run-cli.ts';
 import { scratch } from './support/scratch.ts';
 
 const readme = readFileSync(new URL('../README.md', import.meta.url), 'utf8');
 const blocks = marked.lexer(readme).flatMap((token) => (token.type === 'code' ? [String(token.text)] : []));
-const finding = blocks.find((block) => block.startsWith('stock.js:')) ?? 'no finding';
-const hazards = blocks.find((block) => block.startsWith('// A remote call')) ?? '';
-const [command = ''] = /^npx .*/m.exec(readme) ?? [];
+const hazards = blocks.find((block) => block.includes('// A remote call')) ?? '';
+const argumentsOf = (pattern: RegExp) => (pattern.exec(readme)?.[1] ?? '').trim().split(' ');
 
-it('shows the finding that its command prints', async () => {
-  const [, code = ''] = /> 1 │ (.+)/.exec(finding) ?? [];
-  const { stdout } = await runCli(['.'], { cwd: scratch({ 'stock.js': code }), analyse, env: { COLUMNS: '100' } });
-  expect(stdout.slice(0, finding.length)).toBe(finding);
+const CLAIMS = {
+  timeout: 'require-timeout',
+  'idempotency key': 'require-idempotency-key',
+  jitter: 'require-jitter',
+  'wall clock': 'no-wall-clock-ordering',
+  fencing: 'require-fencing',
+};
+
+it('its first command marks exactly what the comments of its example say', async () => {
+  const claimed = hazards
+    .split('\n')
+    .flatMap((text, index) =>
+      Object.entries(CLAIMS).flatMap(([words, rule]) => (text.includes('//') && text.includes(words) ? `${index + 2} ${rule}` : [])),
+    );
+  const { stdout } = await fallacies(scratch({ 'first.js': hazards }), ...argumentsOf(/^npx --no-install fallacies ([^#]+)/m), '--json');
+  const { findings } = JSON.parse(stdout) as CheckReport;
+  expect(claimed).toHaveLength(5);
+  expect(findings.map(({ location, rule }) => `${location.start.line} ${rule}`)).toEqual(claimed);
 });
 
-it.each([
-  [2, 'require-timeout'],
-  [4, 'require-idempotency-key'],
-  [6, 'no-wall-clock-ordering'],
-  [8, 'require-fencing'],
-])('its first command reports line %i of its code under %s, in the block and alone', async (line, rule) => {
-  const args = command.split('#', 1).join('').replace('npx --no-install fallacies', '').trim().split(' ');
-  const alone = hazards.split('\n').map((text, index) => (index + 1 === line ? text : ''));
-  for (const code of [hazards, alone.join('\n')]) {
-    const { stdout } = await fallacies(scratch({ 'first.js': code }), ...args, '--format', 'compact');
-    expect(stdout).toMatch(new RegExp(`^first\\.js:${line}:\\d+: (?:error|warning): .*\\[${rule}, `, 'm'));
-  }
+it("its command for a clone prints the tool's own checklist in about two screens, with no recorded prose", async () => {
+  const { code, stdout, stderr } = await fallacies(path.resolve(DEMO, '../..'), ...argumentsOf(/node dist\/cli\.js (review .+)/));
+  expect([code, stderr]).toEqual([0, '']);
+  expect(stdout.split('\n').length).toBeLessThan(100);
+  for (const part of ['payments/src/credit.ts:8', 'The later changed_at wins', 'cancellations is kept', 'rejectDuringMaintenance runs'])
+    expect(stdout).toContain(part);
+  expect(stdout).not.toMatch(/checkout team|Recommendation|\bR\d/);
 });
 
-it('its command for a clone shows the lock bug, the clock bug and an action of the demo', async () => {
-  const { stdout, stderr } = await fallacies(DEMO, 'review', '--format', 'summary', '--date', DEMO_DATE);
-  expect(stdout).toContain('payments/src/credit.ts:8');
-  expect(stdout).toContain('decides what is newer by changed_at');
-  expect(stdout).toMatch(/Risks: R\d.*\s+Owner: checkout team\s+Due: 2036-11-02\n/);
-  expect(stderr).toBe('');
+it.each(['md', 'html', 'json', 'brief'])('review --no-answers gives the %s of a repository without the file', async (format) => {
+  const root = scratch();
+  cpSync(DEMO, root, { recursive: true });
+  const review = async (...flags: string[]) => (await fallacies(root, 'review', '--format', format, '--date', DEMO_DATE, ...flags)).stdout;
+  const [recorded, ignoring] = [await review(), await review('--no-answers')];
+  rmSync(path.join(root, 'design-review.yml'));
+  expect(ignoring).toBe(await review());
+  expect(ignoring).not.toBe(recorded);
 });

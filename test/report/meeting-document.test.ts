@@ -48,11 +48,11 @@ it.each(Object.entries(FORMATS))(
 
 it('opens with its author, the recommendation, a line for each decision and one box of fixes, worst first', () => {
   expect(toMarkdown(draft).split('\n## ')[0]?.split('\n').filter(Boolean).slice(1)).toEqual([
-    'Against the ten guidelines · written by Ada in design-review.yml · reviewed 2027-01-04 · printed 2027-01-15 · a draft until the team confirms it',
+    'Against the ten guidelines · written by Ada, stored in design-review.yml · reviewed 2027-01-04 · printed 2027-01-15 · a draft until the team confirms it',
     '**Recommendation: Do not launch.** A timeout is taken for a failure',
     '**Decisions**',
     '- **D1.** What if the outcome is unknown? At stake (high): Customers pay twice.',
-    '> **To assign without debate, worst first**',
+    '> **Fixes to assign without debate, worst first**',
     '>',
     '> - **R3. Fault exposed.** (Critical; do not wait for the meeting)',
     '> - **R4. Fault urgent.** (Critical; do not wait for the meeting)',
@@ -79,9 +79,9 @@ it('keeps an exposure that a decision names out of the box, and says that it can
 });
 
 it('frames the fixes in every format', async () => {
-  expect(marked.parse(toMarkdown(draft))).toMatch(/<blockquote>\n<p><strong>To assign[^]+Fault abandoned[^]+<\/ul>\n<\/blockquote>/);
-  expect(await FORMATS.html(draft)).toMatch(/<div class="box"><p><strong>To assign[^]+Fault abandoned/);
-  expect(FORMATS.summary(draft)).toMatch(/\n│ To assign.+\n│ +- R3\. Fault exposed/);
+  expect(marked.parse(toMarkdown(draft))).toMatch(/<blockquote>\n<p><strong>Fixes to assign[^]+Fault abandoned[^]+<\/ul>\n<\/blockquote>/);
+  expect(await FORMATS.html(draft)).toMatch(/<div class="box"><p><strong>Fixes to assign[^]+Fault abandoned/);
+  expect(FORMATS.summary(draft)).toMatch(/\n│ Fixes to assign.+\n│ +- R3\. Fault exposed/);
 });
 
 it("names a decision's actions without their tests", () => {

@@ -1,0 +1,44 @@
+/** Draws the README's pictures from the built command line and the demo: `npm run pictures`. CHROME_BIN names the browser. */
+import { spawnSync } from 'node:child_process';
+import { chromium } from 'playwright-core';
+import { escapeHtml } from '../src/report/review/html/element.ts';
+
+const DEMO = 'fixtures/demo';
+const COLUMNS = 104;
+const FINDINGS = 3;
+const RESETS = ['22', '23', '24', '39'];
+
+/** The classes are the codes of the terminal's styles. */
+const TERMINAL_STYLE = `
+  body { margin: 0; }
+  pre { width: ${COLUMNS}ch; margin: 0; padding: 1rem 1.5rem; background: #11151c; color: #e6eaf0; font: 14px/1.35 'DejaVu Sans Mono', monospace; }
+  .s1 { font-weight: bold; } .s2 { color: #a3aebe; } .s4 { text-decoration: underline; }
+  .s31 { color: #ff9a91; } .s33 { color: #ecc15f; } .s36 { color: #8db8ff; }`;
+
+function fallacies(...args: readonly string[]): string {
+  const env = { ...process.env, COLUMNS: String(COLUMNS), FORCE_COLOR: '1', NO_COLOR: '' };
+  const { status, stdout, stderr } = spawnSync(process.execPath, ['dist/cli.js', ...args, '--no-cache'], { env, encoding: 'utf8' });
+  if (status !== 0 && status !== 1) throw new Error(stderr);
+  return stdout;
+}
+
+/** The first findings of `check`, as a terminal shows them. */
+function terminalPage(): string {
+  const entries = fallacies('check', DEMO).split(/\n\n(?=\S)/);
+  const text = `$ npx --no-install fallacies .\n\n${entries.slice(0, FINDINGS).join('\n\n')}`;
+  const [start = '', ...styled] = text.split('\u001B[').map((part) => part.split('\n').map(escapeHtml).join('\n'));
+  const tagOf = (_whole: string, code: string): string => (RESETS.includes(code) ? '</span>' : `<span class="s${code}">`);
+  return `<style>${TERMINAL_STYLE}</style><pre>${start}${styled.map((part) => part.replace(/^(\d+)m/, tagOf)).join('')}</pre>`;
+}
+
+const executablePath = process.env['CHROME_BIN'];
+const browser = await chromium.launch(executablePath === undefined ? {} : { executablePath });
+try {
+  const page = await browser.newPage({ viewport: { width: 1100, height: 1160 } });
+  await page.setContent(terminalPage());
+  await page.locator('pre').screenshot({ path: 'docs/findings.png' });
+  await page.setContent(fallacies('review', DEMO, '--no-answers', '--format', 'html'));
+  await page.screenshot({ path: 'docs/checklist.png' });
+} finally {
+  await browser.close();
+}
