@@ -3,7 +3,7 @@ import { parse } from 'yaml';
 import { answersText } from '../support/answer-project.ts';
 import { checkJson, fallacies } from '../support/real-cli.ts';
 import { violations } from '../support/schemas.ts';
-import { edit, GATES, identities, lostLines, storedRelease } from './stored-release.ts';
+import { edit, expectEntriesOf, GATES, identities, lostLines, storedRelease, storedTexts } from './stored-release.ts';
 
 const { released, releasedCheck, copyOfService, output, review, reviewSinceRelease, mergedPage } = storedRelease('0.6.0', 'billing');
 const OUTCOMES_AND_ENTRIES = [
@@ -12,16 +12,6 @@ const OUTCOMES_AND_ENTRIES = [
   ['--meeting', 'changes required'],
   ['G2', '--rating', 'met', '--holds', 'Every wait is bounded.'],
 ];
-const ENTRY_FIELDS = ['answers', 'hotspotAnswers', 'reviewerRisks', 'closedRisks', 'triage', 'actions', 'conclusion', 'decisions'] as const;
-
-/** Each text of the answers file with its path, such as `risks/lost-job/title`. Places and digests are left out. */
-function storedTexts(root: string): [string, string][] {
-  const textsIn = (value: unknown, keys: string[]): [string, string][] =>
-    typeof value === 'string'
-      ? [[keys.join('/'), value]]
-      : Object.entries(value as Record<string, { id?: string }>).flatMap(([key, child]) => textsIn(child, [...keys, child.id ?? key]));
-  return textsIn(parse(answersText(root)), []).filter(([key]) => !/\/(?:at|digest)$/.test(key));
-}
 
 describe('the files of 0.6.0', () => {
   it('give the same findings, suppressions, hotspots and recorded risks, and pass every gate of `check`', async () => {
@@ -36,16 +26,7 @@ describe('the files of 0.6.0', () => {
     const root = copyOfService();
     const current = await reviewSinceRelease(root);
     expect(violations('review', current)).toEqual([]);
-    // The tool supplies the rank among its own risks, and the question that begins the reason of a hotspot that was answered no.
-    const reviewerRisks = released.reviewerRisks.map((risk) => ({
-      ...risk,
-      rank: expect.any(Number) as number,
-      ...(risk.origin === 'hotspot' && { reason: expect.stringContaining(risk.reason.split('? ').at(-1)) as string }),
-    }));
-    // It also words the finding that a triage entry points to.
-    const triage: unknown = JSON.parse(JSON.stringify(released.triage, (key, value: unknown) => (key === 'what' ? undefined : value)));
-    for (const field of ENTRY_FIELDS) expect(current).toMatchObject({ [field]: { ...released, reviewerRisks, triage }[field] });
-    expect(current.guidelines.map(({ rating }) => rating)).toMatchObject(released.guidelines.map(({ rating }) => rating));
+    expectEntriesOf(released, current);
     const json = JSON.stringify(current);
     expect(storedTexts(root).filter(([, text]) => !json.includes(text))).toEqual([]);
     expect(json.match(/"(?:stale|closedSince)"/g)).toBeNull();

@@ -1,12 +1,26 @@
 import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect } from 'vitest';
+import { parse } from 'yaml';
 import type { Review } from '../../checklist/index.ts';
 import type { CheckReport } from '../../src/report/index.ts';
+import { answersText } from '../support/answer-project.ts';
 import { fallacies } from '../support/real-cli.ts';
 import { scratch } from '../support/scratch.ts';
 
 export const GATES = ['--fail-on', 'low', '--fail-on-empty', '--strict-input', '--strict-suppressions'];
+const ENTRY_FIELDS = [
+  'answers',
+  'hotspotAnswers',
+  'reviewerRisks',
+  'closedRisks',
+  'triage',
+  'actions',
+  'conclusion',
+  'decisions',
+  'plannedActions',
+  'namedDependencies',
+] as const;
 
 /** The files that a release wrote for a service, and today's commands on them. */
 export function storedRelease(version: string, service: string) {
@@ -73,4 +87,29 @@ export function decisions({ answers = [], hotspotAnswers = [], reviewerRisks = [
     triage: triage.map(({ id, status, dismissed, citations, target }) => ({ id, status, dismissed, citations, count: target?.count })),
     actions: new Set(actions.map(({ id, kind, owner, due, stale }) => ({ id, kind, owner, due, stale }))),
   };
+}
+
+/** Each text of the answers file with its path, such as `risks/lost-job/title`. Places and digests are left out. */
+export function storedTexts(root: string): [string, string][] {
+  const textsIn = (value: unknown, keys: string[]): [string, string][] =>
+    typeof value === 'string'
+      ? [[keys.join('/'), value]]
+      : Object.entries(value as Record<string, { id?: string }>).flatMap(([key, child]) => textsIn(child, [...keys, child.id ?? key]));
+  return textsIn(parse(answersText(root)), []).filter(([key]) => !/\/(?:at|digest)$/.test(key));
+}
+
+/** Expects every value of the entries and ratings in a released review, apart from what the tool supplies. */
+export function expectEntriesOf(released: Review, current: Review): void {
+  // The tool supplies the rank among its own risks, and the question that begins the reason of a hotspot that was answered no.
+  const reviewerRisks = released.reviewerRisks.map((risk) => ({
+    ...risk,
+    rank: expect.any(Number) as number,
+    ...(risk.origin === 'hotspot' && { reason: expect.stringContaining(risk.reason.split('? ').at(-1)) as string }),
+  }));
+  // It also words the finding that a triage entry points to.
+  const triage: unknown = JSON.parse(JSON.stringify(released.triage, (key, value: unknown) => (key === 'what' ? undefined : value)));
+  for (const field of ENTRY_FIELDS.filter((name) => name in released)) {
+    expect(current).toMatchObject({ [field]: { ...released, reviewerRisks, triage }[field] });
+  }
+  expect(current.guidelines.map(({ rating }) => rating)).toMatchObject(released.guidelines.map(({ rating }) => rating));
 }
