@@ -1,6 +1,8 @@
 /** The markup of a reviewer's text: code spans, citations, bold, italics, line breaks and lists. Everything else is plain text. */
 import { markPairs, type Emphasis, type MarkPair } from './emphasis.ts';
 
+export type { Emphasis };
+
 /** The value of a citation is what stands between its brackets: `src/db.ts:40-52`. */
 export interface TextSpan {
   readonly kind: 'text' | 'code' | 'citation';

@@ -1,7 +1,6 @@
 /** A reviewer's text as markup, with its citations at today's lines. */
 import type { Provenance, ResolvedCitation, ReviewerRisk } from '../../../checklist/index.ts';
-import type { Emphasis } from '../../base/emphasis.ts';
-import { parseReviewerText, spansOf, type TextSpan } from '../../base/reviewer-text.ts';
+import { parseReviewerText, spansOf, type Emphasis, type TextSpan } from '../../base/reviewer-text.ts';
 import { withRiskStates } from './labels.ts';
 import type { Markup } from './markup.ts';
 import { oneLine, placeLabel } from './phrases.ts';
