@@ -109,6 +109,22 @@ describe('an edit that adds an error is plain only if every caller leads to a re
     expect(await editFor(source)).toMatch(BACKGROUND);
   });
 
+  it('follows an export that another file renames', async () => {
+    const files = {
+      'a.js': LOAD,
+      'index.js': "export { load as refresh } from './a.js';",
+      'b.js': "import { refresh } from './index.js';\nsetInterval(refresh, 9);",
+    };
+    expect(await editOf(service(files))).toMatch(CRASH);
+  });
+
+  it('follows a fallback value into a promise that is stored', async () => {
+    const source = `let ready;\nconst settings = () => load().catch(() => null);
+      async function start() { const found = await settings(); return found; }
+      export const get = () => (ready ??= start());`;
+    expect(await editFor(source)).toMatch(STORED);
+  });
+
   it('takes no export for unused if its module is used as a whole', async () => {
     const files = { 'a.js': LOAD, 'b.js': "import * as jobs from './a.js';\nfor (const job of Object.values(jobs)) setInterval(job, 9);" };
     expect(await editOf(service(files))).toMatch(UNSEEN);

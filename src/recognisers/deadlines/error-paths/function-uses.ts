@@ -2,7 +2,7 @@
 import type { ClassFacts, FunctionFacts, ValueId } from '../../../extract/file-facts.ts';
 import { callersByName, callersOf, factsOf, unitsInScope, unitsMentioning } from '../../../link/callgraph/callers.ts';
 import { isFileLocal } from '../../../link/callgraph/file-local.ts';
-import { forwardSlice } from '../../../link/dataflow/index.ts';
+import { forwardSlice, search } from '../../../link/dataflow/index.ts';
 import { methodOf } from '../../../link/ir/chain.ts';
 import { functionLiteral, literalProperties } from '../../../link/ir/literals.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
@@ -106,8 +106,25 @@ export function exportNames(unit: FileUnit, id: ValueId): readonly string[] {
 
 /** The imports and members that evaluate to the declaration. */
 function referencesTo(program: Program, unit: FileUnit, declaration: Declaration): readonly Ref[] {
-  return namesOf(unit, declaration).flatMap((name) => referencesNamed(program, unit, name).get(declaration) ?? []);
+  const { visited: names } = search(namesOf(unit, declaration), {
+    next: (name) =>
+      renamings(program, unit)
+        .get(name)
+        ?.map(({ to }) => to) ?? [],
+  });
+  return names.flatMap((name) => referencesNamed(program, unit, name).get(declaration) ?? []);
 }
+
+/** `export { load as refresh } from './load'`, by the earlier name. */
+const renamings = defineQuery(
+  (program: Program, seenFrom: FileUnit): ReadonlyMap<string, readonly { readonly to: string }[]> => {
+    const all = unitsInScope(program, seenFrom)
+      .flatMap(({ facts }) => facts.exports)
+      .flatMap((one) => (one.kind === 're-export' && one.name !== one.from ? [{ from: one.from, to: one.name }] : []));
+    return groupBy(all, ({ from }) => from);
+  },
+  { key: programOrFile },
+);
 
 const referencesNamed = defineQuery(
   (program: Program, seenFrom: FileUnit, name: string): ReadonlyMap<Declaration | undefined, readonly Ref[]> => {

@@ -32,8 +32,8 @@ export function stepsOfResult(program: Program, carrier: ErrorCarrier): readonly
   if (kind === 'emitter') return [ends.some(({ as }) => as === 'return' || as === 'argument') ? 'known-error-path' : 'handled-error'];
   if ([...ids].some((id) => storedValues(unit).has(id))) return ['no-stored-promise'];
   const consumers = ends.map((use) => stepsOfUse(program, carrier, use)).filter((steps) => steps !== undefined);
-  if (carrier.isRecovered === true) return consumers.flat();
   const awaits = [...ids].flatMap((id) => awaitsByValue(unit).get(id) ?? []);
+  if (carrier.isRecovered === true) return [...consumers.flat(), ...awaits.flatMap(({ fn }) => rejectionOf(carrier, fn.id))];
   if (consumers.length === 0 && (awaits.length === 0 || isAwaitedLate(carrier, awaits))) return ['handled-error'];
   const thrown = awaits.flatMap(({ fn, node }) =>
     stepsOfException(program, { scope: carrier, fn, uncaught: rejectionOf(carrier, fn.id) }, node),
