@@ -31,7 +31,7 @@ function terminalPage(): string {
   return `<style>${TERMINAL_STYLE}</style><pre>${start}${styled.map((part) => part.replace(/^(\d+)m/, tagOf)).join('')}</pre>`;
 }
 
-const executablePath = process.env['CHROME_BIN'];
+const executablePath = process.env.CHROME_BIN;
 const browser = await chromium.launch(executablePath === undefined ? {} : { executablePath });
 try {
   const page = await browser.newPage({ viewport: { width: 1100, height: 1160 } });

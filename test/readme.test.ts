@@ -2,9 +2,8 @@ import { cpSync, readFileSync, rmSync } from 'node:fs';
 import path from 'node:path';
 import { marked } from 'marked';
 import { expect, it } from 'vitest';
-import type { CheckReport } from '../src/index.ts';
 import { DEMO, DEMO_DATE } from './report/reviews.ts';
-import { fallacies } from './support/real-cli.ts';
+import { checkJson, fallacies } from './support/real-cli.ts';
 import { scratch } from './support/scratch.ts';
 
 const readme = readFileSync(new URL('../README.md', import.meta.url), 'utf8');
@@ -26,8 +25,7 @@ it('its first command marks exactly what the comments of its example say', async
     .flatMap((text, index) =>
       Object.entries(CLAIMS).flatMap(([words, rule]) => (text.includes('//') && text.includes(words) ? `${index + 2} ${rule}` : [])),
     );
-  const { stdout } = await fallacies(scratch({ 'first.js': hazards }), ...argumentsOf(/^npx --no-install fallacies ([^#]+)/m), '--json');
-  const { findings } = JSON.parse(stdout) as CheckReport;
+  const { findings } = await checkJson(scratch({ 'first.js': hazards }), ...argumentsOf(/^npx --no-install fallacies ([^#]+)/m));
   expect(claimed).toHaveLength(5);
   expect(findings.map(({ location, rule }) => `${location.start.line} ${rule}`)).toEqual(claimed);
 });

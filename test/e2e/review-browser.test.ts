@@ -17,8 +17,9 @@ import { isSampled, sampleOf, slowIt } from '../support/sample.ts';
 import { scratch } from '../support/scratch.ts';
 
 const BEFORE_BACKTICKS = HOSTILE_NAMES.slice(0, 3).join(' ');
-const INJECTED =
-  'img, [onerror], :not(#rules *):is(a:not([href^="#"], [href*="#L"], [href*="/rules/"])), em:text-is("i"), strong:text-is("b")';
+/** A reviewer's text may have bold and italics, but none of these. */
+const ACTIVE = 'img, [onerror], :not(#rules *):is(a:not([href^="#"], [href*="#L"], [href*="/rules/"]))';
+const INJECTED = `${ACTIVE}, em:text-is("i"), strong:text-is("b")`;
 const MERMAID = createRequire(import.meta.url).resolve('@mermaid-js/tiny');
 const report = async (format: string, root = DEMO) => (await fallacies(root, 'review', '--date', DEMO_DATE, '--format', format)).stdout;
 const html = runDist(['review', DEMO, '--evidence', '--date', DEMO_DATE, '--format', 'html']).stdout;
@@ -164,7 +165,7 @@ describe('the HTML report', () => {
     expect(await question.locator('li:visible').count()).toBe(5);
     await question.getByText('2 more').click();
     const name = `${BEFORE_BACKTICKS} **b** _i_`;
-    expect(await question.locator('li:visible').last().innerText()).toBe(`${name.split('/').at(-1) ?? ''}.ts:7 Row 6 ${name} is kept.`);
+    expect(await question.locator('li:visible').last().innerText()).toBe(`src/${name}.ts:7 Row 6 ${name} is kept.`);
     expect(await page.locator(INJECTED).count()).toBe(0);
   });
 
@@ -193,7 +194,7 @@ describe('the HTML report', () => {
     const shown = await page.locator('body').innerText();
     const texts = format === 'checklist' ? ['Because', 'Following'] : CONCLUSION_TEXTS;
     for (const word of texts) expect(shown).toContain(`${word} thus. ${BEFORE_BACKTICKS}`);
-    expect(await page.locator(INJECTED).count()).toBe(0);
+    expect(await page.locator(ACTIVE).count()).toBe(0);
   });
 
   it('keeps markup in each field of the meeting as text, in the reports and the merged pages', async () => {
@@ -205,8 +206,8 @@ describe('the HTML report', () => {
       const page = await open(command.endsWith('html') ? stdout : marked.parse(stdout, { async: false }), { bypassCSP: true });
       const shown = await page.locator('body').innerText();
       const texts = command.endsWith('checklist') ? [MEETING_TEXTS.action, MEETING_TEXTS.gaps] : Object.values(MEETING_TEXTS);
-      for (const text of texts) expect(shown, command).toContain(text + markup);
-      expect(await page.locator(INJECTED).count(), command).toBe(0);
+      for (const text of texts) expect(shown, command).toContain(text + markup.replace('**b** _i_', 'b i'));
+      expect(await page.locator(ACTIVE).count(), command).toBe(0);
     }
   });
 
