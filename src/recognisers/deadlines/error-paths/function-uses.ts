@@ -5,7 +5,7 @@ import { isFileLocal } from '../../../link/callgraph/file-local.ts';
 import { forwardSlice, search } from '../../../link/dataflow/index.ts';
 import { methodOf } from '../../../link/ir/chain.ts';
 import { functionLiteral, literalProperties } from '../../../link/ir/literals.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
+import { append, type FileUnit, type MemberWrite } from '../../../link/ir/unit.ts';
 import { usesIn, type Use } from '../../../link/ir/uses.ts';
 import { groupBy } from '../../../link/ir/group-by.ts';
 import { defineLocalQuery, defineQuery, programOrFile } from '../../../link/query/query.ts';
@@ -63,7 +63,7 @@ function sliceOf(program: Program, { unit, id }: Ref): ReturnType<typeof forward
   return forwardSlice(program, unit, id, {
     edges: ['same'],
     follow: (use) => {
-      if (use.as === 'object') return ['bind', 'call', 'apply'].includes(String(use.property)) ? [use.by] : [];
+      if (use.as === 'object') return isBorrowed(use.property) ? [use.by] : [];
       return use.as === 'callee' && methodOf(unit, use.call) === 'bind' ? [use.call.result] : undefined;
     },
   });
@@ -75,11 +75,14 @@ function isEscape(unit: FileUnit, use: Use, names: readonly string[]): boolean {
 }
 
 /** `this.tick = load`. */
-function isRenamed({ index }: FileUnit, ids: ReadonlySet<ValueId>, names: readonly string[]): boolean {
-  return [...index.memberWrites.values()]
-    .flat()
-    .some(({ event, property }) => ids.has(event.value ?? -1) && !names.includes(String(property)));
+function isRenamed(unit: FileUnit, ids: ReadonlySet<ValueId>, names: readonly string[]): boolean {
+  return [...ids].flatMap((id) => assignedToMembers(unit).get(id) ?? []).some(({ property }) => !names.includes(String(property)));
 }
+
+/** By the assigned value. `usesIn` does not list these. */
+const assignedToMembers = defineLocalQuery(({ index }: FileUnit): ReadonlyMap<ValueId | undefined, readonly MemberWrite[]> => {
+  return groupBy([...index.memberWrites.values()].flat(), ({ event }) => event.value);
+});
 
 /** Whether a function that has no use is an export, or a method of an exported class, that no file refers to. */
 export function isUnreferencedExport(program: Program, unit: FileUnit, fn: FunctionFacts): boolean {
@@ -104,15 +107,11 @@ export function exportNames(unit: FileUnit, id: ValueId): readonly string[] {
   });
 }
 
-/** The imports and members that evaluate to the declaration. */
+/** The imports and members that evaluate to the declaration. For a function, those that only call it are left to `callersOf`. */
 function referencesTo(program: Program, unit: FileUnit, declaration: Declaration): readonly Ref[] {
-  const { visited: names } = search(namesOf(unit, declaration), {
-    next: (name) =>
-      renamings(program, unit)
-        .get(name)
-        ?.map(({ to }) => to) ?? [],
-  });
-  return names.flatMap((name) => referencesNamed(program, unit, name).get(declaration) ?? []);
+  const renamed = renamings(program, unit);
+  const names = search(namesOf(unit, declaration), { next: (name) => renamed.get(name)?.map(({ to }) => to) ?? [] }).visited;
+  return names.flatMap((name) => referencesNamed(program, unit, name, 'methods' in declaration).get(declaration) ?? []);
 }
 
 /** `export { load as refresh } from './load'`, by the earlier name. */
@@ -127,14 +126,24 @@ const renamings = defineQuery(
 );
 
 const referencesNamed = defineQuery(
-  (program: Program, seenFrom: FileUnit, name: string): ReadonlyMap<Declaration | undefined, readonly Ref[]> => {
+  (program: Program, seenFrom: FileUnit, name: string, isClass: boolean): ReadonlyMap<Declaration | undefined, readonly Ref[]> => {
     const references = unitsMentioning(program, seenFrom, name)
       .flatMap((unit) => (valuesByName(unit).get(name) ?? []).map((id) => ({ unit, id })))
+      .filter((ref) => isClass || mayPassOn(ref))
       .flatMap((ref) => declarationsAt(program, ref).map((declaration) => ({ ...ref, declaration })));
     return groupBy(references, ({ declaration }) => declaration);
   },
-  { key: programOrFile, variant: (_program, _unit, name) => name },
+  { key: programOrFile, variant: (_program, _unit, name, isClass) => `${name} ${isClass}` },
 );
+
+function mayPassOn({ unit, id }: Ref): boolean {
+  const uses = usesIn(unit).get(id) ?? [];
+  return assignedToMembers(unit).has(id) || uses.some((use) => (use.as === 'object' ? isBorrowed(use.property) : use.as !== 'callee'));
+}
+
+function isBorrowed(property: string | ValueId): boolean {
+  return property === 'bind' || property === 'call' || property === 'apply';
+}
 
 function declarationsAt(program: Program, ref: Ref): readonly (Declaration | undefined)[] {
   const found = program.evaluate(ref);
@@ -146,11 +155,13 @@ function declarationsAt(program: Program, ref: Ref): readonly (Declaration | und
 
 /** A whole module, such as `require('./load')`, is listed under `default`. */
 const valuesByName = defineLocalQuery(({ facts: { values } }: FileUnit): ReadonlyMap<unknown, readonly ValueId[]> => {
-  return groupBy([...values.keys()], (id) => {
-    const value = values[id];
-    if (value?.kind === 'module') return 'default';
-    return value?.kind === 'import' ? value.name : value?.kind === 'member' && value.property;
+  const byName = new Map<unknown, ValueId[]>();
+  values.forEach((value, id) => {
+    if (value.kind === 'member') append(byName, value.property, id);
+    else if (value.kind === 'import') append(byName, value.name, id);
+    else if (value.kind === 'module') append(byName, 'default', id);
   });
+  return byName;
 });
 
 /** The paths of the modules whose exports are reached without their names: `Object.values(jobs)`, `jobs[name]`. */
