@@ -101,7 +101,7 @@ describe('the HTML report', () => {
   slowIt('selects a dependency by its arrow or from the list', async () => {
     const page = await open(html);
     await page.locator('.edge', { hasText: 'orders → payments' }).click();
-    expect(await page.locator('#impact summary').allInnerTexts()).toEqual(['orders: 2 of 5 entry points']);
+    expect(await page.locator('#impact summary').allInnerTexts()).toEqual(['orders: 2 of 7 entry points']);
     await page.getByLabel('What fails with').selectOption({ label: 'api.carrier.example' });
     expect(await page.locator('#impact summary').allInnerTexts()).toEqual(['shipping: 1 of 1 entry points']);
   });
