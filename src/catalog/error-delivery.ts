@@ -19,7 +19,8 @@ export interface RejectionCatcher {
 }
 
 /**
- * Measured by `npm run lab -- rejections`, and sorted by id. `versions` are those of the library's first package, or of the framework.
+ * Measured by `npm run lab -- rejections`, and sorted by id. `versions` are those of the library's first installed package.
+ * The rows of server conventions decide no edit, since a file route counts as an export that nothing calls.
  * Bull, also under NestJS, ignores the promise of a processor that takes `done`.
  */
 export const rejectionCatchers: readonly RejectionCatcher[] = [
