@@ -62,7 +62,7 @@ it.each([
 });
 
 it('takes a purpose from the flag, and replaces the earlier ones', async () => {
-  const root = await recorded(['a=b']);
+  const root = await recorded({ 'a=b': '' });
   expect(await usesIn(root)).toEqual({ usedBy: ['a=b'] });
   const use = (...uses: string[]) => run(root, 'answer', 'postgres', '--proposed', ...uses.flatMap((one) => ['--used-by', one]));
   await use('Orders=stores orders', 'Payments');
@@ -81,6 +81,23 @@ it.each([[[{ name: 'Orders', purpose: 'stores' }]], [{ Orders: 1 }], [{ '': 'sto
     expect([code, stderr]).toEqual([2, expect.stringContaining('{"Orders": "stores orders"}')]);
   },
 );
+
+it.each([
+  ['Orders=stores orders', 'Orders', 'stores orders'],
+  ['mail-worker=runs with --queue=mail', 'mail-worker', 'runs with --queue=mail'],
+  ['worker --queue=mail', 'worker --queue=mail', undefined],
+  ['worker --queue=mail=sends mail', 'worker --queue=mail', 'sends mail'],
+])('reads %s alike as a flag and on standard input', async (use, user, purpose) => {
+  const flagged = await recorded([]);
+  await run(flagged, 'answer', 'postgres', '--proposed', '--used-by', use);
+  for (const root of [flagged, await recorded([use]), await recorded(use)])
+    expect(await usesIn(root)).toEqual({ usedBy: [user], purposes: purpose && [{ user, purpose }] });
+});
+
+it('asks for a list where a comma may be part of a purpose', async () => {
+  const { code, stderr } = await answerBatch(answerProject(), { ...STORE, usedBy: 'Orders=stores, Payments' });
+  expect([code, stderr]).toEqual([2, expect.stringContaining('give a list')]);
+});
 
 it('names the line of an item with two keys', async () => {
   const { stderr } = await fallacies(typed('\n      - name: Orders\n        purpose: stores'), 'review');

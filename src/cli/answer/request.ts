@@ -160,15 +160,6 @@ export function toRequest(entry: object): Request {
   return { ...values, ...named };
 }
 
-/** `--used-by NAME=PURPOSE` stands for a mapping of one key. */
-export function requestFromFlags(flags: Readonly<Record<string, unknown>>): Request {
-  const usedBy = (flags.usedBy as readonly string[] | undefined)?.map((typed) => {
-    const sign = typed.indexOf('=');
-    return sign < 0 ? typed : { [typed.slice(0, sign)]: typed.slice(sign + 1) };
-  });
-  return toRequest({ ...flags, usedBy });
-}
-
 /** Spells `--accept` and `--fixed` as the keys that they stand for. */
 function expanded({ accept, fixed, reopen, rechecked, ...values }: Shorthand): Omit<Request, 'ids'> {
   const { answer, why, outcome, risk } = values;
@@ -223,10 +214,15 @@ function normalised(key: string, value: unknown): unknown {
   return typeof value === 'string' ? value.trim() : value;
 }
 
-/** Names with commas, a mapping from name to purpose, or a list of names and mappings of one key. */
+/** Names with commas, a mapping from name to purpose, or a list of names, `NAME=PURPOSE` and mappings of one key. */
 function usePairs(value: unknown): readonly UsePair[] {
-  if (typeof value === 'string') return value.split(',').map((user) => [user, '']);
-  return [value].flat().flatMap((item: unknown): readonly UsePair[] => {
+  if (typeof value === 'string') {
+    if (value.includes(',') && typeof typedUse(value) !== 'string')
+      throw new InputError('a comma in usedBy may end a purpose or be part of it; give a list: ["Orders=stores orders", "Payments"]');
+    return usePairs(value.split(',').filter(Boolean));
+  }
+  return [value].flat().flatMap((given: unknown): readonly UsePair[] => {
+    const item = typeof given === 'string' ? typedUse(given) : given;
     if (typeof item === 'string' && item !== '') return [[item, '']];
     const isMapping = typeof item === 'object' && item !== null && !Array.isArray(item);
     const members = isMapping ? Object.entries(item as Record<string, unknown>) : [];
@@ -238,6 +234,12 @@ function usePairs(value: unknown): readonly UsePair[] {
       `usedBy takes names, or each name with its purpose: {"Orders": "stores orders"}, or --used-by 'Orders=stores orders'`,
     );
   });
+}
+
+/** `NAME=PURPOSE` stands for a mapping of one key. The `=` of an option, as in `worker --queue=mail`, is part of the name. */
+function typedUse(typed: string): string | Readonly<Record<string, string>> {
+  const sign = [...typed.matchAll(/(?<!\S)--?\w[\w.-]*=|=/g)].find(([match]) => match === '=')?.index;
+  return sign === undefined ? typed : { [typed.slice(0, sign)]: typed.slice(sign + 1) };
 }
 
 function membersOf(value: unknown): readonly unknown[] {

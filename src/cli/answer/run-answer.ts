@@ -25,7 +25,7 @@ import {
   unconfirmedAsText,
 } from './output.ts';
 import { Recorder, type Outcome } from './recorder.ts';
-import { requestFromFlags, requestsFromJson, toRequest } from './request.ts';
+import { requestsFromJson, toRequest } from './request.ts';
 import { warnOfUnionMerge } from './union-merge.ts';
 
 const ENTRY_FLAGS = [
@@ -121,9 +121,7 @@ export async function runAnswer(ids: readonly string[], options: AnswerOptions, 
   if (list) return runList(recorder, options, io);
   if (drafts || confirmDrafts !== undefined) return runDrafts(recorder, options, io);
   if (stdin || hasEntry) {
-    const requests = stdin
-      ? requestsFromJson(await io.readStdin(), { by, proposed })
-      : [requestFromFlags({ ...fields, also: ids, by, proposed })];
+    const requests = stdin ? requestsFromJson(await io.readStdin(), { by, proposed }) : [toRequest({ ...fields, also: ids, by, proposed })];
     return printOutcomes(recorder, await recorder.record(requests), { format, isBatch: stdin === true }, io);
   }
   const terminal = io.terminal?.();
