@@ -7,6 +7,8 @@ const OTHER_VARIANT = 'The two reviews judged different variants of the deployme
 
 /** What the current run knows beyond its review. */
 export interface CurrentFiles {
+  /** `design-review.yml` was not read, so its entries may still be there. */
+  readonly ignoresAnswers?: boolean;
   readonly exists: (path: string) => boolean;
   /** Whether the file is part of the review and the rule ran on it. */
   readonly isChecked: (path: string, rule: string) => boolean;

@@ -8,7 +8,7 @@ import { covers, rulesOf, whyNotFixed, whyNotNew, withOtherVariant, type Current
 import { compareConclusions } from './conclusion-changes.ts';
 import { compareFailures } from './failures.ts';
 import { withCurrentNames } from './renamed-services.ts';
-import { compareReviewers } from './reviewer-changes.ts';
+import { compareReviewers, ignoredReviewers } from './reviewer-changes.ts';
 
 /** The scope to record in a review of these paths. */
 export function scopeOf(paths: readonly string[]): ReviewScope {
@@ -21,9 +21,10 @@ export function compareReviews(stored: Review, current: Review, files: CurrentFi
   const { gone, added, unchanged } = compareFailures(earlier, current, files.exists);
   const appeared = partition(added, 'current', (change) => whyNotNew(change, earlier, current));
   const disappeared = partition(gone, 'earlier', (change) => whyNotFixed(change, earlier, current, files));
-  const { reviewers, notCompared } = compareReviewers(earlier, current);
-  const conclusion = compareConclusions(earlier, current);
-  const differences = differencesInMethod(earlier, current);
+  const { reviewers, notCompared } = files.ignoresAnswers ? ignoredReviewers(earlier) : compareReviewers(earlier, current);
+  const conclusion = files.ignoresAnswers ? undefined : compareConclusions(earlier, current);
+  const differences = [...differencesInMethod(earlier, current)];
+  if (files.ignoresAnswers && restsOnAnswers(earlier)) differences.push('Only the earlier review applied design-review.yml.');
   const { commit, name } = earlier.repository;
   const notes = [...differences];
   if (differences.length > 0) notes.push('Verdicts are not compared.');
@@ -80,6 +81,10 @@ function differencesInMethod(earlier: Review, current: Review): readonly string[
   const redeployed = withOtherVariant(earlier, current);
   if (redeployed.length > 0) differences.push(`Another variant of the deployment was judged for ${redeployed.join(', ')}.`);
   return differences;
+}
+
+function restsOnAnswers({ answers, hotspotAnswers, triage, reviewerRisks, closedRisks }: Review): boolean {
+  return [answers, hotspotAnswers, triage, reviewerRisks, closedRisks].some((entries = []) => entries.length > 0);
 }
 
 function changedVerdicts(earlier: Review, current: Review): ReviewChanges['verdicts'] {

@@ -75,6 +75,13 @@ export function compareReviewers(
   return { reviewers: hasEntries ? { ...lists, unchanged } : undefined, notCompared: skipped.filter(({ count }) => count > 0) };
 }
 
+/** In place of `compareReviewers`, for a review that did not read the answers. */
+export function ignoredReviewers(earlier: Review): ReturnType<typeof compareReviewers> {
+  const count = storedReviewerRisks(earlier).length;
+  const reason = "--no-answers leaves out reviewers' risks, which may still be open.";
+  return { reviewers: undefined, notCompared: count > 0 ? [{ in: 'earlier', reason, count }] : [] };
+}
+
 /** Whether the risk is in the scope of the review that lacks it. An item's, or one that cites no code, is in every scope. */
 function couldList(lacking: Review, { origin, at, entry, services }: UnrankedRisk, having: Review): boolean {
   if (origin === 'item' || at.path === entry.path || covers(lacking, having)) return true;

@@ -4,12 +4,19 @@ import type { ReviewEvidence } from './review-evidence.ts';
 import { asStoredReview } from './stored-review.ts';
 
 /** Compares a review with an earlier one, given what its analysis checked. */
-export function changesSince(earlier: Review, review: Review, root: string, { analysis, system, run }: ReviewEvidence): ReviewChanges {
+export function changesSince(
+  earlier: Review,
+  review: Review,
+  root: string,
+  { analysis, system, run }: ReviewEvidence,
+  ignoresAnswers = false,
+): ReviewChanges {
   const service = system?.services.find(({ name }) => name === review.service);
   const judged = analysis.files.filter((file) => file.judged && review.looked.contexts.includes(file.context));
   const reviewed = new Set(judged.map((file) => file.path).filter((file) => service?.files.has(file) ?? true));
   const isEnabled = (file: string, id: string): boolean => run?.rules.get(file)?.includes(id) ?? true;
   return compareReviews(asStoredReview(earlier, '`since`'), review, {
+    ignoresAnswers,
     exists: existsIn(root),
     isChecked: (file, rule) => reviewed.has(file) && isEnabled(file, rule),
   });

@@ -16,6 +16,8 @@ export interface Judging extends Pick<ReviewMeta, 'repository' | 'date' | 'servi
   readonly root: string;
   readonly tool?: ReviewMeta['tool'] | undefined;
   readonly answers: AnswersFile | undefined;
+  /** The answers were not read, which differs from having none. */
+  readonly ignoresAnswers?: boolean;
   readonly since?: Review | undefined;
 }
 
@@ -37,7 +39,7 @@ export function judgeEvidence(evidence: ReviewEvidence, judging: Judging, world?
   const warnings = [...judged.looked.warnings, ...resultOf(evidence.inventory).warnings];
   const notes = [...judged.looked.notes, ...misplacedAnswers(root, judged, paths), ...evidence.notes];
   const review: Review = { ...judged, looked: { ...judged.looked, warnings, notes }, ...(run && { scope: scopeOf(paths) }) };
-  return since === undefined ? review : { ...review, changes: changesSince(since, review, root, evidence) };
+  return since === undefined ? review : { ...review, changes: changesSince(since, review, root, evidence, judging.ignoresAnswers) };
 }
 
 /** Analyses run on demand, so a fault can occur after the blind spots were listed. The items are then answered again. */

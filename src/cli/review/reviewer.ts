@@ -51,6 +51,7 @@ export class Reviewer {
       ...choices,
       root,
       repository: readRepository(root),
+      ignoresAnswers,
       answers: ignoresAnswers ? undefined : readAnswers(root),
     });
     if (this.#fresh !== undefined) return reviewOf(this.#fresh, judgingNow());
