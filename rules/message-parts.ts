@@ -32,9 +32,9 @@ export function wordsOf({ message = '', what, why, fix, notes, tags }: Partial<W
   return { message, ...parts, ...(notes && tags && { notes, tags }) };
 }
 
-/** For an editor: what is wrong, the fix and the most serious note. */
+/** For an editor: what is wrong, and the fix with all of its notes. */
 export function briefOf({ message = '', what, fix, notes = [] }: Partial<Worded>): string {
-  return what === undefined ? message : [what, fix, ...notes.slice(0, 1)].join(' ');
+  return what === undefined ? message : [what, fix, ...notes].join(' ');
 }
 
 /** The same message, with a label before its first part. */

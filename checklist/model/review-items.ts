@@ -96,6 +96,8 @@ export interface Evidence extends Place {
   readonly what?: string;
   /** With `what`: the fix for this place. A check has only that of its `risk`. */
   readonly fix?: string;
+  /** The cautions of `fix`, which must be shown with it. */
+  readonly notes?: readonly string[];
   readonly fingerprint?: string;
   /** The services that it concerns. */
   readonly services?: readonly string[];

@@ -124,7 +124,7 @@ export interface Chain {
   readonly cycle: boolean;
 }
 
-/** One kind of failure, however many places show it. Its three texts together have about 40 words. */
+/** One kind of failure, however many places show it. */
 export interface SystemRisk {
   /** Names the kind of failure; stable between reviews, and unique in one. */
   readonly id: string;
@@ -137,6 +137,7 @@ export interface SystemRisk {
   /** What fails at `at`. */
   readonly what: string;
   readonly consequence: string;
+  /** For `at`, with its cautions. */
   readonly fix: string;
   readonly at: Place;
   /** The other places; at most 20. */
@@ -173,7 +174,7 @@ export interface SystemRisk {
   /** The ids of the reviewers' risks that cover some or all of its places, drafts included. */
   readonly coveredBy?: readonly string[];
   /** What is left of it after covers and proposed dismissals, or null if nothing is. Absent if it has neither. */
-  readonly unaddressed?: Pick<SystemRisk, 'what' | 'severity' | 'at' | 'count'> | null;
+  readonly unaddressed?: (Pick<SystemRisk, 'what' | 'severity' | 'at' | 'count'> & { readonly fix?: string }) | null;
 }
 
 /** What a risk is ranked by, after its stakes. The weights may change between releases. */

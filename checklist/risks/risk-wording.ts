@@ -1,5 +1,4 @@
 /** Words a risk in the terms of the system: service, peer and entry point. */
-import { cures } from '../../rules/cures.ts';
 import { TRUNCATION } from '../../rules/no-unbounded-read/index.ts';
 import { entriesLabel, peerLabel } from './entry-label.ts';
 import type { RiskSite } from './risk-sites.ts';
@@ -132,30 +131,6 @@ const CONSEQUENCES: Readonly<Record<string, string>> = {
   'require-idempotency-key/outsideStep': 'Every resume repeats the write.',
   'require-idempotency-key/constant': 'The receiver takes a new operation for a duplicate.',
 };
-
-/** By `rule/message`, where the fix of its kind of risk is for another party or another fault. */
-const FIXES: Readonly<Record<string, string>> = {
-  'no-early-ack/webhook': cures.lateAcknowledgement.variants.webhook,
-  'no-early-ack/webhookBeforeWork': cures.lateAcknowledgement.variants.storeFirst,
-  'no-floating-publish/leftRunning': cures.awaitSend.variants.beforeReturn,
-  'no-wall-clock-id/ownRow': cures.insertResult.fix,
-  'no-wall-clock-id/repetition': cures.idempotencyKey.variants.event,
-  'no-wall-clock-ordering/watermark': cures.cursor.fix,
-  'no-wall-clock-ordering/cursor': cures.cursor.fix,
-  'require-idempotency-key/webhook': cures.deduplication.fix,
-  'require-idempotency-key/webhookD1': cures.deduplication.variants.d1,
-  'require-idempotency-key/outsideStep': cures.idempotencyKey.variants.step,
-};
-
-/** Undefined where that of the kind applies. */
-export function fixAt({ judgement }: RiskSite): string | undefined {
-  // Its cure depends on whether the store has a clock.
-  if (judgement?.rule === 'no-wall-clock-lease') return judgement.data?.advice;
-  // Queries are batched: they cannot run concurrently in a transaction.
-  if (judgement?.rule === 'no-remote-call-in-loop' && judgement.data?.advice !== cures.boundedConcurrency.variants.mapped)
-    return judgement.data?.advice;
-  return judgement && FIXES[`${judgement.rule}/${judgement.messageId ?? ''}`];
-}
 
 /** Undefined where that of the kind applies. */
 export function consequenceAt({ judgement }: RiskSite): string | undefined {

@@ -1,4 +1,5 @@
 /** Groups the failing evidence of all items into distinct risks, and scores them. */
+import { adviceOf } from '../../src/base/advice.ts';
 import type { AddressFinder } from '../answers/covers.ts';
 import { riskKinds, type RiskKind } from '../guidelines/risk-kinds.ts';
 import { comparePlaces, placeOf } from '../model/place.ts';
@@ -7,7 +8,7 @@ import type { Reviewed } from '../scope/reviewed.ts';
 import { entryLabel, peerLabel } from './entry-label.ts';
 import { compareRisks, scoreOf, stakesAt } from './risk-score.ts';
 import { placeKey, riskSites, type RiskSite } from './risk-sites.ts';
-import { consequenceAt, fixAt, headline } from './risk-wording.ts';
+import { consequenceAt, headline } from './risk-wording.ts';
 
 const MAX_PLACES = 20;
 
@@ -25,7 +26,7 @@ export function systemRisks(items: readonly ItemReview[], reviewed: Reviewed, ad
     if (risk === undefined || remaining.length === sites.length) return risk ?? [];
     const coveredBy = [...new Set(own.flatMap(addressing).flatMap((entry) => entry.coveredBy ?? []))];
     const rest = riskOf(id, kind, remaining, []);
-    const unaddressed = rest ? { what: rest.what, severity: rest.severity, at: rest.at, count: rest.count } : null;
+    const unaddressed = rest ? { what: rest.what, fix: rest.fix, severity: rest.severity, at: rest.at, count: rest.count } : null;
     return { ...risk, ...(coveredBy.length > 0 && { coveredBy }), unaddressed };
   });
 }
@@ -76,7 +77,7 @@ function riskOf(id: string, kind: RiskKind, sites: readonly RiskSite[], items: r
     severity: lead.severity,
     what: headline(lead) + otherPeers(lead, scored),
     consequence: consequenceAt(lead) ?? kind.consequence,
-    fix: fixAt(lead) ?? kind.fix,
+    fix: adviceOf(evidence) || kind.fix,
     at: placeOf(evidence),
     also: places.slice(1, MAX_PLACES + 1),
     count: places.length,

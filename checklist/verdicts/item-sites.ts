@@ -102,11 +102,12 @@ function evidenceOf(judgement: Judgement, reviewed: Reviewed): readonly Evidence
 }
 
 function broken(judgement: Judgement, reviewed: Reviewed): Omit<Evidence, keyof Place | 'rule'> {
-  const { rule, message = '', what, fix, severity } = judgement;
+  const { rule, message = '', what, fix, notes, severity } = judgement;
   const finding = findingFor(judgement, reviewed);
   const known = {
     ...(what && { what }),
     ...(fix && { fix }),
+    ...(notes && { notes }),
     ...(severity && { severity }),
     ...(finding?.rule === rule && { fingerprint: finding.fingerprint }),
   };

@@ -50,7 +50,7 @@ const systemRisk = object(
   {
     score: object({ total: number }),
     coveredBy: list(text),
-    unaddressed: { oneOf: [{ enum: [null] }, object({ what: text, severity, at: place, count: integer })] },
+    unaddressed: { oneOf: [{ enum: [null] }, object({ what: text, severity, at: place, count: integer }, { fix: text })] },
   },
 );
 

@@ -45,9 +45,9 @@ export function answer(question: Question): readonly Report[] {
   return shown
     .filter((judgement) => suppressions.of(judgement) === undefined)
     .map((judgement) => {
-      const { rule, location, severity = 'high', messageId = '', notes: [note] = [] } = judgement;
+      const { rule, location, severity = 'high', messageId = '', notes = [] } = judgement;
       const message = briefOf(judgement);
-      const data = { ...judgement.data, firstNote: note === undefined ? '' : ` ${note}` };
+      const data = { ...judgement.data, notes: notes.map((note) => ` ${note}`).join('') };
       const suggestion = suggestionFor(judgement, buffer.text, local.settings);
       const isDisabled = withLinters.of(judgement) !== undefined;
       return { rule, location, severity, message, messageId, data, suggestion, isDisabled, isBaselined: !fresh.has(judgement) };

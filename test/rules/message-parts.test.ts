@@ -40,3 +40,27 @@ it("gives a review's evidence the fault and the fix of its finding, or the fault
   expect(evidence.filter(({ verdict, what }) => verdict !== 'breaks' && what !== undefined)).toEqual([]);
   expect(violations('review', review)).toEqual([]);
 });
+
+it.each([
+  [
+    'knex',
+    "knex({ client: 'pg', connection: { host: process.env.HOST } })",
+    "transaction((trx) => trx('orders').insert(req.body))",
+    'PgBouncer',
+  ],
+  ['bullmq', "new Queue('labels', { connection: { host: process.env.HOST } })", "add('print', req.body)", 'start-up'],
+])("gives a problem with %s the finding's fix and cautions, on the page and in the list", async (library, client, call, caution) => {
+  const root = scratch({
+    '.git/': '',
+    'package.json': JSON.stringify({ dependencies: { express: '5', knex: '3', pg: '8', bullmq: '5' } }),
+    'main.js': `import express from 'express';
+import ${library === 'knex' ? 'knex' : '{ Queue }'} from '${library}';
+const client = ${client};
+express().post('/', async (req, res) => res.json(await client.${call})).listen(80);`,
+  });
+  const [{ fix, notes }] = (await checkJson(root)).findings;
+  const advice = [fix, ...notes].join(' ');
+  expect(advice).toContain(caution);
+  expect((await fallacies(root, 'review')).stdout).toContain(advice);
+  expect((await fallacies(root, 'answer', '--list')).stdout).toContain(`fix: ${advice}`);
+});

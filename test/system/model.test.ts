@@ -195,7 +195,6 @@ describe('a review', () => {
       services: ['orders'],
       items: ['3.4'],
     });
-    expect(opening.flatMap(({ what, consequence, fix }) => `${what} ${consequence} ${fix}`.split(' ')).length).toBeLessThan(200);
     expect(systemRisks.filter(({ id }) => id === 'capacity' || id === 'no-breaker').map(({ severity }) => severity)).toEqual([
       'low',
       'low',

@@ -1,5 +1,6 @@
 /** Prints the entries of the terminal report: a headline, labelled code, why, the fix and notes. */
 import type { Finding } from '../../../rules/finding.ts';
+import { adviceOf } from '../../base/advice.ts';
 import { groupBy } from '../group-by.ts';
 import { colourOf, type Palette } from '../palette.ts';
 import { visible } from '../visible.ts';
@@ -56,7 +57,7 @@ function entryLines(entry: Entry, previous: Entry | undefined, printer: Printer)
   const heading = [palette.underline(placeText(placeOf(first))), colourOf(first.severity, palette), palette.bold(first.rule)];
   const isFramed = previous === undefined || evidenceKey(previous) !== evidenceKey(entry);
   // Another rule's finding with the same cause has a fix of its own.
-  const merged = first.related.flatMap(({ what, fix }) => (what === undefined ? [] : row('also', `${what} ${fix ?? ''}`)));
+  const merged = first.related.flatMap((other) => (other.what === undefined ? [] : row('also', `${other.what} ${adviceOf(other)}`)));
   return [
     wrap(heading.join('  '), width, '  '),
     wrap(`  ${visible(entry.what ?? first.what ?? first.message)}`, width, '  '),

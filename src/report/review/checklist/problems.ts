@@ -1,5 +1,6 @@
 /** The problems that the rules found: one for each kind of risk, in the words of its findings. */
 import type { Evidence, Review, SystemRisk } from '../../../../checklist/index.ts';
+import { adviceOf } from '../../../base/advice.ts';
 import { count } from '../../markdown-text.ts';
 import { assignmentLine } from '../assignment.ts';
 import { foldedAfter, type ListItem, type Markup } from '../markup.ts';
@@ -71,13 +72,13 @@ export function fixItem(problem: Problem, problems: readonly Problem[], review: 
         text(`${other.title} ${extentOf(other)}:`),
         `${other.places.map(markup.place).join(', ')}.`,
         recorded(other, markup),
-        adviceOf(other, markup),
+        fixOf(other, markup),
       ),
     );
   const headline = spaced(strong(problem.title), `${extentOf(problem)}.`, text(problem.risk.consequence), recorded(problem, markup));
   return {
     id: `fix-${problem.fix ?? ''}`,
-    content: [headline, adviceOf(problem, markup), ...joined].join(lineBreak),
+    content: [headline, fixOf(problem, markup), ...joined].join(lineBreak),
     ...foldedAfter(placeItems(problem, review, markup), room.placesOfFix),
   };
 }
@@ -88,7 +89,7 @@ export function problemItem(problem: Problem, review: Review, room: Room, markup
   const { title, fix, risk } = problem;
   if (fix !== undefined) return { content: spaced(cross, strong(`${title}.`), link(`See fix ${fix}.`, `fix-${fix}`)) };
   const headline = spaced(cross, strong(title), `${extentOf(problem)}.`, recorded(problem, markup));
-  const [advice, places] = [adviceOf(problem, markup), placeItems(problem, review, markup)];
+  const [advice, places] = [fixOf(problem, markup), placeItems(problem, review, markup)];
   if (room.stated.includes(risk.severity)) return { content: spaced(headline, advice), ...foldedAfter(places, 1) };
   return { content: spaced(headline, markup.place(risk.at)), folded: { title: 'Details', items: [{ content: advice }, ...places] } };
 }
@@ -99,10 +100,9 @@ function recorded({ risk }: Problem, markup: Markup): string {
 }
 
 /** That of the worst place, which is named if other places need another. */
-function adviceOf({ risk, places }: Problem, markup: Markup): string {
-  const [first] = places;
-  const { fix = risk.fix, rule } = first ?? {};
-  const label = first && places.some((place) => (place.fix ?? risk.fix) !== fix) ? `Fix at ${markup.place(first)}:` : 'Fix:';
+function fixOf({ risk, places }: Problem, markup: Markup): string {
+  const { fix, rule, at } = risk;
+  const label = new Set(places.map(adviceOf)).size > 1 ? `Fix at ${markup.place(at)}:` : 'Fix:';
   return spaced(markup.italic(label), withCodeSpans(fix, markup), rule && markup.explanation(rule));
 }
 

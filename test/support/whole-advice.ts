@@ -1,0 +1,41 @@
+/** Prints a fixture through every host, and finds the fixes that lack a note. */
+import path from 'node:path';
+import parser from '@typescript-eslint/parser';
+import { Linter } from 'eslint';
+import plugin from '../../src/eslint/index.ts';
+import { checkJson, fallacies } from './real-cli.ts';
+import { scratch } from './scratch.ts';
+
+const COMMANDS = [
+  ...['terminal', 'sarif', 'github', 'gitlab', 'compact', 'md'].map((format) => `check --preset all --format ${format}`),
+  ...['md', 'html', 'summary', 'brief', 'checklist'].map((format) => `review --format ${format}`),
+  'answer --list',
+];
+
+/** Formats wrap, escape and mark up a text, but keep its letters. */
+const letters = (text: string) => text.replace(/<\/?code>|&#?\w+;/g, '').replace(/[^a-z]/gi, '');
+
+/** For each output that prints a fix with notes, whether all its notes are there. */
+export async function adviceIn(files: ReadonlyMap<string, string>) {
+  const root = scratch({ '.git/': '', ...Object.fromEntries(files) });
+  const flags = ['--context', 'server,browser,test,tooling,generated', '--cache-location', scratch()];
+  const { findings } = await checkJson(root, '--preset', 'all', ...flags);
+  const outputs = new Map<string, string>();
+  for (const command of COMMANDS) outputs.set(command, (await fallacies(root, ...command.split(' '), ...flags)).stdout);
+  const rules = Object.fromEntries(findings.map(({ rule }) => [`fallacies/${rule}`, 'error']));
+  const config = { files: ['**/*.{js,mjs,cjs,jsx,ts,mts,cts,tsx}'], languageOptions: { parser }, plugins: { fallacies: plugin }, rules };
+  const linted = [...new Set(findings.map(({ location }) => location.path))].flatMap((name) =>
+    new Linter({ cwd: root }).verify(files.get(name), config, path.join(root, name)),
+  );
+  outputs.set('eslint', linted.map(({ message }) => message).join('\n'));
+
+  const advised = findings.flatMap((finding) => [finding, ...finding.related]).filter(({ fix }) => fix);
+  return [...outputs].flatMap(([output, text]) => {
+    // A rule's page has the general fix, among its own cautions.
+    const printed = letters(text.replace(/<details[^>]* id="rule-[^]*/, ''));
+    const has = (words: string) => printed.includes(letters(words));
+    // An output may print one of several places that share a fix.
+    const isWhole = (fix: string) => advised.some((one) => one.fix.includes(fix) && (one.notes ?? []).every(has));
+    return advised.filter(({ fix, notes }) => notes && has(fix)).map(({ fix }) => ({ output, fix, isWhole: isWhole(fix) }));
+  });
+}
