@@ -23,9 +23,13 @@ const PATTERNS: readonly RegExp[] = [
   new RegExp(String.raw`(?:${NAME}|[?&](?:key|sig))=(?<secret>[^\s&;'"\x60=>][^\s&;'"\x60]*)`, 'dgi'),
   new RegExp(String.raw`(?:#|// ).{0,80}?${NAME}: (?<secret>\S+)`, 'dgi'),
   /:\/\/[^\s:/'"`]{0,100}:(?<secret>[^\s'"`/]{1,200})@/dg,
+  // Telegram's bot tokens and Discord's webhook tokens, however little random they look.
+  /(?:\d{5}|\/bot\$\{[\w.]{1,80}\})(?::|%3A)(?<secret>[\w-]{30,})/dgi,
+  /\/webhooks\/(?:\d{15,22}|\$\{[\w.]{1,80}\})\/(?<secret>[\w-]{30,})/dg,
   /\b(?:Bearer|Basic) (?<secret>[\w+/=.~-]{6,})/dg,
   /\b(?:[sr]k_(?:live|test)_|sk-|whsec_|gh[pousr]_|github_pat_|glpat-|xox[a-z]-|AKIA|AIza|eyJ|hooks\.slack\.com\/services\/)(?<secret>[\w./-]{8,})/dg,
 ];
+const PATH_SEGMENT = /(?<=\/|\/[\w-]{1,40}:)[\w-]{20,}/g;
 const YAML_VALUE = new RegExp(String.raw`${NAME}(?:\s{1,80}value)?: (?<secret>[|>][^]*|.+)`, 'dgi');
 
 /** `text.slice(from, to)` with `*` for each character of a likely secret, so that columns are unchanged. */
@@ -33,6 +37,9 @@ export function maskedSlice(path: string, text: string, from: number, to: number
   const start = Math.max(0, from - CONTEXT);
   const around = text.slice(start, to + CONTEXT);
   let masked = around.replace(/[a-z\d+]{20,}/gi, (word) => (looksRandom(word) ? '*'.repeat(word.length) : word));
+  for (const { 0: segment, index } of around.matchAll(PATH_SEGMENT)) {
+    if (isPathToken(segment)) masked = masked.slice(0, index) + mask(segment) + masked.slice(index + segment.length);
+  }
   masked = masked.replace(/^[ \t]*[a-z\d+/=]{60,}$/gim, mask);
   for (const pattern of /\.ya?ml$/.test(path) ? [...PATTERNS, YAML_VALUE] : PATTERNS) {
     for (const { indices } of around.matchAll(pattern)) {
@@ -45,6 +52,13 @@ export function maskedSlice(path: string, text: string, from: number, to: number
 
 function looksRandom(word: string): boolean {
   return (word.match(/\d[a-z]/gi) ?? []).length >= 3;
+}
+
+/** A token in a path may hold `-` and `_`, and few digits. A name in mixed case consists mostly of words. */
+function isPathToken(segment: string): boolean {
+  const outsideWords = segment.replace(/[A-Z]?[a-z]{3,}|[A-Z][a-z]{2}|[-_]/g, '');
+  const changesCase = (segment.match(/[a-z][A-Z]|[A-Z][a-z]/g) ?? []).length >= 2;
+  return (looksRandom(segment) || changesCase) && outsideWords.length > segment.length / 3;
 }
 
 /** Keeps interpolated names, the authentication scheme and the values of fetch's `credentials`. */
