@@ -41,7 +41,7 @@ function toFinding({ ruleId, level, message, suppressions, locations }: Result):
       rule: ruleId.slice(ruleId.lastIndexOf('/') + 1),
       path: decodeURIComponent(place.artifactLocation.uri).replace(/^\.\//, ''),
       line: place.region?.startLine ?? 1,
-      message: message?.text ?? '',
+      message: message?.text?.replace(/([{}])\1/g, '$1') ?? '',
       ...(level === 'note' && { low: true }),
     },
   ];

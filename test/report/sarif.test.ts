@@ -138,6 +138,29 @@ describe('SARIF', () => {
     expect(message).toContain(String.raw`\[click\](javascript:1)`);
   });
 
+  it('doubles the braces of every message, and leaves underscores and inserted code alone', () => {
+    const text = 'Set `{ statement_timeout: {0} }`.';
+    const suggestion = { title: text, replacements: [{ start: 0, end: 0, text }] };
+    const findings = (fullAnalysis.findings ?? []).map((one) => ({
+      ...one,
+      message: text,
+      what: text,
+      suggestion,
+      related: [{ location: one.location, message: text }],
+    }));
+    const { results: [result] = [], invocations } = runOf({ findings, notes: [text], warnings: [{ path: 'a.ts', message: text }] });
+    const notifications = invocations?.[0]?.toolExecutionNotifications ?? [];
+    const messages = [
+      result?.message,
+      result?.relatedLocations?.[0]?.message,
+      result?.fixes?.[0]?.description,
+      notifications[0]?.message,
+      notifications[1]?.message,
+    ];
+    for (const message of messages) expect(message?.text).toContain('Set `{{ statement_timeout: {{0}} }}`.');
+    expect(result?.fixes?.[0]?.artifactChanges[0]?.replacements[0]?.insertedContent?.text).toBe(text);
+  });
+
   it('encodes a hostile file name as a URI that decodes to the same name', () => {
     const [address = ''] =
       runOf(fullAnalysis).results?.flatMap(

@@ -4,6 +4,7 @@ import type { Suggestion } from '../../link/program-facts.ts';
 import { messageLines } from './message-lines.ts';
 import { physicalLocation, toUri } from '../sarif-location.ts';
 import { levelOf } from './sarif-level.ts';
+import { sarifText } from './sarif-text.ts';
 import { visible } from '../visible.ts';
 
 export function resultOf(finding: Finding, ruleIndex: number | undefined): Result {
@@ -12,7 +13,7 @@ export function resultOf(finding: Finding, ruleIndex: number | undefined): Resul
     ruleId: rule,
     ...(ruleIndex !== undefined && { ruleIndex }),
     level: levelOf(severity),
-    message: { text: messageLines(finding).map(plain).join('\n') },
+    message: { text: sarifText(...messageLines(finding)) },
     locations: [{ physicalLocation: physicalLocation(location) }],
     ...(related.length > 0 && {
       relatedLocations: related.map((one, index) => ({ id: index + 1, ...noted(one) })),
@@ -31,7 +32,7 @@ function fixOf({ title, replacements }: Suggestion, path: string): Fix {
     insertedContent: { text },
   }));
   return {
-    description: { text: plain(title) },
+    description: { text: sarifText(title) },
     artifactChanges: [{ artifactLocation: { uri: toUri(path), uriBaseId: 'SRCROOT' }, replacements: edits }],
   };
 }
@@ -43,7 +44,7 @@ function codeFlow({ related, location, message, what = message }: Finding): Code
 }
 
 function noted({ location, message }: Finding['related'][number]): SarifLocation {
-  return { physicalLocation: physicalLocation(location), message: { text: plain(message) } };
+  return { physicalLocation: physicalLocation(location), message: { text: sarifText(message) } };
 }
 
 function suppressionOf({ by, reason, owner, until, location }: Suppression): SarifSuppression {
@@ -54,9 +55,4 @@ function suppressionOf({ by, reason, owner, until, location }: Suppression): Sar
     location: { physicalLocation: physicalLocation(location) },
     properties: { by, ...(owner !== undefined && { owner }), ...(until !== undefined && { until }) },
   };
-}
-
-/** In a message, `[words](1)` is a link to a related place; words from the reviewed code must not become one. */
-function plain(message: string): string {
-  return visible(message).replace(/\[([^\]]*)\](?=\()/g, String.raw`\[$1\]`);
 }

@@ -3,7 +3,7 @@ import type { Location, ReportingDescriptor, Result } from 'sarif';
 import type { CitedLines, ListedRisk } from '../../../checklist/index.ts';
 import { riskLevel, RISKS_RULE, riskText, shownAt } from './listed-risks.ts';
 import { toUri } from '../sarif-location.ts';
-import { visible } from '../visible.ts';
+import { sarifText } from './sarif-text.ts';
 
 const HELP =
   'A reviewer recorded this risk in design-review.yml. "[proposed]" marks a draft, and "[recheck]" a risk whose code has changed. ' +
@@ -34,7 +34,7 @@ export function riskResult(risk: ListedRisk, ruleIndex: number, source: ReadSour
     ruleId: RISKS_RULE,
     ruleIndex,
     level: riskLevel(risk),
-    message: { text: literal(riskText(risk)) },
+    message: { text: sarifText(riskText(risk)) },
     locations: [locate(shownAt(risk))],
     ...(related.length > 0 && { relatedLocations: related.map((location, index) => ({ id: index + 1, ...location })) }),
     partialFingerprints: { 'fallacies/v1': fingerprint },
@@ -61,10 +61,4 @@ function locationOf({ path, line, endLine = line }: CitedLines, lines: readonly 
       region: { startLine: line, startColumn: 1, endLine, ...(last !== undefined && { endColumn: last.length + 1 }) },
     },
   };
-}
-
-/** In a message, `{0}` is a placeholder and `[words](target)` a link, whose words may hold brackets and backslashes. */
-function literal(message: string): string {
-  const text = visible(message).replace(/[{}]/g, '$&$&');
-  return text.includes('](') ? text.replace(/[\\[\]]/g, String.raw`\$&`) : text;
 }

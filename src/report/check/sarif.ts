@@ -8,7 +8,7 @@ import { levelOf } from './sarif-level.ts';
 import { resultOf } from './sarif-result.ts';
 import { riskResult, RISKS_DESCRIPTOR, type ReadSource } from './sarif-risk.ts';
 import { placeInFile } from '../sarif-location.ts';
-import { visible } from '../visible.ts';
+import { sarifText } from './sarif-text.ts';
 
 /** Gives the Markdown page of a rule. */
 type RulePage = (rule: string) => string;
@@ -77,6 +77,7 @@ function describe({ id, description, question, fallacy, severity, preset, items,
     name: id,
     shortDescription: { text: description },
     fullDescription: { text: `${description} ${question}` },
+    // Help is no `message` object and takes no arguments, so its examples keep their braces.
     help: { text: `${question}\n\n${helpAsText(page)}`, markdown: `${question}\n\n${helpAsMarkdown(page)}` },
     helpUri: url,
     defaultConfiguration: { level: levelOf(severity) },
@@ -85,9 +86,9 @@ function describe({ id, description, question, fallacy, severity, preset, items,
 }
 
 function warn({ path, line, column, message }: Warning): Notification {
-  return { level: 'warning', message: { text: visible(message) }, locations: [placeInFile(path, line, column)] };
+  return { level: 'warning', message: { text: sarifText(message) }, locations: [placeInFile(path, line, column)] };
 }
 
 function note(text: string): Notification {
-  return { level: 'note', message: { text: visible(text) } };
+  return { level: 'note', message: { text: sarifText(text) } };
 }
