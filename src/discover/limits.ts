@@ -1,7 +1,10 @@
 /** The limits past which a file is refused. docs/limits.md states them. */
 import { readFileSync, statSync } from 'node:fs';
+import { SETTINGS_SIZE } from '../base/settings-size.ts';
 
 const MIB = 2 ** 20;
+const SETTINGS = /(?:^|[\\/])fallacies\.config\.(?:jsonc?|ya?ml)$/;
+const BASELINE = /(?:^|[\\/])fallacies-baseline\.json$/;
 const LOCK_OR_JSON = /(?:\.json|\.lock|pnpm-lock\.yaml)$/;
 /** The TOML parser needs several hundred times the size of its input in memory. */
 const TOML = /\.toml(?:\.(?:example|sample|template))?$/;
@@ -12,6 +15,8 @@ export const LIMITS = {
   lockOrJsonSize: 256 * MIB,
   yamlSize: 5 * MIB,
   tomlSize: MIB,
+  settingsSize: SETTINGS_SIZE,
+  baselineSize: 32 * MIB,
   gitIndexSize: 256 * MIB,
   yamlTokens: 500_000,
   nesting: 200,
@@ -24,7 +29,7 @@ export class LimitError extends RangeError {}
 
 /** Throws if a size is past its limit. */
 export function checkSize(size: number, limit: number): void {
-  if (size > limit) throw new LimitError(`it is larger than ${limit / MIB} MiB`);
+  if (size > limit) throw new LimitError(`it is larger than ${limit < MIB ? `${limit / 1024} KiB` : `${limit / MIB} MiB`}`);
 }
 
 /** Throws if a depth is past the limit. */
@@ -34,6 +39,8 @@ export function checkNesting(depth: number): void {
 
 /** The largest size at which a file of this kind is read. */
 export function sizeLimit(file: string): number {
+  if (SETTINGS.test(file)) return LIMITS.settingsSize;
+  if (BASELINE.test(file)) return LIMITS.baselineSize;
   if (TOML.test(file)) return LIMITS.tomlSize;
   return LOCK_OR_JSON.test(file) ? LIMITS.lockOrJsonSize : LIMITS.fileSize;
 }

@@ -41,8 +41,9 @@ export function locateFile(root: string, file: string): Located | undefined {
 /** Reads a path that `locateFile` returned. The caller decides whether a file outside the repository may be read. */
 export function readNamedFile(root: string, file: string, stored?: FileSystem): NamedFile {
   try {
-    const bytes = stored?.read(path.resolve(root, file)) ?? readLimited(path.resolve(realpathSync(root), file), LIMITS.fileSize);
-    checkSize(bytes.length, LIMITS.fileSize);
+    const limit = path.basename(file) === 'package.json' ? LIMITS.fileSize : LIMITS.settingsSize;
+    const bytes = stored?.read(path.resolve(root, file)) ?? readLimited(path.resolve(realpathSync(root), file), limit);
+    checkSize(bytes.length, limit);
     const text = decodeText(bytes);
     return { content: { text }, parse: () => parseData(file, text), lineOf: (keys) => lineOfKey(file, text, keys) };
   } catch (thrown) {

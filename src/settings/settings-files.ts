@@ -1,5 +1,6 @@
 /** Which files hold settings, and where in them. */
 import { posix } from 'node:path';
+import { SETTINGS_SIZE } from '../base/settings-size.ts';
 import { fieldsOf } from './fields.ts';
 import type { Data, Keys, Located, SettingsHost, SettingsProblem } from './host.ts';
 
@@ -59,5 +60,8 @@ function settingsPart(file: SettingsFile): SettingsFile | undefined {
   if (posix.basename(file.path) !== 'package.json') return file;
   // A broken manifest is reported where manifests are read.
   const value = 'value' in file.data ? fieldsOf(file.data.value).fallacies : undefined;
-  return value === undefined ? undefined : { ...file, data: { value }, lineOf: (keys) => file.lineOf(['fallacies', ...keys]) };
+  if (value === undefined) return undefined;
+  const isTooLarge = JSON.stringify(value).length > SETTINGS_SIZE;
+  const data = isTooLarge ? { error: `its "fallacies" key is larger than ${SETTINGS_SIZE / 1024} KiB`, line: 1 } : { value };
+  return { ...file, data, lineOf: (keys) => file.lineOf(['fallacies', ...keys]) };
 }

@@ -50,7 +50,8 @@ it.each([
   for (const name of ['fallacies.config.yaml', 'design-review.yml', 'compose.yaml']) {
     const { code, stdout, stderr } = await fallacies(scratch({ ...SERVICE, [name]: text }), 'review');
     expect(code).toBe(name === 'compose.yaml' ? 0 : 2);
-    expect((stdout + stderr).split('\n').find((line) => line.includes(reason))).toContain(name);
+    const expected = name.startsWith('fallacies.config') ? reason.replace('5 MiB', '256 KiB') : reason;
+    expect((stdout + stderr).split('\n').find((line) => line.includes(expected))).toContain(name);
   }
 });
 

@@ -3,6 +3,7 @@ import path from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import type { Finding } from '../../../rules/finding.ts';
 import { Baseline, BASELINE_FILE, formatBaseline, toEntry, type BaselineEntry, type Matches } from '../../baseline/index.ts';
+import { checkSize, LIMITS } from '../../discover/index.ts';
 import { baselineAt } from '../../engine/baseline.ts';
 import { InputError } from '../../base/input-error.ts';
 import { toWarnings } from '../../report/index.ts';
@@ -58,6 +59,7 @@ function updatedEntries(findings: readonly Finding[], matches: Matches, { prune 
 function replaceFile(file: string, text: string): void {
   const temporary = `${file}.${process.pid}.tmp`;
   try {
+    checkSize(Buffer.byteLength(text), LIMITS.baselineSize);
     writeFileSync(temporary, text, { flag: 'wx' });
     renameSync(temporary, file);
   } catch (error) {
