@@ -1,4 +1,5 @@
 import { didYouMean } from '../base/nearest.ts';
+import { typedDate } from '../base/typed-date.ts';
 import { isItemId } from './ids.ts';
 import { repeatedKey, type Field, type Problem, type TextTree } from './text-tree.ts';
 
@@ -39,10 +40,8 @@ export class FieldReader {
   date(field: Field | undefined): string | undefined {
     const text = this.text(field);
     if (text === undefined) return undefined;
-    const [, year = '', month = '', day = ''] = /^(\d{4})[-/.](\d\d?)[-/.](\d\d?)(?:[T ]\d\d?:\d\d.*)?$/.exec(text) ?? [];
-    const date = `${year}-${month.padStart(2, '0')}-${day.padStart(2, '0')}`;
-    const parsed = new Date(`${date}T00:00:00Z`);
-    if (!Number.isNaN(parsed.getTime()) && parsed.toISOString().startsWith(date)) return date;
+    const date = typedDate(text);
+    if (date !== undefined) return date;
     this.report(field, `'${text}' is not a date of the form YYYY-MM-DD`);
     return undefined;
   }

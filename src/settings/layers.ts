@@ -7,6 +7,7 @@ import { resolveExtends } from './resolve-extends.ts';
 import type { SettingsFile } from './settings-files.ts';
 import type { Written } from './settings.ts';
 import { emptySeverityRanges } from './severity-range.ts';
+import { respelled } from './spellings.ts';
 import { violations, type Violation } from './violations.ts';
 
 /** The directory that the globs and paths of a file are relative to. */
@@ -61,7 +62,7 @@ function validated(schema: Schema, file: SettingsFile, problems: SettingsProblem
     return {};
   }
   // An empty file has no settings.
-  const value = data.value ?? {};
+  const value = respelled(schema, data.value) ?? {};
   const wrong = wrongIn(schema, value);
   problems.push(...wrong.map(({ keys, message }) => problemAt(file, keys, message)));
   return wrong.length === 0 ? value : {};

@@ -10,6 +10,7 @@ import { settingsSchema } from './schema.ts';
 import type { ConfigurableRule } from './schema.ts';
 import { readNamed, settingsIn } from './settings-files.ts';
 import { DEFAULT_SETTINGS, settingsOf } from './settings.ts';
+import { respelled } from './spellings.ts';
 import type { Settings } from './settings.ts';
 
 export interface SettingsTree {
@@ -75,14 +76,16 @@ export function openSettings(host: SettingsHost, rules: readonly ConfigurableRul
 /** Lays a value over settings, as ESLint's `settings.fallacies`; or says why it cannot be. */
 export function layOver(
   settings: Settings,
-  value: unknown,
+  given: unknown,
   rules: readonly ConfigurableRule[],
 ): { readonly settings: Settings; readonly problems: readonly string[] } {
+  const schema = settingsSchema(rules);
+  const value = respelled(schema, given);
   const misplaced = ['extends', 'overrides'].find((key) => key in fieldsOf(value));
   if (misplaced !== undefined) {
     return { settings, problems: [`'${misplaced}' belongs in a settings file, which settings['fallacies/config'] can name`] };
   }
-  const wrong = wrongIn(settingsSchema(rules), value);
+  const wrong = wrongIn(schema, value);
   if (wrong.length > 0 || typeof value !== 'object' || value === null) return { settings, problems: wrong.map(({ message }) => message) };
   return { settings: settingsOf(value, '', settings), problems: [] };
 }

@@ -1,3 +1,4 @@
+import { typedDate } from '../base/typed-date.ts';
 import type { CommentFacts } from '../extract/file-facts.ts';
 
 /** A comment that silences rules, as it is written. */
@@ -83,9 +84,11 @@ function oneLine(text: string): string {
 
 /** `reason [by NAME] [until YYYY-MM-DD]`. */
 function readReason(text: string): Pick<Directive, 'reason' | 'owner' | 'until'> {
-  const dated = / ?\buntil (\d{4}-\d{2}-\d{2})\.?$/.exec(text);
-  const until = dated?.[1];
-  const { reason, owner } = readOwner(text.slice(0, dated?.index), until !== undefined);
+  const dated = / ?\buntil ((?:(?!until ).){8,24}?)\.?$/.exec(text);
+  const typed = dated?.[1] ?? '';
+  // A day that does not exist is kept, to be reported.
+  const until = /^\d{4}-\d\d-\d\d$/.test(typed) ? typed : typedDate(typed);
+  const { reason, owner } = readOwner(until === undefined ? text : text.slice(0, dated?.index), until !== undefined);
   return { ...(reason !== '' && { reason }), ...(owner !== undefined && { owner }), ...(until !== undefined && { until }) };
 }
 

@@ -2,6 +2,7 @@ import type { Judgement, Suppression } from '../../rules/finding.ts';
 import type { CommentFacts, Span } from '../extract/file-facts.ts';
 import type { Location, Position } from '../link/program-facts.ts';
 import { didYouMean } from '../base/nearest.ts';
+import { typedDate } from '../base/typed-date.ts';
 import { bodyOf, readDirective } from './directives.ts';
 import type { Directive } from './directives.ts';
 import { misspellingHint } from './misspelt.ts';
@@ -173,16 +174,11 @@ function problemsOf(
   const problems = [...unknown, ...idle];
   if (reason === undefined)
     problems.push({ kind: 'no-reason', location, message: 'This ignore gives no reason: write ` -- ` and why it is safe.' });
-  if (until !== undefined && !isDate(until))
+  if (until !== undefined && typedDate(until) === undefined)
     problems.push({ kind: 'no-such-date', location, message: `There is no ${until}: dates are YYYY-MM-DD.` });
   return problems;
 }
 
 function remedy(missedLine: number | undefined): string {
   return missedLine === undefined ? 'remove it.' : `line ${missedLine} is in a nested function or block; move it there.`;
-}
-
-function isDate(text: string): boolean {
-  const date = new Date(`${text}T00:00:00Z`);
-  return !Number.isNaN(date.getTime()) && date.toISOString().startsWith(text);
 }

@@ -104,7 +104,7 @@ describe.skipIf(!hasScript)('the prompts, in a terminal from util-linux script',
     await session.choose('Reject, accept');
     await session.choose('Accept the');
     await session.type('Why?', 'Rare.');
-    await session.type('Accepted until', '2999-01-01');
+    await session.type('Accepted until', '1 Jan 2999');
     for (const id of ['recommendation', 'now', 'G4']) {
       await session.until(`Draft ${id}`);
       await session.choose('Confirm');

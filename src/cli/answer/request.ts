@@ -15,6 +15,7 @@ import {
   type UsePair,
 } from '../../answers/index.ts';
 import { InputError } from '../../base/input-error.ts';
+import { typedDate } from '../../base/typed-date.ts';
 import { violations, type Schema } from '../../settings/index.ts';
 import type { Entry as StoredEntry } from './entries.ts';
 
@@ -142,7 +143,8 @@ export function toRequest(entry: object): Request {
   const { id, also = [], guideline, recommendation, system, scope, ...typed } = fields as Fields;
   for (const key of DATE_KEYS) {
     const date = typed[key];
-    if (typeof date === 'string' && date !== '' && !isDate(date)) problems.push(`${key} must be a date, YYYY-MM-DD, not '${date}'`);
+    if (typeof date === 'string' && date !== '' && typedDate(date) === undefined)
+      problems.push(`${key} must be a date, YYYY-MM-DD, not '${date}'`);
   }
   if (problems.length > 0) throw new InputError(problems.join('; '));
   const values = expanded(typed);
@@ -208,6 +210,7 @@ function normalised(key: string, value: unknown): unknown {
   if (key === 'usedBy') return usedByOf(usePairs(value));
   if (key === 'risks' && typeof value === 'string') return value.split(',').flatMap((id) => id.trim() || []);
   if (key === 'guideline' && typeof value === 'number') return String(value);
+  if (DATE_KEYS.some((one) => one === key) && typeof value === 'string') return typedDate(value) ?? value.trim();
   const spellings = CHOICES.get(key);
   if (spellings && typeof value === 'string') return spellings.find(([, pattern]) => pattern.test(value.trim()))?.[0] ?? value;
   if (LIST_KEYS.includes(key)) return [value].flat();
@@ -287,9 +290,4 @@ export function mapEntries<Entry, Result>(entries: readonly Entry[], map: (entry
   }
   if (problems.length > 0) throw new InputError(['nothing was recorded', ...problems].join('\n'));
   return results;
-}
-
-export function isDate(text: string): boolean {
-  const day = new Date(`${text}T00:00:00Z`);
-  return !Number.isNaN(day.getTime()) && day.toISOString().slice(0, 10) === text;
 }

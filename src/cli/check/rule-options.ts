@@ -2,7 +2,9 @@ import { Option } from 'commander';
 
 /** `--preset`, for the commands that run rules. */
 export function presetOption(): Option {
-  return new Option('--preset <preset>', 'rule set (default: recommended)').choices(['recommended', 'strict', 'all']);
+  const option = new Option('--preset <preset>', 'rule set (default: recommended)').choices(['recommended', 'strict', 'all']);
+  const checkChoice = option.parseArg?.bind(option);
+  return option.argParser((typed) => checkChoice?.(typed.trim().toLowerCase(), ''));
 }
 
 /** `--rule`, which collects its values. */

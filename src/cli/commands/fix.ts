@@ -1,4 +1,5 @@
-import { Option, type Command } from 'commander';
+import type { Command } from 'commander';
+import { presetOption } from '../check/rule-options.ts';
 import type { FixOptions } from '../fix/run-fix.ts';
 import { contextOption, failOnOption } from '../options.ts';
 import type { Session } from '../session.ts';
@@ -25,7 +26,7 @@ export function addFix(program: Command, session: Session): void {
     .option('--rule <id>', 'fix this rule only; may be given several times', (id, ids?: string[]) => [...(ids ?? []), id])
     .option('--dry-run', 'print a diff and write nothing')
     .option('--unsafe', 'also apply edits that could fail healthy traffic or lasting work')
-    .addOption(new Option('--preset <preset>', 'which rules (default: recommended)').choices(['recommended', 'strict', 'all']))
+    .addOption(presetOption())
     .addOption(contextOption())
     .addOption(failOnOption().default('medium'))
     .addHelpText('after', HELP)

@@ -2,11 +2,12 @@
 import { severities, type Answer, type Assignment, isLost } from '../../../../checklist/index.ts';
 import { formatPlace, riskIdOf } from '../../../answers/index.ts';
 import { InputError } from '../../../base/input-error.ts';
+import { typedDate } from '../../../base/typed-date.ts';
 import { visible } from '../../../report/index.ts';
 import type { ListedPlace } from '../changed-places.ts';
 import { citeTyped, distinctPlaces } from '../cited-places.ts';
 import type { Recorder } from '../recorder.ts';
-import { isDate, STAKES, type Request } from '../request.ts';
+import { STAKES, type Request } from '../request.ts';
 import { isClosed } from '../risk-outcome.ts';
 import { ITEMS } from '../subjects.ts';
 import type { Choice, Dialog } from './dialog.ts';
@@ -25,7 +26,7 @@ export class Forms {
   async answer(answer: Answer['answer']): Promise<Fields> {
     const why = await this.#dialog.text(answer === 'no' ? 'What goes wrong?' : 'Why?');
     if (answer !== 'accepted') return { answer, why };
-    return { answer, why, expires: await this.#dialog.text('Accepted until, YYYY-MM-DD', { check: (text) => this.#dateProblem(text) }) };
+    return { answer, why, expires: await this.#date('Accepted until') };
   }
 
   async dismissal(): Promise<Fields> {
@@ -63,7 +64,7 @@ export class Forms {
   async assignment({ optional }: { optional: boolean }): Promise<Assignment> {
     const owner = await this.#dialog.text('Owner', { optional });
     if (owner === '') return {};
-    const due = await this.#dialog.text('Due date, YYYY-MM-DD', { optional: true, check: (text) => this.#dateProblem(text) });
+    const due = await this.#date('Due date', true);
     return { owner, ...(due && { due }) };
   }
 
@@ -120,9 +121,15 @@ export class Forms {
     return risks.some((risk) => riskIdOf(risk.title) === riskIdOf(title)) ? 'A risk with this title exists.' : undefined;
   }
 
+  async #date(label: string, optional = false): Promise<string> {
+    const typed = await this.#dialog.text(`${label}, YYYY-MM-DD`, { optional, check: (text) => this.#dateProblem(text) });
+    return typedDate(typed) ?? typed;
+  }
+
   #dateProblem(text: string): string | undefined {
-    if (!isDate(text)) return 'Expected a date, YYYY-MM-DD.';
-    return text < this.#recorder.date ? 'That day has passed.' : undefined;
+    const date = typedDate(text);
+    if (date === undefined) return 'Expected a date, YYYY-MM-DD.';
+    return date < this.#recorder.date ? 'That day has passed.' : undefined;
   }
 
   #placesProblem(places: readonly string[]): string | undefined {
