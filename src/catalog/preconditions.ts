@@ -35,6 +35,10 @@ export const preconditionNotes: Readonly<Record<Precondition, Note>> = {
     tag: 'unhandled error',
     text: 'The timeout error may end the process or be lost, so handle it here or in every caller.',
   },
+  'no-shared-client': {
+    tag: 'shared client',
+    text: 'A package that receives this client may block on it or crash on a timeout; if so, give it a separate client.',
+  },
   'no-keyless-write': { tag: 'write', text: 'A timed-out write may still complete, so check its outcome before you retry or undo it.' },
   'known-requests': {
     tag: 'unseen requests',

@@ -45,15 +45,15 @@ const CAUGHT = 'try { await load(); } catch (error) { console.warn(error); }';
 
 describe('an edit that adds an error is plain only if every caller leads to a request, a job or an unused export', () => {
   it.each([
-    [PLAIN, `${EXPRESS}app.get('/', async () => { ${CAUGHT} });`],
+    [UNCAUGHT, `${EXPRESS}app.get('/', async () => { ${CAUGHT} });`],
     [
-      PLAIN,
+      UNCAUGHT,
       `${EXPRESS}const guard = (fn) => async (req) => { try { await fn(req); } catch {} };\nconst show = guard(load);\napp.get('/', show);`,
     ],
     [PLAIN, `${FASTIFY}app.get('/', () => load());`],
     [PLAIN, `${FASTIFY}app.route({ method: 'GET', url: '/', handler: load });`],
     [PLAIN, "import { Worker } from 'bullmq';\nnew Worker('mails', () => load(), { connection: { url: process.env.URL } });"],
-    [PLAIN, `${GRPC}server.addService({}, { async get() { ${CAUGHT} } });`],
+    [UNCAUGHT, `${GRPC}server.addService({}, { async get() { ${CAUGHT} } });`],
     [PLAIN, 'export class Prices { get() { return load(); } }'],
     [PLAIN, 'const get = () => load();\nmodule.exports = { get };'],
     [PLAIN, 'const twice = async (fn) => { await fn(); await fn(); };\nexport const get = () => twice(load);\nawait twice(() => {});'],

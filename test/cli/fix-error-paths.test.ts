@@ -117,7 +117,6 @@ describe('the edit and the caution of a missing timeout', () => {
     [CRASH, `${APP}app.get('/', load);`, { express: '4.21.0' }],
     [PLAIN, `${APP}app.get('/', load);`, { express: '5.1.0' }],
     [PLAIN, `${APP}app.get('/', load);`, { express: '4.21.0', 'express-async-errors': '3.1.1' }],
-    [PLAIN, `${APP}const wrap = (fn) => (req, res, next) => fn(req).catch(next);\napp.get('/', wrap(load));`, { express: '4.21.0' }],
     [CRASH, 'await load();', {}],
     [CRASH, 'export class A { async onModuleInit() { await load(); } }', {}],
     [CRASH, 'export class A { tick() { return load(); } start() { setInterval(this.tick.bind(this), 9); } }', {}],

@@ -86,7 +86,7 @@ describe('the preconditions of an edit', () => {
         `const go = async () => { try { await ${PUT}; return true; } catch { return false; } }; if (!(await go())) await ${REFUND};`,
       ),
     ],
-    ['blocking', `${REDIS}import { consume } from 'some-queue';\nconsume({ client });`],
+    ['may block', `${REDIS}import { consume } from 'some-queue';\nconsume({ client });`],
   ])('warns of %s: %s', async (word, source) => {
     const { findings } = await checkJson(service({ 'a.ts': source }, { fallacies: { suggestedTimeout: 5000 } }));
     const finding = findings.find(({ rule }) => rule.endsWith('timeout'));

@@ -96,7 +96,7 @@ export default {
         },
       ],
       fix: 'set `commandTimeout: 5000` in the options',
-      suggest: { option: 'commandTimeout', value: 'ms' },
+      suggest: { option: 'commandTimeout', value: 'ms', requires: ['no-shared-client'] },
     },
     cluster: {
       byDefault: {
@@ -115,7 +115,7 @@ export default {
         },
       ],
       fix: 'set `redisOptions: { commandTimeout: 5000 }` in the options',
-      suggest: { option: 'redisOptions.commandTimeout', value: 'ms', argument: 1 },
+      suggest: { option: 'redisOptions.commandTimeout', value: 'ms', argument: 1, requires: ['no-shared-client'] },
     },
   },
   retries: {

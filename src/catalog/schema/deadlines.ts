@@ -76,6 +76,7 @@ export type Precondition =
   | 'no-long-poll'
   | 'no-remote-job'
   | 'no-blocking-command'
+  | 'no-shared-client'
   | 'no-long-statement';
 
 /** An option that an edit sets together with the timeout. Its value is a constant, or the suggested timeout plus `plusMs`. */

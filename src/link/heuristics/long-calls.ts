@@ -40,7 +40,6 @@ export const LONG_BULK_OPERATION = heuristic(
   [' create index '],
   [' index '],
 );
-export const QUEUE_OR_STREAM_PACKAGE = heuristic(/queue|bull|resque|stream|worker|job/, [' bee queue '], [' connect redis ']);
 
 /** The constant text of a URL. */
 export const JOB_PATH = heuristic(

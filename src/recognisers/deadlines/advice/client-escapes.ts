@@ -1,35 +1,31 @@
 /** Decides whether a client may be used by code that the analysis does not follow. Advice must then be safe for any use. */
-import { unitsInScope } from '../../../link/callgraph/callers.ts';
-import { flowsFrom, forwardSlice } from '../../../link/dataflow/index.ts';
-import { OBJECT, rootOf } from '../../../link/ir/operands.ts';
+import type { CallEvent } from '../../../extract/file-facts.ts';
+import { callersOf, unitsInScope } from '../../../link/callgraph/callers.ts';
+import { forwardSlice, search } from '../../../link/dataflow/index.ts';
+import { returnsOf } from '../../../link/ir/exits.ts';
+import { functionLiteral } from '../../../link/ir/literals.ts';
+import { CONTENTS, operands, rootOf } from '../../../link/ir/operands.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
 import { defineLocalQuery, defineQuery, programOrFile } from '../../../link/query/query.ts';
 import { BEGIN_STATEMENT } from '../../../link/sql/sessions.ts';
-import { possibleValuesOf, type CallRef } from '../../../link/values/abstract.ts';
+import { possibleValuesOf, type Abstract, type CallRef, type Ref } from '../../../link/values/abstract.ts';
+import { callees } from '../../../link/values/callee.ts';
+import { passedValues } from '../../../link/values/passed-values.ts';
 import type { Program } from '../../../link/values/program.ts';
 
-/** `migrate({ client: pool })`, where `migrate` comes from a package that the catalog lacks and `isWanted` accepts. */
-export function isPassedToPackage(program: Program, creation: CallRef, isWanted: (name: string) => boolean): boolean {
-  return packageCalls(program, creation.unit).some(
-    ({ unit, call, name }) =>
-      isWanted(name) &&
-      flowsFrom(
-        unit,
-        call.arguments.map(({ value }) => value),
-        {
-          edges: OBJECT,
-          matches: (_, id) =>
-            possibleValuesOf(program.evaluate({ unit, id })).some(
-              (value) => value.is === 'library' && value.creation?.call === creation.call,
-            ),
-        },
-      ).found,
-  );
+/** `createAdapter(redis, redis.duplicate())`, whether the catalog has the package or not. */
+export function isPassedToPackage(program: Program, creation: CallRef): boolean {
+  return isPassedToUnknownPackage(program, creation) || clientsPassedTo(program, creation.unit, 'catalogued').has(creation.call);
+}
+
+/** `migrate({ client: pool })`, where `migrate` comes from a package that the catalog lacks. */
+export function isPassedToUnknownPackage(program: Program, creation: CallRef): boolean {
+  return clientsPassedTo(program, creation.unit, 'unknown').has(creation.call);
 }
 
 /** The analysed code has no BEGIN statement, and gives the client to no unknown package. */
 export function runsNoTransaction(program: Program, creation: CallRef): boolean {
-  return !anyContainsBegin(program, creation.unit) && !isPassedToPackage(program, creation, () => true);
+  return !anyContainsBegin(program, creation.unit) && !isPassedToUnknownPackage(program, creation);
 }
 
 /** Whether the client is not exported and only used as in `pool.query(…)`. `connect()` returns a connection that may leave the file. */
@@ -45,16 +41,55 @@ const anyContainsBegin = defineQuery((program: Program, from: FileUnit): boolean
   key: programOrFile,
 });
 
-/** Every call into a package that is not in the catalog, with the package's name. */
-const packageCalls = defineQuery(
-  (program: Program, from: FileUnit): readonly (CallRef & { readonly name: string })[] =>
-    [...unitsInScope(program, from)].flatMap((unit) =>
-      unit.facts.calls.flatMap((call) => {
-        const id = rootOf(unit.facts, call.callee, ['member', 'callee', 'awaited']);
-        const kind = unit.facts.values[id]?.kind;
-        const imported = kind === 'import' || kind === 'module' ? program.evaluate({ unit, id }) : undefined;
-        return imported?.is === 'external' ? [{ unit, call, name: imported.package }] : [];
-      }),
-    ),
-  { key: programOrFile },
+type PackageKind = 'catalogued' | 'unknown';
+
+/** The creations of the clients in the arguments of every call into such a package. */
+const clientsPassedTo = defineQuery(
+  (program: Program, from: FileUnit, kind: PackageKind): ReadonlySet<CallEvent> => {
+    const passed = [...unitsInScope(program, from)].flatMap((unit) =>
+      unit.facts.calls
+        .filter((call) => call.arguments.length > 0 && packageKindOf(program, { unit, call }) === kind)
+        .flatMap((call) => call.arguments.map(({ value }) => ({ unit, id: value }))),
+    );
+    const creations = new Set<CallEvent>();
+    search<Ref>(passed, {
+      key: ({ unit, id }) => `${unit.path} ${id}`,
+      matches: () => false,
+      next: (ref) => {
+        const values = possibleValuesOf(program.evaluate(ref)).flatMap((value) =>
+          value.is === 'parameter'
+            ? passedValues(program, value, (_program, { unit, function: id }) => callersOf(program, { unit, function: id })).flat()
+            : [value],
+        );
+        for (const creation of values.flatMap(creationsOf)) creations.add(creation);
+        return [ref, ...values.flatMap((value) => (value.is === 'object' ? value.ref : []))].flatMap(contentsOf);
+      },
+    });
+    return creations;
+  },
+  { key: programOrFile, variant: (_program, _from, kind) => kind },
 );
+
+/** The members of an object or array, or the results of a function such as `createClient: () => redis`. */
+function contentsOf({ unit, id }: Ref): readonly Ref[] {
+  const value = unit.facts.values[id];
+  const returned = returnsOf(functionLiteral(unit, id)?.body ?? []).flatMap((exit) => exit.value ?? []);
+  return [...returned, ...(value === undefined ? [] : operands(unit.facts, value, CONTENTS))].map((inner) => ({ unit, id: inner }));
+}
+
+/** A copy such as `redis.duplicate()` has the options of its original, so it stands for both. */
+function creationsOf(value: Abstract): readonly CallEvent[] {
+  if (value.is !== 'library' || value.creation === undefined) return [];
+  return [value.creation.call, ...(value.from?.kind === value.kind ? creationsOf(value.from) : [])];
+}
+
+/** Undefined for a call of the project's own code, and for a request, whose arguments are data. */
+function packageKindOf(program: Program, { unit, call }: CallRef): PackageKind | undefined {
+  const id = rootOf(unit.facts, call.callee, ['member', 'callee', 'awaited']);
+  const kind = unit.facts.values[id]?.kind;
+  const imported = kind === 'import' || kind === 'module' ? program.evaluate({ unit, id }).is : undefined;
+  const [callee] = callees(program, { unit, call });
+  if (imported === 'external' || callee?.is === 'external') return 'unknown';
+  if (callee?.is === 'operation') return callee.operation.is === 'remote-call' ? undefined : 'catalogued';
+  return imported === 'library' || imported === 'operation' ? 'catalogued' : undefined;
+}

@@ -10,7 +10,6 @@ import {
 } from '../../../catalog/index.ts';
 import type { DeadlineFacts, Precondition } from '../../../catalog/schema.ts';
 import { versionSatisfies } from '../../../link/bind/version-range.ts';
-import { QUEUE_OR_STREAM_PACKAGE } from '../../../link/heuristics/long-calls.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
 import type { Deadline, Note, Remedy } from '../../../link/program-facts.ts';
 import type { CallRef } from '../../../link/values/abstract.ts';
@@ -21,7 +20,7 @@ import { usesOfClient, type ClientUse } from '../clients/uses.ts';
 import { errorHazardOf, failureHazardOf } from '../error-paths/index.ts';
 import { violatedByWrite } from './abandoned-writes.ts';
 import { adviceAt } from './advice.ts';
-import { isPassedToPackage, staysInFile } from './client-escapes.ts';
+import { isPassedToPackage, isPassedToUnknownPackage, staysInFile } from './client-escapes.ts';
 import { isProvenEdit } from './edit-form.ts';
 import { violatedByCall } from './long-calls.ts';
 import { withChanges } from './remedy.ts';
@@ -66,10 +65,8 @@ function trafficHazards(
 
   const uses = remoteUses(program, ref, judged);
   if (preconditions.includes('no-blocking-command')) {
-    const blocks =
-      uses.some(({ blocksConnection }) => blocksConnection) ||
-      isPassedToPackage(program, ref, (name) => QUEUE_OR_STREAM_PACKAGE.test(name));
-    return blocks ? ['no-blocking-command'] : [];
+    if (uses.some(({ blocksConnection }) => blocksConnection)) return ['no-blocking-command'];
+    return preconditions.includes('no-shared-client') && isPassedToPackage(program, ref) ? ['no-shared-client'] : [];
   }
   const dependsOnMigrator = inProcessMigrators.some((name) => program.binder.packageVersion(ref.unit.path, name)?.range !== undefined);
   if (dependsOnMigrator && preconditions.includes('no-long-statement')) return ['no-long-statement'];
@@ -134,7 +131,11 @@ function withHazards(remedy: Remedy, hazards: readonly Note[], ofEdit?: () => Pr
 export function editOnlyHazard(program: Program, facts: DeadlineFacts, ref: CallRef): Precondition | undefined {
   if (!isProvenEdit(program, facts, ref)) return 'proven-form';
   if (hasUnresolvedRequests(program, facts, ref)) return 'known-requests';
-  return mayRunTransactionsElsewhere(program, facts, ref) ? 'no-transaction' : failureHazardOf(program, callsAt(program, ref, ref.unit));
+  const { suggest } = adviceAt(program, facts, ref);
+  // In single-file analysis, other files may run transactions on the client, or pass it to a package.
+  const elsewhere = suggest?.requires?.find((precondition) => precondition === 'no-transaction' || precondition === 'no-shared-client');
+  if (elsewhere !== undefined && program.files === undefined && !staysInFile(program, ref)) return elsewhere;
+  return failureHazardOf(program, callsAt(program, ref, ref.unit), suggest?.value === 'abort-signal' ? 'signal' : 'option');
 }
 
 /**
@@ -146,13 +147,7 @@ function hasUnresolvedRequests(program: Program, facts: DeadlineFacts, ref: Call
   if (callee === undefined || callee.operation.is === 'remote-call') return false;
   if (!preconditionsOf(callee.library, adviceAt(program, facts, ref)).includes('known-requests')) return false;
   if (usesOfClient(program, ref.unit, ref.call).length === 0) return true;
-  return program.files === undefined ? !staysInFile(program, ref) : isPassedToPackage(program, ref, () => true);
-}
-
-/** In single-file analysis, other files may run transactions on the client. */
-function mayRunTransactionsElsewhere(program: Program, facts: DeadlineFacts, ref: CallRef): boolean {
-  if (program.files !== undefined || facts.withoutTransactions === undefined) return false;
-  return adviceAt(program, facts, ref).suggest?.requires?.includes('no-transaction') === true && !staysInFile(program, ref);
+  return program.files === undefined ? !staysInFile(program, ref) : isPassedToUnknownPackage(program, ref);
 }
 
 /** Marks every change of a plan as unsafe for the hazards of its site or, without any, for that of the edit itself. */

@@ -17,8 +17,9 @@ import type { Program } from '../../../link/values/program.ts';
 import { receiverOf } from '../../../link/values/words.ts';
 import { mayBeStartUpRoot } from '../../../models/start-up/index.ts';
 import { isUnreferencedExport, usesOfFunction, type Host } from './function-uses.ts';
-import { stepsOfFrameworks } from './functions.ts';
+import { mayLeaveUncaught, stepsOfFrameworks } from './functions.ts';
 import { parametersAt, timingAt } from './hosts.ts';
+import type { ErrorSource } from './model.ts';
 
 type CallerHazard = Extract<Precondition, 'no-start-up' | 'no-background-work' | 'known-callers' | 'catching-framework'>;
 
@@ -33,7 +34,7 @@ interface Caller {
 type Step = Caller | CallerHazard | 'contained';
 
 /** The nearest hazard on any chain of callers. Undefined only if every chain is contained. */
-export function callerHazardOf(program: Program, calls: readonly CallRef[]): CallerHazard | undefined {
+export function callerHazardOf(program: Program, calls: readonly CallRef[], source: ErrorSource): CallerHazard | undefined {
   const { match, visited, truncated } = search<Step>(
     calls.flatMap((call) => stepsOfCall(program, call)),
     {
@@ -45,7 +46,12 @@ export function callerHazardOf(program: Program, calls: readonly CallRef[]): Cal
     },
   );
   if (typeof match === 'string' && match !== 'contained') return match;
-  return truncated || !visited.includes('contained') ? 'known-callers' : undefined;
+  if (truncated || !visited.includes('contained')) return 'known-callers';
+  // A `catch` that survives a reset may throw on a `DOMException`, which has a numeric `code`, a read-only `message` and no `cause`.
+  const registrations = visited.flatMap((step) =>
+    typeof step === 'string' ? [] : usesOfFunction(program, step.unit, step.id).registrations,
+  );
+  return source === 'signal' && registrations.some((one) => mayLeaveUncaught(program, one)) ? 'catching-framework' : undefined;
 }
 
 function keyInFile({ id, helper }: Caller): string {

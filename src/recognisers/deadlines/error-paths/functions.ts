@@ -36,6 +36,12 @@ export function stepsOfFrameworks(program: Program, unit: FileUnit, id: ValueId)
     .flatMap((registration) => stepsOfFramework(program, registration));
 }
 
+/** Whether the framework is not known to catch a rejection. A platform that runs an exported handler is taken to catch it. */
+export function mayLeaveUncaught(program: Program, registration: Registration): boolean {
+  const { call, object } = registration.entry;
+  return (call !== undefined || object !== undefined) && stepsOfFramework(program, registration).length > 0;
+}
+
 function registers({ call }: Host, registrations: readonly Registration[]): boolean {
   return registrations.some(({ entry }) => entry.call === call);
 }

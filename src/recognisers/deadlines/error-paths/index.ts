@@ -16,18 +16,19 @@ import { operationsByCallers } from '../../../models/parameter-callees.ts';
 import { stepsOfCallback } from './callbacks.ts';
 import { callerHazardOf } from './callers.ts';
 import { stepsOfFunction } from './functions.ts';
-import type { ErrorCarrier, ErrorHazard, Step } from './model.ts';
+import type { ErrorCarrier, ErrorHazard, ErrorSource, Step } from './model.ts';
 import { stepsOfCaughtError } from './response-reads.ts';
 import { stepsOfResult } from './results.ts';
 
 /** Why a new error of these calls may not stay within one request or job. The creation of a client cannot time out, so it is left out. */
-export function failureHazardOf(program: Program, calls: readonly CallRef[]): Precondition | undefined {
+export function failureHazardOf(program: Program, calls: readonly CallRef[], source: ErrorSource): Precondition | undefined {
   const hazard = errorHazardOf(program, calls);
   if (hazard !== undefined && hazard !== 'known-error-path') return hazard;
   return (
     callerHazardOf(
       program,
       calls.filter((call) => firstSteps(program, call).length > 0),
+      source,
     ) ?? hazard
   );
 }

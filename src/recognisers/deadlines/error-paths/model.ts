@@ -8,6 +8,9 @@ export type ErrorHazard = Extract<
   'handled-error' | 'no-stored-promise' | 'no-skipped-cleanup' | 'guarded-response' | 'no-error-filter' | 'known-error-path'
 >;
 
+/** What an edit adds. A library's own `option` fails a call with that library's error, and a `signal` with an error of another shape. */
+export type ErrorSource = 'option' | 'signal';
+
 export interface Scope {
   readonly unit: FileUnit;
   /** A handler has replaced the error with a fallback value. The only remaining hazard is that the promise of that value is stored. */

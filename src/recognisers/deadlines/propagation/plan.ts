@@ -40,6 +40,8 @@ function propagationHazard(program: Program, ref: CallRef): Precondition | undef
   return failureHazardOf(
     program,
     requests.map((request) => ({ unit: request.ref.unit, call: request.ref.call })),
+    // A project function may turn a duration into a signal.
+    'signal',
   );
 }
 
