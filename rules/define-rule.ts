@@ -1,5 +1,6 @@
 import type { FileSites, Location, DelayChange, Note, OptionChange, OptionEdit, Related, Unknown } from '../src/link/program-facts.ts';
 import type { Fallacy, Judgement, Severity, TimeoutGroup, YieldsTo } from './finding.ts';
+import { besideFix, withConditions } from './fix-conditions.ts';
 import { isMigration } from './low-severity.ts';
 import { worded, type MessageParts } from './message-parts.ts';
 import { judgeWithinLimits } from './truncated.ts';
@@ -89,7 +90,7 @@ function judgement<Options extends object, MessageId extends string>(
     related,
     messageId,
     data,
-    ...worded({ what: fill(what, data), why: fill(why, data), fix: fill(fix, data) }, site.notes ?? []),
+    ...worded({ what: fill(what, data), why: fill(why, data), fix: withConditions(fill(fix, data), site.notes) }, besideFix(site.notes)),
     // Running only once makes a failure cheaper, but not a leaked credential.
     severity: isMigration(site.location.path) && definition.fallacy !== 'the network is secure' ? 'low' : severity,
     edits,

@@ -7,12 +7,13 @@ export const retryNotes = {
   smtp: { tag: 'smtp', text: 'SMTP takes no idempotency key, and other connection errors may come after the mail was sent.' },
   rollback: { tag: 'event key', text: 'A rollback cannot undo a call to another service, so send it the event id as an idempotency key.' },
   sharedClient: { tag: 'shared client', text: 'Other calls through the same client may lose their retries too.' },
-  repeatable: { tag: 'redelivery', text: 'The message may then arrive twice, so make the work safe to repeat.' },
+  repeatable: { tag: 'redelivery', inFix: true, text: 'The message may then arrive twice, so make the work safe to repeat.' },
 } satisfies Record<string, Note>;
 
 export function throttlingNote(status: number): Note {
   return {
     tag: `throttling ${String(status)}`,
+    inFix: true,
     text: `The service may report throttling as ${String(status)}, so keep retrying those errors.`,
   };
 }

@@ -91,10 +91,12 @@ function withMethod(advice: string, change: CheckThenAct['methodChange']): strin
 
 const UNFINISHED_PAYMENT: Note = {
   tag: 'unfinished payment',
+  inFix: true,
   text: "Pay with an idempotency key made from the record's id, and retry payments that a crash left unfinished.",
 };
 const ONE_TRANSACTION: Note = {
   tag: 'one transaction',
+  inFix: true,
   text: 'Make both writes in one transaction, or a crash between them loses the second.',
 };
 

@@ -5,6 +5,7 @@ import type { Note, RepeatedWrite, ScheduleSite } from '../../src/link/program-f
 const REMOTE_WORK: ReadonlySet<RepeatedWrite['kind']> = new Set(['payment', 'bulk', 'message']);
 const OUTBOX: Note = {
   tag: 'scheduled send',
+  inFix: true,
   text: 'A send cannot roll back, so write an outbox row in that transaction, and send from there.',
 };
 

@@ -5,10 +5,12 @@ import { cures } from '../cures.ts';
 const REPORT: Note = { tag: 'failed message', text: cures.failMessage.fix };
 const STOPS: Note = {
   tag: 'type error',
+  inFix: true,
   text: 'A thrown `TypeError`, as from `fetch`, stops the consumer, so wrap failures in a new `Error`.',
 };
 const BLOCKS: Note = {
   tag: 'partition',
+  inFix: true,
   text: 'A failing message blocks its partition, so move it to a dead-letter topic after a few attempts.',
 };
 

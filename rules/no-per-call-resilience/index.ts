@@ -38,6 +38,7 @@ export default defineRule<object, MessageId>({
 
 const UNCHECKED: Note = {
   tag: 'reconnect',
+  inFix: true,
   text: "Check that it reconnects after a dropped connection, and listen for any `'error'` event.",
 };
 

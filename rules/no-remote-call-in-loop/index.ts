@@ -5,7 +5,7 @@ import type { CallLoop, Note } from '../../src/link/program-facts.ts';
 
 export type MessageId = 'perElement';
 
-const ORDER: Note = { tag: 'order', text: 'Keep the loop if the order of the calls matters.' };
+const ORDER: Note = { tag: 'order', inFix: true, text: 'Keep the loop if the order of the calls matters.' };
 
 export default defineRule<object, MessageId>({
   id: 'no-remote-call-in-loop',

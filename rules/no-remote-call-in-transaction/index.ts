@@ -12,6 +12,7 @@ export type MessageId = 'waits' | 'unused' | 'sends' | 'underLock';
 
 const ROW_LOCK: Note = {
   tag: 'row lock',
+  inFix: true,
   text: 'First claim the locked row with a conditional update, or two runs can both make the call.',
 };
 const SIDE_EFFECT: Note = {

@@ -2,7 +2,7 @@ import { cures } from '../cures.ts';
 import { breaks, defineRule, holds } from '../define-rule.ts';
 import type { Note } from '../../src/link/program-facts.ts';
 
-const SHARED_TIME: Note = { tag: 'shared time', text: 'Keep `Date.now()` for any time that leaves the process.' };
+const SHARED_TIME: Note = { tag: 'shared time', inFix: true, text: 'Keep `Date.now()` for any time that leaves the process.' };
 
 export type MessageId = 'loop' | 'operation';
 

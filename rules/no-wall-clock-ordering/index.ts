@@ -16,13 +16,14 @@ const MESSAGES: Partial<Record<ClockDecision['decides'], MessageId>> = {
 const CURSOR_NOTES: readonly Note[] = [
   {
     tag: 'overlap margin',
+    inFix: true,
     text: 'The overlap must exceed the longest transaction plus clock skew, and its rows be safe to process again.',
   },
-  { tag: 'microseconds', text: "Keep a row's time as text: a `Date` drops microseconds, so one page can repeat forever." },
+  { tag: 'microseconds', inFix: true, text: "Keep a row's time as text: a `Date` drops microseconds, so one page can repeat forever." },
 ];
 
 const NOTES: Partial<Record<MessageId, readonly Note[]>> = {
-  version: [{ tag: 'counter start', text: 'Start the counter above the times already in use.' }],
+  version: [{ tag: 'counter start', inFix: true, text: 'Start the counter above the times already in use.' }],
   watermark: CURSOR_NOTES,
   cursor: CURSOR_NOTES,
 };

@@ -5,6 +5,7 @@ import { cures } from '../cures.ts';
 const RECEIVER: Note = { tag: 'ignored key', text: 'A receiver that ignores the key still acts twice.' };
 const UNFINISHED: Note = {
   tag: 'lost call',
+  inFix: true,
   text: 'A failure after that insert loses the call, so mark finished rows and retry the rest.',
 };
 

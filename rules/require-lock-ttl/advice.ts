@@ -24,9 +24,17 @@ export function lockRowAdvice(library: LibraryRef): string {
   return cures.lockExpiry.variants[isDynamoDb(library) ? 'dynamodb' : 'row'];
 }
 
-const OWNER_CHECK: Note = { tag: 'owner check', text: 'Once the lock can expire, release it only with an atomic owner check.' };
+const OWNER_CHECK: Note = {
+  tag: 'owner check',
+  inFix: true,
+  text: 'Once the lock can expire, release it only with an atomic owner check.',
+};
 
-export const TAKEN_OVER: Note = { tag: 'taken over', text: 'A job that is taken over may have run already, so make it safe to repeat.' };
+export const TAKEN_OVER: Note = {
+  tag: 'taken over',
+  inFix: true,
+  text: 'A job that is taken over may have run already, so make it safe to repeat.',
+};
 
 /** For a lock that could not expire before. */
 export function newExpiryNotes(library: LibraryRef): readonly Note[] {

@@ -1,4 +1,6 @@
 import { breaks, defineRule, duration, holds, notApplicable, sentence, unknown, type SiteVerdict } from '../define-rule.ts';
+import { withConditions } from '../fix-conditions.ts';
+import { withinFunctionLimit } from '../function-limit.ts';
 import { advisedMs, withDuration, withSuggestedTimeout, withUnknownDuration } from '../../src/link/index.ts';
 import type {
   Coverage,
@@ -93,14 +95,21 @@ function judgeUnresolvedClient({ location, callee, module }: UnseenClient, { ign
 
 const WORKER: Note = {
   tag: 'worker',
+  inFix: true,
   text: 'Its options suggest that workers block on this connection; if so, give them their own first.',
 };
 
 function judgeNone(site: DeadlineSite, deadline: NoDeadline, options: Options): SiteVerdict<MessageId> {
   const { remedy, ineffectiveAt = [] } = site;
   const messageId = messageOf(site, deadline);
-  const fix = withAdvisedDuration({ ...remedy, fix: fixAt(remedy, deadline, messageId) }, options);
-  const notes = [...(messageId === 'perhapsShared' ? [WORKER] : []), ...(remedy.notes ?? [])];
+  const usual = {
+    fix: withAdvisedDuration({ ...remedy, fix: fixAt(remedy, deadline, messageId) }, options),
+    notes: [...(messageId === 'perhapsShared' ? [WORKER] : []), ...(remedy.notes ?? [])],
+    changes: remedy.changes,
+    attempts: remedy.attempts,
+  };
+  const { fix, notes, changes } = withinFunctionLimit(usual, site.functionLimitMs, options.suggestedTimeout);
+  const isShortened = fix !== usual.fix;
   return breaks(
     site.location,
     messageId,
@@ -116,9 +125,10 @@ function judgeNone(site: DeadlineSite, deadline: NoDeadline, options: Options): 
       ...((site.letGo === true || site.inLambda === true) && { severity: 'medium' }),
       ...(site.unawaitedTelemetry === true && { severity: 'low' }),
       sharedFix: site.sharedFix,
-      timeoutGroup: timeoutGroupOf(site, messageId, sentence(fix)),
-      changes: remedy.changes,
-      ...(remedy.edit && { edits: [remedy.edit] }),
+      timeoutGroup: timeoutGroupOf(site, messageId, withConditions(sentence(fix), notes), isShortened),
+      changes,
+      // The consumers of `edits` write their own duration.
+      ...(remedy.edit && !isShortened && { edits: [remedy.edit] }),
       ...(ineffectiveAt.length > 0 && { yieldsTo: { rules: ['no-ineffective-timeout'], at: ineffectiveAt } }),
     },
   );
@@ -186,19 +196,20 @@ function judgeLimit(site: DeadlineSite, deadline: Limit, options: Options): Site
   const at = deadline.kind === 'set' ? deadline.at : undefined;
   if (deadline.coverage === 'connect')
     return judgeNone(site, { kind: 'none', cause: 'connect-only', says: how, ...(at && { at }) }, options);
-  const more = { severity: 'medium', related: relatedOf(site, at), notes: remedy.notes } as const;
+  const more = { severity: 'medium', related: relatedOf(site, at) } as const;
   const bounded = coverage === 'attempt' ? BOUNDED[deadline.coverage] : undefined;
   if (bounded !== undefined) {
     const whole: Remedy =
       wholeAttemptFix === undefined ? remedy : { fix: wholeAttemptFix, notes: site.wholeAttemptNotes, needsDuration: true };
-    const data = { ...messageData(site, withAdvisedDuration(whole, options)), how, bounded };
-    return breaks(site.location, 'partial', data, { ...more, notes: whole.notes });
+    const { fix, notes } = withinFunctionLimit({ fix: withAdvisedDuration(whole, options), notes: whole.notes }, site.functionLimitMs);
+    return breaks(site.location, 'partial', { ...messageData(site, fix), how, bounded }, { ...more, notes });
   }
   if (max === undefined) return holds(site.location, how);
   if (deadline.ms === undefined) return unknown(site.location, { reason: `the duration could not be resolved (${how})` });
   if (deadline.ms <= max) return holds(site.location, how);
-  const fix = withDuration(remedy.fix, Math.min(max, advisedMs(withAdvisedDuration(remedy, options))));
-  return breaks(site.location, 'tooLong', { ...messageData(site, fix), ms: duration(deadline.ms), max: duration(max) }, more);
+  const withinMax = withDuration(remedy.fix, Math.min(max, advisedMs(withAdvisedDuration(remedy, options))));
+  const { fix, notes } = withinFunctionLimit({ fix: withinMax, notes: remedy.notes }, site.functionLimitMs);
+  return breaks(site.location, 'tooLong', { ...messageData(site, fix), ms: duration(deadline.ms), max: duration(max) }, { ...more, notes });
 }
 
 function messageData(

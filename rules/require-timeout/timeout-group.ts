@@ -7,13 +7,18 @@ import type { MessageId } from './messages.ts';
 /** With the other messages, the code has a setting that would override a shared one, or needs more than a timeout. */
 const OMISSIONS: ReadonlySet<MessageId> = new Set(['call', 'letGo', 'client', 'wrapper', 'notInUrl', 'connectOnly']);
 
-/** `fix` is the advice for this site alone, as a sentence. */
-export function timeoutGroupOf({ library, remedy, packageDirectory = '' }: DeadlineSite, messageId: MessageId, fix: string): TimeoutGroup {
+/** `fix` is the advice for this site alone, as a sentence. `isShortened`: the duration of a shared helper would not fit here. */
+export function timeoutGroupOf(
+  { library, remedy, packageDirectory = '' }: DeadlineSite,
+  messageId: MessageId,
+  fix: string,
+  isShortened: boolean,
+): TimeoutGroup {
   const group = { library: library.title, packageDirectory };
   if (!OMISSIONS.has(messageId) || remedy.written !== undefined) return group;
   const caution = remedy.notes && { caution: remedy.notes.map(({ text }) => text).join(' ') };
   if (remedy.special !== undefined) return { ...group, ...caution, ownFix: fix };
-  const hasHelper = sharedTimeouts.some(({ name }) => name === library.title);
+  const hasHelper = !isShortened && sharedTimeouts.some(({ name }) => name === library.title);
   return {
     ...group,
     ...caution,

@@ -56,6 +56,14 @@ export function withSuggestedTimeout(
   return withUnknownDuration(fix, `${isInSeconds(fix) ? 'converted' : 'taken'} from your \`${written.option}\` value`);
 }
 
+/** The same advice with all its durations mapped. `change` is also given the longest of them. */
+export function mapDurations(fix: string, change: (ms: number, longestMs: number, unitMs: number) => number): string {
+  const [pattern, unitMs] = isInSeconds(fix) ? [new RegExp(SECONDS, 'g'), 1000] : [MILLISECONDS, 1];
+  const msOf = (written: string): number => Number.parseFloat(written) * unitMs;
+  const longestMs = Math.max(...(fix.match(pattern) ?? []).map(msOf));
+  return fix.replace(pattern, (written) => written.replace(/[\d.]+/, String(change(msOf(written), longestMs, unitMs) / unitMs)));
+}
+
 function isInSeconds(fix: string): boolean {
   return /Seconds|\bseconds\b/.test(fix) && SECONDS.test(fix);
 }

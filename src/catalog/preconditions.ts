@@ -5,10 +5,12 @@ import type { Advice, Category, LibraryFacts, Note, Precondition } from './schem
 export const preconditionNotes: Readonly<Record<Precondition, Note>> = {
   'no-idle-transaction': {
     tag: 'idle transaction',
+    inFix: true,
     text: 'The idle limit rolls back a transaction that awaits a slow call, so set it above such waits.',
   },
   'no-pooler': {
     tag: 'pgbouncer',
+    inFix: true,
     text: 'Behind PgBouncer, set server timeouts such as `statement_timeout` with `ALTER ROLE` instead, or every query fails.',
   },
   'no-keyless-payment': {

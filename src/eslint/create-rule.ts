@@ -64,9 +64,7 @@ function listen(rule: string, context: RuleContext): TSESLint.RuleListener {
 
 /** The templates of `briefOf`. ESLint fills in `{{name}}`, where our own messages have `{name}`. */
 function messagesOf({ messages }: Rule): Record<string, string> {
-  const written = Object.entries<Message>(messages).map(
-    ([id, { what, fix }]) => [id, `${what} ${fix}{notes}`.replace(/\{(\w+)\}/g, '{{$1}}')] as const,
-  );
+  const written = Object.entries<Message>(messages).map(([id, { what }]) => [id, `${what} {fix}`.replace(/\{(\w+)\}/g, '{{$1}}')] as const);
   return Object.fromEntries(written);
 }
 

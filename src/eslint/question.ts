@@ -1,5 +1,6 @@
 import type { Judgement, Severity } from '../../rules/finding.ts';
 import { briefOf } from '../../rules/message-parts.ts';
+import { adviceOf } from '../base/advice.ts';
 import { suggestionFor } from '../edit/index.ts';
 import { baselineAt, suppressionsIn, withoutBaselined } from '../engine/index.ts';
 import type { Suggestion } from '../link/index.ts';
@@ -45,9 +46,9 @@ export function answer(question: Question): readonly Report[] {
   return shown
     .filter((judgement) => suppressions.of(judgement) === undefined)
     .map((judgement) => {
-      const { rule, location, severity = 'high', messageId = '', notes = [] } = judgement;
+      const { rule, location, severity = 'high', messageId = '' } = judgement;
       const message = briefOf(judgement);
-      const data = { ...judgement.data, notes: notes.map((note) => ` ${note}`).join('') };
+      const data = { ...judgement.data, fix: adviceOf(judgement) };
       const suggestion = suggestionFor(judgement, buffer.text, local.settings);
       const isDisabled = withLinters.of(judgement) !== undefined;
       return { rule, location, severity, message, messageId, data, suggestion, isDisabled, isBaselined: !fresh.has(judgement) };

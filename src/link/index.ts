@@ -8,7 +8,16 @@ export type { ImportedVersionGap, VersionGap } from './values/version-gaps.ts';
 export { createProgram } from './values/create.ts';
 export type { Program } from './values/program.ts';
 export type * from './program-facts.ts';
-export { advisedMs, sharedTimeouts, withDuration, withSuggestedTimeout, withUnknownDuration } from '../catalog/index.ts';
+export {
+  advisedMs,
+  mapDurations,
+  ORDINARY_MS,
+  sharedTimeouts,
+  suggestedMs,
+  withDuration,
+  withSuggestedTimeout,
+  withUnknownDuration,
+} from '../catalog/index.ts';
 export { nestTransports, type Product } from '../catalog/index.ts';
 export { workerBindings, type BindingKind } from '../catalog/index.ts';
 export type * from './facts/service-links.ts';

@@ -91,7 +91,7 @@ describe('the preconditions of an edit', () => {
     const { findings } = await checkJson(service({ 'a.ts': source }, { fallacies: { suggestedTimeout: 5000 } }));
     const finding = findings.find(({ rule }) => rule.endsWith('timeout'));
     expect(finding?.unsafeSuggestion?.reason).toContain(word);
-    expect(finding?.notes?.join(' ')).toContain(finding?.unsafeSuggestion?.reason);
+    expect(finding?.message).toContain(finding?.unsafeSuggestion?.reason);
     expect([finding?.suggestion, finding?.edits]).toEqual([undefined, []]);
   });
 

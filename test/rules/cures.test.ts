@@ -73,6 +73,6 @@ describe('a message', () => {
         lastSync = Date.now();
       }`;
     const findings = await findingsOf(new Map([['service.ts', text]]), { rules: ['no-wall-clock-ordering'] });
-    expect(findings.map(({ fix }) => fix)).toEqual(fixes);
+    expect(findings.map(({ fix }) => fix)).toEqual(fixes.map((fix): unknown => expect.stringContaining(`${fix} The overlap must exceed`)));
   });
 });

@@ -60,7 +60,7 @@ describe('following the advice clears the finding', () => {
     [SEND, cures.permanentClaim.variants.first, CLAIM + SEND],
     [PUSH, cures.permanentClaim.variants.first, CLAIM + PUSH],
   ])('of %s under a lock', async (wrong, fix, advised) => {
-    expect(await fixesOf('require-fencing', underLock(wrong))).toEqual([fix]);
+    expect(await fixesOf('require-fencing', underLock(wrong))).toEqual([expect.stringContaining(fix)]);
     expect(await fixesOf('require-fencing', underLock(advised))).toEqual([]);
   });
 
@@ -75,7 +75,7 @@ describe('following the advice clears the finding', () => {
       'no-wall-clock-ordering',
       "await pool.query('UPDATE orders SET version = SLOT]);",
       ["$2 WHERE id = $1', [id, Date.now()", "version + 1 WHERE id = $1', [id"],
-      cures.storeVersion.variants.increment,
+      `${cures.storeVersion.variants.increment} Start the counter above the times already in use.`,
     ],
     [
       'no-wall-clock-lease',

@@ -57,11 +57,12 @@ describe('a call in a transaction', () => {
   it.each([
     ["await axios.get('https://rates.acme.dev/eur');", undefined],
     ['await send(ids);', ['side effect']],
-    [`${LOCK} await send(ids);`, ['row lock', 'side effect']],
-    [`const lock = async () => { ${LOCK} }; await lock(); await send(ids);`, ['row lock', 'side effect']],
+    [`${LOCK} await send(ids);`, ['side effect']],
+    [`const lock = async () => { ${LOCK} }; await lock(); await send(ids);`, ['side effect']],
   ])('%s has the notes %j', async (work, tags) => {
     const findings = await found('no-remote-call-in-transaction', `await pool.query('BEGIN'); ${work} await pool.query('COMMIT');`);
     expect(findings.map((finding) => finding.tags)).toEqual([tags]);
+    expect(findings[0]?.fix?.includes('First claim the locked row')).toBe(work.includes(LOCK));
   });
 });
 

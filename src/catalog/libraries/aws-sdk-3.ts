@@ -120,7 +120,7 @@ const http2 = {
 
 const invokeOnce = (handler: string) => ({
   fix: `set \`${handler}, maxAttempts: 1\` in the config`,
-  notes: [{ tag: 'invocation', text: 'Wait longer than the function may run, and do not invoke it again after a timeout.' }],
+  notes: [{ tag: 'invocation', text: 'Wait longer than the invoked function may run, and do not invoke it again after a timeout.' }],
 });
 
 const retries = {
@@ -193,12 +193,12 @@ export default {
   brokers: awsBrokers,
   baseError: 'none',
   deadlines: {
-    client,
-    queues: { ...client, fix: 'set `requestHandler: new NodeHttpHandler({ socketTimeout: 30000 })` in the config', notes: [{ tag: 'sqs poll', text: 'Keep the timeout above the 20 s that a receive may wait for messages.' }] },
+    client: { ...client, attempts: 3 },
+    queues: { ...client, attempts: 3, fix: 'set `requestHandler: new NodeHttpHandler({ socketTimeout: 30000 })` in the config', notes: [{ tag: 'sqs poll', text: 'If this client long-polls, keep the timeout above the `WaitTimeSeconds` of its polls.' }] },
     slow: { ...client, fix: `set \`${http1Handler(120_000)}\` in the config`, transferClients: ['S3', 'S3Client', 'Glacier', 'GlacierClient'] },
     models: { ...client, fix: `set \`${http1Handler(300_000)}\` in the config` },
     functions: { ...client, ...invokeOnce(http1Handler(910_000)) },
-    http2,
+    http2: { ...http2, attempts: 3 },
     modelsHttp2: { ...http2, fix: `set \`${http2Handler(300_000)}\` in the config` },
     functionsHttp2: { ...http2, ...invokeOnce(http2Handler(910_000)) },
   },

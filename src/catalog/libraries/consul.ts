@@ -89,7 +89,7 @@ export default {
         },
       ],
       fix: 'set `defaults: { timeout: 5000 }` in the options',
-      notes: [{ tag: 'watch', text: 'Give each watch or blocking query its own `timeout`, above its `wait`.' }],
+      notes: [{ tag: 'watch', inFix: true, text: 'Give each watch or blocking query its own `timeout`, above its `wait`.' }],
       suggest: { option: 'defaults.timeout', value: 'ms', argument: 0 },
     },
   },

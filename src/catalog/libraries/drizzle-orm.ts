@@ -1,6 +1,6 @@
 import pg from './pg.ts';
 import type { LibraryFacts } from '../schema.ts';
-import { pgDefaults, serverTimeouts } from '../shared/pg-advice.ts';
+import { pgDefaults, poolBehindOrm, serverTimeouts } from '../shared/pg-advice.ts';
 import { serverSettingsUrl } from '../shared/connection-urls.ts';
 import { drizzle as misses } from '../misses/builders.ts';
 
@@ -70,7 +70,7 @@ export default {
         { ...pg.deadlines.query.options[3], path: 'connection.connectionTimeoutMillis' },
       ],
       fix: `set \`connection: { ${serverTimeouts} }\` in the config`,
-      notes: [{ tag: 'silent server', text: 'A silent server is still not detected; `query_timeout` would, but can leave a failed transaction open.' }],
+      notes: poolBehindOrm.notes,
       processDefaults: pgDefaults,
     },
   },

@@ -21,7 +21,7 @@ export default {
         },
       ],
       fix: 'set `timeout: 600000, retryOptions: { autoRetry: false }` in `new Storage`, and `resumable: false` in each `file.save`',
-      notes: [{ tag: 'no retries', text: 'Built-in retries outlast the timeout and must be off, so retry in your own code.' }],
+      notes: [{ tag: 'no retries', inFix: true, text: 'Built-in retries outlast the timeout and must be off, so retry in your own code.' }],
     },
   },
   retries: {

@@ -73,7 +73,7 @@ export default {
         },
       ],
       fix: 'set `socketTimeout: 30000` in the options of `new ImapFlow`',
-      notes: [{ tag: 'mailbox', text: 'Keep a mailbox open or log out between calls, or a long pause emits an error and disconnects.' }],
+      notes: [{ tag: 'mailbox', inFix: true, text: 'Keep a mailbox open or log out between calls, or a long pause emits an error and disconnects.' }],
     },
   },
   unstated: {

@@ -16,7 +16,7 @@ const raw = { ...call, effect: { sql: 0 } } as const;
 /** After a cancel, Knex reuses the connection even if it is dead. Without one, timed-out queries pile up on the server. */
 const mysqlTimeouts = {
   fix: 'end each query with `.timeout(5000, { cancel: true })`',
-  notes: [{ tag: 'dead connection', text: 'From knex 3.2, also set `pool.maxConnectionLifetimeMillis` to 30 s, or a dead connection is reused forever.' }],
+  notes: [{ tag: 'dead connection', inFix: true, text: 'From knex 3.2, also set `pool.maxConnectionLifetimeMillis` to 30 s, or a dead connection is reused forever.' }],
 } as const;
 const make = [
   { is: 'client', returns: 'local', options: [0], when: { option: 'client', oneOf: ['sqlite3', 'better-sqlite3', 'sqlite'] } },

@@ -1,4 +1,5 @@
 import type { LibraryFacts } from '../schema.ts';
+import { raceBehindOrm } from '../shared/timer-race.ts';
 
 const query = { is: 'remote-call', effect: { sql: 0 }, judged: 'client', deadline: 'query', options: [0] } as const;
 const url = { argument: 0, carriesOptions: false } as const;
@@ -64,6 +65,7 @@ export default {
         },
       ],
       fix: 'run each query as `query({ sql, timeout: 5000 })`',
+      behindOrm: raceBehindOrm,
     },
   },
   unstated: {

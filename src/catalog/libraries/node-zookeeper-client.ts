@@ -53,7 +53,7 @@ export default {
     },
   ],
   whenShared: [{
-    needs: { tag: 'expired session', text: "After `'expired'`, create another client on the next call." },
+    needs: { tag: 'expired session', inFix: true, text: "After `'expired'`, create another client on the next call." },
     evidence: [{ kind: 'source', version: '1.1.3', file: 'lib/ConnectionManager.js', says: 'it handles socket errors and reconnects, but every call fails once the session has expired' }],
   }],
   baseError: 'unknown',

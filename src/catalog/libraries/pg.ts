@@ -1,5 +1,5 @@
 import type { LibraryFacts } from '../schema.ts';
-import { pgDefaults, pgTimeouts, poolWithoutTransactions, poolWithTransactions, suggestPgTimeouts } from '../shared/pg-advice.ts';
+import { pgDefaults, pgTimeouts, poolBehindOrm, poolWithoutTransactions, poolWithTransactions, suggestPgTimeouts } from '../shared/pg-advice.ts';
 import { pgUrl } from '../shared/connection-urls.ts';
 import { pg as misses } from '../misses/drivers.ts';
 import { errorListener } from '../shared/cautions.ts';
@@ -72,6 +72,7 @@ export default {
       ],
       fix: `set \`${pgTimeouts}\` in the options, and end failed transactions with \`client.release(true)\``,
       suggest: { ...suggestPgTimeouts(), argument: 0 },
+      behindOrm: poolBehindOrm,
       withTransactions: poolWithTransactions,
       withoutTransactions: poolWithoutTransactions,
       processDefaults: pgDefaults,

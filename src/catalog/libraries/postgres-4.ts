@@ -3,7 +3,7 @@ import type { LibraryFacts } from '../schema.ts';
 import { source } from '../shared/api.ts';
 
 const { sql } = postgres.kinds;
-const { byDefault, options: [onServer, misplaced, connect], fix, notes, suggest } = postgres.deadlines.query;
+const { byDefault, options: [onServer, misplaced, connect], fix, notes, suggest, behindOrm } = postgres.deadlines.query;
 // On begin and reserve, a signal ends only the wait for a connection.
 const setters = [{ member: 'signal', argument: 0, option: 'signal' }] as const;
 const query = { ...sql.call, setters } as const;
@@ -41,6 +41,7 @@ export default {
       fix,
       notes,
       suggest,
+      behindOrm,
       variants: [
         {
           when: { package: 'postgres', versions: '>=4.1' },

@@ -5,6 +5,11 @@ import { postgres as misses } from '../misses/drivers.ts';
 const sql = { is: 'remote-call', effect: { sql: 0 }, judged: 'client' } as const;
 const begin = { is: 'transaction', runs: -1, handle: 0 } as const;
 
+const onServer = {
+  fix: 'set `connection: { statement_timeout: 5000 }` in the options',
+  suggest: { option: 'connection.statement_timeout', value: 'ms' },
+} as const;
+
 export default {
   id: 'postgres',
   title: 'postgres (postgres.js)',
@@ -66,9 +71,9 @@ export default {
           ],
         },
       ],
-      fix: 'set `connection: { statement_timeout: 5000 }` in the options',
+      ...onServer,
       notes: [{ tag: 'cancel', text: 'The option misses a silent server; for that, call `query.cancel()` from a timer.' }],
-      suggest: { option: 'connection.statement_timeout', value: 'ms' },
+      behindOrm: { ...onServer, notes: [{ tag: 'server only', text: 'The option misses a silent server.' }] },
     },
   },
   retries: {

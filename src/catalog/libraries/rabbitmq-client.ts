@@ -35,7 +35,7 @@ export default {
     publish: { topic: [...firstArgument, ...inOption('exchange', 'routingKey')] },
     consume: {
       topic: inOption('queue'), ack: 'on-return', outcomeBy: 'value', ...setOnBroker,
-      failure: { onThrow: 'redelivered', how: [{ tag: 'consumer error', text: "Give the consumer an `'error'` listener, or a throw ends the process." }, { tag: 'requeue', text: 'Use a dead-letter exchange and `requeue: false`, or a failing message returns forever.' }] },
+      failure: { onThrow: 'redelivered', how: [{ tag: 'consumer error', inFix: true, text: "Give the consumer an `'error'` listener, or a throw ends the process." }, { tag: 'requeue', inFix: true, text: 'Use a dead-letter exchange and `requeue: false`, or a failing message returns forever.' }] },
       switches: [{ argument: 0, option: 'noAck', equals: true, ack: 'on-delivery' }],
       manualSetting: 'noAck: false',
     },

@@ -2,4 +2,6 @@
 export interface Caution {
   readonly tag: string;
   readonly text: string;
+  /** The fix would add a fault without it, so a finding states it in the fix itself. */
+  readonly inFix?: true;
 }

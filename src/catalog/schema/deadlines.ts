@@ -11,6 +11,8 @@ export interface Note {
   readonly tag: string;
   /** One sentence, with code in backticks. */
   readonly text: string;
+  /** The fix would add a fault without it, so a finding states it in the fix itself. */
+  readonly inFix?: true;
 }
 
 /** How to give a call a deadline. */
@@ -22,6 +24,8 @@ export interface Advice {
   readonly fix: string;
   /** What else a reader must know wherever `fix` is advised. They name no duration that `suggestedTimeout` would change. */
   readonly notes?: readonly Note[] | undefined;
+  /** How many attempts, each with this timeout, should fit into the time limit of a function. */
+  readonly attempts?: number;
   /** The edit that applies `fix`. If absent, no edit is offered. */
   readonly suggest?: Suggestion;
   /** Why no safe option is known. `fix` is then a workaround, and there is no `suggest`. */
@@ -114,6 +118,8 @@ export interface DeadlineFacts extends Advice {
   readonly variants?: readonly (Advice & { readonly when: Condition })[];
   /** Advice for a client that may run transactions: the code sends BEGIN on it, or passes it to another library. */
   readonly withTransactions?: Advice;
+  /** Advice for a client that is given to an ORM, which does not offer the client's own forms of call. `variants` come first. */
+  readonly behindOrm?: Advice;
   /** Advice for a client that is shown to run no transaction. */
   readonly withoutTransactions?: Advice;
   /** The advice is one setting for the whole process, so it fixes all calls at once. */

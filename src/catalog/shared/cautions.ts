@@ -3,6 +3,7 @@ import type { Caution } from '../schema/caution.ts';
 
 export const errorListener: Caution = {
   tag: 'error listener',
+  inFix: true,
   text: "Give it an `'error'` listener, or a dropped connection ends the process.",
 };
 

@@ -49,6 +49,17 @@ export const poolWithTransactions: Advice = {
   suggest: { option: 'statement_timeout', value: 'ms', argument: 0, together: [{ option: 'connectionTimeoutMillis', plusMs: 0 }] },
 };
 
+/** The ORM releases the clients, so the code cannot make `query_timeout` safe. */
+export const poolBehindOrm: Advice = {
+  ...poolWithTransactions,
+  notes: [
+    {
+      tag: 'silent server',
+      text: 'A silent server is still not detected; `query_timeout` would, but can leave a failed transaction open.',
+    },
+  ],
+};
+
 /** Both timers run in the client, so a pooler sees no startup parameter. The server does not cancel the statement. */
 export const clientTimeouts = 'query_timeout: 5000, connectionTimeoutMillis: 5000';
 

@@ -20,6 +20,9 @@ export function suppressAfterRace<T extends Advice>(advice: T): T {
   return advice.noSafeOption === undefined ? advice : { ...advice, fix: `${advice.fix}, and then suppress this finding` };
 }
 
+/** For a driver that takes a timeout only with each query. The ORM's calls are not traced back to the pool either. */
+export const raceBehindOrm: Advice = suppressAfterRace(timerRace('the ORM passes no timeout with its queries'));
+
 /** The names under which SDKs take a timeout, a signal or a transport. They apply to libraries with no known safe option. */
 export const unlistedOptions: Readonly<Record<'durations' | 'objects' | 'groups' | 'setters', readonly string[]>> = {
   durations: ['timeout', 'timeoutMs', 'requestTimeout', 'queryTimeout'],

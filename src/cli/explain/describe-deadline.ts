@@ -44,6 +44,7 @@ export function describeDeadlines({ deadlines = {}, checked }: LibraryFacts): re
       ...(same === undefined ? describeBehaviour(facts) : [`  default and options: the same as for ${same[0]}`]),
       ...(facts.noSafeOption === undefined ? [] : [`  ${describeNoSafeOption(facts.noSafeOption, checked)}`]),
       ...describeAdvice('advice', facts),
+      ...describeAdvice('behind an ORM', facts.behindOrm),
       ...describeAdvice('with transactions', facts.withTransactions),
       ...describeAdvice('without transactions', facts.withoutTransactions),
     ];

@@ -41,6 +41,8 @@ export interface DeadlineSite {
   readonly unawaitedTelemetry?: true;
   /** It runs in a Lambda function, whose own time limit ends the wait. */
   readonly inLambda?: true;
+  /** The time in ms after which the platform stops the function that runs this code, if known. */
+  readonly functionLimitMs?: number;
   /** Sites with the same key are fixed by one process-wide setting. */
   readonly sharedFix?: string;
   /** The directory of the nearest manifest. */
@@ -129,6 +131,8 @@ export interface Remedy {
   readonly noSafeOption?: string;
   /** How `fix` could do harm here, the most serious first. */
   readonly notes?: readonly Note[] | undefined;
+  /** How many attempts, each with this timeout, should fit into the time limit of a function. */
+  readonly attempts?: number;
   /** The texts of `notes`, joined. */
   readonly warning?: string;
   readonly special?: SpecialCall;
@@ -181,6 +185,8 @@ export interface IneffectiveOption {
   readonly warning?: string;
   /** Replaces the duration in `fix`. */
   readonly written?: WrittenDuration;
+  /** The time in ms after which the platform stops the function that runs this code, if known. */
+  readonly functionLimitMs?: number;
   /** The edits that replace the option with a timeout that works. */
   readonly changes?: readonly OptionChange[];
 }

@@ -16,3 +16,4 @@ export { signalOutcome } from './timers/signals.ts';
 export { executorOf, isTimerFunction } from './timers/timer-promises.ts';
 export { wrappedCallsAt } from './wrappers/wrapped-calls.ts';
 export { clientNameAt } from './sites/client-name.ts';
+export { runsInLambda } from './sites/runtime.ts';

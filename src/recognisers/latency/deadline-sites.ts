@@ -19,10 +19,15 @@ import {
   type RemoteCallee,
 } from '../deadlines/index.ts';
 import { implicitRetry } from '../retries/index.ts';
+import { withFunctionLimit } from './serving/function-limits.ts';
 
 /** The deadline sites of a file, computed once. */
 export const deadlinesIn = defineQuery((program: Program, unit: FileUnit): ReturnType<typeof deadlinesOf> => {
-  return deadlinesOf(program, unit, implicitRetry);
+  const { deadlines, ineffective } = deadlinesOf(program, unit, implicitRetry);
+  return {
+    deadlines: deadlines.map((site) => withFunctionLimit(program, unit, site)),
+    ineffective: ineffective.map((site) => withFunctionLimit(program, unit, site)),
+  };
 });
 
 export function siteOfCall(program: Program, { unit, call: { span } }: CallRef): DeadlineSite | undefined {

@@ -41,16 +41,19 @@ export function adviceAt(program: Program, facts: DeadlineFacts, ref: CallRef): 
 }
 
 function chooseAdvice(program: Program, facts: DeadlineFacts, ref: CallRef): Advice {
-  // `facts` is itself the default advice. `streamed`, `withTransactions`, `withoutTransactions` and `variants` are alternatives to it.
+  // `facts` is itself the default advice. Its other fields of advice are alternatives to it.
   if (facts.streamed !== undefined && isStreamed(ref.unit, ref.call))
     return { fix: facts.streamed, notes: [preconditionNotes['no-stream']] };
   const callee = libraryCalleeOf(program, ref);
   if (callee === undefined) return facts;
+  const variant = facts.variants?.find(({ when }) => meetsCatalogCondition(program, ref, callee.operation, when));
+  if (facts.behindOrm && usesOfClient(program, ref.unit, ref.call).some((use) => createsOrm(program, use.ref)))
+    return variant ?? facts.behindOrm;
   if (facts.withTransactions && usesOfClient(program, ref.unit, ref.call).some((use) => mayBeginTransaction(program, use.ref))) {
     return facts.withTransactions;
   }
   if (facts.withoutTransactions && callee.operation.is === 'client' && runsNoTransaction(program, ref)) return facts.withoutTransactions;
-  const advice = facts.variants?.find(({ when }) => meetsCatalogCondition(program, ref, callee.operation, when)) ?? facts;
+  const advice = variant ?? facts;
   if (callee.library.category !== 'http') return advice;
   // A client's timeout must suit the slowest of its requests.
   const uses = callee.operation.is === 'remote-call' ? [] : usesOfClient(program, ref.unit, ref.call);
@@ -58,7 +61,13 @@ function chooseAdvice(program: Program, facts: DeadlineFacts, ref: CallRef): Adv
   return ms > advisedMs(advice.fix) ? { ...advice, fix: withDuration(advice.fix, ms) } : advice;
 }
 
-/** `client.query('BEGIN')`, or `drizzle(pool)`, since an ORM may begin transactions on the pool. */
+/** `drizzle(pool)`, `new MysqlDialect({ pool })`. */
+function createsOrm(program: Program, use: CallRef): boolean {
+  const callee = libraryCalleeOf(program, use);
+  return callee?.operation.is === 'client' && callee.library.category === 'database';
+}
+
+/** `client.query('BEGIN')`, or a library that is given the pool and may begin transactions on the pool. */
 function mayBeginTransaction(program: Program, use: CallRef): boolean {
   const statement = argument(program, use, 0);
   if (statement !== undefined && OPENS_TRANSACTION.test(sqlText(statement)?.trim() ?? '')) return true;
@@ -66,8 +75,8 @@ function mayBeginTransaction(program: Program, use: CallRef): boolean {
 }
 
 /** The advice as text alone. */
-export function withoutEdit({ fix, notes, noSafeOption }: Advice): Remedy {
-  return { fix, ...(notes && { notes }), ...(noSafeOption !== undefined && { noSafeOption }) };
+export function withoutEdit({ fix, notes, noSafeOption, attempts }: Advice): Remedy {
+  return { fix, ...(notes && { notes }), ...(noSafeOption !== undefined && { noSafeOption }), ...(attempts !== undefined && { attempts }) };
 }
 
 /** The longer timeout to advise for a known slow endpoint (a model API, a function URL) or an upload. 0 for an ordinary request. */

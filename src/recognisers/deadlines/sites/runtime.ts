@@ -30,7 +30,7 @@ function withoutNodeLimits(program: Program, unit: FileUnit, site: DeadlineSite)
 }
 
 /** A deployed or typed handler file, or any file of a package that is made for Lambda and runs no server or worker. */
-function runsInLambda(program: Program, { path, facts }: FileUnit): boolean {
+export function runsInLambda(program: Program, { path, facts }: FileUnit): boolean {
   const isDeployedHandler = functionsDeployedFrom(program, path).length > 0;
   if (isDeployedHandler) return true;
   const exportsHandler = facts.exports.some((entry) => entry.kind === 'value' && entry.name === 'handler');

@@ -48,10 +48,10 @@ export function delayAsLimit(program: Program, site: OptionSite, { remedy = {} }
   if (enforces === 'yes') return {};
 
   const stop = `return ${String(over)} when \`${decision}\` is ${String(over)}`;
-  const advice = {
+  const advice: typeof remedy = {
     ...remedy,
     limit: `Make \`${path}\` ${stop}.`,
-    delayNotes: [{ tag: 'stop value', text: `The function must ${stop}, or the retries never end.` }],
+    delayNotes: [{ tag: 'stop value', inFix: true, text: `\`${path}\` must ${stop}, or the retries never end.` }],
   };
   if (enforces === 'unknown' || open || !written.every(({ value }) => neverStops(program, site.facts, value))) return { remedy: advice };
   const otherEnd = site.facts.delay.alsoEndedBy?.find((option) =>

@@ -1,0 +1,47 @@
+/** Finds the time limit of the deployed functions that run a piece of code. */
+import { allUnits, factsOf } from '../../../link/callgraph/callers.ts';
+import { filesUsedBy } from '../../../link/callgraph/used-files.ts';
+import { contains } from '../../../link/ir/span.ts';
+import type { FileUnit } from '../../../link/ir/unit.ts';
+import type { DeadlineSite, Location } from '../../../link/program-facts.ts';
+import { defineQuery } from '../../../link/query/query.ts';
+import type { Program } from '../../../link/values/program.ts';
+import { functionsDeployedFrom, functionsOfNearestManifest } from '../../../models/entries/deployed-functions.ts';
+import { runsInLambda } from '../../deadlines/index.ts';
+import { hostBound, platformTimeLimitMs } from './host-bounds.ts';
+
+/** Code that several functions share gets the longest of their limits, since a shorter timeout could cut their healthy calls. */
+export function withFunctionLimit<Site extends Pick<DeadlineSite, 'location' | 'functionLimitMs'>>(
+  program: Program,
+  unit: FileUnit,
+  site: Site,
+): Site {
+  const fileLimitMs = limitOfFile(program, unit);
+  const functionLimitMs = fileLimitMs === undefined ? Infinity : (limitOfHandler(program, unit, site.location) ?? fileLimitMs);
+  return functionLimitMs === Infinity ? site : { ...site, functionLimitMs };
+}
+
+function limitOfHandler(program: Program, unit: FileUnit, { start, end }: Location): number | undefined {
+  const limits = unit.facts.exports.flatMap((entry) => {
+    if (entry.kind !== 'value') return [];
+    const handler = program.evaluate({ unit, id: entry.value });
+    const span = handler.is === 'function' && handler.unit === unit ? factsOf(handler)?.span : unit.facts.values[entry.value]?.span;
+    return span && contains(span, [start.offset, end.offset]) ? [hostBound(program, unit, { what: entry.name })?.ms ?? Infinity] : [];
+  });
+  return limits.length === 0 || limits.includes(Infinity) ? undefined : Math.max(...limits);
+}
+
+/** Undefined if no function is known to run the file, and infinite if one that does has an unknown limit. */
+const limitOfFile = defineQuery((program: Program, unit: FileUnit): number | undefined => {
+  const functions = functionsOfNearestManifest(program, unit.path);
+  if (functions.length === 0 || !runsInLambda(program, unit)) return platformTimeLimitMs(program, unit);
+  const users = program.files === undefined ? [unit] : handlerFiles(program).filter((one) => imports(program, one).has(unit.path));
+  const running = users.flatMap(({ path }) => functionsDeployedFrom(program, path));
+  return running.length === 0 ? undefined : Math.max(...running.map(({ seconds = Infinity }) => seconds * 1000));
+});
+
+const handlerFiles = defineQuery((program: Program): readonly FileUnit[] =>
+  allUnits(program).filter(({ path }) => functionsDeployedFrom(program, path).length > 0),
+);
+
+const imports = defineQuery((program: Program, { path }: FileUnit): ReadonlySet<string> => filesUsedBy(program, [path]));

@@ -1,0 +1,126 @@
+import { describe, expect, it } from 'vitest';
+import { withinFunctionLimit } from '../../rules/function-limit.ts';
+import { catalog } from '../../src/catalog/index.ts';
+import { checkJson } from '../support/real-cli.ts';
+import { scratch } from '../support/scratch.ts';
+import { applySuggestion, judgeText } from '../support/suggestions.ts';
+
+async function check(files: Readonly<Record<string, string>>, dependencies = {}) {
+  return (await checkJson(scratch({ '.git/': '', 'package.json': JSON.stringify({ dependencies }), ...files }))).findings;
+}
+
+describe('in a function with a time limit', () => {
+  const manifest = (handlers: Readonly<Record<string, number | string>>) => ({
+    'serverless.yml': JSON.stringify({
+      provider: 'aws',
+      functions: Object.fromEntries(Object.entries(handlers).map(([handler, timeout]) => [handler, { handler, timeout }])),
+    }),
+  });
+  const lambda = (seconds: number, code: string) => check({ ...manifest({ 'items.run': seconds }), 'items.ts': code });
+  const handler = (call: string, name = 'run') => `export async function ${name}(event) { return await ${call}; }\n`;
+  const FETCH = 'fetch(process.env.STOCK_URL)';
+
+  it('advises an SQS client a timeout that can fire, and that clears the finding', async () => {
+    const code = `import { SendMessageCommand, SQSClient } from '@aws-sdk/client-sqs';
+      import { NodeHttpHandler } from '@smithy/node-http-handler';
+      const queue = new SQSClient({});
+      ${handler('queue.send(new SendMessageCommand({ QueueUrl: process.env.JOBS_URL, MessageBody: event.body }))')}`;
+    const advised = 'requestHandler: new NodeHttpHandler({ socketTimeout: 2666 })';
+    const [finding] = await lambda(10, code);
+    expect(finding?.fix).toContain(advised);
+    expect(finding?.message).toContain('stops this function after 10 s');
+    expect(finding?.message).not.toContain('20 s');
+    expect(await lambda(10, code.replace('{}', `{ ${advised} }`))).toEqual([]);
+  });
+
+  it.each([
+    [3, handler(FETCH), 'AbortSignal.timeout(2400)'],
+    [6, handler(FETCH), 'AbortSignal.timeout(5000)'],
+    [10, `import axios from 'axios'; ${handler('axios.get(process.env.STOCK_URL, { timout: 30000 })')}`, 'timeout: 8000'],
+    [
+      6,
+      `import knex from 'knex'; const db = knex({ client: 'pg', connection: { host: process.env.HOST } }); ${handler("db('a').first()")}`,
+      'statement_timeout: 4000, query_timeout: 4800',
+    ],
+  ])('writes what it advises within %i s: %s', async (seconds, code, advised) => {
+    const [finding] = await lambda(seconds, code);
+    expect(finding?.fix).toContain(advised);
+    const edit = finding?.suggestion ?? finding?.unsafeSuggestion;
+    const edited = edit ? applySuggestion(code, edit) : code;
+    expect(edited).toContain(advised);
+    expect(await lambda(seconds, edited)).toEqual([]);
+  });
+
+  it('does not move an ignored duration that exceeds the limit', async () => {
+    const [finding] = await lambda(10, handler('fetch(process.env.STOCK_URL, { timeout: 30000 })'));
+    expect(finding?.fix).toContain('AbortSignal.timeout(8000)');
+    expect(JSON.stringify([finding?.suggestion, finding?.unsafeSuggestion])).not.toContain('30000');
+  });
+
+  it('gives each handler of a file its own limit', async () => {
+    const findings = await check({ ...manifest({ 'items.a': 2, 'items.b': 60 }), 'items.ts': handler(FETCH, 'a') + handler(FETCH, 'b') });
+    expect(findings.map(({ fix = '' }) => /\d+/.exec(fix)?.[0])).toEqual(['1600', '5000']);
+  });
+
+  it.each([
+    [4, 3200],
+    ['${env:LIMIT}', 5000],
+  ])('gives shared code the longest limit of its importers: %s', async (limit, ms) => {
+    const importer = `import { load } from './stock'; ${handler('load()')}`;
+    const files = { 'a.ts': importer, 'b.ts': importer, 'c.ts': handler('1'), 'stock.ts': handler(FETCH, 'load') };
+    const [finding] = await check({ ...manifest({ 'a.run': 2, 'b.run': limit, 'c.run': 900 }), ...files });
+    expect(finding?.fix).toContain(`timeout(${ms})`);
+  });
+
+  it("reads a route's maxDuration", async () => {
+    const route = `import { generateText } from 'ai'; export const maxDuration = 60; ${handler("generateText({ prompt: 'Hi' })", 'POST')}`;
+    const [finding] = await check({ 'app/api/chat/route.ts': route }, { next: '15', ai: '5' });
+    expect(finding?.message).toContain('stops this function after');
+    expect(finding?.fix).not.toContain('300000');
+  });
+
+  it.each([1, 3, 6, 15, 900])('keeps all advice of the catalog within %i s', (seconds) => {
+    const all = catalog.flatMap(({ deadlines = {} }) => Object.values(deadlines)).flatMap((facts) => [facts, ...(facts.variants ?? [])]);
+    const tooLong = all
+      .map((advice) => withinFunctionLimit(advice, seconds * 1000).fix)
+      .filter((fix) =>
+        (fix.match(/\b\d+(?:\.\d+)?/g) ?? []).some((n) => Number(n) > (/Seconds|in seconds/.test(fix) ? seconds : seconds * 1000)),
+      );
+    expect(tooLong).toEqual([]);
+  });
+});
+
+describe('a pool behind an ORM', () => {
+  const MYSQL = "import mysql from 'mysql2/promise'; const pool = mysql.createPool({ host: process.env.HOST });";
+  const drizzle = (driver: string) => `import { drizzle } from 'drizzle-orm/${driver}'; const db = drizzle(pool);`;
+  const broken = (setUp: string, call: string) =>
+    judgeText('require-timeout', `${setUp} export async function load() { return await ${call}; }`, {}).filter(
+      ({ verdict }) => verdict === 'breaks',
+    );
+
+  it.each([
+    [drizzle('mysql2'), "db.execute('SELECT 1')"],
+    [drizzle('mysql2'), 'db.select().from(items).limit(1)'],
+    [
+      "import { Kysely, MysqlDialect } from 'kysely'; const db = new Kysely({ dialect: new MysqlDialect({ pool }) });",
+      "db.selectFrom('items').execute()",
+    ],
+  ])('is advised a race: %s %s', (orm, call) => {
+    expect(broken(MYSQL + orm, call).map(({ fix }) => fix)).toEqual([
+      'Wrap each call in `Promise.race` with a timer of 5000 ms, and then suppress this finding.',
+    ]);
+  });
+
+  it("keeps the driver's advice without an ORM", () => {
+    expect(broken(MYSQL, "pool.query('SELECT 1')")[0]?.fix).toContain('Run each query as');
+  });
+
+  it.each([
+    `import { Pool } from 'pg'; const pool = new Pool({ host: process.env.HOST }); ${drizzle('node-postgres')}`,
+    `import postgres from 'postgres'; const pool = postgres({ host: process.env.HOST }); ${drizzle('postgres-js')}`,
+  ])('is told of no call on the driver, and of PgBouncer in the fix: %s', (setUp) => {
+    const [finding] = broken(setUp, "db.execute('SELECT 1')");
+    expect(finding?.fix).toMatch(/statement_timeout: 5000.*Behind PgBouncer/);
+    expect(finding?.notes?.join()).not.toMatch(/release\(|cancel\(|PgBouncer/);
+  });
+});
