@@ -22,6 +22,6 @@ export { groupByFix } from './risks/group-by-fix.ts';
 export { isReviewerRisk, rankedRisks } from './risks/risk-order.ts';
 export { groupByCause, type Cause } from './risks/root-cause.ts';
 export { whyNothingJudged } from './scope/nothing-judged.ts';
-export type { Artefacts, ArtefactKind, ReviewMeta } from './scope/reviewed.ts';
+export type { Artefacts, ArtefactKind, ReviewMeta, ReviewRun } from './scope/reviewed.ts';
 export { withContextApart } from './sections/analysis-coverage.ts';
 export { missingFromConclusion } from './sections/missing-from-conclusion.ts';

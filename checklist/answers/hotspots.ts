@@ -2,7 +2,7 @@
 import type { Hotspot } from '../../rules/finding.ts';
 import { rankOf } from '../../rules/hotspot-sources.ts';
 import { placeOf } from '../model/place.ts';
-import type { AnswersFile, Evidence, HotspotAnswer, ReviewedHotspot, ReviewedHotspotAnswer } from '../model/review.ts';
+import type { AnswersFile, Evidence, HotspotAnswer, Place, ReviewedHotspot, ReviewedHotspotAnswer } from '../model/review.ts';
 import { shortId } from '../model/short-id.ts';
 import type { Reviewed } from '../scope/reviewed.ts';
 import { attribution, whyInvalid, withExpiry } from './answer-validity.ts';
@@ -13,31 +13,41 @@ const STATUS_BY_ANSWER = { yes: 'settled', 'n/a': 'settled', accepted: 'accepted
 
 type HotspotEntries = Pick<AnswersFile, 'hotspots' | 'risks'>;
 
-/** The hotspots with their status on `date`, ranked. An answer takes precedence over a suppression. */
-export function settleHotspots(
-  hotspots: readonly Hotspot[],
+export type Settlement = Pick<ReviewedHotspot, 'status' | 'notApplicable' | 'reviewerRisk' | 'note'>;
+
+/** Gives what the answers make of a hotspot or another place on `date`. With `at`, an answer whose cited code is elsewhere is not for it. */
+export function settlementFinder(
   { hotspots: answers = [], risks = [] }: HotspotEntries,
   date: string,
-): readonly ReviewedHotspot[] {
+): (id: string, at?: Place) => Settlement {
   const coverOf = coverFinder(risks, date);
   const answerTo = new Map(
     answers.map(withExpiry).flatMap((given) => fingerprintsOf(given).map((id) => [id, forMember(given, id)] as const)),
   );
+  return (id, at) => {
+    const given = answerTo.get(id);
+    if (given === undefined || whyInvalid(given, date)) return { status: 'open', ...(given && pendingNote(given)) };
+    if (at && citesOnlyOtherCode(given, at)) return { status: 'open', note: `The answer '${given.answer}' cites other code.` };
+    const cover = coverOf(given);
+    if (cover) return coveredBy(cover);
+    return { status: STATUS_BY_ANSWER[given.answer], ...(given.answer === 'n/a' && { notApplicable: true }), note: attribution(given) };
+  };
+}
+
+/** Equal places are numbered, so one can inherit the id of another that is no longer listed. */
+function citesOnlyOtherCode({ citations = [] }: HotspotAnswer, at: Place): boolean {
+  const tracked = citations.filter(({ status }) => status === 'current');
+  return tracked.length > 0 && !tracked.some(({ path, line, endLine = line }) => path === at.path && line <= at.line && at.line <= endLine);
+}
+
+/** The hotspots with their status on `date`, ranked. An answer takes precedence over a suppression. */
+export function settleHotspots(hotspots: readonly Hotspot[], entries: HotspotEntries, date: string): readonly ReviewedHotspot[] {
+  const settlementOf = settlementFinder(entries, date);
   return hotspots
     .toSorted((a, b) => rankOf(a.source) - rankOf(b.source))
     .map((hotspot): ReviewedHotspot => {
-      const given = answerTo.get(hotspot.fingerprint);
-      if (given && whyInvalid(given, date) === undefined) {
-        const cover = coverOf(given);
-        if (cover) return { ...hotspot, ...coveredBy(cover) };
-        return {
-          ...hotspot,
-          status: STATUS_BY_ANSWER[given.answer],
-          ...(given.answer === 'n/a' && { notApplicable: true }),
-          note: attribution(given),
-        };
-      }
-      if (hotspot.suppression === undefined) return { ...hotspot, status: 'open', ...(given && pendingNote(given)) };
+      const answered = settlementOf(hotspot.fingerprint);
+      if (answered.status !== 'open' || hotspot.suppression === undefined) return { ...hotspot, ...answered };
       const { reason, until = date } = hotspot.suppression;
       if (reason === undefined) return { ...hotspot, status: 'open', note: 'Its suppression gives no reason.' };
       if (until < date) return { ...hotspot, status: 'open', note: `Its suppression expired on ${until}.` };
@@ -97,13 +107,18 @@ export function hotspotEvidence(hotspots: readonly ReviewedHotspot[]): readonly 
   );
 }
 
-/** Every answer to a hotspot with its status. */
-export function reviewHotspotAnswers({ hotspots = [], risks = [] }: HotspotEntries, reviewed: Reviewed): readonly ReviewedHotspotAnswer[] {
+/** Every answer to a hotspot, or to one of the other `places`, with its status. */
+export function reviewHotspotAnswers(
+  { hotspots = [], risks = [] }: HotspotEntries,
+  reviewed: Reviewed,
+  places: readonly { readonly id: string }[],
+): readonly ReviewedHotspotAnswer[] {
+  const present = new Set([...reviewed.hotspots.map(({ fingerprint }) => fingerprint), ...places.map(({ id }) => id)]);
   const coverOf = coverFinder(risks, reviewed.date);
   return hotspots.map(withExpiry).map((given) => {
     const cover = coverOf(given);
-    if (cover?.outcome?.status === 'fixed') return { ...given, ...statusAfterFix(given, cover.id, reviewed) };
-    const found = { ...given, ...statusOf(given, reviewed), ...(isStale(given) && { stale: true }) };
+    if (cover?.outcome?.status === 'fixed') return { ...given, ...statusAfterFix(given, cover.id, present) };
+    const found = { ...given, ...statusOf(given, reviewed, present), ...(isStale(given) && { stale: true }) };
     if (given.risk === undefined || cover) return found;
     const problem = `${subjectOf(given)} names the risk ${given.risk}, but no risk has that id. Correct or remove \`risk\`.`;
     return { ...found, problem: found.problem === undefined ? problem : `${problem} ${found.problem}` };
@@ -114,19 +129,23 @@ function subjectOf({ answer, fingerprint }: HotspotAnswer): string {
   return `The answer '${answer}' to hotspot ${shortId(fingerprint)}`;
 }
 
-function statusAfterFix(given: HotspotAnswer, risk: string, { hotspots }: Reviewed): Pick<ReviewedHotspotAnswer, 'status' | 'problem'> {
-  const listed = fingerprintsOf(given);
-  if (!hotspots.some(({ fingerprint }) => listed.includes(fingerprint))) return { status: 'unneeded' };
+function statusAfterFix(
+  given: HotspotAnswer,
+  risk: string,
+  present: ReadonlySet<string>,
+): Pick<ReviewedHotspotAnswer, 'status' | 'problem'> {
+  if (!fingerprintsOf(given).some((id) => present.has(id))) return { status: 'unneeded' };
   return { status: 'expired', problem: `${subjectOf(given)} names the fixed risk ${risk}, but the hotspot remains. Answer it again.` };
 }
 
 function statusOf(
   given: HotspotAnswer,
-  { hotspots, date, system, allServices }: Reviewed,
+  { date, system, allServices }: Reviewed,
+  present: ReadonlySet<string>,
 ): Pick<ReviewedHotspotAnswer, 'status' | 'problem'> {
   const subject = subjectOf(given);
   const listed = fingerprintsOf(given);
-  const unmatched = listed.filter((id) => !hotspots.some(({ fingerprint }) => fingerprint === id));
+  const unmatched = listed.filter((id) => !present.has(id));
   // A review of one part does not see the hotspots of the others.
   const seesAll = system.services === allServices;
   if (unmatched.length === listed.length) {

@@ -13,6 +13,10 @@ export function placeOf(at: Location | { readonly path: string; readonly line: n
   return { path: at.path === '' ? '.' : at.path, line, column };
 }
 
+export function lineKey({ path, line }: Pick<Place, 'path' | 'line'>): string {
+  return `${path}:${line}`;
+}
+
 /** By code units, so that the order is the same on every machine. */
 export function comparePlaces(a: Place, b: Place): number {
   return compareText(a.path, b.path) || a.line - b.line || a.column - b.column;

@@ -4,6 +4,8 @@ import type { BackgroundFact } from './review-tables.ts';
 
 /** Code that runs without a user waiting for it, and that may run twice. No list of facts is empty. */
 export interface Worker {
+  /** Its id as a place of `Review.pageQuestions`. */
+  readonly id?: string;
   readonly kind: 'job' | 'consumer' | 'schedule' | 'workflow' | 'webhook' | 'poller';
   /** Its queue, topic, route or function. */
   readonly name: string;

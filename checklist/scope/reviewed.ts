@@ -6,7 +6,16 @@ import type { ListedPlace } from '../../src/recognisers/index.ts';
 import { isRunOnlyByOthers, type DependencyModel, type ServiceModel, type SystemModel } from '../../src/system/index.ts';
 import { dependencyRows } from '../dependencies/dependency-rows.ts';
 import { placeOf, siteKey } from '../model/place.ts';
-import type { Place, Repository, ReviewedHotspot, ServiceDependency, Tool, TriageEntry } from '../model/review.ts';
+import type {
+  HotspotAnswer,
+  Place,
+  QuestionPlace,
+  Repository,
+  ReviewedHotspot,
+  ServiceDependency,
+  Tool,
+  TriageEntry,
+} from '../model/review.ts';
 import { asJudged } from './judged-sites.ts';
 import { findGaps, nothingJudged } from './blind-spots.ts';
 import type { Gap } from './gap.ts';
@@ -42,6 +51,12 @@ export interface ReviewRun {
   readonly paths?: readonly string[];
   /** The ranked rows of the inventory, in every service. */
   readonly inventory?: () => readonly ListedPlace[];
+  /** What the id of the place at a location is made from. */
+  readonly anchorOf?: (location: Location) => string;
+  /** The answers to hotspots and places, with the ids that these places have after a rename. Undefined if none can have changed. */
+  readonly followPlaces?:
+    | ((places: readonly Pick<QuestionPlace, 'id' | 'kind' | 'at'>[]) => readonly HotspotAnswer[] | undefined)
+    | undefined;
   /** Runs part of the review. If that throws, the result is undefined and the analysis gains a warning. */
   readonly contain: <T>(task: string, work: () => T) => T | undefined;
 }

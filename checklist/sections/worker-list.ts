@@ -12,6 +12,8 @@ type WorkerCode = Pick<WorkerModel, 'entry' | 'consumers'>;
 
 export interface FoundWorker extends WorkerCode {
   readonly at: Place;
+  /** A line, if only a manifest declares it. */
+  readonly origin: WorkerModel['at'];
   readonly services: string[];
   readonly polls: BackgroundSite[];
 }
@@ -26,7 +28,14 @@ export function findWorkers(reviewed: Reviewed): readonly FoundWorker[] {
       if (!includesPath(at.path) || (entry && isRunOnlyByOthers(service, entry.location, system.servicesAt))) continue;
       const place = placeOf(at);
       const key = [entry?.id ?? [place.path, place.line, place.column], consumers[0]?.lambda?.name].join('\n');
-      const same = found.get(key) ?? { entry, at: place, consumers, services: [], polls: pollsOf({ entry, consumers }, backgroundIn) };
+      const same = found.get(key) ?? {
+        entry,
+        at: place,
+        origin: at,
+        consumers,
+        services: [],
+        polls: pollsOf({ entry, consumers }, backgroundIn),
+      };
       if (!same.services.includes(service.name)) same.services.push(service.name);
       found.set(key, same);
     }
@@ -52,7 +61,8 @@ function withoutWorker(workers: readonly FoundWorker[], reviewed: Reviewed): rea
     const services = [...reviewed.servicesOf(placeOf(location))];
     if (reviewed.hasSystem && reviewed.isPartial && services.length === 0) continue;
     const entry = poll.driver && entries.find((one) => runsCodeAt(one, poll.location, reviewed));
-    const row = rows.get(siteKey(location)) ?? { entry, at: placeOf(entry?.location ?? location), services, consumers: [], polls: [] };
+    const origin = entry?.location ?? location;
+    const row = rows.get(siteKey(location)) ?? { entry, at: placeOf(origin), origin, services, consumers: [], polls: [] };
     row.polls.push(poll);
     rows.set(siteKey(location), row);
   }

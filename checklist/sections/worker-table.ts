@@ -1,18 +1,24 @@
 /** One row for each job, consumer, schedule, workflow, webhook and poller. */
 import type { EntryWork } from '../../src/recognisers/index.ts';
+import { withPlaceIds } from '../model/place-ids.ts';
 import { comparePlaces, compareText, siteKey } from '../model/place.ts';
 import type { BackgroundFact, Worker } from '../model/review.ts';
-import type { Reviewed } from '../scope/reviewed.ts';
+import type { Reviewed, ReviewRun } from '../scope/reviewed.ts';
 import { backgroundRow, NOT_SEEN, seen } from './background-work.ts';
 import { driverOf, failureOf, retriesOf } from './worker-delivery.ts';
 import { findWorkers, isOwnWrite, isWithin, ownWork, sitesInWorker, type FoundWorker } from './worker-list.ts';
 import { guardsOf, harmOf, repeatsOf, worstWrite } from './worker-repeats.ts';
 
 /** By the harm of the repeated write. Among equals, those that lose work come first, and then those without a guard. */
-export function workerTable(reviewed: Reviewed): readonly Worker[] {
+export function workerTable(reviewed: Reviewed, run?: ReviewRun): readonly Worker[] {
   const sites = sitesOf(reviewed);
   const isUnguarded = ({ guards }: Worker): number => Number(guards.every(({ state }) => state !== 'seen'));
-  return findWorkers(reviewed)
+  const identityOf = ({ origin, consumers }: FoundWorker): readonly unknown[] => [
+    'worker',
+    'start' in origin && run?.anchorOf?.(origin),
+    consumers.map(({ topics, lambda }) => [topics, lambda?.name]),
+  ];
+  return withPlaceIds(findWorkers(reviewed), identityOf)
     .map((worker) => rowOf(worker, ownWork(worker), sites))
     .sort(
       (a, b) =>
@@ -52,7 +58,7 @@ function sitesOf(reviewed: Reviewed) {
 }
 
 function rowOf(
-  worker: FoundWorker,
+  worker: FoundWorker & { readonly id: string },
   work: EntryWork | undefined,
   sites: ReturnType<typeof sitesOf>,
 ): { readonly row: Worker; readonly harm: number } {
@@ -87,6 +93,7 @@ function rowOf(
   const failure = failureOf(worker, work, endless, sites.acks(worker), entry?.webhook ? sites.webhookFailures(worker) : []);
   const name = nameOf(worker);
   const row: Worker = {
+    id: worker.id,
     kind: kindOf(worker, work),
     name,
     ...(entry?.handlerName !== undefined && !name.includes(entry.handlerName) && entry.by !== 'request' && { handler: entry.handlerName }),

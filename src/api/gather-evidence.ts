@@ -2,6 +2,7 @@ import type { Artefacts } from '../../checklist/index.ts';
 import { record } from '../base/recording.ts';
 import type { RenderedManifests } from '../deployment/index.ts';
 import { chooseRules } from '../engine/choose-rules.ts';
+import { anchorOf } from '../engine/fingerprint.ts';
 import { findNegligibleHotspots } from '../engine/hotspots.ts';
 import { provenanceOf, type Provenance } from '../engine/provenance.ts';
 import type { Analysis } from '../engine/result.ts';
@@ -40,6 +41,10 @@ export function gatherEvidence(analysis: Analysis, options: GatherOptions): Revi
     hotspots,
     negligibleHotspots: record(() => (provenance ? findNegligibleHotspots(provenance.judged, provenance.world) : [])),
     inventory: record(() => provenance?.world.inventory(inventoryRequest(analysis)) ?? { rows: [], warnings: [] }),
+    anchors: record((path: string, start: number, end: number) => {
+      const source = provenance?.world.sources.file(path);
+      return source ? anchorOf(source, start, end) : '';
+    }),
     ...(provenance && { run: { paths: provenance.options.paths ?? [], rules: rulesByFile(provenance) } }),
     notes: undeployedServices(system?.services ?? [], manifests),
   };

@@ -4,6 +4,7 @@ import { resultOf } from '../base/recording.ts';
 import { homepage, name, version } from '../base/tool.ts';
 import type { Analysis } from '../engine/result.ts';
 import type { Inventory, World } from '../engine/world.ts';
+import type { Location } from '../link/index.ts';
 import { lazySites } from '../recognisers/index.ts';
 import { openSystem } from '../system/index.ts';
 import { misplacedAnswers } from './answers-file.ts';
@@ -31,10 +32,11 @@ export function judgeEvidence(evidence: ReviewEvidence, judging: Judging, world?
   const meta: ReviewMeta = { tool, repository, date, contexts, artefacts, service };
   const paths = run?.paths ?? [];
   const contain = <T>(task: string, work: () => T): T | undefined => (world ? world.faults.contain('.', task, work) : work());
-  const { answers, hotspots } = matchAnswers(judging.answers, root, evidence);
+  const { answers, hotspots, followPlaces } = matchAnswers(judging.answers, root, evidence);
   const inventory = (): Inventory['rows'] => resultOf(evidence.inventory).rows;
+  const anchorOf = ({ path, start, end }: Location): string => resultOf(evidence.anchors, path, start.offset, end.offset);
   const judged = withLateFaults(analysis, world, (current) =>
-    buildReview(current, meta, system, answers, hotspots, { paths, contain, inventory }),
+    buildReview(current, meta, system, answers, hotspots, { paths, contain, inventory, anchorOf, followPlaces }),
   );
   const warnings = [...judged.looked.warnings, ...resultOf(evidence.inventory).warnings];
   const notes = [...judged.looked.notes, ...misplacedAnswers(root, judged, paths), ...evidence.notes];

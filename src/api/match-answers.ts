@@ -1,11 +1,11 @@
-import { fingerprintsOf, type AnswersFile } from '../../checklist/index.ts';
+import { fingerprintsOf, type AnswersFile, type ReviewRun } from '../../checklist/index.ts';
 import type { Hotspot } from '../../rules/finding.ts';
 import { resultOf } from '../base/recording.ts';
-import { resolveAnswers } from '../citations/index.ts';
+import { resolveAnswers, subjectOfPlace } from '../citations/index.ts';
 import { openCitations } from './citations.ts';
 import type { ReviewEvidence } from './review-evidence.ts';
 
-interface MatchedAnswers {
+interface MatchedAnswers extends Pick<ReviewRun, 'followPlaces'> {
   readonly answers: AnswersFile | undefined;
   /** Those that are asked about, and the negligible ones that have an answer. */
   readonly hotspots: readonly Hotspot[];
@@ -18,12 +18,17 @@ export function matchAnswers(written: AnswersFile | undefined, root: string, evi
   const askedIds = new Set(asked.map(({ fingerprint }) => fingerprint));
   const hasUnmatched = answeredIds(written).some((id) => !askedIds.has(id));
   const negligible = hasUnmatched ? resultOf(negligibleHotspots) : [];
-  const answers = resolveAnswers(written, openCitations(root), {
-    hotspots: [...asked, ...negligible],
-    findings: analysis.findings,
-  });
+  const [citations, known] = [openCitations(root), [...asked, ...negligible]];
+  const answers = resolveAnswers(written, citations, { hotspots: known, findings: analysis.findings });
   const answered = new Set(answeredIds(answers));
-  return { answers, hotspots: [...asked, ...negligible.filter(({ fingerprint }) => answered.has(fingerprint))] };
+  const ofPlaces = { items: [], hotspots: written.hotspots ?? [] };
+  const followPlaces: ReviewRun['followPlaces'] = (places) =>
+    resolveAnswers(ofPlaces, citations, { hotspots: [...known, ...places.map(subjectOfPlace)] }).hotspots;
+  return {
+    answers,
+    hotspots: [...asked, ...negligible.filter(({ fingerprint }) => answered.has(fingerprint))],
+    ...(hasUnmatched && { followPlaces }),
+  };
 }
 
 function answeredIds({ hotspots = [] }: AnswersFile): readonly string[] {

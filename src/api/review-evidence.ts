@@ -20,6 +20,8 @@ export interface ReviewEvidence {
   readonly negligibleHotspots: Recording<[], readonly Hotspot[]>;
   /** Computed after the verdicts, so that it cannot affect them. */
   readonly inventory: Recording<[], Inventory>;
+  /** What the id of the place at these offsets is made from. */
+  readonly anchors: Recording<[path: string, start: number, end: number], string>;
   /** Absent for an analysis that the engine did not make in this process. */
   readonly run?: {
     readonly paths: readonly string[];

@@ -1,4 +1,5 @@
 /** Identifies a hotspot or finding within cited code, without the path and text that its fingerprint contains. */
+import type { QuestionPlace } from '../../checklist/index.ts';
 import type { Hotspot } from '../../rules/finding.ts';
 import { hash } from './digest.ts';
 import type { Outline, TokenRange } from './outline/outline.ts';
@@ -7,6 +8,12 @@ import type { Outline, TokenRange } from './outline/outline.ts';
 export type Subject = Pick<Hotspot, 'rule' | 'location' | 'fingerprint'> & Partial<Pick<Hotspot, 'source'>>;
 
 const SUBJECT_HASH = 6;
+
+/** For a place of the checklist page that is no hotspot. Its first token stands for it. */
+export function subjectOfPlace({ id, kind, at: { path, line, column } }: Pick<QuestionPlace, 'id' | 'kind' | 'at'>): Subject {
+  const start = { line, column, offset: 0 };
+  return { rule: kind, fingerprint: id, location: { path, start, end: start } };
+}
 
 export function tokensOfSubject({ tokens }: Outline, { location: { start, end } }: Subject): TokenRange | undefined {
   const first = tokens.findIndex(({ line, column }) => (line - start.line || column - start.column) >= 0);

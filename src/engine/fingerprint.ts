@@ -24,6 +24,20 @@ export function fingerprints(judgements: readonly Pick<Judgement, 'rule' | 'loca
   });
 }
 
+/**
+ * Hashes what tells a place of the review from the others in its file: the declarations and routes around it, and its code up to the end
+ * of the first argument. Bodies and payloads are left out, so an edited place keeps its id and is checked again.
+ */
+export function anchorOf({ text, facts }: SourceFile, start: number, end: number): string {
+  const routes = spansAround(facts.calls, start).flatMap(({ arguments: [first] }) => {
+    const value = first && facts.values[first.value];
+    return value?.kind === 'constant' && value.span[1] <= start ? String(value.value) : [];
+  });
+  const [head = ''] = text.slice(start, end).split(/[,{)=]/, 1);
+  const identity = [declarationAt(facts, start), routes, head.replace(/[\s'"`(;\\]/g, '')];
+  return createHash('sha256').update(JSON.stringify(identity)).digest('hex').slice(0, LENGTH);
+}
+
 /** Names of the classes and functions around an offset, outermost first: `OrderService.place`. */
 export function declarationAt({ functions, classes }: Pick<FileFacts, 'functions' | 'classes'>, offset: number): string {
   return [...spansAround(functions, offset), ...spansAround(classes, offset)]

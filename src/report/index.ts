@@ -1,4 +1,4 @@
-export { groupBy } from './group-by.ts';
+export { groupBy } from '../base/group-by.ts';
 export { toChain } from './check/chain.ts';
 export { toCompact } from './check/compact.ts';
 export { toFileVerdicts } from './check/file-verdicts.ts';

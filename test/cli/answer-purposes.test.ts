@@ -106,6 +106,7 @@ it('names the line of an item with two keys', async () => {
 
 it('labels only the arrows that have a purpose, and lists the uses where there is no map', async () => {
   const root = await recorded({ Orders: 'stores <b>"orders"', Payments: '' });
+  await run(root, 'answer', '--recommendation', 'Ship it.', '--by', 'Ada');
   const markdown = await page(root, 'md');
   expect(markdown).toContain('n0-->|"stores #60;b#62;#34;orders#34;"|n2\n  n1-->n2\n');
   expect(markdown).not.toContain('Used by');
@@ -117,7 +118,9 @@ it('labels only the arrows that have a purpose, and lists the uses where there i
 
 it('shortens a long purpose on its arrow, and has all of it in the table', async () => {
   const purpose = 'stores every order together with its lines and its address';
-  const markdown = await page(await recorded({ Orders: purpose }), 'md');
+  const root = await recorded({ Orders: purpose });
+  await run(root, 'answer', '--recommendation', 'Ship it.', '--by', 'Ada');
+  const markdown = await page(root, 'md');
   expect(markdown).toMatch(/-->\|"stores every order.{0,22}#8230;"\|/);
   expect(markdown).toContain(`| Orders (${purpose}) |`);
 });

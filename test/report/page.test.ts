@@ -6,7 +6,7 @@ import { toHtml, toMarkdown, toSummary } from '../../src/report/index.ts';
 import { fallacies } from '../support/real-cli.ts';
 import { scratch } from '../support/scratch.ts';
 import { answeredDemo } from './answered-demo.ts';
-import { DEMO_DATE } from './reviews.ts';
+import { DEMO_DATE, withInventory } from './reviews.ts';
 
 const PAGES = {
   md: toMarkdown,
@@ -100,7 +100,7 @@ describe('a small service', () => {
     const location = { ...first.location, path: 'other.js' };
     const hotspots = [first, { ...first, cause, location, observation: 'The second list.', fingerprint: 'f'.repeat(32) }];
     const guidelines = review.guidelines.map((one) => ({ ...one, items: one.items.map((item) => ({ ...item, hotspots })) }));
-    const text = PAGES.summary({ ...review, guidelines });
+    const text = PAGES.summary(withInventory({ ...review, guidelines }, []));
     expect(['The first list.', 'The second list.', 'other.js'].map((part) => occurrences(text, part))).toEqual([1, times, 1]);
   });
 

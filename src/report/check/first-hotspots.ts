@@ -1,6 +1,6 @@
 /** Chooses the hotspots that a default run shows. */
 import type { ReviewedHotspot } from '../../../checklist/index.ts';
-import { groupBy } from '../group-by.ts';
+import { groupBy } from '../../base/group-by.ts';
 
 const SHOWN = 3;
 

@@ -1,7 +1,7 @@
 /** Prints the entries of the terminal report: a headline, labelled code, why, the fix and notes. */
 import type { Finding } from '../../../rules/finding.ts';
 import { adviceOf } from '../../base/advice.ts';
-import { groupBy } from '../group-by.ts';
+import { groupBy } from '../../base/group-by.ts';
 import { colourOf, type Palette } from '../palette.ts';
 import { visible } from '../visible.ts';
 import { wrap } from '../wrap.ts';

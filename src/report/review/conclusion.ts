@@ -1,8 +1,16 @@
 /** The parts of a conclusion that several pages show. */
-import type { Decision, DependencyUse, GuidelineRating, NamedDependency, Provenance, Review } from '../../../checklist/index.ts';
+import type {
+  Decision,
+  DependencyUse,
+  GuidelineRating,
+  NamedDependency,
+  Provenance,
+  Review,
+  ReviewerStatement,
+} from '../../../checklist/index.ts';
 import { filledTable, type Markup } from './markup.ts';
 import { oneLine } from './phrases.ts';
-import { marks, otherPlaces, prose, spaced, stacked } from './prose.ts';
+import { marks, otherPlaces, prose, proseBlocks, spaced, stacked } from './prose.ts';
 
 export const DEPENDENCY_COLUMNS = ['Dependency', 'Used for', 'Used by', 'While it is slow or down'];
 /** A longer purpose is shortened on its arrow. */
@@ -22,13 +30,18 @@ export function concludedEntries(review: Review): readonly Provenance[] {
   return [...statements, ...decisions, ...plannedActions, ...namedDependencies, ...ratings].filter((entry) => entry !== undefined);
 }
 
-export function hasConclusion(review: Review): boolean {
-  return concludedEntries(review).length > 0;
+/** Whether the meeting document takes the place of the checklist page. */
+export function hasConclusion({ conclusion, decisions = [] }: Review): boolean {
+  return conclusion?.recommendation !== undefined || decisions.length > 0;
 }
 
 /** What follows the text of an entry: its other places and its marks. */
 export function tailOf(entry: Provenance, markup: Markup): string {
   return spaced(otherPlaces(entry.citations, markup), marks(entry, markup));
+}
+
+export function statementBlocks(entry: ReviewerStatement | undefined, markup: Markup): readonly string[] {
+  return entry ? proseBlocks(entry.text, entry, markup, '', tailOf(entry, markup)) : [];
 }
 
 /** Each process that uses the dependency, with an empty purpose if it has none. */

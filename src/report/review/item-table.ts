@@ -1,11 +1,11 @@
 /** Every item of the checklist in one table, as Markdown for a pull request or design document. */
 import type { Evidence, GuidelineRating, ItemReview, Review } from '../../../checklist/index.ts';
-import { groupBy } from '../group-by.ts';
+import { groupBy } from '../../base/group-by.ts';
 import { actionTable } from './actions.ts';
 import { authorOf } from './assignment.ts';
 import { changeCounts } from './changes.ts';
 import { recordedSections, reviewerRiskSection } from './checklist/recorded.ts';
-import { hasConclusion, RATING_COLUMNS, ratingCells } from './conclusion.ts';
+import { concludedEntries, RATING_COLUMNS, ratingCells } from './conclusion.ts';
 import { bylineOf, subjectOf, verdictNotes } from './heading.ts';
 import { labelOf, riskLabels } from './labels.ts';
 import { markdownMarkup, markdownPage } from './markdown-markup.ts';
@@ -27,7 +27,7 @@ export function toMarkdownChecklist(review: Review, { base = '' }: PageOptions =
   const notes = [changes ? strong(changeCounts(changes)) : '', text(verdictNotes(review).join(' ')), text(progressOf(review))];
   return markdownPage({
     title: `Design review checklist: ${subjectOf(review)}`,
-    byline: `${bylineOf(review, hasConclusion(review) ? ageOf(review) : undefined)} ${review.statement}`,
+    byline: `${bylineOf(review, concludedEntries(review).length > 0 ? ageOf(review) : undefined)} ${review.statement}`,
     sections: withContent([
       { id: 'items', title: '', blocks: [...notes, table(['Item', 'Result', 'Places'], rows), VERDICT_LEGEND] },
       { id: 'actions', title: 'Actions', blocks: [actionTable(review, markup)] },

@@ -1,7 +1,7 @@
 /** Where a place links to, and its short label. */
 import { posix } from 'node:path';
 import type { CitedLines, Repository } from '../../../checklist/index.ts';
-import { groupBy } from '../group-by.ts';
+import { groupBy } from '../../base/group-by.ts';
 import { toUri } from '../sarif-location.ts';
 import type { Markup, PageOptions } from './markup.ts';
 import { placeLabel } from './phrases.ts';

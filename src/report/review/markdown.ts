@@ -1,5 +1,5 @@
 import type { CitedLines, Review } from '../../../checklist/index.ts';
-import { groupBy } from '../group-by.ts';
+import { groupBy } from '../../base/group-by.ts';
 import { text } from '../markdown-text.ts';
 import { checklistPage } from './checklist/page.ts';
 import { hasConclusion } from './conclusion.ts';

@@ -1,6 +1,6 @@
 /** The graph of services and peers. In a large system, nodes are grouped until the graph fits on a page. */
 import type { PeerKind, Review, Service, ServiceDependency } from '../../../checklist/index.ts';
-import { groupBy } from '../group-by.ts';
+import { groupBy } from '../../base/group-by.ts';
 import { truncate } from './phrases.ts';
 
 const MAX_SERVICES = 12;

@@ -1,5 +1,5 @@
 import type { Review } from '../../../checklist/index.ts';
-import { groupBy } from '../group-by.ts';
+import { groupBy } from '../../base/group-by.ts';
 import { createPalette, type Palette } from '../palette.ts';
 import { visible } from '../visible.ts';
 import { wrap } from '../wrap.ts';

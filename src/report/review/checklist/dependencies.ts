@@ -1,6 +1,6 @@
 /** One row for each dependency, with its timeouts and retries. */
 import type { Review, ServiceDependency, Timeout } from '../../../../checklist/index.ts';
-import { groupBy } from '../../group-by.ts';
+import { groupBy } from '../../../base/group-by.ts';
 import type { Markup } from '../markup.ts';
 import { firstOf } from '../phrases.ts';
 

@@ -13,11 +13,21 @@ export interface Room {
   readonly dependencies: number;
   /** The other places that a row links to. */
   readonly otherPlaces: number;
-  /** Of a question that no list of the inventory answers. The others always show five. */
+  /** The open places of a question that a list of the inventory answers. */
+  readonly places: number;
+  /** Those of another question. */
   readonly lesserPlaces: number;
 }
 
-export const TIGHTEST: Room = { stated: [], problemsInSummary: 1, placesOfFix: 1, dependencies: 3, otherPlaces: 0, lesserPlaces: 1 };
+export const TIGHTEST: Room = {
+  stated: [],
+  problemsInSummary: 1,
+  placesOfFix: 1,
+  dependencies: 3,
+  otherPlaces: 0,
+  places: 5,
+  lesserPlaces: 1,
+};
 
 /** The page takes the first that keeps it within `MAX_WORDS`, or else the tightest. */
 export const ROOMS: readonly Room[] = [
@@ -27,9 +37,18 @@ export const ROOMS: readonly Room[] = [
     placesOfFix: 3,
     dependencies: 10,
     otherPlaces: 2,
+    places: 5,
     lesserPlaces: 5,
   },
-  { stated: ['critical', 'high'], problemsInSummary: Infinity, placesOfFix: 3, dependencies: 8, otherPlaces: 1, lesserPlaces: 5 },
-  { stated: ['critical'], problemsInSummary: Infinity, placesOfFix: 2, dependencies: 6, otherPlaces: 1, lesserPlaces: 3 },
-  { stated: [], problemsInSummary: 2, placesOfFix: 1, dependencies: 5, otherPlaces: 1, lesserPlaces: 2 },
+  {
+    stated: ['critical', 'high'],
+    problemsInSummary: Infinity,
+    placesOfFix: 3,
+    dependencies: 8,
+    otherPlaces: 1,
+    places: 5,
+    lesserPlaces: 5,
+  },
+  { stated: ['critical'], problemsInSummary: Infinity, placesOfFix: 2, dependencies: 6, otherPlaces: 1, places: 5, lesserPlaces: 3 },
+  { stated: [], problemsInSummary: 2, placesOfFix: 1, dependencies: 5, otherPlaces: 1, places: 5, lesserPlaces: 2 },
 ];

@@ -1,5 +1,5 @@
 /** Which service uses which peer, as a table below a crowded service map. */
-import { groupBy } from '../../group-by.ts';
+import { groupBy } from '../../../base/group-by.ts';
 import type { MapEdge, MapNode, ServiceMap } from '../service-map.ts';
 import { element, escapeHtml, type Attributes } from './element.ts';
 

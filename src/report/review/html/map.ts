@@ -1,6 +1,6 @@
 /** The service map as inline SVG, with the panel that shows what fails with a dependency. */
 import type { Review, Service, ServiceDependency } from '../../../../checklist/index.ts';
-import { groupBy } from '../../group-by.ts';
+import { groupBy } from '../../../base/group-by.ts';
 import { count } from '../../markdown-text.ts';
 import { visible } from '../../visible.ts';
 import { firstOf, PLATFORMS, truncate } from '../phrases.ts';

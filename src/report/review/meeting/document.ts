@@ -1,12 +1,11 @@
 /** The meeting document, for every format: the reviewer's entries, in the reviewer's words and order. */
-import type { Provenance, Review, ReviewerStatement } from '../../../../checklist/index.ts';
+import type { Provenance, Review } from '../../../../checklist/index.ts';
 import { authorOf } from '../assignment.ts';
 import { changeSections } from '../changes.ts';
-import { concludedEntries, dependencyTable, tailOf } from '../conclusion.ts';
+import { concludedEntries, dependencyTable, statementBlocks } from '../conclusion.ts';
 import { subjectOf } from '../heading.ts';
 import { withContent, type Markup, type Page } from '../markup.ts';
 import { ageOf } from '../progress.ts';
-import { proseBlocks } from '../prose.ts';
 import type { ServiceMap } from '../service-map.ts';
 import { agendaBlocks } from './agenda.ts';
 import { namedMap } from './named-map.ts';
@@ -21,18 +20,16 @@ export function meetingDocument(review: Review, format: Markup, draw: (map: Serv
   const { isDraft, status } = draftStatus(entries);
   const markup = { ...format, isDraft };
   const plan = planOf(review);
-  const statement = (entry: ReviewerStatement | undefined): readonly string[] =>
-    entry ? proseBlocks(entry.text, entry, markup, '', tailOf(entry, markup)) : [];
   const dependencies = namedDependencies.length > 0 ? [draw(namedMap(review)), dependencyTable(namedDependencies, markup)] : [];
   const sections = withContent([
     { id: 'opening', title: '', blocks: openingBlocks(plan, markup) },
     { id: 'agenda', title: 'Agenda', blocks: agendaBlocks(plan, markup) },
-    { id: 'system', title: 'The system', blocks: [...statement(conclusion.system), ...dependencies] },
+    { id: 'system', title: 'The system', blocks: [...statementBlocks(conclusion.system, markup), ...dependencies] },
     { id: 'fixes', title: 'Fixes that need no debate', blocks: [markup.list(plan.fixes.map((risk) => statedRisk(risk, true, markup)))] },
     { id: 'decisions', title: 'Decisions', blocks: plan.decisions.flatMap((decision) => decisionBlocks(decision, plan, markup)) },
     { id: 'checklist', title: 'Checklist', blocks: checklistBlocks(plan, markup) },
     { id: 'record', title: 'Decision record', blocks: recordBlocks(plan, markup) },
-    { id: 'scope', title: 'Scope', blocks: statement(conclusion.scope) },
+    { id: 'scope', title: 'Scope', blocks: statementBlocks(conclusion.scope, markup) },
     ...changeSections(review, markup),
     { id: 'backlog', title: 'Appendix: backlog', blocks: backlogBlocks(plan, markup) },
     { id: 'decision-fixes', title: "Appendix: fixes for the decisions' risks", blocks: [decisionFixes(plan, markup)] },

@@ -1,6 +1,6 @@
 /** The timeouts and retries of one service's use of a dependency. */
 import type { Retry, ServiceDependency } from '../../../../checklist/index.ts';
-import { groupBy } from '../../group-by.ts';
+import { groupBy } from '../../../base/group-by.ts';
 import type { Markup } from '../markup.ts';
 import { firstOf } from '../phrases.ts';
 

@@ -1,0 +1,76 @@
+/** What the checklist page says under each guideline: problems and questions, each with its places. */
+import type { Place } from './place.ts';
+
+/** A question that the meeting decides. */
+export interface PageQuestion {
+  readonly id: string;
+  /** 1 to 10. */
+  readonly guideline: number;
+  readonly question: string;
+  /** The most important first. */
+  readonly places: readonly QuestionPlace[];
+  /** Counts its open places in words: `3 functions write in separate steps`. Absent if there are none. */
+  readonly summary?: string;
+  /** Where to look. Only a question without places has one. */
+  readonly hint?: string;
+}
+
+export type PlaceState = 'open' | 'settled' | 'risk';
+
+/** Code that a question is asked about. It is answered like a hotspot, by an entry of `Review.hotspotAnswers`. */
+export interface QuestionPlace {
+  /** Survives added lines, reformatting and new wording. A hotspot has its fingerprint. */
+  readonly id: string;
+  /** A kind of inventory row or worker, the source of a hotspot, or another. Later releases may add kinds. */
+  readonly kind: string;
+  /** Names from the code are in backticks. */
+  readonly text: string;
+  readonly at: Place;
+  /** The other places that the text rests on. */
+  readonly also: readonly Place[];
+  readonly state: PlaceState;
+  /** The fingerprints of further hotspots that it stands for: those with the same cause or line, and the same answer. */
+  readonly members?: readonly string[];
+  /** Who answered and why, or why an answer does not count. Untrusted. */
+  readonly note?: string;
+  /** The id of the reviewer's risk that covers it. */
+  readonly risk?: string;
+}
+
+/** An entry of `Review.systemRisks` that the page lists. */
+export interface PageProblem {
+  readonly id: string;
+  readonly guideline: number;
+  /** The most harmful first. */
+  readonly places: readonly ProblemPlace[];
+  /** Its number under "Fix first". Problems with the same worst line, and no line of their own, share one. */
+  readonly fixNumber?: number;
+  /** Some of its places need another fix than the worst one. */
+  readonly hasOtherFixes?: true;
+}
+
+export interface ProblemPlace {
+  readonly at: Place;
+  readonly text: string;
+  /** A comment ignores it, but lacks what an acceptance needs. */
+  readonly ignored?: true;
+}
+
+/** What was seen of a guideline's safeguards. It marks nothing as met or as a problem. */
+export interface PageNote {
+  readonly guideline: number;
+  /** A sentence, or the label of `places`. */
+  readonly text: string;
+  /** What the sentence rests on. */
+  readonly at?: Place;
+  readonly places?: readonly Place[];
+}
+
+/** How far the team is with the page. Drafts do not count. */
+export interface ReviewProgress {
+  readonly places: Readonly<Record<PlaceState, number>>;
+  /** The number of rated guidelines. */
+  readonly rated: number;
+  /** All ten are rated, and the outcome is recorded. Places may stay open. */
+  readonly finished: boolean;
+}

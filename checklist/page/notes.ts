@@ -1,0 +1,77 @@
+/** What was seen of each guideline's safeguards. These sentences mark nothing as met or as a problem. */
+import { groupBy } from '../../src/base/group-by.ts';
+import type { QuestionId } from '../guidelines/page-questions.ts';
+import { lineKey, placeOf } from '../model/place.ts';
+import type { Evidence, Lock, PageNote, Place, Review } from '../model/review.ts';
+
+const MAX_STATED = 2;
+
+const LOCK_NOUNS: Readonly<Record<Lock['scope'], string>> = {
+  lease: 'lock or lease',
+  session: 'session lock',
+  transaction: 'lock within a transaction',
+  row: 'lock kept in a row',
+};
+
+type Notes = readonly Omit<PageNote, 'guideline'>[];
+
+const saidIf = (holds: boolean, text: string): Notes => (holds ? [{ text }] : []);
+
+function listed(text: string, places: readonly Place[]): Notes {
+  return places.length > 0 ? [{ text, places: [...groupBy(places, lineKey).values()].map(([first]) => placeOf(first)) }] : [];
+}
+
+function stated(all: readonly Evidence[]): Notes {
+  const distinct = [...groupBy(all, ({ note }) => note).values()].slice(0, MAX_STATED);
+  return distinct.map(([one]) => ({ text: one.note, ...(one.path !== '.' && { at: placeOf(one) }) }));
+}
+
+export function notesOf(review: Review): readonly PageNote[] {
+  const evidence = new Map(review.guidelines.flatMap(({ items }) => items.map((item) => [item.id, item.evidence])));
+  const practices = new Set(review.systemRisks?.flatMap(({ id, practice }) => (practice ? id : [])));
+  const ofChecks = (ids: readonly string[]): readonly Evidence[] =>
+    ids.flatMap((id) => evidence.get(id) ?? []).filter(({ rule }) => rule === undefined);
+  const held = (...ids: readonly string[]): readonly Evidence[] => ofChecks(ids).filter(({ verdict }) => verdict === 'holds');
+  const lacking = (id: string): readonly Evidence[] =>
+    practices.has(id) ? ofChecks([...evidence.keys()]).filter(({ verdict, risk }) => verdict === 'breaks' && risk === id) : [];
+  const asks = (question: QuestionId): boolean => review.pageQuestions?.some(({ id }) => id === question) === true;
+
+  const retries = review.serviceDependencies?.flatMap((dependency) => dependency.retries) ?? [];
+  const judged = ['3.1', '3.2', '3.3'].flatMap((id) => evidence.get(id) ?? []).filter(({ rule }) => rule !== undefined);
+  const own = [...retries.flatMap(({ by, at }) => (by === 'code' && at ? at : [])), ...judged];
+  const libraries = [...new Set(retries.flatMap(({ by, what }) => (by === 'library' ? what : [])))];
+  const locks = [...groupBy(review.locks, ({ scope }) => scope).values()].flatMap((same) => {
+    const noun = LOCK_NOUNS[same[0].scope];
+    return listed(
+      `${same.length} ${same.length === 1 ? noun : noun.replace(/lock|lease/g, '$&s')}`,
+      same.map(({ at }) => at),
+    );
+  });
+  const handMade = lacking('hand-made-lock');
+  const byGuideline: Readonly<Record<number, readonly Notes[]>> = {
+    2: [
+      stated(held('2.1', '2.2')),
+      saidIf(
+        practices.has('no-breaker'),
+        `${held('2.1').length > 0 ? 'No other' : 'No'} circuit breaker was recognised; a hand-written one may not be.`,
+      ),
+    ],
+    3: [
+      listed("The project's own retries", own),
+      saidIf(own.length === 0 && !asks('retry-policy'), "No retry of the project's own was seen."),
+      saidIf(libraries.length > 0, `Libraries that retry by themselves: ${libraries.join(', ')}.`),
+      saidIf(practices.has('no-retry-budget'), 'No retry budget was seen.'),
+    ],
+    4: [stated(held('4.6'))],
+    6: [locks, saidIf(locks.length + handMade.length === 0 && !asks('locks'), 'No lock was recognised.')],
+    8: [listed('Locks that use no lock library', handMade)],
+    9: [
+      stated(lacking('no-health-check')),
+      listed('Health endpoints', held('9.2')),
+      listed('Graceful shutdown', held('9.3')),
+      stated(lacking('capacity')),
+    ],
+    10: [stated(held('10.1')), stated(lacking('no-decision-record'))],
+  };
+  return review.guidelines.flatMap(({ number }) => (byGuideline[number] ?? []).flat().map((note) => ({ guideline: number, ...note })));
+}

@@ -1,0 +1,69 @@
+/** Words the workers, hotspots and ignored findings as places of the page. */
+import { rankOf } from '../../rules/hotspot-sources.ts';
+import { missingFrom } from '../answers/accepted.ts';
+import type { Settlement } from '../answers/hotspots.ts';
+import { QUESTION_OF_RULE, type PlaceKind, type QuestionId } from '../guidelines/page-questions.ts';
+import { withPlaceIds } from '../model/place-ids.ts';
+import { lineKey, placeOf } from '../model/place.ts';
+import type { ItemReview, QuestionPlace, ReviewedHotspot, Worker } from '../model/review.ts';
+import type { Reviewed } from '../scope/reviewed.ts';
+
+export interface FoundPlace extends Pick<QuestionPlace, 'id' | 'text' | 'at' | 'also'> {
+  readonly kind: PlaceKind;
+  /** Replaces that of its kind. */
+  readonly question?: QuestionId | undefined;
+  /** It only names the code, so it gives way to another place of its question at that line. */
+  readonly isBare?: boolean;
+  /** A hotspot is settled with the items, before the page is built. */
+  readonly hotspot?: Settlement & Pick<ReviewedHotspot, 'cause'>;
+}
+
+export function workerPlaces(workers: readonly Worker[]): readonly FoundPlace[] {
+  return workers.map((worker) => ({
+    id: worker.id ?? '',
+    kind: worker.kind,
+    text: workerText(worker),
+    at: worker.at,
+    also: [],
+    isBare: true,
+  }));
+}
+
+function workerText({ kind, name, handler = name, startedBy }: Worker): string {
+  if (kind !== 'schedule' && kind !== 'poller') return `\`${name}\` (${kind})`;
+  return `The ${kind} \`${handler}\`${startedBy ? ` is started by ${startedBy}.` : '; it was not seen how many replicas run it.'}`;
+}
+
+/** A hotspot is open while one of its items has it open. */
+export function hotspotPlaces(items: readonly ItemReview[], workers: readonly Worker[]): readonly FoundPlace[] {
+  const workerAt = new Map(workers.map((worker) => [lineKey(worker.at), worker]));
+  const all = items.flatMap(({ hotspots = [] }) => hotspots);
+  const byId = new Map([...all, ...all.filter(({ status }) => status === 'open')].map((hotspot) => [hotspot.fingerprint, hotspot]));
+  return [...byId.values()]
+    .sort((a, b) => rankOf(a.source) - rankOf(b.source))
+    .flatMap((hotspot): FoundPlace | [] => {
+      const { fingerprint: id, source: kind, rule, location, repeats } = hotspot;
+      if (kind === 'unused-code') return [];
+      const at = placeOf(location);
+      const text = hotspotText(hotspot, workerAt.get(lineKey(at)));
+      return { id, kind, text, at, also: repeats ? [placeOf(repeats.location)] : [], question: QUESTION_OF_RULE[rule], hotspot };
+    });
+}
+
+function hotspotText({ source, repeats, question, observation = question }: ReviewedHotspot, worker: Worker | undefined): string {
+  if (worker === undefined) return observation;
+  return repeats && source === 'unguarded-schedule'
+    ? `${workerText(worker)} It calls \`${repeats.call}\`.`
+    : `\`${worker.name}\`: ${observation}`;
+}
+
+/** The ignore comments that lack a reason, an owner or an end. */
+export function ignoredPlaces({ findings, date }: Reviewed): readonly FoundPlace[] {
+  const ignored = findings.flatMap(({ suppression, rule, fingerprint, location }) => {
+    const lack = suppression && missingFrom(suppression, date);
+    if (suppression === undefined || lack === undefined) return [];
+    const text = `A finding of \`${rule}\`: ${lack}.`;
+    return { kind: 'ignored-finding', fingerprint, text, at: placeOf(location), also: [placeOf(suppression.location)] } as const;
+  });
+  return withPlaceIds(ignored, ({ kind, fingerprint }) => [kind, fingerprint]);
+}

@@ -1,0 +1,57 @@
+/** Files each place under its question, and counts how far the team is. */
+import { groupBy } from '../../src/base/group-by.ts';
+import type { Settlement } from '../answers/hotspots.ts';
+import { pageQuestions, QUESTION_OF_KIND, type QuestionDefinition } from '../guidelines/page-questions.ts';
+import { lineKey } from '../model/place.ts';
+import type { PageQuestion, Place, PlaceState, QuestionPlace, Review, ReviewProgress } from '../model/review.ts';
+import type { FoundPlace } from './places.ts';
+
+const STATES: Readonly<Record<Settlement['status'], PlaceState>> = {
+  open: 'open',
+  settled: 'settled',
+  accepted: 'settled',
+  confirmed: 'risk',
+};
+
+type AnsweredPlace = FoundPlace & { readonly answer: Settlement };
+
+export function questionsOf(found: readonly FoundPlace[], settlementOf: (id: string, at: Place) => Settlement): readonly PageQuestion[] {
+  const answered = found.map((place) => ({ ...place, answer: place.hotspot ?? settlementOf(place.id, place.at) }));
+  const byQuestion = groupBy(answered, ({ kind, question }) => question ?? QUESTION_OF_KIND[kind]);
+  return Object.entries<QuestionDefinition>(pageQuestions).flatMap(([id, { guideline, question, noun, hint }]): PageQuestion | [] => {
+    const places = joined(byQuestion.get(id) ?? []);
+    if (places.length === 0) return hint === undefined ? [] : { id, guideline, question, places, hint };
+    const open = places.filter(({ state }) => state === 'open').length;
+    return { id, guideline, question, places, ...(noun && open > 0 && { summary: `${open} ${noun[open === 1 ? 0 : 1]}` }) };
+  });
+}
+
+/** A hotspot joins the row at its line, or else the hotspots of its cause, as long as they have the same answer. */
+function joined(all: readonly AnsweredPlace[]): readonly QuestionPlace[] {
+  const described = groupBy(
+    all.filter(({ isBare }) => !isBare),
+    ({ at }) => lineKey(at),
+  );
+  const leaderOf = ({ id, at, hotspot }: AnsweredPlace): string =>
+    hotspot ? (described.get(lineKey(at))?.find((other) => !other.hotspot)?.id ?? hotspot.cause ?? id) : id;
+  const listed = all.filter(({ at, isBare }) => !isBare || !described.has(lineKey(at)));
+  const groups = groupBy(listed, (place) => [leaderOf(place), place.answer.status, place.answer.note].join('\n'));
+  return [...groups.values()].map(([{ id, kind, text, at, also, answer }, ...others]) => ({
+    id,
+    kind,
+    text,
+    at,
+    also: [...groupBy([at, ...also, ...others.map((other) => other.at)], lineKey).values()].slice(1).map(([first]) => first),
+    state: STATES[answer.status],
+    ...(others.length > 0 && { members: others.map((other) => other.id) }),
+    ...(answer.note !== undefined && { note: answer.note }),
+    ...(answer.reviewerRisk !== undefined && { risk: answer.reviewerRisk }),
+  }));
+}
+
+export function progressOf({ pageQuestions: questions = [], guidelines, conclusion }: Review): ReviewProgress {
+  const places = { open: 0, settled: 0, risk: 0 };
+  for (const { state } of questions.flatMap((question) => question.places)) places[state] += 1;
+  const rated = guidelines.filter(({ rating }) => rating && !rating.proposed).length;
+  return { places, rated, finished: rated === guidelines.length && conclusion?.meeting !== undefined && !conclusion.meeting.proposed };
+}

@@ -1,0 +1,86 @@
+/** What the meeting fills in: the ratings, the outcome and the owners. What is recorded ticks its box. */
+import type { GuidelineRating, MeetingVerdict, Provenance, Rating, Review } from '../../../../checklist/index.ts';
+import { count } from '../../markdown-text.ts';
+import { actionTable } from '../actions.ts';
+import { authorOf, dueCell, ownerCell } from '../assignment.ts';
+import { hasConclusion, RATING_COLUMNS, ratingCells, tailOf } from '../conclusion.ts';
+import { riskLabels } from '../labels.ts';
+import type { Markup } from '../markup.ts';
+import { capitalised } from '../phrases.ts';
+import { marks, prose, spaced, titleOf } from '../prose.ts';
+import type { Problem } from './problems.ts';
+
+const RATINGS: readonly Rating[] = ['met', 'partly', 'not met'];
+const OUTCOMES: readonly MeetingVerdict[] = ['changes required', 'approved with conditions', 'approved'];
+
+function boxes(choices: readonly string[], chosen: string | undefined): string {
+  const all = chosen === undefined || choices.includes(chosen) ? choices : [...choices, chosen];
+  return all.map((choice) => `${choice === chosen ? '☑' : '☐'} ${capitalised(choice)}`).join(' ');
+}
+
+function signature(entry: Provenance, { text, muted }: Markup): string {
+  return muted(text(`(${[authorOf(entry), entry.on].filter(Boolean).join(', ')})`));
+}
+
+/** `serious` counts the guideline's open problems and recorded risks that are high or critical. */
+export function ratingLine(rating: GuidelineRating | undefined, serious: number, review: Review, markup: Markup): string {
+  const line = `Rating: ${boxes(RATINGS, rating?.rating)}`;
+  if (rating === undefined) return markup.isPlain ? '' : markup.muted(line);
+  // The meeting document gives the reasons.
+  const cells = hasConclusion(review) ? [] : ratingCells(rating, markup);
+  const risks = riskLabels(rating, review);
+  return spaced(
+    line,
+    signature(rating, markup),
+    marks(rating, markup),
+    rating.rating === 'met' &&
+      serious > 0 &&
+      markup.strong(`Rated met, but ${count(serious, 'high or critical problem is', 'high or critical problems are')} open.`),
+    risks && markup.text(`See ${risks}.`),
+    ...cells.map((cell, index) => cell && `${markup.italic(`${RATING_COLUMNS[index] ?? ''}:`)} ${cell}`),
+  );
+}
+
+/** `Progress: 3 of 59 places answered (1 risk), 4 of 10 guidelines rated, no outcome yet.` */
+export function progressLine({ progress, guidelines, conclusion }: Review, { strong }: Markup): string {
+  if (progress === undefined) return '';
+  const { open, settled, risk } = progress.places;
+  const meeting = conclusion?.meeting;
+  const parts = [
+    open + settled + risk > 0 &&
+      spaced(`${settled + risk} of ${count(open + settled + risk, 'place')} answered`, risk > 0 && `(${count(risk, 'risk')})`),
+    `${progress.rated} of ${guidelines.length} guidelines rated`,
+    meeting && !meeting.proposed ? `outcome: ${meeting.verdict}` : 'no outcome yet',
+  ];
+  return `${strong(progress.finished ? 'Review finished:' : 'Progress:')} ${parts.filter(Boolean).join(', ')}.`;
+}
+
+export function recordBlocks(fixes: readonly Problem[], review: Review, markup: Markup): readonly string[] {
+  const meeting = review.conclusion?.meeting;
+  const given = meeting && spaced(signature(meeting, markup), prose(meeting.why, meeting, markup), tailOf(meeting, markup));
+  return [
+    markup.paragraph(spaced('Outcome:', boxes(OUTCOMES, meeting?.verdict), given)),
+    actionGrid(fixes, review, markup),
+    hasConclusion(review) ? '' : actionTable(review, markup, []),
+  ];
+}
+
+/** The fixes, whatever else has an owner or is a confirmed risk, and room to write. */
+function actionGrid(fixes: readonly Problem[], review: Review, markup: Markup): string {
+  const { actions = [], reviewerRisks = [] } = review;
+  const others = actions.filter(
+    ({ id, kind }) =>
+      !fixes.some(({ risk }) => risk.id === id) && (kind !== 'reviewer-risk' || reviewerRisks.some((risk) => risk.id === id)),
+  );
+  const rows = [
+    ...fixes.map(
+      ({ fixNumber: fix, title, risk }) =>
+        [markup.text(`Fix ${fix ?? ''}: ${title}`), actions.find(({ id }) => id === risk.id) ?? {}] as const,
+    ),
+    ...others.map((action) => {
+      const title = titleOf(reviewerRisks.find(({ id }) => id === action.id) ?? action, markup);
+      return [spaced(title, markup.place(action.at), action.stale && markup.badge('recheck', 'partial')), action] as const;
+    }),
+  ].map(([action, assigned]) => ({ cells: [action, ownerCell(assigned, '', markup), dueCell(assigned, markup)] }));
+  return markup.grid(['Action', 'Owner', 'Due'], markup.isPlain ? rows : [...rows, { cells: ['', '', ''] }]);
+}
