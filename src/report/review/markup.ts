@@ -39,6 +39,25 @@ export interface PageOptions {
   readonly files?: readonly string[] | undefined;
 }
 
+/** Something that the meeting answers. */
+export interface Field {
+  readonly kind: 'place' | 'rating' | 'outcome' | 'assignment';
+  /** What `fallacies answer` takes. */
+  readonly id: string;
+  /** Plain text that names it away from its place on the page. */
+  readonly label: string;
+  /** The answers of which one is ticked. */
+  readonly choices?: readonly string[];
+}
+
+/** `paper` is the markup that stands in where the page cannot be filled in, as in print. */
+export interface Form {
+  /** An assignment is placed twice: for its owner, then for its date. */
+  readonly field: (field: Field, paper: string) => string;
+  /** Says how to answer. */
+  readonly help: (paper: string) => string;
+}
+
 /** `content`, blocks, items and cells are markup. Every other argument is escaped. */
 export interface Markup {
   /** The page says that it is a draft, so only confirmed entries are marked. */
@@ -47,6 +66,8 @@ export interface Markup {
   readonly riskStates?: ReadonlyMap<number, string>;
   /** The format has no links to set a citation apart, and does not print the title of a table's first column. */
   readonly isPlain?: boolean;
+  /** Absent where the format cannot be filled in. */
+  readonly form?: Form | undefined;
   /** The length at which tables of changes are cut. */
   readonly maxRows: number;
   /** Marks a problem. */

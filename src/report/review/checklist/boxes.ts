@@ -1,11 +1,11 @@
 /** What the meeting fills in: the ratings, the outcome and the owners. What is recorded ticks its box. */
-import type { GuidelineRating, MeetingVerdict, Provenance, Rating, Review } from '../../../../checklist/index.ts';
+import type { GuidelineReview, MeetingVerdict, Provenance, Rating, Review } from '../../../../checklist/index.ts';
 import { count } from '../../markdown-text.ts';
 import { actionTable } from '../actions.ts';
 import { authorOf, dueCell, ownerCell } from '../assignment.ts';
 import { hasConclusion, RATING_COLUMNS, ratingCells, tailOf } from '../conclusion.ts';
 import { riskLabels } from '../labels.ts';
-import type { Markup } from '../markup.ts';
+import type { Field, Markup, Row } from '../markup.ts';
 import { capitalised } from '../phrases.ts';
 import { marks, prose, spaced, titleOf } from '../prose.ts';
 import type { Problem } from './problems.ts';
@@ -13,9 +13,14 @@ import type { Problem } from './problems.ts';
 const RATINGS: readonly Rating[] = ['met', 'partly', 'not met'];
 const OUTCOMES: readonly MeetingVerdict[] = ['changes required', 'approved with conditions', 'approved'];
 
-function boxes(choices: readonly string[], chosen: string | undefined): string {
+function boxes(field: Field, choices: readonly string[], chosen: string | undefined, { form }: Markup): string {
   const all = chosen === undefined || choices.includes(chosen) ? choices : [...choices, chosen];
-  return all.map((choice) => `${choice === chosen ? '☑' : '☐'} ${capitalised(choice)}`).join(' ');
+  const paper = all.map((choice) => `${choice === chosen ? '☑' : '☐'} ${capitalised(choice)}`).join(' ');
+  return form?.field({ ...field, choices: all }, paper) ?? paper;
+}
+
+export function helpLine(paper: string, { form }: Markup): string {
+  return form?.help(paper) ?? paper;
 }
 
 function signature(entry: Provenance, { text, muted }: Markup): string {
@@ -23,8 +28,14 @@ function signature(entry: Provenance, { text, muted }: Markup): string {
 }
 
 /** `serious` counts the guideline's open problems and recorded risks that are high or critical. */
-export function ratingLine(rating: GuidelineRating | undefined, serious: number, review: Review, markup: Markup): string {
-  const line = `Rating: ${boxes(RATINGS, rating?.rating)}`;
+export function ratingLine(
+  { number, rating }: Pick<GuidelineReview, 'number' | 'rating'>,
+  serious: number,
+  review: Review,
+  markup: Markup,
+): string {
+  const field: Field = { kind: 'rating', id: `G${number}`, label: `Rating of guideline ${number}` };
+  const line = `Rating: ${boxes(field, RATINGS, rating?.rating, markup)}`;
   if (rating === undefined) return markup.isPlain ? '' : markup.muted(line);
   // The meeting document gives the reasons.
   const cells = hasConclusion(review) ? [] : ratingCells(rating, markup);
@@ -59,7 +70,9 @@ export function recordBlocks(fixes: readonly Problem[], review: Review, markup: 
   const meeting = review.conclusion?.meeting;
   const given = meeting && spaced(signature(meeting, markup), prose(meeting.why, meeting, markup), tailOf(meeting, markup));
   return [
-    markup.paragraph(spaced('Outcome:', boxes(OUTCOMES, meeting?.verdict), given)),
+    markup.paragraph(
+      spaced('Outcome:', boxes({ kind: 'outcome', id: 'meeting', label: 'Outcome' }, OUTCOMES, meeting?.verdict, markup), given),
+    ),
     actionGrid(fixes, review, markup),
     hasConclusion(review) ? '' : actionTable(review, markup, []),
   ];
@@ -72,15 +85,17 @@ function actionGrid(fixes: readonly Problem[], review: Review, markup: Markup): 
     ({ id, kind }) =>
       !fixes.some(({ risk }) => risk.id === id) && (kind !== 'reviewer-risk' || reviewerRisks.some((risk) => risk.id === id)),
   );
+  const row = (id: string, label: string, title: string): Row => {
+    const assigned = actions.find((action) => action.id === id) ?? {};
+    const cells = [ownerCell(assigned, '', markup), dueCell(assigned, markup)];
+    return { cells: [title, ...cells.map((paper) => markup.form?.field({ kind: 'assignment', id, label }, paper) ?? paper)] };
+  };
   const rows = [
-    ...fixes.map(
-      ({ fixNumber: fix, title, risk }) =>
-        [markup.text(`Fix ${fix ?? ''}: ${title}`), actions.find(({ id }) => id === risk.id) ?? {}] as const,
-    ),
+    ...fixes.map(({ fixNumber, title, risk }) => row(risk.id, title, markup.text(`Fix ${fixNumber ?? ''}: ${title}`))),
     ...others.map((action) => {
       const title = titleOf(reviewerRisks.find(({ id }) => id === action.id) ?? action, markup);
-      return [spaced(title, markup.place(action.at), action.stale && markup.badge('recheck', 'partial')), action] as const;
+      return row(action.id, action.what, spaced(title, markup.place(action.at), action.stale && markup.badge('recheck', 'partial')));
     }),
-  ].map(([action, assigned]) => ({ cells: [action, ownerCell(assigned, '', markup), dueCell(assigned, markup)] }));
+  ];
   return markup.grid(['Action', 'Owner', 'Due'], markup.isPlain ? rows : [...rows, { cells: ['', '', ''] }]);
 }
