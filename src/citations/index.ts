@@ -1,4 +1,4 @@
 export { Citations } from './citations.ts';
-export { keepStoredDigests } from './digest.ts';
+export { hash, keepStoredDigests } from './digest.ts';
 export { resolveAnswers } from './resolve-answers.ts';
-export { subjectOfPlace } from './subject.ts';
+export { subjectOfPlace, type Subject } from './subject.ts';
