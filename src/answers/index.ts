@@ -16,7 +16,7 @@ export {
 export { DECISION_TEXT_KEYS, ENTRY_KEYS, keysOf, OUTCOME_KEYS } from './keys.ts';
 export { formatLabel, parseLabel, TITLED_SECTIONS, type TitledSection } from './labels.ts';
 export { citedSpellings, explicitPlaces, mapRiskIds, mentionsLabel, resolveReferences } from './references.ts';
-export { storedEntries } from './stored-entries.ts';
+export { storedEntries, type StoredEntry } from './stored-entries.ts';
 export { formatPlace, parsePlace, splitNote } from './places.ts';
 export { outcomeProblems } from './parse-outcome.ts';
 export { usedByOf, type UsePair } from './used-by.ts';

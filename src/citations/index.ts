@@ -1,4 +1,5 @@
 export { Citations } from './citations.ts';
 export { hash, keepStoredDigests } from './digest.ts';
+export { followIds } from './follow-ids.ts';
 export { resolveAnswers } from './resolve-answers.ts';
 export { subjectOfPlace, type Subject } from './subject.ts';

@@ -7,6 +7,7 @@ import { citeTyped } from './cited-places.ts';
 import { keyOf, type Entry } from './entries.ts';
 import { withKeptStates } from './kept-states.ts';
 import { Numbering } from './numbering.ts';
+import { resolvePlaces } from './place-requests.ts';
 import { mapEntries, type Malformed, type Request } from './request.ts';
 import { withReviewedState } from './reviewed-state.ts';
 import { RiskLinks } from './risk-links.ts';
@@ -30,7 +31,7 @@ export function applyBatch(
   context: Context,
   retired: AnswersFile['retired'],
 ): AppliedBatch {
-  const numbering = new Numbering(before, typed, retired);
+  const numbering = new Numbering(before, resolvePlaces(typed, before, context), retired);
   const { requests } = numbering;
   const riskIds = knownRiskIds(before, requests, context);
   const entries = new Map(before.map((entry) => [keyOf(entry), entry]));
@@ -75,7 +76,14 @@ function applyWhole(entries: readonly Entry[], request: Request, riskIds: readon
   const checked = { ...request, ...(places && { places }), ...(risks && { risks }), ...(decidedOn && { decidedOn }) };
   const applied = attempt(() => applyRequest(entries, checked, context));
   if (applied === undefined || problems.length > 0) throw new InputError(problems.join('; '));
-  return applied;
+  const { covers, target, by, proposed, seen } = request;
+  if (covers === undefined || target === undefined) return applied;
+  const covered = applyRequest(
+    applied.entries,
+    { ids: covers, risk: target, seen, ...(by && { by }), ...(proposed && { proposed }) },
+    context,
+  );
+  return { entries: covered.entries, changes: [...applied.changes, ...covered.changes] };
 }
 
 /** The risks that an entry can name. One that an entry already has stays valid after it is fixed. */

@@ -2,12 +2,13 @@
 import { isDeepStrictEqual } from 'node:util';
 import { namesFingerprint, type Citation } from '../../../checklist/index.ts';
 import { citedSpellings, explicitPlaces, formatPlace, isFingerprint } from '../../answers/index.ts';
+import { currentId } from '../../api/page-places.ts';
 import { InputError } from '../../base/input-error.ts';
 import { checkComplete, checkRequest } from './check-entry.ts';
 import { addPlaces, citeAgain, citeSubject, citeTyped, movePlaces, removePlaces, type ReviewedCode } from './cited-places.ts';
 import { citeInlineAgain, withInlinePlaces } from './inline-places.ts';
 import { changedKeys, isWholeDraft, titledSectionOf, type Request } from './request.ts';
-import { currentId, recordedIds, entryOf, type Entry } from './entries.ts';
+import { recordedIds, entryOf, type Entry } from './entries.ts';
 import { asOutcome, checkNotClosed, concernsOutcome, withOutcome, withoutOutcome } from './risk-outcome.ts';
 import { hasChosenId, isSystemRisk, ownPlaces, printedId, subjectsOf, type Subject } from './subjects.ts';
 
@@ -36,7 +37,7 @@ export function applyRequest(
   for (const subject of subjectsOf(typed, before, context.review)) {
     // Several ids can name one group.
     if (changes.some(({ entry }) => isAbout(entry, subject, context))) continue;
-    const request = subject.section === 'risks' ? asOutcome(typed) : asCover(typed, subject);
+    const request = subject.section === 'risks' ? asOutcome(typed) : asFine(asCover(typed, subject), subject);
     checkRequest(request, subject);
     checkNotClosed(request, subject.ids[0], entries);
     const existing = entries.filter((entry) => isAbout(entry, subject, context));
@@ -47,10 +48,14 @@ export function applyRequest(
     const remainders = change.action === 'recorded' ? existing.flatMap((entry) => restOfGroup(entry, subject, context) ?? []) : [];
     entries = [...entries.filter((entry) => !existing.includes(entry)), ...remainders];
     if (change.action !== 'removed') {
-      checkComplete(change.entry, change.action === 'recorded', context.date);
+      // The page asks for no reason with a rating.
+      checkComplete(change.entry, change.action === 'recorded' && !request.seen, context.date);
       entries = [...entries, change.entry];
     }
-    changes.push({ ...change, notes: lossNotes(typed, existing[0], change.entry) });
+    changes.push({
+      ...change,
+      notes: [...(typed.notes ?? []), ...lossNotes(typed, existing[0], change.entry), ...uncoverNotes(existing[0], change)],
+    });
   }
   return { entries, changes };
 }
@@ -62,6 +67,20 @@ function asCover(request: Request, { section }: Subject): Request {
   if ((duplicateOf ?? risk) !== risk || rest.dismissed !== undefined)
     throw new InputError('use only one of --covered-by, --duplicate-of and --dismiss');
   return section === 'hotspots' ? { answer: 'no', ...rest, ...(why && { why }), risk } : { ...rest, risk };
+}
+
+/** On a place or hotspot, `--dismiss` is the answer yes with its reason. */
+function asFine(request: Request, { section }: Subject): Request {
+  const { dismissed, ...rest } = request;
+  if (section !== 'hotspots' || dismissed === undefined) return request;
+  if ((rest.answer ?? rest.why) !== undefined) throw new InputError('--dismiss takes the reason; leave out --answer, --accept and --why');
+  return { ...rest, answer: 'yes', why: dismissed };
+}
+
+function uncoverNotes(earlier: Entry | undefined, { action, entry }: Change): readonly string[] {
+  const risk = earlier?.values.risk;
+  if (entry.section !== 'hotspots' || risk === undefined || (action !== 'removed' && entry.values.risk === risk)) return [];
+  return [`The risk ${risk} no longer covers it, but stays recorded.`];
 }
 
 /** What the request or the earlier entry said, and the saved entry does not. */
@@ -157,6 +176,9 @@ function changeOf(request: Request, subject: Subject, existing: Entry | undefine
   if (request.remove) return { action: 'removed', entry: existing };
   if (request.confirm) return { action: 'confirmed', entry: confirmed(existing, request, context) };
   if (request.rechecked) return { action: 'updated', entry: rechecked(existing, request, context) };
+  // The page has no boxes for the other texts of a rating, so they stay.
+  if (request.seen && subject.section === 'guidelines' && !existing.values.proposed)
+    return { action: 'updated', entry: updated(existing, { why: '', by: context.author ?? '', on: context.date, ...request }, context) };
   if (!replacesEntry(request)) {
     const entry = updated(existing, request, context);
     return { action: existing.values.proposed && !entry.values.proposed ? 'confirmed' : 'updated', entry };
@@ -252,7 +274,8 @@ function confirmed(entry: Entry, request: Request, context: Context): Entry {
 }
 
 /** An owner takes a whole risk wherever it occurs, so an assignment does not cite the risk's code. */
-function freshPlaces({ places = [], dismissed, risk }: Request, subject: Subject, context: Context): readonly Citation[] {
+function freshPlaces({ places = [], dismissed, risk, seen }: Request, subject: Subject, context: Context): readonly Citation[] {
+  if (seen?.cited) return seen.cited;
   const assignsRisk = isSystemRisk(subject) && (dismissed ?? risk) === undefined;
   return assignsRisk ? places.map((place) => citeTyped(place, context)) : citeSubject(subject, places, context);
 }

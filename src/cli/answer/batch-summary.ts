@@ -14,7 +14,7 @@ const NOUNS: Readonly<Record<Section, readonly [one: string, several: string]>> 
   guidelines: ['rating', 'ratings'],
   conclusion: ['statement', 'statements'],
   triage: ['response to the analysis', 'responses to the analysis'],
-  hotspots: ['hotspot answer', 'hotspot answers'],
+  hotspots: ['answer to a place', 'answers to places'],
   answers: ['checklist answer', 'checklist answers'],
 };
 

@@ -8,7 +8,7 @@ import { hasChosenId, ITEMS, printedId, type Subject } from './subjects.ts';
 
 const USAGE: Readonly<Record<Section, string>> = {
   answers: 'is a checklist item, which takes --answer and --why',
-  hotspots: 'is a hotspot, which takes --answer and --why, or --covered-by',
+  hotspots: 'is a place to review, which takes --dismiss, --risk, --accept, --covered-by, or --answer and --why',
   risks:
     "is a reviewer's risk, which takes --confirm, --dismiss, --duplicate-of, --accept, --fixed, --reopen, --severity, --reason, --fix, --owner, --due, --ticket or --remove",
   triage: 'is a risk or finding of the analysis, which takes --dismiss, --covered-by, --owner, --due or --ticket',

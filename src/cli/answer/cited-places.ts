@@ -3,10 +3,11 @@ import { existsSync } from 'node:fs';
 import path from 'node:path';
 import { type Citation, type ResolvedCitation, type Review, isLost } from '../../../checklist/index.ts';
 import { formatPlace, parsePlace, splitNote } from '../../answers/index.ts';
+import { answerableCode } from '../../api/page-places.ts';
 import { InputError } from '../../base/input-error.ts';
 import type { Citations } from '../../citations/index.ts';
 import { spellUnder } from '../path-spelling.ts';
-import { findHotspot, isSystemRisk, ownPlaces, printedId, type Subject } from './subjects.ts';
+import { isSystemRisk, ownPlaces, printedId, type Subject } from './subjects.ts';
 
 /** How far the estimated line of edited code may be off: what the prompts show around it. */
 const NEARBY_LINES = 3;
@@ -27,7 +28,7 @@ export function citeTyped(typed: string, code: CodeBase): Citation {
   return code.citations.cite(parseTyped(typed, code));
 }
 
-function parseTyped(typed: string, { root, cwd }: CodeBase): Citation {
+export function parseTyped(typed: string, { root, cwd }: CodeBase): Citation {
   const { place: text, note } = splitNote(typed);
   const file = text.replace(/:[\d-]+$/, '');
   const fromCwd = parsePlace(path.relative(root, spellUnder(root, path.resolve(cwd, file))) + text.slice(file.length));
@@ -138,7 +139,8 @@ function citeOwnCode({ section, ids }: Subject, { review, citations }: ReviewedC
     const places = ownPlaces(section, id, review);
     if (places.length === 0 && !reportsRisk(review, id))
       throw new InputError(`the analysis no longer reports ${printedId(id)}; its entry can only be removed`);
-    const reported = section === 'hotspots' ? findHotspot(id, review) : review.findings.find(({ fingerprint }) => fingerprint === id);
+    const reported =
+      section === 'hotspots' ? answerableCode(review).get(id) : review.findings.find(({ fingerprint }) => fingerprint === id);
     // A risk about something absent, such as decision records, points at a directory, which has no digest.
     const hasCode = (place: Citation): boolean => citations.resolve(place).status !== 'missing';
     return places.some(hasCode) ? places.map((place) => (hasCode(place) ? citations.cite(place, reported) : place)) : [];

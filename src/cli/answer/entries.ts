@@ -1,5 +1,4 @@
 /** The entries of the answers file in one shape, and the edits that turn one list of them into another. */
-import type { Review } from '../../../checklist/index.ts';
 import { ENTRY_KEYS, type EntryEdit, type EntryValues, type Section } from '../../answers/index.ts';
 
 export interface Entry {
@@ -25,20 +24,6 @@ export function isDraft(values: EntryValues): boolean {
 /** Its own id, and those of the other hotspots in its group. */
 export function recordedIds({ id, values }: Entry): readonly string[] {
   return [id, ...(values.also ?? [])];
-}
-
-const CURRENT_IDS = new WeakMap<Review, ReadonlyMap<string, string>>();
-
-/** A renamed file changes fingerprints, which the review follows through the cited code. */
-export function currentId(recorded: string, review: Review | undefined): string {
-  if (review === undefined) return recorded;
-  let ids = CURRENT_IDS.get(review);
-  if (ids === undefined) {
-    const moves = [...(review.hotspotAnswers ?? []), ...(review.triage ?? [])].flatMap((entry) => Object.entries(entry.recordedIds ?? {}));
-    ids = new Map(moves.toReversed().map(([today, before]) => [before, today]));
-    CURRENT_IDS.set(review, ids);
-  }
-  return ids.get(recorded) ?? recorded;
 }
 
 export function keyOf({ section, id }: Pick<Entry, 'section' | 'id'>): string {

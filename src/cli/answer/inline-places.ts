@@ -26,7 +26,8 @@ export function withInlinePlaces(change: Change, existing: Entry | undefined, re
       return [];
     }
   });
-  if (problems.length > 0)
+  // In what was typed into the page, brackets that name no code are plain text.
+  if (problems.length > 0 && !request.seen)
     throw new InputError(`${problems.join('; ')}. A citation in brackets needs the whole path; put other bracketed text in backticks`);
   const places = keepStoredDigests([...explicitPlaces(values.places), ...cited], existing?.values.places);
   return { ...change, entry: entryOf(section, id, { ...values, places }) };

@@ -10,9 +10,10 @@ import {
   type ReviewerRisk,
 } from '../../../checklist/index.ts';
 import { CONCLUSION_IDS, DECISION_TEXT_KEYS, formatLabel, formatPlace, type EntryValues, type Section } from '../../answers/index.ts';
+import { currentId } from '../../api/page-places.ts';
 import { changeAt, compareChanges, type CodeChange, type ListedPlace } from './changed-places.ts';
 import { distinctPlaces } from './cited-places.ts';
-import { currentId, type Entry } from './entries.ts';
+import type { Entry } from './entries.ts';
 import { risksById } from './risk-links.ts';
 import { outcomeText } from './risk-outcome.ts';
 import { findHotspot, ITEMS, ownPlaces, printedId } from './subjects.ts';

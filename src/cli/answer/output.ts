@@ -1,5 +1,5 @@
 /** The text and JSON that `answer` prints. */
-import { isLost } from '../../../checklist/index.ts';
+import { isLost, type Review } from '../../../checklist/index.ts';
 import { formatPlace } from '../../answers/index.ts';
 import { joinNames } from '../../base/join-names.ts';
 import { visible, wrap } from '../../report/index.ts';
@@ -8,6 +8,7 @@ import { codeExcerpt } from './code-excerpt.ts';
 import type { Drafts } from './drafts.ts';
 import type { Entry } from './entries.ts';
 import { describeMember, type OpenEntry } from './open-entries.ts';
+import type { ImportPlan } from './plan-import.ts';
 import type { Outcome } from './recorder.ts';
 
 type Group = OpenEntry['kind'] | 'surroundings';
@@ -153,8 +154,36 @@ export function describeExcluded({ excluded }: Drafts): readonly string[] {
   return excluded.map(({ ids, problem }) => `${ids.join(' ')} stays a draft, to be decided alone: ${problem}.`);
 }
 
-export function outcomesAsJson(outcomes: readonly Outcome[], missing: readonly string[] | undefined): string {
-  return asJson({ entries: outcomes.map((outcome) => ({ ...outcome, section: undefined, name: undefined })), missing });
+export function outcomesAsJson(outcomes: readonly Outcome[], missing: readonly string[] | undefined, plan?: ImportPlan): string {
+  return asJson({
+    entries: outcomes.map((outcome) => ({ ...outcome, section: undefined, name: undefined })),
+    missing,
+    unchanged: plan?.unchanged,
+    conflicts: plan?.conflicts,
+  });
+}
+
+/** The saved answers that an import did not write. */
+export function skippedLines({ unchanged: { length }, conflicts, requests }: ImportPlan): readonly string[] {
+  if (length + conflicts.length + requests.length === 0) return ['The file has no answers.'];
+  return [
+    ...(length > 0 ? [`${length} ${length === 1 ? 'answer was' : 'answers were'} already recorded.`] : []),
+    ...conflicts.flatMap(({ id, place, stored, saved, advice }) => [
+      `Not recorded: ${id}${place ? ` at ${place}` : ''}`,
+      `  kept:  ${stored}`,
+      `  yours: ${saved}`,
+      `  ${advice}`,
+    ]),
+  ].map(visible);
+}
+
+export function progressAsText({ progress, conclusion, guidelines }: Review, width: number | undefined): string {
+  if (progress === undefined) return '';
+  const { places, rated, finished } = progress;
+  const answered = places.settled + places.risk;
+  const outcome = conclusion?.meeting && !conclusion.meeting.proposed ? `outcome: ${conclusion.meeting.verdict}` : 'no outcome yet';
+  const counts = `${answered} of ${answered + places.open} places answered, ${rated} of ${guidelines.length} guidelines rated, ${outcome}`;
+  return `${wrap(`${finished ? 'The review is finished' : 'Progress'}: ${counts}.`, width, '    ')}\n`;
 }
 
 function asJson(content: object): string {

@@ -2,7 +2,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import { missingFromConclusion, type AnswersFile, type Review, isLost } from '../../../checklist/index.ts';
 import type { FileContext } from '../../../rules/finding.ts';
-import { formatPlace, resolveReferences, storedEntries, type Section } from '../../answers/index.ts';
+import { formatPlace, resolveReferences, storedEntries, type Section, type StoredEntry } from '../../answers/index.ts';
 import { readAnswers } from '../../api/answers-file.ts';
 import { openCitations } from '../../api/citations.ts';
 import { writeAnswers } from '../../api/write-answers.ts';
@@ -108,10 +108,10 @@ export class Recorder {
     return entries.filter(({ section, items = [] }) => items.length > 0 || (section !== 'hotspots' && section !== 'triage'));
   }
 
-  /** What the conclusion lacks. Undefined while nobody is reviewing: the file has no part of one, and `hasDrafts` is false. */
+  /** What the conclusion lacks. Undefined while nobody writes one: a team's ratings and outcome only fill in the page. */
   async missing(hasDrafts: boolean): Promise<readonly string[] | undefined> {
-    const { conclusion, decisions, actions, dependencies, guidelines } = this.file();
-    return hasDrafts || (conclusion ?? decisions ?? actions ?? dependencies ?? guidelines) !== undefined
+    const { conclusion, decisions, actions, dependencies, guidelines = [] } = this.file();
+    return hasDrafts || guidelines.some(({ proposed }) => proposed) || (conclusion ?? decisions ?? actions ?? dependencies) !== undefined
       ? missingFromConclusion(await this.review())
       : undefined;
   }
@@ -126,11 +126,18 @@ export class Recorder {
     const known = storedEntries(this.file());
     if (this.#review === undefined && requests.some((request) => !('error' in request) && needsAnalysis(request, known)))
       await this.review();
+    return this.recordPlanned(() => requests);
+  }
+
+  /** The same for requests that depend on what the file has when it is written. */
+  async recordPlanned(plan: (entries: readonly StoredEntry[]) => readonly (Request | Malformed)[]): Promise<readonly Outcome[]> {
     const context = this.context();
+    let requests: readonly (Request | Malformed)[] = [];
     let changes: readonly Change[] = [];
     // The edits are planned under the lock, since another run may have changed the file during the analysis.
     await writeAnswers(this.code.root, (current) => {
       const before = storedEntries(resolveReferences(current));
+      requests = plan(before);
       const applied = applyBatch(before, requests, context, current.retired);
       changes = applied.changes;
       return editsBetween(before, applied.entries).map((edit) => ({ ...edit, retires: applied.retired.get(keyOf(edit)) ?? [] }));

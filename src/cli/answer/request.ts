@@ -14,6 +14,7 @@ import {
   type TitledSection,
   type UsePair,
 } from '../../answers/index.ts';
+import type { Seen } from '../../api/seen-tokens.ts';
 import { InputError } from '../../base/input-error.ts';
 import { typedDate } from '../../base/typed-date.ts';
 import { violations, type Schema } from '../../settings/index.ts';
@@ -39,6 +40,12 @@ export interface Request extends Omit<EntryValues, 'places' | 'also'> {
   readonly remove?: boolean;
   /** The entry that the user was shown. The request is refused if the file no longer has it in that form. */
   readonly shown?: StoredEntry | undefined;
+  /** Of an answer that was saved from the HTML page: its subject, and the code that it is about. */
+  readonly seen?: Seen | undefined;
+  /** Of a risk: the ids of the places that it also covers. */
+  readonly covers?: readonly string[];
+  /** To print with the result. */
+  readonly notes?: readonly string[];
 }
 
 /** An entry of a batch that is no valid request. It is reported together with the faults of the others. */
@@ -201,7 +208,9 @@ export function isWholeDraft(request: Request): boolean {
 
 /** The keys of an entry that a request sets, apart from its author and its draft mark. */
 export function changedKeys(request: Request): readonly string[] {
-  return Object.keys(request).filter((key) => !['ids', 'target', 'section', 'shown', 'confirm', 'remove', 'by', 'proposed'].includes(key));
+  return Object.keys(request).filter(
+    (key) => !['ids', 'target', 'section', 'shown', 'seen', 'covers', 'notes', 'confirm', 'remove', 'by', 'proposed'].includes(key),
+  );
 }
 
 /** As in the file, text is trimmed and one value can stand for a list. */
@@ -251,10 +260,10 @@ function membersOf(value: unknown): readonly unknown[] {
 
 /** The entries of `--stdin`. `--by` is their default author, and `--proposed` makes all of them drafts. */
 export function requestsFromJson(
-  text: string,
+  json: unknown,
   { by, proposed }: { by: string | undefined; proposed: boolean | undefined },
 ): readonly (Request | Malformed)[] {
-  const entries = [parseJson(text)].flat();
+  const entries = [json].flat();
   if (entries.length === 0) throw new InputError('standard input has no entries');
   return entries.map((entry) => {
     if (typeof entry !== 'object' || entry === null || Array.isArray(entry))
@@ -268,7 +277,7 @@ export function requestsFromJson(
   });
 }
 
-function parseJson(text: string): unknown {
+export function parseJson(text: string): unknown {
   try {
     return JSON.parse(text);
   } catch (error) {

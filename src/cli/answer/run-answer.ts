@@ -6,6 +6,7 @@ import type { CacheFlags } from '../check/cached-engine.ts';
 import type { Io } from '../io.ts';
 import { selectPaths } from '../select-paths.ts';
 import type { Session } from '../session.ts';
+import { shellWord } from '../shell-word.ts';
 import { terminalWidth } from '../terminal-width.ts';
 import { batchSummary } from './batch-summary.ts';
 import { reviewDiff } from './diff-command.ts';
@@ -22,10 +23,14 @@ import {
   missingAsText,
   outcomeLines,
   outcomesAsJson,
+  progressAsText,
+  skippedLines,
   unconfirmedAsText,
 } from './output.ts';
+import { planImport, type ImportPlan } from './plan-import.ts';
 import { Recorder, type Outcome } from './recorder.ts';
-import { requestsFromJson, toRequest } from './request.ts';
+import { parseJson, requestsFromJson, toRequest } from './request.ts';
+import { readSavedPage, type SavedPage } from './saved-page.ts';
 import { warnOfUnionMerge } from './union-merge.ts';
 
 const ENTRY_FLAGS = [
@@ -95,6 +100,8 @@ export interface AnswerOptions extends CacheFlags, Readonly<Partial<Record<(type
   readonly drafts?: boolean;
   readonly confirmDrafts?: string;
   readonly stdin?: boolean;
+  readonly from?: string;
+  readonly overwrite?: readonly string[];
   readonly by?: string;
   readonly proposed?: boolean;
 }
@@ -118,10 +125,15 @@ export async function runAnswer(ids: readonly string[], options: AnswerOptions, 
   await warnOfUnionMerge(recorder.code.root, io);
   // A mistake in the file fails before the analysis.
   recorder.file();
+  const json = stdin ? parseJson(await io.readStdin()) : undefined;
+  const page = readSavedPage(json, by);
+  if (page) return runImport(recorder, page, options, io);
+  if ((options.from ?? options.overwrite) !== undefined)
+    throw new InputError('--from and --overwrite need --stdin, with the answers that the HTML page saved');
   if (list) return runList(recorder, options, io);
   if (drafts || confirmDrafts !== undefined) return runDrafts(recorder, options, io);
   if (stdin || hasEntry) {
-    const requests = stdin ? requestsFromJson(await io.readStdin(), { by, proposed }) : [toRequest({ ...fields, also: ids, by, proposed })];
+    const requests = stdin ? requestsFromJson(json, { by, proposed }) : [toRequest({ ...fields, also: ids, by, proposed })];
     return printOutcomes(recorder, await recorder.record(requests), { format, isBatch: stdin === true }, io);
   }
   const terminal = io.terminal?.();
@@ -129,6 +141,24 @@ export async function runAnswer(ids: readonly string[], options: AnswerOptions, 
   if (format === 'json') throw new InputError('--format json needs --list, --drafts, --stdin or an entry');
   const { runPrompts } = await import('./interactive/run-prompts.ts');
   return runPrompts(recorder, toRequest({ by, proposed }), terminal, terminalWidth(io));
+}
+
+async function runImport(recorder: Recorder, { repository, answers }: SavedPage, options: AnswerOptions, io: Io): Promise<void> {
+  const { from, overwrite = [], format, proposed } = options;
+  if (proposed) throw new InputError("--proposed cannot be used with a page's saved answers, which are the team's own");
+  const review = await recorder.review();
+  if (repository !== review.repository.name && repository !== from) {
+    const advice = `If that is the same repository under another name, add --from ${shellWord(repository)}`;
+    throw new InputError(
+      visible(`these answers are for ${repository}, but this is ${review.repository.name}; nothing was recorded. ${advice}`),
+    );
+  }
+  let plan: ImportPlan | undefined;
+  const outcomes = await recorder.recordPlanned((entries) => {
+    plan = planImport(answers, overwrite, { entries, review, citations: recorder.code.citations });
+    return plan.requests;
+  });
+  return printOutcomes(recorder, outcomes, { format, isBatch: true, plan }, io);
 }
 
 async function runList(recorder: Recorder, { service, hazard, format, checklist = false }: AnswerOptions, io: Io): Promise<void> {
@@ -170,27 +200,34 @@ async function runDrafts(recorder: Recorder, { confirmDrafts, format, by, propos
 interface Layout extends Pick<AnswerOptions, 'format'> {
   /** The entries are summarised, and not described one by one. */
   readonly isBatch: boolean;
+  readonly plan?: ImportPlan | undefined;
 }
 
-async function printOutcomes(recorder: Recorder, outcomes: readonly Outcome[], { format, isBatch }: Layout, io: Io): Promise<void> {
+async function printOutcomes(recorder: Recorder, outcomes: readonly Outcome[], { format, isBatch, plan }: Layout, io: Io): Promise<void> {
   const width = terminalWidth(io);
   const lines = isBatch ? batchSummary(outcomes, width) : outcomes.flatMap((outcome) => outcomeLines(outcome).map(visible));
-  const text = lines.map((line) => `${line}\n`).join('');
+  const text = [...lines, ...(plan ? skippedLines(plan) : [])].map((line) => `${line}\n`).join('');
   // The analysis can take long, and the entries are already saved.
   if (format === 'text') await io.stdout.write(text);
   for (const warning of exposureWarnings(outcomes)) await io.stderr.write(`warning: ${visible(warning)}\n`);
-  const missing = await missingAfter(recorder, outcomes, io);
+  const hasDrafts = outcomes.some(({ action, proposed, outcome }) => proposed && !outcome && action !== 'removed');
+  const fillsPage = plan !== undefined || outcomes.some(({ section }) => ['hotspots', 'guidelines', 'conclusion'].includes(section));
+  const missing = await afterWriting(io, async () => {
+    const gaps = await recorder.missing(hasDrafts);
+    if (gaps === undefined && fillsPage && format === 'text') await io.stdout.write(progressAsText(await recorder.review(), width));
+    return gaps;
+  });
   const drafts = isBatch || missing !== undefined ? storedEntries(recorder.file()).filter(({ values }) => isDraft(values)) : [];
   await io.stdout.write(
-    format === 'json' ? outcomesAsJson(outcomes, missing) : missingAsText(missing, width) + unconfirmedAsText(drafts, width),
+    format === 'json' ? outcomesAsJson(outcomes, missing, plan) : missingAsText(missing, width) + unconfirmedAsText(drafts, width),
   );
   await io.stderr.write(outcomes.map(({ problem }) => (problem ? `warning: ${visible(problem)} It does not count.\n` : '')).join(''));
 }
 
 /** Exit code 2 means that nothing was written, so a review that cannot run is only a warning here. */
-async function missingAfter(recorder: Recorder, outcomes: readonly Outcome[], io: Io): Promise<readonly string[] | undefined> {
+async function afterWriting<Result>(io: Io, work: () => Promise<Result>): Promise<Result | undefined> {
   try {
-    return await recorder.missing(outcomes.some(({ action, proposed, outcome }) => proposed && !outcome && action !== 'removed'));
+    return await work();
   } catch (error) {
     if (!(error instanceof InputError)) throw error;
     await io.stderr.write(`warning: cannot tell what the review still lacks: ${visible(error.message)}\n`);

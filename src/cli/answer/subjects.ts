@@ -21,10 +21,11 @@ import {
   type Section,
   type TitledSection,
 } from '../../answers/index.ts';
+import { answerableCode, currentId } from '../../api/page-places.ts';
 import { InputError } from '../../base/input-error.ts';
 import { didYouMean } from '../../base/nearest.ts';
 import { changedKeys, titledSectionOf, type Request } from './request.ts';
-import { currentId, recordedIds, type Entry } from './entries.ts';
+import { recordedIds, type Entry } from './entries.ts';
 
 /** What one entry is about. Only hotspots have several ids. */
 export interface Subject {
@@ -41,9 +42,13 @@ export function isSystemRisk({ section, ids: [id] }: Subject): boolean {
   return section === 'triage' && !isFingerprint(id);
 }
 
+export function isLine(typed: string): boolean {
+  return /:\d+(?:-\d+)?$/.test(typed);
+}
+
 /** Items, guidelines and what reviewers wrote are known without an analysis. */
 export function needsAnalysis({ ids, title, question, risks, dismissed, duplicateOf }: Request, entries: readonly Entry[]): boolean {
-  if (title !== undefined) return false;
+  if (title !== undefined) return ids.some((id) => isLine(id) || /^[\da-f]{8,32}$/i.test(id));
   const isOwn = (id: string): boolean => parseLabel(id) !== undefined || entries.some((entry) => hasChosenId(entry) && entry.id === id);
   if (duplicateOf !== undefined && !isOwn(duplicateOf)) return true;
   return (dismissed ?? question ?? risks) !== undefined || ids.some((id) => !isItemId(id) && !isReservedId(id) && !isOwn(id));
@@ -65,7 +70,7 @@ function checkChosenId({ section, noun }: TitledSection, id: string, entries: re
 
 /** A new answer to several hotspots has one subject, their group. */
 export function subjectsOf(request: Request, entries: readonly Entry[], review: Review | undefined): readonly Subject[] {
-  const { ids, target, answer, risk, duplicateOf, shown } = request;
+  const { ids, target, answer, risk, duplicateOf, dismissed, shown, seen } = request;
   // An id can have entries in two sections.
   if (shown) return [{ section: shown.section, ids: [currentId(shown.id, review)] }];
   const titled = titledSectionOf(request);
@@ -74,19 +79,20 @@ export function subjectsOf(request: Request, entries: readonly Entry[], review: 
     checkChosenId(titled, target, entries);
     return [{ section: titled.section, ids: [target] }];
   }
+  if (seen) return [seen];
   if (ids.length === 0) throw new InputError('name an id from `fallacies answer --list`, or give a new risk its title (--risk)');
   const known = knownSubjects(entries, review).filter(({ section }) => section === (request.section ?? section));
   const subjects = [...new Set(ids.map((id) => findSubject(id, request, known, entries)))];
   const [first, ...others] = subjects.filter(({ section }) => section === 'hotspots').flatMap((subject) => subject.ids);
-  if ((answer ?? risk ?? duplicateOf) === undefined || first === undefined) return subjects;
+  if ((answer ?? risk ?? duplicateOf ?? dismissed) === undefined || first === undefined) return subjects;
   return [{ section: 'hotspots', ids: [first, ...others] }, ...subjects.filter(({ section }) => section !== 'hotspots')];
 }
 
-/** The code of a hotspot, risk or finding. Empty if the analysis does not report it. */
+/** The code of a place, hotspot, risk or finding. Empty if the analysis does not report it. */
 export function ownPlaces(section: Section, id: string, review: Review | undefined): readonly Citation[] {
   if (review === undefined) return [];
   if (section === 'triage') return placesToDismiss(review, id).map(({ path, line }) => ({ path, line }));
-  const location = findHotspot(id, review)?.location;
+  const location = answerableCode(review).get(id)?.location;
   return location ? [{ path: location.path, line: location.start.line }] : [];
 }
 
@@ -105,7 +111,7 @@ function knownSubjects(entries: readonly Entry[], review: Review | undefined): r
     ...ITEMS.map(({ id }) => subject('answers', id)),
     ...CONCLUSION_IDS.map((id) => subject('conclusion', id)),
     ...GUIDELINE_IDS.map((id) => subject('guidelines', id)),
-    ...hotspotsOf(review).map(({ fingerprint }) => subject('hotspots', fingerprint)),
+    ...[...(review ? answerableCode(review).keys() : [])].map((id) => subject('hotspots', id)),
     ...(review?.systemRisks ?? []).map(({ id }) => subject('triage', id)),
     ...(review?.findings ?? []).map(({ fingerprint }) => subject('triage', fingerprint)),
   ];
@@ -127,7 +133,7 @@ function findSubject(typed: string, request: Request, known: readonly Subject[],
     typed,
     known.flatMap(({ ids: [id] }) => [printedId(id), id]),
   );
-  throw new InputError(`no item, hotspot, risk or finding has the id '${typed}'${hint || '.'} See \`fallacies answer --list\`.`);
+  throw new InputError(`no place, item, hotspot, risk or finding has the id '${typed}'${hint || '.'} See \`fallacies answer --list\`.`);
 }
 
 /** `risks/scope` names the section too. */

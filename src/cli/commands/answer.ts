@@ -6,10 +6,13 @@ import { parseDate } from '../review/review-date.ts';
 import type { Session } from '../session.ts';
 
 const HELP = `
-Without ids or flags, it asks about everything that is open, the most harmful first.
+Without ids or flags, it asks about everything that is open, in the order of the page.
 
 Examples:
   fallacies answer --list
+  fallacies answer src/join.ts:41 --dismiss "A nightly job repairs it"
+  fallacies answer src/join.ts:41 --risk "A crash leaves the invitation open"
+  fallacies answer --stdin < answers.json
   fallacies answer 4.6 --answer yes --why "Offsets order the events" --place src/ship.ts:40
   fallacies answer ID --dismiss "The proxy sets a timeout"
   fallacies answer ID --confirm --owner payments --due 2027-01-31 --ticket PAY-12
@@ -31,14 +34,16 @@ export function addAnswer(program: Command, session: Session): void {
   program
     .command('answer')
     .description('record answers, risks, decisions, actions, ratings and owners in design-review.yml')
-    .argument('[id...]', 'items, hotspots, risks, findings or other entries, by id or by a label such as R1')
+    .argument('[id...]', 'places, items, risks, findings or other entries: an id, path:line, or a label such as R1')
     .optionsGroup('See what is open:')
     .option('--list', 'print what is open, with ids, and write nothing')
     .option('--checklist', 'with --list, also print the open checklist items; the JSON always has them')
     .option('--service <name>', 'with --list, only what concerns this service')
     .option('--hazard <hazard>', 'with --list, only locks, clocks, repeats or timeouts')
     .optionsGroup('Record any entry:')
-    .option('--stdin', 'read one entry or an array of entries as JSON from standard input')
+    .option('--stdin', 'read JSON from standard input: entries, or the answers that the HTML page saved')
+    .option('--overwrite <id>', 'let this saved answer replace one that was recorded meanwhile; repeatable', collect)
+    .option('--from <repository>', 'accept answers that were saved under this other name of the repository')
     .option('--proposed', 'record a draft entry or outcome, which counts only once it is confirmed')
     .option('--by <name>', "the author; by default the file's `by`, then git's user.name")
     .option('--place <path:line>', 'cite a line, or path:10-20; words after it are a note; repeatable', collect)
@@ -49,7 +54,7 @@ export function addAnswer(program: Command, session: Session): void {
     .option('--expires <date>', 'the last day on which the answer or acceptance counts, YYYY-MM-DD', parseDate)
     .option('--evidence <link>', 'a link or path that supports the answer; repeatable', collect)
     .optionsGroup('Record a risk:')
-    .option('--risk <title>', 'record a risk that you found')
+    .option('--risk <title>', 'record a risk that you found; after a place, the risk cites and covers it')
     .option('--severity <severity>', 'critical, high, medium or low')
     .option('--reason <text>', 'how the risk causes harm')
     .option('--fix <text>', 'what to change')
@@ -59,10 +64,10 @@ export function addAnswer(program: Command, session: Session): void {
     .option('--no-exposure', 'remove the exposure mark')
     .optionsGroup('Close or cover a risk:')
     .option('--fixed', "close a reviewer's risk as fixed")
-    .option('--accept <reason>', "accept a reviewer's risk, an item or a hotspot until --expires")
-    .option('--dismiss <reason>', "reject a reviewer's risk, or dismiss a risk or finding of the analysis")
+    .option('--accept <reason>', "accept a reviewer's risk, an item or a place until --expires")
+    .option('--dismiss <reason>', "settle a place as fine, reject a reviewer's risk, or dismiss a risk or finding")
     .option('--duplicate-of <id>', "reject a reviewer's risk in favour of another, which gains its places")
-    .option('--covered-by <id>', "the reviewer's risk that covers a hotspot, risk or finding")
+    .option('--covered-by <id>', "the reviewer's risk that covers a place, risk or finding")
     .option('--reopen', "discard the outcome of a reviewer's risk")
     .optionsGroup('Conclude the review:')
     .option('--recommendation <text>', 'what you recommend, in a few sentences')

@@ -1,0 +1,32 @@
+/** The checklist item that a risk at a place of the page fails. */
+import type { QuestionId } from '../guidelines/page-questions.ts';
+import type { PageQuestion, Review } from '../model/review.ts';
+
+/** Undefined where no item of the question's guideline asks the same. */
+const ITEM_OF_QUESTION: Readonly<Record<string, string | undefined>> = {
+  outage: undefined,
+  'carry-on': '1.5',
+  timeouts: '1.1',
+  exhaustion: '2.2',
+  transactions: '2.6',
+  'runs-twice': '3.4',
+  'lost-work': '3.8',
+  'unknown-outcome': '3.4',
+  'retry-policy': '3.1',
+  clocks: '4.6',
+  'local-state': undefined,
+  discovery: '5.2',
+  races: '6.5',
+  'half-done': undefined,
+  locks: '7.1',
+  replicas: '7.5',
+  'shared-path': '8.2',
+  alerts: '9.7',
+  'trade-offs': '10.5',
+  ignored: '10.4',
+} satisfies Record<QuestionId, string | undefined>;
+
+export function itemOfPlace(id: string, question: PageQuestion, { guidelines }: Review): string | undefined {
+  const items = guidelines.find(({ number }) => number === question.guideline)?.items;
+  return items?.find(({ hotspots }) => hotspots?.some(({ fingerprint }) => fingerprint === id))?.id ?? ITEM_OF_QUESTION[question.id];
+}

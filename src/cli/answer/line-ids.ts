@@ -1,0 +1,70 @@
+/** What `path:line` names in place of an id: a place of the page, or a finding. */
+import type { Citation, Review } from '../../../checklist/index.ts';
+import { formatPlace, isFingerprint } from '../../answers/index.ts';
+import { askedPlaces } from '../../api/page-places.ts';
+import { InputError } from '../../base/input-error.ts';
+import { visible } from '../../report/index.ts';
+import type { Request } from './request.ts';
+import { printedId } from './subjects.ts';
+
+interface Candidate {
+  readonly section: 'hotspots' | 'triage';
+  readonly id: string;
+  readonly text: string;
+  readonly lines: readonly Citation[];
+}
+
+const NEAREST_LINES = 3;
+
+/** Throws an `InputError` unless the line names exactly one. */
+export function findAtLine(wanted: Citation, request: Request, review: Review): Pick<Candidate, 'section' | 'id'> {
+  const isHere = ({ path, line }: Citation): boolean =>
+    path === wanted.path && wanted.line <= line && line <= (wanted.endLine ?? wanted.line);
+  const ranks = candidatesFor(request, review);
+  const found = ranks.map((rank) => rank.filter(({ lines }) => lines.some(isHere))).find(({ length }) => length > 0) ?? [];
+  const [only, ...others] = new Map(found.map((one) => [`${one.section} ${one.id}`, one])).values();
+  const at = formatPlace(wanted);
+  if (only && others.length === 0) return only;
+  if (only) {
+    const rows = [only, ...others].map(({ id, text }) => visible(`  ${printedId(id)}  ${text}`));
+    throw new InputError([`${at} has ${rows.length} places, so nothing was recorded. Name one or more by id:`, ...rows].join('\n'));
+  }
+  const problem = review.pageProblems?.find(({ places }) => places.some((place) => isHere(place.at)));
+  if (problem)
+    throw new InputError(
+      `${at} belongs to the problem ${problem.id}; use \`fallacies answer ${problem.id} --place ${at}\` with your flags`,
+    );
+  const inFile = ranks.flat().flatMap(({ lines }) => lines.flatMap(({ path, line }) => (path === wanted.path ? line : [])));
+  const nearest = [...new Set(inFile)].sort((a, b) => Math.abs(a - wanted.line) - Math.abs(b - wanted.line)).slice(0, NEAREST_LINES);
+  const hint = request.title === undefined ? 'See `fallacies answer --list`' : `To record a risk there, use --place ${at}`;
+  throw new InputError(
+    `the review lists nothing at ${at}${nearest.length > 0 ? ` (the nearest lines: ${nearest.join(', ')})` : ''}. ${hint}.`,
+  );
+}
+
+/** The first list that has something at the line decides. */
+function candidatesFor(request: Request, review: Review): readonly (readonly Candidate[])[] {
+  const places = askedPlaces(review).map(({ id, text, at, also }) => ({ section: 'hotspots' as const, id, text, lines: [at], also }));
+  const steps = places.map((place) => ({ ...place, lines: place.also }));
+  const problems = new Set(review.pageProblems?.map(({ id }) => id));
+  const findings = review.guidelines
+    .flatMap(({ items }) => items.flatMap(({ evidence }) => evidence))
+    .flatMap(({ fingerprint: id, risk = '', note, what = note, path, line }): Candidate | [] =>
+      id !== undefined && problems.has(risk) ? { section: 'triage', id, text: what, lines: [{ path, line }] } : [],
+    );
+  const answered = [
+    ...(review.hotspotAnswers ?? []).map(({ fingerprint: id, answer, why = answer, citations = [] }): Candidate => ({
+      section: 'hotspots',
+      id,
+      text: why,
+      lines: citations,
+    })),
+    ...(review.triage ?? [])
+      .filter(({ id }) => isFingerprint(id))
+      .map(({ id, target, citations = [] }): Candidate => ({ section: 'triage', id, text: target?.what ?? '', lines: citations })),
+  ];
+  if (request.remove || request.confirm || request.rechecked) return [answered, [...places, ...findings], steps];
+  // A finding takes no answer.
+  if ((request.answer ?? request.title) !== undefined) return [places, steps, findings];
+  return [[...places, ...findings, ...answered.filter(({ section }) => section === 'triage')], steps];
+}

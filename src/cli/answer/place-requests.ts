@@ -1,0 +1,80 @@
+/** Rewrites the requests that name a place of the page, by its id or its line, as requests about entries. */
+import path from 'node:path';
+import { namesFingerprint, type Review } from '../../../checklist/index.ts';
+import { formatPlace, unusedId } from '../../answers/index.ts';
+import { answerableCode, askedPlaces, currentId, riskDefaults, type RiskDefaults } from '../../api/page-places.ts';
+import { InputError } from '../../base/input-error.ts';
+import { parseTyped, type CodeBase, type ReviewedCode } from './cited-places.ts';
+import { recordedIds, type Entry } from './entries.ts';
+import { findAtLine } from './line-ids.ts';
+import type { Malformed, Request } from './request.ts';
+import { hasConfirmedOutcome } from './risk-outcome.ts';
+import { findHotspot, hasChosenId, isLine, ownPlaces, type Subject } from './subjects.ts';
+
+export function resolvePlaces(
+  requests: readonly (Request | Malformed)[],
+  entries: readonly Entry[],
+  code: ReviewedCode,
+): readonly (Request | Malformed)[] {
+  const { review } = code;
+  if (review === undefined) return requests;
+  const taken = new Set([...entries.map(({ id }) => id), ...requests.flatMap(({ ids }) => ids)]);
+  return requests.map((request) => {
+    if ('error' in request || request.shown) return request;
+    try {
+      const { seen, ids, title } = request;
+      const isOwn = (typed: string): boolean => entries.some((entry) => hasChosenId(entry) && entry.id === typed);
+      const named = seen ? [seen] : ids.map((typed) => (isOwn(typed) ? undefined : placeNamed(typed, request, review, code)));
+      const qualified = ids.flatMap((typed, index) => named[index]?.ids.map((id) => `${named[index]?.section ?? ''}/${id}`) ?? typed);
+      const [first] = named;
+      if (title === undefined || first === undefined || named.includes(undefined)) return seen ? request : { ...request, ids: qualified };
+      const earlier = coveringRisk(first, title, entries, review);
+      const id = earlier?.id ?? unusedId(title, taken);
+      taken.add(id);
+      const own = seen ? [] : named.flatMap((one) => one?.ids.flatMap((member) => ownPlaces(one.section, member, review)) ?? []);
+      // Raising the same risk again confirms it, unless the code has changed since the page was made.
+      return {
+        ...(earlier && !request.proposed
+          ? { ...request, confirm: request.notes === undefined && request.places === undefined }
+          : withDefaults(request, seen?.risk ?? riskDefaults(first.ids[0], review))),
+        ids: [id],
+        ...((!earlier || request.proposed) && {
+          places: [...own.map((place) => path.join(code.root, formatPlace(place))), ...(request.places ?? [])],
+        }),
+        covers: qualified,
+      };
+    } catch (error) {
+      if (!(error instanceof InputError)) throw error;
+      return { error, ids: [] };
+    }
+  });
+}
+
+function placeNamed(typed: string, request: Request, review: Review, code: CodeBase): Subject | undefined {
+  const whole = (id: string): Subject => ({ section: 'hotspots', ids: askedPlaces(review).find((place) => place.id === id)?.ids ?? [id] });
+  if (isLine(typed)) {
+    const { section, id } = findAtLine(parseTyped(typed, code), request, review);
+    return section === 'hotspots' ? whole(id) : { section, ids: [id] };
+  }
+  const [id, ...others] = [...answerableCode(review).keys()].filter((one) => namesFingerprint(typed, one));
+  if (id === undefined || others.length > 0) return undefined;
+  if (request.title !== undefined) return whole(id);
+  // A finding that shares the fingerprint takes the dismissal.
+  if (request.dismissed !== undefined) return review.findings.some(({ fingerprint }) => fingerprint === id) ? undefined : whole(id);
+  // With the other flags, a hotspot's id names that hotspot alone.
+  return findHotspot(id, review) || (request.answer ?? request.risk) === undefined ? undefined : whole(id);
+}
+
+/** The open risk with this title that already covers the place. */
+function coveringRisk({ section, ids }: Subject, title: string, entries: readonly Entry[], review: Review): Entry | undefined {
+  const cover = entries.find((entry) => entry.section === section && recordedIds(entry).some((id) => ids.includes(currentId(id, review))));
+  return entries.find(({ id, values }) => id === cover?.values.risk && values.title === title && !hasConfirmedOutcome(values));
+}
+
+function withDefaults(request: Request, defaults: RiskDefaults): Request {
+  const notes = [
+    ...(request.severity === undefined ? ['Its severity is medium by default; --severity changes it.'] : []),
+    ...(request.reason === undefined ? ['Its reason is the question that raised it; --reason gives your own.'] : []),
+  ];
+  return { severity: 'medium', ...defaults, ...request, notes: [...(request.notes ?? []), ...notes] };
+}

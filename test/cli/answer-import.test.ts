@@ -1,0 +1,110 @@
+import { renameSync } from 'node:fs';
+import path from 'node:path';
+import fc from 'fast-check';
+import { expect, it } from 'vitest';
+import { seenTokens } from '../../src/api/seen-tokens.ts';
+import { analyse } from '../../src/engine/analyse.ts';
+import { answersText, SIGNED } from '../support/answer-project.ts';
+import { editJoin, placesOf, placesProject, reviewOf, statesOf } from '../support/places-project.ts';
+import { answerBatch, fallacies } from '../support/real-cli.ts';
+import { runCli } from '../support/run-cli.ts';
+import { isSampled } from '../support/sample.ts';
+
+const RUNS = Number(process.env.PROPERTY_RUNS ?? (isSampled ? 6 : 40));
+
+/** A number stands for the place at that position of the page. */
+async function saved(root, entries) {
+  const review = await reviewOf(root);
+  const seen = seenTokens(review, root);
+  const named = entries.map((entry) => ({ ...entry, id: placesOf(review)[entry.id]?.id ?? entry.id }));
+  return { page: { repository: review.repository.name }, by: 'Ada', entries: named.map((entry) => ({ ...entry, seen: seen(entry.id) })) };
+}
+
+const EDITS = {
+  none: () => undefined,
+  shifted: (root) => editJoin(root, /^/, '// A comment\n\n'),
+  renamed: (root) => renameSync(path.join(root, 'src/join.js'), path.join(root, 'src/enrol.js')),
+  changed: (root) => editJoin(root, 'res.end()', 'res.sendStatus(201)'),
+  gone: (root) => editJoin(root, /app\.post[^]*?\n\}\);\n/, ''),
+};
+
+it('loses no answer, replaces none, and changes nothing the second time', { timeout: 60_000 + RUNS * 5000 }, async () => {
+  const text = fc.constantFrom('Safe', '<b>x</b> & "y": #1', 'See [no/file.ts:3]', 'Two\nlines', '日本語', 'no');
+  const answer = fc.oneof(
+    fc.record({ dismissed: text }),
+    fc.record({ title: text, severity: fc.constantFrom('high', 'low'), owner: text }),
+  );
+  const property = fc.asyncProperty(
+    fc.tuple(answer, answer, answer),
+    fc.constantFrom(...Object.keys(EDITS)),
+    fc.boolean(),
+    async (answers, edit, isContested) => {
+      const root = placesProject();
+      const others = [
+        { id: 'G4', rating: 'met' },
+        { id: 'no-timeout', owner: 'Cy', due: '2999-01-01' },
+        { id: 'meeting', verdict: 'approved' },
+      ];
+      const file = await saved(root, [...answers.map((one, id) => ({ ...one, id })), ...others]);
+      if (isContested) await fallacies(root, 'answer', file.entries[1].id, '--dismiss', 'Theirs', '--by', 'Bo');
+      EDITS[edit](root);
+      const { code, stdout, stderr } = await answerBatch(root, file);
+      expect(code, stderr).toBe(0);
+      expect(stdout.includes('fine "Theirs", by Bo')).toBe(isContested);
+      expect(/answer is kept/.test(stdout)).toBe(edit === 'changed' || edit === 'gone');
+
+      const review = await reviewOf(root);
+      const expected = answers.with(1, isContested ? { dismissed: 'Theirs' } : answers[1]);
+      const said = review.hotspotAnswers.map(({ why, risk }) => why ?? review.reviewerRisks.find(({ id }) => id === risk).what);
+      expect(said.sort()).toEqual(expected.map(({ dismissed, title }) => dismissed ?? title.replace('\n', ' ')).sort());
+      const states = expected.map(({ title }) => (title ? 'risk' : 'settled'));
+      expect(placesOf(review).map(({ state }) => state)).toEqual(
+        { changed: states.with(0, 'open'), gone: states.slice(1) }[edit] ?? states,
+      );
+      expect(review).toMatchObject({ progress: { rated: 1 }, conclusion: { meeting: { by: 'Ada' } }, triage: [{ owner: 'Cy' }] });
+
+      const written = answersText(root);
+      const later = await runCli(['answer', '--stdin'], {
+        cwd: root,
+        analyse,
+        env: { SOURCE_DATE_EPOCH: '4000000000' },
+        stdin: JSON.stringify(file),
+      });
+      expect(later.stdout).toContain(`${isContested ? 5 : 6} answers were already recorded`);
+      expect(answersText(root)).toBe(written);
+    },
+  );
+  await fc.assert(property, { numRuns: RUNS, endOnFailure: true });
+});
+
+it('replaces a newer answer only when told to, and keeps what the page has no box for', async () => {
+  const root = placesProject();
+  const file = await saved(root, [{ id: 'G4', rating: 'met' }]);
+  await fallacies(root, 'answer', 'G4', '--rating', 'partly', '--holds', 'Ids order the rows', '--by', 'Bo');
+  expect((await answerBatch(root, file)).stdout).toMatch(/kept: .*partly.*Bo.*\n.*yours: .*met.*Ada\n.*--overwrite G4/);
+  await answerBatch(root, file, '--overwrite', 'G4');
+  expect((await reviewOf(root)).guidelines[3].rating).toMatchObject({ rating: 'met', holds: 'Ids order the rows', by: 'Ada' });
+});
+
+it.each([
+  [{ dismissed: 'Safe' }, 'settled'],
+  [{ title: 'Half done', severity: 'high' }, 'risk'],
+])('renews the stale answer %j', async (answer, state) => {
+  const root = placesProject();
+  await answerBatch(root, await saved(root, [{ id: 0, ...answer }]));
+  EDITS.changed(root);
+  await answerBatch(root, await saved(root, [{ id: 0, ...answer }]));
+  expect(await statesOf(root)).toEqual([state, 'open', 'open']);
+  expect((await fallacies(root, 'review')).stderr).not.toMatch(/recheck|stale/);
+});
+
+it("refuses another repository's file and a damaged one", async () => {
+  const [root, clone] = [placesProject(), placesProject()];
+  const file = await saved(root, [{ id: 0, dismissed: 'Safe' }]);
+  expect(await answerBatch(clone, file)).toMatchObject({ code: 2, stderr: expect.stringContaining('--from') });
+  for (const damage of [{ seen: 'x' }, { seen: undefined }, { id: 'G1' }, { dismissed: ' ' }, { remove: true }])
+    expect((await answerBatch(root, { ...file, entries: [{ ...file.entries[0], ...damage }] })).code).toBe(2);
+  expect([root, clone].map(answersText)).toEqual([SIGNED, SIGNED]);
+  await answerBatch(clone, file, '--from', file.page.repository);
+  expect(await statesOf(clone)).toEqual(['settled', 'open', 'open']);
+});

@@ -1,0 +1,68 @@
+import { renameSync } from 'node:fs';
+import path from 'node:path';
+import { expect, it } from 'vitest';
+import { answersText, RELEASE, riskFlags, SIGNED } from '../support/answer-project.ts';
+import { editJoin, placesOf, placesProject, reviewOf, statesOf } from '../support/places-project.ts';
+import { fallacies } from '../support/real-cli.ts';
+
+async function answer(root, ...argv) {
+  const { code, stdout, stderr } = await fallacies(root, 'answer', ...argv);
+  expect(code, stderr).toBe(0);
+  return stdout;
+}
+
+it.each([
+  [['--dismiss', 'Safe'], 'settled'],
+  [['--accept', 'Rare', '--expires', '2999-01-01'], 'settled'],
+  [['--covered-by', 'R1'], 'risk'],
+  [['--risk', 'Half done'], 'risk'],
+])('answers each place by id or line with %j, and removes the answer', async (flags, state) => {
+  const root = placesProject();
+  await answer(root, ...riskFlags('Known', 'src/join.js:1'));
+  const names = [placesOf(await reviewOf(root))[0].id.slice(0, 8), 'src/join.js:11', 'src/lock.js:2'];
+  for (const name of names) await answer(root, name, ...flags);
+  expect(await statesOf(root)).toEqual([state, state, state]);
+  for (const name of names) await answer(root, name, '--remove');
+  expect(await statesOf(root)).toEqual(['open', 'open', 'open']);
+});
+
+it('records one risk for a place, and says what it assumed', async () => {
+  const root = placesProject();
+  expect(await answer(root, 'src/join.js:6', '--risk', 'Half done')).toContain('medium by default');
+  await answer(root, 'src/join.js:6', '--risk', 'Half done', '--severity', 'high');
+  expect((await reviewOf(root)).reviewerRisks).toMatchObject([{ severity: 'high', at: { path: 'src/join.js', line: 6 } }]);
+});
+
+it('dismisses a finding by its line', async () => {
+  const root = placesProject();
+  const { location } = (await reviewOf(root)).findings.find(({ rule }) => rule === 'require-timeout');
+  const line = `${location.path}:${location.start.line}`;
+  await answer(root, line, '--dismiss', 'A proxy');
+  expect((await reviewOf(root)).triage).toMatchObject([{ dismissed: 'A proxy', status: 'applied' }]);
+  expect(await answer(root, line, '--remove')).toContain('Removed');
+});
+
+it.each([
+  ['src/lock.js:1', /has 2 places.*\n +[\da-f]{8} .*\n +[\da-f]{8} /],
+  ['src/join.js:4', /nearest lines: 6/],
+])('writes nothing for %s', async (line, message) => {
+  const root = placesProject({ 'src/lock.js': (RELEASE + RELEASE.replace('free', 'other')).replaceAll('\n', ' ') });
+  expect(await fallacies(root, 'answer', line, '--dismiss', 'Safe')).toMatchObject({ code: 2, stderr: expect.stringMatching(message) });
+  expect(answersText(root)).toBe(SIGNED);
+});
+
+it('asks again when the function changes, and follows a rename', async () => {
+  const root = placesProject();
+  await answer(root, 'src/join.js:6', 'src/join.js:11', '--dismiss', 'Safe');
+  editJoin(root, 'res.end()', 'res.sendStatus(201)');
+  expect(await statesOf(root)).toEqual(['open', 'settled', 'open']);
+  await answer(root, 'src/join.js:6', '--rechecked');
+  renameSync(path.join(root, 'src/join.js'), path.join(root, 'src/enrol.js'));
+  expect(await statesOf(root)).toEqual(['settled', 'settled', 'open']);
+});
+
+it('tells a team that only rates how far it is', async () => {
+  expect(await answer(placesProject(), 'G4', '--rating', 'met', '--why', 'No clocks')).toBe(
+    'Recorded G4.\nProgress: 0 of 3 places answered, 1 of 10 guidelines rated, no outcome yet.\n',
+  );
+});
