@@ -18,7 +18,7 @@ export interface TextBlock {
 }
 
 /** A path can hold brackets, as `app/[[...slug]]/route.ts` does. An index such as `rows[first:2]` and a time are no citations. */
-const SPAN =
+export const SPAN =
   /``((?:[^`]|`(?!`))+)``|`([^`]+)`|(?<!\w)\[(?![\d.:-]+\])((?:[^\s[\]:`]|\[{1,2}[^\s[\]:`]+\]{1,2}){1,500}:\d{1,9}(?:[-–]\d{1,9})?)\]/g;
 const LIST_MARKER = /^(?:([-*])|\d{1,2}[.)]) +/;
 

@@ -1,7 +1,6 @@
 import { createRequire } from 'node:module';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
-import axe from 'axe-core';
 import { marked } from 'marked';
 import type { Browser, BrowserContextOptions, Page } from 'playwright-core';
 import { afterEach, beforeAll, beforeEach, describe, expect, it, onTestFinished } from 'vitest';
@@ -10,7 +9,7 @@ import { toHtml, toMarkdown } from '../../src/report/index.ts';
 import { answeredDemo, concludedDemo, CONCLUSION_TEXTS, HOSTILE_TEXT, RISK_TITLES } from '../report/answered-demo.ts';
 import { MEETING_TEXTS, meetingDemo } from '../report/meeting-demo.ts';
 import { DEMO, DEMO_DATE, HOSTILE_NAMES, withHostileText, withoutConclusion, withRows } from '../report/reviews.ts';
-import { isBrowserMissing, launchChromium, skipWithoutBrowser } from '../support/browser.ts';
+import { isBrowserMissing, launchChromium, seriousViolations, skipWithoutBrowser } from '../support/browser.ts';
 import { runDist } from '../support/dist-cli.ts';
 import { fallacies } from '../support/real-cli.ts';
 import { isSampled, sampleOf, slowIt } from '../support/sample.ts';
@@ -65,13 +64,6 @@ async function tabTo(page: Page, selector: string): Promise<void> {
     if ((await page.locator(`${selector}:focus`).count()) > 0) return;
   }
   throw new Error(`The Tab key does not reach ${selector}`);
-}
-
-async function seriousViolations(page: Page): Promise<readonly unknown[]> {
-  await page.evaluate(axe.source);
-  const { violations } = await page.evaluate<axe.AxeResults>('axe.run({ resultTypes: ["violations"] })');
-  const serious = violations.filter(({ impact }) => impact === 'serious' || impact === 'critical');
-  return serious.map(({ id, nodes }) => [id, nodes[0]?.html, nodes[0]?.failureSummary]);
 }
 
 describe('the HTML report', () => {

@@ -1,4 +1,5 @@
-import type { Browser } from 'playwright-core';
+import axe from 'axe-core';
+import type { Browser, Page } from 'playwright-core';
 import type { TestContext } from 'vitest';
 import { findBrowsers, launchBrowser } from '../../scripts/browser.mjs';
 
@@ -7,6 +8,13 @@ export const isBrowserMissing = process.env.FALLACIES_TEST_NO_BROWSER === '1';
 
 export function skipWithoutBrowser({ skip }: TestContext): void {
   skip(isBrowserMissing, 'needs Chrome, Chromium or Edge');
+}
+
+export async function seriousViolations(page: Page): Promise<readonly unknown[]> {
+  await page.evaluate(axe.source);
+  const { violations } = await page.evaluate<axe.AxeResults>('axe.run({ resultTypes: ["violations"] })');
+  const serious = violations.filter(({ impact }) => impact === 'serious' || impact === 'critical');
+  return serious.map(({ id, nodes }) => [id, nodes[0]?.html, nodes[0]?.failureSummary]);
 }
 
 /** Starts the browser named by CHROME_BIN, or else an installed one. */

@@ -1,6 +1,8 @@
+import { createHash } from 'node:crypto';
 import path from 'node:path';
 import type { Review } from '../../../checklist/index.ts';
 import { citedHost } from '../../api/cited-host.ts';
+import { seenTokens } from '../../api/seen-tokens.ts';
 import { walk } from '../../discover/index.ts';
 import { toHtml, toJson, toMarkdown, toMarkdownChecklist, toSummary } from '../../report/index.ts';
 import { sourceReader } from '../check/source-reader.ts';
@@ -34,9 +36,10 @@ export async function renderReview(review: Review, options: RenderOptions, io: I
       return toMarkdownChecklist(review, page);
     case 'html': {
       const read = sourceReader(root);
+      const form = { identity: identityOf(review, root), seen: seenTokens(review, root) };
       return toHtml(
         review,
-        { source: (file) => (withheld.includes(file) ? undefined : read(file)), rulePage },
+        { source: (file) => (withheld.includes(file) ? undefined : read(file)), rulePage, form },
         { ...page, files: filesOf(root) },
       );
     }
@@ -46,6 +49,15 @@ export async function renderReview(review: Review, options: RenderOptions, io: I
       return toSummary(review, { evidence, brief: format === 'brief', ...screen });
     }
   }
+}
+
+/** The same at every commit. Without an address on a forge, only its folder tells a repository from a namesake. */
+function identityOf({ repository, service }: Review, root: string): string {
+  const home = repository.files?.replace(repository.commit ?? '', '') ?? root;
+  return createHash('sha256')
+    .update(JSON.stringify([home, repository.name, repository.package, service]))
+    .digest('hex')
+    .slice(0, 16);
 }
 
 function filesOf(root: string): readonly string[] {

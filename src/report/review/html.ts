@@ -7,6 +7,15 @@ export interface HtmlSources {
   readonly source: (path: string) => string | undefined;
   /** The Markdown page of a rule. It is trusted. */
   readonly rulePage: (rule: string) => string | undefined;
+  /** Without it, the page cannot be filled in. */
+  readonly form?: FormSources;
+}
+
+export interface FormSources {
+  /** Keeps this repository's unsaved input apart from that of others: all local files share the browser's storage. */
+  readonly identity: string;
+  /** Stands for the code and the recorded answer of an id, so that the import can tell if either has changed. */
+  readonly seen: (id: string) => string;
 }
 
 /** The design review as one self-contained HTML file. Its libraries load on first use, so other commands skip them. */

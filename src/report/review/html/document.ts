@@ -8,6 +8,8 @@ import { meetingDocument } from '../meeting/document.ts';
 import { placeLabel } from '../phrases.ts';
 import { dropDown, element, escapeHtml } from './element.ts';
 import { excerptRenderer } from './excerpts.ts';
+import { FORM_SCRIPT } from './form-script.ts';
+import { htmlForm } from './form.ts';
 import { mapFigure, mapSketch } from './map.ts';
 import { htmlMarkup, htmlSection } from './markup.ts';
 import { htmlPage } from './page.ts';
@@ -27,7 +29,7 @@ const THEMES = Object.entries({ light: 'Light', dark: 'Dark' });
 /** Assembles the HTML report. All of its content is readable without the script. */
 export function htmlDocument(
   review: Review,
-  { source, rulePage }: HtmlSources,
+  { source, rulePage, form: formSources }: HtmlSources,
   { evidence = false, base = '', files }: PageOptions,
 ): string {
   const explanations = ruleExplanations(review, rulePage);
@@ -36,7 +38,8 @@ export function htmlDocument(
     element('a', { class: 'cite', href: placeUrl(review.repository, place, base), title: placeLabel(place) }, escapeHtml(label));
   const map = mapFigure(review);
   const linked = withShortLabels(markup, files, cite);
-  const page = checklistPage(review, linked, [map]);
+  const form = formSources && htmlForm(review, formSources);
+  const page = checklistPage(review, { ...linked, form }, [map]);
   const meeting = hasConclusion(review) && !evidence && meetingDocument(review, linked, mapSketch);
   const rules = [...explanations].map(([rule, html]) =>
     element('details', { id: `rule-${rule}` }, element('summary', {}, escapeHtml(rule)), html),
@@ -55,8 +58,8 @@ export function htmlDocument(
   return htmlPage({
     ...(meeting || page),
     navigation: (meeting ? VIEWS : '') + element('span', {}, ...links, PRINT_CHOICE) + dropDown('theme', 'Theme', 'System', THEMES),
-    main: (meeting ? element('div', { id: 'document' }, ...meeting.sections.map(htmlSection)) : '') + evidenceView,
+    main: (meeting ? element('div', { id: 'document' }, ...meeting.sections.map(htmlSection)) : '') + evidenceView + (form?.data() ?? ''),
     style: STYLE,
-    script: SCRIPT,
+    script: SCRIPT + (form ? FORM_SCRIPT : ''),
   });
 }

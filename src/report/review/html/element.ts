@@ -23,3 +23,8 @@ export function dropDown(
   const choices = [['', none] as const, ...options].map(([value, text]) => element('option', { value }, escapeHtml(text)));
   return element('label', { for: id }, label) + element('select', { id, autocomplete: 'off' }, ...choices);
 }
+
+/** JSON for the page's script. No text in it can end the element. */
+export function dataScript(id: string, data: object): string {
+  return element('script', { type: 'application/json', id }, JSON.stringify(data).replaceAll('<', '\\u003c'));
+}

@@ -5,7 +5,7 @@ import { count } from '../../markdown-text.ts';
 import { visible } from '../../visible.ts';
 import { firstOf, PLATFORMS, truncate } from '../phrases.ts';
 import { serviceMap, type MapEdge, type MapNode, type ServiceMap } from '../service-map.ts';
-import { dropDown, element, escapeHtml, type Attributes } from './element.ts';
+import { dataScript, dropDown, element, escapeHtml, type Attributes } from './element.ts';
 import { layOut, type Box, type Point } from './map-layout.ts';
 import { mapMatrix } from './map-matrix.ts';
 
@@ -136,8 +136,7 @@ function embeddedData(all: readonly Service[], outages: readonly Outage[]): stri
     name: visible(name),
     entryPoints: entryPoints.map((entry) => [visible(entry.name), visible(`${entry.at.path}:${entry.at.line}`)]),
   }));
-  const json = JSON.stringify({ services, outages }).replaceAll('<', '\\u003c');
-  return element('script', { type: 'application/json', id: 'map-data' }, json);
+  return dataScript('map-data', { services, outages });
 }
 
 function edgeId({ service, peer }: MapEdge): string {

@@ -33,7 +33,7 @@ p { margin: .3rem 0; }
 a { color: var(--accent); text-underline-offset: .15em; }
 code, pre { font-family: ui-monospace, Menlo, Consolas, monospace; font-size: .82rem; overflow-wrap: anywhere; }
 pre { margin: .4rem 0; padding: .6rem; border-radius: 6px; background: var(--inset); color: var(--text); white-space: pre-wrap; }
-select { max-width: 100%; padding: .25rem .4rem; border: 1px solid var(--edge); border-radius: 6px; background: var(--card); color: inherit; font: inherit; }
+select, button, .inputs input { max-width: 100%; padding: .25rem .4rem; border: 1px solid var(--edge); border-radius: 6px; background: var(--card); color: inherit; font: inherit; }
 summary, [data-outage] { cursor: pointer; }
 .muted, label { color: var(--muted); font-size: .87rem; }
 .card { margin: .5rem 0; padding: 0; border: 1px solid var(--line); border-radius: 10px; background: var(--card); }
@@ -133,6 +133,44 @@ li > .fold > summary { margin-left: 1.2rem; }
 .excerpt:not([open]) { display: inline-block; margin-left: .6rem; }
 .explain { font-size: .87rem; }
 #rules h3 { margin-top: .8rem; }
+
+/* Filling in */
+.controls, #save { display: none; }
+@media screen {
+  .fillable { scroll-padding-bottom: 7rem; }
+  .fillable :is(.paper, #record tr:has(td:first-child:empty)) { display: none; }
+  .fillable .controls { display: inline; }
+  .fillable #save { display: flex; }
+}
+button { padding: .1rem .6rem; color: var(--accent); font-size: .87rem; cursor: pointer; }
+.choices { display: inline-flex; flex-wrap: wrap; align-items: baseline; gap: 0 .8rem; margin: 0 .3rem; }
+li .choices { margin-left: .8rem; }
+.choices label { white-space: nowrap; cursor: pointer; }
+.choices label:has(:checked) { color: var(--text); font-weight: 600; }
+.choices input { margin: 0 .3rem 0 0; vertical-align: -.12em; accent-color: var(--accent); }
+.choices button { padding: 0; border: 0; background: none; text-decoration: underline; }
+.inputs { display: flex; flex-wrap: wrap; align-items: center; gap: .3rem .8rem; margin: .3rem 0 .6rem; }
+.inputs:empty, .warning:empty { display: none; }
+.inputs label { display: flex; align-items: center; gap: .4rem; white-space: nowrap; }
+.inputs :is(.why, .title) { flex: 1 1 22rem; flex-wrap: wrap; }
+.inputs :is(input, select) { color: var(--text); }
+.inputs input { flex: 1 1 auto; width: 8.5rem; }
+.inputs ::placeholder { color: var(--muted); }
+.inputs [aria-invalid][aria-describedby] { border-color: var(--fail); outline-color: var(--fail); }
+td .inputs { margin: 0; }
+#problem { flex-basis: 100%; color: var(--fail); font-size: .87rem; }
+.warning { display: block; margin-bottom: .6rem; color: var(--partial); font-size: .87rem; }
+.warning button { margin-right: .4rem; }
+#leftovers { border-color: var(--partial); }
+#save { position: sticky; bottom: 0; margin: 1.5rem 0 0; padding: .5rem 0; border-top: 1px solid var(--line); background: var(--page); font-size: .87rem; }
+#save button { padding: .25rem .8rem; border-color: var(--accent); background: var(--accent); color: var(--card); font-weight: 600; }
+#save code { display: block; user-select: all; }
+@media screen and (max-width: 36rem) {
+  .fillable #record table:has(input) thead { display: none; }
+  .fillable #record tr:has(input) { display: grid; grid-template-columns: 1fr 1fr; }
+  .fillable #record tr:has(input) td { width: auto; height: auto; border: 0; }
+  .fillable #record tr:has(input) td:first-child { grid-column: span 2; }
+}
 
 /* Merged page */
 .bar .holds { color: var(--pass); }
