@@ -78,7 +78,7 @@ function entryOf(key, { kind, id, seen, values }) {
 function problemOf(key, { name, validity }) {
   const before = textOf(prefilled(key), name);
   if (validity?.valid === false) return 'Give a whole date.';
-  if (!state.edits[key]) return undefined;
+  if (!state.edits[key]) return null;
   const { kind, values } = state.edits[key];
   const value = textOf(values, name);
   if (value === '') {
@@ -177,7 +177,7 @@ function setUpField(key, slots) {
     warning.append(
       'Since you entered this, ' + (kind === 'place' ? 'the code has moved or changed, or ' : '') + 'the record has changed. ' + (record ? 'Recorded: ' + record + ' ' : ''),
       button('Keep mine', decide({ ...edit, seen })),
-      button('Discard mine', decide(undefined)),
+      button('Discard mine', decide(null)),
     );
   }
 
@@ -194,7 +194,7 @@ function setUpField(key, slots) {
   if (!isAssignment) groups[0].prepend(make('span', { className: 'choices' }, ...ticks, editButton, ...earlier));
   groups[0].append(warning);
   for (const [index, slot] of slots.entries()) slot.append(groups[index]);
-  // The link to a ticket and the mark "overdue" stay beside their inputs.
+  // Links and badges stay beside their inputs.
   for (const slot of slots) for (const mark of slot.querySelectorAll('a, .badge')) slot.lastChild.append(mark.cloneNode(true));
   restore();
   return { restore, inputs: () => inputs };
@@ -233,7 +233,7 @@ function showBar() {
 
   const items = Object.entries(state.edits).filter(([key]) => !views.has(key)).map(([key, edit]) => {
     const discard = button('Discard', () => {
-      setEdit(key, undefined);
+      setEdit(key, null);
       (leftovers.querySelector('button') ?? chair).focus();
     });
     return create('li', edit.label, ' ', create('strong', describe(edit)), canSave(key, edit) ? ' (will be saved) ' : ' (cannot be saved) ', discard);
