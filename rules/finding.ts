@@ -129,6 +129,8 @@ export interface Hotspot {
   readonly question: string;
   /** The part of `question` that says what was seen. Absent where the two cannot be told apart. */
   readonly observation?: string;
+  /** The part of `question` that asks, which like hotspots share. */
+  readonly asks?: string;
   /** The checklist items that it keeps open. */
   readonly items: readonly string[];
   /** What is at stake if the answer is no. */

@@ -125,13 +125,14 @@ function ask(
   const write = kind === 'consumer-write' ? repeats?.location : undefined;
   const named = write ? `${quoted(subject)} (${write.path}:${String(write.start.line)})` : quoted(subject);
   const observed = (observedAs ? SOURCES[observedAs].observation : observation)(named);
-  const question = [observed, ...asked.map((id) => questionAboutLack(policy, id) ?? questions[id])].join(' ');
+  const asks = asked.map((id) => questionAboutLack(policy, id) ?? questions[id]).join(' ');
   return {
     rule,
     source: kind,
     location,
-    question,
+    question: `${observed} ${asks}`,
     observation: observed,
+    asks,
     items: items ?? open.filter((id) => asked.includes(id) || isJudgedHere(id)).flatMap(firstItemOf),
     negligible: negligible || unanswered.length === 0 || (write !== undefined && isReportedAsRepeated(write, broken)),
     ...(repeats && { repeats }),
@@ -221,7 +222,9 @@ function storedRetries({ sites, ran }: HotspotInput, broken: readonly Judgement[
       const reported = broken.filter((finding) => finding.rule === rule).flatMap((finding) => [finding, ...finding.related]);
       if (!ran.has(rule) || reported.some((other) => overlaps(other.location, location))) return [];
       const source = rule === 'require-idempotency-key' ? 'retried-post' : 'failure-pause';
-      return [{ rule, source, location, question: `In background work, ${observation}. ${question}`, items: firstItemOf(rule) }];
+      return [
+        { rule, source, location, question: `In background work, ${observation}. ${question}`, asks: question, items: firstItemOf(rule) },
+      ];
     }),
   );
 }
@@ -274,7 +277,7 @@ function isUnkeyedWrite({ effect, key, harmlessDuplicate }: RepeatedEffect): boo
   return effect === 'write' && key !== 'stable' && key !== 'automatic' && harmlessDuplicate !== true;
 }
 
-const NAMED_LIST = /^each element of (?!Object\.|Array\.|…$)/;
+const UNNAMED_LIST = /^(?:Object\.|Array\.|…$)/;
 
 /** Queries are left out: the connection pool limits them. */
 function fanouts({ sites, ran }: HotspotInput): readonly Candidate[] {
@@ -285,7 +288,7 @@ function fanouts({ sites, ran }: HotspotInput): readonly Candidate[] {
       kind: 'unknown-fanout',
       subject: `${quoted(site.call.callee)} runs concurrently for ${elementsOf(site)}`,
       negligible: site.likelyShort ?? false,
-      ...(NAMED_LIST.test(site.collection) && { cause: `${sites.path} ${site.collection}` }),
+      ...(site.list !== undefined && !UNNAMED_LIST.test(site.list) && { cause: `${sites.path} ${site.collection}` }),
       location: site.location,
       extent: site.location,
     }));
@@ -350,8 +353,9 @@ function unsweptLocks({ sites, ran }: HotspotInput): readonly Raised[] {
   const rule = 'require-lock-ttl';
   return (ran.has(rule) ? sites.locks : []).flatMap(({ location, what, ttl, purpose }): Raised[] => {
     if (ttl.kind !== 'unknown' || ttl.suspected !== true || purpose === 'for-callers') return [];
-    const question = `${quoted(what)} takes a lock, and ${ttl.reason}. Is it freed if its holder crashes?`;
-    return [{ rule, source: 'lock-write', location, question, items: firstItemOf(rule) }];
+    const asks = 'Is it freed if its holder crashes?';
+    const question = `${quoted(what)} takes a lock, and ${ttl.reason}. ${asks}`;
+    return [{ rule, source: 'lock-write', location, question, asks, items: firstItemOf(rule) }];
   });
 }
 

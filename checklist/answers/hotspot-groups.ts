@@ -1,6 +1,6 @@
 /** Groups the hotspots that ask the same question, so that a person is asked once. */
 import type { Hotspot, Stakes } from '../../rules/finding.ts';
-import { rankOf, SOURCES } from '../../rules/hotspot-sources.ts';
+import { rankOf } from '../../rules/hotspot-sources.ts';
 import { compareStakes } from '../../rules/ranking.ts';
 import { comparePlaces, placeOf } from '../model/place.ts';
 import type { Review, ReviewedHotspot } from '../model/review.ts';
@@ -46,8 +46,6 @@ export function openHotspotsOf({ guidelines }: Pick<Review, 'guidelines'>): read
   return [...new Map(open.map((hotspot) => [hotspot.fingerprint, hotspot])).values()];
 }
 
-function bareQuestion({ source, question }: Hotspot): string {
-  if (source === 'unused-code') return 'Is this code really unused?';
-  const asked = Object.values(SOURCES[source].questions).filter((one) => question.includes(one));
-  return asked.length > 0 ? asked.join(' ') : question;
+function bareQuestion({ source, question, asks = question }: Hotspot): string {
+  return source === 'unused-code' ? 'Is this code really unused?' : asks;
 }

@@ -1,6 +1,8 @@
-/** The checklist item that a risk at a place of the page fails. */
+/** The checklist item or guideline that a risk at a place of the page falls under. */
 import type { QuestionId } from '../guidelines/page-questions.ts';
-import type { PageQuestion, Review } from '../model/review.ts';
+import type { PageQuestion, Review, ReviewerRisk } from '../model/review.ts';
+import { shortId } from '../model/short-id.ts';
+import { fingerprintsOf } from './hotspots.ts';
 
 /** Undefined where no item of the question's guideline asks the same. */
 const ITEM_OF_QUESTION: Readonly<Record<string, string | undefined>> = {
@@ -29,4 +31,11 @@ const ITEM_OF_QUESTION: Readonly<Record<string, string | undefined>> = {
 export function itemOfPlace(id: string, question: PageQuestion, { guidelines }: Review): string | undefined {
   const items = guidelines.find(({ number }) => number === question.guideline)?.items;
   return items?.find(({ hotspots }) => hotspots?.some(({ fingerprint }) => fingerprint === id))?.id ?? ITEM_OF_QUESTION[question.id];
+}
+
+export function withGuideline(risk: ReviewerRisk, { hotspotAnswers = [], pageQuestions = [] }: Review): ReviewerRisk {
+  if (risk.items.length > 0) return risk;
+  const covered = hotspotAnswers.filter((given) => (given.risk ?? shortId(given.fingerprint)) === risk.id).flatMap(fingerprintsOf);
+  const question = pageQuestions.find(({ places }) => places.some(({ id }) => covered.includes(id)));
+  return question ? { ...risk, guideline: question.guideline } : risk;
 }

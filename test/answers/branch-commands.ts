@@ -88,6 +88,16 @@ export const KINDS: Readonly<Record<string, Kind>> = {
     base: [['no-timeout', '--covered-by', 'R3', ...DRAFT]],
     edits: each(['no-timeout'], [...ANY_ENTRY, ...ASSIGN, ['--covered-by', 'R1'], ['--duplicate-of', 'R2'], ['--dismiss', 'A proxy.']]),
   },
+  places: {
+    base: [['src/join.js:6', '--dismiss', 'A job repairs it.', ...DRAFT]],
+    edits: each(
+      ['src/join.js:6', 'src/join.js:11'],
+      [...ANY_ENTRY, ['--dismiss', 'Safe.'], ['--accept', 'Rare.', '--expires', '2999-01-01'], ['--covered-by', 'R1']],
+    ).concat([
+      ['src/join.js:6', '--risk', 'Members'],
+      ['src/join.js:11', '--risk', 'Guests'],
+    ]),
+  },
   guidelines: {
     base: [['G4', '--rating', 'partly', '--why', 'One cursor.', ...DRAFT]],
     edits: each(

@@ -3,13 +3,14 @@ import { describe, expect, it } from 'vitest';
 import { parseValidAnswers, storedEntries } from '../../src/answers/index.ts';
 import { answersText, riskFlags, SIGNED, SYNC } from '../support/answer-project.ts';
 import { commitAll, fetching, git, write } from '../support/git-repository.ts';
+import { JOIN } from '../support/places-project.ts';
 import { checkJson, fallacies } from '../support/real-cli.ts';
 import { isSampled } from '../support/sample.ts';
 import { scratch } from '../support/scratch.ts';
 import { CLOSING, KINDS, type Command } from './branch-commands.ts';
 
 const FILE = 'design-review.yml';
-const FILES = { 'package.json': '{}', 'src/sync.js': SYNC, 'src/orders.js': fetching('orders'), [FILE]: SIGNED };
+const FILES = { 'package.json': '{}', 'src/join.js': JOIN, 'src/sync.js': SYNC, 'src/orders.js': fetching('orders'), [FILE]: SIGNED };
 const RUNS = Number(process.env.PROPERTY_RUNS ?? (isSampled ? 3 : 30));
 let baseText: string | undefined;
 
@@ -80,6 +81,7 @@ describe('`answer` on two branches', () => {
     ['draft --confirm', 'draft --ticket T-1', 'clean'],
     ['rejected --reopen', 'rejected --ticket T-1', 'conflict'],
     ['A2 --action Abort', 'A2 --action Replay', 'clean'],
+    ['src/join.js:6 --dismiss Safe', 'src/join.js:6 --risk Torn', 'conflict'],
     ['two --remove', 'two --owner Bo', 'conflict'],
   ])(
     'merges `%s` and `%s` with the result: %s',

@@ -4,6 +4,7 @@ import { expect, it } from 'vitest';
 import type { Review } from '../../checklist/index.ts';
 import { DEMO } from '../report/reviews.ts';
 import { write } from '../support/git-repository.ts';
+import { placesProject } from '../support/places-project.ts';
 import { fallacies } from '../support/real-cli.ts';
 import { sampleOf, slowIt } from '../support/sample.ts';
 import { scratch } from '../support/scratch.ts';
@@ -64,6 +65,18 @@ it('applies new, edited and deleted answers to the stored evidence', async () =>
   rmSync(path.join(root, 'design-review.yml'));
   expect(await cachedAndFresh(root, cache, 'review', '--json')).toMatchObject({ isCached: true });
   expect(await cached(root, cache, 'init')).toMatchObject({ isCached: true, code: 0 });
+});
+
+it('answers a place, and reviews again, from the stored evidence', async () => {
+  const [root, cache] = [placesProject(), scratch()];
+  await cached(root, cache, 'review');
+  for (const argv of [
+    ['src/join.js:6', '--dismiss', 'Safe.'],
+    ['src/join.js:11', '--risk', 'Half done'],
+  ]) {
+    expect(await cached(root, cache, 'answer', ...argv)).toMatchObject({ isCached: true, code: 0 });
+    expect(await cachedAndFresh(root, cache, 'review', '--json')).toMatchObject({ isCached: true });
+  }
 });
 
 it('knows the services that run any line of a shared file', async () => {

@@ -30,7 +30,13 @@ it('records one risk for a place, and says what it assumed', async () => {
   const root = placesProject();
   expect(await answer(root, 'src/join.js:6', '--risk', 'Half done')).toContain('medium by default');
   await answer(root, 'src/join.js:6', '--risk', 'Half done', '--severity', 'high');
-  expect((await reviewOf(root)).reviewerRisks).toMatchObject([{ severity: 'high', at: { path: 'src/join.js', line: 6 } }]);
+  expect((await reviewOf(root)).reviewerRisks).toMatchObject([{ severity: 'high', guideline: 7, at: { path: 'src/join.js', line: 6 } }]);
+});
+
+it('lists the places in the order of the page', async () => {
+  const root = placesProject();
+  const listed = JSON.parse(await answer(root, '--list', '--json')).open.flatMap(({ kind, ids }) => (kind === 'hotspot' ? ids : []));
+  expect(listed).toEqual(placesOf(await reviewOf(root)).map(({ id }) => id.slice(0, 8)));
 });
 
 it('dismisses a finding by its line', async () => {
@@ -56,6 +62,7 @@ it('asks again when the function changes, and follows a rename', async () => {
   await answer(root, 'src/join.js:6', 'src/join.js:11', '--dismiss', 'Safe');
   editJoin(root, 'res.end()', 'res.sendStatus(201)');
   expect(await statesOf(root)).toEqual(['open', 'settled', 'open']);
+  expect(await answer(root, '--list')).toMatch(/to place [\da-f]{8} is stale/);
   await answer(root, 'src/join.js:6', '--rechecked');
   renameSync(path.join(root, 'src/join.js'), path.join(root, 'src/enrol.js'));
   expect(await statesOf(root)).toEqual(['settled', 'settled', 'open']);

@@ -40,7 +40,7 @@ describe.skipIf(!hasScript)('the prompts, in a terminal from util-linux script',
   it('show escaped code, keep an answer through Ctrl-C, and resume with what was skipped', async () => {
     const root = answerProject({ 'src/a.js': `// \u001b]0;title\u0007\n${RELEASE}` });
     const session = start(root);
-    await session.choose('Hotspots');
+    await session.choose('Places');
     expect(await session.until('for all 3 places')).toMatch(/\\x1b\]0;title[^]*> 3 +await store\.delete/);
     await session.choose('Go through them');
     await session.choose('Skip');
@@ -52,7 +52,7 @@ describe.skipIf(!hasScript)('the prompts, in a terminal from util-linux script',
     expect(session.output()).not.toContain('\u001b]0;');
 
     const resumed = start(root);
-    await resumed.choose('Hotspots');
+    await resumed.choose('Places');
     await resumed.until('for all 2 places');
     await resumed.choose('Yes');
     await resumed.type('Why?', 'One worker.');
@@ -109,7 +109,7 @@ describe.skipIf(!hasScript)('the prompts, in a terminal from util-linux script',
       await session.until(`Draft ${id}`);
       await session.choose('Confirm');
     }
-    await session.choose('Hotspots');
+    await session.choose('Places');
     await session.choose('Covered by');
     await session.type('Which risk?', 'cc');
     await session.choose('Confirmed risks');
@@ -165,7 +165,7 @@ describe.skipIf(!hasScript)('the prompts, in a terminal from util-linux script',
     it('fit 80 by 24, and show the rest of a cut draft before it is confirmed', async () => {
       const root = crowded();
       const session = start(root);
-      for (const part of ['Hotspots', 'Risks', 'Checklist']) {
+      for (const part of ['Places', 'Risks', 'Checklist']) {
         await session.choose(part);
         expect(fitted(await session.choose('Back'))).toContain('(1 of ');
       }

@@ -1,6 +1,7 @@
 /** What a reviewer still has to decide. `--list` prints these entries, and the prompts walk through them. */
 import {
   groupHotspots,
+  itemOfPlace,
   openHotspotsOf,
   type Citation,
   type ClosedRisk,
@@ -10,7 +11,8 @@ import {
   type ReviewerRisk,
 } from '../../../checklist/index.ts';
 import { CONCLUSION_IDS, DECISION_TEXT_KEYS, formatLabel, formatPlace, type EntryValues, type Section } from '../../answers/index.ts';
-import { currentId } from '../../api/page-places.ts';
+import { askedPlaces, currentId } from '../../api/page-places.ts';
+import { groupBy } from '../../base/group-by.ts';
 import { changeAt, compareChanges, type CodeChange, type ListedPlace } from './changed-places.ts';
 import { distinctPlaces } from './cited-places.ts';
 import type { Entry } from './entries.ts';
@@ -32,6 +34,8 @@ export interface OpenEntry {
   readonly diff?: string | undefined;
   /** The hotspots of a group, or the findings of a risk. Each can be decided alone. */
   readonly members?: readonly Member[];
+  /** Of places that are no hotspots: the id of their question on the page, which is not one of yes or no. */
+  readonly question?: string | undefined;
   /** The checklist items that it concerns. */
   readonly items?: readonly string[];
   /** The entry of the file, if there is one. */
@@ -42,9 +46,11 @@ interface Member {
   readonly id: string;
   readonly title: string;
   readonly place: Citation;
+  /** What was seen there, unless the title of its group says so. */
+  readonly observation?: string;
 }
 
-/** Entries to recheck first, then the file's other entries, then hotspots, risks and items, each with the most harmful first. */
+/** Entries to recheck first, then the file's other entries, then places in the order of the page, then risks and items by harm. */
 export function openEntries(review: Review, stored: readonly Entry[]): readonly OpenEntry[] {
   const recorded = recordedEntries(review, stored);
   const itemsById = indexItems(review);
@@ -53,7 +59,7 @@ export function openEntries(review: Review, stored: readonly Entry[]): readonly 
     ...['draft', 'stale', 'invalid']
       .flatMap((kind) => recorded.filter((entry) => entry.kind === kind))
       .sort((a, b) => compareChanges(a.change, b.change)),
-    ...hotspotEntries(review, listed),
+    ...inPageOrder([...placeEntries(review, listed), ...hotspotEntries(review, listed)], review),
     ...riskEntries(review, new Set(recorded.flatMap(({ section, ids }) => (section === 'triage' ? ids : [])))),
     ...itemEntries(review).filter(({ ids }) => !ids.some((id) => listed.has(id))),
   ].map((entry) => ({ ...entry, items: entry.ids.flatMap((id) => itemsById.get(id) ?? []) }));
@@ -95,6 +101,8 @@ function indexItems(review: Review): ReadonlyMap<string, readonly string[]> {
       for (const one of new Set([id, `G${number}`, ...named])) if (one !== undefined) add(one, [id]);
     }
   }
+  for (const { id, question } of askedPlaces(review))
+    if (!index.has(printedId(id))) add(id, [itemOfPlace(id, question, review) ?? String(question.guideline)]);
   for (const { id, items } of [...(review.reviewerRisks ?? []), ...(review.closedRisks ?? []), ...(review.systemRisks ?? [])])
     add(id, items);
   for (const { id, risks } of [...(review.decisions ?? []), ...(review.plannedActions ?? [])])
@@ -106,9 +114,8 @@ function indexItems(review: Review): ReadonlyMap<string, readonly string[]> {
 }
 
 /** The member's place and, for a hotspot, what the title of its group does not say. */
-export function describeMember({ kind, title }: OpenEntry, member: Member): string {
-  const observation = kind === 'hotspot' ? member.title.replace(title, '').trim() : '';
-  return `${formatPlace(member.place)}  ${observation}`.trimEnd();
+export function describeMember({ place, observation = '' }: Member): string {
+  return `${formatPlace(place)}  ${observation}`.trimEnd();
 }
 
 interface Recorded extends Omit<EntryValues, 'also' | 'citations'> {
@@ -127,6 +134,7 @@ const STATEMENT_TITLES = {
 function recordedEntries(review: Review, entries: readonly Entry[]): readonly OpenEntry[] {
   const { reviewerRisks = [], closedRisks = [], triage = [], hotspotAnswers = [], answers = [] } = review;
   const byId = new Map(entries.map((entry) => [`${entry.section} ${currentId(entry.id, review)}`, entry]));
+  const textOfPlace = new Map(askedPlaces(review).map(({ id, text }) => [id, `${text} Is this fine?`]));
   const pending = (section: Section, ids: readonly string[], title: string | undefined, entry: Recorded): readonly OpenEntry[] => {
     const kind = kindOf(entry);
     if (kind === undefined) return [];
@@ -151,7 +159,8 @@ function recordedEntries(review: Review, entries: readonly Entry[]): readonly Op
     ...triage.flatMap((entry) => pending('triage', [entry.id], entry.target?.what, { ...entry, stale: entry.status === 'stale' })),
     ...hotspotAnswers.flatMap((entry) => {
       const ids = [entry.fingerprint, ...(entry.also ?? [])];
-      return pending('hotspots', ids, ids.flatMap((id) => findHotspot(id, review) ?? [])[0]?.question, entry);
+      const titles = ids.flatMap((id) => findHotspot(id, review)?.question ?? textOfPlace.get(id) ?? []);
+      return pending('hotspots', ids, titles[0], entry);
     }),
     ...answers.flatMap((entry) => pending('answers', [entry.item], ITEMS.find(({ id }) => id === entry.item)?.question, entry)),
     ...CONCLUSION_IDS.flatMap((id) => {
@@ -228,19 +237,52 @@ function detailsOf(section: Section, entry: Recorded): readonly string[] {
   return entry.problem === undefined || isPlainDraft ? fields : [...fields, entry.problem];
 }
 
+/** A group stands where its first place does. What the page leaves out comes last. */
+function inPageOrder(entries: readonly OpenEntry[], review: Review): readonly OpenEntry[] {
+  const positions = new Map(askedPlaces(review).flatMap(({ ids }, index) => ids.map((id) => [printedId(id), index] as const)));
+  const positionOf = ({ ids }: OpenEntry): number => Math.min(...ids.map((id) => positions.get(id) ?? positions.size));
+  return entries.toSorted((a, b) => positionOf(a) - positionOf(b));
+}
+
+/** The open places that are no hotspots, by question. They are answered in the same way. */
+function placeEntries(review: Review, listed: ReadonlySet<string>): readonly OpenEntry[] {
+  const open = askedPlaces(review).filter(({ id, state }) => state === 'open' && !listed.has(printedId(id)) && !findHotspot(id, review));
+  return [...groupBy(open, ({ question }) => question.id).values()].map((places) => {
+    const [{ question }] = places;
+    const members = places.map(({ id, text, at: { path, line } }) => ({
+      id: printedId(id),
+      title: text,
+      observation: text,
+      place: { path, line },
+    }));
+    return {
+      kind: 'hotspot',
+      section: 'hotspots',
+      question: question.id,
+      ids: members.map(({ id }) => id),
+      title: question.question,
+      details: [`guideline ${question.guideline}; the answer yes means that a place is fine`],
+      places: members.map(({ place }) => place),
+      members,
+    };
+  });
+}
+
 function hotspotEntries(review: Review, listed: ReadonlySet<string>): readonly OpenEntry[] {
   const open = openHotspotsOf(review).filter(({ fingerprint }) => !listed.has(printedId(fingerprint)));
   return groupHotspots(open).map(({ hotspots, stakes, question: shared }) => {
-    const members = hotspots.map(({ fingerprint, question, location }) => ({
+    const areAlike = hotspots.every(({ question }) => question === hotspots[0].question);
+    const members = hotspots.map(({ fingerprint, question, observation = question, location }) => ({
       id: printedId(fingerprint),
       title: question,
       place: { path: location.path, line: location.start.line },
+      ...(!areAlike && { observation }),
     }));
     return {
       kind: 'hotspot',
       section: 'hotspots',
       ids: members.map(({ id }) => id),
-      title: members.every(({ title }) => title === hotspots[0].question) ? hotspots[0].question : shared,
+      title: areAlike ? hotspots[0].question : shared,
       details: [`stakes: ${stakes}; item ${hotspots[0].items.join(', ')}`],
       places: members.map(({ place }) => place),
       members,

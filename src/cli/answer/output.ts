@@ -22,7 +22,7 @@ const HEADINGS: Readonly<Record<Group, readonly [title: string, flags: string]>>
   surroundings: ['Entries where only the code around the cited lines changed', 'ID... --rechecked; a risk also takes --fixed'],
   invalid: ['Entries with a problem', 'ID with new values, or --remove'],
   risk: ['Risks of the analysis', 'ID --covered-by RISK, --dismiss REASON, or --owner NAME --due DATE'],
-  hotspot: ['Hotspots', 'ID... --answer yes|no|n/a|accepted --why TEXT, or --covered-by RISK'],
+  hotspot: ['Places', 'ID... --dismiss REASON, --risk TITLE, --covered-by RISK, or --accept REASON --expires DATE'],
   draft: ['Drafts', '--drafts, ID --confirm, or ID --remove; a risk also takes --dismiss REASON'],
   item: ['Checklist items', 'ID --answer yes|no|n/a|accepted --why TEXT'],
 };
@@ -78,7 +78,7 @@ function entryLines(entry: OpenEntry): readonly string[] {
     .filter((place) => !ofMembers.has(place));
   const body = [
     ...details,
-    ...members.map((member) => `${member.id}  ${describeMember(entry, member)}`),
+    ...members.map((member) => `${member.id}  ${describeMember(member)}`),
     ...new Set(changed.map(changedLine)),
     firstFew(otherPlaces),
   ];

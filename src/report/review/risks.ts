@@ -23,8 +23,9 @@ export function isSerious({ severity }: RankedRisk): boolean {
 }
 
 /** The numbers of the guidelines that its items belong to. */
-export function guidelinesOf({ items }: RankedRisk): readonly number[] {
-  return items.map((item) => Number.parseInt(item, 10));
+export function guidelinesOf(risk: RankedRisk): readonly number[] {
+  if (isFromReviewer(risk) && risk.guideline !== undefined) return [risk.guideline];
+  return risk.items.map((item) => Number.parseInt(item, 10));
 }
 
 /** Why the risk matters, if the headline does not say. That of an answer is the reviewer's reason, and its `reason` only the question. */

@@ -6,6 +6,8 @@ import type { Choice } from './dialog.ts';
 const LABELS = {
   skip: 'Skip',
   split: 'Go through them one by one',
+  fine: 'Fine',
+  risk: 'Risk',
   yes: 'Yes',
   no: 'No, this is a risk',
   'n/a': 'Not applicable',
@@ -51,7 +53,7 @@ export function promptFor({ kind, section, ids, places }: OpenEntry): string {
   return count > 1 ? `Your ${noun} for all ${count} places` : `Your ${noun}`;
 }
 
-function decisionsFor({ kind, section, places, members = [], change, stored }: OpenEntry): readonly Decision[] {
+function decisionsFor({ kind, section, places, members = [], change, stored, question }: OpenEntry): readonly Decision[] {
   const split: readonly Decision[] = places.length > 1 && members.length > 0 ? ['split'] : [];
   // The analysis knows where its own hotspots and findings are.
   const confirm = change && places.some(isLost) && section !== 'hotspots' && section !== 'triage' ? 'repair' : 'confirm';
@@ -63,6 +65,7 @@ function decisionsFor({ kind, section, places, members = [], change, stored }: O
     return [confirm, ...fixed, 'relocate', 'outcome', stored?.values.outcome === undefined ? 'remove' : 'reopen'];
   }
   if (kind === 'risk') return [...split, 'assign', 'ticket', 'dismiss', 'covered'];
+  if (question !== undefined) return [...split, 'fine', 'risk', 'accepted', 'covered'];
   if (kind === 'hotspot') return [...split, ...ANSWERS, 'covered'];
   if (kind === 'item') return ANSWERS;
   return section === 'answers' || section === 'hotspots' ? [confirm, 'relocate', 'change', 'remove'] : [confirm, 'relocate', 'remove'];

@@ -68,6 +68,10 @@ export class Forms {
     return { owner, ...(due && { due }) };
   }
 
+  async riskAtPlace(): Promise<Fields> {
+    return { title: await this.#dialog.text('What goes wrong?'), severity: await this.#dialog.choose('Severity', choicesOf(severities)) };
+  }
+
   /** What a risk needs in order to be saved. */
   async risk(): Promise<Fields & { readonly title: string }> {
     const title = await this.#dialog.text('Title of the risk', { check: (text) => this.#titleProblem(text) });

@@ -20,7 +20,7 @@ interface Part {
 
 const PARTS: readonly Part[] = [
   { title: 'Drafts and entries to recheck', kinds: ['draft', 'stale', 'invalid'] },
-  { title: 'Hotspots', kinds: ['hotspot'] },
+  { title: 'Places', kinds: ['hotspot'] },
   { title: 'Risks to assign or dismiss', kinds: ['risk'] },
   { title: 'Checklist items', kinds: ['item'] },
 ];
@@ -186,6 +186,9 @@ class Walkthrough {
         const other = await this.#forms.otherRisk(entry.ids);
         return other !== undefined && save(decision === 'covered' ? { risk: other } : { duplicateOf: other });
       }
+      case 'risk':
+        return this.#save(entry.ids, await this.#forms.riskAtPlace());
+      case 'fine':
       case 'dismiss':
         return this.#save(entry.ids, await this.#forms.dismissal());
       case 'change':
@@ -247,6 +250,14 @@ function entriesOf({ kinds }: Part, open: readonly OpenEntry[]): readonly OpenEn
   return open.filter(({ kind }) => kinds.includes(kind));
 }
 
-function oneByOne({ kind, section, members = [] }: OpenEntry): readonly OpenEntry[] {
-  return members.map(({ id, title, place }) => ({ kind, section, ids: [id], title, details: [], places: [place] }));
+function oneByOne({ kind, section, question, title: asked, members = [] }: OpenEntry): readonly OpenEntry[] {
+  return members.map(({ id, title, place }) => ({
+    kind,
+    section,
+    ids: [id],
+    question,
+    title,
+    details: question === undefined ? [] : [asked],
+    places: [place],
+  }));
 }

@@ -8,7 +8,7 @@ const LABELS: Readonly<Record<OpenEntry['kind'], string>> = {
   draft: 'Draft',
   stale: 'Recheck',
   invalid: 'Problem with',
-  hotspot: 'Hotspot',
+  hotspot: 'Place',
   item: 'Item',
   risk: 'Risk',
 };
@@ -66,8 +66,8 @@ function paragraphsOf({ entry: { kind, ids, title, details, diff = '' }, progres
 }
 
 function observationsOf(entry: OpenEntry): readonly string[] {
-  const { kind, members = [] } = entry;
-  return kind === 'hotspot' && members.length > 1 ? members.map((member) => describeMember(entry, member)) : [];
+  const { kind, question, members = [] } = entry;
+  return kind === 'hotspot' && (members.length > 1 || question !== undefined) ? members.map(describeMember) : [];
 }
 
 /** The heading and the title come first, since the title is the question. Each detail keeps a row while there is room. */
