@@ -41,6 +41,8 @@ export function readSavedPage(json: unknown, by: string | undefined): SavedPage 
     if (entries.filter(({ id }) => id === entry.id).length > 1) throw new InputError(`${entry.id} is answered twice; keep one`);
     const filled = Object.entries(entry).filter(([, value]) => typeof value !== 'string' || value.trim() !== '');
     const request = toRequest({ by: chair.trim() || by, ...Object.fromEntries(filled) });
+    if (seen.cited && (request.dismissed ?? request.title) === undefined)
+      throw new InputError(`the place ${entry.id} needs a reason in 'dismissed', or a risk's 'title'`);
     const [keys, given] = [keysFor(seen, request), changedKeys(request)];
     if (given.length === 0 || given.some((key) => !keys.includes(key)) || request.remove || request.confirm || request.proposed)
       throw new InputError(`the saved answer to ${entry.id} takes only ${keys.join(', ')}`);
