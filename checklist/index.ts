@@ -23,6 +23,6 @@ export { groupByFix } from './risks/group-by-fix.ts';
 export { isReviewerRisk, rankedRisks } from './risks/risk-order.ts';
 export { groupByCause, type Cause } from './risks/root-cause.ts';
 export { whyNothingJudged } from './scope/nothing-judged.ts';
-export type { Artefacts, ArtefactKind, ReviewMeta, ReviewRun } from './scope/reviewed.ts';
+export type { Artefacts, ArtefactKind, OwningFunction, ReviewMeta, ReviewRun } from './scope/reviewed.ts';
 export { withContextApart } from './sections/analysis-coverage.ts';
 export { missingFromConclusion } from './sections/missing-from-conclusion.ts';

@@ -90,12 +90,8 @@ function handling(service: ServiceModel, signal: string): Evidence {
   if (handler !== undefined) {
     return breaks('no-drain', handler.location, `The ${signal} handler of ${name} was not seen to close its ${what}.`, service);
   }
-  return breaks(
-    'no-drain',
-    listens[0] ?? consumers[0]?.location ?? defaultLocationOf(service),
-    `No ${signal} handler was seen in ${name}.`,
-    service,
-  );
+  const at = listens[0] ?? consumers[0]?.location ?? defaultLocationOf(service);
+  return { ...breaks('no-drain', at, `No ${signal} handler was seen in ${name}.`, service), practice: true };
 }
 
 function gracePeriod(service: ServiceModel, { gracePeriodMs: grace, preStop }: Workload): readonly Evidence[] {

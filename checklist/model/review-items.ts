@@ -98,6 +98,8 @@ export interface Evidence extends Place {
   readonly fix?: string;
   /** The cautions of `fix`, which must be shown with it. */
   readonly notes?: readonly string[];
+  /** It lacks a practice that most services lack. A risk with only such places is no problem on the page. */
+  readonly practice?: true;
   readonly fingerprint?: string;
   /** The services that it concerns. */
   readonly services?: readonly string[];

@@ -33,7 +33,9 @@ export function notesOf(review: Review): readonly PageNote[] {
     ids.flatMap((id) => evidence.get(id) ?? []).filter(({ rule }) => rule === undefined);
   const held = (...ids: readonly string[]): readonly Evidence[] => ofChecks(ids).filter(({ verdict }) => verdict === 'holds');
   const lacking = (id: string): readonly Evidence[] =>
-    practices.has(id) ? ofChecks([...evidence.keys()]).filter(({ verdict, risk }) => verdict === 'breaks' && risk === id) : [];
+    practices.has(id) && (id === 'hand-made-lock' || review.nothingFound === undefined)
+      ? ofChecks([...evidence.keys()]).filter(({ verdict, risk }) => verdict === 'breaks' && risk === id)
+      : [];
   const asks = (question: QuestionId): boolean => review.pageQuestions?.some(({ id }) => id === question) === true;
 
   const retries = review.serviceDependencies?.flatMap((dependency) => dependency.retries) ?? [];
@@ -48,26 +50,29 @@ export function notesOf(review: Review): readonly PageNote[] {
     );
   });
   const handMade = lacking('hand-made-lock');
+  // Where nothing was found, an absence means nothing.
+  const unseen = (holds: boolean, text: string): Notes => saidIf(holds && review.nothingFound === undefined, text);
   const byGuideline: Readonly<Record<number, readonly Notes[]>> = {
     2: [
       stated(held('2.1', '2.2')),
-      saidIf(
+      unseen(
         practices.has('no-breaker'),
         `${held('2.1').length > 0 ? 'No other' : 'No'} circuit breaker was recognised; a hand-written one may not be.`,
       ),
     ],
     3: [
       listed("The project's own retries", own),
-      saidIf(own.length === 0 && !asks('retry-policy'), "No retry of the project's own was seen."),
+      unseen(own.length === 0 && !asks('retry-policy'), "No retry of the project's own was seen."),
       saidIf(libraries.length > 0, `Libraries that retry by themselves: ${libraries.join(', ')}.`),
-      saidIf(practices.has('no-retry-budget'), 'No retry budget was seen.'),
+      unseen(practices.has('no-retry-budget'), 'No retry budget was seen.'),
     ],
     4: [stated(held('4.6'))],
-    6: [locks, saidIf(locks.length + handMade.length === 0 && !asks('locks'), 'No lock was recognised.')],
+    6: [locks, unseen(locks.length + handMade.length === 0 && !asks('locks'), 'No lock was recognised.')],
     8: [listed('Locks that use no lock library', handMade)],
     9: [
       stated(lacking('no-health-check')),
       listed('Health endpoints', held('9.2')),
+      stated(lacking('no-drain')),
       listed('Graceful shutdown', held('9.3')),
       stated(lacking('capacity')),
     ],

@@ -1,28 +1,36 @@
 /** The problems that the rules found: one for each kind of risk, in the words of its findings. */
 import { adviceOf } from '../../src/base/advice.ts';
+import { groupBy } from '../../src/base/group-by.ts';
+import type { RiskId } from '../guidelines/risk-kinds.ts';
 import { lineKey, placeOf } from '../model/place.ts';
 import type { Evidence, PageProblem, ProblemPlace, Review, SystemRisk } from '../model/review.ts';
 import { severities } from '../model/severity.ts';
+import { placeKey } from '../risks/risk-sites.ts';
 
 const MAX_FIXES = 5;
+/** Among equal severities, these name a serious risk more often than a lost update does. */
+const BEFORE_LOST_UPDATES: readonly string[] = ['no-timeout', 'call-in-transaction'] satisfies RiskId[];
 
 /** By severity, then by harm. */
 export function problemsOf({ systemRisks = [], guidelines, findings }: Review): readonly PageProblem[] {
-  const failing = guidelines.flatMap(({ items }) =>
-    items.flatMap(({ evidence }) => evidence.filter(({ verdict }) => verdict === 'breaks')),
-  );
   const ignored = new Set(findings.flatMap(({ suppression, fingerprint }) => (suppression ? fingerprint : [])));
   const worded = (site: Evidence): ProblemPlace => ({
     at: placeOf(site),
     text: site.what ?? site.note,
     ...(ignored.has(site.fingerprint ?? '') && { ignored: true }),
   });
+  const rankOf = ({ id, severity, rank = 0 }: SystemRisk): number => {
+    const before = systemRisks.filter(
+      (other) => id === 'lost-update' && other.severity === severity && BEFORE_LOST_UPDATES.includes(other.id),
+    );
+    return Math.max(rank, ...before.map((other) => (other.rank ?? 0) + 0.5));
+  };
   const fixed: (readonly string[])[] = [];
   return systemRisks
     .filter(({ practice }) => !practice)
-    .sort((a, b) => severities.indexOf(a.severity) - severities.indexOf(b.severity) || (a.rank ?? 0) - (b.rank ?? 0))
+    .sort((a, b) => severities.indexOf(a.severity) - severities.indexOf(b.severity) || rankOf(a) - rankOf(b))
     .map((risk) => {
-      const sites = sitesOf(risk, failing);
+      const sites = failingSites(risk, guidelines);
       let index = fixed.findIndex((lines) => lines[0] === lineKey(risk.at) && sites.every((site) => lines.includes(lineKey(site))));
       if (index < 0 && fixed.length < MAX_FIXES && risk.severity !== 'low') index = fixed.push(sites.map(lineKey)) - 1;
       return {
@@ -35,10 +43,14 @@ export function problemsOf({ systemRisks = [], guidelines, findings }: Review): 
     });
 }
 
-/** A place that fails several items counts once. */
-function sitesOf({ id, at, also }: SystemRisk, failing: readonly Evidence[]): readonly Evidence[] {
-  const own = new Map(failing.filter(({ risk }) => risk === id).map((site) => [`${lineKey(site)} ${site.what ?? site.note}`, site]));
-  const order = [at, ...also].map(lineKey);
-  const rank = (site: Evidence): number => (order.includes(lineKey(site)) ? order.indexOf(lineKey(site)) : order.length);
-  return [...own.values()].sort((a, b) => rank(a) - rank(b));
+/** The most harmful first. A place that fails several items counts once, in the words of its finding if it has one. */
+export function failingSites({ id, at, also }: SystemRisk, guidelines: Review['guidelines']): readonly Evidence[] {
+  const evidence = guidelines.flatMap(({ items }) => items.flatMap((item) => item.evidence));
+  const own = groupBy(
+    evidence.filter(({ verdict, risk }) => verdict === 'breaks' && risk === id),
+    placeKey,
+  );
+  const order = [at, ...also].map(placeKey);
+  const rank = (site: Evidence): number => (order.includes(placeKey(site)) ? order.indexOf(placeKey(site)) : order.length);
+  return [...own.values()].map((same) => same.find(({ rule }) => rule !== undefined) ?? same[0]).sort((a, b) => rank(a) - rank(b));
 }

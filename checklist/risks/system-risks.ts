@@ -67,11 +67,12 @@ function riskOf(id: string, kind: RiskKind, sites: readonly RiskSite[], items: r
       .map((site) => placeKey(site.evidence)),
   );
   const places = [...new Map(scored.map((site) => [placeKey(site.evidence), placeOf(site.evidence)])).values()];
+  const isPractice = kind.practice ? lead.severity === kind.severity : sites.every((site) => site.evidence.practice);
   const peer = peerLabel(lead.peer);
   return {
     id,
     title: kind.title,
-    ...(kind.practice && lead.severity === kind.severity && { practice: true }),
+    ...(isPractice && { practice: true }),
     impact,
     stakes: lead.stakes,
     severity: lead.severity,

@@ -45,6 +45,13 @@ export interface Artefacts {
 
 export type ArtefactKind = 'decision-record' | 'kubernetes' | 'helm' | 'compose' | 'mesh-policy';
 
+export interface OwningFunction {
+  /** Its offset in the file. */
+  readonly start: number;
+  /** Empty for an anonymous one. */
+  readonly name: string;
+}
+
 /** What the engine adds for an analysis that it made in this process. */
 export interface ReviewRun {
   /** The files, directories or globs that were judged; absent: all. */
@@ -57,6 +64,7 @@ export interface ReviewRun {
   readonly followPlaces?:
     | ((places: readonly Pick<QuestionPlace, 'id' | 'kind' | 'at'>[]) => readonly HotspotAnswer[] | undefined)
     | undefined;
+  readonly functionAt?: (place: Place) => OwningFunction | undefined;
   /** Runs part of the review. If that throws, the result is undefined and the analysis gains a warning. */
   readonly contain: <T>(task: string, work: () => T) => T | undefined;
 }

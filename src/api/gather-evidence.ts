@@ -3,6 +3,7 @@ import { record } from '../base/recording.ts';
 import type { RenderedManifests } from '../deployment/index.ts';
 import { chooseRules } from '../engine/choose-rules.ts';
 import { anchorOf } from '../engine/fingerprint.ts';
+import { functionAt } from '../engine/function-at.ts';
 import { findNegligibleHotspots } from '../engine/hotspots.ts';
 import { provenanceOf, type Provenance } from '../engine/provenance.ts';
 import type { Analysis } from '../engine/result.ts';
@@ -44,6 +45,10 @@ export function gatherEvidence(analysis: Analysis, options: GatherOptions): Revi
     anchors: record((path: string, start: number, end: number) => {
       const source = provenance?.world.sources.file(path);
       return source ? anchorOf(source, start, end) : '';
+    }),
+    functions: record((path: string, line: number, column: number) => {
+      const source = provenance?.world.sources.file(path);
+      return source && functionAt(source, line, column);
     }),
     ...(provenance && { run: { paths: provenance.options.paths ?? [], rules: rulesByFile(provenance) } }),
     notes: undeployedServices(system?.services ?? [], manifests),

@@ -1,5 +1,5 @@
 /** Turns evidence into a review. This loads no part of the engine. */
-import { buildReview, scopeOf, type AnswersFile, type Review, type ReviewMeta } from '../../checklist/index.ts';
+import { buildReview, scopeOf, type AnswersFile, type Review, type ReviewMeta, type ReviewRun } from '../../checklist/index.ts';
 import { resultOf } from '../base/recording.ts';
 import { homepage, name, version } from '../base/tool.ts';
 import type { Analysis } from '../engine/result.ts';
@@ -35,8 +35,9 @@ export function judgeEvidence(evidence: ReviewEvidence, judging: Judging, world?
   const { answers, hotspots, followPlaces } = matchAnswers(judging.answers, root, evidence);
   const inventory = (): Inventory['rows'] => resultOf(evidence.inventory).rows;
   const anchorOf = ({ path, start, end }: Location): string => resultOf(evidence.anchors, path, start.offset, end.offset);
+  const functionAt: ReviewRun['functionAt'] = ({ path, line, column }) => resultOf(evidence.functions, path, line, column);
   const judged = withLateFaults(analysis, world, (current) =>
-    buildReview(current, meta, system, answers, hotspots, { paths, contain, inventory, anchorOf, followPlaces }),
+    buildReview(current, meta, system, answers, hotspots, { paths, contain, inventory, anchorOf, functionAt, followPlaces }),
   );
   const warnings = [...judged.looked.warnings, ...resultOf(evidence.inventory).warnings];
   const notes = [...judged.looked.notes, ...misplacedAnswers(root, judged, paths), ...evidence.notes];

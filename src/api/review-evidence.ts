@@ -1,5 +1,5 @@
 /** What a review learns from the code and the manifests, before answers, the date and the choice of a service are applied. */
-import type { Artefacts, Repository } from '../../checklist/index.ts';
+import type { Artefacts, OwningFunction, Repository } from '../../checklist/index.ts';
 import type { FileContext, Hotspot } from '../../rules/finding.ts';
 import type { Recording } from '../base/recording.ts';
 import type { Analysis } from '../engine/result.ts';
@@ -22,6 +22,7 @@ export interface ReviewEvidence {
   readonly inventory: Recording<[], Inventory>;
   /** What the id of the place at these offsets is made from. */
   readonly anchors: Recording<[path: string, start: number, end: number], string>;
+  readonly functions: Recording<[path: string, line: number, column: number], OwningFunction | undefined>;
   /** Absent for an analysis that the engine did not make in this process. */
   readonly run?: {
     readonly paths: readonly string[];

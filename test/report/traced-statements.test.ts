@@ -33,7 +33,7 @@ describe('the review', () => {
     const review = await reviewed(
       `import { Client } from 'acme-sdk'; const client = new Client({ baseUrl: 'https://a.acme.dev', apiKey: 'k' });\n${route('/a', 'client.orders.list()')}`,
     );
-    expect(toMarkdown(review)).toContain('Calls through 1 package may be missed: `acme-sdk`.');
+    expect(toMarkdown(review)).toContain('**Not followed:** calls through `acme-sdk`');
   });
 
   it.each([

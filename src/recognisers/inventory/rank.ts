@@ -13,10 +13,11 @@ export function ranked(rows: readonly Row[]): readonly ListedPlace[] {
       group.places.push(row.location, ...row.also);
       byOwner.set(row.owner, group);
     }
-    return [...byOwner.values()].map(({ first: { text, location }, places }) => ({
+    return [...byOwner.values()].map(({ first: { text, location, stakes }, places }) => ({
       kind,
       text,
       location,
+      stakes,
       also: onDistinctLines(places).slice(1, MAX_OTHER_PLACES + 1),
     }));
   });

@@ -27,12 +27,12 @@ export interface ListedPlace {
   readonly location: Location;
   /** The other places that the sentence rests on. */
   readonly also: readonly Location[];
+  readonly stakes: Stakes;
 }
 
 export interface Row extends ListedPlace {
   /** The function or state that the row is about. Of the rows of one kind and owner, only the most important is listed. */
   readonly owner: object;
-  readonly stakes: Stakes;
   /** Orders rows of equal stakes, the highest first. */
   readonly weight: number;
 }

@@ -1,5 +1,6 @@
 /** What the analysis did not see. */
 import type { BlindSpot, Review } from '../../../../checklist/index.ts';
+import { groupBy } from '../../../base/group-by.ts';
 import { count } from '../../markdown-text.ts';
 import { type Markup } from '../markup.ts';
 import { firstOf } from '../phrases.ts';
@@ -12,36 +13,49 @@ const LIMITS = 'Static analysis misses most lock, clock and idempotency bugs, an
 
 const CLIENT_PACKAGES: ReadonlySet<string> = new Set(['unknown store package', 'unknown queue package', 'unknown client package']);
 
-/** For the top of the page: the stores, queues, payment providers and unknown client packages whose calls were not followed. Empty if there are none. */
-export function mainGaps({ blindSpots = [], serviceDependencies = [] }: Review, markup: Markup): string {
-  const { text, code, strong } = markup;
-  const nothing = blindSpots.find(({ kind }) => kind === 'nothing judged');
-  if (nothing) return strong(nothing.reason);
-  const names = new Map<string, string>();
-  for (const spot of blindSpots) {
-    const peer = serviceDependencies.find(
+/** The stores, queues, payment providers and unknown client packages whose calls were not followed, by their names in markup. */
+function mainGaps(
+  { blindSpots = [], serviceDependencies = [] }: Review,
+  { text, code }: Markup,
+): readonly (readonly [string, readonly [BlindSpot, ...BlindSpot[]]])[] {
+  const nameOf = (spot: BlindSpot): string => {
+    if (CLIENT_PACKAGES.has(spot.kind)) return spot.package === undefined ? '' : code(spot.package);
+    const dependency = serviceDependencies.find(
       ({ at, peerKind, payments = false }) =>
         spot.kind === 'untraced client' &&
         (payments || ['database', 'cache', 'broker'].includes(peerKind)) &&
         at.some(({ path, line }) => path === spot.path && line === spot.line),
-    )?.peer;
-    const name = CLIENT_PACKAGES.has(spot.kind) ? spot.package && code(spot.package) : peer && text(peer);
-    if (name !== undefined && !names.has(name)) names.set(name, `${name} (${where(spot, markup)})`);
-  }
-  if (names.size === 0) return '';
-  return `${strong('Not followed:')} calls through ${firstOf([...names.values()], MAX_NAMED)}. The lists below may lack what runs through them.`;
+    );
+    return text(dependency?.peer ?? '');
+  };
+  return [...groupBy(blindSpots, nameOf)].filter(([name]) => name !== '');
 }
 
-export function unseenBlocks({ blindSpots = [], unseenWork = [], services = [] }: Review, markup: Markup): readonly string[] {
+/** For the top of the page. What it names is not listed again at the end. Empty if there is nothing. */
+export function notFollowedLine(review: Review, markup: Markup): string {
+  const names = mainGaps(review, markup).map(([name, [spot]]) => `${name} (${where(spot, markup)})`);
+  if (names.length === 0) return '';
+  return `${markup.strong('Not followed:')} calls through ${firstOf(names, MAX_NAMED)}. The lists below may lack what runs through them.`;
+}
+
+export function unseenBlocks(review: Review, markup: Markup): readonly string[] {
   const { text, code, place, paragraph, list, fold } = markup;
-  const packages = [...new Set(blindSpots.flatMap((spot) => spot.package ?? []))];
+  const { unseenWork = [], services = [], nothingFound } = review;
+  const blindSpots = (review.blindSpots ?? []).filter(({ reason }) => reason !== nothingFound);
+  const atTop = new Set(
+    mainGaps(review, markup)
+      .slice(0, MAX_NAMED)
+      .flatMap(([, spots]) => spots),
+  );
+  // The fold has only the details of what is named elsewhere.
+  const isNamed = (spot: BlindSpot): boolean => spot.package !== undefined || atTop.has(spot);
+  const packages = [...new Set(blindSpots.filter((spot) => !atTop.has(spot)).flatMap((spot) => spot.package ?? []))];
   const foreign = services.filter(({ analysed }) => !analysed).map(({ name, language }) => `${name} (${language})`);
   const variants = [...new Set(services.flatMap(({ variant }) => variant?.others ?? []))];
   const gaps = [
     ...unseenWork.map(({ at, what }) => spaced(place(at), text(what))),
     ...blindSpots
-      // The paragraph names the packages.
-      .toSorted((a, b) => Number(a.package !== undefined) - Number(b.package !== undefined) || b.blocks.length - a.blocks.length)
+      .toSorted((a, b) => Number(isNamed(a)) - Number(isNamed(b)) || b.blocks.length - a.blocks.length)
       .map((spot) =>
         spaced(
           spot.path !== '.' && where(spot, markup),
@@ -51,11 +65,12 @@ export function unseenBlocks({ blindSpots = [], unseenWork = [], services = [] }
       ),
   ];
   const items = gaps.map((content) => ({ content }));
-  const visible = Math.min(VISIBLE_GAPS, gaps.length - blindSpots.filter((spot) => spot.package !== undefined).length);
+  const visible = Math.min(VISIBLE_GAPS, gaps.length - blindSpots.filter(isNamed).length);
   return [
     paragraph(
       spaced(
         LIMITS,
+        nothingFound !== undefined && 'No route or job was followed to a remote call.',
         packages.length > 0 &&
           `Calls through ${count(packages.length, 'package')} may be missed: ${firstOf(packages.map(code), MAX_PACKAGES)}.`,
         foreign.length > 0 && text(`Services that were not read: ${firstOf(foreign, MAX_NAMED)}.`),

@@ -1,0 +1,18 @@
+import { spansAround } from '../extract/index.ts';
+import type { SourceFile } from './facts-cache.ts';
+import { declarationAt } from './fingerprint.ts';
+
+/** The innermost named function at a position, or else the outermost one, with its offset. Undefined at the top level. */
+export function functionAt(
+  { facts }: SourceFile,
+  line: number,
+  column: number,
+): { readonly start: number; readonly name: string } | undefined {
+  const offset = (facts.lineStarts[line - 1] ?? 0) + column - 1;
+  // The first function is the module itself.
+  const around = spansAround(facts.functions, offset)
+    .filter(({ id }) => id !== 0)
+    .sort((a, b) => a.span[0] - b.span[0]);
+  const found = around.findLast(({ name }) => name !== undefined) ?? around[0];
+  return found && { start: found.span[0], name: found.name === undefined ? '' : declarationAt(facts, offset) };
+}
