@@ -26,6 +26,9 @@ inputs:
   show-risks:
     description: Whether to annotate and upload the open risks of design-review.yml too. With new-since, only those that the change adds or touches are annotated, and the job summary lists those that it closes. They never fail the step.
     default: 'false'
+  show-places:
+    description: Whether to add a notice for each open place of the design review that the change adds, such as two writes without a transaction. Needs new-since. They never fail the step.
+    default: 'false'
   upload-sarif:
     description: Whether to upload the findings to code scanning, which needs write access to security-events.
     default: 'false'
@@ -59,6 +62,7 @@ runs:
         INPUT_CHANGED: ${{ inputs.changed }}
         INPUT_NEW_SINCE: ${{ inputs.new-since }}
         INPUT_SHOW_RISKS: ${{ inputs.show-risks }}
+        INPUT_SHOW_PLACES: ${{ inputs.show-places }}
         INPUT_UPLOAD_SARIF: ${{ inputs.upload-sarif }}
         INPUT_CATEGORY: ${{ inputs.category }}
       run: |
@@ -73,6 +77,15 @@ runs:
           selection=(--show risks "${selection[@]}")
         elif [ "$INPUT_SHOW_RISKS" != false ]; then
           echo "::error::show-risks must be true or false"
+          exit 2
+        fi
+        places=
+        if [ "$INPUT_SHOW_PLACES" = true ] && [ -n "$INPUT_NEW_SINCE" ]; then
+          places=--show=places
+        elif [ "$INPUT_SHOW_PLACES" = true ]; then
+          echo "::notice::No places are listed: show-places needs new-since."
+        elif [ "$INPUT_SHOW_PLACES" != false ]; then
+          echo "::error::show-places must be true or false"
           exit 2
         fi
         while read -r line; do
@@ -96,7 +109,7 @@ runs:
         fi
 
         check --format github --fail-on "$INPUT_FAIL_ON" ${INPUT_CHANGED:+"--changed=$INPUT_CHANGED"} \
-          ${INPUT_NEW_SINCE:+"--new-since=$INPUT_NEW_SINCE"} \
+          ${INPUT_NEW_SINCE:+"--new-since=$INPUT_NEW_SINCE"} ${places:+"$places"} \
           ${GITHUB_STEP_SUMMARY:+"--summary-file=$GITHUB_STEP_SUMMARY"}
 
     - name: Upload to code scanning

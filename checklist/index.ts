@@ -8,6 +8,8 @@ export { itemOfPlace } from './answers/item-of-place.ts';
 export { newlyClosedRisks, listRisks, type RiskListing } from './answers/listed-risks.ts';
 export { placesToDismiss } from './answers/triage-places.ts';
 export { buildReview } from './build-review.ts';
+export { placeFactsOf, placesAdded, type PlaceFacts } from './changes/branch-places.ts';
+export type { CodeHistory } from './changes/comparable.ts';
 export { compareReviews, scopeOf } from './changes/compare-reviews.ts';
 export { howDecided } from './guidelines/how-decided.ts';
 export { guidelines } from './guidelines/index.ts';

@@ -1,5 +1,5 @@
 /** A failure is new or fixed only if the review that lacks it could have reported it. */
-import type { Change, Evidence, Review } from '../model/review.ts';
+import type { Change, Evidence, QuestionPlace, Review } from '../model/review.ts';
 import { hadOtherName, lostItsName } from './renamed-peers.ts';
 
 const RENAMED = 'The earlier review named and grouped peers differently.';
@@ -11,7 +11,16 @@ export interface CurrentFiles {
   readonly ignoresAnswers?: boolean;
   readonly exists: (path: string) => boolean;
   /** Whether the file is part of the review and the rule ran on it. */
-  readonly isChecked: (path: string, rule: string) => boolean;
+  readonly isChecked: (path: string, rule?: string) => boolean;
+  readonly history?: CodeHistory | undefined;
+}
+
+/** Compares the code of a place with the code that the earlier review saw. Undefined: that is not known. */
+export interface CodeHistory {
+  /** For a place of the current review. */
+  readonly isAdded: (place: Pick<QuestionPlace, 'at' | 'also'>) => boolean | undefined;
+  /** For a place of the earlier review. */
+  readonly isRemoved: (place: Pick<QuestionPlace, 'at' | 'also'>) => boolean | undefined;
 }
 
 /** Why a failure that only the current review has may have been there before. */

@@ -7,6 +7,7 @@ import { additionsSince } from './additions.ts';
 import { covers, rulesOf, whyNotFixed, whyNotNew, withOtherVariant, type CurrentFiles } from './comparable.ts';
 import { compareConclusions } from './conclusion-changes.ts';
 import { compareFailures } from './failures.ts';
+import { placesSince } from './place-changes.ts';
 import { withCurrentNames } from './renamed-services.ts';
 import { compareReviewers, ignoredReviewers } from './reviewer-changes.ts';
 
@@ -46,6 +47,7 @@ export function compareReviews(stored: Review, current: Review, files: CurrentFi
       to: countEvidence(items),
     })),
     ...additions,
+    ...placesSince(earlier, current, files),
     notes: [...notes, ...additions.notes],
   };
 }

@@ -4,6 +4,7 @@ import type { Place } from './place.ts';
 import type { Outcome } from './review-answers.ts';
 import type { MeetingVerdict, Rating } from './review-conclusion.ts';
 import type { EvidenceCounts, ItemVerdict } from './review-items.ts';
+import type { PageQuestion, QuestionPlace } from './review-page.ts';
 import type { Worker } from './review-workers.ts';
 
 /** What a later comparison needs to know besides `Review.service` and `Review.looked`. */
@@ -35,8 +36,25 @@ export interface ReviewChanges {
   readonly newDependencies?: readonly { readonly service: string; readonly peer: string; readonly at?: Place }[];
   /** In the order of `Review.workers`. Absent if another release made the earlier review. */
   readonly newWorkers?: readonly Pick<Worker, 'kind' | 'name' | 'at' | 'services'>[];
+  /** The places of `Review.pageQuestions`. Absent if none differs. */
+  readonly places?: PlaceChanges;
   /** Sentences that qualify the comparison. */
   readonly notes: readonly string[];
+}
+
+/** An open place with its question. If a place only gained one of its `members`, this is that hotspot. */
+export interface NewPlace
+  extends Pick<QuestionPlace, 'id' | 'kind' | 'text' | 'at' | 'also'>, Pick<PageQuestion, 'guideline' | 'question'> {}
+
+export interface PlaceChanges {
+  /** In the order of the page. */
+  readonly new: readonly NewPlace[];
+  /** As the earlier review gave them. */
+  readonly gone: readonly Pick<QuestionPlace, 'kind' | 'text' | 'at'>[];
+  /** Open places that the earlier review lacks, but may have been unable to list. */
+  readonly notCompared: readonly NewPlace[];
+  /** The numbers of the rated guidelines that have a new place. */
+  readonly ratedGuidelines: readonly number[];
 }
 
 /** A finding (with `rule` and `fingerprint`), or failing evidence from the system model (with `risk`). */

@@ -35,7 +35,7 @@ function workerText({ kind, name, handler = name, startedBy }: Worker): string {
 }
 
 /** A hotspot is open while one of its items has it open. */
-export function hotspotPlaces(items: readonly ItemReview[], workers: readonly Worker[]): readonly FoundPlace[] {
+export function hotspotPlaces(items: readonly Pick<ItemReview, 'hotspots'>[], workers: readonly Worker[]): readonly FoundPlace[] {
   const workerAt = new Map(workers.map((worker) => [lineKey(worker.at), worker]));
   const all = items.flatMap(({ hotspots = [] }) => hotspots);
   const byId = new Map([...all, ...all.filter(({ status }) => status === 'open')].map((hotspot) => [hotspot.fingerprint, hotspot]));
@@ -58,7 +58,7 @@ function hotspotText({ source, repeats, question, observation = question }: Revi
 }
 
 /** The ignore comments that lack a reason, an owner or an end. */
-export function ignoredPlaces({ findings, date }: Reviewed): readonly FoundPlace[] {
+export function ignoredPlaces({ findings, date }: Pick<Reviewed, 'findings' | 'date'>): readonly FoundPlace[] {
   const ignored = findings.flatMap(({ suppression, rule, fingerprint, location }) => {
     const lack = suppression && missingFrom(suppression, date);
     if (suppression === undefined || lack === undefined) return [];

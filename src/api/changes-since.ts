@@ -1,4 +1,4 @@
-import { compareReviews, type Review, type ReviewChanges } from '../../checklist/index.ts';
+import { compareReviews, type CodeHistory, type Review, type ReviewChanges } from '../../checklist/index.ts';
 import { existsIn } from '../discover/index.ts';
 import type { ReviewEvidence } from './review-evidence.ts';
 import { asStoredReview } from './stored-review.ts';
@@ -10,6 +10,7 @@ export function changesSince(
   root: string,
   { analysis, system, run }: ReviewEvidence,
   ignoresAnswers = false,
+  history?: CodeHistory,
 ): ReviewChanges {
   const service = system?.services.find(({ name }) => name === review.service);
   const judged = analysis.files.filter((file) => file.judged && review.looked.contexts.includes(file.context));
@@ -17,7 +18,8 @@ export function changesSince(
   const isEnabled = (file: string, id: string): boolean => run?.rules.get(file)?.includes(id) ?? true;
   return compareReviews(asStoredReview(earlier, '`since`'), review, {
     ignoresAnswers,
+    history,
     exists: existsIn(root),
-    isChecked: (file, rule) => reviewed.has(file) && isEnabled(file, rule),
+    isChecked: (file, rule) => reviewed.has(file) && (rule === undefined || isEnabled(file, rule)),
   });
 }

@@ -55,7 +55,7 @@ export function gatherEvidence(analysis: Analysis, options: GatherOptions): Revi
   };
 }
 
-function inventoryRequest({ files }: Analysis): InventoryRequest {
+export function inventoryRequest({ files }: Analysis): InventoryRequest {
   const served = files.filter(({ context }) => context === 'server');
   return { files: served.map(({ path }) => path), searched: served.filter(({ judged }) => judged).map(({ path }) => path) };
 }

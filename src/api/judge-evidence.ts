@@ -1,5 +1,13 @@
 /** Turns evidence into a review. This loads no part of the engine. */
-import { buildReview, scopeOf, type AnswersFile, type Review, type ReviewMeta, type ReviewRun } from '../../checklist/index.ts';
+import {
+  buildReview,
+  scopeOf,
+  type AnswersFile,
+  type CodeHistory,
+  type Review,
+  type ReviewMeta,
+  type ReviewRun,
+} from '../../checklist/index.ts';
 import { resultOf } from '../base/recording.ts';
 import { homepage, name, version } from '../base/tool.ts';
 import type { Analysis } from '../engine/result.ts';
@@ -20,6 +28,7 @@ export interface Judging extends Pick<ReviewMeta, 'repository' | 'date' | 'servi
   /** The answers were not read, which differs from having none. */
   readonly ignoresAnswers?: boolean;
   readonly since?: Review | undefined;
+  readonly history?: CodeHistory | undefined;
 }
 
 /** `world` is the linked program that the evidence was gathered from. Without it, a fault or a `NotRecordedError` is thrown. */
@@ -42,7 +51,9 @@ export function judgeEvidence(evidence: ReviewEvidence, judging: Judging, world?
   const warnings = [...judged.looked.warnings, ...resultOf(evidence.inventory).warnings];
   const notes = [...judged.looked.notes, ...misplacedAnswers(root, judged, paths), ...evidence.notes];
   const review: Review = { ...judged, looked: { ...judged.looked, warnings, notes }, ...(run && { scope: scopeOf(paths) }) };
-  return since === undefined ? review : { ...review, changes: changesSince(since, review, root, evidence, judging.ignoresAnswers) };
+  return since === undefined
+    ? review
+    : { ...review, changes: changesSince(since, review, root, evidence, judging.ignoresAnswers, judging.history) };
 }
 
 /** Analyses run on demand, so a fault can occur after the blind spots were listed. The items are then answered again. */

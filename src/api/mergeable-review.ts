@@ -70,6 +70,7 @@ const MERGEABLE = object(
     serviceDependencies: list(dependency),
     systemRisks: list(systemRisk),
     actions: list(action),
+    progress: object({ places: object({ open: integer, settled: integer, risk: integer }), rated: integer, finished: flag }),
   },
 );
 

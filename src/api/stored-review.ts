@@ -16,9 +16,13 @@ const dependency = object(
   { peerProduct: text, peerAliases: list(text) },
 );
 const facts = list(object({ state: text, text }));
-const worker = object({ kind: text, name: text, at: place, driver: facts, repeats: facts }, { handler: text });
+const worker = object({ kind: text, name: text, at: place, driver: facts, repeats: facts }, { id: text, handler: text, startedBy: text });
 const traits = object({ scope: text, code: text, target: text }, { reaches: text });
-const hotspot = object({ fingerprint: text, status: text, question: text, items: list(text), location }, { services: list(text) });
+const hotspot = object(
+  { fingerprint: text, status: text, question: text, items: list(text), location },
+  { services: list(text), source: text, rule: text, observation: text },
+);
+const row = { kind: text, text, at: place, also: list(place) };
 const citation = object(
   { path: text, line: integer },
   { endLine: integer, note: text, inline: text, lost: flag, change: text, excerpt: object({ firstLine: integer, lines: list(text) }) },
@@ -106,6 +110,8 @@ const STORED_REVIEW = object(
     services: list(object({ name: text }, { variant: object({ judged: text }) })),
     serviceDependencies: list(dependency),
     workers: list(worker),
+    inventory: list(object(row)),
+    pageQuestions: list(object({ places: list(object({ ...row, id: text }, { members: list(text) })) })),
     systemRisks: list(object({}, { rank: integer })),
     reviewerRisks: list(reviewerRisk()),
     closedRisks: list(reviewerRisk({ outcome })),

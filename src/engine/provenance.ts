@@ -4,6 +4,7 @@ import type { Applications } from '../contexts/index.ts';
 import type { DiskHost } from '../discover/index.ts';
 import type { UnusedCode } from '../reachability/index.ts';
 import type { JudgedFile } from './judge-files.ts';
+import type { FileSubset } from './request.ts';
 import type { Analysis, AnalysisOptions } from './result.ts';
 import type { SettingsTree } from '../settings/index.ts';
 import type { World } from './world.ts';
@@ -19,6 +20,8 @@ export interface Provenance {
   readonly sources: readonly string[];
   /** Searches for the hotspots, which the analysis has only if they were asked for. */
   readonly hotspots: () => readonly Hotspot[];
+  /** Judges some files with the rules of a review, in the same linked program. */
+  readonly withAllRules: (subset: FileSubset) => Analysis;
   /** Searches one file for unused code. Undefined if no search is made. */
   readonly unusedIn: (path: string) => readonly UnusedCode[] | undefined;
 }

@@ -82,6 +82,15 @@ describe('the Action', () => {
     expect(run?.results?.map(({ locations }) => locations?.[0]?.physicalLocation?.artifactLocation?.uri)).toEqual(['api/a.ts', 'api/c.ts']);
   });
 
+  it('gives a notice for a new place, and still uploads and passes', () => {
+    const workspace = commitAll(scratch({ 'a.ts': 'export const a = 1;\n' }));
+    write(workspace, 'a.ts', "import cron from 'node-cron';\ncron.schedule('0 7 * * *', () => console.log('up'));\n");
+    const { status, log, outputs } = runAction(workspace, { 'show-places': 'true', 'new-since': 'main', 'upload-sarif': 'true' });
+    expect([status, outputs]).toEqual([0, expect.stringContaining('sarif=')]);
+    expect(log).toContain('::notice file=a.ts,line=2,title=fallacies/new-place');
+    expect(runAction(workspace, { 'show-places': 'true' })).toMatchObject({ status: 0, log: expect.stringContaining('needs new-since') });
+  });
+
   slowIt('annotates and uploads recorded risks only if asked to, and still passes', () => {
     const risks = [{ title: 'Skips rows', item: '4.6', severity: 'high', places: ['a.ts:1'] }];
     const workspace = scratch({ '.git/': '', 'a.ts': 'export const a = 1;\n', 'design-review.yml': JSON.stringify({ version: 1, risks }) });
@@ -118,12 +127,15 @@ describe('the Action', () => {
     expect(log).toContain('no file was judged');
   });
 
-  it.each([{ 'upload-sarif': 'yes' }, { 'fail-on-empty': 'yes' }, { 'show-risks': 'yes' }, { 'fail-on': 'error' }])(
-    'cannot run with %j',
-    (inputs) => {
-      expect(runAction(scratch(), inputs).status).toBe(2);
-    },
-  );
+  it.each([
+    { 'upload-sarif': 'yes' },
+    { 'fail-on-empty': 'yes' },
+    { 'show-risks': 'yes' },
+    { 'show-places': 'yes' },
+    { 'fail-on': 'error' },
+  ])('cannot run with %j', (inputs) => {
+    expect(runAction(scratch(), inputs).status).toBe(2);
+  });
 });
 
 describe('the documented recipe', () => {

@@ -1,3 +1,4 @@
+import type { GatheredPlaces } from '../../api/gather-places.ts';
 import { cacheDirectory, ResultCache } from '../../cache/index.ts';
 import { createFileHost, isHeapWarning, portablePath, type DiskHost, type FileSystem } from '../../discover/index.ts';
 import type { AnalysisRequest } from '../../engine/request.ts';
@@ -58,8 +59,8 @@ async function analyseCached(
       },
       compute: async () => {
         const stages = settings ? { ...withoutStages(host, settings), storedFacts: cache.storedFacts } : cache;
-        const analysis = await (await engine()).analyse(options, stages);
-        const isComplete = !analysis.warnings.some(isHeapWarning);
+        const analysis: Analysis & { readonly places?: GatheredPlaces } = await (await engine()).analyse(options, stages);
+        const isComplete = ![...analysis.warnings, ...(analysis.places?.warnings ?? [])].some(isHeapWarning);
         if (settings || !isComplete) cache.flush();
         else cache.save({ ...analysis, root: '', sites: [] });
         // A read-only home directory is normal in CI containers, where `check` runs once.

@@ -13,6 +13,7 @@ import { analyseSelection, type RuleSelection } from './analyse-selection.ts';
 import { settingsForBase } from './base-settings.ts';
 import type { CacheFlags } from './cached-engine.ts';
 import { changedSources, filesWithPartners, type CurrentRequest } from './partner-files.ts';
+import { searchOfBase } from './place-search.ts';
 import { withSnapshot, type SourcedAnalysis } from './snapshot-engine.ts';
 
 export interface AnalysedBase {
@@ -56,13 +57,14 @@ export async function findPreexisting(
   for (const base of bases) {
     const changed = changedSources(base, current, request);
     const subset = filesWithPartners(base, current, request, changed);
-    if (subset?.files.length === 0) continue;
+    const places = searchOfBase(current, changed);
+    if (subset?.files.length === 0 && places === undefined) continue;
     const settings = hasSameSettings(base, current)
       ? undefined
       : settingsForBase(createFileHost(root, { fileSystem: base }), createFileHost(root, { fileSystem }), config);
     // All paths, since a file may have moved into the given ones.
     const analysis = await analyseSelection(
-      { root, paths: [], ...(examples && { examples }), hotspots: true, ...(subset && { subset }) },
+      { root, paths: [], ...(examples && { examples }), hotspots: true, ...(subset && { subset }), ...(places && { places }) },
       options,
       withSnapshot(session, options, base, settings),
     );

@@ -36,10 +36,12 @@ import { withChangedSettings } from './changed-settings.ts';
 import { filterFindings, type Filters } from './filter-findings.ts';
 import { gitPrefix } from './git.ts';
 import { hotspotLister, hotspotsToCount } from './list-hotspots.ts';
+import { newPlaces } from './list-places.ts';
 import { recordedRisks } from './list-risks.ts';
 import { findPreexisting, openBases } from './new-since.ts';
 import { pairWithBase } from './pair-with-base.ts';
-import { withSharedFacts, withSnapshot } from './snapshot-engine.ts';
+import { searchOfBranch } from './place-search.ts';
+import { withPlaceSearch, withSharedFacts, withSnapshot } from './snapshot-engine.ts';
 import { sourceReader } from './source-reader.ts';
 import { openIndex, STAGED_ONLY_NOTE, stagedChangesSince, stagedFiles } from './staged.ts';
 import { failsStrictSuppressions } from './strict-suppressions.ts';
@@ -54,7 +56,7 @@ export interface CheckOptions extends RuleSelection, CacheFlags {
   readonly sarifCategory?: string;
   readonly sarifOmitSuppressed?: boolean;
   readonly sarifGitRoot?: boolean;
-  readonly show?: readonly ('unknown' | 'hotspots' | 'risks')[];
+  readonly show?: readonly ('unknown' | 'hotspots' | 'risks' | 'places')[];
   readonly failOn: Threshold;
   readonly failOnEmpty?: boolean;
   readonly quiet?: boolean;
@@ -84,9 +86,10 @@ export async function runCheck(given: readonly string[], options: CheckOptions, 
   const listHotspots = show.includes('hotspots') ? await hotspotLister(input.root, io, index) : undefined;
   const subset = index && options.stagedOnly ? stagedFiles(index, input.root, io.env) : undefined;
   const request = { ...input, ...(workers !== undefined && { workers }), hotspots: true, ...(subset && { subset }) };
-  const sharing = withSharedFacts(session);
+  const sharing = withPlaceSearch(withSharedFacts(session));
   const current = index ? withSnapshot(sharing, options, index) : withCache(sharing, options);
-  const whole = await analyseSelection(request, options, current);
+  const search = bases && show.includes('places') ? { places: searchOfBranch(input.root, bases, index, subset?.files) } : undefined;
+  const whole = await analyseSelection({ ...request, ...search }, options, current);
   const earlier = bases && (await findPreexisting(bases, whole, request, options, sharing));
   const allPaths =
     (await analyseForMoves(chosen.baseline, request, options, current, index)) ??
@@ -101,6 +104,7 @@ export async function runCheck(given: readonly string[], options: CheckOptions, 
   const { hotspots, notes } = listHotspots
     ? { hotspots: listHotspots(analysis, filters), notes: [] }
     : await hotspotsToCount(analysis, filters, io);
+  const { places, notes: placeNotes = [] } = search && earlier ? await newPlaces(whole, earlier, filters, io) : {};
   const showsRisks = show.includes('risks');
   const recorded = await recordedRisks(
     analysis,
@@ -111,10 +115,11 @@ export async function runCheck(given: readonly string[], options: CheckOptions, 
   const riskWarnings = showsRisks || notes.length === 0 ? recorded.warnings : [];
   const report = {
     ...buildCheckReport(
-      { ...analysis, warnings: [...analysis.warnings, ...riskWarnings], notes: [...analysis.notes, ...notes] },
+      { ...analysis, warnings: [...analysis.warnings, ...riskWarnings], notes: [...analysis.notes, ...notes, ...placeNotes] },
       { contexts: options.context, unknown: show.includes('unknown') },
     ),
     ...((listHotspots !== undefined || options.format === 'compact') && { hotspots }),
+    ...(places && { places }),
     ...(showsRisks && { reviewerRisks: recorded.risks }),
     ...(showsRisks && recorded.closed.length > 0 && { closedRisks: recorded.closed }),
     ...(recorded.warnings[0] && { risksError: recorded.warnings[0] }),
@@ -140,7 +145,7 @@ export async function runCheck(given: readonly string[], options: CheckOptions, 
   );
   if (options.summaryFile !== undefined) await deliver(toJobSummary({ ...report, summary }), options.summaryFile, io);
   if (!options.quiet) await io.stderr.write(toWarnings(report.warnings, [...report.notes, ...eslintNote(input.root)]));
-  else await io.stderr.write(toWarnings([...essentialWarnings(analysis, options), ...(showsRisks ? riskWarnings : [])], []));
+  else await io.stderr.write(toWarnings([...essentialWarnings(analysis, options), ...(showsRisks ? riskWarnings : [])], placeNotes));
   await warnIfEmpty(whyEmpty, io);
   if (whyEmpty !== undefined && options.failOnEmpty) return 2;
   const hasFaultyComments = await failsStrictSuppressions(analysis, options, io);
@@ -159,7 +164,13 @@ function validateSarifFlags({ format, sarifCategory, sarifOmitSuppressed, sarifG
   }
 }
 
-function validateShow({ format, show = [] }: CheckOptions): void {
+function validateShow({ format, newSince, show = [] }: CheckOptions): void {
+  if (show.includes('places') && newSince === undefined) {
+    throw new InputError('--show places needs --new-since, such as --new-since main; `fallacies review` lists all places');
+  }
+  if (show.includes('places') && (format === 'sarif' || format === 'gitlab')) {
+    throw new InputError('--show places needs --format terminal, compact, json, markdown or github');
+  }
   if (show.includes('hotspots') && !['terminal', 'json', 'compact'].includes(format)) {
     throw new InputError('--show hotspots needs --format terminal or json, or compact');
   }

@@ -1,3 +1,4 @@
+import type { GatheredPlaces } from '../../api/gather-places.ts';
 import type { FileSystem } from '../../discover/index.ts';
 import { FactsCache } from '../../engine/facts-cache.ts';
 import type { AnalysisRequest } from '../../engine/request.ts';
@@ -11,6 +12,8 @@ import { withCache, type CacheFlags } from './cached-engine.ts';
 /** An analysis that says where its files are, if they are not on disk. */
 export interface SourcedAnalysis extends Analysis {
   readonly fileSystem?: FileSystem;
+  /** Only if the request asked for them. */
+  readonly places?: GatheredPlaces;
 }
 
 /** A session that analyses a snapshot. `settings` replace its own. */
@@ -29,6 +32,17 @@ export function withSnapshot(session: Session, flags: CacheFlags, snapshot: Snap
 export function withSharedFacts(session: Session): Session {
   const facts = new FactsCache();
   return withEngine(session, async (options, cache) => (await session.engine()).analyse(options, cache, facts));
+}
+
+/** A session that answers a request for places while the program is linked, so that a cache stores them with the findings. */
+export function withPlaceSearch(session: Session): Session {
+  return withEngine(session, async ({ places, ...options }, ...rest): Promise<SourcedAnalysis> => {
+    const analysis = await (await session.engine()).analyse(options, ...rest);
+    if (places === undefined) return analysis;
+    const { gatherPlaces } = await import('../../api/gather-places.ts');
+    // The warnings are copied before the search, so a fault in it cannot fail `--strict-input`.
+    return { ...analysis, places: gatherPlaces(analysis, places) };
+  });
 }
 
 function withEngine(session: Session, analyse: Engine['analyse']): Session {

@@ -31,7 +31,7 @@ Examples:
 const FORMATS = ['terminal', 'json', 'sarif', 'github', 'gitlab', 'compact', 'md'] as const;
 const STDIN = ['stdin', 'stdinFilename'];
 const NEED_ONE_ROOT = [...STDIN, 'watch', 'staged', 'stagedOnly', 'output', 'summaryFile', 'failOnEmpty'];
-const SHOWN = ['unknown', 'hotspots', 'risks'] as const;
+const SHOWN = ['unknown', 'hotspots', 'risks', 'places'] as const;
 
 function parseShow(list: string, earlier: CheckOptions['show'] = []): CheckOptions['show'] {
   const added = list.split(',').map((name) => {
@@ -80,7 +80,7 @@ export function addCheck(program: Command, session: Session): void {
     .addOption(
       new Option(
         '--show <what>',
-        'also list, comma-separated: unknown (undecided sites), hotspots (questions for a person), risks (recorded in design-review.yml)',
+        'also list, comma-separated: unknown (undecided sites), hotspots (questions for a person), risks (recorded in design-review.yml), places (what a branch adds to the review; needs --new-since)',
       ).argParser(parseShow),
     )
     .optionsGroup('Shape the output:')

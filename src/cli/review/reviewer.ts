@@ -44,7 +44,7 @@ export class Reviewer {
     this.#session = session;
   }
 
-  async review(choices: Pick<Judging, 'date' | 'service' | 'since'>): Promise<Reviewed> {
+  async review(choices: Pick<Judging, 'date' | 'service' | 'since' | 'history'>): Promise<Reviewed> {
     const { root, ignoresAnswers = false } = this.#subject;
     const { io } = this.#session;
     const judgingNow = (): Judging => ({

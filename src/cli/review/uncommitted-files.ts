@@ -20,7 +20,7 @@ export function withUncommittedFiles(review: Review, root: string, env: Io['env'
 }
 
 /** Undefined without git, which a review does not require. */
-function committedBlobs(root: string, commit: string, env: Io['env']): ReadonlyMap<string, string> | undefined {
+export function committedBlobs(root: string, commit: string, env: Io['env']): ReadonlyMap<string, string> | undefined {
   try {
     return listBlobs(root, commit, env);
   } catch (error) {

@@ -1,13 +1,15 @@
 import type { CheckReport } from './check-report.ts';
 import { riskLevel, riskMessage, RISKS_RULE, shownAt } from './listed-risks.ts';
+import { placeMessage } from './new-places.ts';
+import { printedId } from '../review/phrases.ts';
 import { prefixPaths } from './prefix-paths.ts';
 import { visible } from '../visible.ts';
 
 const LEVELS = { critical: 'error', high: 'error', medium: 'warning', low: 'note' } as const;
 
-/** One line for each open finding, hotspot, listed risk and listed unknown site: `path:line:column: level: message [rule, severity]`. */
+/** One line for each open finding, hotspot, and listed place, risk or unknown site: `path:line:column: level: message [rule, severity]`. */
 export function toCompact(report: CheckReport, pathPrefix = ''): string {
-  const { findings, hotspots = [], reviewerRisks = [], unknown = [] } = prefixPaths(report, pathPrefix);
+  const { findings, hotspots = [], places = [], reviewerRisks = [], unknown = [] } = prefixPaths(report, pathPrefix);
   const rows = [
     ...findings
       .filter(({ suppression }) => !suppression)
@@ -17,6 +19,7 @@ export function toCompact(report: CheckReport, pathPrefix = ''): string {
         text: `${LEVELS[severity]}: ${message} [${rule}, ${severity}]`,
       })),
     ...hotspots.map(({ location: { path, start }, rule, question }) => ({ path, ...start, text: `note: ${question} [${rule}, hotspot]` })),
+    ...places.map((place) => ({ ...place.at, text: `note: ${placeMessage(place)} (id ${printedId(place.id)}) [${place.kind}, place]` })),
     ...reviewerRisks.map((risk) => ({
       ...shownAt(risk),
       column: 1,

@@ -1,8 +1,10 @@
-import type { ListedRisk } from '../../../checklist/index.ts';
+import type { ListedRisk, NewPlace } from '../../../checklist/index.ts';
 import type { Finding, Severity } from '../../../rules/finding.ts';
 import type { CheckReport } from './check-report.ts';
 import { closedLines, missingRisks, riskLevel, riskMessage, RISKS_RULE, shownAt } from './listed-risks.ts';
 import { messageLines } from './message-lines.ts';
+import { howToAnswer, placeMessage } from './new-places.ts';
+import { printedId } from '../review/phrases.ts';
 import { prefixPaths } from './prefix-paths.ts';
 import { summaryLine } from './summary-line.ts';
 import { visible } from '../visible.ts';
@@ -11,11 +13,11 @@ const COMMANDS: Readonly<Record<Severity, string>> = { critical: 'error', high: 
 const MAX_RELATED = 5;
 
 /**
- * GitHub Actions workflow commands: one annotation for each finding that is not suppressed and each listed risk, then the summary.
+ * GitHub Actions workflow commands: one annotation for each finding that is not suppressed and each listed risk or place, then the summary.
  * `pathPrefix` leads from the git root to the analysed root.
  */
 export function toGithub(report: CheckReport, pathPrefix: string): string {
-  const { findings, reviewerRisks = [] } = prefixPaths(report, pathPrefix);
+  const { findings, places = [], reviewerRisks = [] } = prefixPaths(report, pathPrefix);
   const open = findings.filter(({ suppression }) => !suppression);
   // GitHub shows only the first few annotations of each level.
   const confirmed = reviewerRisks.filter(({ proposed }) => !proposed);
@@ -24,7 +26,7 @@ export function toGithub(report: CheckReport, pathPrefix: string): string {
     ...confirmed.filter((risk) => risk.severity === severity).map(riskAnnotation),
   ]);
   const drafts = reviewerRisks.filter(({ proposed }) => proposed).map(riskAnnotation);
-  return `${[...incompleteAnnotations(report, pathPrefix), ...worstFirst, ...drafts, ...closedLines(report).map(visible), summaryLine(report)].join('\n')}\n`;
+  return `${[...incompleteAnnotations(report, pathPrefix), ...worstFirst, ...places.map(placeAnnotation), ...drafts, ...closedLines(report).map(visible), summaryLine(report)].join('\n')}\n`;
 }
 
 function incompleteAnnotations(report: CheckReport, pathPrefix: string): readonly string[] {
@@ -60,6 +62,12 @@ function riskAnnotation(risk: ListedRisk): string {
   const properties = { file: path, line, endLine, title: `fallacies/${RISKS_RULE} (${risk.severity})` };
   const lines = [`${path}:${line}: ${riskMessage(risk)}`, `Recorded as ${risk.id} at ${risk.entry.path}:${risk.entry.line}`];
   return command(riskLevel(risk) === 'note' ? 'notice' : 'warning', properties, lines);
+}
+
+function placeAnnotation(place: NewPlace): string {
+  const { path, line } = place.at;
+  const properties = { file: path, line, title: `fallacies/new-place (guideline ${place.guideline})` };
+  return command('notice', properties, [`${path}:${line}: ${placeMessage(place)}`, howToAnswer(printedId(place.id))]);
 }
 
 function command(level: string, properties: Readonly<Record<string, string | number>>, lines: readonly string[]): string {

@@ -5,6 +5,8 @@ import { fixFirst } from './fix-first.ts';
 import { messageLines } from './message-lines.ts';
 import { closingSentence, riskMessage, riskTitle, shownAt } from './listed-risks.ts';
 import { code, section, table, text } from '../markdown-text.ts';
+import { placeMessage } from './new-places.ts';
+import { printedId } from '../review/phrases.ts';
 import { withCodeSpans } from '../review/prose.ts';
 import { summaryLine } from './summary-line.ts';
 
@@ -20,6 +22,7 @@ export function toJobSummary(report: CheckReport, { complete = false }: { readon
     ...fixFirstList(report),
     ...summaryLine(report).split('\n').reverse().map(text),
     ...firstRows(['Severity', 'Where', 'Rule', 'Finding'], causeRows(report, maxCallers), maxRows),
+    ...firstRows(['Where', 'Id', 'New place to review'], placeRows(report), maxRows),
     ...firstRows(['Severity', 'Where', 'Id', 'Recorded risk'], riskRows(report), maxRows),
     ...firstRows(['Severity', 'Id', 'Risk that this change closes', 'Outcome'], closedRows(report), maxRows),
     ...firstRows(['Where', 'Warning'], warnings, maxRows),
@@ -50,6 +53,10 @@ function causeRows(report: CheckReport, maxCallers: number): readonly (readonly 
 
 function withCode(line: string): string {
   return withCodeSpans(line, { text, code });
+}
+
+function placeRows({ places = [] }: CheckReport): readonly (readonly string[])[] {
+  return places.map((place) => [code(`${place.at.path}:${place.at.line}`), code(printedId(place.id)), withCode(placeMessage(place))]);
 }
 
 function riskRows({ reviewerRisks = [] }: CheckReport): readonly (readonly string[])[] {

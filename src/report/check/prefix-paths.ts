@@ -2,7 +2,7 @@ import type { Finding } from '../../../rules/finding.ts';
 import type { Location } from '../../link/program-facts.ts';
 import type { CheckReport } from './check-report.ts';
 
-/** The report with a directory, such as `services/api/`, before the paths of its findings, hotspots, unknown sites, risks and warnings. */
+/** The report with a directory, such as `services/api/`, before the paths of its findings, hotspots, places, unknown sites, risks and warnings. */
 export function prefixPaths(report: CheckReport, prefix: string): CheckReport {
   function relocate<T extends { readonly location: Location }>(item: T): T {
     return { ...item, location: { ...item.location, path: prefix + item.location.path } };
@@ -23,6 +23,7 @@ export function prefixPaths(report: CheckReport, prefix: string): CheckReport {
     ...report,
     findings,
     ...(report.hotspots && { hotspots: report.hotspots.map(relocate) }),
+    ...(report.places && { places: report.places.map((place) => ({ ...place, at: prefixed(place.at), also: place.also.map(prefixed) })) }),
     ...(report.unknown && { unknown: report.unknown.map(prefixed) }),
     ...(reviewerRisks && { reviewerRisks }),
     warnings: report.warnings.map(prefixed),

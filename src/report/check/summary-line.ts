@@ -10,7 +10,8 @@ const REASONS: Readonly<Record<string, string>> = {
 /** The totals of a check, below a line that counts the files not judged, if there are any. */
 export function summaryLine(report: CheckReport): string {
   const reasons = Object.entries(report.summary.filesNotJudged ?? {}).sort(([, a], [, b]) => b - a);
-  const line = totals(report) + risksText(report);
+  const places = report.places ? `; ${count(report.places.length, 'new place')} seen in the changed files` : '';
+  const line = totals(report) + risksText(report) + places;
   if (reasons.length === 0) return line;
   const total = reasons.reduce((sum, [, files]) => sum + files, 0);
   const listed = reasons.map(([reason, files]) => `${files} ${REASONS[reason] ?? reason}`).join(', ');

@@ -5,6 +5,7 @@ import { findingsOf } from './entries.ts';
 import { firstHotspots, groupByCause } from './first-hotspots.ts';
 import { fixFirst } from './fix-first.ts';
 import { count } from '../markdown-text.ts';
+import { placeBlocks, placeLines } from './new-places.ts';
 import { colourOf, createPalette, type Palette } from '../palette.ts';
 import { printedId } from '../review/phrases.ts';
 import { summaryLine } from './summary-line.ts';
@@ -31,20 +32,26 @@ export function toTerminal(report: CheckReport, options: TerminalOptions): strin
   const { colours, quiet, width, openHotspots = [], onlyFile, silencePage } = options;
   const palette = createPalette(colours);
   const unknown = unknownLines(report.unknown);
+  const { places = [] } = report;
   if (quiet) {
+    const added = places.map((place) => placeLines(place, palette).join('  '));
     const hotspots = (report.hotspots ?? []).map((hotspot) => hotspotLines(hotspot, palette).join('  '));
     const risks = (report.reviewerRisks ?? []).map((risk) => riskLine(risk, palette));
     const findings = report.causes.flatMap((cause) => findingsOf(cause, report));
-    return [...findings.map((finding) => line(finding, palette)), ...hotspots, ...risks, ...unknown].map((text) => `${text}\n`).join('');
+    return [...findings.map((finding) => line(finding, palette)), ...hotspots, ...added, ...risks, ...unknown]
+      .map((text) => `${text}\n`)
+      .join('');
   }
   const blocks = [...terminalEntries(report, palette, options)];
-  const isClean = blocks.length + openHotspots.length + unknown.length === 0;
+  const isClean = blocks.length + openHotspots.length + places.length + unknown.length === 0;
+  const unlisted = openHotspots.filter(({ fingerprint }) => !places.some(({ id }) => id === fingerprint));
   if (report.hotspots) blocks.push(...hotspotBlocks(report.hotspots, palette, width));
-  else if (openHotspots.length > 0 && report.summary.baselined === undefined)
+  else if (unlisted.length > 0 && report.summary.baselined === undefined)
     blocks.push(
       wrap('These are questions for a reviewer, and do not fail the run:', width),
-      ...firstHotspots(openHotspots).map((one) => hotspotBlock(one, palette, width)),
+      ...firstHotspots(unlisted).map((one) => hotspotBlock(one, palette, width)),
     );
+  blocks.push(...placeBlocks(places, palette, width));
   if (report.reviewerRisks && !report.risksError) blocks.push(...riskBlocks(report, palette, width));
   if (unknown.length > 0) blocks.push([palette.bold('unknown'), ...unknown.map((text) => listItem(text, width))].join('\n'));
   const summary = summaryLine(report)

@@ -1,10 +1,10 @@
 /** The comparison with an earlier review. */
-import type { Change, ConclusionChanges, EntryChange, Review, ReviewChanges } from '../../../checklist/index.ts';
+import type { Change, ConclusionChanges, EntryChange, NewPlace, Review, ReviewChanges } from '../../../checklist/index.ts';
 import { count } from '../markdown-text.ts';
 import { OUTCOMES } from './closed-risks.ts';
 import { limitedTable, type Markup, type Row, type Section } from './markup.ts';
-import { asSentence, countEach, oneLine, placeLabel } from './phrases.ts';
-import { prose, stacked } from './prose.ts';
+import { asSentence, countEach, oneLine, placeLabel, printedId } from './phrases.ts';
+import { prose, stacked, withCodeSpans } from './prose.ts';
 
 /** `Since 2026-01-31: 2 new (1 from reviewers), 1 fixed, 7 unchanged. 1 dismissed.` */
 export function changeCounts(changes: ReviewChanges): string {
@@ -36,8 +36,24 @@ export function changeCounts(changes: ReviewChanges): string {
     ...ifAny(newDependencies.length, newDependencies.length === 1 ? 'new dependency' : 'new dependencies'),
     ...ifAny(newWorkers.length, newWorkers.length === 1 ? 'new worker' : 'new workers'),
   ].join(', ');
-  const sentences = [`Since ${since.date}: ${totals.join(', ')}`, decisions, additions, conclusionCounts(changes)];
+  // The places lead, so that a branch that adds one does not open with "0 new".
+  const places = placeCounts(changes);
+  const sentences = [
+    `Since ${since.date}: ${places && `${places}. Problems: `}${totals.join(', ')}`,
+    decisions,
+    additions,
+    conclusionCounts(changes),
+  ];
   return `${sentences.filter(Boolean).join('. ')}.`;
+}
+
+function placeCounts({ places }: ReviewChanges): string {
+  if (places === undefined) return '';
+  return [
+    `${count(places.new.length, 'new place')} to review`,
+    ...ifAny(places.gone.length, 'gone'),
+    ...ifAny(places.notCompared.length, 'not compared'),
+  ].join(', ');
 }
 
 function conclusionCounts({ conclusion }: ReviewChanges): string {
@@ -124,11 +140,31 @@ export function changeSections({ changes }: Review, markup: Markup): readonly Se
     ...reviewerTables(changes, markup),
     ...limitedTable(markup, ['New', 'Where', 'Severity', 'Item'], added),
     ...limitedTable(markup, ['Fixed', 'Where it was', 'Severity', 'Item'], fixed),
+    ...placeTables(changes, markup),
     ...limitedTable(markup, ['New dependency', 'Where'], dependencies),
     ...limitedTable(markup, ['New worker', 'Kind', 'Where'], workers),
     ...limitedTable(markup, ['Item', 'Earlier verdict', 'Verdict now'], verdicts),
   ];
   return [{ id: 'changes', title: `Changes since ${changes.since.date}`, blocks }];
+}
+
+function placeTables({ places }: ReviewChanges, markup: Markup): readonly string[] {
+  if (places === undefined) return [];
+  const { text, code, place, paragraph } = markup;
+  const row = (one: NewPlace): Row => ({
+    cells: [withCodeSpans(one.text, markup), place(one.at), text(`G${one.guideline}: ${one.question}`), code(printedId(one.id))],
+  });
+  const gone = places.gone.map((one) => ({ cells: [withCodeSpans(oneLine(one.text), markup), code(placeLabel(one.at))] }));
+  const rated = places.ratedGuidelines.map((number) => `G${number}`).join(', ');
+  const whyNot =
+    'The next places may be old. The earlier review left their files out, or another release made it and git does not have the code that it saw.';
+  return [
+    ...limitedTable(markup, ['New place', 'Where', 'Question', 'Id'], places.new.map(row)),
+    ...(rated === '' ? [] : [paragraph(`Check the rating of each guideline that gained a place: ${rated}.`)]),
+    ...limitedTable(markup, ['Place that is gone', 'Where it was'], gone),
+    ...(places.notCompared.length === 0 ? [] : [paragraph(whyNot)]),
+    ...limitedTable(markup, ['Place not compared', 'Where', 'Question', 'Id'], places.notCompared.map(row)),
+  ];
 }
 
 function reviewerTables({ reviewers }: ReviewChanges, markup: Markup): readonly string[] {

@@ -21,6 +21,7 @@ export function mergedPage(merged: MergedReview, markupFor: MarkupFor): Page {
     sections: withContent([
       // The verdicts and risks follow the recommendations and decisions.
       ...conclusionSections(merged, markupFor).toSpliced(2, 0, verdictSection(merged, markup), riskSection(merged, markup, markupFor)),
+      progressSection(merged, markup),
       sharedSection(merged, markup, markupFor),
       expirySection(merged, markup, markupFor),
       dismissalSection(merged, markupFor),
@@ -45,6 +46,17 @@ function verdictSection({ reports, verdicts }: MergedReview, { text, strong, ver
     blocks.push(paragraph('A dot is not a pass: the review of the whole repository ties no failure to that service.'));
   }
   return { id: 'by-service', title: 'Guidelines by service', blocks };
+}
+
+function progressSection({ reports }: MergedReview, { strong, table }: Markup): Section {
+  const rows = reports.map(({ label, review: { progress, guidelines } }) => {
+    if (progress === undefined) return { cells: [strong(label), 'not known: the report is of an earlier release', '–', '–', '–', '–'] };
+    const { places, rated, finished } = progress;
+    const counts = [places.open, places.settled, places.risk].map(String);
+    return { cells: [strong(label), finished ? 'finished' : 'not finished', `${rated} of ${guidelines.length}`, ...counts] };
+  });
+  const head = ['Service', 'Review', 'Guidelines rated', 'Open places', 'Settled places', 'Places with a risk'];
+  return { id: 'progress', title: 'Progress by service', blocks: reports.some(({ review }) => review.progress) ? [table(head, rows)] : [] };
 }
 
 function sharedSection({ shared, reports }: MergedReview, markup: Markup, markupFor: MarkupFor): Section {
