@@ -9,7 +9,7 @@ import { differences } from '../support/compare.ts';
 import { readMarks } from '../support/marks.ts';
 import { runCase } from '../support/run-case.ts';
 import { sampleOf } from '../support/sample.ts';
-import { adviceIn } from '../support/whole-advice.ts';
+import { adviceIn, hasCautions } from '../support/whole-advice.ts';
 import { wordingList, wordingsOf, type Wording } from '../support/wordings.ts';
 
 const cases = readCases(fileURLToPath(new URL('../../fixtures/rules', import.meta.url)));
@@ -30,7 +30,7 @@ describe('fixtures of the rules', () => {
     expect(fixture.marks.length).toBeGreaterThan(0);
     const { judgements, findings } = await runCase(fixture);
     printed.set(fixture.name, wordingsOf(fixture, findings));
-    for (const { fix, notes } of findings) if (notes) withNotes.set([fix, ...notes].join(' '), fixture);
+    for (const { fix, notes = [] } of findings.filter(hasCautions)) withNotes.set([fix, ...notes].join(' '), fixture);
     expect(differences(fixture, judgements, findings)).toEqual([]);
     const ungrouped = judgements.filter(({ rule, yieldsTo }) => yieldsTo?.rules.some((other) => !rulesSharingCauses(rule).includes(other)));
     expect(ungrouped, 'yields to a rule outside its group in rules/one-cause.ts').toEqual([]);

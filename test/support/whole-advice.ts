@@ -15,6 +15,8 @@ const COMMANDS = [
 /** Formats wrap, escape and mark up a text, but keep its letters. */
 const letters = (text: string) => text.replace(/<\/?code>|&#?\w+;/g, '').replace(/[^a-z]/gi, '');
 
+export const hasCautions = ({ fix, notes }) => notes !== undefined || fix.includes('. ');
+
 /** For each output that prints a fix with notes, whether all its notes are there. */
 export async function adviceIn(files: ReadonlyMap<string, string>) {
   const root = scratch({ '.git/': '', ...Object.fromEntries(files) });
@@ -35,7 +37,9 @@ export async function adviceIn(files: ReadonlyMap<string, string>) {
     const printed = letters(text.replace(/<details[^>]* id="rule-[^]*/, ''));
     const has = (words: string) => printed.includes(letters(words));
     // An output may print one of several places that share a fix.
-    const isWhole = (fix: string) => advised.some((one) => one.fix.includes(fix) && (one.notes ?? []).every(has));
-    return advised.filter(({ fix, notes }) => notes && has(fix)).map(({ fix }) => ({ output, fix, isWhole: isWhole(fix) }));
+    const isWhole = (action: string) => advised.some(({ fix, notes = [] }) => fix.includes(action) && [fix, ...notes].every(has));
+    // The sentences after the first are conditions.
+    const actions = advised.filter(hasCautions).map(({ fix }) => fix.split('. ')[0]);
+    return actions.filter(has).map((action) => ({ output, action, isWhole: isWhole(action) }));
   });
 }
