@@ -110,6 +110,20 @@ describe('the page of a team', () => {
     expect(text).not.toMatch(/### 4\.[^#]+Rated met, but/);
   });
 
+  it('marks the rating of a guideline that has gained a place', async () => {
+    const root = service(source);
+    record(root, { guidelines: ratings });
+    await page(root, '--json', '-o', 'last.json');
+    writeFileSync(path.join(root, 'main.js'), source + join('/late'));
+    const text = await page(root, '--since', 'last.json');
+    expect(
+      text
+        .split('### ')
+        .filter((part) => part.includes('[has new places]'))
+        .map((part) => part[0]),
+    ).toEqual(['7']);
+  });
+
   it('shows every entry until a recommendation brings the meeting document', async () => {
     const root = service(source);
     const entries = {

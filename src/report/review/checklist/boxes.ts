@@ -44,6 +44,7 @@ export function ratingLine(
     line,
     signature(rating, markup),
     marks(rating, markup),
+    review.changes?.places?.ratedGuidelines.includes(number) && markup.badge('has new places', 'partial'),
     rating.rating === 'met' &&
       serious > 0 &&
       markup.strong(`Rated met, but ${count(serious, 'high or critical problem is', 'high or critical problems are')} open.`),
