@@ -12,12 +12,31 @@ import { timeoutsOf } from './timeouts-of-dependency.ts';
 const MAX_PLACES = 20;
 const SHARED_LATENCY: Latency = { state: 'unknown', text: 'unknown: its wrapper also serves other peers, with other retries' };
 
+export interface TracedDependency {
+  readonly dependency: DependencyModel;
+  readonly row: ServiceDependency;
+  /** The sites that decide its timeouts. */
+  readonly deadlines: readonly DeadlineSite[];
+}
+
 /** One row for each service and peer, with the timeouts and retries of its calls. */
 export function dependencyRows(
   system: SystemModel,
   sites: readonly FileSites[],
   deadlineAt: ReadonlyMap<string, DeadlineSite>,
 ): ReadonlyMap<DependencyModel, ServiceDependency> {
+  return new Map(tracedDependencies(system, sites, deadlineAt).map(({ dependency, row }) => [dependency, row]));
+}
+
+export function tracedDependencies(
+  system: SystemModel,
+  sites: readonly FileSites[],
+  deadlineAt: ReadonlyMap<string, DeadlineSite>,
+): readonly TracedDependency[] {
+  const usesAt = indexBy(
+    [...deadlineAt.values()].flatMap((site) => (site.subject === 'client' ? site.related.map(({ location }) => ({ site, location })) : [])),
+    ({ location }) => location,
+  );
   const latenciesAt = indexBy(
     sites.flatMap(({ latencies }) => latencies),
     ({ location, leadsTo }) => leadsTo ?? location,
@@ -33,71 +52,76 @@ export function dependencyRows(
     ({ location }) => location,
   );
 
-  return new Map(
-    system.dependencies.map((dependency) => {
-      const { service, peer, kind, calls: all, publishes, consumers, meshRoute } = dependency;
-      const calls = all.filter(({ role }) => role === 'call');
-      const latencies = calls.flatMap(({ location, origin }) => {
-        // Where a wrapper leaves the timeout to its callers, theirs count.
-        const found = latenciesAt(location).filter((one) => service.files.has(one.location.path));
-        const byCallers = found.filter(
-          (one) => one.leadsTo && (siteKey(origin) === siteKey(location) || siteKey(one.location) === siteKey(origin)),
-        );
-        return byCallers.length > 0 ? byCallers : found.filter(({ leadsTo }) => leadsTo === undefined);
-      });
-      const places = [...all.map(({ location }) => location), ...latencies.flatMap(({ location, clients = [] }) => [location, ...clients])];
-      const deadlines = unique(places.flatMap((at) => deadlineAt.get(siteKey(at)) ?? []));
-      const decided = deadlines.filter(({ deadline }) => deadline.kind !== 'unknown' || deadline.elsewhere !== true);
-      const foreign = unique(all.flatMap(({ location }) => latenciesAt(location))).flatMap((one) =>
-        foreignRetries(one, all, callsAt(one.location)),
+  return system.dependencies.map((dependency) => {
+    const { service, peer, kind, calls: all, publishes, consumers, meshRoute } = dependency;
+    const calls = all.filter(({ role }) => role === 'call');
+    const latencies = calls.flatMap(({ location, origin }) => {
+      // Where a wrapper leaves the timeout to its callers, theirs count.
+      const found = latenciesAt(location).filter((one) => service.files.has(one.location.path));
+      const byCallers = found.filter(
+        (one) => one.leadsTo && (siteKey(origin) === siteKey(location) || siteKey(one.location) === siteKey(origin)),
       );
-      const runs = all
-        .flatMap(({ location }) => runsAt(location))
-        .filter(({ construct: { location } }) => service.files.has(location.path) && !foreign.includes(siteKey(location)));
-      const payments = calls.flatMap(({ payment, ...call }) => (payment ? [{ ...call, key: payment.key }] : []));
-      const latency = foreign.length > 0 && latencies.some(({ leadsTo }) => leadsTo === undefined) ? SHARED_LATENCY : latencyOf(latencies);
-      const server = servers.get(peer.name);
-      const row: ServiceDependency = {
-        service: service.name,
-        peer: peer.name,
-        peerKind: peer.kind,
-        ...(peer.type && { peerType: peer.type }),
-        ...(peer.role && { peerRole: peer.role }),
-        ...(peer.product !== undefined && { peerProduct: peer.product }),
-        peerAliases: dependency.aliases ?? [],
-        ...(server !== undefined && { peerServer: server }),
-        ...((payments.length > 0 || productNamed(peer.product ?? '')?.role === 'payments') && { payments: true }),
-        kind,
-        libraries: unique(
-          [...all, ...consumers]
-            .flatMap(({ library }) => library ?? [])
-            // Only Node implements the global fetch with undici.
-            .map(({ id, title }) => (id === 'undici' && service.platform === 'workers' ? 'fetch' : title)),
-        ),
-        at: (all.length > 0 ? all.map(({ origin }) => placeOf(origin)) : [placeOf(dependency.at)]).slice(0, MAX_PLACES),
-        calls: Math.max(calls.length, publishes.length),
-        timeouts:
-          deadlines.length === 0 && calls.length > 0
-            ? [{ state: 'unknown', text: `unknown: ${calls[0]?.binding ? 'a binding' : 'its client was not found'}`, sites: calls.length }]
-            : timeoutsOf(decided.length > 0 ? decided : deadlines),
-        retries: retriesFor(
-          deadlines,
-          runs.map(({ construct }) => construct),
-        ),
-        idempotency: idempotencyOf(calls, [...runs.map(({ effect }) => effect), ...payments]),
-        ...(latency && { latency }),
-        breaker: dependency.breaker.state,
-        transport: dependency.transport.state,
-        ...(meshRoute?.retries?.value !== undefined && { meshAttempts: meshRoute.retries.value + 1 }),
-        publishes: unique(publishes.flatMap(({ topics }) => topics)),
-        consumes: unique(consumers.flatMap(({ topics }) => topics)),
-        failsWith: affected(dependency, system),
-        ...(dependency.inferred && { inferred: true }),
-        ...(dependency.via !== undefined && { via: dependency.via }),
-      };
-      return [dependency, row];
-    }),
-  );
+      return byCallers.length > 0 ? byCallers : found.filter(({ leadsTo }) => leadsTo === undefined);
+    });
+    const places = [...all.map(({ location }) => location), ...latencies.flatMap(({ location, clients = [] }) => [location, ...clients])];
+    const placed = places
+      .flatMap((at) => deadlineAt.get(siteKey(at)) ?? [])
+      // Nodemailer's timeouts are those of SMTP.
+      .filter(({ library }) => library.id !== 'nodemailer' || peer.product !== 'AWS SES');
+    // An injected HTTP client is judged at its module, which names its uses.
+    const injected = calls.flatMap(({ location, category }) => (category === 'http' ? usesAt(location) : [])).map(({ site }) => site);
+    const deadlines = unique(placed.length > 0 ? placed : injected);
+    const decided = deadlines.filter(({ deadline }) => deadline.kind !== 'unknown' || deadline.elsewhere !== true);
+    const deciding = decided.length > 0 ? decided : deadlines;
+    const foreign = unique(all.flatMap(({ location }) => latenciesAt(location))).flatMap((one) =>
+      foreignRetries(one, all, callsAt(one.location)),
+    );
+    const runs = all
+      .flatMap(({ location }) => runsAt(location))
+      .filter(({ construct: { location } }) => service.files.has(location.path) && !foreign.includes(siteKey(location)));
+    const payments = calls.flatMap(({ payment, ...call }) => (payment ? [{ ...call, key: payment.key }] : []));
+    const latency = foreign.length > 0 && latencies.some(({ leadsTo }) => leadsTo === undefined) ? SHARED_LATENCY : latencyOf(latencies);
+    const server = servers.get(peer.name);
+    const row: ServiceDependency = {
+      service: service.name,
+      peer: peer.name,
+      peerKind: peer.kind,
+      ...(peer.type && { peerType: peer.type }),
+      ...(peer.role && { peerRole: peer.role }),
+      ...(peer.product !== undefined && { peerProduct: peer.product }),
+      peerAliases: dependency.aliases ?? [],
+      ...(server !== undefined && { peerServer: server }),
+      ...((payments.length > 0 || productNamed(peer.product ?? '')?.role === 'payments') && { payments: true }),
+      kind,
+      libraries: unique(
+        [...all, ...consumers]
+          .flatMap(({ library }) => library ?? [])
+          // Only Node implements the global fetch with undici.
+          .map(({ id, title }) => (id === 'undici' && service.platform === 'workers' ? 'fetch' : title)),
+      ),
+      at: (all.length > 0 ? all.map(({ origin }) => placeOf(origin)) : [placeOf(dependency.at)]).slice(0, MAX_PLACES),
+      calls: Math.max(calls.length, publishes.length),
+      timeouts:
+        deadlines.length === 0 && calls.length > 0
+          ? [{ state: 'unknown', text: `unknown: ${calls[0]?.binding ? 'a binding' : 'its client was not found'}`, sites: calls.length }]
+          : timeoutsOf(deciding),
+      retries: retriesFor(
+        deadlines,
+        runs.map(({ construct }) => construct),
+      ),
+      idempotency: idempotencyOf(calls, [...runs.map(({ effect }) => effect), ...payments]),
+      ...(latency && { latency }),
+      breaker: dependency.breaker.state,
+      transport: dependency.transport.state,
+      ...(meshRoute?.retries?.value !== undefined && { meshAttempts: meshRoute.retries.value + 1 }),
+      publishes: unique(publishes.flatMap(({ topics }) => topics)),
+      consumes: unique(consumers.flatMap(({ topics }) => topics)),
+      failsWith: affected(dependency, system),
+      ...(dependency.inferred && { inferred: true }),
+      ...(dependency.via !== undefined && { via: dependency.via }),
+    };
+    return { dependency, row, deadlines: deciding };
+  });
 }
 
 /** The retries around a shared wrapper that repeat only its calls to other peers. */

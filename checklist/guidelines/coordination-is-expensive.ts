@@ -13,7 +13,8 @@ export const coordinationIsExpensive: Guideline = {
       needsPerson: true,
       open: {
         question: 'Are there locks that this review does not list, and does code that takes several always use the same order?',
-        lookAt: 'The lock inventory; code that takes a second lock while it holds one; locks in SQL or in other languages.',
+        lookAt:
+          'The table of locks on the checklist page; code that takes a second lock while it holds one; locks in SQL or in other languages.',
       },
     },
     {
@@ -24,7 +25,7 @@ export const coordinationIsExpensive: Guideline = {
       rules: [{ rule: 'no-coordination-in-hot-path' }],
       open: {
         question: 'Which locks are taken while a user waits?',
-        lookAt: 'The callers of the critical sections in the lock inventory.',
+        lookAt: 'The callers of the critical sections in the table of locks on the checklist page.',
       },
     },
     {
@@ -46,7 +47,7 @@ export const coordinationIsExpensive: Guideline = {
       rules: [{ rule: 'no-lease-shorter-than-work' }],
       open: {
         question: 'Does the work under each lock, with all its timeouts and retries, finish before the lock expires?',
-        lookAt: 'The TTL column of the lock inventory, and the timeouts of the calls under each lock.',
+        lookAt: 'The Expiry column in the table of locks on the checklist page, and the timeouts of the calls under each lock.',
       },
     },
     {

@@ -74,6 +74,27 @@ export interface PageNote {
   readonly places?: readonly Place[];
 }
 
+/** A peer, the unresolved targets of one file, or a client package that was not followed. The wording may change. */
+export interface PageDependency {
+  readonly name: string;
+  readonly timeout: string;
+  /** At least one of its calls has none. */
+  readonly lacksTimeout?: true;
+  readonly retries: string;
+  readonly at: Place;
+}
+
+/** The sites of one kind, whatever their verdict. Columns and wording may change. */
+export interface PageTable {
+  /** `retries` or `locks`. Later releases may add others. */
+  readonly id: string;
+  readonly guideline: number;
+  readonly title: string;
+  readonly columns: readonly string[];
+  /** Never empty. A row has a cell for each column, with names from the code in backticks. */
+  readonly rows: readonly { readonly places: readonly Place[]; readonly cells: readonly string[] }[];
+}
+
 /** How far the team is with the page. Drafts do not count. */
 export interface ReviewProgress {
   readonly places: Readonly<Record<PlaceState, number>>;

@@ -11,6 +11,12 @@ export interface Worker {
   readonly name: string;
   /** The function that does the work, if it has a name of its own. */
   readonly handler?: string;
+  /** The call that does most of its work, if neither a topic nor its handler names it. */
+  readonly mainCall?: string;
+  /** The function around it, if it has no known topic or handler. */
+  readonly within?: string;
+  /** Of a consumer: no message is delivered a second time. */
+  readonly atMostOnce?: true;
   readonly at: Place;
   /** The reviewed services that may run it. */
   readonly services: readonly string[];

@@ -2,16 +2,9 @@
 import { groupBy } from '../../src/base/group-by.ts';
 import type { QuestionId } from '../guidelines/page-questions.ts';
 import { lineKey, placeOf } from '../model/place.ts';
-import type { Evidence, Lock, PageNote, Place, Review } from '../model/review.ts';
+import type { Evidence, PageNote, Place, Review } from '../model/review.ts';
 
 const MAX_STATED = 2;
-
-const LOCK_NOUNS: Readonly<Record<Lock['scope'], string>> = {
-  lease: 'lock or lease',
-  session: 'session lock',
-  transaction: 'lock within a transaction',
-  row: 'lock kept in a row',
-};
 
 type Notes = readonly Omit<PageNote, 'guideline'>[];
 
@@ -39,16 +32,8 @@ export function notesOf(review: Review): readonly PageNote[] {
   const asks = (question: QuestionId): boolean => review.pageQuestions?.some(({ id }) => id === question) === true;
 
   const retries = review.serviceDependencies?.flatMap((dependency) => dependency.retries) ?? [];
-  const judged = ['3.1', '3.2', '3.3'].flatMap((id) => evidence.get(id) ?? []).filter(({ rule }) => rule !== undefined);
-  const own = [...retries.flatMap(({ by, at }) => (by === 'code' && at ? at : [])), ...judged];
-  const libraries = [...new Set(retries.flatMap(({ by, what }) => (by === 'library' ? what : [])))];
-  const locks = [...groupBy(review.locks, ({ scope }) => scope).values()].flatMap((same) => {
-    const noun = LOCK_NOUNS[same[0].scope];
-    return listed(
-      `${same.length} ${same.length === 1 ? noun : noun.replace(/lock|lease/g, '$&s')}`,
-      same.map(({ at }) => at),
-    );
-  });
+  const libraries = [...new Set(retries.flatMap(({ by, what, attempts }) => (by === 'library' && attempts !== 1 ? what : [])))];
+  const hasTable = (table: string): boolean => review.pageTables?.some(({ id }) => id === table) === true;
   const handMade = lacking('hand-made-lock');
   // Where nothing was found, an absence means nothing.
   const unseen = (holds: boolean, text: string): Notes => saidIf(holds && review.nothingFound === undefined, text);
@@ -61,13 +46,12 @@ export function notesOf(review: Review): readonly PageNote[] {
       ),
     ],
     3: [
-      listed("The project's own retries", own),
-      unseen(own.length === 0 && !asks('retry-policy'), "No retry of the project's own was seen."),
+      unseen(!hasTable('retries') && !asks('retry-policy'), "No retry of the project's own was seen."),
       saidIf(libraries.length > 0, `Libraries that retry by themselves: ${libraries.join(', ')}.`),
       unseen(practices.has('no-retry-budget'), 'No retry budget was seen.'),
     ],
     4: [stated(held('4.6'))],
-    6: [locks, unseen(locks.length + handMade.length === 0 && !asks('locks'), 'No lock was recognised.')],
+    6: [unseen(!hasTable('locks') && handMade.length === 0 && !asks('locks'), 'No lock was recognised.')],
     8: [listed('Locks that use no lock library', handMade)],
     9: [
       stated(lacking('no-health-check')),

@@ -26,12 +26,18 @@ export function workerPlaces(workers: readonly Worker[]): readonly FoundPlace[] 
     at: worker.at,
     also: [],
     isBare: true,
+    question: worker.atMostOnce ? 'lost-work' : undefined,
   }));
 }
 
-function workerText({ kind, name, handler = name, startedBy }: Worker): string {
-  if (kind !== 'schedule' && kind !== 'poller') return `\`${name}\` (${kind})`;
-  return `The ${kind} \`${handler}\`${startedBy ? ` is started by ${startedBy}.` : '; it was not seen how many replicas run it.'}`;
+function workerText({ kind, name, handler, mainCall, within, startedBy, atMostOnce }: Worker): string {
+  const work = mainCall === undefined ? within && `in \`${within}\`` : `that calls \`${mainCall}\``;
+  const subject = (own: string): string => `The ${kind} ${work ?? `\`${own}\``}`;
+  if (kind === 'schedule' || kind === 'poller')
+    return subject(handler ?? name) + (startedBy ? ` is started by ${startedBy}.` : '; it was not seen how many replicas run it.');
+  if (atMostOnce) return `${subject(name)} gets each message at most once.`;
+  if (work !== undefined) return subject(name);
+  return `\`${name}\` (${kind}${kind === 'consumer' && handler?.includes('.') ? `, \`${handler}\`` : ''})`;
 }
 
 /** A hotspot is open while one of its items has it open. */
@@ -52,9 +58,8 @@ export function hotspotPlaces(items: readonly Pick<ItemReview, 'hotspots'>[], wo
 
 function hotspotText({ source, repeats, question, observation = question }: ReviewedHotspot, worker: Worker | undefined): string {
   if (worker === undefined) return observation;
-  return repeats && source === 'unguarded-schedule'
-    ? `${workerText(worker)} It calls \`${repeats.call}\`.`
-    : `\`${worker.name}\`: ${observation}`;
+  if (!repeats || source !== 'unguarded-schedule') return `\`${worker.mainCall ?? worker.name}\`: ${observation}`;
+  return workerText(worker) + (repeats.call === worker.mainCall ? '' : ` It calls \`${repeats.call}\`.`);
 }
 
 /** The ignore comments that lack a reason, an owner or an end. */

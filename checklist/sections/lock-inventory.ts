@@ -1,15 +1,17 @@
 import { duration } from '../../rules/define-rule.ts';
-import type { LeaderLease, LockAcquisition } from '../../src/link/program-facts.ts';
+import type { FileSites, LeaderLease, LockAcquisition } from '../../src/link/program-facts.ts';
 import { placeOf, siteKey } from '../model/place.ts';
 import type { Lock } from '../model/review.ts';
 import type { Reviewed } from '../scope/reviewed.ts';
 
 /** Every acquisition and election that was seen, by file. */
 export function lockInventory({ sites }: Reviewed): readonly Lock[] {
-  return sites.flatMap(({ locks, leaderLeases }) => {
-    const elections = leaderLeases.filter((lease) => !locks.some(({ location }) => siteKey(location) === siteKey(lease.location)));
-    return [...locks.map(lockRow), ...elections.map(electionRow)];
-  });
+  return sites.flatMap((file) => [...file.locks.map(lockRow), ...electionsOf(file).map(electionRow)]);
+}
+
+/** Those that are not also listed as a lock. */
+export function electionsOf({ locks, leaderLeases }: FileSites): readonly LeaderLease[] {
+  return leaderLeases.filter((lease) => !locks.some(({ location }) => siteKey(location) === siteKey(lease.location)));
 }
 
 function electionRow({ what, noun, location, renewal }: LeaderLease): Lock {
@@ -52,7 +54,7 @@ function waitsOf({ purpose, section }: LockAcquisition): Pick<Lock['section'], '
   return waits.length === 0 ? {} : { waits: waits.map(({ reaches, location }) => ({ callee: reaches.callee, at: placeOf(location) })) };
 }
 
-function ttlOf({ ttl, scope }: LockAcquisition): Lock['ttl'] {
+export function ttlOf({ ttl, scope, outsideTransaction }: LockAcquisition): Lock['ttl'] {
   switch (ttl.kind) {
     case 'finite':
       return {
@@ -63,7 +65,7 @@ function ttlOf({ ttl, scope }: LockAcquisition): Lock['ttl'] {
     case 'none':
       return { state: 'none', text: ttl.why === undefined ? 'none' : `none: ${ttl.why}` };
     case 'bound':
-      return { state: 'bound', text: `ends with its ${scope}` };
+      return { state: 'bound', text: outsideTransaction ? 'ends with its statement: no transaction seen' : `ends with its ${scope}` };
     case 'unknown':
       return { state: 'unknown', text: `unknown: ${ttl.reason}` };
   }

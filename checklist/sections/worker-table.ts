@@ -19,7 +19,7 @@ export function workerTable(reviewed: Reviewed, run?: ReviewRun): readonly Worke
     consumers.map(({ topics, lambda }) => [topics, lambda?.name]),
   ];
   return withPlaceIds(findWorkers(reviewed), identityOf)
-    .map((worker) => rowOf(worker, ownWork(worker), sites))
+    .map((worker) => rowOf(worker, ownWork(worker), sites, run))
     .sort(
       (a, b) =>
         a.harm - b.harm ||
@@ -61,6 +61,7 @@ function rowOf(
   worker: FoundWorker & { readonly id: string },
   work: EntryWork | undefined,
   sites: ReturnType<typeof sitesOf>,
+  run: ReviewRun | undefined,
 ): { readonly row: Worker; readonly harm: number } {
   const { entry, at, services, polls } = worker;
   const runs = work?.runs ?? [];
@@ -92,11 +93,17 @@ function rowOf(
   const { attempts, delay, endless } = retriesOf(worker, work);
   const failure = failureOf(worker, work, endless, sites.acks(worker), entry?.webhook ? sites.webhookFailures(worker) : []);
   const name = nameOf(worker);
+  const kind = kindOf(worker, work);
+  const hasTopic = worker.consumers.some(({ topics }) => topics.length > 0) || (entry?.by === 'job' && entry.ownPaths.length > 0);
+  const within = entry === undefined && !hasTopic ? run?.functionAt?.(at)?.name : undefined;
   const row: Worker = {
     id: worker.id,
-    kind: kindOf(worker, work),
+    kind,
     name,
     ...(entry?.handlerName !== undefined && !name.includes(entry.handlerName) && entry.by !== 'request' && { handler: entry.handlerName }),
+    ...(entry?.mainCall !== undefined && !hasTopic && kind !== 'workflow' && { mainCall: entry.mainCall }),
+    ...(within && { within }),
+    ...(kind === 'consumer' && isAtMostOnce(worker) && { atMostOnce: true }),
     at,
     services,
     ...startedBy(worker, confined.length > 0),
@@ -108,6 +115,12 @@ function rowOf(
     failure: cell(failure.facts),
   };
   return { row, harm: failure.losesWork ? Math.min(harmOf(write), LOST_WORK) - 0.5 : harmOf(write) };
+}
+
+/** A broker that waits for an acknowledgement may deliver again after a crash, even if it retries no failure. */
+function isAtMostOnce({ entry, consumers }: FoundWorker): boolean {
+  const isOnce = consumers.length > 0 && consumers.every(({ redelivery, deadLetter }) => redelivery === 'none' && deadLetter !== 'yes');
+  return isOnce && (entry?.delivery?.acknowledgedBy ?? 'delivery') === 'delivery';
 }
 
 function startedBy({ entry }: FoundWorker, isConfined: boolean): Pick<Worker, 'startedBy'> {

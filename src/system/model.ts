@@ -181,6 +181,8 @@ export interface Peer {
   /** Safe to print. */
   readonly name: string;
   readonly kind: 'service' | 'database' | 'cache' | 'broker' | 'external' | 'unknown';
+  /** Not even the setting that holds its address is known, so it may stand for several peers. */
+  readonly isUnresolved?: true;
   readonly type?: 'queue' | 'search' | 'storage' | undefined;
   readonly role?: 'coordination' | 'registry' | undefined;
   readonly product?: string | undefined;

@@ -102,7 +102,7 @@ export function isHosted({ product = '' }: Peer): boolean {
 function addressedPeer(protocol: string, { host, port, variable, setting }: Endpoint, { services }: Known): Peer {
   if (host === undefined) {
     const configured = setting === undefined ? variable && `$${variable}` : `${setting} (setting)`;
-    return { name: configured ?? `${protocol} (unresolved)`, kind: 'unknown' };
+    return { name: configured ?? `${protocol} (unresolved)`, kind: 'unknown', ...(configured === undefined && { isUnresolved: true }) };
   }
   const service = services.find(({ hosts }) => hosts.includes(host)) ?? services.find(({ name }) => name.toLowerCase() === host);
   if (service !== undefined) return { name: service.name, kind: 'service', host };

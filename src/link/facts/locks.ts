@@ -51,6 +51,8 @@ export interface LockAcquisition {
   readonly ineffectiveRenewal?: Related;
   /** A leader's session lock is taken through a pool, which may close that connection at any time. */
   readonly pooled?: true;
+  /** It would last as long as a transaction, but its statement runs in none. */
+  readonly outsideTransaction?: true;
   /** A timer in its file may renew it. */
   readonly mayExtend?: true;
   /** The library's release checks the owner. */

@@ -1,5 +1,6 @@
 // What the use of an uncatalogued package suggests that it does. The patterns take `spacedWords`.
 import { heuristic } from './define.ts';
+import { PAYMENT_NOUN } from './money.ts';
 import { spacedWords } from './tokenise.ts';
 
 export type PackageKind = 'queue' | 'lock' | 'store' | 'retry' | 'http';
@@ -231,6 +232,7 @@ function isRetry(use: Use): boolean {
 
 function isRequest({ name, owner, isNoun, isWaited, mayBeSync, callback, text, hasKey }: Use): boolean {
   if (SERVING_WORD.test(owner + name)) return false;
+  if (isWaited && !mayBeSync && PAYMENT_NOUN.test(owner.trim().split(' ').at(-1) ?? '')) return true;
   if (isNoun) return HTTP_CLIENT_NOUN.test(name) || (CLIENT_NOUN.test(name) && hasKey(ADDRESS_KEY));
   if (!isWaited || callback !== undefined) return false;
   if ((CLIENT_NOUN.test(owner) || text === 'url') && (!mayBeSync || REQUEST_VERB.test(name) || owner.endsWith(' client '))) return true;

@@ -18,7 +18,7 @@ import { sectionOfUnknownCallers } from './section/caller-section.ts';
 import { criticalSection } from './section/critical-section.ts';
 import { isRenewedByWrapper, renewalByTimer } from './section/renewal.ts';
 import { ignoresFencingToken } from './section/unused-token.ts';
-import { isOnPool } from './stores/pools.ts';
+import { endsWithStatement, isOnPool } from './stores/pools.ts';
 import { mayHaveUnanalysedCallers, type EnclosingWrapper } from './wrappers/callers.ts';
 import { writesKubernetesLease } from './stores/kubernetes-writes.ts';
 
@@ -59,6 +59,7 @@ export function lockSite(program: Program, candidate: LockCandidate): LockAcquis
     extends: renewsItself(program, primitive) || isRenewedByWrapper(acquisition) || timerRenewal === 'yes',
     ...(renewalFault !== undefined && { ineffectiveRenewal: renewalFault }),
     ...(purpose === 'leadership' && isOnPool(program, primitive) && { pooled: true }),
+    ...(endsWithStatement(program, primitive) && { outsideTransaction: true }),
     ...(timerRenewal === 'maybe' && { mayExtend: true }),
     ...(primitive.unresolvedHelper?.mayRenew === true && { unseen: true }),
     ...platformLimitOf(program, ref, ttl),

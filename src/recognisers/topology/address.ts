@@ -191,11 +191,21 @@ function resultAddress(program: Program, ref: CallRef, depth: number): Address {
     return call.arguments.length < 2 ? own : [...argumentAddress(program, ref, 1, depth), { kind: 'text', text: '/' }, ...own];
   }
   const receiver = receiverOf(unit, call);
-  if (receiver !== undefined && (name === 'toString' || name === 'split')) return addressAt(program, { unit, id: receiver, frame }, depth);
+  if (receiver !== undefined && (name === 'toString' || name === 'split' || name === 'trim'))
+    return addressAt(program, { unit, id: receiver, frame }, depth);
   const key = argument(program, ref, 0);
+  if (receiver !== undefined && (name === 'replace' || name === 'replaceAll'))
+    return replaced(addressAt(program, { unit, id: receiver, frame }, depth), key);
   if (key?.is !== 'constant' || typeof key.value !== 'string') return UNRESOLVED;
   if (VARIABLE_NAME.test(key.value)) return [{ kind: 'variable', name: key.value }];
   return receiver !== undefined && SETTING_READER.test(name ?? '') && isConfiguration(unit, receiver) ? setting(key.value) : UNRESOLVED;
+}
+
+/** A literal address up to the replaced text, if that lies after the host. */
+function replaced([first]: Address, pattern: Abstract | undefined): Address {
+  if (first?.kind !== 'text' || pattern?.is !== 'constant' || typeof pattern.value !== 'string') return UNRESOLVED;
+  const [kept = ''] = first.text.split(pattern.value);
+  return /^\w+:\/\/[^/?]+[/?]/.test(kept) ? [...text(kept), ...UNRESOLVED] : UNRESOLVED;
 }
 
 function addressOf(program: Program, value: Abstract, depth: number): Address {

@@ -20,6 +20,7 @@ export function clientProduct(
   module: string | undefined,
   creation: CallRef | undefined,
 ): Product | undefined {
+  if (library.category === 'mail' && creation && sendsThroughSes(program, creation)) return productNamed('AWS SES');
   if (library.product !== undefined) return productNamed(library.product);
   const name = (creation && calledName(creation.unit, creation.call)) ?? '';
   const imported = productOfModule(module ?? '');
@@ -31,6 +32,11 @@ export function clientProduct(
   if (product?.oneOf === undefined || library.category !== 'database' || creation === undefined) return product;
   const provider = library.traits?.hasPrismaSchema === true ? prismaProvider(program, creation.unit) : undefined;
   return databaseNamed(name) ?? configuredDatabase(program, creation) ?? provider ?? product;
+}
+
+/** `createTransport({ SES })` talks to no SMTP server. */
+function sendsThroughSes(program: Program, creation: CallRef): boolean {
+  return memberRef(program, optionsIncludingUnresolved(program, creation, 'any'), (key) => key === 'SES') !== undefined;
 }
 
 /** Redis, for `createStorage({ driver })` with a driver from `unstorage/drivers/redis`. */

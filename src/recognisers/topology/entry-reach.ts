@@ -33,6 +33,7 @@ import { callsReached, functionsReached, type Edge } from './call-graph.ts';
 import { deliveryOf } from './entry-delivery.ts';
 import type { EntryReach, LostUpdate, PeerCall } from './facts.ts';
 import { returnsFailedItems } from '../messaging/index.ts';
+import { mainCallOf } from './main-call.ts';
 import { addsHealthService } from './servers.ts';
 import type { WorkerEntry } from './worker-entry.ts';
 
@@ -64,6 +65,7 @@ export function reachOfEntry(
     name,
     otherNames,
     handlerName: handlerName(entry),
+    mainCall: mainCallOf(program, entry, anchored),
     by,
     ...(poller && { poller }),
     webhook: by === 'request' ? webhookOf(program, unit, entry, name, served) : undefined,

@@ -1,8 +1,9 @@
-/** Store calls that the rules accept although their client is not resolved in full. */
+/** Calls of stores and SDKs that the rules accept although their client is not resolved in full. */
 import type { FoundCall } from '../../link/callgraph/search.ts';
 import type { FileUnit } from '../../link/ir/unit.ts';
 import { defineQuery } from '../../link/query/query.ts';
 import { injectedClientCall } from '../../models/injected-clients.ts';
+import { passedByCallers } from '../../models/presumed.ts';
 import { calleeOf, libraryCalleeOf } from '../../link/values/callee.ts';
 import type { Program } from '../../link/values/program.ts';
 
@@ -12,11 +13,13 @@ export const presumedStoreCalls = defineQuery((program: Program, unit: FileUnit)
     const ref = { unit, call };
     const only = calleeOf(program, ref);
     if (only.is === 'operation' || only.is === 'function') return [];
-    const callee = libraryCalleeOf(program, ref) ?? injectedClientCall(program, ref, only)?.callee;
+    const resolved = libraryCalleeOf(program, ref) ?? passedByCallers(program, ref, only);
+    const callee = resolved ?? injectedClientCall(program, ref, only)?.callee;
     if (callee?.operation.is !== 'remote-call') return [];
     const { library, operation } = callee;
     const isInstalled = library.packages.some((name) => program.binder.packageVersion(unit.path, name) !== undefined);
-    return isInstalled && (library.category === 'database' || library.category === 'cache')
+    const isStore = library.category === 'database' || library.category === 'cache';
+    return (isStore ? isInstalled : resolved !== undefined && library.category !== 'http')
       ? [{ call, callee: { ...callee, operation } }]
       : [];
   }),

@@ -29,6 +29,13 @@ export function isOnPool(program: Program, primitive: Primitive): boolean {
   return primitive.facts.scope === 'session' && usesAnyConnection(program, primitive);
 }
 
+/** `SELECT … FOR UPDATE` outside a transaction holds its rows only while it runs. */
+export function endsWithStatement(program: Program, primitive: Primitive): boolean {
+  // A lazy statement that is not awaited here may join a batch.
+  if (primitive.ref.call.used !== 'awaited') return false;
+  return primitive.facts.scope === 'transaction' && usesAnyConnection(program, primitive) && isOutsideTransaction(program, primitive.ref);
+}
+
 /** Whether the statement runs on whichever connection of a pool is free. */
 export function usesAnyConnection(program: Program, primitive: Primitive): boolean {
   const { receiver, ref } = primitive;

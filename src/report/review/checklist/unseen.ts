@@ -1,5 +1,5 @@
 /** What the analysis did not see. */
-import type { BlindSpot, Review } from '../../../../checklist/index.ts';
+import { CLIENT_PACKAGES, type BlindSpot, type Review } from '../../../../checklist/index.ts';
 import { groupBy } from '../../../base/group-by.ts';
 import { count } from '../../markdown-text.ts';
 import { type Markup } from '../markup.ts';
@@ -10,8 +10,6 @@ const MAX_NAMED = 4;
 const MAX_PACKAGES = 8;
 const VISIBLE_GAPS = 2;
 const LIMITS = 'Static analysis misses most lock, clock and idempotency bugs, and all calls through libraries that it does not know.';
-
-const CLIENT_PACKAGES: ReadonlySet<string> = new Set(['unknown store package', 'unknown queue package', 'unknown client package']);
 
 /** The stores, queues, payment providers and unknown client packages whose calls were not followed, by their names in markup. */
 function mainGaps(
