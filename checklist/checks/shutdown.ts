@@ -44,7 +44,14 @@ export function deregistration(reviewed: Reviewed): readonly Evidence[] {
 
 /** The long-running services that must handle a stop signal. Lambda, Workers and Vercel retire instances themselves. */
 export function signalledServices(reviewed: Reviewed): readonly ServiceModel[] {
-  return longRunningServices(reviewed).filter(({ platform }) => platform !== 'lambda' && platform !== 'workers' && platform !== 'vercel');
+  return longRunningServices(reviewed)
+    .filter(({ platform }) => platform !== 'lambda' && platform !== 'workers' && platform !== 'vercel')
+    .filter((service) => !isOnlyInvoked(service));
+}
+
+/** A function that is shipped as an image: it opens no port, and the platform calls each of its entry points. */
+function isOnlyInvoked({ entries, listens }: ServiceModel): boolean {
+  return listens.length === 0 && entries.length > 0 && entries.every(({ delivery }) => delivery?.stopsOnReturn === true);
 }
 
 export function onlyConsumes({ kind, entries }: ServiceModel): boolean {

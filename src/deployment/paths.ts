@@ -44,7 +44,7 @@ export function isAuxiliaryDirectory(directory: string): boolean {
 
 /** Whether a path names a development or test setup. */
 export function isDevelopmentPath(path: string): boolean {
-  return /(?:^|[/._-])(?:dev|development|local|debug|test|e2e|ci|quickstart)(?:$|[/._-])/i.test(path);
+  return /(?:^|[/._-])(?:dev|develop|development|local|debug|test|e2e|ci|quickstart)(?:$|[/._-])/i.test(path);
 }
 
 /** Joins and normalises; the root is ''. A result outside the root starts with `..`, which no file host opens. */

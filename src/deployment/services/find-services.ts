@@ -71,6 +71,7 @@ export function findServices(
     if (language !== 'unknown' || image === undefined) continue;
     repository.report('unmatched', image.at, 'The code that this image runs was not found.', ['services']);
   }
+  if (overrides.every(({ ignore }) => ignore !== true)) reportUnmatched(repository, services, otherWorkloads);
   return {
     services,
     stores: describeStores(stores),
@@ -79,6 +80,19 @@ export function findServices(
       .flatMap(([{ routes }, draft]) => routes.map((route) => ({ ...route, service: draft?.name })))
       .filter(({ service }) => isKept(service)),
   };
+}
+
+/** If the cluster seems to run none of the services, one of its workloads may run one under another name. */
+function reportUnmatched(repository: Repository, services: FoundServices['services'], others: readonly DeclaredWorkload[]): void {
+  const staysInCluster = ({ format, kind, development }: Workload): boolean =>
+    format !== 'compose' && !kind.endsWith('Job') && !development;
+  const own = services.filter(({ language, functions }) => ['javascript', 'typescript'].includes(language) && functions.length === 0);
+  if (own.length === 0 || own.some(({ workloads }) => workloads.some(staysInCluster))) return;
+  for (const { workload } of others) {
+    if (!staysInCluster(workload) || storeKind(workload.image) || runtimeLanguage(workload.image) === 'static') continue;
+    const reason = `The workload ${workload.name} matches no service and was not judged. If it runs one, list it in that service's \`workloads\` setting.`;
+    repository.report('unmatched', workload.at, reason, ['workloads']);
+  }
 }
 
 /** Sorts out the stores, and adds the workloads whose image compose or Skaffold builds from a Dockerfile. */

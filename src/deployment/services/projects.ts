@@ -13,7 +13,8 @@ const PAGE_FRAMEWORKS = serverConventions.filter(({ pages }) => pages !== undefi
 const SERVER_FRAMEWORK =
   /^(?:egg|sails|moleculer|nitropack|fastify-cli|encore\.dev|@strapi\/strapi|@redwoodjs\/api|@(?:adonisjs|keystone-6)\/core)$/;
 const FUNCTION_FRAMEWORK = /^(?:firebase-functions|@(?:azure|netlify)\/functions|@google-cloud\/functions-framework)$/;
-const DEVELOPMENT_TOOL = /(?:^|[/._-])(?:mocks?|e2e|storybook|dev-?(?:tools|server)|test-(?:utils|server|app))(?:$|[/._-])|-snippets\//i;
+const DEVELOPMENT_TOOL =
+  /(?:^|[/._-])(?:mocks?|fakes?|stub|e2e|storybook|dev-?(?:tools|server)|test-(?:utils|server|app))(?:$|[/._-])|-snippets\//i;
 const APPLICATION_DIRECTORY = /(?:^|\/)(?:apps|(?:micro)?services)\/[^/]+$/;
 
 /** Whether a path belongs to a mock, a test harness or a development server. */

@@ -11,3 +11,7 @@ export const GATEKEEPER = heuristic(
 export const LOGGER_NAME = heuristic(/log|console|span|sentry/i, ['req.log.error'], ['res.error']);
 /** A call on a router, which has only some of the application's routes. */
 export const ROUTER_NAME = heuristic(/rout/i, ['adminRouter.use'], ['app.use']);
+
+/** A call of a cloud service that prepares a place for data, and stores none. */
+export const CLOUD_SET_UP = heuristic(/^create\w{0,40}(?:Index|Collection)(?:Command)?$/i, ['createPlaceIndex'], ['createUser']);
+export const METRICS_PACKAGE = heuristic(/^prom-client$|telemetry|metrics|statsd/, ['prom-client'], ['promise-retry']);

@@ -39,13 +39,30 @@ export function callsIncludingCallbacks(unit: FileUnit, id: FunctionId): readonl
 }
 
 const ownAndCallbackCalls = defineLocalQuery(({ id }: FunctionFacts, unit: FileUnit): readonly CallEvent[] => {
+  const passed = callbacksPassedBy(unit, id);
   const found: FunctionId[] = [id];
   for (const at of found)
-    found.push(
-      ...(unit.index.childrenOf.get(at) ?? []).filter((child) => unit.index.passedTo.has(child) || callsInPlace(unit, child).length > 0),
-    );
+    found.push(...(unit.index.childrenOf.get(at) ?? []).filter((child) => passed.has(child) || callsInPlace(unit, child).length > 0));
   return found.flatMap((at) => directCalls(unit, at));
 });
+
+/** The callbacks of the calls that a function leads to. A helper that it only declares or returns passes none. */
+function callbacksPassedBy(unit: FileUnit, id: FunctionId): ReadonlySet<FunctionId> {
+  const nested = new Set(functionsWithin(unit, id));
+  const running = new Set([id]);
+  const passed = new Set<FunctionId>();
+  for (const at of running) {
+    for (const call of directCalls(unit, at)) {
+      const callee = unit.facts.values[call.callee];
+      if (callee?.kind === 'function' && nested.has(callee.function)) running.add(callee.function);
+      for (const callback of functionArguments(unit, call)) {
+        passed.add(callback);
+        if (nested.has(callback)) running.add(callback);
+      }
+    }
+  }
+  return passed;
+}
 
 /** Every call made in the function or in functions nested in it. */
 export function callsWithin(unit: FileUnit, id: FunctionId): readonly CallEvent[] {

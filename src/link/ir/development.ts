@@ -2,6 +2,7 @@
 import type { BranchRegion, ValueId } from '../../extract/file-facts.ts';
 import { DEVELOPMENT_FLAG, NODE_ENV_NAME } from '../heuristics/development-mode.ts';
 import { limits } from '../query/limits.ts';
+import type { Ref } from '../values/abstract.ts';
 import { isNegation } from './negation.ts';
 import type { FileUnit } from './unit.ts';
 
@@ -13,24 +14,30 @@ const STAGES = new Map([
   ['local', false],
 ]);
 
+/** Finds the expression that another file exports for an imported value. */
+export type ImportResolver = (ref: Ref) => Ref | undefined;
+
 /** Whether a deployment takes the branch's `then`; undefined where that depends on something else. */
-export function takenWhenDeployed(unit: FileUnit, { form, test }: BranchRegion): boolean | undefined {
-  return form === 'if' || form === '?:' || form === '&&' ? whenDeployed(unit, test, 0) : undefined;
+export function takenWhenDeployed(unit: FileUnit, { form, test }: BranchRegion, resolve?: ImportResolver): boolean | undefined {
+  return form === 'if' || form === '?:' || form === '&&' ? whenDeployed(unit, test, 0, resolve) : undefined;
 }
 
-function whenDeployed(unit: FileUnit, id: ValueId, depth: number): boolean | undefined {
+function whenDeployed(unit: FileUnit, id: ValueId, depth: number, resolve?: ImportResolver): boolean | undefined {
   const value = depth > limits.ir.environmentTest ? undefined : unit.facts.values[id];
   switch (value?.kind) {
-    case 'import':
-      return DEVELOPMENT_FLAG.test(value.name) ? false : undefined;
+    case 'import': {
+      if (DEVELOPMENT_FLAG.test(value.name)) return false;
+      const source = resolve?.({ unit, id });
+      return source && whenDeployed(source.unit, source.id, depth + 1, resolve);
+    }
     case 'unary':
-      return isNegation(value) ? not(whenDeployed(unit, value.operand, depth + 1)) : undefined;
+      return isNegation(value) ? not(whenDeployed(unit, value.operand, depth + 1, resolve)) : undefined;
     case 'binary':
       return compared(value.operator, isProduction(unit, value.left, value.right) ?? isProduction(unit, value.right, value.left));
     case 'choice':
       return joined(
         value.operator,
-        value.options.map((option) => whenDeployed(unit, option, depth + 1)),
+        value.options.map((option) => whenDeployed(unit, option, depth + 1, resolve)),
       );
     default:
       return undefined;
@@ -55,7 +62,9 @@ function joined(operator: string | undefined, parts: readonly (boolean | undefin
 
 function isProduction({ facts: { values } }: FileUnit, variable: ValueId, constant: ValueId): boolean | undefined {
   const text = values[constant];
-  const asked = values[variable];
+  const given = values[variable];
+  const hasDefault = given?.kind === 'choice' && (given.operator === '??' || given.operator === '||');
+  const asked = hasDefault ? values[given.options[0]] : given;
   if (text?.kind !== 'constant' || typeof text.value !== 'string') return undefined;
   return asked?.kind === 'member' && typeof asked.property === 'string' && NODE_ENV_NAME.test(asked.property)
     ? STAGES.get(text.value)

@@ -3,7 +3,7 @@ import type { LibraryFacts } from '../../catalog/schema.ts';
 import type { ExportFacts, Value } from '../../extract/file-facts.ts';
 import { append, type FileUnit } from '../ir/unit.ts';
 import { defineLocalQuery } from '../query/query.ts';
-import { choose, possibleValuesOf, unknown, type Abstract, type LibraryValue } from './abstract.ts';
+import { type Ref, choose, possibleValuesOf, unknown, type Abstract, type LibraryValue } from './abstract.ts';
 import { memberOf } from './catalog-index.ts';
 import { underAlias } from './installed-name.ts';
 import { nodeConfigSetting } from './node-config.ts';
@@ -266,4 +266,14 @@ export function globalValue(program: Program, name: string): Abstract {
   if (name === 'undefined') return { is: 'undefined' };
   if (name === 'Infinity' || name === 'NaN') return { is: 'constant', value: Number(name) };
   return { is: 'global', name, path: [] };
+}
+
+/** The expression behind an import, if the imported file of the project exports it itself. */
+export function importedExpression(program: Program, ref: Ref): Ref | undefined {
+  const value = ref.unit.facts.values[ref.id];
+  if (value?.kind !== 'import') return undefined;
+  const module = moduleValue(program, ref.unit, value.specifier);
+  const unit = module.is === 'namespace' ? program.unit(module.path) : undefined;
+  const found = unit?.facts.exports.find((one) => one.kind === 'value' && one.name === value.name);
+  return unit && found?.kind === 'value' ? { unit, id: found.value } : undefined;
 }

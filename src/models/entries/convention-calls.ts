@@ -10,7 +10,7 @@ import type { CallRef, FunctionValue } from '../../link/values/abstract.ts';
 import { calleeName } from '../../link/values/name.ts';
 import type { Program } from '../../link/values/program.ts';
 import { serverPlacesOf } from '../../link/values/server-places.ts';
-import { callOf, textOf, variableNamesOf } from '../../link/values/words.ts';
+import { callName, callOf, textOf, variableNamesOf } from '../../link/values/words.ts';
 import type { Entry } from './entries.ts';
 import { methodsOf, writtenProperties } from './exported-handlers.ts';
 import { functionsByPath, functionsOf } from './handlers.ts';
@@ -93,7 +93,14 @@ function tableEntries(program: Program, registration: Registration): readonly Ca
       const hasPath = key.startsWith('/');
       if (handlers.length === 0 || (method === undefined && !hasPath)) return [];
       const path = hasPath ? key.replace(METHOD_KEY, '') : basePath;
-      return [{ ...entryOf(registration, handlers), what: method ?? what, paths: path === undefined ? [] : [path] }];
+      return [
+        {
+          ...entryOf(registration, handlers),
+          what: method ?? what,
+          method: method ?? callName(registration.unit, registration.call),
+          paths: path === undefined ? [] : [path],
+        },
+      ];
     });
 }
 

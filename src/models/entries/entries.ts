@@ -10,6 +10,7 @@ import type { Abstract, FunctionValue, Ref } from '../../link/values/abstract.ts
 import { stringOf } from '../../link/values/constant-string.ts';
 import { calleeName } from '../../link/values/name.ts';
 import type { Program } from '../../link/values/program.ts';
+import { callName } from '../../link/values/words.ts';
 import { fileEntries } from './file-routes.ts';
 import { decoratedFunctions, functionsByPath, handlerArguments } from './handlers.ts';
 import { resolverEntries } from './resolvers.ts';
@@ -22,6 +23,8 @@ export interface Entry {
   readonly by: HandlerOperation['entry'];
   /** As written, for a message: `app.get`, `Get`. */
   readonly what: string;
+  /** The method or decorator that registers it, without the receiver: `get`, `use`. In a route table, the HTTP method. */
+  readonly method?: string;
   /** Its name in reports, where `what` and the path would not identify it. */
   readonly label?: string;
   /** The route paths, as far as this file shows them. Another file may mount them under a prefix. */
@@ -60,7 +63,7 @@ export const entriesIn = defineQuery(
 
 function registered(program: Program, unit: FileUnit, { call, callee: { operation } }: FoundCall<'handler'>): readonly Entry[] {
   const ref = { unit, call };
-  const base = { by: operation.entry, what: calleeName(unit, call), span: call.span, call };
+  const base = { by: operation.entry, what: calleeName(unit, call), method: callName(unit, call), span: call.span, call };
   const byPath = functionsByPath(program, ref, operation);
   if (byPath.length > 0)
     return byPath.flatMap(([path, found]) => (found.length === 0 ? [] : [{ ...base, paths: [path], handlers: found }]));

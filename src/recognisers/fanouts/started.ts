@@ -89,6 +89,14 @@ function startedByCall(
   )
     return startedByCallback(program, unit, first.value, second.value);
   if (callee?.kind !== 'member') return [];
+  // A package's utility that takes the collection last. The second argument of an array's own method is `this`.
+  if (
+    mappingMethods.has(name) &&
+    first !== undefined &&
+    second !== undefined &&
+    ['external', 'library'].includes(program.evaluate({ unit, id: callee.object }).is)
+  )
+    return startedByCallback(program, unit, second.value, first.value);
   // In `requests.map((one) => one.catch(log))` the work started earlier, so the receiver is followed too.
   if (mappingMethods.has(name) && first !== undefined)
     return [...startedByCallback(program, unit, callee.object, first.value), ...follow(callee.object)];

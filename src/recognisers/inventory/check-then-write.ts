@@ -21,6 +21,7 @@ import { tableKey } from '../../models/side-effects/statements/table.ts';
 import { lockedAt } from '../locks/index.ts';
 import { isStatusName } from '../races/index.ts';
 import { isSameRecord, isVersionedEntity, writesAt } from '../updates/index.ts';
+import { mayBothRun } from './both-run.ts';
 import { checksBefore, type Check } from './checks.ts';
 import { quoted, serviceShown } from './names.ts';
 import type { Row, RowFinder } from './row.ts';
@@ -57,12 +58,14 @@ function rowsOf(program: Program, host: Host): readonly Row[] {
     known.push(read);
   }
   const candidates = written.flatMap((write) => {
-    const reads = write.effect.operation === 'delete' ? undefined : readsByResource.get(resourceOf(program, write.effect));
+    const reads = readsByResource.get(resourceOf(program, write.effect));
     return reads?.[0] !== undefined && reads[0].site.call.span[1] < write.site.call.span[1] ? { write, reads } : [];
   });
   return candidates.slice(0, WRITES_PER_FUNCTION).flatMap(({ write, reads }): readonly Row[] => {
     if (stakesOf(program, write) === 'incidental' || !['none', 'condition'].includes(write.effect.guard)) return [];
-    const found = uncheckedWrite(program, checksBefore(program, host, write, reads), write);
+    const checks = checksBefore(program, host, write, reads);
+    const found =
+      write.effect.operation === 'delete' ? usedThenDeleted(program, host, checks, write) : uncheckedWrite(program, checks, write);
     const site = found?.check.site;
     if (found === undefined || site === undefined || mayBeLocked(program, host, found.check, write)) return [];
     if (found.strength === 0 && stakesOf(program, write) !== 'money') return [];
@@ -129,6 +132,32 @@ const columnsTested = (program: Program, access: Access): readonly string[] => [
   ...access.statement.condition.map(({ name }) => normaliseColumnName(name)),
 ];
 
+function isById(program: Program, read: Access): boolean {
+  const columns = columnsTested(program, read);
+  return columns.length === 0
+    ? /ById$|ByPk$/.test(read.callee.name) || read.callee.name === 'findUnique'
+    : columns.some((column) => SURROGATE_KEY.test(column));
+}
+
+/** A row that is good for one use, such as a code from a pool. Without other work before the deletion, a second request does no harm. */
+function usedThenDeleted(program: Program, host: Host, checks: readonly Check[], deletion: Step): Found | undefined {
+  const table = tableShown(program, deletion.effect);
+  const check = checks.find(({ site, needs, read }) => site !== undefined && needs === 'found' && !isById(program, read));
+  if (table === undefined || check?.site === undefined) return undefined;
+  const [start, end] = [check.site.call.span[1], deletion.site.call.span[1]];
+  const use = host
+    .steps()
+    .filter(({ site: { call }, effect }) => call.span[1] > start && call.span[1] < end && writes(effect) && effect.operation !== 'delete')
+    .find((step) => stakesOf(program, step) !== 'incidental' && !runsOnFailure(step) && mayBothRun(host, step, deletion));
+  return (
+    use && {
+      check,
+      says: `finds a row of ${quoted(table)}, and calls ${quoted(serviceShown(use))} before it deletes from that table; no lock seen.`,
+      strength: 0.5,
+    }
+  );
+}
+
 function insert(program: Program, checks: readonly Check[], effect: SideEffect, table: string): Found | undefined {
   const { ref, statement } = effect;
   if (
@@ -140,11 +169,11 @@ function insert(program: Program, checks: readonly Check[], effect: SideEffect, 
     // A row that must exist, or that is looked up by its id, is a parent or a template of the new one.
     if (needs === 'found' || checks.some((other) => other.read.ref.call === read.ref.call && other.needs === 'found')) return false;
     const columns = columnsTested(program, read);
-    const isById =
-      columns.length === 0
-        ? /ById$|ByPk$/.test(read.callee.name) || read.callee.name === 'findUnique'
-        : columns.some((column) => SURROGATE_KEY.test(column));
-    return !isById && (field === undefined || !SURROGATE_KEY.test(field)) && !mayHaveUniqueKey(program, ref.unit.path, table, columns);
+    return (
+      !isById(program, read) &&
+      (field === undefined || !SURROGATE_KEY.test(field)) &&
+      !mayHaveUniqueKey(program, ref.unit.path, table, columns)
+    );
   });
   return check && { check, says: `checks ${quoted(table)}, then inserts into it separately; no lock or unique key seen.`, strength: 1 };
 }

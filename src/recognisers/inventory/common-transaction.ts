@@ -1,20 +1,25 @@
 /** Whether two writes of a function may be in one transaction. Any sign of one that cannot be ruled out counts. */
 import type { CallEvent, FunctionFacts, ValueId } from '../../extract/file-facts.ts';
-import { callbackEdgeOf, functionOf } from '../../link/callgraph/callers.ts';
-import { sourcesOf } from '../../link/dataflow/index.ts';
+import { factsOf, callbackEdgeOf, functionOf } from '../../link/callgraph/callers.ts';
+import { search, sourcesOf } from '../../link/dataflow/index.ts';
 import { TRANSACTION_CONTROL, TRANSACTION_HANDLE } from '../../link/heuristics/transactions.ts';
 import { argumentIds, callsNamed, callsWithin, enclosingCallbackCalls, functionArguments } from '../../link/ir/calls.ts';
 import { parameterIds } from '../../link/ir/functions.ts';
+import { awaitsOf } from '../../link/ir/lookups.ts';
 import { ALIAS, OBJECT } from '../../link/ir/operands.ts';
+import { PROMISE_JOINS } from '../../link/ir/promise.ts';
 import type { FileUnit } from '../../link/ir/unit.ts';
+import { usesIn, type Use } from '../../link/ir/uses.ts';
 import { defineLocalQuery, defineQuery } from '../../link/query/query.ts';
 import type { CallRef } from '../../link/values/abstract.ts';
 import { filesMentioning, unitsOf } from '../../link/values/mentions.ts';
 import type { Program } from '../../link/values/program.ts';
-import { callName, callOf, namesInChain, variableNamesOf, wordOf } from '../../link/values/words.ts';
+import { receiverOf, callName, callOf, namesInChain, variableNamesOf, wordOf } from '../../link/values/words.ts';
+import { lastOfChain } from '../../models/calls/index.ts';
 import { connectionOf, runsOn } from '../../models/side-effects/holds/connections.ts';
 import { defineHeld, edgesInto } from '../../models/side-effects/holds/held.ts';
 import { connectionOfHold, sessionHoldsAt, type SessionHold } from '../../models/side-effects/holds/session-holds.ts';
+import { pathOf } from '../../models/side-effects/idempotency/effect-order.ts';
 import { transactionControlOf } from '../../models/transaction-controls.ts';
 import type { Host } from './served-code.ts';
 import type { Step } from './steps.ts';
@@ -28,11 +33,36 @@ export function mayShareTransaction(program: Program, host: Host, a: Step, b: St
   const common = first.filter((hold) => second.some((other) => other.at.call === hold.at.call));
   if (common.some((hold) => both.every((step) => mayRunIn(program, step, hold)))) return true;
   if (sendsBatch(host.fn, host.unit) && both.every(({ site }) => site.call.used !== 'awaited')) return true;
+  if (both.every(mayBeOnlyBuilt)) return true;
   if (both.some(({ site }) => isNamedForTransaction(program, host, site))) return true;
   if (edgesInto(program, { unit: host.unit, function: host.fn.id }).some((edge) => mayBeHeldAt(program, edge) !== 'none')) return true;
   // A handle that the function did not open comes from its caller, or from the context of the request.
   const isLent = (step: Step, own: readonly SessionHold[]): boolean => own.length === 0 && mayUseHandle(program, step);
   return (isLent(a, first) && isLent(b, second)) || wrapsRequestsInTransaction(program);
+}
+
+/** A statement that is handed on without being awaited. A query builder sends nothing yet, so its receiver may add a transaction. */
+function mayBeOnlyBuilt(step: Step): boolean {
+  const path = pathOf(step);
+  if (path.slice(path.indexOf(step.site) + 1).some((ref) => factsOf(functionOf(ref))?.async === true)) return false;
+  const { unit, call } = step.site;
+  const usesOf = (id: ValueId): readonly Use[] => usesIn(unit).get(id) ?? [];
+  return !search([lastOfChain(unit, call).result], {
+    key: (id) => id,
+    matches: (id) =>
+      awaitsOf(unit, id).length > 0 ||
+      callOf(unit, id)?.used === 'dropped' ||
+      callName(unit, callOf(unit, id)) === 'then' ||
+      usesOf(id).some((use) => use.as === 'argument' && PROMISE_JOINS.includes(callName(unit, use.call))),
+    next: (id) => usesOf(id).flatMap((use) => holderOf(unit, use) ?? []),
+  }).found;
+}
+
+/** The value that has the statement after this use. */
+function holderOf(unit: FileUnit, use: Use): ValueId | undefined {
+  if (use.as === 'argument') return callName(unit, use.call) === 'push' ? receiverOf(unit, use.call) : undefined;
+  if (use.as === 'return') return unit.index.passedTo.get(use.function)?.call.result;
+  return use.as === 'same' || use.as === 'element' || use.as === 'spread' ? use.by : undefined;
 }
 
 const transactionsAt = (program: Program, ref: CallRef): readonly SessionHold[] =>

@@ -5,6 +5,7 @@ import { flowsFrom } from '../../link/dataflow/index.ts';
 import { DISPOSABLE_PATH } from '../../link/heuristics/process-state.ts';
 import { snakeCase } from '../../link/heuristics/tokenise.ts';
 import { argumentIds, callsNamed, callsWithin } from '../../link/ir/calls.ts';
+import { conditionsUpTo } from '../../link/ir/guards.ts';
 import { literalProperty } from '../../link/ir/literals.ts';
 import { ALIAS, EXPRESSION } from '../../link/ir/operands.ts';
 import type { FileUnit } from '../../link/ir/unit.ts';
@@ -14,6 +15,7 @@ import { callees } from '../../link/values/callee.ts';
 import { optionAt } from '../../link/values/option-path.ts';
 import type { Program } from '../../link/values/program.ts';
 import { callName, variableNamesOf, wordOf } from '../../link/values/words.ts';
+import { runsWhenDeployed } from './deployed.ts';
 import { quoted } from './names.ts';
 import type { Row } from './row.ts';
 import type { ServedCode } from './served-code.ts';
@@ -24,10 +26,26 @@ export function localStoresIn(program: Program, unit: FileUnit, code: ServedCode
     (value) =>
       (value.kind === 'import' || value.kind === 'module') && (localStores.has(value.specifier) || value.specifier === diskUploads.package),
   );
+  const isLive = (call: CallEvent): boolean => runsWhenDeployed(program, unit, call);
   return [
-    ...(hasStore ? unit.facts.calls : []).flatMap((call) => packageStore(program, unit, call) ?? []),
-    ...callsNamed(unit, [...fileSystem.writes.keys()]).flatMap((call) => fileWrite(program, unit, call, code) ?? []),
+    ...(hasStore ? unit.facts.calls : []).filter(isLive).flatMap((call) => {
+      const row = packageStore(program, unit, call);
+      return row === undefined || mayBeFallback(program, unit, call) ? [] : row;
+    }),
+    ...callsNamed(unit, [...fileSystem.writes.keys()])
+      .filter(isLive)
+      .flatMap((call) => fileWrite(program, unit, call, code) ?? []),
   ];
+}
+
+/** `url ? new RateLimiterRedis(…) : new RateLimiterMemory(…)`: the function chooses between this store and one that may be shared. */
+function mayBeFallback(program: Program, unit: FileUnit, call: CallEvent): boolean {
+  const [name, member] = exportAt(unit, call.callee) ?? [];
+  if (name === undefined || conditionsUpTo(unit, call, call.function).length === 0) return false;
+  return callsWithin(unit, call.function).some((other) => {
+    const [otherName, otherMember] = exportAt(unit, other.callee) ?? [];
+    return otherName === name && (other.construct || otherMember === member) && packageStore(program, unit, other) === undefined;
+  });
 }
 
 /** The package and export that an expression names. */

@@ -8,6 +8,7 @@ import { arrayElements, literalProperty } from '../../link/ir/literals.ts';
 import { rootOf } from '../../link/ir/operands.ts';
 import type { FileUnit } from '../../link/ir/unit.ts';
 import { defineQuery } from '../../link/query/query.ts';
+import { calleeName } from '../../link/values/name.ts';
 import type { Program } from '../../link/values/program.ts';
 import { stringOf } from '../../link/values/constant-string.ts';
 import { callName, callOf, wordOf } from '../../link/values/words.ts';
@@ -38,8 +39,9 @@ export const mountsOf = defineQuery((program: Program, code: ServedCode): Readon
   }
   const entries = code.entries.filter(([, { by }]) => by === 'request');
   for (const [unit, entry] of entries) {
-    const isShared = MIDDLEWARE_REGISTRATION.test(entry.what);
-    const isGlobal = isShared && entry.paths.every((path) => ['', '/', '*', '/*'].includes(path)) && !ROUTER_NAME.test(entry.what);
+    const isShared = MIDDLEWARE_REGISTRATION.test(entry.method ?? '');
+    const isOnRouter = entry.call !== undefined && ROUTER_NAME.test(calleeName(unit, entry.call));
+    const isGlobal = isShared && entry.paths.every((path) => ['', '/', '*', '/*'].includes(path)) && !isOnRouter;
     const mount = { routes: 1, isGlobal, isHook: addsHookBefore(program, unit, entry) };
     for (const fn of entry.handlers) add(factsOf(fn), mount);
     if (isShared) continue;
@@ -54,8 +56,8 @@ export const mountsOf = defineQuery((program: Program, code: ServedCode): Readon
   return mounts;
 });
 
-function addsHookBefore(program: Program, unit: FileUnit, { what, call }: Entry): boolean {
-  return what.endsWith('addHook') && FASTIFY_HOOKS_BEFORE.includes(stringOf(program, { unit, id: call?.arguments[0]?.value ?? -1 }) ?? '');
+function addsHookBefore(program: Program, unit: FileUnit, { method, call }: Entry): boolean {
+  return method === 'addHook' && FASTIFY_HOOKS_BEFORE.includes(stringOf(program, { unit, id: call?.arguments[0]?.value ?? -1 }) ?? '');
 }
 
 /** `app.get(path, { preHandler: [verify] }, handler)` */

@@ -26,7 +26,7 @@ export function quoted(name: string): string {
 export function functionShown(unit: FileUnit, fn: FunctionFacts, entry: Entry | undefined): string {
   const isInPlace = entry !== undefined && (entry.call === undefined || contains(entry.span, fn.span));
   const [path] = isInPlace ? entry.paths : [];
-  const route = path === undefined ? undefined : `${entry?.what.split('.').at(-1)?.toUpperCase() ?? ''} ${path}`;
+  const route = path === undefined ? undefined : `${(entry?.method ?? entry?.what)?.toUpperCase() ?? ''} ${path}`;
   const own = isModuleItself(fn.name) ? undefined : fn.name;
   if (own !== undefined && isInPlace && entry.call === undefined && fn.class === undefined) return route ?? asCode(own);
   const owner = fn.class === undefined ? '' : enclosingClassName(unit, fn.id);

@@ -15,6 +15,7 @@ import { calleeName } from '../../link/values/name.ts';
 import type { Program } from '../../link/values/program.ts';
 import { callName, callOf, receiverOf } from '../../link/values/words.ts';
 import { moneyInNames } from '../../models/money/index.ts';
+import { runsWhenDeployed } from './deployed.ts';
 import { isLongLived, stateOf, stateOfBinding, stateOfField, type State } from './long-lived-state.ts';
 import { quoted } from './names.ts';
 import { compareImportance } from './rank.ts';
@@ -91,7 +92,9 @@ function rowOf(program: Program, unit: FileUnit, uses: readonly Access[], code: 
   const role = state && roleOf(program, unit, state, uses);
   if (state === undefined || role === undefined || !isLongLived(program, state, code)) return undefined;
   const isLocal = 'function' in state.scope && state.scope.function !== 0;
-  const changes = role.changes.filter(({ function: id }) => (isLocal ? code.isReached : code.serves)({ unit, function: id }));
+  const changes = role.changes.filter(
+    ({ function: id, node }) => runsWhenDeployed(program, unit, node) && (isLocal ? code.isReached : code.serves)({ unit, function: id }),
+  );
   const change = changes.find(({ function: id }) => code.isReached({ unit, function: id })) ?? changes[0];
   if (change === undefined) return undefined;
   const writer = { unit, function: change.function };

@@ -1,6 +1,8 @@
 /** Writes to two tables, or to a table and a service, that share no transaction. */
 import type { CallEvent } from '../../extract/file-facts.ts';
+import { CLOUD_SET_UP } from '../../link/heuristics/inventory.ts';
 import { SCHEMA_METHOD } from '../../link/heuristics/lock-queries.ts';
+import { commandClass } from '../../link/values/effect.ts';
 import type { Program } from '../../link/values/program.ts';
 import { repeatedWriteOf } from '../../models/side-effects/harm.ts';
 import { runsOnFailure } from '../../models/side-effects/idempotency/effect-order.ts';
@@ -66,6 +68,8 @@ function rowOf(program: Program, host: Host): Row | undefined {
 /** A database function counts only if its name says that it moves a value, since many only read. */
 function mayWrite(program: Program, { effect }: Step): boolean {
   if (SCHEMA_METHOD.test(effect.callee.name) || /^\s*(?:create|alter|drop)\b/i.test(effect.statement.sql ?? '')) return false;
+  if (effect.callee.library.category === 'cloud' && CLOUD_SET_UP.test(commandClass(program, effect.ref, 0) ?? effect.callee.name))
+    return false;
   return databaseFunctionOf(program, effect) === undefined ? writes(effect) : valueMovedBy(program, effect) !== undefined;
 }
 

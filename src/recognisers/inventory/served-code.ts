@@ -6,6 +6,7 @@ import { directCalls } from '../../link/ir/calls.ts';
 import { functionAndParents } from '../../link/ir/functions.ts';
 import type { FileUnit } from '../../link/ir/unit.ts';
 import { defineLocalQuery } from '../../link/query/query.ts';
+import type { CallRef } from '../../link/values/abstract.ts';
 import { projectCallees } from '../../link/values/callee.ts';
 import type { Program } from '../../link/values/program.ts';
 import { callsRunNow, registersCallback } from '../../models/calls/index.ts';
@@ -15,6 +16,7 @@ import { mayRun } from '../../models/may-run.ts';
 import { mayBeStartUpRoot, triggersOf } from '../../models/start-up/index.ts';
 import { pollerEntriesIn } from '../background/index.ts';
 import { workersIn } from '../messaging/index.ts';
+import { runsWhenDeployed } from './deployed.ts';
 import { functionShown } from './names.ts';
 import { stepsOf, type Step } from './steps.ts';
 
@@ -51,7 +53,9 @@ const runNowBy = defineLocalQuery((fn: FunctionFacts, unit: FileUnit): ReadonlyS
 
 export function servedCode(program: Program, units: readonly FileUnit[], contained: Contained): ServedCode {
   const entries = units.flatMap((unit) =>
-    contained(unit, () => [...entriesIn(program, unit), ...pollerEntriesIn(program, unit)]).map((entry) => [unit, entry] as const),
+    contained(unit, () =>
+      [...entriesIn(program, unit), ...pollerEntriesIn(program, unit)].filter((entry) => runsWhenDeployed(program, unit, entry)),
+    ).map((entry) => [unit, entry] as const),
   );
   const handlers = [
     ...entries.flatMap(([unit, entry]) => contained(unit, () => [...entry.handlers, ...middlewareOf(program, unit, entry)])),
@@ -63,9 +67,14 @@ export function servedCode(program: Program, units: readonly FileUnit[], contain
   for (const [unit, entry] of entries.toReversed()) {
     for (const handler of entry.handlers) if (handler.unit === unit) entryOf.set(factsOf(handler), entry);
   }
+  const isLive = ({ unit, call }: CallRef): boolean => runsWhenDeployed(program, unit, call);
   const next = ({ unit, function: id }: FunctionRef): readonly FunctionRef[] => [
-    ...(unit.index.childrenOf.get(id) ?? []).map((child) => ({ unit, function: child })),
-    ...contained(unit, () => directCalls(unit, id).flatMap((call) => projectCallees(program, { unit, call }))),
+    ...(unit.index.childrenOf.get(id) ?? [])
+      .filter((child) => runsWhenDeployed(program, unit, unit.facts.functions[child] as FunctionFacts))
+      .map((child) => ({ unit, function: child })),
+    ...contained(unit, () =>
+      directCalls(unit, id).flatMap((call) => (isLive({ unit, call }) ? projectCallees(program, { unit, call }) : [])),
+    ),
   ];
   const reached = new Set(search<FunctionRef>(handlers, { key: factsOf, next }).visited.map(factsOf));
   const isReached = (fn: FunctionRef): boolean => reached.has(factsOf(fn));
@@ -78,10 +87,10 @@ export function servedCode(program: Program, units: readonly FileUnit[], contain
         const triggers = mayBeStartUpRoot(fn) || factsOf(fn)?.kind === 'field' ? undefined : triggersOf(program, fn);
         return (
           triggers?.length === 0 ||
-          triggers?.some(({ label, unit, call }) => label === 'callback' && registersCallback(unit, call)) === true
+          triggers?.filter(isLive).some(({ label, unit, call }) => label === 'callback' && registersCallback(unit, call)) === true
         );
       },
-      next: (fn) => (mayBeStartUpRoot(fn) ? [] : triggersOf(program, fn).map(functionOf)),
+      next: (fn) => (mayBeStartUpRoot(fn) ? [] : triggersOf(program, fn).filter(isLive).map(functionOf)),
     }).found;
   }
 
@@ -106,7 +115,7 @@ export function servedCode(program: Program, units: readonly FileUnit[], contain
     const fn = unit.facts.functions[hostId(unit, inner)] as FunctionFacts;
     let host = hosts.get(fn);
     if (host === undefined) {
-      const calls = new Set(callsRunNow(unit, fn.id).filter((call) => hostId(unit, call.function) === fn.id));
+      const calls = new Set(callsRunNow(unit, fn.id).filter((call) => hostId(unit, call.function) === fn.id && isLive({ unit, call })));
       let steps: readonly Step[] | undefined;
       host = {
         unit,

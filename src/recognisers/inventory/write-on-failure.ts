@@ -2,6 +2,7 @@
 import type { CallEvent, ValueId } from '../../extract/file-facts.ts';
 import { flowsFrom } from '../../link/dataflow/index.ts';
 import { COMPENSATING_CALL } from '../../link/heuristics/long-calls.ts';
+import { READING_FUNCTION } from '../../link/heuristics/retry-safe-operations.ts';
 import { enclosing, isCatchClause, isInCatch } from '../../link/ir/enclosing.ts';
 import { guardsUpTo } from '../../link/ir/guards.ts';
 import { EXPRESSION } from '../../link/ir/operands.ts';
@@ -37,12 +38,23 @@ export function writesOnFailureIn(program: Program, unit: FileUnit, code: Served
     const hasPayment = reactions.some(({ effect }) => isPayment(program, effect));
     return written
       .filter((step) => (hasPayment || !isStoreWrite(step)) && !pathOf(step).some((ref) => isInCatch(ref.unit, ref.call)))
+      .filter((step) => !isLookup(program, step))
       .map((step) => ({ step, stakes: stakesOfWrite(program, step), weight: -step.hops.length }))
       .filter(({ stakes }) => stakes !== 'incidental')
       .sort(compareImportance)
       .slice(0, MAX_REQUESTS)
       .flatMap(({ step }) => rowsOf(program, host, step, reactions));
   });
+}
+
+/** A request behind a function that is named for reading, such as the POST that fetches its token. */
+function isLookup(program: Program, step: Step): boolean {
+  const { site, effect } = step;
+  return (
+    effect.operation === 'send' &&
+    READING_FUNCTION.test(callName(site.unit, site.call)) &&
+    !isNonIdempotent(program, effect.ref, effect.callee, functionNames(step))
+  );
 }
 
 function isStoreWrite({ effect: { callee } }: Step): boolean {

@@ -89,9 +89,10 @@ export function reachOfEntry(
   };
 }
 
-function webhookOf(program: Program, unit: FileUnit, entry: Entry, name: string, served: readonly string[]): EntryReach['webhook'] {
+function webhookOf(program: Program, unit: FileUnit, entry: Entry, name: string, routed: readonly string[]): EntryReach['webhook'] {
   const isVerified = webhooksIn(program, unit).some(({ span }) => span === entry.span);
   if (isVerified) return 'verified';
+  const served = routed.length === 0 && isFileRoutedReceiver(unit, entry) ? entry.paths : routed;
   const isNamed =
     [...served, ...entry.paths].some((path) => WEBHOOK_ROUTE.test(path)) && !served.some((path) => WEBHOOK_MANAGEMENT.test(path));
   const [method = ''] = name.split(' ');
@@ -99,6 +100,12 @@ function webhookOf(program: Program, unit: FileUnit, entry: Entry, name: string,
   const addsToList = served.some((path) => path.endsWith('s')) && WEBHOOK_MANAGEMENT.test(handlerName(entry) ?? '');
   const isForOthers = NON_POST_ROUTE.test(entry.what) || NON_POST_ROUTE.test(method) || addsToList;
   return isNamed && served.length > 0 && !isForOthers ? 'named' : undefined;
+}
+
+/** An exported `POST`. At `/webhooks`, beside a `GET`, it adds to a list of outgoing webhooks instead. */
+function isFileRoutedReceiver({ facts }: FileUnit, { call, what, paths }: Entry): boolean {
+  if (call !== undefined || what !== 'POST') return false;
+  return !(paths.some((path) => path.endsWith('s')) && facts.exports.some((one) => one.kind === 'value' && one.name === 'GET'));
 }
 
 function displayName(unit: FileUnit, entry: Entry): string {

@@ -86,6 +86,7 @@ function handlesOf(program: Program, ref: CallRef, options: readonly string[]): 
     const given = argumentsAt({ unit, call: one, frame });
     const method = methodName(unit, one);
     if (CONNECTION_METHOD.test(method) || (method === 'execute' && previousCallInChain(unit, one)?.tagged === true)) return given;
+    if (method === 'createQueryBuilder') return given.filter((argument) => isQueryRunner(program.evaluate(argument)));
     return optionsOf(program, { ...ref, call: one }).flatMap((field) => (options.includes(field.key) ? field.ref : []));
   });
   const handles = passed.length > 0 ? passed : [{ unit, id: receiverOf(unit, call) ?? call.callee, frame }];
@@ -130,6 +131,10 @@ function fieldSource(program: Program, ref: Ref): Source {
 
 function isLongLived({ unit, call }: CallRef): boolean {
   return LONG_LIVED.has(unit.facts.functions[call.function]?.kind);
+}
+
+function isQueryRunner(value: Abstract): boolean {
+  return value.is === 'library' && value.kind === 'queryRunner';
 }
 
 function isPool(client: Abstract): boolean {
