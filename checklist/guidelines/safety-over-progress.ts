@@ -50,7 +50,7 @@ export const safetyOverProgress: Guideline = {
       needsPerson: true,
       open: {
         question: 'Which work must run on one instance at a time, and what chooses that instance?',
-        lookAt: 'Cron jobs and workers that must run once; leadership locks in the inventory.',
+        lookAt: 'Cron jobs and workers that must run once; leadership locks in the table of locks.',
       },
     },
     {

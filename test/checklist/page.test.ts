@@ -105,6 +105,7 @@ describe('the page of a team', () => {
     record(root, { guidelines: ratings, conclusion: { meeting: { verdict: 'approved' } } });
     const text = await page(root);
     expect(text).toMatch(/Review finished:[^]+<summary>7 open[^]+☑ Approved \(Ada/);
+    expect(text).not.toMatch(/Check the alerts|No lock was/);
     expect(text.match(/Rating: ☑ Met ☐ Partly/g)).toHaveLength(10);
     expect(text).toMatch(/### 1\.[^#]+Rated met, but 1 high or critical problem is open/);
     expect(text).not.toMatch(/### 4\.[^#]+Rated met, but/);

@@ -66,7 +66,7 @@ describe('a NestJS job', () => {
 });
 
 describe('a health route', () => {
-  const api = server('api', "app.get('/healthz', (req, res) => res.end());\n");
+  const api = server('api', "app.get('/healthz', (req, res) => res.end());\n" + route('/a', get('https://a.acme.dev')));
 
   it('that always succeeds is no risk without a manifest', async () => {
     expect(await riskOf(api, 'no-health-check')).toBeUndefined();

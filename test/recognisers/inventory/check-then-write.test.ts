@@ -127,6 +127,22 @@ describe('a check before an insert', () => {
     expect(await rows(KNEX, ADD, files)).toEqual([ROW]);
   });
 
+  it.each([
+    ["table.unique(['team_id', 'email']);", [ROW]],
+    ["@Index(['team_id', 'email'], { unique: true })", [ROW]],
+    ['UNIQUE INDEX by_team (team_id, email), PRIMARY KEY (id)', [ROW]],
+    ["table.unique(['team', 'name']);", []],
+    ['UNIQUE (team_id, lower(name))', []],
+  ])('needs a compound key to fit the check: %s', async (key, expected) => {
+    const files = { 'db/migrations/1.sql': `CREATE TABLE members (\n${key}\n);` };
+    expect(await rows(KNEX, ADD.replace('{ name }', '{ team_id: id, name }'), files)).toEqual(expected);
+  });
+
+  it('is listed if the check is in one branch', async () => {
+    const body = "if (id) { if (await db('members').where({ name }).first()) return; } await db('members').insert({ name });";
+    expect(await rows(KNEX, body)).toEqual([ROW]);
+  });
+
   it('is listed for a limit on the number of rows', async () => {
     const body =
       'if ((await db.members.count({ where: { team: id } })) >= 5) return; await db.members.create({ data: { team: id, name } });';

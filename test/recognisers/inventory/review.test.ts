@@ -102,6 +102,7 @@ describe('the inventory of a review', () => {
     expect(faulty.review).toEqual({
       ...sound.review,
       inventory: [],
+      startHere: [],
       pageQuestions: faulty.review.pageQuestions,
       progress: { ...sound.review.progress, places: { open: 0, settled: 0, risk: 0 } },
       looked: { ...sound.review.looked, warnings: faulty.review.looked.warnings },
