@@ -122,6 +122,7 @@ describe('a check before an insert', () => {
 
   it.each([
     ['no schema', {}],
+    ['a table on one line', { 'db/migrations/1.sql': 'CREATE TABLE members (id int, name text, PRIMARY KEY (id));' }],
     ['keys on other columns and tables', migration("table.string('name');")],
   ])('is listed with %s', async (_name, files) => {
     expect(await rows(KNEX, ADD, files)).toEqual([ROW]);
