@@ -1,17 +1,41 @@
 import type { ListedPlace } from '../../src/recognisers/index.ts';
 import { withPlaceIds } from '../model/place-ids.ts';
 import { placeOf } from '../model/place.ts';
-import type { InventoryRow } from '../model/review.ts';
+import type { InventoryKind, InventoryRow } from '../model/review.ts';
 import type { Reviewed, ReviewRun } from '../scope/reviewed.ts';
 
 export interface ListedRow extends Omit<InventoryRow, 'kind'>, Pick<ListedPlace, 'kind' | 'stakes'> {
   readonly id: string;
 }
 
+/** The kinds that only the page has, each with the rules and kinds of row that can state the same fact. */
+const STATED_BY: Readonly<Record<Exclude<ListedPlace['kind'], InventoryKind>, readonly string[]>> = {
+  'open-transaction': ['no-remote-call-in-transaction', 'separate-writes'],
+  'process-ends': [],
+  'unawaited-work': ['no-floating-publish', 'no-early-ack', 'no-swallowed-remote-error', 'failure-continues'],
+};
+
+const isInventoryKind = (kind: ListedPlace['kind']): kind is InventoryKind => !(kind in STATED_BY);
+
+/** The `inventory` field, whose kinds are fixed. */
+export function inventoryField(rows: readonly ListedRow[]): readonly InventoryRow[] {
+  return rows.flatMap(({ kind, text, at, also }) => (isInventoryKind(kind) ? { kind, text, at, also } : []));
+}
+
+function isRepeat({ kind, location }: ListedPlace, rows: readonly ListedPlace[], findings: Reviewed['findings']): boolean {
+  if (isInventoryKind(kind)) return false;
+  const stated = [
+    ...findings.filter(({ rule }) => STATED_BY[kind].includes(rule)).map((finding) => finding.location),
+    ...rows.filter((row) => STATED_BY[kind].includes(row.kind)).flatMap((row) => [row.location, ...row.also]),
+  ];
+  return stated.some(({ path, start }) => path === location.path && start.line >= location.start.line && start.line <= location.end.line);
+}
+
 /** The rows in the code under review, in their order. They are numbered first, so the review of one service has the same ids. */
-export function inventoryRows(run: ReviewRun | undefined, { includes }: Reviewed): readonly ListedRow[] {
+export function inventoryRows(run: ReviewRun | undefined, { includes, findings }: Reviewed): readonly ListedRow[] {
   const listed = (run?.inventory?.() ?? []).map((row) => ({ ...row, at: placeOf(row.location) }));
   return withPlaceIds(listed, ({ kind, location }) => [kind, run?.anchorOf?.(location)])
     .filter(includes)
+    .filter((row) => !isRepeat(row, listed, findings))
     .map(({ id, kind, stakes, text, at, also }) => ({ id, kind, stakes, text, at, also: also.map(placeOf) }));
 }

@@ -17,7 +17,7 @@ const main = (code) => `import express from 'express';
 import cron from 'node-cron';
 import nodemailer from 'nodemailer';
 import { Pool } from 'pg';
-const db = new Pool({ connectionTimeoutMillis: 2000, query_timeout: 5000 });
+const db = new Pool({ connectionTimeoutMillis: 2000, query_timeout: 5000 }); db.on('error', console.error);
 const app = express();
 ${code}
 app.listen(3000);\n`;

@@ -12,7 +12,7 @@ import { Pool } from 'pg';
 const db = new Pool({ connectionTimeoutMillis: 2000, query_timeout: 5000 });
 const mailer = nodemailer.createTransport({ socketTimeout: 5000 });
 const app = express();
-app.listen(3000);\n`;
+app.listen(3000); db.on('error', console.error);\n`;
 const dualWrite = (name) => `app.post('/${name}', async (req, res) => {
   await db.query('INSERT INTO ${name} (name) VALUES ($1)', [req.body.name]);
   await db.query('DELETE FROM invitations WHERE code = $1', [req.body.code]);
@@ -41,6 +41,13 @@ async function branch(before, after = before) {
 describe('review --since and check --show places', () => {
   it.each([
     ['a dual write', OLD, dualWrite('guests') + OLD, ['separate-writes 10']],
+    ['an exit', OLD, `app.post('/stop', () => process.exit(1));\n${OLD}`, ['process-ends 9']],
+    [
+      'unawaited work',
+      OLD,
+      `async function clear() { await db.query('DELETE FROM carts'); } app.post('/clear', () => { clear(); });\n${OLD}`,
+      ['unawaited-work 9'],
+    ],
     ['a worker', OLD, SCHEDULE + OLD, ['schedule 9']],
     ['a hotspot of a strict rule', OLD, MAILING + OLD, ['unguarded-schedule 9']],
     ['reformatted code', OLD + MAILING, `\n\n${(OLD + MAILING).replaceAll("'", '"')}`, []],

@@ -15,7 +15,7 @@ const route = (name: string): string => `app.post('/${name}', async (req, res) =
 /** Places that are no hotspots, at lines 6 and 11. */
 export const JOIN = `import express from 'express';
 import { Pool } from 'pg';
-const db = new Pool({ connectionTimeoutMillis: 2000, query_timeout: 5000 });
+const db = new Pool({ connectionTimeoutMillis: 2000, query_timeout: 5000 }); db.on('error', console.error);
 const app = express();
 ${route('member')}${route('guest')}app.listen(3000);\n`;
 

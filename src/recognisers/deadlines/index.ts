@@ -2,6 +2,7 @@
 export { adoptedClients, adoptedValue, adoptsClient } from './clients/adoption.ts';
 export { configuredOutcome, perCallOutcome } from './clients/call-outcome.ts';
 export { opensConnection, usesOfClient } from './clients/uses.ts';
+export { mayLeaveUncaught, stepsOfFrameworks } from './error-paths/functions.ts';
 export { deadlineFacts, isRemote, type RemoteCallee } from './model/callees.ts';
 export { clientOf, transportClientOf } from './model/client.ts';
 export { CALLER_DECIDES, isTimeoutChosenByCaller, toDeadline } from './model/deadline.ts';

@@ -5,11 +5,14 @@ import { checksThenWritesIn } from './check-then-write.ts';
 import { waitingMiddlewareIn } from './every-request.ts';
 import { continuedFailuresIn } from './failure-continues.ts';
 import { localStoresIn } from './local-stores.ts';
+import { openTransactionsIn } from './open-transaction.ts';
+import { exitsIn, fatalListenersIn, missingListenersIn, unhandledRejectionsIn } from './process-ends.ts';
 import { processStateIn } from './process-state.ts';
 import { ranked } from './rank.ts';
 import type { ListedPlace, RowFinder } from './row.ts';
 import { separateWritesIn } from './separate-writes.ts';
 import { servedCode } from './served-code.ts';
+import { unawaitedWorkIn } from './unawaited-work.ts';
 import { writesOnFailureIn } from './write-on-failure.ts';
 
 export type { ListedPlace };
@@ -22,6 +25,12 @@ const FINDERS: readonly RowFinder[] = [
   processStateIn,
   localStoresIn,
   waitingMiddlewareIn,
+  openTransactionsIn,
+  exitsIn,
+  fatalListenersIn,
+  missingListenersIn,
+  unhandledRejectionsIn,
+  unawaitedWorkIn,
 ];
 
 export interface InventoryRequest {

@@ -12,6 +12,9 @@ export const KINDS = [
   'write-on-failure',
   'process-state',
   'every-request',
+  'open-transaction',
+  'process-ends',
+  'unawaited-work',
 ] as const;
 
 /** The most important first. `incidental` is for logs, audit rows, telemetry, caches and other best-effort work. */

@@ -55,6 +55,15 @@ function siteOf(program: Program, unit: FileUnit, body: Body, reported: Set<Call
   };
 }
 
+/** The first statement that waits for another service, even if the transaction exists to hold a lock for it. */
+export function firstServiceCallIn(program: Program, unit: FileUnit, body: Body): CallEvent | undefined {
+  if (body.externalWork !== undefined) return undefined;
+  return body.calls.find((call) => {
+    const reached = awaitedServiceCall(program, { unit, call }, body);
+    return reached !== undefined && !isReportedInCallee(program, reached) && !runsOnlyOnCacheMiss(program, reached);
+  });
+}
+
 function describeCall(program: Program, { unit, call }: CallRef, reached: Outgoing): LeavingCall {
   const onlyReads = effectOf(program, reached.ref, reached.callee) === 'read';
   return { ...describeOutgoingCall(program, unit, call, reached), ...(onlyReads && { onlyReads }) };

@@ -1,0 +1,46 @@
+/** Transactions that keep their connection while they wait for other work. */
+import { functionOf } from '../../link/callgraph/callers.ts';
+import type { CallRef } from '../../link/values/abstract.ts';
+import type { Program } from '../../link/values/program.ts';
+import { isLeftRunning, lastOfChain } from '../../models/calls/index.ts';
+import { sessionHoldsAt } from '../../models/side-effects/holds/session-holds.ts';
+import { bodiesIn, firstServiceCallIn, type Body } from '../transactions/index.ts';
+import { mayShareTransaction } from './common-transaction.ts';
+import { quoted } from './names.ts';
+import { calleeShown, workBehind, workShown } from './remote-work.ts';
+import type { Row, RowFinder } from './row.ts';
+import type { Host } from './served-code.ts';
+import { at, writes, type Step } from './steps.ts';
+
+export const openTransactionsIn: RowFinder = (program, unit, code) =>
+  bodiesIn(program, unit).flatMap((body): readonly Row[] => {
+    const fn = functionOf({ unit, call: body.at });
+    if (!code.serves(fn)) return [];
+    const host = code.hostOf(fn);
+    const row = (site: CallRef, does: string, owner: object, weight: number): Row => ({
+      kind: 'open-transaction',
+      text: `In a transaction, ${quoted(host.name)} waits for ${calleeShown(site)}, which ${does}.`,
+      location: at(site),
+      also: [],
+      stakes: 'data',
+      owner,
+      weight,
+    });
+    const call = firstServiceCallIn(program, unit, body);
+    const queries = body.calls.flatMap((one) => (one === call ? [] : (queryOutside(program, host, body, { unit, call: one }) ?? [])));
+    return [
+      ...(call ? [row({ unit, call }, 'calls another service', call, 2)] : []),
+      ...queries.map((step) =>
+        row(step.site, `${workShown(program, step)} outside that transaction`, host.fn, Number(writes(step.effect))),
+      ),
+    ];
+  });
+
+/** A query behind the call that is known to need a second connection. */
+function queryOutside(program: Program, host: Host, { extent }: Body, ref: CallRef): Step | undefined {
+  if (extent === undefined || lastOfChain(ref.unit, ref.call).used !== 'awaited' || isLeftRunning(ref, extent.function)) return undefined;
+  const query = workBehind(program, ref).find(({ effect }) => effect.callee.library.category === 'database');
+  if (query === undefined || !sessionHoldsAt(program, ref).some(({ kind, isCertain }) => kind === 'transaction' && isCertain))
+    return undefined;
+  return mayShareTransaction(program, host, query, query) ? undefined : query;
+}

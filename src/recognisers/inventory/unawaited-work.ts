@@ -1,0 +1,80 @@
+/** Work that writes or calls out and is not waited for, so that only the process's memory knows of it. */
+import { errorEventLibraries } from '../../catalog/index.ts';
+import { factsOf, functionOf } from '../../link/callgraph/callers.ts';
+import { callsTo } from '../../link/callgraph/search.ts';
+import { RESPONSE_PARAMETER } from '../../link/heuristics/entry-points.ts';
+import { hasCallback } from '../../link/ir/calls.ts';
+import { chainOf } from '../../link/ir/chain.ts';
+import { isInCatchOrFinally } from '../../link/ir/enclosing.ts';
+import type { CallRef } from '../../link/values/abstract.ts';
+import { libraryCalleeOf, projectCallees } from '../../link/values/callee.ts';
+import { valueName } from '../../link/values/name.ts';
+import type { Program } from '../../link/values/program.ts';
+import { callName } from '../../link/values/words.ts';
+import { isInBackground, isLeftRunning, isWaitedFor, lastOfChain } from '../../models/calls/index.ts';
+import { isOwnStore } from '../../models/outgoing.ts';
+import { respondsInCallback } from '../../models/responses.ts';
+import { quoted } from './names.ts';
+import { calleeShown, isUncaught, workBehind, workShown } from './remote-work.ts';
+import type { Row, RowFinder } from './row.ts';
+import { at, writes, type Step } from './steps.ts';
+import { stakesOfWrite } from './write-stakes.ts';
+
+/** They ignore the promise of their callback. */
+const DETACHING: readonly string[] = ['forEach', 'setTimeout', 'setImmediate', 'nextTick'];
+
+export const unawaitedWorkIn: RowFinder = (program, unit, code) =>
+  [...callsTo(program, unit, 'function'), ...callsTo(program, unit, 'operation')].flatMap((call): Row | [] => {
+    const ref = { unit, call };
+    if (call.function === 0 || call.construct) return [];
+    const runner = detachingRunner(ref);
+    if ((runner === undefined && isWaitedFor(ref)) || isInCatchOrFinally(ref)) return [];
+    if (['catch', 'finally', 'setInterval'].includes(callName(unit, unit.index.passedTo.get(call.function)?.call))) return [];
+    if (!code.isReached(functionOf(ref)) || (!isWaitedFor(ref) && mayContinue(program, ref))) return [];
+    const host = code.hostOf(functionOf(runner ?? ref));
+    const [target] = projectCallees(program, ref).map(factsOf);
+    // A schedule has a place of its own.
+    if (host.isScheduled || code.hostOf(functionOf(ref)).isScheduled || target === host.fn) return [];
+    const step = workBehind(program, ref).find((one) => matters(program, one));
+    if (step === undefined) return [];
+    const isBare = call.used !== 'chained' && !isInBackground(unit, call) && isUncaught(program, step);
+    const where = runner ? ` in ${quoted(callName(unit, runner.call))}` : '';
+    return {
+      kind: 'unawaited-work',
+      text: `${quoted(host.name)} does not wait for ${calleeShown(ref)}${where}, which ${workShown(program, step)}${isBare ? '; no catch seen' : ''}.`,
+      location: at(ref),
+      also: [at(step.effect.ref)],
+      stakes: writes(step.effect) ? stakesOfWrite(program, step) : 'notification',
+      owner: target ?? host.fn,
+      weight: Number(isBare),
+    };
+  });
+
+function matters(program: Program, step: Step): boolean {
+  const { category } = step.effect.callee.library;
+  if (['cache', 'lock', 'realtime'].includes(category)) return false;
+  return (writes(step.effect) || category === 'http') && stakesOfWrite(program, step) !== 'incidental';
+}
+
+/** `forEach` in `orders.forEach(async (order) => { await send(order); })`. */
+function detachingRunner(ref: CallRef): CallRef | undefined {
+  const { unit, call } = ref;
+  const runner = unit.index.passedTo.get(call.function)?.call;
+  if (runner === undefined || !DETACHING.includes(callName(unit, runner))) return undefined;
+  const isReturned = lastOfChain(unit, call).used === 'returned' && callName(unit, runner) === 'forEach' && runner.used === 'dropped';
+  return isReturned || isLeftRunning(ref, runner.function) ? { unit, call: runner } : undefined;
+}
+
+/** The caller's work may go on in a callback or in the callee, or the call may only build a statement that is sent later. */
+function mayContinue(program: Program, ref: CallRef): boolean {
+  const { unit, call } = ref;
+  if (hasCallback(ref)) return true;
+  if (call.arguments.some(({ value }) => RESPONSE_PARAMETER.test(valueName(unit, value)))) return true;
+  const methods = chainOf(program, unit, call).map((one) => callName(unit, one));
+  const isContinued = methods.some((name) => ['then', 'subscribe', 'pipe', 'on', 'end'].includes(name));
+  if (isContinued && (unit.facts.functions[call.function]?.async !== true || respondsInCallback(unit, call, call.function))) return true;
+  const library = libraryCalleeOf(program, ref)?.library;
+  if (library === undefined) return false;
+  const isSent = methods.some((name) => ['then', 'catch', 'exec', 'execute', 'save'].includes(name));
+  return errorEventLibraries.includes(library.id) || (isOwnStore(library.category) && !isSent);
+}
