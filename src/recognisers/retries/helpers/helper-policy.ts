@@ -27,6 +27,8 @@ export interface HelperPolicy {
   readonly delaysFor: (frame: Frame | undefined) => DelayTimes;
   /** The failure paths of the helper's loop or recursion. They are absent if a library does the retrying. */
   readonly paths?: { readonly unit: FileUnit; readonly failurePaths: readonly Path[] } | undefined;
+  /** The call that passes the callback on to another helper. */
+  readonly delegate?: { readonly ref: CallRef; readonly callee: FunctionValue; readonly inner: HelperPolicy };
 }
 
 const UNRESOLVED: Unknown = { kind: 'unknown', reason: 'the retry helper could not be resolved' };
@@ -92,5 +94,6 @@ export function delegatedPolicy(program: Program, ref: CallRef, callee: Function
     policyFor: (frame) => inner.policyFor(program.frame(callee, { ...ref, frame })),
     delaysFor: (frame) => inner.delaysFor(program.frame(callee, { ...ref, frame })),
     paths: inner.paths,
+    delegate: { ref, callee, inner },
   };
 }

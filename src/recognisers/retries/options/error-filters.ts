@@ -12,7 +12,7 @@ import type { Program } from '../../../link/values/program.ts';
 import { wordOf } from '../../../link/values/words.ts';
 import { acceptsOnlySafeFailures, pathsRetryOnlySafeFailures, guardsImplySafeFailure } from '../effects/error-filters.ts';
 import { isFailureHiddenFromRetry } from '../effects/failure-visibility.ts';
-import type { Helper } from '../helpers/helper.ts';
+import type { HelperPolicy } from '../helpers/helper-policy.ts';
 import { unsplitOptionValues } from './config.ts';
 import { optionSites, type OptionSite } from './site.ts';
 
@@ -37,7 +37,16 @@ function throwsUnlessSafeFailure(program: Program, hook: FunctionValue): boolean
 }
 
 /** The same question for one call of a project helper, such as `withRetry(send, isThrottled)`. `frame` holds the call's arguments. */
-export function helperRetriesOnlySafeFailures(program: Program, fn: FunctionValue, { paths }: Helper, frame: Frame): boolean {
+export function helperRetriesOnlySafeFailures(
+  program: Program,
+  fn: FunctionValue,
+  { paths, delegate }: HelperPolicy,
+  frame: Frame | undefined,
+): boolean {
+  if (delegate !== undefined) {
+    const { ref, callee, inner } = delegate;
+    if (helperRetriesOnlySafeFailures(program, callee, inner, program.frame(callee, { ...ref, frame }))) return true;
+  }
   if (paths !== undefined) return pathsRetryOnlySafeFailures(program, { unit: paths.unit, frame }, paths.failurePaths);
   // The helper delegates to a library. It can filter in the options, or in the closure that it passes:
   // `retry(async (bail) => { try { await task(); } catch (error) { if (isThrottled(error)) throw error; bail(error); } })`.
