@@ -66,9 +66,11 @@ export function createCycleWalker(program: Program, unit: FileUnit): (cycle: Cyc
 }
 
 /** Applies the kind of invocation to the path: `.catch(next)` adds a failure, and `sleep(ms).then(next)` adds a delay. */
-function enterCallee(program: Program, unit: FileUnit, { trigger, call }: Invocation, path: Path): Path {
+function enterCallee(program: Program, unit: FileUnit, { trigger, call, resends }: Invocation, path: Path): Path {
   // An ordinary event is independent of any earlier failure or delay.
   if (trigger === 'event') return ENTRY_PATH;
+  // The listener has already run, so its delays and conditions precede the attempt.
+  if (trigger === 'failed-event' && resends === true) return markFailed(path);
   // By the time of the event any condition may have changed, but the next attempt must still pass the bound.
   if (trigger === 'failed-event') return { ...FAILED_ENTRY_PATH, tests: withoutConditions(path, (id) => !isAttemptBound(unit, id)).tests };
   if (trigger === 'rejected') {

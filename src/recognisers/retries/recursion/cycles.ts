@@ -40,8 +40,8 @@ export function cyclesIn(program: Program, unit: FileUnit): readonly Cycle[] {
 }
 
 /** Whether the cycle passes through a listener such as `socket.on('error', …)`. */
-export function hasFailureEvent({ chain }: Cycle): boolean {
-  return chain.some(({ trigger }) => trigger === 'failed-event');
+export function hasFailureEvent({ chain, closing }: Cycle): boolean {
+  return [...chain, closing].some(({ trigger }) => trigger === 'failed-event');
 }
 
 /** The call that closes a cycle. */
@@ -69,11 +69,11 @@ function distancesTo(graph: Graph, target: FunctionId): ReadonlyMap<FunctionId, 
   });
 }
 
-/** A cycle can be closed by a timer, an interceptor, or a call to an enclosing or named function. */
-function mayClose(unit: FileUnit, { trigger, from, to }: Invocation): boolean {
+/** A cycle can be closed by a timer, an interceptor, a listener that reconnects, or a call to an enclosing or named function. */
+function mayClose(unit: FileUnit, { trigger, from, to, resends }: Invocation): boolean {
   // In `use(undefined, (error) => client(error.config))`, a rejection of `client(…)` runs the handler that contains that call.
   const isInterceptor = trigger === 'rejected' && encloses(unit, to, from);
-  if (trigger === 'timer' || isInterceptor) return true;
+  if (trigger === 'timer' || isInterceptor || (trigger === 'failed-event' && resends === true)) return true;
   return trigger === 'call' && (encloses(unit, to, from) || unit.facts.functions[to]?.name !== undefined);
 }
 

@@ -10,6 +10,8 @@ import {
 import { callsNamed } from '../../../link/ir/calls.ts';
 import { sameValue } from '../../../link/ir/same-value.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
+import { possibleValuesOf } from '../../../link/values/abstract.ts';
+import { argument } from '../../../link/values/arguments.ts';
 import type { Program } from '../../../link/values/program.ts';
 import { calledName, receiverOf, wordOf } from '../../../link/values/words.ts';
 import type { Invocation } from './invocations.ts';
@@ -73,8 +75,23 @@ export function failedConnectEdges(program: Program, unit: FileUnit): readonly I
       .filter((call) => isOnSameClient(unit, call, registration));
     if (reconnects.length === 0 || listenerKind(program, unit, registration) !== 'failed-event') return [];
     const handlers = localFunctionsAt(program, unit, registration.arguments[1]?.value);
-    return reconnects.flatMap((call) => handlers.map((to): Invocation => ({ from: call.function, to, trigger: 'failed-event' })));
+    return reconnects.flatMap((call) =>
+      handlers.map((to): Invocation => ({
+        from: call.function,
+        to,
+        trigger: 'failed-event',
+        ...(call.function === to && firesAfterFailedConnect(program, unit, registration) && { call, resends: true }),
+      })),
+    );
   });
+}
+
+/** An event such as `disconnect` needs an open connection, and a client that retries by itself paces its own attempts. */
+function firesAfterFailedConnect(program: Program, unit: FileUnit, registration: CallEvent): boolean {
+  const event = argument(program, { unit, call: registration }, 0);
+  if (event?.is !== 'constant' || (event.value !== 'error' && event.value !== 'close')) return false;
+  const emitter = program.evaluate({ unit, id: receiverOf(unit, registration) ?? -1 });
+  return !possibleValuesOf(emitter).some((one) => one.is === 'library' && one.library.retries !== undefined);
 }
 
 /** Also matches `mongoose.connect()` with `mongoose.connection.on(…)`. */

@@ -23,7 +23,7 @@ export interface Invocation {
   readonly trigger: 'call' | 'timer' | 'rejected' | 'fulfilled' | 'failed-event' | 'event';
   /** The function `run` in `run(fn)`, if it is in this file. */
   readonly runner?: CallbackRunner | undefined;
-  /** The call is the request that an interceptor resends. */
+  /** The call is the request that an interceptor resends, or the `connect` that a listener repeats. */
   readonly resends?: true;
 }
 
