@@ -7,7 +7,7 @@ import { bestDuplicateCheck, type DuplicateCheck } from '../../models/side-effec
 import { shortName } from '../../models/side-effects/exposure.ts';
 import { describeWrite, repeatedWriteOf } from '../../models/side-effects/harm.ts';
 import { keyIsOnlyPayloadId } from '../../models/side-effects/idempotency/idempotency.ts';
-import { functionNames, functionsEntered, sideEffectsOfFunction } from '../../models/side-effects/reached.ts';
+import { functionNames, functionsEntered, sideEffectsOfFunction, withPipelined } from '../../models/side-effects/reached.ts';
 import { harmOfRepeating, type RepeatHarm } from '../../models/side-effects/repeat-harm.ts';
 import { enclosingFunctionAsAttempt, handlerAsAttempt } from '../../models/side-effects/requests/fresh-values.ts';
 import { sideEffectOf, type SideEffect } from '../../models/side-effects/side-effect.ts';
@@ -36,7 +36,7 @@ const DUPLICATING: ReadonlySet<RepeatHarm['outcome']> = new Set(['write', 'retar
 
 /** `workflow` is the function around a step, which runs again with it. */
 export function secondRunOf(program: Program, handler: FunctionValue, workflow = handler): SecondRun {
-  const work = sideEffectsOfFunction(program, handler);
+  const work = withPipelined(sideEffectsOfFunction(program, handler));
   const duplicates: SecondRun['duplicates'][number][] = [];
   const guards: RunGuard[] = [];
   const undecided: SecondRun['undecided'][number][] = [];

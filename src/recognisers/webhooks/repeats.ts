@@ -80,7 +80,7 @@ function addsWebhook(route: Entry): boolean {
 
 function repeatsOf(program: Program, unit: FileUnit, entry: WebhookEntry): readonly WebhookSite[] {
   if (isRouteDeliveredOnce(program, entry)) return [];
-  const { steps, complete } = workOf(program, entry);
+  const { repeated: steps, complete } = workOf(program, entry);
   const sender = entry.delivery.title;
   const ownHandlersIn = (file: FileUnit): readonly WebhookEntry[] => [
     ...verifyingFunctions(program, file),

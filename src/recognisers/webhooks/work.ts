@@ -31,10 +31,21 @@ export interface Step extends ReachedEffect {
   readonly attempt: Attempt;
 }
 
-export const workOf = defineQuery((program: Program, entry: WebhookEntry): { steps: readonly Step[]; complete: boolean } => {
+interface Work {
+  readonly steps: readonly Step[];
+  /** The steps, and the commands of their pipelines. */
+  readonly repeated: readonly Step[];
+  readonly complete: boolean;
+}
+
+export const workOf = defineQuery((program: Program, entry: WebhookEntry): Work => {
   const stages = [...entry.middleware, ...entry.handlers].map((fn) => ({ fn, ...sideEffectsOfFunction(program, fn) }));
-  const steps = stages.flatMap(({ fn, effects }, stage) => effects.map((reached) => stepOf(reached, fn, stage)));
-  return { steps: steps.filter((step) => followsVerification(program, entry, step)), complete: stages.every(({ complete }) => complete) };
+  const stepsOf = (list: 'effects' | 'pipelined'): readonly Step[] =>
+    stages
+      .flatMap((work, stage) => (work[list] ?? []).map((reached) => stepOf(reached, work.fn, stage)))
+      .filter((step) => followsVerification(program, entry, step));
+  const steps = stepsOf('effects');
+  return { steps, repeated: [...steps, ...stepsOf('pipelined')], complete: stages.every(({ complete }) => complete) };
 });
 
 /** The side effects that the handlers leave to a later callback: `setImmediate(() => save(event))`. */

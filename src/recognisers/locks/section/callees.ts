@@ -1,7 +1,6 @@
 /** What does a call in a critical section run? Ordinary resolution is extended here, so that fewer writes are missed. */
 import { mentionsLock } from '../../../link/heuristics/lock-names.ts';
 import { LOCK_CHECK_METHOD } from '../../../link/heuristics/lock-sections.ts';
-import { callsNamed } from '../../../link/ir/calls.ts';
 import { isTreatedAsPromise } from '../../../models/calls/index.ts';
 import { presumedRemote } from '../../../models/presumed.ts';
 import { operationByVerb } from '../../../models/side-effects/statements/callees.ts';
@@ -73,20 +72,4 @@ export function overridesOfStub(program: Program, { unit, function: id, receiver
   return implementations(program, unit, baseClass.value)
     .flatMap((subclass) => functionsIn(program.property(subclass, name)))
     .filter((method) => method.unit !== unit || method.function !== id);
-}
-
-/** Treats `pipeline.set(…)` as the client's `set`, except in a file with WATCH, where Redis rejects the batch after a conflict. */
-export function pipelinedCommand({ unit }: CallRef, callee: OperationCallee): OperationCallee | undefined {
-  const { library, name, on } = callee;
-  const isOnBatch = library.category === 'cache' && (on?.kind === 'pipeline' || on?.kind === 'multi');
-  if (!isOnBatch || callsNamed(unit, ['watch', 'watchAsync']).length > 0) return undefined;
-  const onlyQueuesCommand = callee.operation.is === 'value';
-  if (!onlyQueuesCommand) {
-    // `exec` adds no write to the commands that were counted one by one, unless they came as a list: `pipeline([['set', …]])`.
-    const hasCommandList = callsNamed(unit, ['pipeline', 'multi']).some((call) => call.arguments.length > 0);
-    return hasCommandList ? undefined : { ...callee, operation: { is: 'value', returns: name } };
-  }
-  const sameName = Object.values(library.kinds).flatMap(({ members }) => members?.[name] ?? []);
-  const operation = sameName.findLast((member) => 'is' in member && member.is === 'remote-call');
-  return operation !== undefined && 'is' in operation ? { ...callee, operation } : undefined;
 }

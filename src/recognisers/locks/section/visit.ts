@@ -17,7 +17,8 @@ import type { CallRef, Frame, FunctionValue } from '../../../link/values/abstrac
 import type { Callee } from '../../../link/values/callee.ts';
 import { isInUnselectedCase } from '../../../link/values/branch-reachability.ts';
 import { callName } from '../../../link/values/words.ts';
-import { overridesOfStub, pipelinedCommand, resolveInSection } from './callees.ts';
+import { pipelinedCommand } from '../../../models/pipelined-commands.ts';
+import { overridesOfStub, resolveInSection } from './callees.ts';
 import { addCheckpoint, checkpointStops } from './checkpoints.ts';
 import { isDeliberatelyUnawaited, isExcludedCallee, isInExcludedClosure } from './excluded-calls.ts';
 import { isInCacheWriter } from './late-outcome.ts';
