@@ -27,9 +27,16 @@ function nameOf(unit: FileUnit, id: ValueId, depth: number): string {
   const element =
     value.kind === 'member' && typeof value.property === 'string' && /^\d+$/.test(value.property) ? bindingName(unit, id) : undefined;
   if (element !== undefined) return element;
+  if (value.kind === 'member' && typeof value.property === 'string' && isDestructuredImport(unit, id, value.object))
+    return value.property === 'default' ? (bindingName(unit, id) ?? '…') : value.property;
   if (value.kind === 'member')
     return `${nameOf(unit, value.object, depth + 1)}.${typeof value.property === 'string' ? value.property : '[…]'}`;
   return intrinsicName(unit, value) ?? bindingName(unit, id) ?? derivedName(unit, value, depth);
+}
+
+/** `const { db } = await import('./db')` is named like `import { db } from './db'`. */
+function isDestructuredImport(unit: FileUnit, member: ValueId, object: ValueId): boolean {
+  return unit.facts.values[object]?.kind === 'module' && bindingName(unit, object) === undefined && bindingName(unit, member) !== undefined;
 }
 
 /** The name that the value itself carries, as a variable, import or named function does. Undefined for a compound expression. */
