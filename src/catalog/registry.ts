@@ -377,6 +377,7 @@ import soap_ from './libraries/soap.ts';
 import socketIoClient_ from './libraries/socket-io-client.ts';
 import socketIoRedisAdapter_ from './libraries/socket-io-redis-adapter.ts';
 import solanaWeb31_ from './libraries/solana-web3-1.ts';
+import songkeysNestjsRedis_ from './libraries/songkeys-nestjs-redis.ts';
 import sqsConsumer_ from './libraries/sqs-consumer.ts';
 import square_ from './libraries/square.ts';
 import ssh2_ from './libraries/ssh2.ts';
@@ -822,6 +823,7 @@ export const libraries: readonly LibraryFacts[] = [
   socketIoClient_,
   socketIoRedisAdapter_,
   solanaWeb31_,
+  songkeysNestjsRedis_,
   sqsConsumer_,
   square_,
   ssh2_,

@@ -14,9 +14,11 @@ interface Named {
 }
 
 interface Asked {
-  /** Methods that no other library in use has, or that take a statement. */
+  /** Methods that no other library in use has, or that take a statement or a filter. */
   readonly method: RegExp;
   readonly statement?: true;
+  /** Arrays and utilities have the method too, so the first argument must be an object or absent. */
+  readonly filter?: true;
   readonly clients: readonly HandedClient[];
 }
 
@@ -58,9 +60,11 @@ const names: readonly Named[] = [
 const methods: readonly Asked[] = [
   { method: /^(findByPk|findAll|findAndCountAll|findOrCreate|bulkCreate)$/, clients: [['sequelize', 'Model', 'model']] },
   {
-    method: /^(findById|findOneAnd\w+|findByIdAnd\w+|updateOne|updateMany|deleteOne|deleteMany|insertMany|countDocuments)$/,
+    method:
+      /^(findById|findOneAnd\w+|findByIdAnd\w+|updateOne|updateMany|deleteOne|deleteMany|insertMany|countDocuments|aggregate|distinct)$/,
     clients: [['mongoose', 'Model', 'model']],
   },
+  { method: /^(find|findOne)$/, filter: true, clients: [['mongoose', 'Model', 'model']] },
   {
     method: /^(query|execute)$/,
     statement: true,

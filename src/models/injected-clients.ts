@@ -6,6 +6,7 @@ import { handedIn, type ClientFamily, type HandedClient, type Operation } from '
 import type { LibraryFacts } from '../catalog/schema.ts';
 import type { CallEvent, ValueId } from '../extract/file-facts.ts';
 import { methodCalls } from '../link/ir/calls.ts';
+import { literalProperty } from '../link/ir/literals.ts';
 import type { FileUnit } from '../link/ir/unit.ts';
 import type { ReachedCall } from './calls/index.ts';
 import { defineQuery } from '../link/query/query.ts';
@@ -106,8 +107,10 @@ function byMethod(program: Program, ref: CallRef): Abstract | undefined {
   if (callee?.kind !== 'member' || typeof callee.property !== 'string') return undefined;
   const { property, object } = callee;
   const known = methods.find(
-    ({ method, statement }) =>
-      method.test(property) && (statement === true ? takesStatement(program, ref) : /^[A-Z]/.test(wordOf(ref.unit, object) ?? '')),
+    ({ method, statement, filter }) =>
+      method.test(property) &&
+      (filter !== true || takesFilter(program, ref)) &&
+      (statement === true ? takesStatement(program, ref) : /^[A-Z]/.test(wordOf(ref.unit, object) ?? '')),
   );
   const client = known?.clients.map((one) => clientOf(program, ref.unit, one)).find((one) => one !== undefined);
   return client && program.property(client, property);
@@ -120,6 +123,14 @@ function byModel(program: Program, { unit, call }: CallRef): Abstract | undefine
   if (callee?.kind !== 'member' || model?.kind !== 'member' || !withModels.word.test(wordOf(unit, model.object) ?? '')) return undefined;
   const client = clientOf(program, unit, withModels.client);
   return client && program.property(program.property(client, String(model.property)), String(callee.property));
+}
+
+/** An object with `where` is the options of a SQL library. */
+function takesFilter(program: Program, ref: CallRef): boolean {
+  const [first] = ref.call.arguments;
+  return (
+    first === undefined || (argument(program, ref, 0)?.is === 'object' && literalProperty(ref.unit, first.value, 'where') === undefined)
+  );
 }
 
 function takesStatement(program: Program, ref: CallRef): boolean {

@@ -4,8 +4,12 @@ const read = { is: 'remote-call', effect: 'read', judged: 'client' } as const;
 const unknown = { ...read, effect: 'unknown' } as const;
 const provider = { is: 'client', returns: 'provider', options: [0], deadline: 'client', retry: 'client' } as const;
 const listening = ['on', 'once', 'off', 'emit', 'addListener', 'removeListener', 'removeAllListeners', 'listeners', 'listenerCount'] as const;
-const providers = { JsonRpcProvider: 'JsonRpcProvider', StaticJsonRpcProvider: 'JsonRpcProvider', JsonRpcBatchProvider: 'JsonRpcProvider', Provider: 'Provider', BaseProvider: 'Provider' } as const;
+const providers = {
+  JsonRpcProvider: 'JsonRpcProvider', StaticJsonRpcProvider: 'JsonRpcProvider', JsonRpcBatchProvider: 'JsonRpcProvider', Provider: 'Provider', BaseProvider: 'Provider',
+  AlchemyProvider: 'HostedProvider', AnkrProvider: 'HostedProvider', CloudflareProvider: 'HostedProvider', InfuraProvider: 'HostedProvider', PocketProvider: 'HostedProvider',
+} as const;
 const web = { kind: 'source', version: '5.8.0', file: '@ethersproject/web/src.ts/index.ts' } as const;
+const byDefault = { kind: 'finite', ms: 120_000, coverage: 'call', evidence: [{ ...web, says: 'let timeout = 2 * 60 * 1000, raced with all attempts of a request' }] } as const;
 
 export default {
   id: 'ethers-5',
@@ -23,11 +27,13 @@ export default {
   },
   kinds: {
     JsonRpcProvider: { construct: provider },
+    // It takes a network and a key, and builds its own connection.
+    HostedProvider: { construct: { ...provider, options: [], deadline: 'hosted' } },
     Provider: { instance: 'provider' },
     provider: {
       // It sends a transaction that is signed already: the chain takes that once.
       members: { call: read, estimateGas: read, getLogs: { ...read, most: 'all' }, send: unknown, sendTransaction: { ...read, effect: 'idempotent' }, waitForTransaction: { ...read, stream: true }, '*': { ...read, effect: 'by-name' } },
-      notMembers: [...listening, 'getNetwork', 'getSigner', 'getUncheckedSigner', 'resetEventsBlock', 'prepareRequest', 'connection', 'network', 'formatter'],
+      notMembers: [...listening, 'getNetwork', 'getSigner', 'getUncheckedSigner', 'isCommunityResource', 'resetEventsBlock', 'prepareRequest', 'connection', 'network', 'formatter'],
     },
     Wallet: { construct: { is: 'client', returns: 'wallet', adopts: { argument: 1 } } },
     wallet: { members: { provider: { kind: 'provider' }, sendTransaction: { ...read, effect: 'write' }, call: read, estimateGas: read, getBalance: read, getGasPrice: read, getFeeData: read, getTransactionCount: read } },
@@ -41,12 +47,13 @@ export default {
   baseError: 'unknown',
   deadlines: {
     client: {
-      byDefault: { kind: 'finite', ms: 120_000, coverage: 'call', evidence: [{ ...web, says: 'let timeout = 2 * 60 * 1000, raced with all attempts of a request' }] },
+      byDefault,
       options: [
         { path: 'timeout', at: 'client', form: 'duration', unit: 'ms', coverage: 'call', evidence: [{ ...web, says: 'connection.timeout is used if it is above 0' }] },
       ],
       fix: 'pass `{ url, timeout: 10000 }` as the first argument of the provider',
     },
+    hosted: { byDefault, options: [], fix: 'use `new StaticJsonRpcProvider({ url, timeout: 10000 })` with the URL of the hosted service' },
   },
   retries: {
     client: {

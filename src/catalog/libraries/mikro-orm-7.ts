@@ -23,7 +23,7 @@ export default {
   kinds: {
     ...kinds,
     repository: { ...kinds.repository, members: { ...kinds.repository.members, ...reads } },
-    em: { ...kinds.em, members: { ...kinds.em.members, ...reads, repo: kinds.em.members.getRepository } },
+    em: { ...kinds.em, members: { ...kinds.em.members, ...reads } },
   },
   deadlines: {
     query: {

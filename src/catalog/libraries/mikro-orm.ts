@@ -8,6 +8,7 @@ const read = { ...call, effect: 'read' } as const;
 const change = { ...call, effect: 'unknown' } as const;
 const erase = { ...call, effect: 'idempotent' } as const;
 const manager = { is: 'value', returns: 'em' } as const;
+const repository = { is: 'value', returns: 'repository' } as const;
 const builder = { is: 'value', returns: 'builder' } as const;
 const transaction = { is: 'transaction', runs: 0, handle: 0, joined: true } as const;
 const init = { is: 'client', returns: 'orm', options: [0], deadline: 'query', url: { option: 'clientUrl', carriesOptions: true } } as const;
@@ -21,16 +22,18 @@ const rows = {
 export default {
   id: 'mikro-orm',
   title: 'MikroORM',
-  packages: ['@mikro-orm/core', '@mikro-orm/postgresql', '@mikro-orm/mysql', '@mikro-orm/mariadb', '@mikro-orm/mssql'],
+  packages: ['@mikro-orm/core', '@mikro-orm/postgresql', '@mikro-orm/mysql', '@mikro-orm/mariadb', '@mikro-orm/mssql', '@mikro-orm/knex'],
   versions: '>=4 <7',
   category: 'database',
   checked: '6.6.16',
   exports: {
     MikroORM: 'MikroORM', EntityManager: 'EntityManager', SqlEntityManager: 'EntityManager', EntityRepository: 'EntityRepository',
-    SqlEntityRepository: 'EntityRepository', 'default.MikroORM': 'MikroORM', Transactional: 'decorator',
+    SqlEntityRepository: 'EntityRepository', 'default.MikroORM': 'MikroORM', Transactional: 'decorator', defineConfig: 'defineConfig',
   },
   kinds: {
     MikroORM: { construct: init, members: { init, initSync: init }, instance: 'orm' },
+    defineConfig: { call: { is: 'value', returns: 'config', returnsArgument: 0 } },
+    config: {},
     decorator: { call: { is: 'transaction', runs: 'decorated' } },
     EntityManager: { instance: 'em' },
     EntityRepository: { instance: 'repository' },
@@ -43,7 +46,7 @@ export default {
         ...rows,
         // The entity comes first.
         nativeUpdate: { ...call, effect: { update: 2 } },
-        fork: manager, getContext: manager, getRepository: { is: 'value', returns: 'repository' }, getKnex: { is: 'value', returns: 'knex' },
+        fork: manager, getContext: manager, getRepository: repository, repo: repository, getKnex: { is: 'value', returns: 'knex' },
         getConnection: { is: 'value', returns: 'connection' },
         flush: change, persistAndFlush: change, removeAndFlush: erase,
         execute: { ...call, effect: { sql: 0 } },

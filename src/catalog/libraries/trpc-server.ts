@@ -14,7 +14,7 @@ export default {
   kinds: {
     initTRPC: {
       members: {
-        create: { is: 'value', returns: 't' }, context: { is: 'value', returns: 'initTRPC' }, meta: { is: 'value', returns: 'initTRPC' },
+        create: { is: 'value', returns: 't' }, context: { is: 'value', returns: 'initTRPC', declaresContext: 'ctx' }, meta: { is: 'value', returns: 'initTRPC' },
       },
     },
     t: { members: { procedure: { kind: 'procedure' }, middleware: { is: 'handler', entry: 'request', runs: 0 }, router, mergeRouters: router } },

@@ -141,6 +141,10 @@ export interface ValueOperation extends OperationBase {
    * `axios.create` is a client operation instead.
    */
   readonly inherits?: boolean;
+  /** The call only gives a type to the argument at this position, and returns it: `defineConfig(options)`. */
+  readonly returnsArgument?: number;
+  /** The type argument describes this member of each handler's first parameter: `ctx` for `initTRPC.context<Context>()`. */
+  readonly declaresContext?: string;
   /** The returned value has a separate connection, so a blocking command on it does not block the receiver. */
   readonly connects?: true;
   /** The call combines the policies in its arguments into one, with the first outermost: cockatiel's `wrap(retry, breaker)`. */

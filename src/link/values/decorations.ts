@@ -1,5 +1,6 @@
 /** Resolves values that are registered on a web framework by name: `app.orders` after `app.decorate('orders', …)`. */
 import type { LibraryFacts } from '../../catalog/schema.ts';
+import type { ValueId } from '../../extract/file-facts.ts';
 import { isTestOrMockPath } from '../heuristics/unresolved-clients.ts';
 import { argumentIds, methodCalls } from '../ir/calls.ts';
 import { literalAt } from '../ir/literals.ts';
@@ -8,18 +9,43 @@ import { defineQuery, programOrFile } from '../query/query.ts';
 import { absent, choose, possibleValuesOf, type Abstract, type CallRef, type LibraryValue, type ParameterValue } from './abstract.ts';
 import { argument } from './arguments.ts';
 import { libraryCalleeOf } from './callee.ts';
-import { frameworksUsedBy, originOf } from './frameworks.ts';
-import { filesMentioning, unitsOf } from './mentions.ts';
+import { frameworksUsedBy, isRouter, originOf } from './frameworks.ts';
+import { filesMentioning, filesNaming, unitsOf } from './mentions.ts';
 import type { Program } from './program.ts';
 
 /** Resolves a router member that the catalog does not list. */
 export function decorationOfRouter(program: Program, router: LibraryValue, name: string): Abstract | undefined {
   const { library, kind } = router;
-  if (library.routing?.decorators === undefined || library.routing.router !== kind) return undefined;
+  if (library.routing?.router !== kind) return undefined;
   const origin = originOf(router);
   const unit = origin.parameter?.unit ?? origin.creation?.unit;
-  return unit && decoration(program, unit, 'decorate', name);
+  if (unit === undefined) return undefined;
+  const decorated = library.routing.decorators && decoration(program, unit, 'decorate', name);
+  return decorated ?? assignedClient(program, unit, library, name);
 }
+
+/** The client in `app.orders = new Client()`, anywhere in the file's package. */
+function assignedClient(program: Program, { path }: FileUnit, library: LibraryFacts, name: string): Abstract | undefined {
+  const { binder } = program;
+  const assigned = assignmentsTo(program, name)
+    .filter(({ unit }) => binder.packageOf(unit.path) === binder.packageOf(path))
+    .flatMap(({ unit, object, value }) => {
+      const target = program.evaluate({ unit, id: object });
+      return isRouter(target) && target.library === library ? possibleValuesOf(program.evaluate({ unit, id: value })) : [];
+    });
+  return assigned.some(({ is }) => is === 'library') ? choose(assigned) : undefined;
+}
+
+const assignmentsTo = defineQuery((program: Program, name: string): readonly { unit: FileUnit; object: ValueId; value: ValueId }[] => {
+  const files = filesNaming(program, name, String.raw`\s*[?|]{0,2}=[^=>]`).filter((path) => !isTestOrMockPath(path));
+  return unitsOf(program, files).flatMap((unit) =>
+    [...unit.index.memberWrites].flatMap(([object, writes]) =>
+      writes
+        .filter(({ property }) => property === name)
+        .flatMap(({ event: { value } }) => (value === undefined ? [] : { unit, object, value })),
+    ),
+  );
+});
 
 /** Resolves `request.server.orders` in Fastify, and `orders` or `store.orders` on a handler's context in Elysia. */
 export function decorationOfContext(program: Program, parameter: ParameterValue, name: string): Abstract | undefined {

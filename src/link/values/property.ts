@@ -17,6 +17,7 @@ import {
 import { assignedMember } from './assigned-members.ts';
 import { memberOf } from './catalog-index.ts';
 import { instanceMember, staticMember } from './class-members.ts';
+import { clientOnContext } from './declared-context.ts';
 import { decorationOfContext, decorationOfRouter } from './decorations.ts';
 import { injectedByName } from './dependency-injection.ts';
 import { computeAndCache, cachedResult, type CacheEntry } from './evaluation-cache.ts';
@@ -260,7 +261,7 @@ function inlineMember(program: Program, value: Extract<Abstract, { is: 'typed' }
  */
 function parameterMember(program: Program, value: ParameterValue, name: string): Abstract {
   if (name === 'fetch' && carriesFetch(program, value)) return globalValue(program, name);
-  const decoration = decorationOfContext(program, value, name);
+  const decoration = decorationOfContext(program, value, name) ?? clientOnContext(program, value, name);
   if (decoration !== undefined) return decoration;
   const injected = value.type === undefined ? injectedByName(program, value, name) : undefined;
   if (injected !== undefined && (injected.is === 'function' || identifiesOrigin(injected))) return injected;

@@ -121,6 +121,8 @@ function externalResult(program: Program, ref: CallRef, name: string): Abstract 
 }
 
 function operationResult(program: Program, ref: CallRef, callee: Extract<Callee, { is: 'operation' }>): Abstract {
+  const position = callee.operation.is === 'value' ? callee.operation.returnsArgument : undefined;
+  if (position !== undefined) return argument(program, ref, position) ?? absent;
   const kind = callee.operation.returns;
   const own = kind === undefined ? undefined : modelClassResult(program, ref, callee, kind);
   if (own !== undefined) return own;
