@@ -43,8 +43,8 @@ export function problemsOf({ systemRisks = [], guidelines, findings }: Review): 
     });
 }
 
-/** The most harmful first. A place that fails several items counts once, in the words of its finding if it has one. */
-export function failingSites({ id, at, also }: SystemRisk, guidelines: Review['guidelines']): readonly Evidence[] {
+/** The most harmful first. A place that fails several items counts once, in the words of the rule whose fix is printed. */
+export function failingSites({ id, rule, at, also }: SystemRisk, guidelines: Review['guidelines']): readonly Evidence[] {
   const evidence = guidelines.flatMap(({ items }) => items.flatMap((item) => item.evidence));
   const own = groupBy(
     evidence.filter(({ verdict, risk }) => verdict === 'breaks' && risk === id),
@@ -52,5 +52,7 @@ export function failingSites({ id, at, also }: SystemRisk, guidelines: Review['g
   );
   const order = [at, ...also].map(placeKey);
   const rank = (site: Evidence): number => (order.includes(placeKey(site)) ? order.indexOf(placeKey(site)) : order.length);
-  return [...own.values()].map((same) => same.find(({ rule }) => rule !== undefined) ?? same[0]).sort((a, b) => rank(a) - rank(b));
+  return [...own.values()]
+    .map((same) => same.find((site) => site.rule === rule) ?? same.find((site) => site.rule !== undefined) ?? same[0])
+    .sort((a, b) => rank(a) - rank(b));
 }

@@ -18,3 +18,4 @@ export { executorOf, isTimerFunction } from './timers/timer-promises.ts';
 export { wrappedCallsAt } from './wrappers/wrapped-calls.ts';
 export { clientNameAt } from './sites/client-name.ts';
 export { runsInLambda } from './sites/runtime.ts';
+export { isPassedToPackage } from './advice/client-escapes.ts';

@@ -11,6 +11,7 @@ import { filesMentioning, unitsOf } from '../../link/values/mentions.ts';
 import { calleeName } from '../../link/values/name.ts';
 import type { Program } from '../../link/values/program.ts';
 import { creationsOf, receiversOf } from '../../models/api-calls.ts';
+import { isPassedToPackage } from '../deadlines/index.ts';
 import type { ServedCode } from './served-code.ts';
 
 export function listenersIn(unit: FileUnit, event: string): readonly CallRef[] {
@@ -56,6 +57,7 @@ export function maySurvive(program: Program, unit: FileUnit, code: ServedCode, e
 export function mayHaveListener(program: Program, { unit, call }: CallRef, library: string): boolean {
   if (forwardSlice(program, unit, call.result, { edges: ['same'] }).ends.some(({ as }) => as === 'argument' || as === 'element'))
     return true;
+  if (isPassedToPackage(program, { unit, call })) return true;
   if (callsNamed(unit, ['on']).some((one) => literalAt(unit, one.arguments[0]?.value) === undefined)) return true;
   return listenersOf(program, 'error').some((ref) => {
     const creations = creationsOf(program, ref);

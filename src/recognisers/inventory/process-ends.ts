@@ -3,7 +3,9 @@ import { clientsNeedingListener } from '../../catalog/index.ts';
 import { factsOf, functionOf, type FunctionRef } from '../../link/callgraph/callers.ts';
 import { operationsIn } from '../../link/callgraph/search.ts';
 import { callsNamed, directCalls, enclosingCallbackCalls } from '../../link/ir/calls.ts';
-import { enclosingTries } from '../../link/ir/enclosing.ts';
+import { enclosingTries, functionBody } from '../../link/ir/enclosing.ts';
+import { literalAt } from '../../link/ir/literals.ts';
+import { nodesIn } from '../../link/ir/nodes.ts';
 import { defineQuery } from '../../link/query/query.ts';
 import type { CallRef } from '../../link/values/abstract.ts';
 import { calleeName } from '../../link/values/name.ts';
@@ -30,10 +32,20 @@ function rowAt(program: Program, ref: CallRef, text: string, weight: number, cau
   return { kind: 'process-ends', text, location: at(ref), also: [], stakes: 'data', owner, weight };
 }
 
+/** A loop that never ends is a worker, although no entry point leads to it. A wait at start-up leaves its loop. */
+function isInLifelongLoop({ unit, call }: CallRef): boolean {
+  return nodesIn(functionBody(unit, call.function)).some((loop) => {
+    if (loop.kind !== 'loop' || loop.over !== undefined || (loop.test !== undefined && literalAt(unit, loop.test) !== true)) return false;
+    const nodes = nodesIn(loop.body);
+    return nodes.includes(call) && !nodes.some(({ kind }) => kind === 'return' || kind === 'break');
+  });
+}
+
 export const exitsIn: RowFinder = (program, unit, code) =>
   callsNamed(unit, ['exit']).flatMap((call): Row | [] => {
     const ref = { unit, call };
-    if (calleeName(unit, call) !== 'process.exit' || !code.isReached(functionOf(ref))) return [];
+    if (calleeName(unit, call) !== 'process.exit' || !(code.isReached(functionOf(ref)) || (isInLifelongLoop(ref) && mayRun(program, ref))))
+      return [];
     // Listeners are for shutdown, or are listed by `fatalListenersIn`.
     if (enclosingCallbackCalls(unit, call, 0).some((one) => ['on', 'once'].includes(callName(unit, one)))) return [];
     return rowAt(program, ref, `${quoted(code.hostOf(functionOf(ref)).name)} can call \`process.exit\` during a request or job.`, 1);

@@ -63,6 +63,7 @@ describe('what ends the process', () => {
     ["import pg from 'pg'; const pool = new pg.Pool();", 'on this `pg` client'],
     [`${REDIS}process.on('uncaughtException', () => { process.exit(1); });`, 'No `error` listener'],
     [`${REDIS}process.on('unhandledRejection', console.error);`, 'No `error` listener'],
+    ['async function poll() { while (true) { try { await move(1); } catch { process.exit(1); } } } poll();', '`poll` can call'],
     [IOREDIS + THROWS, '`cache.on` throws'],
     [route('if (req.body.stop) process.exit(1);'), '`POST /merge` can call `process.exit`'],
   ])('lists %s', async (source, words) => {
@@ -77,6 +78,8 @@ describe('what ends the process', () => {
     `${REDIS}import watch from 'watcher'; watch(cache);`,
     "import { createClient } from 'redis'; await createClient().on('error', console.error).connect();",
     "process.on('SIGTERM', () => process.exit(0));",
+    'async function wait() { while (true) { try { await move(1); break; } catch { process.exit(1); } } } wait();',
+    "import pg from 'pg'; import { run } from 'graphile-worker'; await run({ pgPool: new pg.Pool() });",
     route('await move(1);'),
   ])('does not list %s', async (source) => {
     expect(await listed('process-ends', source)).toEqual([]);

@@ -47,7 +47,9 @@ export function unseenBlocks(review: Review, markup: Markup): readonly string[] 
   );
   // The fold has only the details of what is named elsewhere.
   const isNamed = (spot: BlindSpot): boolean => spot.package !== undefined || atTop.has(spot);
-  const packages = [...new Set(blindSpots.filter((spot) => !atTop.has(spot)).flatMap((spot) => spot.package ?? []))];
+  const packages = [...new Set(blindSpots.flatMap((spot) => spot.package ?? []))].filter(
+    (name) => ![...atTop].some((spot) => spot.package === name),
+  );
   const foreign = services.filter(({ analysed }) => !analysed).map(({ name, language }) => `${name} (${language})`);
   const variants = [...new Set(services.flatMap(({ variant }) => variant?.others ?? []))];
   const gaps = [
@@ -70,7 +72,7 @@ export function unseenBlocks(review: Review, markup: Markup): readonly string[] 
         LIMITS,
         nothingFound !== undefined && 'No route or job was followed to a remote call.',
         packages.length > 0 &&
-          `Calls through ${count(packages.length, 'package')} may be missed: ${firstOf(packages.map(code), MAX_PACKAGES)}.`,
+          `Calls through ${count(packages.length, atTop.size > 0 ? 'more package' : 'package')} may be missed: ${firstOf(packages.map(code), MAX_PACKAGES)}.`,
         foreign.length > 0 && text(`Services that were not read: ${firstOf(foreign, MAX_NAMED)}.`),
         variants.length > 0 && text(`Deployment files that were not judged: ${firstOf(variants, MAX_NAMED)}.`),
       ),
