@@ -1,11 +1,13 @@
 /** Recognises generated, vendored and minified files. */
 import { SOURCE_ROOT, type Place } from './path-parts.ts';
 
-const DIRECTORY = /^(__generated__|[_@]?generated|\.prisma|codegen-output|dist|third[-_]?party|3rd[-_]?party|bower_components)$/i;
+const DIRECTORY = /^(__generated__|[_@]?generated|\.prisma|codegen-output|dist|bower_components)$/i;
 /** A copy of a released library: `charts.4.5.1.js`. */
 const RELEASE = /[.-]\d{1,4}\.\d{1,4}\.\d{1,4}(\.[a-z]{1,12})?\.js$/;
 /** At the root of a package, `vendor` holds third-party code. Deeper down it may be a domain term. */
 const TOP_DIRECTORY = /^vendor$/i;
+/** Below the root of a package, such a folder usually holds the project's own clients of other services. */
+const THIRD_PARTY = /^(third|3rd)[-_]?party$/i;
 const NAME = /(\.(generated|gen|pb|min|bundle)|[._-](grpc_)?pb|\.d(\.[^.]+)?)\.[cm]?[jt]sx?$/i;
 const HEADER =
   /@generated\b|do not (manually )?(edit|modify|change)(?=\s*([.!*—–-]|$)| (this|the)( \w+)? (file|code|module)| (it |them )?(manually|directly|by hand))|do not make direct changes|auto[- ]?generated\b|automatically generated|\b(file|code|module|client|class|document) (is|was|has been|were) (\w+ )?generated\b|^\W*(code )?generated (by|from|with|using)\b/im;
@@ -28,7 +30,8 @@ export function generatedByPath({ name, segments, inPackage }: Place): string | 
   if (NAME.test(name) || RELEASE.test(name)) return `named ${name}`;
   if (TOP_DIRECTORY.test(inPackage[0] ?? '') || TOP_DIRECTORY.test(segments[0] ?? '')) return 'in vendor/';
   if (isInCodegen(inPackage)) return 'in codegen/';
-  const directory = segments.find((segment) => DIRECTORY.test(segment));
+  const packageDepth = segments.length - inPackage.length;
+  const directory = segments.find((segment, depth) => DIRECTORY.test(segment) || (depth <= packageDepth && THIRD_PARTY.test(segment)));
   return directory === undefined ? undefined : `in ${directory}/`;
 }
 

@@ -1,9 +1,6 @@
 import { packageOf } from './libraries.ts';
+import { LONG_RUNNING_LIBRARY } from './serving-libraries.ts';
 import { readText } from './text-signals.ts';
-
-/** Servers, workers and schedulers. */
-const LONG_RUNNING_LIBRARY =
-  /^(express|koa|fastify|restify|polka|h3|hono|next|@nestjs\/core|@hapi\/hapi|@hono\/node-server|@apollo\/server|apollo-server(-\w+)?|graphql-yoga|moleculer|ws|socket\.io|bull|bullmq|bee-queue|agenda|pg-boss|graphile-worker|kafkajs|amqplib|amqp-connection-manager|nats|mqtt|@temporalio\/worker|cron|node-cron|node-schedule|croner)$/;
 
 export function listensOnPort(text: string): boolean {
   return /\.(?:listen|bindAsync)\(|\b(?:Bun|Deno)\.serve\(/.test(text);

@@ -4,10 +4,6 @@ import type { ContextHost } from './host.ts';
 /** The fields that declare what can be imported from a package. */
 export const ENTRY_FIELDS = ['exports', 'main', 'module', 'types', 'files'];
 
-/** Libraries that serve requests or consume jobs. */
-export const SERVING_LIBRARY =
-  /^(express|koa|fastify|restify|polka|h3|hono|next|wasp|@wasp\.sh\/spec|@nestjs\/core|@hapi\/hapi|@hono\/node-server|@apollo\/server|graphql-yoga|@trpc\/server|(@types\/)?aws-lambda|@middy\/core|firebase-functions|@azure\/functions|@google-cloud\/functions-framework|bull|bullmq|kafkajs|amqplib|ws|socket\.io)$/;
-
 export interface Manifest {
   readonly fields: Readonly<Record<string, unknown>>;
   readonly private: boolean;

@@ -1,7 +1,8 @@
 /** Recognises packages that are tooling as a whole: CLIs, build plugins, documentation sites and script collections. */
 import type { ContextHost } from './host.ts';
 import { isForInfrastructure, isForTerminal, isServerJsx, impliesServer } from './libraries.ts';
-import { SERVING_LIBRARY, ENTRY_FIELDS, fields, type Manifest } from './manifest.ts';
+import { ENTRY_FIELDS, fields, type Manifest } from './manifest.ts';
+import { SERVING_LIBRARY } from './serving-libraries.ts';
 import { startsService } from '../base/script-names.ts';
 import { readNpmScripts } from './npm-scripts.ts';
 

@@ -111,7 +111,7 @@ const REASONS: readonly (readonly [reason: string, holds: (place: Place, text: s
   ],
   ['a smoke test', ({ name }, text) => /smoke[-_]?test/i.test(name) && !HAS_EXPORTS.test(text)],
   ['a one-off script', isScript],
-  ['uses an interactive terminal', (_, text) => importsTerminalLibrary(text) || promptsUser(text)],
+  ['uses an interactive terminal', (_, text) => importsPromptLibrary(text) || promptsUser(text)],
   ['has usage instructions', (_, text) => printsUsage(text) || hasRunInstructions(text)],
   [
     'a program with commands',
@@ -139,6 +139,13 @@ export function toolingByText(place: Place, text: string, pkg: Package): string 
   if (reason !== undefined) return pkg.servesRequests === true && isStarted(place, pkg.scripts) ? undefined : reason;
   const isAtWorkspaceRoot = pkg.isWorkspaceRoot === true && place.inPackage.length === 0;
   return isAtWorkspaceRoot && !HAS_EXPORTS.test(text) && !keepsRunning(text) ? 'a script at the workspace root' : undefined;
+}
+
+/** A spinner or progress bar is weak evidence, which an import by the server overrides. The server's own entry may show one too. */
+export function toolingByProgress(place: Place, text: string, pkg: Package): string | undefined {
+  if (!importsTerminalLibrary(text)) return undefined;
+  const isServer = pkg.servesRequests === true && (isStarted(place, pkg.scripts) || listensOnPort(text));
+  return isServer ? undefined : 'uses an interactive terminal';
 }
 
 /** `program.command('import').action(…); program.parse(process.argv);`. */

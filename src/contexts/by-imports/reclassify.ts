@@ -54,7 +54,9 @@ export function movesOf(layout: Layout, files: readonly ClassifiedFile[], compon
   const classifiedByLocation = files.filter(
     ({ path, context, byPlace }) => context !== 'server' && context !== 'test' && byPlace === true && mayBeServerCode(path),
   );
-  for (const path of importedByServer(packageOf, servers, new Map(classifiedByLocation.map((file) => [file.path, file])), binder))
+  // A supposed tool that turns out to be server code brings back what it imports.
+  const candidates = [...classifiedByLocation, ...files.filter(({ path }) => moves.get(path) === MOVES.importedByTools)];
+  for (const path of importedByServer(packageOf, servers, new Map(candidates.map((file) => [file.path, file])), binder))
     moves.set(path, MOVES.importedByServer);
   return moves;
 }
