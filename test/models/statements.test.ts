@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { sideEffectsOfCalls } from '../../src/models/side-effects/reached.ts';
 import type { SideEffect } from '../../src/models/side-effects/side-effect.ts';
-import { tableKey } from '../../src/models/side-effects/statements/table.ts';
+import { isSameTable, tableKey } from '../../src/models/side-effects/statements/table.ts';
 import { programOf } from '../support/program.ts';
 
 const CLIENTS = {
@@ -15,6 +15,7 @@ const CLIENTS = {
   typeorm: `import { DataSource, Entity, In, IsNull, Repository } from 'typeorm';
     @Entity('jobs') class Task {} const db = new DataSource({ type: 'postgres' });
     class Tasks { constructor(private rows: Repository<Task>) {} find(status) { return this.rows.findBy({ status }); } }`,
+  mongodb: "import { MongoClient } from 'mongodb'; const db = new MongoClient('url').db();",
   mikro: "import { MikroORM, raw } from '@mikro-orm/postgresql'; class Job {} const { em } = await MikroORM.init({});",
   sequelize: "import { Model, Op } from 'sequelize'; class Job extends Model {}",
   mongoose: `import { model, Schema } from 'mongoose'; const Job = model('Job', new Schema({}));
@@ -40,6 +41,26 @@ function statement(client: Client, code: string): SideEffect {
 
 const tests = ({ filter }: SideEffect): string =>
   filter.map(({ role, column, operator, constants }) => `${role} ${column} ${operator} ${constants?.map(String).join() ?? '?'}`).join('; ');
+
+describe('the table of a statement', () => {
+  const builder = 'class Other {}; await db.getRepository(Task).createQueryBuilder()';
+
+  it.each<[Client, string, string]>([
+    ['mongodb', "await db.collection('mailingList.source').insertOne({})", 'mailingList.source'],
+    ['mongodb', 'await db.collection(`${input}.orders`).insertOne({})', 'orders'],
+    ['typeorm', `${builder}.update(Other).set({ to }).execute()`, 'Other'],
+    ['typeorm', `${builder}.insert().into('others').values({ to }).execute()`, 'others'],
+    ['typeorm', `${builder}.delete().from(Other).execute()`, 'Other'],
+    ['typeorm', `${builder}.update().set({ to }).execute()`, 'jobs'],
+    ['typeorm', `${builder}.update({ to }).execute()`, 'jobs'],
+  ])('is named in %s: %s', (client, code, table) => {
+    expect(statement(client, code).resource.table).toBe(table);
+  });
+
+  it('differs from one with another qualifier', () => {
+    expect([isSameTable('mail.source', 'feed.source'), isSameTable('public.gift_cards', 'GiftCard')]).toEqual([false, true]);
+  });
+});
 
 describe('the summary of a statement', () => {
   it.each<[Client, string]>([

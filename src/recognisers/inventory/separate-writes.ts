@@ -8,7 +8,7 @@ import { repeatedWriteOf } from '../../models/side-effects/harm.ts';
 import { runsOnFailure } from '../../models/side-effects/idempotency/effect-order.ts';
 import { purposeOf } from '../../models/side-effects/requests/purpose.ts';
 import { databaseFunctionOf } from '../../models/side-effects/statements/postgrest.ts';
-import { tableKey } from '../../models/side-effects/statements/table.ts';
+import { isSameTable } from '../../models/side-effects/statements/table.ts';
 import { valueMovedBy } from '../../models/side-effects/value-movement.ts';
 import { isStore } from '../updates/index.ts';
 import { mayBothRun } from './both-run.ts';
@@ -114,7 +114,7 @@ function mostImportant(all: readonly Write[]): readonly Write[] {
 }
 
 function pairOf(host: Host, first: Write, second: Write): Pair | undefined {
-  if ((first.target === 'service' && second.target === 'service') || tableKey(first.name) === tableKey(second.name)) return undefined;
+  if ((first.target === 'service' && second.target === 'service') || isSameTable(first.name, second.name)) return undefined;
   if (first.site.call === second.site.call) return undefined;
   const both: readonly Stakes[] = [first.stakes, second.stakes];
   // If one of the two only notifies, a notification is all that can be lost.

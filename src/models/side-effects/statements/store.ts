@@ -7,7 +7,7 @@ import { itemRequest } from './item.ts';
 import { keyText, type KeyText } from './key-text.ts';
 import { memberSent } from '../requests/payload.ts';
 import type { Statement } from './statement.ts';
-import { tableKey, tableOf } from './table.ts';
+import { isSameTable, tableOf } from './table.ts';
 
 /** What was read or written: a library, and the table where it is known. */
 export interface Store {
@@ -56,5 +56,5 @@ export function mayBeSameStore(a: Store, b: Store): boolean {
 
 /** Whether the normalised table names are equal, or both are missing. */
 export function hasSameTable(a: Store, b: Store): boolean {
-  return tableKey(a.table ?? '') === tableKey(b.table ?? '');
+  return isSameTable(a.table ?? '', b.table ?? '');
 }
