@@ -31,6 +31,14 @@ export const VARIANTS: Readonly<Record<NonNullable<HotspotSite['variant']>, Sour
     observation: (call) => `${call} takes a lock that expires. It is still held when the function returns, and no caller was found.`,
     questions: FENCED,
   },
+  'long-default': {
+    observation: (call) => `${call} sets no timeout, so a request can wait for the library's default of five minutes or more.`,
+    questions: { 'require-timeout': 'Does something else end the wait sooner?' },
+  },
+  'untraced-calls': {
+    observation: (call) => `${call} sets no timeout. Its known calls have their own, but it may have others that were not traced.`,
+    questions: { 'require-timeout': 'Does every call on it have a time limit?' },
+  },
   'lease-end': {
     observation: (column) => `The local clock sets the time of this lease (${column}), so a slow clock makes it expire early.`,
     questions: { 'no-wall-clock-lease': "Is the lease much longer than any skew between this clock and the store's?" },

@@ -112,7 +112,11 @@ function ask(
   // A reopened stream has a hotspot of its own.
   const retries = kind === 'failure-pause' ? file.sites.retries : [];
   const askedApart = retries.filter((retry) => retry.reopensAtOnce === true && isHere(retry)).flatMap(doubtsAbout);
-  const decided = [...reported, ...askedApart, ...file.judgements.filter((judgement) => isHere(judgement) && clears(judgement, kind))];
+  const decided = [
+    ...reported,
+    ...askedApart,
+    ...file.judgements.filter((judgement) => isHere(judgement) && clears(judgement, kind, variant)),
+  ];
   const open = Object.keys(questions).filter((id) => file.ran.has(id) && !decided.some(({ rule }) => rule === id));
   // The rule is part of the fingerprint, so a limit must not change it.
   const atLimit = file.judgements.filter((judgement) => isHere(judgement) && isUnknownAtLimit(judgement));
@@ -159,7 +163,9 @@ const ASKED_DESPITE_PASS = new Set<Candidate['kind']>([
   'session-lock',
 ]);
 
-function clears({ verdict }: Judgement, kind: Candidate['kind']): boolean {
+function clears({ verdict }: Judgement, kind: Candidate['kind'], variant: Candidate['variant']): boolean {
+  // The rule passes every finite default.
+  if (variant === 'long-default' && verdict === 'holds') return false;
   return verdict !== 'unknown' && !ASKED_DESPITE_PASS.has(kind);
 }
 
@@ -320,7 +326,15 @@ function openTimeouts({ sites, ran }: HotspotInput): readonly Candidate[] {
   const leftToUrl = deadlines.filter(({ deadline }) => deadline.kind === 'unknown' && deadline.open === 'url');
   // One answer covers every call on the injected client.
   const leftToModule = deadlines.filter(({ deadline }) => deadline.kind === 'unknown' && deadline.open === 'module').slice(0, 1);
+  const partlyTraced = deadlines.filter(({ deadline }) => deadline.kind === 'unknown' && deadline.hasUntracedCalls === true);
   return [
+    ...partlyTraced.map(({ callee, location }): Candidate => ({
+      kind: 'unseen-client',
+      variant: 'untraced-calls',
+      subject: callee,
+      location,
+      extent: location,
+    })),
     ...leftToUrl.map(({ callee, location }): Candidate => ({
       kind: 'url-timeout',
       subject: callee,

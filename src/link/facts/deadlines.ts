@@ -113,7 +113,7 @@ export type Deadline =
     }
   | { readonly kind: 'not-applicable'; readonly why: 'stream' | 'blocking-connection' | NoNeed }
   /** `open` names the only unresolved place that could still set a timeout: the connection URL or a NestJS module. */
-  | (Unknown & { readonly open?: 'url' | 'module' });
+  | (Unknown & { readonly open?: 'url' | 'module'; readonly hasUntracedCalls?: true });
 
 /** A call that needs a duration of its own. A `transfer` is an upload, a download or a stream. */
 export type SpecialCall = 'payment' | 'keyless-payment' | 'transfer' | 'slow';

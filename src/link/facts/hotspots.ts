@@ -25,7 +25,7 @@ export interface PausePolicy {
 }
 
 export interface HotspotSite {
-  readonly kind: HotspotKind;
+  readonly kind: HotspotKind | 'unseen-client';
   /** A subtype of `kind` that has its own review question. */
   readonly variant?:
     | 'time-cursor'
@@ -35,6 +35,8 @@ export interface HotspotSite {
     | 'clock-watermark'
     | 'lease-end'
     | 'http-payment'
+    | 'long-default'
+    | 'untraced-calls'
     | 'lock-helper';
   /** The payment has a key that its retries share, but each call of its function creates another. */
   readonly hasKeyPerCall?: true;

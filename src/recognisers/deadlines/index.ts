@@ -19,3 +19,4 @@ export { wrappedCallsAt } from './wrappers/wrapped-calls.ts';
 export { clientNameAt } from './sites/client-name.ts';
 export { runsInLambda } from './sites/runtime.ts';
 export { isPassedToPackage } from './advice/client-escapes.ts';
+export { isSlowByNature } from './advice/special-calls.ts';

@@ -5,6 +5,7 @@ import { uncataloguedClients } from './clients.ts';
 import { clockKeys, clockOrders, clockWrites } from './clocks.ts';
 import { localLeaseEnds } from './lease-expiry.ts';
 import { lockWrites, sessionLocks } from './locks.ts';
+import { longDefaults } from './long-defaults.ts';
 import { failurePauses, unresolvedDelays } from './pauses.ts';
 import { consumerWrites, endlessDefaults, keylessPayments } from './repeats.ts';
 import { retriedCreations } from './retried-calls.ts';
@@ -21,6 +22,7 @@ const RECOGNISERS = [
   consumerWrites,
   keylessPayments,
   uncataloguedClients,
+  longDefaults,
   clockKeys,
   clockOrders,
   localLeaseEnds,

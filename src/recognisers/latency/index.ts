@@ -1,5 +1,6 @@
 /** The exports that other recognisers may use. */
 export { bodyTime, partTime } from './body.ts';
+export { siteOfCall } from './deadline-sites.ts';
 export { latencyOfEntry } from './entry-latencies.ts';
 export { remoteTime } from './remote.ts';
 export { platformTimeLimitMs } from './serving/host-bounds.ts';

@@ -27,3 +27,4 @@ export { retriesOf } from './sites.ts';
 export { nacksIn } from './requeue/nacked.ts';
 export { removingOptionOfWorker } from './options/removed-jobs.ts';
 export { defaultJobPolicy, jobPolicies, type JobPolicy } from './options/job-policies.ts';
+export { isDetachedWithCatch, isFireAndForget } from './effects/failure-visibility.ts';

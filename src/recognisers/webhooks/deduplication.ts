@@ -122,6 +122,7 @@ function judgeTest(program: Program, at: CallRef, call: CallEvent, write: Step, 
     const isOpaque = call.used === 'awaited' && !REQUEST_READER.test(calledName(at.unit, call) ?? '');
     return isOpaque && !sideEffectsOfCalls(program, [ref]).complete ? 'possible' : 'none';
   }
+  if (stored.length > 0 && stored.every(matchesAgain)) return 'possible';
   if (stored.some(({ effect }) => effect.operation !== 'read')) return 'likely';
   const required = requiredOf(at, call);
   if (required === 'row' && stored.every((read) => staysFound(read, steps))) return 'none';
@@ -133,6 +134,11 @@ function judgeTest(program: Program, at: CallRef, call: CallEvent, write: Step, 
   const isKeyed =
     call.arguments.length > 0 || stored.some(({ effect }) => effect.ref.call === call || effect.statement.chain.includes(call));
   return isKeyed && stored.some((read) => writesTo(read, steps).some(changesOutcome)) ? 'likely' : 'possible';
+}
+
+/** An update that changes nothing in its own condition finds the row on every delivery. */
+function matchesAgain({ effect: { operation, guard, statement } }: Step): boolean {
+  return operation === 'overwrite' && guard === 'none' && statement.condition.length > 0;
 }
 
 /** A write in the other branch of the test leaves no record of this one. */

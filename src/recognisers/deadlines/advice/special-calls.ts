@@ -34,6 +34,12 @@ export function specialCallAt(program: Program, facts: DeadlineFacts, ref: CallR
   return advisedMs(fix) > advisedMs(facts.fix) ? 'slow' : undefined;
 }
 
+/** Whether a healthy request may take minutes, as a transfer or a long poll does. */
+export function isSlowByNature(program: Program, request: CallRef): boolean {
+  const category = libraryCalleeOf(program, request)?.library.category;
+  return category !== undefined && violatedByCall(program, request, category, [...TRANSFERS, ...LONG_WAITS]) !== undefined;
+}
+
 /**
  * Classifies the possible payments of a call. A false match only makes the advice more cautious, so any non-idempotent write counts if it
  * has a payment provider, a payment URL or an amount field.

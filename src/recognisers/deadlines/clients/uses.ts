@@ -72,6 +72,21 @@ const usesByCreation = defineQuery(
   { key: programOrFile },
 );
 
+/** The requests without a timeout on values that have a library's type, but belong to no known client. */
+export const untracedRequests = defineQuery(
+  (program: Program, from: FileUnit): readonly (CallRef & { readonly on: LibraryValue })[] => {
+    const traced = new Set([...usesByCreation(program, from).values()].flat().map(({ ref }) => ref.call));
+    return unitsInScope(program, from).flatMap((unit) =>
+      operationsIn(program, unit, 'remote-call').flatMap(({ call, callee }) => {
+        const { on, operation } = callee;
+        if (on?.injected !== true || traced.has(call) || opensConnection(callee) || operation.blocking === true) return [];
+        return operation.stream === true || perCallTimeout(program, { unit, call }, callee).bounded ? [] : [{ unit, call, on }];
+      }),
+    );
+  },
+  { key: programOrFile },
+);
+
 function libraryCallUses(program: Program, ref: CallRef): readonly UseEntry[] {
   return callees(program, ref)
     .filter((callee) => callee.is === 'operation')

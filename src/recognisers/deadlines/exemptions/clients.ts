@@ -12,6 +12,7 @@ import { isDevelopmentSubstitute } from './development-clients.ts';
 import { isRacedByCallers, racedByCallers } from './raced-by-callers.ts';
 import { givenUnlistedOption, hasUnlistedOption } from './unlisted-options.ts';
 import { isUnusedFallback, unreachedByCallers } from './unreached-calls.ts';
+import { mayHaveUntracedCalls, partlyTraced } from './untraced-calls.ts';
 import { sendsNoRequests } from './unused-clients.ts';
 import { hasPingWatchdog } from './watchdogs.ts';
 
@@ -27,7 +28,9 @@ export function clientExemption(program: Program, client: Client, facts: Deadlin
     return { kind: 'unknown', reason: "it replaces another client on a developer's machine" };
   if (sendsNoRequests(program, client)) return { kind: 'unknown', reason: 'no request on this client was found', seen: 'importer-exempts' };
   const requests = uses.flatMap((use) => expandAdopter(program, use));
-  return exemptionByUses(program, requests) ?? (hasUnlistedOption(program, creation, facts, requests) ? givenUnlistedOption : undefined);
+  const byUses = exemptionByUses(program, requests);
+  if (byUses?.kind === 'set' && mayHaveUntracedCalls(program, client, requests)) return partlyTraced;
+  return byUses ?? (hasUnlistedOption(program, creation, facts, requests) ? givenUnlistedOption : undefined);
 }
 
 /** The client needs no timeout if every use has one, either itself or through its callers. */

@@ -43,7 +43,7 @@ function isPlaceholderArgument(program: Program, { unit, call }: CallRef): boole
   });
 }
 
-function isExportedOrStored(unit: FileUnit, id: ValueId): boolean {
+export function isExportedOrStored(unit: FileUnit, id: ValueId): boolean {
   const { facts } = unit;
   return (
     facts.exports.some((entry) => 'value' in entry && entry.value === id) ||

@@ -1,5 +1,7 @@
 /** The entry point: collects the deadline sites and the ineffective timeout options of one file. */
 import type { CallEvent } from '../../../extract/file-facts.ts';
+import { deadCodeSpans } from '../../../link/ir/never-run.ts';
+import { contains } from '../../../link/ir/span.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
 import type { DeadlineSite, ImplicitRetry, IneffectiveOption } from '../../../link/program-facts.ts';
 import type { CallRef } from '../../../link/values/abstract.ts';
@@ -123,7 +125,10 @@ function mergeAlternativeClients(unit: FileUnit, sites: ReadonlyMap<CallEvent, D
       const site = call && merged.get(call);
       return call !== undefined && site !== undefined && isClientWithoutTimeout(site) ? [{ call, site }] : [];
     });
-    const [first, ...others] = withoutTimeout;
+    if (withoutTimeout.length < 2) continue;
+    // A site in a development-only branch is dropped later, so it cannot stand for the others.
+    const dead = deadCodeSpans(unit);
+    const [first, ...others] = withoutTimeout.filter(({ call }) => !dead.some((span) => contains(span, call.span)));
     const sameLibrary = others.filter(({ call, site }) => call !== first?.call && site.library.id === first?.site.library.id);
     if (first === undefined || sameLibrary.length === 0) continue;
     const related = sameLibrary.map(({ site }) => ({ location: site.location, message: 'also created here without a timeout' }));

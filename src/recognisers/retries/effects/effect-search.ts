@@ -42,7 +42,8 @@ const LISTENER_METHODS = new Set(['on', 'once', 'addListener', 'addEventListener
 interface PathState {
   /** A later call can fail the attempt, which repeats the current call even if it succeeded. */
   readonly laterCallMayFail: boolean;
-  readonly inTransaction: boolean;
+  /** What has become of the outermost transaction around the call when the attempt fails. */
+  readonly transaction?: 'rolled-back' | 'committed';
   /** The call is in an error handler, so it is unknown whether two attempts both reach it. */
   readonly inErrorHandler: boolean;
   /** A condition on the path appears to test for an earlier attempt. */
@@ -50,7 +51,7 @@ interface PathState {
   readonly calls: readonly CallRef[];
 }
 
-const START: PathState = { laterCallMayFail: false, inTransaction: false, inErrorHandler: false, looksGuarded: false, calls: [] };
+const START: PathState = { laterCallMayFail: false, inErrorHandler: false, looksGuarded: false, calls: [] };
 
 export const functionKey = (fn: FunctionValue): string => `${fn.unit.path}#${fn.function}`;
 
@@ -183,7 +184,8 @@ export class EffectSearch {
       const hasResponse = operation.unanswered !== true || hasCallback(ref);
       if ((hasResponse || state.laterCallMayFail) && !this.isIgnored(callee, state)) this.record(ref, callee, state);
     } else if (runsCallbacks(callee)) {
-      this.visitCallbacks(ref, callee, operation.is === 'transaction' ? { ...state, inTransaction: true } : state);
+      const transaction = state.transaction ?? (state.laterCallMayFail ? 'committed' : 'rolled-back');
+      this.visitCallbacks(ref, callee, operation.is === 'transaction' ? { ...state, transaction } : state);
     }
   }
 
@@ -195,17 +197,20 @@ export class EffectSearch {
   }
 
   /** A failed transaction is rolled back, and each attempt is meant to write its own log entry. In a wrapper, only requests matter. */
-  private isIgnored({ library: { category }, name: method }: OperationCallee, { inTransaction }: PathState): boolean {
+  private isIgnored({ library: { category }, name: method }: OperationCallee, { transaction }: PathState): boolean {
     if (this.attempt.by === 'wrapper') return category !== 'http';
     if (category === 'queue') return method === 'log';
-    return category === 'database' && (inTransaction || this.names.some((name) => LOG_RECORD_WRITER.test(name ?? '')));
+    return category === 'database' && (transaction === 'rolled-back' || this.names.some((name) => LOG_RECORD_WRITER.test(name ?? '')));
   }
 
   /** If several paths reach one call, the most harmful classification is kept. */
   private record(ref: CallRef, callee: OperationCallee, state: PathState): void {
     const { program, attempt, effectsByLocation } = this;
     const context = { attempt, depth: this.stack.length, inErrorHandler: state.inErrorHandler };
-    const unchecked = classifyRepeatedCall(program, { ref, callee, callerNames: this.callerNames(ref) }, context);
+    const alone = classifyRepeatedCall(program, { ref, callee, callerNames: this.callerNames(ref) }, context);
+    // Any other statement of the transaction may reject the duplicate, and so undo this write.
+    const mayBeUndone = state.transaction === 'committed' && callee.library.category === 'database' && alone.effect === 'write';
+    const unchecked: typeof alone = mayBeUndone ? { ...alone, doubt: alone.doubt ?? 'stored' } : alone;
     const needsCheck = unchecked.effect === 'write' && unchecked.key !== 'stable' && unchecked.key !== 'automatic';
     const harm = needsCheck ? { ...unchecked, ...effectAfterChecks(program, state.calls, attempt, state.looksGuarded) } : unchecked;
     const isProtectedOnThisPath = unchecked.key === 'stable' || harm.effect !== unchecked.effect;
