@@ -8,7 +8,7 @@ import { proxiedValue } from './proxies.ts';
 type Builtin = (program: Program, ref: CallRef) => Abstract;
 
 const firstArgument: Builtin = (program, ref) => argument(program, ref, 0) ?? { is: 'undefined' };
-const merged: Builtin = (program, ref) => ({ is: 'merged', parts: argumentsFrom(program, ref, 0) });
+const merged: Builtin = (program, ref) => ({ is: 'merged', parts: argumentsFrom(program, ref, 0), likeSpread: true });
 
 const promisified: Builtin = (program, ref) => {
   const value = firstArgument(program, ref);
@@ -60,6 +60,12 @@ const builtins: ReadonlyMap<string, Builtin> = new Map([
   ['parseFloat', conversion((text) => Number.parseFloat(String(text)))],
   ['Number.parseInt', conversion((text) => Number.parseInt(String(text), 10))],
   ['Number.parseFloat', conversion((text) => Number.parseFloat(String(text)))],
+  numberTest('Number.isFinite', Number.isFinite),
+  numberTest('Number.isInteger', Number.isInteger),
+  numberTest('Number.isSafeInteger', Number.isSafeInteger),
+  numberTest('Number.isNaN', Number.isNaN),
+  numberTest('isFinite', Number.isFinite),
+  numberTest('isNaN', Number.isNaN),
   ['String', conversion(String)],
   ['Math.round', conversion((value) => Math.round(Number(value)))],
   ['Math.floor', conversion((value) => Math.floor(Number(value)))],
@@ -81,6 +87,15 @@ function conversion(convert: (value: string | number | boolean | null) => string
     );
     return choose(converted, value.is === 'choice' && value.fallback);
   };
+}
+
+/** Decides the test for a constant number only. */
+function numberTest(name: string, test: (value: number) => boolean): readonly [string, Builtin] {
+  const builtin: Builtin = (program, ref) => {
+    const value = firstArgument(program, ref);
+    return value.is === 'constant' && typeof value.value === 'number' ? { is: 'constant', value: test(value.value) } : unknownResult(name);
+  };
+  return [name, builtin];
 }
 
 function minOrMax(pick: (...values: number[]) => number): Builtin {

@@ -88,7 +88,7 @@ function composedMember(program: Program, value: Abstract, name: string): Abstra
     case 'class':
       return staticMember(program, value, name);
     case 'merged':
-      return mergedMember(program, value.parts, name);
+      return mergedMember(program, value, name);
     case 'namespace':
       return namespaceExport(program, value.path, name);
     case 'parameter':
@@ -141,13 +141,15 @@ function singleMember(value: Extract<Abstract, { is: 'single' }>, name: string):
   return value.path.startsWith(`${name}.`) ? { ...value, path: value.path.slice(name.length + 1) } : absent;
 }
 
-function mergedMember(program: Program, parts: readonly Abstract[], name: string): Abstract {
+function mergedMember(program: Program, { parts, likeSpread }: Extract<Abstract, { is: 'merged' }>, name: string): Abstract {
   const possible: Abstract[] = [];
   for (const part of [...parts].reverse()) {
     const held = property(program, part, name);
     if (held.is === 'undefined') continue;
     possible.push(held);
-    if (possibleValuesOf(held).every(({ is }) => is !== 'unknown' && is !== 'undefined' && is !== 'parameter')) return choose(possible);
+    if (possibleValuesOf(held).every(({ is }) => is !== 'unknown' && is !== 'undefined' && is !== 'parameter'))
+      // As with a spread, the value in `Object.assign({ timeout: 5000 }, options)` is the default for callers that omit it.
+      return choose(possible, likeSpread === true && possible.some(({ is }) => is === 'parameter'));
   }
   return possible.length > 0 ? choose([...possible, absent]) : absent;
 }

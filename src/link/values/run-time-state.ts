@@ -1,6 +1,6 @@
 /** Recognises conditions that evaluate to a constant, although their value can differ at run time. */
 import type { BindingFacts } from '../../extract/file-facts.ts';
-import { operands } from '../ir/operands.ts';
+import { operands, rootOf } from '../ir/operands.ts';
 import type { FileUnit } from '../ir/unit.ts';
 import { defineLocalQuery } from '../query/query.ts';
 import { possibleValuesOf, type Abstract, type Ref } from './abstract.ts';
@@ -19,6 +19,10 @@ export function readsRunTimeState(program: Program, { unit, id: test, frame }: R
     const value = unit.facts.values[id];
     if (value === undefined) continue;
     for (const part of operands(unit.facts, value, ['choice', 'unary', 'binary'])) parts.add(part);
+    // The result of a built-in, such as `Number.isFinite(settings.limit)`, changes with its arguments.
+    const call = value.kind === 'result' ? unit.facts.calls[value.call] : undefined;
+    if (call !== undefined && unit.facts.values[rootOf(unit.facts, call.callee)]?.kind === 'global')
+      for (const given of call.arguments) parts.add(given.value);
     if (value.kind === 'variable' && isAssignedByClosure(unit.facts.bindings[value.binding])) return true;
     if (value.kind !== 'member' && value.kind !== 'import') continue;
     const withoutArguments = program.evaluate({ unit, id });

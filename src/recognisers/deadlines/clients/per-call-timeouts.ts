@@ -74,10 +74,12 @@ function spreadSources(program: Program, options: Abstract): readonly Abstract[]
     : [];
 }
 
-/** Whether every possible value of `options` is an object literal with the key of one of the catalog's timeout options. */
+/** Whether every possible value of `options` is, or is merged from, a literal with the key of one of the catalog's timeout options. */
 function hasTimeoutKey(options: Abstract, rows: readonly DeadlineOption[]): boolean {
   const keys = new Set(rows.map(({ path }) => path.split('.')[0]));
-  return possibleValuesOf(options).every(
-    (object) => object.is === 'object' && literalProperties(object.ref.unit, object.ref.id).some(({ key }) => keys.has(key)),
+  return possibleValuesOf(options).every((object) =>
+    object.is === 'merged'
+      ? object.parts.some((part) => hasTimeoutKey(part, rows))
+      : object.is === 'object' && literalProperties(object.ref.unit, object.ref.id).some(({ key }) => keys.has(key)),
   );
 }
