@@ -19,6 +19,11 @@ export function addsOnConflict(text: string): boolean {
   );
 }
 
+/** `WITH added AS (INSERT …) UPDATE …` with no conflict clause: a duplicate row fails the whole statement. */
+export function failsWithItsInsert(text: string): boolean {
+  return /^\s*with\s/i.test(text) && /\binsert\s+into\b/i.test(text) && !/\bon\s+(?:conflict|duplicate)\b/i.test(text);
+}
+
 /** `WITH added AS (INSERT … DO NOTHING) UPDATE …`, where nothing reads `added`: the update also runs for a duplicate. */
 export function ignoresSkippedInsert(text: string): boolean {
   const name = /^\s*with\s+(\w+)\s+as\s*\(\s*insert\b/i.exec(text)?.[1]?.toLowerCase();

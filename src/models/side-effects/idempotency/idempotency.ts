@@ -20,9 +20,9 @@ import { reachOfCall } from '../../calls/index.ts';
 import type { RepeatedEffect } from '../../../link/program-facts.ts';
 import { limits } from '../../../link/query/limits.ts';
 import { defineLocalQuery } from '../../../link/query/query.ts';
-import { insertedValues } from '../../../link/sql/clauses.ts';
+import { insertedValues, type ColumnValue } from '../../../link/sql/clauses.ts';
 import { placeholderIndexAt } from '../../../link/sql/placeholders.ts';
-import { addsOnConflict, INSERT_STATEMENT } from '../../../link/sql/repeated-writes.ts';
+import { addsOnConflict, failsWithItsInsert, INSERT_STATEMENT } from '../../../link/sql/repeated-writes.ts';
 import { possibleValuesOf, type Abstract, type CallRef, type Ref } from '../../../link/values/abstract.ts';
 import { argument, argumentRef, optionsArgument } from '../../../link/values/arguments.ts';
 import type { OperationCallee } from '../../../link/values/callee.ts';
@@ -33,6 +33,7 @@ import { optionAt } from '../../../link/values/option-path.ts';
 import { preparingCall } from '../../../link/values/prepared-statements.ts';
 import type { Program } from '../../../link/values/program.ts';
 import { awaitedCall, callOf, namesInChain } from '../../../link/values/words.ts';
+import { boundSql } from '../../bound-sql.ts';
 import { bodiesOf, memberRef, memberSent, partsOf, spreadsOf } from '../requests/payload.ts';
 import { addsAmount } from '../requests/additive-writes.ts';
 import type { Attempt } from '../requests/fresh-values.ts';
@@ -388,7 +389,19 @@ const setsKey = defineLocalQuery(({ facts, index }: FileUnit): boolean => {
 });
 
 /** `INSERT INTO orders (id, …) VALUES ($1, …)`: the client chooses the id, so a duplicate is refused. */
-export function insertedId(program: Program, ref: CallRef, { operation }: OperationCallee): Ref | undefined {
+export function insertedId(program: Program, ref: CallRef, callee: OperationCallee): Ref | undefined {
+  const bound = boundSql(program, ref);
+  const index = /^'?\?(\d+)\?'?(?:::\w+)?$/.exec(idColumnOf(bound?.text ?? '')?.value ?? '')?.[1];
+  return (index === undefined ? undefined : bound?.values[Number(index)]) ?? idByPosition(program, ref, callee);
+}
+
+function idColumnOf(sql: string): ColumnValue | undefined {
+  const refusesDuplicate = INSERT_STATEMENT.test(sql) ? !addsOnConflict(sql) : failsWithItsInsert(sql);
+  return refusesDuplicate ? insertedValues(sql).find(({ column }) => ID_COLUMN.test(column)) : undefined;
+}
+
+/** Also finds the id where not all parameters are known: `[id, ...rest]`. */
+function idByPosition(program: Program, ref: CallRef, { operation }: OperationCallee): Ref | undefined {
   const effect = operation.is === 'remote-call' ? operation.effect : undefined;
   if (typeof effect !== 'object' || !('sql' in effect)) return undefined;
   const sql = argument(program, preparingCall(program, ref, 'sql') ?? ref, effect.sql);
@@ -401,8 +414,7 @@ export function insertedId(program: Program, ref: CallRef, { operation }: Operat
 
 /** The index of the SQL parameter that supplies the id column of an INSERT. */
 function placeOfId(sql: string): number | undefined {
-  if (!INSERT_STATEMENT.test(sql) || addsOnConflict(sql)) return undefined;
-  const id = insertedValues(sql).find(({ column }) => ID_COLUMN.test(column));
+  const id = idColumnOf(sql);
   return id !== undefined && /^(?:\$\d|\?)/.test(id.value) ? placeholderIndexAt(sql, id.at) : undefined;
 }
 
