@@ -142,8 +142,9 @@ function waitsOfFunction(program: Program, fn: FunctionValue, call: CallRef, sea
   if (frame === undefined) return [];
   return collect(search, awaitedIn(program, fn), (id) => {
     const waits = waitsOfValue(program, { unit: fn.unit, id, frame }, deeper(search));
-    // A pause in the callee's catch clause runs only if the callee fails, so the caller's delay is unknown.
-    return waits.length > 0 && isValueInCatch(fn, id) ? waits.map((wait) => ({ ...wait, duration: undefined })) : waits;
+    // A pause in the callee's catch clause runs only if the callee fails, and one in its loop runs many times.
+    // Either way, the caller's delay is unknown.
+    return waits.length > 0 && isInCatchOrLoop(fn, id) ? waits.map((wait) => ({ ...wait, duration: undefined })) : waits;
   });
 }
 
@@ -155,12 +156,12 @@ const mayWait = defineFunctionQuery(
   { initial: false },
 );
 
-function isValueInCatch(fn: FunctionValue, id: ValueId): boolean {
+function isInCatchOrLoop(fn: FunctionValue, id: ValueId): boolean {
   const span = fn.unit.facts.values[id]?.span;
   return (
     span !== undefined &&
-    nodesIn(functionBody(fn.unit, fn.function)).some(
-      (node) => node.kind === 'try' && node.catch !== undefined && contains(node.catch.span, span),
+    nodesIn(functionBody(fn.unit, fn.function)).some((node) =>
+      node.kind === 'loop' ? contains(node.span, span) : node.kind === 'try' && node.catch !== undefined && contains(node.catch.span, span),
     )
   );
 }

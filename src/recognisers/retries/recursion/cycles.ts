@@ -85,6 +85,12 @@ export function isMutualRecursion(unit: FileUnit, { closing: { trigger, from, to
   return trigger === 'call' && !encloses(unit, to, from) && unit.facts.functions[to]?.kind !== 'method';
 }
 
+/** Whether two functions call each other from their catch clauses, as those do that undo each other's work. */
+export function mayCompensate(unit: FileUnit, { chain, closing }: Cycle): boolean {
+  const followsFailure = ({ trigger, call }: Invocation): boolean => trigger === 'call' && call !== undefined && isInCatch(unit, call);
+  return followsFailure(closing) && !encloses(unit, closing.to, closing.from) && chain.some(followsFailure);
+}
+
 /** Whether `inner` is `outer` or is nested in it. */
 export function encloses(unit: FileUnit, outer: FunctionId, inner: FunctionId): boolean {
   for (let current: FunctionId | undefined = inner; current !== undefined; current = unit.facts.functions[current]?.parent) {

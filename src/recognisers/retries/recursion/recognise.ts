@@ -28,7 +28,7 @@ import { restartsAfterLostRace, repairsFailure, omitsRejectedArgument, createsMi
 import { cycleIteration, isRuledOutByArguments, passesSameArguments, skipsFailedCalls } from './cycle-arguments.ts';
 import { retriedCallsOfCycle } from './cycle-calls.ts';
 import { createCycleWalker, markFailed } from './cycle-paths.ts';
-import { cyclesIn, encloses, isMutualRecursion, closingCallSpan, type Cycle } from './cycles.ts';
+import { cyclesIn, encloses, isMutualRecursion, mayCompensate, closingCallSpan, type Cycle } from './cycles.ts';
 import { withoutDuplicates } from './duplicates.ts';
 import { isIndirectEventHandler, isRecoveryStepOfLoop, restartsAfterRepair, restartsRetryLoop, waitsOnWatch } from './exemptions.ts';
 import { retryIntervalsIn } from './intervals.ts';
@@ -154,6 +154,7 @@ function recogniseCycle(program: Program, unit: FileUnit, { cycle, failurePaths 
   if (catchesOnlyForeignErrors(program, unit, failurePaths, retriedCalls)) return undefined;
   if (promptsUser(program, unit, callsWithin(unit, cycle.start))) return undefined;
   const retry = withPreamble(candidate);
+  if (mayCompensate(unit, cycle) && !failurePaths.some(hasDelay) && !isBoundedByCount(program, retry)) return undefined;
   const onlyStartsOver = cycle.closing.trigger === 'call' && restartsAfterRepair(program, retry) && !isBoundedByCount(program, retry);
   return onlyStartsOver && !reconnectsOnStatus(program, retry) ? undefined : retry;
 }
