@@ -20,6 +20,7 @@ import { holderEvictionsIn } from './leases/semaphores.ts';
 import { freshnessCheck } from './ordering/freshness-checks.ts';
 import { recordOrderInCode } from './ordering/in-code.ts';
 import { recordOrderInQuery } from './ordering/in-queries.ts';
+import { comparesTimesOfOnePeer } from './ordering/peer-times.ts';
 import { sortsIn, storeSortedReplaysIn } from './ordering/sorts.ts';
 import { changedSinceLoad, changedSinceStart, deleteOlderThanStart } from './ordering/staleness.ts';
 import { clockVersionComparison, clockVersionsIn } from './ordering/versions.ts';
@@ -55,7 +56,7 @@ const QUERY_RECOGNISERS: readonly Recogniser<QueryCondition>[] = [
 ];
 
 export function clocksOf(program: Program, unit: FileUnit): readonly ClockDecision[] {
-  const inCode = sitesAt(unit, comparisonsIn(unit), (comparison) => firstDecision(COMPARISON_RECOGNISERS, program, unit, comparison));
+  const inCode = sitesAt(unit, comparisonsIn(unit), (comparison) => decisionInCode(program, unit, comparison));
   const inQueries = sitesAt(unit, queryConditionsIn(program, unit), (condition) =>
     firstDecision(QUERY_RECOGNISERS, program, unit, condition),
   );
@@ -87,6 +88,15 @@ export function clocksOf(program: Program, unit: FileUnit): readonly ClockDecisi
     ...writes,
     ...durationsIn(program, unit, inCode),
   ].filter((site) => !isTimeBypassed(program, unit, site));
+}
+
+/** An order of two times from one API is left undecided, because the code does not show how many clocks are behind it. */
+function decisionInCode(program: Program, unit: FileUnit, comparison: Comparison): readonly ClockDecision[] {
+  return firstDecision(COMPARISON_RECOGNISERS, program, unit, comparison).map((site) =>
+    (site.decides === 'order' || site.decides === 'last-write-wins') && comparesTimesOfOnePeer(program, unit, comparison)
+      ? { ...site, decides: 'none', harmless: 'other' }
+      : site,
+  );
 }
 
 /** The first hazard that a recogniser finds. If there is none, the first harmless or undecided result. */

@@ -98,6 +98,8 @@ function renewsBusyMarker(check: AgeCheck): boolean {
   if (!meansBusy && !hasWords(STARTED, column)) return false;
   const isSchedule = hasWords(PAST_RUN, column) || hasWords(RUN_INTERVAL, ...thresholdNames);
   if (isSchedule || isCleanupQuery(check) || !renewsTimestamp(check)) return false;
+  // A start time that is set only before the check limits the code's own wait. A takeover sets it afterwards.
+  if (!meansBusy && queryCalls === undefined && !renewsTimestamp(check, [check.span[1], check.scope.span[1]])) return false;
   // `startedAt` may only space out periodic runs. It marks a running job if the file also resets it to null.
   return meansBusy || columnWritesIn(program, unit, WHOLE_FILE).some(({ key, value }) => key === column && literalAt(unit, value) === null);
 }
@@ -170,15 +172,15 @@ function isCleanupQuery({ program, unit, column, queryCalls }: AgeCheck): boolea
 }
 
 /** Whether the function sets the checked column to a new time. */
-function renewsTimestamp(check: AgeCheck): boolean {
-  const { program, unit, scope, column } = check;
+function renewsTimestamp(check: AgeCheck, span: Span = check.scope.span): boolean {
+  const { program, unit, column } = check;
   return (
-    columnWritesIn(program, unit, scope.span).some(({ key, value }) => key === column && isFromClock(program, unit, value)) ||
-    sqlColumnsSet(check).includes(column)
+    columnWritesIn(program, unit, span).some(({ key, value }) => key === column && isFromClock(program, unit, value)) ||
+    sqlColumnsSet(check, span).includes(column)
   );
 }
 
 /** The columns that the function's SQL sets to a parameter or to `now()`. */
-function sqlColumnsSet({ unit, scope }: AgeCheck): readonly string[] {
-  return setClausesIn(unit, scope.span).flatMap(({ column, value }) => (PARAMETER_OR_NOW.test(value) ? [column] : []));
+function sqlColumnsSet({ unit, scope }: AgeCheck, span: Span = scope.span): readonly string[] {
+  return setClausesIn(unit, span).flatMap(({ column, value }) => (PARAMETER_OR_NOW.test(value) ? [column] : []));
 }

@@ -14,6 +14,8 @@ import { NO_VALUE, usesOfValue, valueKind } from '../code/values.ts';
 import { payloadOf, withAliasesInCallers } from '../effects/payloads.ts';
 import { overwritesStoredData } from '../storage/sinks.ts';
 
+const ADDS_NO_ELEMENT: ReadonlySet<string> = new Set(['sort', 'toSorted', 'filter', 'slice', 'reverse', 'toReversed']);
+
 /**
  * Matches `save(events.reduce((state, event) => ({ ...state, ...event.data }), {}))`, and the same as a loop.
  * A sum or a collected list does not count, because no element overwrites another.
@@ -45,6 +47,21 @@ function isOverwritingReducer(program: Program, ref: Ref): boolean {
   }).found;
 }
 
+/** Matches `key` in `for (const [key, value] of Object.entries(all).sort(…))`. Each key occurs once, so no entry overwrites another. */
+function isKeyOfEntry(unit: FileUnit, key: string | ValueId, element: ValueId): boolean {
+  const read = typeof key === 'string' ? undefined : unit.facts.values[key];
+  if (read?.kind !== 'member' || read.object !== element || read.property !== '0') return false;
+  return flowsFrom(unit, element, {
+    edges: ['element'],
+    follow: (value, id) => {
+      if (value.kind === 'array') return value.elements.length === 1 ? value.elements.map((one) => one.value) : [];
+      const call = callOf(unit, id);
+      return call !== undefined && ADDS_NO_ELEMENT.has(callName(unit, call)) ? [receiverOf(unit, call) ?? NO_VALUE] : undefined;
+    },
+    matches: (_value, id) => callName(unit, callOf(unit, id)) === 'entries',
+  }).found;
+}
+
 /** Finds `state` in a loop body such as `state.x = event.x`, `Object.assign(state, event.data)` or `state = apply(state, event)`. */
 function statesOverwrittenBy(program: Program, unit: FileUnit, element: ValueId): readonly ValueId[] {
   const { ids: elementData, uses } = forwardSlice(program, unit, element, {
@@ -55,7 +72,9 @@ function statesOverwrittenBy(program: Program, unit: FileUnit, element: ValueId)
     },
   });
   const assigned = [...unit.index.memberWrites]
-    .filter(([, writes]) => writes.some(({ event }) => elementData.has(event.value ?? NO_VALUE)))
+    .filter(([, writes]) =>
+      writes.some(({ event, property }) => elementData.has(event.value ?? NO_VALUE) && !isKeyOfEntry(unit, property, element)),
+    )
     .map(([object]) => object);
   const merged = uses.flatMap((use) => {
     if (use.as === 'same') return [use.by];
