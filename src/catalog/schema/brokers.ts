@@ -20,6 +20,8 @@ export interface PublishFacts {
   readonly calls?: readonly string[];
   /** An option that the first argument must have. It distinguishes the call from another service's method of the same name. */
   readonly requires?: string;
+  /** The position of an optional callback that receives the result. */
+  readonly callback?: number;
   /** Methods that return no promise. */
   readonly synchronous?: readonly string[];
   /** The method, called on the result of a `synchronous` one, that sends the message and returns the promise. */

@@ -23,13 +23,13 @@ export const redisBrokers: readonly BrokerFacts[] = [
 export const awsBrokers: readonly BrokerFacts[] = [
   {
     name: 'SQS',
-    publish: { topic: inOption('QueueUrl'), calls: ['sendMessage', 'sendMessageBatch'], requires: 'QueueUrl' },
+    publish: { topic: inOption('QueueUrl'), calls: ['sendMessage', 'sendMessageBatch'], requires: 'QueueUrl', callback: 1 },
     consume: { topic: inOption('QueueUrl'), calls: ['receiveMessage'], ack: 'manual', ...setOnBroker },
   },
-  { name: 'SNS', publish: { topic: inOption('TopicArn'), calls: ['publish', 'publishBatch'], requires: 'TopicArn' } },
+  { name: 'SNS', publish: { topic: inOption('TopicArn'), calls: ['publish', 'publishBatch'], requires: 'TopicArn', callback: 1 } },
   {
     name: 'EventBridge',
-    publish: { topic: [{ argument: 0, option: 'Entries', each: 'DetailType' }], calls: ['putEvents'], requires: 'Entries' },
+    publish: { topic: [{ argument: 0, option: 'Entries', each: 'DetailType' }], calls: ['putEvents'], requires: 'Entries', callback: 1 },
   },
-  { name: 'Kinesis', publish: { topic: inOption('StreamName'), calls: ['putRecord', 'putRecords'], requires: 'StreamName' } },
+  { name: 'Kinesis', publish: { topic: inOption('StreamName'), calls: ['putRecord', 'putRecords'], requires: 'StreamName', callback: 1 } },
 ];

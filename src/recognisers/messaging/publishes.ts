@@ -81,8 +81,7 @@ function siteOf(program: Program, publish: Publish): PublishSite {
   } = publish;
   const topics = topicsOf(program, outgoing, broker);
   const inner = topicsOf(program, { ...outgoing, hops: outgoing.hops.slice(1) }, broker);
-  const result = resultOf(program, publish);
-  const unobserved = result === 'caught' ? ignoresError(publish.ref) : result === 'used' && isUnobserved(program, publish.ref);
+  const { result, unobserved } = outcomeOf(program, publish);
   return {
     location: locate(unit, call.span),
     callee: calleeName(unit, call),
@@ -99,6 +98,19 @@ function siteOf(program: Program, publish: Publish): PublishSite {
 
 function topicsOf(program: Program, outgoing: Outgoing, { publish }: BrokerFacts): readonly Topic[] {
   return topicsAt(program, stepsOf(program, outgoing).at(-1) ?? outgoing.ref, publish?.topic ?? []);
+}
+
+function outcomeOf(program: Program, publish: Publish): { readonly result: PublishSite['result']; readonly unobserved: boolean } {
+  const { ref, outgoing, broker } = publish;
+  const result = resultOf(program, publish);
+  if (result === 'dropped' && mayHaveCallback(program, outgoing.ref, broker.publish)) return { result: 'used', unobserved: true };
+  return { result, unobserved: result === 'caught' ? ignoresError(ref) : result === 'used' && isUnobserved(program, ref) };
+}
+
+/** A statement with an unresolved value in the callback's position: `publish(params, context.done);`. */
+export function mayHaveCallback(program: Program, ref: CallRef, publish: BrokerFacts['publish']): boolean {
+  const given = publish?.callback === undefined || ref.call.used !== 'dropped' ? undefined : argument(program, ref, publish.callback);
+  return given?.is === 'parameter' || given?.is === 'unknown';
 }
 
 function resultOf(program: Program, { ref, outgoing, broker: { publish } }: Publish): PublishSite['result'] {

@@ -20,7 +20,7 @@ import { calledName, callOf, receiverOf } from '../../link/values/words.ts';
 import { followsResponse, functionsAround, isAbandoned, isBesideStream, isDrainedLater, mayLeaveWork } from './abandoned.ts';
 import { publishesTo } from '../../models/broker-calls.ts';
 import { methodChain, whyNoWait } from './promise-use.ts';
-import { hasCallback, mayReturnPromise, sendingCall } from './publishes.ts';
+import { hasCallback, mayHaveCallback, mayReturnPromise, sendingCall } from './publishes.ts';
 
 type LocatedEntry = ServerlessEntry & { readonly location: Location };
 type Work = Pick<UnfinishedWork, 'path' | 'doubt'>;
@@ -153,7 +153,7 @@ function doubtAbout(program: Program, effect: SideEffect): UnfinishedWork['doubt
     callee.library.traits?.hasMutableBuilders === true &&
     builder?.function === call.function &&
     builder.span[0] !== call.span[0];
-  const takesCallback = call.used === 'dropped' && hasCallback(program, ref);
+  const takesCallback = call.used === 'dropped' && (hasCallback(program, ref) || mayHaveCallback(program, ref, publish));
   return isSynchronous || isBuilding || takesCallback || callee.library.traits?.buffersCalls === true ? 'promise' : undefined;
 }
 
