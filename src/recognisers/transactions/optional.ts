@@ -1,11 +1,12 @@
 /** Branches on whether there is a transaction: `if (transaction) transaction.afterCommit(send); else send()`. */
-import type { CallEvent, FunctionId, ValueId } from '../../extract/file-facts.ts';
+import type { FunctionId, ValueId } from '../../extract/file-facts.ts';
 import { TRANSACTION_HANDLE } from '../../link/heuristics/transactions.ts';
 import { GuardSearch, guardsUpTo } from '../../link/ir/guards.ts';
 import { withoutNegation } from '../../link/ir/negation.ts';
 import type { FileUnit } from '../../link/ir/unit.ts';
 import { defineLocalQuery } from '../../link/query/query.ts';
 import type { Step } from '../../models/feasible-paths.ts';
+import type { Abstract, CallRef } from '../../link/values/abstract.ts';
 import { valueName } from '../../link/values/name.ts';
 import { truthOf } from '../../link/values/operators.ts';
 import type { Program } from '../../link/values/program.ts';
@@ -25,10 +26,23 @@ const noTransactionGuards = defineLocalQuery(
   (unit: FileUnit): GuardSearch => new GuardSearch(unit, ({ test, wanted }) => testsForNoTransaction(unit, test, wanted)),
 );
 
-/** Matches `if (!trx) trx = await db.transaction()`. A caller that skips the opening has passed in a transaction. */
-export function opensOnlyIfAbsent(program: Program, unit: FileUnit, call: CallEvent, root: FunctionId): boolean {
+/** Matches `if (!trx) trx = await db.transaction()`. A caller that skips the opening has passed in a transaction, unless it is the root client. */
+export function opensOnlyIfAbsent(program: Program, { unit, call, frame }: CallRef, root: FunctionId): boolean {
   return guardsUpTo(unit, call, root).some(
-    ({ test, wanted }) => testsForNoTransaction(unit, test, wanted) || lacksHandle(program, unit, test, wanted),
+    ({ test, wanted }) =>
+      (testsForNoTransaction(unit, test, wanted) || lacksHandle(program, unit, test, wanted)) &&
+      !isRootClient(program.evaluate({ unit, id: withoutNegation(unit.facts, test, wanted)[0], frame })),
+  );
+}
+
+/** `new PrismaClient()` or `knex(options)` itself, and nothing that is derived from it. */
+function isRootClient(value: Abstract): boolean {
+  return (
+    value.is === 'library' &&
+    !value.injected &&
+    value.creation !== undefined &&
+    value.from?.creation === undefined &&
+    value.from?.injected !== true
   );
 }
 

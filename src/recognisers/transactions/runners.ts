@@ -9,7 +9,7 @@ import { defineQuery } from '../../link/query/query.ts';
 import { exceeds } from '../../link/query/truncation.ts';
 import { SESSION_KEYWORD, TABLE_KEYWORD } from '../../link/sql/housekeeping.ts';
 import { possibleValuesOf, type CallRef, type FunctionValue, type ParameterValue, type Ref } from '../../link/values/abstract.ts';
-import { callees, type Callee } from '../../link/values/callee.ts';
+import { callees, projectCallees, type Callee } from '../../link/values/callee.ts';
 import type { Program } from '../../link/values/program.ts';
 import { isRuledOut } from '../../link/values/branch-reachability.ts';
 import { sqlOf } from '../../link/values/sql-text.ts';
@@ -143,13 +143,16 @@ function isTransactionByName(program: Program, ref: CallRef, { unit, function: i
 }
 
 /** False if the function opens the transaction conditionally, `if (options.atomic) …`, and this call's arguments rule that out. */
-function opensForCaller(program: Program, ref: CallRef, fn: FunctionValue, { at }: TransactionalParameter): boolean {
+export function opensForCaller(program: Program, ref: CallRef, fn: FunctionValue, { at, opening }: Pick<Body, 'at' | 'opening'>): boolean {
   const frame = program.frame(fn, ref);
-  return (
-    frame === undefined ||
-    opensOnlyIfAbsent(program, fn.unit, at, fn.function) ||
-    !isRuledOut(program, { unit: fn.unit, call: at }, frame, fn.function)
+  if (frame === undefined) return true;
+  const inner: CallRef = { unit: fn.unit, call: at, frame };
+  if (isRuledOut(program, inner, frame, fn.function)) return opensOnlyIfAbsent(program, inner, fn.function);
+  // The condition may be in a further wrapper. Only a single way is followed, and a recursive call gets no frame.
+  const [next, ...others] = projectCallees(program, inner).flatMap((wrapper) =>
+    transactionalParameters(program, wrapper).map((held) => ({ wrapper, held })),
   );
+  return next?.held.opening.ref.call !== opening.ref.call || others.length > 0 || opensForCaller(program, inner, next.wrapper, next.held);
 }
 
 /** `work.call(this, tx)` calls `work`. */

@@ -10,14 +10,14 @@ import { isStream, describeOutgoingCall } from '../../models/describe-path.ts';
 import { arePathsTruncated, firstFeasible, stepsOf, type StepExclusion } from '../../models/feasible-paths.ts';
 import { outgoingOf, outgoingOfCall, type Outgoing } from '../../models/outgoing.ts';
 import { databaseLockAt } from '../../models/side-effects/holds/session-commands.ts';
-import { possibleValuesOf, type CallRef, type ParameterValue } from '../../link/values/abstract.ts';
+import { possibleValuesOf, type CallRef, type FunctionValue, type ParameterValue } from '../../link/values/abstract.ts';
 import { callees } from '../../link/values/callee.ts';
 import { effectOf } from '../../link/values/effect.ts';
 import type { Program } from '../../link/values/program.ts';
 import type { Body } from './body.ts';
 import { isAwaitedInside, holdsOnlyLockUntil } from './exemptions.ts';
 import { runsOnlyOutsideTransaction } from './optional.ts';
-import { bodiesIn, makesRemoteCallsItself, parametersCalled } from './runners.ts';
+import { bodiesIn, makesRemoteCallsItself, opensForCaller, parametersCalled } from './runners.ts';
 
 export function transactionsOf(program: Program, unit: FileUnit): readonly TransactionSite[] {
   const reported = new Set<CallEvent>();
@@ -126,7 +126,7 @@ function awaitedServiceCall(program: Program, ref: CallRef, body: Body): Outgoin
   if (!isWaitedFor(ref)) return undefined;
   const found =
     firstBlockingCall(outgoingOfCall(program, ref, 'peers'), program) ??
-    (makesRemoteCallsItself(program, ref.unit, body) ? serviceCallFromCallers(program, ref) : undefined);
+    (makesRemoteCallsItself(program, ref.unit, body) ? serviceCallFromCallers(program, ref, body) : undefined);
   return found === undefined ||
     extent === undefined ||
     (!isLeftRunning(ref, extent.function) && isAwaitedInside(ref.unit, ref.call, extent))
@@ -169,10 +169,12 @@ function opensTransaction(program: Program, ref: CallRef): boolean {
 }
 
 /** For a call of a parameter, `await refresh(token)`, finds a call to another service in the callbacks that callers pass. */
-function serviceCallFromCallers(program: Program, ref: CallRef): Outgoing | undefined {
+function serviceCallFromCallers(program: Program, ref: CallRef, body: Body): Outgoing | undefined {
   for (const parameter of parametersCalled(program, ref)) {
     if (parameter.path.length > 1) continue;
-    for (const caller of callersOf(program, { is: 'function', unit: parameter.unit, function: parameter.function })) {
+    const fn: FunctionValue = { is: 'function', unit: parameter.unit, function: parameter.function };
+    for (const caller of callersOf(program, fn)) {
+      if (fn.unit === ref.unit && !opensForCaller(program, caller, fn, body)) continue;
       const found = serviceCallInArgument(program, caller, parameter);
       if (found !== undefined) return { ...found, hops: [{ unit: ref.unit, call: ref.call }, ...found.hops] };
     }
