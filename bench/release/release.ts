@@ -7,17 +7,18 @@ import { parseArgs } from 'node:util';
 import { saveWithCall, type SaveCost } from '../editor/edit-files.ts';
 import type { LanguageServer } from '../editor/language-server.ts';
 import { chooseFiles, startWithPlugin } from '../editor/setup.ts';
+import { measureGrowth } from '../scale/scale.ts';
 import { scratch } from '../speed/scratch.ts';
 import { check, review, type Contestant } from '../speed/contestants.ts';
 import { EditedCopy } from '../speed/edited-copy.ts';
 import { measure, type Measurement } from '../speed/measure.ts';
 import { ratioSpread, spread } from '../speed/spread.ts';
 
-const PARTS = ['cli', 'editor', 'large'];
+const PARTS = ['cli', 'editor', 'large', 'scale'];
 const USAGE = `npm run bench -- release DIR --base CHECKOUT --edit FILE    compares time and memory with another built checkout
   --runs N             rounds of the command line (default: 5)
   --large DIR          also a cold check and review of a large repository, in one round
-  --only PART          ${PARTS.join(', ')} (default: all)`;
+  --only PART          ${PARTS.join(', ')} (default: all); scale needs no other argument`;
 
 /** A checkout, its own copy of the repository, and its measurements. */
 interface Side {
@@ -45,6 +46,7 @@ export async function main(args: string[]): Promise<void> {
       large: { type: 'string' },
     },
   });
+  if (only === 'scale') return measureGrowth();
   if (directory === undefined || base === undefined || edit === undefined) throw new Error(USAGE);
   if (!/^[1-9]\d*$/.test(runs) || ![undefined, ...PARTS].includes(only)) throw new Error(USAGE);
   if (only === 'large' && large === undefined) throw new Error(USAGE);
@@ -61,6 +63,7 @@ export async function main(args: string[]): Promise<void> {
   if (includes('cli')) await compareCommands(sides, Number(runs));
   if (includes('editor')) await compareSaves(sides);
   if (includes('large') && large !== undefined) await compareLarge(sides, realpathSync(large));
+  if (includes('scale')) await measureGrowth();
 }
 
 async function compareCommands(sides: Sides, runs: number): Promise<void> {

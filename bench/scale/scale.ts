@@ -17,39 +17,53 @@ interface Report {
 
 const SHAPES = [...BASIC_SHAPES, ...UNUSED_SHAPES, CONFIRM_DRAFTS];
 const FACTOR = 10;
-const LIMIT = 20;
+const LIMIT = 12;
 const SINGLE_FINDING_LIMIT = 2;
+const COMMANDS = ['check', 'review'];
 const FORMATS = ['terminal', 'json'];
-/** Start-up dominates the small run, so `LIMIT` would let quadratic ranking or grouping of these findings pass. */
-const RANKING_LIMITS: Readonly<Record<string, number>> = { calls: FACTOR, functions: FACTOR };
+/** Start-up dominates the small run of these shapes, so `LIMIT` would let a quadratic cost pass. */
+const STRICT_SHAPES = ['calls', 'awaits', 'functions', 'unreached'];
 const FIGURES = [
-  ['seconds', 's wall'],
   ['cpuSeconds', 's CPU'],
   ['megabytes', 'MB'],
 ] as const;
-const USAGE = `npm run bench -- scale [SHAPE…]    measures a cold check or review of generated code at two sizes
+const USAGE = `npm run bench -- scale [SHAPE…]    measures a cold check and review of generated code at two sizes
   SHAPE         of ${SHAPES.map(({ id }) => id).join(', ')} (default: all)
-  --format F    ${FORMATS.join(' or ')} (default: both)`;
+  --command C   ${COMMANDS.join(' or ')} (default: both)
+  --format F    of check: ${FORMATS.join(' or ')} (default: both)`;
 
 export async function main(args: string[]): Promise<void> {
   const { values, positionals } = parseArgs({
     args,
     allowPositionals: true,
-    options: { format: { type: 'string' }, help: { type: 'boolean', default: false } },
+    options: { command: { type: 'string' }, format: { type: 'string' }, help: { type: 'boolean', default: false } },
   });
   const shapes = SHAPES.filter(({ id }) => positionals.length === 0 || positionals.includes(id));
   const formats = FORMATS.filter((format) => values.format === undefined || format === values.format);
-  if (values.help || shapes.length < positionals.length || formats.length === 0) throw new Error(USAGE);
+  const commands = COMMANDS.filter((command) => values.command === undefined || command === values.command);
+  if (values.help || shapes.length < positionals.length || formats.length === 0 || commands.length === 0) throw new Error(USAGE);
+  await measureGrowth(shapes, commands, formats);
+}
+
+/** Sets exit code 1 if a cost grows too fast. */
+export async function measureGrowth(
+  shapes: readonly Shape[] = SHAPES,
+  commands: readonly string[] = COMMANDS,
+  formats: readonly string[] = ['json'],
+): Promise<void> {
   for (const shape of shapes) {
-    for (const format of shape.command === 'review' || shape === CONFIRM_DRAFTS ? ['json'] : formats) await compareSizes(shape, format);
+    for (const command of shape === CONFIRM_DRAFTS ? ['answer'] : commands) {
+      for (const format of command === 'check' ? formats : ['json']) await compareSizes(shape, command, format);
+    }
   }
 }
 
-async function compareSizes(shape: Shape, format: string): Promise<void> {
-  const small = await measureShape(shape, shape.size, format);
-  const large = await measureShape(shape, shape.size * FACTOR, format);
-  console.log(`${shape.id}, ${format}: sizes ${shape.size} and ${shape.size * FACTOR}`);
-  const limit = shape.singleFinding === undefined ? (RANKING_LIMITS[shape.id] ?? LIMIT) : SINGLE_FINDING_LIMIT;
+async function compareSizes(shape: Shape, command: string, format: string): Promise<void> {
+  const small = await measureShape(shape, shape.size, command, format);
+  const large = await measureShape(shape, shape.size * FACTOR, command, format);
+  console.log(`${shape.id}, ${command}, ${format}: sizes ${shape.size} and ${shape.size * FACTOR}`);
+  const usualLimit = STRICT_SHAPES.includes(shape.id) ? FACTOR : LIMIT;
+  const limit = shape.singleFinding !== undefined && command === 'check' ? SINGLE_FINDING_LIMIT : usualLimit;
   for (const [figure, unit] of FIGURES) {
     const ratio = large[figure] / small[figure];
     console.log(`  ${ratio.toFixed(1)} times (at most ${limit}): ${small[figure].toFixed(1)} and ${large[figure].toFixed(1)} ${unit}`);
@@ -58,16 +72,16 @@ async function compareSizes(shape: Shape, format: string): Promise<void> {
 }
 
 /** One run with an empty cache. Throws unless every call is reported. */
-async function measureShape(shape: Shape, size: number, format: string): Promise<Measurement> {
+async function measureShape(shape: Shape, size: number, command: string, format: string): Promise<Measurement> {
   const scratch = mkdtempSync(path.join(os.tmpdir(), 'fallacies-scale-'));
   try {
     const service = path.join(scratch, 'service');
     const output = path.join(scratch, 'report');
     writeService(service, shape.files(size));
-    const title = `${shape.id} at ${size}`;
+    const title = `${command} of ${shape.id} at ${size}`;
     if (shape === CONFIRM_DRAFTS) return await measureConfirmation(check('check', title, service, scratch), size, service, scratch);
-    const run = shape.command === 'review' ? review(title, service, scratch) : check('check', title, service, scratch);
-    const rules = shape.singleFinding === undefined ? [] : ['--rule', shape.singleFinding];
+    const run = command === 'review' ? review(title, service, scratch) : check('check', title, service, scratch);
+    const rules = shape.singleFinding === undefined || command === 'review' ? [] : ['--rule', shape.singleFinding];
     const args = [...run.args, ...rules, '--strict-input', '--format', format, '--output', output];
     const measurement = await measure({ ...run, args }, service, scratch);
     const report = readFileSync(output, 'utf8');

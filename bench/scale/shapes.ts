@@ -13,8 +13,6 @@ export interface Shape {
   singleFinding?: string;
   /** The number of findings, if it is the same at every size. */
   findings?: number;
-  /** Default: `check`. A review is measured with JSON output only. */
-  command?: 'review';
 }
 
 const IMPORT = "import axios from 'axios';\n";
@@ -28,6 +26,13 @@ export const SHAPES: readonly Shape[] = [
     id: 'calls',
     size: 2000,
     files: (size) => ({ 'index.ts': `${IMPORT}export async function load() {\n${times(size, request).join('\n')}\n}\n` }),
+  },
+  {
+    id: 'awaits',
+    size: 500,
+    files: (size) => ({
+      'index.ts': `${IMPORT}export async function load(u: string) {\n${'await axios.get(u);\n'.repeat(size)}}\nawait load(process.argv[2]);\n`,
+    }),
   },
   {
     id: 'functions',

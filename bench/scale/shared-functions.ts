@@ -65,7 +65,6 @@ export const SHARED_FUNCTION_SHAPES: readonly Shape[] = [
     id: 'shared-builder',
     size: 4,
     findings: 0,
-    command: 'review',
     files: (size) => ({ 'index.ts': sharedBuilder(size, size * ROUTES_PER_CLAUSE) }),
   },
 ];

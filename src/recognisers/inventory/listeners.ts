@@ -5,7 +5,7 @@ import { callsNamed } from '../../link/ir/calls.ts';
 import { literalAt } from '../../link/ir/literals.ts';
 import { nodesIn } from '../../link/ir/nodes.ts';
 import type { FileUnit } from '../../link/ir/unit.ts';
-import { defineQuery } from '../../link/query/query.ts';
+import { defineLocalQuery, defineQuery } from '../../link/query/query.ts';
 import type { CallRef } from '../../link/values/abstract.ts';
 import { filesMentioning, unitsOf } from '../../link/values/mentions.ts';
 import { calleeName } from '../../link/values/name.ts';
@@ -41,10 +41,14 @@ export function endOfListener(program: Program, ref: CallRef): 'throws' | 'exits
   return body[end]?.kind === 'throw' ? 'throws' : 'exits';
 }
 
+const applicationsOf = defineLocalQuery(
+  ({ entries }: ServedCode, { binder }: Program): ReadonlySet<string> => new Set(entries.map(([{ path }]) => binder.packageOf(path))),
+);
+
 /** Whether a process-level listener may keep the file's process running. One in another application does not count. */
 export function maySurvive(program: Program, unit: FileUnit, code: ServedCode, event: 'uncaughtException' | 'unhandledRejection'): boolean {
   const packageOf = ({ path }: FileUnit): string => program.binder.packageOf(path);
-  const isApplication = (file: FileUnit): boolean => code.entries.some(([other]) => packageOf(other) === packageOf(file));
+  const isApplication = (file: FileUnit): boolean => applicationsOf(code, program).has(packageOf(file));
   const ends = listenersOf(program, event)
     .filter((ref) => packageOf(ref.unit) === packageOf(unit) || !isApplication(ref.unit) || !isApplication(unit))
     .map((ref) => endOfListener(program, ref));

@@ -6,7 +6,9 @@ import { callsNamed, directCalls, enclosingCallbackCalls } from '../../link/ir/c
 import { enclosingTries, functionBody } from '../../link/ir/enclosing.ts';
 import { literalAt } from '../../link/ir/literals.ts';
 import { nodesIn } from '../../link/ir/nodes.ts';
-import { defineQuery } from '../../link/query/query.ts';
+import type { FileUnit } from '../../link/ir/unit.ts';
+import { getOrCreate } from '../../link/query/get-or-create.ts';
+import { defineLocalQuery, defineQuery } from '../../link/query/query.ts';
 import type { CallRef } from '../../link/values/abstract.ts';
 import { calleeName } from '../../link/values/name.ts';
 import type { Program } from '../../link/values/program.ts';
@@ -19,6 +21,7 @@ import { endOfListener, listenersIn, mayHaveListener, maySurvive } from './liste
 import { quoted } from './names.ts';
 import { calleeShown, isUncaught, workBehind } from './remote-work.ts';
 import type { Row, RowFinder } from './row.ts';
+import type { ServedCode } from './served-code.ts';
 import { at } from './steps.ts';
 
 const MAX_HANDLERS_IN_FILE = 3;
@@ -76,11 +79,19 @@ export const missingListenersIn: RowFinder = (program, unit, code) =>
     return rowAt(program, ref, text, 2);
   });
 
+type EntryHandler = Parameters<typeof mayLeaveUncaught>[1];
+
+const handlersByFile = defineLocalQuery(({ entries }: ServedCode): ReadonlyMap<FileUnit, readonly EntryHandler[]> => {
+  const byFile = new Map<FileUnit, EntryHandler[]>();
+  for (const [unit, entry] of entries) {
+    for (const handler of entry.handlers) getOrCreate(byFile, handler.unit, () => []).push({ unit, entry, handler });
+  }
+  return byFile;
+});
+
 /** Async handlers of a framework that ignores their promise, as Express 4 does. */
 export const unhandledRejectionsIn: RowFinder = (program, unit, code) => {
-  const handlers = code.entries.flatMap(([file, entry]) =>
-    entry.handlers.filter((handler) => handler.unit === unit && mayLeaveUncaught(program, { unit: file, entry, handler })),
-  );
+  const handlers = (handlersByFile(code).get(unit) ?? []).filter((one) => mayLeaveUncaught(program, one)).map(({ handler }) => handler);
   if (handlers.length === 0 || maySurvive(program, unit, code, 'unhandledRejection')) return [];
   const rows: Row[] = [];
   for (const handler of handlers) {

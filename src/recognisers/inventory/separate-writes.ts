@@ -39,6 +39,7 @@ interface Pair extends Pick<Row, 'stakes' | 'weight'> {
 export const separateWritesIn: RowFinder = (program, unit, code) => code.hostsIn(unit).flatMap((host) => rowOf(program, host) ?? []);
 
 function rowOf(program: Program, host: Host): Row | undefined {
+  if (host.calls.size < 2) return undefined;
   const steps = host.steps().filter((step) => mayWrite(program, step) && !runsOnFailure(step));
   if (steps[0]?.site.call === steps.at(-1)?.site.call) return undefined;
   const all = mostImportant(steps.flatMap((step) => writeOf(program, step) ?? []));

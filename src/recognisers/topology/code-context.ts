@@ -1,14 +1,26 @@
 /** Places a piece of code in the call graph. */
-import type { CallEvent, Span } from '../../extract/file-facts.ts';
+import type { Block, CallEvent, Span } from '../../extract/file-facts.ts';
 import { nodesIn } from '../../link/ir/nodes.ts';
 import { contains } from '../../link/ir/span.ts';
+import { SpanIndex } from '../../link/ir/span-index.ts';
 import type { FileUnit } from '../../link/ir/unit.ts';
+import { defineLocalQuery } from '../../link/query/query.ts';
 import { calleesByCallers } from '../../models/parameter-callees.ts';
 import type { Program } from '../../link/values/program.ts';
 import { callsReached, functionsRun } from './call-graph.ts';
 import type { CodeContext, PeerCall } from './facts.ts';
 
 export const NO_CONTEXT: CodeContext = { functions: [], calls: [], isCaught: false, isConditional: false };
+
+const WHOLE_FILE: Span = [0, Infinity];
+
+const functionIndex = defineLocalQuery(
+  ({ facts }: FileUnit) => new SpanIndex(facts.functions.map((fn) => (fn.kind === 'module' ? { ...fn, span: WHOLE_FILE } : fn))),
+);
+const nodeIndex = defineLocalQuery((body: Block) => new SpanIndex(nodesIn(body)));
+const callIndex = defineLocalQuery(({ index }: FileUnit) => new SpanIndex([...index.callsOf.values()].flat()));
+const choiceIndex = defineLocalQuery(({ facts }: FileUnit) => new SpanIndex(facts.values.filter(({ kind }) => kind === 'choice')));
+const awaitCount = defineLocalQuery((block: Block): number => nodesIn(block).filter(({ kind }) => kind === 'await').length);
 
 /** `anchored` holds the remote calls of the whole program. */
 export function contextAt(
@@ -17,11 +29,15 @@ export function contextAt(
   span: Span,
   anchored: ReadonlyMap<CallEvent, readonly PeerCall[]>,
 ): CodeContext {
-  const around = unit.facts.functions.filter((fn) => fn.kind === 'module' || contains(fn.span, span));
-  const nodes = around.flatMap(({ body }) => nodesIn(body)).filter((node) => contains(node.span, span));
+  const around = functionIndex(unit)
+    .near(span)
+    .filter((fn) => contains(fn.span, span));
+  const nodes = around.flatMap(({ body }) => nodeIndex(body).near(span)).filter((node) => contains(node.span, span));
   // A finding on a call or a loop may cover only its head.
   const whole = nodes.findLast((node) => node.span[0] === span[0] && (node.kind === 'call' || node.kind === 'loop'))?.span ?? span;
-  const own = [...unit.index.callsOf.values()].flat().filter((call) => contains(whole, call.span));
+  const own = callIndex(unit)
+    .near(whole)
+    .filter((call) => contains(whole, call.span));
   const targets = own
     .filter((call) => !anchored.has(call))
     .map((call) => ({ unit, call }))
@@ -34,11 +50,13 @@ export function contextAt(
         node.kind === 'try' &&
         node.catch !== undefined &&
         span[1] <= node.catch.span[0] &&
-        nodesIn(node.block).filter(({ kind }) => kind === 'await').length === 1 &&
+        awaitCount(node.block) === 1 &&
         nodesIn(node.catch.body).every(({ kind }) => kind !== 'throw' && kind !== 'return'),
     ),
     isConditional:
       nodes.some(({ kind }) => kind === 'branch' || kind === 'switch') ||
-      unit.facts.values.some((value) => value.kind === 'choice' && contains(value.span, span)),
+      choiceIndex(unit)
+        .near(span)
+        .some((value) => contains(value.span, span)),
   };
 }

@@ -33,7 +33,7 @@ export function stepsOfCallback(program: Program, carrier: ErrorCarrier): readon
   const isRead = error !== undefined && usesIn(target.unit).has(error);
   if (kind === 'callback' && (!isRead || nodes.some((node) => needsResult(target.unit, fn, node)))) return ['handled-error'];
   const skipped = nodesIn(fn.body).filter((node) => !nodes.includes(node));
-  if (skipsCleanup(target.unit, fn, { before: [], skipped, onError: nodes })) return ['no-skipped-cleanup'];
+  if (skipsCleanup(target.unit, fn, skipped, nodes)) return ['no-skipped-cleanup'];
   return stepsOfHandler(program, { scope: { unit: target.unit }, fn, uncaught: ['handled-error'] }, nodes, error);
 }
 

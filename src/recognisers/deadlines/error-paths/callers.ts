@@ -1,7 +1,7 @@
 /** Whether a failure of a call stays within one request or job. Only the callers decide that, whatever catches the error. */
 import type { Precondition } from '../../../catalog/schema.ts';
 import type { FunctionFacts, LoopRegion, ValueId } from '../../../extract/file-facts.ts';
-import { factsOf, functionOf, unitsMentioning } from '../../../link/callgraph/callers.ts';
+import { factsOf, functionOf, unitsCalling } from '../../../link/callgraph/callers.ts';
 import { isFileLocal } from '../../../link/callgraph/file-local.ts';
 import { flowsFrom, search } from '../../../link/dataflow/index.ts';
 import { enclosing, enclosingTries } from '../../../link/ir/enclosing.ts';
@@ -114,7 +114,7 @@ function possibleCallsOf(program: Program, unit: FileUnit, { id, name }: Functio
 
 const unresolvedCallsNamed = defineQuery(
   (program: Program, seenFrom: FileUnit, name: string): readonly CallRef[] =>
-    unitsMentioning(program, seenFrom, name)
+    unitsCalling(program, seenFrom, name)
       .flatMap((unit) => (unit.index.callsNamed.get(name) ?? []).map((call) => ({ unit, call })))
       .filter((ref) => receiverOf(ref.unit, ref.call) !== undefined && callees(program, ref).some(isUnresolved)),
   { key: programOrFile, variant: (_program, _unit, name) => name },

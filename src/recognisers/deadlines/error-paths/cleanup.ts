@@ -8,18 +8,20 @@ import { nodesIn } from '../../../link/ir/nodes.ts';
 import { rootOf } from '../../../link/ir/operands.ts';
 import { contains } from '../../../link/ir/span.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
+import { getOrCreate } from '../../../link/query/get-or-create.ts';
+import { defineQuery } from '../../../link/query/query.ts';
 import { calleeName, valueName } from '../../../link/values/name.ts';
+import type { Program } from '../../../link/values/program.ts';
 import { receiverOf } from '../../../link/values/words.ts';
 
-/** The nodes of a function, as they relate to one failure. */
-export interface Split {
-  readonly before: readonly Node[];
-  readonly skipped: readonly Node[];
-  readonly onError: readonly Node[];
-}
-
-/** Splits a function at a node that throws. A catch clause that runs to its end resumes the code after its `try` statement. */
-export function splitAt({ body }: FunctionFacts, failing: Node): Split {
+/**
+ * `running = true; await fetch(url); running = false;`, or `client.release()` outside a `finally`.
+ * A catch clause that runs to its end resumes the code after its `try` statement.
+ */
+export function skipsCleanupAt(program: Program, unit: FileUnit, fn: FunctionFacts, failing: Node): boolean {
+  const { body } = fn;
+  const targets = changesByTarget(program, fn, unit);
+  if (targets.length === 0) return false;
   const tries = enclosuresOf(body, failing).flatMap(({ region }) => (region.kind === 'try' ? [region] : []));
   const catching = enclosuresOf(body, failing).findLast((around) => isTryBlock(around) && 'catch' in around.region)?.region;
   const resumes = catching?.kind === 'try' && exitsOf(catching.catch?.body ?? []).length === 0 ? catching.span[1] : Infinity;
@@ -28,26 +30,42 @@ export function splitAt({ body }: FunctionFacts, failing: Node): Split {
     enclosuresOf(body, node).some(
       (around) => tries.some((region) => region === around.region) && (isFinallyBlock(around) || isCatchClause(around)),
     );
-  const nodes = nodesIn(body);
-  const later = nodes.filter(({ span }) => span[1] > failing.span[1]);
-  return {
-    before: nodes.filter(({ span }) => span[1] <= failing.span[0]),
-    skipped: later.filter((node) => !runsOnError(node)),
-    onError: later.filter(runsOnError),
-  };
+  const isBefore = (node: Node | undefined): boolean => node !== undefined && node.span[1] <= failing.span[0];
+  const isLater = (node: Node | undefined): boolean => node !== undefined && node.span[1] > failing.span[1];
+  return targets.some(({ nodes, firstSet, lastReset }) => {
+    program.effort.step();
+    const isPending = isBefore(firstSet) || isLater(lastReset) || (isBefore(nodes[0]) && isLater(nodes.at(-1)));
+    return isPending && (tries.length === 0 || nodes.findLast((node) => isLater(node) && runsOnError(node)) === undefined);
+  });
 }
 
-/** `running = true; await fetch(url); running = false;`, or `client.release()` outside a `finally`. */
-export function skipsCleanup(unit: FileUnit, fn: FunctionFacts, split: Split): boolean {
-  const changesIn = (nodes: readonly Node[]): readonly Change[] => nodes.flatMap((node) => changeAt(unit, fn, node) ?? []);
-  const before = changesIn(split.before);
-  const pending = [
-    ...before.filter(({ does }) => does === 'set'),
-    ...changesIn(split.skipped).filter(({ does, target }) => does === 'reset' || before.some((earlier) => earlier.target === target)),
-  ];
-  const undone = changesIn(split.onError);
-  return pending.some(({ target }) => !undone.some((change) => change.target === target));
+/** Whether the `skipped` nodes of a callback reset something that the nodes which run on an error leave alone. */
+export function skipsCleanup(unit: FileUnit, fn: FunctionFacts, skipped: readonly Node[], onError: readonly Node[]): boolean {
+  const undone = new Set(onError.map((node) => changeAt(unit, fn, node)?.target));
+  return skipped.flatMap((node) => changeAt(unit, fn, node) ?? []).some(({ does, target }) => does === 'reset' && !undone.has(target));
 }
+
+/** The nodes that change one target, in the order in which they end. */
+interface TargetChanges {
+  readonly nodes: Node[];
+  firstSet?: Node;
+  lastReset?: Node;
+}
+
+/** A target with one plain write needs no cleanup, and is left out. */
+const changesByTarget = defineQuery((program: Program, fn: FunctionFacts, unit: FileUnit): readonly TargetChanges[] => {
+  const byTarget = new Map<string, TargetChanges>();
+  for (const node of nodesIn(fn.body).toSorted((a, b) => a.span[1] - b.span[1])) {
+    program.effort.step();
+    const change = changeAt(unit, fn, node);
+    if (change === undefined) continue;
+    const changes = getOrCreate(byTarget, change.target, (): TargetChanges => ({ nodes: [] }));
+    changes.nodes.push(node);
+    if (change.does === 'set') changes.firstSet ??= node;
+    if (change.does === 'reset') changes.lastReset = node;
+  }
+  return [...byTarget.values()].filter(({ nodes, firstSet, lastReset }) => nodes.length > 1 || (firstSet ?? lastReset) !== undefined);
+});
 
 interface Change {
   readonly target: string;

@@ -1,6 +1,6 @@
 /** Every way in which a function may come to run: its calls, the calls that receive it, and the entry points that it handles. */
 import type { ClassFacts, FunctionFacts, ValueId } from '../../../extract/file-facts.ts';
-import { callersByName, callersOf, factsOf, unitsInScope, unitsMentioning } from '../../../link/callgraph/callers.ts';
+import { callersByName, callersOf, defineUnitSearch, factsOf, unitsInScope } from '../../../link/callgraph/callers.ts';
 import { isFileLocal } from '../../../link/callgraph/file-local.ts';
 import { forwardSlice, search } from '../../../link/dataflow/index.ts';
 import { methodOf } from '../../../link/ir/chain.ts';
@@ -125,9 +125,11 @@ const renamings = defineQuery(
   { key: programOrFile },
 );
 
+const unitsReferring = defineUnitSearch((unit) => valuesByName(unit).keys());
+
 const referencesNamed = defineQuery(
   (program: Program, seenFrom: FileUnit, name: string, isClass: boolean): ReadonlyMap<Declaration | undefined, readonly Ref[]> => {
-    const references = unitsMentioning(program, seenFrom, name)
+    const references = unitsReferring(program, seenFrom, name)
       .flatMap((unit) => (valuesByName(unit).get(name) ?? []).map((id) => ({ unit, id })))
       .filter((ref) => isClass || mayPassOn(ref))
       .flatMap((ref) => declarationsAt(program, ref).map((declaration) => ({ ...ref, declaration })));

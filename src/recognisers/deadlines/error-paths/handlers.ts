@@ -8,7 +8,7 @@ import { isPromiseClass } from '../../../link/ir/promise.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
 import { calleeName, valueName } from '../../../link/values/name.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { skipsCleanup, splitAt } from './cleanup.ts';
+import { skipsCleanupAt } from './cleanup.ts';
 import { rejectionOf, type Scope, type Step } from './model.ts';
 
 export interface Frame {
@@ -21,7 +21,7 @@ export interface Frame {
 /** Where the exception of an `await` or `throw` goes. */
 export function stepsOfException(program: Program, frame: Frame, node: Node): readonly Step[] {
   const { scope, fn, uncaught } = frame;
-  if (skipsCleanup(scope.unit, fn, splitAt(fn, node))) return ['no-skipped-cleanup'];
+  if (skipsCleanupAt(program, scope.unit, fn, node)) return ['no-skipped-cleanup'];
   const clause = enclosuresOf(fn.body, node)
     .filter(isTryBlock)
     .flatMap(({ region }) => (region.kind === 'try' ? (region.catch ?? []) : []))

@@ -95,7 +95,7 @@ function skipsCleanupInThen(unit: FileUnit, call: CallEvent): boolean {
   if (fn === undefined) return false;
   const others = [...call.arguments.slice(1), ...callsOnReceiver(unit, call.result).flatMap((next) => next.arguments)];
   const onError = others.flatMap(({ value }) => nodesIn(functionLiteral(unit, value)?.body ?? []));
-  return skipsCleanup(unit, fn, { before: [], skipped: nodesIn(fn.body), onError });
+  return skipsCleanup(unit, fn, nodesIn(fn.body), onError);
 }
 
 interface Await {
