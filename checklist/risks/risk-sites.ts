@@ -152,8 +152,8 @@ export function entriesReaching(
 /** The one service that answers all of the calls. An inferred edge may name it, since the failure is proved without the edge. */
 function serviceCalled(calls: readonly PeerCall[], edges: readonly DependencyModel[]): Peer | undefined {
   const requests = calls.filter(({ role }) => role === 'call');
-  const [only, ...others] = edges.filter((edge) => edge.peer.kind === 'service' && requests.some((call) => edge.calls.includes(call)));
-  return others.length === 0 && requests.every((call) => only?.calls.includes(call)) ? only?.peer : undefined;
+  const [only, ...others] = edges.filter((edge) => edge.peer.kind === 'service' && requests.some((call) => hasCall(edge, call)));
+  return others.length === 0 && requests.every((call) => only !== undefined && hasCall(only, call)) ? only?.peer : undefined;
 }
 
 /** Undefined unless exactly one peer fits. */
@@ -165,7 +165,13 @@ function peerOf(evidence: Evidence, calls: readonly PeerCall[], dependencies: re
       one.publishes.some(({ site }) => isHere(site.location)) ||
       one.consumers.some(({ at }) => isHere(at)),
   );
-  const concerned = new Set(calls);
-  const [only, ...others] = direct.length > 0 ? direct : dependencies.filter((one) => one.calls.some((call) => concerned.has(call)));
+  const [only, ...others] = direct.length > 0 ? direct : dependencies.filter((one) => calls.some((call) => hasCall(one, call)));
   return others.length === 0 ? only?.peer : undefined;
+}
+
+const callSets = new WeakMap<readonly PeerCall[], ReadonlySet<PeerCall>>();
+
+function hasCall({ calls }: { readonly calls: readonly PeerCall[] }, call: PeerCall): boolean {
+  if (!callSets.has(calls)) callSets.set(calls, new Set(calls));
+  return callSets.get(calls)?.has(call) === true;
 }

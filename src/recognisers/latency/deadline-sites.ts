@@ -2,10 +2,11 @@
 import type { LibraryFacts } from '../../catalog/schema.ts';
 import { allUnits } from '../../link/callgraph/callers.ts';
 import { callsTo } from '../../link/callgraph/search.ts';
+import { groupBy } from '../../link/ir/group-by.ts';
 import type { FileUnit } from '../../link/ir/unit.ts';
 import type { Deadline, DeadlineSite } from '../../link/program-facts.ts';
 import { limits } from '../../link/query/limits.ts';
-import { defineQuery } from '../../link/query/query.ts';
+import { defineLocalQuery, defineQuery } from '../../link/query/query.ts';
 import type { CallRef } from '../../link/values/abstract.ts';
 import { callees, type Callee } from '../../link/values/callee.ts';
 import type { Program } from '../../link/values/program.ts';
@@ -31,8 +32,12 @@ export const deadlinesIn = defineQuery((program: Program, unit: FileUnit): Retur
 });
 
 export function siteOfCall(program: Program, { unit, call: { span } }: CallRef): DeadlineSite | undefined {
-  return deadlinesIn(program, unit).deadlines.find(({ location: { start, end } }) => start.offset === span[0] && end.offset === span[1]);
+  return sitesByEnd(deadlinesIn(program, unit).deadlines)
+    .get(span[1])
+    ?.find(({ location }) => location.start.offset === span[0]);
 }
+
+const sitesByEnd = defineLocalQuery((sites: readonly DeadlineSite[]) => groupBy(sites, ({ location }) => location.end.offset));
 
 /**
  * The deadline sites of the call's client. If the client is unknown, as for an ORM model, this falls back to

@@ -1,6 +1,6 @@
 /** Reads of many records while a request is served, and limits on the size of response bodies. */
 import { keyScans, responses, type KeyScan } from '../../catalog/index.ts';
-import type { CallEvent } from '../../extract/file-facts.ts';
+import type { CallEvent, ValueId } from '../../extract/file-facts.ts';
 import { callsTo } from '../../link/callgraph/search.ts';
 import { LIMIT_OPTION, PAGING_METHOD } from '../../link/heuristics/fanout-queries.ts';
 import { NARROWING_TERM, PARTIAL_READ_METHOD, REFERENCE_TABLE } from '../../link/heuristics/responses.ts';
@@ -8,6 +8,7 @@ import { spacedWords } from '../../link/heuristics/tokenise.ts';
 import { literalProperties } from '../../link/ir/literals.ts';
 import { locate, type FileUnit } from '../../link/ir/unit.ts';
 import type { BulkRead } from '../../link/program-facts.ts';
+import { defineLocalQuery } from '../../link/query/query.ts';
 import { sitesAt } from '../../link/query/truncation.ts';
 import { tableReference } from '../../link/sql/clauses.ts';
 import { READS_SYSTEM_CATALOG } from '../../link/sql/row-counts.ts';
@@ -118,8 +119,7 @@ function queryState(program: Program, ref: CallRef, chain: readonly CallEvent[])
   const { unit, call } = ref;
   const last = chain.at(-1) ?? call;
   // A query that is kept may still get a limit, or be iterated as a cursor. One in a list is awaited with it.
-  const isInList = unit.facts.values.some((one) => one.kind === 'array' && one.elements.some(({ value }) => value === last.result));
-  if (last.used === 'kept' && !isInList) return undefined;
+  if (last.used === 'kept' && !arrayElementsIn(unit).has(last.result)) return undefined;
   const sql = sqlOf(program, ref) ?? '';
   const size = new Sizes(program).of({ unit }, last.result);
   if (size.kind === 'unknown' && mayBeLimitedElsewhere(program, unit, last)) return undecided('another statement may limit the query');
@@ -145,3 +145,8 @@ function disabledBodyLimits(program: Program, unit: FileUnit): readonly BulkRead
     return isOff ? [{ location: locate(unit, limit.span), what: limit.key, state: 'bodyLimitOff' }] : [];
   });
 }
+
+const arrayElementsIn = defineLocalQuery(
+  ({ facts }: FileUnit): ReadonlySet<ValueId> =>
+    new Set(facts.values.flatMap((one) => (one.kind === 'array' ? one.elements.map(({ value }) => value) : []))),
+);

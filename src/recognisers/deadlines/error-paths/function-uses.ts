@@ -100,12 +100,19 @@ function namesOf(unit: FileUnit, { name, value }: Declaration): readonly string[
 }
 
 export function exportNames(unit: FileUnit, id: ValueId): readonly string[] {
-  return unit.facts.exports.flatMap((one) => {
-    if (one.kind !== 'module') return one.kind === 'value' && one.value === id ? [one.name] : [];
-    if (one.value === id) return ['default', 'exports'];
-    return literalProperties(unit, one.value).flatMap(({ key, value }) => (value === id ? [key] : []));
-  });
+  return exportNamesByValue(unit).get(id) ?? [];
 }
+
+const exportNamesByValue = defineLocalQuery((unit: FileUnit): ReadonlyMap<ValueId, readonly string[]> => {
+  const byValue = new Map<ValueId, string[]>();
+  for (const one of unit.facts.exports) {
+    if (one.kind === 'value') append(byValue, one.value, one.name);
+    if (one.kind !== 'module') continue;
+    for (const name of ['default', 'exports']) append(byValue, one.value, name);
+    for (const { key, value } of literalProperties(unit, one.value)) if (value !== one.value) append(byValue, value, key);
+  }
+  return byValue;
+});
 
 /** The imports and members that evaluate to the declaration. For a function, those that only call it are left to `callersOf`. */
 function referencesTo(program: Program, unit: FileUnit, declaration: Declaration): readonly Ref[] {
