@@ -37,7 +37,7 @@ export function reExportsWithAlias(file: Source, name: string): boolean {
   );
   return (
     importsRenaming(file, name).some((one) => one.kind === 're-export' && one.clause[0] !== 'type' && aliasesIn(one, name).length > 0) ||
-    (renaming.test(file.text) && renaming.test(exportingCodeOf(file)))
+    (mayListExports(file) && renaming.test(file.text) && renaming.test(exportingCodeOf(file)))
   );
 }
 
@@ -60,9 +60,11 @@ export function exportsName(file: Source, name: string): boolean {
   return file.text.includes(name) && exportingCodeOf(file).includes(name);
 }
 
+const mayListExports = perFile(({ text }) => POSSIBLE_EXPORT_LIST.test(text) || text.includes('exports'));
+
 /** The export lists, and the code from each `exports` to the next semicolon. */
 const exportingCodeOf = perFile((file) => {
-  if (!POSSIBLE_EXPORT_LIST.test(file.text) && !file.text.includes('exports')) return '';
+  if (!mayListExports(file)) return '';
   const text = withoutComments(file);
   const lists = regionsOf(file).exportLists.map((span) => text.slice(...span));
   const assigned = [...codeOf(file).matchAll(/\bexports\b[^;]*/g)].map(({ 0: code, index }) => text.slice(index, index + code.length));

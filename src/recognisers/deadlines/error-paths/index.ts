@@ -1,7 +1,7 @@
 /** Follows the error that a new timeout adds to a request, and finds where it could end the process or fail later calls. */
 import { errorEventLibraries, errorEventPackages } from '../../../catalog/index.ts';
 import type { Precondition } from '../../../catalog/schema.ts';
-import { forwardSlice, search } from '../../../link/dataflow/index.ts';
+import { forwardSlice, lastAliasOf, search } from '../../../link/dataflow/index.ts';
 import { methodName } from '../../../link/ir/chain.ts';
 import { callsOnReceiver } from '../../../link/ir/lookups.ts';
 import { limits } from '../../../link/query/limits.ts';
@@ -62,7 +62,7 @@ function firstSteps(program: Program, ref: CallRef): readonly Step[] {
   }
   if (isStream) return [emitter];
   // The timeout may also fire while the body is read.
-  const bodyReads = [...forwardSlice(program, unit, call.result, { edges: ['same'] }).ids]
+  const bodyReads = [...forwardSlice(program, unit, lastAliasOf(program, unit, call.result), { edges: ['same'] }).ids]
     .flatMap((id) => callsOnReceiver(unit, id))
     .filter((read) => ['json', 'text'].includes(methodName(unit, read)));
   return [call, ...bodyReads].map(({ result }) => ({ unit, kind: 'promise', id: result }));
