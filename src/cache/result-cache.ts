@@ -59,9 +59,15 @@ export class ResultCache<Result> implements StageCache {
     return stored && (valueOf(stored) as Result);
   }
 
+  /** A stored result of which only `scanned` sources may have changed. The caller must read those through `host`, and check it. */
+  loadForRescan(): Result | undefined {
+    const stored = this.#store?.find(this.#key, (entry) => adoptInputs(entry, this.#recorder, new Set(entry.scanned)));
+    return stored && (valueOf(stored) as Result);
+  }
+
   /** Stores the result, which must be plain data, and the stages that were computed for it. */
-  save(value: Result): void {
-    this.#unwritten.push({ key: this.#key, inputs: this.#recorder.inputs(), value });
+  save(value: Result, scanned?: readonly string[]): void {
+    this.#unwritten.push({ key: this.#key, inputs: this.#recorder.inputs(), scanned, value });
     this.flush();
   }
 

@@ -1,7 +1,8 @@
 import { createFileHost, type DiskHost } from '../discover/index.ts';
 import type { FactsCache } from './facts-cache.ts';
 import type { AnalysisRequest } from './request.ts';
-import type { Analysis } from './result.ts';
+import type { Analysis, AnalysisOptions } from './result.ts';
+import type { ScanRecord } from './scan-record.ts';
 import type { StageCache } from './stages.ts';
 import { Workspace } from './workspace.ts';
 
@@ -11,12 +12,22 @@ export async function analyse(request: AnalysisRequest, cache?: StageCache, fact
   return analyseSync(request, cache?.host ?? createFileHost(request.root), cache, facts);
 }
 
-/** The same without a promise. The workspace is used once, so it need not watch the files. */
+/** The same without a promise. */
 export function analyseSync({ subset, ...options }: AnalysisRequest, disk: DiskHost, cache?: StageCache, facts?: FactsCache): Analysis {
-  const workspace = new Workspace(options, {
+  const workspace = openOnce(options, disk, cache, facts);
+  return subset === undefined ? workspace.judge() : workspace.revision.analyseFiles(subset);
+}
+
+/** Repeats only the scan of an earlier analysis. Gives the line count of each file if the rest of that analysis still holds. */
+export function rescan(options: AnalysisOptions, cache: StageCache, record: ScanRecord): ReadonlyMap<string, number> | undefined {
+  return openOnce(options, cache.host, cache).revision.rescan(record);
+}
+
+/** The workspace is used once, so it need not watch the files. */
+function openOnce(options: AnalysisOptions, disk: DiskHost, cache?: StageCache, facts?: FactsCache): Workspace {
+  return new Workspace(options, {
     files: { open: () => disk, poll: () => 'nothing' },
     openCache: () => cache,
     ...(facts && { facts }),
   });
-  return subset === undefined ? workspace.judge() : workspace.revision.analyseFiles(subset);
 }

@@ -6,6 +6,7 @@ import { apply, changes as codeChanges, START, type Change } from '../support/re
 import { checkBoth, type Checked } from './cached-check.ts';
 import { cached, cachedAndFresh } from './cached-review.ts';
 import { slowIt } from '../support/sample.ts';
+import { scratch } from '../support/scratch.ts';
 
 const numRuns = Number(process.env.PROPERTY_RUNS ?? 15);
 const timeout = 20_000 + numRuns * 5_000;
@@ -112,4 +113,78 @@ slowIt(
     expect([...seen]).toEqual(expect.arrayContaining(['cached changed', 'cached same', 'fresh changed']));
   },
   timeout,
+);
+
+const CALL = "fetch('https://billing.acme.dev/due')";
+const [TEST, PAGE, COMPONENT, IMPORTED] = ['api/test/load.test.ts', 'api/src/page.tsx', 'api/src/Cart.vue', 'lib/test/limits.ts'];
+const PAGE_TEXT = "'use client';\nimport * as actions from './actions';\n";
+const WITH_BROWSER_CODE = {
+  ...Object.fromEntries(START),
+  '.git/HEAD': '',
+  'api/src/main.ts': `${START.get('api/src/main.ts') ?? ''}import { open } from './actions';\nopen();`,
+  'api/src/actions.ts': `'use server';\nexport function open() {}\nexport async function payInvoice() { return ${CALL}; }`,
+  'api/src/helper.ts': `export const due = ${CALL};`,
+  [PAGE]: PAGE_TEXT,
+  [COMPONENT]: '<script></script>',
+};
+
+/** Edits outside server code, and whether the stored review survives each as the first edit. */
+const OUTSIDE_EDITS: readonly (readonly [name: string, isKept: boolean, write: string, text: string])[] = [
+  ['comments in a test', true, TEST, '// One.\n// Two.\n'],
+  ['a comment in a page', true, PAGE, `${PAGE_TEXT}// One.\n`],
+  ['a test that calls server code', true, TEST, "import { loadInvoices } from '../src/load';\nloadInvoices();"],
+  ['a page that calls a server action', false, PAGE, `${PAGE_TEXT}actions.payInvoice();`],
+  ['a component that calls a server action', false, COMPONENT, '<script>\npayInvoice();\n</script>'],
+  ['an import that makes a file browser code', false, PAGE, `${PAGE_TEXT}import { due } from './helper';`],
+  ['a page that becomes server code', false, PAGE, `'use server';\n${CALL};`],
+  ['a test that becomes unreadable', false, TEST, '\0\0\0'],
+  ['a test file that server code imports', false, IMPORTED, 'export const timeout = 50;'],
+  [
+    'generated code that calls server code',
+    false,
+    'api/src/routes.ts',
+    "// @generated\nimport { loadInvoices } from './load';\nloadInvoices();",
+  ],
+];
+
+it.each(OUTSIDE_EDITS)('after %s, the stored review is kept: %s', async (_name, isKept, write, text) => {
+  const [root, cache] = [scratch(WITH_BROWSER_CODE), scratch()];
+  const before = await cached(root, cache, 'review', '--json');
+  // An entry that was carried over must keep its dependencies.
+  apply(root, { write: 'api/test/0.test.ts', text: '// Soon.' });
+  expect(await cached(root, cache, 'answer', '--list')).toMatchObject({ code: 0, isCached: true });
+  apply(root, { write: 'api/test/0.test.ts', text: '' });
+  apply(root, { write, text });
+  expect(await cached(root, cache, 'answer', '--list')).toMatchObject({ code: 0, isCached: isKept });
+  expect((await cachedAndFresh(root, cache, 'review', '--json')).stdout).not.toBe(before.stdout);
+});
+
+slowIt(
+  'a cached review equals a fresh one after any edits to tests and browser code',
+  async () => {
+    const seen = new Set<boolean>();
+    const edits = OUTSIDE_EDITS.map(([, , write, text]) => ({ write, text }));
+    const undos = Object.entries(WITH_BROWSER_CODE).flatMap(([write, text]) =>
+      edits.some((one) => one.write === write) ? { write, text } : [],
+    );
+    const crossed = fc.record({ write: fc.constantFrom(TEST, PAGE, COMPONENT), text: fc.constantFrom(...edits.map(({ text }) => text)) });
+    const comment = fc.constantFrom('', '\n\n// Soon.', '\n// payInvoice()', "\n// 'loadInvoices' in './helper'", '\n// @generated');
+    const steps = fc.array(fc.tuple(fc.oneof(fc.constantFrom(...edits), fc.constantFrom(...undos), crossed), comment), {
+      minLength: 3,
+      maxLength: 6,
+    });
+    const flags = fc.constantFrom<readonly string[]>([], [], ['api'], ['--context', 'server,test'], ['--config', 'fallacies.config.json']);
+    const property = fc.asyncProperty(steps, flags, async (sequence, argv) => {
+      const [root, cache] = [scratch(WITH_BROWSER_CODE), scratch()];
+      await cached(root, cache, 'review', ...argv);
+      for (const [{ write, text }, suffix] of sequence) {
+        apply(root, { write, text: text + suffix });
+        seen.add((await cached(root, cache, 'review', ...argv)).isCached);
+        expect((await cachedAndFresh(root, cache, 'review', '--json', ...argv)).code).toBe(0);
+      }
+    });
+    await fc.assert(property, { numRuns, seed });
+    expect(seen).toEqual(new Set([true, false]));
+  },
+  4 * timeout,
 );

@@ -134,10 +134,10 @@ it.each(sampleOf(['review orders', 'review --context server,test', 'review --con
   expect(await cached(root, cache, ...command.split(' '))).toEqual({ ...first, isCached: true });
 });
 
-it('stores a private entry, and recomputes a damaged one', async () => {
+it('stores private entries, and recomputes a damaged one', async () => {
   const [root, cache] = await reviewedDemo();
   const entries = entriesIn(cache);
-  expect(entries.map((entry) => statSync(entry).mode & 0o777)).toEqual([0o600]);
+  expect(entries.map((entry) => statSync(entry).mode & 0o777)).toEqual([0o600, 0o600]);
   for (const entry of entries) writeFileSync(entry, readFileSync(entry).subarray(0, 500));
   expect(await cachedAndFresh(root, cache, 'review')).toMatchObject({ isCached: false, code: 0 });
   expect(await cached(root, cache, 'review')).toMatchObject({ isCached: true });

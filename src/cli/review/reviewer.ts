@@ -11,6 +11,7 @@ import { resultOf } from '../../base/recording.ts';
 import { cacheDirectory, ResultCache } from '../../cache/index.ts';
 import { createFileHost, portablePath, type DiskHost } from '../../discover/index.ts';
 import type { Analysis } from '../../engine/result.ts';
+import type { ScanRecord } from '../../engine/scan-record.ts';
 import type { CacheFlags } from '../check/cached-engine.ts';
 import type { Selection } from '../select-paths.ts';
 import type { Session } from '../session.ts';
@@ -28,6 +29,11 @@ interface Reviewed {
   readonly review: Review;
   /** Without sites. */
   readonly analysis: Analysis;
+}
+
+interface StoredEvidence {
+  readonly evidence: ReviewEvidence;
+  readonly scan: ScanRecord | undefined;
 }
 
 /** Analyses the code at most once. Each review has the answers that are in the file at that time. */
@@ -64,24 +70,43 @@ export class Reviewer {
       return {
         lock: cache?.lock(),
         load: () => {
-          this.#stored ??= cache?.load();
+          this.#stored ??= cache?.load()?.evidence;
           const cached = this.#stored && reviewOfStored(this.#stored, judging);
           if (cached === undefined) this.#stored = undefined;
           return cached;
         },
         compute: async () => {
+          const kept = cache && (await this.#reviewRescanned(cache, judging));
+          if (cache !== undefined && directory !== undefined && kept !== undefined) {
+            await warnIfNotStored(cache, true, directory, io);
+            return kept;
+          }
           const { completeForCache, gatherFresh } = await import('./fresh-evidence.ts');
           const fresh = (this.#fresh = await gatherFresh(this.#subject, judging, cache ?? { host }, this.#session));
           const reviewed = reviewOf(fresh, judging);
           if (cache === undefined || directory === undefined) return reviewed;
           const isComplete = completeForCache(fresh, judging);
-          if (isComplete) cache.save(fresh.evidence);
+          const scan = fresh.scan();
+          if (isComplete) cache.save({ evidence: fresh.evidence, scan }, scan?.unlinked);
           else cache.flush();
           await warnIfNotStored(cache, isComplete, directory, io);
           return reviewed;
         },
       };
     }, io);
+  }
+
+  /** Reuses evidence that the edits cannot have changed, and stores it for the edited files. */
+  async #reviewRescanned(cache: ResultCache<StoredEvidence>, judging: Judging): Promise<Reviewed | undefined> {
+    const stored = cache.loadForRescan();
+    if (stored?.scan === undefined) return undefined;
+    const [{ optionsOf }, { rescanned }] = await Promise.all([import('./fresh-evidence.ts'), import('./rescan.ts')]);
+    const evidence = rescanned(stored.evidence, stored.scan, optionsOf(this.#subject, this.#session), cache);
+    const reviewed = evidence && reviewOfStored(evidence, judging);
+    if (evidence === undefined || reviewed === undefined) return undefined;
+    this.#stored = evidence;
+    cache.save({ ...stored, evidence }, stored.scan.unlinked);
+    return reviewed;
   }
 
   /** Rendered manifests may hold real secrets, which the evidence would bring to disk. */
@@ -92,7 +117,7 @@ export class Reviewer {
     return cache && manifests.length === 0 ? cacheDirectory({ root, cwd, env, given, fallback }) : undefined;
   }
 
-  #openCache(directory: string, host: DiskHost, { repository }: Judging): ResultCache<ReviewEvidence> {
+  #openCache(directory: string, host: DiskHost, { repository }: Judging): ResultCache<StoredEvidence> {
     const { root, paths, examples, contexts } = this.#subject;
     const { config } = this.#session;
     return new ResultCache(directory, host, ['review', paths, examples, contexts, config && portablePath(root, config), repository.name]);

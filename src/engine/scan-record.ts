@@ -1,0 +1,100 @@
+/**
+ * The scan is the two steps that search files outside the linked program: the survey, and the search for unused code.
+ * If it goes the same way after an edit to such a file, so does the rest of the analysis. Only line counts can differ.
+ */
+import { createHash } from 'node:crypto';
+import type { createBinder } from '../link/index.ts';
+import { pruneUnused, type FileJudgements, type LinkedProgram, type Modules } from '../reachability/index.ts';
+import { brokenIn } from './judge-files.ts';
+import type { Survey } from './survey.ts';
+import type { World } from './world.ts';
+
+type Binder = ReturnType<typeof createBinder>;
+
+/** Plain data, enough to repeat the scan without linking. */
+export interface ScanRecord {
+  /** The surveyed files outside the linked program. */
+  readonly unlinked: readonly string[];
+  /** The breaking judgements and the binder's notes before the search for unused code. */
+  readonly broken: readonly FileJudgements[];
+  readonly notes: ReturnType<Binder['notes']>;
+  /** What that search asked of the linked program, in order. */
+  readonly answers: ReadonlyMap<string, unknown>;
+  readonly surveyDigest: string;
+  readonly searchDigest: string;
+}
+
+interface Scanned {
+  readonly world: World;
+  readonly survey: Survey;
+  readonly binder: Binder;
+  readonly surveyNotes: readonly object[];
+}
+
+/** Prunes the findings in unused code, and records the scan. With `known` answers, nothing is linked. */
+export function recordScan<File extends FileJudgements>(
+  judged: readonly File[],
+  scanned: Scanned,
+  modules: Modules,
+  known?: ScanRecord['answers'],
+): { readonly files: readonly File[]; readonly record: ScanRecord } {
+  const { world, survey, binder } = scanned;
+  const notes = binder.notes();
+  const answers = new Map<string, unknown>();
+  const files = pruneUnused(judged, recording(world, answers, known), modules);
+  const unused = files.flatMap(({ path, pruned, judgements }, at) => {
+    if (pruned === undefined) return [];
+    const before = new Set(judged[at]?.judgements);
+    return [[path, judgements.filter((one) => !before.has(one))]];
+  });
+  const record: ScanRecord = {
+    unlinked: [...survey.files.filter(({ text }) => text === undefined), ...survey.components].map(({ path }) => path),
+    broken: judged.map((file) => ({ path: file.path, judgements: brokenIn(file) })).filter(({ judgements }) => judgements.length > 0),
+    notes,
+    answers,
+    surveyDigest: digestOfSurvey(scanned),
+    // The questions count too: answering one can leave a note, a warning or a memoised result.
+    searchDigest: digestOf([unused, [...answers.keys()], binder.notes()]),
+  };
+  return { files, record };
+}
+
+/** Whether the scan goes as recorded. Everything else that the recorded analysis read must be unchanged. */
+export function scansAlike(record: ScanRecord, scanned: Scanned, modules: Modules): boolean {
+  if (digestOfSurvey(scanned) !== record.surveyDigest) return false;
+  for (const note of record.notes) scanned.binder.note(note);
+  const { searchDigest } = recordScan(record.broken, scanned, modules, record.answers).record;
+  return searchDigest === record.searchDigest && scanned.world.warnings.length === 0;
+}
+
+function recording(world: World, answers: Map<string, unknown>, known: ScanRecord['answers'] | undefined): LinkedProgram {
+  const ask = <T>(question: readonly unknown[], link: () => T): T => {
+    const key = JSON.stringify(question);
+    // A question that is not known changes the digest, so its answer does not matter.
+    if (!answers.has(key)) answers.set(key, known === undefined ? link() : known.get(key));
+    return answers.get(key) as T;
+  };
+  return {
+    binder: world.binder,
+    faults: world.faults,
+    sources: {
+      file: (path) => {
+        answers.set(`file ${path}`, undefined);
+        return world.sources.file(path);
+      },
+    },
+    isUnserved: (path, offset) => ask(['isUnserved', path, offset], () => world.isUnserved(path, offset)),
+    callsAnother: (path, end, target) =>
+      ask(['callsAnother', path, end, target.path, target.span], () => world.callsAnother(path, end, target)),
+    calledFiles: (path, end) => ask(['calledFiles', path, end], () => world.calledFiles(path, end)),
+  };
+}
+
+function digestOfSurvey({ survey, surveyNotes }: Scanned): string {
+  const files = survey.files.map((file) => ({ ...file, lines: undefined, text: undefined, source: undefined }));
+  return digestOf([files, survey.warnings, surveyNotes]);
+}
+
+function digestOf(data: object): string {
+  return createHash('sha256').update(JSON.stringify(data)).digest('hex');
+}
