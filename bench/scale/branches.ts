@@ -5,10 +5,10 @@ type Branch = (index: number, request: string) => string;
 const CALLER = 'await load(Number(process.argv[2]));\n';
 
 /** One function with a request in each of its branches. */
-function branching(id: string, branch: Branch, enclose = (body: string): string => body): Shape {
+function branching(id: string, branch: Branch, enclose = (body: string): string => body, smallSize = 1000): Shape {
   return {
     id,
-    size: 1000,
+    size: smallSize,
     files: (size) => {
       const branches = Array.from({ length: size }, (_, index) => branch(index, `await axios.get('https://a.test/${index}')`));
       const body = enclose(branches.join('\n'));
@@ -24,6 +24,8 @@ export const BRANCH_SHAPES: readonly Shape[] = [
     'else-ifs',
     (index, request) => `if (kind === ${index}) { ${request}; } else`,
     (body) => `${body} {}`,
+    // A chain of 10,000 is nested too deeply to parse.
+    200,
   ),
   branching(
     'cases',
