@@ -1,15 +1,6 @@
 export { webFrameworks } from './web-frameworks.ts';
 export { sharedTimeouts, type SharedTimeout } from './shared-timeouts.ts';
-export {
-  advisedMs,
-  mapDurations,
-  ORDINARY_MS,
-  SLOW_MS,
-  suggestedMs,
-  withDuration,
-  withSuggestedTimeout,
-  withUnknownDuration,
-} from './advice.ts';
+export * from './advice.ts';
 export * from './local-packages.ts';
 export * from './process-state.ts';
 export * from './schema.ts';
