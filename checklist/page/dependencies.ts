@@ -1,4 +1,5 @@
 /** The page's table of dependencies. A terminal prints no column titles, so each cell says what it is about. */
+import { CLIENT_PACKAGES } from '../../src/base/client-packages.ts';
 import { groupBy } from '../../src/base/group-by.ts';
 import type { DeadlineSite } from '../../src/link/program-facts.ts';
 import type { DependencyModel } from '../../src/system/index.ts';
@@ -9,9 +10,6 @@ import type { PageDependency, Retry, ServiceDependency } from '../model/review.t
 import type { Reviewed } from '../scope/reviewed.ts';
 import { cellOf } from './cells.ts';
 import { isListed } from './retry-table.ts';
-
-/** The kinds of blind spot that stand for a dependency. */
-export const CLIENT_PACKAGES: ReadonlySet<string> = new Set(['unknown store package', 'unknown queue package', 'unknown client package']);
 
 const BACKOFF: Readonly<Record<Retry['backoff'], string>> = {
   none: 'no delay',

@@ -1,5 +1,6 @@
 /** What the analysis did not see. */
-import { CLIENT_PACKAGES, type BlindSpot, type Review } from '../../../../checklist/index.ts';
+import type { BlindSpot, Review } from '../../../../checklist/index.ts';
+import { CLIENT_PACKAGES } from '../../../base/client-packages.ts';
 import { groupBy } from '../../../base/group-by.ts';
 import { count } from '../../markdown-text.ts';
 import { type Markup } from '../markup.ts';
