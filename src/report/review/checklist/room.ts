@@ -25,7 +25,7 @@ export const TIGHTEST: Room = {
   placesOfFix: 1,
   dependencies: 3,
   otherPlaces: 0,
-  places: 5,
+  places: 1,
   lesserPlaces: 1,
 };
 
@@ -51,4 +51,5 @@ export const ROOMS: readonly Room[] = [
   },
   { stated: ['critical'], problemsInSummary: Infinity, placesOfFix: 2, dependencies: 6, otherPlaces: 1, places: 5, lesserPlaces: 3 },
   { stated: [], problemsInSummary: 2, placesOfFix: 1, dependencies: 5, otherPlaces: 1, places: 5, lesserPlaces: 2 },
+  ...[5, 4, 3, 2].map((places) => ({ ...TIGHTEST, places })),
 ];
