@@ -95,13 +95,14 @@ function rowOf(
   const name = nameOf(worker);
   const kind = kindOf(worker, work);
   const hasTopic = worker.consumers.some(({ topics }) => topics.length > 0) || (entry?.by === 'job' && entry.ownPaths.length > 0);
+  const isNamedByPoll = entry?.poller !== undefined && polls.some((poll) => poll.name !== undefined);
   const within = entry === undefined && !hasTopic ? run?.functionAt?.(at)?.name : undefined;
   const row: Worker = {
     id: worker.id,
     kind,
     name,
     ...(entry?.handlerName !== undefined && !name.includes(entry.handlerName) && entry.by !== 'request' && { handler: entry.handlerName }),
-    ...(entry?.mainCall !== undefined && !hasTopic && kind !== 'workflow' && { mainCall: entry.mainCall }),
+    ...(entry?.mainCall !== undefined && !hasTopic && !isNamedByPoll && kind !== 'workflow' && { mainCall: entry.mainCall }),
     ...(within && { within }),
     ...(kind === 'consumer' && isAtMostOnce(worker) && { atMostOnce: true }),
     at,

@@ -59,6 +59,14 @@ it.each([
   expect(await page(service(main(code)))).toMatch(expected);
 });
 
+it.each([
+  ['{ host: process.env.SMTP_HOST }', true],
+  ['{ SES: globalThis.ses }', false],
+])("asks about SMTP's default timeout for the transport %s: %s", async (options, isAsked) => {
+  const code = `const mailer = nodemailer.createTransport(${options});\napp.post('/', async (req, res) => res.json(await mailer.sendMail(req.body)));`;
+  expect(/### 1\.[^#]+five minutes or more/.test(await page(service(main(code))))).toBe(isAsked);
+});
+
 describe('the id of a place', () => {
   const source = main(join('/join') + SCHEDULE);
 

@@ -153,7 +153,8 @@ describe('a lost place', () => {
       ['review', '--evidence'],
       ...['md', 'html'].map((format) => ['merge', 'one.json', '--format', format]),
     ]) {
-      const text = await run(root, argv);
+      // The form holds each text as it is stored, to be edited.
+      const text = (await run(root, argv)).replace(/<script[^>]+form-data.+?<\/script>/, '');
       expect(text).toContain('place lost');
       // The warning names the recorded place.
       expect(text.match(/.{0,60}(?:(?<! at src\/)sync\.js:2|sync\.js#L2|nickname)/g)).toBeNull();

@@ -55,7 +55,7 @@ describe('oxlint', () => {
       .filter(({ suppression }) => suppression === undefined)
       .map(
         ({ location: { path: file, start }, rule, what, fix, notes = [] }) =>
-          `${file}:${start.line}:${start.column} fallacies(${rule}): ${[what, fix, ...notes.slice(0, 1)].join(' ')}`,
+          `${file}:${start.line}:${start.column} fallacies(${rule}): ${[what, fix, ...notes].join(' ')}`,
       );
     expect(expected.length).toBeGreaterThan(5);
     expect(await lint(demo, { 'fallacies/project': true })).toEqual(expected.sort());

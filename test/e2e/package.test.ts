@@ -123,7 +123,9 @@ describe(`the package, installed alone from ${isSampled ? 'its tarball' : 'a git
       'src/a.ts': '\n'.repeat(11) + CALL,
       'services/billing/load.ts': CALL,
       'services/billing/legacy/load.ts': CALL,
+      'answers-TIME.json': JSON.stringify({ id: 'G4', rating: 'met', why: 'No clock orders anything.', by: 'Ada' }),
     });
+    commitAll(cwd);
     symlinkSync(path.join(user, 'node_modules'), path.join(cwd, 'node_modules'));
     const commands = tokensOf(path.join(root, page))
       .flatMap((token) => (token.type === 'code' || token.type === 'codespan' ? token.text.split('\n') : []))

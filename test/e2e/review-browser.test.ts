@@ -123,7 +123,7 @@ describe('the HTML report', () => {
     [
       'none',
       () => toHtml({ ...withoutConclusion(review), reviewerRisks: [] }, { source: () => undefined, rulePage: () => undefined }),
-      'A retried payment has no idempotency key',
+      'moves money through Stripe with no idempotency key',
     ],
   ])('shows the most harmful risk on the first screen of a laptop and a phone, with %s', async (_name, content, title) => {
     for (const viewport of [

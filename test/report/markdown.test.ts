@@ -34,8 +34,8 @@ describe('the review as Markdown', () => {
   it('has its parts in order', () => {
     expect([...plain.matchAll(/^##? (.+)$/gm)].map(([, heading]) => heading)).toEqual([
       'Design review checklist: orders',
-      'Summary',
       'Fix first',
+      'Summary',
       'Checklist',
       'Decision record',
       'What was not seen',
@@ -52,7 +52,7 @@ describe('the review as Markdown', () => {
 
   it('renders every table with the same number of cells in each row', () => {
     const tables = tokensOf(toMarkdown(buildReview(fullAnalysis, fullMeta))).filter(isTable);
-    expect(tables.map(({ header }) => header[0]?.text)).toEqual(['Guideline', 'Action']);
+    expect(tables.map(({ header }) => header[0]?.text)).toEqual(['Guideline', 'Where', 'Where', 'Action']);
     for (const { header, rows } of tables) for (const row of rows) expect(row).toHaveLength(header.length);
     expect(tables[0]?.rows).toHaveLength(10);
   });

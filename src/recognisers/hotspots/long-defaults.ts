@@ -14,6 +14,7 @@ import { entriesIn } from '../../models/entries/entries.ts';
 import { boundAround, isSlowByNature, usesOfClient } from '../deadlines/index.ts';
 import { siteOfCall } from '../latency/index.ts';
 import { isDetachedWithCatch, isFireAndForget } from '../retries/index.ts';
+import { sendsThroughSes } from '../topology/index.ts';
 
 const FIVE_MINUTES_MS = 300_000;
 
@@ -24,6 +25,8 @@ export function longDefaults(program: Program, unit: FileUnit): readonly Hotspot
     const { callee, library, location, remedy, subject } = site;
     // The catalog advises as long a timeout for a language model.
     if (advisedMs(remedy.fix) >= FIVE_MINUTES_MS) return [];
+    // Nodemailer's default is that of SMTP.
+    if (sendsThroughSes(program, { unit, call })) return [];
     const requests = subject === 'client' ? untimedUses(program, { unit, call }) : [{ unit, call }];
     const quick = requests.filter((request) => !isSlowByNature(program, request));
     if (!holdsUpRequest(program, unit, quick)) return [];

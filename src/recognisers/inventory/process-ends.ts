@@ -49,6 +49,8 @@ export const exitsIn: RowFinder = (program, unit, code) =>
     const ref = { unit, call };
     if (calleeName(unit, call) !== 'process.exit' || !(code.isReached(functionOf(ref)) || (isInLifelongLoop(ref) && mayRun(program, ref))))
       return [];
+    // An exit that reports success is a planned stop.
+    if (literalAt(unit, call.arguments[0]?.value) === 0) return [];
     // Listeners are for shutdown, or are listed by `fatalListenersIn`.
     if (enclosingCallbackCalls(unit, call, 0).some((one) => ['on', 'once'].includes(callName(unit, one)))) return [];
     return rowAt(program, ref, `${quoted(code.hostOf(functionOf(ref)).name)} can call \`process.exit\` during a request or job.`, 1);

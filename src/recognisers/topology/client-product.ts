@@ -35,7 +35,7 @@ export function clientProduct(
 }
 
 /** `createTransport({ SES })` talks to no SMTP server. */
-function sendsThroughSes(program: Program, creation: CallRef): boolean {
+export function sendsThroughSes(program: Program, creation: CallRef): boolean {
   return memberRef(program, optionsIncludingUnresolved(program, creation, 'any'), (key) => key === 'SES') !== undefined;
 }
 

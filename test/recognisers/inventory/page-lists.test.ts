@@ -78,6 +78,7 @@ describe('what ends the process', () => {
     `${REDIS}import watch from 'watcher'; watch(cache);`,
     "import { createClient } from 'redis'; await createClient().on('error', console.error).connect();",
     "process.on('SIGTERM', () => process.exit(0));",
+    route('if (req.body.stop) process.exit(0);'),
     'async function wait() { while (true) { try { await move(1); break; } catch { process.exit(1); } } } wait();',
     "import pg from 'pg'; import { run } from 'graphile-worker'; await run({ pgPool: new pg.Pool() });",
     route('await move(1);'),

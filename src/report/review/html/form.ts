@@ -27,7 +27,7 @@ export function htmlForm(review: Review, { identity, seen }: FormSources): HtmlF
     field: (field, paper) => {
       if (field.kind === 'assignment' && !isAssignable(field.id, review)) return paper;
       const key = `${field.kind} ${field.id}`;
-      fields.set(key, { ...field, label: visible(field.label), seen: seen(field.id) });
+      fields.set(key, { ...field, label: visible(field.label).replaceAll('`', ''), seen: seen(field.id) });
       return element('span', { 'data-field': key }, onPaper(paper));
     },
     help: (paper) => onPaper(paper) + element('span', { class: 'controls' }, HELP),
