@@ -27,7 +27,7 @@ export function singleHotspots(hotspots: readonly Hotspot[]): readonly SinglePla
 /** The most exact first, so that a copy never takes the partner of its original. */
 export function placeRounds(exists: Exists): readonly Round<SinglePlace>[] {
   return [
-    { keyOf: ({ id }) => id || undefined },
+    { keyOf: ({ id }) => (id === '' ? undefined : id) },
     { keyOf: ({ kind, text, at }) => [kind, text, at.path].join('\n') },
     // The text of a hotspot does not name its function, so an equal text alone shows no move.
     { keyOf: ({ kind, text }) => [kind, text].join('\n'), allows: ({ rule, at }) => rule === undefined || !exists(at.path) },

@@ -95,7 +95,7 @@ function rowOf(
   const name = nameOf(worker);
   const kind = kindOf(worker, work);
   const hasTopic = worker.consumers.some(({ topics }) => topics.length > 0) || (entry?.by === 'job' && entry.ownPaths.length > 0);
-  const isNamedByPoll = entry?.poller !== undefined && polls.some((poll) => poll.name !== undefined);
+  const isNamedByPoll = entry?.poller !== undefined && polls.length > 0;
   const within = entry === undefined && !hasTopic ? run?.functionAt?.(at)?.name : undefined;
   const row: Worker = {
     id: worker.id,

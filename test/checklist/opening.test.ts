@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import type { Review } from '../../checklist/index.ts';
 import { fallacies } from '../support/real-cli.ts';
 import { violations } from '../support/schemas.ts';
 import { scratch } from '../support/scratch.ts';
@@ -9,15 +10,15 @@ const FETCH = 'await fetch(process.env.CRM_URL);';
 const POOL =
   "import { Pool } from 'pg';\nconst db = new Pool({ connectionTimeoutMillis: 2000, query_timeout: 5000 }).on('error', console.error);\n";
 const handler = (name, ...lines) => `app.post('/${name}', async function ${name}(req, res) {\n${lines.join('\n')}\nres.end();\n});\n`;
-const service = (code) =>
+const service = (code: string) =>
   scratch({
     '.git/': '',
     'package.json': JSON.stringify({ name: 'shop', scripts: { start: 'node main.js' }, dependencies: { express: '5', pg: '8' } }),
     'main.js': `import express from 'express';\nconst app = express();\n${code}\napp.listen(3000);`,
   });
-const page = async (root, ...flags) => (await fallacies(root, 'review', ...flags)).stdout;
-const json = async (root) => JSON.parse(await page(root, '--json'));
-const entriesOf = ({ startHere }) => startHere.map(({ name, facts }) => [name, facts.length]);
+const page = async (root: string, ...flags: string[]) => (await fallacies(root, 'review', ...flags)).stdout;
+const json = async (root: string) => JSON.parse(await page(root, '--json')) as Review;
+const entriesOf = ({ startHere }: Review) => startHere.map(({ name, facts }) => [name, facts.length]);
 
 it.each([
   ['No file was judged', () => scratch({ 'package.json': '{}', 'a.test.js': 'export {};' })],
@@ -61,7 +62,7 @@ describe('"Start here"', () => {
 });
 
 describe('"Fix first"', () => {
-  const problemsIn = async (code) => (await json(service(POOL + code))).pageProblems.map(({ id }) => id);
+  const problemsIn = async (code: string) => (await json(service(POOL + code))).pageProblems.map(({ id }) => id);
 
   it('leaves a missing SIGTERM handler to a neutral line, but not one that drops work', async () => {
     const code = handler('join', WRITES);

@@ -1,24 +1,25 @@
 import { describe, expect, it } from 'vitest';
+import type { Review } from '../../checklist/index.ts';
 import { fallacies } from '../support/real-cli.ts';
 import { violations } from '../support/schemas.ts';
 import { scratch } from '../support/scratch.ts';
 
 const PRISMA = "import { PrismaClient } from '@prisma/client'; const db = new PrismaClient();";
 const route = (body) => `app.post('/items/:id', async (req, res) => { ${body}; res.end(); });`;
-const service = (dependencies, code, files = {}) =>
+const service = (dependencies: object, code, files = {}) =>
   scratch({
     '.git/': '',
     'package.json': JSON.stringify({ name: 'shop', scripts: { start: 'tsx main.ts' }, dependencies: { express: '5', ...dependencies } }),
     'main.ts': `import express from 'express'; const app = express();\n${code}\napp.listen(3000);`,
     ...files,
   });
-const page = async (root) => (await fallacies(root, 'review')).stdout;
-async function json(root) {
-  const review = JSON.parse((await fallacies(root, 'review', '--json')).stdout);
+const page = async (root: string) => (await fallacies(root, 'review')).stdout;
+async function json(root: string) {
+  const review = JSON.parse((await fallacies(root, 'review', '--json')).stdout) as Review;
   expect(violations('review', review)).toEqual([]);
   return review;
 }
-const rowsOf = async (root) =>
+const rowsOf = async (root: string) =>
   (await json(root)).pageTables.flatMap(({ rows }) => rows.map(({ places, cells }) => [places.length, ...cells]));
 
 describe('the table of dependencies', () => {

@@ -2,6 +2,7 @@ import { writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { format } from 'prettier';
 import { describe, expect, it } from 'vitest';
+import type { Review } from '../../checklist/index.ts';
 import { visibleWords } from '../report/reviews.ts';
 import { fallacies } from '../support/real-cli.ts';
 import { violations } from '../support/schemas.ts';
@@ -13,7 +14,7 @@ const join = (route) => `app.post('${route}', async (req, res) => {
   res.end();
 });\n`;
 const SCHEDULE = "cron.schedule('0 7 * * *', async function morning() { await db.query('SELECT 1'); });\n";
-const main = (code) => `import express from 'express';
+const main = (code: string) => `import express from 'express';
 import cron from 'node-cron';
 import nodemailer from 'nodemailer';
 import { Pool } from 'pg';
@@ -21,7 +22,7 @@ const db = new Pool({ connectionTimeoutMillis: 2000, query_timeout: 5000 }); db.
 const app = express();
 ${code}
 app.listen(3000);\n`;
-const service = (source) =>
+const service = (source: string) =>
   scratch({
     '.git/': '',
     'package.json': JSON.stringify({
@@ -30,10 +31,10 @@ const service = (source) =>
     }),
     'main.js': source,
   });
-const page = async (root, ...flags) => (await fallacies(root, 'review', ...flags)).stdout;
-const json = async (root) => JSON.parse(await page(root, '--json'));
-const idsIn = async (root) => (await json(root)).pageQuestions.flatMap(({ places }) => places.map(({ id }) => id));
-const record = (root, entries) =>
+const page = async (root: string, ...flags: string[]) => (await fallacies(root, 'review', ...flags)).stdout;
+const json = async (root: string) => JSON.parse(await page(root, '--json')) as Review;
+const idsIn = async (root: string) => (await json(root)).pageQuestions.flatMap(({ places }) => places.map(({ id }) => id));
+const record = (root: string, entries: object) =>
   writeFileSync(path.join(root, 'design-review.yml'), JSON.stringify({ version: 1, by: 'Ada', on: '2026-02-01', ...entries }));
 
 it.each([
@@ -88,7 +89,12 @@ describe('the id of a place', () => {
 });
 
 describe('the page of a team', () => {
-  const source = main([...'abcdefg'].map((name) => join(`/${name}`)).join('') + "app.get('/', () => fetch(process.env.URL));");
+  const source = main(
+    'abcdefg'
+      .split('')
+      .map((name) => join(`/${name}`))
+      .join('') + "app.get('/', () => fetch(process.env.URL));",
+  );
   const ratings = Object.fromEntries(Array.from({ length: 10 }, (_, index) => [index + 1, { rating: 'met', why: 'Agreed.' }]));
 
   it('folds a settled place with who and why, and moves the next one up', async () => {

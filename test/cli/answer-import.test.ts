@@ -13,19 +13,19 @@ import { isSampled } from '../support/sample.ts';
 const RUNS = Number(process.env.PROPERTY_RUNS ?? (isSampled ? 6 : 40));
 
 /** A number stands for the place at that position of the page. */
-async function saved(root, entries) {
+async function saved(root: string, entries: { id: string | number }[]) {
   const review = await reviewOf(root);
   const seen = seenTokens(review, root);
-  const named = entries.map((entry) => ({ ...entry, id: placesOf(review)[entry.id]?.id ?? entry.id }));
+  const named = entries.map((entry) => ({ ...entry, id: placesOf(review)[Number(entry.id)]?.id ?? String(entry.id) }));
   return { page: { repository: review.repository.name }, by: 'Ada', entries: named.map((entry) => ({ ...entry, seen: seen(entry.id) })) };
 }
 
-const EDITS = {
+const EDITS: Record<string, (root: string) => void> = {
   none: () => undefined,
-  shifted: (root) => editJoin(root, /^/, '// A comment\n\n'),
-  renamed: (root) => renameSync(path.join(root, 'src/join.js'), path.join(root, 'src/enrol.js')),
-  changed: (root) => editJoin(root, 'res.end()', 'res.sendStatus(201)'),
-  gone: (root) => editJoin(root, /app\.post[^]*?\n\}\);\n/, ''),
+  shifted: (root: string) => editJoin(root, /^/, '// A comment\n\n'),
+  renamed: (root: string) => renameSync(path.join(root, 'src/join.js'), path.join(root, 'src/enrol.js')),
+  changed: (root: string) => editJoin(root, 'res.end()', 'res.sendStatus(201)'),
+  gone: (root: string) => editJoin(root, /app\.post[^]*?\n\}\);\n/, ''),
 };
 
 it('loses no answer, replaces none, and changes nothing the second time', { timeout: 60_000 + RUNS * 5000 }, async () => {
@@ -51,12 +51,14 @@ it('loses no answer, replaces none, and changes nothing the second time', { time
       const { code, stdout, stderr } = await answerBatch(root, file);
       expect(code, stderr).toBe(0);
       expect(stdout.includes('fine "Theirs", by Bo')).toBe(isContested);
-      expect(/answer is kept/.test(stdout)).toBe(edit === 'changed' || edit === 'gone');
+      expect(stdout.includes('answer is kept')).toBe(edit === 'changed' || edit === 'gone');
 
       const review = await reviewOf(root);
       const expected = answers.with(1, isContested ? { dismissed: 'Theirs' } : answers[1]);
       const said = review.hotspotAnswers.map(({ why, risk }) => why ?? review.reviewerRisks.find(({ id }) => id === risk).what);
-      expect(said.sort()).toEqual(expected.map(({ dismissed, title }) => dismissed ?? title.replace('\n', ' ')).sort());
+      expect(said.sort()).toEqual(
+        expected.map(({ dismissed, title }: { dismissed?: string; title?: string }) => dismissed ?? title.replace('\n', ' ')).sort(),
+      );
       const states = expected.map(({ title }) => (title ? 'risk' : 'settled'));
       expect(placesOf(review).map(({ state }) => state)).toEqual(
         { changed: states.with(0, 'open'), gone: states.slice(1) }[edit] ?? states,
@@ -101,7 +103,7 @@ it.each([
 it("refuses another repository's file and a damaged one", async () => {
   const [root, clone] = [placesProject(), placesProject()];
   const file = await saved(root, [{ id: 0, dismissed: 'Safe' }]);
-  expect(await answerBatch(clone, file)).toMatchObject({ code: 2, stderr: expect.stringContaining('--from') });
+  expect(await answerBatch(clone, file)).toMatchObject({ code: 2, stderr: expect.stringContaining('--from') as string });
   for (const damage of [{ seen: 'x' }, { seen: undefined }, { id: 'G1' }, { dismissed: ' ' }, { remove: true }])
     expect((await answerBatch(root, { ...file, entries: [{ ...file.entries[0], ...damage }] })).code).toBe(2);
   expect([root, clone].map(answersText)).toEqual([SIGNED, SIGNED]);

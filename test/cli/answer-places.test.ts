@@ -5,7 +5,7 @@ import { answersText, RELEASE, riskFlags, SIGNED } from '../support/answer-proje
 import { editJoin, placesOf, placesProject, reviewOf, statesOf } from '../support/places-project.ts';
 import { fallacies } from '../support/real-cli.ts';
 
-async function answer(root, ...argv) {
+async function answer(root: string, ...argv: string[]) {
   const { code, stdout, stderr } = await fallacies(root, 'answer', ...argv);
   expect(code, stderr).toBe(0);
   return stdout;
@@ -35,13 +35,15 @@ it('records one risk for a place, and says what it assumed', async () => {
 
 it('lists the places in the order of the page', async () => {
   const root = placesProject();
-  const listed = JSON.parse(await answer(root, '--list', '--json')).open.flatMap(({ kind, ids }) => (kind === 'hotspot' ? ids : []));
+  const listed = (JSON.parse(await answer(root, '--list', '--json')) as { open: { kind: string; ids: string[] }[] }).open.flatMap(
+    ({ kind, ids }) => (kind === 'hotspot' ? ids : []),
+  );
   expect(listed).toEqual(placesOf(await reviewOf(root)).map(({ id }) => id.slice(0, 8)));
 });
 
 it('dismisses a finding by its line', async () => {
   const root = placesProject();
-  const { location } = (await reviewOf(root)).findings.find(({ rule }) => rule === 'require-timeout');
+  const { location } = (await reviewOf(root)).findings.find(({ rule }) => rule === 'require-timeout') ?? expect.unreachable();
   const line = `${location.path}:${location.start.line}`;
   await answer(root, line, '--dismiss', 'A proxy');
   expect((await reviewOf(root)).triage).toMatchObject([{ dismissed: 'A proxy', status: 'applied' }]);
@@ -53,7 +55,10 @@ it.each([
   ['src/join.js:4', /nearest lines: 6/],
 ])('writes nothing for %s', async (line, message) => {
   const root = placesProject({ 'src/lock.js': (RELEASE + RELEASE.replace('free', 'other')).replaceAll('\n', ' ') });
-  expect(await fallacies(root, 'answer', line, '--dismiss', 'Safe')).toMatchObject({ code: 2, stderr: expect.stringMatching(message) });
+  expect(await fallacies(root, 'answer', line, '--dismiss', 'Safe')).toMatchObject({
+    code: 2,
+    stderr: expect.stringMatching(message) as string,
+  });
   expect(answersText(root)).toBe(SIGNED);
 });
 

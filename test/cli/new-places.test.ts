@@ -1,5 +1,6 @@
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
+import type { Review } from '../../checklist/index.ts';
 import { commitAll, git, write } from '../support/git-repository.ts';
 import { checkJson, fallacies } from '../support/real-cli.ts';
 import { violations } from '../support/schemas.ts';
@@ -23,13 +24,16 @@ const MAILING = "cron.schedule('0 8 * * *', async function digest() { await mail
 const OLD = dualWrite('members');
 const SHOW = ['--new-since', 'HEAD', '--show', 'places'];
 
-const review = async (root, ...flags) => JSON.parse((await fallacies(root, 'review', '--json', ...flags)).stdout);
+const review = async (root: string, ...flags: string[]) =>
+  JSON.parse((await fallacies(root, 'review', '--json', ...flags)).stdout) as Review;
 const stored = (report) => path.join(scratch({ 'review.json': JSON.stringify(report) }), 'review.json');
-const changes = async (root, earlier, ...flags) => (await review(root, '--since', stored(earlier), ...flags)).changes.places;
-const record = (root, entries) => write(root, 'design-review.yml', JSON.stringify({ version: 1, by: 'Ada', on: '2026-02-01', ...entries }));
-const labels = (places = []) => places.map(({ kind, at }) => `${kind} ${at.line}`);
+const changes = async (root: string, earlier: object, ...flags: string[]) =>
+  (await review(root, '--since', stored(earlier), ...flags)).changes.places;
+const record = (root: string, entries: object) =>
+  write(root, 'design-review.yml', JSON.stringify({ version: 1, by: 'Ada', on: '2026-02-01', ...entries }));
+const labels = (places: readonly { kind: string; at: { line: number } }[] = []) => places.map(({ kind, at }) => `${kind} ${at.line}`);
 
-async function branch(before, after = before) {
+async function branch(before: string, after = before) {
   const dependencies = { express: '5', pg: '8', 'node-cron': '3', nodemailer: '6' };
   const files = { 'package.json': JSON.stringify({ dependencies }), 'main.js': HEAD + before, 'lib/port.js': 'export const port = 80;\n' };
   const root = commitAll(scratch(files));
@@ -69,7 +73,7 @@ describe('review --since and check --show places', () => {
 
   it('leave out answered places', async () => {
     const { root, earlier } = await branch('', OLD + SCHEDULE + MAILING);
-    const [open, ...others] = (await checkJson(root, ...SHOW)).places;
+    const [open, ...others] = (await checkJson(root, ...SHOW)).places ?? [];
     expect(others).toHaveLength(2);
     record(root, { hotspots: Object.fromEntries(others.map(({ id }) => [id, { answer: 'yes', why: 'Harmless.' }])) });
     expect((await checkJson(root, ...SHOW)).places).toEqual([open]);
@@ -80,7 +84,7 @@ describe('review --since and check --show places', () => {
 describe('review --since', () => {
   it('counts and lists the places, and names a rated guideline that gained one', async () => {
     const { root, earlier } = await branch(SCHEDULE, OLD);
-    const [{ guideline }] = (await changes(root, earlier)).new;
+    const { guideline } = (await changes(root, earlier)).new[0] ?? expect.unreachable();
     record(root, { guidelines: { 1: { rating: 'met', why: 'Agreed.' }, [guideline]: { rating: 'met', why: 'Agreed.' } } });
     const { stdout } = await fallacies(root, 'review', '--since', stored(earlier));
     expect(stdout).toContain('1 new place to review, 1 gone.');
@@ -97,12 +101,17 @@ describe('review --since', () => {
   it('refuses damaged places', async () => {
     const { root, earlier } = await branch(OLD);
     const result = await fallacies(root, 'review', '--since', stored({ ...earlier, pageQuestions: [{ places: [{}] }] }));
-    expect(result).toMatchObject({ code: 2, stderr: expect.stringContaining('is damaged') });
+    expect(result).toMatchObject({ code: 2, stderr: expect.stringContaining('is damaged') as string });
   });
 
   describe('a report without ids, which lacks rows and words the others differently', () => {
     const CODE = OLD + dualWrite('owners') + SCHEDULE;
-    const aged = (report) => ({ ...report, pageQuestions: undefined, workers: [], inventory: [{ ...report.inventory[0], text: 'Old.' }] });
+    const aged = (report: Review) => ({
+      ...report,
+      pageQuestions: undefined,
+      workers: [],
+      inventory: [{ ...report.inventory[0], text: 'Old.' }],
+    });
 
     it('has nothing new in unchanged, reformatted or renamed code', async () => {
       const { root, earlier } = await branch(CODE);
@@ -128,14 +137,23 @@ describe('review --since', () => {
 describe('check --show places', () => {
   it('prints the place in each format or refuses, and passes', async () => {
     const { root } = await branch('', OLD);
-    const [{ id }] = (await checkJson(root, ...SHOW)).places;
+    const { id } = (await checkJson(root, ...SHOW)).places?.[0] ?? expect.unreachable();
     for (const flag of ['--quiet', ...['terminal', 'compact', 'markdown', 'github'].map((format) => `--format=${format}`)])
-      expect(await fallacies(root, 'check', ...SHOW, flag)).toMatchObject({ code: 0, stdout: expect.stringContaining(id.slice(0, 8)) });
+      expect(await fallacies(root, 'check', ...SHOW, flag)).toMatchObject({
+        code: 0,
+        stdout: expect.stringContaining(id.slice(0, 8)) as string,
+      });
     for (const flags of [[...SHOW, '--format=sarif'], [...SHOW, '--format=gitlab'], ['--show=places']])
-      expect(await fallacies(root, 'check', ...flags)).toMatchObject({ code: 2, stderr: expect.stringContaining('--show places needs') });
+      expect(await fallacies(root, 'check', ...flags)).toMatchObject({
+        code: 2,
+        stderr: expect.stringContaining('--show places needs') as string,
+      });
     expect(await checkJson(root, '--new-since', 'HEAD')).not.toHaveProperty('places');
     write(root, 'design-review.yml', 'risks: [');
-    expect(await fallacies(root, 'check', ...SHOW)).toMatchObject({ code: 0, stderr: expect.stringContaining('without their answers') });
+    expect(await fallacies(root, 'check', ...SHOW)).toMatchObject({
+      code: 0,
+      stderr: expect.stringContaining('without their answers') as string,
+    });
   });
 
   it('keeps to the given paths and to the index', async () => {

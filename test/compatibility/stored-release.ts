@@ -109,7 +109,7 @@ export function expectEntriesOf(released: Review, current: Review): void {
   // It also words the finding that a triage entry points to.
   const triage: unknown = JSON.parse(JSON.stringify(released.triage, (key, value: unknown) => (key === 'what' ? undefined : value)));
   // And it words the fix of its own risks.
-  const actions = released.actions?.map((action) => (action.kind === 'risk' ? { ...action, fix: expect.any(String) } : action));
+  const actions = released.actions?.map((action) => (action.kind === 'risk' ? { ...action, fix: expect.any(String) as string } : action));
   for (const field of ENTRY_FIELDS.filter((name) => name in released)) {
     expect(current).toMatchObject({ [field]: { ...released, reviewerRisks, triage, actions }[field] });
   }

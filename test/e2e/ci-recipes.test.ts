@@ -88,7 +88,10 @@ describe('the Action', () => {
     const { status, log, outputs } = runAction(workspace, { 'show-places': 'true', 'new-since': 'main', 'upload-sarif': 'true' });
     expect([status, outputs]).toEqual([0, expect.stringContaining('sarif=')]);
     expect(log).toContain('::notice file=a.ts,line=2,title=fallacies/new-place');
-    expect(runAction(workspace, { 'show-places': 'true' })).toMatchObject({ status: 0, log: expect.stringContaining('needs new-since') });
+    expect(runAction(workspace, { 'show-places': 'true' })).toMatchObject({
+      status: 0,
+      log: expect.stringContaining('needs new-since') as string,
+    });
   });
 
   slowIt('annotates and uploads recorded risks only if asked to, and still passes', () => {

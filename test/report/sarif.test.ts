@@ -141,7 +141,7 @@ describe('SARIF', () => {
   it('doubles the braces of every message, and leaves underscores and inserted code alone', () => {
     const text = 'Set `{ statement_timeout: {0} }`.';
     const suggestion = { title: text, replacements: [{ start: 0, end: 0, text }] };
-    const findings = (fullAnalysis.findings ?? []).map((one) => ({
+    const findings = fullAnalysis.findings.map((one) => ({
       ...one,
       message: text,
       what: text,

@@ -58,7 +58,7 @@ import ${library === 'knex' ? 'knex' : '{ Queue }'} from '${library}';
 const client = ${client};
 express().post('/', async (req, res) => res.json(await client.${call})).listen(80);`,
   });
-  const [{ fix, notes = [] }] = (await checkJson(root)).findings;
+  const { fix, notes = [] } = (await checkJson(root)).findings[0] ?? expect.unreachable();
   const advice = [fix, ...notes].join(' ');
   expect(advice).toContain(caution);
   expect((await fallacies(root, 'review')).stdout).toContain(advice);

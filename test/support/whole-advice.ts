@@ -15,7 +15,7 @@ const COMMANDS = [
 /** Formats wrap, escape and mark up a text, but keep its letters. */
 const letters = (text: string) => text.replace(/<\/?code>|&#?\w+;/g, '').replace(/[^a-z]/gi, '');
 
-export const hasCautions = ({ fix, notes }) => notes !== undefined || fix.includes('. ');
+export const hasCautions = ({ fix = '', notes }: { fix?: string; notes?: readonly string[] }) => notes !== undefined || fix.includes('. ');
 
 /** For each output that prints a fix with notes, whether all its notes are there. */
 export async function adviceIn(files: ReadonlyMap<string, string>) {
