@@ -122,7 +122,7 @@ describe('the HTML report', () => {
     ['a conclusion', answeredHtml, 'Charged before recorded'],
     [
       'none',
-      () => toHtml({ ...withoutConclusion(review), reviewerRisks: [] }, { source: () => undefined, rulePage: () => undefined }),
+      async () => (await fallacies(DEMO, 'review', '--no-answers', '--format', 'html')).stdout,
       'moves money through Stripe with no idempotency key',
     ],
   ])('shows the most harmful risk on the first screen of a laptop and a phone, with %s', async (_name, content, title) => {
