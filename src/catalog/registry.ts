@@ -83,6 +83,7 @@ import dynamodbLockClient_ from './libraries/dynamodb-lock-client.ts';
 import effect_ from './libraries/effect.ts';
 import elasticsearch7_ from './libraries/elasticsearch-7.ts';
 import elasticsearch8_ from './libraries/elasticsearch-8.ts';
+import elasticsearch8Early_ from './libraries/elasticsearch-8-early.ts';
 import elasticsearch9_ from './libraries/elasticsearch-9.ts';
 import elevenlabs_ from './libraries/elevenlabs.ts';
 import elysia_ from './libraries/elysia.ts';
@@ -529,6 +530,7 @@ export const libraries: readonly LibraryFacts[] = [
   effect_,
   elasticsearch7_,
   elasticsearch8_,
+  elasticsearch8Early_,
   elasticsearch9_,
   elevenlabs_,
   elysia_,

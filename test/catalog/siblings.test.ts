@@ -45,7 +45,7 @@ describe('entries are treated alike', () => {
     const families = catalog.map(({ kinds }) => catalog.filter((other) => other.kinds === kinds));
     expect(differing(families.filter((entries) => new Set(entries.map(({ packages }) => packages[0])).size > 1))).toEqual({
       // The fork renamed the class.
-      'elasticsearch-7 elasticsearch-8 elasticsearch-9 opensearch': ['baseError'],
+      'elasticsearch-7 elasticsearch-8 elasticsearch-8-early elasticsearch-9 opensearch': ['baseError'],
     });
   });
 

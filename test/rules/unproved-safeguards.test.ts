@@ -3,8 +3,8 @@ import { analyse } from '../../src/engine/analyse.ts';
 import { scratch } from '../support/scratch.ts';
 
 /** The lines of the findings, then the sources of the hotspots. */
-async function raised(rule: string, code: string): Promise<readonly (number | string)[]> {
-  const root = scratch({ 'src/app.ts': `import express from 'express'; const app = express(); ${code}` });
+async function raised(rule: string, code: string, files: Record<string, string> = {}): Promise<readonly (number | string)[]> {
+  const root = scratch({ ...files, 'src/app.ts': `import express from 'express'; const app = express(); ${code}` });
   const { findings, hotspots = [] } = await analyse({ root, contexts: ['server'], rules: [rule], hotspots: true });
   return [...findings.map(({ location }) => location.start.line), ...hotspots.map(({ source }) => source)];
 }
@@ -78,4 +78,17 @@ it.each([
   ['suits a slow call', MODEL + WAITS, []],
 ])('judges a default timeout of minutes that %s', async (_name, code, expected) => {
   expect(await raised('require-timeout', code)).toEqual(expected);
+});
+
+it.each([
+  ['8.0.0', []],
+  ['~8.17.1', []],
+  ['8.19.1', []],
+  ['8.19.2', ['unseen-client']],
+  ['^8.17.1', ['unseen-client']],
+])('judges the default timeout of Elasticsearch client %s', async (version, expected) => {
+  const code = `import { Client } from '@elastic/elasticsearch';
+    const client = new Client({ node: process.env.URL }); const find = () => client.search({ index: 'recipes' }); ${WAITS}`;
+  const files = { 'package.json': JSON.stringify({ dependencies: { '@elastic/elasticsearch': version } }) };
+  expect(await raised('require-timeout', code, files)).toEqual(expected);
 });
