@@ -173,14 +173,6 @@ function createProgram(finish: (exitCode: number) => void): Command {
     });
 
   program
-    .command('disconnects')
-    .description('measure which clients end the process when their server stops')
-    .action(async () => {
-      const { main } = await import('./disconnects/run.ts');
-      finish(await main());
-    });
-
-  program
     .command('systems')
     .description("compare the installed package's outputs across runtimes, before a release")
     .argument('[runtime...]', 'windows, node-26, bun-1.3, bun-1.5 or deno-2.9')

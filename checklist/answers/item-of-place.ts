@@ -23,7 +23,6 @@ const ITEM_OF_QUESTION: Readonly<Record<string, string | undefined>> = {
   locks: '7.1',
   replicas: '7.5',
   'shared-path': '8.2',
-  crashes: undefined,
   unawaited: undefined,
   alerts: '9.7',
   'trade-offs': '10.5',

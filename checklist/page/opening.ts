@@ -15,7 +15,6 @@ const MAX_SENTENCES = 3;
 const STRENGTH: readonly string[] = [
   'critical',
   'write-on-failure',
-  'process-ends',
   'separate-writes',
   'check-then-write',
   'high',

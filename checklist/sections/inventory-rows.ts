@@ -11,7 +11,6 @@ export interface ListedRow extends Omit<InventoryRow, 'kind'>, Pick<ListedPlace,
 /** The kinds that only the page has, each with the rules and kinds of row that can state the same fact. */
 const STATED_BY: Readonly<Record<Exclude<ListedPlace['kind'], InventoryKind>, readonly string[]>> = {
   'open-transaction': ['no-remote-call-in-transaction', 'separate-writes'],
-  'process-ends': [],
   'unawaited-work': ['no-floating-publish', 'no-early-ack', 'no-swallowed-remote-error', 'failure-continues'],
 };
 

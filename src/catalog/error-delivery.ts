@@ -6,17 +6,6 @@ export const errorEventLibraries: readonly string[] = ['node-http', 'node-http2'
 /** Packages whose requests return a stream, which emits the error unless a callback takes it. */
 export const errorEventPackages: readonly string[] = ['request', '@cypress/request'];
 
-/**
- * By library id, the calls whose client ends the process if its server stops and it has no `error` listener.
- * Measured by `npm run lab -- disconnects`.
- */
-export const clientsNeedingListener: Readonly<Partial<Record<string, readonly string[]>>> = {
-  pg: ['Client', 'Pool'],
-  'redis-3': ['createClient'],
-  'redis-4': ['createClient'],
-  'redis-5': ['createClient'],
-};
-
 /** A framework that the lab has seen survive a handler's rejection: the process stays up, and serves the next request or job. */
 export interface RejectionCatcher {
   /** The id of a catalog library, or of a server convention (file routes and the like). */

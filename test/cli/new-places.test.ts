@@ -45,7 +45,6 @@ async function branch(before: string, after = before) {
 describe('review --since and check --show places', () => {
   it.each([
     ['a dual write', OLD, dualWrite('guests') + OLD, ['separate-writes 10']],
-    ['an exit', OLD, `app.post('/stop', () => process.exit(1));\n${OLD}`, ['process-ends 9']],
     [
       'unawaited work',
       OLD,

@@ -36,7 +36,6 @@ it.each([
   'pgbouncer',
   'acks',
   'rejections',
-  'disconnects',
 ])('%s is listed, has its own help and hides no library', async (name) => {
   expect((await lab('--help')).output).toContain(`\n  ${name} `);
   const { exitCode, output } = await lab(`${name} --help`);

@@ -2,7 +2,6 @@
 export { adoptedClients, adoptedValue, adoptsClient } from './clients/adoption.ts';
 export { configuredOutcome, perCallOutcome } from './clients/call-outcome.ts';
 export { opensConnection, usesOfClient } from './clients/uses.ts';
-export { mayLeaveUncaught, stepsOfFrameworks } from './error-paths/functions.ts';
 export { deadlineFacts, isRemote, type RemoteCallee } from './model/callees.ts';
 export { clientOf, transportClientOf } from './model/client.ts';
 export { CALLER_DECIDES, isTimeoutChosenByCaller, toDeadline } from './model/deadline.ts';
@@ -18,5 +17,4 @@ export { executorOf, isTimerFunction } from './timers/timer-promises.ts';
 export { wrappedCallsAt } from './wrappers/wrapped-calls.ts';
 export { clientNameAt } from './sites/client-name.ts';
 export { runsInLambda } from './sites/runtime.ts';
-export { isPassedToPackage } from './advice/client-escapes.ts';
 export { isSlowByNature } from './advice/special-calls.ts';

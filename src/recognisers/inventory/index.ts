@@ -6,7 +6,6 @@ import { waitingMiddlewareIn } from './every-request.ts';
 import { continuedFailuresIn } from './failure-continues.ts';
 import { localStoresIn } from './local-stores.ts';
 import { openTransactionsIn } from './open-transaction.ts';
-import { exitsIn, fatalListenersIn, missingListenersIn, unhandledRejectionsIn } from './process-ends.ts';
 import { processStateIn } from './process-state.ts';
 import { ranked } from './rank.ts';
 import type { ListedPlace, RowFinder } from './row.ts';
@@ -26,10 +25,6 @@ const FINDERS: readonly RowFinder[] = [
   localStoresIn,
   waitingMiddlewareIn,
   openTransactionsIn,
-  exitsIn,
-  fatalListenersIn,
-  missingListenersIn,
-  unhandledRejectionsIn,
   unawaitedWorkIn,
 ];
 

@@ -13,7 +13,6 @@ export const KINDS = [
   'process-state',
   'every-request',
   'open-transaction',
-  'process-ends',
   'unawaited-work',
 ] as const;
 

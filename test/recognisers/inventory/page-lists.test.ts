@@ -4,17 +4,14 @@ import { fallacies } from '../../support/real-cli.ts';
 import { violations } from '../../support/schemas.ts';
 import { scratch } from '../../support/scratch.ts';
 
-const PACKAGES = { express: '^5.0.0', '@prisma/client': '^6.1.0', redis: '^4.6.0', ioredis: '^5.4.0', pg: '^8.11.0', bullmq: '^5.0.0' };
-const EXPRESS_4 = { express: '^4.21.0' };
+const PACKAGES = { express: '^5.0.0', '@prisma/client': '^6.1.0', bullmq: '^5.0.0' };
 const HEAD = `import express from 'express'; import { PrismaClient } from '@prisma/client';
 const db = new PrismaClient(); const app = express(); app.listen(3000);
 async function move(id, client = db) { await client.book.updateMany({ where: { id }, data: { shelf: 1 } }); }
 `;
 const route = (body: string) => `app.post('/merge', async (req, res) => {\n${body}\nres.end(); });\n`;
-const manifest = (packages = {}, name = 'shop') =>
-  JSON.stringify({ name, scripts: { start: 'node src/app.ts' }, dependencies: { ...PACKAGES, ...packages } });
-const service = (source: string, packages = {}, files = {}) =>
-  scratch({ 'package.json': manifest(packages), 'src/app.ts': HEAD + source, ...files });
+const MANIFEST = JSON.stringify({ name: 'shop', scripts: { start: 'node src/app.ts' }, dependencies: PACKAGES });
+const service = (source: string) => scratch({ 'package.json': MANIFEST, 'src/app.ts': HEAD + source });
 
 async function placesIn(root: string, kind: string) {
   const review = JSON.parse((await fallacies(root, 'review', '--format', 'json', '--no-cache')).stdout) as Review;
@@ -23,8 +20,7 @@ async function placesIn(root: string, kind: string) {
   expect(review.inventory?.map((row) => row.kind)).not.toContain(kind);
   return (review.pageQuestions ?? []).flatMap(({ places }) => places).filter((place) => place.kind === kind);
 }
-const listed = async (kind: string, ...args: Parameters<typeof service>) =>
-  (await placesIn(service(...args), kind)).map(({ text }) => text);
+const listed = async (kind: string, source: string) => (await placesIn(service(source), kind)).map(({ text }) => text);
 
 describe('unawaited work', () => {
   it.each([
@@ -49,67 +45,6 @@ describe('unawaited work', () => {
     const root = service(`import { Queue } from 'bullmq'; const queue = new Queue('books');\n${route("queue.add('move', req.body);")}`);
     expect((await fallacies(root, 'check', '--preset', 'all')).stdout).toContain('no-floating-publish');
     expect(await placesIn(root, 'unawaited-work')).toEqual([]);
-  });
-});
-
-describe('what ends the process', () => {
-  const REDIS = "import { createClient } from 'redis'; export const cache = createClient(); await cache.connect();\n";
-  const IOREDIS = "import Redis from 'ioredis'; const cache = new Redis();\n";
-  const SURVIVES = "process.on('uncaughtException', (error) => console.error(error));";
-  const THROWS = "cache.on('error', (cause) => { throw cause; });";
-
-  it.each([
-    [REDIS, 'No `error` listener was seen on this `redis` client'],
-    ["import pg from 'pg'; const pool = new pg.Pool();", 'on this `pg` client'],
-    [`${REDIS}process.on('uncaughtException', () => { process.exit(1); });`, 'No `error` listener'],
-    [`${REDIS}process.on('unhandledRejection', console.error);`, 'No `error` listener'],
-    ['async function poll() { while (true) { try { await move(1); } catch { process.exit(1); } } } poll();', '`poll` can call'],
-    [IOREDIS + THROWS, '`cache.on` throws'],
-    [route('if (req.body.stop) process.exit(1);'), '`POST /merge` can call `process.exit`'],
-  ])('lists %s', async (source, words) => {
-    expect(await listed('process-ends', source)).toEqual([expect.stringContaining(words)]);
-  });
-
-  it.each([
-    IOREDIS,
-    REDIS + SURVIVES,
-    IOREDIS + THROWS + SURVIVES,
-    `${REDIS}cache.on('error', console.error);`,
-    `${REDIS}import watch from 'watcher'; watch(cache);`,
-    "import { createClient } from 'redis'; await createClient().on('error', console.error).connect();",
-    "process.on('SIGTERM', () => process.exit(0));",
-    route('if (req.body.stop) process.exit(0);'),
-    'async function wait() { while (true) { try { await move(1); break; } catch { process.exit(1); } } } wait();',
-    "import pg from 'pg'; import { run } from 'graphile-worker'; await run({ pgPool: new pg.Pool() });",
-    route('await move(1);'),
-  ])('does not list %s', async (source) => {
-    expect(await listed('process-ends', source)).toEqual([]);
-  });
-
-  it('sees a listener in another file', async () => {
-    const files = { 'src/watch.ts': "import { cache } from './app.ts'; cache.on('error', console.error);" };
-    expect(await listed('process-ends', `import './watch.ts';${REDIS}`, {}, files)).toEqual([]);
-  });
-
-  it('gives each application one row for its handlers, unless its own process listens', async () => {
-    const source = HEAD + route('await move(1);') + route('await move(2);');
-    const root = scratch({
-      'package.json': '{ "private": true, "workspaces": ["apps/*"] }',
-      'apps/shop/package.json': manifest(EXPRESS_4),
-      'apps/shop/src/app.ts': source,
-      'apps/admin/package.json': manifest(EXPRESS_4, 'admin'),
-      'apps/admin/src/app.ts': `${source}process.on('unhandledRejection', console.error);`,
-    });
-    expect(await placesIn(root, 'process-ends')).toMatchObject([{ at: { path: 'apps/shop/src/app.ts', line: 5 }, also: [{ line: 8 }] }]);
-  });
-
-  it.each([
-    [route('try { await move(1); } catch { res.status(500); }'), {}],
-    [route('await move(1).catch(console.error);'), {}],
-    [route('await move(1);'), { 'express-async-errors': '^3.0.0' }],
-    ["const safe = (fn) => (req, res, next) => fn(req, res).catch(next); app.get('/', safe(async () => { await move(1); }));", {}],
-  ])('does not list the caught rejection of %s %o', async (source, packages) => {
-    expect(await listed('process-ends', source, { ...EXPRESS_4, ...packages })).toEqual([]);
   });
 });
 
