@@ -131,6 +131,8 @@ export interface Hotspot {
   readonly observation?: string;
   /** The part of `question` that asks, which like hotspots share. */
   readonly asks?: string;
+  /** The rules that `question` asks about, unless that is only `rule`. */
+  readonly askedRules?: readonly string[];
   /** The checklist items that it keeps open. */
   readonly items: readonly string[];
   /** What is at stake if the answer is no. */

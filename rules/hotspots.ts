@@ -137,6 +137,7 @@ function ask(
     question: `${observed} ${asks}`,
     observation: observed,
     asks,
+    ...(asked.some((id) => id !== rule) && { askedRules: asked }),
     items: items ?? open.filter((id) => asked.includes(id) || isJudgedHere(id)).flatMap(firstItemOf),
     negligible: negligible || unanswered.length === 0 || (write !== undefined && isReportedAsRepeated(write, broken)),
     ...(repeats && { repeats }),

@@ -13,7 +13,7 @@ export interface Coverage {
   readonly lines: number;
   readonly hotspots: readonly Finding[];
   readonly byFindings: readonly ScoredLabel[];
-  /** With the hotspots of the label's rule. */
+  /** With the hotspots that ask about the label's rule. */
   readonly byRule: readonly ScoredLabel[];
   /** With the hotspots of any rule of the label's family. */
   readonly byFamily: readonly ScoredLabel[];
@@ -42,6 +42,7 @@ export async function measureHotspots(sets: readonly LabelSet[], corpus: string,
 export function coverageOf(set: LabelSet, analysis: Analysis, scope: Scope): Coverage {
   const findings = placesOf(analysis.findings);
   const hotspots = placesOf(analysis.hotspots ?? []);
+  const questions = placesOf((analysis.hotspots ?? []).flatMap(oneForEachQuestion));
   const widened = hotspots.flatMap((hotspot) => {
     const family = familyOf(hotspot.rule);
     // The rules of these two groups are about unrelated hazards.
@@ -51,9 +52,15 @@ export function coverageOf(set: LabelSet, analysis: Analysis, scope: Scope): Cov
     lines: analysis.files.filter(({ judged }) => judged).reduce((sum, { lines }) => sum + lines, 0),
     hotspots,
     byFindings: score(set, findings, scope).labels,
-    byRule: score(set, [...findings, ...hotspots], scope).labels,
+    byRule: score(set, [...findings, ...questions], scope).labels,
     byFamily: score(set, [...findings, ...widened], scope).labels,
   };
+}
+
+/** A pause can ask about backoff, jitter and a limit at once. */
+function oneForEachQuestion(hotspot: Hotspot): readonly Hotspot[] {
+  const { source, askedRules } = hotspot;
+  return source === 'failure-pause' && askedRules ? askedRules.map((rule) => ({ ...hotspot, rule })) : [hotspot];
 }
 
 function placesOf(reported: readonly Pick<Hotspot, 'rule' | 'location' | 'suppression'>[]): Finding[] {
