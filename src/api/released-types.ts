@@ -1,0 +1,7 @@
+/** Exported types that no export returns. They keep their released shape, although the analysis uses a wider one. */
+import type { HotspotKind, HotspotSite as InternalSite } from '../link/program-facts.ts';
+
+export interface HotspotSite extends InternalSite {
+  readonly kind: HotspotKind;
+  readonly variant?: Exclude<InternalSite['variant'], 'long-default' | 'untraced-calls' | undefined>;
+}
