@@ -1,5 +1,5 @@
 import { productNamed } from '../../src/models/index.ts';
-import type { DeadlineSite, FileSites, Location, RemoteLatency } from '../../src/link/program-facts.ts';
+import type { DeadlineSite, FileSites, Location, RemoteLatency, RetryConstruct } from '../../src/link/program-facts.ts';
 import { listedEntries, type DependencyModel, type SystemModel } from '../../src/system/index.ts';
 import { placeOf, siteKey } from '../model/place.ts';
 import type { AffectedEntryPoints, Latency, ServiceDependency } from '../model/review.ts';
@@ -17,6 +17,8 @@ export interface TracedDependency {
   readonly row: ServiceDependency;
   /** The sites that decide its timeouts. */
   readonly deadlines: readonly DeadlineSite[];
+  /** The project's retries that repeat its calls. */
+  readonly retries: readonly RetryConstruct[];
 }
 
 /** One row for each service and peer, with the timeouts and retries of its calls. */
@@ -79,6 +81,7 @@ export function tracedDependencies(
     const runs = all
       .flatMap(({ location }) => runsAt(location))
       .filter(({ construct: { location } }) => service.files.has(location.path) && !foreign.includes(siteKey(location)));
+    const retries = runs.map(({ construct }) => construct);
     const payments = calls.flatMap(({ payment, ...call }) => (payment ? [{ ...call, key: payment.key }] : []));
     const latency = foreign.length > 0 && latencies.some(({ leadsTo }) => leadsTo === undefined) ? SHARED_LATENCY : latencyOf(latencies);
     const server = servers.get(peer.name);
@@ -105,10 +108,7 @@ export function tracedDependencies(
         deadlines.length === 0 && calls.length > 0
           ? [{ state: 'unknown', text: `unknown: ${calls[0]?.binding ? 'a binding' : 'its client was not found'}`, sites: calls.length }]
           : timeoutsOf(deciding),
-      retries: retriesFor(
-        deadlines,
-        runs.map(({ construct }) => construct),
-      ),
+      retries: retriesFor(deadlines, retries),
       idempotency: idempotencyOf(calls, [...runs.map(({ effect }) => effect), ...payments]),
       ...(latency && { latency }),
       breaker: dependency.breaker.state,
@@ -120,7 +120,7 @@ export function tracedDependencies(
       ...(dependency.inferred && { inferred: true }),
       ...(dependency.via !== undefined && { via: dependency.via }),
     };
-    return { dependency, row, deadlines: deciding };
+    return { dependency, row, deadlines: deciding, retries };
   });
 }
 

@@ -1,15 +1,16 @@
 /** The page's table of dependencies. A terminal prints no column titles, so each cell says what it is about. */
 import { CLIENT_PACKAGES } from '../../src/base/client-packages.ts';
 import { groupBy } from '../../src/base/group-by.ts';
-import type { DeadlineSite } from '../../src/link/program-facts.ts';
+import type { DeadlineSite, RetryConstruct } from '../../src/link/program-facts.ts';
 import type { DependencyModel } from '../../src/system/index.ts';
 import { tracedDependencies, type TracedDependency } from '../dependencies/dependency-rows.ts';
+import { retriesFor } from '../dependencies/retries-of-dependency.ts';
 import { timeoutsOf } from '../dependencies/timeouts-of-dependency.ts';
-import { placeOf } from '../model/place.ts';
+import { placeOf, siteKey } from '../model/place.ts';
 import type { PageDependency, Retry, ServiceDependency } from '../model/review.ts';
 import type { Reviewed } from '../scope/reviewed.ts';
 import { cellOf } from './cells.ts';
-import { isListed } from './retry-table.ts';
+import { isListed, withHelperFaults } from './retry-table.ts';
 
 const BACKOFF: Readonly<Record<Retry['backoff'], string>> = {
   none: 'no delay',
@@ -19,20 +20,20 @@ const BACKOFF: Readonly<Record<Retry['backoff'], string>> = {
   unknown: 'unknown delay',
 };
 const JITTER: Readonly<Record<Retry['jitter'], string>> = { yes: 'jitter', no: 'no jitter', unknown: 'unknown jitter' };
+const SEE_RETRIES = 'retries unknown: see guideline 3';
 
 /** Payment providers first, then by the number of calls. */
 export function pageDependencies(reviewed: Reviewed): readonly PageDependency[] {
-  const { system, sites, deadlineAt } = reviewed;
+  const { system, sites, deadlineAt, findings } = reviewed;
   // A service that only receives messages is no call's target. The broker has the row.
   const called = system.edges.filter(({ peer, kind }) => peer.kind !== 'service' || kind === 'sync');
   const traced = tracedDependencies({ ...system, dependencies: splitByCaller(called) }, sites, deadlineAt);
   const weightOf = (uses: readonly TracedDependency[]): number =>
     uses.some(({ row }) => row.payments) ? Number.MAX_SAFE_INTEGER : uses.reduce((sum, { row }) => sum + row.calls, 0);
   const peers = [...groupBy(traced, ({ row }) => row.peer).values()].sort((a, b) => weightOf(b) - weightOf(a));
-  const untraced = new Set(
-    sites.flatMap(({ path, retries }) => (retries.some((retry) => isListed(retry) && retry.runs.length === 0) ? path : [])),
-  );
-  return [...peers.map((uses) => rowOf(uses, untraced)), ...packageRows(reviewed)];
+  const untraced = sites.flatMap(({ retries }) => retries.filter((retry) => isListed(retry) && retry.runs.length === 0));
+  const reported = new Set(findings.map(({ location }) => siteKey(location)));
+  return [...peers.map((uses) => rowOf(uses, retryCell(uses, untraced, reported))), ...packageRows(reviewed)];
 }
 
 /** Calls to unresolved addresses may go anywhere, so each calling file stands for a peer of its own. */
@@ -54,31 +55,26 @@ function splitByCaller(edges: readonly DependencyModel[]): readonly DependencyMo
   );
 }
 
-/** `untraced` has the files with a retry whose call is not known. */
-function rowOf(uses: readonly [TracedDependency, ...TracedDependency[]], untraced: ReadonlySet<string>): PageDependency {
-  const rows = uses.map(({ row }) => row);
+function rowOf(uses: readonly [TracedDependency, ...TracedDependency[]], retries: string): PageDependency {
   const deadlines = uses.flatMap((use) => use.deadlines);
   const judged = deadlines.filter(({ deadline }) => deadline.kind !== 'not-applicable');
-  const untimed = judged.filter(({ deadline }) => deadline.kind === 'none');
+  const untimed = judged.find(({ deadline }) => deadline.kind === 'none');
   const unplaced = uses.flatMap((use) => (use.deadlines.length > 0 ? [] : use.row.timeouts.map(({ text }) => `timeout ${text}`)));
-  const isTraced = rows.some(({ calls }) => calls > 0);
-  const mayRetry = uses.some(({ dependency }) => dependency.calls.some(({ origin }) => untraced.has(origin.path)));
-  const common = {
-    name: uses[0].row.peer,
-    retries:
-      retryCell(rows) || (mayRetry ? 'retries unknown: see guideline 3' : isTraced ? 'no retry seen' : 'retries unknown: no call traced'),
-    at: uses[0].row.at[0] ?? placeOf(uses[0].dependency.at),
-  };
-  if (untimed.length > 0) {
-    const isAll = unplaced.length === 0 && judged.every(({ deadline }) => deadline.kind === 'none' && !deadline.onSomePaths);
-    return { ...common, timeout: isAll ? 'no timeout' : 'no timeout on some calls', lacksTimeout: true };
-  }
   const open = judged.filter(({ deadline }) => deadline.kind === 'unknown');
   const known = (judged.length > 0 ? judged : deadlines).filter((site) => !open.includes(site));
   const [reason] = [...open.flatMap(timeoutText), ...unplaced];
-  const values = cellOf(known.flatMap(timeoutText));
+  const isAllUntimed = known.every(({ deadline }) => deadline.kind === 'none' && !deadline.onSomePaths);
+  const values = untimed ? `no timeout${isAllUntimed ? '' : ' on some calls'}` : cellOf(known.flatMap(timeoutText));
   const timeout = [values, reason].filter(Boolean).join('; elsewhere ');
-  return { ...common, timeout: timeout || `timeout unknown: no ${isTraced ? 'client' : 'call'} traced` };
+  const [{ row, dependency }] = uses;
+  return {
+    name: row.peer,
+    timeout: timeout || `timeout unknown: no ${uses.some((use) => use.row.calls > 0) ? 'client' : 'call'} traced`,
+    ...(untimed && { lacksTimeout: true }),
+    retries,
+    // Where the calls differ, the first one may have a timeout.
+    at: untimed && (!isAllUntimed || reason !== undefined) ? placeOf(untimed.location) : (row.at[0] ?? placeOf(dependency.at)),
+  };
 }
 
 function timeoutText(site: DeadlineSite): readonly string[] {
@@ -90,31 +86,69 @@ function timeoutText(site: DeadlineSite): readonly string[] {
   return timeoutsOf([site]).map(({ text }) => lead + text);
 }
 
-/** One phrase for each layer that retries. Different values belong to different calls. */
-function retryCell(rows: readonly ServiceDependency[]): string {
-  const either = (values: readonly (string | number)[]): string => [...new Set(values)].join(' or ');
-  const retries = rows.flatMap((row) => row.retries).filter(({ attempts }) => attempts !== 1);
-  const layers = [...groupBy(retries, ({ by }) => by)].map(([who, same]) => {
-    const counts = same.flatMap(({ attempts }) => (typeof attempts === 'number' ? attempts : [])).sort((a, b) => a - b);
-    const limits = [
-      ...(counts.length > 0 ? [`${either(counts)} attempts`] : []),
-      ...same.flatMap(({ attempts }) => (typeof attempts === 'number' ? [] : attempts === 'endless' ? 'no limit' : 'unknown limit')),
-    ];
-    const policy = [limits, same.map(({ backoff }) => BACKOFF[backoff]), same.map(({ jitter }) => JITTER[jitter])].map(either);
-    const distinct = new Set(same.map(({ attempts, backoff, jitter }) => [attempts, backoff, jitter].join())).size;
-    return `${who} retries (${who === 'code' && distinct > 1 ? `${distinct} policies, see guideline 3` : policy.join(', ')})`;
-  });
+/** One phrase for each layer that retries. `untraced` has the retries whose call is not known, and `reported` the sites of findings. */
+function retryCell(uses: readonly TracedDependency[], untraced: readonly RetryConstruct[], reported: ReadonlySet<string>): string {
+  const rows = uses.map(({ row }) => row);
+  const paths = new Set(uses.flatMap(({ dependency }) => dependency.calls.map(({ origin }) => origin.path)));
+  const nearby = untraced.filter(({ location }) => paths.has(location.path));
+  // A helper's policy is already counted at its calls.
+  const faulty = nearby.filter(({ purpose, location }) => purpose !== 'handed' && reported.has(siteKey(location)));
+  const own = uses.flatMap(({ retries }) => retries).filter(({ attempts }) => attempts.kind !== 'finite' || attempts.count !== 1);
   const mesh = rows.flatMap(({ meshAttempts = 1 }) => (meshAttempts > 1 ? meshAttempts : []));
-  return [...layers, ...(mesh.length > 0 ? [`mesh retries (${either(mesh)} attempts)`] : [])].join('; ');
+  const layers = [
+    ...libraryLayer(rows),
+    ...codeLayer(own, faulty),
+    ...(mesh.length > 0 ? [`mesh retries (${either(mesh)} attempts)`] : []),
+  ];
+  if (layers.length > 0) return layers.join('; ');
+  if (nearby.length > 0) return SEE_RETRIES;
+  const notes = uses.flatMap(({ deadlines }) => deadlines).flatMap(({ remedy }) => remedy.notes ?? []);
+  if (notes.some(({ tag }) => tag === 'retried write')) return 'retries unknown: a write may be sent again';
+  return rows.some(({ calls }) => calls > 0) ? 'no retry seen' : 'retries unknown: no call traced';
 }
 
-function packageRows({ gaps, system }: Reviewed): readonly PageDependency[] {
+/** Different values belong to different calls. */
+function libraryLayer(rows: readonly ServiceDependency[]): readonly string[] {
+  const retries = rows.flatMap((row) => row.retries).filter(({ by, attempts }) => by === 'library' && attempts !== 1);
+  return retries.length > 0 ? [`library retries (${policyText(retries)})`] : [];
+}
+
+/** The `possible` retries may repeat the same calls, so no policy is stated that one of them contradicts. */
+function codeLayer(own: readonly RetryConstruct[], possible: readonly RetryConstruct[]): readonly string[] {
+  const [policy, ...others] = new Set(own.map(codePolicy));
+  if (policy === undefined) return possible.length > 0 ? [`code ${SEE_RETRIES}`] : [];
+  if (others.length > 0) return ['code retries (policies differ, see guideline 3)'];
+  return [`code retries (${possible.every((retry) => codePolicy(retry) === policy) ? policy : 'policies may differ, see guideline 3'})`];
+}
+
+function codePolicy(retry: RetryConstruct): string {
+  const delays = retry.delay.kind === 'unknown' && retry.delay.elsewhere ? ['no backoff'] : undefined;
+  return policyText(retriesFor([], [withHelperFaults(retry)]), delays);
+}
+
+function policyText(retries: readonly Retry[], delays: readonly string[] = retries.map(({ backoff }) => BACKOFF[backoff])): string {
+  const counts = retries.flatMap(({ attempts }) => (typeof attempts === 'number' ? attempts : [])).sort((a, b) => a - b);
+  const limits = [
+    ...(counts.length > 0 ? [`${either(counts)} attempts`] : []),
+    ...retries.flatMap(({ attempts }) => (typeof attempts === 'number' ? [] : attempts === 'endless' ? 'no limit' : 'unknown limit')),
+  ];
+  return [limits, delays, retries.map(({ jitter }) => JITTER[jitter])].map(either).join(', ');
+}
+
+function either(values: readonly (string | number)[]): string {
+  return [...new Set(values)].join(' or ');
+}
+
+function packageRows({ gaps, system, sites }: Reviewed): readonly PageDependency[] {
+  const mayRetry = new Set(
+    sites.flatMap(({ path, retries }) => (retries.some((retry) => isListed(retry) && !retry.runsKnown) ? path : [])),
+  );
   const listed = new Set(system.edges.flatMap(({ calls }) => calls.map(({ library }) => library.id)));
   const clients = gaps.filter((gap) => CLIENT_PACKAGES.has(gap.kind) && gap.name !== undefined && !listed.has(gap.name));
   return [...groupBy(clients, (gap) => gap.name ?? '')].map(([name, [{ path, line = 1 }]]) => ({
     name,
     timeout: 'timeout unknown: package not followed',
-    retries: 'retries unknown',
+    retries: mayRetry.has(path) ? SEE_RETRIES : 'retries unknown: package not followed',
     at: placeOf({ path, line }),
   }));
 }

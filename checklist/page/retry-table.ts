@@ -17,13 +17,29 @@ const KEYS: Readonly<Record<RepeatedEffect['key'], string>> = {
 };
 
 export function retryTable({ sites }: Reviewed): readonly PageTable[] {
-  const retries = sites.flatMap((file) => file.retries).filter(isListed);
+  const retries = sites
+    .flatMap((file) => file.retries)
+    .filter(isListed)
+    .map(withHelperFaults);
   return tableOf({ id: 'retries', guideline: 3, title: 'Table of retries', columns: COLUMNS }, retries.map(rowOf));
 }
 
 /** A single attempt, or code that a workflow runs on every resume, is no retry. */
 export function isListed({ attempts, outsideStep }: RetryConstruct): boolean {
   return !outsideStep && (attempts.kind !== 'finite' || attempts.count !== 1);
+}
+
+/**
+ * A fault that a helper has for every caller is reported in the helper, and marked `elsewhere` at its calls.
+ * A delay with that mark is absent or fixed, so the tables print it as "no backoff".
+ */
+export function withHelperFaults(retry: RetryConstruct): RetryConstruct {
+  const { attempts, jitter } = retry;
+  return {
+    ...retry,
+    ...(attempts.kind === 'unknown' && attempts.elsewhere && { attempts: { kind: 'endless' } }),
+    ...(jitter.kind === 'unknown' && jitter.elsewhere && { jitter: { kind: 'no' } }),
+  };
 }
 
 function rowOf(retry: RetryConstruct): SiteRow {
@@ -48,7 +64,7 @@ function delayText({ delay }: RetryConstruct): string {
     case 'server-directed':
       return 'set by the server';
     case 'unknown':
-      return 'unknown';
+      return delay.elsewhere ? 'no backoff' : 'unknown';
   }
 }
 

@@ -56,7 +56,7 @@ describe('the table of dependencies', () => {
       'does not rule out a retry whose call was not traced',
       { 'p-retry': '6' },
       `import retry from 'p-retry'; ${route("await retry(() => req.task()); await fetch('https://parcels.io')")}`,
-      { retries: 'retries unknown: see guideline 3' },
+      { retries: 'code retries unknown: see guideline 3' },
     ],
     [
       'takes the AWS product from the command',
@@ -77,7 +77,7 @@ describe('the table of dependencies', () => {
       'lists a package that was not followed',
       { coinferry: '1' },
       `import coinferry from 'coinferry'; const ferry = coinferry({ key: process.env.KEY }); ${route('await ferry.payment.create(req.body)')}`,
-      { name: 'coinferry', timeout: 'timeout unknown: package not followed' },
+      { name: 'coinferry', timeout: 'timeout unknown: package not followed', retries: 'retries unknown: package not followed' },
     ],
   ])('%s', async (_title, packages, code, row) => {
     expect((await json(service(packages, code))).pageDependencies).toMatchObject([row]);
@@ -98,6 +98,75 @@ describe('the table of dependencies', () => {
     });
     expect(await page(root)).toMatch(/Target of main\.ts \| \*\*no timeout\*\*.+\n\| Target of preview\.ts \| 3 s/);
     expect((await json(root)).serviceDependencies).toMatchObject([{ peer: 'HTTP (unresolved)' }]);
+  });
+});
+
+describe('a dependency agrees with the findings', () => {
+  const GET = "fetch('https://parcels.io')";
+  const PAUSE = 'await new Promise((done) => setTimeout(done, 2000));';
+  const HELPER = `async function again(work) { while (true) { try { return await work(); } catch { ${PAUSE} } } }`;
+  const RETRY = "import retry from 'p-retry';";
+  const JITTERED = route(`await retry(() => ${GET}, { retries: 2, randomize: true })`);
+  const UNTRACED = route('await retry(() => req.task(), { retries: 5 })');
+  it.each([
+    [
+      'in a helper',
+      HELPER + route(`await again(() => ${GET})`),
+      'has no jitter',
+      { retries: 'code retries (no limit, no backoff, no jitter)' },
+    ],
+    [
+      'on an untraced retry beside a traced one',
+      RETRY + JITTERED + UNTRACED,
+      'has no jitter',
+      { retries: 'code retries (policies may differ, see guideline 3)' },
+    ],
+    [
+      'on one of two retries',
+      RETRY + JITTERED + route(`await retry(() => ${GET}, { retries: 5 })`),
+      'has no jitter',
+      { retries: 'code retries (policies differ, see guideline 3)' },
+    ],
+    [
+      "on an untraced retry beside the library's",
+      `${RETRY} import Stripe from 'stripe'; const billing = new Stripe(process.env.KEY); ${route('await billing.products.list()')} ${UNTRACED}`,
+      'has no jitter',
+      { retries: expect.stringMatching(/^library retries \(.+\); code retries unknown: see guideline 3$/) as unknown },
+    ],
+    [
+      'on a retry around a package that was not followed',
+      `${HELPER} import coinferry from 'coinferry'; const ferry = coinferry({ key: process.env.KEY });
+      ${route('await again(async () => { await ferry.payment.create(req.body); })')}`,
+      'has no jitter',
+      { name: 'coinferry', retries: 'retries unknown: see guideline 3' },
+    ],
+    [
+      'on a write that is sent again',
+      route("while (req.isOpen()) { try { await fetch('https://parcels.io', { method: 'POST' }); } catch {} }"),
+      'is then sent again',
+      { retries: 'retries unknown: a write may be sent again' },
+    ],
+    [
+      'on a call after one with a timeout',
+      route(`await fetch('https://parcels.io', { signal: AbortSignal.timeout(3000) });\nawait ${GET}`),
+      'has no timeout',
+      { timeout: 'no timeout on some calls', at: { line: 3 } },
+    ],
+    [
+      'on a call after one whose timeout is unknown',
+      route(`await fetch('https://parcels.io', req.body);\nawait ${GET}`),
+      'has no timeout',
+      { timeout: expect.stringMatching(/^no timeout; elsewhere timeout unknown: ./) as unknown, at: { line: 3 } },
+    ],
+  ])('%s', async (_title, code, finding, row) => {
+    const root = service({ 'p-retry': '6', stripe: '17', coinferry: '1' }, code);
+    expect((await json(root)).pageDependencies).toMatchObject([row]);
+    expect((await fallacies(root, 'check', '--preset', 'all', '--json')).stdout).toContain(finding);
+  });
+
+  it("gives a helper's faults at its call in the table of retries too", async () => {
+    const rows = await rowsOf(service({}, `${HELPER}\n${route(`await again(() => ${GET})`)}`));
+    expect(rows).toContainEqual([1, 'no limit', 'no backoff', 'no', '`fetch`', 'not needed']);
   });
 });
 
