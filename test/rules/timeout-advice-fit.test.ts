@@ -107,7 +107,7 @@ describe('a pool behind an ORM', () => {
     ],
   ])('is advised a race: %s %s', (orm, call) => {
     expect(broken(MYSQL + orm, call).map(({ fix }) => fix)).toEqual([
-      'Wrap each call in `Promise.race` with a timer of 5000 ms, and then suppress this finding.',
+      'Wrap each query, and also each whole transaction, in `Promise.race` with a timer of 5000 ms, and then suppress this finding.',
     ]);
   });
 
@@ -123,4 +123,22 @@ describe('a pool behind an ORM', () => {
     expect(finding?.fix).toMatch(/statement_timeout: 5000.*Behind PgBouncer/);
     expect(finding?.notes?.join()).not.toMatch(/release\(|cancel\(|PgBouncer/);
   });
+});
+
+it('keeps the network and the secret when it replaces a hosted provider of ethers 5', async () => {
+  const judge = (provider: string) =>
+    check(
+      {
+        'fallacies.config.json': JSON.stringify({ rules: { 'require-timeout': { options: { max: 30_000 } } } }),
+        'chain.ts': `import express from 'express'; import { InfuraProvider, StaticJsonRpcProvider } from '@ethersproject/providers';
+      const { url, network, key } = process.env; const chain = ${provider};
+      express().get('/', async (req, res) => res.json(await chain.getBlockNumber()));`,
+      },
+      { '@ethersproject/providers': '5.8.0' },
+    );
+  const advised = 'new StaticJsonRpcProvider({ url, timeout: 10000 }, network)';
+  const [finding] = await judge('new InfuraProvider(network, key)');
+  expect(finding?.fix).toContain(advised);
+  expect(finding?.fix).toContain("user: '', password");
+  expect(await judge(advised)).toEqual([]);
 });

@@ -53,7 +53,12 @@ export default {
       ],
       fix: 'pass `{ url, timeout: 10000 }` as the first argument of the provider',
     },
-    hosted: { byDefault, options: [], fix: 'use `new StaticJsonRpcProvider({ url, timeout: 10000 })` with the URL of the hosted service' },
+    // Without a network, the provider tries to detect it, and a call to a silent node waits for four timeouts.
+    hosted: {
+      byDefault,
+      options: [],
+      fix: "use `new StaticJsonRpcProvider({ url, timeout: 10000 }, network)` with the service's URL, adding `user: '', password` for a project secret",
+    },
   },
   retries: {
     client: {

@@ -21,7 +21,11 @@ export function suppressAfterRace<T extends Advice>(advice: T): T {
 }
 
 /** For a driver that takes a timeout only with each query. The ORM's calls are not traced back to the pool either. */
-export const raceBehindOrm: Advice = suppressAfterRace(timerRace('the ORM passes no timeout with its queries'));
+export const raceBehindOrm: Advice = suppressAfterRace({
+  ...timerRace('the ORM passes no timeout with its queries'),
+  // The ORM's ROLLBACK waits behind a query that lost its race.
+  fix: 'wrap each query, and also each whole transaction, in `Promise.race` with a timer of 5000 ms',
+});
 
 /** The names under which SDKs take a timeout, a signal or a transport. They apply to libraries with no known safe option. */
 export const unlistedOptions: Readonly<Record<'durations' | 'objects' | 'groups' | 'setters', readonly string[]>> = {
