@@ -15,6 +15,7 @@ it.each([
   ['0.5.0', 'billing'],
   ['0.6.0', 'billing'],
   ['0.7.0', 'billing'],
+  ['0.8.0', 'billing'],
 ])("the files of %s are valid by today's schemas", (version, service) => {
   const { released, releasedCheck, readJson, copyOfService } = storedRelease(version, service);
   expect(violations('findings', releasedCheck)).toEqual([]);

@@ -8,14 +8,12 @@ import { checkJson, fallacies } from '../support/real-cli.ts';
 import { violations } from '../support/schemas.ts';
 import { edit, expectEntriesOf, GATES, identities, lostLines, storedRelease, storedTexts } from './stored-release.ts';
 
-const { released, releasedCheck, copyOfService, output, review, reviewSinceRelease, mergedPage } = storedRelease('0.7.0', 'billing');
-const UNCHANGED_ENTRIES = { new: [], closed: [], recheck: [], dismissed: [], unchanged: 12 };
 const MARKS = /"(?:stale|closedSince)"/g;
 
 /** The texts of the answers file, in the parts between citations, line breaks and markup, which each format renders in its own way. */
 function storedPhrases(root: string): [string, string][] {
   return storedTexts(root)
-    .filter(([key]) => !/\/(?:inline|knownOutcomes)\b/.test(key))
+    .filter(([key]) => !/\/(?:inline|knownOutcomes|keptState)\b/.test(key))
     .flatMap(([key, text]) => text.split(/\[[^[\]]+\]|(?:^|\n)\d\. |`/).map((phrase): [string, string] => [key, phrase.trim()]));
 }
 
@@ -33,13 +31,19 @@ function citedLines(report: Review, shift = 0): string[] {
   return lines.toSorted();
 }
 
-describe('the files of 0.7.0', () => {
+describe.each([
+  { version: '0.7.0', baselined: 21, risks: 12, commit: '6f210c5' },
+  { version: '0.8.0', baselined: 22, risks: 13, commit: '532189c' },
+])('the files of $version', ({ version, baselined, risks, commit }) => {
+  const { released, releasedCheck, copyOfService, output, review, reviewSinceRelease, mergedPage } = storedRelease(version, 'billing');
+  const UNCHANGED_ENTRIES = { new: [], closed: [], recheck: [], dismissed: [], unchanged: risks };
+
   it('give the same findings, suppressions, hotspots and recorded risks, and a baseline that accepts them all', async () => {
     const root = copyOfService();
     const current = await checkJson(root, '--no-baseline', '--show', 'hotspots', '--show', 'risks');
-    expect(releasedCheck.findings).toHaveLength(23);
+    expect(releasedCheck.findings).toHaveLength(baselined + 2);
     expect(identities(current)).toEqual(identities(releasedCheck));
-    expect((await checkJson(root)).summary).toMatchObject({ baselined: 21, suppressed: 2 });
+    expect((await checkJson(root)).summary).toMatchObject({ baselined, suppressed: 2 });
     expect(await fallacies(root, 'check', ...GATES)).toMatchObject({ code: 0, stderr: '' });
   });
 
@@ -56,7 +60,7 @@ describe('the files of 0.7.0', () => {
     expect(current.changes?.conclusion).toBeUndefined();
   });
 
-  it('give a warning only about their drafts, as they did in 0.7.0', async () => {
+  it('give a warning only about their drafts, as they did in that release', async () => {
     const { stderr } = await fallacies(copyOfService(), 'review', '--format', 'json', '--date', released.date);
     expect(stderr.trim().split('\n')).toEqual([expect.stringContaining('18 drafts')]);
   });
@@ -64,13 +68,15 @@ describe('the files of 0.7.0', () => {
   it.each(['md', 'html'])('show their texts in the %s document or its evidence, with nothing to recheck', async (format) => {
     const root = copyOfService();
     const pages = (await output(root, 'review', '--format', format)) + (await output(root, 'review', '--format', format, '--evidence'));
-    // 0.7.0 did not print these as stored either: the fix and notes of a closed risk, stakes, whole hashes, and the verdict in lower case.
+    // Neither release printed these as stored: the fix and notes of a closed risk, stakes, whole hashes, and the verdict in lower case.
     const onlyInJson =
       /^risks\/(?:hanging-mail|lost-job|outlasted-lock|slow-rates|stuck-mailer)\/(?:fix|places)|\/(?:stakes|also|commit|verdict)\b/;
     const texts = storedPhrases(root).filter(([key]) => !onlyInJson.test(key));
     expect(texts.length).toBeGreaterThan(350);
-    expect(texts.filter(([, text]) => !pages.includes(text))).toEqual([]);
-    for (const text of ['Approved with conditions', '6f210c5']) expect(pages).toContain(text);
+    // Labels in a Mermaid map are escaped, as in `#61;`.
+    const shown = pages.replaceAll(/#(\d{2});/g, (_match, code: string) => String.fromCodePoint(Number(code)));
+    expect(texts.filter(([, text]) => !shown.includes(text))).toEqual([]);
+    for (const text of ['Approved with conditions', commit]) expect(pages).toContain(text);
     expect(pages.match(/[[>](?:recheck|outdated)|place lost/gi)).toBeNull();
   });
 
