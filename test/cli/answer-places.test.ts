@@ -1,9 +1,9 @@
 import { renameSync } from 'node:fs';
 import path from 'node:path';
-import { expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { answersText, RELEASE, riskFlags, SIGNED } from '../support/answer-project.ts';
-import { editJoin, placesOf, placesProject, reviewOf, statesOf } from '../support/places-project.ts';
-import { fallacies } from '../support/real-cli.ts';
+import { editJoin, LEAVE, placesOf, placesProject, reviewOf, statesOf } from '../support/places-project.ts';
+import { answerBatch, fallacies } from '../support/real-cli.ts';
 
 async function answer(root: string, ...argv: string[]) {
   const { code, stdout, stderr } = await fallacies(root, 'answer', ...argv);
@@ -77,4 +77,57 @@ it('tells a team that only rates how far it is', async () => {
   expect(await answer(placesProject(), 'G4', '--rating', 'met', '--why', 'No clocks')).toBe(
     'Recorded G4.\nProgress: 0 of 3 places answered, 1 of 10 guidelines rated, no outcome yet.\n',
   );
+});
+
+describe('a place that stands for two hotspots', () => {
+  const POOLS = `import { Pool } from 'pg';
+const orders = new Pool({ connectionString: process.env.ORDERS_URL, connectionTimeoutMillis: 2000 });
+const users = new Pool({ connectionString: process.env.USERS_URL, connectionTimeoutMillis: 2000 });
+orders.on('error', console.error);
+users.on('error', console.error);
+export const ping = () => Promise.all([orders.query('SELECT 1'), users.query('SELECT 1')]);\n`;
+  const poolPlaces = async (root: string) => placesOf(await reviewOf(root)).filter(({ kind }) => kind === 'url-timeout');
+
+  async function joinedPlace() {
+    const root = placesProject({ 'src/pools.js': POOLS });
+    const [place] = await poolPlaces(root);
+    expect(place.members).toHaveLength(1);
+    return { root, place };
+  }
+
+  it.each([
+    ['id', ['--dismiss', 'Safe'], 'settled'],
+    ['id', ['--risk', 'Queries hang'], 'risk'],
+    ['src/pools.js:2', ['--dismiss', 'Safe'], 'settled'],
+    ['src/pools.js:2', ['--accept', 'Rare', '--expires', '2999-01-01'], 'settled'],
+    ['src/pools.js:2', ['--covered-by', 'R1'], 'risk'],
+    ['src/pools.js:3', ['--risk', 'Queries hang'], 'risk'],
+  ])('is answered whole by %s with %j, and opened whole by its line', async (name, flags, state) => {
+    const { root, place } = await joinedPlace();
+    await answer(root, ...riskFlags('Known', 'src/join.js:1'));
+    await answer(root, name === 'id' ? place.id : name, ...flags);
+    expect(await poolPlaces(root)).toMatchObject([{ id: place.id, members: place.members, state }]);
+    await answer(root, name === 'id' ? 'src/pools.js:2' : name, '--remove');
+    expect(await poolPlaces(root)).toEqual([place]);
+  });
+
+  it('splits when --answer names one hotspot', async () => {
+    const { root, place } = await joinedPlace();
+    await answer(root, place.id, '--answer', 'yes', '--why', 'Safe');
+    const states = Object.fromEntries((await poolPlaces(root)).map(({ at, state }) => [at.line, state]));
+    expect(states).toEqual({ 2: 'settled', 3: 'open' });
+  });
+});
+
+it.each(['before', 'after'])("keeps a member's own answer that comes %s that of its place in a batch", async (order) => {
+  const root = placesProject({ 'src/join.js': LEAVE });
+  const { id, members = [] } = placesOf(await reviewOf(root))[0] ?? expect.unreachable();
+  const [member = ''] = members;
+  const entries = [
+    { id: member, answer: 'no', why: 'A player returns' },
+    { id, dismissed: 'A team may be empty' },
+  ];
+  expect((await answerBatch(root, order === 'before' ? entries : entries.toReversed())).code).toBe(0);
+  const states = Object.fromEntries(placesOf(await reviewOf(root)).map((place) => [place.id, place.state]));
+  expect(states).toMatchObject({ [id]: 'settled', [member]: 'risk' });
 });

@@ -1,4 +1,4 @@
-import { truncateSync } from 'node:fs';
+import { readdirSync, readFileSync, truncateSync } from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';
 import type { Review } from '../../src/index.ts';
@@ -64,4 +64,16 @@ it.each(['check', 'baseline'])('%s refuses an oversized baseline', async (comman
   truncateSync(path.join(root, 'fallacies-baseline.json'), 32 * 2 ** 20 + 1);
   const { code, stderr } = await fallacies(root, command);
   expect([code, stderr]).toEqual([2, expect.stringContaining('fallacies-baseline.json:1: it is larger than 32 MiB')]);
+});
+
+it('keeps the baseline if new findings would make it too large to read', async () => {
+  // The entry of a rule that did not run is kept, so one long name fills the file.
+  const entry = { path: 'src/a.js', rule: 'x'.repeat(32 * 2 ** 20 - 300), fingerprint: '0'.repeat(32), key: '0'.repeat(32) };
+  const text = JSON.stringify({ version: 1, findings: [entry] });
+  const root = answerProject({ 'fallacies-baseline.json': text });
+  const files = readdirSync(root);
+  const { code, stderr } = await fallacies(root, 'baseline');
+  expect([code, stderr]).toEqual([2, expect.stringContaining('fallacies-baseline.json cannot be written: it is larger than 32 MiB')]);
+  expect(readFileSync(path.join(root, 'fallacies-baseline.json')).equals(Buffer.from(text))).toBe(true);
+  expect(readdirSync(root)).toEqual(files);
 });

@@ -7,6 +7,7 @@ import { slowIt } from '../support/sample.ts';
 import { readAnswers } from '../../src/api/answers-file.ts';
 import { answerProject, answersText, RELEASE, riskFlags, SIGNED } from '../support/answer-project.ts';
 import { installCli, installedCli, runInstalled } from '../support/installed-cli.ts';
+import { LEAVE, placesProject, reviewOf, statesOf } from '../support/places-project.ts';
 import { hasScript, inTerminal } from '../support/pseudo-terminal.ts';
 
 beforeAll(installCli);
@@ -62,6 +63,50 @@ describe.skipIf(!hasScript)('the prompts, in a terminal from util-linux script',
       { answer: 'no', why: 'Anyone can release it.', places: [{ path: 'src/b.js' }] },
       { answer: 'yes', by: 'checkout team', places: [{ path: 'src/a.js' }, { path: 'src/c.js' }] },
     ]);
+  });
+
+  it('settle one place as fine, and record a risk at another', async () => {
+    const root = placesProject();
+    const session = start(root);
+    await session.choose('Places');
+    await session.choose('Go through them');
+    expect(await session.choose('Fine')).toContain('src/join.js:6');
+    await session.type('Why is it harmless?', 'A job repairs it.');
+    expect(await session.choose('Risk')).toContain('src/join.js:11');
+    await session.type('What goes wrong?', 'Half done');
+    await session.choose('high');
+    await session.choose('Back');
+    await session.choose('Quit');
+    expect(await session.exited).toBe(0);
+    expect(await statesOf(root)).toEqual(['settled', 'risk', 'open']);
+    expect(answersText(root)).toContain('why: A job repairs it.');
+    expect((await reviewOf(root)).reviewerRisks).toMatchObject([{ what: 'Half done', severity: 'high', at: { line: 11 } }]);
+  });
+
+  slowIt('record one risk for all places of a question', async () => {
+    const root = placesProject();
+    const session = start(root);
+    await session.choose('Places');
+    expect(await session.choose('Risk')).toContain('for all 2 places');
+    await session.type('What goes wrong?', 'Half done');
+    await session.choose('low');
+    await session.choose('Back');
+    await session.choose('Quit');
+    expect(await session.exited).toBe(0);
+    expect(await statesOf(root)).toEqual(['risk', 'risk', 'open']);
+    expect(readAnswers(root)?.risks).toMatchObject([{ severity: 'low', places: [{ line: 6 }, { line: 11 }] }]);
+  });
+
+  slowIt('do not ask again about a hotspot that was answered with its place', async () => {
+    const root = placesProject({ 'src/join.js': LEAVE });
+    const session = start(root);
+    await session.choose('Places');
+    await session.choose('Fine');
+    await session.type('Why is it harmless?', 'One captain edits a team.');
+    expect(await session.choose('Back')).toContain('src/lock.js:2');
+    await session.choose('Quit');
+    expect(await session.exited).toBe(0);
+    expect(await statesOf(root)).toEqual(['settled', 'open']);
   });
 
   slowIt('repair a lost place, and keep its note and the other place', async () => {

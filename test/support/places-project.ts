@@ -19,6 +19,17 @@ const db = new Pool({ connectionTimeoutMillis: 2000, query_timeout: 5000 }); db.
 const app = express();
 ${route('member')}${route('guest')}app.listen(3000);\n`;
 
+/** One place: a row of the inventory, and the hotspot that joins it. */
+export const LEAVE = `import express from 'express';
+import mongoose from 'mongoose';
+const Team = mongoose.model('Team', new mongoose.Schema({}));
+express().post('/leave', async ({ body }) => {
+  const team = await Team.findById(body.id);
+  if (team.players.length < 2) return;
+  team.players = team.players.filter((name) => name !== body.name);
+  await team.save();
+}).listen(3000);\n`;
+
 /** Also has a hotspot and a finding. */
 export function placesProject(files: Readonly<Record<string, string>> = {}): string {
   return scratch({

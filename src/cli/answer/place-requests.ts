@@ -19,12 +19,17 @@ export function resolvePlaces(
   const { review } = code;
   if (review === undefined) return requests;
   const taken = new Set([...entries.map(({ id }) => id), ...requests.flatMap(({ ids }) => ids)]);
+  const answered = requests.flatMap((one) =>
+    'error' in one || (one.answer ?? one.dismissed ?? one.title ?? one.risk) === undefined ? [] : one.ids,
+  );
   return requests.map((request) => {
     if ('error' in request || request.shown) return request;
     try {
       const { seen, ids, title } = request;
       const isOwn = (typed: string): boolean => entries.some((entry) => hasChosenId(entry) && entry.id === typed);
-      const named = seen ? [seen] : ids.map((typed) => (isOwn(typed) ? undefined : placeNamed(typed, request, review, code)));
+      const named = seen
+        ? [seen]
+        : ids.map((typed) => (isOwn(typed) ? undefined : withoutMembers(placeNamed(typed, request, review, code), answered)));
       const qualified = ids.flatMap((typed, index) => named[index]?.ids.map((id) => `${named[index]?.section ?? ''}/${id}`) ?? typed);
       const [first] = named;
       if (title === undefined || first === undefined || named.includes(undefined)) return seen ? request : { ...request, ids: qualified };
@@ -63,6 +68,13 @@ function placeNamed(typed: string, request: Request, review: Review, code: CodeB
   if (request.dismissed !== undefined) return review.findings.some(({ fingerprint }) => fingerprint === id) ? undefined : whole(id);
   // With the other flags, a hotspot's id names that hotspot alone.
   return findHotspot(id, review) || (request.answer ?? request.risk) === undefined ? undefined : whole(id);
+}
+
+/** A member that the batch answers by its own id does not also take the answer of its place. */
+function withoutMembers(place: Subject | undefined, answered: readonly string[]): Subject | undefined {
+  if (place === undefined) return undefined;
+  const [id, ...members] = place.ids;
+  return { ...place, ids: [id, ...members.filter((member) => !answered.some((typed) => namesFingerprint(typed, member)))] };
 }
 
 /** The open risk with this title that already covers the place. */

@@ -49,6 +49,8 @@ class Walkthrough {
   readonly #dialog: Dialog;
   readonly #forms: Forms;
   readonly #proposed: boolean;
+  /** The ids that were recorded since the current part was listed. */
+  readonly #answered = new Set<string>();
   #hasChangedOthers = false;
 
   constructor(recorder: Recorder, dialog: Dialog, proposed: boolean) {
@@ -83,6 +85,7 @@ class Walkthrough {
   /** Each part is listed when it starts, since answers to hotspots can settle items. */
   async #walkParts(parts: readonly Part[]): Promise<void> {
     for (const part of parts) {
+      this.#answered.clear();
       const entries = entriesOf(part, await this.#recorder.open());
       if ((await this.#walk(entries)) === 'menu') return;
     }
@@ -114,14 +117,19 @@ class Walkthrough {
 
   async #walk(entries: readonly OpenEntry[]): Promise<Next> {
     for (const view of this.#viewsOf(entries)) {
-      if ((await this.#ask(await this.#refreshed(view))) === 'menu') return 'menu';
+      const current = await this.#refreshed(view);
+      if (current && (await this.#ask(current)) === 'menu') return 'menu';
     }
     return 'continue';
   }
 
-  /** Merging a duplicate changes other entries of the list that is being walked. */
-  async #refreshed(view: View): Promise<View> {
-    const { stored } = view.entry;
+  /** Merging a duplicate, or answering a place with its members, changes other entries of the list that is being walked. */
+  async #refreshed(view: View): Promise<View | undefined> {
+    const { kind, ids, stored } = view.entry;
+    if (kind === 'hotspot' && ids.some((id) => this.#answered.has(id))) {
+      const entry = (await this.#recorder.open()).find((one) => one.kind === kind && one.ids.some((id) => ids.includes(id)));
+      return entry && { ...view, entry };
+    }
     if (stored === undefined || !this.#hasChangedOthers) return view;
     const current = [...(await this.#recorder.open()), ...(await this.#confirmedRisks())];
     return { ...view, entry: current.find((one) => one.section === stored.section && one.stored?.id === stored.id) ?? view.entry };
@@ -231,6 +239,7 @@ class Walkthrough {
         'success',
         outcomes.map((outcome) => describeOutcome(outcome)),
       );
+      for (const id of outcomes.flatMap(({ ids }) => ids)) this.#answered.add(id);
       this.#hasChangedOthers ||= outcomes.some(({ action, outcome }) => action === 'removed' || outcome !== undefined);
       this.#dialog.say(
         'message',
