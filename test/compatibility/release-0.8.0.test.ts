@@ -19,8 +19,8 @@ describe('the files of 0.8.0', () => {
     expect(released.inventory).toHaveLength(4);
     const { changes } = await reviewSinceRelease(copyOfService());
     expect(changes?.places).toMatchObject({ new: [], gone: [], ratedGuidelines: [] });
-    // The copy has no git history, which alone can date the kinds that 0.8.0 did not list.
-    expect(new Set(changes?.places?.notCompared.map(({ kind }) => kind))).toEqual(new Set(['process-ends', 'ignored-finding']));
+    // The copy has no git history, which alone can date a kind that 0.8.0 did not list.
+    expect(new Set(changes?.places?.notCompared.map(({ kind }) => kind))).toEqual(new Set(['ignored-finding']));
   });
 
   it('answer the places of their hotspots', async () => {
