@@ -54,8 +54,11 @@ slowIt(
     const [hotspot = 'no hotspot'] = openHotspotsOf(JSON.parse(read('before.json')) as Review).map(({ fingerprint }) =>
       shortId(fingerprint),
     );
-    const [listed, recorded] = others.map((script) => run(script.replace('HOTSPOT_ID', hotspot)));
-    expect(listed).toContain(hotspot);
+    const [listed, recorded] = others.map((script) => run(script.replace('PLACE_ID', hotspot)));
+    for (const id of [hotspot, 'b28a7875', '1d0bf743']) {
+      expect(listed).toContain(id);
+      expect(read('design-review.yml')).toContain(id);
+    }
     expect(recorded).toMatch(/Guidelines 1, 2, 4, .+ have no rating/);
     expect(read('review.md')).toMatch(
       /Do not take real payments[^]+## Agenda[^]+### D1\. [^]+Ann pays[^]+A customer is charged twice[^]+payments\/src\/main\.ts#L19/,
@@ -68,7 +71,11 @@ slowIt(
     expect(reviewerRisks).toContainEqual(
       expect.objectContaining({ id: 'charge-without-an-order', proposedOutcome: expect.objectContaining({ status: 'fixed' }) as object }),
     );
-    expect(changes?.reviewers?.recheck.map(({ id }) => id)).toEqual([hotspot, 'charge-without-an-order', '10.5']);
+    expect(changes?.reviewers?.recheck.map(({ id }) => id)).toEqual([
+      'charge-without-an-order',
+      'a-repeated-request-charges-again',
+      '10.5',
+    ]);
     expect(runInstalled(cwd, ['merge', 'after.json']).stdout).toMatch(/Charge without an order.*as fixed.*await payments\.post/);
   },
   240_000,
