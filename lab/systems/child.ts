@@ -33,7 +33,9 @@ function run(name: string, args: readonly string[], exitCode: 0 | 1, options: { 
   assert.ok(status === exitCode && (status === 0 || stdout !== ''), `${name} exited with ${String(status)}: ${error?.message ?? stderr}`);
   // Only a slow run prints its progress.
   const messages = stderr.replace(/^fallacies: .+ \d+\/\d+ \(\d+ s\)\n/gm, '');
-  outputs[name] = `${stdout}\n-- stderr\n${messages}`.replace(`Root: ${options.cwd ?? ROOT}`, 'Root: ROOT');
+  // Without a git remote, the HTML page's key in the browser's storage is a digest of the root.
+  const printed = stdout.replace(/(?<=id="form-data">\{"identity":")\w+/, 'ROOT');
+  outputs[name] = `${printed}\n-- stderr\n${messages}`.replace(`Root: ${options.cwd ?? ROOT}`, 'Root: ROOT');
 }
 
 function checkFormats(): void {
