@@ -7,7 +7,7 @@ export const USAGE = `npm run accuracy -- --corpus DIR | --sarif DIR   holds fin
   --sarif DIR        score DIR/<owner>+<name>.sarif instead of running anything
   --out DIR          keep the SARIF files there (default: a new temporary folder)
   --more             the development set (labels/more) instead, which does not decide whether a version is accepted
-  --held-out         the repositories of labels/held-out, on which nothing is developed: figures and samples, no lists
+  --held-out         the repositories of labels/held-out: figures and samples, no lists
   --repo NAME        only this repository (owner/name or name); may be repeated
   --rule RULE        only this rule
   --disable ID       run the sources without this name heuristic (TOPIC/NAME) or topic; may be repeated

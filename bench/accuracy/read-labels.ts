@@ -6,7 +6,7 @@ import type { Dispute, Label, LabelSet } from './label.ts';
 export const labelsFolder = fileURLToPath(new URL('labels/', import.meta.url));
 const disputesFile = fileURLToPath(new URL('disputes.jsonl', import.meta.url));
 
-/** The repositories by which a version is accepted, further ones to develop on, and those on which nothing is developed. */
+/** The repositories by which a version is accepted, further ones to develop on, and those that are held out. */
 export type LabelFolder = '' | 'more' | 'held-out';
 
 /** Every labelled repository, in alphabetical order of its file. */
