@@ -26,7 +26,7 @@ function namesOf(kind, { choice }) {
 
 const wordsOf = (kind, values) => ['choice', ...namesOf(kind, values)].map((name) => textOf(values, name));
 const isSame = (kind, a, b) => wordsOf(kind, a).join('\n') === wordsOf(kind, b).join('\n');
-const describe = ({ kind, values }) => capitalised(wordsOf(kind, values).filter(Boolean).join(' · '));
+const describe = ({ kind, values }) => capitalised(wordsOf(kind, values).filter(Boolean).join(' \u00B7 '));
 
 function prefilled(key) {
   const { values, isOpen } = recorded[key] ?? {};
@@ -163,7 +163,7 @@ function setUpField(key, slots) {
     const edit = state.edits[key];
     const replaced = recorded[key]?.values.choice ? ', in place of: ' + recorded[key].values.choice : '';
     for (const [index, slot] of slots.entries()) {
-      const printed = edit && (isAssignment ? textOf(values, namesOf(kind, values)[index]) : ' ☑ ' + describe(edit) + ' (not yet recorded)' + replaced);
+      const printed = edit && (isAssignment ? textOf(values, namesOf(kind, values)[index]) : ' \u2611 ' + describe(edit) + ' (not yet recorded)' + replaced);
       slot.firstChild.replaceChildren(...(edit ? [printed] : blanks[index]));
     }
     warning.replaceChildren();
