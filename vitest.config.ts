@@ -19,7 +19,7 @@ const workers = {
 const never = ['**/node_modules/**', '**/dist/**', 'fixtures/**', 'lab/**', 'bench/**'];
 
 // A sampled run leaves out the files in which every test is slow. `slowIt` leaves out single tests.
-const slowFiles = process.env.FALLACIES_TEST_SAMPLE === '1' ? ['test/e2e/{risk-outcomes,small-heap,turborepo,typescript-7}.test.ts'] : [];
+const slowFiles = process.env.FALLACIES_TEST_SAMPLE === '1' ? ['test/e2e/{released-types,risk-outcomes,small-heap,turborepo,typescript-7}.test.ts'] : [];
 
 export default defineConfig({
   test: {

@@ -1,19 +1,18 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
-import { describe, expect } from 'vitest';
-import { slowIt } from '../support/sample.ts';
+import { describe, expect, it } from 'vitest';
 import { declarationErrors, typeBreaks } from '../support/type-breaks.ts';
 
 const FOLDER = path.resolve(import.meta.dirname, '../../fixtures/compatibility/declarations');
 const declarationsOf = (release: string, name = 'index'): string => readFileSync(path.join(FOLDER, release, `${name}.d.ts`), 'utf8');
 
 describe.each(readdirSync(FOLDER))('a program that was written against the types of %s', (release) => {
-  slowIt('compiles with the library', () => {
+  it('compiles with the library', () => {
     expect(typeBreaks(declarationsOf(release))).toEqual({});
     expect(declarationErrors()).toBe('');
   });
 
-  slowIt('compiles with the plugin', () => {
+  it('compiles with the plugin', () => {
     expect(typeBreaks(declarationsOf(release, 'eslint'), 'fallacies/eslint')).toEqual({});
   });
 });
@@ -24,7 +23,7 @@ function breaksWith(...edits: readonly (readonly [string, string])[]): Record<st
 }
 
 describe('the check of released types', () => {
-  slowIt('fails on three fields as 0.7.0 declared them', () => {
+  it('fails on three fields as 0.7.0 declared them', () => {
     const breaks = breaksWith(
       ['usedBy?: readonly (string | DependencyUse)[]', 'usedBy?: readonly string[]'],
       ['how?: readonly Note[]', 'how?: string'],
@@ -36,7 +35,7 @@ describe('the check of released types', () => {
     expect(breaks.analyse).toContain("'sites'");
   });
 
-  slowIt('fails on a removed export or optional field, a wider union, and an argument that is no longer accepted', () => {
+  it('fails on a removed export or optional field, a wider union, and an argument that is no longer accepted', () => {
     const breaks = breaksWith(
       ['export type {', 'export type { Note as Remark,'],
       ['interface Progress {', 'interface Progress { readonly file?: string;'],
