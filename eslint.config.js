@@ -27,6 +27,7 @@ export default defineConfig(
   },
   {
     files: PURE,
+    ignores: ['src/report/review/html/browser/**'],
     rules: {
       'no-restricted-globals': ['error', ...['process', 'console', 'fetch', 'setTimeout', 'setInterval', 'performance'].map(machine)],
       'no-restricted-syntax': [

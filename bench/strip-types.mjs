@@ -2,9 +2,11 @@
 import { readFile } from 'node:fs/promises';
 import { fileURLToPath } from 'node:url';
 import { transformSync } from 'rolldown/utils';
+import { INLINE, inlineModule } from '../scripts/inline-asset.mjs';
 
 /** @type {import('node:module').LoadHook} */
 export async function load(url, context, nextLoad) {
+  if (url.endsWith(INLINE)) return { format: 'module', source: await inlineModule(fileURLToPath(url)), shortCircuit: true };
   if (!new URL(url).pathname.endsWith('.ts')) return nextLoad(url, context);
   const file = fileURLToPath(url);
   const options = { target: 'node20.19', tsconfig: false, typescript: { onlyRemoveTypeImports: true }, sourcemap: true };

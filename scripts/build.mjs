@@ -7,6 +7,7 @@ import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { rolldown } from 'rolldown';
 import { digestInputs, isInput } from './build-inputs.mjs';
+import { inlinePlugin } from './inline-asset.mjs';
 
 const root = path.resolve(path.dirname(fileURLToPath(import.meta.url)), '..');
 const manifest = JSON.parse(readFileSync(path.join(root, 'package.json'), 'utf8'));
@@ -29,6 +30,7 @@ async function bundle() {
     input: entries,
     platform: 'node',
     external: isProvided,
+    plugins: [inlinePlugin],
     onLog(level, log, print) {
       // An import that is neither provided nor found would fail only at the user's.
       if (log.code === 'UNRESOLVED_IMPORT') throw new Error(log.message);

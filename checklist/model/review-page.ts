@@ -40,6 +40,8 @@ export interface QuestionPlace {
   readonly at: Place;
   /** The other places that the text rests on. */
   readonly also: readonly Place[];
+  /** Every line that the text rests on, `at` first, with its part in it. */
+  readonly lines?: readonly LabelledLine[];
   readonly state: PlaceState;
   /** The fingerprints of further hotspots that it stands for: those with the same cause or line, and the same answer. */
   readonly members?: readonly string[];
@@ -66,6 +68,35 @@ export interface ProblemPlace {
   readonly text: string;
   /** A comment ignores it, but lacks what an acceptance needs. */
   readonly ignored?: true;
+  /** Every line that the text rests on, `at` first, with its part in it. */
+  readonly lines?: readonly LabelledLine[];
+  /** Those of its findings. Absent for what a check of the whole system found. */
+  readonly fingerprints?: readonly string[];
+  /** Its advice with every caution, if that is not the problem's. */
+  readonly fix?: string;
+  /** The ids of the questions' places that state the same fact about the same code. */
+  readonly repeatedBy?: readonly string[];
+}
+
+export interface LabelledLine {
+  readonly path: string;
+  readonly line: number;
+  /** A few words, such as `first write`. Names from the code are in backticks. */
+  readonly label: string;
+}
+
+/** An entry of the list with which the page starts. */
+export interface AgendaEntry {
+  /** `problem` or `place`. */
+  readonly kind: string;
+  /** That of a `PageProblem` or of a `QuestionPlace`. */
+  readonly id: string;
+  /** Here and in `text`, names from the code are in backticks. */
+  readonly title: string;
+  readonly text: string;
+  readonly at: Place;
+  /** The other problems and places to discuss with it, each in a few words. */
+  readonly also: readonly Pick<AgendaEntry, 'kind' | 'id' | 'title'>[];
 }
 
 /** A function in which different faults and facts meet. */
@@ -94,6 +125,19 @@ export interface PageDependency {
   readonly lacksTimeout?: true;
   readonly retries: string;
   readonly at: Place;
+  /** The services that use it. */
+  readonly users?: readonly DependencyUser[];
+  /** The entry points that can reach one of its calls, as indexes into each service's `entryPoints`. They need not fail with it. */
+  readonly reachedFrom?: readonly { readonly service: string; readonly entryPoints: readonly number[] }[];
+}
+
+export interface DependencyUser {
+  readonly service: string;
+  /** It only sends or receives messages. */
+  readonly async?: true;
+  /** The peer was inferred from a name. */
+  readonly inferred?: true;
+  readonly lacksTimeout?: true;
 }
 
 /** The sites of one kind, whatever their verdict. Columns and wording may change. */

@@ -1,0 +1,30 @@
+// `import text from './file?inline'` gives a style sheet, or a bundled browser script, as a string. The build and the source loader share it.
+import { readFile } from 'node:fs/promises';
+import path from 'node:path';
+
+export const INLINE = '?inline';
+
+async function bundleForBrowser(file) {
+  const { build } = await import('rolldown');
+  const transform = { target: 'es2022' };
+  const { output } = await build({ input: file, platform: 'browser', transform, write: false, output: { minify: true, comments: false } });
+  return output[0].code;
+}
+
+/** Line ends are dropped too: a browser would normalise them, and the hash in the security policy would no longer match. */
+async function compactStyles(file) {
+  return (await readFile(file, 'utf8')).replace(/\/\*[^]*?\*\//g, '').replace(/\s*\n\s*/g, ' ');
+}
+
+/** The source of a module whose default export is the asset's text. */
+export async function inlineModule(file) {
+  return `export default ${JSON.stringify(await (file.endsWith('.css') ? compactStyles(file) : bundleForBrowser(file)))};`;
+}
+
+const filter = { id: /\?inline$/ };
+
+export const inlinePlugin = {
+  name: 'inline-asset',
+  resolveId: { filter, handler: (id, importer) => path.resolve(path.dirname(importer), id) },
+  load: { filter, handler: async (id) => ({ code: await inlineModule(id.slice(0, -INLINE.length)), moduleType: 'js' }) },
+};
