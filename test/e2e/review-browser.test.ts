@@ -25,7 +25,7 @@ const html = runDist(['review', DEMO, '--evidence', '--date', DEMO_DATE, '--form
 let answered: Promise<string> | undefined;
 const answeredHtml = (): Promise<string> => (answered ??= report('html', concludedDemo()));
 const review = JSON.parse(await report('json')) as Review;
-const NO_SOURCES = { source: () => undefined, rulePage: () => undefined };
+const NO_SOURCES = { lines: () => undefined, isRedacted: true, rulePage: () => undefined };
 
 let browser: Browser;
 /** Console errors, exceptions, dialogs and requests. No test may cause one. */
@@ -221,9 +221,16 @@ describe('the HTML report', () => {
 
   it('keeps hostile names as text, even without its content security policy', async () => {
     const source = (): string => 'a <img src=x onerror=alert(1)> b\n'.repeat(40);
-    const page = await open(await toHtml(withHostileText(withoutConclusion(review)), { source, rulePage: () => undefined }), {
-      bypassCSP: true,
-    });
+    const page = await open(
+      await toHtml(withHostileText(withoutConclusion(review)), {
+        lines: () => source().split('\n'),
+        isRedacted: true,
+        rulePage: () => undefined,
+      }),
+      {
+        bypassCSP: true,
+      },
+    );
     expect(await page.locator('.node title').allTextContents()).toEqual(HOSTILE_NAMES);
     await page.locator('.node').last().click();
     expect(await page.locator('#impact').innerText()).toContain(HOSTILE_NAMES[0]);

@@ -14,7 +14,8 @@ import { DEMO_DATE } from './reviews.ts';
 const FORMATS = {
   md: toMarkdown,
   summary: (review: Review) => toSummary(review, { colours: false }),
-  html: async (review: Review) => (await toHtml(review, { source: () => undefined, rulePage: () => undefined })).split('id="evidence"')[0],
+  html: async (review: Review) =>
+    (await toHtml(review, { lines: () => undefined, isRedacted: true, rulePage: () => undefined })).split('id="evidence"')[0],
 };
 
 async function report(root: string, ...flags: string[]) {

@@ -11,7 +11,7 @@ import { DEMO_DATE, withInventory } from './reviews.ts';
 const PAGES = {
   md: toMarkdown,
   summary: (review: Review) => toSummary(review, { colours: false }),
-  html: (review: Review) => toHtml(review, { source: () => undefined, rulePage: () => undefined }),
+  html: (review: Review) => toHtml(review, { lines: () => undefined, isRedacted: true, rulePage: () => undefined }),
 };
 const merged = async (review: Review): Promise<string> =>
   (await fallacies(scratch({ 'a.json': JSON.stringify(review) }), 'merge', 'a.json')).stdout;

@@ -12,7 +12,7 @@ const RENDERERS = {
   md: toMarkdown,
   checklist: toChecklist,
   summary: (review: Review) => toSummary(review, { colours: false }),
-  html: (review: Review) => toHtml(review, { source: () => undefined, rulePage: () => undefined }),
+  html: (review: Review) => toHtml(review, { lines: () => undefined, isRedacted: true, rulePage: () => undefined }),
 };
 
 async function reviewOf(root: string): Promise<Review> {

@@ -40,7 +40,8 @@ const between = (page: string) =>
     .replace(/&#3([49]);/g, (_, digit) => (digit === '4' ? '"' : "'"))
     .replace(/&#6([02]);/g, (_, digit) => (digit === '0' ? '&lt;' : '&gt;'));
 const inMarkdown = (text: string) => between(marked.parse(toMarkdown(saying(text)), { async: false }));
-const inHtml = async (text: string) => between(await toHtml(saying(text), { source: () => undefined, rulePage: () => undefined }));
+const inHtml = async (text: string) =>
+  between(await toHtml(saying(text), { lines: () => undefined, isRedacted: true, rulePage: () => undefined }));
 
 it.each([
   ['**a** *b* _c_', '<strong>a</strong> <em>b</em> <em>c</em>'],

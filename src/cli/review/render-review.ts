@@ -4,7 +4,7 @@ import { listedOn, type Review } from '../../../checklist/index.ts';
 import { citedHost } from '../../api/cited-host.ts';
 import { importTimes, seenTokens } from '../../api/seen-tokens.ts';
 import { walk } from '../../discover/index.ts';
-import { toHtml, toJson, toMarkdown, toMarkdownChecklist, toSummary } from '../../report/index.ts';
+import { redactedLines, toHtml, toJson, toMarkdown, toMarkdownChecklist, toSummary } from '../../report/index.ts';
 import { sourceReader } from '../check/source-reader.ts';
 import { wantsColours } from '../colours.ts';
 import type { Io } from '../io.ts';
@@ -42,11 +42,11 @@ export async function renderReview(review: Review, options: RenderOptions, io: I
         imported: importTimes(review, root),
         listed: listedOn(review),
       };
-      return toHtml(
-        review,
-        { source: (file) => (withheld.includes(file) ? undefined : read(file)), rulePage, form },
-        { ...page, files: filesOf(root) },
-      );
+      const lines = (file: string): readonly string[] | undefined => {
+        const text = withheld.includes(file) ? undefined : read(file);
+        return text === undefined ? undefined : redactedLines(file, text.trimEnd());
+      };
+      return toHtml(review, { lines, isRedacted: true, rulePage, form }, { ...page, files: filesOf(root) });
     }
     case 'summary':
     case 'brief': {

@@ -3,8 +3,10 @@ import type { PageOptions } from './markup.ts';
 
 /** What the HTML report shows beyond the review's JSON. */
 export interface HtmlSources {
-  /** The text of a reviewed file. Excerpts are redacted here, not by the caller. */
-  readonly source: (path: string) => string | undefined;
+  /** The lines of a reviewed file, already redacted or masked. Undefined for a file that must not be shown. */
+  readonly lines: (path: string) => readonly string[] | undefined;
+  /** False if `lines` has comments and strings, with only likely secrets masked. */
+  readonly isRedacted: boolean;
   /** The Markdown page of a rule. It is trusted. */
   readonly rulePage: (rule: string) => string | undefined;
   /** Without it, the page cannot be filled in. */
