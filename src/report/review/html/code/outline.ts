@@ -82,7 +82,7 @@ function byBrackets(tokens: Iterable<Token | JSXToken>): Outline {
     for (let covered = line; covered <= last; covered += 1) outline[covered] ??= piece;
     piece.last = line = last;
     if (word === '=>') piece.isFunction = true;
-    else if (TYPE_WORDS.has(word)) bracket.declaresType = true;
+    else if (TYPE_WORDS.has(before) && type === 'IdentifierName') bracket.declaresType = true;
     else if (word === '(' || word === '[' || word === '{') {
       outer.push(bracket);
       bracket = openBracket(bracket, piece, before, word);
@@ -125,7 +125,7 @@ function openBracket({ depth, declaresType }: Bracket, parent: Piece, before: st
   if (word === '(') return { parent, holder: 'arguments', depth, isCondition: BEFORE_CONDITION.has(before) };
   const isBlock = word === '{' && (before === '=>' || !BEFORE_LITERAL.has(before) || (before === ':' && isCase(parent)));
   if (!isBlock) return { parent, holder: 'literal', depth };
-  parent.isFunction ||= !declaresType && !BEFORE_PLAIN_BLOCK.has(before);
+  if (!BEFORE_PLAIN_BLOCK.has(before)) parent.isFunction = !declaresType || before === '=>';
   return { parent, holder: 'block', depth: depth + 1 };
 }
 

@@ -19,6 +19,7 @@ const WHOLE = { function: 30, statement: 45, block: 14, head: 16, neighbour: 6, 
 const MAX_SURROUNDINGS = 200;
 const MAX_GUARDS = 5;
 
+const CONTROL = /^(?:if|for|while|do|switch|try)$/;
 const EXIT = /\b(?:return|throw|continue|break)\b/;
 const DECLARATION = /^\s*(?:(?:export|default|async|const|let|var|function\*?|private|public|protected|static|readonly) )+([\w$]+)/;
 const SQL = /['"`]\s*(?:SELECT|INSERT|UPDATE|DELETE|WITH|MERGE)\s/i;
@@ -87,9 +88,9 @@ function statementOf(piece: Piece): Piece {
   return chainOf(piece).find(standsAlone) ?? piece;
 }
 
-/** The outermost function, with the call that it is passed to. */
+/** The outermost function, with the call that it is passed to and the conditions around it. */
 function scopeOf(chain: readonly Piece[]): Piece | undefined {
-  const outermost = chain.findLastIndex((piece) => piece.isFunction);
+  const outermost = chain.findLastIndex((piece) => piece.isFunction || CONTROL.test(piece.word));
   if (outermost === -1) return chain.findLast((piece) => sizeOf(piece) <= MAX_SURROUNDINGS);
   return chain.slice(outermost).find((piece) => piece.holder !== 'arguments');
 }
