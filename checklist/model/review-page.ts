@@ -57,7 +57,7 @@ export interface PageProblem {
   readonly guideline: number;
   /** The most harmful first. */
   readonly places: readonly ProblemPlace[];
-  /** Its number under "Fix first". Problems with the same worst line, and no line of their own, share one. */
+  /** Its number among the five to fix first. Problems with the same worst line, and no line of their own, share one. */
   readonly fixNumber?: number;
   /** Some of its places need another fix than the worst one. */
   readonly hasOtherFixes?: true;

@@ -8,7 +8,7 @@ import { LEFT_TO_URL, tracedDependencies, type TracedDependency } from '../depen
 import { retriesFor } from '../dependencies/retries-of-dependency.ts';
 import { timeoutsOf } from '../dependencies/timeouts-of-dependency.ts';
 import { placeOf, siteKey } from '../model/place.ts';
-import type { PageDependency, Retry, ServiceDependency } from '../model/review.ts';
+import type { AffectedEntryPoints, DependencyUser, PageDependency, Retry, ServiceDependency } from '../model/review.ts';
 import type { Reviewed } from '../scope/reviewed.ts';
 import { cellOf } from './cells.ts';
 import { isListed, withHelperFaults } from './retry-table.ts';
@@ -58,6 +58,7 @@ function splitByCaller(edges: readonly DependencyModel[]): readonly DependencyMo
       ? [...groupBy(edge.calls, ({ origin }) => origin.path)].map(([path, calls]) => ({
           ...edge,
           calls,
+          failsWith: new Set([...edge.failsWith].filter(({ waitsFor }) => calls.some((call) => waitsFor.has(call)))),
           peer: { ...edge.peer, name: `Target of ${shortName(path)}` },
         }))
       : edge,
@@ -91,7 +92,26 @@ function rowOf(uses: readonly [TracedDependency, ...TracedDependency[]], retries
     retries,
     // Where the calls differ, the first one may have a timeout.
     at: untimed && (!isAllUntimed || reason !== undefined) ? placeOf(untimed.location) : (row.at[0] ?? placeOf(dependency.at)),
+    users: usersOf(uses, new Set(judged)),
+    reachedFrom: reachingEntries(uses),
   };
+}
+
+function usersOf(uses: readonly TracedDependency[], judged: ReadonlySet<DeadlineSite>): readonly DependencyUser[] {
+  return [...groupBy(uses, ({ row }) => row.service)].map(([service, own]) => ({
+    service,
+    ...(own.every(({ row }) => row.kind !== 'sync') && { async: true }),
+    ...(own.every(({ row }) => row.inferred) && { inferred: true }),
+    ...(own.some(({ deadlines }) => deadlines.some((site) => site.deadline.kind === 'none' && judged.has(site))) && { lacksTimeout: true }),
+  }));
+}
+
+function reachingEntries(uses: readonly TracedDependency[]): readonly AffectedEntryPoints[] {
+  const all = uses.flatMap(({ row }) => row.failsWith);
+  return [...groupBy(all, ({ service }) => service)].map(([service, own]) => ({
+    service,
+    entryPoints: [...new Set(own.flatMap(({ entryPoints }) => entryPoints))].sort((a, b) => a - b),
+  }));
 }
 
 /** Each timeout with its client, the busiest first. Undefined unless all sites are clients, with two timeouts: more would be cut off. */
@@ -180,10 +200,13 @@ function packageRows({ gaps, system, sites }: Reviewed): readonly PageDependency
   const listed = new Set(system.edges.flatMap(({ calls }) => calls.map(({ library }) => library.id)));
   const remote = new Set(system.unknownImports.flatMap(({ name, isRemote }) => (isRemote && !listed.has(name) ? name : [])));
   const clients = gaps.filter((gap) => CLIENT_PACKAGES.has(gap.kind) && remote.has(gap.name ?? ''));
-  return [...groupBy(clients, (gap) => gap.name ?? '')].map(([name, [{ path, line = 1 }]]) => ({
+  return [...groupBy(clients, (gap) => gap.name ?? '')].map(([name, [{ path, line = 1 }, ...others]]) => ({
     name,
     timeout: 'timeout unknown: package not followed',
     retries: mayRetry.has(path) ? SEE_RETRIES : 'retries unknown: package not followed',
     at: placeOf({ path, line }),
+    users: system.services
+      .filter(({ files }) => files.has(path) || others.some((gap) => files.has(gap.path)))
+      .map((service) => ({ service: service.name })),
   }));
 }

@@ -1,12 +1,13 @@
 /** What the page opens with: that nothing was found, or the functions in which different faults and facts meet. */
 import { groupBy } from '../../src/base/group-by.ts';
 import { isSeedCode } from '../../src/base/seed-code.ts';
-import type { RiskId } from '../guidelines/risk-kinds.ts';
 import { lineKey, placeOf } from '../model/place.ts';
 import type { Place, Review, StartingPoint } from '../model/review.ts';
 import type { Reviewed, ReviewRun } from '../scope/reviewed.ts';
 import type { ListedRow } from '../sections/inventory-rows.ts';
+import { pageAgenda } from './agenda.ts';
 import { failingSites } from './problems.ts';
+import { SAME_FACT } from './same-fact.ts';
 
 const MAX_ENTRIES = 3;
 const MAX_SENTENCES = 3;
@@ -22,18 +23,6 @@ const STRENGTH: readonly string[] = [
   'unawaited-work',
   'failure-continues',
 ];
-
-/** The kinds of problem that state the same fact as another kind of problem or row. */
-const SAME_FACT: Readonly<Partial<Record<string, string>>> = {
-  'dual-write': 'separate-writes',
-  'lost-update': 'check-then-write',
-  'check-then-act': 'check-then-write',
-  'call-in-transaction': 'open-transaction',
-  'floating-publish': 'unawaited-work',
-  'swallowed-error': 'failure-continues',
-  'early-ack': 'failure-continues',
-  'double-payment': 'duplicate-write',
-} satisfies Partial<Record<RiskId, string>>;
 
 interface Fact {
   readonly id: string;
@@ -65,7 +54,11 @@ export function nothingFound({ gaps, sites, system, hasSystem }: Reviewed): Pick
 }
 
 /** A function scores a point for each kind of fact in it, and one for money. */
-export function startHere(review: Review, rows: readonly ListedRow[], run: ReviewRun | undefined): readonly StartingPoint[] {
+export function openingLists(
+  review: Review,
+  rows: readonly ListedRow[],
+  run: ReviewRun | undefined,
+): Pick<Review, 'startHere' | 'pageAgenda'> {
   // A cached review knows only the functions that were asked for, so they are looked up whatever the answers are.
   const located = [...problemFacts(review), ...rowFacts(review, rows)]
     .filter(({ at }) => /\.[cm]?[jt]sx?$/.test(at.path))
@@ -81,12 +74,13 @@ export function startHere(review: Review, rows: readonly ListedRow[], run: Revie
       ),
     )
     .sort((a, b) => scoreOf(b) - scoreOf(a));
-  return firstOfEach(functions, ([first, second]) => (first && second ? lineKey(first.at) : (first?.kind ?? '')))
-    .slice(0, MAX_ENTRIES)
-    .map((facts) => ({
-      ...(facts[0]?.owner?.name && { name: facts[0].owner.name }),
-      facts: facts.slice(0, MAX_SENTENCES).map(({ id, at, text }) => ({ id, at, text })),
-    }));
+  const pointOf = (facts: Readonly<typeof located>): StartingPoint => ({
+    ...(facts[0]?.owner?.name && { name: facts[0].owner.name }),
+    facts: facts.slice(0, MAX_SENTENCES).map(({ id, at, text }) => ({ id, at, text })),
+  });
+  const varied = firstOfEach(functions, ([first, second]) => (first && second ? lineKey(first.at) : (first?.kind ?? '')));
+  const weighty = [...new Set([...varied, ...functions])].filter((facts) => scoreOf(facts) > 1);
+  return { startHere: varied.slice(0, MAX_ENTRIES).map(pointOf), pageAgenda: pageAgenda(review, weighty.map(pointOf)) };
 }
 
 function firstOfEach<T>(values: readonly T[], keyOf: (value: T) => string): readonly T[] {

@@ -3,13 +3,15 @@ import { rankOf } from '../../rules/hotspot-sources.ts';
 import { missingFrom } from '../answers/accepted.ts';
 import type { Settlement } from '../answers/hotspots.ts';
 import { QUESTION_OF_RULE, type PlaceKind, type QuestionId } from '../guidelines/page-questions.ts';
+import { joinLines, labelled } from '../model/labelled-lines.ts';
 import { withPlaceIds } from '../model/place-ids.ts';
 import { lineKey, placeOf } from '../model/place.ts';
-import type { ItemReview, QuestionPlace, ReviewedHotspot, Worker } from '../model/review.ts';
+import type { BackgroundFact, ItemReview, LabelledLine, QuestionPlace, ReviewedHotspot, Worker } from '../model/review.ts';
 import type { Reviewed } from '../scope/reviewed.ts';
 
 export interface FoundPlace extends Pick<QuestionPlace, 'id' | 'text' | 'at' | 'also'> {
   readonly kind: PlaceKind;
+  readonly lines: readonly LabelledLine[];
   /** Replaces that of its kind. */
   readonly question?: QuestionId | undefined;
   /** It only names the code, so it gives way to another place of its question at that line. */
@@ -18,6 +20,34 @@ export interface FoundPlace extends Pick<QuestionPlace, 'id' | 'text' | 'at' | '
   readonly hotspot?: Settlement & Pick<ReviewedHotspot, 'cause'>;
 }
 
+/** What stands at a hotspot's own line. */
+const HOTSPOT_LABELS: Readonly<Record<Exclude<ReviewedHotspot['source'], 'unused-code'>, string>> = {
+  'url-timeout': 'no timeout seen',
+  'unseen-client': 'no timeout seen',
+  'uncatalogued-client': 'no timeout seen',
+  'unknown-fanout': 'starts the calls',
+  'transaction-await': 'the wait',
+  'keyless-payment': 'the payment',
+  'consumer-write': 'may run again',
+  'retried-write': 'may run again',
+  'retried-post': 'may run again',
+  'failure-pause': 'a possible retry',
+  'endless-default': 'no limit seen',
+  'clock-order': 'uses the clock',
+  'clock-key': 'uses the clock',
+  'unfiltered-instances': 'the instances',
+  'kept-instances': 'the instances',
+  'untraced-removal': 'the instances',
+  'write-back': 'the write',
+  'expiring-lock': 'the lock',
+  'leader-deadline': 'the lease',
+  'session-lock': 'the lock',
+  'lock-write': 'a possible lock',
+  'lock-delete': 'a possible release',
+  'status-claim': 'a possible claim',
+  'unguarded-schedule': 'the schedule',
+};
+
 export function workerPlaces(workers: readonly Worker[]): readonly FoundPlace[] {
   return workers.map((worker) => ({
     id: worker.id ?? '',
@@ -25,9 +55,24 @@ export function workerPlaces(workers: readonly Worker[]): readonly FoundPlace[] 
     text: workerText(worker),
     at: worker.at,
     also: [],
+    lines: workerLines(worker),
     isBare: true,
     question: worker.atMostOnce ? 'lost-work' : worker.platform === undefined ? undefined : 'runs-twice',
   }));
+}
+
+function workerLines({ kind, at, handlersAt = [], repeats, guards, attempts, atMostOnce }: Worker): readonly LabelledLine[] {
+  const cited = (facts: readonly BackgroundFact[], label: string): readonly LabelledLine[] =>
+    facts.flatMap((fact) => (fact.at ? labelled(fact.at, label) : []));
+  return joinLines(
+    [labelled(at, `the ${kind}`)],
+    [
+      ...handlersAt.map((handler) => labelled(handler, 'its handler')),
+      ...cited(repeats, atMostOnce ? 'its work' : 'may run again'),
+      ...cited(guards, 'a possible guard'),
+      ...cited(attempts, 'its attempts'),
+    ],
+  );
 }
 
 function workerText({ kind, name, handler, mainCall, within, platform, startedBy, atMostOnce }: Worker): string {
@@ -52,8 +97,13 @@ export function hotspotPlaces(items: readonly Pick<ItemReview, 'hotspots'>[], wo
       const { fingerprint: id, source: kind, rule, location, repeats } = hotspot;
       if (kind === 'unused-code') return [];
       const at = placeOf(location);
-      const text = hotspotText(hotspot, workerAt.get(lineKey(at)));
-      return { id, kind, text, at, also: repeats ? [placeOf(repeats.location)] : [], question: QUESTION_OF_RULE[rule], hotspot };
+      const worker = workerAt.get(lineKey(at));
+      const text = hotspotText(hotspot, worker);
+      const lines = joinLines(
+        worker ? workerLines(worker) : [labelled(at, HOTSPOT_LABELS[kind])],
+        repeats && [labelled(repeats.location, 'may run again')],
+      );
+      return { id, kind, text, at, lines, also: repeats ? [placeOf(repeats.location)] : [], question: QUESTION_OF_RULE[rule], hotspot };
     });
 }
 
@@ -69,7 +119,8 @@ export function ignoredPlaces({ findings, date }: Pick<Reviewed, 'findings' | 'd
     const lack = suppression && missingFrom(suppression, date);
     if (suppression === undefined || lack === undefined) return [];
     const text = `A finding of \`${rule}\`: ${lack}.`;
-    return { kind: 'ignored-finding', fingerprint, text, at: placeOf(location), also: [placeOf(suppression.location)] } as const;
+    const lines = [labelled(location, 'the finding'), labelled(suppression.location, 'the comment')];
+    return { kind: 'ignored-finding', fingerprint, text, lines, at: placeOf(location), also: [placeOf(suppression.location)] } as const;
   });
   return withPlaceIds(ignored, ({ kind, fingerprint }) => [kind, fingerprint]);
 }

@@ -1,25 +1,27 @@
 /** The problems that the rules found: one for each kind of risk, in the words of its findings. */
+import type { Finding } from '../../rules/finding.ts';
 import { adviceOf } from '../../src/base/advice.ts';
 import { groupBy } from '../../src/base/group-by.ts';
 import type { RiskId } from '../guidelines/risk-kinds.ts';
+import { joinLines, labelled } from '../model/labelled-lines.ts';
 import { lineKey, placeOf } from '../model/place.ts';
-import type { Evidence, PageProblem, ProblemPlace, Review, SystemRisk } from '../model/review.ts';
+import type { Evidence, PageProblem, ProblemPlace, QuestionPlace, Review, SystemRisk } from '../model/review.ts';
 import { severities } from '../model/severity.ts';
 import { placeKey } from '../risks/risk-sites.ts';
 import { guidelineOfProblem } from '../sections/contradictions.ts';
+import { isSameCode, SAME_FACT } from './same-fact.ts';
 
 const MAX_FIXES = 5;
 /** Among equal severities, these name a serious risk more often than a lost update does. */
 const BEFORE_LOST_UPDATES: readonly string[] = ['no-timeout', 'call-in-transaction'] satisfies RiskId[];
 
 /** By severity, then by harm. */
-export function problemsOf({ systemRisks = [], guidelines, findings }: Review): readonly PageProblem[] {
-  const ignored = new Set(findings.flatMap(({ suppression, fingerprint }) => (suppression ? fingerprint : [])));
-  const worded = (site: Evidence): ProblemPlace => ({
-    at: placeOf(site),
-    text: site.what ?? site.note,
-    ...(ignored.has(site.fingerprint ?? '') && { ignored: true }),
-  });
+export function problemsOf({ systemRisks = [], guidelines, findings, pageQuestions = [] }: Review): readonly PageProblem[] {
+  const byFingerprint = new Map(findings.map((finding) => [finding.fingerprint, finding]));
+  const asked = groupBy(
+    pageQuestions.flatMap(({ places }) => places),
+    ({ kind }) => kind,
+  );
   const rankOf = ({ id, severity, rank = 0 }: SystemRisk): number => {
     const before = systemRisks.filter(
       (other) => id === 'lost-update' && other.severity === severity && BEFORE_LOST_UPDATES.includes(other.id),
@@ -37,16 +39,55 @@ export function problemsOf({ systemRisks = [], guidelines, findings }: Review): 
       return {
         id: risk.id,
         guideline: guidelineOfProblem(risk),
-        places: distinctRows(sites.map(worded)),
+        places: placesOf(risk, sites, byFingerprint, asked.get(SAME_FACT[risk.id] ?? '') ?? []),
         ...(index >= 0 && { fixNumber: index + 1 }),
         ...(new Set(sites.map(adviceOf)).size > 1 && { hasOtherFixes: true }),
       };
     });
 }
 
+/** `alike` has the places of questions that state the same kind of fact. */
+function placesOf(
+  risk: SystemRisk,
+  sites: readonly Evidence[],
+  findings: ReadonlyMap<string, Finding>,
+  alike: readonly QuestionPlace[],
+): readonly ProblemPlace[] {
+  const rows = sites.map((site) => {
+    const finding = findings.get(site.fingerprint ?? '');
+    return {
+      at: placeOf(site),
+      text: site.what ?? site.note,
+      fix: adviceOf(site),
+      finding,
+      ...(finding?.suppression && { ignored: true as const }),
+    };
+  });
+  return [...groupBy(rows, rowKey).values()].map((same) => {
+    const [{ at, text, ignored, fix }] = same;
+    const found = same.flatMap(({ finding }) => finding ?? []);
+    const related = found.flatMap((finding) => finding.related).map(({ location, message, what = message }) => labelled(location, what));
+    const lines = joinLines([labelled(at, 'the problem')], related);
+    const repeatedBy = alike.filter((place) => isSameCode({ at, lines }, place)).map(({ id }) => id);
+    return {
+      at,
+      text,
+      ...(ignored && { ignored }),
+      lines,
+      ...(found.length > 0 && { fingerprints: found.map(({ fingerprint }) => fingerprint) }),
+      ...(fix !== '' && fix !== risk.fix && { fix }),
+      ...(repeatedBy.length > 0 && { repeatedBy }),
+    };
+  });
+}
+
+function rowKey({ at, text, ignored }: ProblemPlace): string {
+  return [lineKey(at), text, ignored].join('\n');
+}
+
 /** Sites on one line that read alike are printed once. */
 export function distinctRows<T extends ProblemPlace>(places: readonly T[]): readonly T[] {
-  return [...groupBy(places, ({ at, text, ignored }) => [lineKey(at), text, ignored].join('\n')).values()].map(([first]) => first);
+  return [...groupBy(places, rowKey).values()].map(([first]) => first);
 }
 
 /** The most harmful first. A place that fails several items counts once, in the words of the rule whose fix is printed. */

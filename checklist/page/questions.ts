@@ -3,6 +3,7 @@ import { hash } from 'node:crypto';
 import { groupBy } from '../../src/base/group-by.ts';
 import type { Settlement } from '../answers/hotspots.ts';
 import { pageQuestions, QUESTION_OF_KIND, type QuestionDefinition } from '../guidelines/page-questions.ts';
+import { joinLines } from '../model/labelled-lines.ts';
 import { lineKey } from '../model/place.ts';
 import type { PageQuestion, Place, PlaceGroup, PlaceState, QuestionPlace, Review, ReviewProgress } from '../model/review.ts';
 import type { ListedRow } from '../sections/inventory-rows.ts';
@@ -64,12 +65,16 @@ function joined(all: readonly AnsweredPlace[]): readonly QuestionPlace[] {
     hotspot ? (described.get(lineKey(at))?.find((other) => !other.hotspot)?.id ?? hotspot.cause ?? `${lineKey(at)} ${text}`) : id;
   const listed = all.filter(({ at, isBare }) => !isBare || !described.has(lineKey(at)));
   const groups = groupBy(listed, (place) => [leaderOf(place), place.answer.status, place.answer.note].join('\n'));
-  return [...groups.values()].map(([{ id, kind, text, at, also, answer }, ...others]) => ({
+  return [...groups.values()].map(([{ id, kind, text, at, also, lines, answer }, ...others]) => ({
     id,
     kind,
     text,
     at,
     also: [...groupBy([at, ...also, ...others.map((other) => other.at)], lineKey).values()].slice(1).map(([first]) => first),
+    lines: joinLines(
+      lines,
+      others.flatMap((other) => other.lines),
+    ),
     state: STATES[answer.status],
     ...(others.length > 0 && { members: others.map((other) => other.id) }),
     ...(answer.note !== undefined && { note: answer.note }),

@@ -1,11 +1,13 @@
 import type { ListedPlace } from '../../src/recognisers/index.ts';
+import { labelled } from '../model/labelled-lines.ts';
 import { withPlaceIds } from '../model/place-ids.ts';
 import { placeOf } from '../model/place.ts';
-import type { InventoryKind, InventoryRow } from '../model/review.ts';
+import type { InventoryKind, InventoryRow, LabelledLine } from '../model/review.ts';
 import type { Reviewed, ReviewRun } from '../scope/reviewed.ts';
 
 export interface ListedRow extends Omit<InventoryRow, 'kind'>, Pick<ListedPlace, 'kind' | 'stakes' | 'cause'> {
   readonly id: string;
+  readonly lines: readonly LabelledLine[];
 }
 
 /** The kinds that only the page has, each with the rules and kinds of row that can state the same fact. */
@@ -36,13 +38,14 @@ export function inventoryRows(run: ReviewRun | undefined, { includes, findings }
   return withPlaceIds(listed, ({ kind, location }) => [kind, run?.anchorOf?.(location)])
     .filter(includes)
     .filter((row) => !isRepeat(row, listed, findings))
-    .map(({ id, kind, stakes, text, at, also, cause }) => ({
+    .map(({ id, kind, stakes, text, at, also, parts, cause }) => ({
       id,
       kind,
       stakes,
       text,
       at,
       also: also.map(placeOf),
+      lines: parts.map(({ location, label }) => labelled(location, label)),
       ...(cause && { cause }),
     }));
 }

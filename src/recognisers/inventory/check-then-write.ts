@@ -24,8 +24,9 @@ import { isStatusName } from '../races/index.ts';
 import { isVersionedEntity } from '../../models/side-effects/statements/versions.ts';
 import { isSameRecord, writesAt } from '../updates/index.ts';
 import { mayBothRun } from './both-run.ts';
-import { checksBefore, type Check } from './checks.ts';
+import { checksBefore, testedAt, type Check } from './checks.ts';
 import { quoted, serviceShown } from './names.ts';
+import { partsOf } from './parts.ts';
 import type { Row, RowFinder } from './row.ts';
 import type { Host } from './served-code.ts';
 import { highest, isAboutMoney, stakesOf } from './stakes.ts';
@@ -82,6 +83,11 @@ function rowsOf(program: Program, host: Host): readonly Row[] {
         text: `${quoted(host.name)} ${found.says}`,
         location: at(write.site),
         also: [site, found.check.read.ref, write.effect.ref].map(at),
+        parts: [
+          ...partsOf(write, 'the write'),
+          ...partsOf(found.check.step, 'the read'),
+          { location: testedAt(found.check), label: 'the check' },
+        ],
         owner: host.fn,
         stakes: stakes === 'data' && isAboutMoney(host) ? 'money' : stakes,
         weight:

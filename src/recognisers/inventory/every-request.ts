@@ -13,6 +13,7 @@ import { productOf } from '../../models/side-effects/requests/purpose.ts';
 import { addressText } from '../../models/side-effects/requests/safe-posts.ts';
 import { frameworkHookOf, mountsOf } from './middleware.ts';
 import { quoted, serviceShown } from './names.ts';
+import { partsOf } from './parts.ts';
 import type { Row } from './row.ts';
 import type { ServedCode } from './served-code.ts';
 import { at, type Step } from './steps.ts';
@@ -21,6 +22,7 @@ import { tableShown } from './tables.ts';
 /** Middleware that is on fewer routes, and that is not named for a check of the caller, is part of those routes. */
 const MIN_ROUTES = 10;
 const MAX_SHOWN = 2;
+const MAX_PARTS = 12;
 
 export function waitingMiddlewareIn(program: Program, unit: FileUnit, code: ServedCode): readonly Row[] {
   const mounts = mountsOf(program, code);
@@ -44,6 +46,10 @@ export function waitingMiddlewareIn(program: Program, unit: FileUnit, code: Serv
         text: `${quoted(host.name)} runs before handlers and can wait for ${dependenciesShown(program, steps)}.`,
         location: at(first.site),
         also: steps.map(({ site }) => at(site)),
+        parts: [
+          ...partsOf(first, 'the request waits'),
+          ...steps.map(({ site }) => ({ location: at(site), label: 'the request waits' })),
+        ].slice(0, MAX_PARTS),
         owner: fn,
         stakes: 'data',
         weight: (isGlobal ? 4 : 0) + (isGatekeeper ? 2 : 0) + routes / (routes + 1),

@@ -22,6 +22,7 @@ import {
 } from '../errors/index.ts';
 import { continuationOf, type Continuation } from './continuation.ts';
 import { quoted, serviceShown } from './names.ts';
+import { partsOf } from './parts.ts';
 import { compareImportance } from './rank.ts';
 import type { Row } from './row.ts';
 import type { Host, ServedCode } from './served-code.ts';
@@ -140,6 +141,10 @@ function rowOf(
     text: `If ${failureShown(program, step)}, ${quoted(host.name)} ${does}.`,
     location: locate(host.unit, span),
     also: [at(step.site), at(step.effect.ref)],
+    parts: [
+      { location: locate(host.unit, span), label: fallback === undefined ? 'carries on' : 'the fallback' },
+      ...partsOf(step, 'where it fails'),
+    ],
     owner: host.fn,
     stakes: isMinor && stakes !== 'money' ? 'incidental' : stakes,
     weight: worst.weight + (isAboutMoney(host) ? 2 : 0) - (isMinor ? 4 : 0),

@@ -66,7 +66,8 @@ function exportAt(unit: FileUnit, start: ValueId): readonly [string, string] | u
 function packageStore(program: Program, unit: FileUnit, call: CallEvent): Row | undefined {
   const [created = -1, options] = callName(unit, call) === 'register' ? argumentIds(call) : [call.callee, ...argumentIds(call)];
   const [name = '', member = ''] = exportAt(unit, created) ?? [];
-  const row = { kind: 'process-state', location: at({ unit, call }), also: [], stakes: 'data' } as const;
+  const location = at({ unit, call });
+  const row = { kind: 'process-state', location, also: [], parts: [{ location, label: 'the local store' }], stakes: 'data' } as const;
   if (name === diskUploads.package) {
     const folder = literalProperty(unit, options ?? -1, diskUploads.folderOptions.get(member) ?? '');
     if (folder === undefined || isDisposable(program, unit, folder)) return undefined;
@@ -127,6 +128,7 @@ function fileWrite(program: Program, unit: FileUnit, call: CallEvent, code: Serv
     text: `${quoted(host.name)} writes a file on the replica that runs it, with ${quoted(name)}.`,
     location: at({ unit, call }),
     also: [],
+    parts: [{ location: at({ unit, call }), label: 'writes a local file' }],
     owner: host.fn,
     stakes: 'data',
     weight: 2,

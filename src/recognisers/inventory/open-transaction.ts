@@ -7,6 +7,7 @@ import { sessionHoldsAt } from '../../models/side-effects/holds/session-holds.ts
 import { bodiesIn, firstServiceCallIn, type Body } from '../transactions/index.ts';
 import { mayShareTransaction } from './common-transaction.ts';
 import { quoted } from './names.ts';
+import { partsOf } from './parts.ts';
 import { calleeShown, workBehind, workShown } from './remote-work.ts';
 import type { Row, RowFinder } from './row.ts';
 import type { Host } from './served-code.ts';
@@ -17,11 +18,16 @@ export const openTransactionsIn: RowFinder = (program, unit, code) =>
     const fn = functionOf({ unit, call: body.at });
     if (!code.serves(fn)) return [];
     const host = code.hostOf(fn);
-    const row = (site: CallRef, does: string, owner: object, weight: number): Row => ({
+    const row = (site: CallRef, does: string, owner: object, weight: number, step?: Step): Row => ({
       kind: 'open-transaction',
       text: `In a transaction, ${quoted(host.name)} waits for ${calleeShown(site)}, which ${does}.`,
       location: at(site),
       also: [],
+      parts: [
+        { location: at(site), label: 'the wait' },
+        { location: at({ unit, call: body.at }), label: 'the transaction' },
+        ...(step ? partsOf(step, 'the query').slice(1) : []),
+      ],
       stakes: 'data',
       owner,
       weight,
@@ -31,7 +37,7 @@ export const openTransactionsIn: RowFinder = (program, unit, code) =>
     return [
       ...(call ? [row({ unit, call }, 'calls another service', call, 2)] : []),
       ...queries.map((step) =>
-        row(step.site, `${workShown(program, step)} outside that transaction`, host.fn, Number(writes(step.effect))),
+        row(step.site, `${workShown(program, step)} outside that transaction`, host.fn, Number(writes(step.effect)), step),
       ),
     ];
   });

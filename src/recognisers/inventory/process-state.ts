@@ -23,6 +23,7 @@ import type { Row } from './row.ts';
 import type { Host, ServedCode } from './served-code.ts';
 import { isAboutMoney } from './stakes.ts';
 
+const MAX_USES_SHOWN = 3;
 const ADDS: readonly string[] = ['set', 'add', 'push', 'unshift'];
 const TAKES: readonly string[] = ['shift', 'pop', 'splice'];
 const LOOKS_UP: readonly string[] = ['get', 'has', 'includes'];
@@ -114,6 +115,16 @@ function rowOf(program: Program, unit: FileUnit, uses: readonly Access[], code: 
     text: `${quoted(state.shown)} is kept in each process's memory, and ${quoted(host.name)} ${does}.`,
     location: locate(state.unit, state.span),
     also: [change, ...changes].map(({ node }) => locate(unit, node.span)),
+    parts: [
+      { location: locate(state.unit, state.span), label: 'the state' },
+      ...[...new Set([change, ...changes])]
+        .slice(0, MAX_USES_SHOWN)
+        .map(({ node }) => ({ location: locate(unit, node.span), label: 'changed here' })),
+      ...uses
+        .filter(({ is }) => is === 'look-up' || is === 'take')
+        .slice(0, MAX_USES_SHOWN)
+        .map(({ node }) => ({ location: locate(unit, node.span), label: 'read here' })),
+    ],
     owner: state.owner,
     host,
     stakes: isMoney && role.is !== 'records' ? 'money' : 'data',

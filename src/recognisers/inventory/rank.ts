@@ -8,24 +8,27 @@ const MAX_OTHER_PLACES = 8;
 /** By kind, then the most important first and seed code last. Equal rows keep their order. */
 export function ranked(rows: readonly Row[]): readonly ListedPlace[] {
   return KINDS.flatMap((kind) => {
-    const byOwner = new Map<object, { readonly first: Row; readonly places: Location[] }>();
-    for (const row of rows
-      .filter((one) => one.kind === kind)
-      .sort((a, b) => Number(isSeed(a)) - Number(isSeed(b)) || compareImportance(a, b))) {
-      const group = byOwner.get(row.owner) ?? { first: row, places: [] };
-      group.places.push(row.location, ...row.also);
+    const sorted = rows.filter((one) => one.kind === kind).sort((a, b) => Number(isSeed(a)) - Number(isSeed(b)) || compareImportance(a, b));
+    const byOwner = new Map<object, { readonly first: Row; readonly all: Row[] }>();
+    for (const row of sorted) {
+      const group = byOwner.get(row.owner) ?? { first: row, all: [] };
+      group.all.push(row);
       byOwner.set(row.owner, group);
     }
-    return [...byOwner.values()].map(({ first: { text, location, stakes, cause }, places }) => ({
-      kind,
-      text,
-      location,
-      stakes,
-      ...(cause && { cause }),
-      also: onDistinctLines(places).slice(1, MAX_OTHER_PLACES + 1),
-    }));
+    return [...byOwner.values()].map(({ first, all }) => joined(first, all));
   });
 }
+
+function joined({ kind, text, location, stakes, cause, parts }: Row, all: readonly Row[]): ListedPlace {
+  const also = onDistinctLines(all.flatMap((row) => [row.location, ...row.also])).slice(1, MAX_OTHER_PLACES + 1);
+  const labels = new Map(all.flatMap((row) => row.parts.map((part) => [lineOf(part.location), `also: ${part.label}`])));
+  const others = also
+    .filter((place) => !parts.some((part) => lineOf(part.location) === lineOf(place)))
+    .map((place) => ({ location: place, label: labels.get(lineOf(place)) ?? 'also here' }));
+  return { kind, text, location, stakes, ...(cause && { cause }), also, parts: [...parts, ...others] };
+}
+
+const lineOf = ({ path, start }: Location): string => `${path}:${String(start.line)}`;
 
 /** The most important first. */
 export function compareImportance(a: Pick<Row, 'stakes' | 'weight'>, b: Pick<Row, 'stakes' | 'weight'>): number {
@@ -39,7 +42,7 @@ function isSeed({ location, owner }: Row): boolean {
 function onDistinctLines(places: readonly Location[]): readonly Location[] {
   const byLine = new Map<string, Location>();
   for (const place of places) {
-    const key = `${place.path}:${String(place.start.line)}`;
+    const key = lineOf(place);
     if (!byLine.has(key)) byLine.set(key, place);
   }
   return [...byLine.values()];

@@ -21,6 +21,12 @@ export const STAKES = ['money', 'data', 'notification', 'incidental'] as const;
 
 export type Stakes = (typeof STAKES)[number];
 
+/** Code with its part in a row, such as `first write`. */
+export interface Part {
+  readonly location: Location;
+  readonly label: string;
+}
+
 /** A place where the design must answer a question. */
 export interface ListedPlace {
   readonly kind: (typeof KINDS)[number];
@@ -29,6 +35,8 @@ export interface ListedPlace {
   readonly location: Location;
   /** The other places that the sentence rests on. */
   readonly also: readonly Location[];
+  /** What a reader needs to decide it, `location` first. Stored answers cite `also`, so only this list may grow. */
+  readonly parts: readonly Part[];
   readonly stakes: Stakes;
   /** What it may share with other places of its kind. `text` continues "3 places". Equal keys have equal texts. */
   readonly cause?: { readonly key: string; readonly text: string };

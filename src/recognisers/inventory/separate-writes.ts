@@ -14,6 +14,7 @@ import { isStore } from '../updates/index.ts';
 import { mayBothRun } from './both-run.ts';
 import { mayShareTransaction } from './common-transaction.ts';
 import { quoted, serviceShown } from './names.ts';
+import { partsOf } from './parts.ts';
 import { compareImportance } from './rank.ts';
 import type { Row, RowFinder, Stakes } from './row.ts';
 import type { Host } from './served-code.ts';
@@ -63,6 +64,7 @@ function rowOf(program: Program, host: Host): Row | undefined {
     text: `${quoted(host.name)} ${verbOf(first)}${quoted(first.name)} and ${secondVerb}${quoted(second.name)} with no common transaction.`,
     location: at(first.site),
     also: [second.site, first.effect.ref, second.effect.ref].map(at),
+    parts: [...partsOf(first, 'first write'), ...partsOf(second, 'second write')],
     owner: host.fn,
     stakes,
     weight,

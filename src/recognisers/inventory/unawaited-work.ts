@@ -15,6 +15,7 @@ import { isInBackground, isLeftRunning, isWaitedFor, lastOfChain } from '../../m
 import { isOwnStore } from '../../models/outgoing.ts';
 import { respondsInCallback } from '../../models/responses.ts';
 import { quoted } from './names.ts';
+import { partsOf } from './parts.ts';
 import { calleeShown, isUncaught, workBehind, workShown } from './remote-work.ts';
 import type { Row, RowFinder } from './row.ts';
 import { at, writes, type Step } from './steps.ts';
@@ -44,6 +45,7 @@ export const unawaitedWorkIn: RowFinder = (program, unit, code) =>
       text: `${quoted(host.name)} does not wait for ${calleeShown(ref)}${where}, which ${workShown(program, step)}${isBare ? '; no catch seen' : ''}.`,
       location: at(ref),
       also: [at(step.effect.ref)],
+      parts: [{ location: at(ref), label: 'not waited for' }, ...partsOf(step, 'the work').slice(1)],
       stakes: writes(step.effect) ? stakesOfWrite(program, step) : 'notification',
       cause: causeOf(program, step),
       owner: target ?? host.fn,

@@ -17,6 +17,7 @@ import { isPostgrestQuery } from '../../models/side-effects/statements/postgrest
 import { isPayment } from '../../models/side-effects/value-movement.ts';
 import { followFailure, type FailureFlow } from '../errors/index.ts';
 import { quoted, serviceShown } from './names.ts';
+import { partsOf } from './parts.ts';
 import { compareImportance } from './rank.ts';
 import type { Row } from './row.ts';
 import type { Host, ServedCode } from './served-code.ts';
@@ -104,6 +105,7 @@ function rowsOf(program: Program, host: Host, request: Step, candidates: readonl
         text: `If ${what} succeeds but its reply is lost, ${quoted(host.name)} sees a failure and ${isSure ? `${verb}s` : `can ${verb}`} ${quoted(table ?? serviceShown(reaction))}.`,
         location: at(reaction.site),
         also: [at(request.site), at(request.effect.ref), at(reaction.effect.ref)],
+        parts: [...partsOf(reaction, 'after a failure'), ...partsOf(request, 'may have succeeded')],
         owner: host.fn,
         stakes: sent === 'notification' && written !== 'money' ? sent : highest([sent, written]),
         weight:

@@ -5,7 +5,7 @@ import { actionTable } from '../actions.ts';
 import { authorOf, dueCell, ownerCell } from '../assignment.ts';
 import { contradiction, hasConclusion, RATING_COLUMNS, ratingCells, tailOf } from '../conclusion.ts';
 import { riskLabels } from '../labels.ts';
-import type { Field, Markup, Row } from '../markup.ts';
+import type { Markup, Row } from '../markup.ts';
 import { outcomePhrase, sinceLine } from '../outcome.ts';
 import { capitalised } from '../phrases.ts';
 import { marks, prose, spaced, titleOf } from '../prose.ts';
@@ -14,14 +14,9 @@ import type { Problem } from './problems.ts';
 const RATINGS: readonly Rating[] = ['met', 'partly', 'not met'];
 const OUTCOMES: readonly MeetingVerdict[] = ['changes required', 'approved with conditions', 'approved'];
 
-function boxes(field: Field, choices: readonly string[], chosen: string | undefined, { form }: Markup): string {
+function boxes(choices: readonly string[], chosen: string | undefined): string {
   const all = chosen === undefined || choices.includes(chosen) ? choices : [...choices, chosen];
-  const paper = all.map((choice) => `${choice === chosen ? '☑' : '☐'} ${capitalised(choice)}`).join(' ');
-  return form?.field({ ...field, choices: all }, paper) ?? paper;
-}
-
-export function helpLine(paper: string, { form }: Markup): string {
-  return form?.help(paper) ?? paper;
+  return all.map((choice) => `${choice === chosen ? '☑' : '☐'} ${capitalised(choice)}`).join(' ');
 }
 
 function signature(entry: Provenance, { text, muted }: Markup): string {
@@ -29,8 +24,7 @@ function signature(entry: Provenance, { text, muted }: Markup): string {
 }
 
 export function ratingLine({ number, rating }: Pick<GuidelineReview, 'number' | 'rating'>, review: Review, markup: Markup): string {
-  const field: Field = { kind: 'rating', id: `G${number}`, label: `Rating of guideline ${number}` };
-  const line = `Rating: ${boxes(field, RATINGS, rating?.rating, markup)}`;
+  const line = `Rating: ${boxes(RATINGS, rating?.rating)}`;
   if (rating === undefined) return markup.isPlain ? '' : markup.muted(line);
   // The meeting document gives the reasons.
   const cells = hasConclusion(review) ? [] : ratingCells(rating, markup);
@@ -65,9 +59,7 @@ export function recordBlocks(fixes: readonly Problem[], review: Review, markup: 
   const meeting = review.conclusion?.meeting;
   const given = meeting && spaced(signature(meeting, markup), prose(meeting.why, meeting, markup), tailOf(meeting, markup));
   return [
-    markup.paragraph(
-      spaced('Outcome:', boxes({ kind: 'outcome', id: 'meeting', label: 'Outcome' }, OUTCOMES, meeting?.verdict, markup), given),
-    ),
+    markup.paragraph(spaced('Outcome:', boxes(OUTCOMES, meeting?.verdict), given)),
     actionGrid(fixes, review, markup),
     hasConclusion(review) ? '' : actionTable(review, markup, []),
   ];
@@ -80,16 +72,15 @@ function actionGrid(fixes: readonly Problem[], review: Review, markup: Markup): 
     ({ id, kind }) =>
       !fixes.some(({ risk }) => risk.id === id) && (kind !== 'reviewer-risk' || reviewerRisks.some((risk) => risk.id === id)),
   );
-  const row = (id: string, label: string, title: string): Row => {
+  const row = (id: string, title: string): Row => {
     const assigned = actions.find((action) => action.id === id) ?? {};
-    const cells = [ownerCell(assigned, '', markup), dueCell(assigned, markup)];
-    return { cells: [title, ...cells.map((paper) => markup.form?.field({ kind: 'assignment', id, label }, paper) ?? paper)] };
+    return { cells: [title, ownerCell(assigned, '', markup), dueCell(assigned, markup)] };
   };
   const rows = [
-    ...fixes.map(({ fixNumber, title, risk }) => row(risk.id, title, markup.text(`Fix ${fixNumber ?? ''}: ${title}`))),
+    ...fixes.map(({ title, risk }) => row(risk.id, markup.text(`Fix: ${title}`))),
     ...others.map((action) => {
       const title = titleOf(reviewerRisks.find(({ id }) => id === action.id) ?? action, markup);
-      return row(action.id, action.what, spaced(title, markup.place(action.at), action.stale && markup.badge('recheck', 'partial')));
+      return row(action.id, spaced(title, markup.place(action.at), action.stale && markup.badge('recheck', 'partial')));
     }),
   ];
   return markup.grid(['Action', 'Owner', 'Due'], markup.isPlain ? rows : [...rows, { cells: ['', '', ''] }]);

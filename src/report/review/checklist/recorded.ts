@@ -6,6 +6,7 @@ import type { Markup, Section } from '../markup.ts';
 import { spaced } from '../prose.ts';
 import { riskItem } from '../risk-items.ts';
 import { answerSection } from './answers.ts';
+import { entryShownAt } from './questions.ts';
 import { triageSection } from './triage.ts';
 
 export function reviewerRiskSection({ reviewerRisks = [] }: Review, markup: Markup): Section {
@@ -20,6 +21,17 @@ export function foldedRiskSection(review: Review, markup: Markup): Section {
   const section = reviewerRiskSection(review, markup);
   const title = `${count(review.reviewerRisks?.length ?? 0, 'risk')} from the meeting document`;
   return { ...section, blocks: section.blocks.map((block) => block && markup.fold(title, block)) };
+}
+
+/** Without the entries that are printed elsewhere: a problem names its own owner and cover, and a place its answer. */
+export function remainingRecords(review: Review): Review {
+  const { pageProblems = [], pageQuestions = [] } = review;
+  const triage = (review.triage ?? []).filter(
+    ({ id, status, dismissed, problem }) =>
+      status !== 'applied' || (dismissed ?? problem) !== undefined || !pageProblems.some((one) => one.id === id),
+  );
+  const shown = new Set(pageQuestions.flatMap(({ places }) => places.map((place) => entryShownAt(place, review))));
+  return { ...review, triage, hotspotAnswers: (review.hotspotAnswers ?? []).filter((answer) => !shown.has(answer)) };
 }
 
 /** What was answered, accepted, dismissed, assigned or closed. */
