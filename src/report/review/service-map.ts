@@ -99,7 +99,7 @@ export function serviceMap({ services: declared = [], serviceDependencies = [], 
 }
 
 /** Code that was not traced to a service may still run in one. */
-function serviceLabel(name: string, services: readonly Service[]): string {
+export function serviceLabel(name: string, services: readonly Service[]): string {
   return services.some((one) => one.name === name && one.kind === 'unassigned') ? '(service not traced)' : name;
 }
 

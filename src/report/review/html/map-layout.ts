@@ -35,26 +35,20 @@ interface Graph {
 const { graphlib, layout } = dagre as { graphlib: { Graph: new () => Graph }; layout: (graph: Graph) => void };
 
 /** Lays the map out from left to right, in the direction of calls and messages. All nodes have one size. */
-export function layOut({ nodes, edges }: ServiceMap, size: Size, captionSize?: (edge: MapEdge) => Size | undefined): MapLayout {
+export function layOut({ nodes, edges }: ServiceMap, size: Size, captionSize: (edge: MapEdge) => Size | undefined): MapLayout {
   // Many edges need a wide gap between columns, and a map of two columns has room for it.
-  const twoColumns = edges.every(({ peer, direction }) => peer.kind !== 'service' && direction !== 'in');
+  const twoColumns = edges.every(({ peer }) => peer.kind !== 'service');
   const ranksep = 36 + edges.length * (twoColumns ? 14 : 4);
   // dagre writes its results into the labels that it is given.
   const canvas = { rankdir: 'LR', nodesep: 16, edgesep: 10, ranksep, marginx: 8, marginy: 8, width: 0, height: 0 };
   const boxes = new Map(nodes.map((node) => [node, { ...size, x: 0, y: 0 }]));
   const labels = new Map<MapEdge, Box & { points: Point[]; labelpos: 'c' }>(
-    edges.map((edge) => [edge, { x: 0, y: 0, width: 0, height: 0, ...captionSize?.(edge), labelpos: 'c', points: [] }]),
+    edges.map((edge) => [edge, { x: 0, y: 0, width: 0, height: 0, ...captionSize(edge), labelpos: 'c', points: [] }]),
   );
   const graph = new graphlib.Graph();
   graph.setGraph(canvas);
   for (const [{ id }, box] of boxes) graph.setNode(id, box);
-  // A consumer with an arrow from its publisher needs no column after the broker.
-  const followsBroker = ({ direction, service }: MapEdge): boolean => direction === 'in' && !edges.some(({ peer }) => peer === service);
-  for (const [edge, label] of labels) {
-    const { service, peer } = edge;
-    if (followsBroker(edge)) graph.setEdge(peer.id, service.id, label);
-    else graph.setEdge(service.id, peer.id, label);
-  }
+  for (const [{ service, peer }, label] of labels) graph.setEdge(service.id, peer.id, label);
   layout(graph);
 
   const routes = new Map<MapEdge, readonly Point[]>();
@@ -62,7 +56,7 @@ export function layOut({ nodes, edges }: ServiceMap, size: Size, captionSize?: (
   for (const [edge, { points }] of labels) {
     const from = boxes.get(edge.service);
     const to = boxes.get(edge.peer);
-    if (from && to) routes.set(edge, route(from, to, followsBroker(edge) ? points.toReversed() : points, captions.get(edge)));
+    if (from && to) routes.set(edge, route(from, to, points, captions.get(edge)));
   }
   // dagre measures the nodes alone, and an edge can pass above or below them.
   const levels = [...routes.values()].flat().map(({ y }) => y);

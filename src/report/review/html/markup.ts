@@ -2,80 +2,77 @@ import type { Review, ReviewerRisk } from '../../../../checklist/index.ts';
 import { ticketUrl } from '../assignment.ts';
 import { riskStates, type RecordedRisks } from '../labels.ts';
 import { placeUrl } from '../links.ts';
-import type { ListItem, Markup, Row, Section } from '../markup.ts';
+import type { ListItem, Markup, Row } from '../markup.ts';
 import { placeLabel } from '../phrases.ts';
 import type { RiskPlace } from '../risks.ts';
-import { element, escapeHtml } from './element.ts';
+import type { CodeView } from './code/view.ts';
+import { badge, fold } from './components.ts';
 import { evidenceBar } from './evidence.ts';
-import { collapsedCode } from './excerpts.ts';
+import { escapeHtml, h, render, trusted, type Attributes, type Child, type Html } from './h.ts';
 
-/** Writes the parts of a review as HTML. Only the `explained` rules are linked. */
+const around = (tag: string, content: string, attributes: Attributes = {}): string => h(tag, attributes, trusted(content)).html;
+const link = (content: string, href: string | undefined): string => (href === undefined ? content : around('a', content, { href }));
+const code = (text: string): string => h('code', {}, text).html;
+
+function list(items: readonly ListItem[], ordered = false): Child {
+  const entries = items.map(({ id, content, children = [], folded }) => [
+    h('li', { id }, trusted(content), list(children), folded && fold(folded.title, list(folded.items))),
+    trusted('\n'),
+  ]);
+  return items.length > 0 && h(ordered ? 'ol' : 'ul', {}, entries);
+}
+
+function table(head: readonly string[], rows: readonly Row[]): string {
+  if (rows.length === 0) return '';
+  const header = h('tr', {}, ...head.map((cell) => h('th', { scope: 'col' }, trusted(cell))));
+  const body = rows.map((row) => [h('tr', { id: row.id }, ...row.cells.map((cell) => h('td', {}, trusted(cell)))), trusted('\n')]);
+  const content = h('table', {}, h('thead', {}, header), h('tbody', {}, body));
+  return h('div', { class: 'scroll', tabindex: 0, role: 'group', 'aria-label': `${head[0] ?? ''} table` }, content).html;
+}
+
+/** Writes the parts that all formats share as HTML. Only the `explained` rules are linked. */
 export function htmlMarkup(
   { repository, ...risks }: Pick<Review, 'repository'> & RecordedRisks,
   explained: ReadonlySet<string>,
-  excerpt: Markup['excerpt'],
-  base?: string,
+  view: CodeView,
 ): Markup {
-  const code = (text: string): string => element('code', {}, escapeHtml(text));
-  const link = (label: string, href: string | undefined): string => (href === undefined ? label : element('a', { href }, label));
-  const badge: Markup['badge'] = (label, tone) => element('span', { class: 'badge', 'data-tone': tone }, escapeHtml(label));
-  const fold: Markup['fold'] = (title, block) => element('details', { class: 'fold' }, element('summary', {}, escapeHtml(title)), block);
-
-  function list(items: readonly ListItem[], ordered = false): string {
-    if (items.length === 0) return '';
-    const entries = items.map(({ id, content, children = [], folded }) =>
-      element('li', { id }, content, list(children), folded ? fold(folded.title, list(folded.items)) : ''),
-    );
-    return element(ordered ? 'ol' : 'ul', {}, entries.join('\n'));
-  }
-
-  function table(head: readonly string[], rows: readonly Row[]): string {
-    if (rows.length === 0) return '';
-    const header = element('tr', {}, ...head.map((cell) => element('th', { scope: 'col' }, cell)));
-    const body = rows.map((row) => element('tr', { id: row.id }, ...row.cells.map((cell) => element('td', {}, cell))));
-    const content = element('table', {}, element('thead', {}, header), element('tbody', {}, body.join('\n')));
-    return element('div', { class: 'scroll', tabindex: 0, role: 'group', 'aria-label': `${head[0] ?? ''} table` }, content);
-  }
-
   return {
     riskStates: riskStates(risks),
     maxRows: 500,
-    cross: element('span', { class: 'cross' }, '✗'),
+    cross: h('span', { class: 'cross' }, '✗').html,
     text: escapeHtml,
     code,
-    strong: (text) => element('strong', {}, escapeHtml(text)),
-    place: (place) => link(code(placeLabel(place)), placeUrl(repository, place, repository.files && base)),
-    bold: (content) => element('strong', {}, content),
-    italic: (content) => element('i', {}, content),
-    emphasis: (content) => element('em', {}, content),
-    muted: (content) => element('span', { class: 'muted' }, content),
+    strong: (text) => h('strong', {}, text).html,
+    place: (place) => link(code(placeLabel(place)), placeUrl(repository, place)),
+    bold: (content) => around('strong', content),
+    italic: (content) => around('i', content),
+    emphasis: (content) => around('em', content),
+    muted: (content) => around('span', content, { class: 'muted' }),
     lineBreak: '<br>',
-    badge,
+    badge: (label, tone) => badge(label, tone).html,
     link: (content, id) => link(content, `#${id}`),
-    source: (cited, risk) => sourceOf(cited, risk, excerpt),
+    source: (cited, risk) => {
+      const shown = sourceOf(cited, risk, view);
+      return render(shown && h('details', { class: 'cited-code' }, h('summary', {}, 'Code'), shown));
+    },
     toHeading: (content, id) => link(content, `#${id}`),
-    explanation: (rule) => (explained.has(rule) ? element('a', { href: `#rule-${rule}`, class: 'explain' }, 'Explanation') : ''),
-    heading: (content, id) => element('h3', { id }, content),
+    explanation: (rule) => render(explained.has(rule) && h('a', { href: `#rule-${rule}`, class: 'explain' }, 'Explanation')),
+    heading: (content, id) => around('h3', content, { id }),
     ticket: (ticket) => link(escapeHtml(ticket), ticketUrl(ticket)),
-    verdict: (verdict) => badge(verdict, verdict),
+    verdict: (verdict) => badge(verdict, verdict).html,
     bar: evidenceBar,
-    excerpt,
-    paragraph: (content) => content && element('p', {}, content),
-    fold,
-    box: (blocks) => element('div', { class: 'box' }, ...blocks),
-    list,
+    paragraph: (content) => content && around('p', content),
+    fold: (title, block) => fold(title, trusted(block)).html,
+    box: (blocks) => around('div', blocks.join(''), { class: 'box' }),
+    list: (items, ordered) => render(list(items, ordered)),
     table,
     grid: table,
   };
 }
 
-export function htmlSection({ id, title, blocks }: Section): string {
-  return element('section', { id }, title && element('h2', {}, escapeHtml(title)), ...blocks);
-}
-
 /** Only a place that the analysis found is read from its file. One that a person typed brings its own excerpt, or has none. */
-function sourceOf({ path, line, excerpt }: RiskPlace, risk: ReviewerRisk, read: Markup['excerpt']): string {
-  if (excerpt !== undefined) return collapsedCode(excerpt, line);
+function sourceOf({ path, line, excerpt }: RiskPlace, risk: ReviewerRisk, view: CodeView): Html | undefined {
+  if (excerpt !== undefined) return view.stored(path, excerpt, line);
   const isFound = risk.origin === 'hotspot' && risk.citations.length === 0;
-  return isFound ? read({ path, line }) : '';
+  return isFound ? view.show([{ path, line }]) : undefined;
 }

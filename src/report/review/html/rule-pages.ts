@@ -2,9 +2,9 @@ import { Marked } from 'marked';
 import type { Review } from '../../../../checklist/index.ts';
 import { helpAsMarkdown } from '../../rule-help.ts';
 import type { HtmlSources } from '../html.ts';
-import { element, escapeHtml } from './element.ts';
+import { h } from './h.ts';
 
-const markdown = new Marked({ renderer: { heading: ({ text }) => element('h3', {}, escapeHtml(text)) } });
+const markdown = new Marked({ renderer: { heading: ({ text }) => h('h3', {}, text).html } });
 
 /** The explanation of each rule with a finding in the review, as HTML by rule id. */
 export function ruleExplanations({ findings }: Review, rulePage: HtmlSources['rulePage']): ReadonlyMap<string, string> {

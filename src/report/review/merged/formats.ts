@@ -1,22 +1,11 @@
 import type { MergedReview } from '../../../../checklist/index.ts';
-import { htmlMarkup, htmlSection } from '../html/markup.ts';
-import { htmlPage } from '../html/page.ts';
-import { STYLE } from '../html/style.ts';
+import { codeView } from '../html/code/view.ts';
+import { htmlFile, prosePage, sectionLinks } from '../html/frame.ts';
+import { h } from '../html/h.ts';
+import { htmlMarkup } from '../html/markup.ts';
 import { markdownMarkup, markdownPage } from '../markdown-markup.ts';
 import { risksIn } from './conclusions.ts';
 import { mergedPage } from './sections.ts';
-
-const MERGED_STYLE = `${STYLE}
-.scroll { border: 1px solid var(--line); border-radius: 10px; background: var(--card); }
-section > p { color: var(--muted); font-size: .87rem; }
-tr:last-child td { border-bottom: 0; }
-#by-service th + th { width: 8%; font-size: .75rem; }
-#by-service :is(th + th, td + td) { min-width: 0; padding-inline: .3rem; text-align: center; }
-#merged-decisions td:nth-child(2) { width: 54%; min-width: 20rem; }
-#worst-risks td:first-child { white-space: nowrap; }
-#worst-risks td:nth-child(2) { width: 16%; }
-#worst-risks td:nth-child(3) { width: 54%; min-width: 20rem; }
-`;
 
 /** The merged page as GitHub-flavoured Markdown. */
 export function toMergedMarkdown(merged: MergedReview): string {
@@ -25,6 +14,9 @@ export function toMergedMarkdown(merged: MergedReview): string {
 
 /** The merged page as one HTML file, with no script. */
 export function toMergedHtml(merged: MergedReview): string {
-  const page = mergedPage(merged, (repository) => htmlMarkup({ repository, ...risksIn(merged, repository) }, new Set(), () => ''));
-  return htmlPage({ ...page, main: page.sections.map(htmlSection).join('\n'), style: MERGED_STYLE });
+  // Stored reports bring their own excerpts, so no file is read.
+  const code = codeView(() => undefined, (_place, label) => h('span', {}, label));
+  const page = mergedPage(merged, (repository) => htmlMarkup({ repository, ...risksIn(merged, repository) }, new Set(), code));
+  const bar = [h('span', { class: 'brand' }, 'Design reviews'), h('span', { class: 'links' }, sectionLinks(page.sections))];
+  return htmlFile({ title: page.title, bar, main: prosePage('merged', page) });
 }

@@ -1,0 +1,123 @@
+/** The map and the table of dependencies as one figure: the arrows end at the table's rows. */
+import type { DependencyUser, PageDependency, Service } from '../../../../../checklist/index.ts';
+import { groupBy } from '../../../../base/group-by.ts';
+import { count } from '../../../markdown-text.ts';
+import { dependencyCells, DEPENDENCY_COLUMNS, hasConclusion } from '../../conclusion.ts';
+import { filledTable } from '../../markup.ts';
+import { firstOf, PLATFORMS } from '../../phrases.ts';
+import { serviceLabel } from '../../service-map.ts';
+import { h, trusted, type Child, type Html } from '../h.ts';
+import type { PageContext } from './context.ts';
+import { firstRows, sectionHead } from './parts.ts';
+
+const ROWS_PER_FIGURE = 12;
+const MAX_CALLERS = 8;
+const MAX_ENTRY_POINTS = 60;
+const COLUMNS = ['Depends on', 'Timeout', 'Retries', 'Reached from'];
+const STYLES = [
+  ['async', 'message'],
+  ['inferred', 'inferred from a name'],
+  ['lacksTimeout', 'no timeout'],
+] as const;
+
+/** A box on the left: one service, or those that did not fit. */
+type Caller = readonly string[];
+
+export function dependencySection(context: PageContext): Html {
+  const { review, markup } = context;
+  const rows = review.pageDependencies ?? [];
+  const users = rows.flatMap((row) => row.users ?? []);
+  const legend = [['call', 'call'], ...STYLES.filter(([style]) => users.some((user) => user[style]))].map(([style, label]) =>
+    h('span', { class: `legend ${style}` }, label),
+  );
+  const figures = Array.from({ length: Math.ceil(rows.length / ROWS_PER_FIGURE) }, (_, index) =>
+    figure(rows.slice(index * ROWS_PER_FIGURE, (index + 1) * ROWS_PER_FIGURE), context),
+  );
+  const named = hasConclusion(review) ? [] : (review.namedDependencies ?? []).map((peer) => ({ cells: dependencyCells(peer, markup) }));
+  return h(
+    'section',
+    { id: 'services' },
+    sectionHead('Dependencies', users.length > 0 && legend),
+    rows.length > 0
+      ? h('div', { class: 'card' }, firstRows(figures, 1, `${rows.length - ROWS_PER_FIGURE} more`))
+      : h('p', { class: 'card pointer' }, 'No dependency was recognised.'),
+    named.length > 0 && h('div', { class: 'card' }, trusted(filledTable(markup, DEPENDENCY_COLUMNS, named))),
+  );
+}
+
+const usersIn = (caller: Caller, { users = [] }: PageDependency): readonly DependencyUser[] =>
+  users.filter(({ service }) => caller.includes(service));
+
+/** Sorts each of `items` towards the `others` that it is joined to, so that few arrows cross. */
+function towards<Item, Other>(items: readonly Item[], others: readonly Other[], joins: (item: Item, other: Other) => boolean): readonly Item[] {
+  const middle = (item: Item): number => {
+    const positions = others.flatMap((other, index) => (joins(item, other) ? index : []));
+    return positions.length > 0 ? positions.reduce((sum, position) => sum + position) / positions.length : others.length;
+  };
+  return items.toSorted((a, b) => middle(a) - middle(b));
+}
+
+function callersOf(rows: readonly PageDependency[]): readonly Caller[] {
+  const users = rows.flatMap((row) => row.users ?? []);
+  const busiest = [...groupBy(users, ({ service }) => service)].sort(([, a], [, b]) => b.length - a.length).map(([name]) => [name]);
+  return busiest.length > MAX_CALLERS ? [...busiest.slice(0, MAX_CALLERS - 1), busiest.slice(MAX_CALLERS - 1).flat()] : busiest;
+}
+
+/** The boxes of each side share its height equally, so the arrows need no script. */
+function figure(given: readonly PageDependency[], context: PageContext): Html {
+  const callers = towards(callersOf(given), given, (caller, row) => usersIn(caller, row).length > 0);
+  const rows = towards(given, callers, (row, caller) => usersIn(caller, row).length > 0);
+  const level = (index: number, total: number): string => ((100 * (index + 0.5)) / total).toFixed(1);
+  const arrows = callers.map((caller, from) =>
+    rows.map((row, to) => {
+      const [start, end] = [level(from, callers.length), level(to, rows.length)];
+      const styles = new Set(usersIn(caller, row).map((user) => STYLES.flatMap(([style]) => (user[style] ? style : [])).join(' ')));
+      return [...styles].map((style) => h('path', { class: style, 'data-from': from, 'data-to': to, d: `M0 ${start}C50 ${start} 45 ${end} 95 ${end}` }));
+    }),
+  );
+  const boxes = callers.map((caller, index) => h('div', { 'data-from': index }, callerText(caller, context.review.services ?? [])));
+  return h(
+    'div',
+    { class: 'map' },
+    h('div', { class: 'callers' }, boxes),
+    h('div', { class: 'arrows' }, h('svg', { viewBox: '0 0 100 100', preserveAspectRatio: 'none', 'aria-hidden': 'true' }, arrows)),
+    h(
+      'div',
+      { role: 'table', 'aria-label': 'Dependencies' },
+      h('div', { role: 'row', class: 'columns' }, ...COLUMNS.map((title) => h('span', { role: 'columnheader' }, title))),
+      h('div', { role: 'rowgroup' }, ...rows.map((row, index) => tableRow(row, index, context))),
+    ),
+  );
+}
+
+function callerText(names: Caller, services: readonly Service[]): Child {
+  const labels = names.map((name) => serviceLabel(name, services));
+  if (names.length > 1) return [h('strong', {}, `${names.length} more services`), h('small', {}, firstOf(labels, 3))];
+  const { kind, platform, replicas } = services.find(({ name }) => names.includes(name)) ?? {};
+  const role = platform === undefined ? kind !== 'unknown' && kind !== 'unassigned' && kind : PLATFORMS[platform];
+  return [h('strong', {}, labels), h('small', {}, [role, replicas !== undefined && count(replicas, 'replica')].filter(Boolean).join(' · '))];
+}
+
+function tableRow(row: PageDependency, index: number, { review: { services = [] }, markup }: PageContext): Html {
+  const { name, at, timeout, retries, lacksTimeout, users = [], reachedFrom = [] } = row;
+  const entryPoints = reachedFrom.flatMap(({ service, entryPoints: indexes }) => {
+    const all = services.find((one) => one.name === service)?.entryPoints ?? [];
+    return indexes.map((position) => (services.length > 1 ? `${service}: ` : '') + (all[position]?.name ?? ''));
+  });
+  const listed = entryPoints.slice(0, MAX_ENTRY_POINTS).map((entry) => h('li', {}, entry));
+  const rest = entryPoints.length > listed.length && h('li', {}, `${entryPoints.length - listed.length} more in the JSON review`);
+  const usedBy = users.map(({ service }) => serviceLabel(service, services)).join(', ');
+  const cell = (...content: readonly Child[]): Html => h('div', { role: 'cell' }, content);
+  return h(
+    'div',
+    { role: 'row', class: 'peer', 'data-to': users.length > 0 && index },
+    cell(h('strong', {}, name), trusted(markup.place(at)), usedBy && h('small', { class: 'used-by' }, `Used by ${usedBy}`)),
+    cell(lacksTimeout ? h('strong', { class: 'cross' }, timeout) : timeout),
+    cell(retries),
+    cell(
+      entryPoints.length > 0
+        ? h('details', { name: 'reach' }, h('summary', {}, count(entryPoints.length, 'entry point')), h('ul', { class: 'card', tabindex: 0 }, listed, rest))
+        : h('small', {}, 'none traced'),
+    ),
+  );
+}

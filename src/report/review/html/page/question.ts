@@ -1,0 +1,53 @@
+/** The card of a question, with the places at which the meeting answers it. */
+import type { PageQuestion } from '../../../../../checklist/index.ts';
+import { count } from '../../../markdown-text.ts';
+import { answerOf, arranged, newsAt, type OpenGroup } from '../../checklist/questions.ts';
+import { sinceBadge } from '../../outcome.ts';
+import { badge } from '../components.ts';
+import { h, trusted, type Html } from '../h.ts';
+import type { AskedPlace, PageContext } from './context.ts';
+import { answerable, citedCode, firstRows, record } from './parts.ts';
+
+const VISIBLE_PLACES = 5;
+
+export function questionCard(question: PageQuestion, context: PageContext): Html {
+  const { review, repeated, words } = context;
+  const { places, hint } = question;
+  const own = places.filter(({ id }) => !repeated.has(id));
+  const { rows, visible, title } = arranged({ ...question, places: own }, review, review.pageHides?.openPlaces ? 0 : VISIBLE_PLACES);
+  const items = rows.map((row) => ('open' in row ? groupItem(row, context) : placeItem({ place: row, question }, context)));
+  const hosts = new Map(places.toReversed().map(({ id }) => [repeated.get(id), id]));
+  const pointers = [...hosts].map(([problem, id]) => problem && h('p', {}, 'See also ', h('a', { href: `#place-${id}` }, problem.title), '.'));
+  const kind = places.length > 0 ? badge(count(places.length, 'place'), 'review') : badge('Discuss', 'none');
+  return h(
+    'article',
+    { class: 'card question' },
+    h('header', {}, h('h3', {}, kind, ' ', question.question), hint && h('p', {}, words(hint)), pointers),
+    firstRows(items, visible, title),
+  );
+}
+
+function groupItem({ id, text, open }: OpenGroup, { form, markup, words }: PageContext): Html {
+  const sentence = `${count(open.length, 'place')} ${text}`;
+  const locations = h('div', { class: 'cited' }, trusted([...new Set(open.map(({ at }) => markup.place(at)))].join(', ')));
+  return h('div', { class: 'item group' }, answerable(h('p', {}, words(sentence)), form.group(id, sentence, open), locations));
+}
+
+export function placeItem({ place, question }: AskedPlace, context: PageContext): Html {
+  const { review, markup, form, words, leads, repeated } = context;
+  const { id, state, text } = place;
+  const news = newsAt(place, review);
+  const sentence = h(
+    'p',
+    {},
+    repeated.has(id) && [h('strong', {}, question.question), ' '],
+    words(text),
+    news && [' ', trusted(sinceBadge(news, markup))],
+  );
+  const body = [citedCode(place, leads.has(id), context), record(answerOf(place, review, markup))];
+  return h(
+    'div',
+    { id: `place-${id}`, class: 'item place', 'data-of': `place ${id}`, 'data-state': state, 'data-under': question.guideline },
+    answerable(sentence, form.place(place, question.guideline), body),
+  );
+}

@@ -1,0 +1,55 @@
+/** The counts of the page in words. The browser's script uses them too, so this file imports nothing. */
+
+export interface Tally {
+  /** The severity of each open problem. */
+  readonly problems: readonly string[];
+  /** That of each open risk. */
+  readonly risks: readonly string[];
+  /** The state of each place. */
+  readonly places: readonly string[];
+  readonly dismissed: number;
+}
+
+const BY_HARM = ['critical', 'high', 'medium', 'low'];
+
+const counted = (total: number, noun: string): string => `${total} ${noun}${total === 1 ? '' : 's'}`;
+
+export function openPlaces({ places }: Tally): number {
+  return places.filter((state) => state !== 'settled' && state !== 'risk').length;
+}
+
+export function toneOf(tally: Tally): string {
+  const worst = BY_HARM.find((severity) => tally.problems.includes(severity) || tally.risks.includes(severity));
+  return worst ?? (openPlaces(tally) > 0 ? 'review' : 'none');
+}
+
+export function tileText(tally: Tally): string {
+  const { problems, risks, places, dismissed } = tally;
+  const parts = [
+    problems.length > 0 && counted(problems.length, 'problem'),
+    dismissed > 0 && `${dismissed} dismissed`,
+    risks.length > 0 && counted(risks.length, 'risk'),
+    openPlaces(tally) > 0 && `${openPlaces(tally)} to check`,
+  ];
+  return parts.filter(Boolean).join(' · ') || (places.length > 0 ? 'All answered' : 'Nothing seen either way');
+}
+
+export function answeredText(tally: Tally): string {
+  return `${tally.places.length - openPlaces(tally)} of ${tally.places.length} answered`;
+}
+
+export function toCheckText(tally: Tally): string {
+  return `${counted(openPlaces(tally), 'place')} to check`;
+}
+
+/** `ratings` has an empty text for a guideline without one. */
+export function ratedText(ratings: readonly string[]): string {
+  return `${ratings.filter(Boolean).length} of ${ratings.length} guidelines rated`;
+}
+
+/** Empty unless something serious is open under a guideline that is rated met. */
+export function conflictText(rating: string, { problems, risks }: Tally): string {
+  const { length } = [...problems, ...risks].filter((severity) => severity === 'critical' || severity === 'high');
+  if (rating !== 'met' || length === 0) return '';
+  return `Rated met, but ${counted(length, 'high or critical problem')} ${length === 1 ? 'is' : 'are'} open.`;
+}
