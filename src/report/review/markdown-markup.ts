@@ -45,7 +45,6 @@ export function markdownMarkup({ repository, ...risks }: Pick<Review, 'repositor
     ticket: (ticket) => link(text(ticket), ticketUrl(ticket)),
     verdict: (verdict) => `${SYMBOLS[verdict]} ${verdict}`,
     bar: () => '',
-    excerpt: () => '',
     paragraph: (content) => content,
     fold,
     box: (blocks) => `> ${blocks.join('\n\n').replaceAll('\n', '\n> ')}`.replaceAll('> \n', '>\n'),

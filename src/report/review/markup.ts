@@ -39,27 +39,6 @@ export interface PageOptions {
   readonly files?: readonly string[] | undefined;
 }
 
-/** Something that the meeting answers. */
-export interface Field {
-  readonly kind: 'place' | 'rating' | 'outcome' | 'assignment';
-  /** What `fallacies answer` takes. */
-  readonly id: string;
-  /** Plain text that names it away from its place on the page. */
-  readonly label: string;
-  /** The answers of which one is ticked. */
-  readonly choices?: readonly string[];
-  /** The ids of a group's places. Its input is copied to their fields, and is not saved itself. */
-  readonly fills?: readonly string[];
-}
-
-/** `paper` is the markup that stands in where the page cannot be filled in, as in print. */
-export interface Form {
-  /** An assignment is placed twice: for its owner, then for its date. */
-  readonly field: (field: Field, paper: string) => string;
-  /** Says how to answer. */
-  readonly help: (paper: string) => string;
-}
-
 /** `content`, blocks, items and cells are markup. Every other argument is escaped. */
 export interface Markup {
   /** The page says that it is a draft, so only confirmed entries are marked. */
@@ -68,8 +47,6 @@ export interface Markup {
   readonly riskStates?: ReadonlyMap<number, string>;
   /** The format has no links to set a citation apart, and does not print the title of a table's first column. */
   readonly isPlain?: boolean;
-  /** Absent where the format cannot be filled in. */
-  readonly form?: Form | undefined;
   /** The length at which tables of changes are cut. */
   readonly maxRows: number;
   /** Marks a problem. */
@@ -99,8 +76,6 @@ export interface Markup {
   readonly verdict: (verdict: ItemVerdict) => string;
   /** Empty where the format has no graphics. */
   readonly bar: (counts: EvidenceCounts) => string;
-  /** Empty where the format or the file has no excerpts. */
-  readonly excerpt: (place: CitedLines) => string;
   /** Within a section. */
   readonly heading: (content: string, id: string) => string;
   /** A block that is collapsed under a title of plain text. A terminal prints only the title. */

@@ -82,7 +82,6 @@ export function terminalMarkup(palette: Palette, width: number | undefined): Mar
     toHeading: (content) => content,
     verdict: visible,
     bar: () => '',
-    excerpt: () => '',
     fold: (title) => hang('  ', more(title)),
     // Every block is indented, so the bar takes the place of a space.
     box: (blocks) => blocks.join('\n').replace(/^ ?/gm, palette.dim('│')),

@@ -23,14 +23,21 @@ function signature(entry: Provenance, { text, muted }: Markup): string {
   return muted(text(`(${[authorOf(entry), entry.on].filter(Boolean).join(', ')})`));
 }
 
-export function ratingLine({ number, rating }: Pick<GuidelineReview, 'number' | 'rating'>, review: Review, markup: Markup): string {
-  const line = `Rating: ${boxes(RATINGS, rating?.rating)}`;
-  if (rating === undefined) return markup.isPlain ? '' : markup.muted(line);
+type Rated = Pick<GuidelineReview, 'number' | 'rating'>;
+
+export function ratingLine(guideline: Rated, review: Review, markup: Markup): string {
+  const line = `Rating: ${boxes(RATINGS, guideline.rating?.rating)}`;
+  if (guideline.rating === undefined) return markup.isPlain ? '' : markup.muted(line);
+  return spaced(line, ratingRecord(guideline, review, markup));
+}
+
+/** Who gave the rating, and why. */
+export function ratingRecord({ number, rating }: Rated, review: Review, markup: Markup): string {
+  if (rating === undefined) return '';
   // The meeting document gives the reasons.
   const cells = hasConclusion(review) ? [] : ratingCells(rating, markup);
   const risks = riskLabels(rating, review);
   return spaced(
-    line,
     signature(rating, markup),
     marks(rating, markup),
     review.changes?.places?.ratedGuidelines.includes(number) && markup.badge('has new places', 'partial'),
@@ -55,11 +62,14 @@ export function progressLine(review: Review, markup: Markup): string {
   return spaced(lead, `${parts.filter(Boolean).join(', ')}.`, sinceLine(review, markup));
 }
 
+/** Who gave the outcome, and why. */
+export function outcomeRecord({ conclusion: { meeting } = {} }: Review, markup: Markup): string {
+  return meeting ? spaced(signature(meeting, markup), prose(meeting.why, meeting, markup), tailOf(meeting, markup)) : '';
+}
+
 export function recordBlocks(fixes: readonly Problem[], review: Review, markup: Markup): readonly string[] {
-  const meeting = review.conclusion?.meeting;
-  const given = meeting && spaced(signature(meeting, markup), prose(meeting.why, meeting, markup), tailOf(meeting, markup));
   return [
-    markup.paragraph(spaced('Outcome:', boxes(OUTCOMES, meeting?.verdict), given)),
+    markup.paragraph(spaced('Outcome:', boxes(OUTCOMES, review.conclusion?.meeting?.verdict), outcomeRecord(review, markup))),
     actionGrid(fixes, review, markup),
     hasConclusion(review) ? '' : actionTable(review, markup, []),
   ];

@@ -15,7 +15,10 @@ export function toMergedMarkdown(merged: MergedReview): string {
 /** The merged page as one HTML file, with no script. */
 export function toMergedHtml(merged: MergedReview): string {
   // Stored reports bring their own excerpts, so no file is read.
-  const code = codeView(() => undefined, (_place, label) => h('span', {}, label));
+  const code = codeView(
+    () => undefined,
+    (_place, label) => h('span', {}, label),
+  );
   const page = mergedPage(merged, (repository) => htmlMarkup({ repository, ...risksIn(merged, repository) }, new Set(), code));
   const bar = [h('span', { class: 'brand' }, 'Design reviews'), h('span', { class: 'links' }, sectionLinks(page.sections))];
   return htmlFile({ title: page.title, bar, main: prosePage('merged', page) });

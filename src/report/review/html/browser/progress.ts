@@ -25,8 +25,15 @@ function showChapter({ section, number, links }: (typeof chapters)[number], acti
   const open = found.filter(({ dataset }) => dataset.state !== 'dismissed');
   const asked = places.filter(({ dataset }) => dataset.under === number);
   const severities = (kind: string): readonly string[] =>
-    actions.flatMap(({ dataset }) => (dataset.kind === kind && dataset.guideline?.split(' ').includes(number) ? (dataset.severity ?? []) : []));
-  const tally: Tally = { problems: valuesOf(open, 'tone'), risks: severities('risk'), places: valuesOf(asked, 'state'), dismissed: found.length - open.length };
+    actions.flatMap(({ dataset }) =>
+      dataset.kind === kind && dataset.guideline?.split(' ').includes(number) ? (dataset.severity ?? []) : [],
+    );
+  const tally: Tally = {
+    problems: valuesOf(open, 'tone'),
+    risks: severities('risk'),
+    places: valuesOf(asked, 'state'),
+    dismissed: found.length - open.length,
+  };
   const { state: rating = '', edited } = links[0]?.dataset ?? {};
   for (const link of links) link.dataset.tone = rating || toneOf(tally);
   show(`tally-${number}`, tileText(tally));

@@ -10,7 +10,12 @@ export function pageLinks({ chapters }: PageContext): Child {
     const link = { ...chapterLink(chapter), class: 'step', title, 'aria-label': `${number}. ${title}` };
     return h('a', link, h('span', { class: 'number' }, number));
   });
-  return [h('a', { href: '#services' }, 'Dependencies'), steps, h('a', { href: '#decision' }, 'Decision'), h('a', { href: '#limits' }, 'Limits')];
+  return [
+    h('a', { href: '#services' }, 'Dependencies'),
+    steps,
+    h('a', { href: '#decision' }, 'Decision'),
+    h('a', { href: '#limits' }, 'Limits'),
+  ];
 }
 
 export function pageTools({ chapters, form }: PageContext): Child {

@@ -54,7 +54,9 @@ export function pageContext(printers: Printers): PageContext {
       risks: reviewerRisks.filter((risk) => !isProposedFixed(risk) && guidelinesOf(risk).includes(guideline.number)),
     };
   });
-  const repeats = problems.flatMap((problem) => problem.places.flatMap(({ repeatedBy = [] }) => repeatedBy.map((id) => [id, problem] as const)));
+  const repeats = problems.flatMap((problem) =>
+    problem.places.flatMap(({ repeatedBy = [] }) => repeatedBy.map((id) => [id, problem] as const)),
+  );
   return {
     ...printers,
     chapters,

@@ -49,7 +49,11 @@ const usersIn = (caller: Caller, { users = [] }: PageDependency): readonly Depen
   users.filter(({ service }) => caller.includes(service));
 
 /** Sorts each of `items` towards the `others` that it is joined to, so that few arrows cross. */
-function towards<Item, Other>(items: readonly Item[], others: readonly Other[], joins: (item: Item, other: Other) => boolean): readonly Item[] {
+function towards<Item, Other>(
+  items: readonly Item[],
+  others: readonly Other[],
+  joins: (item: Item, other: Other) => boolean,
+): readonly Item[] {
   const middle = (item: Item): number => {
     const positions = others.flatMap((other, index) => (joins(item, other) ? index : []));
     return positions.length > 0 ? positions.reduce((sum, position) => sum + position) / positions.length : others.length;
@@ -72,7 +76,9 @@ function figure(given: readonly PageDependency[], context: PageContext): Html {
     rows.map((row, to) => {
       const [start, end] = [level(from, callers.length), level(to, rows.length)];
       const styles = new Set(usersIn(caller, row).map((user) => STYLES.flatMap(([style]) => (user[style] ? style : [])).join(' ')));
-      return [...styles].map((style) => h('path', { class: style, 'data-from': from, 'data-to': to, d: `M0 ${start}C50 ${start} 45 ${end} 95 ${end}` }));
+      return [...styles].map((style) =>
+        h('path', { class: style, 'data-from': from, 'data-to': to, d: `M0 ${start}C50 ${start} 45 ${end} 95 ${end}` }),
+      );
     }),
   );
   const boxes = callers.map((caller, index) => h('div', { 'data-from': index }, callerText(caller, context.review.services ?? [])));
@@ -95,7 +101,10 @@ function callerText(names: Caller, services: readonly Service[]): Child {
   if (names.length > 1) return [h('strong', {}, `${names.length} more services`), h('small', {}, firstOf(labels, 3))];
   const { kind, platform, replicas } = services.find(({ name }) => names.includes(name)) ?? {};
   const role = platform === undefined ? kind !== 'unknown' && kind !== 'unassigned' && kind : PLATFORMS[platform];
-  return [h('strong', {}, labels), h('small', {}, [role, replicas !== undefined && count(replicas, 'replica')].filter(Boolean).join(' · '))];
+  return [
+    h('strong', {}, labels),
+    h('small', {}, [role, replicas !== undefined && count(replicas, 'replica')].filter(Boolean).join(' · ')),
+  ];
 }
 
 function tableRow(row: PageDependency, index: number, { review: { services = [] }, markup }: PageContext): Html {
@@ -116,7 +125,12 @@ function tableRow(row: PageDependency, index: number, { review: { services = [] 
     cell(retries),
     cell(
       entryPoints.length > 0
-        ? h('details', { name: 'reach' }, h('summary', {}, count(entryPoints.length, 'entry point')), h('ul', { class: 'card', tabindex: 0 }, listed, rest))
+        ? h(
+            'details',
+            { name: 'reach' },
+            h('summary', {}, count(entryPoints.length, 'entry point')),
+            h('ul', { class: 'card', tabindex: 0 }, listed, rest),
+          )
         : h('small', {}, 'none traced'),
     ),
   );

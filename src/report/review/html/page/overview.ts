@@ -75,7 +75,8 @@ function counts({ review, problems, chapters }: PageContext): Child {
 
 function notices({ review, markup }: PageContext): Child {
   const { nothingFound, changes, reviewerRisks = [] } = review;
-  const notice = (tone: string, content: string | undefined): Child => content && h('p', { class: 'notice', 'data-tone': tone }, trusted(content));
+  const notice = (tone: string, content: string | undefined): Child =>
+    content && h('p', { class: 'notice', 'data-tone': tone }, trusted(content));
   const recorded = spaced(
     outcomeLine(review, markup),
     reviewerRisks.length > 0 && markup.link(`${count(reviewerRisks.length, 'risk is', 'risks are')} recorded.`, 'reviewer-risks'),
@@ -103,6 +104,11 @@ function agendaItem(entry: AgendaEntry, { problems, markup, words }: PageContext
     { 'data-of': `${entry.kind} ${entry.id}`, 'data-state': 'open' },
     problem ? badge(capitalised(problem.risk.severity), problem.risk.severity) : placeBadge(),
     h('div', {}, h('strong', {}, link(entry)), h('p', {}, words(entry.text), also)),
-    h('span', { class: 'where' }, entry.at.path !== '.' && trusted(markup.place(entry.at)), others > 0 && h('small', {}, `and ${others} more`)),
+    h(
+      'span',
+      { class: 'where' },
+      entry.at.path !== '.' && trusted(markup.place(entry.at)),
+      others > 0 && h('small', {}, `and ${others} more`),
+    ),
   );
 }

@@ -42,7 +42,12 @@ export function citedCode({ at, also = [], lines }: Cited, isOpen: boolean, { co
   const marks = lines ?? [at, ...also];
   const shown = code.show(marks);
   const links = new Set((shown ? [at] : marks).map((place) => markup.place(place)));
-  return h('div', { class: 'cited' }, trusted([...links].join(', ')), shown && h('details', { open: isOpen }, h('summary', {}, 'Code'), shown));
+  return h(
+    'div',
+    { class: 'cited' },
+    trusted([...links].join(', ')),
+    shown && h('details', { open: isOpen }, h('summary', {}, 'Code'), shown),
+  );
 }
 
 /** The first rows, and the others in a fold. */

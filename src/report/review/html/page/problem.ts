@@ -18,7 +18,11 @@ export function problemCard(problem: Problem, context: PageContext): Html {
   const { id, risk, title, places } = problem;
   const extent = places.length > 1 && [' ', h('small', {}, count(places.length, 'place'))];
   const heading = h('h3', {}, badge(capitalised(risk.severity), risk.severity), ' ', title, extent);
-  const body = [h('p', {}, words(risk.consequence)), h('p', { class: 'fix' }, trusted(fixOf(problem, markup))), record(recorded(problem, markup))];
+  const body = [
+    h('p', {}, words(risk.consequence)),
+    h('p', { class: 'fix' }, trusted(fixOf(problem, markup))),
+    record(recorded(problem, markup)),
+  ];
   const sites = places.map((site, index) => siteItem(problem, site, index, context));
   const repeats = [...context.places.values()].filter(({ place }) => repeated.get(place.id) === problem);
   return h(

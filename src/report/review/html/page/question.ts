@@ -17,7 +17,9 @@ export function questionCard(question: PageQuestion, context: PageContext): Html
   const { rows, visible, title } = arranged({ ...question, places: own }, review, review.pageHides?.openPlaces ? 0 : VISIBLE_PLACES);
   const items = rows.map((row) => ('open' in row ? groupItem(row, context) : placeItem({ place: row, question }, context)));
   const hosts = new Map(places.toReversed().map(({ id }) => [repeated.get(id), id]));
-  const pointers = [...hosts].map(([problem, id]) => problem && h('p', {}, 'See also ', h('a', { href: `#place-${id}` }, problem.title), '.'));
+  const pointers = [...hosts].map(
+    ([problem, id]) => problem && h('p', {}, 'See also ', h('a', { href: `#place-${id}` }, problem.title), '.'),
+  );
   const kind = places.length > 0 ? badge(count(places.length, 'place'), 'review') : badge('Discuss', 'none');
   return h(
     'article',

@@ -42,7 +42,8 @@ export function checklistView(context: PageContext, explanations: ReadonlyMap<st
     decisionSection(context),
     recordedSections(remainingRecords(review), markup).map(proseSection),
     sideSection({ id: 'limits' }, ['Limits', 'What was not seen'], undefined, h('div', { class: 'card prose' }, limits.map(trusted))),
-    rules.length > 0 && sideSection({ id: 'rules' }, ['Reference', 'The rules behind these problems'], undefined, h('div', { class: 'card' }, rules)),
+    rules.length > 0 &&
+      sideSection({ id: 'rules' }, ['Reference', 'The rules behind these problems'], undefined, h('div', { class: 'card' }, rules)),
   );
 }
 
@@ -69,14 +70,19 @@ function guidelineSection({ guideline, problems, questions, risks }: Chapter, co
     const link = h('a', { href: `#${riskAnchor(risk)}` }, labelOf('R', risk));
     return h('p', { class: 'card pointer' }, badge(`${risk.severity} risk`, risk.severity), ' ', link, ' ', trusted(titleOf(risk, markup)));
   });
-  return sideSection({ id: `g${number}`, 'data-number': number, 'data-contradicted': guideline.rating?.contradictedBy !== undefined }, [`Guideline ${number}`, title], side, [
-    pointers,
-    problems.map((problem) => problemCard(problem, context)),
-    [...questions.filter(({ places }) => places.length > 0), ...general].map((one) => questionCard(one, context)),
-    tables.map((table) => h('div', { class: 'card listing' }, trusted(foldedTable(table, markup)))),
-    notes.length > 0 && h('ul', { class: 'seen' }, ...notes.map((note) => h('li', {}, trusted(noteText(note, markup))))),
-    form.addRisk(number),
-  ]);
+  return sideSection(
+    { id: `g${number}`, 'data-number': number, 'data-contradicted': guideline.rating?.contradictedBy !== undefined },
+    [`Guideline ${number}`, title],
+    side,
+    [
+      pointers,
+      problems.map((problem) => problemCard(problem, context)),
+      [...questions.filter(({ places }) => places.length > 0), ...general].map((one) => questionCard(one, context)),
+      tables.map((table) => h('div', { class: 'card listing' }, trusted(foldedTable(table, markup)))),
+      notes.length > 0 && h('ul', { class: 'seen' }, ...notes.map((note) => h('li', {}, trusted(noteText(note, markup))))),
+      form.addRisk(number),
+    ],
+  );
 }
 
 function decisionSection({ review, markup, form }: PageContext): Html {
