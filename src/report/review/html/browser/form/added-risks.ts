@@ -1,0 +1,50 @@
+/** The risks that the page did not list. Each has a card under its guideline, whose number is part of its id. */
+import { all, create } from '../dom.ts';
+import { change } from './answers.ts';
+import { findSlots, focusField } from './field-view.ts';
+import { data, fields } from './page-data.ts';
+import { edits } from './storage.ts';
+import { DEFAULT_SEVERITY } from './values.ts';
+import { button, withData } from './widgets.ts';
+
+const cards = new Map<string, HTMLElement>();
+
+function addField(id: string): number {
+  const guideline = Number.parseInt(id.slice('added-g'.length), 10);
+  fields.set(`added ${id}`, { kind: 'added', id, text: `Added risk under guideline ${guideline}`, seen: data.seenOfAdded, guideline });
+  return guideline;
+}
+
+export function addRisk(guideline: string): void {
+  const digits = [...crypto.getRandomValues(new Uint8Array(4))].map((byte) => byte.toString(16).padStart(2, '0'));
+  const id = `added-g${guideline}-${digits.join('')}`;
+  addField(id);
+  change(`added ${id}`, { choice: 'risk', severity: DEFAULT_SEVERITY });
+  focusField(`added ${id}`);
+}
+
+function addCard(key: string, guideline: number): void {
+  const [adder] = all(`[data-adds="${guideline}"]`);
+  const remove = button('Remove', () => {
+    change(key, { choice: '' });
+    adder?.focus();
+  });
+  const inputs = withData(create('div', { className: 'fields' }), { inputs: key });
+  const card = create('div', { className: 'card added-risk' }, create('h3', {}, 'A risk that is not listed'), remove, inputs);
+  adder?.before(card);
+  cards.set(key, card);
+  findSlots(card);
+}
+
+export function showAddedRisks(): void {
+  for (const [key, card] of cards) {
+    if (edits.get(key)?.values.choice) continue;
+    card.remove();
+    cards.delete(key);
+  }
+  for (const [key, { kind, id, values }] of edits) {
+    if (kind !== 'added' || cards.has(key)) continue;
+    const guideline = addField(id);
+    if (values.choice) addCard(key, guideline);
+  }
+}

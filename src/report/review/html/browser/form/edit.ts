@@ -1,0 +1,100 @@
+/** Judges an edit: whether it is complete, can be saved, or has reached the record. */
+import type { InputName, Kind, Values } from '../../form/model.ts';
+import { data, fields, lastImport, prefilled } from './page-data.ts';
+import { DEFAULT_SEVERITY, isBlank, isCorrection, isSame, namesOf, textOf } from './values.ts';
+
+/** The input of one field that differs from the record, or from a saved file. Browsers hold edits of earlier releases, so only add keys. */
+export interface Edit {
+  readonly kind: Kind;
+  readonly id: string;
+  readonly label: string;
+  /** That of the page on which it was begun. */
+  readonly seen: string;
+  readonly values: Values;
+  /** It clears the box of a recorded answer. */
+  readonly removes?: boolean;
+  /** Of an outcome: what its page listed. */
+  readonly listed?: string;
+  /** The names that any saved file gave. */
+  readonly sent?: readonly InputName[] | undefined;
+  /** It was changed after a save, so it stays until the record has a file with that change. */
+  readonly corrects?: boolean;
+  /** When its last change was first saved. */
+  readonly savedAt?: string;
+}
+
+export interface Lack {
+  readonly name: InputName;
+  readonly message: string;
+}
+
+export const keyOf = ({ kind, id }: Edit): string => `${kind} ${id}`;
+
+/** The code or the record has changed since it was begun. */
+export const isOutdated = (edit: Edit): boolean => edit.seen !== fields.get(keyOf(edit))?.seen;
+
+/** Its values, with the title and the severity that a place's risk takes if it has none. */
+export function completed(edit: Edit): Values {
+  const { kind, values, label } = edit;
+  if (kind !== 'place' || values.choice !== 'risk') return values;
+  const sentence = values.sentence ?? fields.get(keyOf(edit))?.text ?? label;
+  return { ...values, title: textOf(values, 'title') || sentence, severity: textOf(values, 'severity') || DEFAULT_SEVERITY };
+}
+
+/** What the import would refuse. Such an edit waits on the page. */
+export function lackOf(edit: Edit): Lack | undefined {
+  return namesOf(edit.kind, edit.values)
+    .map((name) => ({ name, message: requestFor(edit, name) }))
+    .find(({ message }) => message !== '');
+}
+
+function requestFor(edit: Edit, name: InputName): string {
+  const { kind, values } = edit;
+  const value = textOf(completed(edit), name);
+  if (value !== '') return name === 'due' && !/^[2-9]\d{3}-\d\d-\d\d$/.test(value) ? 'Give a whole date, or delete it.' : '';
+  if (name === 'title') return 'Say what can go wrong.';
+  if (kind === 'dismiss' || kind === 'dismissal') return 'Say why this is no problem.';
+  if (kind === 'place' || kind === 'added') return name === 'why' ? 'Say why this is fine.' : '';
+  const before = prefilled(keyOf(edit));
+  return values.choice === before.choice && before[name] ? `This page can replace "${textOf(before, name)}", but not remove it.` : '';
+}
+
+/** The import keeps a complete answer to a place that is gone. */
+export function canSave(edit: Edit): boolean {
+  const { kind, values, removes } = edit;
+  const key = keyOf(edit);
+  if (!fields.has(key) && isBlank(kind, values)) return !removes;
+  return !lackOf(edit) && (fields.has(key) || kind === 'dismiss' || (kind === 'place' && !data.recorded[key]));
+}
+
+/** The browser can forget it. */
+export function isRecorded(edit: Edit, chair: string): boolean {
+  const { kind, values, removes, corrects, savedAt } = edit;
+  const entry = data.recorded[keyOf(edit)];
+  const isImported = savedAt !== undefined && lastImport(chair) >= savedAt;
+  if (corrects && !isImported) return false;
+  if (isBlank(kind, values)) return !removes || !entry;
+  if (kind === 'dismiss') return isDismissed(edit, isImported);
+  if (isCorrection(kind) && values.choice) return !entry;
+  if (kind === 'added' && isImported && !corrects) return true;
+  if (!entry || (entry.isOpen && !isOutdated(edit) && !isImported)) return false;
+  if (kind === 'dismissal' && isImported) return hasReason(entry.values, values);
+  // The record may have gained what the chair left blank. It keeps a location in another form.
+  const given = Object.entries(completed(edit)).filter(([name, value]) => name !== 'location' && (value !== '' || !isOutdated(edit)));
+  return isSame(kind, { ...entry.values, ...Object.fromEntries(given) }, entry.values);
+}
+
+/** One entry joins the reasons of several places. */
+function hasReason(recorded: Values, given: Values): boolean {
+  return textOf(given, 'why') !== '' && textOf(recorded, 'why').includes(textOf(given, 'why'));
+}
+
+/** The id is `dismiss:PROBLEM` or `dismiss:PROBLEM@PLACE`, and the record names either part. */
+function isDismissed(edit: Edit, isImported: boolean): boolean {
+  const isGone = !fields.has(keyOf(edit));
+  const entries = edit.id
+    .slice('dismiss:'.length)
+    .split('@')
+    .flatMap((id) => data.recorded[`dismissal dismissal:${id}`] ?? []);
+  return entries.some(({ values, isOpen }) => !isOpen && hasReason(values, edit.values)) ? isGone || isImported : isGone && isImported;
+}

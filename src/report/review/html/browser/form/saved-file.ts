@@ -1,0 +1,67 @@
+/** Writes the file that `fallacies answer --import` reads. */
+import type { InputName } from '../../form/model.ts';
+import { create } from '../dom.ts';
+import { canSave, completed, isOutdated, keyOf, type Edit } from './edit.ts';
+import { data, lastImport, prefilled } from './page-data.ts';
+import { edits, state, store } from './storage.ts';
+import { givenNames, isBlank, isCorrection, namesOf, textOf } from './values.ts';
+
+type Entry = Readonly<Record<string, unknown>>;
+
+export const toSave = (): readonly Edit[] => [...edits.values()].filter(canSave);
+
+function inputsOf(edit: Edit): Entry {
+  const { kind, sent = [] } = edit;
+  const values = completed(edit);
+  const isNews = (name: InputName): boolean =>
+    kind !== 'assignment' || sent.includes(name) || textOf(values, name) !== textOf(prefilled(keyOf(edit)), name);
+  const given = givenNames(kind, values).filter(isNews);
+  const cleared = namesOf(kind, values).filter((name) => sent.includes(name) && !given.includes(name));
+  return { ...Object.fromEntries(given.map((name) => [name, textOf(values, name)])), ...(cleared.length > 0 && { cleared }) };
+}
+
+function contentOf(edit: Edit): Entry {
+  const { kind, values, removes, listed } = edit;
+  if (isBlank(kind, values)) return removes ? { remove: true } : { withdrawn: true };
+  if (isCorrection(kind) && values.choice) return { remove: true };
+  if (kind === 'rating') return { rating: values.choice, ...inputsOf(edit) };
+  if (kind === 'outcome') return { verdict: values.choice, listed, ...inputsOf(edit) };
+  return namesOf(kind, values).includes('why') ? { dismissed: textOf(values, 'why') } : inputsOf(edit);
+}
+
+/** An id has one entry, so a risk takes in its assignment, with the older `seen` of the two. */
+function entriesOf(saved: readonly Edit[]): readonly Entry[] {
+  const byKey = new Map(saved.map((edit) => [keyOf(edit), edit]));
+  return saved.flatMap((edit): Entry | readonly [] => {
+    const { kind, id, seen, values } = edit;
+    if (kind === 'assignment' && byKey.has(`risk ${id}`)) return [];
+    const assignment = kind === 'risk' && !values.choice ? byKey.get(`assignment ${id}`) : undefined;
+    if (assignment === undefined) return { id, ...contentOf(edit), seen };
+    return { id, ...contentOf(edit), ...inputsOf(assignment), seen: isOutdated(assignment) ? assignment.seen : seen };
+  });
+}
+
+/** Plain ASCII survives any pipe and code page. */
+function asciiJson(content: object): string {
+  const escaped = (character: string): string => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`;
+  return `${JSON.stringify(content, null, 2).replace(/[^\n -~]/g, escaped)}\n`;
+}
+
+/** Downloads the complete answers, if there are any. */
+export function save(): void {
+  const complete = toSave();
+  if (complete.length === 0) return;
+  // The import orders a chair's files by this time, so it grows even if the clock is set back.
+  const earlier = [state.saved ?? '', lastImport(state.by)].map((time) => Date.parse(time) + 1 || 0);
+  const saved = new Date(Math.max(Date.now(), ...earlier)).toISOString();
+  const text = asciiJson({ page: data.page, by: state.by.trim(), saved, entries: entriesOf(complete) });
+  for (const edit of complete) {
+    const sent = [...new Set([...(edit.sent ?? []), ...givenNames(edit.kind, completed(edit))])];
+    edits.set(keyOf(edit), { savedAt: saved, ...edit, sent });
+  }
+  state.saved = saved;
+  // Under a name that is taken, the browser would choose another, and the command would read the older file.
+  state.file = `answers-${saved.replace(/[-:Z]/g, '').replace(/[T.]/g, '-')}.json`;
+  create('a', { href: URL.createObjectURL(new Blob([text], { type: 'application/json' })), download: state.file }).click();
+  store();
+}

@@ -1,0 +1,44 @@
+/** Keeps `data-state` and `data-edited` current on the elements that show a field's state. */
+import { all } from '../dom.ts';
+import { lackOf } from './edit.ts';
+import { fields, prefilled } from './page-data.ts';
+import { edits } from './storage.ts';
+import { isSame } from './values.ts';
+
+interface Mark {
+  readonly element: HTMLElement;
+  readonly key: string;
+  readonly recorded: string;
+}
+
+const STATES: Readonly<Record<string, string>> = { fine: 'settled', risk: 'risk', dismiss: 'dismissed', withdraw: 'dismissed' };
+let marks: readonly Mark[] | undefined;
+
+/** Undefined if the input says what the record says. A problem is dismissed once all its places are. */
+export function editedState(key: string): string | undefined {
+  const sites = fields.get(key)?.sites ?? [];
+  if (sites.length > 0 && sites.every((site) => editedState(site) === 'dismissed')) return 'dismissed';
+  const edit = edits.get(key);
+  if (edit === undefined || isSame(edit.kind, edit.values, prefilled(key))) return undefined;
+  const { choice = '' } = edit.values;
+  if (edit.kind === 'rating' || edit.kind === 'outcome') return choice;
+  return lackOf(edit) ? 'waiting' : (STATES[choice] ?? 'open');
+}
+
+function findMarks(): readonly Mark[] {
+  const keys = new Map([...fields].flatMap(([key, { shownBy = [key] }]) => shownBy.map((name) => [name, key] as const)));
+  return all('[data-of]').map((element) => ({
+    element,
+    key: keys.get(element.dataset.of ?? '') ?? '',
+    recorded: element.dataset.state ?? '',
+  }));
+}
+
+export function showStates(): void {
+  marks ??= findMarks();
+  for (const { element, key, recorded } of marks) {
+    const edited = editedState(key);
+    if (element.dataset.state !== (edited ?? recorded)) element.dataset.state = edited ?? recorded;
+    element.toggleAttribute('data-edited', edited !== undefined);
+  }
+}

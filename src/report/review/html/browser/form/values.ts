@@ -1,0 +1,36 @@
+/** Reads and compares the input of a field. */
+import type { Field, InputName, Kind, Values } from '../../form/model.ts';
+
+export const SEVERITIES = ['critical', 'high', 'medium', 'low'];
+export const DEFAULT_SEVERITY = 'medium';
+
+export const capitalised = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
+export const plain = (text: string): string => text.replaceAll('`', '');
+export const labelOf = ({ where, text }: Field): string => plain(where ? `${where} ${text}` : text);
+export const textOf = (values: Values, name: keyof Values): string => (values[name] ?? '').replace(/\s+/g, ' ').trim();
+
+/** Its inputs correct what is recorded, and its box takes that back. */
+export const isCorrection = (kind: Kind): boolean => kind === 'risk' || kind === 'dismissal';
+
+/** The inputs that go with the choice. */
+export function namesOf(kind: Kind, { choice }: Values): readonly InputName[] {
+  if (kind === 'assignment') return ['owner', 'due'];
+  if (kind === 'risk') return choice ? [] : ['title', 'severity'];
+  if (kind === 'dismissal') return choice ? [] : ['why'];
+  if (!choice) return [];
+  if (kind === 'added') return ['title', 'severity', 'location', 'owner', 'due'];
+  return choice === 'risk' ? ['title', 'severity', 'owner', 'due'] : ['why'];
+}
+
+function wordsOf(kind: Kind, values: Values): readonly string[] {
+  return (['choice', ...namesOf(kind, values)] as const).map((name) => textOf(values, name));
+}
+
+export const isSame = (kind: Kind, a: Values, b: Values): boolean => wordsOf(kind, a).join('\n') === wordsOf(kind, b).join('\n');
+export const isBlank = (kind: Kind, values: Values): boolean => !isCorrection(kind) && wordsOf(kind, values).join('') === '';
+export const givenNames = (kind: Kind, values: Values): readonly InputName[] =>
+  namesOf(kind, values).filter((name) => textOf(values, name));
+
+export function describe(kind: Kind, values: Values): string {
+  return capitalised(plain(wordsOf(kind, values).filter(Boolean).join(' · ')) || 'withdrawn');
+}

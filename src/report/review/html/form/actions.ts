@@ -1,0 +1,94 @@
+/** The action table: the problems that no risk covers, the risks, and whatever else is assigned. */
+import type { Action, Review, ReviewerRisk, SystemRisk } from '../../../../../checklist/index.ts';
+import { problemsOf } from '../../checklist/problems.ts';
+import type { Markup } from '../../markup.ts';
+import { capitalised, SEVERITIES } from '../../phrases.ts';
+import { marks, titleOf } from '../../prose.ts';
+import { riskAnchor } from '../../risk-items.ts';
+import { h, trusted, type Child, type Html } from '../h.ts';
+import type { Fields } from './fields.ts';
+
+interface Row extends Pick<Action, 'id' | 'what' | 'at' | 'severity' | 'owner' | 'due' | 'ticket'> {
+  readonly kind: 'problem' | 'risk' | 'action';
+  readonly title: Child;
+  readonly remark?: Child;
+  readonly guideline?: number | undefined;
+  /** The key of the field that can dismiss or correct it. */
+  readonly follows?: string;
+}
+
+export function actionsTable(review: Review, fields: Fields, markup: Markup): Html {
+  const rank = ({ severity }: Row): number => (severity ? SEVERITIES.indexOf(severity) : SEVERITIES.length);
+  const rows = rowsOf(review, markup)
+    .toSorted((a, b) => rank(a) - rank(b))
+    .map((row) => actionRow(row, review, fields, markup));
+  const head = ['Severity', 'Action', 'Owner', 'Due'].map((name) => h('th', { scope: 'col' }, name));
+  return h(
+    'div',
+    { class: 'card' },
+    h('table', { id: 'actions', 'aria-label': 'Actions' }, h('thead', {}, h('tr', {}, head)), h('tbody', {}, rows)),
+    h('p', { id: 'no-actions', class: 'form-note', hidden: rows.length > 0 }, 'No actions yet. A risk that you raise is listed here.'),
+  );
+}
+
+function rowsOf(review: Review, markup: Markup): readonly Row[] {
+  const { actions = [], reviewerRisks = [] } = review;
+  const problems = problemsOf(review)
+    .filter(({ risk }) => !isCovered(risk, reviewerRisks))
+    .map(({ risk, title, guideline }): Row => {
+      const link = h('a', { href: `#${riskAnchor(risk)}` }, title);
+      return { ...risk, kind: 'problem', what: title, title: link, guideline, follows: `dismiss dismiss:${risk.id}` };
+    });
+  const risks = reviewerRisks
+    .filter(({ id, proposed }) => !proposed || actions.some((action) => action.id === id))
+    .map((risk): Row => ({
+      ...risk,
+      kind: 'risk',
+      title: trusted(titleOf(risk, markup)),
+      remark: trusted(marks(risk, markup)),
+      guideline: risk.guideline ?? review.guidelines.find(({ items }) => items.some(({ id }) => id === risk.items[0]))?.number,
+      follows: `${risk.origin === 'hotspot' ? 'place' : 'risk'} ${risk.id}`,
+    }));
+  const listed = new Set([...problems, ...risks].map(({ id }) => id));
+  const others = actions
+    .filter(({ id, kind }) => !listed.has(id) && kind !== 'reviewer-risk')
+    .map((action): Row => {
+      const remark = action.stale && trusted(markup.badge('recheck', 'partial'));
+      return { ...action, kind: 'action', title: trusted(titleOf(action, markup)), remark };
+    });
+  return [...problems, ...risks, ...others];
+}
+
+/** A draft covers nothing yet. */
+function isCovered({ coveredBy, unaddressed, proposedDismissal }: SystemRisk, risks: readonly ReviewerRisk[]): boolean {
+  if (coveredBy === undefined || unaddressed !== null || proposedDismissal !== undefined) return false;
+  return !risks.some(({ id, proposed }) => proposed && coveredBy.includes(id));
+}
+
+function actionRow(row: Row, review: Review, fields: Fields, markup: Markup): Html {
+  const { id, kind, severity, at, ticket } = row;
+  const key = isAssignable(row, review) && fields.add({ kind: 'assignment', id, text: row.what });
+  const slot = (name: 'owner' | 'due'): Html => h('div', { 'data-inputs': key, 'data-only': name }, row[name]);
+  const isOverdue = review.actions?.some((action) => action.id === id && action.overdue);
+  return h(
+    'tr',
+    { 'data-kind': kind, 'data-guideline': row.guideline, 'data-severity': severity, 'data-follows': row.follows },
+    h('td', {}, severity && h('span', { class: 'badge', 'data-tone': severity }, capitalised(severity))),
+    h('td', {}, h('span', { class: 'action' }, row.title), ' ', row.remark, at.path !== '.' && h('small', {}, trusted(markup.place(at)))),
+    h('td', {}, slot('owner'), ticket && trusted(markup.ticket(ticket))),
+    h('td', {}, slot('due'), isOverdue && trusted(markup.badge('overdue', 'fail'))),
+  );
+}
+
+/**
+ * `answer` wants a proposed dismissal or cover decided first. A saved page cannot assign the answer to a place or an item.
+ * An id that a problem shares with a reviewer's risk names the risk.
+ */
+function isAssignable({ id, kind }: Row, { triage = [], actions = [], hotspotAnswers = [], reviewerRisks = [] }: Review): boolean {
+  return (
+    !triage.some((entry) => entry.id === id && entry.proposed && (entry.dismissed ?? entry.risk) !== undefined) &&
+    !actions.some((action) => action.id === id && action.kind === 'answer') &&
+    !hotspotAnswers.some(({ fingerprint, also = [] }) => [fingerprint, ...also].includes(id)) &&
+    (kind === 'risk' || !reviewerRisks.some((risk) => risk.id === id))
+  );
+}

@@ -1,0 +1,27 @@
+/** The recorded dismissals, which the chair can correct or reopen. */
+import type { Review, ReviewedTriage } from '../../../../../checklist/index.ts';
+import { authorOf } from '../../assignment.ts';
+import type { Markup } from '../../markup.ts';
+import { prose, withCodeSpans } from '../../prose.ts';
+import { h, trusted, type Child, type Html } from '../h.ts';
+import { NO_CONTROLS, type Fields } from './fields.ts';
+
+export function dismissalList({ triage = [], service }: Review, fields: Fields, markup: Markup): Child {
+  function item(entry: ReviewedTriage): Html {
+    const { id, target, problem } = entry;
+    const text = target?.what ?? id;
+    const isOwn = service === undefined || entry.service === service || target?.kind === 'finding';
+    const { buttons, inputs } = isOwn ? fields.controls({ kind: 'dismissal', id: `dismissal:${id}`, text }, ['reopen']) : NO_CONTROLS;
+    const signature = [authorOf(entry), entry.on].filter(Boolean).join(', ');
+    const words = [
+      h('p', {}, trusted(withCodeSpans(text, markup)), ' ', target && trusted(markup.place(target.at))),
+      h('p', { class: 'form-note' }, trusted(prose(entry.dismissed, entry, markup)), ` (${signature}) `, problem),
+    ];
+    return h('li', {}, h('div', {}, words), buttons, inputs);
+  }
+
+  const items = triage
+    .filter(({ dismissed, proposed, status }) => dismissed !== undefined && !proposed && status !== 'out-of-scope')
+    .map(item);
+  return items.length > 0 && h('div', { id: 'dismissals', class: 'card' }, h('h3', {}, 'Dismissed'), h('ul', {}, items));
+}

@@ -1,0 +1,105 @@
+/** The parts of the page that the meeting fills in. `browser/form` brings them to life. */
+import type {
+  GuidelineReview,
+  MeetingVerdict,
+  ProblemPlace,
+  QuestionPlace,
+  Rating,
+  Review,
+  ReviewerRisk,
+} from '../../../../../checklist/index.ts';
+import type { Problem } from '../../checklist/problems.ts';
+import type { FormSources } from '../../html.ts';
+import type { Markup } from '../../markup.ts';
+import { placeLabel } from '../../phrases.ts';
+import { h, type Child, type Html } from '../h.ts';
+import { actionsTable } from './actions.ts';
+import { dismissalList } from './dismissals.ts';
+import { formFields, NO_CONTROLS, type Controls, type Fields } from './fields.ts';
+
+export type { Controls };
+
+export interface Form {
+  readonly place: (place: QuestionPlace, guideline: number) => Controls;
+  readonly group: (id: string, label: string, open: readonly QuestionPlace[]) => Controls;
+  readonly problem: (problem: Problem) => Controls;
+  /** One of a problem's places. */
+  readonly site: (problem: Problem, index: number) => Controls;
+  /** Corrects or withdraws a recorded risk. */
+  readonly risk: (risk: ReviewerRisk) => Controls;
+  readonly rating: (guideline: GuidelineReview) => Child;
+  readonly outcome: () => Child;
+  readonly addRisk: (guideline: number) => Child;
+  readonly actions: () => Child;
+  readonly dismissed: () => Child;
+  /** Room for the input that is incomplete, or whose place is gone. */
+  readonly notices: () => Child;
+  readonly saveButton: () => Child;
+  /** Call it last: it describes the fields that were placed so far. */
+  readonly data: () => Child;
+}
+
+const ANSWERS = ['fine', 'risk'];
+const RATINGS: readonly Rating[] = ['met', 'partly', 'not met'];
+const OUTCOMES: readonly MeetingVerdict[] = ['changes required', 'approved with conditions', 'approved'];
+
+/** Without `sources`, the controls only show what is recorded. */
+export function htmlForm(review: Review, sources: FormSources | undefined, markup: Markup): Form {
+  const fields = formFields(review, sources);
+  const { controls } = fields;
+  return {
+    place: (place, guideline) => placeControls(place, guideline, fields),
+    group: (id, text, open) => controls({ kind: 'place', id, text, fills: open.map((place) => `place ${place.id}`) }, ANSWERS),
+    problem: (problem) => problemControls(problem, fields),
+    site: (problem, index) => siteControls(problem, index, fields),
+    risk: ({ id, what, origin }) => (origin === 'risk' ? controls({ kind: 'risk', id, text: what }, ['withdraw']) : NO_CONTROLS),
+    rating: ({ number }) => {
+      const { buttons, inputs } = controls({ kind: 'rating', id: `G${number}`, text: `Rating of guideline ${number}` }, RATINGS);
+      return h('div', { class: 'side-form' }, buttons, inputs);
+    },
+    outcome: () => {
+      const { buttons, inputs } = controls({ kind: 'outcome', id: 'meeting', text: 'Outcome' }, OUTCOMES);
+      return h(
+        'div',
+        { class: 'side-form stacked' },
+        buttons,
+        inputs,
+        sources && [h('div', { id: 'chair', class: 'fields' }), saveButton('Save the answers')],
+      );
+    },
+    addRisk: (guideline) =>
+      sources && h('button', { type: 'button', class: 'live add-risk', 'data-adds': guideline }, '+ Add a risk that is not listed'),
+    actions: () => actionsTable(review, fields, markup),
+    dismissed: () => dismissalList(review, fields, markup),
+    notices: () => sources && h('div', { id: 'form-notices' }),
+    saveButton: () => sources && saveButton('Save answers'),
+    data: fields.data,
+  };
+}
+
+function saveButton(label: string): Html {
+  return h('button', { type: 'button', class: 'live primary', 'data-saves': true }, label);
+}
+
+/** A place follows its risk if that is closed, or if the place has no answer of its own. */
+function placeControls({ id, at, text, state, risk }: QuestionPlace, guideline: number, fields: Fields): Controls {
+  if (state === 'risk' ? !fields.isRecorded(`place ${id}`) : state === 'settled' && risk !== undefined) return NO_CONTROLS;
+  return fields.controls({ kind: 'place', id, text, where: placeLabel(at), guideline, risk: risk && `risk ${risk}` }, ANSWERS);
+}
+
+function siteId(problem: string, { fingerprints, at }: ProblemPlace): string {
+  return `dismiss:${problem}@${fingerprints?.[0] ?? `${at.path}:${at.line}`}`;
+}
+
+function problemControls({ id, title, places }: Problem, { controls }: Fields): Controls {
+  const sites = places.map((place) => `dismiss ${siteId(id, place)}`);
+  return controls({ kind: 'dismiss', id: `dismiss:${id}`, text: title, shownBy: [`problem ${id}`], sites }, ['dismiss']);
+}
+
+/** A problem's only place is dismissed with the problem. */
+function siteControls({ id, places }: Problem, index: number, { controls }: Fields): Controls {
+  const place = places[index];
+  if (place === undefined || places.length === 1 || place.at.path === '.') return NO_CONTROLS;
+  const [where, shownBy] = [placeLabel(place.at), [`site ${id} ${index}`]];
+  return controls({ kind: 'dismiss', id: siteId(id, place), text: place.text, where, shownBy }, ['dismiss']);
+}

@@ -1,0 +1,56 @@
+/** What the record says in each field of the form. */
+import type { MeetingOutcome, Review, ReviewerRisk } from '../../../../../checklist/index.ts';
+import type { Recorded, Values } from './model.ts';
+
+type Keyed = readonly [string, Recorded];
+
+/** By the key of the field. It includes places that are gone, so that the browser can forget the input that was recorded for them. */
+export function recordedOf(review: Review): ReadonlyMap<string, Recorded> {
+  const { triage = [], actions = [], reviewerRisks = [], closedRisks = [] } = review;
+  const risks = [...reviewerRisks, ...closedRisks];
+  return new Map([
+    ...placeAnswers(review),
+    ...verdicts(review),
+    ...[...triage, ...risks, ...actions].map(({ id, owner, due }): Keyed => [`assignment ${id}`, { values: { owner, due } }]),
+    ...reviewerRisks.map(({ id, what, severity }): Keyed => [`risk ${id}`, { values: { title: what, severity } }]),
+    ...risks.filter(({ id }) => id.startsWith('added-')).map((risk): Keyed => [`added ${risk.id}`, { values: riskValues(risk) }]),
+    ...triage
+      .filter(({ dismissed, proposed }) => dismissed !== undefined && !proposed)
+      .map(({ id, dismissed, status }): Keyed => [
+        `dismissal dismissal:${id}`,
+        { values: { why: dismissed }, isOpen: status !== 'applied' },
+      ]),
+  ]);
+}
+
+function riskValues({ what, severity, owner, due }: Partial<Pick<ReviewerRisk, 'what' | 'severity' | 'owner' | 'due'>> = {}): Values {
+  return { choice: 'risk', title: what, severity, owner, due };
+}
+
+function placeAnswers({ pageQuestions = [], hotspotAnswers = [], reviewerRisks = [], closedRisks = [] }: Review): readonly Keyed[] {
+  const risks = [...reviewerRisks, ...closedRisks];
+  const open = new Set(pageQuestions.flatMap(({ places }) => places.filter(({ state }) => state === 'open').map(({ id }) => id)));
+  return hotspotAnswers.flatMap(({ fingerprint, also = [], answer, why, risk = fingerprint }) => {
+    const values =
+      answer === 'no' ? riskValues(risks.find(({ id }) => id === risk)) : { choice: answer === 'accepted' ? undefined : 'fine', why };
+    return [fingerprint, ...also].map((id): Keyed => [`place ${id}`, { values, isOpen: open.has(id) }]);
+  });
+}
+
+function verdicts({ guidelines, conclusion, date }: Review): readonly Keyed[] {
+  const ratings = guidelines.flatMap(({ number, rating }): readonly Keyed[] => {
+    if (rating === undefined) return [];
+    const note = rating.proposed ? `Proposed: ${rating.rating}` : undefined;
+    return [[`rating G${number}`, { values: { choice: rating.rating, why: rating.why }, isOpen: rating.proposed, note }]];
+  });
+  const meeting = conclusion?.meeting;
+  if (meeting === undefined) return ratings;
+  const note = meeting.proposed ? `Proposed: ${meeting.verdict}` : earlierOutcome(meeting, date);
+  return [...ratings, ['outcome meeting', { values: { choice: meeting.verdict, why: meeting.why }, isOpen: note !== undefined, note }]];
+}
+
+/** Undefined for an outcome that was signed today, for what the page lists. */
+function earlierOutcome({ verdict, on, since }: MeetingOutcome, date: string): string | undefined {
+  const isCurrent = on === date && since?.problems.length === 0 && since.places.length === 0;
+  return isCurrent ? undefined : `Recorded: ${verdict}. Choose again to sign for this review.`;
+}
