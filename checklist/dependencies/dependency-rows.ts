@@ -159,7 +159,7 @@ function untracedTimeouts(
 }
 
 function untracedReason({ binding, client }: Call, unread: readonly Call[]): string {
-  if (binding) return 'a binding';
+  if (binding) return 'Cloudflare makes the call for the Worker';
   if (unread.length > 0 && unread.every(hasUnknownDriver)) return 'it depends on the database driver, which was not identified';
   return client !== undefined || unread.length > 0 ? "its client's options are not checked" : 'its client was not found';
 }

@@ -86,7 +86,8 @@ function rowOf(uses: readonly [TracedDependency, ...TracedDependency[]], retries
   const timeout = [byClient ?? values, rest].filter(Boolean).join('; elsewhere ');
   const [{ row, dependency }] = uses;
   return {
-    name: row.peer,
+    // Alone, a host such as `default` does not read as an address.
+    name: dependency.peer.kind === 'unknown' && dependency.peer.host === row.peer ? `${row.peer} (host name)` : row.peer,
     timeout: timeout || `timeout unknown: no ${uses.some((use) => use.row.calls > 0) ? 'client' : 'call'} traced`,
     ...(untimed && { lacksTimeout: true }),
     retries,

@@ -19,6 +19,15 @@ function stated(all: readonly Evidence[]): Notes {
   return distinct.map(([one]) => ({ text: one.note, ...(one.path !== '.' && { at: placeOf(one) }) }));
 }
 
+/** A second service of one name gets a number. Stored answers use that name, so it is explained and not replaced. */
+function numberedServices({ services = [] }: Review): Notes {
+  return services.flatMap(({ name, directory, declaredAt: [at] }) => {
+    const first = services.find((other) => other.name !== name && other.name === name.replace(/-\d+$/, ''));
+    const folder = directory === '' || directory === '.' ? "the repository's root" : `${directory}/`;
+    return first ? { text: `${name} is a separate service from ${first.name}, with its code in ${folder}.`, ...(at && { at }) } : [];
+  });
+}
+
 export function notesOf(review: Review): readonly PageNote[] {
   const evidence = new Map(review.guidelines.flatMap(({ items }) => items.map((item) => [item.id, item.evidence])));
   const practices = new Set(review.systemRisks?.flatMap(({ id, practice }) => (practice ? id : [])));
@@ -38,11 +47,12 @@ export function notesOf(review: Review): readonly PageNote[] {
   // Where nothing was found, an absence means nothing.
   const unseen = (holds: boolean, text: string): Notes => saidIf(holds && review.nothingFound === undefined, text);
   const byGuideline: Readonly<Record<number, readonly Notes[]>> = {
+    1: [numberedServices(review)],
     2: [
       stated(held('2.1', '2.2')),
       unseen(
         practices.has('no-breaker'),
-        `${held('2.1').length > 0 ? 'No other' : 'No'} circuit breaker was recognised; a hand-written one may not be.`,
+        `${held('2.1').length > 0 ? 'No other' : 'No'} circuit breaker was recognised. The analysis can miss one that uses no library.`,
       ),
     ],
     3: [

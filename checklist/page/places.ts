@@ -78,11 +78,16 @@ function workerLines({ kind, at, handlersAt = [], repeats, guards, attempts, atM
 function workerText({ kind, name, handler, mainCall, within, platform, startedBy, atMostOnce }: Worker): string {
   const starter = platform ?? startedBy;
   const work = mainCall === undefined ? within && `in \`${within}\`` : `that calls \`${mainCall}\``;
-  const subject = (own: string): string => `The ${kind} ${work ?? `\`${own}\``}`;
-  if (kind === 'schedule' || kind === 'poller')
-    return subject(handler ?? name) + (starter ? ` is started by ${starter}.` : '; it was not seen how many replicas run it.');
-  if (atMostOnce) return `${subject(name)} gets each message at most once.`;
-  if (work !== undefined) return subject(name);
+  const subject = `The ${kind} ${work ?? `\`${name}\``}`;
+  if (kind === 'schedule' || kind === 'poller') {
+    // A poller without a function of its own is named after what it reads.
+    const polled = kind === 'poller' && handler === undefined ? /^poll (.+)/.exec(name)?.[1] : undefined;
+    const which = work ?? (polled === undefined ? `\`${handler ?? name}\`` : `that reads \`${polled}\``);
+    const task = `The ${kind === 'poller' ? 'polling loop' : 'scheduled task'} ${which}`;
+    return starter ? `${task} is started by ${starter}.` : `${task} runs on an unknown number of replicas.`;
+  }
+  if (atMostOnce) return `${subject} gets each message at most once.`;
+  if (work !== undefined) return subject;
   return `\`${name}\` (${kind}${kind === 'consumer' && handler?.includes('.') ? `, \`${handler}\`` : ''})`;
 }
 

@@ -110,6 +110,8 @@ export function headline(site: RiskSite): string {
   const own = entries.filter((one) => one.service === service);
   if (own[0] === undefined) return `${subject} ${phrase}.`;
   const where = entriesLabel(own[0], own.length);
+  // That an entry point can reach the code does not show that it runs it, or fails with it.
+  if (own.length > 1) return `${subject} ${phrase}. That code can be reached from ${where}.`;
   return phrase.includes(',') ? `In ${where}, ${subject} ${phrase}.` : `${subject} ${phrase}, in ${where}.`;
 }
 

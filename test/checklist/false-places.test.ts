@@ -107,7 +107,7 @@ ${servers.map((options) => `await (await NestFactory.createMicroservice(App, ${o
       'work.js': "exports.handler = async () => { await fetch(process.env.GATE_URL + '/close', { method: 'POST' }); };",
     });
     expect(placesOf(review, 'replicas')).toEqual([]);
-    expect(placesOf(review, 'runs-twice')).toEqual(['The schedule that calls `fetch` is started by AWS Lambda.']);
+    expect(placesOf(review, 'runs-twice')).toEqual(['The scheduled task that calls `fetch` is started by AWS Lambda.']);
   });
 });
 

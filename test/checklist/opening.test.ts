@@ -1,5 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Review } from '../../checklist/index.ts';
+import { toMarkdown } from '../../src/report/index.ts';
+import { DEMO } from '../report/reviews.ts';
 import { fallacies } from '../support/real-cli.ts';
 import { violations } from '../support/schemas.ts';
 import { scratch } from '../support/scratch.ts';
@@ -47,7 +49,7 @@ describe('"Start here"', () => {
     ]);
     expect(violations('review', review)).toEqual([]);
     expect(await page(root)).toMatch(
-      /Part 2\.7[^]+## Start here\n\n1\. \*\*`join`.+\n.+no common transaction.\n.+no timeout[^#]+## Fix first/,
+      /Part 2\.7[^]+## Start here\n\n1\. \*\*Remote calls lack a timeout[^#]+2\. \*\*A crash may leave work half done in `join`.+no common transaction[^#]+## Summary/,
     );
   });
 
@@ -61,7 +63,98 @@ describe('"Start here"', () => {
   });
 });
 
-describe('"Fix first"', () => {
+describe('the agenda', () => {
+  const agendaIn = async (root: string) => (await json(root)).pageAgenda.map(({ kind, id, title }) => (kind === 'place' ? title : id));
+  const halfDone = (name: string) => `A crash may leave work half done in \`${name}\``;
+  const code = POOL + ['create', 'join', 'renew'].map((name) => handler(name, FETCH, WRITES)).join('');
+
+  it('has two places between the high and the lesser problems, and replaces an answered one', async () => {
+    const root = service(
+      code + handler('list', "for (const id of req.body.ids) await db.query('SELECT name FROM members WHERE id = $1', [id]);"),
+    );
+    expect(await agendaIn(root)).toEqual(['no-timeout', halfDone('create'), halfDone('join'), expect.stringMatching(/^[a-z-]+$/)]);
+    await fallacies(root, 'answer', (await json(root)).pageAgenda[1].id, '--dismiss', 'A sweep repairs it', '--by', 'Ada');
+    expect(await agendaIn(root)).toEqual(['no-timeout', halfDone('join'), halfDone('renew'), expect.stringMatching(/^[a-z-]+$/)]);
+  });
+
+  it('has no place where neither money nor another fact is', async () => {
+    expect(await agendaIn(service(POOL + handler('join', WRITES)))).toEqual([]);
+  });
+
+  it('is printed for a stored report that lacks it, without what a reviewer covers', async () => {
+    const review = await json(service(code));
+    const stored = { ...review, pageAgenda: undefined };
+    expect(toMarkdown(stored)).toBe(toMarkdown(review));
+    const systemRisks = review.systemRisks.map((risk) => ({ ...risk, coveredBy: ['slow-crm'], unaddressed: null }));
+    expect(toMarkdown({ ...stored, systemRisks })).toMatch(/## Start here\n\n1\. \*\*A crash[^]+Covered by slow-crm.+AbortSignal/);
+  });
+});
+
+describe('the lines of a place', () => {
+  const labelsIn = async (code: string, kind: string) => {
+    const source = `\n\n${POOL}${code}`.split('\n');
+    const place = (await json(service(POOL + code))).pageQuestions.flatMap(({ places }) => places).find((one) => one.kind === kind);
+    return place.lines.map(({ line, label }) => [label, source[line - 1]]);
+  };
+
+  it('follow a write through each helper', async () => {
+    const run = 'const run = (sql, values) => db.query(sql, values);';
+    const add = "const add = (name) => run('INSERT INTO members (name) VALUES ($1)', [name]);";
+    const [first, second] = ['await add(req.body.name);', WRITES.split('\n')[1]];
+    expect(await labelsIn(`${run}\n${add}\n${handler('join', first, second)}`, 'separate-writes')).toEqual([
+      ['first write', first],
+      ['first write, in `add`', add],
+      ['first write, in `run`', run],
+      ['second write', second],
+    ]);
+  });
+
+  it('have the branch that tests what was read', async () => {
+    const read = "const { rows } = await db.query('SELECT status FROM orders WHERE id = $1', [req.body.id]);";
+    const check = 'if (isShipped) return res.end();';
+    const write = `await db.query("UPDATE orders SET status = 'cancelled' WHERE id = $1", [req.body.id]);`;
+    const code = handler('cancel', read, "const isShipped = rows[0].status === 'shipped';", check, write);
+    expect(await labelsIn(code, 'check-then-write')).toEqual([
+      ['the write', write],
+      ['the read', read],
+      ['the check', check],
+    ]);
+  });
+
+  it('start with its own, have all that it cites, and join it to the finding that it repeats', async () => {
+    const review = JSON.parse(await page(DEMO, '--json', '--no-answers')) as Review;
+    const asked = review.pageQuestions.flatMap(({ places }) => places);
+    const key = ({ path, line }) => `${path}:${line}`;
+    for (const { at, also, lines } of asked) {
+      expect(key(lines[0])).toBe(key(at));
+      expect(lines.map(key)).toEqual(expect.arrayContaining(also.map(key)));
+    }
+    const { id } = asked.find(({ kind }) => kind === 'failure-continues');
+    const { fingerprint } = review.findings.find(({ rule }) => rule === 'no-early-ack');
+    expect(review.pageProblems.find((one) => one.id === 'early-ack').places).toMatchObject([
+      { repeatedBy: [id], fingerprints: [fingerprint] },
+    ]);
+    expect(review.pageAgenda.find((one) => one.id === 'early-ack').also).toMatchObject([{ kind: 'place', id }]);
+    expect(violations('review', review)).toEqual([]);
+  });
+});
+
+it('says who uses a dependency, and which entry points reach it', async () => {
+  const { pageDependencies } = await json(service(handler('echo') + handler('sync', "await fetch('http://default/a');")));
+  expect(pageDependencies).toMatchObject([
+    { name: 'default (host name)', users: [{ service: 'shop', lacksTimeout: true }], reachedFrom: [{ service: 'shop', entryPoints: [1] }] },
+  ]);
+});
+
+it('gives one number of problems beside an earlier review', async () => {
+  const code = POOL + handler('rates', FETCH);
+  const earlier = scratch({ 'last.json': await page(service(code), '--json') });
+  const text = await page(service(code + handler('join', WRITES)), '--since', `${earlier}/last.json`);
+  expect(text.match(/\d+ problems?|problems: \d+/gi)).toEqual(['1 problem']);
+  expect(text).toMatch(/Findings: 0 new, 0 fixed, \d+ unchanged \\?\(counting each location and missing practice/);
+});
+
+describe('the problems', () => {
   const problemsIn = async (code: string) => (await json(service(POOL + code))).pageProblems.map(({ id }) => id);
 
   it('leaves a missing SIGTERM handler to a neutral line, but not one that drops work', async () => {

@@ -217,6 +217,6 @@ it('names a schedule by its work, and asks what a channel loses', async () => {
   expect(Object.fromEntries(pageQuestions.map(({ id, places }) => [id, places.map(({ text }) => text)]))).toMatchObject({
     'runs-twice': [],
     'lost-work': [expect.stringContaining('gets each message at most once')],
-    replicas: [expect.stringContaining('The schedule that calls `purge`')],
+    replicas: [expect.stringContaining('The scheduled task that calls `purge`')],
   });
 });

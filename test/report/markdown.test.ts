@@ -34,7 +34,7 @@ describe('the review as Markdown', () => {
   it('has its parts in order', () => {
     expect([...plain.matchAll(/^##? (.+)$/gm)].map(([, heading]) => heading)).toEqual([
       'Design review checklist: orders',
-      'Fix first',
+      'Start here',
       'Summary',
       'Checklist',
       'Decision record',

@@ -6,7 +6,7 @@ import { limitedTable, type Markup, type Row, type Section } from './markup.ts';
 import { asSentence, countEach, oneLine, placeLabel, printedId } from './phrases.ts';
 import { prose, stacked, withCodeSpans } from './prose.ts';
 
-/** `Since 2026-01-31: 2 new (1 from reviewers), 1 fixed, 7 unchanged. 1 dismissed.` */
+/** `Since 2026-01-31: 2 new (1 from reviewers), 1 fixed, 7 unchanged (counting each location and missing practice). 1 dismissed.` */
 export function changeCounts(changes: ReviewChanges): string {
   const { since, new: added, fixed, unchanged, notCompared, reviewers, newDependencies = [], newWorkers = [] } = changes;
   const skipped = notCompared.reduce((sum, part) => sum + part.count, 0);
@@ -38,8 +38,9 @@ export function changeCounts(changes: ReviewChanges): string {
   ].join(', ');
   // The places lead, so that a branch that adds one does not open with "0 new".
   const places = placeCounts(changes);
+  // A problem of the page joins the findings of one kind and leaves out practices, so these totals must not be called problems.
   const sentences = [
-    `Since ${since.date}: ${places && `${places}. Problems: `}${totals.join(', ')}`,
+    `Since ${since.date}: ${places && `${places}. Findings: `}${totals.join(', ')} (counting each location and missing practice)`,
     decisions,
     additions,
     conclusionCounts(changes),

@@ -103,6 +103,7 @@ describe('the inventory of a review', () => {
       ...sound.review,
       inventory: [],
       startHere: [],
+      pageAgenda: sound.review.pageAgenda.filter(({ kind }) => kind === 'problem'),
       pageQuestions: faulty.review.pageQuestions,
       progress: { ...sound.review.progress, places: { open: 0, settled: 0, risk: 0 } },
       looked: { ...sound.review.looked, warnings: faulty.review.looked.warnings },
