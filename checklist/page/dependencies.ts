@@ -86,8 +86,7 @@ function rowOf(uses: readonly [TracedDependency, ...TracedDependency[]], retries
   const timeout = [byClient ?? values, rest].filter(Boolean).join('; elsewhere ');
   const [{ row, dependency }] = uses;
   return {
-    // Alone, a host such as `default` does not read as an address.
-    name: dependency.peer.kind === 'unknown' && dependency.peer.host === row.peer ? `${row.peer} (host name)` : row.peer,
+    name: row.peer,
     timeout: timeout || `timeout unknown: no ${uses.some((use) => use.row.calls > 0) ? 'client' : 'call'} traced`,
     ...(untimed && { lacksTimeout: true }),
     retries,
