@@ -24,6 +24,9 @@ const report = async (format: string, root = DEMO) => (await fallacies(root, 're
 const html = runDist(['review', DEMO, '--evidence', '--date', DEMO_DATE, '--format', 'html']).stdout;
 let answered: Promise<string> | undefined;
 const answeredHtml = (): Promise<string> => (answered ??= report('html', concludedDemo()));
+let blank: Promise<string> | undefined;
+const blankHtml = (): Promise<string> =>
+  (blank ??= fallacies(DEMO, 'review', '--no-answers', '--format', 'html').then(({ stdout }) => stdout));
 const review = JSON.parse(await report('json')) as Review;
 const NO_SOURCES = { lines: () => undefined, isRedacted: true, rulePage: () => undefined };
 
@@ -70,61 +73,96 @@ describe('the HTML report', () => {
   beforeEach(skipWithoutBrowser);
 
   it('works with the keyboard alone', async () => {
-    const page = await open(await report('html', answeredDemo()));
-    await tabTo(page, '#fix-1 summary');
-    await page.keyboard.press('Space');
-    expect(await page.locator('#fixes mark:visible').innerText()).toContain('stripe.paymentIntents.create');
-
-    await tabTo(page, '[aria-label^=Stripe]');
+    const page = await open(await blankHtml());
+    await tabTo(page, '#start strong a');
     await page.keyboard.press('Enter');
-    expect((await page.locator('#impact li').allTextContents()).sort()).toEqual([
-      'POST /charges payments/src/main.ts:17',
-      'POST /orders orders/src/main.ts:8',
-    ]);
-    expect(await page.getByRole('button', { pressed: true }).getAttribute('aria-label')).toBe('Stripe external');
-    await page.keyboard.press('Escape');
-    expect(await page.locator('#impact li').count()).toBe(0);
-
-    await page.locator('#fixes [href^="#rule-"]').first().focus();
+    expect(await page.locator(':target mark:visible').first().innerText()).toContain('stripe.paymentIntents.create');
+    await tabTo(page, ':target .explain');
     await page.keyboard.press('Enter');
     expect(await page.locator('#rules h3:visible').allInnerTexts()).toEqual(['Why', 'Wrong', 'Right', 'When not to use it']);
+
+    await page.getByRole('link', { name: 'Dependencies', exact: true }).press('Enter');
+    await tabTo(page, '.peer summary');
+    await page.keyboard.press('Enter');
+    expect((await page.locator('.peer li:visible').allInnerTexts()).sort()).toEqual(['orders: POST /orders', 'payments: POST /charges']);
+    await page.keyboard.press('Escape');
+    expect(await page.locator('.peer li:visible').count()).toBe(0);
   });
 
-  slowIt('selects a dependency by its arrow or from the list', async () => {
+  it('has the ten guidelines, the counts and one list on its first screen, also without scripts', async () => {
+    const page = await open(await blankHtml(), { viewport: { width: 1440, height: 900 }, javaScriptEnabled: false });
+    expect(await page.locator('.tile').count()).toBe(10);
+    expect(await page.locator('#opening .title').innerText()).toMatch(/13 problems found[^]+9 places to check[^]+No outcome yet/);
+    expect(await page.locator('#start .badge:visible').allInnerTexts()).toEqual(['Critical', ...Array<string>(5).fill('High')]);
+    const list = (await page.locator('#start').boundingBox()) ?? expect.unreachable();
+    expect(list.y + list.height).toBeLessThan(900);
+  });
+
+  it('visits each open place once with "Next place", and shows its code', async () => {
+    const page = await open(await blankHtml());
+    const visited = new Set();
+    for (let answered = 1; answered <= 9; answered += 1) {
+      await page.getByRole('button', { name: 'Next place' }).press('Enter');
+      expect(await page.locator('.current mark:visible').count()).toBeGreaterThan(0);
+      visited.add(await page.locator('.current').getAttribute('id'));
+      await page.keyboard.press('Space');
+      await page.keyboard.type('ok');
+      expect(await page.locator('#answered').innerText()).toBe(`${answered} of 9 answered`);
+    }
+    expect(visited.size).toBe(9);
+    expect(await page.locator('#tally-8').innerText()).toBe('All answered');
+    await page.getByRole('button', { name: 'Next place' }).press('Enter');
+    expect(await page.locator('#decision :focus').count()).toBe(1);
+  });
+
+  it('objects to a rating of met until the serious problem is dismissed', async () => {
+    const page = await open(await blankHtml());
+    await page.locator('#g4').getByLabel('Met', { exact: true }).check();
+    expect(await page.locator('#conflict-4').innerText()).toBe('Rated met, but 1 high or critical problem is open.');
+    await page.locator('#g4').getByLabel('Dismiss', { exact: true }).check();
+    await page.keyboard.type('One writer');
+    expect(await page.locator('#conflict-4').innerText()).toBe('');
+    expect(await page.locator('.tile[href="#g4"]').innerText()).toMatch(/1 dismissed\s+Met/);
+  });
+
+  it('prints a place that repeats a finding with that finding', async () => {
+    const page = await open(await blankHtml());
+    expect(await page.locator('#found-early-ack .place').count()).toBe(1);
+    expect(await page.locator('.place').count()).toBe(9);
+  });
+
+  it("ends each arrow of the map at its dependency's row", async () => {
     const page = await open(html);
-    await page.locator('.edge', { hasText: 'orders → payments' }).click();
-    expect(await page.locator('#impact summary').allInnerTexts()).toEqual(['orders: 2 of 7 entry points']);
-    await page.getByLabel('What fails with').selectOption({ label: 'api.carrier.example' });
-    expect(await page.locator('#impact summary').allInnerTexts()).toEqual(['shipping: 1 of 1 entry points']);
+    const row = page.getByRole('row', { name: 'api.carrier.example' });
+    await row.hover();
+    const arrow = (await page.locator('.arrows .lacksTimeout:not(.dim)').boundingBox()) ?? expect.unreachable();
+    const box = (await row.boundingBox()) ?? expect.unreachable();
+    expect(Math.abs(arrow.y + arrow.height - box.y - box.height / 2)).toBeLessThan(box.height / 3);
+    expect(await page.locator('.arrows path:not(.dim)').count()).toBe(1);
   });
 
   it.each(sampleOf(['light', 'dark'] as const))('has no serious accessibility violation in the %s theme', async (colorScheme) => {
     const page = await open(await answeredHtml(), { colorScheme });
     expect(await seriousViolations(page)).toEqual([]);
     await showEvidence(page);
-    await page.getByRole('button', { name: 'Stripe' }).click();
     await page.evaluate('for (const details of document.querySelectorAll("details")) details.open = true');
     expect(await seriousViolations(page)).toEqual([]);
   });
 
   slowIt('follows the system theme until one is chosen, and prints in the light one', async () => {
     const page = await open(html, { colorScheme: 'dark' });
-    const isDark = (): Promise<boolean> => page.evaluate('getComputedStyle(document.body).colorScheme === "dark"');
+    const isDark = (): Promise<boolean> => page.evaluate('getComputedStyle(document.body).color === "rgb(233, 235, 240)"');
     expect(await isDark()).toBe(true);
-    await page.getByLabel('Theme').selectOption('light');
+    await page.getByLabel('Switch between light and dark').click();
     expect(await isDark()).toBe(false);
-    await page.getByLabel('Theme').selectOption('dark');
+    await page.getByLabel('Switch between light and dark').click();
     await page.emulateMedia({ media: 'print' });
     expect(await isDark()).toBe(false);
   });
 
   it.each([
     ['a conclusion', answeredHtml, 'Charged before recorded'],
-    [
-      'none',
-      async () => (await fallacies(DEMO, 'review', '--no-answers', '--format', 'html')).stdout,
-      'moves money through Stripe with no idempotency key',
-    ],
+    ['none', blankHtml, 'moves money through Stripe with no idempotency key'],
   ])('shows the most harmful risk on the first screen of a laptop and a phone, with %s', async (_name, content, title) => {
     for (const viewport of [
       { width: 1280, height: 700 },
@@ -136,16 +174,17 @@ describe('the HTML report', () => {
     }
   });
 
-  it.each(isSampled ? ['A4'] : ['A4', 'Letter'])('prints at most four %s sheets, and the folded places only on request', async (format) => {
-    const page = await open(await toHtml(withRows(review, 300), NO_SOURCES));
-    const sheets = async (): Promise<number> => (await page.pdf({ format })).toString('latin1').split(/\/Type \/Page\b/).length - 1;
-    expect(await sheets()).toBeLessThanOrEqual(4);
-    await page.getByLabel('Print folded places').check();
-    expect(await sheets()).toBeGreaterThan(5);
-    await page.getByLabel('Print folded places').uncheck();
+  it.each(isSampled ? ['A4'] : ['A4', 'Letter'])('prints the minutes on at most four %s sheets, with folded answers', async (format) => {
+    const form = { identity: 'minutes', seen: () => '', imported: {}, listed: '' };
+    const page = await open(await toHtml(withRows(review, 300), { ...NO_SOURCES, form }));
+    await page.getByText('295 more').click();
+    await page.locator('.place', { hasText: 'Row 200 ' }).getByLabel('Fine', { exact: true }).check();
+    await page.keyboard.type('Only a cache');
+    await page.getByText('295 more').click();
+    expect((await page.pdf({ format })).toString('latin1').split(/\/Type \/Page\b/).length - 1).toBeLessThanOrEqual(4);
     await page.emulateMedia({ media: 'print' });
     const printed = await page.locator('main').innerText();
-    expect(printed).toMatch(/Fix first[^]+Row 4 [^]+295 more[^]+Rating: ☐ Met[^]+Decision record/);
+    expect(printed).toMatch(/Row 200 [^]+Only a cache[^]+Decision[^]+Owner/);
     expect(printed).not.toContain('Row 5 ');
   });
 
@@ -153,11 +192,13 @@ describe('the HTML report', () => {
     const named = withRows(review, 7, `${BEFORE_BACKTICKS} **b** _i_`);
     const content = format === 'html' ? await toHtml(named, NO_SOURCES) : marked.parse(toMarkdown(named), { async: false });
     const page = await open(`<!doctype html><meta charset="utf-8">${content}`, { bypassCSP: true });
-    const question = page.locator('li', { hasText: 'What does each process keep for itself' });
-    expect(await question.locator('li:visible').count()).toBe(5);
+    const question = page.locator('li, .question', { hasText: 'What does each process keep for itself' });
+    expect(await question.locator(':is(li, .place):visible').count()).toBe(5);
     await question.getByText('2 more').click();
     const name = `${BEFORE_BACKTICKS} **b** _i_`;
-    expect(await question.locator('li:visible').last().innerText()).toBe(`src/${name}.ts:7 Row 6 ${name} is kept.`);
+    const last = await question.locator(':is(li, .place):visible').last().innerText();
+    expect(last).toContain(`src/${name}.ts:7`);
+    expect(last).toContain(`Row 6 ${name} is kept.`);
     expect(await page.locator(INJECTED).count()).toBe(0);
   });
 
@@ -171,8 +212,8 @@ describe('the HTML report', () => {
   it('leads from the summary to a guideline, and has a target for every link', async () => {
     const page = await open(await answeredHtml(), { viewport: { width: 1280, height: 500 } });
     await showEvidence(page);
-    await page.locator('#summary').getByRole('link', { name: '3. Retries' }).click();
-    expect((await page.getByRole('heading', { name: '3. Retries' }).boundingBox())?.y).toBeLessThan(100);
+    await page.locator('#summary').getByRole('link', { name: 'Retries are designed' }).click();
+    expect((await page.getByRole('heading', { name: 'Retries are designed' }).boundingBox())?.y).toBeLessThan(120);
     const dangling =
       '[...document.querySelectorAll(\'a[href^="#"]\')].map((a) => a.hash).filter((hash) => !document.getElementById(hash.slice(1)))';
     expect(await page.evaluate(dangling)).toEqual([]);
@@ -231,11 +272,9 @@ describe('the HTML report', () => {
         bypassCSP: true,
       },
     );
-    expect(await page.locator('.node title').allTextContents()).toEqual(HOSTILE_NAMES);
-    await page.locator('.node').last().click();
-    expect(await page.locator('#impact').innerText()).toContain(HOSTILE_NAMES[0]);
+    expect(await page.locator('#services').innerText()).toContain(HOSTILE_NAMES[0]);
     expect(await page.locator('img, [onerror], a[href]:not([href^="#"], [href*="#L"])').count()).toBe(0);
-    expect(await page.locator('script').count()).toBe(2);
+    expect(await page.locator('script:not([type="application/json"])').count()).toBe(1);
   });
 });
 
@@ -257,7 +296,7 @@ describe('the merged page', () => {
   it('keeps hostile names as text, even without its content security policy', async () => {
     const page = await open(mergedWith(withHostileText(review)), { bypassCSP: true });
     expect(await page.locator('#shared').innerText()).toContain(HOSTILE_NAMES[0]);
-    expect(await page.locator('img, [onerror], a, script').count()).toBe(0);
+    expect(await page.locator('img, [onerror], a:not(nav [href^="#"]), script').count()).toBe(0);
   });
 });
 

@@ -98,12 +98,20 @@ function agendaItem(entry: AgendaEntry, { problems, markup, words }: PageContext
   };
   const problem = problems.find(({ id }) => id === entry.id);
   const others = (problem?.places.length ?? 1) - 1;
-  const also = entry.also.length > 0 && [' Also here: ', entry.also.map((other, index) => [index > 0 && '; ', link(other)]), '.'];
+  const also =
+    entry.also.length > 0 &&
+    h(
+      'span',
+      { class: 'also' },
+      'Also here: ',
+      entry.also.map((other, index) => [index > 0 && '; ', link(other)]),
+      '.',
+    );
   return h(
     'li',
     { 'data-of': `${entry.kind} ${entry.id}`, 'data-state': 'open' },
     problem ? badge(capitalised(problem.risk.severity), problem.risk.severity) : placeBadge(),
-    h('div', {}, h('strong', {}, link(entry)), h('p', {}, words(entry.text), also)),
+    h('div', {}, h('strong', {}, link(entry)), h('p', {}, words(entry.text), ' ', also)),
     h(
       'span',
       { class: 'where' },
