@@ -5,6 +5,7 @@ import type { Markup } from '../../markup.ts';
 import { capitalised, SEVERITIES } from '../../phrases.ts';
 import { marks, titleOf } from '../../prose.ts';
 import { riskAnchor } from '../../risk-items.ts';
+import { guidelinesOf, isProposedFixed } from '../../risks.ts';
 import { h, trusted, type Child, type Html } from '../h.ts';
 import type { Fields } from './fields.ts';
 
@@ -12,7 +13,7 @@ interface Row extends Pick<Action, 'id' | 'what' | 'at' | 'severity' | 'owner' |
   readonly kind: 'problem' | 'risk' | 'action';
   readonly title: Child;
   readonly remark?: Child;
-  readonly guideline?: number | undefined;
+  readonly guidelines?: readonly number[];
   /** The key of the field that can dismiss or correct it. */
   readonly follows?: string;
 }
@@ -37,18 +38,16 @@ function rowsOf(review: Review, markup: Markup): readonly Row[] {
     .filter(({ risk }) => !isCovered(risk, reviewerRisks))
     .map(({ risk, title, guideline }): Row => {
       const link = h('a', { href: `#${riskAnchor(risk)}` }, title);
-      return { ...risk, kind: 'problem', what: title, title: link, guideline, follows: `dismiss dismiss:${risk.id}` };
+      return { ...risk, kind: 'problem', what: title, title: link, guidelines: [guideline], follows: `dismiss dismiss:${risk.id}` };
     });
-  const risks = reviewerRisks
-    .filter(({ id, proposed }) => !proposed || actions.some((action) => action.id === id))
-    .map((risk): Row => ({
-      ...risk,
-      kind: 'risk',
-      title: trusted(titleOf(risk, markup)),
-      remark: trusted(marks(risk, markup)),
-      guideline: risk.guideline ?? review.guidelines.find(({ items }) => items.some(({ id }) => id === risk.items[0]))?.number,
-      follows: `${risk.origin === 'hotspot' ? 'place' : 'risk'} ${risk.id}`,
-    }));
+  const risks = reviewerRisks.map((risk): Row => ({
+    ...risk,
+    kind: 'risk',
+    title: trusted(titleOf(risk, markup)),
+    remark: trusted(marks(risk, markup)),
+    guidelines: isProposedFixed(risk) ? [] : guidelinesOf(risk),
+    follows: `${risk.origin === 'hotspot' ? 'place' : 'risk'} ${risk.id}`,
+  }));
   const listed = new Set([...problems, ...risks].map(({ id }) => id));
   const others = actions
     .filter(({ id, kind }) => !listed.has(id) && kind !== 'reviewer-risk')
@@ -72,7 +71,7 @@ function actionRow(row: Row, review: Review, fields: Fields, markup: Markup): Ht
   const isOverdue = review.actions?.some((action) => action.id === id && action.overdue);
   return h(
     'tr',
-    { 'data-kind': kind, 'data-guideline': row.guideline, 'data-severity': severity, 'data-follows': row.follows },
+    { 'data-kind': kind, 'data-guideline': row.guidelines?.join(' '), 'data-severity': severity, 'data-follows': row.follows },
     h('td', {}, severity && h('span', { class: 'badge', 'data-tone': severity }, capitalised(severity))),
     h('td', {}, h('span', { class: 'action' }, row.title), ' ', row.remark, at.path !== '.' && h('small', {}, trusted(markup.place(at)))),
     h('td', {}, slot('owner'), ticket && trusted(markup.ticket(ticket))),
@@ -82,13 +81,13 @@ function actionRow(row: Row, review: Review, fields: Fields, markup: Markup): Ht
 
 /**
  * `answer` wants a proposed dismissal or cover decided first. A saved page cannot assign the answer to a place or an item.
- * An id that a problem shares with a reviewer's risk names the risk.
+ * An id that a problem shares with a reviewer's risk names the risk. A draft of a risk is no action yet.
  */
 function isAssignable({ id, kind }: Row, { triage = [], actions = [], hotspotAnswers = [], reviewerRisks = [] }: Review): boolean {
   return (
     !triage.some((entry) => entry.id === id && entry.proposed && (entry.dismissed ?? entry.risk) !== undefined) &&
     !actions.some((action) => action.id === id && action.kind === 'answer') &&
     !hotspotAnswers.some(({ fingerprint, also = [] }) => [fingerprint, ...also].includes(id)) &&
-    (kind === 'risk' || !reviewerRisks.some((risk) => risk.id === id))
+    (kind === 'risk' ? actions.some((action) => action.id === id) : !reviewerRisks.some((risk) => risk.id === id))
   );
 }

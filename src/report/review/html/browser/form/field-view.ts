@@ -122,7 +122,7 @@ function warning(key: string, { kind }: Edit): HTMLElement {
   return create(
     'p',
     { className: 'warning' },
-    `Since you entered this, ${kind === 'place' || kind === 'dismiss' ? 'the code has moved or changed, or ' : ''}the record has changed. `,
+    `Since you entered this, ${kind === 'place' || kind === 'dismiss' ? 'the lines that it cites have moved or changed, or ' : ''}the record has changed. `,
     record ? `Recorded: ${describe(kind, record.values)} ` : '',
     decision('Keep mine', keep),
     decision('Discard mine', discard),

@@ -32,7 +32,7 @@ function contentOf(edit: Edit): Entry {
 /** An id has one entry, so a risk takes in its assignment, with the older `seen` of the two. */
 function entriesOf(saved: readonly Edit[]): readonly Entry[] {
   const byKey = new Map(saved.map((edit) => [keyOf(edit), edit]));
-  return saved.flatMap((edit): Entry | readonly [] => {
+  return saved.flatMap<Entry>((edit) => {
     const { kind, id, seen, values } = edit;
     if (kind === 'assignment' && byKey.has(`risk ${id}`)) return [];
     const assignment = kind === 'risk' && !values.choice ? byKey.get(`assignment ${id}`) : undefined;
