@@ -34,9 +34,16 @@ export function itemOfPlace(id: string, question: PageQuestion, { guidelines }: 
   return items?.find(({ hotspots }) => hotspots?.some(({ fingerprint }) => fingerprint === id))?.id ?? ITEM_OF_QUESTION[question.id];
 }
 
+/** A risk that was added on the page fails no item, so its id holds its guideline: `added-g3-1a2b3c4d`. Users store these ids. */
+export function guidelineOfAddedRisk(id: string): number | undefined {
+  const [, number] = /^added-g([1-9]|10)-[\da-f]{8}$/.exec(id) ?? [];
+  return number === undefined ? undefined : Number(number);
+}
+
 export function withGuideline(risk: ReviewerRisk, { hotspotAnswers = [], pageQuestions = [] }: Review): ReviewerRisk {
   if (risk.items.length > 0) return risk;
   const covered = hotspotAnswers.filter((given) => (given.risk ?? shortId(given.fingerprint)) === risk.id).flatMap(fingerprintsOf);
   const question = pageQuestions.find(({ places }) => places.some(({ id }) => covered.includes(id)));
-  return question ? { ...risk, guideline: question.guideline } : risk;
+  const guideline = guidelineOfAddedRisk(risk.id) ?? question?.guideline;
+  return guideline === undefined ? risk : { ...risk, guideline };
 }

@@ -26,6 +26,8 @@ export interface MeetingAnswers {
   readonly answered: readonly string[];
   readonly withdrawn: readonly string[];
   readonly dismissals: readonly Pick<TriageEntry, 'id' | 'places'>[];
+  /** The ids of the entries of `triage` that were replaced or removed. What they dismissed is open, unless `dismissals` has it. */
+  readonly replaced?: readonly string[];
 }
 
 function tokenOf(...identity: readonly string[]): string {
@@ -86,7 +88,10 @@ export function listedAfter(text: string, review: Review | undefined, given: Mee
   const dismissed = (review ? problemSites(review) : []).filter((site) => given.dismissals.some((entry) => namesSite(entry, site)));
   const tokensOf = (ids: readonly string[]): readonly string[] => ids.map((id) => tokenOf(id));
   const settled = [...tokensOf(given.answered), ...dismissed.map(siteToken)];
-  const withdrawn = new Set(tokensOf(given.withdrawn).filter((token) => !settled.includes(token)));
+  const reopened = (review?.guidelines ?? [])
+    .flatMap(({ items }) => items.flatMap(({ evidence }) => evidence))
+    .filter((site) => given.replaced?.includes(site.dismissedBy ?? '') && !given.dismissals.some((entry) => namesSite(entry, site)));
+  const withdrawn = new Set([...tokensOf(given.withdrawn), ...reopened.map(siteToken)].filter((token) => !settled.includes(token)));
   const settledEarlier = now.answered.filter((token) => !now.open.includes(token));
   const answered = [...settled, ...settledEarlier.filter((token) => !withdrawn.has(token))];
   const open = [...before.open, ...before.answered.filter((token) => withdrawn.has(token))];

@@ -1,7 +1,7 @@
 /** What a page showed of each thing that its form can answer. The saved answers carry it back to `answer --import`. */
-import type { Review } from '../../checklist/index.ts';
+import { guidelineOfAddedRisk, type Review } from '../../checklist/index.ts';
 import { ENTRY_KEYS, storedEntries } from '../answers/index.ts';
-import { inScope, lastImports, seenIn, type Entry, type Seen } from '../answers/record/index.ts';
+import { inScope, lastImports, SEEN_PARTS, seenIn, type Entry, type Seen } from '../answers/record/index.ts';
 import { hash } from '../citations/index.ts';
 import { violations, type Schema } from '../settings/index.ts';
 import { readAnswers } from './answers-file.ts';
@@ -9,6 +9,15 @@ import { openCitations } from './citations.ts';
 
 const HASH_DIGITS = 12;
 const TEXT: Schema = { type: 'string' };
+const CITATIONS: Schema = {
+  type: 'array',
+  items: {
+    type: 'object',
+    required: ['path', 'line'],
+    additionalProperties: false,
+    properties: { path: TEXT, line: { type: 'integer' }, endLine: { type: 'integer' }, digest: TEXT, note: TEXT },
+  },
+};
 const SEEN: Schema = {
   type: 'object',
   required: ['section', 'ids', 'answers'],
@@ -16,20 +25,14 @@ const SEEN: Schema = {
     section: { enum: Object.keys(ENTRY_KEYS) },
     ids: { type: 'array', items: TEXT, minItems: 1 },
     answers: { type: 'array', items: TEXT },
-    cited: {
-      type: 'array',
-      items: {
-        type: 'object',
-        required: ['path', 'line'],
-        additionalProperties: false,
-        properties: { path: TEXT, line: { type: 'integer' }, digest: TEXT },
-      },
-    },
+    cited: CITATIONS,
+    sites: CITATIONS,
+    part: { enum: SEEN_PARTS },
     risk: { type: 'object', required: ['reason'], additionalProperties: false, properties: { reason: TEXT, item: TEXT } },
   },
 };
 
-/** Gives the token for the id of a place, a guideline (`G4`), a risk or `meeting`. */
+/** Gives the token for an id that `seenIn` takes. */
 export function seenTokens(review: Review, root: string): (id: string) => string {
   const citations = openCitations(root);
   const seenOf = seenIn(review, entriesOf(review, root), citations);
@@ -51,6 +54,9 @@ function entriesOf({ answers, service }: Review, root: string): readonly Entry[]
 /** Undefined if the token is damaged, or is that of another id. */
 export function readToken(id: string, token: string): Seen | undefined {
   const [text = '', checksum] = token.split('.');
+  // The browser makes the id of a risk that the chair adds, so all of those share one token.
+  if (guidelineOfAddedRisk(id) !== undefined && checksum === hash(['added', text], HASH_DIGITS))
+    return { section: 'risks', ids: [id], answers: [''], part: 'added' };
   if (checksum !== hash([id, text], HASH_DIGITS)) return undefined;
   try {
     const seen: unknown = JSON.parse(Buffer.from(text, 'base64url').toString());

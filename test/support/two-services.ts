@@ -7,14 +7,19 @@ import { scratch } from './scratch.ts';
 
 export const SERVICES = ['orders', 'billing'] as const;
 
+/** Adds two places to `no-timeout`, and the problem `plaintext`, whose two places have no fingerprint. */
+export const PLAIN_CALLS = ['stock', 'prices']
+  .map((name) => `app.get('/${name}', async (req, res) => {\n  res.json(await fetch('http://api.partner.io/${name}'));\n});\n`)
+  .join('');
+
 /** Each service has two places, at lines 6 and 11 of its `src/main.js`, and the problem `no-timeout`. */
-export function twoServices(): string {
+export function twoServices(moreCode = ''): string {
   const filesOf = (name: string): [string, string][] => [
     [
       `services/${name}/package.json`,
       JSON.stringify({ name, type: 'module', scripts: { start: 'node src/main.js' }, dependencies: { express: '5', pg: '8' } }),
     ],
-    [`services/${name}/src/main.js`, `${JOIN}${fetching(name)}await load();\n`],
+    [`services/${name}/src/main.js`, `${JOIN}${fetching(name)}await load();\n${moreCode}`],
   ];
   return scratch({
     '.git/': '',

@@ -9,5 +9,5 @@ export { checkDuplicate, risksById } from './risk-links.ts';
 export { isClosed, outcomeText } from './risk-outcome.ts';
 export { lastImports } from './save-history.ts';
 export { belongsToScope, inScope } from './scope.ts';
-export { seenIn, type Seen } from './seen.ts';
+export { SEEN_PARTS, seenIn, type Seen } from './seen.ts';
 export { findHotspot, ITEMS, needsAnalysis, ownPlaces, printedId } from './subjects.ts';

@@ -24,7 +24,7 @@ export function resolvePlaces(
     'error' in one || (one.answer ?? one.dismissed ?? one.title ?? one.risk) === undefined ? [] : one.ids,
   );
   return requests.map((request) => {
-    if ('error' in request || request.shown) return request;
+    if ('error' in request || request.shown || request.seen?.section === 'risks') return request;
     try {
       const { seen, title } = request;
       const isOwn = (typed: string): boolean => entries.some((entry) => hasChosenId(entry) && entry.id === typed);

@@ -2,14 +2,18 @@
 import type { Review } from '../../../checklist/index.ts';
 import { groupBy } from '../../base/group-by.ts';
 import { InputError } from '../../base/input-error.ts';
+import { hash } from '../../citations/index.ts';
 import { formatPlace, type EntryValues } from '../index.ts';
 import type { Context } from './apply-request.ts';
 import type { Plan } from './change-record.ts';
-import { recordedIds, type Entry } from './entries.ts';
+import { isInForce } from './dismissed-lines.ts';
+import type { Entry } from './entries.ts';
 import { askedPlaces } from './page-places.ts';
-import type { Request, SavedAnswer } from './request.ts';
+import { takesBack, type Request, type SavedAnswer } from './request.ts';
 import { SaveHistory, stateOf, subjectOf, type Mark } from './save-history.ts';
-import { coveringRiskOf, hashOfAnswer, storedAnswer } from './seen.ts';
+import { hasOtherLocation, isWithdrawn, riskObstacle, riskRequests, withdrawsRisk, withLocation, type Accepted } from './saved-risks.ts';
+import { dismissesNewLine, splitDismissals, triageObstacle, triageRequest } from './saved-triage.ts';
+import { coveringRiskOf, hashOfAnswer, storedAnswer, storedParts } from './seen.ts';
 import { printedId } from './subjects.ts';
 import { inTodaysCode } from './todays-code.ts';
 
@@ -17,6 +21,8 @@ import { inTodaysCode } from './todays-code.ts';
 export interface SavedAnswers {
   readonly answers: readonly SavedAnswer[];
   readonly by: string | undefined;
+  /** The file names nobody, so `by` is whoever imports it. */
+  readonly isUnsigned: boolean;
   /** An ISO time. Without it, the chair's other files count as someone else's. */
   readonly saved: string | undefined;
 }
@@ -40,7 +46,9 @@ export interface ImportPlan extends Plan {
 interface Compared {
   readonly answer: SavedAnswer;
   readonly subject: string;
-  /** For each of its ids. */
+  /** The whole entry of its first id. */
+  readonly entry: Entry | undefined;
+  /** For each of its ids, the part of the entry that it answers. */
   readonly stored: readonly (Entry | undefined)[];
   /** Those that the page did not show in this form. */
   readonly newer: readonly (Entry | undefined)[];
@@ -50,43 +58,62 @@ interface Compared {
   readonly sharedWith: string | undefined;
 }
 
+type ImportContext = Context & { readonly review: Review };
+
 type Decision = 'unchanged' | 'record' | { readonly advice: string; readonly kept?: Entry | undefined };
 
+const SHORT_DIGITS = 8;
 const SAID_KEYS = ['dismissed', 'title', 'severity', 'reason', 'rating', 'verdict', 'answer', 'why', 'outcome', 'owner', 'due'] as const;
 
 /** The answers with the ids in `overwrite` replace what was recorded meanwhile. */
 export function planImport(
-  { answers, by, saved }: SavedAnswers,
+  { answers: given, by, saved, isUnsigned }: SavedAnswers,
   overwrite: readonly string[],
   entries: readonly Entry[],
-  { review, serviceReview, citations, date }: Context & { readonly review: Review },
+  context: ImportContext,
 ): ImportPlan {
-  const unknown = overwrite.find((id) => !answers.map(idOf).includes(printedId(id)));
+  const { review, serviceReview, citations, date } = context;
+  const forced = overwrite.map(shortened);
+  const unknown = overwrite.find((id) => !given.map(idOf).includes(shortened(id)));
   if (unknown !== undefined) throw new InputError(`--overwrite: no saved answer has the id '${unknown}'`);
+  const answers = splitDismissals(given, citations).map((answer) => withLocation(answer, context));
   const service = serviceReview?.service;
-  const history = by === undefined || saved === undefined ? undefined : new SaveHistory(entries, { by, saved, service });
-  const open = new Set(askedPlaces(review).flatMap(({ state, ids }) => (state === 'open' ? ids : [])));
-  const storedIn = (all: readonly Entry[], { seen }: SavedAnswer): Compared['stored'] =>
-    seen.ids.map((id) => storedAnswer(seen.section, id, all, review));
-  const decided = inTodaysCode(answers, review, citations).map((answer, index) => {
+  const history = by === undefined || saved === undefined ? undefined : new SaveHistory(entries, { by, saved, service, isUnsigned });
+  const open = new Set([
+    ...askedPlaces(review).flatMap(({ state, ids }) => (state === 'open' ? ids : [])),
+    ...(review.triage ?? []).flatMap(({ status, id }) => (status === 'stale' ? id : [])),
+  ]);
+  const entryIn = (all: readonly Entry[], { seen }: SavedAnswer): Entry | undefined => storedAnswer(seen.section, seen.ids[0], all, review);
+  const storedIn = (all: readonly Entry[], answer: SavedAnswer): Compared['stored'] =>
+    dismissesNewLine(answer) && !isInForce(entryIn(all, answer)?.values ?? {}, citations)
+      ? [undefined]
+      : storedParts(answer.seen, all, review, citations);
+  const compared = inTodaysCode(answers, review, citations).map((answer, index): Compared => {
     const subject = subjectOf((answers[index] ?? answer).seen, service);
     const stored = storedIn(entries, answer);
     const state = stateOf(stored, entries);
-    const compared: Compared = {
+    return {
       answer,
       subject,
+      entry: entryIn(entries, answer),
       stored,
       newer: stored.filter((entry, position) => hashOfAnswer(entry, entries) !== answer.seen.answers[position]),
       isOwn: history?.wrote(subject, state) === true,
       sharedWith: history?.sharedWith(subject, state),
     };
-    const isForced = overwrite.map(printedId).includes(idOf(answer));
-    return { ...compared, decision: decide(compared, isForced ? undefined : history, { entries, open, isForced }) };
   });
-  const requests = joinedByGroup(
-    decided.flatMap((one) => (one.decision === 'record' ? requestsFor(one, entries) : [])),
-    serviceReview ?? review,
+  // Whoever wrote the answer to a place also wrote its risk.
+  const ownRisks = compared.flatMap(({ isOwn, stored }) => (isOwn ? (coveringRiskOf(stored[0], entries) ?? []) : []));
+  const decided = compared
+    .map((one) => (one.entry && ownRisks.includes(one.entry) ? { ...one, isOwn: true } : one))
+    .map((one) => {
+      const isForced = forced.includes(idOf(one.answer));
+      return { ...one, decision: decide(one, isForced ? undefined : history, { entries, open, isForced, context }) };
+    });
+  const accepted = decided.flatMap(({ decision, answer, entry, isOwn, newer }) =>
+    decision === 'record' ? { answer, entry, isKnown: isOwn || newer.length === 0 } : [],
   );
+  const byId = groupBy(decided, ({ answer }) => idOf(answer));
   const markIn = (after: readonly Entry[], { answer, subject, isOwn, decision }: (typeof decided)[number]): Mark => {
     const state = stateOf(storedIn(after, answer), after);
     if (decision === 'record' || (decision === 'unchanged' && isOwn)) return { subject, result: 'wrote', state };
@@ -95,14 +122,14 @@ export function planImport(
       : (history?.markOf(subject) ?? { subject });
   };
   return {
-    // The same file may assign a risk that it also removes.
-    requests: requests.toSorted((a, b) => Number(a.remove === true) - Number(b.remove === true)),
-    unchanged: decided.flatMap(({ answer, decision }) => (decision === 'unchanged' ? idOf(answer) : [])),
-    conflicts: decided.flatMap(({ answer, stored, decision }): Conflict | [] => {
+    requests: requestsFor(accepted, entries, context),
+    unchanged: [...byId].flatMap(([id, parts]) => (parts.every(({ decision }) => decision === 'unchanged') ? id : [])),
+    conflicts: decided.flatMap(({ answer, entry, stored, decision }): Conflict | [] => {
       if (typeof decision === 'string') return [];
       const { kept = stored[0], advice } = decision;
-      const place = answer.seen.cited?.[0];
-      const said = kept ? describe(saidBy(kept, entries)) : 'nothing';
+      const place = (answer.seen.cited ?? answer.seen.sites)?.[0];
+      const { by: author, on } = entry?.values ?? {};
+      const said = kept ? describe({ ...(author && { by: author }), ...(on && { on }), ...saidBy(kept, entries) }) : 'nothing';
       return { id: idOf(answer), ...(place && { place: formatPlace(place) }), stored: said, saved: describe(answer), advice };
     }),
     finish: (after) =>
@@ -136,28 +163,34 @@ function joinedByGroup(requests: readonly Request[], { pageQuestions = [] }: Rev
 }
 
 function idOf({ ids: [id = ''] }: SavedAnswer): string {
-  return printedId(id);
+  return shortened(id);
+}
+
+/** The id of a dismissal can end in a fingerprint, or in a path that is not safe in a command to copy. */
+function shortened(id: string): string {
+  return id.replace(/(?<=@).*[^\w./:-].*/s, (place) => hash([place], SHORT_DIGITS)).replace(/[^:@]+$/, printedId);
 }
 
 interface Today {
   readonly entries: readonly Entry[];
-  /** The ids of the open places. */
+  /** The ids of the open places and of the stale dismissals. */
   readonly open: ReadonlySet<string>;
   readonly isForced: boolean;
+  readonly context: ImportContext;
 }
 
-function decide(compared: Compared, history: SaveHistory | undefined, { entries, open, isForced }: Today): Decision {
+function decide(compared: Compared, history: SaveHistory | undefined, { entries, open, isForced, context }: Today): Decision {
   const { answer, subject, stored, newer, isOwn, sharedWith } = compared;
   const differs = (entry: Entry | undefined): boolean => !agrees(answer, entry && saidBy(entry, entries));
   // A withdrawal takes back only what the chair saved, which may never have been recorded.
-  const mayBeTheirs = newer.some((entry) => entry?.values.by === answer.by);
+  const mayBeTheirs = newer.some((entry) => entry !== undefined && (entry.values.by ?? compared.entry?.values.by) === answer.by);
   if (answer.withdrawn && !isOwn && !mayBeTheirs && !isForced) return 'unchanged';
   // The same words sign an outcome again, and renew an answer that the page showed as stale or expired.
-  const wasOpen = answer.notes === undefined && answer.seen.ids.some((id) => open.has(id));
+  const wasOpen = answer.notes === undefined && !isAssignment(answer) && answer.seen.ids.some((id) => open.has(id));
   const renews = !takesBack(answer) && (answer.verdict !== undefined || wasOpen) && newer.length === 0;
   const isRepeated = history?.isSuperseded(subject) === true || history?.markOf(subject)?.result !== undefined;
   if (!stored.some(differs) && (!renews || isRepeated)) return 'unchanged';
-  const obstacle = obstacleTo(answer, stored[0]);
+  const obstacle = obstacleTo(answer, compared.entry, context);
   if (obstacle !== undefined) return { advice: obstacle };
   const force = `import again with --overwrite ${idOf(answer)}`;
   if (history?.isSuperseded(subject)) return { advice: `A file that you saved later replaces this answer. To bring it back, ${force}` };
@@ -168,41 +201,51 @@ function decide(compared: Compared, history: SaveHistory | undefined, { entries,
   return { kept: theirs, advice: `${cause}. To replace that answer, ${force}` };
 }
 
-function takesBack({ withdrawn, remove }: SavedAnswer): boolean {
-  return withdrawn === true || remove === true;
+function isAssignment({ seen: { section, cited, sites } }: SavedAnswer): boolean {
+  return !cited && !sites && !isJudgement(section);
 }
 
-function isAssignment({ seen: { section, cited } }: SavedAnswer): boolean {
-  return !cited && section !== 'guidelines' && section !== 'conclusion';
+function isJudgement(section: Entry['section']): boolean {
+  return section === 'guidelines' || section === 'conclusion';
 }
 
 /** Why an answer has nowhere to go, or would delete a text for which the page has no box. */
-function obstacleTo(answer: SavedAnswer, entry: Entry | undefined): string | undefined {
-  const { proposed, dismissed, risk, holds, gaps, next } = entry?.values ?? {};
+function obstacleTo(
+  answer: SavedAnswer,
+  entry: Entry | undefined,
+  { review, serviceReview, citations }: ImportContext,
+): string | undefined {
+  const { holds, gaps, next } = entry?.values ?? {};
   if (takesBack(answer) && (holds ?? gaps ?? next) !== undefined)
     return `The rating has a reviewer's texts. To delete them with it, use \`fallacies answer ${idOf(answer)} --remove\`.`;
-  if (!isAssignment(answer)) return undefined;
-  if (answer.seen.section !== 'triage') return entry ? undefined : 'The risk was removed. Record it again to assign it.';
-  return proposed && (dismissed ?? risk) !== undefined ? 'It has a draft. --confirm or --remove that, then import again.' : undefined;
+  if (answer.seen.section === 'triage') return triageObstacle(answer, entry?.values ?? {}, serviceReview ?? review, citations);
+  return isAssignment(answer) ? riskObstacle(answer, entry) : undefined;
 }
 
-/** A risk that the chair raised on the page changes or goes with the answer, unless something else now relies on it. */
-function requestsFor({ answer, stored: [entry], isOwn }: Compared, entries: readonly Entry[]): readonly Request[] {
-  const { withdrawn, ...request } = answer;
-  const { ids, seen, by } = request;
-  const removal: Request = { ids, seen, remove: true };
-  if (isAssignment(answer)) {
-    const assignment = withdrawn ? { ...request, owner: '', due: '' } : request;
-    const { dismissed, risk, owner, due, ticket } = { ...entry?.values, ...assignment };
-    return [seen.section === 'triage' && ![dismissed, risk, owner, due, ticket].some(Boolean) ? removal : assignment];
-  }
-  const risk = coveringRiskOf(entry, entries);
-  const names = ({ values }: Entry): boolean => [values.risk, values.duplicateOf, ...(values.risks ?? [])].includes(risk?.id);
-  const isRaisedHere = risk !== undefined && isOwn && risk.values.by === by && risk.values.reason === seen.risk?.reason;
-  const isOnlyHere = entries.filter(names).flatMap(recordedIds).length <= seen.ids.length;
-  if (!isRaisedHere || !isOnlyHere) return [takesBack(answer) ? removal : request];
-  if (request.title !== undefined) return [{ ...request, corrects: risk.id }];
-  return [takesBack(answer) ? removal : request, { section: 'risks', ids: [risk.id], remove: true }];
+function requestsFor(
+  accepted: readonly Accepted[],
+  entries: readonly Entry[],
+  { review, serviceReview, citations }: ImportContext,
+): readonly Request[] {
+  const kinds = groupBy(accepted, ({ answer: { seen } }) =>
+    seen.section === 'triage' ? 'triage' : isJudgement(seen.section) ? 'judgement' : 'risk',
+  );
+  const triage = groupBy(kinds.get('triage') ?? [], ({ answer, entry }) => entry?.id ?? answer.seen.ids[0]);
+  const requests = [
+    ...joinedByGroup(riskRequests(kinds.get('risk') ?? [], entries, review), serviceReview ?? review),
+    ...[...triage.values()].map(([first, ...others]) =>
+      triageRequest([first.answer, ...others.map(({ answer }) => answer)], first.entry?.values ?? {}, citations),
+    ),
+    ...(kinds.get('judgement') ?? []).map(({ answer }): Request =>
+      takesBack(answer) ? { ids: answer.ids, seen: answer.seen, remove: true } : answer,
+    ),
+  ];
+  // The same file may assign a risk that it also removes, and remove it with each of its places.
+  const removals = groupBy(
+    requests.filter(({ remove }) => remove),
+    ({ seen }) => [seen?.section, seen?.ids].join(),
+  );
+  return [...requests.filter(({ remove }) => !remove), ...[...removals.values()].map(([first]) => first)];
 }
 
 /** An entry in the keys of a saved answer. */
@@ -215,8 +258,11 @@ function saidBy(entry: Entry, entries: readonly Entry[]): EntryValues {
 }
 
 function agrees(answer: SavedAnswer, said: EntryValues | undefined): boolean {
+  if (withdrawsRisk(answer)) return said === undefined || (said.outcome === 'rejected' && !said.outcomeProposed);
   if (takesBack(answer)) return isAssignment(answer) ? (said?.owner ?? said?.due) === undefined : said === undefined;
-  const endsDraft = said?.proposed === true && (answer.dismissed ?? answer.title ?? answer.rating ?? answer.verdict) !== undefined;
+  if (said && answer.seen.section === 'risks' && (isWithdrawn(said) || hasOtherLocation(answer, said))) return false;
+  const endsDraft =
+    !isAssignment(answer) && said?.proposed === true && (answer.dismissed ?? answer.title ?? answer.rating ?? answer.verdict) !== undefined;
   return !endsDraft && SAID_KEYS.every((key) => answer[key] === undefined || answer[key] === (said?.[key] ?? ''));
 }
 

@@ -28,7 +28,7 @@ export interface Request extends Omit<EntryValues, 'places' | 'also'> {
   readonly seen?: Seen | undefined;
   /** Of a risk: the ids of the places that it also covers. */
   readonly covers?: readonly string[];
-  /** Of a risk at a place: the id of the risk that the same chair raised there, which takes these values. */
+  /** Of a risk at a place: the id of the risk that was raised there, which takes these values. */
   readonly corrects?: string;
   /** To print with the result. */
   readonly notes?: readonly string[];
@@ -39,6 +39,12 @@ export interface SavedAnswer extends Request {
   readonly seen: Seen;
   /** It takes back what an earlier file of this chair said. */
   readonly withdrawn?: boolean;
+  /** Of a risk that the chair added, as typed. */
+  readonly location?: string;
+}
+
+export function takesBack({ withdrawn, remove }: SavedAnswer): boolean {
+  return withdrawn === true || remove === true;
 }
 
 /** An entry of a batch that is no valid request. It is reported together with the faults of the others. */

@@ -64,7 +64,8 @@ function withListed(
   const dismissals = kept
     .filter((entry) => entry.section === 'triage' && entry.values.dismissed !== undefined)
     .map((entry) => ({ id: currentId(entry.id, review), places: entry.values.places ?? [] }));
-  const listed = shown && listedAfter(shown, review, { answered: placesOf(kept), withdrawn: placesOf(removed), dismissals });
+  const replaced = last.flatMap(({ entry }) => (entry.section === 'triage' ? currentId(entry.id, review) : []));
+  const listed = shown && listedAfter(shown, review, { answered: placesOf(kept), withdrawn: placesOf(removed), dismissals, replaced });
   return entryOf(section, id, { ...values, listed });
 }
 

@@ -15,6 +15,8 @@ export interface Save {
   readonly by: string;
   readonly saved: string;
   readonly service: string | undefined;
+  /** The file named nobody, so `by` is whoever imported it. */
+  readonly isUnsigned?: boolean;
 }
 
 export interface Mark {
@@ -28,8 +30,9 @@ interface PastMark extends Mark, Pick<Save, 'by' | 'saved'> {}
 const DIGITS = 8;
 const SIGNS = { wrote: '+', agreed: '=' } as const;
 
-export function subjectOf({ section, ids: [id] }: Seen, service: string | undefined): string {
-  return hash([section, idFor(id, belongsToScope({ section, id }) ? service : undefined)], DIGITS);
+export function subjectOf({ section, ids: [id], part, sites }: Seen, service: string | undefined): string {
+  const dismissed = part === 'lines' ? sites?.map(({ path, line }) => [path, line]) : sites && [part];
+  return hash([section, idFor(id, belongsToScope({ section, id }) ? service : undefined), ...(dismissed ?? [])], DIGITS);
 }
 
 /** Changes with what these entries and their risks say, and not with their code, ids or layout. */
@@ -97,16 +100,17 @@ export class SaveHistory {
   }
 }
 
-/** The time of each chair's last file that was imported from the page of this service. */
+/** The time of each chair's last file that was imported from the page of this service. A file without a name also counts under ''. */
 export function lastImports(entries: readonly Entry[], service: string | undefined): Readonly<Record<string, string>> {
-  const times = importsIn(entries).flatMap(({ id, values: { by = '', saved = '' } }) =>
-    id === idOf({ by, saved, service }) ? [[saved, by] as const] : [],
-  );
+  const times = importsIn(entries).flatMap(({ id, values: { by = '', saved = '' } }) => {
+    const names = id === idOf({ by, saved, service, isUnsigned: true }) ? [by, ''] : id === idOf({ by, saved, service }) ? [by] : [];
+    return names.map((name) => [saved, name] as const);
+  });
   return Object.fromEntries(times.sort().map(([saved, by]) => [by, saved]));
 }
 
-function idOf({ by, saved, service }: Save): string {
-  return `save-${hash([by, saved, service], DIGITS)}`;
+function idOf({ by, saved, service, isUnsigned }: Save): string {
+  return `save-${hash([by, saved, service, ...(isUnsigned ? [''] : [])], DIGITS)}`;
 }
 
 function importsIn(entries: readonly Entry[]): readonly (Entry & { readonly marks: readonly Mark[] })[] {

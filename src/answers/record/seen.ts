@@ -1,49 +1,87 @@
 /** What a page showed of each thing that its form can answer. An import compares it with the record of today. */
 import { namesFingerprint, type Citation, type Review } from '../../../checklist/index.ts';
 import { hash, type Citations } from '../../citations/index.ts';
-import { GUIDELINE_IDS, type Section } from '../index.ts';
-import { recordedIds, type Entry } from './entries.ts';
+import { GUIDELINE_IDS, namesFinding, type Section } from '../index.ts';
+import { dismissedLines, lineToday } from './dismissed-lines.ts';
+import { entryOf, recordedIds, type Entry } from './entries.ts';
 import { askedPlaces, citePlace, currentId, riskDefaults, type RiskDefaults } from './page-places.ts';
+import { offeredIn, recordedDismissal } from './seen-dismissals.ts';
+
+/** The `assignment` of an entry of `triage`, its whole `dismissal`, or that of some `lines`; or a risk that is `added` on the page. */
+export const SEEN_PARTS = ['assignment', 'dismissal', 'lines', 'added'] as const;
 
 export interface Seen {
   readonly section: Section;
   /** A place has its members too. */
   readonly ids: readonly [string, ...string[]];
-  /** For each id, `hashOfAnswer` at that time. */
+  /** For each id, or each of the `lines`, `hashOfAnswer` at that time. */
   readonly answers: readonly string[];
   /** Of a place: the code of each id. */
   readonly cited?: readonly Citation[];
   readonly risk?: RiskDefaults;
+  /** Absent: the whole entry. */
+  readonly part?: (typeof SEEN_PARTS)[number];
+  /** Of a dismissal: all the code that it may cover. */
+  readonly sites?: readonly Citation[];
 }
 
 const HASH_DIGITS = 12;
 
-/** Takes the id of a place, a guideline (`G4`), a risk or `meeting`. */
+/** Takes the id of a place, a guideline (`G4`) or a risk, `meeting`, `added`, `dismiss:` with a problem, or `dismissal:` with an entry. */
 export function seenIn(review: Review, entries: readonly Entry[], citations: Citations): (id: string) => Seen {
   const places = new Map(askedPlaces(review).map((place) => [place.id, place]));
+  const offered = offeredIn(review, citations);
+  const withAnswers = (seen: Omit<Seen, 'answers'>): Seen => ({
+    ...seen,
+    answers: storedParts(seen, entries, review, citations).map((entry) => hashOfAnswer(entry, entries)),
+  });
   return (id) => {
-    const place = places.get(id);
-    const { section, ids } = place ? { section: 'hotspots' as const, ids: place.ids } : subjectOf(id, review);
-    return {
-      section,
-      ids,
-      answers: ids.map((one) => hashOfAnswer(storedAnswer(section, one, entries, review), entries)),
-      ...(place && { cited: citePlace(ids, review, citations), risk: riskDefaults(id, review) }),
-    };
+    const [kind, name] = id.split(/:(.*)/s);
+    if (kind === 'dismiss' && name) {
+      const seen = { section: 'triage', ...offered(name) } as const;
+      return seen.part === 'lines' ? { ...seen, answers: [] } : withAnswers(seen);
+    }
+    if (kind === 'dismissal' && name)
+      return withAnswers({ section: 'triage', ...recordedDismissal(name, storedAnswer('triage', name, entries, review), citations) });
+    const ids = places.get(id)?.ids;
+    return withAnswers(
+      ids ? { section: 'hotspots', ids, cited: citePlace(ids, review, citations), risk: riskDefaults(id, review) } : subjectOf(id, review),
+    );
   };
 }
 
-function subjectOf(id: string, { reviewerRisks, hotspotAnswers }: Review): Pick<Seen, 'section' | 'ids'> {
+function subjectOf(id: string, { reviewerRisks, hotspotAnswers }: Review): Pick<Seen, 'section' | 'ids' | 'part'> {
   if (id === 'meeting') return { section: 'conclusion', ids: [id] };
   if (GUIDELINE_IDS.includes(id)) return { section: 'guidelines', ids: [id] };
   const origin = reviewerRisks?.find((risk) => risk.id === id)?.origin;
-  if (origin === undefined) return { section: 'triage', ids: [id] };
+  if (origin === undefined) return { section: 'triage', ids: [id], part: 'assignment' };
   if (origin !== 'hotspot') return { section: origin === 'risk' ? 'risks' : 'answers', ids: [id] };
   return { section: 'hotspots', ids: [hotspotAnswers?.find(({ fingerprint }) => namesFingerprint(id, fingerprint))?.fingerprint ?? id] };
 }
 
 export function storedAnswer(section: Section, id: string, entries: readonly Entry[], review: Review): Entry | undefined {
-  return entries.find((entry) => entry.section === section && recordedIds(entry).some((one) => currentId(one, review) === id));
+  const names = (one: string): boolean => one === id || (section === 'triage' && namesFinding(one) && namesFingerprint(one, id));
+  return entries.find((entry) => entry.section === section && recordedIds(entry).some((one) => names(currentId(one, review))));
+}
+
+/** What the record says on each id or line. A part has no author, since an answer to another part can change that. */
+export function storedParts(
+  { section, ids, part, sites = [] }: Omit<Seen, 'answers'>,
+  entries: readonly Entry[],
+  review: Review,
+  citations: Citations,
+): readonly (Entry | undefined)[] {
+  const stored = ids.map((id) => storedAnswer(section, id, entries, review));
+  if (section !== 'triage' || part === undefined) return stored;
+  return stored.flatMap((entry) => {
+    const { owner, due, dismissed, proposed } = entry?.values ?? {};
+    const partWith = (said: string | undefined, values: object): Entry | undefined =>
+      entry && said ? entryOf(section, entry.id, values) : undefined;
+    if (part === 'assignment') return [partWith(owner ?? due, { owner, due })];
+    if (part === 'dismissal') return [partWith(dismissed, { dismissed, proposed })];
+    const reasons = new Map(dismissedLines(entry?.values ?? {}).map(({ place, reason }) => [lineToday(place, citations).key, reason]));
+    return sites.map((site) => reasons.get(lineToday(site, citations).key)).map((reason) => partWith(reason, { dismissed: reason }));
+  });
 }
 
 export function coveringRiskOf(entry: Entry | undefined, entries: readonly Entry[]): Entry | undefined {

@@ -10,8 +10,11 @@ export function inTodaysCode(saved: readonly SavedAnswer[], review: Review, cita
   const listed = answerableCode(review);
   const recorded = saved.flatMap(({ seen }) => seen.ids.map((id) => ({ id, places: seen.cited })));
   const moves = followIds(recorded, [...listed.values()], citations);
+  const dismissals = saved.flatMap(({ seen }) => (seen.part === 'dismissal' ? { id: seen.ids[0], places: seen.sites } : []));
+  const movedFindings = followIds(dismissals, review.findings, citations);
   return saved.map((answer) => {
     const { seen } = answer;
+    if (seen.part === 'dismissal') return dismissalToday(answer, movedFindings.get(seen.ids[0]), review, citations);
     if (seen.cited === undefined) return answer;
     const [first = '', ...members] = seen.ids.map((id) => moves.get(id) ?? id);
     const ids = [first, ...members] as const;
@@ -21,11 +24,25 @@ export function inTodaysCode(saved: readonly SavedAnswer[], review: Review, cita
     });
     const changed = cited.find((place) => citations.resolve(place).status === 'stale');
     const note = ids.some((id) => listed.has(id))
-      ? changed &&
-        `The code at ${formatPlace(changed)} has changed since the page was made. The answer is kept; check it, then run \`fallacies answer ${printedId(first)} --rechecked\`.`
+      ? changed && changeNote(changed, first)
       : 'The review no longer lists this place. The answer is kept.';
     return { ...answer, seen: { ...seen, ids, cited }, ...(note && { notes: [note] }) };
   });
+}
+
+function changeNote(place: Citation, id: string): string {
+  return `The code at ${formatPlace(place)} has changed since the page was made. The answer is kept; check it, then run \`fallacies answer ${printedId(id)} --rechecked\`.`;
+}
+
+function dismissalToday(answer: SavedAnswer, moved: string | undefined, { findings }: Review, citations: Citations): SavedAnswer {
+  const id = moved ?? answer.seen.ids[0];
+  const finding = findings.find(({ fingerprint }) => fingerprint === moved);
+  const sites = (answer.seen.sites ?? []).map((site, index) => {
+    const today = citations.resolve(site);
+    return finding && index === 0 && today.status === 'current' ? citations.cite(today, finding) : site;
+  });
+  const changed = answer.dismissed && sites.find((site) => citations.resolve(site).status === 'stale');
+  return { ...answer, seen: { ...answer.seen, ids: [id], sites }, ...(changed && { notes: [changeNote(changed, id)] }) };
 }
 
 function citeMoved(place: Citation, id: string, review: Review, citations: Citations): readonly Citation[] {

@@ -133,7 +133,7 @@ export async function runAnswer(ids: readonly string[], options: AnswerOptions, 
   const json = isBatch
     ? parseJson(file === undefined ? await io.readStdin() : readImport(file, io), visible(file ?? 'standard input'))
     : undefined;
-  const page = readSavedPage(json, by, file);
+  const page = readSavedPage(json, () => by ?? recorder.author(), file);
   if (page) return runImport(recorder, page, options, session);
   if ((options.from ?? options.overwrite) !== undefined)
     throw new InputError('--from and --overwrite need --import or --stdin, with the answers that the HTML page saved');

@@ -20,6 +20,7 @@ interface SavedEntry {
   /** The optional keys that the chair has emptied. */
   readonly cleared?: readonly string[];
   readonly listed?: string;
+  readonly location?: string;
 }
 
 interface Content {
@@ -37,7 +38,8 @@ const ENTRY: Schema = {
     id: TEXT,
     seen: TEXT,
     withdrawn: { type: 'boolean' },
-    cleared: { type: 'array', items: { enum: ['why', 'owner', 'due'] } },
+    cleared: { type: 'array', items: { enum: ['why', 'owner', 'due', 'location'] } },
+    location: TEXT,
     listed: TEXT,
   },
 };
@@ -53,21 +55,24 @@ const CONTENT: Schema = {
   },
 };
 
-/** Undefined for JSON that has plain entries. `by` signs a file that names nobody. */
-export function readSavedPage(json: unknown, by: string | undefined, fileName = ''): SavedPage | undefined {
+/** Undefined for JSON that has plain entries. `author` signs a file that names nobody. */
+export function readSavedPage(json: unknown, author: () => string | undefined, fileName = ''): SavedPage | undefined {
   if (typeof json !== 'object' || json === null || !['page', 'entries'].some((key) => Object.hasOwn(json, key))) return undefined;
   const problems = violations(CONTENT, json).map(({ message }) => message);
   if (problems.length > 0) throw new InputError(`the saved answers cannot be read: ${problems.join('; ')}`);
   const { page, by: named = '', saved, entries } = json as Content;
   if (saved !== undefined && !isSaveTime(saved))
     throw new InputError(`the saved answers cannot be read: 'saved' must be a time such as 2027-01-31T09:30:00.000Z`);
-  const chair = named.normalize().trim() || by?.trim();
+  const isUnsigned = named.trim() === '';
+  const chair = (isUnsigned ? author() : named)?.normalize().trim();
+  if (!chair && saved !== undefined && entries.length > 0)
+    throw new InputError('the saved answers name no chair, and git has no user.name; nothing was recorded. Add --by NAME');
   const answers = mapEntries(entries, (entry) => {
     if (entries.filter(({ id }) => id === entry.id).length > 1) throw new InputError(`${entry.id} is answered twice; keep one`);
     return answerOf(entry, chair);
   });
   const { repository, service } = page;
-  return { repository, service, hasScope: saved !== undefined, by: chair, saved: saved ?? timeInName(fileName), answers };
+  return { repository, service, hasScope: saved !== undefined, by: chair, isUnsigned, saved: saved ?? timeInName(fileName), answers };
 }
 
 /** 0.9.0 put the time only there. */
@@ -76,12 +81,18 @@ function timeInName(fileName: string): string | undefined {
   return stamp?.replace(/(\d{4})(\d\d)(\d\d)-(\d\d)(\d\d)(\d\d)-(\d{3})/, '$1-$2-$3T$4:$5:$6.$7Z');
 }
 
-function answerOf({ seen: token, withdrawn = false, cleared = [], listed, ...entry }: SavedEntry, by: string | undefined): SavedAnswer {
+function answerOf(
+  { seen: token, withdrawn = false, cleared = [], listed, location = '', ...entry }: SavedEntry,
+  by: string | undefined,
+): SavedAnswer {
   const seen = readToken(entry.id, token);
   if (seen === undefined) throw new InputError(`the 'seen' of ${entry.id} is damaged; save the answers from the page again`);
   const filled = Object.entries(entry).filter(([, value]) => typeof value !== 'string' || value.trim() !== '');
-  const request: Request = { ...Object.fromEntries(cleared.map((key) => [key, ''])), ...toRequest({ by, ...Object.fromEntries(filled) }) };
-  const [keys, given] = [keysFor(seen, request), changedKeys(request)];
+  const request: Request = {
+    ...Object.fromEntries(cleared.filter((key) => key !== 'location').map((key) => [key, ''])),
+    ...toRequest({ by, ...Object.fromEntries(filled) }),
+  };
+  const [keys, given] = [keysFor(seen, request), [...changedKeys(request), ...(location.trim() === '' ? [] : ['location'])]];
   if (request.confirm || request.proposed || given.some((key) => !keys.includes(key)))
     throw new InputError(`the saved answer to ${entry.id} takes only ${keys.join(', ')}`);
   if (withdrawn || request.remove) {
@@ -90,12 +101,15 @@ function answerOf({ seen: token, withdrawn = false, cleared = [], listed, ...ent
   }
   if (seen.cited && (request.dismissed ?? request.title) === undefined)
     throw new InputError(`the place ${entry.id} needs a reason in 'dismissed', or a risk's 'title'`);
+  if (seen.part === 'added' && request.title === undefined) throw new InputError(`the risk ${entry.id} needs a 'title'`);
   if (given.length === 0) throw new InputError(`the saved answer to ${entry.id} needs one of ${keys.join(', ')}`);
-  return { ...request, seen, ...(request.verdict && listed && { listed }) };
+  return { ...request, seen, location: location.trim(), ...(request.verdict && listed && { listed }) };
 }
 
-function keysFor({ section, cited }: Seen, { title }: Request): readonly string[] {
+function keysFor({ section, cited, sites, part }: Seen, { title }: Request): readonly string[] {
   if (cited) return title === undefined ? ['dismissed'] : ['title', 'severity', 'reason', 'owner', 'due'];
+  if (sites) return ['dismissed'];
+  if (section === 'risks') return ['title', 'severity', 'owner', 'due', ...(part === 'added' ? ['location'] : [])];
   if (section === 'guidelines') return ['rating', 'why'];
   return section === 'conclusion' ? ['verdict', 'why'] : ['owner', 'due'];
 }
