@@ -42,6 +42,10 @@ export function gatherEvidence(analysis: Analysis, options: GatherOptions): Revi
     hotspots,
     negligibleHotspots: record(() => (provenance ? findNegligibleHotspots(provenance.judged, provenance.world) : [])),
     inventory: record(() => provenance?.world.inventory(inventoryRequest(analysis)) ?? { rows: [], warnings: [] }),
+    literals: record(() => {
+      const paths = analysis.files.filter(({ judged }) => judged).map(({ path }) => path);
+      return provenance?.world.knownLiterals(paths) ?? { files: new Map(), warnings: [] };
+    }),
     anchors: record((path: string, start: number, end: number) => {
       const source = provenance?.world.sources.file(path);
       return source ? anchorOf(source, start, end) : '';

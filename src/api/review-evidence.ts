@@ -3,7 +3,7 @@ import type { Artefacts, OwningFunction, Repository } from '../../checklist/inde
 import type { FileContext, Hotspot } from '../../rules/finding.ts';
 import type { Recording } from '../base/recording.ts';
 import type { Analysis } from '../engine/result.ts';
-import type { Inventory } from '../engine/world.ts';
+import type { Inventory, KnownLiterals } from '../engine/world.ts';
 import type { FileSites, ListName } from '../link/index.ts';
 import type { SystemData } from '../system/index.ts';
 
@@ -20,6 +20,8 @@ export interface ReviewEvidence {
   readonly negligibleHotspots: Recording<[], readonly Hotspot[]>;
   /** Computed after the verdicts, so that it cannot affect them. */
   readonly inventory: Recording<[], Inventory>;
+  /** Only the HTML page asks for these. */
+  readonly literals: Recording<[], KnownLiterals>;
   /** What the id of the place at these offsets is made from. */
   readonly anchors: Recording<[path: string, start: number, end: number], string>;
   readonly functions: Recording<[path: string, line: number, column: number], OwningFunction | undefined>;

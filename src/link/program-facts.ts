@@ -34,6 +34,7 @@ export type * from './facts/errors.ts';
 export type * from './facts/exposure.ts';
 export type * from './facts/hotspots.ts';
 export type * from './facts/latencies.ts';
+export type * from './facts/literals.ts';
 export type * from './facts/locks.ts';
 export type * from './facts/messaging.ts';
 export type * from './facts/place.ts';

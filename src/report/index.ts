@@ -5,7 +5,7 @@ export { toFileVerdicts } from './check/file-verdicts.ts';
 export { toGithub } from './check/github.ts';
 export { toGitlab } from './check/gitlab.ts';
 export { toHtml } from './review/html.ts';
-export { redactedLines } from './review/html/redact.ts';
+export { maskedLines, redactedLines } from './review/html/redact.ts';
 export { toJobSummary } from './check/job-summary.ts';
 export { toJson } from './json.ts';
 export { RISKS_RULE, riskText } from './check/listed-risks.ts';

@@ -4,27 +4,25 @@ import { listedOn, type Review } from '../../../checklist/index.ts';
 import { citedHost } from '../../api/cited-host.ts';
 import { importTimes, seenTokens } from '../../api/seen-tokens.ts';
 import { walk } from '../../discover/index.ts';
-import { redactedLines, toHtml, toJson, toMarkdown, toMarkdownChecklist, toSummary } from '../../report/index.ts';
-import { sourceReader } from '../check/source-reader.ts';
+import { toHtml, toJson, toMarkdown, toMarkdownChecklist, toSummary } from '../../report/index.ts';
 import { wantsColours } from '../colours.ts';
 import type { Io } from '../io.ts';
 import { rulePage } from '../rule-page.ts';
 import { terminalWidth } from '../terminal-width.ts';
+import { shownLines, type ShownCode } from './shown-lines.ts';
 
 export type ReviewFormat = 'md' | 'html' | 'summary' | 'brief' | 'checklist' | 'json';
 
-interface RenderOptions {
+interface RenderOptions extends ShownCode {
   readonly format: ReviewFormat;
   readonly root: string;
   readonly output: string | undefined;
   readonly evidence?: boolean | undefined;
-  /** Files that hold real secrets, and so get no excerpt. */
-  readonly withheld?: readonly string[];
 }
 
 /** Renders a review, giving each format what it needs from the machine. */
 export async function renderReview(review: Review, options: RenderOptions, io: Io): Promise<string> {
-  const { format, root, output, evidence, withheld = [] } = options;
+  const { format, root, output, evidence, redact = true } = options;
   const folder = output === undefined ? root : path.dirname(path.resolve(io.cwd, output));
   const page = { evidence, base: path.relative(folder, root).replaceAll(path.sep, '/') };
   switch (format) {
@@ -35,18 +33,13 @@ export async function renderReview(review: Review, options: RenderOptions, io: I
     case 'checklist':
       return toMarkdownChecklist(review, page);
     case 'html': {
-      const read = sourceReader(root);
       const form = {
         identity: identityOf(review, root),
         seen: seenTokens(review, root),
         imported: importTimes(review, root),
         listed: listedOn(review),
       };
-      const lines = (file: string): readonly string[] | undefined => {
-        const text = withheld.includes(file) ? undefined : read(file);
-        return text === undefined ? undefined : redactedLines(file, text.trimEnd());
-      };
-      return toHtml(review, { lines, isRedacted: true, rulePage, form }, { ...page, files: filesOf(root) });
+      return toHtml(review, { lines: shownLines(root, options), isRedacted: redact, rulePage, form }, { ...page, files: filesOf(root) });
     }
     case 'summary':
     case 'brief': {

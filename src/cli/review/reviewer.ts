@@ -29,6 +29,7 @@ interface Reviewed {
   readonly review: Review;
   /** Without sites. */
   readonly analysis: Analysis;
+  readonly literals: ReviewEvidence['literals'];
 }
 
 interface StoredEvidence {
@@ -128,7 +129,7 @@ function reviewOf({ evidence, world }: Pick<FreshEvidence, 'evidence' | 'world'>
   const review = judgeEvidence(evidence, judging, world);
   // A fault in the inventory hides no finding, so it must not fail `--strict-input`.
   const warnings = review.looked.warnings.filter((warning) => !resultOf(evidence.inventory).warnings.includes(warning));
-  return { review, analysis: { ...evidence.analysis, root: judging.root, sites: [], warnings } };
+  return { review, analysis: { ...evidence.analysis, root: judging.root, sites: [], warnings }, literals: evidence.literals };
 }
 
 /** Undefined if the evidence lacks a result, or the checklist fails. A fresh analysis computes the one and reports the other. */
