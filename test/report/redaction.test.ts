@@ -99,7 +99,7 @@ app.listen(80);`;
 }
 
 async function redacted(root: string): Promise<string | undefined> {
-  const literals = provenanceOf(await analyse({ root }))?.world.knownLiterals(['main.js']).files;
+  const literals = provenanceOf(await analyse({ root, contexts: ['server'] }))?.world.knownLiterals(['main.js']).files;
   return shownLines(root, { literals })('main.js')?.join('\n');
 }
 

@@ -8,7 +8,11 @@ const PRIVATE_KEY = /(?<=-----BEGIN [A-Z ]{0,20}PRIVATE KEY(?: BLOCK)?-----)[^]{
 
 export function maskScript(path: string, tokens: readonly SourceToken[]): string {
   const source = tokens.map(({ value }) => value).join('');
-  const masked = maskedSlice(path, source, 0, source.length).replace(PRIVATE_KEY, stars);
+  const byLine = maskedSlice(path, source, 0, source.length).replace(PRIVATE_KEY, stars);
+  // A mask ends with its line, but a secret ends with its string.
+  const joined = tokens.map((token) => (closerLength(token) === undefined ? token.value : token.value.replaceAll('\n', ' '))).join('');
+  const byString = joined === source ? byLine : maskedSlice(path, joined, 0, joined.length);
+  const masked = byString.replace(/[^*]+/g, (run, at: number) => byLine.slice(at, at + run.length));
   let end = 0;
   return tokens.map((token) => maskToken(token, masked.slice(end, (end += token.value.length)))).join('');
 }
@@ -20,10 +24,8 @@ function maskToken(token: SourceToken, masked: string): string {
   if (masked === value) return value;
   const closer = closerLength(token);
   if (closer !== undefined) {
-    // A mask ends with its line, but a secret ends with its string.
-    const filled = /^.\*+\\?\n/.test(masked) ? stars(masked) : masked;
     const content = value.slice(1, -closer).replace(/\\?[^]/g, (written, at: number) => {
-      return written.endsWith('\n') || filled.startsWith(written, at + 1) ? written : '*'.repeat(written.length);
+      return written.endsWith('\n') || masked.startsWith(written, at + 1) ? written : '*'.repeat(written.length);
     });
     return value.charAt(0) + content + value.slice(-closer);
   }
