@@ -177,7 +177,10 @@ describe('a place', () => {
 
 describe('the code that is shown', () => {
   it.each([
-    ["sql`\n  UPDATE users\n  SET word = 'hunter2'\n  WHERE id = ${id}\n`;", ['sql`', '  UPDATE …', '  SET …', '  WHERE …${id}', '`;']],
+    [
+      "sql`\n  UPDATE users\n  SET word = 'hunter2'\n  WHERE id = ${id}\n`;",
+      ['sql`', '  UPDATE users', "  SET word = '…'", '  WHERE id = ${id}', '`;'],
+    ],
     ['use(`hunter2\n/hunter\nhunter2`);\nnext();', ['use(`…', '…', '…`);', 'next();']],
     ['/*\nhunter2\n*/\nnext();', ['/* …', '…', '… */', 'next();']],
     ['\n\n\n\n\nnext();', undefined],

@@ -15,19 +15,28 @@ const SECRET = /swordfish|47114711/i;
 /** Code, and how it is shown if that differs. */
 const UNDERSTOOD: readonly (readonly [string, string?])[] = [
   ["pool.query('update stock set n = n - 1 where id = $1 and n > 0', [id])"],
-  ["pool.query(`\n-- why\nupdate jobs\nset status = 'running', note = 'a${id}b'\nwhere tries < 25`)", "pool.query(`\n-- …\nupdate jobs\nset status = 'running', note = '…${id}…'\nwhere tries < …`)"],
+  [
+    "pool.query(`\n-- why\nupdate jobs\nset status = 'running', note = 'a${id}b'\nwhere tries < 25`)",
+    "pool.query(`\n-- …\nupdate jobs\nset status = 'running', note = '…${id}…'\nwhere tries < …`)",
+  ],
   ["pool.query('select n from stock ' + 'where id = $1 ' + 'for update')"],
   ["let q = 'select n from stock'; if (id) q += ' where id = $1'; pool.query({ text: q })"],
   ['pool.query(\'UPDATE "Stock" SET "onHand" = "onHand" - $1 WHERE "itemId" = $2\')'],
   ['pool.query(\'INSERT INTO "Seen" ("a", "b") VALUES ($1, $2) ON CONFLICT ("a") DO NOTHING\')'],
   ["pool.query('BEGIN')"],
+  ["const tests = ['a = $1']; tests.push(`b = $${id}`); pool.query(`select a from b where ${tests.join(' AND ')} ${id ? 'and c' : ''}`)"],
   ["sql`update locks set token = token + 1 where key = ${id} and at < now() - interval '5 minutes' ${sql`and owner is null`}`"],
   ["db('accounts').where('balance', '>=', id).whereRaw('version = ?', [id]).update({ n: db.raw('n - ?', [id]) })"],
   ["db.from('accounts as a').whereNull('a.closed').decrement('balance', id)"],
   ["req.builder.andWhere('card.version = :seen', { seen: id })"],
   ["supabase.from('carts').update({ id }).eq('owner', id)"],
-  ["mongo.db().collection('invoices').updateOne({ id }, { note: 'invoices' })", "mongo.db().collection('invoices').updateOne({ id }, { note: '…' })"],
-  ["send({ TableName: 'Seats', ConditionExpression: 'attribute_not_exists(pk) OR #v = :v', UpdateExpression: 'SET #v = :w', ExpressionAttributeNames: { '#v': 'version' } })"],
+  [
+    "mongo.db().collection('invoices').updateOne({ id }, { note: 'invoices' })",
+    "mongo.db().collection('invoices').updateOne({ id }, { note: '…' })",
+  ],
+  [
+    "send({ TableName: 'Seats', ConditionExpression: 'attribute_not_exists(pk) OR #v = :v', UpdateExpression: 'SET #v = :w', ExpressionAttributeNames: { '#v': 'version' } })",
+  ],
   ["new Queue('mails').add('welcome', { id })"],
   ["producer.send({ topic: 'order.placed', messages: [] })"],
   ["announce('order.paid', id)"],
@@ -69,11 +78,13 @@ const UNLIKELY: readonly string[] = [
   "pool.query('select a from b where c = ' + 'swordfish')",
   "pool.query(`select a from b where c = '${id} swordfish ${'swordfish'}'`)",
   "pool.query('select a from b where c = \\x27 swordfish \\x27')",
+  "pool.query(`select a from b where c = '${'or swordfish'}' and d = ${'swordfish'} and e = ${escape('or swordfish')}`)",
+  "sql`select a from b where c = ${'or swordfish'}`",
   "pool.query('ALTER USER a IDENTIFIED BY swordfish')",
   "db('users').where('code', '=', 'swordfish').whereIn('a', ['swordfish']).where({ text: 'swordfish' }).insert({ a: db.raw('swordfish') })",
   "req.builder.where(['a = ?', 'swordfish']).whereCode('swordfish').eq('swordfish')",
   "supabase.from('users').select().eq('code', 'swordfish')",
-  "use(knex('swordfish'), Buffer.from('swordfish'), z.literal('swordfish'), createClient(id, 'swordfish'))",
+  "use(knex('app:swordfish@db'), Buffer.from('swordfish'), z.literal('swordfish'), createClient(id, 'swordfish'))",
   "send({ FilterExpression: \"a = 'swordfish'\", ExpressionAttributeValues: { ':a': 'swordfish' } })",
   "new Queue('mails', { connection: { a: 'swordfish' } }).add('welcome', 'swordfish')",
   "announce('order.paid', 'swordfish')",
@@ -95,7 +106,11 @@ await pool.query('update seats set n = $1 where id = $2', [rows[0].n - 1, id]);
 await fetch(url);
 });
 app.listen(80);`;
-  return scratch({ 'package.json': '{"scripts":{"start":"node main.js"}}', 'design-review.yml': SIGNED, 'main.js': source.replaceAll('\n', lineBreak) });
+  return scratch({
+    'package.json': '{"scripts":{"start":"node main.js"}}',
+    'design-review.yml': SIGNED,
+    'main.js': source.replaceAll('\n', lineBreak),
+  });
 }
 
 async function redacted(root: string): Promise<string | undefined> {
@@ -105,7 +120,8 @@ async function redacted(root: string): Promise<string | undefined> {
 
 /** No secret, the same lines, and the same strings and comments in the same order. */
 function expectSafe(source: string, lines: readonly string[] = []): void {
-  const shapeOf = (text: string): readonly string[] => [...jsTokens(text)].flatMap((token) => ('closed' in token ? `${token.type} ${token.closed}` : []));
+  const shapeOf = (text: string): readonly string[] =>
+    [...jsTokens(text)].flatMap((token) => ('closed' in token ? `${token.type} ${token.closed}` : []));
   expect(lines.filter((line) => SECRET.test(line))).toEqual([]);
   expect(lines).toHaveLength(source.split('\n').length);
   expect(shapeOf(lines.join('\n'))).toEqual(shapeOf(source));
@@ -113,7 +129,12 @@ function expectSafe(source: string, lines: readonly string[] = []): void {
 
 describe('redacted code', () => {
   it.each(['\n', '\r\n'])('shows what the analysis has understood, with the line break %j', async (lineBreak) => {
-    const text = await redacted(service(UNDERSTOOD.map(([code]) => code), lineBreak));
+    const text = await redacted(
+      service(
+        UNDERSTOOD.map(([code]) => code),
+        lineBreak,
+      ),
+    );
     expect(text?.split(';\n').slice(6, -4)).toEqual(UNDERSTOOD.map(([code, shown = code]) => shown));
   });
 
@@ -125,11 +146,17 @@ describe('redacted code', () => {
   it('hides any sequence of SQL values, in any kind of string', () => {
     const values = fc.array(fc.constantFrom(...SQL_VALUES), { minLength: 1, maxLength: 5 });
     const heads = fc.constantFrom('SELECT a FROM b WHERE c = ', 'insert into a (b) values (', 'a = ', 'SELECT ');
-    const property = fc.property(heads, values, fc.constantFrom(', ', ' AND d = ', ' || '), fc.constantFrom("'", '"', '`'), (head, list, joint, quote) => {
-      const escaped = (head + list.join(joint)).replaceAll('\\', '\\\\').replaceAll(quote, `\\${quote}`);
-      const source = quote + (quote === '`' ? escaped.replaceAll('fish', 'fish${id}swordfish') : escaped.replaceAll('\n', '\\n')) + quote;
-      expectSafe(source, redactedLines('a.ts', source, [{ span: [0, source.length], role: 'sql' }]));
-    });
+    const property = fc.property(
+      heads,
+      values,
+      fc.constantFrom(', ', ' AND d = ', ' || '),
+      fc.constantFrom("'", '"', '`'),
+      (head, list, joint, quote) => {
+        const escaped = (head + list.join(joint)).replaceAll('\\', '\\\\').replaceAll(quote, `\\${quote}`);
+        const source = quote + (quote === '`' ? escaped.replaceAll('fish', 'fish${id}swordfish') : escaped.replaceAll('\n', '\\n')) + quote;
+        expectSafe(source, redactedLines('a.ts', source, [{ span: [0, source.length], role: 'sql' }]));
+      },
+    );
     fc.assert(property, { numRuns: 2000 });
   });
 });

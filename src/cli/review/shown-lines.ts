@@ -11,7 +11,10 @@ export interface ShownCode {
 }
 
 /** The lines that the review page may show of each file. Each file is redacted once. */
-export function shownLines(root: string, { redact = true, withheld = [], literals }: ShownCode): (path: string) => readonly string[] | undefined {
+export function shownLines(
+  root: string,
+  { redact = true, withheld = [], literals }: ShownCode,
+): (path: string) => readonly string[] | undefined {
   const read = sourceReader(root);
   const files = new Map<string, readonly string[] | undefined>(withheld.map((path) => [path, undefined]));
   return (path) => {

@@ -12,7 +12,12 @@ import { entriesIn } from '../../models/entries/entries.ts';
 import { messageContractsIn } from '../service-links/index.ts';
 import { asName, stringsAt, type WrittenString } from './strings.ts';
 
-const EVENT_CALLS: readonly string[] = ['emit', 'on', 'once', ...dispatchers.flatMap(({ method, decorators, runs }) => (runs === undefined ? [method, ...decorators] : []))];
+const EVENT_CALLS: readonly string[] = [
+  'emit',
+  'on',
+  'once',
+  ...dispatchers.flatMap(({ method, decorators, runs }) => (runs === undefined ? [method, ...decorators] : [])),
+];
 
 /** `sites` are the file's publishes and consumers, whose topics are resolved through wrappers. */
 export function channelNamesIn(program: Program, unit: FileUnit, sites: readonly BrokerSite[]): readonly KnownLiteral[] {
@@ -30,7 +35,12 @@ export function channelNamesIn(program: Program, unit: FileUnit, sites: readonly
     if (call !== undefined) return stringsAt(unit, firstArgument(call), ['array']);
     return object?.ref.unit === unit ? stringsAt(unit, [object.ref.id], ['property']).filter(({ text }) => paths.includes(text)) : [];
   });
-  const events = stringsAt(unit, callsNamed(unit, EVENT_CALLS).filter((call) => call.arguments.length > 1).flatMap(firstArgument));
+  const events = stringsAt(
+    unit,
+    callsNamed(unit, EVENT_CALLS)
+      .filter((call) => call.arguments.length > 1)
+      .flatMap(firstArgument),
+  );
   return [...topics, ...routes, ...events, ...unit.facts.calls.flatMap((call) => queueOrJob(program, { unit, call }))].map(asName);
 }
 

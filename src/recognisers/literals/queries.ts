@@ -1,23 +1,30 @@
 /** The strings that are SQL, condition expressions, or names of tables and columns. */
 import { queryTexts } from '../../catalog/index.ts';
-import type { ValueId } from '../../extract/file-facts.ts';
+import type { Value, ValueId } from '../../extract/file-facts.ts';
+import { sourcesOf } from '../../link/dataflow/index.ts';
 import { COMPARISON_METHOD, FILTER_METHOD, SQL_SENDER } from '../../link/heuristics/lock-queries.ts';
-import { literalProperties, literalProperty } from '../../link/ir/literals.ts';
+import { argumentIds } from '../../link/ir/calls.ts';
+import { chainOf } from '../../link/ir/chain.ts';
+import { arrayElements, literalProperties, literalProperty } from '../../link/ir/literals.ts';
+import { callsOnReceiver } from '../../link/ir/lookups.ts';
+import { ALIAS } from '../../link/ir/operands.ts';
 import type { FileUnit } from '../../link/ir/unit.ts';
 import type { KnownLiteral } from '../../link/program-facts.ts';
 import { regionsOf } from '../../link/sql/regions.ts';
 import { isSqlStatement } from '../../link/sql/statement-start.ts';
 import type { CallRef } from '../../link/values/abstract.ts';
 import { libraryCallees } from '../../link/values/callee.ts';
+import { calleeName } from '../../link/values/name.ts';
 import type { Program } from '../../link/values/program.ts';
-import { callName } from '../../link/values/words.ts';
+import { callName, callOf, receiverOf } from '../../link/values/words.ts';
 import { isPostgrestQuery } from '../../models/side-effects/statements/postgrest.ts';
-import { asName, stringsAt } from './strings.ts';
+import { asName, stringsAt, writtenString } from './strings.ts';
 
 export function queryLiteralsIn(program: Program, unit: FileUnit): readonly KnownLiteral[] {
   const options = unit.facts.values.flatMap((_, id) => literalProperties(unit, id));
   return [
     ...unit.facts.calls.flatMap((call) => inCall(program, { unit, call })),
+    ...options.flatMap(({ key, value }) => (queryTexts.placeholderOptions.includes(key) ? placeholdersOf(unit, value) : [])),
     ...options.flatMap(({ key, value }) => {
       if (queryTexts.expressionOptions.includes(key)) return piecesOf(unit, value, 'expression');
       return queryTexts.nameOptions.includes(key) ? stringsAt(unit, [value], ['property']).map(asName) : [];
@@ -34,7 +41,9 @@ function inCall(program: Program, ref: CallRef): readonly KnownLiteral[] {
   if (strings.length === 0) return [];
   const method = callName(unit, call);
   const isStatement = (call.tagged || SQL_SENDER.test(method)) && isSqlStatement(strings.map(({ text }) => text).join(' '));
-  if (isStatement || queryTexts.raw.includes(method) || takesSql(program, ref)) return piecesOf(unit, query, 'sql');
+  const isRaw = queryTexts.raw.includes(method) || (call.tagged && queryTexts.raw.includes(calleeName(unit, call)));
+  // The interpolations of a tagged template are values.
+  if (isStatement || isRaw || takesSql(program, ref)) return piecesOf(unit, query, 'sql').slice(0, call.tagged ? 1 : undefined);
   if (!queryTexts.builders.includes(method) && !takesName(program, ref)) return [];
   // In `where(['a = ?', value])`, the list holds values.
   const names = stringsAt(unit, [first], FILTER_METHOD.test(method) ? [] : ['array']);
@@ -54,7 +63,7 @@ function takesName(program: Program, ref: CallRef): boolean {
   if (callees.some(({ operation }) => operation.is === 'client')) return false;
   const method = callName(unit, call);
   const hasColumn = call.arguments.length > 1 && (FILTER_METHOD.test(method) || COMPARISON_METHOD.test(method));
-  if (hasColumn) return callees.some(isPostgrestQuery);
+  if (hasColumn) return chainOf(program, unit, call).some((link) => libraryCallees(program, { unit, call: link }).some(isPostgrestQuery));
   if (queryTexts.onClient.includes(method)) {
     return callees.some((one) => one.library.category === 'database' || isPostgrestQuery(one) || one.operation.returns === 'table');
   }
@@ -64,7 +73,31 @@ function takesName(program: Program, ref: CallRef): boolean {
 
 /** The strings that are joined to a query, until one ends inside a quote or comment: the next would be its content. */
 function piecesOf(unit: FileUnit, id: ValueId, role: KnownLiteral['role']): readonly KnownLiteral[] {
-  const pieces = stringsAt(unit, [id], ['binary']);
-  const open = pieces.findIndex(({ text }) => regionsOf(`${text} `).at(-1)?.text === '');
+  const { values } = sourcesOf(unit, id, { edges: ALIAS, follow: (value) => joinedBy(unit, value) });
+  const pieces = values.flatMap(writtenString);
+  const open = pieces.findIndex(({ text }) => endsOpen(text));
   return pieces.slice(0, open === -1 ? undefined : open + 1).map(({ span }) => ({ span, role }));
+}
+
+const endsOpen = (sql: string): boolean => regionsOf(`${sql} `).at(-1)?.text === '';
+
+/** The operands that become text of the query: those of `+`, of `list.join()`, and of a template up to its first quoted one. */
+function joinedBy(unit: FileUnit, value: Value): readonly ValueId[] | undefined {
+  if (value.kind === 'binary') return value.operator === '+' ? [value.left, value.right] : [];
+  if (value.kind === 'template') {
+    const quoted = value.quasis.findIndex(endsOpen);
+    return value.parts.slice(0, quoted === -1 ? undefined : quoted);
+  }
+  const call = value.kind === 'result' ? unit.facts.calls[value.call] : undefined;
+  const list = call && callName(unit, call) === 'join' ? receiverOf(unit, call) : undefined;
+  if (list === undefined) return undefined;
+  const pushes = callsOnReceiver(unit, list).filter((one) => callName(unit, one) === 'push');
+  return [...(arrayElements(unit, list) ?? []), ...pushes.flatMap(argumentIds)];
+}
+
+/** The quoted keys of `{ '#v': 'version' }` and `{ ':seen': seen }`. */
+function placeholdersOf(unit: FileUnit, id: ValueId): readonly KnownLiteral[] {
+  return literalProperties(unit, callOf(unit, id)?.arguments[0]?.value ?? id)
+    .filter(({ key }) => /^[#:]/.test(key))
+    .map(({ key, span: [start] }) => ({ span: [start, start + key.length + 2], role: 'name' }));
 }

@@ -1,4 +1,4 @@
-import type { Span, ValueId } from '../../extract/file-facts.ts';
+import type { Span, Value, ValueId } from '../../extract/file-facts.ts';
 import { sourcesOf } from '../../link/dataflow/index.ts';
 import { ALIAS, type Edges } from '../../link/ir/operands.ts';
 import type { FileUnit } from '../../link/ir/unit.ts';
@@ -15,10 +15,12 @@ export function stringsAt(unit: FileUnit, ids: readonly ValueId[], edges: Edges 
   return sourcesOf(unit, ids, {
     edges: [...ALIAS, ...edges],
     barrier: (value) => value.kind === 'binary' && value.operator !== '+',
-  }).values.flatMap((value) => {
-    if (value.kind === 'template') return [{ span: value.span, text: value.quasis.join('?') }];
-    return value.kind === 'constant' && typeof value.value === 'string' ? [{ span: value.span, text: value.value }] : [];
-  });
+  }).values.flatMap(writtenString);
+}
+
+export function writtenString(value: Value): readonly WrittenString[] {
+  if (value.kind === 'template') return [{ span: value.span, text: value.quasis.join('?') }];
+  return value.kind === 'constant' && typeof value.value === 'string' ? [{ span: value.span, text: value.value }] : [];
 }
 
 export const asName = ({ span }: WrittenString): KnownLiteral => ({ span, role: 'name' });

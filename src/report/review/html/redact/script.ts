@@ -56,7 +56,13 @@ function linesNearSecrets(source: string): readonly boolean[] {
 function redactLiteral(parts: readonly Part[], quote: string, roles: readonly KnownLiteral['role'][]): readonly string[] {
   const whole = parts.map(({ content }) => content).join(INTERPOLATION);
   const isName = roles.includes('name') && NAME.test(whole) && !looksSecret(whole);
-  const understood = isName ? whole : redactQuery(whole, quote, roles.find((role) => role !== 'name'));
+  const understood = isName
+    ? whole
+    : redactQuery(
+        whole,
+        quote,
+        roles.find((role) => role !== 'name'),
+      );
   return understood?.split(INTERPOLATION) ?? parts.map((part) => (isHarmless(part) ? part.content : hideLines(part.content)));
 }
 
@@ -76,7 +82,7 @@ function redactToken({ type, value }: SourceToken, nearSecret: boolean): string 
     case 'JSXText':
       return hideLines(value);
     case 'NumericLiteral':
-      return nearSecret ? HIDDEN : value;
+      return nearSecret && value !== '0' && value !== '1' ? HIDDEN : value;
     default:
       return value;
   }

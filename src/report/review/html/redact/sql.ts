@@ -4,8 +4,10 @@
  */
 import { hideLines, looksSecret, SECRET_NAME, STATUS } from './words.ts';
 
-const STATEMENT = /^[\s(]*(?:SELECT\s|INSERT\s+(?:IGNORE\s+)?INTO\s|UPDATE\s+\S+\s+(?:\w+\s+){0,2}SET\s|DELETE\s+FROM\s|WITH\s+(?:RECURSIVE\s+)?\w+\s+AS\s)/;
-const CLAUSE = /^[\s(,]*(?:select|insert|update|delete|merge|with|from|(?:left |inner )?join|set|add|remove|values|where|and|or|not|case|on|(?:order|group) by|having|limit|offset|returning|for|lock|begin|start|savepoint|rollback|truncate)\s/i;
+const STATEMENT =
+  /^[\s(]*(?:SELECT\s|INSERT\s+(?:IGNORE\s+)?INTO\s|UPDATE\s+\S+\s+(?:\w+\s+){0,2}SET\s|DELETE\s+FROM\s|WITH\s+(?:RECURSIVE\s+)?\w+\s+AS\s)/;
+const CLAUSE =
+  /^[\s(,]*(?:select|insert|update|delete|merge|with|from|(?:left |inner )?join|set|add|remove|values|where|and|or|not|case|on|do (?:update|nothing)|(?:order|group) by|having|limit|offset|returning|for|lock|begin|start|savepoint|rollback|truncate)(?:\s|$)/i;
 /** `stock - ?`, `now()`, `a IS NULL`, `a, b`. A single word could be a value. */
 const FRAGMENT = /^[\s(]*[\w."`#?\0]+(?:\(|,\s|\s+(?:[-+*<>=!@|]|(?:is|in|not|i?like|between|as|asc|desc)\b)|[<>=!]+\s*[?$:\0])/i;
 const TOKEN = new RegExp(
@@ -18,7 +20,8 @@ const TOKEN = new RegExp(
   ].join('|'),
   'gu',
 );
-const NAME_FOLLOWS = /(?:\.|\b(?:(?<!distinct\s+)from|join|update|into|table|as|returning|(?:order|group)\s+by)\s+|\b(?:into\s+\S+|conflict)\s*\([\w\s",]*)$/i;
+const NAME_FOLLOWS =
+  /(?:\.|\b(?:(?<!distinct\s+)from|join|update|into|table|as|returning|(?:order|group)\s+by)\s+|\b(?:into\s+\S+|conflict)\s*\([\w\s",]*)$/i;
 const OPERAND_FOLLOWS = /(?:^|[,(]|\b(?:where|and|or|set|on))\s*$/i;
 const COMPARED_WITH_VALUE = /^\s*(?:[<>=!+-]+\s*(?:[?$:\0\d'"(]|\w+[(.]|null\b|true\b|false\b|$)|is\s|(?:not\s+)?in\b)/i;
 const DURATION = /^[\d\0]{1,4} (?:millisecond|second|minute|hour|day|week|month)s?$/i;
@@ -71,7 +74,7 @@ function hiddenRanges(text: string): readonly (readonly [number, number])[] | un
     const touchesWord = (): boolean => /\w$/.test(before) && !/\b[benx]$/i.test(before);
     if (/^['"`]/.test(token) && (touchesWord() || (quoted !== undefined && /^\w/.test(after)))) return undefined;
     if (unclear !== undefined || /^(?:'''|""")/.test(token)) return [...ranges, [index, text.length]];
-    const column = /([\w.]{1,60})["`]? ?(?:[<>=!+-]{1,2}| in ?\([^()]*) ?$/i.exec(before.slice(-100))?.[1];
+    const column = /(?<![\w.])([\w.]{1,60})["`]? ?(?:[<>=!+-]{1,2}| in ?\([^()]*) ?$/i.exec(before.slice(-100))?.[1];
     const nearSecret = column === undefined ? namesSecret : SECRET_NAME.test(column);
     if (quoted !== undefined) {
       const inner = token.slice(1, -1);

@@ -1,13 +1,16 @@
 import jsTokens, { type JSXToken, type Token } from 'js-tokens';
 
 export interface SourceToken {
-  readonly type: (Token | JSXToken)['type'];
+  /** 'Code' is all that stands between two literals or comments. */
+  readonly type: (Token | JSXToken)['type'] | 'Code';
   /** Each line break is `\n`. */
   readonly value: string;
   /** Offsets in the text as it was given. */
   readonly start: number;
   readonly end: number;
 }
+
+const CODE: ReadonlySet<SourceToken['type']> = new Set(['IdentifierName', 'Punctuator', 'WhiteSpace', 'LineTerminatorSequence']);
 
 export const withPlainBreaks = (text: string): string => text.replace(/\r\n?|[\u2028\u2029]/g, '\n');
 
@@ -16,20 +19,27 @@ export function tokensOf(path: string, source: string): readonly SourceToken[] |
   if (!/\.[cm]?[jt]sx?$/.test(path)) return undefined;
   const tokens: SourceToken[] = [];
   const isPlain = withPlainBreaks(source) === source;
-  let start = 0;
+  const addUpTo = (end: number, type: SourceToken['type']): void => {
+    const start = tokens.at(-1)?.end ?? 0;
+    const value = source.slice(start, end);
+    tokens.push({ type, value: isPlain ? value : withPlainBreaks(value), start, end });
+  };
+  let offset = 0;
   try {
     for (const token of path.endsWith('ts') ? jsTokens(source) : jsTokens(source, { jsx: true })) {
+      offset += token.value.length;
+      if (CODE.has(token.type)) continue;
       // After a misread quote or slash, the content of a string would pass for code.
       if ('closed' in token && !token.closed) return undefined;
-      const { type, value } = token;
-      tokens.push({ type, value: isPlain ? value : withPlainBreaks(value), start, end: start + value.length });
-      start += value.length;
+      addUpTo(offset - token.value.length, 'Code');
+      addUpTo(offset, token.type);
     }
   } catch (error) {
     // The tokeniser overflows its stack on a literal of several megabytes.
     if (error instanceof RangeError) return undefined;
     throw error;
   }
+  addUpTo(offset, 'Code');
   return tokens;
 }
 

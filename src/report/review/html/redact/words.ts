@@ -9,7 +9,7 @@ export const STATUS =
   /^(?:new|open|closed|pending|queued|scheduled|started|running|processing|processed|in[_-]progress|done|completed?|finished|ok|success|succeeded|failed|failure|cancell?ed|expired|(?:in)?active|(?:un)?paid|charged|refunded|sending|sent|shipped|delivered|approved|rejected|accepted|confirmed|created|updated|deleted|archived|draft|published|ready|idle|waiting|loading|retrying|reserved|claimed|(?:un)?locked|settled)$/i;
 /** Operators, transaction control, lock modes, and the error codes of conflicts. */
 export const QUERY_WORD =
-  /^(?:[<>!=]=?|<>|\*|(?:not )?(?:in|like)|is(?: not)?|asc|desc|(?:begin|start transaction|commit|rollback);?|serializable|repeatable ?read|read ?committed| ?for (?:update|share)(?: skip locked| nowait)?|pessimistic_(?:read|write)|23505|40001|40P01|P2002|P2025|P2034|ER_DUP_ENTRY|ConditionalCheckFailedException)$/i;
+  /^(?:[<>!=]=?|<>|\*|(?:not )?(?:in|like)|is(?: not)?| (?:and|or) |, ?|asc|desc|(?:begin|start transaction|commit|rollback);?|serializable|repeatable ?read|read ?committed| ?for (?:update|share)(?: skip locked| nowait)?|pessimistic_(?:read|write)|23505|40001|40P01|P2002|P2025|P2034|ER_DUP_ENTRY|ConditionalCheckFailedException)$/i;
 /** Stands for `${…}` in the text of a template. */
 export const INTERPOLATION = '\0';
 
