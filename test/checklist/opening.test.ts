@@ -66,11 +66,17 @@ describe('"Start here"', () => {
 describe('the agenda', () => {
   const agendaIn = async (root: string) => (await json(root)).pageAgenda.map(({ kind, id, title }) => (kind === 'place' ? title : id));
   const halfDone = (name: string) => `A crash may leave work half done in \`${name}\``;
-  const code = POOL + ['create', 'join', 'renew'].map((name) => handler(name, FETCH, WRITES)).join('');
+  const code =
+    `import { setTimeout as sleep } from 'node:timers/promises';\n${POOL}` +
+    ['create', 'join', 'renew'].map((name) => handler(name, FETCH, WRITES)).join('');
 
   it('has two places between the high and the lesser problems, and replaces an answered one', async () => {
     const root = service(
-      code + handler('list', "for (const id of req.body.ids) await db.query('SELECT name FROM members WHERE id = $1', [id]);"),
+      code +
+        handler(
+          'list',
+          "for (let i = 0; i < 3; i++) try { return await fetch('https://a.acme.dev', { signal: AbortSignal.timeout(900) }); } catch { await sleep(100 * 2 ** i); }",
+        ),
     );
     expect(await agendaIn(root)).toEqual(['no-timeout', halfDone('create'), halfDone('join'), expect.stringMatching(/^[a-z-]+$/)]);
     await fallacies(root, 'answer', (await json(root)).pageAgenda[1].id, '--dismiss', 'A sweep repairs it', '--by', 'Ada');
