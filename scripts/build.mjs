@@ -57,7 +57,7 @@ function stampBundle(chunks) {
 
 /** Packages whose code is part of the bundle. */
 function addLicences() {
-  for (const [name, file] of [['@typescript-eslint/utils', 'LICENSE'], ['env-paths', 'license'], ['is-safe-filename', 'license']]) {
+  for (const [name, file] of [['@typescript-eslint/utils', 'LICENSE'], ['env-paths', 'license'], ['is-safe-filename', 'license'], ['js-tokens', 'LICENSE']]) {
     copyFileSync(path.join(root, 'node_modules', name, file), path.join(staging, `${path.basename(name)}.LICENSE.txt`));
   }
 }

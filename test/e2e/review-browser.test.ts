@@ -77,7 +77,7 @@ describe('the HTML report', () => {
     await tabTo(page, '#start strong a');
     await page.keyboard.press('Enter');
     expect(await page.locator(':target mark:visible').first().innerText()).toContain('stripe.paymentIntents.create');
-    await tabTo(page, ':target .explain');
+    await tabTo(page, '.explain');
     await page.keyboard.press('Enter');
     expect(await page.locator('#rules h3:visible').allInnerTexts()).toEqual(['Why', 'Wrong', 'Right', 'When not to use it']);
 

@@ -6,7 +6,7 @@ import { toHtml, toMarkdown, toSummary } from '../../src/report/index.ts';
 import { ACTING } from '../support/hostile.ts';
 import { fallacies } from '../support/real-cli.ts';
 import { answeredDemo, HOSTILE_TEXT, RISK_TITLES } from './answered-demo.ts';
-import { DEMO_DATE } from './reviews.ts';
+import { DEMO_DATE, withoutScript } from './reviews.ts';
 
 const RENDERERS = {
   md: toMarkdown,
@@ -55,7 +55,7 @@ describe.each(Object.entries(RENDERERS))('the format %s', (_format, render) => {
     const stored = JSON.parse(readFileSync(path.join(import.meta.dirname, '../../fixtures/compatibility', name), 'utf8')) as Review;
     const text = await render(stored);
     expect(text).toContain(`Design review checklist: ${stored.repository.name}`);
-    expect(text).not.toMatch(/undefined|NaN/);
+    expect(withoutScript(text)).not.toMatch(/undefined|NaN/);
   });
 });
 
