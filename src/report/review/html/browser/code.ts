@@ -36,6 +36,7 @@ function draw(block: HTMLElement, [, margin, shown, scopes]: Drawing, lines: Lin
     const words = lines.get(line);
     element.dataset.line = String(line);
     if (words) element.replaceChildren(...wordNodes(words, margin), ...all('em', element));
+    element.normalize();
     element.style.setProperty('--indent', `${Math.max(0, element.textContent.search(/\S/))}ch`);
     return element;
   }

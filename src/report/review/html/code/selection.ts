@@ -98,7 +98,9 @@ function scopeOf(chain: readonly Piece[]): Piece | undefined {
 /** `chain` goes from a statement to its scope. */
 function contextOf(file: OutlinedFile, chain: readonly Piece[]): readonly number[] {
   const inner = chain.slice(0, -1);
-  const whole = chain.findLast((piece) => sizeOf(piece) <= (piece.isFunction || piece === chain.at(-1) ? WHOLE.function : WHOLE.block));
+  const whole = chain.findLast(
+    (piece) => rowsIn(file, piece) <= (piece.isFunction || piece === chain.at(-1) ? WHOLE.function : WHOLE.block),
+  );
   const guards = inner.flatMap(piecesBefore).filter((piece) => piece.word === 'if' && EXIT.test(textOf(file, piece)));
   return [
     ...(whole ? linesOf(whole) : []),
@@ -164,9 +166,13 @@ function namedBy(file: OutlinedFile, statement: Piece, scope: Span): readonly Pi
 }
 
 /** Gaps that would take about as much room as their lines. */
-function shortGaps({ lines }: OutlinedFile, shown: ReadonlySet<number>, scopes: ReadonlySet<number>): readonly number[] {
+function shortGaps(file: OutlinedFile, shown: ReadonlySet<number>, scopes: ReadonlySet<number>): readonly number[] {
   return runsOf(new Set([...scopes].filter((line) => !shown.has(line))))
-    .map(([first, last]) => linesOf({ first, last }))
-    .filter((gap) => gap.filter((line) => lines[line - 1]?.trim()).length <= WHOLE.gap)
-    .flat();
+    .filter(([first, last]) => rowsIn(file, { first, last }) <= WHOLE.gap)
+    .flatMap(([first, last]) => linesOf({ first, last }));
+}
+
+/** Blank lines take no room. */
+function rowsIn({ lines }: OutlinedFile, { first, last }: Span): number {
+  return lines.slice(first - 1, last).filter((text) => /\S/.test(text)).length;
 }
