@@ -7,6 +7,7 @@ import { filledTable } from '../../markup.ts';
 import { firstOf, PLATFORMS } from '../../phrases.ts';
 import { serviceLabel } from '../../service-map.ts';
 import { h, trusted, type Child, type Html } from '../h.ts';
+import { arrowPath } from './arrow.ts';
 import type { PageContext } from './context.ts';
 import { firstRows, sectionHead } from './parts.ts';
 
@@ -67,18 +68,15 @@ function callersOf(rows: readonly PageDependency[]): readonly Caller[] {
   return busiest.length > MAX_CALLERS ? [...busiest.slice(0, MAX_CALLERS - 1), busiest.slice(MAX_CALLERS - 1).flat()] : busiest;
 }
 
-/** The boxes of each side share its height equally, so the arrows need no script. */
+/** Without the script, the boxes of each side share its height equally, so the ends of the arrows are known. */
 function figure(given: readonly PageDependency[], context: PageContext): Html {
   const callers = towards(callersOf(given), given, (caller, row) => usersIn(caller, row).length > 0);
   const rows = towards(given, callers, (row, caller) => usersIn(caller, row).length > 0);
-  const level = (index: number, total: number): string => ((100 * (index + 0.5)) / total).toFixed(1);
   const arrows = callers.map((caller, from) =>
     rows.map((row, to) => {
-      const [start, end] = [level(from, callers.length), level(to, rows.length)];
+      const d = arrowPath((from + 0.5) / callers.length, (to + 0.5) / rows.length);
       const styles = new Set(usersIn(caller, row).map((user) => STYLES.flatMap(([style]) => (user[style] ? style : [])).join(' ')));
-      return [...styles].map((style) =>
-        h('path', { class: style, 'data-from': from, 'data-to': to, d: `M0 ${start}C50 ${start} 45 ${end} 95 ${end}` }),
-      );
+      return [...styles].map((style) => h('path', { class: style, 'data-from': from, 'data-to': to, d }));
     }),
   );
   const boxes = callers.map((caller, index) => h('div', { 'data-from': index }, callerText(caller, context.review.services ?? [])));
