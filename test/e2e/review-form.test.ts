@@ -317,7 +317,7 @@ it('dismisses a problem or one of its places, corrects the reason, and reopens i
   expect(await action(page, 'A retried payment').count()).toBe(0);
   await page.locator('.site').getByLabel('Dismiss').first().check();
   await page.keyboard.type('The mesh limits it');
-  expect(await printed(page)).toMatch(/The mesh limits it[^]+Test mode only/);
+  expect(await printed(page)).toMatch(/Test mode only[^]+The mesh limits it/);
   await record(page, root);
   expect(await page.locator('.site').count()).toBe(sites - 2);
 
