@@ -134,14 +134,20 @@ function findEdge(region: Region, value: string, reach: number): number | undefi
 }
 
 /** A negative length takes the tokens before the position. */
+function valueOfRun(tokens: readonly Token[], position: number, length: number): number {
+  return length < 0
+    ? hashTokens(tokens, Math.max(0, position + length), position)
+    : hashTokens(tokens, position, Math.min(tokens.length, position + length));
+}
+
 function hashRun(tokens: readonly Token[], position: number, length: number, digits: number): string {
-  const run = length < 0 ? tokens.slice(Math.max(0, position + length), position) : tokens.slice(position, position + length);
-  return hashTokens(run).toString(16).padStart(LINES_HASH, '0').slice(0, digits);
+  return valueOfRun(tokens, position, length).toString(16).padStart(LINES_HASH, '0').slice(0, digits);
 }
 
 function positionsOf(tokens: readonly Token[], value: string, length: number): readonly number[] {
-  if (value === '') return [];
-  return [...tokens.keys(), tokens.length].filter((position) => hashRun(tokens, position, length, value.length) === value);
+  if (value === '' || value.length > LINES_HASH) return [];
+  const [wanted, droppedBits] = [Number.parseInt(value, 16), 4 * (LINES_HASH - value.length)];
+  return [...tokens.keys(), tokens.length].filter((position) => valueOfRun(tokens, position, length) >>> droppedBits === wanted);
 }
 
 function rangeOf(tokens: Region): TokenRange | undefined {

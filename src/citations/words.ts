@@ -24,8 +24,11 @@ function hashWord(word: string): number {
   return fastHash(word, FNV_OFFSET) >>> 16;
 }
 
-export function hashTokens(tokens: readonly Token[]): number {
-  return tokens.reduce((value, { text }) => fastHash('\0', fastHash(text, value)), FNV_OFFSET) >>> 0;
+export function hashTokens(tokens: readonly Token[], start = 0, end = tokens.length): number {
+  let value = FNV_OFFSET;
+  // The last factor is the step for a NUL after each token.
+  for (let index = start; index < end; index += 1) value = Math.imul(fastHash(tokens[index]?.text ?? '', value), FNV_PRIME);
+  return value >>> 0;
 }
 
 export function hasMostWords(tokens: readonly Token[], sample: readonly string[]): boolean {
@@ -42,6 +45,16 @@ export function sampleWords(words: readonly string[], count: number): readonly s
 
 /** Returns a function that counts how many words of a sample the text has. It does not keep the text. */
 export function wordCounter(text: string): (sample: readonly string[]) => number {
-  const hashes = new Uint16Array([...wordsIn(text)].map(hashWord));
-  return (sample) => sample.filter((word) => hashes.includes(Number.parseInt(word, 16))).length;
+  const bits = new Uint8Array(2 ** 16 / 8);
+  for (const value of [...wordsIn(text)].map(hashWord)) bits[value >> 3] = (bits[value >> 3] ?? 0) | (1 << (value & 7));
+  return (sample) => valuesOf(sample).reduce((count, value) => count + (((bits[value >> 3] ?? 0) >> (value & 7)) & 1), 0);
+}
+
+/** One sample is put to every file of a repository. */
+const VALUES = new WeakMap<readonly string[], readonly number[]>();
+
+function valuesOf(sample: readonly string[]): readonly number[] {
+  let values = VALUES.get(sample);
+  if (values === undefined) VALUES.set(sample, (values = sample.map((word) => Number.parseInt(word, 16))));
+  return values;
 }
