@@ -25,8 +25,6 @@ export type * from './model/review.ts';
 export { countSeverities, reaches, severities } from './model/severity.ts';
 export { namesFingerprint, printedId, shortId } from './model/short-id.ts';
 /** @internal */
-export { agendaOf } from './page/agenda.ts';
-/** @internal */
 export { listedAfter, listedOn } from './page/listed.ts';
 export { groupByFix } from './risks/group-by-fix.ts';
 export { isReviewerRisk, rankedRisks } from './risks/risk-order.ts';

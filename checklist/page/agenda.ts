@@ -15,11 +15,6 @@ interface OpenProblem extends Pick<PageProblem, 'places'>, Pick<SystemRisk, 'sev
   readonly topic: Topic;
 }
 
-/** A stored report may lack the list, which then follows from its other fields. */
-export function agendaOf(review: Review): readonly AgendaEntry[] {
-  return review.pageAgenda ?? pageAgenda(review, review.startHere ?? []);
-}
-
 /** Critical and high problems, then places, then lesser problems. In `functions`, money moves or several facts meet. */
 export function pageAgenda(review: Review, functions: readonly StartingPoint[]): readonly AgendaEntry[] {
   const [problems, open] = [openProblems(review), openPlaces(review)];

@@ -286,6 +286,14 @@ describe('the merged page', () => {
     return runDist(['merge', 'a.json', 'b.json', '--format', 'html', '--date', '2036-11-01'], { cwd }).stdout;
   }
 
+  it("opens a risk's code, as the meeting document does", async () => {
+    for (const content of [mergedWith({ ...review, repository: { name: 'other' } }), await report('html')]) {
+      const page = await open(content);
+      await page.locator('.cited-code summary').first().click();
+      expect(await page.locator('figure.code mark:visible').count()).toBeGreaterThan(0);
+    }
+  });
+
   slowIt('is accessible, and fits a phone', async () => {
     const page = await open(mergedWith({ ...review, repository: { name: 'other' } }), { viewport: { width: 375, height: 700 } });
     expect(await page.locator('section table').count()).toBeGreaterThanOrEqual(9);

@@ -69,6 +69,8 @@ export interface Markup {
   readonly place: (place: CitedLines) => string;
   /** Follows a place of a risk: its code, as far as the format shows any. */
   readonly source: (place: RiskPlace, risk: ReviewerRisk) => string;
+  /** The code of all places of a risk, in one fold. Absent where the format has no code view. */
+  readonly codeOf?: (risk: ReviewerRisk) => string;
   /** Links to the explanation of a rule; empty where the format has none. */
   readonly explanation: (rule: string) => string;
   /** A link if the ticket is an HTTP or HTTPS address. */

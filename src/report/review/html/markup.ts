@@ -4,7 +4,7 @@ import { riskStates, type RecordedRisks } from '../labels.ts';
 import { placeUrl } from '../links.ts';
 import type { ListItem, Markup, Row } from '../markup.ts';
 import { placeLabel } from '../phrases.ts';
-import type { RiskPlace } from '../risks.ts';
+import { placesOf, type RiskPlace } from '../risks.ts';
 import type { CodeView } from './code/view.ts';
 import { badge, fold } from './components.ts';
 import { evidenceBar } from './evidence.ts';
@@ -51,10 +51,8 @@ export function htmlMarkup(
     lineBreak: '<br>',
     badge: (label, tone) => badge(label, tone).html,
     link: (content, id) => link(content, `#${id}`),
-    source: (cited, risk) => {
-      const shown = sourceOf(cited, risk, view);
-      return render(shown && h('details', { class: 'cited-code' }, h('summary', {}, 'Code'), shown));
-    },
+    source: (cited, risk) => codeFold([cited], risk, view),
+    codeOf: (risk) => codeFold(placesOf(risk), risk, view),
     toHeading: (content, id) => link(content, `#${id}`),
     explanation: (rule) => render(explained.has(rule) && h('a', { href: `#rule-${rule}`, class: 'explain' }, 'Explanation')),
     heading: (content, id) => around('h3', content, { id }),
@@ -68,6 +66,11 @@ export function htmlMarkup(
     table,
     grid: table,
   };
+}
+
+function codeFold(places: readonly RiskPlace[], risk: ReviewerRisk, view: CodeView): string {
+  const figures = places.flatMap((place) => sourceOf(place, risk, view) ?? []);
+  return render(figures.length > 0 && h('details', { class: 'cited-code' }, h('summary', {}, 'Code'), figures));
 }
 
 /** Only a place that the analysis found is read from its file. One that a person typed brings its own excerpt, or has none. */

@@ -31,7 +31,16 @@ export function statedRisk(risk: RankedRisk, withFix: boolean, markup: Markup): 
   const { text, bold, italic } = markup;
   const title = bold(`${text(labelOf('R', risk))}. ${titleOf(risk, markup)}`);
   const fix = withFix && risk.fix && `${italic('Fix:')} ${prose(risk.fix, risk, markup)}`;
-  return { id: anchorOf(risk), content: spaced(title, `(${capitalised(risk.severity)})`, riskDetails(risk, markup), fix) };
+  return {
+    id: anchorOf(risk),
+    content: spaced(
+      title,
+      `(${capitalised(risk.severity)})`,
+      riskDetails(risk, markup),
+      fix,
+      isFromReviewer(risk) && markup.codeOf?.(risk),
+    ),
+  };
 }
 
 /** The appendix has the fix of a decision's risk if an action already says what to do. */

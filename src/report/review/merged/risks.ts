@@ -70,7 +70,13 @@ function reviewerCell(risk: ReviewerRisk, markup: Markup): string {
     .map(citedLine);
   const fix = risk.fix && `Fix: ${prose(risk.fix, risk, markup)}`;
   const people = spaced(markup.text(recordedBy(risk)), prose(outcomeProposal(risk), risk, markup), assignmentLine(risk, markup));
-  return stacked(markup, spaced(headline, prose(reasonOf(risk), risk, markup)), line && markup.code(line), fix, people);
+  return stacked(
+    markup,
+    spaced(headline, prose(reasonOf(risk), risk, markup)),
+    line && markup.code(line),
+    fix,
+    spaced(people, markup.codeOf?.(risk)),
+  );
 }
 
 export function dismissalSection({ dismissed }: MergedReview, markupFor: MarkupFor): Section {
