@@ -1,14 +1,9 @@
 import { readFileSync } from 'node:fs';
-import path from 'node:path';
-import { pathToFileURL } from 'node:url';
 import type { Browser } from 'playwright-core';
-import { beforeAll, beforeEach, expect, it, onTestFinished } from 'vitest';
-import type { Review } from '../../checklist/index.ts';
+import { beforeAll, beforeEach, expect, it } from 'vitest';
 import { answersText } from '../support/answer-project.ts';
 import { isBrowserMissing, launchChromium, skipWithoutBrowser } from '../support/browser.ts';
-import { runDist } from '../support/dist-cli.ts';
-import { scratch } from '../support/scratch.ts';
-import { twoServices } from '../support/two-services.ts';
+import { pageMeeting } from '../support/page-meeting.ts';
 
 const YEAR_2033 = { SOURCE_DATE_EPOCH: '2000000000' };
 let browser: Browser;
@@ -20,37 +15,7 @@ beforeAll(async () => {
 });
 beforeEach(skipWithoutBrowser);
 
-/** A meeting on the service `orders`. */
-async function meeting(chair = 'Ann') {
-  const [root, home] = [twoServices(), scratch()];
-  const context = await browser.newContext({ offline: true });
-  onTestFinished(() => context.close());
-  const page = await context.newPage();
-  const run = (argv: readonly string[], env = {}) => runDist(argv, { cwd: root, env: { HOME: home, USERPROFILE: home, ...env } });
-  const open = async (env = {}) => {
-    run(['review', '--service', 'orders', '-o', path.join(home, 'page.html')], env);
-    await page.goto(pathToFileURL(path.join(home, 'page.html')).href);
-    await page.evaluate("for (const fold of document.querySelectorAll('.fold')) fold.open = true");
-  };
-  await open();
-  await page.getByLabel('Chair').fill(chair);
-  return {
-    root,
-    home,
-    page,
-    run,
-    open,
-    box: (name: string) => page.getByRole('checkbox', { name, exact: true }),
-    status: () => page.locator('#save').getByRole('status').innerText(),
-    review: (service = 'orders') => JSON.parse(run(['review', '--service', service, '--json']).stdout) as Review,
-    /** Gives the arguments of the command that the page shows. */
-    save: async () => {
-      const [download] = await Promise.all([page.waitForEvent('download'), page.getByRole('button', { name: 'Save answers' }).click()]);
-      await download.saveAs(path.join(home, 'Downloads', download.suggestedFilename()));
-      return (await page.locator('#save code').innerText()).split(' ').slice(3);
-    },
-  };
-}
+const meeting = (chair?: string) => pageMeeting(browser, chair);
 
 it('approves one service and no other, with a command and a file that any shell passes on whole', async () => {
   const { root, home, run, box, review, save } = await meeting('Zoë');
@@ -67,7 +32,7 @@ it('approves one service and no other, with a command and a file that any shell 
 
 it.each(['in order', 'in reverse'])('keeps the corrections and withdrawals of the later file, imported %s', async (order) => {
   const { page, run, open, box, review, save, status } = await meeting();
-  const owner = page.getByRole('textbox', { name: 'Owner', exact: true }).last();
+  const owner = page.locator('#actions [data-kind=problem]').getByLabel('Owner').first();
   await box('Fine').first().check();
   await page.keyboard.type('A sweep repairs it');
   await box('Risk').last().check();
