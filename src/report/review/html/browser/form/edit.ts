@@ -76,7 +76,7 @@ export function isRecorded(edit: Edit, chair: string): boolean {
   if (isBlank(kind, values)) return !removes || !entry;
   if (kind === 'dismiss') return isDismissed(edit, isImported);
   if (isCorrection(kind) && values.choice) return !entry;
-  if (kind === 'added' && isImported && !corrects) return true;
+  if (kind === 'added' && isImported) return true;
   if (!entry || (entry.isOpen && !isOutdated(edit) && !isImported)) return false;
   if (kind === 'dismissal' && isImported) return hasReason(entry.values, values);
   // The record may have gained what the chair left blank. It keeps a location in another form.

@@ -29,15 +29,18 @@ function contentOf(edit: Edit): Entry {
   return namesOf(kind, values).includes('why') ? { dismissed: textOf(values, 'why') } : inputsOf(edit);
 }
 
-/** An id has one entry, so a risk takes in its assignment, with the older `seen` of the two. */
+/** An id has one entry, so a risk's addition, correction and assignment are joined, with the oldest `seen`. */
 function entriesOf(saved: readonly Edit[]): readonly Entry[] {
   const byKey = new Map(saved.map((edit) => [keyOf(edit), edit]));
   return saved.flatMap<Entry>((edit) => {
-    const { kind, id, seen, values } = edit;
-    if (kind === 'assignment' && byKey.has(`risk ${id}`)) return [];
-    const assignment = kind === 'risk' && !values.choice ? byKey.get(`assignment ${id}`) : undefined;
-    if (assignment === undefined) return { id, ...contentOf(edit), seen };
-    return { id, ...contentOf(edit), ...inputsOf(assignment), seen: isOutdated(assignment) ? assignment.seen : seen };
+    const { id } = edit;
+    const parts = ['added', 'risk', 'assignment'].flatMap((kind) => byKey.get(`${kind} ${id}`) ?? []);
+    if (parts.length < 2) return { id, ...contentOf(edit), seen: edit.seen };
+    if (edit !== parts[0]) return [];
+    const { seen } = parts.find((part) => part.kind === 'added' || isOutdated(part)) ?? edit;
+    const contents = parts.map((part) => (part.kind === 'assignment' ? inputsOf(part) : contentOf(part)));
+    const withdrawal = contents.find((content) => 'remove' in content || 'withdrawn' in content);
+    return { id, ...(withdrawal ?? Object.fromEntries(contents.flatMap((content) => Object.entries(content)))), seen };
   });
 }
 
