@@ -88,13 +88,15 @@ export function listedAfter(text: string, review: Review | undefined, given: Mee
   const dismissed = (review ? problemSites(review) : []).filter((site) => given.dismissals.some((entry) => namesSite(entry, site)));
   const tokensOf = (ids: readonly string[]): readonly string[] => ids.map((id) => tokenOf(id));
   const settled = [...tokensOf(given.answered), ...dismissed.map(siteToken)];
-  const reopened = (review?.guidelines ?? [])
+  const undone = (review?.guidelines ?? [])
     .flatMap(({ items }) => items.flatMap(({ evidence }) => evidence))
     .filter((site) => given.replaced?.includes(site.dismissedBy ?? '') && !given.dismissals.some((entry) => namesSite(entry, site)));
-  const withdrawn = new Set([...tokensOf(given.withdrawn), ...reopened.map(siteToken)].filter((token) => !settled.includes(token)));
+  const reopened = [...groupBy(undone, (site) => `${siteToken(site)} ${placeKey(site)}`).values()].map(([first]) => siteToken(first));
+  const takenBack = [...new Set(tokensOf(given.withdrawn).filter((token) => !settled.includes(token))), ...reopened];
+  const withdrawn = new Set(takenBack);
   const settledEarlier = now.answered.filter((token) => !now.open.includes(token));
   const answered = [...settled, ...settledEarlier.filter((token) => !withdrawn.has(token))];
-  const open = [...before.open, ...before.answered.filter((token) => withdrawn.has(token))];
+  const open = [...before.open, ...takenBack.filter((token) => before.answered.includes(token))];
   // Each answer takes one token, since like places share theirs.
   for (const token of answered) if (open.includes(token)) open.splice(open.indexOf(token), 1);
   return encoded({ open, answered: [...before.answered.filter((token) => !withdrawn.has(token)), ...answered] });

@@ -46,8 +46,8 @@ const openLines = async (root: string, problem = 'plaintext') =>
 it('dismisses the places that the page showed, where they are now, and no new or changed one', async () => {
   const root = project();
   const file = await saved(root, { 'dismiss:plaintext': { dismissed: 'The mesh encrypts' } });
-  editJoin(root, "app.get('/stock'", "app.get('/new', async () => {\n  await fetch('http://api.partner.io/new');\n});\n$&");
-  editJoin(root, 'io/prices', 'io/cards');
+  editJoin(root, "app.get('/stock'", "app.get('/new', async () => {\n  await fetch('http://10.0.0.3/new');\n});\n$&");
+  editJoin(root, '.2/prices', '.2/cards');
   expect(await imported(root, file, 1)).toContain('Its code has changed');
   expect(await openLines(root)).toEqual([17, 23]);
 });
@@ -91,7 +91,7 @@ it('corrects and reopens a dismissal, and the outcome knows what that leaves ope
 it('replaces a stale dismissal without reviving its other places, and never a cover', async () => {
   const root = project();
   await record(root, { 'dismiss:plaintext': { dismissed: 'Public' } });
-  editJoin(root, 'io/prices', 'io/cards');
+  editJoin(root, '.2/prices', '.2/cards');
   expect(await record(root, { [PRICES]: { dismissed: 'Public' }, 'dismissal:plaintext': { remove: true } })).toContain(
     'replaces the stale',
   );

@@ -9,7 +9,7 @@ export const SERVICES = ['orders', 'billing'] as const;
 
 /** Adds two places to `no-timeout`, and the problem `plaintext`, whose two places have no fingerprint. */
 export const PLAIN_CALLS = ['stock', 'prices']
-  .map((name) => `app.get('/${name}', async (req, res) => {\n  res.json(await fetch('http://api.partner.io/${name}'));\n});\n`)
+  .map((name, index) => `app.get('/${name}', async (req, res) => {\n  res.json(await fetch('http://10.0.0.${index + 1}/${name}'));\n});\n`)
   .join('');
 
 /** Each service has two places, at lines 6 and 11 of its `src/main.js`, and the problem `no-timeout`. */
