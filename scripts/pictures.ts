@@ -4,7 +4,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { chromium, type Page } from 'playwright-core';
+import { chromium } from 'playwright-core';
 import { escapeHtml } from '../src/report/review/html/h.ts';
 
 const DEMO = 'fixtures/demo';
@@ -35,23 +35,6 @@ function terminalPage(): string {
   return `<style>${TERMINAL_STYLE}</style><pre>${start}${styled.map((part) => part.replace(/^(\d+)m/, tagOf)).join('')}</pre>`;
 }
 
-/** A meeting that is half-way through the checklist. */
-async function fillIn(page: Page): Promise<void> {
-  const answers = [
-    [/cancellations is kept/, 'Fine', { Reason: 'It only slows down repeated requests, so a count for each replica is enough.' }],
-    [/guideline 5$/, 'Partly', { Reason: 'The liveness probe must not depend on the database.' }],
-    [/checks orders\.status/, 'Risk', { 'What can go wrong': 'A shipped order can be cancelled', Owner: 'orders team' }],
-  ] as const;
-  for (const [name, choice, inputs] of answers) {
-    const field = page.getByRole('group', { name });
-    await field.getByLabel(choice, { exact: true }).check();
-    for (const [label, text] of Object.entries(inputs)) await field.getByLabel(label).fill(text);
-  }
-  await page.getByLabel('Severity').selectOption('high');
-  await page.getByLabel('Chair').fill('Ada');
-  await page.evaluate('document.activeElement.blur(); scrollTo(0, document.querySelector(\'h3[id^="5-"]\').offsetTop - 16)');
-}
-
 const executablePath = process.env.CHROME_BIN;
 const browser = await chromium.launch(executablePath === undefined ? {} : { executablePath });
 const folder = mkdtempSync(path.join(tmpdir(), 'fallacies-pictures-'));
@@ -62,8 +45,7 @@ try {
   const report = path.join(folder, 'review.html');
   fallacies('review', DEMO, '--no-answers', '--output', report);
   await page.goto(pathToFileURL(report).href);
-  await page.setViewportSize({ width: 1000, height: 900 });
-  await fillIn(page);
+  await page.setViewportSize({ width: 1300, height: 850 });
   await page.screenshot({ path: 'docs/checklist.png' });
 } finally {
   await browser.close();

@@ -127,8 +127,8 @@ export interface PageDependency {
   readonly at: Place;
   /** The services that use it. */
   readonly users?: readonly DependencyUser[];
-  /** The entry points that can reach one of its calls, as indexes into each service's `entryPoints`. They need not fail with it. */
-  readonly reachedFrom?: readonly { readonly service: string; readonly entryPoints: readonly number[] }[];
+  /** The entry points that can wait for one of its calls or that it feeds, as indexes into each service's `entryPoints`. */
+  readonly awaitedBy?: readonly { readonly service: string; readonly entryPoints: readonly number[] }[];
 }
 
 export interface DependencyUser {

@@ -93,7 +93,7 @@ function rowOf(uses: readonly [TracedDependency, ...TracedDependency[]], retries
     // Where the calls differ, the first one may have a timeout.
     at: untimed && (!isAllUntimed || reason !== undefined) ? placeOf(untimed.location) : (row.at[0] ?? placeOf(dependency.at)),
     users: usersOf(uses, new Set(judged)),
-    reachedFrom: reachingEntries(uses),
+    awaitedBy: reachingEntries(uses),
   };
 }
 

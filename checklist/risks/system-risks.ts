@@ -99,7 +99,7 @@ function riskOf(id: string, kind: RiskKind, sites: readonly RiskSite[], items: r
 /** The headline describes one place, and would hide that the others concern other dependencies. */
 function otherPeers(lead: RiskSite, sites: readonly RiskSite[]): string {
   const { size } = new Set(sites.flatMap(({ peer }) => peerLabel(peer) ?? []).filter((name) => name !== peerLabel(lead.peer)));
-  return size === 0 ? '' : ` Its other places concern ${size} more ${size === 1 ? 'dependency' : 'dependencies'}.`;
+  return size === 0 ? '' : ` The same problem affects ${size} more ${size === 1 ? 'dependency' : 'dependencies'}.`;
 }
 
 /** Between equal sites, the service with more entry points and calls is the better example. */

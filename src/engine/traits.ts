@@ -26,7 +26,7 @@ export function traitsIn(file: SourceFile, open: readonly Reported[], fileAt: Fi
     const call = callAt(file, finding.location);
     const targets = callsOf(file, finding).map((one) => callTarget(file, one));
     const innermost = targets.at(-1);
-    const reaches = call && reachedFrom(file, call, finding, fileAt);
+    const reaches = call && awaitedBy(file, call, finding, fileAt);
     const clearedIn = innermost ? clearedScopes(finding.rule, innermost.text).filter((other) => other !== scope) : [];
     return {
       scope,
@@ -51,7 +51,7 @@ export function callsOf(file: SourceFile, { location, related }: Reported): read
 }
 
 /** For `charge(order)`: its arguments, and the call inside `charge` that the evidence names. Neither has the name `charge`. */
-function reachedFrom(file: SourceFile, call: CallEvent, { related }: Reported, fileAt: FileAt): string | undefined {
+function awaitedBy(file: SourceFile, call: CallEvent, { related }: Reported, fileAt: FileAt): string | undefined {
   const name = significantTokens(file.text.slice(...call.calleeSpan)).at(-1) ?? '';
   const inCallee = related
     .flatMap(({ location }) => {

@@ -148,7 +148,7 @@ describe('the lines of a place', () => {
 it('says who uses a dependency, and which entry points reach it', async () => {
   const { pageDependencies } = await json(service(handler('echo') + handler('sync', "await fetch('https://crm.acme.dev/a');")));
   expect(pageDependencies).toMatchObject([
-    { name: 'crm.acme.dev', users: [{ service: 'shop', lacksTimeout: true }], reachedFrom: [{ service: 'shop', entryPoints: [1] }] },
+    { name: 'crm.acme.dev', users: [{ service: 'shop', lacksTimeout: true }], awaitedBy: [{ service: 'shop', entryPoints: [1] }] },
   ]);
 });
 

@@ -32,6 +32,7 @@ const FORMS: Readonly<Record<string, string>> = {
   'sql.ts': `const claim = \`\nUPDATE a\nWHERE SHOWN\`;\nconst key = ABSENT;\nfunction f() {\nCITED.query(claim, key);\n}`,
   'chain.ts': `function f() {${FILL}await SHOWN\n.CITED({\n${'SHOWN,\n'.repeat(12)}})\n.where(SHOWN);${FILL}}`,
   'registration.js': 'CITED.post(a, book);\nfunction ABSENT() {}\nfunction book() {\nSHOWN();\n}',
+  'helpers.ts': `class A {\nf() {\nCITED(this.config(), this.long(), other.same());\n}\nprivate config() {\nSHOWN();\n}\nlong() {${FILL}FOLDED();\n}\nsame() {\nABSENT();\n}\n}`,
   'head.ts': `function CITED() {\nSHOWN();${FILL}${FILL}FOLDED();\n}\nABSENT();`,
   'main.js': `if (SHOWN) {${FILL}run(async () => {\nCITED();\n});\n}`,
   'brackets.tsx': `function SHOWN() {\nconst a = <p>) {'}'}</p>;${FILL}CITED(\`}\${a}\`);${FILL}FOLDED();\n}\nABSENT();`,

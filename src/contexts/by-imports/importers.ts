@@ -143,12 +143,12 @@ export function nameOf(path: string): string {
 
 /** The files that are transitively imported from `side` and from nowhere else. Import cycles are included. */
 function reachedOnlyFrom(importers: ReadonlyMap<string, readonly string[]>, side: ReadonlySet<string>): ReadonlySet<string> {
-  const reached = reachedFrom(importers, (importer) => side.has(importer));
-  const others = reachedFrom(importers, (importer) => !side.has(importer) && !importers.has(importer));
+  const reached = awaitedBy(importers, (importer) => side.has(importer));
+  const others = awaitedBy(importers, (importer) => !side.has(importer) && !importers.has(importer));
   return new Set([...reached].filter((path) => !others.has(path)));
 }
 
-function reachedFrom(importers: ReadonlyMap<string, readonly string[]>, isStart: (path: string) => boolean): ReadonlySet<string> {
+function awaitedBy(importers: ReadonlyMap<string, readonly string[]>, isStart: (path: string) => boolean): ReadonlySet<string> {
   const reached = new Set<string>();
   for (let before = -1; reached.size > before;) {
     before = reached.size;

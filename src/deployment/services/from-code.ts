@@ -58,7 +58,7 @@ function isJob({ workloads }: Draft): boolean {
 }
 
 function followLaunchers(projects: Projects, draft: Draft): void {
-  if (projects.serves(projects.reachedFrom(draft.entries))) return;
+  if (projects.serves(projects.awaitedBy(draft.entries))) return;
   draft.entries.push(...draft.entries.flatMap((entry) => launchedFiles(projects.repository, draft.directory, entry)));
 }
 
@@ -67,7 +67,7 @@ function isTool(projects: Projects, { directory, entries, workloads }: Draft): b
   const production = workloads.filter(({ development }) => !development);
   if (production.some(({ kind }) => kind !== 'compose' && kind !== 'Job')) return false;
   if (isDevelopmentTool(entries[0]?.path ?? directory)) return true;
-  const reached = projects.reachedFrom(entries);
+  const reached = projects.awaitedBy(entries);
   if (entries.length === 0) return isOneOff(baseName(directory)) && !projects.serves(projects.filesOf(directory));
   if (entries.every(({ path }) => isOneOff(stemOf(path))) && !projects.serves([...reached, ...projects.filesOf(directory)])) return true;
   if (workloads.length > 0 && workloads.every(({ name }) => isOneOff(name))) {
@@ -91,7 +91,7 @@ function addServicesOf(projects: Projects, registry: Registry, directory: string
   if (framework === undefined && mains.length > 0) return addProcesses(projects, registry, directory, mains, known);
 
   const { code } = projects;
-  const reached = new Set(registry.drafts.flatMap(({ entries }) => projects.reachedFrom(entries)));
+  const reached = new Set(registry.drafts.flatMap(({ entries }) => projects.awaitedBy(entries)));
   const activities = files.filter((path) => !reached.has(path) && !isDevelopmentTool(path)).flatMap((path) => code.activityIn(path) ?? []);
   const isApplication =
     framework === undefined
@@ -130,13 +130,13 @@ function addProcesses(
   mains: readonly MainFile[],
   known: readonly Draft[],
 ): boolean {
-  const reached = new Set(projects.reachedFrom(known.flatMap(({ entries }) => entries)));
+  const reached = new Set(projects.awaitedBy(known.flatMap(({ entries }) => entries)));
   const taken = new Set(registry.drafts.flatMap(({ entries }) => entries.map(({ path }) => path)));
   const applications = innerApplications(projects, directory, mains);
-  let principal = known.find(({ entries }) => projects.serves(projects.reachedFrom(entries)));
+  let principal = known.find(({ entries }) => projects.serves(projects.awaitedBy(entries)));
   for (const main of mains) {
     if (reached.has(main.path) || taken.has(main.path)) continue;
-    const added = projects.reachedFrom([main]).filter((path) => !reached.has(path));
+    const added = projects.awaitedBy([main]).filter((path) => !reached.has(path));
     const kinds = added.flatMap((path) => projects.code.activityIn(path)?.kind ?? []);
     const home = homeOf(main.path) ?? directory;
     const resident = registry.drafts.find((draft) => isCandidate(draft) && draft.directory === home && draft.entries.length === 0);
@@ -166,7 +166,7 @@ function innerApplications(projects: Projects, directory: string, mains: readonl
   return mains.filter((main) => {
     const home = homeIn(main);
     const standsApart = /^(?:apps|(?:micro)?services)\//.test(home) || isInside(main.path, join(directory, home, 'src'));
-    return home !== '' && (standsApart || (directory === '' && !hasOuterMain)) && projects.reachedFrom([main]).some(starts);
+    return home !== '' && (standsApart || (directory === '' && !hasOuterMain)) && projects.awaitedBy([main]).some(starts);
   });
 }
 
@@ -230,10 +230,10 @@ function hasNoCodeOfItsOwn(projects: Projects, draft: Draft, others: readonly Dr
 /** Where the command leads to nothing that serves, the package stands for the service. */
 function fallBackOnPackage(projects: Projects, registry: Registry, draft: Draft): void {
   const { directory, entries, evidence } = draft;
-  if (projects.serves(projects.reachedFrom(entries)) || (entries.length > 0 && isJob(draft))) return;
+  if (projects.serves(projects.awaitedBy(entries)) || (entries.length > 0 && isJob(draft))) return;
   if (entries.length === 0 && projects.frameworkOf(directory) !== undefined) return;
   const siblings = registry.drafts.filter((other) => other.directory === directory);
-  const reached = new Set(projects.reachedFrom(siblings.flatMap((other) => other.entries)));
+  const reached = new Set(projects.awaitedBy(siblings.flatMap((other) => other.entries)));
   const own = projects.filesOf(directory);
   const dependencies = projects.serves([...projects.code.filesUsedBy(own)])
     ? []

@@ -32,7 +32,7 @@ export function mainFiles(projects: Projects, directory: string): MainFile[] {
     .filter(({ path }, index) => found.findIndex((other) => other.path === path) === index)
     .filter(({ path }) => !isOneOff(stemOf(path)) && !LOCAL.test(stemOf(path)) && !isDevelopmentTool(path))
     .filter((entry) => {
-      const reached = projects.reachedFrom([entry]);
+      const reached = projects.awaitedBy([entry]);
       return reached.some((path) => projects.isServerCode(path)) && projects.serves(reached);
     });
 }
@@ -56,7 +56,7 @@ function scriptedFiles(projects: Projects, directory: string): MainFile[] {
 
 /** The file opens a port, or the package is meant to run and a file of its own that this one imports does. */
 function startsServer(projects: Projects, directory: string, path: string): boolean {
-  const files = projects.isMeantToRun(directory) ? projects.reachedFrom([{ path }]) : [path];
+  const files = projects.isMeantToRun(directory) ? projects.awaitedBy([{ path }]) : [path];
   return files.some((file) => isInside(file, directory) && projects.code.activityIn(file)?.kind === 'listens');
 }
 

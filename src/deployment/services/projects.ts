@@ -80,7 +80,7 @@ export class Projects {
   }
 
   /** The entry files and all that they import. */
-  reachedFrom(entries: readonly Pick<Entry, 'path'>[]): readonly string[] {
+  awaitedBy(entries: readonly Pick<Entry, 'path'>[]): readonly string[] {
     return entries.flatMap(({ path }) => {
       const files = this.#reached.get(path) ?? [...this.code.filesUsedBy([path])];
       this.#reached.set(path, files);

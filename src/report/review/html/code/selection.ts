@@ -17,6 +17,7 @@ export interface Selection {
 const WHOLE = { function: 30, statement: 45, block: 14, head: 16, neighbour: 6, gap: 3 } as const;
 /** How much can be opened around a line that is in no function. */
 const MAX_SURROUNDINGS = 200;
+const MAX_HELPERS = 3;
 const MAX_GUARDS = 5;
 
 const CONTROL = /^(?:if|for|while|do|switch|try)$/;
@@ -42,6 +43,10 @@ export function select(file: OutlinedFile, marks: readonly Span[]): Selection {
     for (const part of [statement, ...namedBy(file, statement, scope)]) {
       addAll(shown, linesOf(part, WHOLE.statement));
       addAll(scopes, linesOf(part));
+    }
+    for (const helper of calledBy(file, statement, scope)) {
+      addAll(shown, sizeOf(helper) <= WHOLE.block ? linesOf(helper) : [helper.first]);
+      addAll(scopes, linesOf(helper));
     }
     if (!scope.isFunction && scope.parent === undefined) topLevel.push(mark.first);
   }
@@ -163,6 +168,14 @@ function namedBy(file: OutlinedFile, statement: Piece, scope: Span): readonly Pi
     if (piece.isFunction && !isLocal) return passed.has(name);
     return SQL.test(textOf(file, piece)) || NUMBER.test(head) || (isLocal && passed.has(name) && sizeOf(piece) <= WHOLE.block);
   });
+}
+
+/** The functions beside `scope`, in its file or class, that a statement calls. */
+function calledBy(file: OutlinedFile, statement: Piece, scope: Piece): readonly Piece[] {
+  const called = new Set(textOf(file, statement).match(/(?<![\w$])(?<!(?<!this)\.)[\w$]+(?=\()/g));
+  const siblings = new Set(file.outline.flatMap((piece) => (piece?.isFunction && piece.parent === scope.parent ? piece : [])));
+  const nameOf = ({ first, word }: Piece): string => DECLARATION.exec(file.lines[first - 1] ?? '')?.[1] ?? word;
+  return [...siblings].filter((piece) => piece !== scope && called.has(nameOf(piece))).slice(0, MAX_HELPERS);
 }
 
 /** Gaps that would take about as much room as their lines. */

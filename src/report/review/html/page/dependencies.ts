@@ -14,7 +14,7 @@ import { firstRows, sectionHead } from './parts.ts';
 const ROWS_PER_FIGURE = 12;
 const MAX_CALLERS = 8;
 const MAX_ENTRY_POINTS = 60;
-const COLUMNS = ['Depends on', 'Timeout', 'Retries', 'Reached from'];
+const COLUMNS = ['Depends on', 'Timeout', 'Retries', 'Awaited by'];
 const STYLES = [
   ['async', 'message'],
   ['inferred', 'inferred from a name'],
@@ -106,8 +106,8 @@ function callerText(names: Caller, services: readonly Service[]): Child {
 }
 
 function tableRow(row: PageDependency, index: number, { review: { services = [] }, markup }: PageContext): Html {
-  const { name, at, timeout, retries, lacksTimeout, users = [], reachedFrom = [] } = row;
-  const entryPoints = reachedFrom.flatMap(({ service, entryPoints: indexes }) => {
+  const { name, at, timeout, retries, lacksTimeout, users = [], awaitedBy = [] } = row;
+  const entryPoints = awaitedBy.flatMap(({ service, entryPoints: indexes }) => {
     const all = services.find((one) => one.name === service)?.entryPoints ?? [];
     return indexes.map((position) => (services.length > 1 ? `${service}: ` : '') + (all[position]?.name ?? ''));
   });

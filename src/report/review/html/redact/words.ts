@@ -4,7 +4,8 @@ import { maskedSlice } from '../../../check/mask-secrets.ts';
 export const HIDDEN = '…';
 export const SECRET_NAME = /secret|pass|pwd|token|credential|auth|key|salt|pin\b/i;
 export const ROUTE = /^(?:\/(?:[a-z-]{0,15}|v\d|:[a-zA-Z]{1,20}))+$/;
-export const KEYWORD = /^(?:GET|HEAD|POST|PUT|PATCH|DELETE|SIGTERM|SIGINT|NX|EX|PX|error|message|close|connect|)$/;
+export const KEYWORD =
+  /^(?:GET|HEAD|POST|PUT|PATCH|DELETE|SIGTERM|SIGINT|ETIMEDOUT|ECONN(?:RESET|REFUSED|ABORTED)|ENOTFOUND|EPIPE|NX|EX|PX|error|message|close|connect|)$/;
 export const STATUS =
   /^(?:new|open|closed|pending|queued|scheduled|started|running|processing|processed|in[_-]progress|done|completed?|finished|ok|success|succeeded|failed|failure|cancell?ed|expired|(?:in)?active|(?:un)?paid|charged|refunded|sending|sent|shipped|delivered|approved|rejected|accepted|confirmed|created|updated|deleted|archived|draft|published|ready|idle|waiting|loading|retrying|reserved|claimed|(?:un)?locked|settled)$/i;
 /** Operators, transaction control, lock modes, and the error codes of conflicts. */

@@ -18,7 +18,7 @@ const panel = create('aside', { id: 'save', ariaLabel: 'Saving', tabIndex: -1 },
 let opener: HTMLElement | undefined;
 
 const answers = (count: number): string => (count === 1 ? '1 answer' : `${count} answers`);
-const waits = (count: number): string => `${answers(count)} ${count === 1 ? 'waits' : 'wait'} on this page.`;
+const waits = (count: number): string => `${answers(count)} ${count === 1 ? 'waits' : 'wait'} on this page, incomplete and not saved.`;
 
 export function placeNotices(): void {
   document.querySelector('#form-notices')?.append(leftovers, waiting);
