@@ -4,7 +4,7 @@ import plugin from './eslint/index.ts';
 export default plugin;
 /** The plugin's members, so that `require('fallacies')` is a plugin too. */
 export const { configs, meta, rules } = plugin;
-export { analyse, buildReview, openWorkspace, toChecklist, type AnalyseOptions, type HotspotSite, type RenderedManifests, type Workspace } from './api/index.ts';
+export { analyse, buildReview, nodeAt, openWorkspace, toChecklist, type AnalyseOptions, type HotspotSite, type ProjectOptions, type RenderedManifests, type Workspace } from './api/index.ts';
 export { InputError } from './base/input-error.ts';
 export type * from './engine/result.ts';
 export type * from '../rules/finding.ts';

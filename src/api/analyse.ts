@@ -1,34 +1,19 @@
-import { statSync } from 'node:fs';
-import path from 'node:path';
-import { createFileHost } from '../discover/index.ts';
-import type { Analysis, AnalysisOptions } from '../engine/result.ts';
+import { createFileHost, LiveProject } from '../discover/index.ts';
+import type { Analysis } from '../engine/result.ts';
 import { analyseSync } from '../engine/analyse.ts';
-import { InputError } from '../base/input-error.ts';
 import { inputsFor, withLinkedFacts } from './linked/gather.ts';
+import { resolveOptions, type AnalyseOptions, type ProjectOptions } from './options.ts';
+import { withRemarks } from './remarks.ts';
 
-/** The engine's options. `root` may be relative to the working directory; `contexts` defaults to server code. */
-export type AnalyseOptions = Pick<AnalysisOptions, 'root'> & Partial<AnalysisOptions>;
-
+/** Analyses the source files of a ts-morph project, with its unsaved edits. */
+export function analyse(options: ProjectOptions | AnalyseOptions): Promise<Analysis>;
 /** Analyses the repository at `root`. Rejects with an `InputError` for a missing root, an unmatched path or invalid settings. */
-export async function analyse(options: AnalyseOptions): Promise<Analysis> {
-  const resolved = resolveOptions(options, 'analyse');
-  const inputs = inputsFor(resolved);
-  const disk = createFileHost(resolved.root);
-  return Promise.resolve(withLinkedFacts(analyseSync(resolved, inputs?.watch(disk) ?? disk), inputs));
-}
-
-/** Checks the root and fills in the defaults. `caller` is named in the error. */
-export function resolveOptions(options: AnalyseOptions, caller: string): AnalysisOptions {
-  const root = resolveRoot(options, caller);
-  return { ...options, root, contexts: options.contexts ?? ['server'] };
-}
-
-/** JavaScript callers can pass anything. */
-function resolveRoot(options: { readonly root?: unknown } | undefined, caller: string): string {
-  if (typeof options?.root !== 'string' || options.root === '') {
-    throw new InputError(`${caller} needs a root directory: ${caller}({ root: '.' })`);
-  }
-  const root = path.resolve(options.root);
-  if (statSync(root, { throwIfNoEntry: false })?.isDirectory() !== true) throw new InputError(`there is no such directory: ${root}`);
-  return root;
+// eslint-disable-next-line @typescript-eslint/unified-signatures -- `Parameters` must still give the released type
+export function analyse(options: AnalyseOptions): Promise<Analysis>;
+export async function analyse(given: ProjectOptions | AnalyseOptions): Promise<Analysis> {
+  const resolved = resolveOptions(given, 'analyse');
+  const { options, project } = resolved;
+  const inputs = inputsFor(options);
+  const disk = project ? new LiveProject(project, options.root).open() : createFileHost(options.root);
+  return Promise.resolve(withRemarks(withLinkedFacts(analyseSync(options, inputs?.watch(disk) ?? disk), inputs), resolved));
 }

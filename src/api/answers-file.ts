@@ -1,8 +1,7 @@
-import { existsSync } from 'node:fs';
 import path from 'node:path';
 import type { AnswersFile, Review } from '../../checklist/index.ts';
 import { parseValidAnswers, resolveReferences } from '../answers/index.ts';
-import { decodeText, DISK, parseLimitedYaml, type FileSystem } from '../discover/index.ts';
+import { decodeText, DISK, existsIn, parseLimitedYaml, type FileSystem } from '../discover/index.ts';
 import { InputError } from '../base/input-error.ts';
 
 /** The file that `fallacies init` writes. */
@@ -24,10 +23,16 @@ export function readAnswers(root: string, fileSystem = DISK): AnswersFile | unde
 }
 
 /** Notes on answers files in a service's or a reviewed directory, where they have no effect. */
-export function misplacedAnswers(root: string, { services = [] }: Review, paths: readonly string[]): readonly string[] {
+export function misplacedAnswers(
+  root: string,
+  { services = [] }: Review,
+  paths: readonly string[],
+  fileSystem?: FileSystem,
+): readonly string[] {
+  const exists = existsIn(root, fileSystem);
   return [...new Set([...paths, ...services.flatMap(({ directory }) => directory ?? [])])]
     .flatMap((directory) => ANSWERS_FILES.map((name) => path.posix.join(directory, name)))
-    .filter((file) => !ANSWERS_FILES.includes(file) && existsSync(path.join(root, file)))
+    .filter((file) => !ANSWERS_FILES.includes(file) && exists(file))
     .map((file) => `${file} is not read: answers belong at the root of the repository`);
 }
 

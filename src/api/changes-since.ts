@@ -1,5 +1,6 @@
-import { compareReviews, type CodeHistory, type Review, type ReviewChanges } from '../../checklist/index.ts';
+import { compareReviews, type Review, type ReviewChanges } from '../../checklist/index.ts';
 import { existsIn } from '../discover/index.ts';
+import type { Judging } from './judge-evidence.ts';
 import type { ReviewEvidence } from './review-evidence.ts';
 import { asStoredReview } from './stored-review.ts';
 
@@ -7,10 +8,8 @@ import { asStoredReview } from './stored-review.ts';
 export function changesSince(
   earlier: Review,
   review: Review,
-  root: string,
   { analysis, system, run }: ReviewEvidence,
-  ignoresAnswers = false,
-  history?: CodeHistory,
+  { root, fileSystem, ignoresAnswers = false, history }: Judging,
 ): ReviewChanges {
   const service = system?.services.find(({ name }) => name === review.service);
   const judged = analysis.files.filter((file) => file.judged && review.looked.contexts.includes(file.context));
@@ -19,7 +18,7 @@ export function changesSince(
   return compareReviews(asStoredReview(earlier, '`since`'), review, {
     ignoresAnswers,
     history,
-    exists: existsIn(root),
+    exists: existsIn(root, fileSystem),
     isChecked: (file, rule) => reviewed.has(file) && (rule === undefined || isEnabled(file, rule)),
   });
 }

@@ -10,6 +10,7 @@ import {
 } from '../../checklist/index.ts';
 import { resultOf } from '../base/recording.ts';
 import { homepage, name, version } from '../base/tool.ts';
+import type { FileSystem } from '../discover/index.ts';
 import type { Analysis } from '../engine/result.ts';
 import type { Inventory, World } from '../engine/world.ts';
 import type { Location } from '../link/index.ts';
@@ -23,6 +24,8 @@ import type { ReviewEvidence } from './review-evidence.ts';
 /** What is applied to the evidence. */
 export interface Judging extends Pick<ReviewMeta, 'repository' | 'date' | 'service'> {
   readonly root: string;
+  /** Read in place of the disk. */
+  readonly fileSystem?: FileSystem | undefined;
   readonly tool?: ReviewMeta['tool'] | undefined;
   readonly answers: AnswersFile | undefined;
   /** The answers were not read, which differs from having none. */
@@ -33,7 +36,7 @@ export interface Judging extends Pick<ReviewMeta, 'repository' | 'date' | 'servi
 
 /** `world` is the linked program that the evidence was gathered from. Without it, a fault or a `NotRecordedError` is thrown. */
 export function judgeEvidence(evidence: ReviewEvidence, judging: Judging, world?: World): Review {
-  const { root, tool = { name, version, homepage }, repository, date, service, since } = judging;
+  const { root, fileSystem, tool = { name, version, homepage }, repository, date, service, since } = judging;
   const { contexts, artefacts, run } = evidence;
   const sites = evidence.sites.map(([path, lists]) => lazySites(path, (list) => resultOf(lists, list)));
   const analysis: Analysis = { ...evidence.analysis, root, sites };
@@ -41,7 +44,7 @@ export function judgeEvidence(evidence: ReviewEvidence, judging: Judging, world?
   const meta: ReviewMeta = { tool, repository, date, contexts, artefacts, service };
   const paths = run?.paths ?? [];
   const contain = <T>(task: string, work: () => T): T | undefined => (world ? world.faults.contain('.', task, work) : work());
-  const { answers, hotspots, followPlaces } = matchAnswers(judging.answers, root, evidence);
+  const { answers, hotspots, followPlaces } = matchAnswers(judging.answers, root, evidence, fileSystem);
   const inventory = (): Inventory['rows'] => resultOf(evidence.inventory).rows;
   const anchorOf = ({ path, start, end }: Location): string => resultOf(evidence.anchors, path, start.offset, end.offset);
   const functionAt: ReviewRun['functionAt'] = ({ path, line, column }) => resultOf(evidence.functions, path, line, column);
@@ -49,11 +52,9 @@ export function judgeEvidence(evidence: ReviewEvidence, judging: Judging, world?
     buildReview(current, meta, system, answers, hotspots, { paths, contain, inventory, anchorOf, functionAt, followPlaces }),
   );
   const warnings = [...judged.looked.warnings, ...resultOf(evidence.inventory).warnings];
-  const notes = [...judged.looked.notes, ...misplacedAnswers(root, judged, paths), ...evidence.notes];
+  const notes = [...judged.looked.notes, ...misplacedAnswers(root, judged, paths, fileSystem), ...evidence.notes];
   const review: Review = { ...judged, looked: { ...judged.looked, warnings, notes }, ...(run && { scope: scopeOf(paths) }) };
-  return since === undefined
-    ? review
-    : { ...review, changes: changesSince(since, review, root, evidence, judging.ignoresAnswers, judging.history) };
+  return since === undefined ? review : { ...review, changes: changesSince(since, review, evidence, judging) };
 }
 
 /** Analyses run on demand, so a fault can occur after the blind spots were listed. The items are then answered again. */

@@ -2,6 +2,7 @@ import { fingerprintsOf, type AnswersFile, type ReviewRun } from '../../checklis
 import type { Hotspot } from '../../rules/finding.ts';
 import { resultOf } from '../base/recording.ts';
 import { resolveAnswers, subjectOfPlace } from '../citations/index.ts';
+import type { FileSystem } from '../discover/index.ts';
 import { openCitations } from './citations.ts';
 import type { ReviewEvidence } from './review-evidence.ts';
 
@@ -12,13 +13,18 @@ interface MatchedAnswers extends Pick<ReviewRun, 'followPlaces'> {
 }
 
 /** Resolves the answers against today's code. An answer keeps counting after a release stops asking its question. */
-export function matchAnswers(written: AnswersFile | undefined, root: string, evidence: ReviewEvidence): MatchedAnswers {
+export function matchAnswers(
+  written: AnswersFile | undefined,
+  root: string,
+  evidence: ReviewEvidence,
+  fileSystem?: FileSystem,
+): MatchedAnswers {
   const { analysis, hotspots: asked, negligibleHotspots } = evidence;
   if (written === undefined) return { answers: undefined, hotspots: asked };
   const askedIds = new Set(asked.map(({ fingerprint }) => fingerprint));
   const hasUnmatched = answeredIds(written).some((id) => !askedIds.has(id));
   const negligible = hasUnmatched ? resultOf(negligibleHotspots) : [];
-  const [citations, known] = [openCitations(root), [...asked, ...negligible]];
+  const [citations, known] = [openCitations(root, fileSystem), [...asked, ...negligible]];
   const answers = resolveAnswers(written, citations, { hotspots: known, findings: analysis.findings });
   const answered = new Set(answeredIds(answers));
   const ofPlaces = { items: [], hotspots: written.hotspots ?? [] };

@@ -1,27 +1,27 @@
 import { readFileSync, statSync } from 'node:fs';
 import path from 'node:path';
 import type { Repository } from '../../checklist/index.ts';
-import { createFileHost } from '../discover/index.ts';
+import { createFileHost, DISK, type FileSystem } from '../discover/index.ts';
 
 /** Name, commit and forge of a clone, read from its `.git`: git itself need not be there. */
-export function readRepository(root: string): Repository {
-  const git = gitDirectory(root);
-  if (git === undefined) return localIdentity(root);
+export function readRepository(root: string, fileSystem = DISK): Repository {
+  const git = fileSystem.stat(path.join(root, '.git')) && gitDirectory(root);
+  if (git === undefined) return localIdentity(root, fileSystem);
   const commit = headCommit(git);
   const remote = parseRemote(originUrl(git) ?? '');
   const files = commit === undefined ? undefined : remote && filesOn(remote, commit);
   return {
-    ...(remote ? { name: `${remote.owner}/${remote.name}` } : localIdentity(root)),
+    ...(remote ? { name: `${remote.owner}/${remote.name}` } : localIdentity(root, fileSystem)),
     ...(commit !== undefined && { commit }),
     ...(files !== undefined && { files }),
   };
 }
 
-function localIdentity(root: string): Repository {
-  const data = createFileHost(root).readData('package.json');
+function localIdentity(root: string, fileSystem: FileSystem): Repository {
+  const data = createFileHost(root, { fileSystem }).readData('package.json');
   const manifest = data && 'value' in data ? data.value : undefined;
   const name = typeof manifest === 'object' && manifest !== null && 'name' in manifest ? manifest.name : undefined;
-  return { name: path.basename(root), ...(typeof name === 'string' && { package: name }) };
+  return { name: path.basename(root) || 'project', ...(typeof name === 'string' && { package: name }) };
 }
 
 interface GitDirectory {

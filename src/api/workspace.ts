@@ -1,10 +1,11 @@
 import path from 'node:path';
 import { InputError } from '../base/input-error.ts';
-import { isSourcePath, LiveDisk, portablePath, type DiskHost } from '../discover/index.ts';
+import { isSourcePath, LiveDisk, LiveProject, portablePath, type DiskHost } from '../discover/index.ts';
 import type { Analysis } from '../engine/result.ts';
 import { Workspace as EngineWorkspace } from '../engine/workspace.ts';
-import { resolveOptions, type AnalyseOptions } from './analyse.ts';
 import { inputsFor, withLinkedFacts } from './linked/gather.ts';
+import { resolveOptions, type AnalyseOptions, type ProjectOptions } from './options.ts';
+import { withRemarks } from './remarks.ts';
 
 /** A repository that stays in memory between analyses. Paths are relative to the root, or absolute. It needs no closing. */
 export interface Workspace {
@@ -16,14 +17,19 @@ export interface Workspace {
   readonly refresh: () => boolean;
 }
 
+/** Opens a ts-morph project. Each `judge` sees its source files as they are then. */
+export function openWorkspace(options: ProjectOptions | AnalyseOptions): Workspace;
 /** Opens the repository at `root`. Files are read when they are first judged. Throws an `InputError` for a missing root. */
-export function openWorkspace(options: AnalyseOptions): Workspace {
-  const resolved = resolveOptions(options, 'openWorkspace');
-  const { root } = resolved;
-  const inputs = inputsFor(resolved);
-  const disk = new LiveDisk(root);
+// eslint-disable-next-line @typescript-eslint/unified-signatures -- `Parameters` must still give the released type
+export function openWorkspace(options: AnalyseOptions): Workspace;
+export function openWorkspace(given: ProjectOptions | AnalyseOptions): Workspace {
+  const resolved = resolveOptions(given, 'openWorkspace');
+  const { options, project } = resolved;
+  const { root } = options;
+  const inputs = inputsFor(options);
+  const disk = project ? new LiveProject(project, root) : new LiveDisk(root);
   const open = (): DiskHost => (inputs ? inputs.watch(disk.open()) : disk.open());
-  const workspace = new EngineWorkspace(resolved, { files: { open, poll: () => disk.poll() } });
+  const workspace = new EngineWorkspace(options, { files: { open, poll: () => disk.poll() } });
   return {
     update(file: unknown, text: unknown) {
       if (text !== undefined && typeof text !== 'string') throw new InputError('update needs a string as the text, or undefined');
@@ -33,7 +39,8 @@ export function openWorkspace(options: AnalyseOptions): Workspace {
     },
     judge(paths: unknown) {
       if (paths !== undefined && !Array.isArray(paths)) throw new InputError("judge needs a list of paths: judge(['src/main.ts'])");
-      return withLinkedFacts(workspace.judge(paths?.map((file) => inside(root, file))), inputs);
+      const analysis = workspace.judge(paths?.map((file) => inside(root, file)));
+      return withRemarks(withLinkedFacts(analysis, inputs), resolved);
     },
     refresh: () => workspace.refresh(),
   };

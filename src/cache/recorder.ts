@@ -1,7 +1,7 @@
 import type { DiskHost } from '../discover/index.ts';
 import { digest } from './digest.ts';
 
-type Method = Exclude<keyof DiskHost, 'root' | 'changed' | 'readDocuments' | 'lineOf'>;
+type Method = Exclude<keyof DiskHost, 'root' | 'project' | 'changed' | 'readDocuments' | 'lineOf'>;
 type Answers = { [M in Method]: ReturnType<DiskHost[M]> };
 type Questions = { readonly [M in Method]: (path: string) => Answers[M] };
 

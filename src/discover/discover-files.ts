@@ -1,3 +1,4 @@
+import { resolve } from 'node:path';
 import picomatch from 'picomatch';
 import type { DiskHost, FileWarning } from './file-host.ts';
 
@@ -71,15 +72,20 @@ export function discoverFiles(host: DiskHost, request: DiscoveryRequest = {}): D
     ...namedOthers.map((path) => ({ path, message: 'left out: unsupported file type; only JavaScript and TypeScript files are checked' })),
   ];
   const { chosen, unmatched } = choose(host, [...files, ...unsaved, ...skipped.map(({ path }) => path), ...tree.unreadable], wanted);
+  const isOffered = (file: string): boolean => host.project?.texts.has(resolve(host.root, file)) !== false || unsaved.includes(file);
   const installed = choose(host, tree.installed, wanted).chosen;
   return {
     files,
     components,
-    selected: [...new Set([...files, ...unsaved])].filter((file) => chosen.has(file)),
+    selected: [...new Set([...files, ...unsaved])].filter((file) => chosen.has(file) && isOffered(file)),
     unmatched,
     skipped: skipped.filter(({ path }) => chosen.has(path)),
     unreadPackages: tree.installed.filter((path) => installed.has(path) && !ignored(path)),
-    warnings: [...(tree.isIndexUnreadable ? [UNREADABLE_INDEX] : []), ...warnings.filter(({ path }) => chosen.has(path))],
+    warnings: [
+      ...(host.project?.warnings ?? []),
+      ...(tree.isIndexUnreadable ? [UNREADABLE_INDEX] : []),
+      ...warnings.filter(({ path }) => chosen.has(path)),
+    ],
   };
 }
 

@@ -31,6 +31,8 @@ export type SourceText =
  */
 export interface DiskHost {
   readonly root: string;
+  /** Set if the files are read through a ts-morph project. */
+  readonly project?: ProjectFiles;
   readText(file: string): string | undefined;
   readData(file: string): DataFile | undefined;
   /** The documents of a YAML file; those that cannot be read are left out. */
@@ -50,6 +52,14 @@ export interface DiskHost {
   readLocated(file: string): NamedFile;
   /** Whether a listing or a data file that was read has changed on disk: then make a new host. Only for a host that watches. */
   changed(): boolean;
+}
+
+interface ProjectFiles {
+  /** By absolute path. Only these files are judged. */
+  readonly texts: ReadonlyMap<string, string>;
+  readonly fileSystem: FileSystem;
+  /** About those that the host does not list. */
+  readonly warnings: readonly FileWarning[];
 }
 
 interface HostOptions {

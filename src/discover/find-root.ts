@@ -5,7 +5,7 @@ import { decodeText } from './decode.ts';
 import { readLimited } from './limits.ts';
 
 /** Settings of a directory, in the order in which they are looked for; in package.json under `fallacies`. */
-const SETTINGS = ['fallacies.config.json', 'fallacies.config.yaml', 'fallacies.config.yml', 'package.json'] as const;
+export const SETTINGS = ['fallacies.config.json', 'fallacies.config.yaml', 'fallacies.config.yml', 'package.json'] as const;
 
 const known = new Map<string, string | undefined>();
 
@@ -33,7 +33,7 @@ export function findProject(start: string, limit: string | undefined): string {
   return project ?? packages.at(limit === undefined ? 0 : -1) ?? own;
 }
 
-function directoriesUpTo(start: string, limit: string | undefined): string[] {
+export function directoriesUpTo(start: string, limit: string | undefined): string[] {
   const above = path.dirname(start);
   return start === limit || above === start ? [start] : [start, ...directoriesUpTo(above, limit)];
 }

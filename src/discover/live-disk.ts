@@ -30,6 +30,7 @@ const READ_BY_PREFIX = /\.env|dockerfile|containerfile|procfile/i;
 export class LiveDisk {
   readonly #root: string;
   readonly #disk: FileSystem;
+  readonly #hasFileTimes: boolean;
   readonly #layout = new Map<string, Observation>();
   /** Both by path. They outlive a host. */
   readonly #sources = new Map<string, Observation>();
@@ -40,7 +41,9 @@ export class LiveDisk {
   #reading: string | undefined;
   #pending: DiskChange = 'nothing';
 
-  constructor(root: string, disk = DISK) {
+  /** Without file times, every poll reads everything again. */
+  constructor(root: string, disk = DISK, { hasFileTimes = true } = {}) {
+    this.#hasFileTimes = hasFileTimes;
     this.#root = root;
     this.#disk = disk;
   }
@@ -116,24 +119,28 @@ export class LiveDisk {
   #observing<T>(method: keyof FileSystem, ask: (place: string) => T, summarise: (answer: T) => string): (place: string) => T {
     return (place) => {
       // Before the read, so that a write during it is noticed.
-      const stamp = stampOf(place);
+      const stamp = this.#hasFileTimes ? stampOf(place) : undefined;
       let summary = FAILED;
       try {
         const answer = ask(place);
         summary = summarise(answer);
         return answer;
       } finally {
-        this.#record(method, { place, stamp, summary, summariseAgain: () => summarise(ask(place)) });
+        this.#record(`${method} ${place}`, {
+          ...(this.#hasFileTimes && { place }),
+          stamp,
+          summary,
+          summariseAgain: () => summarise(ask(place)),
+        });
       }
     };
   }
 
-  #record(method: keyof FileSystem, observation: Required<Observation>): void {
+  #record(key: string, observation: Observation): void {
     if (this.#reading !== undefined) {
       this.#sources.set(this.#reading, observation);
       return;
     }
-    const key = `${method} ${observation.place}`;
     if ((this.#layout.get(key) ?? observation).summary !== observation.summary) this.#pending = 'layout';
     this.#layout.set(key, observation);
   }

@@ -75,11 +75,11 @@ export function workTreeOf(directory: string): string | undefined {
   return parent === directory ? undefined : workTreeOf(parent);
 }
 
-function relative(from: string, to: string): string {
+export function relative(from: string, to: string): string {
   return path.relative(from, to).split(path.sep).join('/');
 }
 
-function contains(directory: string, place: string): boolean {
+export function contains(directory: string, place: string): boolean {
   const inside = relative(directory, place);
   return inside.split('/')[0] !== '..' && !path.isAbsolute(inside);
 }

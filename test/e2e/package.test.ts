@@ -32,9 +32,9 @@ const fallacies = (...args: string[]) => spawnSync(path.join(user, 'node_modules
 const eslint = (name = 'eslint') => node(path.join(root, 'node_modules', name, 'bin/eslint.js'), '.');
 
 /** Saves the page's code block that begins with this file name. */
-function saveExample(name: string, page = 'README.md') {
+function saveExample(name: string, page = 'README.md', folder = user) {
   const blocks = readFileSync(path.join(root, page), 'utf8').split(/^```\w*\n/m);
-  writeFileSync(path.join(user, name), blocks.find((block) => block.startsWith(`// ${name}\n`)) ?? 'throw new Error("not on the page");');
+  writeFileSync(path.join(folder, name), blocks.find((block) => block.startsWith(`// ${name}\n`)) ?? 'throw new Error("not on the page");');
 }
 
 function npm(cwd: string, ...args: readonly string[]): string {
@@ -161,6 +161,28 @@ describe(`the package, installed alone from ${isSampled ? 'its tarball' : 'a git
     const { stdout } = node('review.mjs');
     expect(stdout).toContain('src/load.ts:1 require-timeout');
     expect(stdout).toMatch(/^fail: /m);
+  });
+
+  it("compiles and runs the manual's codemod", () => {
+    const compilerOptions = {
+      strict: true,
+      module: 'nodenext',
+      target: 'es2022',
+      skipLibCheck: true,
+      types: [],
+      rootDir: '.',
+      outDir: 'dist',
+    };
+    const cwd = scratch({
+      'package.json': '{}',
+      'tsconfig.json': JSON.stringify({ compilerOptions }),
+      'src/a.ts': CALL + CALL.replace('load', 'get'),
+    });
+    symlinkSync(path.join(user, 'node_modules'), path.join(cwd, 'node_modules'));
+    saveExample('codemod.mts', 'docs/api.md', cwd);
+    expect(node(path.join(root, 'node_modules/typescript7/bin/tsc'), '-p', cwd).stdout).toBe('');
+    expect(execFileSync(process.execPath, ['dist/codemod.mjs'], { cwd, encoding: 'utf8' })).toBe('2 before, 0 after\n');
+    expect(readFileSync(path.join(cwd, 'src/a.ts'), 'utf8')).toContain('fetch(url, { signal: AbortSignal.timeout(5000) })');
   });
 
   it('carries the Terraform parser', () => {

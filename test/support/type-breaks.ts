@@ -3,7 +3,7 @@ import path from 'node:path';
 import { Project, ts, type SourceFile } from 'ts-morph';
 
 const ROOT = path.resolve(import.meta.dirname, '../..');
-const VALUES = ['default', 'configs', 'meta', 'rules', 'analyse', 'buildReview', 'openWorkspace', 'toChecklist', 'InputError'];
+const VALUES = ['default', 'configs', 'meta', 'rules', 'analyse', 'buildReview', 'nodeAt', 'openWorkspace', 'toChecklist', 'InputError'];
 
 /** Plain assignability accepts a removed optional field, and a method whose parameter became narrower. With `Strict`, it does not. */
 const STRICT = `type Strict<T> =

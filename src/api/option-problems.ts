@@ -1,0 +1,67 @@
+/** Finds options that cannot be used. They give warnings and no errors, because released versions accept them. */
+import { existsSync } from 'node:fs';
+import path from 'node:path';
+import { rules as registry } from '../../rules/registry.ts';
+import { didYouMean } from '../base/nearest.ts';
+import { isOnDisk, isProject, isSourcePath, LiveProject, portablePath } from '../discover/index.ts';
+import { CONTEXTS, PRESETS, ruleIdOf } from '../settings/index.ts';
+import type { ProjectOptions } from './options.ts';
+
+const OPTIONS: Readonly<Record<keyof ProjectOptions, true>> = {
+  root: true,
+  project: true,
+  paths: true,
+  examples: true,
+  contexts: true,
+  rules: true,
+  preset: true,
+  config: true,
+  buffers: true,
+  hotspots: true,
+  workers: true,
+  onProgress: true,
+  leaveFacts: true,
+};
+
+export function optionProblems(given: Partial<ProjectOptions>, root: string): readonly string[] {
+  const ruleIds = registry.map(({ id }) => id);
+  return [
+    ...unknownNames('option', Object.keys(given), Object.keys(OPTIONS)),
+    ...unknownNames('rule', namesIn(given.rules).map(ruleIdOf), ruleIds),
+    ...unknownNames('context', namesIn(given.contexts), CONTEXTS),
+    ...unknownNames('preset', namesIn(given.preset), PRESETS),
+    ...[...(given.buffers ?? [])].flatMap(([file]) => bufferProblem(root, file) ?? []),
+    ...projectProblems(given, root),
+    ...aliasProblems(given.project),
+  ];
+}
+
+/** A message for each name that is not known, with the nearest one, or else with all. */
+export function unknownNames(kind: string, names: readonly string[], known: readonly string[]): readonly string[] {
+  return [...new Set(names)]
+    .filter((name) => !known.includes(name))
+    .map((name) => `unknown ${kind} '${name}'${didYouMean(name, known) || `; the ${kind}s are ${known.join(', ')}`}`);
+}
+
+function namesIn(value: unknown): readonly string[] {
+  return [value ?? []].flat().map(String);
+}
+
+function bufferProblem(root: string, file: string): string | undefined {
+  if (path.isAbsolute(portablePath(root, file))) return `the buffer ${file} is outside the root, so it replaces no file`;
+  return isSourcePath(file) ? undefined : `\`buffers\` takes JavaScript and TypeScript files; save ${file} instead`;
+}
+
+function aliasProblems(project: unknown): readonly string[] {
+  const { paths, baseUrl, configFilePath } = isProject(project) ? project.getCompilerOptions() : {};
+  if ((paths ?? baseUrl) === undefined || configFilePath !== undefined) return [];
+  return ["`paths` and `baseUrl` are read from tsconfig files, not from the project's `compilerOptions`; use `tsConfigFilePath`"];
+}
+
+function projectProblems({ project, root: named }: Partial<ProjectOptions>, root: string): readonly string[] {
+  if (project === undefined) return [];
+  if (!isProject(project)) return ['`project` is not a ts-morph Project, so the files on disk were judged'];
+  const meansDisk = named !== undefined && !isOnDisk(project) && existsSync(path.join(root, 'package.json'));
+  if (!meansDisk || new LiveProject(project, root).open().isFile('package.json')) return [];
+  return ["the project has its own file system, so the root's package.json and other files on disk are not read"];
+}

@@ -1,0 +1,49 @@
+import { statSync } from 'node:fs';
+import path from 'node:path';
+import { InputError } from '../base/input-error.ts';
+import { isProject, LiveProject, portablePath, rootOfProject, type MorphProject } from '../discover/index.ts';
+import type { AnalysisOptions } from '../engine/result.ts';
+import { optionProblems } from './option-problems.ts';
+
+/** The engine's options. `root` may be relative to the working directory; `contexts` defaults to server code. */
+export type AnalyseOptions = Pick<AnalysisOptions, 'root'> & Partial<AnalysisOptions>;
+
+/** The same for a ts-morph project, with which `root` is optional. */
+export interface ProjectOptions extends Partial<AnalysisOptions> {
+  /** Its source files are judged as they are now, saved or not. */
+  readonly project: MorphProject;
+}
+
+export interface ResolvedOptions {
+  readonly options: AnalysisOptions;
+  readonly project: MorphProject | undefined;
+  /** What could not be used. */
+  readonly problems: readonly string[];
+}
+
+/** Checks the options and fills in the defaults. `caller` is named in the error. */
+export function resolveOptions(given: Partial<ProjectOptions> | undefined, caller: string): ResolvedOptions {
+  const { project: offered, buffers, ...rest } = given ?? {};
+  const project = isProject(offered) ? offered : undefined;
+  const root = resolveRoot(given?.root, project, caller);
+  const options: AnalysisOptions = {
+    ...rest,
+    root,
+    contexts: given?.contexts ?? ['server'],
+    ...(buffers && { buffers: new Map([...buffers].map(([file, text]) => [portablePath(root, file), text])) }),
+  };
+  return { options, project, problems: optionProblems(given ?? {}, root) };
+}
+
+/** JavaScript callers can pass anything. */
+function resolveRoot(given: unknown, project: MorphProject | undefined, caller: string): string {
+  const named = given ?? (project && rootOfProject(project));
+  if (typeof named !== 'string' || named === '') {
+    const otherwise = project ? '' : ', or a ts-morph Project as `project`';
+    throw new InputError(`${caller} needs a root directory: ${caller}({ root: '.' })${otherwise}`);
+  }
+  const root = path.resolve(named);
+  const exists = statSync(root, { throwIfNoEntry: false })?.isDirectory() === true;
+  if (exists || (project && new LiveProject(project, root).open().directory(''))) return root;
+  throw new InputError(`there is no such directory: ${root}`);
+}
