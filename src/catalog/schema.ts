@@ -68,6 +68,8 @@ export interface LibraryFacts {
   readonly replyCodes?: 'smtp' | 'imap';
   /** The status besides 429 with which the service may report throttling. */
   readonly throttlesWith?: number;
+  /** Set if it comes from the `clients` setting: the export and members that each entry names. Its `title` is their module. */
+  readonly declared?: readonly (readonly string[])[];
   /** Version that was looked at last. */
   readonly checked: string;
   /**

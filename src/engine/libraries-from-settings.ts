@@ -30,12 +30,14 @@ function libraryOf(module: string, clients: readonly ClientSetting[], file: stri
     title: module,
     packages: [packageName],
     category: categoryOf(clients),
+    declared: described.map(({ path }) => path),
     checked: '0',
     exports: Object.fromEntries(names.map((name) => [subpath === '' ? name : `/${subpath}#${name}`, name])),
     kinds: Object.assign(
       {},
       ...described.map(({ kinds }) => kinds),
       ...names.map((name) => kindsAt([name], described)),
+      ...clients.filter(({ is }) => is === 'client').map((client) => clientKindsAt(client.export.split('.'), client, described)),
     ) as LibraryFacts['kinds'],
     deadlines: Object.assign({}, ...described.map(({ deadlines }) => deadlines)) as NonNullable<LibraryFacts['deadlines']>,
     retries: Object.assign({}, ...described.map(({ retries }) => retries)) as NonNullable<LibraryFacts['retries']>,
@@ -43,15 +45,14 @@ function libraryOf(module: string, clients: readonly ClientSetting[], file: stri
   };
 }
 
-function categoryOf([first]: readonly ClientSetting[]): LibraryFacts['category'] {
+function categoryOf(clients: readonly ClientSetting[]): LibraryFacts['category'] {
+  if (clients.some(({ is }) => is === 'remote-call' || is === 'client')) return 'http';
+  const [first] = clients;
   return first?.is === 'lock' || first?.is === 'retry' ? first.is : 'http';
 }
 
 /** The catalog kinds of an export and its members. An instance of the export has the same members. */
-function kindsAt(
-  path: readonly string[],
-  described: readonly (Described & { readonly path: readonly string[] })[],
-): Readonly<Record<string, Kind>> {
+function kindsAt(path: readonly string[], described: readonly Entry[]): Readonly<Record<string, Kind>> {
   const within = described.filter((one) => path.every((step, index) => one.path[index] === step));
   const operation = within.find((one) => one.path.length === path.length)?.operation;
   const members = [...new Set(within.flatMap((one) => one.path[path.length] ?? []))];
@@ -68,6 +69,29 @@ function kindsAt(
   >;
 }
 
+/** The kinds of what a client factory makes. Each method is a remote call, unless an entry of its own says more. */
+function clientKindsAt(path: readonly string[], client: ClientSetting, described: readonly Entry[]): LibraryFacts['kinds'] {
+  const method = { is: 'remote-call', effect: client.effect ?? 'by-name', judged: 'client', options: 'any' } as const;
+  const members = new Map<string, Operation | { readonly kind: string }>([['*', method]]);
+  const nested: Record<string, Kind> = {};
+  for (const { path: declared, operation } of described) {
+    const [member, ...rest] = declared.slice(path.length);
+    if (member === undefined || path.some((step, index) => declared[index] !== step)) continue;
+    if (rest.length > 0) {
+      members.set(member, { kind: madeBy([...path, member].join('.')) });
+      Object.assign(nested, clientKindsAt([...path, member], client, described));
+    } else {
+      const usesClientTimeout = operation.is === 'remote-call' && operation.deadline === undefined;
+      members.set(member, usesClientTimeout ? { ...operation, judged: 'client' } : operation);
+    }
+  }
+  return { ...nested, [madeBy(path.join('.'))]: { deep: true, members: Object.fromEntries(members) } };
+}
+
+function madeBy(name: string): string {
+  return `what ${name} makes`;
+}
+
 /** `@acme/http/client` is the subpath `client` of `@acme/http`. A repository path is not split. */
 function moduleOf(module: string): { readonly packageName: string; readonly subpath: string } {
   const [scope = '', name = '', ...rest] = module.split('/');
@@ -78,6 +102,10 @@ function moduleOf(module: string): { readonly packageName: string; readonly subp
 interface Described extends Pick<LibraryFacts, 'deadlines' | 'retries' | 'locks'> {
   readonly operation: Operation;
   readonly kinds?: LibraryFacts['kinds'];
+}
+
+interface Entry extends Described {
+  readonly path: readonly string[];
 }
 
 function describe(client: ClientSetting, evidence: readonly Evidence[]): Described {
@@ -102,15 +130,11 @@ function remoteCall({ effect = 'unknown', timeout, export: name }: ClientSetting
     : { operation: { ...call, deadline: name }, deadlines: deadlinesOf(timeout, name, 'call', evidence) };
 }
 
-function clientFactory({ effect, timeout, export: name }: ClientSetting, evidence: readonly Evidence[]): Described {
-  const clientKind = `what ${name} makes`;
-  const kinds: LibraryFacts['kinds'] = {
-    [clientKind]: { deep: true, members: { '*': { is: 'remote-call', effect: effect ?? 'by-name', judged: 'client', options: 'any' } } },
-  };
-  const client = { is: 'client', returns: clientKind, options: positionsOf(timeout) } as const;
+function clientFactory({ timeout, export: name }: ClientSetting, evidence: readonly Evidence[]): Described {
+  const client = { is: 'client', returns: madeBy(name), options: positionsOf(timeout) } as const;
   return timeout === undefined
-    ? { operation: client, kinds }
-    : { operation: { ...client, deadline: name }, kinds, deadlines: deadlinesOf(timeout, name, 'client', evidence) };
+    ? { operation: client }
+    : { operation: { ...client, deadline: name }, deadlines: deadlinesOf(timeout, name, 'client', evidence) };
 }
 
 function positionsOf(place: Pick<PlaceOfTime, 'argument'> | undefined): readonly number[] | 'any' {
@@ -141,8 +165,8 @@ function deadlinesOf(
 function fixFor({ argument, option, unit }: PlaceOfTime): string {
   const value = unit === 's' ? '5' : '5000';
   const where = argument === undefined ? '' : `argument ${String(argument + 1)}`;
-  if (option === undefined) return where === '' ? 'a timeout inside it' : `${value} as ${where}`;
-  return `${option}: ${value}${where === '' ? '' : ` in ${where}`}`;
+  if (option === undefined) return where === '' ? 'set a timeout inside it' : `pass ${value} as ${where}`;
+  return `set \`${option}: ${value}\`${where === '' ? '' : ` in ${where}`}`;
 }
 
 // ------------------------------------------------------------------------------------------------ retries and locks

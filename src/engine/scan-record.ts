@@ -5,8 +5,10 @@
 import { createHash } from 'node:crypto';
 import type { createBinder } from '../link/index.ts';
 import { pruneUnused, type FileJudgements, type LinkedProgram, type Modules } from '../reachability/index.ts';
+import type { SettingsTree } from '../settings/index.ts';
 import { brokenIn } from './judge-files.ts';
 import type { Survey } from './survey.ts';
+import { unmatchedClientNotes } from './unmatched-clients.ts';
 import type { World } from './world.ts';
 
 type Binder = ReturnType<typeof createBinder>;
@@ -28,6 +30,7 @@ interface Scanned {
   readonly world: World;
   readonly survey: Survey;
   readonly binder: Binder;
+  readonly settings: SettingsTree;
   readonly surveyNotes: readonly object[];
 }
 
@@ -90,9 +93,9 @@ function recording(world: World, answers: Map<string, unknown>, known: ScanRecor
   };
 }
 
-function digestOfSurvey({ survey, surveyNotes }: Scanned): string {
+function digestOfSurvey({ survey, surveyNotes, settings, binder }: Scanned): string {
   const files = survey.files.map((file) => ({ ...file, lines: undefined, text: undefined, source: undefined }));
-  return digestOf([files, survey.warnings, surveyNotes]);
+  return digestOf([files, survey.warnings, surveyNotes, unmatchedClientNotes(survey, settings, binder)]);
 }
 
 function digestOf(data: object): string {

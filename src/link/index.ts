@@ -27,3 +27,4 @@ export { spacedWords } from './heuristics/tokenise.ts';
 export { findSource } from './bind/sources.ts';
 export { ATTEMPTS_KEY, EXPIRY_KEY, RELEASING_NAME } from './heuristics/package-uses.ts';
 export type { DeclaredConsumer } from './values/program.ts';
+export { SERVICE_CLIENT_CLASS } from './heuristics/unresolved-clients.ts';

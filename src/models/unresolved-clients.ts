@@ -23,6 +23,7 @@ import {
   TRANSPORT_ARGUMENT,
   TRANSPORT_METHOD,
 } from '../link/heuristics/unresolved-clients.ts';
+import { CREATING_METHOD } from '../link/heuristics/retry-writes.ts';
 import { rootOf } from '../link/ir/operands.ts';
 import type { FileUnit } from '../link/ir/unit.ts';
 import { wordIn } from '../link/ir/word.ts';
@@ -40,7 +41,7 @@ import type { Callee, OperationCallee } from '../link/values/callee.ts';
 import { calleeName, valueName } from '../link/values/name.ts';
 import { lineage } from '../link/values/inheritance.ts';
 import type { Program } from '../link/values/program.ts';
-import { calledName, namesInChain } from '../link/values/words.ts';
+import { calledName, namesInChain, receiverOf } from '../link/values/words.ts';
 
 /** Finds the remote operation that a method of a project class performs, such as `request(…)` of a custom client. */
 type Sends = (fn: FunctionValue) => OperationCallee | undefined;
@@ -274,4 +275,11 @@ function libraryBehind(unit: FileUnit, id: ValueId, callee: Callee, name: string
   if (!words.some((word) => SERVICE_CLIENT_NAME.test(word)) && !(callee.is === 'external' && TRANSFER_FUNCTION.test(name)))
     return undefined;
   return callee.is === 'external' ? placeholderLibraryFor(callee.package) : unseenClient;
+}
+
+/** Treats an unresolved method such as `rooms.createRoom` as a remote write. Any other callee is returned unchanged. */
+export function presumeRemoteWrite({ unit, call }: CallRef, callee: Callee): Callee {
+  const name = calledName(unit, call) ?? '';
+  if (receiverOf(unit, call) === undefined || !isUnresolvedCallee(callee) || !CREATING_METHOD.test(name)) return callee;
+  return { is: 'operation', operation: { is: 'remote-call', judged: 'client', effect: 'by-name' }, library: unseenClient, name };
 }

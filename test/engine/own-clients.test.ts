@@ -66,13 +66,13 @@ describe('clients declared in the settings', () => {
     expect(await findingsIn({ ...files, 'fallacies.config.json': own })).toEqual([]);
   });
 
-  it('replace the whole catalog entry of an export', async () => {
+  it('replace the catalog entry of the declared method alone', async () => {
     const quiet = JSON.stringify({
       clients: [{ module: 'axios', export: 'default.get', is: 'remote-call', timeout: { option: 'timeout', default: 3000 } }],
     });
     const text = "import axios from 'axios';\nawait axios.get('http://orders/');\nawait axios.post('http://orders/');\n";
     expect(await findingsIn({ 'use.ts': text })).toEqual(['use.ts:2 require-timeout', 'use.ts:3 require-timeout']);
-    expect(await findingsIn({ 'fallacies.config.json': quiet, 'use.ts': text })).toEqual([]);
+    expect(await findingsIn({ 'fallacies.config.json': quiet, 'use.ts': text })).toEqual(['use.ts:3 require-timeout']);
   });
 
   it('that are wrong end the run, with the line', async () => {

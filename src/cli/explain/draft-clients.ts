@@ -1,5 +1,5 @@
 /** Drafts `clients` entries from the uses of a package. What the uses do not show is assumed to be unsafe, so it gives no pass. */
-import { ATTEMPTS_KEY, EXPIRY_KEY, RELEASING_NAME, spacedWords } from '../../link/index.ts';
+import { ATTEMPTS_KEY, EXPIRY_KEY, RELEASING_NAME, SERVICE_CLIENT_CLASS, spacedWords } from '../../link/index.ts';
 import { RESULT, type PackageUse } from '../../recognisers/index.ts';
 import type { ClientSetting } from '../../settings/index.ts';
 
@@ -11,10 +11,10 @@ interface Draft {
 
 /** Lines of YAML, one entry for each export that the settings do not describe yet. */
 export function draftClients(uses: readonly PackageUse[]): readonly string[] {
-  const recognised = uses.filter(({ kinds }) => kinds.length > 0);
-  const candidates = recognised.length > 0 ? recognised : uses.filter(({ isWaited }) => isWaited);
+  const isRecognised = uses.some(({ kinds }) => kinds.length > 0);
+  const candidates = uses.filter((use) => (isRecognised ? looksRemote(use) : use.isWaited));
   const drafts = new Map<string, Draft>();
-  for (const draft of candidates.flatMap((use) => draftOf(use) ?? [])) {
+  for (const draft of candidates.flatMap((use) => draftOf(requestBehind(use, uses) ?? use) ?? [])) {
     const key = `${draft.use.module} ${draft.name}`;
     const known = drafts.get(key);
     // `await connect()` looks like a call until a method of its result is used.
@@ -23,9 +23,44 @@ export function draftClients(uses: readonly PackageUse[]): readonly string[] {
   return [...drafts.values()].flatMap((draft) => {
     const { name, is, use } = draft;
     const calls = uses.filter(({ module, path }) => module === use.module && exportName(path) === name);
-    const fields = [`export: ${JSON.stringify(name)}`, `is: ${is}`, ...fieldsOf(draft, calls)];
-    return [`  - module: ${JSON.stringify(use.module)}`, ...fields.map((field) => `    ${field}`)];
+    const writes = is === 'client' ? writingMethodsOf(draft, uses).filter((method) => !drafts.has(`${use.module} ${method}`)) : [];
+    return [
+      ...linesOf(draft, [...(is === 'remote-call' ? effectField(calls) : []), ...fieldsOf(draft, calls)]),
+      ...writes.flatMap((method) => linesOf({ name: method, is: 'remote-call', use }, ['effect: write # assumed'])),
+    ];
   });
+}
+
+function linesOf({ name, is, use }: Draft, fields: readonly string[]): readonly string[] {
+  const all = [`export: ${JSON.stringify(name)}`, `is: ${is}`, ...fields];
+  return [`  - module: ${JSON.stringify(use.module)}`, ...all.map((field) => `    ${field}`)];
+}
+
+/** An entry ends what the rules presume about a call, so it has to state the same. */
+function effectField(calls: readonly PackageUse[]): readonly string[] {
+  const effect = ['write', 'read'].find((one) => calls.some((call) => call.effect === one));
+  return effect === undefined ? [] : [`effect: ${effect} # assumed`];
+}
+
+function writingMethodsOf({ name, use: { module } }: Draft, uses: readonly PackageUse[]): readonly string[] {
+  const methods = uses.filter((use) => use.module === module && makerOf(use) === name && use.effect === 'write');
+  return [...new Set(methods.map(({ path }) => exportName(path)))].filter((method) => method !== name);
+}
+
+/** `(await chargeCard(order)).receipt()` uses the result of a request, which is no client. `await acme.createClient()` is one. */
+function requestBehind(use: PackageUse, uses: readonly PackageUse[]): PackageUse | undefined {
+  const maker = makerOf(use);
+  if (maker === undefined || SERVICE_CLIENT_CLASS.test(maker)) return undefined;
+  return uses.find((one) => one.module === use.module && one.isWaited && exportName(one.path) === maker && one.effect !== undefined);
+}
+
+function looksRemote({ kinds, isWaited, effect }: PackageUse): boolean {
+  return kinds.length > 0 || (isWaited && effect !== undefined);
+}
+
+/** The export on whose result or instance the call is made. */
+function makerOf({ path }: PackageUse): string | undefined {
+  return path.includes(RESULT) ? exportName(path.slice(0, path.indexOf(RESULT))) : undefined;
 }
 
 function draftOf(use: PackageUse): Draft | undefined {
@@ -36,7 +71,8 @@ function draftOf(use: PackageUse): Draft | undefined {
     const isHelper = kind === 'retry' ? callbackAt !== undefined : !RELEASING_NAME.test(spacedWords(path.at(-1) ?? ''));
     return form === 'call' && isHelper ? { name: exportName(path), is: kind, use } : undefined;
   }
-  if (path.includes(RESULT)) return { name: exportName(path.slice(0, path.indexOf(RESULT))), is: 'client', use };
+  const maker = makerOf(use);
+  if (maker !== undefined) return { name: maker, is: 'client', use };
   return { name: exportName(path), is: form === 'call' ? 'remote-call' : 'client', use };
 }
 

@@ -14,6 +14,7 @@ import {
 import { packagesInArguments, startsWithOneOf } from './argument-origins.ts';
 import { argument, argumentsFrom, optionsArgument } from './arguments.ts';
 import { invocationOperations } from './catalog-index.ts';
+import { asDeclared } from './declared-callee.ts';
 import { withDependencies } from './factory-dependencies.ts';
 import { entriesCalled } from './function-tables.ts';
 import { packageAsValue, moduleExportsValue } from './modules.ts';
@@ -142,7 +143,8 @@ function constructorByArgument(program: Program, ref: CallRef, { is }: Callee): 
   return undefined;
 }
 
-export function calleeFrom(program: Program, ref: CallRef, value: Abstract): Callee {
+export function calleeFrom(program: Program, ref: CallRef, called: Abstract): Callee {
+  const value = asDeclared(program, ref, called);
   switch (value.is) {
     case 'operation':
       return operationFrom(program, ref, value, value.operations);

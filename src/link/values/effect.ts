@@ -35,6 +35,11 @@ export function effectOf(program: Program, ref: CallRef, callee: OperationCallee
   return resolveEffect(program, ref, operation.effect ?? 'unknown', callee);
 }
 
+/** Whether the settings say `effect: write`. That needs no further evidence from names or the payload. */
+export function isDeclaredWrite({ library, operation }: OperationCallee): boolean {
+  return library.declared !== undefined && operation.is === 'remote-call' && operation.effect === 'write';
+}
+
 function resolveEffect(program: Program, ref: CallRef, effect: Effect, callee: OperationCallee): PlainEffect {
   if (effect === 'by-name') return byName(callee.name);
   if (typeof effect === 'string') return effect;

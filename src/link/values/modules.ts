@@ -4,7 +4,7 @@ import type { ExportFacts, Value } from '../../extract/file-facts.ts';
 import { append, type FileUnit } from '../ir/unit.ts';
 import { defineLocalQuery } from '../query/query.ts';
 import { type Ref, choose, possibleValuesOf, unknown, type Abstract, type LibraryValue } from './abstract.ts';
-import { memberOf } from './catalog-index.ts';
+import { invocationOperations, memberOf } from './catalog-index.ts';
 import { underAlias } from './installed-name.ts';
 import { nodeConfigSetting } from './node-config.ts';
 import type { Program } from './program.ts';
@@ -15,10 +15,33 @@ export function importedValue(program: Program, unit: FileUnit, specifier: strin
   const found = moduleValue(program, unit, specifier);
   if (name === '*') return found;
   const configured = exportFromSettings(program, unit.path, specifier, [name]);
-  if (configured !== undefined) return configured;
+  if (configured !== undefined) return overlay(configured, undeclaredExport(program, found, name));
   if (found.is === 'namespace') return namespaceExport(program, found.path, name);
   if (found.is === 'external') return externalMember(program, found, name);
   return found.is === 'unknown' ? (generatedExport(program, unit, specifier, name) ?? found) : found;
+}
+
+/** An export as its source or the catalog has it, whatever the settings say about its module. */
+export function undeclaredExport(program: Program, module: Abstract, name: string): Abstract | undefined {
+  if (module.is === 'external') return undeclaredInPackage(program, module, [...module.path, name]);
+  const unit = module.is === 'namespace' ? program.unit(module.path) : undefined;
+  return unit && writtenExport(program, unit, name, new Set([unit.path]));
+}
+
+function undeclaredInPackage(program: Program, value: External, path: readonly string[]): Abstract {
+  return fromCatalog(program, value, path) ?? { ...value, path, isUndeclared: true };
+}
+
+/** Lays the settings over an export. A known class stays itself if only its methods are declared: see declared-callee.ts. */
+function overlay(configured: Abstract, undeclared: Abstract | undefined): Abstract {
+  if (configured.is !== 'library' || undeclared === undefined) return configured;
+  const isClass =
+    undeclared.is === 'class' ||
+    (undeclared.is === 'library' &&
+      undeclared.library.declared === undefined &&
+      invocationOperations(undeclared.library, undeclared.kind, true).length > 0);
+  const hasOwnEntry = configured.library.declared?.some((path) => path.join('.') === configured.kind) === true;
+  return isClass && !hasOwnEntry ? undeclared : { ...configured, undeclared };
 }
 
 /** Resolves an import from a missing module that a library's code generator would write, such as a generated database client. */
@@ -75,7 +98,11 @@ function findExport(program: Program, path: string, name: string, seen: Set<stri
   if (unit === undefined || seen.has(path)) return undefined;
   seen.add(path);
   const configured = exportFromSettings(program, path, path, [name]);
-  if (configured !== undefined) return configured;
+  const written = writtenExport(program, unit, name, seen);
+  return configured === undefined ? written : overlay(configured, written);
+}
+
+function writtenExport(program: Program, unit: FileUnit, name: string, seen: Set<string>): Abstract | undefined {
   const named = exportsByName(unit).get(name) ?? [];
   const values = named.map((one) => namedExport(program, unit, one, seen)).filter((value) => value !== undefined);
   if (values.length > 0) return choose(values);
@@ -151,8 +178,11 @@ export function packageAsValue(program: Program, value: External): Abstract {
 }
 
 function libraryExport(program: Program, value: External, path: readonly string[]): Abstract | undefined {
-  const configured = exportFromSettings(program, value.from, value.package, path);
-  if (configured !== undefined) return configured;
+  const configured = value.isUndeclared ? undefined : exportFromSettings(program, value.from, value.package, path);
+  return configured === undefined ? fromCatalog(program, value, path) : overlay(configured, undeclaredInPackage(program, value, path));
+}
+
+function fromCatalog(program: Program, value: External, path: readonly string[]): Abstract | undefined {
   const { library: find } = program.catalog;
   for (const library of find(
     value.package,

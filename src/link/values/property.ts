@@ -37,7 +37,12 @@ export function property(program: Program, value: Abstract, name: string): Abstr
   switch (value.is) {
     case 'library': {
       const member = libraryMember(value, name);
+      if (value.undeclared !== undefined && member.is !== 'operation') {
+        const undeclared = property(program, value.undeclared, name);
+        return member.is === 'library' ? { ...member, undeclared } : undeclared;
+      }
       if (member.is !== 'unknown') return member;
+      if (value.library.declared !== undefined && value.creation !== undefined) return { ...member, made: value.creation };
       return schemaMethod(program, value, name) ?? decorationOfRouter(program, value, name) ?? member;
     }
     case 'operation':

@@ -1,7 +1,7 @@
 /** Whether a side effect is harmful when it is repeated. Retries, redeliveries, webhooks, schedules and hotspots all ask here. */
 import { flowsFrom } from '../../link/dataflow/index.ts';
 import { ALIAS } from '../../link/ir/operands.ts';
-import { isPatch } from '../../link/values/effect.ts';
+import { isDeclaredWrite, isPatch } from '../../link/values/effect.ts';
 import type { Program } from '../../link/values/program.ts';
 import { namesInExpression } from '../../link/values/words.ts';
 import { hasFreshTarget } from './idempotency/fresh-target.ts';
@@ -45,7 +45,7 @@ export function harmOfRepeating(program: Program, effect: SideEffect, attempt: A
 
 function harmOfWrite(program: Program, effect: SideEffect, attempt: Attempt, names: Names): RepeatHarm {
   const { ref, callee, operation } = effect;
-  const isPatchRequest = isPatch(program, ref, callee);
+  const isPatchRequest = !isDeclaredWrite(callee) && isPatch(program, ref, callee);
   const unlikely = isPatchRequest ? (patchAdds(program, ref, names) ? undefined : 'unknown') : outcomeOfSafePost(program, effect, names);
   const key = keyOf(program, effect, attempt, names);
   const isKeyed = key === 'stable' && (!isRowStore(program, ref, callee) || recordedIds(program, effect).length > 0);
@@ -59,7 +59,7 @@ function harmOfWrite(program: Program, effect: SideEffect, attempt: Attempt, nam
  * `checkInvoices` may still post a payment.
  */
 function outcomeOfSafePost(program: Program, { ref, callee }: SideEffect, names: Names): RepeatHarm['outcome'] | undefined {
-  if (callee.library.category !== 'http') return undefined;
+  if (callee.library.category !== 'http' || isDeclaredWrite(callee)) return undefined;
   const looksSafe = hasSafeToRepeatUrl(program, ref) || (isHarmlessByName(names) && !isPaymentOrMessage(program, ref, callee, []));
   return looksSafe ? 'unknown' : safeEffectByProcedureName(program, ref);
 }

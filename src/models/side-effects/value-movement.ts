@@ -3,6 +3,7 @@ import { moneyInSdkCall, moneyInUrl, valueHeldIn, valueMovedByFunction, valueMov
 import type { CallRef } from '../../link/values/abstract.ts';
 import type { OperationCallee } from '../../link/values/callee.ts';
 import { stringOf } from '../../link/values/constant-string.ts';
+import { isDeclaredWrite } from '../../link/values/effect.ts';
 import { calleeName } from '../../link/values/name.ts';
 import type { Program } from '../../link/values/program.ts';
 import { argumentsAt } from './statements/callback-uses.ts';
@@ -36,8 +37,8 @@ export function valueMovedBy(program: Program, access: Access): MovedValue | und
 /** `stripe.refunds.create(…)`, or a POST to `/payouts`. */
 export function isPayment(program: Program, { ref, callee, operation }: Access): boolean {
   const { category } = callee.library;
-  if (category === 'http') return operation === 'send' && moneyInUrl(addressText(program, ref)) === 'payment';
-  if (category !== 'vendor' || operation === 'read') return false;
+  if (category === 'http' && operation === 'send' && moneyInUrl(addressText(program, ref)) === 'payment') return true;
+  if ((category !== 'vendor' && !isDeclaredWrite(callee)) || operation === 'read') return false;
   const money = moneyInSdkCall(calleeName(ref.unit, ref.call));
   return money === 'payment' || (money === 'intent' && isConfirmed(program, ref));
 }

@@ -245,6 +245,8 @@ export interface PackageUse extends PackageOrigin, Pick<UseWords, 'form' | 'isWa
   /** The positions of the first function and the first number among its arguments. */
   readonly callbackAt: number | undefined;
   readonly numberAt: number | undefined;
+  /** What the rules presume the call to do, as long as no entry describes it. Undefined if they do not presume it remote. */
+  readonly effect: 'read' | 'write' | 'unknown' | undefined;
   /** What the `clients` setting makes of the call. */
   readonly declaredAs: Operation['is'] | undefined;
   readonly location: Location;

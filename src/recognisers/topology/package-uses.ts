@@ -6,16 +6,21 @@ import { callsBehind } from '../../link/dataflow/index.ts';
 import { CONNECTION_SETTING, FACTORY_VERB, kindsOfUse, MESSAGING_NOUN, type UseWords } from '../../link/heuristics/package-uses.ts';
 import { spacedWords } from '../../link/heuristics/tokenise.ts';
 import { AUXILIARY_PACKAGE, IN_PROCESS_PACKAGE } from '../../link/heuristics/unknown-packages.ts';
+import { nearestFunctionName } from '../../link/ir/functions.ts';
 import { ALIAS } from '../../link/ir/operands.ts';
 import { isPromiseClass } from '../../link/ir/promise.ts';
 import { locate, type FileUnit } from '../../link/ir/unit.ts';
 import { defineLocalQuery } from '../../link/query/query.ts';
 import { isSqlStatement } from '../../link/sql/statement-start.ts';
-import type { Abstract } from '../../link/values/abstract.ts';
+import type { Abstract, CallRef } from '../../link/values/abstract.ts';
 import { calleeOf } from '../../link/values/callee.ts';
+import { effectOf } from '../../link/values/effect.ts';
 import { valueName } from '../../link/values/name.ts';
 import type { Program } from '../../link/values/program.ts';
 import { callName, callOf, receiverOf, textOf } from '../../link/values/words.ts';
+import { presumedRemote } from '../../models/presumed.ts';
+import { isNonIdempotent } from '../../models/side-effects/requests/non-idempotent.ts';
+import { presumeRemoteWrite, remoteByName } from '../../models/unresolved-clients.ts';
 import type { PackageUse } from './facts.ts';
 import { packageOriginsOf, RESULT, type PackageOrigin } from './package-origin.ts';
 
@@ -106,9 +111,23 @@ function useOf(program: Program, unit: FileUnit, candidate: Candidate, origin: P
     connects: call !== undefined && isGivenConnection(program, unit, call, !origin.path.includes(RESULT)),
     callbackAt: callback && given.indexOf(callback),
     numberAt: numberAt === -1 ? undefined : numberAt,
+    get effect(): PackageUse['effect'] {
+      return call && presumedEffect(program, { unit, call });
+    },
     declaredAs: callee?.is === 'operation' ? callee.operation.is : undefined,
     location: locate(unit, span),
   };
+}
+
+function presumedEffect(program: Program, ref: CallRef): PackageUse['effect'] {
+  const callee = calleeOf(program, ref);
+  const presumed = [presumedRemote(program, ref, callee), remoteByName(ref, callee), presumeRemoteWrite(ref, callee)].filter(
+    (one) => one?.is === 'operation',
+  );
+  if (presumed.length === 0) return undefined;
+  const names = [nearestFunctionName(ref.unit, ref.call.function)];
+  if (presumed.some((one) => effectOf(program, ref, one) === 'write' && isNonIdempotent(program, ref, one, names))) return 'write';
+  return presumed.some((one) => effectOf(program, ref, one) === 'read') ? 'read' : 'unknown';
 }
 
 /** Options and names count only for an export of the package: a method of an instance takes data, such as `{ url }` in a message. */

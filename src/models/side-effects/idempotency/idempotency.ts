@@ -26,7 +26,7 @@ import { addsOnConflict, failsWithItsInsert, INSERT_STATEMENT } from '../../../l
 import { possibleValuesOf, type Abstract, type CallRef, type Ref } from '../../../link/values/abstract.ts';
 import { argument, argumentRef, optionsArgument } from '../../../link/values/arguments.ts';
 import type { OperationCallee } from '../../../link/values/callee.ts';
-import { hasAutomaticIdempotencyKey, sqlText } from '../../../link/values/effect.ts';
+import { hasAutomaticIdempotencyKey, isDeclaredWrite, sqlText } from '../../../link/values/effect.ts';
 import { assignedBefore } from '../../../link/values/last-write.ts';
 import { calleeName, valueName } from '../../../link/values/name.ts';
 import { optionAt } from '../../../link/values/option-path.ts';
@@ -88,7 +88,8 @@ function keyOptions(callee: OperationCallee): readonly string[] {
 function keySent(program: Program, ref: CallRef, callee: OperationCallee, attempt: Attempt, keyOfBody = bodyKey): Key {
   const own = callee.operation.is === 'remote-call' ? callee.operation.keyOption : undefined;
   const paths = own === undefined ? keyOptions(callee) : [own];
-  const options = optionsArgument(program, ref, callee.operation.options ?? 'any');
+  // An entry in the settings says where the timeout goes, not where a key would.
+  const options = optionsArgument(program, ref, isDeclaredWrite(callee) ? 'any' : (callee.operation.options ?? 'any'));
   if (hasKeyInWrongArgument(program, ref, callee)) return assignsKeyHeader(ref) ? 'unknown' : 'misplaced';
   const found =
     paths.map((path) => optionKey(program, ref, options, path, attempt)).find((key) => key !== 'none') ??

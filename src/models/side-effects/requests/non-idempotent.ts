@@ -16,7 +16,7 @@ import { argumentInFrame } from '../../../link/values/frames.ts';
 import { moneyInNames, moneyInUrl } from '../../money/index.ts';
 import type { CallRef } from '../../../link/values/abstract.ts';
 import type { OperationCallee } from '../../../link/values/callee.ts';
-import { commandName } from '../../../link/values/effect.ts';
+import { commandName, isDeclaredWrite } from '../../../link/values/effect.ts';
 import { calleeName } from '../../../link/values/name.ts';
 import type { Program } from '../../../link/values/program.ts';
 import { namesInExpression } from '../../../link/values/words.ts';
@@ -40,6 +40,7 @@ export type Names = readonly (string | undefined)[];
  * innermost first.
  */
 export function isNonIdempotent(program: Program, ref: CallRef, callee: OperationCallee, names: Names): boolean {
+  if (isDeclaredWrite(callee)) return true;
   const effect = callee.operation.is === 'remote-call' ? callee.operation.effect : undefined;
   if (callee.library.category === 'http') return isNonIdempotentRequest(program, ref, names);
   const command = commandOf(program, ref, effect);

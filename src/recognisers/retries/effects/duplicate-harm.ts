@@ -30,7 +30,7 @@ import { sendsPaymentOrMessage } from '../../../models/side-effects/requests/pay
 import { addressText } from '../../../models/side-effects/requests/safe-posts.ts';
 import { involvesMoney, sideEffectOf } from '../../../models/side-effects/side-effect.ts';
 import type { CallRef } from '../../../link/values/abstract.ts';
-import { isPatch } from '../../../link/values/effect.ts';
+import { isDeclaredWrite, isPatch } from '../../../link/values/effect.ts';
 import { callPathOf } from '../../../link/values/frames.ts';
 import { calleeName } from '../../../link/values/name.ts';
 import type { Program } from '../../../link/values/program.ts';
@@ -44,6 +44,7 @@ const MESSAGE_CATEGORIES = new Set(['mail', 'broker', 'queue']);
  */
 export function doubtAboutDuplicate(program: Program, write: RepeatedCall, depth: number): RepeatedEffect['doubt'] {
   if (depth > limits.retries.certainEffectDepth) return 'far';
+  if (isDeclaredWrite(write.callee)) return undefined;
   // An update such as `balance = balance + amount` is applied twice.
   if (addsAmount(program, write.ref, write.callee)) return undefined;
   const { category } = write.callee.library;

@@ -11,6 +11,7 @@ import { arrayCallbackOf, functionsRunBy, runsCallbacks, unreadWorkOf } from '..
 import type { RepeatedEffect, RepeatedWrite } from '../../../link/program-facts.ts';
 import { limits } from '../../../link/query/limits.ts';
 import { pipelinedCommand } from '../../../models/pipelined-commands.ts';
+import { presumeRemoteWrite } from '../../../models/unresolved-clients.ts';
 import { presumedCallees } from '../../../models/presumed.ts';
 import { mostHarmful, repeatedWriteOf } from '../../../models/side-effects/harm.ts';
 import { takesNoKey } from '../../../models/side-effects/idempotency/idempotency.ts';
@@ -36,7 +37,7 @@ import {
   mayThrowAfter,
 } from './failure-visibility.ts';
 import { isForOtherJob } from './job-handlers.ts';
-import { classifyRepeatedCall, harmRank, isAdditive, presumeRemoteWrite, type RepeatedCall } from './repeated-call.ts';
+import { classifyRepeatedCall, harmRank, isAdditive, type RepeatedCall } from './repeated-call.ts';
 
 const LISTENER_METHODS = new Set(['on', 'once', 'addListener', 'addEventListener', 'off']);
 

@@ -12,12 +12,11 @@ import { keyFields } from '../../../models/side-effects/idempotency/idempotency.
 import { harmOfRepeating } from '../../../models/side-effects/repeat-harm.ts';
 import { involvesMoney, sideEffectOf } from '../../../models/side-effects/side-effect.ts';
 import { valueMovedBy } from '../../../models/side-effects/value-movement.ts';
-import { isUnresolvedCallee, unseenClient } from '../../../models/unresolved-clients.ts';
 import type { CallRef, Ref } from '../../../link/values/abstract.ts';
-import type { Callee, OperationCallee } from '../../../link/values/callee.ts';
+import type { OperationCallee } from '../../../link/values/callee.ts';
 import { fieldsOf } from '../../../link/values/fields.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { calledName, receiverOf } from '../../../link/values/words.ts';
+import { calledName } from '../../../link/values/words.ts';
 import { isAttemptRecord } from './attempt-records.ts';
 import { doubtAboutDuplicate } from './duplicate-harm.ts';
 import { isSkippedIfListed } from './existence-checks.ts';
@@ -106,11 +105,4 @@ export function soleRetriedCall(program: Program, unit: FileUnit, calls: readonl
   const awaited = calls.filter(({ used }) => used === 'awaited' || used === 'returned');
   const [only, ...others] = awaited.filter((call) => reachOfCall(program, { unit, call }).locality !== 'local');
   return others.length === 0 ? only : undefined;
-}
-
-/** Treats an unresolved method such as `rooms.createRoom` as a remote write. Any other callee is returned unchanged. */
-export function presumeRemoteWrite({ unit, call }: CallRef, callee: Callee): Callee {
-  const name = calledName(unit, call) ?? '';
-  if (receiverOf(unit, call) === undefined || !isUnresolvedCallee(callee) || !CREATING_METHOD.test(name)) return callee;
-  return { is: 'operation', operation: { is: 'remote-call', judged: 'client', effect: 'by-name' }, library: unseenClient, name };
 }
