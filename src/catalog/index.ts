@@ -17,7 +17,6 @@ export { isMemoiser } from './memoisers.ts';
 export { objectHelpers } from './object-helpers.ts';
 export { functionShapes, objectShapes, requeueShape, type FunctionShape, type ObjectShape, type Standing } from './option-shapes.ts';
 export { concurrentStreams, streams } from './streams.ts';
-export { queryTexts } from './query-texts.ts';
 export { callContexts, clientHolders, dispatchers, resolvers, tokenContainers, type Dispatcher, type Provision } from './wiring.ts';
 export { schemaMethods, tracingWrappers } from './client-extensions.ts';
 export * from './brokers.ts';

@@ -3,5 +3,6 @@ export { ephemeralNodeLock } from './coordination-keys.ts';
 export { isolationFacts, type IsolationFacts } from './isolation.ts';
 export { kubernetesLeaseWrites, type LeaseWriteFacts } from './leases.ts';
 export * from './misses/index.ts';
+export { queryTexts } from './query-texts.ts';
 export { parameterOptions } from './sql-parameters.ts';
 export * from './worker-bindings.ts';

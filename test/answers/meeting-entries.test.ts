@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { withoutScript } from '../report/reviews.ts';
 import { entryWarnings, mergeReviews, missingFromConclusion, shortId, type Review } from '../../checklist/index.ts';
 import { openCitations } from '../../src/api/citations.ts';
 import { fallacies } from '../support/real-cli.ts';
@@ -209,7 +210,7 @@ it.each(['md', 'html'])(
   async (format) => {
     const root = shop();
     const printed = async (...argv: readonly string[]) =>
-      (await fallacies(root, ...argv, '--format', format, '--date', '2026-03-10')).stdout;
+      withoutScript((await fallacies(root, ...argv, '--format', format, '--date', '2026-03-10')).stdout);
     write(root, 'whole.json', JSON.stringify(await reviewWith(root, COMPLETE)));
     const entries = { ...COMPLETE, guidelines: { '1 for cart': RATING } };
     for (const name of ['cart', 'stock']) write(root, `${name}.json`, JSON.stringify(await reviewWith(root, entries, '--service', name)));

@@ -2,6 +2,7 @@ import { readFileSync, renameSync, rmSync, symlinkSync } from 'node:fs';
 import path from 'node:path';
 import type { Log } from 'sarif';
 import { describe, expect, it } from 'vitest';
+import { withoutScript } from '../report/reviews.ts';
 import { analyse } from '../../src/engine/analyse.ts';
 import { reviewOf, shop } from '../answers/shop.ts';
 import { commitAll, git, write } from '../support/git-repository.ts';
@@ -95,7 +96,7 @@ describe('formats', () => {
     expect(await printed(root, 'md')).toContain('R1: Skips `rows`. If `a\\|b` ties, see \\` &#60;b>.');
     const { stdout } = await fallacies(root, 'review', '--format', 'html');
     expect(stdout).toContain('Skips <code>rows</code>');
-    expect(stdout).not.toContain('`rows`');
+    expect(withoutScript(stdout)).not.toContain('`rows`');
   });
 
   it("keeps a reviewer's text as text", async () => {
