@@ -18,10 +18,10 @@ inputs:
     description: Whether to fail if no file was judged. A change without source files still passes.
     default: 'false'
   changed:
-    description: A git ref. Annotate and fail only for findings that involve a file changed since then.
+    description: A git ref, such as origin/main. Use the base branch, not the event's base.sha, which can be stale. Annotate and fail only for findings that involve a file changed since then.
     default: ''
   new-since:
-    description: A git ref. Annotate and fail only for findings that the merge base with it does not have.
+    description: A git ref, such as origin/main. Use the base branch, not the event's base.sha, which can be stale. Annotate and fail only for findings that the merge base with it does not have.
     default: ''
   show-risks:
     description: Whether to annotate and upload the open risks of design-review.yml too. With new-since, only those that the change adds or touches are annotated, and the job summary lists those that it closes. They never fail the step.

@@ -35,3 +35,5 @@ export type { Artefacts, ArtefactKind, ReviewMeta } from './scope/reviewed.ts';
 export type { OwningFunction, ReviewRun } from './scope/reviewed.ts';
 export { withContextApart } from './sections/analysis-coverage.ts';
 export { missingFromConclusion } from './sections/missing-from-conclusion.ts';
+/** @internal */
+export { pageQuestions, QUESTION_OF_KIND } from './guidelines/page-questions.ts';

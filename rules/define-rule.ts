@@ -1,4 +1,4 @@
-import type { FileSites, Location, DelayChange, Note, OptionChange, OptionEdit, Related, Unknown } from '../src/link/program-facts.ts';
+import type { FileSites, Location, DelayChange, Note, OptionChange, OptionEdit, Related, Unknown, NamedCall } from '../src/link/program-facts.ts';
 import type { Fallacy, Judgement, Severity, TimeoutGroup, YieldsTo } from './finding.ts';
 import { besideFix, withConditions } from './fix-conditions.ts';
 import { isMigration } from './low-severity.ts';
@@ -39,7 +39,7 @@ export interface RuleDefinition<Options extends object, MessageId extends string
 
 export type SiteVerdict<MessageId extends string> =
   | { readonly verdict: 'holds' | 'not-applicable'; readonly location: Location; readonly reason?: string }
-  | { readonly verdict: 'unknown'; readonly location: Location; readonly reason: string; readonly seen?: NonNullable<Unknown['seen']> }
+  | { readonly verdict: 'unknown'; readonly location: Location; readonly reason: string; readonly seen?: NonNullable<Unknown['seen']>; readonly unresolved?: NamedCall }
   | {
       readonly verdict: 'breaks';
       readonly location: Location;
@@ -55,6 +55,7 @@ readonly delayChanges?: readonly DelayChange[] | undefined;
       readonly sharedFix?: string | undefined;
       readonly editNote?: string;
       readonly timeoutGroup?: TimeoutGroup;
+      readonly usedIn?: readonly string[] | undefined;
       readonly cause?: Location | undefined;
       /** Where one of these rules reports at one of these places, it speaks and this becomes a related note of it. */
       readonly yieldsTo?: YieldsTo;
@@ -96,6 +97,7 @@ function judgement<Options extends object, MessageId extends string>(
     edits,
     ...(site.changes && { changes: site.changes }),
 ...(site.delayChanges && { delayChanges: site.delayChanges }),
+    ...(site.usedIn && { usedIn: site.usedIn }),
     ...(site.cause && { cause: site.cause }),
     ...(site.sharedFix !== undefined && { sharedFix: site.sharedFix }),
     ...(site.editNote !== undefined && { editNote: site.editNote }),

@@ -1,4 +1,4 @@
-import type { DelayChange, HotspotKind, Location, OptionChange, OptionEdit, Related, RepeatedWrite, Suggestion, UnsafeSuggestion } from '../src/link/program-facts.ts';
+import type { DelayChange, HotspotKind, Location, OptionChange, OptionEdit, Related, RepeatedWrite, Suggestion, UnsafeSuggestion, NamedCall } from '../src/link/program-facts.ts';
 import type { MessageParts } from './message-parts.ts';
 
 export type Severity = 'critical' | 'high' | 'medium' | 'low';
@@ -40,6 +40,10 @@ readonly delayChanges?: readonly DelayChange[];
   readonly timeoutGroup?: TimeoutGroup;
   /** For 'breaks': the code in a helper that the fault goes back to. Findings with one cause are shown as one entry. */
   readonly cause?: Location;
+  /** For 'breaks' at a client: the files with calls that rely on it. */
+  readonly usedIn?: readonly string[];
+  /** For 'unknown': the first call that could not be followed. */
+  readonly unresolved?: NamedCall;
   /** For 'breaks': who speaks instead of it; settled by `one-cause.ts`. */
   readonly yieldsTo?: YieldsTo;
   /** For 'unknown': why; for 'holds' and 'not-applicable': what decided, short. */

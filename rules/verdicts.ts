@@ -12,8 +12,10 @@ export function notApplicable(location: Location, reason: string): SiteVerdict<n
 }
 
 /** A site that is judged elsewhere becomes not applicable, so that it is not counted twice. */
-export function unknown(location: Location, { reason, seen, elsewhere }: Omit<Unknown, 'kind'>): SiteVerdict<never> {
-  return elsewhere === true ? notApplicable(location, reason) : { verdict: 'unknown', location, reason, ...(seen && { seen }) };
+export function unknown(location: Location, { reason, seen, elsewhere, unresolved }: Omit<Unknown, 'kind'>): SiteVerdict<never> {
+  return elsewhere === true
+    ? notApplicable(location, reason)
+    : { verdict: 'unknown', location, reason, ...(seen && { seen }), ...(unresolved && { unresolved }) };
 }
 
 type Break<MessageId extends string> = Extract<SiteVerdict<MessageId>, { verdict: 'breaks' }>;

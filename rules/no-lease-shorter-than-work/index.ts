@@ -63,14 +63,14 @@ function judgeTwoSteps(lock: TwoStepLock): readonly SiteVerdict<MessageId>[] {
 }
 
 type Site = Pick<LockAcquisition, 'location' | 'what' | 'related'>;
-type Section = Pick<LockAcquisition['section'], 'effects' | 'complete' | 'looksUp'>;
+type Section = Pick<LockAcquisition['section'], 'effects' | 'complete' | 'unresolved' | 'looksUp'>;
 
 function judgeSection(lock: Site, ttl: number | undefined, section: Section, lasts: SectionTime): SiteVerdict<MessageId> {
   const judged = ttl === undefined ? judgeUnresolvedTtl(lock, lasts) : judgeDuration(lock, ttl, lasts);
   if (judged.verdict === 'holds' && lasts.truncated)
     return unknown(lock.location, { reason: 'the calls under the lock are too many or too deep to follow' });
   if (judged.verdict === 'holds' && lasts.ms === 0 && !section.complete)
-    return unknown(lock.location, { reason: 'the critical section calls code that could not be resolved' });
+    return unknown(lock.location, { reason: 'the critical section calls code that could not be resolved', unresolved: section.unresolved });
   return judged.verdict === 'breaks' && isSafeToOverlap(section)
     ? unknown(lock.location, { reason: 'nothing shows that two concurrent holders would do harm' })
     : judged;

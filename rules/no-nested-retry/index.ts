@@ -109,10 +109,11 @@ function isNested({ location }: RetryConstruct, nests: readonly RetryNest[]): bo
   return nests.some((nest) => nest.location.start.offset === location.start.offset);
 }
 
-function judgeUnnested({ location, attempts, purpose, runsKnown }: RetryConstruct): SiteVerdict<MessageId> {
+function judgeUnnested({ location, attempts, purpose, runsKnown, unresolved }: RetryConstruct): SiteVerdict<MessageId> {
   if (purpose !== 'remote' && purpose !== 'handed' && purpose !== 'unknown') return notApplicable(location, 'it does not repeat a request');
   if (attempts.kind === 'finite' && attempts.count === 1) return notApplicable(location, 'it makes only one attempt');
-  if (!runsKnown || purpose !== 'remote') return unknown(location, { reason: 'some of the retried code could not be resolved' });
+  if (!runsKnown || purpose !== 'remote')
+    return unknown(location, { reason: 'some of the retried code could not be resolved', unresolved });
   if (attempts.kind === 'endless') return unknown(location, { reason: 'a retry with no limit is not searched for inner retries' });
   return holds(location, 'no other retry was found inside it');
 }

@@ -83,7 +83,7 @@ function judgeLock({
   what,
   purpose,
   purposeUnknown,
-  section: { lasts, complete },
+  section: { lasts, complete, unresolved },
 }: LockAcquisition): readonly SiteVerdict<MessageId>[] {
   if (purposeUnknown === true) return [unknown(location, { reason: 'no release was found, so it may be a throttle' })];
   if (purpose !== 'mutual-exclusion') return [notApplicable(location, 'the lock is not used for mutual exclusion')];
@@ -100,7 +100,7 @@ function judgeLock({
   return [
     complete && lasts.truncated !== true
       ? holds(location, 'no other service is called under the lock')
-      : unknown(location, { reason: 'a call under the lock could not be resolved' }),
+      : unknown(location, { reason: 'a call under the lock could not be resolved', unresolved }),
   ];
 }
 
@@ -121,7 +121,7 @@ function judgeTransaction(site: TransactionSite): readonly SiteVerdict<MessageId
   return [
     complete
       ? holds(location, 'the transaction calls only the database')
-      : unknown(location, { reason: 'a call inside the transaction could not be resolved' }),
+      : unknown(location, { reason: 'a call inside the transaction could not be resolved', unresolved: site.unresolved }),
   ];
 }
 

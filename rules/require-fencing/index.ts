@@ -98,14 +98,15 @@ function judgeFenced(lock: LockAcquisition): SiteVerdict<MessageId> {
   if (section.seen === 'elsewhere') return judgeCallerSection(lock);
   if (section.continuesInCallers === true)
     return unknown(location, { reason: 'the critical section comes from callers that were not analysed' });
-  if (!section.complete) return unknown(location, { reason: 'the critical section calls code that could not be resolved' });
+  if (!section.complete)
+    return unknown(location, { reason: 'the critical section calls code that could not be resolved', unresolved: section.unresolved });
   return holds(
     location,
     section.effects.some(isHarmfulAfterExpiry) ? 'every write is guarded' : 'the critical section is harmless if it runs late',
   );
 }
 
-function judgeTwoSteps({ location, what, looked, library, effects, complete }: TwoStepLock): SiteVerdict<MessageId> {
+function judgeTwoSteps({ location, what, looked, library, effects, complete, unresolved }: TwoStepLock): SiteVerdict<MessageId> {
   const unfenced = unfencedOf(effects);
   const [first] = unfenced;
   if (first === undefined && !effects.every(isProvedSafe))
@@ -113,7 +114,7 @@ function judgeTwoSteps({ location, what, looked, library, effects, complete }: T
   if (first === undefined)
     return complete
       ? holds(location, 'the critical section is safe to run twice')
-      : unknown(location, { reason: 'the critical section calls code that could not be resolved' });
+      : unknown(location, { reason: 'the critical section calls code that could not be resolved', unresolved });
   return breaks(
     location,
     isKv(library) ? 'kv' : 'twoSteps',

@@ -157,13 +157,13 @@ function judgeHarmful(
     : breaksAt(retry, first, harmful);
 }
 
-function judgeHarmless({ location, runs, runsKnown }: RetryConstruct): SiteVerdict<MessageId> {
+function judgeHarmless({ location, runs, runsKnown, unresolved }: RetryConstruct): SiteVerdict<MessageId> {
   const doubted = runs.find(isUnkeyedWrite);
   if (doubted?.unsafeAt !== undefined) return unknown(location, { reason: `${doubted.callee} ${unsafePoints[doubted.unsafeAt]}` });
   if (doubted?.doubt !== undefined) return unknown(location, { reason: `${doubted.callee} ${doubts[doubted.doubt]}` });
   const unproved = runs.find(({ effect, key }) => effect === 'unknown' || (effect === 'write' && key !== 'stable' && key !== 'automatic'));
   if (unproved) return unknown(location, { reason: `cannot tell whether ${unproved.callee} is safe to repeat` });
-  if (!runsKnown) return unknown(location, { reason: 'the retried code could not be resolved' });
+  if (!runsKnown) return unknown(location, { reason: 'the retried code could not be resolved', unresolved });
   return holds(
     location,
     runs.some(({ effect }) => effect === 'write') ? 'every attempt sends the same key' : 'the operation is safe to repeat',

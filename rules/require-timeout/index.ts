@@ -3,6 +3,7 @@ import { withConditions } from '../fix-conditions.ts';
 import { aboveWait, withinFunctionLimit } from '../function-limit.ts';
 import { advisedMs, withDuration, withSuggestedTimeout, withUnknownDuration } from '../../src/link/index.ts';
 import type {
+  ClientCall,
   Coverage,
   Deadline,
   DeadlineSite,
@@ -23,6 +24,8 @@ export interface Options {
   readonly max?: number;
   /** Modules that are not judged. `@scope/*` matches a whole scope. */
   readonly ignore: readonly string[];
+  /** Also reports each call on an HTTP or vendor client that has no timeout. */
+  readonly reportCalls?: boolean;
   /** From the settings, in ms. */
   readonly suggestedTimeout?: number;
 }
@@ -43,15 +46,17 @@ export default defineRule<Options, MessageId>({
         coverage: { enum: ['any', 'attempt'] },
         max: { type: 'number', exclusiveMinimum: 0 },
         ignore: { type: 'array', items: { type: 'string' }, uniqueItems: true },
+        reportCalls: { type: 'boolean' },
       },
       additionalProperties: false,
     },
     defaults: { coverage: 'any', ignore: [] },
     strict: { coverage: 'attempt' },
   },
-  judge: ({ deadlines, unseenClients = [] }, options) => [
-    ...deadlines.map((site) => judgeSite(site, options)),
-    ...unseenClients.map((site) => judgeUnresolvedClient(site, options)),
+  judge: (sites, options) => [
+    ...sites.deadlines.map((site) => judgeSite(site, options)),
+    ...(sites.unseenClients ?? []).map((site) => judgeUnresolvedClient(site, options)),
+    ...(options.reportCalls === true ? (sites.clientCalls ?? []).flatMap((call) => judgeClientCall(call, options)) : []),
   ],
 });
 
@@ -75,8 +80,22 @@ function judgeSite(site: DeadlineSite, options: Options): SiteVerdict<MessageId>
   if (options.ignore.some((name) => matchesLibrary(library, name)))
     return notApplicable(location, `${library.title} is ignored by the settings`);
   const verdict = judgeDeadline(site, options);
-  const isOpen = site.blockingRead !== undefined && deadline.kind !== 'unknown' && verdict.verdict !== 'breaks';
+  if (verdict.verdict === 'breaks') return { ...verdict, usedIn: site.usedIn };
+  const isOpen = site.blockingRead !== undefined && deadline.kind !== 'unknown';
   return isOpen ? unknown(location, { reason: 'no limit above the wait of a blocking read was found' }) : verdict;
+}
+
+/** It repeats the client's advice and cautions. The edit stays with the client's finding, so that it is made once. */
+function judgeClientCall(
+  { location, callee, client, isUnboundedRequest }: ClientCall,
+  options: Options,
+): readonly SiteVerdict<MessageId>[] {
+  const verdict = isUnboundedRequest ? judgeSite(client, options) : undefined;
+  if (verdict?.verdict !== 'breaks') return [];
+  const data = { ...verdict.data, callee, client: `${client.location.path}:${client.location.start.line}` };
+  const related = [{ location: client.location, message: 'its client is created here' }];
+  const notes = verdict.notes?.filter(({ tag }) => tag !== 'calls left');
+  return [breaks(location, 'callOnClient', data, { severity: 'low', related, notes })];
 }
 
 function judgeDeadline(site: DeadlineSite, options: Options): SiteVerdict<MessageId> {

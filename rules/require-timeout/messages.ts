@@ -5,6 +5,7 @@ export type MessageId =
   | 'call'
   | 'letGo'
   | 'client'
+  | 'callOnClient'
   | 'wrapper'
   | 'disabled'
   | 'connectOnly'
@@ -38,6 +39,11 @@ export const messages: Readonly<Record<MessageId, Message>> = {
     what: CLIENT,
     why: CALLS_HANG,
     fix: '{advice}',
+  },
+  callOnClient: {
+    what: '`{callee}` uses a client with no timeout.',
+    why: 'If the server stops responding, the call can hang.',
+    fix: 'At its client, {client}, {fix}.',
   },
   notInUrl: {
     what: '`{callee}` has no timeout, and {urlEvidence}.',

@@ -1,7 +1,8 @@
 import { rules } from '../../rules/registry.ts';
 import type { Rule } from '../../rules/define-rule.ts';
 import type { Severity } from '../../rules/finding.ts';
-import type { AnalysisOptions, Preset } from './result.ts';
+import type { AnalysisRequest } from './request.ts';
+import type { Preset } from './result.ts';
 import { ruleIdOf, type Settings } from '../settings/index.ts';
 
 /** A rule that is on for a file. */
@@ -20,7 +21,7 @@ export type RuleChoice = (settings: Settings) => readonly ChosenRule[];
 
 /** The rules that run on a file. The options of the run override the settings, which override the preset. */
 export function chooseRules(
-  { rules: names, preset }: Pick<AnalysisOptions, 'rules' | 'preset'>,
+  { rules: names, preset, reportCalls }: Pick<AnalysisRequest, 'rules' | 'preset' | 'reportCalls'>,
   settings: Settings,
 ): readonly ChosenRule[] {
   const ids = names?.map(ruleIdOf);
@@ -30,11 +31,12 @@ export function chooseRules(
     const on = ids === undefined ? severity !== 'off' && (severity !== undefined || isIn(rule, wanted)) : ids.includes(rule.id);
     if (!on) return [];
     const strict = wanted === 'strict' ? rule.options.strict : undefined;
+    const ofRun = reportCalls === true && rule.id === 'require-timeout' ? { reportCalls } : undefined;
     const range = {
       ...(severity !== undefined && severity !== 'off' && { atLeast: severity }),
       ...(maxSeverity && { atMost: maxSeverity }),
     };
-    return [{ rule, options: { suggestedTimeout: settings.suggestedTimeout, ...strict, ...options }, ...range }];
+    return [{ rule, options: { suggestedTimeout: settings.suggestedTimeout, ...strict, ...ofRun, ...options }, ...range }];
   });
 }
 

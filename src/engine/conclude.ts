@@ -57,9 +57,11 @@ function concludeFile(
   });
   // An ignore comment also counts as used if its finding was merged into that of another rule.
   for (const judgement of judgements) if (judgement.verdict === 'breaks') suppressions.of(judgement);
-  // An ignore may be there for a hotspot, even in a run that shows none.
+  // An ignore may be there for a hotspot, or for a call that `--new-since` reports, even in a run that shows none.
   if (suppressions.problems(ran).some(({ kind }) => kind === 'covers-nothing')) {
     for (const hotspot of hotspotsIn(judged, world, undefined, 'all')) suppressions.of(hotspot);
+    const calls = ran.has('require-timeout') ? (judged.sites.clientCalls ?? []) : [];
+    for (const { location, isUnboundedRequest } of calls) if (isUnboundedRequest) suppressions.of({ rule: 'require-timeout', location });
   }
   // After a fault, it may be there for what was not found.
   const problems = suppressions.problems(ran).filter(({ kind }) => kind !== 'covers-nothing' || !world.faults.has(path));

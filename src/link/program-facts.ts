@@ -5,7 +5,7 @@
 import type { Coverage, Effect } from '../catalog/schema.ts';
 import type { CallLoop, DeadlineHandOff, FanOut } from './facts/calls.ts';
 import type { ClockDecision, TimeLimit } from './facts/clocks.ts';
-import type { DeadlineSite, IneffectiveOption, UnseenClient } from './facts/deadlines.ts';
+import type { ClientCall, DeadlineSite, IneffectiveOption, UnseenClient } from './facts/deadlines.ts';
 import type { CoordinationOnEntry, LivenessCheck, ShortLivedGuard } from './facts/entries.ts';
 import type { AddressLiteral, PermanentErrorRetry, RemoteErrorHandler } from './facts/errors.ts';
 import type { EntryLatency, RemoteLatency, TimeoutBound } from './facts/latencies.ts';
@@ -57,6 +57,7 @@ export type { Coverage, Effect };
 export interface FileSites {
   readonly path: string;
   readonly deadlines: readonly DeadlineSite[];
+  readonly clientCalls?: readonly ClientCall[];
   readonly unseenClients?: readonly UnseenClient[];
   readonly ineffective: readonly IneffectiveOption[];
   readonly retries: readonly RetryConstruct[];

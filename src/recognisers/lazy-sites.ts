@@ -13,6 +13,7 @@ export function noSites(path: string): FileSites {
   return {
     path,
     deadlines: [],
+    clientCalls: [],
     unseenClients: [],
     ineffective: [],
     retries: [],

@@ -17,6 +17,7 @@ import { registrationsOf } from './discovery/registrations.ts';
 import { watchesOf } from './discovery/watches.ts';
 import { handlersOf } from './errors/handlers.ts';
 import { fanoutsOf } from './fanouts/fanouts.ts';
+import { clientCallsOf } from './latency/client-calls.ts';
 import { deadlinesIn } from './latency/deadline-sites.ts';
 import { entryLatenciesOf } from './latency/entry-latencies.ts';
 import { inversionsOf } from './latency/inversions.ts';
@@ -63,6 +64,7 @@ const sharedRetries = defineQuery(retriesOf);
 
 const recognisers: { readonly [List in ListName]: (program: Program, unit: FileUnit) => FileSites[List] } = {
   deadlines: (program, unit) => deadlinesIn(program, unit).deadlines,
+  clientCalls: clientCallsOf,
   unseenClients: unseenClientsOf,
   ineffective: (program, unit) => deadlinesIn(program, unit).ineffective,
   locks: (program, unit) => locksOf(program, unit).locks,

@@ -110,11 +110,12 @@ describe('check --new-since', () => {
 
     // The index of one commit is the merge base of the next.
     const cache = ['--cache-location', scratch()];
-    await check('--staged', ...cache);
+    await check(...BOTH, ...cache);
+    runs.length = 0;
     git(root, 'commit', '-m', 'checked');
     git(root, 'add', 'fixed.ts');
     expect((await check(...BOTH, ...cache)).code).toBe(0);
-    expect(runs).toHaveLength(2);
+    expect(runs).toHaveLength(1);
   });
 
   it('reports a finding that a change to another file causes', async () => {

@@ -11,6 +11,8 @@ import { newSinceNotes, type Paired } from './new-since.ts';
 export interface Filters {
   readonly baseline: Baseline | undefined;
   readonly preexisting?: Paired | undefined;
+  /** Findings that are left out without being counted. */
+  readonly redundant?: ReadonlySet<Finding> | undefined;
   readonly isChanged: ((path: string) => boolean) | undefined;
   /** Such a run cannot tell that a baseline entry is stale: its finding may have moved to a file that is not staged. */
   readonly stagedOnly?: boolean;
@@ -25,13 +27,14 @@ export interface Filtered {
 
 /** Leaves out, and counts, the findings that the baseline accepts, that the merge base has, or that involve no changed file. */
 export function filterFindings(analysis: Analysis, filters: Filters, allPaths?: Analysis): Filtered {
-  const { baseline, preexisting, isChanged, stagedOnly, notes: explain } = filters;
+  const { baseline, preexisting, redundant, isChanged, stagedOnly, notes: explain } = filters;
   const matches = baseline && matchRun(baseline, analysis, allPaths, isChanged);
   const stale = baseline && matches && !stagedOnly ? staleEntries(baseline, matches, analysis, allPaths).size : 0;
-  const unaccepted = matches ? withoutMatched(analysis.findings, matches) : analysis.findings;
+  const all = analysis.findings.filter((finding) => !redundant?.has(finding));
+  const unaccepted = matches ? withoutMatched(all, matches) : all;
   const old = preexisting?.matches;
   const added = old ? withoutMatched(unaccepted, old) : unaccepted;
-  const findings = isChanged ? added.filter((finding) => filesOf(finding).some(isChanged)) : added;
+  const findings = isChanged ? involvingChanges(added, analysis, isChanged) : added;
   // Open questions are narrowed like findings, for `--show unknown` and its count.
   const judgements = isChanged
     ? analysis.judgements.filter((judgement) => judgement.verdict !== 'unknown' || filesOf(judgement).some(isChanged))
@@ -41,11 +44,22 @@ export function filterFindings(analysis: Analysis, filters: Filters, allPaths?: 
   return {
     analysis: { ...analysis, findings: renumbered(findings), judgements, notes },
     leftOut: {
-      ...(baseline && { baselined: analysis.findings.length - unaccepted.length }),
+      ...(baseline && { baselined: all.length - unaccepted.length }),
       ...(old && { preexisting: unaccepted.length - added.length }),
       ...(isChanged && { unchanged: added.length - findings.length }),
     },
   };
+}
+
+/** A client's finding involves every file that relies on it, although it lists only the first calls. */
+function involvingChanges(
+  findings: readonly Finding[],
+  { judgements }: Analysis,
+  isChanged: (path: string) => boolean,
+): readonly Finding[] {
+  const keyOf = ({ rule, location }: Pick<Finding, 'rule' | 'location'>): string => [rule, location.path, location.start.offset].join('\n');
+  const usedInChanges = new Set(judgements.filter(({ usedIn }) => usedIn?.some(isChanged)).map(keyOf));
+  return findings.filter((finding) => filesOf(finding).some(isChanged) || usedInChanges.has(keyOf(finding)));
 }
 
 function filesOf({ location, related }: Pick<Finding, 'location' | 'related'>): readonly string[] {

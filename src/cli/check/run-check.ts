@@ -46,6 +46,7 @@ import { withPlaceSearch, withSharedFacts, withSnapshot } from './snapshot-engin
 import { sourceReader } from './source-reader.ts';
 import { openIndex, STAGED_ONLY_NOTE, stagedChangesSince, stagedFiles } from './staged.ts';
 import { failsStrictSuppressions } from './strict-suppressions.ts';
+import { redundantCalls } from './new-calls.ts';
 
 export interface CheckOptions extends RuleSelection, CacheFlags {
   readonly format: 'terminal' | 'compact' | 'json' | 'sarif' | 'github' | 'gitlab' | 'md';
@@ -101,7 +102,13 @@ export async function runCheck(given: readonly string[], options: CheckOptions, 
     (await analyseForMoves(chosen.baseline, request, options, current, index)) ??
     (await analyseForMoves(earlier?.baseline, request, options, current, index));
   const run = { analysis: whole, buffers: input.buffers, allPaths, isChanged: chosen.isChanged };
-  const filters = { ...chosen, preexisting: earlier && (await pairWithBase(earlier, run)) };
+  const preexisting = earlier && (await pairWithBase(earlier, run));
+  const redundant =
+    preexisting &&
+    (await redundantCalls(whole, preexisting.matches, (clients) =>
+      analyseSelection({ ...request, paths: [], subset: clients }, options, current),
+    ));
+  const filters = { ...chosen, preexisting, redundant };
   const { analysis, leftOut } = filterFindings(
     { ...whole, notes: [...whole.notes, ...indexNotes, ...(subset ? [STAGED_ONLY_NOTE] : [])] },
     filters,

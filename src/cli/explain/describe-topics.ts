@@ -1,5 +1,14 @@
-/** Pages for the names that a review prints: guidelines, items, kinds of risk and sources of hotspots. */
-import { guidelines, howDecided, riskKinds, type Guideline, type Item, type RiskKind } from '../../../checklist/index.ts';
+/** Pages for the names that a review prints: guidelines, items, kinds of risk and of place, and sources of hotspots. */
+import {
+  guidelines,
+  howDecided,
+  pageQuestions,
+  QUESTION_OF_KIND,
+  riskKinds,
+  type Guideline,
+  type Item,
+  type RiskKind,
+} from '../../../checklist/index.ts';
 import { SOURCES, UNUSED_CODE_QUESTION, type SourceDefinition } from '../../../rules/hotspot-sources.ts';
 import { InputError } from '../../base/input-error.ts';
 import { wrap } from '../../report/index.ts';
@@ -12,6 +21,27 @@ interface Topic {
 /** `4`, `4.6`, `guideline-4` or `item 4.6`. */
 const NUMBERED = /^(?:(?:guideline|item)[ -]?)?(\d+(?:\.\d+)?)$/i;
 
+/** The other kinds of place are sources of hotspots. */
+type PlaceKind = Exclude<keyof typeof QUESTION_OF_KIND, keyof typeof SOURCES>;
+
+const PLACES: Readonly<Record<PlaceKind, string>> = {
+  'failure-continues': 'A function catches the failure of a remote call and carries on.',
+  'open-transaction': 'A transaction stays open while other work is awaited.',
+  job: 'A handler runs the jobs of a queue.',
+  consumer: 'A handler receives messages from a broker.',
+  workflow: 'A workflow engine runs this code.',
+  webhook: 'A route receives events from another system.',
+  'write-on-failure': 'The code writes after a remote call fails, although that call may have taken effect.',
+  'process-state': 'State is kept in the memory of one process, so each replica has its own.',
+  'check-then-write': 'The code reads a record, and then writes depending on what it read.',
+  'separate-writes': 'Several writes follow each other, and no transaction was seen around them.',
+  schedule: 'Work starts on a schedule.',
+  poller: 'A loop or timer looks for work.',
+  'every-request': 'A remote call is made for every request.',
+  'unawaited-work': 'Remote work is started, and nothing waits for it.',
+  'ignored-finding': 'A comment suppresses a finding.',
+};
+
 const TOPICS: readonly Topic[] = [
   ...guidelines.flatMap((guideline) => [
     { name: String(guideline.number), lines: () => describeGuideline(guideline) },
@@ -19,6 +49,7 @@ const TOPICS: readonly Topic[] = [
   ]),
   ...Object.entries<RiskKind>(riskKinds).map(([name, kind]) => ({ name, lines: () => describeRisk(name, kind) })),
   ...Object.entries(SOURCES).map(([name, source]) => ({ name, lines: () => describeHotspot(name, questionsOf(source)) })),
+  ...Object.entries(PLACES).map(([name, meaning]) => ({ name, lines: () => describePlace(name as PlaceKind, meaning) })),
   { name: 'unused-code', lines: () => describeHotspot('unused-code', [`A rule would report this place. ${UNUSED_CODE_QUESTION}`]) },
 ];
 
@@ -78,6 +109,20 @@ function describeRisk(name: string, { consequence, fix, impact, severity, rules 
     `Impact: ${impact}`,
     `Default severity: ${severity}`,
     ...(rules === undefined ? [] : [`Rules: ${rules.join(', ')}`]),
+  ];
+}
+
+function describePlace(kind: PlaceKind, meaning: string): readonly string[] {
+  const { guideline, question } = pageQuestions[QUESTION_OF_KIND[kind]];
+  return [
+    `${kind}: a kind of place in the design review`,
+    '',
+    meaning,
+    `    ${question} (guideline ${guideline})`,
+    '',
+    'A place is listed for a person to judge, and never fails a run.',
+    'To list places: fallacies review',
+    'To answer them: fallacies answer',
   ];
 }
 

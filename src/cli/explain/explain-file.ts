@@ -20,10 +20,11 @@ export async function explainFile(given: string, { io, engine }: Session): Promi
     ...selection,
     contexts: ['server'],
     preset: 'all',
+    hotspots: true,
     onProgress: progress.tell,
   });
   await progress.clear();
-  const { files, judgements, findings, warnings } = analysis;
+  const { files, judgements, findings, hotspots = [], warnings } = analysis;
   await io.stderr.write(
     toWarnings(
       warnings.filter(({ path }) => path === paths[0]),
@@ -36,7 +37,12 @@ export async function explainFile(given: string, { io, engine }: Session): Promi
   const width = terminalWidth(io);
   const provenance = file.judged ? provenanceOf(analysis) : undefined;
   const lockHelpers = provenance?.world.lockHelpers(file.path) ?? [];
-  const verdicts = toFileVerdicts({ file, judgements, findings, lockHelpers }, { colours: wantsColours(io), width });
+  const clientCalls = provenance?.judged.find(({ path }) => path === file.path)?.sites.clientCalls ?? [];
+  const unresolvedCalls = provenance?.world.unresolvedCalls(file.path) ?? [];
+  const verdicts = toFileVerdicts(
+    { file, judgements, findings, lockHelpers, hotspots, clientCalls, unresolvedCalls },
+    { colours: wantsColours(io), width },
+  );
   const unused = describeUnused(provenance?.unusedIn(file.path));
   await io.stdout.write(verdicts + wrapOutline(unused + explainImportedVersions(analysis, file.judged ? [file.path] : []), width));
 }

@@ -23,7 +23,7 @@ export async function explainFinding(wanted: string, given: readonly string[], {
   const isMeant = matcher(wanted);
   const progress = progressTo(io.stderr);
   const { analyse } = await engine();
-  const analysis = await analyse({ ...selection, contexts: CONTEXTS, preset: 'all', onProgress: progress.tell });
+  const analysis = await analyse({ ...selection, contexts: CONTEXTS, preset: 'all', reportCalls: true, onProgress: progress.tell });
   await progress.clear();
   const { findings } = analysis;
   const meant = findings.filter(isMeant);

@@ -1,7 +1,7 @@
 /** Deadlines of remote calls. */
 import type { Coverage } from '../../catalog/schema.ts';
 import type { OptionChange } from './changes.ts';
-import type { Location, Note, Related, Unknown } from './place.ts';
+import type { Location, Note, Related, Unknown, NamedCall } from './place.ts';
 
 /** A remote call, or a client's construction, that must have a deadline. */
 export interface DeadlineSite {
@@ -15,6 +15,8 @@ export interface DeadlineSite {
   readonly related: readonly Related[];
   /** The number of known calls on this client. */
   readonly uses: number;
+  /** The files with calls on this client, of which `related` has only the first few. */
+  readonly usedIn?: readonly string[];
   /** How the deadline can be written here, for the message and the suggestion. */
   readonly remedy: Remedy;
   /** Replaces the advice of `remedy` where that would not limit a slow response. */
@@ -60,10 +62,11 @@ export interface DeadlineSite {
   readonly kind: 'sync' | 'async' | 'stream';
 }
 
-interface NamedCall {
-  /** As written, short: `redis.get`. */
-  readonly callee: string;
-  readonly location: Location;
+/** A remote call whose timeout is judged where its client is created. */
+export interface ClientCall extends NamedCall {
+  readonly client: DeadlineSite;
+  /** A request to an HTTP or vendor service, for which neither the call nor its client sets a timeout. */
+  readonly isUnboundedRequest: boolean;
 }
 
 interface BlockingRead extends NamedCall {

@@ -1,6 +1,6 @@
 /** Locks, and the sections that they guard. */
 import type { LibraryRef, PlainEffect } from './deadlines.ts';
-import type { Location, Related, Unknown } from './place.ts';
+import type { Location, Related, Unknown, NamedCall } from './place.ts';
 import type { SideEffectOperation } from './side-effects.ts';
 import type { LeavingCall } from './transactions.ts';
 
@@ -77,6 +77,8 @@ export interface CriticalSection {
   readonly effects: readonly SectionEffect[];
   /** False when a call inside could not be followed. */
   readonly complete: boolean;
+  /** The first call that could not be followed. */
+  readonly unresolved?: NamedCall | undefined;
   /** For a section that callers supply as a callback: the argument that it receives and could use to fence its writes. */
   readonly given?: 'token' | 'signal' | 'transaction' | 'nothing';
   /** An upper bound on the duration. Absent if the section's code was not analysed. */
@@ -159,6 +161,8 @@ export interface TwoStepLock {
   readonly effects: readonly SectionEffect[];
   /** False when a call inside could not be followed. */
   readonly complete: boolean;
+  /** The first call that could not be followed. */
+  readonly unresolved?: NamedCall | undefined;
   /** Set if the key expires and is not renewed. */
   readonly lease?: { readonly ttl: LockAcquisition['ttl']; readonly lasts: SectionTime };
 }

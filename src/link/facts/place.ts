@@ -46,6 +46,14 @@ export interface Unknown {
   readonly seen?: 'injected' | 'only-from-importers' | 'process-wide' | 'importer-exempts';
   /** The code is judged at another site, so this one does not count as unresolved. */
   readonly elsewhere?: true;
+  /** The first call that could not be followed. */
+  readonly unresolved?: NamedCall | undefined;
   /** There is enough evidence of a fault to raise a hotspot. */
   readonly suspected?: true;
+}
+
+export interface NamedCall {
+  /** As written, short: `redis.get`. */
+  readonly callee: string;
+  readonly location: Location;
 }

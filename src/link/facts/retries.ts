@@ -2,7 +2,7 @@
 import type { RepeatedWrite } from './exposure.ts';
 import type { DelayChange, OptionChange } from './changes.ts';
 import type { LibraryRef, PlainEffect } from './deadlines.ts';
-import type { Location, Note, Related, Unknown } from './place.ts';
+import type { Location, Note, Related, Unknown, NamedCall } from './place.ts';
 
 export interface RetryConstruct {
   /** The loop's head, the recursive call, the helper call or the option. */
@@ -58,6 +58,8 @@ export interface RetryConstruct {
   readonly runs: readonly RepeatedEffect[];
   /** False if some of the repeated code is unresolved. */
   readonly runsKnown: boolean;
+  /** The first call that could not be followed. */
+  readonly unresolved?: NamedCall | undefined;
   /** For a loop or recursion: every possibly remote call whose failure is retried. */
   readonly retriedAt?: readonly Location[];
   readonly related: readonly Related[];

@@ -1,6 +1,6 @@
 /** The site types for transactions and the remote calls that are awaited inside them. */
 import type { LibraryRef } from './deadlines.ts';
-import type { Location, Related } from './place.ts';
+import type { Location, Related, NamedCall } from './place.ts';
 
 /** Code that runs while a database transaction is open. */
 export interface TransactionSite {
@@ -13,6 +13,8 @@ export interface TransactionSite {
   readonly calls: readonly LeavingCall[];
   /** False when something that it waits for could not be followed. */
   readonly complete: boolean;
+  /** The first call that could not be followed. */
+  readonly unresolved?: NamedCall | undefined;
   /** Part of the transaction's code comes from callers that were not analysed. */
   readonly callersUnseen?: boolean;
   /** The code inside does not take the transaction handle, so its writes run outside the transaction. */

@@ -23,3 +23,4 @@ export {
   lastOfChain,
   settlesAwaitedPromise,
 } from './waited.ts';
+export { firstUnresolvedCall, unresolvedCallsIn } from './unresolved-calls.ts';

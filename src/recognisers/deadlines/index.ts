@@ -3,7 +3,7 @@ export { adoptedClients, adoptedValue, adoptsClient } from './clients/adoption.t
 export { configuredOutcome, perCallOutcome } from './clients/call-outcome.ts';
 export { isConfined, passedReceivers } from './clients/untraced-receivers.ts';
 export { isExportedOrStored } from './exemptions/unused-clients.ts';
-export { opensConnection, usesOfClient } from './clients/uses.ts';
+export { clientUsesIn, opensConnection, usesOfClient } from './clients/uses.ts';
 export { deadlineFacts, isRemote, type RemoteCallee } from './model/callees.ts';
 export { clientOf, transportClientOf } from './model/client.ts';
 export { CALLER_DECIDES, isTimeoutChosenByCaller, toDeadline } from './model/deadline.ts';
@@ -20,3 +20,5 @@ export { wrappedCallsAt } from './wrappers/wrapped-calls.ts';
 export { clientNameAt } from './sites/client-name.ts';
 export { runsInLambda } from './sites/runtime.ts';
 export { isSlowByNature } from './advice/special-calls.ts';
+export { moduleRequests } from './nest/sites.ts';
+export { withoutTimeout } from './sites/calls-left.ts';

@@ -78,7 +78,7 @@ function mayReceive(program: Program, { creation, callee: { library, operation }
 }
 
 /** A client that wraps or sends through another has no site, so the other's is used: `new PrismaClient({ adapter })`. */
-function sitesOfCreation(program: Program, creation: CallRef, depth: number): readonly DeadlineSite[] {
+export function sitesOfCreation(program: Program, creation: CallRef, depth: number): readonly DeadlineSite[] {
   const own = siteOfCall(program, creation);
   if (own !== undefined) return [own];
   const made = callees(program, creation).find((one) => one.is === 'operation');

@@ -13,6 +13,7 @@ import { respondsInCallback } from '../../models/responses.ts';
 import type { CallRef, FunctionValue } from '../../link/values/abstract.ts';
 import { callees } from '../../link/values/callee.ts';
 import type { Program } from '../../link/values/program.ts';
+import { namedCall } from '../../link/values/named-call.ts';
 
 export interface Dependency {
   /** The call in the handler that leads to the remote call `found`. */
@@ -36,8 +37,13 @@ export function handlerDependencies(program: Program, { unit, function: id }: Fu
   if (always.length > 0) return { dependencies: always };
   if (found.length > 0)
     return { dependencies: [], unknown: { kind: 'unknown', reason: 'the request decides whether a dependency is called' } };
-  const unseen = calls.some((call) => !isResolvedCall(program, { unit, call }, id) || isOutgoingTruncated(program, { unit, call }, 'any'));
-  return { dependencies: [], ...(unseen && { unknown: { kind: 'unknown', reason: 'a call in the handler could not be resolved' } }) };
+  const unseen = calls.find((call) => !isResolvedCall(program, { unit, call }, id) || isOutgoingTruncated(program, { unit, call }, 'any'));
+  return {
+    dependencies: [],
+    ...(unseen && {
+      unknown: { kind: 'unknown', reason: 'a call in the handler could not be resolved', unresolved: namedCall({ unit, call: unseen }) },
+    }),
+  };
 }
 
 const LOCAL_CATEGORIES = new Set<Category>(['logging', 'runtime', 'clock', 'delay']);

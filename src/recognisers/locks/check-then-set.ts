@@ -126,6 +126,7 @@ function twoStepSite(program: Program, steps: Steps): TwoStepLock | undefined {
     ...(mayClearNextHolder && { freed: describeCall({ unit, call: clear }) }),
     effects: [...visit.effects.values()],
     complete: visit.complete,
+    unresolved: visit.unresolved ?? visit.unresolvedLocal,
     ...(ttl !== undefined && !visit.renews && { lease: { ttl, lasts: durationUntil(program, ref, clear.span[0], section, primitive) } }),
   };
 }

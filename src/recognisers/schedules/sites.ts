@@ -4,7 +4,7 @@ import { factsOf } from '../../link/callgraph/callers.ts';
 import { DEDUPLICATION_OPTION, SINGLE_RUNNER_WORDS, PER_PROCESS_WORK } from '../../link/heuristics/schedules.ts';
 import { spacedWords } from '../../link/heuristics/tokenise.ts';
 import { locate, type FileUnit } from '../../link/ir/unit.ts';
-import { callsRunNow } from '../../models/calls/index.ts';
+import { callsRunNow, firstUnresolvedCall } from '../../models/calls/index.ts';
 import type { ScheduledWork, ScheduleSite } from '../../link/program-facts.ts';
 import { sitesAt } from '../../link/query/truncation.ts';
 import { schedulesIn, type Schedule } from '../../models/entries/schedules.ts';
@@ -57,10 +57,8 @@ function workOf(program: Program, unit: FileUnit, schedule: Schedule): Scheduled
     if (isConfined(program, ref, call)) confined.add(ref.call);
     return confined.has(ref.call);
   };
-  const reached = handlers.map((fn) => {
-    const calls = callsRunNow(fn.unit, fn.function).map((one) => ({ unit: fn.unit, call: one, frame: fn.frame }));
-    return sideEffectsOfCalls(program, calls, Infinity, skipIfConfined);
-  });
+  const bodies = handlers.map((fn) => callsRunNow(fn.unit, fn.function).map((one) => ({ unit: fn.unit, call: one, frame: fn.frame })));
+  const reached = bodies.map((calls) => sideEffectsOfCalls(program, calls, Infinity, skipIfConfined));
   const effects = reached.flatMap((one) => one.effects);
   const complete = reached.length > 0 && reached.every((one) => one.complete);
   const hasWork = effects.length > 0 || confined.size > 0;
@@ -74,9 +72,11 @@ function workOf(program: Program, unit: FileUnit, schedule: Schedule): Scheduled
   if (first !== undefined) return { ...first, repeats: (mostHarmful(duplicated) ?? first).repeats };
   const open = all.at(-1);
   if (open !== undefined) return open;
-  return complete && hasWork
+  if (!complete)
+    return { kind: 'unknown', reason: 'part of its work is unresolved', unresolved: firstUnresolvedCall(program, bodies.flat()) };
+  return hasWork
     ? { kind: 'safe', reason: 'its work is safe to repeat, or confined to one replica' }
-    : { kind: 'unknown', reason: complete ? 'no remote call was found in its work' : 'part of its work is unresolved' };
+    : { kind: 'unknown', reason: 'no remote call was found in its work' };
 }
 
 /** Whether only one replica runs the call, because of its own guards or those of a call that it is a callback of. */

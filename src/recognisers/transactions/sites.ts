@@ -2,7 +2,14 @@
 import type { CallEvent, ValueId } from '../../extract/file-facts.ts';
 import { callersOf } from '../../link/callgraph/callers.ts';
 import { locate, type FileUnit } from '../../link/ir/unit.ts';
-import { callsRunNow, awaitsUnresolved, isLeftRunning, isWaitedFor, settlesAwaitedPromise } from '../../models/calls/index.ts';
+import {
+  callsRunNow,
+  awaitsUnresolved,
+  isLeftRunning,
+  isWaitedFor,
+  settlesAwaitedPromise,
+  firstUnresolvedCall,
+} from '../../models/calls/index.ts';
 import type { LeavingCall, TransactionSite } from '../../link/program-facts.ts';
 import { withLimitsAttributedTo } from '../../link/query/truncation.ts';
 import { isOnCacheMiss } from '../../models/cache-misses.ts';
@@ -35,6 +42,7 @@ function siteOf(program: Program, unit: FileUnit, body: Body, reported: Set<Call
   const excuse = found.length === 0 ? undefined : exemptionFinder(program, unit, body);
   const calls = found.filter((one) => excuse?.(one) === undefined);
   const [excused] = found.map((one) => excuse?.(one));
+  const complete = found.length > 0 || (!statements.some((call) => mayHideCalls(program, { unit, call })) && isWorkResolved(program, body));
   return {
     location: locate(unit, at.span),
     what: opening.what,
@@ -43,7 +51,10 @@ function siteOf(program: Program, unit: FileUnit, body: Body, reported: Set<Call
       body.calls,
       calls.map(({ call, reached }) => ({ call, description: describeCall(program, { unit, call }, reached) })),
     ),
-    complete: found.length > 0 || (!statements.some((call) => mayHideCalls(program, { unit, call })) && isWorkResolved(program, body)),
+    complete,
+    ...(!complete && {
+      unresolved: firstUnresolvedCall(program, [...statements.map((call) => ({ unit, call })), ...(externalCalls(program, body) ?? [])]),
+    }),
     ...(calls.length === 0 && excused !== undefined ? { excused } : {}),
     ...(opening.unused === true ? { unused: true } : {}),
     ...(calls.length > 0 && takesLock(program, unit, body) ? { takesLock: true } : {}),
@@ -77,11 +88,15 @@ function takesLock(program: Program, unit: FileUnit, { at, calls }: Body): boole
     .some((ref) => databaseLockAt(program, ref) !== undefined);
 }
 
-/** `db.transaction(work)`, where `work` is defined elsewhere. */
-function isWorkResolved(program: Program, { externalWork: brought }: Body): boolean {
+function isWorkResolved(program: Program, body: Body): boolean {
+  return externalCalls(program, body)?.some((ref) => mayHideCalls(program, ref)) === false;
+}
+
+/** The calls of `work` in `db.transaction(work)`, where it is defined elsewhere. Undefined if it is unresolved. */
+function externalCalls(program: Program, { externalWork: brought }: Body): readonly CallRef[] | undefined {
   const work = brought && program.evaluate(brought);
-  if (work?.is !== 'function') return work === undefined;
-  return !callsRunNow(work.unit, work.function).some((call) => mayHideCalls(program, { unit: work.unit, call }));
+  if (work?.is !== 'function') return work === undefined ? [] : undefined;
+  return callsRunNow(work.unit, work.function).map((call) => ({ unit: work.unit, call }));
 }
 
 /** Whether the statement waits for unresolved code, or has more call paths than the analysis limits allow. */

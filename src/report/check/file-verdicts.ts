@@ -1,8 +1,11 @@
-import type { FileContext, Finding, Judgement } from '../../../rules/finding.ts';
+import type { FileContext, Finding, Hotspot, Judgement } from '../../../rules/finding.ts';
 import { createPalette } from '../palette.ts';
 import type { TerminalOptions } from './terminal.ts';
 import { visible } from '../../base/visible.ts';
 import { wrap } from '../wrap.ts';
+
+type Located = Pick<Judgement, 'location'>;
+type NamedCall = NonNullable<Judgement['unresolved']>;
 
 /** An acquiring call in a helper, and the calls at which its lock is judged. */
 interface LockHelper {
@@ -17,11 +20,22 @@ export interface FileVerdicts {
   readonly judgements: readonly Judgement[];
   readonly findings: readonly Finding[];
   readonly lockHelpers?: readonly LockHelper[];
+  readonly hotspots?: readonly Hotspot[];
+  readonly clientCalls?: readonly (NamedCall & { readonly client: Located })[];
+  readonly unresolvedCalls?: readonly NamedCall[];
 }
 
 /** The answer to 'why is nothing reported here?': the file's context, and one line for each verdict, in the order of the text. */
 export function toFileVerdicts(
-  { file: { path, context, contextReason, judged }, judgements, findings, lockHelpers = [] }: FileVerdicts,
+  {
+    file: { path, context, contextReason, judged },
+    judgements,
+    findings,
+    lockHelpers = [],
+    hotspots = [],
+    clientCalls = [],
+    unresolvedCalls = [],
+  }: FileVerdicts,
   { colours, width }: Pick<TerminalOptions, 'colours' | 'width'>,
 ): string {
   const palette = createPalette(colours);
@@ -29,22 +43,42 @@ export function toFileVerdicts(
   const print = (body: readonly string[]): string => [head, ...body].map((line) => `${wrap(line, width, '    ')}\n`).join('');
   if (!judged)
     return print([`It is checked only with --context ${context}. If it runs on a server, list it under "contexts" in the settings.`]);
-  const lines = judgements
-    .filter(({ location }) => location.path === path)
-    .map((one) => {
-      const {
-        location: { start },
-        verdict,
-        rule,
-      } = one;
-      return `  ${palette.dim(`${String(start.line)}:${String(start.column)}`)}  ${verdict}  ${palette.bold(rule)}  ${visible(wordsOf(one, findings))}`.trimEnd();
-    })
-    .concat(lockHelpers.flatMap(describeLockHelper));
+  const isHere = ({ location }: Located): boolean => location.path === path;
+  const row = ({ location: { start } }: Located, ...cells: readonly string[]): string =>
+    `  ${[palette.dim(`${String(start.line)}:${String(start.column)}`), ...cells].join('  ')}`.trimEnd();
+  const lines = [
+    ...judgements.filter(isHere).map((one) => row(one, one.verdict, palette.bold(one.rule), visible(wordsOf(one, findings)))),
+    ...lockHelpers.flatMap(describeLockHelper),
+    ...section(
+      'Calls on clients',
+      clientCalls.map((one) =>
+        row(one, palette.bold('require-timeout'), visible(`\`${one.callee}\` is judged at its client, ${placeOf(one.client)}`)),
+      ),
+    ),
+    ...section(
+      'Hotspots: questions for a person, which never fail a run',
+      hotspots
+        .filter(isHere)
+        .map((one) => row(one, one.source, palette.bold(one.rule), visible(`${one.suppression ? 'suppressed: ' : ''}${one.question}`))),
+    ),
+    ...section(
+      'Awaited calls that were not resolved. If one is remote, declare it under "clients" in the settings.',
+      unresolvedCalls.map((one) => row(one, visible(one.callee))),
+    ),
+  ];
   return print(
     lines.length > 0
       ? lines
       : ['No rule found anything to check. If it uses an unsupported client, declare that under "clients" in the settings.'],
   );
+}
+
+function section(title: string, rows: readonly string[]): readonly string[] {
+  return rows.length === 0 ? [] : ['', title, ...rows];
+}
+
+function placeOf({ location: { path, start } }: Located): string {
+  return `${path}:${String(start.line)}`;
 }
 
 function describeLockHelper({ location, what, callers }: LockHelper): readonly string[] {
@@ -54,7 +88,8 @@ function describeLockHelper({ location, what, callers }: LockHelper): readonly s
   ];
 }
 
-function wordsOf({ verdict, rule, location, reason = '' }: Judgement, findings: readonly Finding[]): string {
+function wordsOf({ verdict, rule, location, reason = '', unresolved }: Judgement, findings: readonly Finding[]): string {
+  if (unresolved !== undefined) return `${reason}: \`${unresolved.callee}\` at ${placeOf(unresolved)}`;
   if (verdict !== 'breaks') return reason;
   const finding = findings.find(
     (one) => one.rule === rule && one.location.path === location.path && one.location.start.offset === location.start.offset,

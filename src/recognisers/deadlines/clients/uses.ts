@@ -42,7 +42,7 @@ export interface ClientUse extends PerCallTimeout {
   readonly adopterAdvice?: string | undefined;
 }
 
-type UseEntry = readonly [creation: CallEvent, use: ClientUse];
+type UseEntry = readonly [creation: CallEvent, use: ClientUse & { readonly creation: CallRef }];
 
 /** Whether the method only opens the connection. Such a call does not count as a use of the client. */
 export const opensConnection = ({ name }: { readonly name: string }): boolean => name === 'connect' || name === '$connect';
@@ -60,13 +60,18 @@ export function usesOfInstance(program: Program, unit: FileUnit, creation: CallR
   );
 }
 
+/** The uses of all clients in one file. */
+export function clientUsesIn(program: Program, unit: FileUnit): readonly UseEntry[] {
+  const resolved = callsTo(program, unit, 'operation').flatMap((call) => libraryCallUses(program, { unit, call }));
+  const untyped = callsTo(program, unit, 'parameter').flatMap((call) => untypedParameterUses(program, { unit, call }));
+  return [...resolved, ...untyped];
+}
+
 const usesByCreation = defineQuery(
   (program: Program, from: FileUnit): ReadonlyMap<CallEvent, readonly ClientUse[]> => {
     const index = new Map<CallEvent, ClientUse[]>();
     for (const unit of unitsInScope(program, from)) {
-      const resolved = callsTo(program, unit, 'operation').flatMap((call) => libraryCallUses(program, { unit, call }));
-      const untyped = callsTo(program, unit, 'parameter').flatMap((call) => untypedParameterUses(program, { unit, call }));
-      for (const [creation, use] of [...resolved, ...untyped]) append(index, creation, use);
+      for (const [creation, use] of clientUsesIn(program, unit)) append(index, creation, use);
     }
     return index;
   },
@@ -145,7 +150,7 @@ function directUses(program: Program, ref: CallRef, callee: OperationCallee): re
 
 function useEntry(creation: CallRef, use: Partial<ClientUse> & Pick<ClientUse, 'ref'>): UseEntry {
   const defaults = { blocking: false, blocksConnection: false, bounded: false, mayBeBounded: false, local: false };
-  return [creation.call, { ...defaults, instanceKey: instanceKeyOf(creation), ...use }];
+  return [creation.call, { ...defaults, creation, instanceKey: instanceKeyOf(creation), ...use }];
 }
 
 /** `pool.query(…)`, `redis.blpop(…)`. */

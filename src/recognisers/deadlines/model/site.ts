@@ -31,3 +31,7 @@ export function describeLibraryCall(
 export function relatedCalls(calls: readonly CallRef[], message: string): readonly Related[] {
   return calls.slice(0, MAX_RELATED_CALLS).map(({ unit, call }) => ({ location: locate(unit, call.span), message }));
 }
+
+export function filesOfCalls(calls: readonly CallRef[]): readonly string[] {
+  return [...new Set(calls.map(({ unit }) => unit.path))];
+}

@@ -17,11 +17,18 @@ export interface ModuleImport {
   readonly kind: string;
   readonly operation: ClientOperation;
   readonly span: Span;
+  /** The call `HttpModule.register(…)`, unless the import has no options. */
+  readonly creation: LibraryValue['creation'];
   /** The members of the object that is passed to `@Module`. */
   readonly metadata: readonly ObjectMember[];
 }
 
-export const moduleImportsIn = defineQuery(
+/** The imports without options. */
+export function moduleImportsIn(program: Program, unit: FileUnit): readonly ModuleImport[] {
+  return clientModulesIn(program, unit).filter(({ creation }) => creation === undefined);
+}
+
+export const clientModulesIn = defineQuery(
   (program: Program, unit: FileUnit): readonly ModuleImport[] => {
     return unit.index.objects.flatMap(({ members }) => importsInMetadata(program, unit, members));
   },
@@ -42,20 +49,20 @@ function importsInMetadata(program: Program, unit: FileUnit, metadata: readonly 
       if (element.is !== 'library') continue;
       const { library, kind, creation } = element;
       // `listed` describes the client that a module creates just by appearing in a list.
-      const operation = library.kinds[kind]?.listed;
-      const service = registeredService(program, element) ?? operation?.provides;
+      const listed = library.kinds[kind]?.listed;
+      const operation = creation === undefined ? listed : registration(program, element);
+      const service = operation?.provides ?? listed?.provides;
       if (service === undefined || byService.has(service)) continue;
-      const isBareImport = operation !== undefined && creation === undefined;
-      byService.set(service, isBareImport ? { library, kind, operation, span, metadata } : undefined);
+      byService.set(service, operation && { library, kind, operation, span, creation, metadata });
     }
   }
   return [...byService.values()].filter((entry) => entry !== undefined);
 }
 
-/** `HttpService` for the result of `HttpModule.register(…)`. */
-function registeredService(program: Program, { creation }: LibraryValue): string | undefined {
+/** The operation behind the result of `HttpModule.register(…)`. */
+function registration(program: Program, { creation }: LibraryValue): ClientOperation | undefined {
   const [callee] = creation === undefined ? [] : callees(program, creation);
-  return callee?.is === 'operation' && callee.operation.is === 'client' ? callee.operation.provides : undefined;
+  return callee?.is === 'operation' && callee.operation.is === 'client' ? callee.operation : undefined;
 }
 
 /** The catalog kind of the injectable service that a module operation provides. */

@@ -1,23 +1,24 @@
 /** Builds a client site for each `imports: [HttpModule]`. Its uses are the requests of the classes that can inject the client. */
 import type { ClientOperation, LibraryFacts } from '../../../catalog/schema.ts';
-import { allUnits } from '../../../link/callgraph/callers.ts';
+import { allUnits, unitsInScope } from '../../../link/callgraph/callers.ts';
 import { callsTo } from '../../../link/callgraph/search.ts';
 import { classAround } from '../../../link/ir/class-around.ts';
 import { locate, type FileUnit } from '../../../link/ir/unit.ts';
 import type { Deadline, DeadlineSite } from '../../../link/program-facts.ts';
-import { defineQuery } from '../../../link/query/query.ts';
+import { defineQuery, programOrFile } from '../../../link/query/query.ts';
 import type { Abstract, CallRef, LibraryValue } from '../../../link/values/abstract.ts';
 import { callees } from '../../../link/values/callee.ts';
 import { libraryRef } from '../../../link/values/effect.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { deadlineFromUses, perCallTimeout } from '../clients/per-call-timeouts.ts';
+import { deadlineFromUses, perCallTimeout, type PerCallTimeout } from '../clients/per-call-timeouts.ts';
 import { deadlineFacts, isRemote, type RemoteCallee } from '../model/callees.ts';
 import { defaultDeadline } from '../model/deadline.ts';
-import { relatedCalls, SITE_DEFAULTS } from '../model/site.ts';
+import { relatedCalls, SITE_DEFAULTS, filesOfCalls } from '../model/site.ts';
 import { withCallerTimeouts } from '../wrappers/judged-at-callers.ts';
-import { moduleImportsIn, providedKind, type ModuleImport } from './modules.ts';
+import { clientModulesIn, moduleImportsIn, providedKind, type ModuleImport } from './modules.ts';
 import { instantiatedBy, metadataList } from './providers.ts';
 import { isUnusedProvider, type ClassValue } from './unused-providers.ts';
+import { groupBy } from '../../../link/ir/group-by.ts';
 
 export function moduleImportSites(program: Program, unit: FileUnit): readonly DeadlineSite[] {
   return moduleImportsIn(program, unit).flatMap((imported): readonly DeadlineSite[] => {
@@ -40,6 +41,7 @@ export function moduleImportSites(program: Program, unit: FileUnit): readonly De
           'used here',
         ),
         uses: uses.length,
+        usedIn: filesOfCalls(uses.map(({ ref }) => ref)),
         remedy: { fix: facts.fix, notes: facts.notes },
       },
     ];
@@ -57,13 +59,39 @@ interface Usage {
   readonly unknownDeadline?: Deadline;
 }
 
-function deadlineFromRequests(program: Program, { deadline }: ClientOperation, uses: readonly InjectedUse[]): Deadline | undefined {
-  const timeouts = uses.map(({ ref, callee }) => {
+type Request = PerCallTimeout & { readonly ref: CallRef; readonly blocking: boolean };
+
+interface ModuleRequest extends Request {
+  /** The import that provides its client. */
+  readonly imported: { readonly unit: FileUnit; readonly span: ModuleImport['span'] };
+}
+
+/** The requests on the clients of imported modules, by their call. */
+export const moduleRequests = defineQuery(
+  (program: Program, from: FileUnit): ReadonlyMap<CallRef['call'], readonly ModuleRequest[]> => {
+    const requests = unitsInScope(program, from).flatMap((unit) =>
+      clientModulesIn(program, unit).flatMap((imported) =>
+        withTimeouts(program, imported.operation, usageInModule(program, unit, imported)?.uses ?? []).map((request) => ({
+          ...request,
+          imported: { unit: imported.creation?.unit ?? unit, span: imported.creation?.call.span ?? imported.span },
+        })),
+      ),
+    );
+    return groupBy(requests, ({ ref }) => ref.call);
+  },
+  { key: programOrFile },
+);
+
+function deadlineFromRequests(program: Program, operation: ClientOperation, uses: readonly InjectedUse[]): Deadline | undefined {
+  return deadlineFromUses(withCallerTimeouts(program, withTimeouts(program, operation, uses)));
+}
+
+function withTimeouts(program: Program, { deadline }: ClientOperation, uses: readonly InjectedUse[]): readonly Request[] {
+  return uses.map(({ ref, callee }) => {
     // There is no client construction to take deadline facts from, so the request borrows those of the module.
     const operation = { ...(deadline !== undefined && { deadline }), ...callee.operation };
     return { ref, ...perCallTimeout(program, ref, { ...callee, operation }), blocking: false };
   });
-  return deadlineFromUses(withCallerTimeouts(program, timeouts));
 }
 
 /** The requests that use the module's client. Undefined if the client is known to be unused. */

@@ -1,9 +1,7 @@
 /** Finds the calls that keep a client's finding alive after others got a timeout of their own. */
-import { locate } from '../../../link/ir/unit.ts';
 import type { DeadlineSite } from '../../../link/program-facts.ts';
-import type { CallRef } from '../../../link/values/abstract.ts';
 import { callees } from '../../../link/values/callee.ts';
-import { calleeName } from '../../../link/values/name.ts';
+import { namedCall } from '../../../link/values/named-call.ts';
 import type { Program } from '../../../link/values/program.ts';
 import { isPartial, PARTIAL_COVERAGES } from '../advice/whole-attempt.ts';
 import { callOutcome } from '../clients/call-outcome.ts';
@@ -11,9 +9,10 @@ import type { ClientUse } from '../clients/uses.ts';
 import { expandAdopter } from '../exemptions/clients.ts';
 import { isRacedByCallers } from '../exemptions/raced-by-callers.ts';
 import { isRemote } from '../model/callees.ts';
-import { relatedCalls } from '../model/site.ts';
+import { relatedCalls, filesOfCalls } from '../model/site.ts';
 import { boundAround } from '../timers/bounds.ts';
 import { withCallerTimeouts } from '../wrappers/judged-at-callers.ts';
+import type { PerCallTimeout } from '../clients/per-call-timeouts.ts';
 
 /** If only some of the uses have a timeout, names the others, also in place of the related uses. */
 export function withCallsLeft(program: Program, site: DeadlineSite, uses: readonly ClientUse[]): DeadlineSite {
@@ -22,11 +21,13 @@ export function withCallsLeft(program: Program, site: DeadlineSite, uses: readon
   const requests = uses.flatMap((use) => expandAdopter(program, use)).filter(({ blocking }) => !blocking);
   const left = isMissing ? withoutTimeout(program, requests) : requests.filter((use) => !limitsWholeAttempt(program, use));
   const calls = left.map(({ ref }) => ref);
+  const usedIn = filesOfCalls(calls);
   const [first] = calls;
-  if (first === undefined || left.length === requests.length) return site;
+  if (first === undefined || left.length === requests.length) return { ...site, usedIn };
   return {
     ...site,
-    callsLeft: { first: named(first), count: new Set(calls.map(({ call }) => call)).size },
+    usedIn,
+    callsLeft: { first: namedCall(first), count: new Set(calls.map(({ call }) => call)).size },
     related: [...(site.subject === 'client' ? [] : site.related), ...relatedCalls(calls, 'used here without a timeout of its own')],
   };
 }
@@ -40,12 +41,12 @@ export function limitsWholeAttempt(program: Program, { ref, bounded }: ClientUse
   return outcome?.kind === 'set' && !PARTIAL_COVERAGES.has(outcome.coverage);
 }
 
-function withoutTimeout(program: Program, uses: readonly ClientUse[]): readonly ClientUse[] {
+/** The uses that neither their own options nor their callers may limit. */
+export function withoutTimeout<Use extends PerCallTimeout & Pick<ClientUse, 'ref'>>(
+  program: Program,
+  uses: readonly Use[],
+): readonly Use[] {
   return withCallerTimeouts(program, uses).filter(
     ({ bounded, mayBeBounded, ref }) => !bounded && !mayBeBounded && (ref.call.construct || !isRacedByCallers(program, ref)),
   );
-}
-
-function named({ unit, call }: CallRef): NonNullable<DeadlineSite['callsLeft']>['first'] {
-  return { callee: calleeName(unit, call), location: locate(unit, call.span) };
 }

@@ -21,7 +21,7 @@ import { isUnawaitedTelemetry } from '../exemptions/unawaited-calls.ts';
 import { clientCreatedAt, transportClientOf, type Client } from '../model/client.ts';
 import { toDeadline } from '../model/deadline.ts';
 import type { Outcome } from '../model/outcome.ts';
-import { describeLibraryCall, relatedCalls, SITE_DEFAULTS } from '../model/site.ts';
+import { describeLibraryCall, relatedCalls, SITE_DEFAULTS, filesOfCalls } from '../model/site.ts';
 import { urlEvidenceOf } from '../options/connection-url.ts';
 import { commonCauseAt } from '../wrappers/common-cause.ts';
 import { absentIfCallersOmit, absentIfOptionsUnsupplied } from '../wrappers/omitted-options.ts';
@@ -56,6 +56,7 @@ export function clientSite(program: Program, ref: CallRef, callee: OperationCall
     ...(deadline.kind === 'none' && isUnawaitedTelemetry(program, ref, callee, requests) && { unawaitedTelemetry: true }),
     kind: opensStream(client) ? 'stream' : 'sync',
     uses: uses.length,
+    usedIn: filesOfCalls(requests),
     related: relatedCalls(requests, 'used here'),
   };
   return withBlockingRead(program, withCallsLeft(program, site, uses), uses);

@@ -19,7 +19,7 @@ import { isUnawaitedTelemetry } from '../exemptions/unawaited-calls.ts';
 import { isRemote, type FunctionCallee } from '../model/callees.ts';
 import { clientCreatedAt } from '../model/client.ts';
 import { defaultDeadline, toDeadline } from '../model/deadline.ts';
-import { describeLibraryCall, relatedCalls, SITE_DEFAULTS } from '../model/site.ts';
+import { describeLibraryCall, relatedCalls, SITE_DEFAULTS, filesOfCalls } from '../model/site.ts';
 import { urlEvidenceOf } from '../options/connection-url.ts';
 import { commonCauseAt, hasCommonCause, mayHaveCommonCause } from '../wrappers/common-cause.ts';
 import { absentIfNeverConfigured } from '../wrappers/configuration-setters.ts';
@@ -112,6 +112,7 @@ export function commonCauseSites(program: Program, ref: CallRef): readonly Deadl
       deadline: defaultDeadline(facts),
       related: [...(isRequestItself ? [] : relatedCalls([request], 'the request is made here')), ...omittingCallers(cause)],
       uses: cause.omitting.length,
+      usedIn: filesOfCalls(cause.omitting),
       remedy: withNotes(program, facts, request, remedy, defaultDeadline(facts)),
     },
   ];

@@ -15,6 +15,7 @@ import type { Program } from '../../../link/values/program.ts';
 import { callName, receiverOf } from '../../../link/values/words.ts';
 import { passesIssuedToken } from './tokens.ts';
 import type { Visit } from './visit-state.ts';
+import { namedCall } from '../../../link/values/named-call.ts';
 
 /** The callees of a call, and the call in the context in which they were resolved. */
 export function resolveInSection(visit: Visit, ref: CallRef): { readonly ref: CallRef; readonly targets: readonly Callee[] } {
@@ -38,7 +39,10 @@ function presumedOperation(visit: Visit, ref: CallRef, callee: Callee): Callee |
     operationByVerb(visit.program, ref, callee, visit.reads, { blocking: isBlockingStyle(visit, ref) }) ??
     writeWithToken(visit, ref, callee);
   // A verb can show that a call writes, but not that it does nothing else.
-  if (byClient === undefined && operation !== undefined) visit.complete = false;
+  if (byClient === undefined && operation !== undefined) {
+    visit.complete = false;
+    visit.unresolved ??= namedCall(ref);
+  }
   return operation?.library.category === 'database' && visit.primitive.facts.scope !== 'lease' ? undefined : operation;
 }
 

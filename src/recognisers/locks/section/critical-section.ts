@@ -48,7 +48,12 @@ function sectionOfCallbacks(program: Program, callback: Ref, acquisition: Acquis
   if (candidates.length === 1) return first;
   const complete = sections.length === candidates.length && sections.every((section) => section.complete);
   // Each job may have its own TTL, so no single duration is given.
-  return { seen: 'here', effects: sections.flatMap(({ effects }) => effects), complete };
+  return {
+    seen: 'here',
+    effects: sections.flatMap(({ effects }) => effects),
+    complete,
+    unresolved: sections.find((section) => section.unresolved)?.unresolved,
+  };
 }
 
 function sectionOfFunction(program: Program, fn: FunctionValue, acquisition: Acquisition): CriticalSection {
@@ -82,6 +87,15 @@ function doesMoreThanRelease(program: Program, release: CallRef): boolean {
   return names.some((name) => !isReleaseName(name) && !isDeleteName(name));
 }
 
-function summarise({ effects, complete, renews }: Visit, duration: SectionTime): CriticalSection {
-  return { seen: 'here', effects: [...effects.values()], complete, lasts: { ...duration, extended: duration.extended || renews } };
+function summarise(
+  { effects, complete, renews, unresolvedLocal, unresolved = unresolvedLocal }: Visit,
+  duration: SectionTime,
+): CriticalSection {
+  return {
+    seen: 'here',
+    effects: [...effects.values()],
+    complete,
+    unresolved,
+    lasts: { ...duration, extended: duration.extended || renews },
+  };
 }

@@ -1,7 +1,7 @@
 /** The state that is carried through a critical section while `visit.ts` collects its side effects. */
 import type { CallEvent } from '../../../extract/file-facts.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
-import type { SectionEffect } from '../../../link/program-facts.ts';
+import type { SectionEffect, NamedCall } from '../../../link/program-facts.ts';
 import type { Claim, Stops } from '../../../models/side-effects/results/miss.ts';
 import { sideEffectsOfCalls, sideEffectsOfFunction } from '../../../models/side-effects/reached.ts';
 import type { SideEffect } from '../../../models/side-effects/side-effect.ts';
@@ -32,6 +32,10 @@ export interface Visit {
   readonly writesBeforeBegin: Map<CallEvent, number>;
   /** False once a call could not be followed. */
   complete: boolean;
+  /** The first call that was not followed and may do remote work. */
+  unresolved?: NamedCall;
+  /** The same for local work, such as a log. */
+  unresolvedLocal?: NamedCall;
   /** Some call extends the lease. */
   renews: boolean;
 

@@ -26,6 +26,7 @@ import { visitOperation } from './operations.ts';
 import { isNamedRenewal } from './renewal.ts';
 import { holdsRowLock } from './row-lock.ts';
 import { recordLockCheck, type Visit } from './visit-state.ts';
+import { namedCall } from '../../../link/values/named-call.ts';
 
 /** The part of function `root` that starts at the offset `from`. */
 interface FunctionPart {
@@ -147,7 +148,7 @@ function visitCallee(visit: Visit, ref: CallRef, callee: Callee): void {
   switch (callee.is) {
     case 'operation':
       for (const fn of functionsRunBy(program, ref, callee)) visitFunction(visit, fn, fn.frame);
-      if (unreadWorkOf(program, ref, callee) !== 'none') markIncomplete(visit);
+      if (unreadWorkOf(program, ref, callee) !== 'none') markUnread(visit, ref, callee);
       visitOperation(visit, ref, pipelinedCommand(ref, callee) ?? callee);
       return;
     case 'function':
@@ -159,13 +160,14 @@ function visitCallee(visit: Visit, ref: CallRef, callee: Callee): void {
       for (const fn of functionsRunBy(program, ref, callee)) visitFunction(visit, fn, fn.frame);
       if (unreadWorkOf(program, ref, callee) === 'none') return;
       if (visit.sinceLockCheck !== undefined && ref.call.used === 'awaited') visit.sinceLockCheck.awaitedUnresolved = true;
-      markIncomplete(visit);
+      markUnread(visit, ref, callee);
   }
 }
 
 function visitProjectCall(visit: Visit, ref: CallRef, fn: FunctionValue): void {
   if (isExcludedCallee(ref, fn, visit.callPath)) return;
   if (isDeliberatelyUnawaited(visit.program, ref)) {
+    visit.unresolved ??= namedCall(ref);
     markIncomplete(visit);
     return;
   }
@@ -176,6 +178,12 @@ function visitProjectCall(visit: Visit, ref: CallRef, fn: FunctionValue): void {
 
 function isNearHolder({ depth }: Visit): boolean {
   return depth < limits.locks.sectionNearDepth;
+}
+
+function markUnread(visit: Visit, ref: CallRef, callee: Callee): void {
+  if (unreadWorkOf(visit.program, ref, callee) === 'local') visit.unresolvedLocal ??= namedCall(ref);
+  else visit.unresolved ??= namedCall(ref);
+  markIncomplete(visit);
 }
 
 /** Records that some code was not followed. */

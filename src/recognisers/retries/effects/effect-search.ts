@@ -38,6 +38,7 @@ import {
 } from './failure-visibility.ts';
 import { isForOtherJob } from './job-handlers.ts';
 import { classifyRepeatedCall, harmRank, isAdditive, type RepeatedCall } from './repeated-call.ts';
+import { namedCall } from '../../../link/values/named-call.ts';
 
 const LISTENER_METHODS = new Set(['on', 'once', 'addListener', 'addEventListener', 'off']);
 
@@ -71,6 +72,7 @@ export class EffectSearch {
   private readonly names: (string | undefined)[];
   private callCount = 0;
   private isComplete = true;
+  private unresolved: Effects['unresolved'];
 
   constructor(program: Program, attempt: Attempt, enclosingFunction: FunctionId | undefined) {
     this.program = program;
@@ -82,7 +84,11 @@ export class EffectSearch {
     // Other writes come first, since the first one decides a hotspot's fingerprint.
     const runs = [...this.effectsByLocation.values()].sort((a, b) => Number(a.unsafeAt !== undefined) - Number(b.unsafeAt !== undefined));
     const worst = mostHarmful(runs);
-    return { runs: runs.map((run) => (run === worst ? { ...run, isMostHarmful: true } : run)), runsKnown: this.isComplete };
+    return {
+      runs: runs.map((run) => (run === worst ? { ...run, isMostHarmful: true } : run)),
+      runsKnown: this.isComplete,
+      ...(this.unresolved && { unresolved: this.unresolved }),
+    };
   }
 
   /** Visits the function's direct calls. A closure in it is visited only where a call runs it. */
@@ -166,7 +172,10 @@ export class EffectSearch {
     for (const resolved of presumedCallees(this.program, ref)) {
       const isSoleRetriedCall = ref.call === this.attempt.alone;
       const callee = isSoleRetriedCall ? presumeRemoteWrite(ref, resolved) : resolved;
-      if (unreadWorkOf(this.program, ref, callee) === 'unknown') this.isComplete = false;
+      if (unreadWorkOf(this.program, ref, callee) === 'unknown') {
+        this.isComplete = false;
+        this.unresolved ??= namedCall(ref);
+      }
       if (callee.is === 'function') this.visitFunction(callee.fn, state, ref);
       else if (callee.is === 'operation') this.visitOperation(ref, callee, state);
       else if (callee.is !== 'class') this.visitUnresolved(ref, callee, state);

@@ -18,9 +18,10 @@ import type { Program } from '../../../link/values/program.ts';
 import { calledName, callOf, receiverOf } from '../../../link/values/words.ts';
 import { EffectSearch, functionKey } from './effect-search.ts';
 import { HARM_RANK, harmRank, soleRetriedCall } from './repeated-call.ts';
+import { namedCall } from '../../../link/values/named-call.ts';
 
 /** `runs` lists the repeated calls, and `runsKnown` is false if that list may be incomplete. */
-export type Effects = Pick<RetryConstruct, 'runs' | 'runsKnown' | 'picked'>;
+export type Effects = Pick<RetryConstruct, 'runs' | 'runsKnown' | 'unresolved' | 'picked'>;
 
 export const NO_EFFECTS: Effects = { runs: [], runsKnown: true };
 export const UNKNOWN_EFFECTS: Effects = { runs: [], runsKnown: false };
@@ -34,11 +35,11 @@ export function effectsOfAttempt(program: Program, unit: FileUnit, calls: readon
   for (const call of calls) search.visitIfRepeated({ unit, call: unwrapPromiseCall(unit, call) }, calls);
   // A call that cannot fail the attempt is still repeated if a later one does.
   const end = Math.max(...calls.map((call) => call.span[1]));
-  const hasUnreadWork = directCalls(unit, calls[0]?.function ?? -1)
+  const unread = directCalls(unit, calls[0]?.function ?? -1)
     .filter((call) => call.span[0] >= span[0] && call.span[1] <= end && !calls.includes(call) && !isInCatch(unit, call))
     .filter((call) => !hasWait(program, { unit, id: call.result }))
-    .some((call) => callees(program, { unit, call }).some((callee) => unreadWorkOf(program, { unit, call }, callee) === 'unknown'));
-  return hasUnreadWork ? { ...search.result(), runsKnown: false } : search.result();
+    .find((call) => callees(program, { unit, call }).some((callee) => unreadWorkOf(program, { unit, call }, callee) === 'unknown'));
+  return unread ? { unresolved: namedCall({ unit, call: unread }), ...search.result(), runsKnown: false } : search.result();
 }
 
 /** The effects of calls that are retried separately. `by` says whether the caller, the library or a called wrapper retries them. */
@@ -106,10 +107,11 @@ export function mergeEffects(parts: readonly Effects[]): Effects {
 export function mergeTwoEffects(a: Effects, b: Effects): Effects {
   const all = [...a.runs, ...b.runs];
   const runsKnown = a.runsKnown && b.runsKnown;
-  if (all.length <= limits.retries.effects) return { runs: all, runsKnown };
+  const unresolved = a.unresolved ?? b.unresolved;
+  if (all.length <= limits.retries.effects) return { runs: all, runsKnown, ...(unresolved && { unresolved }) };
   const runs = [...all.filter(isHarmful), ...all.filter((run) => !isHarmful(run))];
   const dropped = runs.splice(limits.retries.effects);
-  return { runs, runsKnown: runsKnown && !dropped.some(mayWrite) };
+  return { runs, runsKnown: runsKnown && !dropped.some(mayWrite), ...(unresolved && { unresolved }) };
 }
 
 /** Whether the call clearly creates a duplicate, and has no idempotency key that stays the same across attempts. */
