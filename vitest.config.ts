@@ -3,12 +3,15 @@ import os from 'node:os';
 import path from 'node:path';
 import { defineConfig } from 'vitest/config';
 import { V8_FLAGS } from './scripts/v8-flags.mjs';
+import { TAGS } from './test/support/tags.mjs';
 
 // What a check leaves behind stays out of the user's cache.
 const env = { XDG_CACHE_HOME: mkdtempSync(path.join(os.tmpdir(), 'fallacies-cache-')) };
 
 const workers = {
   env,
+  tags: TAGS,
+  ...(process.env.FALLACIES_TEST_SAMPLE === '1' && { runner: './test/support/sampling-runner.ts' }),
   // Loading the sources takes seconds, so a worker keeps them for all of its files. No module holds state that a test could see.
   isolate: false,
   // Node's own loader needs a fraction of the processor time of Vite's runner, and loads dist as it does for a user.
@@ -16,10 +19,9 @@ const workers = {
   execArgv: [...V8_FLAGS, '--import', new URL('test/support/register-hooks.mjs', import.meta.url).href],
 };
 
-const never = ['**/node_modules/**', '**/dist/**', 'fixtures/**', 'lab/**', 'bench/**'];
-
-// A sampled run leaves out the files in which every test is slow. `slowIt` leaves out single tests.
-const slowFiles = process.env.FALLACIES_TEST_SAMPLE === '1' ? ['test/e2e/{released-types,risk-outcomes,small-heap,turborepo,typescript-7}.test.ts'] : [];
+// Set by scripts/test.mjs.
+const slowFiles = JSON.parse(process.env.FALLACIES_TEST_EXCLUDE ?? '[]') as readonly string[];
+const never = ['**/node_modules/**', '**/dist/**', 'fixtures/**', 'lab/**', 'bench/**', ...slowFiles];
 
 export default defineConfig({
   test: {
@@ -43,7 +45,7 @@ export default defineConfig({
           name: 'e2e',
           ...workers,
           include: ['test/e2e/**/*.test.ts'],
-          exclude: [...never, ...slowFiles],
+          exclude: never,
           testTimeout: 120_000,
           hookTimeout: 120_000,
         },

@@ -1,21 +1,27 @@
 // What `npm test` runs: the build and the tests. `--lint` adds types, borders, the package lint and the linters.
-// `--all` runs the exhaustive repeats instead of a sample, and `--no-build` uses dist as it is. Every step runs, whatever failed before it.
-// The last line counts steps and tests together: `N passed, N failed`. Skipped tests are named above it; `--no-skip` fails them.
+// `--all` runs every test instead of a sample, and a named file runs whole. `--no-build` uses dist as it is. Every step runs, whatever failed before it.
+// The last line counts steps and tests together: `N passed, N failed`. Skipped tests are counted above it; `--no-skip` fails them.
 import { spawn } from 'node:child_process';
+import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { startVitest } from 'vitest/node';
+import { KEEP_TAGS, LEFT_TO_ALL } from '../test/support/tags.mjs';
 import { provideBrowser } from './browser.mjs';
+import { startProgress } from './test-progress.mjs';
 import { V8_FLAGS } from './v8-flags.mjs';
 
 const root = path.resolve(path.dirname(fileURLToPath(import.meta.url)), '..');
 const tally = { passed: 0, failed: 0 };
-const skipped = [];
+/** Printed before the last line. */
+const summary = [];
+const progress = startProgress(console.log);
 
 const withLint = process.argv.includes('--lint');
 const maySkip = !process.argv.includes('--no-skip');
 const filters = process.argv.slice(2).filter((word) => !['--lint', '--all', '--no-skip', '--no-build'].includes(word));
-process.env.FALLACIES_TEST_SAMPLE = process.argv.includes('--all') ? '0' : '1';
+const isSampled = !process.argv.includes('--all') && filters.length === 0;
+process.env.FALLACIES_TEST_SAMPLE = isSampled ? '1' : '0';
 
 /** The command for a script in node_modules. NODE_OPTIONS does not accept these flags. */
 function tool(script, ...args) {
@@ -45,22 +51,39 @@ function run(title, [command, ...args]) {
   });
 }
 
-/** A reporter that prints a line after each fifth of the test files. */
-function progressReporter() {
-  const started = performance.now();
-  let total = 0;
-  let done = 0;
-  const fifths = () => Math.floor((5 * done) / total);
-  return {
-    onTestRunStart(files) {
-      total = files.length;
-    },
-    onTestModuleEnd() {
-      const before = fifths();
-      done += 1;
-      if (fifths() > before) console.log(`${done} of ${total} test files (${((performance.now() - started) / 1000).toFixed(0)} s)`);
-    },
-  };
+function plural(number, noun) {
+  return `${number} ${noun}${number === 1 ? '' : 's'}`;
+}
+
+/** Vitest would load a file before it looks at its tags, and so do the work at its top level. */
+function findSlowFiles() {
+  return readdirSync(path.join(root, 'test'), { recursive: true })
+    .map((name) => ['test', ...name.split(path.sep)].join('/'))
+    .filter((file) => file.endsWith('.test.ts') && /^\/\/ @module-tag slow$/m.test(readFileSync(path.join(root, file), 'utf8')));
+}
+
+function isLeftOut(test) {
+  return test.result().note === LEFT_TO_ALL;
+}
+
+function summariseSample(tests, slowFiles) {
+  const chosen = new Set(tests.filter((test) => !isLeftOut(test)).flatMap(({ tags }) => tags));
+  for (const tag of KEEP_TAGS.filter((name) => !chosen.has(name))) {
+    summary.push(`✗ the sample has no test with the tag ${tag}: see test/README.md`);
+    count(false);
+  }
+  const left = `${plural(tests.filter(isLeftOut).length, 'test')}, ${plural(slowFiles.length, 'more test file')}`;
+  summary.push(`Left to \`npm test -- --all\`: ${left}, and further inputs of the tests that ran`);
+}
+
+function summariseSkipped(tests) {
+  const reasons = tests
+    .filter((test) => test.result().state === 'skipped' && !isLeftOut(test))
+    .map((test) => test.result().note ?? `in ${test.module.relativeModuleId}${test.parent.type === 'suite' ? ` > ${test.parent.fullName}` : ''}`);
+  if (!maySkip) tally.failed += reasons.length;
+  for (const reason of [...new Set(reasons)].sort()) {
+    summary.push(`${reasons.filter((other) => other === reason).length} skipped${maySkip ? '' : ', and counted as failed'}: ${reason}`);
+  }
 }
 
 async function runTests() {
@@ -69,26 +92,27 @@ async function runTests() {
   else process.env.CHROME_BIN = browser;
   const project = ['unit', 'e2e', ...(withLint ? ['lint'] : [])];
   // `minimal` prints only failures, their console output and the totals.
-  const reporters = ['minimal', progressReporter()];
+  const reporters = ['minimal', progress];
+  const slowFiles = isSampled ? findSlowFiles() : [];
+  process.env.FALLACIES_TEST_EXCLUDE = JSON.stringify(slowFiles);
   const vitest = await startVitest('test', filters, { root, project, reporters, watch: false, run: true });
   const modules = vitest.state.getTestModules();
   if (modules.length === 0) throw new Error('no test was found');
   for (const module of modules) {
     for (const test of module.children.allTests()) {
-      const { state, note } = test.result();
+      const { state } = test.result();
       if (state === 'passed' || state === 'failed') count(state === 'passed');
       // A test that did not run because its suite broke has not passed.
       if (state === 'pending') count(false);
-      if (state === 'skipped') {
-        skipped.push(`${path.relative(root, module.moduleId)} > ${test.fullName}${note ? ` (${note})` : ''}`);
-        if (!maySkip) count(false);
-      }
     }
     // A file that cannot be loaded, or a hook that throws, fails outside any test.
     tally.failed += module.errors().length;
     for (const suite of module.children.allSuites()) tally.failed += suite.errors().length;
   }
   tally.failed += vitest.state.getUnhandledErrors().length;
+  const tests = modules.flatMap((module) => [...module.children.allTests()]);
+  if (isSampled) summariseSample(tests, slowFiles);
+  summariseSkipped(tests);
   await vitest.close();
 }
 
@@ -104,7 +128,7 @@ async function checkSources() {
 }
 
 async function checkBuild() {
-  if (!process.argv.includes('--no-build') && !(await run('build', [process.execPath, 'scripts/build.mjs']))) return;
+  if (!process.argv.includes('--no-build') && !(await run('build', [process.execPath, 'scripts/build.mjs', '--if-changed']))) return;
   if (withLint) await run('own findings', ['npm', 'run', '--silent', 'check:self']);
   // Without --ignore-scripts, packing would run `prepare` and build again.
   if (withLint) await run('package', ['npm', 'run', '--silent', '--ignore-scripts', 'check:package']);
@@ -117,9 +141,10 @@ try {
   console.error(error);
   count(false);
 }
+progress.stop();
 process.on('exit', () => {
   // vitest may have set the code already, for a failure that is not counted here: it stays.
   if (tally.failed > 0) process.exitCode = 1;
-  if (skipped.length > 0) console.log([`${skipped.length} skipped${maySkip ? '' : ', and counted as failed'}:`, ...skipped].join('\n  '));
+  for (const line of summary) console.log(line);
   console.log(`${tally.passed} passed, ${tally.failed} failed`);
 });

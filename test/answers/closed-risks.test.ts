@@ -1,3 +1,4 @@
+// @module-tag sampled
 import { describe, expect, it } from 'vitest';
 import { entryWarnings, missingFromConclusion, openHotspotsOf, type Review } from '../../checklist/index.ts';
 import { openCitations } from '../../src/api/citations.ts';

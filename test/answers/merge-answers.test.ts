@@ -1,3 +1,4 @@
+// @module-tag sampled
 import { spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';

@@ -1,3 +1,4 @@
+// @module-tag sampled
 import { marked } from 'marked';
 import { describe, expect, it } from 'vitest';
 import { entryWarnings, missingFromConclusion, shortId, type Review } from '../../checklist/index.ts';

@@ -1,3 +1,4 @@
+// @module-tag sampled
 import { symlinkSync } from 'node:fs';
 import path from 'node:path';
 import { Project } from 'ts-morph';

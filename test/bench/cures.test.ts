@@ -1,3 +1,4 @@
+// @module-tag sampled
 import { describe, expect, it } from 'vitest';
 import { cells, judgeCure } from '../../bench/cures/cells.ts';
 import { analyse } from '../../src/engine/analyse.ts';

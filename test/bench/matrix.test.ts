@@ -1,3 +1,4 @@
+// @module-tag sampled
 import { describe, expect, it } from 'vitest';
 import { cells, filesOf, sampleOf } from '../../bench/rewrites/matrix/cells.ts';
 import { hazards } from '../../bench/rewrites/matrix/hazards/index.ts';

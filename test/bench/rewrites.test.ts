@@ -1,3 +1,4 @@
+// @module-tag sampled
 import { runInNewContext } from 'node:vm';
 import ts from 'typescript';
 import { describe, expect, it } from 'vitest';

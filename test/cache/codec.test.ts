@@ -1,3 +1,4 @@
+// @module-tag sampled
 import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { isDeepStrictEqual } from 'node:util';

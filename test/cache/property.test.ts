@@ -1,3 +1,4 @@
+// @module-tag sampled
 import { rmSync } from 'node:fs';
 import fc from 'fast-check';
 import { expect, it } from 'vitest';

@@ -1,3 +1,4 @@
+// @module-tag sampled
 import { describe, expect, it } from 'vitest';
 import { analyse, buildReview, type Review } from '../../src/index.ts';
 import { toHtml, toMarkdown } from '../../src/report/index.ts';

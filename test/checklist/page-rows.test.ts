@@ -1,3 +1,4 @@
+// @module-tag sampled
 import { describe, expect, it } from 'vitest';
 import { reviewOf } from '../answers/shop.ts';
 import { commitAll, write } from '../support/git-repository.ts';

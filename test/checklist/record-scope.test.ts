@@ -1,3 +1,4 @@
+// @module-tag sampled
 import { describe, expect, it } from 'vitest';
 import { entryWarnings, type Review } from '../../checklist/index.ts';
 import { reviewOf, server, shop, write } from '../answers/shop.ts';

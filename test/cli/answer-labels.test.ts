@@ -1,3 +1,4 @@
+// @module-tag sampled
 import { execSync } from 'node:child_process';
 import { describe, expect, it } from 'vitest';
 import { parse } from 'yaml';

@@ -1,3 +1,4 @@
+// @module-tag sampled
 import { cpSync, renameSync, rmSync } from 'node:fs';
 import path from 'node:path';
 import { assert, describe, expect, it } from 'vitest';

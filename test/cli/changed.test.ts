@@ -1,3 +1,4 @@
+// @module-tag sampled
 import { existsSync } from 'node:fs';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';

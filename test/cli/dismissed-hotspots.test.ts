@@ -1,3 +1,4 @@
+// @module-tag sampled
 import { describe, expect, it } from 'vitest';
 import { openHotspotsOf, type Review } from '../../checklist/index.ts';
 import { write } from '../support/git-repository.ts';

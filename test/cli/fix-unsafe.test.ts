@@ -1,3 +1,4 @@
+// @module-tag sampled
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Linter } from 'eslint';

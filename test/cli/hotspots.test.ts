@@ -1,3 +1,4 @@
+// @module-tag sampled
 import { Linter } from 'eslint';
 import { describe, expect, it } from 'vitest';
 import { parse } from 'yaml';

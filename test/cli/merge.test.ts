@@ -1,3 +1,4 @@
+// @module-tag sampled
 import { readFileSync } from 'node:fs';
 import { marked } from 'marked';
 import { beforeAll, expect, it } from 'vitest';

@@ -1,3 +1,4 @@
+// @module-tag sampled
 import { describe, expect, it } from 'vitest';
 import { commitAll, git, write } from '../support/git-repository.ts';
 import { checkJson, fallacies, reported } from '../support/real-cli.ts';

@@ -1,3 +1,4 @@
+// @module-tag sampled
 import { expect, it } from 'vitest';
 import { answerProject, riskFlags } from '../support/answer-project.ts';
 import { fallacies } from '../support/real-cli.ts';

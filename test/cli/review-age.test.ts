@@ -1,3 +1,4 @@
+// @module-tag sampled
 import { readdirSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { parse } from 'yaml';

@@ -1,3 +1,4 @@
+// @module-tag sampled
 import { expect, it } from 'vitest';
 import type { Review } from '../../checklist/index.ts';
 import { analyse, buildReview } from '../../src/index.ts';

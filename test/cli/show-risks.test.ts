@@ -1,3 +1,4 @@
+// @module-tag sampled
 import { readFileSync, renameSync, rmSync, symlinkSync } from 'node:fs';
 import path from 'node:path';
 import type { Log } from 'sarif';

@@ -1,3 +1,4 @@
+// @module-tag sampled
 import { expect, it } from 'vitest';
 import { analyse } from '../../src/engine/analyse.ts';
 import { reviewOf, server, shop } from '../answers/shop.ts';

@@ -1,3 +1,4 @@
+// @module-tag sampled
 import { describe, expect, it } from 'vitest';
 import type { CheckReport } from '../../src/report/index.ts';
 import { checkJson, fallacies } from '../support/real-cli.ts';

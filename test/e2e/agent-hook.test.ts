@@ -1,3 +1,4 @@
+// @module-tag sampled
 import { execSync, spawnSync } from 'node:child_process';
 import { readFileSync, rmSync, symlinkSync } from 'node:fs';
 import path from 'node:path';

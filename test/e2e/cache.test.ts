@@ -1,3 +1,4 @@
+// @module-tag keep/cache
 import { execFile, execFileSync } from 'node:child_process';
 import { readdirSync } from 'node:fs';
 import path from 'node:path';

@@ -1,3 +1,4 @@
+// @module-tag sampled
 import { spawnSync, type SpawnSyncReturns } from 'node:child_process';
 import { readFileSync, symlinkSync } from 'node:fs';
 import path from 'node:path';

@@ -1,3 +1,4 @@
+// @module-tag sampled
 import { renameSync, rmSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import path from 'node:path';

@@ -1,3 +1,4 @@
+// @module-tag keep/eslint
 import path from 'node:path';
 import * as parser from '@typescript-eslint/parser';
 import { ESLint } from 'eslint';

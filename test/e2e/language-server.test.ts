@@ -1,3 +1,4 @@
+// @module-tag keep/language-server
 import { mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import path from 'node:path';

@@ -1,3 +1,4 @@
+// @module-tag sampled
 import { execFileSync, spawnSync } from 'node:child_process';
 import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
@@ -185,7 +186,7 @@ describe(`the package, installed alone from ${isSampled ? 'its tarball' : 'a git
     expect(readFileSync(path.join(cwd, 'src/a.ts'), 'utf8')).toContain('fetch(url, { signal: AbortSignal.timeout(5000) })');
   });
 
-  it('carries the Terraform parser', () => {
+  it('carries the Terraform parser', { tags: ['keep/package'] }, () => {
     writeFileSync(
       path.join(user, 'main.tf'),
       'resource "aws_lambda_function" "resize" {\n  runtime = "python3.12"\n  handler = "resize.run"\n}\n',

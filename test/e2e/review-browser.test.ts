@@ -1,3 +1,4 @@
+// @module-tag sampled
 import { createRequire } from 'node:module';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
@@ -72,7 +73,7 @@ async function tabTo(page: Page, selector: string): Promise<void> {
 describe('the HTML report', () => {
   beforeEach(skipWithoutBrowser);
 
-  it('works with the keyboard alone', async () => {
+  it('works with the keyboard alone', { tags: ['keep/browser'] }, async () => {
     const page = await open(await blankHtml());
     await tabTo(page, '#start strong a');
     await page.keyboard.press('Enter');

@@ -1,3 +1,4 @@
+// @module-tag slow
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { Browser, BrowserContextOptions, Locator } from 'playwright-core';

@@ -1,3 +1,4 @@
+// @module-tag slow
 import type { Browser } from 'playwright-core';
 import { beforeAll, beforeEach, expect, it } from 'vitest';
 import { isBrowserMissing, launchChromium, skipWithoutBrowser } from '../support/browser.ts';

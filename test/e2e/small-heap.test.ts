@@ -1,3 +1,4 @@
+// @module-tag slow
 import { expect, it } from 'vitest';
 import type { Review } from '../../checklist/index.ts';
 import type { CheckReport } from '../../src/report/index.ts';

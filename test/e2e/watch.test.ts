@@ -1,3 +1,4 @@
+// @module-tag sampled
 import { spawn } from 'node:child_process';
 import { renameSync, rmSync } from 'node:fs';
 import path from 'node:path';

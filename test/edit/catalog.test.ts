@@ -1,3 +1,4 @@
+// @module-tag sampled
 import { describe, expect, it } from 'vitest';
 import { catalog } from '../../src/catalog/index.ts';
 import type { LibraryFacts, RetryFacts } from '../../src/catalog/schema.ts';

@@ -1,3 +1,4 @@
+// @module-tag sampled
 import { rmSync } from 'node:fs';
 import { afterEach, describe, expect, it } from 'vitest';
 import { analyse } from '../../src/engine/analyse.ts';

@@ -1,3 +1,4 @@
+// @module-tag sampled
 import { describe, expect, it } from 'vitest';
 import { groupHotspots } from '../../checklist/index.ts';
 import { analyse } from '../../src/api/index.ts';

@@ -1,3 +1,4 @@
+// @module-tag sampled
 import { describe, expect, it } from 'vitest';
 import { analyse } from '../../src/api/index.ts';
 import { scratch } from '../support/scratch.ts';

@@ -1,3 +1,4 @@
+// @module-tag sampled
 import { ESLint, type Linter } from 'eslint';
 import { describe, expect, it } from 'vitest';
 import plugin from '../../src/eslint/index.ts';

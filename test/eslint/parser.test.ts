@@ -1,3 +1,4 @@
+// @module-tag sampled
 import path from 'node:path';
 import js from '@eslint/js';
 import typescriptParser from '@typescript-eslint/parser';

@@ -1,3 +1,4 @@
+// @module-tag sampled
 import { expect, it } from 'vitest';
 import { extract } from '../../src/extract/index.ts';
 import { checkJson } from '../support/real-cli.ts';

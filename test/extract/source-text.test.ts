@@ -1,3 +1,4 @@
+// @module-tag sampled
 import { describe, expect, it } from 'vitest';
 import { extract } from '../../src/extract/index.ts';
 import { read } from './reading.ts';

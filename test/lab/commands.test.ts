@@ -1,3 +1,4 @@
+// @module-tag sampled
 import { spawnSync } from 'node:child_process';
 import path from 'node:path';
 import { afterEach, expect, it, vi } from 'vitest';

@@ -1,3 +1,4 @@
+// @module-tag sampled
 /** Mutated input never crashes or hangs a reader. PROPERTY_RUNS is the number of inputs, over all kinds. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { createContext, Script } from 'node:vm';

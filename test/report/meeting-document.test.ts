@@ -1,3 +1,4 @@
+// @module-tag sampled
 import path from 'node:path';
 import fc from 'fast-check';
 import { marked } from 'marked';

@@ -1,3 +1,4 @@
+// @module-tag sampled
 import fc from 'fast-check';
 import jsTokens from 'js-tokens';
 import { describe, expect, it } from 'vitest';

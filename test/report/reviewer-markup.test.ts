@@ -1,3 +1,4 @@
+// @module-tag sampled
 import fc from 'fast-check';
 import { marked } from 'marked';
 import { beforeEach, expect, it } from 'vitest';

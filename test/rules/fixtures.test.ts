@@ -1,3 +1,4 @@
+// @module-tag keep/rules
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
 import { RULE_PHRASES } from '../../checklist/risks/risk-wording.ts';

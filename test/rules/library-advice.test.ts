@@ -1,3 +1,4 @@
+// @module-tag sampled
 import { describe, expect, it } from 'vitest';
 import type { Finding } from '../../rules/finding.ts';
 import { findingsOf } from '../support/run-case.ts';

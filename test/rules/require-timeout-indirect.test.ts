@@ -1,3 +1,4 @@
+// @module-tag sampled
 /** Timeouts that depend on the version of Node, on the order of loading, or on code around the client. */
 import { describe, expect, it } from 'vitest';
 import { analyse } from '../../src/api/index.ts';

@@ -1,3 +1,4 @@
+// @module-tag sampled
 import { isBuiltin } from 'node:module';
 import { describe, expect, it } from 'vitest';
 import { runCase } from '../support/run-case.ts';

@@ -8,7 +8,7 @@ export function sampleOf<T>(cases: readonly T[], step = cases.length): readonly 
   return isSampled ? cases.filter((_, index) => index % step === 0) : cases;
 }
 
-/** A slow test that a sampled run leaves out. It is not skipped, because a skip means that the machine lacks a program. */
+/** A slow test that a sampled run leaves out. */
 export function slowIt(name: string, body: TestFunction, timeout?: number): void {
-  if (!isSampled) it(name, body, timeout);
+  it(name, { tags: ['slow'], ...(timeout !== undefined && { timeout }) }, body);
 }

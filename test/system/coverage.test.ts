@@ -1,3 +1,4 @@
+// @module-tag sampled
 import { describe, expect, it } from 'vitest';
 import type { Review } from '../../src/index.ts';
 import { failures, get, istio, itemOf, reviewOf, route, sam, server, workload, type Files } from './support.ts';

@@ -1,3 +1,4 @@
+// @module-tag sampled
 import { describe, expect, it } from 'vitest';
 import { toMermaid } from '../../src/report/review/mermaid.ts';
 import { serviceMap } from '../../src/report/review/service-map.ts';

@@ -1,3 +1,4 @@
+// @module-tag sampled
 import { describe, expect, it } from 'vitest';
 import type { ItemVerdict } from '../../src/index.ts';
 import { get, ingress, istio, itemOf, resource, retrying, reviewOf, route, sam, server, service, workload, type Files } from './support.ts';

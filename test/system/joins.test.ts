@@ -1,3 +1,4 @@
+// @module-tag sampled
 import { describe, expect, it } from 'vitest';
 import { edges, failures, get, itemOf, reviewOf, route, server, service, workload, type Files } from './support.ts';
 

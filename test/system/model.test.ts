@@ -1,3 +1,4 @@
+// @module-tag sampled
 import { describe, expect, it } from 'vitest';
 import { riskOfRule } from '../../checklist/guidelines/risk-kinds.ts';
 import { rules } from '../../rules/registry.ts';

@@ -1,3 +1,4 @@
+// @module-tag sampled
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import type { Review } from '../../src/index.ts';

@@ -1,3 +1,4 @@
+// @module-tag sampled
 import { describe, expect, it } from 'vitest';
 import { stringify } from 'yaml';
 import { edges, reviewOf, server, workload, type Files } from './support.ts';

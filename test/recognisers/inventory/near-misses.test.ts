@@ -1,3 +1,4 @@
+// @module-tag sampled
 import { describe, expect, it } from 'vitest';
 import { inventoryOf, listed, serviceWith } from '../../support/inventory.ts';
 import { fallacies } from '../../support/real-cli.ts';
