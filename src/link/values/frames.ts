@@ -1,5 +1,5 @@
 /** Creates and finds frames, which bind the parameters of a project function to the arguments of one call. */
-import type { FunctionFacts, Value, ValueId } from '../../extract/file-facts.ts';
+import type { CallEvent, FunctionFacts, Value, ValueId } from '../../extract/file-facts.ts';
 import { exitsOf } from '../ir/exits.ts';
 import { CONTENTS, EXPRESSION, operands, rootOf } from '../ir/operands.ts';
 import type { FileUnit } from '../ir/unit.ts';
@@ -11,8 +11,8 @@ import type { Program } from './program.ts';
 /** The frame in which `fn` runs for the call `from`. Undefined for a recursive call, or if the budget of frames is used up. */
 export function frameOfCall(program: Program, fn: FunctionValue, from: CallRef): Frame | undefined {
   const { frame: caller, unit, call } = from;
-  const { frames: byCall } = caller ?? program.states.of(unit);
-  const frames = byCall.get(call);
+  const owner: Pick<Frame, 'frames'> = caller ?? program.states.of(unit);
+  const frames = owner.frames?.get(call);
   const known = frames?.find(
     (one) => one.unit === fn.unit && one.function === fn.function && one.receiver === fn.receiver && one.parent === fn.frame,
   );
@@ -30,15 +30,18 @@ export function frameOfCall(program: Program, fn: FunctionValue, from: CallRef):
     callUnit: unit,
     caller,
     answers: new Map(),
-    frames: new Map(),
+    frames: undefined,
     frameBudget: left,
   };
   if (frames) frames.push(frame);
-  else byCall.set(call, [frame]);
+  else (owner.frames ??= new Map<CallEvent, Frame[]>()).set(call, [frame]);
   return frame;
 }
 
 function argumentsOf({ unit, call, frame }: CallRef): readonly Argument[] {
+  // `flatMap` reserves room for 17 elements, and a large program keeps hundreds of thousands of these lists.
+  if (!call.arguments.some(({ spread }) => spread))
+    return call.arguments.map(({ value: id, spread }) => ({ ref: { unit, id, frame }, spread }));
   return call.arguments.flatMap(
     ({ value: id, spread }) => (spread ? forwardedRestArguments(unit, id, frame) : undefined) ?? [{ ref: { unit, id, frame }, spread }],
   );
@@ -53,7 +56,7 @@ function forwardedRestArguments(unit: FileUnit, id: ValueId, frame: Frame | unde
 
 /** Creates a frame without a call site, so its arguments are unknown. */
 export function outermostFrame(frame: Pick<Frame, 'unit' | 'function' | 'receiver'>): Frame {
-  return { ...frame, arguments: [], answers: new Map(), frames: new Map(), frameBudget: limits.values.frames };
+  return { ...frame, arguments: [], answers: new Map(), frames: undefined, frameBudget: limits.values.frames };
 }
 
 function isRecursiveOrTooDeep(fn: FunctionValue, from: Frame | undefined): boolean {

@@ -1,6 +1,7 @@
 /** Evaluates property access on abstract values. */
 import type { ObjectMember } from '../../extract/file-facts.ts';
 import { membersAsWritten } from '../ir/written-members.ts';
+import { defineQuery } from '../query/query.ts';
 import {
   absent,
   choose,
@@ -13,6 +14,7 @@ import {
   type LibraryValue,
   type ParameterValue,
   type Ref,
+  type UnknownResult,
 } from './abstract.ts';
 import { assignedMember } from './assigned-members.ts';
 import { memberOf } from './catalog-index.ts';
@@ -20,7 +22,7 @@ import { instanceMember, staticMember } from './class-members.ts';
 import { clientOnContext } from './declared-context.ts';
 import { decorationOfContext, decorationOfRouter } from './decorations.ts';
 import { injectedByName } from './dependency-injection.ts';
-import { computeAndCache, cachedResult, type CacheEntry } from './evaluation-cache.ts';
+import { computeAndCache, cachedResult, type EvaluationCache } from './evaluation-cache.ts';
 import { withOwner } from './frameworks.ts';
 import { interfaceMember } from './interface-members.ts';
 import { lastWriteTo } from './last-write.ts';
@@ -57,8 +59,8 @@ export function property(program: Program, value: Abstract, name: string): Abstr
       // In Node 20, a spread that is followed by new keys takes five times as long.
       return memberByDeclaredType(program, value.type, name, (type) =>
         Object.assign({}, value, {
-          reason: value.reason.startsWith('a member of ') ? value.reason : `a member of ${value.reason}`,
-          result: value.result && Object.assign({}, value.result, { isMember: true as const }),
+          reason: memberReason(program, value.reason),
+          result: value.result && memberResult(program, value.result),
           type,
         }),
       );
@@ -72,10 +74,23 @@ export function property(program: Program, value: Abstract, name: string): Abstr
   }
 }
 
+/** Unknown members are among the most frequent values, so they share their descriptions. */
+const memberReason = defineQuery((_program: Program, reason: string): string =>
+  reason.startsWith('a member of ') ? reason : `a member of ${reason}`,
+);
+
+const memberResult = defineQuery((_program: Program, result: UnknownResult): UnknownResult => ({ ...result, isMember: true }), {
+  key: (program, { callee }) => callee ?? program,
+  variant: (_program, { isOfCallback }) => isOfCallback === true,
+});
+
 function cachedMember(program: Program, value: Abstract, name: string): Abstract {
   const members = value.is === 'choice' ? program.choiceMembers : program.members;
-  let answers = members.get(value);
-  if (answers === undefined) members.set(value, (answers = new Map<string, CacheEntry>()));
+  let answers: EvaluationCache<string> | undefined = members.get(value);
+  if (answers === undefined) {
+    answers = new Map();
+    members.set(value, answers);
+  }
   return (
     cachedResult(program.evaluation, answers, name, 1) ??
     computeAndCache(program.evaluation, answers, { key: name, jumps: 1, at: undefined }, () => composedMember(program, value, name))

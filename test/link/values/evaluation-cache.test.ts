@@ -12,7 +12,10 @@ it('discards the intermediate results of cycles, and keeps those that were asked
   const results = ids.map((id) => program.evaluate({ unit, id }));
 
   const { steps } = program.evaluation;
-  const kept = [...program.states.of(unit).answers.values()].reduce((sum, { truncated: short }) => sum + (short?.size ?? 0), 0);
+  const kept = [...program.states.of(unit).answers.values()].reduce(
+    (sum, entry) => sum + (entry.is === undefined ? (entry.truncated?.size ?? 0) : 0),
+    0,
+  );
   expect(steps).toBeGreaterThan(2 * INTERMEDIATE_RESULTS);
   expect(kept).toBeLessThanOrEqual(INTERMEDIATE_RESULTS + ids.length);
   expect(ids.every((id) => program.evaluate({ unit, id }) === results[id])).toBe(true);
