@@ -5,6 +5,7 @@ import { parseArgs } from 'node:util';
 import { check, review } from '../speed/contestants.ts';
 import { measure, type Measurement } from '../speed/measure.ts';
 import { CONFIRM_DRAFTS, measureConfirmation } from './confirm-drafts.ts';
+import { DATABASE_SHAPES } from './database-shapes.ts';
 import { SHAPES as BASIC_SHAPES, type Shape } from './shapes.ts';
 import { UNUSED_SHAPES } from './unused-shapes.ts';
 
@@ -52,17 +53,19 @@ export async function measureGrowth(
   formats: readonly string[] = ['json'],
 ): Promise<void> {
   for (const shape of shapes) {
-    for (const command of shape === CONFIRM_DRAFTS ? ['answer'] : commands) {
+    const suitable = commands.filter((command) => command === 'review' || !DATABASE_SHAPES.includes(shape));
+    for (const command of shape === CONFIRM_DRAFTS ? ['answer'] : suitable) {
       for (const format of command === 'check' ? formats : ['json']) await compareSizes(shape, command, format);
     }
   }
 }
 
 async function compareSizes(shape: Shape, command: string, format: string): Promise<void> {
+  const largeSize = shape.size * (shape.factor ?? FACTOR);
   const small = await measureShape(shape, shape.size, command, format);
-  const large = await measureShape(shape, shape.size * FACTOR, command, format);
-  console.log(`${shape.id}, ${command}, ${format}: sizes ${shape.size} and ${shape.size * FACTOR}`);
-  const usualLimit = STRICT_SHAPES.includes(shape.id) ? FACTOR : LIMIT;
+  const large = await measureShape(shape, largeSize, command, format);
+  console.log(`${shape.id}, ${command}, ${format}: sizes ${shape.size} and ${largeSize}`);
+  const usualLimit = shape.factor ?? (STRICT_SHAPES.includes(shape.id) ? FACTOR : LIMIT);
   const limit = shape.singleFinding !== undefined && command === 'check' ? SINGLE_FINDING_LIMIT : usualLimit;
   for (const [figure, unit] of FIGURES) {
     const ratio = large[figure] / small[figure];
@@ -95,7 +98,11 @@ async function measureShape(shape: Shape, size: number, command: string, format:
 
 function writeService(directory: string, files: Record<string, string>): void {
   for (const folder of ['.git', 'src']) mkdirSync(path.join(directory, folder), { recursive: true });
-  const manifest = { name: 'service', private: true, dependencies: { axios: '1.7.0', express: '4.19.0', knex: '3.1.0', pg: '8.13.0' } };
+  const manifest = {
+    name: 'service',
+    private: true,
+    dependencies: { axios: '1.7.0', bullmq: '5.12.0', express: '4.19.0', knex: '3.1.0', pg: '8.13.0' },
+  };
   writeFileSync(path.join(directory, 'package.json'), JSON.stringify(manifest));
   for (const [name, text] of Object.entries(files)) writeFileSync(path.join(directory, 'src', name), text);
 }

@@ -1,5 +1,6 @@
 import { BRANCH_SHAPES } from './branches.ts';
 import { callerPaths } from './caller-paths.ts';
+import { DATABASE_SHAPES } from './database-shapes.ts';
 import { SHARED_FUNCTION_SHAPES } from './shared-functions.ts';
 
 /** A generated service that by default has `size` axios calls, none of which has a timeout. */
@@ -13,6 +14,8 @@ export interface Shape {
   singleFinding?: string;
   /** The number of findings, if it is the same at every size. */
   findings?: number;
+  /** The ratio of the two sizes, if it is not the usual one. The cost may grow by no more. */
+  factor?: number;
 }
 
 const IMPORT = "import axios from 'axios';\n";
@@ -59,4 +62,5 @@ export const SHAPES: readonly Shape[] = [
   { id: 'caller-paths', size: 1, singleFinding: 'no-lost-update', files: (size) => ({ 'index.ts': callerPaths(size) }) },
   ...BRANCH_SHAPES,
   ...SHARED_FUNCTION_SHAPES,
+  ...DATABASE_SHAPES,
 ];

@@ -2,7 +2,7 @@
 import type { BindingFacts } from '../../extract/file-facts.ts';
 import { operands, rootOf } from '../ir/operands.ts';
 import type { FileUnit } from '../ir/unit.ts';
-import { defineLocalQuery } from '../query/query.ts';
+import { defineLocalQuery, defineQuery } from '../query/query.ts';
 import { possibleValuesOf, type Abstract, type Ref } from './abstract.ts';
 import { filesMentioning, unitsOf } from './mentions.ts';
 import { truthOf } from './operators.ts';
@@ -58,8 +58,12 @@ function isReassigned(program: Program, reader: FileUnit, owner: Abstract, name:
         !(isTopLevel && unit === home && owner.is === 'object') &&
         possibleValuesOf(program.evaluate(object)).some((target) => mayBeSame(program, owner, target)),
     );
-  return assignsIn(reader) || assignsIn(home) || unitsOf(program, filesMentioning(program, name)).some(assignsIn);
+  return assignsIn(reader) || assignsIn(home) || unitsAssigning(program, name).some(assignsIn);
 }
+
+const unitsAssigning = defineQuery((program: Program, name: string): readonly FileUnit[] =>
+  unitsOf(program, filesMentioning(program, name)).filter((unit) => assignmentsIn(unit).has(name)),
+);
 
 interface Assignment {
   readonly object: Ref;

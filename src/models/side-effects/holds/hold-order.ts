@@ -95,9 +95,7 @@ export function knownCallPath(ref: CallRef): readonly CallRef[] {
 export function isTakenAfter({ at: { unit, call } }: Hold, read: CallRef): boolean {
   const path = [read.call];
   for (let frame = read.frame; frame?.call !== undefined; frame = frame.caller) path.push(frame.call);
-  const functions = functionAndParents(unit, call.function).map(({ id }) => id);
-  return path
-    .filter((one) => unit.facts.calls[one.id] === one)
-    .flatMap((one) => [one, ...enclosingCallbackCalls(unit, one, 0)])
-    .some((one) => functions.includes(one.function) && one.span[1] <= call.span[0]);
+  const isEarlier = (one: CallEvent): boolean =>
+    one.span[1] <= call.span[0] && functionAndParents(unit, call.function).some(({ id }) => id === one.function);
+  return path.some((one) => unit.facts.calls[one.id] === one && (isEarlier(one) || enclosingCallbackCalls(unit, one, 0).some(isEarlier)));
 }

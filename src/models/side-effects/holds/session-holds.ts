@@ -6,12 +6,13 @@ import { directCalls } from '../../../link/ir/calls.ts';
 import { isInCatch } from '../../../link/ir/enclosing.ts';
 import { isWaitedFor } from '../../calls/index.ts';
 import { limits } from '../../../link/query/limits.ts';
-import { defineFunctionQuery } from '../../../link/query/query.ts';
+import { defineCallQuery, defineFunctionQuery } from '../../../link/query/query.ts';
 import { REFUSABLE_LOCK } from '../../../link/sql/isolation.ts';
 import type { CallRef, FunctionValue } from '../../../link/values/abstract.ts';
 import type { Program } from '../../../link/values/program.ts';
 import { callName } from '../../../link/values/words.ts';
 import { transactionAt } from '../../transaction-controls.ts';
+import type { MissValue } from '../results/miss-values.ts';
 import { callbackUses, enteredFunctions, waitsForCallback } from '../statements/callback-uses.ts';
 import { connectionOf, connectionOpenedBy, runsOn, type Connection } from './connections.ts';
 import { defineHeld } from './held.ts';
@@ -44,15 +45,26 @@ export function sessionHoldsAt(program: Program, ref: CallRef, depth = 0): reado
   const earlier = commandsOf(program, fn, depth)
     .filter(({ at }) => mayPrecede(unit, at.call, call))
     .map((hold) => {
-      const sql = statementText(program, hold.ref);
-      const isGranted = !REFUSABLE_LOCK.test(sql) || refusalStops(program, hold.ref, refusalOfSql(sql), ref);
-      return { ...hold, isCertain: hold.isCertain && isGranted && alwaysCompletes(unit, hold.at.call, call) };
+      const { refusal } = refusalAt(program, hold.ref);
+      const isGranted = refusal === undefined || refusalStops(program, hold.ref, refusal, ref);
+      return !hold.isCertain || (isGranted && alwaysCompletes(unit, hold.at.call, call)) ? hold : { ...hold, isCertain: false };
     });
-  return earlier.reduce<readonly SessionHold[]>((held, command) => afterCommand(program, held, command), provided);
+  let held = provided;
+  for (const command of earlier) {
+    if (command.kind === 'transaction' || command.kind === 'end' || command.kind === 'unwatch') held = afterRelease(program, held, command);
+    else held.push(command);
+  }
+  return held;
 }
 
-function afterCommand(program: Program, held: readonly SessionHold[], command: SessionHold): readonly SessionHold[] {
-  if (command.kind !== 'transaction' && command.kind !== 'end' && command.kind !== 'unwatch') return [...held, command];
+/** The result of a statement whose lock is refused, if it can be. */
+const refusalAt = defineCallQuery((program: Program, ref: CallRef): { readonly refusal: MissValue | undefined } => {
+  const sql = statementText(program, ref);
+  return { refusal: REFUSABLE_LOCK.test(sql) ? refusalOfSql(sql) : undefined };
+});
+
+/** What is held after a command that ends the earlier holds of its connection. */
+function afterRelease(program: Program, held: readonly SessionHold[], command: SessionHold): SessionHold[] {
   const connection = connectionOfHold(program, command);
   const affected = held.filter(
     (hold) => (hold.kind === 'watch') === (command.kind === 'unwatch') && runsOn(connectionOfHold(program, hold), connection) !== 'no',

@@ -1,0 +1,46 @@
+/** Queries that each depend on all the others: through one client, one table or one transaction. */
+import type { Shape } from './shapes.ts';
+
+const DATABASE = "import knex from 'knex';\nconst db = knex({ client: 'pg', connection: process.env.DATABASE_URL });\n";
+const APP = "import express from 'express';\nconst app = express();\napp.listen(3000);\n";
+const FACTORY = `import knex from 'knex';
+import { readFileSync } from 'node:fs';
+export function open(tenant: string) { return knex(JSON.parse(readFileSync(tenant, 'utf8'))); }
+`;
+const QUERIES_PER_FILE = 10;
+
+const lines = (count: number, make: (index: number) => string): string =>
+  Array.from({ length: count }, (_, index) => `${make(index)}\n`).join('');
+
+/** Each function gets its client from one factory. */
+function clientFactory(size: number): Record<string, string> {
+  const count = size / QUERIES_PER_FILE;
+  const files: Record<string, string> = { 'db.ts': FACTORY, 'index.ts': APP + lines(count, (file) => `import './m${file}';`) };
+  for (let file = 0; file < count; file++) {
+    const read = (index: number): string =>
+      `export async function read${file}x${index}(id: string) { return await open(id)('t${file}').where({ id }).first(); }`;
+    files[`m${file}.ts`] = `import { open } from './db';\n${lines(QUERIES_PER_FILE, read)}`;
+  }
+  return files;
+}
+
+/** Each step of one job looks for a row, stops if it is there, and inserts it. */
+function lookupsAndWrites(size: number): Record<string, string> {
+  const step = (index: number): string => `if (await db('lines').where({ shop: job.data.shop, ref: job.data.r${index} }).first()) return;
+await db('lines').insert({ shop: job.data.shop, ref: job.data.r${index}, total: job.data.total });`;
+  return { 'index.ts': `import { Worker } from 'bullmq';\n${DATABASE}new Worker('orders', async (job) => {\n${lines(size, step)}});\n` };
+}
+
+/** One transaction reads and updates a row of each table. */
+function updatesInTransaction(size: number): Record<string, string> {
+  const step = (index: number): string => `const r${index} = await trx('t${index}').where({ id }).first();
+await trx('t${index}').where({ id }).update({ total: r${index}.total + 1 });`;
+  const body = `const { id } = req.body;\nawait db.transaction(async (trx) => {\n${lines(size, step)}});\nres.end();`;
+  return { 'index.ts': `${DATABASE}${APP}app.post('/close', async (req, res) => {\n${body}\n});\n` };
+}
+
+export const DATABASE_SHAPES: readonly Shape[] = [
+  { id: 'client-factory', size: 250, factor: 4, findings: 0, files: clientFactory },
+  { id: 'lookups-and-writes', size: 25, factor: 4, findings: 0, files: lookupsAndWrites },
+  { id: 'updates-in-transaction', size: 50, factor: 4, files: updatesInTransaction },
+];
