@@ -5,28 +5,47 @@ import type { Output } from './io.ts';
 const TERMINAL = { delay: 1000, interval: 100 };
 const LOG = { delay: 10_000, interval: 15_000 };
 
+export interface ProgressLine {
+  /** Without an argument, the last step is still running. */
+  readonly tell: (progress?: Progress) => void;
+  /** Names a step that has nothing to count. */
+  readonly start: (step: string) => void;
+  /** Ends the last step. Call it before other output. */
+  readonly clear: () => Promise<void>;
+}
+
 /** Shows how far a long run is: in one line that a terminal overwrites, and elsewhere in occasional plain lines. */
-export function progressTo(
-  output: Output,
-  now: () => number = () => performance.now(),
-): { readonly tell: (progress: Progress) => void; readonly clear: () => Promise<void> } {
+export function progressTo(output: Output, now: () => number = () => performance.now()): ProgressLine {
   const { delay, interval } = output.isTerminal ? TERMINAL : LOG;
   const started = now();
   let next = started + delay;
   let shown = false;
+  let current: Progress | undefined;
+  function tell(progress: Progress | undefined = current): void {
+    const isNewStep = progress?.step !== current?.step;
+    current = progress;
+    const time = now();
+    if (progress === undefined || (time < next && !(shown && isNewStep))) return;
+    next = time + interval;
+    shown = output.isTerminal;
+    const { step, done, total } = progress;
+    const text = total === 0 ? `${step}...` : `${step} ${done}/${total}`;
+    const timed = `${text} (${Math.round((time - started) / 1000)} s)`;
+    const line = output.isTerminal ? `\r\u001b[K${total === 0 ? timed : text}` : `fallacies: ${timed}\n`;
+    // Progress that cannot be written must not end the run.
+    output.write(line).catch(() => undefined);
+  }
   return {
-    tell: ({ step, done, total }) => {
-      const time = now();
-      if (time < next) return;
-      next = time + interval;
-      shown = output.isTerminal;
-      const text = `${step} ${done}/${total}`;
-      const line = output.isTerminal ? `\r\u001b[K${text}` : `fallacies: ${text} (${Math.round((time - started) / 1000)} s)\n`;
-      // Progress that cannot be written must not end the run.
-      output.write(line).catch(() => undefined);
+    tell,
+    start: (step) => {
+      tell({ step, done: 0, total: 0 });
     },
     clear: async () => {
-      if (shown) await output.write('\r\u001b[K');
+      current = undefined;
+      if (!shown) return;
+      shown = false;
+      next = now();
+      await output.write('\r\u001b[K');
     },
   };
 }

@@ -13,9 +13,16 @@ interface Fault {
 /** The exceptions of the analyser itself. Each costs only the work that threw it, and becomes a warning. */
 export class Faults {
   readonly #faults = new Map<string, Fault>();
+  readonly #onWork: (() => void) | undefined;
+
+  /** `onWork` is called before each piece of work. */
+  constructor(onWork?: () => void) {
+    this.#onWork = onWork;
+  }
 
   /** The result of the work, or undefined if it throws. `path` is `.` for work on the whole repository. */
   contain<T>(path: string, task: string, work: () => T): T | undefined {
+    this.#onWork?.();
     try {
       return work();
     } catch (error) {

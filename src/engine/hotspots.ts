@@ -5,6 +5,7 @@ import type { SourceFile } from './facts-cache.ts';
 import { declarationAt, fingerprints } from './fingerprint.ts';
 import { brokenIn, type JudgedFile } from './judge-files.ts';
 import { byPlace } from './order.ts';
+import { mapWithProgress } from './progress.ts';
 import { stakesOfHotspot } from './rank.ts';
 import { suppressionsIn } from './suppressions.ts';
 import type { World } from './world.ts';
@@ -12,8 +13,8 @@ import type { World } from './world.ts';
 /** The hotspots of all judged files, by location, suppressed ones included. Findings in `others` can answer them too. */
 export function findHotspots(judged: readonly JudgedFile[], world: World, others: readonly JudgedFile[] = []): readonly Hotspot[] {
   const broken = [...judged, ...others].flatMap(brokenIn);
-  return judged
-    .flatMap((file) => hotspotsIn(file, world, broken))
+  return mapWithProgress(judged, 'looking for hotspots', world.onActivity, (file) => hotspotsIn(file, world, broken))
+    .flat()
     .map((hotspot) => ({ ...hotspot, stakes: stakesOfHotspot(hotspot, world) }));
 }
 

@@ -3,11 +3,12 @@ import type { Finding, Hotspot, Stakes } from '../../rules/finding.ts';
 import { harmOf, harmOfHotspot } from '../../rules/harms.ts';
 import { compareHarm, SEVERITY_WEIGHT, withRanks, type Priority } from '../../rules/ranking.ts';
 import { assess } from '../../rules/stakes.ts';
+import { mapWithProgress } from './progress.ts';
 import type { World } from './world.ts';
 
 /** Adds `stakes`, `rankReason` and, unless the finding is suppressed, `rank`. Equal findings rank in the order of the list. */
 export function rankFindings(findings: readonly Finding[], world: World): readonly Finding[] {
-  const assessed = findings.map((finding) => assessFinding(finding, world));
+  const assessed = mapWithProgress(findings, 'ranking findings', world.onActivity, (finding) => assessFinding(finding, world));
   const worstFirst = assessed.filter(({ finding }) => finding.suppression === undefined).sort(compareHarm);
   return withRanks(
     assessed.map(({ finding }) => finding),

@@ -17,6 +17,7 @@ import type { ModuleBinder } from '../link/index.ts';
 import type { FoundFiles } from './find-files.ts';
 import { readWarning } from './input-warnings.ts';
 import type { Repository } from './repository.ts';
+import type { AnalysisRequest } from './request.ts';
 import { serverManifestWarnings } from './server-manifests.ts';
 import type { StoredSurvey } from './stored-survey.ts';
 
@@ -76,19 +77,20 @@ interface Classified extends Classification, Pick<ScannedText, 'path' | 'importF
  * `stored` does the same for the survey of an earlier process.
  */
 export function surveyFiles(
-  repository: Repository,
+  repository: Repository & Pick<AnalysisRequest, 'onActivity'>,
   found: FoundFiles,
   wanted: ReadonlySet<FileContext>,
   binder: ModuleBinder,
   previous?: Survey,
   stored?: StoredSurvey,
 ): Survey {
-  const { host, classify } = repository;
+  const { host, classify, onActivity } = repository;
   const reusable = previous && isCurrent(previous.project, classify, binder, found) ? previous : undefined;
   const project = reusable?.project ?? openProject(repository, binder, found);
   const classified = new Map<string, Classified>();
   const warnings: InputWarning[] = [];
-  for (const path of found.files) {
+  for (const [done, path] of found.files.entries()) {
+    onActivity?.({ step: 'classifying files', done, total: found.files.length });
     const { text, warning } = host.readSource(path);
     if (warning !== undefined) warnings.push(readWarning(warning));
     if (text === undefined) continue;
@@ -96,6 +98,7 @@ export function surveyFiles(
     const source = scan(path, text, before?.source, stored);
     classified.set(path, reusable && before?.source === source ? before : classifyText(classify, source, stored));
   }
+  onActivity?.({ step: 'following imports', done: 0, total: 0 });
   const oldComponents = new Map(previous?.components.map((source) => [source.path, source]));
   const components = found.components.map((path) => scan(path, host.readSource(path).text ?? '', oldComponents.get(path), stored));
   const read = [...classified.values()];

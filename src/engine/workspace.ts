@@ -7,6 +7,7 @@ import { findFiles } from './find-files.ts';
 import { LocalView } from './local-view.ts';
 import { openRepository, validateSettings, type Repository } from './repository.ts';
 import type { Analysis, AnalysisOptions } from './result.ts';
+import type { AnalysisRequest } from './request.ts';
 import { Revision, type Layout } from './revision.ts';
 import { withBuffers, type Buffer } from './source-host.ts';
 import type { StageCache } from './stages.ts';
@@ -33,7 +34,7 @@ export interface Environment {
  * The linked program never survives a change.
  */
 export class Workspace {
-  readonly #options: AnalysisOptions;
+  readonly #options: AnalysisOptions & Pick<AnalysisRequest, 'onActivity'>;
   readonly #environment: Environment;
   readonly #files: NonNullable<Environment['files']>;
   readonly #facts: FactsCache;
@@ -115,7 +116,14 @@ export class Workspace {
     const layout = (this.#layout ??= this.#openLayout(options));
     // Any server file may use, construct or implement another's declarations, so all are linked even if only some are judged.
     const linked = new Set([...options.contexts, 'server'] as const);
-    this.#survey = surveyFiles(layout.repository, layout.found, linked, layout.binder, this.#survey, this.#storedSurvey(layout));
+    this.#survey = surveyFiles(
+      { ...layout.repository, onActivity: options.onActivity },
+      layout.found,
+      linked,
+      layout.binder,
+      this.#survey,
+      this.#storedSurvey(layout),
+    );
     return new Revision({
       ...layout,
       options,

@@ -77,6 +77,6 @@ export function withoutStages(host: DiskHost, settings: SettingsTree | undefined
 }
 
 function keyOf(request: AnalysisRequest, config: string | undefined): object {
-  const entries = Object.entries(request).filter(([name]) => !['root', 'onProgress', 'workers'].includes(name));
+  const entries = Object.entries(request).filter(([name]) => !['root', 'onProgress', 'onActivity', 'workers'].includes(name));
   return config === undefined ? entries : [...entries, ['config', portablePath(request.root, config)]];
 }

@@ -1,8 +1,9 @@
 import type { Review } from '../../../checklist/index.ts';
 import { browserRequest, withBrowserCounts } from '../../api/browser-counts.ts';
+import { collectLargeHeap } from '../../discover/index.ts';
 import type { Analysis } from '../../engine/result.ts';
 import { withCache, type CacheFlags } from '../check/cached-engine.ts';
-import { progressTo } from '../progress.ts';
+import type { ProgressLine } from '../progress.ts';
 import type { Session } from '../session.ts';
 import type { ReviewSubject } from './reviewer.ts';
 
@@ -12,12 +13,16 @@ export async function countBrowserCode(
   { root, paths, examples, contexts }: ReviewSubject,
   flags: CacheFlags,
   session: Session,
+  progress: ProgressLine,
 ): Promise<Review> {
   const request = browserRequest({ root, paths, ...(examples && { examples }), contexts, preset: 'all' }, analysis);
   if (request === undefined) return review;
-  const progress = progressTo(session.io.stderr);
   const { analyse } = await withCache(session, flags).engine();
-  const browser = await analyse({ ...request, onProgress: progress.tell });
-  await progress.clear();
+  const tell: ProgressLine['tell'] = (one) => {
+    progress.tell(one && { ...one, step: `browser code: ${one.step}` });
+  };
+  // The review's program is garbage by now, and V8 would let the second one grow beside it.
+  collectLargeHeap();
+  const browser = await analyse({ ...request, onProgress: tell, onActivity: tell });
   return withBrowserCounts(review, browser);
 }

@@ -13,6 +13,7 @@ import { createFileHost, portablePath, type DiskHost } from '../../discover/inde
 import type { Analysis } from '../../engine/result.ts';
 import type { ScanRecord } from '../../engine/scan-record.ts';
 import type { CacheFlags } from '../check/cached-engine.ts';
+import { progressTo, type ProgressLine } from '../progress.ts';
 import type { Selection } from '../select-paths.ts';
 import type { Session } from '../session.ts';
 import { loadOrCompute, warnIfNotStored } from '../shared-analysis.ts';
@@ -51,7 +52,10 @@ export class Reviewer {
     this.#session = session;
   }
 
-  async review(choices: Pick<Judging, 'date' | 'service' | 'since' | 'history'>): Promise<Reviewed> {
+  async review(
+    choices: Pick<Judging, 'date' | 'service' | 'since' | 'history'>,
+    progress: ProgressLine = progressTo(this.#session.io.stderr),
+  ): Promise<Reviewed> {
     const { root, ignoresAnswers = false } = this.#subject;
     const { io } = this.#session;
     const judgingNow = (): Judging => ({
@@ -83,13 +87,17 @@ export class Reviewer {
             return kept;
           }
           const { completeForCache, gatherFresh } = await import('./fresh-evidence.ts');
-          const fresh = (this.#fresh = await gatherFresh(this.#subject, judging, cache ?? { host }, this.#session));
+          const fresh = (this.#fresh = await gatherFresh(this.#subject, judging, cache ?? { host }, this.#session, progress));
+          progress.start('answering the checklist');
           const reviewed = reviewOf(fresh, judging);
+          await progress.clear();
           if (cache === undefined || directory === undefined) return reviewed;
+          progress.start('storing the results');
           const isComplete = completeForCache(fresh, judging);
           const scan = fresh.scan();
           if (isComplete) cache.save({ evidence: fresh.evidence, scan }, scan?.unlinked);
           else cache.flush();
+          await progress.clear();
           await warnIfNotStored(cache, isComplete, directory, io);
           return reviewed;
         },
