@@ -17,7 +17,7 @@ export function startProgress(print) {
       done += 1;
     },
     stop() {
-      clearInterval(timer);
+      globalThis.clearInterval(timer);
     },
   };
 }

@@ -4,12 +4,15 @@ import { cpSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { Browser, BrowserContextOptions, Locator, Page } from 'playwright-core';
-import { afterEach, beforeAll, beforeEach, expect, it, onTestFinished } from 'vitest';
+import { afterAll, afterEach, beforeAll, beforeEach, expect, it, onTestFinished } from 'vitest';
+import { analyse } from '../../src/engine/analyse.ts';
 import { DEMO } from '../report/reviews.ts';
 import { isBrowserMissing, launchChromium, seriousViolations, skipWithoutBrowser } from '../support/browser.ts';
-import { runDist } from '../support/dist-cli.ts';
+import { GIT_ENV } from '../support/git-repository.ts';
+import { layOut } from '../support/lay-out.ts';
 import { mailsProject } from '../support/mails-project.ts';
 import { placesOf, reviewOf } from '../support/places-project.ts';
+import { runCli } from '../support/run-cli.ts';
 import { scratch } from '../support/scratch.ts';
 
 const MARKUP = '</script><img src=x onerror=alert(1)> "a" & b: #c';
@@ -17,6 +20,8 @@ const MEMORY = /cancellations is kept/;
 const RACE = /checks orders\.status/;
 const SWALLOWED = /If bookParcel fails/;
 const FIX = /^A retried payment has no/;
+/** Signs the answers that name no chair. */
+const GIT_USER = { GIT_CONFIG_COUNT: '1', GIT_CONFIG_KEY_0: 'user.name', GIT_CONFIG_VALUE_0: 'Grace' };
 
 let browser: Browser;
 /** Console errors, exceptions and network requests. No test may cause one. */
@@ -39,13 +44,19 @@ function blankDemo(): string {
   return root;
 }
 
-function run(cwd: string, argv: readonly string[], input = ''): void {
-  const { code, stderr } = runDist(argv, { cwd, input });
+// The tests share one analysis of the demo. review-saves.test.ts takes the same round trip through the built command.
+const cache = layOut({});
+afterAll(() => {
+  rmSync(cache, { recursive: true, force: true });
+});
+
+async function run(cwd: string, argv: readonly string[], stdin = ''): Promise<void> {
+  const { code, stderr } = await runCli(argv, { cwd, stdin, analyse, env: { ...GIT_ENV, ...GIT_USER, FALLACIES_CACHE_LOCATION: cache } });
   expect(code, stderr).toBe(0);
 }
 
 async function showReview(page: Page, root: string): Promise<void> {
-  run(root, ['review', '-o', 'review.html']);
+  await run(root, ['review', '-o', 'review.html']);
   await page.goto(pathToFileURL(path.join(root, 'review.html')).href);
 }
 
@@ -94,7 +105,7 @@ async function expectWaiting(page: Page, at: Locator, message: string): Promise<
 
 /** Saves, imports and writes the page again, on which no input is left over. */
 async function record(page: Page, root: string): Promise<void> {
-  run(root, ['answer', '--stdin'], await save(page));
+  await run(root, ['answer', '--stdin'], await save(page));
   await showReview(page, root);
   await setFolds(page, true);
   expect([await status(page), await page.locator('#leftovers li').count()]).toEqual(['', 0]);
@@ -122,11 +133,11 @@ it('imports what the chair fills in, shows it on the next page, and takes correc
   await input(page, FIX, 'Owner').fill(`Bo ${MARKUP}`);
   await input(page, FIX, 'Due').fill('2099-01-31');
   const saved = await save(page);
-  const imported = (): string => {
-    run(root, ['answer', '--stdin'], saved);
+  const imported = async (): Promise<string> => {
+    await run(root, ['answer', '--stdin'], saved);
     return readFileSync(path.join(root, 'design-review.yml'), 'utf8');
   };
-  expect(imported()).toBe(imported());
+  expect(await imported()).toBe(await imported());
 
   await showReview(page, root);
   await setFolds(page, true);
@@ -153,7 +164,7 @@ it('imports what the chair fills in, shows it on the next page, and takes correc
   await input(page, FIX, 'Owner').fill('Cy');
   await input(page, /^Lost/, 'Due').fill('2099-02-01');
   await tick(page, /guideline 4$/, 'Met', '');
-  run(root, ['answer', '--stdin'], await save(page));
+  await run(root, ['answer', '--stdin'], await save(page));
   await showReview(page, root);
   expect(await status(page)).toBe('');
   expect(await input(page, /guideline 4$/, 'Met').isChecked()).toBe(true);
@@ -210,7 +221,7 @@ it('keeps input across reloads, tabs and changed code, and out of a repository o
   expect(await savedEntries(page)).toEqual(entries);
   await press(page, 'Keep mine');
   expect(await savedEntries(page)).not.toEqual(entries);
-  run(root, ['answer', '--stdin'], await save(page));
+  await run(root, ['answer', '--stdin'], await save(page));
   await showReview(page, root);
   expect(await status(page)).toBe('');
   await press(page, 'Discard');
@@ -228,7 +239,7 @@ it('saves although storage is blocked, and warns of it', async () => {
 
 it('shows the recorded choice, and no dead controls, without scripts', async () => {
   const { page, root } = await start({ javaScriptEnabled: false });
-  run(root, ['answer', '--meeting', 'approved', '--by', 'Bo']);
+  await run(root, ['answer', '--meeting', 'approved', '--by', 'Bo']);
   await showReview(page, root);
   expect(await page.locator('label:has(:checked):visible').allInnerTexts()).toEqual(['Approved']);
   expect(await page.locator('main :is(input, button):enabled:visible').count()).toBe(0);
@@ -247,8 +258,8 @@ it('answers a group at once, except for a place with its own answer', async () =
   await page.getByLabel('Chair').fill('Ann');
   const [download] = await Promise.all([page.waitForEvent('download'), press(page, 'Save answers')]);
   const file = await download.path();
-  run(root, ['answer', '--import', file]);
-  run(root, ['answer', '--import', file]);
+  await run(root, ['answer', '--import', file]);
+  await run(root, ['answer', '--import', file]);
   const review = await reviewOf(root);
   expect(placesOf(review).map(({ state }) => state)).toEqual(['risk', 'settled', 'risk', 'risk']);
   expect(review.reviewerRisks).toMatchObject([{ what: 'Mail is lost', severity: 'high', due: '2099-01-31' }]);
@@ -262,7 +273,7 @@ it('counts an answer once it is complete, and saves the others meanwhile, even w
   expect(await page.innerText('#answered')).toMatch(/^0 of/);
   await input(page, RACE, 'Risk').check();
   expect(await page.innerText('#answered')).toMatch(/^1 of/);
-  run(root, ['answer', '--stdin'], await save(page, ''));
+  await run(root, ['answer', '--stdin'], await save(page, ''));
   expect(await page.innerText('#save')).toMatch(/Saved 1 answer[^]+names no chair[^]+cancellations is kept.+Say why/);
   const { reviewerRisks, progress } = await reviewOf(root);
   expect(reviewerRisks).toMatchObject([{ what: expect.stringContaining('checks `orders.status`') as string, severity: 'medium' }]);

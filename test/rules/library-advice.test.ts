@@ -1,4 +1,3 @@
-// @module-tag sampled
 import { describe, expect, it } from 'vitest';
 import type { Finding } from '../../rules/finding.ts';
 import { findingsOf } from '../support/run-case.ts';
