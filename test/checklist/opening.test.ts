@@ -135,7 +135,7 @@ describe('the lines of a place', () => {
       expect(key(lines[0])).toBe(key(at));
       expect(lines.map(key)).toEqual(expect.arrayContaining(also.map(key)));
     }
-    const { id } = asked.find(({ kind }) => kind === 'failure-continues');
+    const id = String(asked.find(({ kind }) => kind === 'failure-continues')?.id);
     const { fingerprint } = review.findings.find(({ rule }) => rule === 'no-early-ack');
     expect(review.pageProblems.find((one) => one.id === 'early-ack').places).toMatchObject([
       { repeatedBy: [id], fingerprints: [fingerprint] },

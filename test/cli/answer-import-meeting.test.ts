@@ -128,7 +128,7 @@ it.each(['src/join.js:999', 'the gateway', '../outside.js:1'])(
       await saved(root, { [ADDED]: { ...risk, location: 'join.js:6' } }),
     ];
     expect(await imported(root, wrong)).toContain('without a place');
-    const [recorded] = (await reviewOf(root)).reviewerRisks;
+    const [recorded] = (await reviewOf(root)).reviewerRisks ?? [];
     expect(recorded).toMatchObject({ id: ADDED, guideline: 3, what: risk.title, owner: 'ops', due: risk.due });
     expect(recorded.reason).toContain(location);
     await imported(root, right);

@@ -17,7 +17,7 @@ export function tallyOf(...chapters: readonly Chapter[]): Tally {
 
 /** Empty without a rating, or for a draft. */
 export function ratingOf({ guideline: { rating } }: Chapter): string {
-  return rating === undefined || rating.proposed ? '' : rating.rating;
+  return rating && !rating.proposed ? rating.rating : '';
 }
 
 /** For a link that takes the colour of the guideline's rating, or else of the worst that is open under it. */
