@@ -57,6 +57,7 @@ export type { Coverage, Effect };
 export interface FileSites {
   readonly path: string;
   readonly deadlines: readonly DeadlineSite[];
+  /** @internal In the published types, it would widen `ListName`. */
   readonly clientCalls?: readonly ClientCall[];
   readonly unseenClients?: readonly UnseenClient[];
   readonly ineffective: readonly IneffectiveOption[];
