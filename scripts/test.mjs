@@ -76,6 +76,15 @@ function summariseSample(tests, slowFiles) {
   summary.push(`Left to \`npm test -- --all\`: ${left}, and further inputs of the tests that ran`);
 }
 
+/** Keeps the marks current. It only advises, because times depend on the machine. */
+function nameUnmarkedFiles(modules) {
+  const total = modules.reduce((sum, module) => sum + module.diagnostic().duration, 0);
+  const isUnmarked = (module) => [...module.children.allTests()].every(({ tags }) => tags.length === 0);
+  for (const module of modules.filter((one) => isUnmarked(one) && one.diagnostic().duration > Math.max(5000, total / 50))) {
+    summary.push(`${module.relativeModuleId} took over 2% of the time: make it cheaper, or mark it (see test/README.md)`);
+  }
+}
+
 function summariseSkipped(tests) {
   const reasons = tests
     .filter((test) => test.result().state === 'skipped' && !isLeftOut(test))
@@ -111,6 +120,7 @@ async function runTests() {
   }
   tally.failed += vitest.state.getUnhandledErrors().length;
   const tests = modules.flatMap((module) => [...module.children.allTests()]);
+  if (isSampled) nameUnmarkedFiles(modules);
   if (isSampled) summariseSample(tests, slowFiles);
   summariseSkipped(tests);
   await vitest.close();
