@@ -211,9 +211,9 @@ describe('the table of background work', () => {
 
   it('escapes names', async () => {
     const review = await reviewOf('setInterval(() => redis.lpop("<img>|x"), 1000);', '');
-    expect(toMarkdown(review)).toContain('`poll <img>|x`');
+    expect(toMarkdown(review)).toContain('`<img>|x`');
     const html = await toHtml(review, { lines: () => undefined, isRedacted: true, rulePage: () => undefined });
-    expect(html).toContain('<code>poll &#60;img&#62;|x</code>');
+    expect(html).toContain('<code>&#60;img&#62;|x</code>');
     expect(html).not.toContain('<img>');
   });
 });

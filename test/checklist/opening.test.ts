@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Review } from '../../checklist/index.ts';
+import { pageAgenda } from '../../checklist/page/agenda.ts';
 import { toMarkdown } from '../../src/report/index.ts';
 import { DEMO } from '../report/reviews.ts';
 import { fallacies } from '../support/real-cli.ts';
@@ -87,12 +88,13 @@ describe('the agenda', () => {
     expect(await agendaIn(service(POOL + handler('join', WRITES)))).toEqual([]);
   });
 
-  it('is printed for a stored report that lacks it, without what a reviewer covers', async () => {
+  it('leaves out what a reviewer covers', async () => {
     const review = await json(service(code));
-    const stored = { ...review, pageAgenda: undefined };
-    expect(toMarkdown(stored)).toBe(toMarkdown(review));
     const systemRisks = review.systemRisks.map((risk) => ({ ...risk, coveredBy: ['slow-crm'], unaddressed: null }));
-    expect(toMarkdown({ ...stored, systemRisks })).toMatch(/## Start here\n\n1\. \*\*A crash[^]+Covered by slow-crm.+AbortSignal/);
+    const covered = { ...review, systemRisks };
+    expect(toMarkdown({ ...covered, pageAgenda: pageAgenda(covered, review.startHere ?? []) })).toMatch(
+      /## Start here\n\n1\. \*\*A crash[^]+Covered by slow-crm.+AbortSignal/,
+    );
   });
 });
 

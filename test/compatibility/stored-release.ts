@@ -98,8 +98,17 @@ export function storedTexts(root: string): [string, string][] {
   return textsIn(parse(answersText(root)), []).filter(([key]) => !/\/(?:at|digest)$/.test(key));
 }
 
+/** Up to 0.9.0, an excerpt showed only the verb of an SQL statement. */
+function withSqlHidden(review: Review): Review {
+  const hide = (line: string): string => line.replace(/'(SELECT|INSERT INTO|UPDATE|DELETE FROM) [^']*'/g, "'$1 …'");
+  return JSON.parse(JSON.stringify(review), (key, value: { lines: string[] }) =>
+    key === 'excerpt' ? { ...value, lines: value.lines.map(hide) } : value,
+  ) as Review;
+}
+
 /** Expects every value of the entries and ratings in a released review, apart from what the tool supplies. */
-export function expectEntriesOf(released: Review, current: Review): void {
+export function expectEntriesOf(released: Review, today: Review): void {
+  const current = withSqlHidden(today);
   // The tool supplies the rank among its own risks, and the question that begins the reason of a hotspot that was answered no.
   const reviewerRisks = released.reviewerRisks.map((risk) => ({
     ...risk,

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { riskOfRule } from '../../checklist/guidelines/risk-kinds.ts';
 import { rules } from '../../rules/registry.ts';
 import { analyse, buildReview, type Review } from '../../src/index.ts';
-import { runCli } from '../support/run-cli.ts';
+import { fallacies } from '../support/real-cli.ts';
 import { scratch } from '../support/scratch.ts';
 import { failures, get, istio, itemOf, lambda, retrying, reviewOf, route, sam, server, service, workload, type Files } from './support.ts';
 
@@ -223,7 +223,7 @@ describe('a review', () => {
 
   it('is the same from the library as from the command line', async () => {
     const root = scratch({ '.git/': '', ...shop });
-    const { stdout } = await runCli(['review', '--format', 'json'], { cwd: root, analyse });
+    const { stdout } = await fallacies(root, 'review', '--format', 'json');
     expect(buildReview(await analyse({ root }), { date: '2026-03-01' })).toEqual(JSON.parse(stdout));
   });
 });
@@ -241,7 +241,7 @@ describe('review --service', () => {
     ['shop', 'there is no service "shop"'],
     ['search', 'not written in JavaScript or TypeScript'],
   ])('refuses %s', async (name, message) => {
-    const { code, stderr } = await runCli(['review', '--service', name], { cwd: scratch({ '.git/': '', ...shop }), analyse });
+    const { code, stderr } = await fallacies(scratch({ '.git/': '', ...shop }), 'review', '--service', name);
     expect(code).toBe(2);
     expect(stderr).toContain(`${message}; choose one of: mail, orders, web`);
   });

@@ -1,7 +1,8 @@
 /** Builds small repositories of services and manifests, and reviews them through the command line. */
 import { expect } from 'vitest';
 import { stringify } from 'yaml';
-import { analyse, type ItemReview, type Review } from '../../src/index.ts';
+import { analyse } from '../../src/engine/analyse.ts';
+import type { ItemReview, Review } from '../../src/index.ts';
 import { runCli } from '../support/run-cli.ts';
 import { violations } from '../support/schemas.ts';
 import { scratch } from '../support/scratch.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { analyse } from '../../src/index.ts';
+import { analyse } from '../../src/engine/analyse.ts';
 import { blindSpots, cartManifest, object, read, values } from '../deployment/read.ts';
 import { runCli } from '../support/run-cli.ts';
 import { scratch } from '../support/scratch.ts';
