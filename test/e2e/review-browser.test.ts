@@ -126,6 +126,13 @@ describe('the HTML report', () => {
     expect(await page.locator('.tile[href="#g4"]').innerText()).toMatch(/1 dismissed\s+Met/);
   });
 
+  it("writes out a hidden character of a risk's title in the action table", async () => {
+    const page = await open(await blankHtml());
+    await page.getByLabel('Risk', { exact: true }).first().check();
+    await page.keyboard.insertText('a\u202Eb');
+    expect(await page.locator('#actions').innerText()).toContain(String.raw`a\u{202e}b`);
+  });
+
   it('prints a place that repeats a finding with that finding', async () => {
     const page = await open(await blankHtml());
     expect(await page.locator('#found-early-ack .place').count()).toBe(1);

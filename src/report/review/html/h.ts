@@ -38,7 +38,9 @@ export function h(tag: string, attributes: Attributes, ...children: readonly Chi
   return trusted(VOID_TAGS.has(tag) ? `<${start}>` : `<${start}>${render(children)}</${tag}>`);
 }
 
-/** JSON for the page's script. No text in it can end the element. */
+/** JSON for the page's script. No text in it can end the element, or hide in the file's source. */
 export function dataScript(id: string, data: object): Html {
-  return h('script', { type: 'application/json', id }, trusted(JSON.stringify(data).replaceAll('<', '\\u003c')));
+  const escaped = (character: string): string =>
+    character.replace(/[^]/g, (unit) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, '0')}`);
+  return h('script', { type: 'application/json', id }, trusted(JSON.stringify(data).replace(/[<\p{Cc}\p{Cf}\p{Zl}\p{Zp}]/gu, escaped)));
 }

@@ -1,15 +1,17 @@
+import { visible } from '../../../../base/visible.ts';
+
 export function all(selector: string, within: ParentNode = document): readonly HTMLElement[] {
   return [...within.querySelectorAll<HTMLElement>(selector)];
 }
 
-/** Text goes in through `append`, so it is never read as markup. */
+/** Text goes in through `append`, so it is never read as markup. Characters that hide are written out. */
 export function create<Tag extends keyof HTMLElementTagNameMap>(
   tag: Tag,
   properties: Partial<HTMLElementTagNameMap[Tag]>,
   ...children: readonly (Node | string)[]
 ): HTMLElementTagNameMap[Tag] {
   const element = Object.assign(document.createElement(tag), properties);
-  element.append(...children);
+  element.append(...children.map((child) => (typeof child === 'string' ? child.replace(/\S+/g, visible) : child)));
   return element;
 }
 
