@@ -6,7 +6,7 @@ import type { CheckReport } from '../../src/report/index.ts';
 import { answersText } from '../support/answer-project.ts';
 import { checkJson, fallacies } from '../support/real-cli.ts';
 import { violations } from '../support/schemas.ts';
-import { decisions, edit, GATES, storedRelease } from './stored-release.ts';
+import { decisions, edit, GATES, storedRelease, withSqlHidden } from './stored-release.ts';
 
 const { released, releasedCheck, copyOfService, review, reviewSinceRelease, mergedPage } = storedRelease('0.2.0', 'shop');
 
@@ -34,7 +34,7 @@ describe('the files of 0.2.0', () => {
   it('keep every answer, risk, draft, dismissal and action, and show no change with --since', async () => {
     const current = await reviewSinceRelease(copyOfService());
     expect(violations('review', current)).toEqual([]);
-    expect(decisions(current)).toEqual(decisions(released));
+    expect(decisions(withSqlHidden(current))).toEqual(decisions(released));
     expect(current.changes).toMatchObject({
       new: [],
       fixed: [],

@@ -99,7 +99,7 @@ export function storedTexts(root: string): [string, string][] {
 }
 
 /** Up to 0.9.0, an excerpt showed only the verb of an SQL statement. */
-function withSqlHidden(review: Review): Review {
+export function withSqlHidden(review: Review): Review {
   const hide = (line: string): string => line.replace(/'(SELECT|INSERT INTO|UPDATE|DELETE FROM) [^']*'/g, "'$1 …'");
   return JSON.parse(JSON.stringify(review), (key, value: { lines: string[] }) =>
     key === 'excerpt' ? { ...value, lines: value.lines.map(hide) } : value,

@@ -13,7 +13,7 @@ describe('the review', () => {
     ['a', false],
   ])('with calls to hosts a and %s, counts another dependency in the title: %s', async (host, counts) => {
     const { systemRisks = [] } = await calling('https://a.acme.dev/x', `https://${host}.acme.dev/y`);
-    expect(systemRisks.find(({ id }) => id === 'no-timeout')?.what.endsWith('concern 1 more dependency.')).toBe(counts);
+    expect(systemRisks.find(({ id }) => id === 'no-timeout')?.what.endsWith('affects 1 more dependency.')).toBe(counts);
   });
 
   it.each([
