@@ -4,6 +4,7 @@ import { callersOf } from '../../../link/callgraph/callers.ts';
 import { search } from '../../../link/dataflow/index.ts';
 import { arrayElements } from '../../../link/ir/literals.ts';
 import { ALIAS, OBJECT, operands, OPERATOR, rootOf, type Edges } from '../../../link/ir/operands.ts';
+import { defineQuery } from '../../../link/query/query.ts';
 import type { Ref } from '../../../link/values/abstract.ts';
 import { fieldIn, fieldsOf } from '../../../link/values/fields.ts';
 import { frameOf } from '../../../link/values/frames.ts';
@@ -16,13 +17,16 @@ import { argumentsAt, memberPathKeys, type MemberPath } from '../statements/call
  * and so does a constant. `card:${id}:${requestId}` does not. Of a list of keys, one is enough.
  */
 export function keyCovers(program: Program, key: readonly Ref[], record: readonly Ref[]): boolean {
-  const { names, hasList } = inputsOf(program, key, false);
+  const { names, hasList } = knownInputs(program, key, false);
   if (names.length === 0) return true;
   return [false, true].some((followsCallers) => {
-    const selecting = inputsOf(program, record, followsCallers).names;
-    return hasList ? names.some((name) => selecting.includes(name)) : names.every((name) => selecting.includes(name));
+    const selecting = knownInputs(program, record, followsCallers).byName;
+    return hasList ? names.some((name) => selecting.has(name)) : names.every((name) => selecting.has(name));
   });
 }
+
+/** Each lock of a transaction is compared with each of its reads. */
+const knownInputs = defineQuery(inputsOf, { variant: (_program, _values, followsCallers) => followsCallers });
 
 /** The parameters and call results that vary in the key and not in `others`. */
 export function uncoveredInputs(program: Program, key: readonly Ref[], others: readonly Ref[]): readonly Ref[] {
