@@ -8,7 +8,8 @@ async function bundleForBrowser(file) {
   const { build } = await import('rolldown');
   const transform = { target: 'es2022' };
   const { output } = await build({ input: file, platform: 'browser', transform, write: false, output: { minify: true, comments: false } });
-  return output[0].code;
+  // The minifier unescapes the tabs in strings, and a report holds no control character.
+  return output[0].code.replaceAll('\t', '\\t');
 }
 
 /** Line ends are dropped too: a browser would normalise them, and the hash in the security policy would no longer match. */
