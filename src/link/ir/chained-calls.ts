@@ -1,22 +1,28 @@
 /** Follows a builder such as `request.get(url).timeout(ms).retry(2)` forwards from its first call. */
 import type { CallEvent, ValueId } from '../../extract/file-facts.ts';
-import type { FileUnit } from './unit.ts';
+import { defineLocalQuery } from '../query/query.ts';
+import { append, type FileUnit } from './unit.ts';
 
 /** The method calls on the call's result and on their results, also through variables. */
 export function chainedCalls(unit: FileUnit, call: CallEvent): readonly CallEvent[] {
-  const chain: CallEvent[] = [];
-  const results = new Set([call.result]);
-  for (const candidate of unit.facts.calls) {
-    const callee = unit.facts.values[candidate.callee];
-    if (callee?.kind !== 'member' || !(results.has(callee.object) || isVariableHolding(unit, callee.object, results))) continue;
-    chain.push(candidate);
-    results.add(candidate.result);
+  const methods = methodsByReceiver(unit);
+  const chain = new Set(methods.get(call.result));
+  for (const link of chain) {
+    for (const next of methods.get(link.result) ?? []) if (next.id > link.id) chain.add(next);
   }
-  return chain;
+  return [...chain].sort((a, b) => a.id - b.id);
 }
 
-function isVariableHolding(unit: FileUnit, id: ValueId, results: ReadonlySet<ValueId>): boolean {
-  const value = unit.facts.values[id];
-  if (value?.kind !== 'variable' && value?.kind !== 'merge') return false;
-  return unit.facts.bindings[value.binding]?.writes.some((write) => results.has(write.value)) ?? false;
-}
+/** A call on a variable is also listed under each value that the variable is given. */
+const methodsByReceiver = defineLocalQuery(({ facts }: FileUnit): ReadonlyMap<ValueId, readonly CallEvent[]> => {
+  const methods = new Map<ValueId, CallEvent[]>();
+  for (const call of facts.calls) {
+    const callee = facts.values[call.callee];
+    if (callee?.kind !== 'member') continue;
+    append(methods, callee.object, call);
+    const receiver = facts.values[callee.object];
+    if (receiver?.kind !== 'variable' && receiver?.kind !== 'merge') continue;
+    for (const { value } of facts.bindings[receiver.binding]?.writes ?? []) append(methods, value, call);
+  }
+  return methods;
+});

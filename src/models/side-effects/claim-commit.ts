@@ -2,7 +2,7 @@
 import type { Program } from '../../link/values/program.ts';
 import { bestDuplicateCheck, isInBatch } from './duplicate-check.ts';
 import { connectionOf, isResolvedConnection, runsOn, type Connection } from './holds/connections.ts';
-import { sessionHoldsAt } from './holds/session-holds.ts';
+import { holdsAnything } from './holds/session-holds.ts';
 import type { ReachedEffect, ReachedEffects } from './reached.ts';
 import type { Attempt } from './requests/fresh-values.ts';
 import { pathOf } from './idempotency/effect-order.ts';
@@ -22,7 +22,7 @@ export function isClaimedApart(program: Program, write: ReachedEffect, work: Rea
   const areShared = isShared(ofClaim) && isShared(ofWrite);
   if (areShared && operation === 'insert') return false;
   if (runsOn(ofClaim, ofWrite) === 'no') return true;
-  return areShared && !pathOf(write).some((hop) => sessionHoldsAt(program, hop).length > 0);
+  return areShared && !pathOf(write).some((hop) => holdsAnything(program, hop));
 }
 
 function isShared(connection: Connection): boolean {

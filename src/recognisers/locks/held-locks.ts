@@ -8,8 +8,10 @@ import { directCalls, functionArguments, hasCallback, isUsedAsPromise } from '..
 import { methodName } from '../../link/ir/chain.ts';
 import { enclosing, isInFinally } from '../../link/ir/enclosing.ts';
 import { contains } from '../../link/ir/span.ts';
+import type { FileUnit } from '../../link/ir/unit.ts';
 import { lastOfChain } from '../../models/calls/index.ts';
 import { defineQuery } from '../../link/query/query.ts';
+import { traced } from '../../link/query/truncation.ts';
 import { SHARED_LOCK_MODE } from '../../link/sql/isolation.ts';
 import { enteredFunctions, finalUses, waitsForCallback } from '../../models/side-effects/statements/callback-uses.ts';
 import { defineHeld } from '../../models/side-effects/holds/held.ts';
@@ -41,9 +43,16 @@ export const lockedAt = defineHeld((program, ref): readonly HeldLock[] => {
   const { unit, call } = ref;
   const runner = callbackEdgeOf(functionOf(ref));
   const around = [...(runner ? [runner] : []), ...decoratorsAround(ref)];
-  const earlier = directCalls(unit, call.function).filter((one) => mayPrecede(unit, one, call));
+  const earlier = possibleLocksAmong(program, directCalls(unit, call.function), unit).filter((one) => mayPrecede(unit, one, call));
   return [...around.flatMap((at) => lockAround(program, at)), ...earlier.flatMap((one) => lockBefore(program, { unit, call: one }, call))];
 }, outlivesCaller);
+
+/** A call whose analysis reaches a limit stays in the list, so that the limit marks only the calls after it. */
+const possibleLocksAmong = defineQuery((program: Program, calls: readonly CallEvent[], unit: FileUnit): readonly CallEvent[] =>
+  calls.filter(
+    (call) => traced(() => lockByName({ unit, call }).length > 0 || lockTakenBy(program, { unit, call }) !== undefined) !== false,
+  ),
+);
 
 const lockTakenBy = defineQuery(
   (program: Program, ref: CallRef): Acquisition | undefined => {

@@ -10,6 +10,9 @@ export type Coverage = 'all' | 'some' | 'none';
 /** `accepts` selects the holds that count, such as the locks on one key. */
 export type HeldQuery<Hold> = (program: Program, ref: CallRef, accepts?: (hold: Hold) => boolean) => Coverage;
 
+/** `own` replaces the holds at the call itself, for a caller that knows which of them can pass. */
+type NarrowedQuery<Hold> = (program: Program, ref: CallRef, accepts?: (hold: Hold) => boolean, own?: readonly Hold[]) => Coverage;
+
 /** The summary of all call paths into a function. */
 interface Holders {
   /** On each path, the nearest call at which anything is held. */
@@ -24,7 +27,7 @@ interface Holders {
 export function defineHeld<Hold>(
   findHolds: (program: Program, ref: CallRef) => readonly Hold[],
   isDetached: (ref: CallRef) => boolean = () => false,
-): HeldQuery<Hold> {
+): NarrowedQuery<Hold> {
   const holdsAt = defineQuery((program: Program, { unit, call }: CallRef) => findHolds(program, { unit, call }), {
     key: (_program, ref) => ref.call,
   });
@@ -49,12 +52,12 @@ export function defineHeld<Hold>(
     },
   );
 
-  return (program, start, accepts = () => true) => {
+  return (program, start, accepts = () => true, own = holdsAt(program, start)) => {
     let isHeld = false;
     let isMissed = false;
     const queue = new Map([[start.call, start]]);
     for (const ref of queue.values()) {
-      if (holdsAt(program, ref).some((hold) => accepts(hold))) {
+      if ((ref === start ? own : holdsAt(program, ref)).some((hold) => accepts(hold))) {
         isHeld = true;
         isMissed ||= ref !== start && isDetached(ref);
         continue;

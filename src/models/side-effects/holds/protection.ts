@@ -26,7 +26,7 @@ export function heldProtectionOf(program: Program, update: Update, locks: HeldQu
   const isKeyValue = update.read.callee.library.category === 'cache';
   const byStore = isKeyValue
     ? heldThroughout(program, update, sessionHeldAt, (hold) => watchProtects(program, update, hold))
-    : transactionProtects(program, update, sessionHeldAt);
+    : transactionProtects(program, update, (_program, site, accepts) => sessionHeldAt(program, site, accepts, update.read));
   if (byStore === 'yes') return isKeyValue ? 'watch' : 'isolation';
   const record = recordKeysOf(program, update.read);
   const byLock = heldThroughout(program, update, locks, ({ key }) => provedIf(key !== undefined && keyCovers(program, key, record)));
@@ -37,12 +37,13 @@ export function heldProtectionOf(program: Program, update: Update, locks: HeldQu
 /** Whether a transaction protects the write on the one call path that its frame records. */
 export function isProtectedByTransaction(program: Program, write: Access): Certainty {
   if (write.callee.library.category !== 'database') return 'no';
-  const holds = knownCallPath(write.ref).flatMap((ref) => sessionHoldsAt(program, ref));
+  const holdsFor = (read?: Access): readonly SessionHold[] => knownCallPath(write.ref).flatMap((ref) => sessionHoldsAt(program, ref, read));
+  const holds = holdsFor();
   if (!holds.some(({ kind }) => kind === 'transaction')) return 'no';
   const earlier = earlierReadOf(program, write);
   const read = typeof earlier === 'object' ? earlier : write;
   // An earlier write protects only what is read after it.
-  const relevant = holds.filter(({ kind }) => kind !== 'write' || read !== write);
+  const relevant = read === write ? holds.filter(({ kind }) => kind !== 'write') : holdsFor(read);
   return transactionProtects(program, { site: write.ref, read, write: write.ref }, (_program, _ref, accepts = () => true) =>
     relevant.some(accepts) ? 'all' : 'none',
   );

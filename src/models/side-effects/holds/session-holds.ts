@@ -6,7 +6,7 @@ import { directCalls } from '../../../link/ir/calls.ts';
 import { isInCatch } from '../../../link/ir/enclosing.ts';
 import { isWaitedFor } from '../../calls/index.ts';
 import { limits } from '../../../link/query/limits.ts';
-import { defineCallQuery, defineFunctionQuery } from '../../../link/query/query.ts';
+import { defineCallQuery, defineFunctionQuery, defineQuery } from '../../../link/query/query.ts';
 import { REFUSABLE_LOCK } from '../../../link/sql/isolation.ts';
 import type { CallRef, FunctionValue } from '../../../link/values/abstract.ts';
 import type { Program } from '../../../link/values/program.ts';
@@ -14,8 +14,10 @@ import { callName } from '../../../link/values/words.ts';
 import { transactionAt } from '../../transaction-controls.ts';
 import type { MissValue } from '../results/miss-values.ts';
 import { callbackUses, enteredFunctions, waitsForCallback } from '../statements/callback-uses.ts';
+import type { Access } from '../statements/operation.ts';
+import { tableNameOf } from '../statements/selectors.ts';
 import { connectionOf, connectionOpenedBy, runsOn, type Connection } from './connections.ts';
-import { defineHeld } from './held.ts';
+import { defineHeld, type Coverage } from './held.ts';
 import {
   alwaysCompletes,
   decoratorsAround,
@@ -27,22 +29,46 @@ import {
   type Hold,
 } from './hold-order.ts';
 import { sessionCommandAt, statementText, transactionRunBy, type SessionCommand } from './session-commands.ts';
+import { commandsConcerning } from './written-tables.ts';
 
 /** `ref` is the command itself, which may be in a helper. */
 export type SessionHold = SessionCommand & Hold & { readonly ref: CallRef };
 
-/** Whether a transaction, database lock or watched key is held on all, some or none of the call paths to a call. */
-export const sessionHeldAt = defineHeld((program, ref) => sessionHoldsAt(program, ref), outlivesCaller);
+const heldOnPaths = defineHeld((program, ref) => holdsAt(program, ref, 0), outlivesCaller);
 
-/** What the call's own function has taken, and what the wrapper or decorator that runs it provides. */
-export function sessionHoldsAt(program: Program, ref: CallRef, depth = 0): readonly SessionHold[] {
+/** Whether a transaction, database lock or watched key is held on all, some or none of the call paths to a call. */
+export function sessionHeldAt(program: Program, ref: CallRef, accepts?: (hold: SessionHold) => boolean, read?: Access): Coverage {
+  return heldOnPaths(program, ref, accepts, ownHolds(program, ref, read));
+}
+
+const ownHolds = defineQuery(
+  (program: Program, { unit, call }: CallRef, read: Access | undefined) => sessionHoldsAt(program, { unit, call }, read),
+  { key: (_program, { call }) => call, variant: (_program, _ref, read) => read !== undefined && (tableNameOf(read) ?? '') },
+);
+
+/**
+ * What the call's own function has taken, and what the wrapper or decorator that runs it provides. The function's plain writes lock
+ * only their own rows, so they are left out unless they are on the table of `read`.
+ */
+export function sessionHoldsAt(program: Program, ref: CallRef, read?: Access): readonly SessionHold[] {
+  return holdsAt(program, ref, 0, (commands) => commandsConcerning(program, commands, read));
+}
+
+/** Whether anything may be held at a call, even by a plain write. */
+export function holdsAnything(program: Program, ref: CallRef): boolean {
+  return holdsAt(program, ref, 0).length > 0;
+}
+
+type Selection = (commands: readonly SessionHold[]) => readonly SessionHold[];
+
+function holdsAt(program: Program, ref: CallRef, depth: number, select: Selection = (all) => all): readonly SessionHold[] {
   const { unit, call, frame } = ref;
   const fn = { ...functionOf(ref), frame };
   const runner = callbackEdgeOf(fn);
   const provided = [...(runner ? [{ ...runner, frame }] : []), ...decoratorsAround(ref)].flatMap((one) =>
     providedBy(program, one, fn, depth),
   );
-  const earlier = commandsOf(program, fn, depth)
+  const earlier = select(commandsOf(program, fn, depth))
     .filter(({ at }) => mayPrecede(unit, at.call, call))
     .map((hold) => {
       const { refusal } = refusalAt(program, hold.ref);
@@ -124,7 +150,7 @@ function providedBy(program: Program, runner: CallRef, callback: FunctionRef, de
   const perUse = uses.map(({ ref, isInvocation }) => [
     ...knownCallPath(ref)
       .filter(({ frame }) => frame === ref.frame)
-      .flatMap((one) => sessionHoldsAt(program, one, depth + 1)),
+      .flatMap((one) => holdsAt(program, one, depth + 1)),
     ...(isInvocation ? [] : providedBy(program, ref, callback, depth + 1)),
   ]);
   const own = uses.length === 0 ? transactionRunBy(program, runner) : undefined;

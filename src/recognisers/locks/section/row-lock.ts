@@ -17,11 +17,11 @@ export function rowLockProtects(visit: Visit, write: SideEffect): Certainty {
   const { program, rowLock: read } = visit;
   const path = [...visit.callPath, write.ref];
   if (read === undefined || !holdsRowLock(visit, path)) return 'no';
-  const holds = holdsAlong(program, path);
+  const holds = holdsAlong(program, path, read);
   const isStatement = write.callee.library.category === 'database';
   const update = { site: path[0] ?? write.ref, read, write: isStatement ? write.ref : read.ref };
   const byTransaction = transactionProtects(program, update, (_program, site, accepts = () => true) =>
-    holds.some(accepts) ? 'all' : sessionHeldAt(program, site, accepts),
+    holds.some(accepts) ? 'all' : sessionHeldAt(program, site, accepts, read),
   );
   return allOf(byTransaction, provedIf(isStatement && holds.some(({ ref, isCertain }) => ref.call === read.ref.call && isCertain)));
 }
@@ -47,8 +47,8 @@ function isLibraryValue(program: Program, ref: Ref): boolean {
   return program.evaluate(ref).is === 'library';
 }
 
-export function holdsAlong(program: Program, path: CallPath): readonly SessionHold[] {
+export function holdsAlong(program: Program, path: CallPath, read?: SideEffect): readonly SessionHold[] {
   return path
     .flatMap((ref) => [ref, ...enclosingCallbackCalls(ref.unit, ref.call, 0).map((call) => ({ ...ref, call }))])
-    .flatMap((ref) => sessionHoldsAt(program, ref));
+    .flatMap((ref) => sessionHoldsAt(program, ref, read));
 }
