@@ -24,6 +24,16 @@ function clientFactory(size: number): Record<string, string> {
   return files;
 }
 
+/** Each function passes its client through one helper, which so leads back to all the others. */
+function passedClient(size: number): Record<string, string> {
+  const write = (index: number): string =>
+    `export async function add${index}(trx: Knex, row: object) { await table(trx, 't').insert(row); }`;
+  return {
+    'table.ts': "import type { Knex } from 'knex';\nexport function table(client: Knex, name: string) { return client(name); }\n",
+    'index.ts': `import type { Knex } from 'knex';\nimport { table } from './table';\n${APP}${lines(size, write)}`,
+  };
+}
+
 /** Each step of one job looks for a row, stops if it is there, and inserts it. */
 function lookupsAndWrites(size: number): Record<string, string> {
   const step = (index: number): string => `if (await db('lines').where({ shop: job.data.shop, ref: job.data.r${index} }).first()) return;
@@ -41,6 +51,7 @@ await trx('t${index}').where({ id }).update({ total: r${index}.total + 1 });`;
 
 export const DATABASE_SHAPES: readonly Shape[] = [
   { id: 'client-factory', size: 250, factor: 4, findings: 0, files: clientFactory },
+  { id: 'passed-client', size: 250, factor: 4, findings: 0, files: passedClient },
   { id: 'lookups-and-writes', size: 25, factor: 4, findings: 0, files: lookupsAndWrites },
   { id: 'updates-in-transaction', size: 50, factor: 4, files: updatesInTransaction },
 ];

@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { writeFiles } from '../../bench/rewrites/write-files.ts';
+import { DATABASE_SHAPES } from '../../bench/scale/database-shapes.ts';
 import { SHAPES, type Shape } from '../../bench/scale/shapes.ts';
 import { UNUSED_SHAPES } from '../../bench/scale/unused-shapes.ts';
 import { analyse } from '../../src/engine/analyse.ts';
@@ -12,7 +13,7 @@ import { provenanceOf } from '../../src/engine/provenance.ts';
 const MANIFEST = JSON.stringify({ name: 'service', private: true, dependencies: { axios: '1.7.0', express: '4.19.0' } });
 const shapes = [...SHAPES, ...UNUSED_SHAPES].filter(({ id }) => ['awaits', 'imports', 'unreached'].includes(id));
 
-/** The query steps of the rules, the hotspots and the inventory. */
+/** The query steps of the rules, the hotspots, the inventory and the search for unknown packages. */
 async function stepsAt(shape: Shape, size: number): Promise<number> {
   const root = mkdtempSync(path.join(tmpdir(), 'fallacies-growth-'));
   onTestFinished(() => {
@@ -20,14 +21,21 @@ async function stepsAt(shape: Shape, size: number): Promise<number> {
   });
   const sources = Object.entries(shape.files(size)).map(([name, text]) => [`src/${name}`, text] as const);
   writeFiles(root, [['package.json', MANIFEST], ...sources]);
-  const analysis = await analyse({ root, contexts: ['server'], hotspots: true });
+  const analysis = await analyse({
+    root,
+    contexts: ['server'],
+    hotspots: true,
+    ...(DATABASE_SHAPES.includes(shape) && { rules: ['no-lost-update', 'require-idempotency-key'] }),
+  });
   expect(analysis.findings).toHaveLength(shape.findings ?? size);
   const world = provenanceOf(analysis)?.world;
   const files = sources.map(([name]) => name);
   expect(world?.inventory({ files, searched: files }).warnings).toEqual([]);
+  const topology = world.topology(files);
+  expect(files.flatMap((file) => topology.unknownImportsIn(file))).toEqual([]);
   return world?.steps.total ?? NaN;
 }
 
-it.each(shapes)('takes steps in proportion to the size of $id', async (shape) => {
+it.each([...shapes, ...DATABASE_SHAPES])('takes steps in proportion to the size of $id', async (shape) => {
   expect((await stepsAt(shape, 200)) / (await stepsAt(shape, 20))).toBeLessThan(11);
 });

@@ -1,9 +1,10 @@
 /** Which functions of its imported files a service may run. A mention of the name is enough, since not every call resolves. */
+import { remembering } from '../../base/memoise-by-key.ts';
 import type { FunctionFacts, Span } from '../../extract/file-facts.ts';
 import { callersOf, factsOf, functionOf, type FunctionRef } from '../../link/callgraph/callers.ts';
 import { search } from '../../link/dataflow/index.ts';
 import { contains } from '../../link/ir/span.ts';
-import type { FileUnit } from '../../link/ir/unit.ts';
+import { append, type FileUnit } from '../../link/ir/unit.ts';
 import { defineLocalQuery } from '../../link/query/query.ts';
 import { containingObjectOf } from '../../link/values/annotations.ts';
 import type { Program } from '../../link/values/program.ts';
@@ -13,12 +14,19 @@ import type { ServiceCode } from './facts.ts';
 export function mayRunTest(program: Program, { files, entries, unserved, owns }: ServiceCode): (fn: FunctionRef) => boolean {
   const units = [...files].flatMap((path) => program.unit(path) ?? []);
   const answers = new Map<FunctionFacts | undefined, boolean>();
+  let served: ReadonlySet<Span> | undefined;
+  let mentioning: ReadonlyMap<string, readonly FileUnit[]> | undefined;
+  const mentionsOf = remembering((name: string) => {
+    mentioning ??= unitsByMention(units);
+    return (mentioning.get(name) ?? []).flatMap((unit) => functionsMentioning(unit, name));
+  });
 
   function isRoot(fn: FunctionRef): boolean {
     const facts = factsOf(fn);
     if (facts === undefined || facts.kind === 'module') return true;
     if (owns(fn.unit.path) && !unserved.some(({ functions }) => functions.has(facts.span))) return true;
-    return answers.get(facts) ?? entries.some(({ functions }) => functions.has(facts.span));
+    served ??= new Set(entries.flatMap(({ functions }) => [...functions]));
+    return answers.get(facts) ?? served.has(facts.span);
   }
 
   function isUnservedHandler({ path, facts }: FileUnit, { decorators }: FunctionFacts): boolean {
@@ -32,7 +40,7 @@ export function mayRunTest(program: Program, { files, entries, unserved, owns }:
     const callers = callersOf(program, fn);
     const mayRunUnnamed = escapes(fn.unit, facts) || (callers.length === 0 && mayBeHook(fn.unit, facts));
     if (mayRunUnnamed && !isUnservedHandler(fn.unit, facts)) return [{ unit: fn.unit, function: facts.parent ?? 0 }];
-    const mentions = namesOf(fn.unit, facts).flatMap((name) => units.flatMap((unit) => functionsMentioning(unit, name)));
+    const mentions = namesOf(fn.unit, facts).flatMap((name) => mentionsOf(name));
     return [...callers.filter(({ unit }) => files.has(unit.path)).map(functionOf), ...mentions];
   }
 
@@ -68,6 +76,12 @@ function namesOf({ facts, index }: FileUnit, { name = '', value }: FunctionFacts
     members.flatMap((one) => (one.kind === 'property' && one.value === value ? [one.key] : [])),
   );
   return [...new Set([name, ...keys, ...exported])];
+}
+
+function unitsByMention(units: readonly FileUnit[]): ReadonlyMap<string, readonly FileUnit[]> {
+  const index = new Map<string, FileUnit[]>();
+  for (const unit of units) for (const name of mentionsIn(unit).keys()) append(index, name, unit);
+  return index;
 }
 
 function functionsMentioning(unit: FileUnit, name: string): readonly FunctionRef[] {

@@ -8,6 +8,7 @@ import { search } from '../../link/dataflow/index.ts';
 import { isDistinctiveMethod } from '../../link/heuristics/package-uses.ts';
 import { ALIAS, operands } from '../../link/ir/operands.ts';
 import type { FileUnit } from '../../link/ir/unit.ts';
+import { defineQuery } from '../../link/query/query.ts';
 import { annotationsIn } from '../../link/values/annotations.ts';
 import type { Program } from '../../link/values/program.ts';
 import { returnsOf } from '../../link/values/result.ts';
@@ -32,20 +33,38 @@ interface Access {
   readonly path: readonly string[];
 }
 
-/** The packages that a value may come from. */
+/** The uncatalogued packages that a value may come from. */
 export function packageOriginsOf(program: Program, unit: FileUnit, id: ValueId): readonly PackageOrigin[] {
-  const { visited } = search<Access>([{ unit, of: id, path: [] }], {
-    key: (at) => [at.unit.path, at.of, at.path[0], at.path[1]].join(),
-    next: (at) => {
-      if (at.path.length > LONGEST_PATH) return [];
-      if (typeof at.of === 'string') return throughModule(program, at, at.of);
-      return [...throughValue(program, at, at.unit.facts.values[at.of]), ...throughType(at, annotationsIn(at.unit).get(at.of))];
-    },
-  });
-  return visited.flatMap(({ unit: importer, of, path }) => {
-    const target = typeof of === 'string' ? program.binder.resolve(importer.path, of) : undefined;
-    return target?.kind === 'package' ? [{ package: target.name, module: target.name + target.subpath, path }] : [];
-  });
+  const reached = accessesBehind({ unit, of: id, path: [] }, (at) => (asksCallers(at) ? importsBehind : sourcesOfAccess)(program, at));
+  return reached.flatMap((at) => originAt(program, at) ?? []);
+}
+
+/** A client that passes through a helper leads to every caller of that helper, and every use of its result leads there again. */
+const importsBehind = defineQuery(
+  (program: Program, parameter: Access): readonly Access[] =>
+    accessesBehind(parameter, (at) => sourcesOfAccess(program, at)).filter((at) => originAt(program, at) !== undefined),
+  { key: (_program, { unit, of, path }) => JSON.stringify([unit.path, of, path]) },
+);
+
+function asksCallers({ unit, of, path }: Access): boolean {
+  return typeof of !== 'string' && unit.facts.values[of]?.kind === 'parameter' && isDistinctiveMethod(path.at(-1) ?? '');
+}
+
+function accessesBehind(start: Access, next: (at: Access) => readonly Access[]): readonly Access[] {
+  return search([start], { key: (at) => [at.unit.path, at.of, at.path[0], at.path[1]].join(), next }).visited;
+}
+
+function sourcesOfAccess(program: Program, at: Access): readonly Access[] {
+  program.effort.step();
+  if (at.path.length > LONGEST_PATH) return [];
+  if (typeof at.of === 'string') return throughModule(program, at, at.of);
+  return [...throughValue(program, at, at.unit.facts.values[at.of]), ...throughType(at, annotationsIn(at.unit).get(at.of))];
+}
+
+function originAt(program: Program, { unit, of, path }: Access): PackageOrigin | undefined {
+  const target = typeof of === 'string' ? program.binder.resolve(unit.path, of) : undefined;
+  if (target?.kind !== 'package' || program.catalog.knowsPackage(target.name)) return undefined;
+  return { package: target.name, module: target.name + target.subpath, path };
 }
 
 function throughValue(program: Program, at: Access, value: Value | undefined): readonly Access[] {
@@ -111,7 +130,7 @@ function throughClass(at: Access, facts: ClassFacts | undefined): readonly Acces
 function throughParameter(program: Program, at: Access, { function: fn, index }: Extract<Value, { kind: 'parameter' }>): readonly Access[] {
   const { unit, path } = at;
   const typed = throughType(at, unit.facts.functions[fn]?.parameters[index]?.type);
-  if (!isDistinctiveMethod(path.at(-1) ?? '')) return typed;
+  if (!asksCallers(at)) return typed;
   const taker = unit.index.passedTo.get(fn)?.call;
   if (taker !== undefined && path.length === 1) return [...typed, { unit, of: taker.result, path }];
   const passed = callersOf(program, { unit, function: fn }).flatMap(({ unit: caller, call }) =>

@@ -10,7 +10,7 @@ import { nearestFunctionName } from '../../link/ir/functions.ts';
 import { ALIAS } from '../../link/ir/operands.ts';
 import { isPromiseClass } from '../../link/ir/promise.ts';
 import { locate, type FileUnit } from '../../link/ir/unit.ts';
-import { defineLocalQuery } from '../../link/query/query.ts';
+import { defineLocalQuery, defineQuery } from '../../link/query/query.ts';
 import { isSqlStatement } from '../../link/sql/statement-start.ts';
 import type { Abstract, CallRef } from '../../link/values/abstract.ts';
 import { calleeOf } from '../../link/values/callee.ts';
@@ -45,13 +45,13 @@ interface Candidate {
 }
 
 /** The calls, decorators and base classes that come from unknown packages, also through other files. */
-export function packageUsesIn(program: Program, unit: FileUnit): readonly PackageUse[] {
-  return candidatesIn(unit).flatMap((candidate) =>
+export const packageUsesIn = defineQuery((program: Program, unit: FileUnit): readonly PackageUse[] =>
+  candidatesIn(unit).flatMap((candidate) =>
     packageOriginsOf(program, unit, candidate.id)
       .filter((origin) => isUnknownPackage(program, origin.package))
       .map((origin) => useOf(program, unit, candidate, origin)),
-  );
-}
+  ),
+);
 
 function candidatesIn(unit: FileUnit): readonly Candidate[] {
   const { calls, classes, functions, values } = unit.facts;
