@@ -4,14 +4,13 @@ import { cpSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { Browser, BrowserContextOptions, Locator, Page } from 'playwright-core';
-import { afterAll, afterEach, beforeAll, beforeEach, expect, it, onTestFinished } from 'vitest';
+import { afterEach, beforeAll, beforeEach, expect, it, onTestFinished } from 'vitest';
 import { analyse } from '../../src/engine/analyse.ts';
 import { DEMO } from '../report/reviews.ts';
 import { isBrowserMissing, launchChromium, seriousViolations, skipWithoutBrowser } from '../support/browser.ts';
-import { GIT_ENV } from '../support/git-repository.ts';
-import { layOut } from '../support/lay-out.ts';
 import { mailsProject } from '../support/mails-project.ts';
 import { placesOf, reviewOf } from '../support/places-project.ts';
+import { SHARING_ENV } from '../support/real-cli.ts';
 import { runCli } from '../support/run-cli.ts';
 import { scratch } from '../support/scratch.ts';
 
@@ -45,13 +44,8 @@ function blankDemo(): string {
 }
 
 // The tests share one analysis of the demo. review-saves.test.ts takes the same round trip through the built command.
-const cache = layOut({});
-afterAll(() => {
-  rmSync(cache, { recursive: true, force: true });
-});
-
 async function run(cwd: string, argv: readonly string[], stdin = ''): Promise<void> {
-  const { code, stderr } = await runCli(argv, { cwd, stdin, analyse, env: { ...GIT_ENV, ...GIT_USER, FALLACIES_CACHE_LOCATION: cache } });
+  const { code, stderr } = await runCli(argv, { cwd, stdin, analyse, env: { ...SHARING_ENV, ...GIT_USER } });
   expect(code, stderr).toBe(0);
 }
 

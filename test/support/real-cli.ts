@@ -1,11 +1,23 @@
+import path from 'node:path';
 import { analyse } from '../../src/engine/analyse.ts';
 import type { CheckReport } from '../../src/report/index.ts';
 import { GIT_ENV } from './git-repository.ts';
 import { runCli, type CliResult } from './run-cli.ts';
 
+/** Projects that `answer` has run in. Their tests review the same code again and again, so they share the product's cache. */
+const answered = new Set<string>();
+
+function envFor(cwd: string, command: string | undefined): Record<string, string | undefined> {
+  if (command === 'answer') answered.add(cwd);
+  return answered.has(cwd) && (command === 'answer' || command === 'review') ? SHARING_ENV : GIT_ENV;
+}
+
+/** vitest.config.ts makes the directory anew for each run. Unbuilt sources share results only within a process. */
+export const SHARING_ENV = { ...GIT_ENV, FALLACIES_CACHE_LOCATION: path.join(process.env.XDG_CACHE_HOME, `worker-${process.pid}`) };
+
 /** Runs a command line in this process, with the real engine. */
 export function fallacies(cwd: string, ...argv: readonly string[]): Promise<CliResult> {
-  return runCli(argv, { cwd, analyse, env: GIT_ENV });
+  return runCli(argv, { cwd, analyse, env: envFor(cwd, argv[0]) });
 }
 
 /** The JSON report of `check`. */
@@ -23,5 +35,5 @@ export async function reported(cwd: string, ...argv: readonly string[]): Promise
 
 /** Records entries through `answer --stdin`. */
 export function answerBatch(cwd: string, entries: unknown, ...argv: readonly string[]): Promise<CliResult> {
-  return runCli(['answer', '--stdin', ...argv], { cwd, analyse, env: GIT_ENV, stdin: JSON.stringify(entries) });
+  return runCli(['answer', '--stdin', ...argv], { cwd, analyse, env: envFor(cwd, 'answer'), stdin: JSON.stringify(entries) });
 }
