@@ -5,7 +5,7 @@ export { createCatalogIndex } from './values/catalog-index.ts';
 export type { CatalogIndex } from './values/catalog-index.ts';
 export { distinctGaps, versionGap, versionGapOfImport, versionGapsIn } from './values/version-gaps.ts';
 export type { ImportedVersionGap, VersionGap } from './values/version-gaps.ts';
-export { createProgram } from './values/create.ts';
+export { createProgram, releaseResults } from './values/create.ts';
 export type { Program } from './values/program.ts';
 export type * from './program-facts.ts';
 export {

@@ -3,6 +3,10 @@ export const limits = {
   query: {
     /** Steps for one list of one file. The first file pays for the indexes: a million in a program of 7,000 files. */
     steps: 20_000_000,
+    /** Above this many evaluations, about 3 GB, the end of a phase frees the memoised results. It changes no result. */
+    keptEvaluations: 10_000_000,
+    /** Raises that number for a larger program, which would otherwise rebuild its indexes for every rule. */
+    keptEvaluationsPerFile: 1000,
     /** After a list has exceeded its budget in this many files, it is not tried in the others. */
     exhaustedFiles: 3,
     /** Rounds over a cycle, after which its results are taken as they are. */
