@@ -40,6 +40,7 @@ export function inventoryOf(
   program: Program,
   { files, searched }: InventoryRequest,
   onFault: (path: string, error: unknown) => void,
+  afterFile: (done: number, total: number) => void,
 ): readonly ListedPlace[] {
   const unitsAt = (paths: readonly string[]): readonly FileUnit[] => paths.flatMap((path) => program.unit(path) ?? []);
   function contained<T>({ path }: FileUnit, find: () => readonly T[]): readonly T[] {
@@ -53,5 +54,10 @@ export function inventoryOf(
     }
   }
   const code = servedCode(program, unitsAt(files), contained);
-  return ranked(unitsAt(searched).flatMap((unit) => FINDERS.flatMap((find) => contained(unit, () => find(program, unit, code)))));
+  const rows = unitsAt(searched).flatMap((unit, index, { length }) => {
+    const found = FINDERS.flatMap((find) => contained(unit, () => find(program, unit, code)));
+    afterFile(index + 1, length);
+    return found;
+  });
+  return ranked(rows);
 }

@@ -5,7 +5,7 @@ import { search } from '../../link/dataflow/index.ts';
 import { directCalls } from '../../link/ir/calls.ts';
 import { functionAndParents } from '../../link/ir/functions.ts';
 import type { FileUnit } from '../../link/ir/unit.ts';
-import { defineLocalQuery } from '../../link/query/query.ts';
+import { defineLocalQuery, defineQuery } from '../../link/query/query.ts';
 import type { CallRef } from '../../link/values/abstract.ts';
 import { projectCallees } from '../../link/values/callee.ts';
 import type { Program } from '../../link/values/program.ts';
@@ -118,7 +118,6 @@ export function servedCode(program: Program, units: readonly FileUnit[], contain
     let host = hosts.get(fn);
     if (host === undefined) {
       const calls = new Set(callsRunNow(unit, fn.id).filter((call) => hostId(unit, call.function) === fn.id && isLive({ unit, call })));
-      let steps: readonly Step[] | undefined;
       let name: string | undefined;
       const entry = entryOf.get(fn);
       host = {
@@ -130,7 +129,7 @@ export function servedCode(program: Program, units: readonly FileUnit[], contain
         ownName: functionShown(unit, fn, entry),
         calls,
         isScheduled: scheduled.has(fn),
-        steps: () => (steps ??= stepsOf(program, unit, calls)),
+        steps: () => sharedSteps(program, unit, calls),
       };
       hosts.set(fn, host);
     }
@@ -150,3 +149,6 @@ export function servedCode(program: Program, units: readonly FileUnit[], contain
 
   return { entries, hostOf, hostsIn, isReached, isOnlyStartUp, serves };
 }
+
+/** Not kept on the host, so that their frames can be released. */
+const sharedSteps = defineQuery(stepsOf, { key: (_program, _unit, calls) => calls });
