@@ -15,7 +15,7 @@ const MARKS = /"(?:stale|closedSince)"/g;
 function storedPhrases(root: string): [string, string][] {
   return storedTexts(root)
     .filter(([key]) => !/\/(?:inline|knownOutcomes|keptState)\b/.test(key))
-    .flatMap(([key, text]) => text.split(/\[[^[\]]+\]|(?:^|\n)\d\. |`/).map((phrase): [string, string] => [key, phrase.trim()]));
+    .flatMap(([key, text]) => text.split(/\[[^[\]]+\]|(?:^|\n)\d\. |[`"]/).map((phrase): [string, string] => [key, phrase.trim()]));
 }
 
 /** The path and lines of each citation in a review. */
@@ -35,6 +35,7 @@ function citedLines(report: Review, shift = 0): string[] {
 describe.each([
   { version: '0.7.0', baselined: 21, risks: 12, commit: '6f210c5' },
   { version: '0.8.0', baselined: 22, risks: 13, commit: '532189c' },
+  { version: '0.9.0', baselined: 24, risks: 14, commit: '532189c' },
 ])('the files of $version', ({ version, baselined, risks, commit }) => {
   const { released, releasedCheck, copyOfService, output, review, reviewSinceRelease, mergedPage } = storedRelease(version, 'billing');
   const UNCHANGED_ENTRIES = { new: [], closed: [], recheck: [], dismissed: [], unchanged: risks };

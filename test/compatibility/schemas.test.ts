@@ -16,6 +16,7 @@ it.each([
   ['0.6.0', 'billing'],
   ['0.7.0', 'billing'],
   ['0.8.0', 'billing'],
+  ['0.9.0', 'billing'],
 ])("the files of %s are valid by today's schemas", (version, service) => {
   const { released, releasedCheck, readJson, copyOfService } = storedRelease(version, service);
   expect(violations('findings', releasedCheck)).toEqual([]);

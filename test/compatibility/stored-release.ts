@@ -100,7 +100,7 @@ export function storedTexts(root: string): [string, string][] {
 
 /** Up to 0.9.0, an excerpt showed only the verb of an SQL statement. */
 export function withSqlHidden(review: Review): Review {
-  const hide = (line: string): string => line.replace(/'(SELECT|INSERT INTO|UPDATE|DELETE FROM) [^']*'/g, "'$1 …'");
+  const hide = (line: string): string => line.replace(/(['"])(SELECT|INSERT INTO|UPDATE|DELETE FROM) .*?\1/g, '$1$2 …$1');
   return JSON.parse(JSON.stringify(review), (key, value: { lines: string[] }) =>
     key === 'excerpt' ? { ...value, lines: value.lines.map(hide) } : value,
   ) as Review;
