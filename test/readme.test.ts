@@ -39,6 +39,13 @@ it("its command for a clone prints the tool's own checklist in about two screens
   expect(stdout).not.toMatch(/checkout team|Recommendation|\bR\d/);
 });
 
+it('review --help says what each format is', async () => {
+  const { stdout } = await fallacies(DEMO, 'review', '--help');
+  const choices = /choices: ([^)]+)/.exec(stdout)[1].match(/\w+/g);
+  const described = [...stdout.split('Formats:')[1].matchAll(/^ {2}(\w+(?:, \w+)?) {2,}\w/gm)].flatMap(([, names]) => names.split(', '));
+  expect(described.sort()).toEqual(choices.sort());
+});
+
 it.each(['md', 'html', 'json', 'brief'])('review --no-answers gives the %s of a repository without the file', async (format) => {
   const root = scratch();
   cpSync(DEMO, root, { recursive: true });

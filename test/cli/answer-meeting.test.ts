@@ -90,7 +90,7 @@ describe('the entries for a meeting', () => {
   });
 
   it.each([
-    [risk('Slow', { id: 'no-timeout' }), 'a risk of the analysis'],
+    [risk('Slow', { id: 'no-timeout' }), 'a problem that the analysis found'],
     [risk('Slow', { id: 'A1' }), 'names something else'],
     [[risk('One', { id: 'R1' }), risk('Two', { id: 'R1' })], 'give each its own number'],
     [{ action: 'Fix', risks: ['R9'] }, "no risk has the id 'R9'"],

@@ -211,7 +211,7 @@ describe.skipIf(!hasScript)('the prompts, in a terminal from util-linux script',
     it('fit 80 by 24, and show the rest of a cut draft before it is confirmed', async () => {
       const root = crowded();
       const session = start(root);
-      for (const part of ['Places', 'Risks', 'Checklist']) {
+      for (const part of ['Places', 'Problems', 'Checklist']) {
         await session.choose(part);
         expect(fitted(await session.choose('Back'))).toContain('(1 of ');
       }
@@ -256,7 +256,7 @@ describe.skipIf(!hasScript)('the prompts, in a terminal from util-linux script',
     await session.choose('Confirm');
     await session.choose('Back');
 
-    await session.choose('Risks');
+    await session.choose('Problems');
     await session.choose('Go through them');
     await session.choose('Dismiss');
     await session.type('harmless?', 'A proxy.');

@@ -28,6 +28,6 @@ export function checkNothingLost(id: string, duplicate: EntryValues, kept: Syste
   const lost = describeInherited(inheritedValues(duplicate, kept));
   if (lost === '') return;
   throw new InputError(
-    `${kept.id} is a ${kept.severity} risk of the analysis, and lacks what ${id} has: ${lost}. Keep ${id} open, or first make the two agree`,
+    `${kept.id} is a ${kept.severity} problem that the analysis found, and lacks what ${id} has: ${lost}. Keep ${id} open, or first make the two agree`,
   );
 }

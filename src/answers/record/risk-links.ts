@@ -104,7 +104,7 @@ export class RiskLinks {
       checkDuplicate(id, other, risks, this.#context);
       const naming = this.#update((entry) => (entry.values.risks?.includes(id) ? renamedIn(entry) : undefined));
       return [
-        `${other} is a risk of the analysis, which keeps its own places.`,
+        `${other} is a problem that the analysis found, and keeps its own places.`,
         ...renameNotes(naming),
         ...this.#uncover(id).map(uncoverNote),
       ];

@@ -69,7 +69,8 @@ function checkChosenId({ section, noun }: TitledSection, id: string, entries: re
   const owners = entries.filter((entry) => entry.id === id && hasChosenId(entry));
   if (owners.some((entry) => entry.section === section)) return;
   const refusal = `the id '${id}' names something else; give this ${noun} another`;
-  if (Object.hasOwn(riskKinds, id)) throw new InputError(`${refusal}. It is a risk of the analysis, which takes --covered-by RISK`);
+  if (Object.hasOwn(riskKinds, id))
+    throw new InputError(`${refusal}. It is a problem that the analysis found, and takes --covered-by RISK`);
   const namesOurs = section !== 'risks' && (isItemId(id) || isFingerprint(id));
   if (owners.length > 0 || isReservedId(id) || parseLabel(id) || namesOurs) throw new InputError(refusal);
 }
