@@ -7,7 +7,7 @@ export function curesPage(cures: Readonly<Record<string, Cure>>): string {
 
 <!-- Generated from rules/cures.ts by \`npm run generate\`. -->
 
-A finding or risk advises one cure. This page gives the condition under which each works. The [rule pages](rules.md) have examples and
+A finding or problem advises one cure. This page gives the condition under which each works. The [rule pages](rules.md) have examples and
 alternatives, and [timeout advice](advice.md) has its own page.
 
 In a clone, \`npm run lab -- hazards SCENARIO\` runs a scenario on PostgreSQL and Redis, with a stand-in for other services.

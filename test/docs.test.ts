@@ -20,6 +20,8 @@ it.each(['README.md', 'CONTRIBUTING.md', 'CHANGELOG.md', 'lab/README.md', 'test/
   expect(deadLinks(path.join(root, page))).toEqual([]);
 });
 
-it('the README links to every page', () => {
-  expect(relativeLinks(path.join(root, 'README.md'))).toEqual(expect.arrayContaining(pagesIn('docs')));
+it('the README links to the index of the manual, and the index to every page', () => {
+  expect(relativeLinks(path.join(root, 'README.md'))).toContain('docs/README.md');
+  const indexed = ['README.md', ...relativeLinks(path.join(root, 'docs/README.md'))].map((link) => `docs/${link}`);
+  expect(indexed).toEqual(expect.arrayContaining(pagesIn('docs')));
 });

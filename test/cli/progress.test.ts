@@ -73,6 +73,7 @@ describe('progress', () => {
       'building the system model',
       'looking for hotspots',
       'answering the checklist',
+      'listing places to check',
       ownPhase,
       'writing the report',
     ];

@@ -124,7 +124,6 @@ describe(`the package, installed alone from ${isSampled ? 'its tarball' : 'a git
       'src/a.ts': '\n'.repeat(11) + CALL,
       'services/billing/load.ts': CALL,
       'services/billing/legacy/load.ts': CALL,
-      'answers-TIME.json': JSON.stringify({ id: 'G4', rating: 'met', why: 'No clock orders anything.', by: 'Ada' }),
     });
     commitAll(cwd);
     symlinkSync(path.join(user, 'node_modules'), path.join(cwd, 'node_modules'));
@@ -162,6 +161,13 @@ describe(`the package, installed alone from ${isSampled ? 'its tarball' : 'a git
     const { stdout } = node('review.mjs');
     expect(stdout).toContain('src/load.ts:1 require-timeout');
     expect(stdout).toMatch(/^fail: /m);
+  });
+
+  it("runs the README's ts-morph example", () => {
+    const cwd = scratch({ 'package.json': '{}', 'tsconfig.json': '{}', 'src/a.ts': CALL });
+    symlinkSync(path.join(user, 'node_modules'), path.join(cwd, 'node_modules'));
+    saveExample('findings.mjs', 'README.md', cwd);
+    expect(execFileSync(process.execPath, ['findings.mjs'], { cwd, encoding: 'utf8' })).toBe('require-timeout fetch(url)\n');
   });
 
   it("compiles and runs the manual's codemod", () => {

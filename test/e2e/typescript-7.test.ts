@@ -12,7 +12,8 @@ const SOURCE = `export const load = (url: string): Promise<Response> => fetch(ur
 export const poll = (url: string): Promise<Response> => fetch(url);
 `;
 
-const block = (language: string, part: string): string => codeBlocks('eslint.md', language).find((code) => code.includes(part)) ?? '';
+const block = (language: string, part: string): string =>
+  ['eslint.md', '../README.md'].flatMap((page) => codeBlocks(page, language)).find((code) => code.includes(part)) ?? '';
 
 it.each([
   { recipe: 'both compilers', install: '@typescript/native', config: 'tseslint.configs.base', hasTypescriptEslint: true },
