@@ -19,7 +19,7 @@ const HEADINGS: Readonly<Record<Group, readonly [title: string, flags: string]>>
     'ID --rechecked, with --move-place OLD=NEW for a lost place; a risk also takes --fixed',
   ],
   surroundings: ['Entries where only the code around the cited lines changed', 'ID... --rechecked; a risk also takes --fixed'],
-  invalid: ['Entries with a problem', 'ID with new values, or --remove'],
+  invalid: ['Invalid entries', 'ID with new values, or --remove'],
   risk: ['Problems', 'ID --covered-by RISK, --dismiss REASON, or --owner NAME --due DATE'],
   hotspot: ['Places', 'ID... --dismiss REASON, --risk TITLE, --covered-by RISK, or --accept REASON --expires DATE'],
   draft: ['Drafts', '--drafts, ID --confirm, or ID --remove; a risk also takes --dismiss REASON'],
