@@ -107,7 +107,7 @@ function createProgram(finish: (exitCode: number) => void): Command {
 
   program
     .command('hazards')
-    .description('reproduce failures and their fixes on Redis and PostgreSQL')
+    .description('reproduce failures and their fixes on Redis, PostgreSQL and MongoDB')
     .argument('[scenario...]', 'folders in fixtures/hazards, such as lost-update')
     .option('--update', UPDATE, false)
     .action(async (names: string[], { update }: { update: boolean }) => {

@@ -4,6 +4,7 @@ import { Socket } from 'node:net';
 import { Duplex } from 'node:stream';
 import { pathToFileURL } from 'node:url';
 import { portOf } from '../servers/listen.ts';
+import { deliver } from './stripe.ts';
 
 export type Command =
   | { readonly kind: 'call' | 'attempt' | 'begin' | 'call-and-stall'; readonly name: string; readonly args: readonly unknown[] }
@@ -30,6 +31,7 @@ function run(command: Command): unknown {
   switch (command.kind) {
     case 'call':
       if (command.name === 'task') return run({ kind: 'tick' });
+      if (command.name === 'app') return receivePayment();
       return (example[command.name] as (...args: readonly unknown[]) => unknown)(...command.args);
     case 'attempt':
       return Promise.allSettled([run({ ...command, kind: 'call' })]).then(
@@ -60,6 +62,14 @@ function run(command: Command): unknown {
       return undefined;
     }
   }
+}
+
+/** Delivers the payment event to the example's webhook. Rejects if the sender would deliver it again. */
+async function receivePayment(): Promise<void> {
+  const server = createServer(example.app);
+  const answer = await deliver(await portOf(server));
+  server.close();
+  if (answer !== 'status 200') throw new Error(`the webhook gave ${answer}`);
 }
 
 /** Stops the process once, until `SIGCONT`, while it handles a response. Like a long garbage collection, this lets no timer run first. */

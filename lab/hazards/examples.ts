@@ -15,6 +15,7 @@ export const PINNED = {
   bullmq: '6.9.0',
   express: '5.3.0',
   ioredis: '5.11.1',
+  mongodb: '6.22.0',
   'node-cron': '4.6.0',
   'p-retry': '7.1.1',
   pg: '8.23.1',

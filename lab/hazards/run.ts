@@ -1,5 +1,6 @@
-// `npm run lab -- hazards [--update] [scenario…]`: runs flagged and advised code against real Redis and PostgreSQL.
+// `npm run lab -- hazards [--update] [scenario…]`: runs flagged and advised code against real Redis, PostgreSQL and MongoDB.
 import { isDeepStrictEqual } from 'node:util';
+import { mongodReplica } from '../daemons/mongod.ts';
 import { missing } from '../daemons/start.ts';
 import { startUntilExit } from '../daemons/until-exit.ts';
 import { checkCure } from './cures/check.ts';
@@ -11,11 +12,13 @@ import { runScenario } from './run-scenario.ts';
 import type { Scenario } from './scenario.ts';
 import { scenarios } from './scenarios/index.ts';
 import type { Ports } from './service.ts';
+import { initiateReplicaSet } from './stores.ts';
 import { formatTimeline } from './timeline.ts';
 
-const INSTALL = `Install the servers with one of:
+const INSTALL = `Install the servers with:
   apt-get install redis-server postgresql
-  micromamba create -p DIR -c conda-forge redis-server postgresql   (then add DIR/bin to PATH)`;
+  micromamba create -p DIR -c conda-forge mongodb   (then add DIR/bin to PATH)
+conda-forge also has redis-server and postgresql.`;
 
 export async function main(names: readonly string[], shouldUpdate: boolean): Promise<number> {
   const all: Readonly<Record<string, Scenario | CureScenario>> = { ...scenarios, ...cureScenarios };
@@ -24,13 +27,18 @@ export async function main(names: readonly string[], shouldUpdate: boolean): Pro
     console.error(`No such scenario: ${unknown.join(', ')}. Choose from: ${Object.keys(all).join(', ')}.`);
     return 2;
   }
-  const absent = [missing('redis'), missing('postgres')].filter((reason) => reason !== undefined);
+  const absent = [missing('redis'), missing('postgres'), missing(mongodReplica)].filter((reason) => reason !== undefined);
   if (absent.length > 0) {
     console.error([...absent, INSTALL].join('\n'));
     return 2;
   }
   await installExamples();
-  const ports = { redis: await startUntilExit('redis'), postgres: await startUntilExit('postgres') };
+  const ports = {
+    redis: await startUntilExit('redis'),
+    postgres: await startUntilExit('postgres'),
+    mongodb: await startUntilExit(mongodReplica),
+  };
+  await initiateReplicaSet(ports.mongodb);
   const chosen = Object.entries(all).filter(([name]) => names.length === 0 || names.includes(name));
   let failures = 0;
   for (const [name, scenario] of chosen) {

@@ -9,6 +9,7 @@ import { startProxy, type BarrierProxy } from './proxy.ts';
 export interface Ports {
   readonly postgres: number;
   readonly redis: number;
+  readonly mongodb: number;
 }
 
 export interface Service extends ExampleProcess {

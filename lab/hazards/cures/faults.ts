@@ -43,11 +43,17 @@ export function overlap(first: Arguments, second: Arguments, correct: string, du
   };
 }
 
-/** The result, or `undefined` as soon as a statement waits for a lock. */
-async function unlessBlocked<Result>({ select }: Context, pending: Promise<Result>): Promise<Result | undefined> {
+/** The result, or `undefined` as soon as a statement waits for a lock. MongoDB retries instead, so its conflicts keep rising. */
+async function unlessBlocked<Result>({ select, mongodb }: Context, pending: Promise<Result>): Promise<Result | undefined> {
   let isSettled = false;
   const isBlocked = async (): Promise<boolean> => (await select('SELECT EXISTS (SELECT FROM pg_locks WHERE NOT granted)')) === true;
-  const blocked = until('the call ends or waits', () => isSettled || isBlocked());
+  let firstCount: number | undefined;
+  const isRetrying = async (): Promise<boolean> => {
+    const { metrics } = await mongodb.db().command<{ metrics: { operation: { writeConflicts: number } } }>({ serverStatus: 1 });
+    firstCount ??= metrics.operation.writeConflicts;
+    return metrics.operation.writeConflicts > firstCount + 1;
+  };
+  const blocked = until('the call ends or waits', async () => isSettled || (await isBlocked()) || isRetrying());
   return Promise.race([pending.finally(() => (isSettled = true)), blocked.then(() => undefined)]);
 }
 

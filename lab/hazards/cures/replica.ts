@@ -1,6 +1,8 @@
-/** A process that can be paused or killed after any step: a statement, a Redis command or a POST. */
+/** A process that can be paused or killed after any step: a statement, a Redis or MongoDB command, or a POST. */
 import { startProxy, type Gate, type Held } from '../proxy.ts';
 import { startCompiled, type ExampleProcess, type Ports } from '../service.ts';
+import { mongodbUrl } from '../stores.ts';
+import { STRIPE_SETTINGS } from '../stripe.ts';
 
 export type Arguments = readonly unknown[];
 
@@ -24,15 +26,23 @@ export interface Replica {
   readonly close: () => Promise<void>;
 }
 
-const STEP = /SELECT|INSERT|UPDATE|DELETE|COMMIT|POST|\n(?:get|set|incr|del|eval)\r/;
+const STEP =
+  /SELECT|INSERT|UPDATE|DELETE|COMMIT|POST|\n(?:get|set|incr|del|eval)\r|(?:find|findAndModify|insert|update|delete|commitTransaction)\0/;
 
 export async function createReplica(ports: Ports, providerPort: number): Promise<Replica> {
   const gate: Gate = {};
-  const proxies = await Promise.all([startProxy(ports.postgres, gate), startProxy(ports.redis, gate), startProxy(providerPort, gate)]);
-  const [postgres, redis, provider] = proxies;
+  const proxies = await Promise.all([
+    startProxy(ports.postgres, gate),
+    startProxy(ports.redis, gate),
+    startProxy(ports.mongodb, gate),
+    startProxy(providerPort, gate),
+  ]);
+  const [postgres, redis, mongodb, provider] = proxies;
   const env = {
+    ...STRIPE_SETTINGS,
     DATABASE_URL: `postgres://postgres@127.0.0.1:${postgres.port}/postgres`,
     REDIS_URL: `redis://127.0.0.1:${redis.port}`,
+    MONGODB_URL: mongodbUrl(mongodb.port),
     PROVIDER_URL: `http://127.0.0.1:${provider.port}`,
   };
   let file = '';
