@@ -1,8 +1,15 @@
 import { cursor } from './cursor.ts';
 import { deliveries } from './deliveries.ts';
 import { jobTable } from './job-table.ts';
+import { payments } from './payments.ts';
 import type { CureScenario } from './scenario.ts';
 import { writes } from './writes.ts';
 
 /** By id. Importing this needs no server. */
-export const cureScenarios: Readonly<Record<string, CureScenario>> = { ...deliveries, ...writes, cursor, 'job-table': jobTable };
+export const cureScenarios: Readonly<Record<string, CureScenario>> = {
+  ...deliveries,
+  ...writes,
+  ...payments,
+  cursor,
+  'job-table': jobTable,
+};
