@@ -50,12 +50,14 @@ export const cures = {
     fix: 'Insert the event id under a unique key in the same transaction and stop if it exists; send it as an idempotency key with any call to another service.',
     variants: {
       webhook: 'Insert the event id under a unique key in the same transaction, and stop if it exists.',
+      mongodb: 'Insert the event id as `_id` in the same `withTransaction()`, and catch error 11000 outside it as success.',
+      supabase: 'In one `rpc()` function, insert the event id under a unique key, and write only if that adds a row.',
       d1: "Insert the event id under a unique key in the write's `batch()`, and treat a conflict as success.",
     },
     condition:
       'The id and the effect commit together. A rollback does not undo a call to another service, so that service must deduplicate too.',
     prevents: 'repeated',
-    proof: { scenarios: ['deduplication', 'webhook-key'] },
+    proof: { scenarios: ['deduplication', 'webhook-key', 'payment-postgres', 'payment-mongodb'] },
   },
   claim: {
     fix: 'Repeat the check in the filter of the update, and stop if no row changed.',

@@ -31,7 +31,7 @@ export const VARIANTS: Readonly<Record<NonNullable<HotspotSite['variant']>, Sour
     },
   },
   'retried-claim': {
-    observation: (call) => `${call} runs behind an inserted id, and no transaction around both was found.`,
+    observation: (call) => `${call} runs behind an inserted id or a changed status, and no transaction around both was found.`,
     questions: {
       'require-idempotency-key': 'If only one of the two commits, what keeps the next attempt from skipping it or repeating it?',
     },

@@ -6,6 +6,10 @@ export const retryNotes = {
   receiver: { tag: 'receiver', text: 'The key helps only if the receiver deduplicates on it.' },
   smtp: { tag: 'smtp', text: 'SMTP takes no idempotency key, and other connection errors may come after the mail was sent.' },
   rollback: { tag: 'event key', text: 'A rollback cannot undo a call to another service, so send it the event id as an idempotency key.' },
+  session: {
+    tag: 'session',
+    text: 'This needs a replica set, and `session` on every write. Rethrow if `error.keyPattern` names another key.',
+  },
   sharedClient: { tag: 'shared client', text: 'Other calls through the same client may lose their retries too.' },
   repeatable: { tag: 'redelivery', inFix: true, text: 'The message may then arrive twice, so make the work safe to repeat.' },
 } satisfies Record<string, Note>;

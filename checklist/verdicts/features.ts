@@ -158,7 +158,10 @@ const FINDERS: Readonly<Record<Feature, Finder>> = {
   webhook,
   'unverified webhook': (reviewed) =>
     webhook(reviewed).filter(
-      (at) => !reviewed.sites.some(({ path, webhookRepeats = [] }) => path === at.path && webhookRepeats.length > 0),
+      (at) =>
+        !reviewed.sites.some(
+          ({ path, webhookRepeats = [] }) => path === at.path && webhookRepeats.some(({ sender }) => sender !== 'queue'),
+        ),
     ),
   'comparison of update times': given(storeWrite, signs('compared update times')),
   'incoming event': either(given(storeWrite, either(consumer, webhook)), eventHandler),

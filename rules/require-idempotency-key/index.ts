@@ -2,7 +2,7 @@ import { cures } from '../cures.ts';
 import { breaks, defineRule, fill, holds, notApplicable, unknown, type SiteVerdict } from '../define-rule.ts';
 import type { Note, RepeatedEffect, RetryConstruct } from '../../src/link/program-facts.ts';
 import { retryNotes } from '../retry-notes.ts';
-import { judgeWebhook } from '../webhooks.ts';
+import { judgeDeliveries } from './deliveries.ts';
 
 export type MessageId =
   | 'webhook'
@@ -13,7 +13,9 @@ export type MessageId =
   | 'constant'
   | 'misplaced'
   | 'outsideStep'
-  | 'webhookD1';
+  | 'webhookD1'
+  | 'movesValue'
+  | 'overlap';
 
 export interface Options {
   /** Also judge the retries that a library makes by default. */
@@ -74,6 +76,16 @@ export default defineRule<Options, MessageId>({
       why: 'A slow or failed response makes a sender repeat the event, and nothing here detects the duplicate.',
       fix: cures.deduplication.variants.d1,
     },
+    movesValue: {
+      what: 'A redelivered {event} {moves} `{target}` again{place}.',
+      why: 'A timeout, failure or crash makes the sender repeat it, and nothing here rejects the duplicate.',
+      fix: '{remedy}',
+    },
+    overlap: {
+      what: 'Two deliveries of one {event} can both {move} `{target}`{place}.',
+      why: 'If they overlap, both pass the lookup before either has recorded its work.',
+      fix: '{remedy}',
+    },
   },
   options: {
     schema: { type: 'object', properties: { libraryDefaults: { type: 'boolean' } }, additionalProperties: false },
@@ -83,11 +95,10 @@ export default defineRule<Options, MessageId>({
   judge: ({ retries, resent, unasked, webhookRepeats = [] }, { libraryDefaults }) => [
     ...[...retries, ...resent].map((retry) => judgeRetry({ ...retry, runs: repeatedBy(retry) }, libraryDefaults)),
     ...(libraryDefaults ? unasked.map(judgeDefaultRetry) : []),
-    ...webhookRepeats.map((site) =>
-      site.inD1 === true
-        ? judgeWebhook(site, 'webhookD1')
-        : judgeWebhook(site, 'webhook', site.writesOnlyRows === true ? undefined : [retryNotes.rollback]),
-    ),
+    ...judgeDeliveries(webhookRepeats, [...retries, ...resent], (retry) => {
+      const judged = judgeRetry({ ...retry, runs: repeatedBy(retry) }, libraryDefaults);
+      return judged.verdict === 'breaks' ? (judged.related ?? []).map(({ location }) => location) : [];
+    }),
   ],
 });
 

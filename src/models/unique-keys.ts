@@ -2,7 +2,7 @@
 import { flowsFromRef } from '../link/dataflow/index.ts';
 import { FRESH_VALUE_CALL, SURROGATE_KEY } from '../link/heuristics/schema-files.ts';
 import { chainOf } from '../link/ir/chain.ts';
-import { ALIAS, OPERATOR } from '../link/ir/operands.ts';
+import { ALIAS, OPERATOR, type Edges } from '../link/ir/operands.ts';
 import { producesFreshValue } from './clock/index.ts';
 import { insertedValues } from '../link/sql/clauses.ts';
 import { schemaName } from '../link/sql/migrations.ts';
@@ -14,7 +14,7 @@ import type { Program } from '../link/values/program.ts';
 import { isNullish } from '../link/values/value-types.ts';
 import { calledName, callOf } from '../link/values/words.ts';
 import { boundSql, type BoundSql } from './bound-sql.ts';
-import { uniqueKeysOf } from './schema-files.ts';
+import { certainKeysOf } from './table-keys.ts';
 
 /** The inserted value of each column. A column that SQL computes, such as with `now()`, is missing. */
 type Row = ReadonlyMap<string, Ref | 'literal' | undefined>;
@@ -32,7 +32,7 @@ export function uniqueKeyValues(program: Program, ref: CallRef, table: string | 
   const sql = boundSql(program, ref);
   const row = sql === undefined ? rowOfBuilder(program, ref) : rowOfSql(sql);
   if (table === undefined || row.size === 0) return [];
-  const keys = uniqueKeysOf(program, ref.unit.path, table).filter(({ columns }) =>
+  const keys = certainKeysOf(program, ref.unit.path, table).filter(({ columns }) =>
     columns.every((column) => {
       const value = row.get(column);
       return value !== undefined && !SURROGATE_KEY.test(column) && (value === 'literal' || isRepeatable(program, value));
@@ -63,9 +63,13 @@ function rowOfBuilder(program: Program, { unit, call, frame }: CallRef): Row {
 
 /** Whether a second run would insert a conflicting value. False for a value that may be null, random or read from the clock. */
 function isRepeatable(program: Program, start: Ref): boolean {
-  if (possibleValuesOf(program.evaluate(start)).some(isNullish)) return false;
-  return !flowsFromRef(start, {
-    edges: [...ALIAS, ...OPERATOR, 'receiver', 'argument'],
+  return !possibleValuesOf(program.evaluate(start)).some(isNullish) && !mayBeGenerated(program, start);
+}
+
+/** Whether a value may be random or read from the clock. */
+export function mayBeGenerated(program: Program, start: Ref, edges: Edges = ALIAS): boolean {
+  return flowsFromRef(start, {
+    edges: [...edges, ...OPERATOR, 'receiver', 'argument'],
     follow: (value, ref) => {
       if (value.kind === 'member') {
         return fieldsOf(program, { ...ref, id: value.object })

@@ -27,7 +27,7 @@ describe('a webhook', () => {
   const CREDIT = 'db.user.update({ where: { id: event.user }, data: { credit: { increment: event.amount } } })';
 
   it.each([
-    ['a claim', `if (!(await claim(event.id))) return res.end(); ${MAIL}`, ''],
+    ['a claim', `if (!(await claim(event.id))) return res.end(); ${MAIL}`, 'hotspot'],
     ['an inverted claim', `if (await claim(event.id)) return res.end(); ${MAIL}`, 'webhook'],
     ['a claim of a random id', `if (!(await claim(randomUUID()))) return res.end(); ${MAIL}`, 'webhook'],
     ['a claim without NX', `if (!(await redis.set(event.id, '1'))) return res.end(); ${MAIL}`, 'webhook'],
@@ -36,7 +36,11 @@ describe('a webhook', () => {
       `if (!(await redis.set(event.id, '1', 'NX'))) return; try { ${MAIL} } catch (e) { await redis.del(event.id); throw e; }`,
       '',
     ],
-    ['a duplicate error that returns', `try { await ${INSERT}; } catch (e) { if (e.code === 'P2002') return; throw e; } ${MAIL}`, ''],
+    [
+      'a duplicate error that returns',
+      `try { await ${INSERT}; } catch (e) { if (e.code === 'P2002') return; throw e; } ${MAIL}`,
+      'hotspot',
+    ],
     ['a duplicate error that is swallowed', `try { await ${INSERT}; } catch (e) { if (e.code !== 'P2002') throw e; } ${MAIL}`, 'webhook'],
     ['a batch transaction', `await db.$transaction([${INSERT}, ${CREDIT}]);`, ''],
     ['a lookup and its record', LOOKUP + MAIL + RECORD, ''],

@@ -41,8 +41,8 @@ describe('a Redis pipeline in a webhook', () => {
     [add, 'finding'],
     [`const batch = redis.pipeline(); batch.incrby(key, event.data.object.amount); await batch.exec();`, 'finding'],
     [`await redis.pipeline().set(key, 1).sadd('paying', key).exec();`, 'nothing'],
-    [`if (!(await redis.set(event.id, 1, 'NX'))) return res.end(); ${add}`, 'nothing'],
-    [`if (await redis.get(event.id)) return res.end(); ${add}`, 'nothing'],
+    [`if (!(await redis.set(event.id, 1, 'NX'))) return res.end(); ${add}`, 'hotspot'],
+    [`if (await redis.get(event.id)) return res.end(); ${add}`, 'finding'],
   ])('%s', async (body, expected) => {
     const source = `import express from 'express'; import Redis from 'ioredis'; import Stripe from 'stripe';
       const redis = new Redis(); const stripe = new Stripe(process.env.KEY);

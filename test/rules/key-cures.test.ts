@@ -182,7 +182,7 @@ async function noticesOf(client: string, cases: readonly Case[], retryOptions = 
   );
 }
 
-describe.each(Object.entries(STORES))('the cures in %s', (_store, { client, right, wrong }) => {
+describe.each(Object.entries(STORES))('the cures in %s', (store, { client, right, wrong }) => {
   it.each([
     ['a retry', retried],
     ['a webhook', delivered],
@@ -193,7 +193,9 @@ describe.each(Object.entries(STORES))('the cures in %s', (_store, { client, righ
       ...Object.entries(right).map(([name, body]): Case => [`${name}, with a new id`, body, route('randomUUID()')]),
     ];
     const noticed = Object.keys(await noticesOf(client, [...working, ...broken]));
-    expect(noticed.sort()).toEqual(broken.map(([name]) => name).sort());
+    // Redis commits the claim by itself, so a failed addition loses the event.
+    const lost = store === 'redis' && route === delivered ? ['claim'] : [];
+    expect(noticed.sort()).toEqual([...lost, ...broken.map(([name]) => name)].sort());
   });
 });
 

@@ -8,7 +8,8 @@ const nested = 'await db.member.update({ where: { id: req.body.id }, data: { ord
 
 it.each([
   ['a verified webhook', '/paid', verify + increment, 1, 0],
-  ['a route that is only named like one', '/webhooks/paid', increment, 0, 1],
+  ['a route that is only named like one', '/webhooks/paid', increment, 1, 0],
+  ['such a route with a write that moves no value', '/webhooks/paid', nested, 0, 1],
   ['an ordinary route', '/paid', increment, 0, 0],
   ['a nested insert', '/paid', verify + nested, 0, 1],
 ])('judges %s', async (_name, path, body, findings, hotspots) => {

@@ -82,7 +82,7 @@ describe('calls on KV and D1', () => {
     [`await pRetry(() => ${insert.replace('buyer', 'id')}.run(), { randomize: true })`, []],
     [
       `${verify} await DB.prepare('UPDATE accounts SET balance = balance + ?').bind(event.data.amount).run()`,
-      ['require-idempotency-key webhookD1'],
+      ['require-idempotency-key movesValue'],
     ],
     [`${verify} await DB.batch([DB.prepare('INSERT INTO events (id) VALUES (?)').bind(event.id), ${insert}])`, []],
     [

@@ -1,6 +1,25 @@
 /** What a webhook's handler does about redelivery and failure. */
 import type { RepeatedWrite } from './exposure.ts';
 import type { Location, Related } from './place.ts';
+import type { RetryConstruct } from './retries.ts';
+
+/** A change to a balance, credits or stock, or a new payment or ledger row. 'change' has an unknown sign, and 'call' is a database function. */
+export interface ValueMove {
+  readonly kind: 'add' | 'subtract' | 'change' | 'insert' | 'call';
+  /** `users.credits`, a table, a key or a function. */
+  readonly target: string;
+}
+
+export interface RepeatedValue extends ValueMove {
+  /** What is redelivered, in words: "Stripe event". */
+  readonly event: string;
+  /** A check that two overlapping deliveries can both pass. */
+  readonly lookup: Location | undefined;
+  /** Set if the cure has a form of its own there. */
+  readonly store: 'mongodb' | 'supabase' | undefined;
+  /** For a job, the retry options of all queues. One of them may already be reported for this write. */
+  readonly retries: readonly RetryConstruct[];
+}
 
 export interface WebhookSite {
   readonly location: Location;
@@ -11,11 +30,13 @@ export interface WebhookSite {
   readonly repeats?: RepeatedWrite | undefined;
   /** `repeats` in words. */
   readonly write?: string | undefined;
+  /** Set if it moves a value with no atomic guard. */
+  readonly value?: RepeatedValue;
   /** It writes to Cloudflare D1, whose only transaction is a batch. */
   readonly inD1?: boolean;
   /** The whole handler is resolved, and writes only to databases. */
   readonly writesOnlyRows?: boolean;
-  /** It follows the insert of the event's id, which commits separately. */
+  /** It follows a claim, such as the insert of the event's id, which commits separately. */
   readonly isClaimedApart?: boolean;
   /** The response is sent before the side effect starts. */
   readonly answeredFirst?: boolean;

@@ -70,3 +70,15 @@ export const PAYMENT_INSTRUMENT_FIELD = heuristic(
 export const ADDS = heuristic(/^(?:\+|plus|add)$/, ['+', 'plus'], ['address']);
 export const SUBTRACTS = heuristic(/^(?:-|minus|sub|subtract)$/, ['-', 'minus'], ['substring']);
 export const MULTIPLIES = heuristic(/^(?:mul|times)$/, ['times'], ['timestamp']);
+/** Tested on the words of a name, joined by spaces. */
+export const PAYMENT_TABLE = heuristic(
+  /\b(?:payment|transaction|deposit|purchase|top ?up)s?$/,
+  ['payments', 'top ups'],
+  ['payment methods'],
+);
+/** A figure that describes the past, and that nobody can spend. Tested on the words of a column or table, joined by spaces. */
+export const STATISTIC = heuristic(
+  /\b(?:stats?|statistics?|metrics?|analytics|reports?|summary|summaries|revenue|sales?|spent|earned|purchased|lifetime)\b|\btotal (?!credit|balance|coin|point|stock)/,
+  ['total earnings', 'daily stats', 'credits purchased'],
+  ['total credits', 'balance'],
+);

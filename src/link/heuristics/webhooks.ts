@@ -67,3 +67,29 @@ export const ERROR_DESCRIPTION = heuristic(
 export const PREDICATE_NAME = heuristic(/^(?:is|has|should|can|needs|check)[A-Z]/, ['isNew'], ['issue']);
 /** A stored procedure that adds to something. */
 export const ADDING_PROCEDURE = heuristic(/^(?:add|incr|decr|grant|credit|deduct|insert|create|award)/i, ['add_credits'], ['set_credits']);
+/** A route or handler that a payment provider may call. */
+export const CALLBACK_NAME = heuristic(
+  /web-?hook|call-?back|\bipn\b|\/notif(?:y|ication)$/i,
+  ['/stk-callback', '/pay/notify'],
+  ['/notifications'],
+);
+/** A file of such routes, whose prefix is set where it is mounted. */
+export const CALLBACK_FILE = heuristic(
+  /(?:webhook|callback)s?(?:[.-]?(?:route[rs]?|controller))?\.\w+$/i,
+  ['routes/callback.js'],
+  ['webhook-admin.ts'],
+);
+/** A login provider redirects a browser, and repeats nothing. */
+export const LOGIN_ROUTE = heuristic(/auth(?!or)|login/i, ['/oauth/callback'], ['/authorized']);
+/** A column or parameter that may identify a payment. */
+export const REFERENCE_COLUMN = heuristic(
+  /ref(?:erence)?(?:_?id)?$|key$|hash$|receipt|intent|(?:payment|charge|checkout|request|txn?)_?id$/i,
+  ['reference', 'p_payment_id'],
+  ['p_user_id', 'refund'],
+);
+/** A parameter that says whose balance changes, by how much, or why. */
+export const CREDIT_PARAMETER = heuristic(
+  /user|uid|account|wallet|customer|product|amount|credit|quantity|description|reason|type/i,
+  ['p_user_id', 'amount'],
+  ['p_order_id'],
+);

@@ -6,6 +6,9 @@ import { regionsOf } from './regions.ts';
 export interface UniqueKey {
   readonly table: string;
   readonly columns: readonly string[];
+  readonly isPrimary?: boolean;
+  /** `columns` are the words of its declaration, of which any may be a column. It may also cover only some rows. */
+  readonly isLoose?: boolean;
 }
 
 interface NamedKey extends UniqueKey {
@@ -18,12 +21,17 @@ export function schemaName(name: string): string {
   return (name.split('.').at(-1) ?? '').replaceAll(/[\s_"`]/g, '').toLowerCase();
 }
 
-/** Applies the migrations in the given order. Partial indexes and indexes on expressions are left out. */
+/** Normalises a table name, so that `public.gift_cards`, `giftCards` and the model `GiftCard` are equal. */
+export function tableKey(name: string): string {
+  if (name.includes(':')) return name;
+  return schemaName(name)
+    .replace(/(?<=ss|x|tch|sh|tus)es$|(?<!s|tu)s$/, '')
+    .replace(/ie$/, 'y');
+}
+
+/** Applies the migrations in the given order. Partial indexes and indexes on expressions are loose. */
 export function keysOfMigrations(migrations: readonly string[]): readonly UniqueKey[] {
-  return migrations
-    .flatMap(statementsOf)
-    .reduce(applyStatement, [])
-    .map(({ table, columns }) => ({ table, columns }));
+  return migrations.flatMap(statementsOf).reduce(applyStatement, []);
 }
 
 export const ROLLBACK_SECTION = /^--[ \t]*(?:migrate:|\+goose |\+migrate )?down(?: migration)?[ \t]*$/im;
@@ -55,9 +63,12 @@ function applyStatement(keys: readonly NamedKey[], statement: string): readonly 
     case 'alter table':
       return splitValues(body).reduce((current, action) => alterTable(current, subject, action.trim()), keys);
     case 'create unique index': {
-      const [, table, columns = ''] = /\bon ([\w.]+) \(([^()]*)\)/.exec(rest) ?? [];
-      if (table === undefined || /\bwhere\b/.test(rest)) return keys;
-      return [...keys, namedKey(schemaName(table), columns, first === 'on' ? undefined : first)];
+      const [, table, definition = ''] = /\bon ([\w.]+) \((.*)/.exec(rest) ?? [];
+      if (table === undefined) return keys;
+      const [columns = ''] = definition.split(')', 1);
+      const key = namedKey(schemaName(table), columns, first === 'on' ? undefined : first);
+      if (!columns.includes('(') && !/\bwhere\b/.test(rest)) return [...keys, key];
+      return [...keys, loosened(key, definition)];
     }
     case 'alter index':
       return body.startsWith('rename to ') ? renameKey(keys, subject, body.slice('rename to '.length)) : keys;
@@ -94,9 +105,14 @@ function keyDefinedBy(table: string, definition: string): readonly NamedKey[] {
   if (!isPrimary && !/\bunique\b/.test(definition)) return [];
   const constraint = /\bconstraint (\w+)/.exec(definition)?.[1];
   const [, index, columns] = /^(?:constraint \w+ )?(?:primary key|unique(?: key| index)?) (?:(\w+) )?\(([^()]*)\)/.exec(definition) ?? [];
-  if (columns === undefined && /^(?:constraint|unique|primary) /.test(definition)) return [];
+  if (columns === undefined && /^(?:constraint|unique|primary) /.test(definition))
+    return [loosened(namedKey(table, '', constraint), definition)];
   const key = namedKey(table, columns ?? definition.split(' ', 1).join(), constraint ?? index);
-  return [isPrimary ? { ...key, names: [...key.names, 'primary', `${table}pkey`] } : key];
+  return [isPrimary ? { ...key, isPrimary, names: [...key.names, 'primary', `${table}pkey`] } : key];
+}
+
+function loosened(key: NamedKey, definition: string): NamedKey {
+  return { ...key, columns: (definition.split(' where ', 1)[0]?.match(/\w+/g) ?? []).map(schemaName), isLoose: true };
 }
 
 /** An unnamed key gets the default names of PostgreSQL and MySQL. */

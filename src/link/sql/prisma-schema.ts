@@ -20,16 +20,19 @@ export function keysOfPrismaSchema(schema: string): readonly UniqueKey[] {
 }
 
 function keysOfModel(model: string, lines: readonly string[]): readonly UniqueKey[] {
-  const single = lines.filter((line) => /\s@(?:unique|id)\b/.test(line)).map((line) => [firstWord(line)]);
-  const composite = lines.filter((line) => /^@@(?:unique|id)\b/.test(line) && !line.includes('where:')).map(listedFields);
   const table = mappedName(lines.find((line) => line.startsWith('@@map'))) ?? model;
   const columnOf = (field: string) => mappedName(lines.find((line) => firstWord(line) === field)) ?? field;
-  return [...single, ...composite]
-    .filter((fields) => fields.length > 0)
-    .flatMap((fields) => [
-      { table: schemaName(model), columns: fields.map(schemaName) },
-      { table: schemaName(table), columns: fields.map(columnOf).map(schemaName) },
-    ]);
+  return lines
+    .filter((line) => /(?:\s|^@)@(?:unique|id)\b/.test(line))
+    .flatMap((line) => {
+      const fields = line.startsWith('@@') ? listedFields(line) : [firstWord(line)];
+      if (fields.length === 0) return [];
+      const traits = { isPrimary: /@id\b/.test(line), isLoose: line.includes('where:') };
+      return [
+        { table: schemaName(model), columns: fields.map(schemaName), ...traits },
+        { table: schemaName(table), columns: fields.map(columnOf).map(schemaName), ...traits },
+      ];
+    });
 }
 
 const firstWord = (text: string): string => /^\w*/.exec(text)?.[0] ?? '';

@@ -6,6 +6,8 @@ import {
   BOOKKEEPING_WORD,
   LEDGER_TABLE,
   MOVING_FUNCTION,
+  PAYMENT_TABLE,
+  STATISTIC,
   STOCK_TABLE,
   STOCK_WORD,
 } from '../../link/heuristics/money.ts';
@@ -32,3 +34,7 @@ export const valueMovedByInsert = (table: string): Held =>
 
 export const isQuantityName = (name: string): boolean =>
   valueHeldIn(name) !== undefined || tokenise(name).some((word) => AMOUNT_WORD.test(word));
+
+export const isStatistic = (name: string): boolean => STATISTIC.test(tokenise(name).join(' '));
+
+export const isPaymentTable = (table: string): boolean => PAYMENT_TABLE.test(tokenise(table).join(' '));

@@ -1,6 +1,6 @@
 /** What is a payment, what only mentions money, what holds a balance, and what computes an amount. */
 export { arithmeticOf, isMoneyMethod } from './arithmetic.ts';
-export { isQuantityName, valueHeldIn, valueMovedByFunction, valueMovedByInsert } from './balances.ts';
+export { isPaymentTable, isQuantityName, isStatistic, valueHeldIn, valueMovedByFunction, valueMovedByInsert } from './balances.ts';
 export {
   isAmountField,
   isInstrumentField,

@@ -1,8 +1,10 @@
 /** Claims that commit without their write. If the write then fails, the next attempt finds the claim and skips it. */
+import { enclosingCallbackCalls } from '../../link/ir/calls.ts';
+import { defineQuery } from '../../link/query/query.ts';
 import type { Program } from '../../link/values/program.ts';
-import { bestDuplicateCheck, isInBatch } from './duplicate-check.ts';
+import { bestDuplicateCheck, isInBatch, transactionsAround } from './duplicate-check.ts';
 import { connectionOf, isResolvedConnection, runsOn, type Connection } from './holds/connections.ts';
-import { holdsAnything } from './holds/session-holds.ts';
+import { holdsAnything, sessionHoldsAt } from './holds/session-holds.ts';
 import type { ReachedEffect, ReachedEffects } from './reached.ts';
 import type { Attempt } from './requests/fresh-values.ts';
 import { pathOf } from './idempotency/effect-order.ts';
@@ -27,4 +29,20 @@ export function isClaimedApart(program: Program, write: ReachedEffect, work: Rea
 
 function isShared(connection: Connection): boolean {
   return isResolvedConnection(connection) && connection.every(({ kind }) => kind !== 'dedicated');
+}
+
+/** Whether a transaction is open on the path to a side effect. */
+export const isInTransaction = defineQuery(
+  (program: Program, reached: ReachedEffect): boolean =>
+    isInBatch(reached) ||
+    transactionsAround(program, reached).length > 0 ||
+    pathOf(reached)
+      .flatMap((ref) => [ref, ...enclosingCallbackCalls(ref.unit, ref.call, 0).map((call) => ({ ...ref, call }))])
+      .some((ref) => sessionHoldsAt(program, ref).some(({ kind }) => kind === 'transaction')),
+);
+
+/** Whether a claim and a later write are not seen to commit together. */
+export function commitsApart(program: Program, claim: ReachedEffect, write: ReachedEffect): boolean {
+  if (!isInTransaction(program, claim) || !isInTransaction(program, write) || claim.effect.callee.library.category === 'cache') return true;
+  return runsOn(connectionOf(program, claim.effect.ref), connectionOf(program, write.effect.ref)) === 'no';
 }

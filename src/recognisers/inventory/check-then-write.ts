@@ -32,7 +32,7 @@ import type { Host } from './served-code.ts';
 import { highest, isAboutMoney, stakesOf } from './stakes.ts';
 import { at, writes, type Step } from './steps.ts';
 import { readOfRecord, tableShown } from './tables.ts';
-import { mayHaveUniqueKey } from './unique-keys.ts';
+import { mayHaveUniqueKey } from '../../models/table-keys.ts';
 
 /** Only the first writes of a function that follow a read of their table are examined. */
 const WRITES_PER_FUNCTION = 24;

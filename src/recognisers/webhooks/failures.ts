@@ -21,7 +21,7 @@ import { calleeName } from '../../link/values/name.ts';
 import type { Program } from '../../link/values/program.ts';
 import { calledName, wordOf } from '../../link/values/words.ts';
 import { followFailure, isLog, type FailureHandler, type FailureStep } from '../errors/index.ts';
-import { verifyingFunctions } from './repeats.ts';
+import { verifyingFunctions } from './deliveries.ts';
 import { unawaitedWorkOf } from './unawaited-work.ts';
 import { isClaim, isEventRecord, isInStore, isQueued, runsBefore, spanIn, workOf, type Step } from './work.ts';
 

@@ -1,3 +1,3 @@
 /** What later concepts may use of this one. */
-export { verifyingFunctions } from './repeats.ts';
+export { verifyingFunctions } from './deliveries.ts';
 export { unroutedHandlersIn } from './unrouted-handlers.ts';

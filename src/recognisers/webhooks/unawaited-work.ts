@@ -12,7 +12,7 @@ import { isWrite } from '../../models/side-effects/side-effect.ts';
 import type { CallRef, FunctionValue } from '../../link/values/abstract.ts';
 import { calleeName, valueName } from '../../link/values/name.ts';
 import type { Program } from '../../link/values/program.ts';
-import { verifyingFunctions } from './repeats.ts';
+import { verifyingFunctions } from './deliveries.ts';
 import { deferredWorkOf, isClaim, isInStore, isQueued, runsBefore, spanIn, workOf, type Step } from './work.ts';
 
 /** The first write that nothing waits for. Beside an awaited write to a store or queue it is taken as optional, or as recoverable. */

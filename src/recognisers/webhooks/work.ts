@@ -8,13 +8,14 @@ import { enclosing } from '../../link/ir/enclosing.ts';
 import { conditionsKnownAt } from '../../link/ir/guards.ts';
 import { isSameSyntax } from '../../link/ir/same.ts';
 import { contains } from '../../link/ir/span.ts';
-import type { FileUnit } from '../../link/ir/unit.ts';
+import { append, type FileUnit } from '../../link/ir/unit.ts';
 import { callsRunNow } from '../../models/calls/index.ts';
 import { limits } from '../../link/query/limits.ts';
-import { defineQuery } from '../../link/query/query.ts';
+import { defineLocalQuery, defineQuery } from '../../link/query/query.ts';
 import type { WebhookEntry } from '../../models/entries/webhooks.ts';
 import { handlerAsAttempt, type Attempt } from '../../models/side-effects/requests/fresh-values.ts';
 import { functionsEntered, sideEffectsOfCalls, sideEffectsOfFunction, type ReachedEffect } from '../../models/side-effects/reached.ts';
+import { isSameTable } from '../../models/side-effects/statements/table.ts';
 import type { CallRef, FunctionValue } from '../../link/values/abstract.ts';
 import { calleeOf } from '../../link/values/callee.ts';
 import { calleeName } from '../../link/values/name.ts';
@@ -157,3 +158,22 @@ export const isEventRecord = (step: Step): boolean => isInStore(step) && EVENT_R
 export function spanIn(unit: FileUnit, entry: WebhookEntry, { path }: Step): Span {
   return path.findLast((ref) => ref.unit === unit)?.call.span ?? [entry.span[0], entry.span[0]];
 }
+
+/** Whether two steps may use the same table or cache. */
+export function sharesTable({ effect: { resource: a } }: Step, { effect: { resource: b } }: Step): boolean {
+  return a.table === undefined || b.table === undefined ? a.library === b.library : isSameTable(a.table, b.table);
+}
+
+/** A write in the other branch of the test leaves no record of this one. */
+export function canRunTogether(a: Step, b: Step): boolean {
+  return a.effect.ref.call === b.effect.ref.call || runsBefore(a, b) || runsBefore(b, a);
+}
+
+/** The steps of one handler or middleware. Queries use the list as their key, so it is made once. */
+export const inStage = (steps: readonly Step[], stage: number): readonly Step[] => byStage(steps).get(stage) ?? [];
+
+const byStage = defineLocalQuery((steps: readonly Step[]): ReadonlyMap<number, readonly Step[]> => {
+  const stages = new Map<number, Step[]>();
+  for (const step of steps) append(stages, step.stage, step);
+  return stages;
+});

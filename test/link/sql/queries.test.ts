@@ -129,7 +129,7 @@ describe('inner queries', () => {
 
   it('applies a DO block of a migration, but not a dollar-quoted string', () => {
     const sql = "COMMENT ON TABLE t IS $$ALTER TABLE t ADD UNIQUE (a); it's$$; DO $$ BEGIN ALTER TABLE t ADD UNIQUE (b); END $$";
-    expect(keysOfMigrations([sql])).toEqual([{ table: 't', columns: ['b'] }]);
+    expect(keysOfMigrations([sql])).toMatchObject([{ table: 't', columns: ['b'] }]);
   });
 });
 

@@ -2,7 +2,11 @@ import { describe, expect, it } from 'vitest';
 import { keysOfMigrations, type UniqueKey } from '../../../src/link/sql/migrations.ts';
 import { keysOfPrismaSchema } from '../../../src/link/sql/prisma-schema.ts';
 
-const print = (keys: readonly UniqueKey[]) => keys.map(({ table, columns }) => `${table}(${columns.join()})`).join(' ');
+const print = (keys: readonly UniqueKey[]) =>
+  keys
+    .filter(({ isLoose }) => !isLoose)
+    .map(({ table, columns }) => `${table}(${columns.join()})`)
+    .join(' ');
 
 describe('unique keys', () => {
   it.each([

@@ -136,7 +136,7 @@ describe('a check before an insert', () => {
     ["table.unique(['team', 'name']);", []],
     ['UNIQUE (team_id, lower(name))', []],
   ])('needs a compound key to fit the check: %s', async (key, expected) => {
-    const files = { 'db/migrations/1.sql': `CREATE TABLE members (\n${key}\n);` };
+    const files = { [`db/migrations/1.${key.startsWith('UNIQUE') ? 'sql' : 'js'}`]: `CREATE TABLE members (\n${key}\n);` };
     expect(await rows(KNEX, ADD.replace('{ name }', '{ team_id: id, name }'), files)).toEqual(expected);
   });
 

@@ -1,0 +1,161 @@
+/** What keeps two deliveries, even at once, from moving a value twice: a unique insert, a conditional update, or a lock around a lookup. */
+import { CREDIT_PARAMETER } from '../../link/heuristics/webhooks.ts';
+import { fieldsOf } from '../../link/values/fields.ts';
+import type { Program } from '../../link/values/program.ts';
+import { isQuantityName } from '../../models/money/index.ts';
+import { claimCheckOf, isInBatch, lookupStops, lostClaimStops } from '../../models/side-effects/duplicate-check.ts';
+import type { Certainty } from '../../models/side-effects/holds/connections.ts';
+import { heldProtectionOf } from '../../models/side-effects/holds/protection.ts';
+import { runsOnFailure } from '../../models/side-effects/idempotency/effect-order.ts';
+import { hasFreshTarget } from '../../models/side-effects/idempotency/fresh-target.ts';
+import { columnsOfNewRow, isRejectedAsDuplicate, mayIdentifyEvent } from '../../models/side-effects/idempotency/rejected-insert.ts';
+import { acceptsDuplicate, recordedIds } from '../../models/side-effects/idempotency/row-key.ts';
+import { isInTransaction } from '../../models/side-effects/claim-commit.ts';
+import { REJECTED } from '../../models/side-effects/results/miss-values.ts';
+import { isResultUsed } from '../../models/side-effects/results/result-use.ts';
+import { argumentsAt } from '../../models/side-effects/statements/callback-uses.ts';
+import { guardOfCondition } from '../../models/side-effects/statements/conditions.ts';
+import { isolationFactsOf } from '../../models/side-effects/holds/isolation.ts';
+import { enclosing } from '../../link/ir/enclosing.ts';
+import { contains } from '../../link/ir/span.ts';
+import { databaseFunctionOf } from '../../models/side-effects/statements/postgrest.ts';
+import { normaliseColumnName } from '../../models/side-effects/statements/statement.ts';
+import { skipsDuplicates } from '../../models/side-effects/statements/unique.ts';
+import { VERSION_FIELD } from '../../link/heuristics/retry-idempotency.ts';
+import { isNoise } from '../../models/side-effects/harm.ts';
+import { lockedAt } from '../locks/index.ts';
+import { followsUnreadCheck, lookupsBefore } from './earlier-tests.ts';
+import { inStage, isEventRecord, isInStore, runsBefore, sharesTable, type Step } from './work.ts';
+
+export type ValueGuard =
+  /** `claim` is the write that only one delivery can make. A lock has none. */
+  | { readonly kind: 'atomic'; readonly claim?: Step }
+  | { readonly kind: 'unread'; readonly reason: string }
+  /** `lookup` stops a late duplicate, but not one that overlaps. */
+  | { readonly kind: 'none'; readonly lookup: Step | undefined };
+
+export function guardOfValue(program: Program, write: Step, steps: readonly Step[]): ValueGuard {
+  const own = rejectsItself(program, write);
+  if (own === 'yes') return { kind: 'atomic', claim: write };
+  const claims = steps.map((step) => isClaimFor(program, step, write, steps));
+  const claim = steps.findLast((step, index) => claims[index] === 'yes' && isInTransaction(program, step)) ?? steps[claims.indexOf('yes')];
+  const lookups = lookupsBefore(program, write, steps);
+  const locks = lookups.map((lookup) => isLockedFrom(program, lookup, write, steps));
+  if (locks.includes('yes')) return { kind: 'atomic' };
+  if (claim !== undefined) return { kind: 'atomic', claim };
+  if (own === 'maybe') return { kind: 'unread', reason: 'a key or condition may reject the duplicate' };
+  if (locks.includes('maybe')) return { kind: 'unread', reason: 'a lock or transaction may cover the check and the write' };
+  if (claims.includes('maybe') || followsUnreadCheck(program, write, steps))
+    return { kind: 'unread', reason: 'an earlier check may stop a duplicate' };
+  return { kind: 'none', lookup: lookups.at(-1) };
+}
+
+function rejectsItself(program: Program, write: Step): Certainty {
+  const { effect, attempt } = write;
+  if (hasFreshTarget(program, effect, attempt)) return 'no';
+  if (databaseFunctionOf(program, effect) !== undefined) {
+    const parameters = argumentsAt(effect.ref)
+      .slice(1, 2)
+      .flatMap((given) => fieldsOf(program, given));
+    return parameters.length > 0 && parameters.every(({ key }) => CREDIT_PARAMETER.test(key) && !mayIdentifyEvent(key)) ? 'no' : 'maybe';
+  }
+  if (effect.operation === 'insert') return isRejectedAsDuplicate(program, effect);
+  if (recordedIds(program, effect).length > 0) return 'yes';
+  // A subquery or common table expression may be the claim.
+  if (/^\s*with\b|\bexists\b/i.test(effect.statement.sql ?? '')) return 'maybe';
+  return changesOwnFilter(write) ? (effect.guard === 'version' ? 'yes' : 'maybe') : 'no';
+}
+
+/** `SET status = 'paid' WHERE status <> 'paid'`. A limit such as `stock >= n`, or a version that is read anew, matches a second time. */
+function changesOwnFilter({ effect: { statement, assignments, guard } }: Step): boolean {
+  const tested = statement.condition.map(({ name }) => normaliseColumnName(name));
+  return (
+    guard !== 'none' &&
+    assignments.some(
+      ({ column, constant }) =>
+        tested.includes(normaliseColumnName(column)) && (constant !== undefined || !isQuantityName(column)) && !VERSION_FIELD.test(column),
+    )
+  );
+}
+
+/** Whether only one delivery can make `step`, and the others then never commit `write`. */
+function isClaimFor(program: Program, step: Step, write: Step, steps: readonly Step[]): Certainty {
+  const { effect, attempt } = step;
+  if (effect.operation === 'read' || effect.ref.call === write.effect.ref.call || !isInStore(step) || runsOnFailure(step)) return 'no';
+  // A wrapped handler is listed as middleware too.
+  if (step.stage < write.stage && inStage(steps, write.stage).some((other) => other.effect.ref.call === effect.ref.call)) return 'no';
+  const isRow = effect.callee.library.category !== 'cache';
+  const isInsert = isRow && (effect.operation === 'insert' || effect.statement.verb === 'insert') && !acceptsDuplicate(program, effect);
+  if (isInsert && effect.callee.name !== 'findOrCreate') return insertClaims(program, step, write, steps);
+  if (effect.operation === 'increment' && isRow && !changesOwnFilter(step)) return 'no';
+  if (!runsBefore(step, write)) {
+    const mayRollBack =
+      changesOwnFilter(step) &&
+      commitsAfter(program, step, write) &&
+      (effect.resultOnMiss === REJECTED || isResultUsed(program, effect.ref));
+    return mayRollBack ? 'maybe' : 'no';
+  }
+  if (step.stage < write.stage) return effect.operation === 'increment' ? 'no' : 'maybe';
+  const check = claimCheckOf(program, step, write, { effects: steps, complete: false }, attempt);
+  if (check !== 'none') return check === 'stops' ? 'yes' : check === 'broken' ? 'no' : 'maybe';
+  const isUnread = effect.operation === 'unknown' || databaseFunctionOf(program, effect) !== undefined;
+  const mayMiss = isUnread || effect.operation === 'delete' || guardOfCondition(program, effect) !== 'none' || effect.guard === 'version';
+  return mayMiss && ((isUnread && effect.ref.call.used !== 'dropped' && isRow) || lostClaimStops(program, step, write) !== 'no')
+    ? 'maybe'
+    : 'no';
+}
+
+function insertClaims(program: Program, insert: Step, write: Step, steps: readonly Step[]): Certainty {
+  const { effect, attempt } = insert;
+  const rejects = isRejectedAsDuplicate(program, effect);
+  if (rejects === 'no' || hasFreshTarget(program, effect, attempt)) return 'no';
+  if (isOptional(insert, write) && !isEventRecord(insert) && !columnsOfNewRow(program, effect).some(({ name }) => mayIdentifyEvent(name)))
+    return 'no';
+  if (rejects === 'maybe' && isNoise(program, insert) && !isEventRecord(insert)) return 'no';
+  if (commitsAfter(program, insert, write) || (isInBatch(insert) && commitsAfter(program, write, insert))) {
+    return skipsDuplicates(program, effect.ref, effect.statement) && lostClaimStops(program, insert, write) !== 'yes' ? 'no' : rejects;
+  }
+  if (!runsBefore(insert, write)) return 'no';
+  if (insert.stage < write.stage) return rejects;
+  const stops = lostClaimStops(program, insert, write);
+  if (stops === 'no') return 'no';
+  // After a find-or-create, a second delivery goes on without the insert.
+  const finds = steps.filter(
+    (read) =>
+      read.effect.operation === 'read' &&
+      sharesTable(read, insert) &&
+      runsBefore(read, insert) &&
+      lookupStops(program, read, insert, 'found') !== 'no',
+  );
+  if (finds.length > 0 && !finds.some((read) => lookupsBefore(program, write, steps).includes(read))) return 'no';
+  return stops === 'yes' && claimCheckOf(program, insert, write, { effects: steps, complete: false }, attempt) !== 'broken'
+    ? rejects
+    : 'maybe';
+}
+
+/** Whether the step is in a branch that the write is not in. */
+function isOptional({ path }: Step, write: Step): boolean {
+  return path.some(({ unit, call }) =>
+    enclosing(unit, call).some(
+      ({ region }) => region.kind === 'branch' && !write.path.some((hop) => hop.unit === unit && contains(region.span, hop.call.span)),
+    ),
+  );
+}
+
+/** A failure of `later` undoes `earlier`. */
+function commitsAfter(program: Program, later: Step, earlier: Step): boolean {
+  return isInTransaction(program, later) && isInTransaction(program, earlier) && runsBefore(earlier, later);
+}
+
+function isLockedFrom(program: Program, lookup: Step, write: Step, steps: readonly Step[]): Certainty {
+  const { ref, guard } = write.effect;
+  const protection = heldProtectionOf(program, { site: ref, read: lookup.effect, write: ref }, lockedAt);
+  if (protection !== 'none') return protection === 'possible' ? 'maybe' : 'yes';
+  // A run on one file does not see all callers, but the path is known.
+  const isLocked = write.path.some((site) => heldProtectionOf(program, { site, read: lookup.effect, write: ref }, lockedAt) !== 'none');
+  // An update locks its row until the commit. MySQL's lookup may still read an older snapshot.
+  const followsUpdate =
+    isolationFactsOf(program, lookup.effect)?.atRepeatableRead !== false &&
+    steps.some((step) => ['overwrite', 'increment'].includes(step.effect.operation) && commitsAfter(program, lookup, step));
+  return isLocked || followsUpdate || guard === 'version' ? 'maybe' : 'no';
+}

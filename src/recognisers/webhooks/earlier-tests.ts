@@ -1,0 +1,113 @@
+/** What a handler tests before it moves a value. */
+import { sourcesOf } from '../../link/dataflow/index.ts';
+import { DEDUPLICATION_NAME, REQUEST_READER } from '../../link/heuristics/webhooks.ts';
+import { contains } from '../../link/ir/span.ts';
+import { defineLocalQuery, defineQuery } from '../../link/query/query.ts';
+import type { CallRef } from '../../link/values/abstract.ts';
+import { fieldsOf } from '../../link/values/fields.ts';
+import { calleeName } from '../../link/values/name.ts';
+import type { Program } from '../../link/values/program.ts';
+import { calledName, textOf } from '../../link/values/words.ts';
+import { senderVerifiedBy } from '../../models/entries/webhooks.ts';
+import { isQuantityName } from '../../models/money/index.ts';
+import { lookupStops } from '../../models/side-effects/duplicate-check.ts';
+import { forkOf } from '../../models/side-effects/idempotency/effect-order.ts';
+import { sideEffectsOfCalls } from '../../models/side-effects/reached.ts';
+import { argumentsAt } from '../../models/side-effects/statements/callback-uses.ts';
+import { normaliseColumnName } from '../../models/side-effects/statements/statement.ts';
+import { callsIn, decidingCalls, TESTED, testsOf } from './seen-checks.ts';
+import { canRunTogether, isEventRecord, isInStore, runsBefore, sharesTable, type Step } from './work.ts';
+
+/** The reads whose result can stop the write, and that the handler then changes. A test of the credited row's existence is none. */
+export const lookupsBefore = defineQuery((program: Program, write: Step, steps: readonly Step[]): readonly Step[] =>
+  steps.filter((read) => {
+    const changes = changesOf(read, steps);
+    if (changes.length === 0 || !runsBefore(read, write)) return false;
+    if (read.stage < write.stage) return isEventRecord(read);
+    if (lookupStops(program, read, write, 'any') === 'no') return false;
+    return changes.some((change) => canRunTogether(change, write) && changesResult(program, change, read, write));
+  }),
+);
+
+const changesOf = defineLocalQuery((read: Step, steps: readonly Step[]): readonly Step[] =>
+  read.effect.operation === 'read' && isInStore(read)
+    ? steps.filter((step) => step.effect.operation !== 'read' && sharesTable(read, step))
+    : [],
+);
+
+function changesResult(program: Program, change: Step, read: Step, write: Step): boolean {
+  const { operation, statement, assignments, callee } = change.effect;
+  if (operation === 'delete') return read.effect.resource.table !== undefined || callee.library.category === 'cache';
+  const creates =
+    operation === 'insert' || statement.verb === 'insert' || callee.library.category === 'cache' || ['upsert', 'set'].includes(callee.name);
+  if (creates) {
+    const isOwner = write.effect.operation !== 'insert' && read.effect.resource.table !== undefined && sharesTable(read, write);
+    if (!isOwner && lookupStops(program, read, write, 'found') !== 'no' && lookupStops(program, read, write, 'missing') !== 'yes')
+      return true;
+    if (operation === 'insert') return false;
+  }
+  const tested = testedNames(program, read, write);
+  return (
+    (assignments.length === 0 && read.effect.resource.table !== undefined) ||
+    assignments.some(
+      ({ column, constant }) => (constant !== undefined || !isQuantityName(column)) && tested.includes(normaliseColumnName(column)),
+    )
+  );
+}
+
+/** The columns in the lookup's filter, and the members that its helpers and the tests before the write read. */
+function testedNames(program: Program, read: Step, write: Step): readonly string[] {
+  const { ref, statement } = read.effect;
+  const fork = forkOf(read, write)?.[0];
+  const helpers = read.path.slice(read.path.findIndex((hop) => hop === fork) + 1);
+  const values = [
+    ...write.path.flatMap(
+      (hop) =>
+        sourcesOf(
+          hop.unit,
+          testsOf(hop).filter((test) => callsIn(hop.unit, [test], TESTED).some((call) => call === fork?.call)),
+          { edges: TESTED, barrier: ({ kind }) => kind === 'awaited' },
+        ).values,
+    ),
+    ...helpers.flatMap(({ unit, call }) =>
+      unit.facts.values.filter(({ span }) => contains(unit.facts.functions[call.function]?.span ?? call.span, span)),
+    ),
+  ];
+  return [
+    ...statement.condition.map(({ name }) => name),
+    ...argumentsAt(ref)
+      .slice(0, 1)
+      .flatMap((filter) => fieldsOf(program, filter).map(({ key }) => key)),
+    ...values.flatMap((value) => (value.kind === 'member' ? String(value.property) : (textOf(value) ?? []))),
+  ].map(normaliseColumnName);
+}
+
+/** Whether the write depends on code that may detect a duplicate, and whose use of a store is not seen. */
+export function followsUnreadCheck(program: Program, write: Step, steps: readonly Step[]): boolean {
+  const stored = storedCalls(steps);
+  const isUnread = (ref: CallRef): boolean => !stored.has(ref.call) && senderVerifiedBy(ref) === undefined;
+  const isNamed = ({ unit, call }: CallRef): boolean => DEDUPLICATION_NAME.test(calleeName(unit, call));
+  const isOpaque = (ref: CallRef): boolean => {
+    const { unit, call } = ref;
+    if (call.used !== 'awaited' || REQUEST_READER.test(calledName(unit, call) ?? '')) return false;
+    const { effects, complete } = sideEffectsOfCalls(program, [ref]);
+    return !complete && effects.length === 0;
+  };
+  return write.path.some((hop) => {
+    const deciding = decidingCalls(hop)
+      .map((call) => ({ ...hop, call }))
+      .filter(isUnread);
+    const awaited = (hop.unit.index.callsOf.get(hop.call.function) ?? []).filter(
+      (call) => call.used === 'awaited' && call.span[1] <= hop.call.span[0],
+    );
+    return (
+      deciding.some((ref) => isNamed(ref) || isOpaque(ref)) ||
+      awaited.some((call) => isUnread({ ...hop, call }) && isNamed({ ...hop, call }))
+    );
+  });
+}
+
+const storedCalls = defineLocalQuery(
+  (steps: readonly Step[]): ReadonlySet<CallRef['call']> =>
+    new Set(steps.filter(isInStore).flatMap(({ path, effect }) => [...path.map(({ call }) => call), ...effect.statement.chain])),
+);

@@ -1,0 +1,80 @@
+/** The writes that add to a balance, credits or stock, or insert a payment or ledger row. */
+import { flowsFromRef } from '../../link/dataflow/index.ts';
+import type { ValueMove } from '../../link/facts/webhooks.ts';
+import { tokenise } from '../../link/heuristics/tokenise.ts';
+import { ALIAS, OPERATOR } from '../../link/ir/operands.ts';
+import type { Ref } from '../../link/values/abstract.ts';
+import type { Program } from '../../link/values/program.ts';
+import { calledName, callOf } from '../../link/values/words.ts';
+import { arithmeticOf, isPaymentTable, isStatistic, valueHeldIn, valueMovedByInsert } from '../../models/money/index.ts';
+import { isNoise } from '../../models/side-effects/harm.ts';
+import { columnsOfNewRow } from '../../models/side-effects/idempotency/rejected-insert.ts';
+import type { SideEffect } from '../../models/side-effects/side-effect.ts';
+import { passedValue } from '../../models/side-effects/statements/callback-uses.ts';
+import { incrementsOf } from '../../models/side-effects/statements/increments.ts';
+import { databaseFunctionOf } from '../../models/side-effects/statements/postgrest.ts';
+import { tableNameOf } from '../../models/side-effects/statements/selectors.ts';
+import { normaliseColumnName } from '../../models/side-effects/statements/statement.ts';
+import { valueMovedBy } from '../../models/side-effects/value-movement.ts';
+import { originsOf } from '../updates/index.ts';
+import { isEventRecord, isInStore, type Step } from './work.ts';
+
+/** In a payment callback, `isCallback`, any row with an amount records the payment. */
+export function valueMovedAt(program: Program, step: Step, isCallback: boolean): ValueMove | undefined {
+  const { effect } = step;
+  const { operation, callee, resource } = effect;
+  if (operation === 'read' || operation === 'delete' || !isInStore(step)) return undefined;
+  // An unresolved table is named by a place.
+  const table = tableNameOf(effect)?.replace(/^(?:.*:.*|_)/, '') ?? '';
+  const procedure = databaseFunctionOf(program, effect);
+  if (isStatistic(procedure ?? resource.key?.pattern ?? table) || isNoise(program, step)) return undefined;
+  if (procedure !== undefined) return valueMovedBy(program, effect) && { kind: 'call', target: procedure };
+  if (callee.library.category === 'cache')
+    return valueMovedBy(program, effect) && { kind: 'change', target: resource.key?.pattern ?? step.name };
+  if (operation === 'insert') {
+    return !isEventRecord(step) && insertsPayment(program, effect, table, isCallback) ? { kind: 'insert', target: table } : undefined;
+  }
+  const holdsValue = ({ column }: { readonly column: string }): boolean =>
+    (valueHeldIn(column, table) !== undefined || column === 'amount') && !isStatistic(column);
+  const [moved] = [
+    ...incrementsOf(program, effect)
+      .filter(holdsValue)
+      .map(({ column, isDecrease }) => ({ column, kind: isDecrease ? ('subtract' as const) : ('add' as const) })),
+    ...effect.assignments
+      .filter(holdsValue)
+      .flatMap(({ column, values }) =>
+        values.flatMap((value) => sumWithStored(program, value, column) ?? []).map((kind) => ({ column, kind })),
+      ),
+  ];
+  return moved && { kind: moved.kind, target: table === '' ? moved.column : `${table}.${moved.column}` };
+}
+
+function insertsPayment(program: Program, insert: SideEffect, table: string, isCallback: boolean): boolean {
+  if (insert.repeated === 'idempotent' || table === '') return false;
+  if (valueMovedByInsert(table) !== undefined) return true;
+  return (isCallback || isPaymentTable(table)) && columnsOfNewRow(program, insert).some(({ name }) => tokenise(name).includes('amount'));
+}
+
+/** `user.credits += n`, or `credits: held + n` where `held` was read from that column. */
+function sumWithStored(program: Program, start: Ref, column: string): 'add' | 'subtract' | undefined {
+  const assigned = start.unit.index.memberWrites
+    .get(start.id)
+    ?.find(({ property, event }) => property === column && /^[+-]=$/.test(event.operator));
+  if (assigned !== undefined) return assigned.event.operator === '+=' ? 'add' : 'subtract';
+  const field = normaliseColumnName(column.split('.').at(-1) ?? '');
+  let found: 'add' | 'subtract' | undefined;
+  flowsFromRef(start, {
+    edges: [...ALIAS, ...OPERATOR, 'receiver', 'argument'],
+    follow: (value, ref) => (value.kind === 'parameter' ? [passedValue(ref)] : undefined),
+    matches: (value, ref) => {
+      const call = callOf(ref.unit, ref.id);
+      const sum = arithmeticOf(value.kind === 'binary' ? value.operator : ((call && calledName(ref.unit, call)) ?? ''));
+      if (sum === undefined || sum === 'multiply') return false;
+      // The sum of a column over other rows is the same each time.
+      if (originsOf(program, ref).some(({ path }) => !path.includes('_sum') && path.some((name) => normaliseColumnName(name) === field)))
+        found = sum;
+      return found !== undefined;
+    },
+  });
+  return found;
+}

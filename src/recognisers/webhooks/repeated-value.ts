@@ -1,0 +1,78 @@
+/** The outcome of a redelivery for a write that moves a value. Only an atomic guard counts there. */
+import { hmacSender } from '../../catalog/index.ts';
+import { locate } from '../../link/ir/unit.ts';
+import type { RetryConstruct, WebhookSite } from '../../link/program-facts.ts';
+import { defineQuery } from '../../link/query/query.ts';
+import { filesMentioning, unitsOf } from '../../link/values/mentions.ts';
+import type { Program } from '../../link/values/program.ts';
+import type { WebhookEntry } from '../../models/entries/webhooks.ts';
+import { commitsApart } from '../../models/side-effects/claim-commit.ts';
+import { runsOnFailure } from '../../models/side-effects/idempotency/effect-order.ts';
+import { mayReplaceDeletedRows } from '../../models/side-effects/idempotency/replaced-rows.ts';
+import { databaseOf } from '../../models/side-effects/statements/client.ts';
+import { retriesOf } from '../retries/index.ts';
+import { guardOfValue } from './atomic-guard.ts';
+import { CALLBACK, QUEUE, UNVERIFIED } from './deliveries.ts';
+import { valueMovedAt } from './moved-value.ts';
+import type { Step } from './work.ts';
+
+export type Judged = Pick<WebhookSite, 'outcome' | 'isClaimedApart' | 'value'>;
+
+export const CHECKED = {
+  kind: 'unknown',
+  reason: 'the handler checks for duplicates, but the check is not proved to stop all of them',
+  isChecked: true,
+} as const;
+
+const EVENT_NAMES = new Map([
+  [QUEUE, 'message'],
+  [CALLBACK, 'callback'],
+  [UNVERIFIED, 'webhook'],
+  [hmacSender, 'webhook'],
+]);
+
+/** Undefined if the step moves no value, or the sender is not known to redeliver by itself. */
+export function judgeValue(
+  program: Program,
+  { delivery, detectsRetries }: WebhookEntry,
+  step: Step,
+  steps: readonly Step[],
+): Judged | undefined {
+  if (delivery.redelivery === 'manual' || delivery.redelivery === 'never' || delivery.isBroker === true || detectsRetries === true)
+    return undefined;
+  const move = valueMovedAt(program, step, delivery === CALLBACK);
+  if (move === undefined || mayReplaceDeletedRows(program, step, steps)) return undefined;
+  const guard = guardOfValue(program, step, steps);
+  if (guard.kind === 'atomic') {
+    if (guard.claim === step)
+      return { outcome: step.effect.guard === 'unique-key' ? { kind: 'safe', reason: `${step.name} is safe to repeat` } : CHECKED };
+    return { outcome: CHECKED, ...(guard.claim && commitsApart(program, guard.claim, step) && { isClaimedApart: true }) };
+  }
+  if (guard.kind === 'unread') return { outcome: { kind: 'suspect', reason: guard.reason } };
+  if (runsOnFailure(step)) return { outcome: { kind: 'suspect', reason: `${step.name} runs only after a failure` } };
+  const lookup = guard.lookup?.effect.ref;
+  const { library } = step.effect.callee;
+  return {
+    outcome: { kind: 'unsafe' },
+    value: {
+      ...move,
+      event: EVENT_NAMES.get(delivery) ?? `${delivery.title} event`,
+      lookup: lookup && locate(lookup.unit, lookup.call.span),
+      store:
+        library.postgrest === undefined
+          ? library.traits?.hasPrismaSchema !== true && databaseOf(program, step.effect)?.name === 'MongoDB'
+            ? 'mongodb'
+            : undefined
+          : 'supabase',
+      retries: delivery === QUEUE ? queueRetries(program) : [],
+    },
+  };
+}
+
+const RETRY_OPTION = /attempts|retr(?:y|ies)/i;
+
+const queueRetries = defineQuery((program: Program): readonly RetryConstruct[] =>
+  unitsOf(program, filesMentioning(program, RETRY_OPTION)).flatMap((unit) =>
+    retriesOf(program, unit).filter(({ form }) => form === 'queue'),
+  ),
+);
