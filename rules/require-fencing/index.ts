@@ -4,6 +4,7 @@ import type { LockAcquisition, Related, SectionEffect, TwoStepLock } from '../..
 import type { Severity } from '../finding.ts';
 import { isKv } from '../kv-locks.ts';
 import { FENCE } from '../lock-notes.ts';
+import { namedWrite } from '../named-write.ts';
 import { judgeLocks } from '../verdicts.ts';
 import { adviceFor } from './advice.ts';
 
@@ -19,17 +20,17 @@ export default defineRule<object, MessageId>({
   items: ['7.2'],
   messages: {
     unfenced: {
-      what: '`{effect}` still succeeds after {lease} has expired.',
+      what: '{write} still succeeds after {lease} has expired.',
       why: 'A pause can outlast the lease, and then two holders write.',
       fix: '{advice}',
     },
     otherConnection: {
-      what: '`{effect}` runs on another connection than the lock of `{what}`.',
+      what: '{write} runs on another connection than the lock of `{what}`.',
       why: "If the lock's connection drops, the lock is released but the write still succeeds.",
       fix: cures.lockConnection.fix,
     },
     unfencedRead: {
-      what: '`{effect}` writes back a value that was read without the fencing token.',
+      what: '{write} writes back a value that was read without the fencing token.',
       why: "After {lease} {ended}, the old holder can still write between the new holder's read and write.",
       fix: cures.fence.variants.read,
     },
@@ -40,12 +41,12 @@ export default defineRule<object, MessageId>({
     },
     twoSteps: {
       what: '`{what}` takes a lock after a separate check that it is free.',
-      why: 'Two processes can both find it free, and both run `{effect}`.',
+      why: 'Two processes can both find it free, and both run {write}.',
       fix: cures.fence.variants.atomicLock,
     },
     kv: {
       what: '`{what}` takes a lock after a separate check that it is free.',
-      why: 'Two processes can both find it free, and both run `{effect}`.',
+      why: 'Two processes can both find it free, and both run {write}.',
       fix: cures.durableObjectLock.fix,
     },
   },
@@ -118,7 +119,7 @@ function judgeTwoSteps({ location, what, looked, library, effects, complete, unr
   return breaks(
     location,
     isKv(library) ? 'kv' : 'twoSteps',
-    { what, effect: first.callee },
+    { what, effect: first.callee, write: namedWrite(first, location) },
     {
       severity: severityOf(unfenced),
       notes: [FENCE],
@@ -180,7 +181,7 @@ function breaksAt(lock: LockAcquisition, first: SectionEffect, others: readonly 
   return breaks(
     lock.location,
     messageId,
-    { ...messageData(lock), effect: first.callee, advice: fix },
+    { ...messageData(lock), effect: first.callee, write: namedWrite(first, lock.location), advice: fix },
     {
       ...(messageId === 'unfenced' && { notes }),
       severity: severityUnder(lock, [first, ...others]),

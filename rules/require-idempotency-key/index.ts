@@ -1,6 +1,7 @@
 import { cures } from '../cures.ts';
 import { breaks, defineRule, fill, holds, notApplicable, unknown, type SiteVerdict } from '../define-rule.ts';
 import type { Note, RepeatedEffect, RetryConstruct } from '../../src/link/program-facts.ts';
+import { namedWrite } from '../named-write.ts';
 import { retryNotes } from '../retry-notes.ts';
 import { judgeDeliveries } from './deliveries.ts';
 
@@ -32,37 +33,37 @@ export default defineRule<Options, MessageId>({
   items: ['3.4'],
   messages: {
     none: {
-      what: '`{callee}` is retried without an idempotency key.',
+      what: '{write} is retried without an idempotency key.',
       why: 'If an attempt succeeds but its response is lost, the retry creates a duplicate.',
       fix: '{remedy}',
     },
     redelivered: {
-      what: '`{callee}` has no idempotency key, and reruns on every redelivery.',
+      what: '{write} has no idempotency key, and reruns on every redelivery.',
       why: 'If the job fails after this call, the next attempt creates a duplicate.',
       fix: '{remedy}',
     },
     perAttempt: {
-      what: '`{callee}` gets a new idempotency key on every retry.',
+      what: '{write} gets a new idempotency key on every retry.',
       why: 'The receiver treats every attempt as a new request, so the key prevents no duplicates.',
       fix: cures.idempotencyKey.variants.operation,
     },
     constant: {
-      what: '`{callee}` sends the same idempotency key for different operations.',
+      what: '{write} sends the same idempotency key for different operations.',
       why: 'The receiver takes the next operation for a duplicate of the first, and skips or rejects it.',
       fix: cures.idempotencyKey.variants.operation,
     },
     misplaced: {
-      what: 'The idempotency key of `{callee}` is in the wrong place.',
+      what: 'The idempotency key of {write} is in the wrong place.',
       why: 'The key is dropped or sent as ordinary data, so it prevents no duplicates.',
       fix: '{remedy}',
     },
     outsideStep: {
-      what: '`{callee}` is outside a step, so it reruns after `{what}`.',
+      what: '{write} is outside a step, so it reruns after `{what}`.',
       why: 'The function runs from its start on every resume and retry, and only completed steps are skipped.',
       fix: cures.idempotencyKey.variants.step,
     },
     unasked: {
-      what: '`{callee}` has no idempotency key, and {library} retries it by default.',
+      what: '{write} has no idempotency key, and {library} retries it by default.',
       why: 'If a response is lost, the retry creates a duplicate ({times}{off}).',
       fix: cures.idempotencyKey.variants.retry,
     },
@@ -196,6 +197,7 @@ function breaksAt(retry: RetryConstruct, first: RepeatedEffect, harmful: readonl
     messageId,
     {
       callee: first.callee,
+      write: namedWrite(first, location),
       what,
       library: library?.title ?? first.library.title,
       remedy: fix,
@@ -237,6 +239,7 @@ function judgeDefaultRetry({ location, library, attempts, runs, related, remedy 
       : holds(location, 'every attempt sends the same key');
   const data = {
     callee: first.callee,
+    write: namedWrite(first, location),
     library: library?.title ?? first.library.title,
     times:
       attempts.kind === 'finite' && attempts.count !== undefined ? `up to ${String(attempts.count)} attempts` : 'no known attempt limit',

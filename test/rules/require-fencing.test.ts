@@ -23,7 +23,7 @@ describe('require-fencing: what breaks', () => {
         { location: at(4), message: 'this write is not fenced', call: 'bank.post' },
       ],
     });
-    expect(judgement.message).toContain("`pool.query` still succeeds after the lock's 10 s lease has expired.");
+    expect(judgement.message).toContain("`pool.query` (orders.ts:3) still succeeds after the lock's 10 s lease has expired.");
   });
 
   it('reports an unfenced read-modify-write as high', () => {
@@ -101,7 +101,7 @@ describe('require-fencing, of several writes', () => {
   it('names the write that is fewest calls away from the lock holder', () => {
     const effects = [effect({ callee: 'tally.insert', hops: 4 }), effect({ callee: 'orders.insert', hops: 1 })];
     expect(judgeOne(rule, { locks: [lock({ section: { seen: 'here', effects, complete: true } })] }).message).toMatch(
-      /^`orders\.insert` still succeeds/,
+      /^`orders\.insert` \(orders\.ts:3\) still succeeds/,
     );
   });
 });

@@ -17,7 +17,7 @@ describe('require-idempotency-key: what breaks', () => {
         { location: at(3), message: 'queue.add is repeated' },
       ],
     });
-    expect(judgement.message).toContain('`payments.post` is retried without an idempotency key.');
+    expect(judgement.message).toContain('`payments.post` (orders.ts:2) is retried without an idempotency key.');
   });
 
   it('reports a key generated per attempt with a specific message', () => {

@@ -121,6 +121,8 @@ export type LateOutcome = 'duplicate' | 'lost-update' | 'overwrite' | 'harmless'
 export interface SectionEffect {
   readonly location: Location;
   readonly callee: string;
+  /** For a write: the call with its table, or else with the function that makes it. */
+  readonly described?: string;
   readonly effect: PlainEffect;
   readonly operation: SideEffectOperation;
   /** The catalog's category of its library, such as 'database' or 'http'. */

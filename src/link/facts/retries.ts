@@ -161,6 +161,8 @@ export type Delay =
 export interface RepeatedEffect {
   readonly location: Location;
   readonly callee: string;
+  /** For a write: the call with its table, or else with the function that makes it. */
+  readonly described?: string;
   readonly library: LibraryRef;
   readonly effect: PlainEffect;
   /** The idempotency key. 'per-attempt' means that each attempt generates a new one. */

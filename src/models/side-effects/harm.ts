@@ -37,7 +37,8 @@ export function describeWrite(reached: ReachedEffect): string {
   const { table } = reached.effect.resource;
   const name = shortName(reached.effect);
   const call = name.includes(' ') ? name : `\`${name}\``;
-  if (table !== undefined && !call.toLowerCase().includes(table.toLowerCase())) return `${call} on \`${table}\``;
+  // An unresolved table is known by its `path:offset`, which tells a reader nothing.
+  if (table?.includes(':') === false && !call.toLowerCase().includes(table.toLowerCase())) return `${call} on \`${table}\``;
   const [host] = functionNames(reached);
   return host === undefined ? call : `${call} in \`${host}\``;
 }

@@ -9,6 +9,7 @@ import { FOR_UPDATE } from '../../../link/sql/locks.ts';
 import { SESSION_CONTROL } from '../../../link/sql/verbs.ts';
 import { scriptAt, scriptEffect, type Script } from '../../../models/scripts.ts';
 import { testsOwner } from '../../../models/side-effects/guard.ts';
+import { describeWrite } from '../../../models/side-effects/harm.ts';
 import { keyText } from '../../../models/side-effects/statements/key-text.ts';
 import { involvesMoney, sideEffectOf, type SideEffect } from '../../../models/side-effects/side-effect.ts';
 import { valueMovedBy } from '../../../models/side-effects/value-movement.ts';
@@ -44,7 +45,7 @@ export function visitOperation(visit: Visit, ref: CallRef, callee: OperationCall
   if (operation.is !== 'remote-call' || operation.lock !== undefined) return;
   if (script !== undefined && scriptEffect(script.text) !== 'writes') {
     const fence = scriptEffect(script.text) === 'looks' ? 'other' : fenceOfScript(visit, script, sideEffectOf(program, ref, callee));
-    if (fence === 'token') recordEffect(visit, { ...describeWrite(visit, sideEffectOf(program, ref, callee)), late: 'overwrite', fence });
+    if (fence === 'token') recordEffect(visit, { ...sectionEffectOf(visit, sideEffectOf(program, ref, callee)), late: 'overwrite', fence });
     // A script that only reads or that compares before it writes does no harm.
     if (fence !== 'broken') return;
   }
@@ -108,7 +109,7 @@ function issuesFencingToken(program: Program, { unit, call }: CallRef): boolean 
 }
 
 function visitWrite(visit: Visit, write: SideEffect): void {
-  const effect = describeWrite(visit, write);
+  const effect = sectionEffectOf(visit, write);
   if (effect.late === 'unknown' && write.callee.library.category === 'http') visit.unknownRequests += 1;
   recordEffect(visit, effect);
   if (riskOf(effect) > RISK_OF_OUTCOME.harmless) visit.unfencedWrites.push(write);
@@ -122,7 +123,7 @@ function recordEffect(visit: Visit, effect: SectionEffect): void {
   if (earlier === undefined || riskOf(effect) > riskOf(earlier)) visit.effects.set(key, effect);
 }
 
-function describeWrite(visit: Visit, write: SideEffect): SectionEffect {
+function sectionEffectOf(visit: Visit, write: SideEffect): SectionEffect {
   const { program, reads, callPath } = visit;
   const {
     ref: { unit, call },
@@ -132,6 +133,7 @@ function describeWrite(visit: Visit, write: SideEffect): SectionEffect {
   return {
     location: locate(unit, call.span),
     callee: calleeName(unit, call),
+    described: describeWrite({ effect: write, hops: [] }),
     category: write.callee.library.category,
     effect: plainEffect(write, late),
     operation,

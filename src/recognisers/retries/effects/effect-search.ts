@@ -13,7 +13,7 @@ import { limits } from '../../../link/query/limits.ts';
 import { pipelinedCommand } from '../../../models/pipelined-commands.ts';
 import { presumeRemoteWrite } from '../../../models/unresolved-clients.ts';
 import { presumedCallees } from '../../../models/presumed.ts';
-import { mostHarmful, repeatedWriteOf } from '../../../models/side-effects/harm.ts';
+import { describeWrite, mostHarmful, repeatedWriteOf } from '../../../models/side-effects/harm.ts';
 import { takesNoKey } from '../../../models/side-effects/idempotency/idempotency.ts';
 import type { Attempt } from '../../../models/side-effects/requests/fresh-values.ts';
 import { addressText, isHarmlessByName } from '../../../models/side-effects/requests/safe-posts.ts';
@@ -259,6 +259,7 @@ export class EffectSearch {
         library: libraryRef(program, callee.library, ref.unit.path),
         ...(needsLostCommit && { unsafeAt: 'commit' }),
         ...harm,
+        ...(needsCheck && { described: describeWrite({ effect: sideEffectOf(program, ref, callee), hops: [] }) }),
         ...(needsCheck &&
           harm.effect === 'write' &&
           harm.harmlessDuplicate !== true && { repeats: this.repeatedWrite(ref, callee, state) }),
