@@ -55,7 +55,7 @@ interface PathState {
   readonly calls: readonly CallRef[];
 }
 
-const START: PathState = { laterCallMayFail: false, inErrorHandler: false, looksGuarded: false, calls: [] };
+export const START: PathState = { laterCallMayFail: false, inErrorHandler: false, looksGuarded: false, calls: [] };
 
 export const functionKey = (fn: FunctionValue): string => `${fn.unit.path}#${fn.function}`;
 

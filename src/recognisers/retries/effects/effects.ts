@@ -16,7 +16,7 @@ import type { CallRef, FunctionValue } from '../../../link/values/abstract.ts';
 import { callees } from '../../../link/values/callee.ts';
 import type { Program } from '../../../link/values/program.ts';
 import { calledName, callOf, receiverOf } from '../../../link/values/words.ts';
-import { EffectSearch, functionKey } from './effect-search.ts';
+import { EffectSearch, functionKey, START } from './effect-search.ts';
 import { HARM_RANK, harmRank, soleRetriedCall } from './repeated-call.ts';
 import { namedCall } from '../../../link/values/named-call.ts';
 
@@ -58,10 +58,13 @@ export function effectsOfCalls(program: Program, calls: readonly CallRef[], by: 
   );
 }
 
-/** The effects of one call in a handler that runs again as a whole, so that a key which the handler generates is new each time. */
-export function effectsInHandler(program: Program, ref: CallRef, attempt: Attempt): Effects {
+/**
+ * The effects of one call in a handler that runs again as a whole, so that a key which the handler generates is new each time.
+ * With `looksGuarded`, a write is harmful only if its duplicate check is seen to be broken.
+ */
+export function effectsInHandler(program: Program, ref: CallRef, attempt: Attempt, looksGuarded = false): Effects {
   const search = new EffectSearch(program, attempt, undefined);
-  search.visitCall({ ...ref, call: unwrapPromiseCall(ref.unit, ref.call) });
+  search.visitCall({ ...ref, call: unwrapPromiseCall(ref.unit, ref.call) }, { ...START, looksGuarded });
   const { runs, runsKnown } = search.result();
   // A consumer's own hotspot asks about these.
   return { runs: runs.filter(({ unsafeAt }) => unsafeAt === undefined), runsKnown };

@@ -1,6 +1,6 @@
 /** Guards that appear to look for a record of the first attempt. `checked-writes.ts` decides whether they work. */
 import type { CallEvent, ValueId } from '../../../extract/file-facts.ts';
-import { search } from '../../../link/dataflow/index.ts';
+import { search, sourcesOf } from '../../../link/dataflow/index.ts';
 import {
   CLAIM_COMMAND,
   CLAIM_RELEASE,
@@ -12,6 +12,7 @@ import {
 import type { Atom } from '../../../link/ir/atoms.ts';
 import { callsWithin } from '../../../link/ir/calls.ts';
 import { conditionsKnownAt } from '../../../link/ir/guards.ts';
+import { ALIAS, OBJECT, OPERATOR } from '../../../link/ir/operands.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
 import { reachOfCall } from '../../../models/calls/index.ts';
 import { defineQuery } from '../../../link/query/query.ts';
@@ -75,6 +76,19 @@ function searchesFetchedList(program: Program, unit: FileUnit, lookup: CallEvent
     next: (call) => (call.used === 'awaited' ? [] : inputsOf(call)),
     matches: (call) => call.used === 'awaited' && mayBeRemote(program, unit, call),
   }).found;
+}
+
+/** Whether the call depends on `await wasSent(id)` or `seen.has(id)`. A local test of the input passes on every attempt. */
+export function mayFollowLookup(program: Program, { unit, call }: CallRef): boolean {
+  // `if (handler) await handler.run(message)` only selects the callee.
+  const target = [call.callee, receiverOf(unit, call)];
+  const tests = conditionsKnownAt(unit, call).map(({ value }) => value);
+  const results = sourcesOf(unit, tests, { edges: ['binary'] }).ids.filter(
+    (id) => (callOf(unit, id) !== undefined && !target.includes(id)) || sourceCallsOf(unit, id).some(({ used }) => used === 'awaited'),
+  );
+  return sourcesOf(unit, results, { edges: [...ALIAS, ...OPERATOR, ...OBJECT, 'array', 'member', 'element', 'receiver', 'argument'] })
+    .ids.flatMap((id) => callOf(unit, id) ?? [])
+    .some((source) => MEMBERSHIP_METHODS.has(calledName(unit, source) ?? '') || mayBeRemote(program, unit, source));
 }
 
 /** Whether the call depends on a stored status, or on a claim that only the first attempt can win. */

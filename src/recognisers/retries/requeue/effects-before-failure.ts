@@ -4,10 +4,8 @@
  */
 import { catalog } from '../../../catalog/index.ts';
 import type { Block, CallEvent } from '../../../extract/file-facts.ts';
-import { flowsFrom } from '../../../link/dataflow/index.ts';
 import { tokenise } from '../../../link/heuristics/tokenise.ts';
 import { enclosing, isInCatchOrFinally } from '../../../link/ir/enclosing.ts';
-import { conditionsKnownAt } from '../../../link/ir/guards.ts';
 import { locate, type FileUnit } from '../../../link/ir/unit.ts';
 import type { Location, RepeatedEffect } from '../../../link/program-facts.ts';
 import { exceeds } from '../../../link/query/truncation.ts';
@@ -15,9 +13,8 @@ import { handlerAsAttempt, type Attempt } from '../../../models/side-effects/req
 import type { CallRef, FunctionValue } from '../../../link/values/abstract.ts';
 import { callees } from '../../../link/values/callee.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { receiverOf } from '../../../link/values/words.ts';
-import { sourceCallsOf } from '../attempts/retried-calls.ts';
 import { effectsInHandler, isHarmful } from '../effects/effects.ts';
+import { mayFollowLookup } from '../effects/existence-checks.ts';
 import { awaitedOrReturnedCalls, catchBodiesFor } from '../loops/call-facts.ts';
 
 /** Describes which failures make the broker deliver the message again. */
@@ -55,8 +52,9 @@ export function effectBeforeFailure(
   const calls = awaitedOrReturnedCalls(unit, handler.function).map((call) => ({ unit, call, frame }));
   const effectsAt = (ref: CallRef): readonly RepeatedEffect[] => effectsInHandler(program, ref, attempt).runs;
   for (const ref of calls) {
-    if (isGuardedByLookup(ref) || isInCatchOrFinally(ref)) return undefined;
-    const effects = effectsAt(ref);
+    if (isInCatchOrFinally(ref)) return undefined;
+    const looksGuarded = mayFollowLookup(program, ref);
+    const effects = effectsInHandler(program, ref, attempt, looksGuarded).runs;
     if (effects.every(({ effect }) => effect === 'read')) continue;
 
     // Only the first write is examined, because it may be the deduplication record that protects the later ones.
@@ -65,6 +63,8 @@ export function effectBeforeFailure(
       const later = calls.find((next) => alwaysFollows(ref, next.call) && causesRedelivery(next, redelivery) && effectsAt(next).length > 0);
       if (later !== undefined) return { effect: first, laterCall: locate(unit, later.call.span) };
     }
+    // The search of the callee cannot see this function's check.
+    if (looksGuarded && !effects.some(isHarmful)) return undefined;
     return causesRedelivery(ref, redelivery) ? searchCallee(program, ref, attempt, depth + 1) : undefined;
   }
   return undefined;
@@ -83,21 +83,6 @@ function isVisibleExternally({ library, callee }: RepeatedEffect): boolean {
   const words = tokenise(callee);
   const isAmazonMail = words.includes('ses');
   return EXTERNAL_LIBRARIES.has(library.id) ? !words.includes('track') && !words.includes('capture') : isAmazonMail;
-}
-
-/** A guard such as `if (await wasSent(id)) return` may detect the earlier delivery. */
-function isGuardedByLookup({ unit, call }: CallRef): boolean {
-  // `if (handler) await handler.run(message)` only selects the callee, and says nothing about earlier deliveries.
-  const target = [call.callee, receiverOf(unit, call)];
-  return flowsFrom(
-    unit,
-    conditionsKnownAt(unit, call).map(({ value }) => value),
-    {
-      edges: ['binary'],
-      matches: ({ kind }, id) =>
-        (kind === 'result' && !target.includes(id)) || sourceCallsOf(unit, id).some(({ used }) => used === 'awaited'),
-    },
-  ).found;
 }
 
 /** `later` comes after the call, in the same block or an outer one, with no exit in between. A `try` block is transparent. */
