@@ -431,6 +431,7 @@ import urql_ from './libraries/urql.ts';
 import uuid_ from './libraries/uuid.ts';
 import uuidv7_ from './libraries/uuidv7.ts';
 import vercelBlob_ from './libraries/vercel-blob.ts';
+import vercelPostgres_ from './libraries/vercel-postgres.ts';
 import viem_ from './libraries/viem.ts';
 import vonage_ from './libraries/vonage.ts';
 import weaviateClient_ from './libraries/weaviate-client.ts';
@@ -878,6 +879,7 @@ export const libraries: readonly LibraryFacts[] = [
   uuid_,
   uuidv7_,
   vercelBlob_,
+  vercelPostgres_,
   viem_,
   vonage_,
   weaviateClient_,

@@ -239,6 +239,7 @@ const SERVER: Names = [
   'memcached',
   'memjs',
   '@neondatabase/serverless',
+  '@vercel/postgres',
   'bull',
   'bullmq',
   'bee-queue',

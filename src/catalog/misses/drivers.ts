@@ -61,6 +61,15 @@ export const neon: readonly MissFact[] = [
   { gives: PG_RESULT, evidence: neonTypes },
 ];
 
+export const vercelPostgres: readonly MissFact[] = [
+  {
+    gives: PG_RESULT,
+    evidence: [
+      { kind: 'source', version: '0.10.0', file: 'dist/chunk-7IR77QAQ.js', says: 'sql asks Neon for fullResults, or calls query' },
+    ],
+  },
+];
+
 export const libsql: readonly MissFact[] = [
   { methods: ['^execute$'], gives: { rowsAffected: 0, rows: [] }, evidence: [{ kind: 'types', version: '0.18.0', says: 'ResultSet' }] },
 ];

@@ -10,6 +10,8 @@ export interface Traits {
   readonly savesArrayChanges?: true;
   /** Models and documents get the project's methods from the schema in `model(name, schema)`. */
   readonly hasSchemaMethods?: true;
+  /** A query's `populate('field')` puts a document of another model in that field. */
+  readonly populatesDocuments?: true;
   /** A Prisma schema declares its database and every unique key. */
   readonly hasPrismaSchema?: true;
   /** A refund without an amount refunds the whole remaining balance, so a repeated refund is rejected. */

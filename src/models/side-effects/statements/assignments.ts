@@ -2,6 +2,7 @@
 import type { CallEvent, Value, ValueId } from '../../../extract/file-facts.ts';
 import { ADDITIVE_OPERATOR } from '../../../link/heuristics/call-effects.ts';
 import { SAVE_METHOD } from '../../../link/heuristics/lock-queries.ts';
+import { isSameSyntax } from '../../../link/ir/same.ts';
 import { setClauses } from '../../../link/sql/clauses.ts';
 import { withoutComments } from '../../../link/sql/comments.ts';
 import type { CallRef, Ref } from '../../../link/values/abstract.ts';
@@ -101,15 +102,25 @@ function addsInSql(text: Value | undefined): boolean {
 /** `account.balance -= amount; await account.save()`. */
 function entityAssignments(program: Program, ref: CallRef): readonly Assignment[] {
   const { unit, call, frame } = ref;
-  return savedEntities(ref).flatMap((entity) =>
-    (unit.index.memberWrites.get(entity) ?? [])
-      .filter(({ event }) => event.span[1] <= call.span[0])
-      .map(({ property, event: { operator, value } }): Assignment => {
-        const id = operator === '=' ? value : entity;
-        const values = id === undefined ? [] : [{ unit, id, frame }];
-        return { column: String(property), values, constant: constantOf(program, values[0]), relative: false };
-      }),
-  );
+  return savedEntities(ref)
+    .flatMap((saved) => mentionsOf(ref, saved))
+    .flatMap((entity) =>
+      (unit.index.memberWrites.get(entity) ?? [])
+        .filter(({ event }) => event.span[1] <= call.span[0])
+        .map(({ property, event: { operator, value } }): Assignment => {
+          const id = operator === '=' ? value : entity;
+          const values = id === undefined ? [] : [{ unit, id, frame }];
+          return { column: String(property), values, constant: constantOf(program, values[0]), relative: false };
+        }),
+    );
+}
+
+/** Each mention of `order.user` is a value of its own. Lists those whose fields the function of the call assigns. */
+function mentionsOf({ unit, call }: CallRef, entity: ValueId): readonly ValueId[] {
+  if (unit.facts.values[entity]?.kind !== 'member') return [entity];
+  return [...unit.index.memberWrites]
+    .filter(([id, writes]) => id === entity || (writes[0]?.function === call.function && isSameSyntax(unit, id, entity)))
+    .map(([id]) => id);
 }
 
 /** `order` in `order.save()` and `repository.save(order)`. */

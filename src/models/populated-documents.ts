@@ -1,0 +1,28 @@
+/** A document that a query has loaded into a field of another: `order.user` after `Order.findOne(…).populate('user')`. */
+import { methodOf } from '../link/ir/chain.ts';
+import { possibleValuesOf, type CallRef, type LibraryValue } from '../link/values/abstract.ts';
+import { argumentAt } from '../link/values/arguments.ts';
+import type { OperationCallee } from '../link/values/callee.ts';
+import { memberOf } from '../link/values/catalog-index.ts';
+import { stringOf } from '../link/values/constant-string.ts';
+import type { Program } from '../link/values/program.ts';
+import { receiverOf } from '../link/values/words.ts';
+
+/** The operation of `order.user.save()`. Its model stays unresolved, since it is not that of `order`. */
+export function populatedSave(program: Program, { unit, call, frame }: CallRef): OperationCallee | undefined {
+  const field = methodOf(unit, call) === 'save' ? unit.facts.values[receiverOf(unit, call) ?? -1] : undefined;
+  if (field?.kind !== 'member' || typeof field.property !== 'string') return undefined;
+  const parent = possibleValuesOf(program.evaluate({ unit, id: field.object, frame })).find((value) => value.is === 'library');
+  if (parent?.library.traits?.populatesDocuments !== true || !populatedFields(program, parent).includes(field.property)) return undefined;
+  const { library, kind } = parent;
+  const [operation] = [memberOf(library, kind, 'save') ?? []].flat().filter((member) => 'is' in member);
+  return operation && { is: 'operation', operation, library, name: 'save', on: { is: 'library', library, kind, injected: true } };
+}
+
+function populatedFields(program: Program, document: LibraryValue): readonly string[] {
+  const calls: CallRef[] = [];
+  for (let at: LibraryValue | undefined = document; at?.creation !== undefined; at = at.from) calls.push(at.creation);
+  return calls
+    .filter(({ unit, call }) => methodOf(unit, call) === 'populate')
+    .flatMap((ref) => stringOf(program, argumentAt(ref, 0))?.split(' ') ?? []);
+}
