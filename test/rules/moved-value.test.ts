@@ -77,6 +77,7 @@ describe('other deliveries', () => {
     [route('/oauth/callback', add()), []],
     [route('/admin/credits', add()), []],
     [route('/pay/callback', add('visits')), []],
+    [route('/pay/callback', add('usd', 'accounts')), ['A redelivered callback adds to `accounts.usd` again']],
     [worker(add()), ['A redelivered message adds to `users.credits` again']],
     [worker(add('total_earnings')), ['hotspot']],
     [worker(add('amount', 'daily_stats')), ['hotspot']],
@@ -132,6 +133,13 @@ export const payments = new DataSource({ type: 'postgres' }).getRepository(Payme
       expect(await notices(webhook(write), { [file]: save(schema('reference')) })).toEqual([]);
       expect(await notices(webhook(write), { [file]: save(schema('code')) })).toEqual([expect.stringContaining('inserts into')]);
     });
+  });
+
+  it('with unresolved fields is reported if its model has no key', async () => {
+    const files = {
+      'src/payment.ts': `import { model, Schema } from 'mongoose'; export const Payment = model('Payment', new Schema({ amount: Number }));`,
+    };
+    expect(await notices(webhook('await Payment.create({ ...event.data });'), files)).toEqual([expect.stringContaining('inserts into')]);
   });
 
   it('is asked about if its table is not defined', async () => {

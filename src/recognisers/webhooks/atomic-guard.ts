@@ -84,6 +84,9 @@ function isClaimFor(program: Program, step: Step, write: Step, steps: readonly S
   if (effect.operation === 'read' || effect.ref.call === write.effect.ref.call || !isInStore(step) || runsOnFailure(step)) return 'no';
   // A wrapped handler is listed as middleware too.
   if (step.stage < write.stage && inStage(steps, write.stage).some((other) => other.effect.ref.call === effect.ref.call)) return 'no';
+  // Saving a loaded record succeeds for every delivery, unless it has a version.
+  if (effect.callee.name === 'save' && effect.operation !== 'insert' && effect.assignments.length > 0 && effect.guard !== 'version')
+    return 'no';
   const isRow = effect.callee.library.category !== 'cache';
   const isInsert = isRow && (effect.operation === 'insert' || effect.statement.verb === 'insert') && !acceptsDuplicate(program, effect);
   if (isInsert && effect.callee.name !== 'findOrCreate') return insertClaims(program, step, write, steps);

@@ -13,6 +13,8 @@ import { isQuantityName } from '../../models/money/index.ts';
 import { lookupStops } from '../../models/side-effects/duplicate-check.ts';
 import { forkOf } from '../../models/side-effects/idempotency/effect-order.ts';
 import { sideEffectsOfCalls } from '../../models/side-effects/reached.ts';
+import { tableKey } from '../../link/sql/migrations.ts';
+import { memberSent } from '../../models/side-effects/requests/payload.ts';
 import { argumentsAt } from '../../models/side-effects/statements/callback-uses.ts';
 import { normaliseColumnName } from '../../models/side-effects/statements/statement.ts';
 import { callsIn, decidingCalls, TESTED, testsOf } from './seen-checks.ts';
@@ -21,7 +23,7 @@ import { canRunTogether, isEventRecord, isInStore, runsBefore, sharesTable, type
 /** The reads whose result can stop the write, and that the handler then changes. A test of the credited row's existence is none. */
 export const lookupsBefore = defineQuery((program: Program, write: Step, steps: readonly Step[]): readonly Step[] =>
   steps.filter((read) => {
-    const changes = changesOf(read, steps);
+    const changes = changesOf(program, read, steps);
     if (changes.length === 0 || !runsBefore(read, write)) return false;
     if (read.stage < write.stage) return isEventRecord(read);
     if (lookupStops(program, read, write, 'any') === 'no') return false;
@@ -29,15 +31,19 @@ export const lookupsBefore = defineQuery((program: Program, write: Step, steps: 
   }),
 );
 
-const changesOf = defineLocalQuery((read: Step, steps: readonly Step[]): readonly Step[] =>
-  read.effect.operation === 'read' && isInStore(read)
-    ? steps.filter((step) => step.effect.operation !== 'read' && sharesTable(read, step))
-    : [],
-);
+/** The writes to the table of a read, or to a relation that it includes. */
+const changesOf = defineQuery((program: Program, read: Step, steps: readonly Step[]): readonly Step[] => {
+  if (read.effect.operation !== 'read' || !isInStore(read)) return [];
+  const include = memberSent(program, read.effect.ref, (key) => key === 'include');
+  const relations = include === undefined ? [] : fieldsOf(program, include).map(({ key }) => tableKey(key));
+  const isIncluded = ({ effect }: Step): boolean => relations.some((name) => tableKey(effect.resource.table ?? '').endsWith(name));
+  return steps.filter((step) => step.effect.operation !== 'read' && (sharesTable(read, step) || isIncluded(step)));
+});
 
 function changesResult(program: Program, change: Step, read: Step, write: Step): boolean {
   const { operation, statement, assignments, callee } = change.effect;
   if (operation === 'delete') return read.effect.resource.table !== undefined || callee.library.category === 'cache';
+  if (!sharesTable(read, change) && operation === 'overwrite') return assignments.some(({ constant }) => constant !== undefined);
   const creates =
     operation === 'insert' || statement.verb === 'insert' || callee.library.category === 'cache' || ['upsert', 'set'].includes(callee.name);
   if (creates) {

@@ -5,8 +5,8 @@ import { tokenise } from '../../link/heuristics/tokenise.ts';
 import { ALIAS, OPERATOR } from '../../link/ir/operands.ts';
 import type { Ref } from '../../link/values/abstract.ts';
 import type { Program } from '../../link/values/program.ts';
-import { calledName, callOf } from '../../link/values/words.ts';
-import { arithmeticOf, isPaymentTable, isStatistic, valueHeldIn, valueMovedByInsert } from '../../models/money/index.ts';
+import { calledName, callOf, variableNamesOf, wordOf } from '../../link/values/words.ts';
+import { arithmeticOf, isPaymentTable, isStatistic, moneyInNames, valueHeldIn, valueMovedByInsert } from '../../models/money/index.ts';
 import { isNoise } from '../../models/side-effects/harm.ts';
 import { columnsOfNewRow } from '../../models/side-effects/idempotency/rejected-insert.ts';
 import type { SideEffect } from '../../models/side-effects/side-effect.ts';
@@ -34,8 +34,16 @@ export function valueMovedAt(program: Program, step: Step, isCallback: boolean):
   if (operation === 'insert') {
     return !isEventRecord(step) && insertsPayment(program, effect, table, isCallback) ? { kind: 'insert', target: table } : undefined;
   }
+  // `UPDATE accounts SET usd = usd + amount`
+  const getsAmount = (column: string): boolean =>
+    valueHeldIn('amount', table) === 'balance' &&
+    effect.assignments.some(
+      (one) =>
+        one.column === column &&
+        one.values.some(({ unit, id }) => [wordOf(unit, id), ...variableNamesOf(unit, id)].some((name) => isAmount(name))),
+    );
   const holdsValue = ({ column }: { readonly column: string }): boolean =>
-    (valueHeldIn(column, table) !== undefined || column === 'amount') && !isStatistic(column);
+    (valueHeldIn(column, table) !== undefined || column === 'amount' || getsAmount(column)) && !isStatistic(column);
   const [moved] = [
     ...incrementsOf(program, effect)
       .filter(holdsValue)
@@ -49,10 +57,15 @@ export function valueMovedAt(program: Program, step: Step, isCallback: boolean):
   return moved && { kind: moved.kind, target: table === '' ? moved.column : `${table}.${moved.column}` };
 }
 
+const isAmount = (name = ''): boolean => tokenise(name).includes('amount');
+
 function insertsPayment(program: Program, insert: SideEffect, table: string, isCallback: boolean): boolean {
   if (insert.repeated === 'idempotent' || table === '') return false;
   if (valueMovedByInsert(table) !== undefined) return true;
-  return (isCallback || isPaymentTable(table)) && columnsOfNewRow(program, insert).some(({ name }) => tokenise(name).includes('amount'));
+  const columns = columnsOfNewRow(program, insert);
+  // A table of transactions may be about something other than money.
+  if (columns.length === 0) return isPaymentTable(table) && moneyInNames(table) !== undefined;
+  return (isCallback || isPaymentTable(table)) && columns.some(({ name }) => isAmount(name));
 }
 
 /** `user.credits += n`, or `credits: held + n` where `held` was read from that column. */
