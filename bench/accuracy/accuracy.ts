@@ -7,6 +7,7 @@ import { readOptions, USAGE, type Options } from './options.ts';
 import { readDisputes, readLabelSets, readRepositoryNames } from './read-labels.ts';
 import { reportFigures } from './report-figures.ts';
 import { reportLists, reportSample } from './report-lists.ts';
+import { readSites, SCENARIOS, scoreScenario } from './scenarios.ts';
 import { summarise, type Summary } from './summarise.ts';
 import { toJson } from './to-json.ts';
 
@@ -20,6 +21,7 @@ try {
 }
 
 async function main(options: Options): Promise<void> {
+  if (options.scenarios) return printScenarios(options);
   if (options.disable) await selectHeuristics(options.disable);
   const labelled = readLabelSets(options.labels);
   const disputeOf = indexDisputes(options.labels === '' ? readDisputes() : [], labelled);
@@ -42,6 +44,12 @@ async function main(options: Options): Promise<void> {
       ...(sample > 0 ? ['', ...repositories.flatMap(reportSample)] : []),
     ];
   }
+}
+
+async function printScenarios({ corpus = '.', rule, list }: Options): Promise<void> {
+  const chosen = SCENARIOS.filter((scenario) => rule === undefined || readSites(scenario).some((site) => site.rule === rule));
+  if (chosen.length === 0) throw new Error(`no scenario has the rule ${String(rule)}`);
+  for (const scenario of chosen) console.log([scenario, ...(await scoreScenario(readSites(scenario), corpus, list))].join('\n  '));
 }
 
 function collect(sets: LabelSet[], { corpus, sarif, out, disable }: Options): Collected {

@@ -8,6 +8,7 @@ export const USAGE = `npm run accuracy -- --corpus DIR | --sarif DIR   holds fin
   --out DIR          keep the SARIF files there (default: a new temporary folder)
   --more             the development set (labels/more) instead, which does not decide whether a version is accepted
   --held-out         the repositories of labels/held-out: figures and samples, no lists
+  --scenarios        the sites of the scenarios money, leases and sync instead; takes --corpus, --rule and --list
   --repo NAME        only this repository (owner/name or name); may be repeated
   --rule RULE        only this rule
   --disable ID       run the sources without this name heuristic (TOPIC/NAME) or topic; may be repeated
@@ -35,6 +36,7 @@ export interface Options {
   seed: string;
   disputed: boolean;
   hotspots?: boolean;
+  scenarios?: boolean;
   json: boolean;
   gate: boolean;
 }
@@ -58,6 +60,7 @@ export function readOptions(args: string[]): Options {
       seed: { type: 'string', default: '0' },
       disputed: { type: 'boolean', default: false },
       hotspots: { type: 'boolean' },
+      scenarios: { type: 'boolean' },
       json: { type: 'boolean', default: false },
       gate: { type: 'boolean', default: false },
     },
@@ -68,6 +71,9 @@ export function readOptions(args: string[]): Options {
   if (rest.disable && sarif !== undefined) throw new Error('--disable needs a new run: give --corpus DIR');
   if (rest.hotspots && [sarif, out, rest.disable, rest.list, rest.json, rest.gate, sample].some(Boolean)) {
     throw new Error('--hotspots goes without --sarif, --out, --disable, --list, --sample, --json and --gate');
+  }
+  if (rest.scenarios && [sarif, out, more, heldOut, repositories.length, rest.disable, rest.hotspots, rest.json, rest.gate, sample].some(Boolean)) {
+    throw new Error('--scenarios takes only --corpus, --rule and --list');
   }
   if (confidence !== 'high' && confidence !== 'medium') throw new Error('--confidence is high or medium');
   if (!Number.isInteger(sample) || sample < 0) throw new Error('--sample is a whole number');
