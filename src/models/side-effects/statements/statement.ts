@@ -110,7 +110,7 @@ export function statementOf(
 }
 
 /** The position of the argument with the new values. The argument before it, if any, is the filter. */
-function updateAt({ operation, name }: OperationCallee): number | undefined {
+export function updateAt({ operation, name }: OperationCallee): number | undefined {
   if (REPLACE_METHOD.test(name)) return 1;
   return operation.is === 'remote-call' && typeof operation.effect === 'object' && 'update' in operation.effect
     ? operation.effect.update

@@ -1,0 +1,104 @@
+/** Whether a statement may test more than its readers see. */
+import { search } from '../../../link/dataflow/index.ts';
+import { FILTER_METHOD, LOGICAL_OPERATOR } from '../../../link/heuristics/lock-queries.ts';
+import { methodName } from '../../../link/ir/chain.ts';
+import { arrayElements, literalMembers } from '../../../link/ir/literals.ts';
+import { callsOnReceiver } from '../../../link/ir/lookups.ts';
+import { hasInterpolatedCondition } from '../../../link/sql/unread-parts.ts';
+import { possibleValuesOf, type Abstract, type CallRef, type Ref } from '../../../link/values/abstract.ts';
+import { projectCallees } from '../../../link/values/callee.ts';
+import { fieldIn, fieldsOf } from '../../../link/values/fields.ts';
+import type { Program } from '../../../link/values/program.ts';
+import { refKeys } from '../../../link/values/ref-keys.ts';
+import { callName, callOf, receiverOf, wordOf } from '../../../link/values/words.ts';
+import { argumentFactsOf, argumentsAfterEntity } from './arguments.ts';
+import { argumentsAt, passedValue } from './callback-uses.ts';
+import type { Access } from './operation.ts';
+import { conditionIn, updateAt } from './statement.ts';
+
+/** True for an unresolved SQL fragment where a condition stands, an unresolved spread or filter object, and a helper in `and(…)`. */
+export function hasUnreadCondition(program: Program, access: Access): boolean {
+  const { sql, item, chain } = access.statement;
+  if (item !== undefined) return item.conditionText.includes('?');
+  if (sql !== undefined) return hasInterpolatedCondition(sql);
+  const filters = chain.map((call) => ({ ...access.ref, call })).filter(isFilterCall);
+  return (
+    isFilteredElsewhere(access) ||
+    filters.some((ref) => isUnreadCall(program, ref)) ||
+    filterArguments(program, access).some((ref) => isUnreadFilter(program, ref))
+  );
+}
+
+function isFilterCall({ unit, call }: CallRef): boolean {
+  return FILTER_METHOD.test(methodName(unit, call));
+}
+
+/** `if (owner) query = query.where({ owner })`, and the same without the assignment. */
+function isFilteredElsewhere({ ref: { unit }, callee, statement: { chain } }: Access): boolean {
+  const start = unit.facts.values[(chain[0] && receiverOf(unit, chain[0])) ?? -1];
+  const assigned = start?.kind === 'merge' ? (unit.facts.bindings[start.binding]?.writes ?? []) : [];
+  const others = [
+    ...assigned.flatMap(({ value }) => callOf(unit, value) ?? []),
+    ...chain.flatMap(({ result }) => callsOnReceiver(unit, result)).filter(({ used }) => used === 'dropped'),
+  ];
+  return callee.library.category === 'database' && others.some((call) => !chain.includes(call) && isFilterCall({ unit, call }));
+}
+
+function isUnreadCall(program: Program, ref: CallRef): boolean {
+  const [first] = argumentsAt(ref);
+  if (first === undefined) return false;
+  return program.evaluate(first).is === 'function' ? conditionIn(program, ref).length === 0 : isUnreadFilter(program, first);
+}
+
+function filterArguments(program: Program, { ref, callee, statement }: Access): readonly Ref[] {
+  const wheres = argumentsAt(ref).flatMap((one) => fieldIn(fieldsOf(program, one), 'where')?.ref ?? []);
+  const { byId, filterFirst } = argumentFactsOf(callee);
+  if (wheres.length > 0 || byId?.methods.includes(callee.name) === true) return wheres;
+  const update = updateAt(callee) ?? 0;
+  const isFirst = filterFirst?.includes(callee.name) === true || (statement.verb === 'delete' && callee.on?.kind !== 'builder');
+  const given = update > 0 ? argumentsAt(ref).slice(update - 1, update) : argumentsAfterEntity(ref, callee).slice(0, isFirst ? 1 : 0);
+  const hasFilterCall = statement.chain.some((call) => isFilterCall({ ...ref, call }));
+  // `delete(jobs).where(…)` takes a table, and `update(job.id, values)` a key.
+  return hasFilterCall ? [] : given.filter(({ unit, id }) => !/^_?id$|Id$/.test(wordOf(unit, id) ?? ''));
+}
+
+/** The filters that a filter is made of. `undefined` stands for one that is not read. */
+type Parts = readonly (Ref | undefined)[];
+
+function isUnreadFilter(program: Program, filter: Ref): boolean {
+  const keyOf = refKeys();
+  const { visited } = search<Ref | 'unread'>([filter], {
+    key: (part) => (part === 'unread' ? part : keyOf(part)),
+    next: (part) => (part === 'unread' ? [] : partsOf(program, passedValue(part)).map((one) => one ?? 'unread')),
+  });
+  return visited.includes('unread');
+}
+
+function partsOf(program: Program, ref: Ref): Parts {
+  const { unit } = ref;
+  const call = callOf(unit, ref.id);
+  if (call !== undefined && projectCallees(program, { ...ref, call }).length === 0) {
+    if (call.arguments.some(({ spread }) => spread)) return [undefined];
+    if (LOGICAL_OPERATOR.test(callName(unit, call))) return argumentsAt({ ...ref, call });
+    // `eq(jobs.id, id)`
+    const isOfPackage = ['external', 'operation', 'library'].includes(program.evaluate({ ...ref, id: call.callee }).is);
+    if (isOfPackage && unit.facts.values[call.arguments[0]?.value ?? -1]?.kind === 'member') return [];
+  }
+  return possibleValuesOf(program.evaluate(ref)).flatMap((value) => partsOfValue(program, value));
+}
+
+function partsOfValue(program: Program, value: Abstract): Parts {
+  if (value.is === 'constant' || value.is === 'undefined') return [];
+  if (value.is === 'merged') return value.parts.flatMap((part) => partsOfValue(program, part));
+  if (value.is !== 'object' && value.is !== 'array') return [undefined];
+  const { unit, id } = value.ref;
+  const at = (part: number): Ref => ({ ...value.ref, id: part });
+  if (value.is === 'array') return callsOnReceiver(unit, id).length > 0 ? [undefined] : (arrayElements(unit, id)?.map(at) ?? [undefined]);
+  if (unit.facts.values[id]?.kind !== 'object') return [undefined];
+  return literalMembers(unit, id).flatMap((member): Parts => {
+    if (member.kind === 'accessor') return [undefined];
+    if (member.kind === 'spread') return [at(member.value)];
+    if (LOGICAL_OPERATOR.test(member.kind === 'property' ? member.key : (wordOf(unit, member.key) ?? ''))) return [at(member.value)];
+    return member.kind === 'property' || program.evaluate(at(member.key)).is === 'constant' ? [] : [undefined];
+  });
+}
