@@ -6,7 +6,17 @@ import type { BindingFacts, FileFacts, Value, ValueId } from '../../extract/file
 import type { FileUnit } from '../ir/unit.ts';
 import { getOrCreate } from '../query/get-or-create.ts';
 import { defineLocalQuery } from '../query/query.ts';
-import { manyValues, possibleValuesOf, sameAbstract, type Abstract, type Frame, type LibraryValue, type Ref } from './abstract.ts';
+import {
+  choose,
+  isWidened,
+  manyValues,
+  possibleValuesOf,
+  sameAbstract,
+  type Abstract,
+  type Frame,
+  type LibraryValue,
+  type Ref,
+} from './abstract.ts';
 import type { Program } from './program.ts';
 
 type Merge = Extract<Value, { kind: 'merge' }>;
@@ -23,6 +33,7 @@ export function sharedBuilderLoop(program: Program, { unit, id, frame }: Ref, me
   const [initial] = binding.writes;
   if (initial === undefined || dependsOnCaller(program, { unit, id: initial.value, frame })) return undefined;
   const shared = program.evaluate({ unit, id });
+  if (possibleValuesOf(shared).some(isWidened)) return choose(inFrame(possibleValuesOf(shared), unit, frame));
   if (shared.is !== 'choice') return shared === manyValues ? shared : undefined;
   if (!shared.options.some(isBuilder) || !shared.options.some(({ is }) => is === 'unknown')) return undefined;
   return { ...shared, options: inFrame(shared.options, unit, frame) };

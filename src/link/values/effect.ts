@@ -11,13 +11,13 @@ import {
   STATUS_METHOD,
 } from '../heuristics/call-effects.ts';
 import { operands, rootOf } from '../ir/operands.ts';
-import { withoutSqlComments } from '../ir/templates.ts';
 import type { FileUnit } from '../ir/unit.ts';
 import type { LibraryRef, PlainEffect } from '../program-facts.ts';
 import { withoutCommentsIfSql } from '../sql/comments.ts';
 import { effectOfStatement } from '../sql/effect.ts';
 import { possibleValuesOf, type Abstract, type CallRef } from './abstract.ts';
 import { argument, optionsArgument, optionsIncludingUnresolved } from './arguments.ts';
+import { templateOf } from './assembled-sql.ts';
 import type { OperationCallee } from './callee.ts';
 import { installedName } from './installed-name.ts';
 import { optionAt } from './option-path.ts';
@@ -125,9 +125,7 @@ function hasAdditiveOperator({ facts }: FileUnit, document: ValueId): boolean {
 /** The text of a string or template, with ` ? ` for each interpolation and no SQL comments. It does not check that the text is SQL. */
 export function sqlText(value: Abstract): string | undefined {
   if (value.is === 'constant' && typeof value.value === 'string') return withoutCommentsIfSql(value.value);
-  if (value.is !== 'template') return undefined;
-  const template = value.ref.unit.facts.values[value.ref.id];
-  return template?.kind === 'template' ? withoutSqlComments(template).quasis.join(' ? ') : undefined;
+  return templateOf(value)?.quasis.join(' ? ');
 }
 
 function byCommand(program: Program, ref: CallRef, position: number): PlainEffect {

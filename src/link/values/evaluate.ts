@@ -5,6 +5,7 @@ import type { FileUnit } from '../ir/unit.ts';
 import { limits } from '../query/limits.ts';
 import { absent, choose, possibleValuesOf, recursive, afterAwait, unknown, type Abstract, type Frame, type Ref } from './abstract.ts';
 import { annotationsIn } from './annotations.ts';
+import { withAssembledSql } from './assembled-sql.ts';
 import { moduleOfGlobal, withAssignedGlobal } from './assigned-globals.ts';
 import { ownExportMember } from './assigned-members.ts';
 import { sharedBuilderLoop } from './builder-loops.ts';
@@ -63,15 +64,18 @@ function compute(program: Program, ref: Ref, value: Value): Abstract {
   const evaluateAt = (id: number) => evaluate(program, { unit: ref.unit, id, frame: ref.frame });
   switch (value.kind) {
     case 'template':
-      return foldTemplate(ref, value, evaluateAt);
+      return withAssembledSql(program, ref, foldTemplate(ref, value, evaluateAt));
     case 'binary':
-      return foldBinary(ref, value, evaluateAt);
+      return withAssembledSql(program, ref, foldBinary(ref, value, evaluateAt));
     case 'unary':
       return foldUnary(ref, value, evaluateAt);
     case 'choice':
       return foldChoice(value, evaluateAt);
     case 'merge':
-      return sharedBuilderLoop(program, ref, value) ?? choose(reachingValues(program, ref, value).map(evaluateAt));
+      return (
+        sharedBuilderLoop(program, ref, value) ??
+        withAssembledSql(program, ref, choose(reachingValues(program, ref, value).map(evaluateAt)))
+      );
     case 'variable':
       return variable(program, ref, value.binding);
     case 'default':
@@ -81,7 +85,7 @@ function compute(program: Program, ref: Ref, value: Value): Abstract {
     case 'member':
       return asAnnotated(program, ref, member(program, ref, value));
     case 'result':
-      return asAnnotated(program, ref, resultOf(program, ref, value.call));
+      return withAssembledSql(program, ref, asAnnotated(program, ref, resultOf(program, ref, value.call)));
     default:
       return referenceValue(program, ref, value) ?? literalValue(ref, value);
   }
@@ -240,7 +244,7 @@ function dynamicHttpMethod(program: Program, client: Abstract): Abstract | undef
 type Merge = Extract<Value, { kind: 'merge' }>;
 
 /** The values that a variable may have after a branch. Writes whose conditions are false are left out, as are overwritten writes. */
-function reachingValues(program: Program, ref: Ref, merge: Merge): readonly ValueId[] {
+export function reachingValues(program: Program, ref: Ref, merge: Merge): readonly ValueId[] {
   const { facts } = ref.unit;
   const binding = facts.bindings[merge.binding];
   const fn = binding && facts.functions[binding.function];

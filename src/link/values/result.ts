@@ -55,8 +55,9 @@ export function evaluateCall(program: Program, ref: CallRef): Abstract {
   );
 }
 
-/** Records the originating call in `made` if an imported function returns an unknown value. The arguments may identify the value later. */
+/** Records the originating call in `made` if an import or `prepare` returns an unknown value. Its arguments may identify the value. */
 function withOriginCall(ref: CallRef, { is }: Callee, value: Abstract): Abstract {
+  if (value.is === 'unknown' && is !== 'function' && calledName(ref.unit, ref.call) === 'prepare') return { ...value, made: ref };
   return value.is === 'unknown' && (is === 'external' || is === 'builtin' || is === 'unknown') && isImported(ref.unit, ref.call.callee)
     ? { ...value, made: ref }
     : value;

@@ -1,11 +1,11 @@
 /** Finds the SQL text that a call sends. */
 import { returnsOf } from '../ir/exits.ts';
-import { withoutSqlComments } from '../ir/templates.ts';
 import { exceeds } from '../query/truncation.ts';
 import { withoutComments } from '../sql/comments.ts';
 import { ANY_STATEMENT } from '../sql/statement-start.ts';
 import { possibleValuesOf, type Abstract, type CallRef, type Ref } from './abstract.ts';
 import { argument } from './arguments.ts';
+import { templateOf } from './assembled-sql.ts';
 import { callees } from './callee.ts';
 import { sqlText } from './effect.ts';
 import { embeddedPreparation, preparingCall } from './prepared-statements.ts';
@@ -25,7 +25,8 @@ export function sqlOf(program: Program, sender: CallRef): string | undefined {
   return undefined;
 }
 
-function textAt(program: Program, ref: Ref): string | undefined {
+/** The text of a string, a template, a query object or tagged SQL. */
+export function textAt(program: Program, ref: Ref): string | undefined {
   for (const value of possibleValuesOf(program.evaluate(ref))) {
     const own = sqlText(value);
     if (own !== undefined) return own;
@@ -82,11 +83,11 @@ export function sqlParts(program: Program, ref: CallRef): { readonly text: strin
   const given = statementMember(program, ref, 'sql') ?? program.evaluate({ unit: ref.unit, id: first.value, frame: ref.frame });
   for (const value of possibleValuesOf(given)) {
     if (value.is === 'constant' && typeof value.value === 'string') return { text: withoutComments(value.value), parts: [] };
-    const template = value.is === 'template' ? value.ref.unit.facts.values[value.ref.id] : undefined;
-    if (value.is !== 'template' || template?.kind !== 'template') continue;
-    const { quasis, parts } = withoutSqlComments(template);
+    const template = templateOf(value);
+    if (template === undefined) continue;
+    const { quasis, parts } = template;
     const text = quasis.reduce((sum, quasi, index) => (index === 0 ? quasi : `${sum}?${String(index - 1)}?${quasi}`), '');
-    return { text, parts: parts.map((id) => ({ ...value.ref, id })) };
+    return { text, parts };
   }
   return undefined;
 }

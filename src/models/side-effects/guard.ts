@@ -20,6 +20,7 @@ import { tableNameOf } from './statements/selectors.ts';
 import { normaliseColumnName, type Statement } from './statements/statement.ts';
 import { isRowStore } from './statements/store.ts';
 import { isDeduplicatedInsert } from './statements/unique.ts';
+import { hasUnreadCondition } from './statements/unread-condition.ts';
 import { savesWithVersion } from './statements/versions.ts';
 
 export function guardOf(program: Program, access: Access): WriteGuard {
@@ -75,9 +76,11 @@ function mentionsKeys({ unit, frame }: CallRef): boolean {
 }
 
 /** Whether a condition may be hidden in an unresolved filter or headers, or in a version or lock passed to an unresolved store. */
-function mayHideCondition(program: Program, { ref, callee, statement: { sql, condition, item } }: Access): boolean {
-  if (item !== undefined) return item.conditionText.includes('?');
-  if (sql !== undefined) return condition.length === 0 && whereClause(sql).includes('?');
+function mayHideCondition(program: Program, access: Access): boolean {
+  const { ref, callee, statement } = access;
+  if (hasUnreadCondition(program, access)) return true;
+  if (statement.item !== undefined) return false;
+  if (statement.sql !== undefined) return statement.condition.length === 0 && whereClause(statement.sql).includes('?');
   const filter = memberSent(program, ref, (key) => key === 'where' || key === 'headers');
   if (filter !== undefined && mayHaveUnknownMembers(program, program.evaluate(filter))) return true;
   return (

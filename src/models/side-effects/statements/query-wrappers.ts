@@ -2,6 +2,7 @@
 import type { FunctionFacts } from '../../../extract/file-facts.ts';
 import { LOCK_IN_TEXT } from '../../../link/heuristics/lock-names.ts';
 import { SQL_SENDER } from '../../../link/heuristics/lock-queries.ts';
+import { startsStatement } from '../../../link/ir/built-text.ts';
 import { callsIncludingCallbacks } from '../../../link/ir/calls.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
 import { limits } from '../../../link/query/limits.ts';
@@ -10,8 +11,8 @@ import { DATA_STATEMENT, SET_OR_INTO_KEYWORD } from '../../../link/sql/verbs.ts'
 import { isUnresolvedCallee, unseenStore } from '../../unresolved-clients.ts';
 import type { CallRef, FunctionValue } from '../../../link/values/abstract.ts';
 import { callees, type Callee, type OperationCallee } from '../../../link/values/callee.ts';
-import { sqlText } from '../../../link/values/effect.ts';
 import type { Program } from '../../../link/values/program.ts';
+import { textAt } from '../../../link/values/sql-text.ts';
 import { calledName } from '../../../link/values/words.ts';
 
 /**
@@ -24,7 +25,7 @@ export function queryHelperOperation(program: Program, ref: CallRef): OperationC
     ? -1
     : call.arguments
         .slice(0, 2)
-        .findIndex(({ value: id }) => isText(unit, id) && DATA_STATEMENT.test(sqlText(program.evaluate({ unit, id, frame })) ?? ''));
+        .findIndex(({ value: id }) => isText(unit, id) && DATA_STATEMENT.test(textAt(program, { unit, id, frame }) ?? ''));
   const found = sql < 0 ? [] : callees(program, ref);
   if (found.length === 0 || found.some(({ is }) => is === 'operation')) return undefined;
   const library =
@@ -37,7 +38,11 @@ export function queryHelperOperation(program: Program, ref: CallRef): OperationC
   return library && { is: 'operation', operation: { is: 'remote-call', judged: 'client', effect: { sql } }, library, name: 'query' };
 }
 
-const isText = ({ facts }: FileUnit, id: number) => /^(constant|template|import)$/.test(facts.values[id]?.kind ?? '');
+function isText(unit: FileUnit, id: number): boolean {
+  const value = unit.facts.values[id];
+  if (value?.kind === 'choice') return value.options.every((option) => startsStatement(unit, option));
+  return /^(constant|template|import)$/.test(value?.kind ?? '') || startsStatement(unit, id);
+}
 
 function databaseBehind(program: Program, { unit, function: id }: FunctionValue): OperationCallee['library'] | undefined {
   const facts = unit.facts.functions[id];

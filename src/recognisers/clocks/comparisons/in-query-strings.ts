@@ -1,13 +1,15 @@
 /** Finds the conditions on time columns in SQL and other query strings, such as `expires_at < $1`, with the values bound to them. */
 import type { FunctionId, Value, ValueId } from '../../../extract/file-facts.ts';
 import { isTimeColumn } from '../../../link/heuristics/time-names.ts';
-import { callsNamed } from '../../../link/ir/calls.ts';
+import { pushesTo, statementAround } from '../../../link/ir/built-text.ts';
+import { argumentIds, callsNamed } from '../../../link/ir/calls.ts';
 import { arrayElements, literalProperties, literalProperty } from '../../../link/ir/literals.ts';
 import { withoutSqlComments } from '../../../link/ir/templates.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
 import { exceeds } from '../../../link/query/truncation.ts';
 import { placeholderIndexAt } from '../../../link/sql/placeholders.ts';
 import { COLUMN_COMPARISONS, HAS_COMPARISON } from '../../../link/sql/time-conditions.ts';
+import { sqlText } from '../../../link/values/effect.ts';
 import type { Program } from '../../../link/values/program.ts';
 import { stringsIn, textOf, wordOf } from '../../../link/values/words.ts';
 import { argumentId, statementParameters } from '../code/calls.ts';
@@ -41,8 +43,16 @@ function conditionsOfString(program: Program, unit: FileUnit, query: Value, quer
     // Some drivers take a parameter together with its type: `{ type, value }`.
     const value = literalProperty(unit, parameter, 'value') ?? parameter;
     const isStrict = !/=|\.[gl]te\./.test(comparison);
-    return [{ span: query.span, container: queryId, column, value, isLowerBound: sign === '>' || operatorInitial === 'g', isStrict, text }];
+    const isLowerBound = sign === '>' || operatorInitial === 'g';
+    return [{ span: query.span, container: queryId, column, value, isLowerBound, isStrict, text: wholeText(program, unit, queryId, text) }];
   });
+}
+
+/** The statement that a string is part of. A fragment that only some paths add is appended. */
+function wholeText(program: Program, unit: FileUnit, query: ValueId, text: string): string {
+  const id = statementAround(unit, query) ?? query;
+  const whole = (id === query ? undefined : sqlText(program.evaluate({ unit, id }))) ?? text;
+  return whole.includes(text) ? whole : `${whole} ${text}`;
 }
 
 /** Resolves a DynamoDB attribute alias such as `#t` through `{ '#t': 'ttl' }`, if the file gives it only one meaning. */
@@ -65,19 +75,26 @@ function interpolationAt(template: Value, offset: number): ValueId | undefined {
 
 /** The value of a placeholder: `$2` in `query(sql, [id, now])`, or `:now` in `query(sql, { replacements: { now } })`. */
 function boundValue(program: Program, unit: FileUnit, query: ValueId, placeholder: string, offset: number): ValueId | undefined {
-  const call = receivingCall(program, unit, query);
+  // The position of a `?` in a fragment depends on the fragments before it.
+  const statement = (placeholder === '?' ? undefined : statementAround(unit, query)) ?? query;
+  const call = receivingCall(program, unit, statement);
   const argsAndOptions =
     call?.arguments.flatMap(({ value }) => [value, ...literalProperties(unit, value).map((option) => option.value)]) ?? [];
   const isNamed = /^[:@{]/.test(placeholder);
   if (!isNamed) {
     const list = argsAndOptions.find((id) => valueKind(unit, id) === 'array');
-    const parameters = list === undefined ? statementParameters(program, unit, call) : arrayElements(unit, list);
-    return parameters?.[placeholderIndexAt(stringAt(unit, query) ?? '', offset)];
+    const parameters = list === undefined ? statementParameters(program, unit, call) : listedValues(unit, list);
+    return parameters[placeholderIndexAt(stringAt(unit, query) ?? '', offset)];
   }
   const hasName = ({ key }: Property): boolean => key === placeholder || key === placeholder.slice(1);
   const bindings = [...argsAndOptions.flatMap((id) => literalProperties(unit, id)), ...bindingCalls(program, unit, call?.function)];
   // A query that is assembled from fragments gets its parameters elsewhere in the file.
   return (bindings.find(hasName) ?? literalFieldsIn(unit).find(hasName))?.value;
+}
+
+/** The elements of a list, followed by those that are pushed to it. */
+function listedValues(unit: FileUnit, list: ValueId): readonly ValueId[] {
+  return [...(arrayElements(unit, list) ?? []), ...pushesTo(unit, list).flatMap(argumentIds)];
 }
 
 /** The parameters that a function binds by calls such as `request.input('now', value)`. */
