@@ -11,10 +11,10 @@ import { usesIn } from '../ir/uses.ts';
 import { isSqlStatement } from '../sql/statement-start.ts';
 import type { Abstract, AssembledSql, CallRef, Ref } from './abstract.ts';
 import { projectCallees } from './callee.ts';
-import { reachingValues } from './evaluate.ts';
 import { frameOf } from './frames.ts';
 import { truthOf } from './operators.ts';
 import type { Program } from './program.ts';
+import { reachingValues } from './reaching-values.ts';
 import { refKeys } from './ref-keys.ts';
 import { callOf, receiverOf } from './words.ts';
 

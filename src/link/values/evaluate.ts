@@ -1,6 +1,5 @@
 /** The evaluator's entry point: computes the abstract value of an expression, and caches it per frame. */
 import type { FunctionId, TypeFacts, Value, ValueId } from '../../extract/file-facts.ts';
-import { guardsOfWrite } from '../ir/guards.ts';
 import type { FileUnit } from '../ir/unit.ts';
 import { limits } from '../query/limits.ts';
 import { absent, choose, possibleValuesOf, recursive, afterAwait, unknown, type Abstract, type Frame, type Ref } from './abstract.ts';
@@ -12,14 +11,14 @@ import { sharedBuilderLoop } from './builder-loops.ts';
 import { storedByName, storedByComputedKey, anyLiteralEntry } from './collections.ts';
 import { withDefaultedClient } from './defaulted-clients.ts';
 import { computeAndCache, cachedResult } from './evaluation-cache.ts';
-import { frameOf } from './frames.ts';
 import { globalValue, importedValue, moduleValue, requiredValue } from './modules.ts';
-import { foldBinary, foldChoice, foldTemplate, foldUnary, truthAssumingDefaults, withDefault } from './operators.ts';
+import { foldBinary, foldChoice, foldTemplate, foldUnary, withDefault } from './operators.ts';
 import { parameterValue, restElement } from './parameters.ts';
 import { thisValue } from './inheritance.ts';
 import { passedClient } from './passed-clients.ts';
 import type { Program } from './program.ts';
 import { property } from './property.ts';
+import { reachingValues } from './reaching-values.ts';
 import { evaluateCall } from './result.ts';
 import { routerParameter } from './router-parameters.ts';
 import { elementOf, isNullish, isUnresolvedAndUntyped, orDeclared } from './value-types.ts';
@@ -237,34 +236,4 @@ function dynamicHttpMethod(program: Program, client: Abstract): Abstract | undef
     one.is === 'remote-call' ? { ...one, effect: 'unknown' as const, options: [...new Set(positions)] } : [],
   );
   return positions.length === 0 ? undefined : { ...get, name: 'request', operations };
-}
-
-// Narrows the values of a variable after a branch, where the frame's arguments decide the condition.
-
-type Merge = Extract<Value, { kind: 'merge' }>;
-
-/** The values that a variable may have after a branch. Writes whose conditions are false are left out, as are overwritten writes. */
-export function reachingValues(program: Program, ref: Ref, merge: Merge): readonly ValueId[] {
-  const { facts } = ref.unit;
-  const binding = facts.bindings[merge.binding];
-  const fn = binding && facts.functions[binding.function];
-  if (fn === undefined || frameOf(ref.frame, ref.unit, fn.id) === undefined) return merge.values;
-  const written = merge.values.map((value) => ({
-    value,
-    happens: happens(value),
-    at: binding?.writes.find((write) => write.value === value)?.span[0] ?? -1,
-  }));
-  const lastCertainWrite = Math.max(-1, ...written.filter((one) => one.happens === true).map(({ at }) => at));
-  const possible = written.filter((one) => one.happens !== false && one.at >= lastCertainWrite).map(({ value }) => value);
-  return possible.length > 0 ? possible : merge.values;
-
-  function happens(value: ValueId): boolean | undefined {
-    const guards = fn && guardsOfWrite(fn, merge.binding, value);
-    if (guards === undefined || guards.length === 0) return undefined;
-    const held = guards.map(({ test, wanted }) => {
-      const truth = truthAssumingDefaults(program.evaluate({ unit: ref.unit, id: test, frame: ref.frame }));
-      return truth === undefined ? undefined : truth === wanted;
-    });
-    return held.includes(false) ? false : held.every((one) => one === true) ? true : undefined;
-  }
 }
