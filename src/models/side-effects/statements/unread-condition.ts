@@ -53,7 +53,8 @@ function isUnreadCall(program: Program, ref: CallRef): boolean {
 function filterArguments(program: Program, { ref, callee, statement }: Access): readonly Ref[] {
   const wheres = argumentsAt(ref).flatMap((one) => fieldIn(fieldsOf(program, one), 'where')?.ref ?? []);
   const { byId, filterFirst } = argumentFactsOf(callee);
-  if (wheres.length > 0 || byId?.methods.includes(callee.name) === true) return wheres;
+  // `save(entity)` takes a row, and no filter.
+  if (wheres.length > 0 || statement.verb === 'insert' || byId?.methods.includes(callee.name) === true) return wheres;
   const update = updateAt(callee) ?? 0;
   const isFirst = filterFirst?.includes(callee.name) === true || (statement.verb === 'delete' && callee.on?.kind !== 'builder');
   const given = update > 0 ? argumentsAt(ref).slice(update - 1, update) : argumentsAfterEntity(ref, callee).slice(0, isFirst ? 1 : 0);
