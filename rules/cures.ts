@@ -257,6 +257,7 @@ export const cures = {
       script: 'Read and write through Lua scripts that store a fencing token from `INCR` and reject a lower one.',
       read: 'Store the token at the read too, and let the write accept an equal token.',
       callback: 'Pass the callback a fencing token from a counter, to test and store at its reads and writes.',
+      claim: 'Store a new token at each claim, and filter every write that ends the claim by that token and the claimed status.',
       atomicLock: 'Take the lock with one atomic set-if-absent that has a TTL, and check the result.',
       header: "Send an `Idempotency-Key` header made from the operation's id.",
       key: "Pass an idempotency key made from the operation's id.",

@@ -2,7 +2,7 @@ import type { Location, RepeatedEffect, SectionEffect } from '../src/link/progra
 
 /** Names a write in a message. A finding on another line also says what is written, and where. */
 export function namedWrite(
-  { callee, described, location: { path, start, end } }: RepeatedEffect | SectionEffect,
+  { callee, described, location: { path, start, end } }: RepeatedEffect | Pick<SectionEffect, 'callee' | 'described' | 'location'>,
   finding: Location,
 ): string {
   const call = `\`${callee}\``;

@@ -8,6 +8,7 @@ export const YIELDING_FROM_ELSEWHERE: Readonly<Partial<Record<string, readonly s
   'no-ineffective-timeout': ['require-timeout'],
   'no-wall-clock-id': ['no-wall-clock-ordering'],
   'no-wall-clock-lease': ['no-wall-clock-id', 'no-wall-clock-ordering'],
+  'require-lock-owner-check': ['require-fencing'],
   'require-lock-ttl': ['require-lock-ttl'],
 };
 

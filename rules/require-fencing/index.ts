@@ -1,6 +1,6 @@
 import { cures } from '../cures.ts';
 import { breaks, defineRule, duration, holds, notApplicable, unknown, type SiteVerdict } from '../define-rule.ts';
-import type { LockAcquisition, Related, SectionEffect, TwoStepLock } from '../../src/link/program-facts.ts';
+import type { LateFinish, LockAcquisition, Related, SectionEffect, TwoStepLock } from '../../src/link/program-facts.ts';
 import type { Severity } from '../finding.ts';
 import { isKv } from '../kv-locks.ts';
 import { FENCE } from '../lock-notes.ts';
@@ -8,7 +8,7 @@ import { namedWrite } from '../named-write.ts';
 import { judgeLocks } from '../verdicts.ts';
 import { adviceFor } from './advice.ts';
 
-export type MessageId = 'unfenced' | 'otherConnection' | 'nothingHanded' | 'twoSteps' | 'kv' | 'unfencedRead';
+export type MessageId = 'unfenced' | 'otherConnection' | 'nothingHanded' | 'twoSteps' | 'kv' | 'unfencedRead' | 'lateFinish' | 'overwritesHolder';
 
 export default defineRule<object, MessageId>({
   id: 'require-fencing',
@@ -44,6 +44,16 @@ export default defineRule<object, MessageId>({
       why: 'Two processes can both find it free, and both run {write}.',
       fix: cures.fence.variants.atomicLock,
     },
+    overwritesHolder: {
+      what: '`{what}` takes a lock with an upsert that overwrites any holder.',
+      why: 'Two processes can both take it, and both run {write}.',
+      fix: cures.fence.variants.atomicLock,
+    },
+    lateFinish: {
+      what: '{write} ends a claim on {table} without testing who holds it.',
+      why: "After a takeover, a slow worker can overwrite the next one's result. Even with that test, the job's other effects can still happen twice.",
+      fix: cures.fence.variants.claim,
+    },
     kv: {
       what: '`{what}` takes a lock after a separate check that it is free.',
       why: 'Two processes can both find it free, and both run {write}.',
@@ -54,8 +64,25 @@ export default defineRule<object, MessageId>({
     schema: { type: 'object', properties: {}, additionalProperties: false },
     defaults: {},
   },
-  judge: ({ locks, twoStepLocks }) => [...judgeLocks(locks, judgeLock), ...twoStepLocks.map(judgeTwoSteps)],
+  judge: ({ locks, twoStepLocks, lateFinishes = [] }) => [...judgeLocks(locks, judgeLock), ...twoStepLocks.map(judgeTwoSteps), ...lateFinishes.filter(isUnreported).map(judgeLateFinish)],
 });
+
+function isUnreported({ locks }: LateFinish): boolean {
+  return locks.every((lock) => judgeLock(lock).verdict !== 'breaks');
+}
+
+function judgeLateFinish({ location, callee, table, otherClaims, takeover, finishes }: LateFinish): SiteVerdict<MessageId> {
+  const data = { what: callee, table: table === '' ? 'a row' : `\`${table}\``, write: namedWrite(finishes[0], location) };
+  return breaks(location, 'lateFinish', data, {
+    severity: 'medium',
+    related: [
+      ...finishes.map((write) => ({ location: write.location, message: 'this write does not test the holder', call: write.callee })),
+      { location: takeover, message: 'an old claim is taken over here' },
+      ...otherClaims.map((claim) => ({ location: claim, message: 'a row is also claimed here' })),
+    ],
+    yieldsTo: { rules: ['require-lock-owner-check'], at: finishes.map((write) => write.location) },
+  });
+}
 
 function judgeLock(lock: LockAcquisition): SiteVerdict<MessageId> {
   const { location, section } = lock;
@@ -71,7 +98,8 @@ function judgeLock(lock: LockAcquisition): SiteVerdict<MessageId> {
   return first ? breaksAt(lock, first, others) : judgeFenced(lock);
 }
 
-function exemptionOf({ purpose, ttl, scope, endedInTime, limitEqualsLease }: LockAcquisition): string | undefined {
+function exemptionOf({ purpose, ttl, scope, endedInTime, limitEqualsLease, holders }: LockAcquisition): string | undefined {
+  if (holders === 'one') return 'nothing hands the row to a second holder';
   if (endedInTime === true && limitEqualsLease !== true) return 'the platform stops the holder before the lease expires';
   if (purpose === 'cooldown' || purpose === 'claim') return 'it protects no critical section';
   if (purpose === 'for-callers') return 'the critical section is checked at each caller';
@@ -176,7 +204,7 @@ function isRarelyLost(lock: LockAcquisition): boolean {
 }
 
 function breaksAt(lock: LockAcquisition, first: SectionEffect, others: readonly SectionEffect[]): SiteVerdict<MessageId> {
-  const messageId = first.unfencedRead === true ? 'unfencedRead' : isConnectionBound(lock.scope) ? 'otherConnection' : 'unfenced';
+  const messageId = messageFor(lock, first);
   const { fix, notes } = adviceFor(first);
   return breaks(
     lock.location,
@@ -189,6 +217,12 @@ function breaksAt(lock: LockAcquisition, first: SectionEffect, others: readonly 
       ...(lock.purpose === 'leadership' && { yieldsTo: { rules: ['no-homegrown-leader-election'], at: [lock.location] } }),
     },
   );
+}
+
+function messageFor({ holders, scope }: LockAcquisition, { unfencedRead }: SectionEffect): MessageId {
+  if (holders === 'any') return 'overwritesHolder';
+  if (unfencedRead === true) return 'unfencedRead';
+  return isConnectionBound(scope) ? 'otherConnection' : 'unfenced';
 }
 
 function unfencedPlace({ location, callee }: SectionEffect): Related {

@@ -12,7 +12,7 @@ import type { EntryLatency, RemoteLatency, TimeoutBound } from './facts/latencie
 import type { LeaderLease, LockAcquisition, LockRelease, TwoStepLock } from './facts/locks.ts';
 import type { Acknowledgement, ConsumerSite, DualWrite, PublishSite, UnfinishedWork } from './facts/messaging.ts';
 import type { Location, Truncation } from './facts/place.ts';
-import type { ClaimSite } from './facts/claims.ts';
+import type { ClaimSite, LateFinish } from './facts/claims.ts';
 import type { QueueUse } from './facts/queue-uses.ts';
 import type { CheckThenAct } from './facts/races.ts';
 import type { RetryConstruct, RetryNest } from './facts/retries.ts';
@@ -105,6 +105,7 @@ export interface FileSites {
   readonly updates: readonly ReadModifyWrite[];
   readonly races: readonly CheckThenAct[];
   readonly claims?: readonly ClaimSite[];
+  readonly lateFinishes?: readonly LateFinish[];
   readonly callLoops: readonly CallLoop[];
   readonly transports: readonly TransportSite[];
   /** Retries of writes that a library does by itself, where no option speaks of them. */

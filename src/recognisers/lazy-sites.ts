@@ -61,6 +61,7 @@ export function noSites(path: string): FileSites {
     updates: [],
     races: [],
     claims: [],
+    lateFinishes: [],
     callLoops: [],
     transports: [],
   };

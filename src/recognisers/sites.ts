@@ -27,6 +27,7 @@ import { coordinationOf } from './locks/coordination/coordination.ts';
 import { kubernetesLeasesOf } from './locks/leadership/kubernetes-leases.ts';
 import { leaderLeasesOf } from './locks/leadership/leader-leases.ts';
 import { locksOf } from './locks/sites.ts';
+import { lateFinishesIn } from './locks/late-finishes.ts';
 import { twoStepLocks } from './locks/check-then-set.ts';
 import { acknowledgementsOf } from './messaging/acknowledgements.ts';
 import { consumersOf } from './messaging/consumers.ts';
@@ -121,6 +122,7 @@ const recognisers: { readonly [List in ListName]: (program: Program, unit: FileU
   updates: updatesOf,
   races: racesOf,
   claims: claimsIn,
+  lateFinishes: lateFinishesIn,
   callLoops: callLoopsOf,
   transports: transportsOf,
 };

@@ -98,7 +98,7 @@ const every = (code: string): string => `setInterval(async () => { const old = n
 describe('claims in a job table', () => {
   it.each(Object.entries(CLIENTS))('%s', async (_name, client) => {
     expect(await reported(worker(client))).toBe(`${RACE} ${TTL}`);
-    expect(await reported(worker(client) + every(client[3]))).toBe(`${RACE} ${FENCE}?`);
+    expect(await reported(worker(client) + every(client[3]))).toBe(`${RACE} ${FENCE}`);
   });
 
   it('reads the prepared statements of a synchronous driver', async () => {
@@ -110,7 +110,7 @@ describe('claims in a job table', () => {
       reaper,
     ]);
     expect(await reported(code)).toBe(TTL);
-    expect(await reported(code + every(`${reaper}.run(old)`))).toBe(`${FENCE}?`);
+    expect(await reported(code + every(`${reaper}.run(old)`))).toBe(FENCE);
     expect(await reported(`${code} register(${reaper});`)).toBe(`${TTL}?`);
   });
 
@@ -211,7 +211,7 @@ describe('claims in a job table', () => {
     const compares = `await db.query("UPDATE jobs SET status = CASE WHEN kind = $1 THEN 'a' ELSE 'b' END WHERE id = $2", ['running', row.id])`;
     const reaper = `await db.query("UPDATE jobs SET status = CASE WHEN tries > $1 THEN 'dead' ELSE 'queued' END WHERE status = 'running' AND updated_at < $2", [3, old])`;
     expect(await reported(worker(CLIENTS['pg with a helper'], compares))).toBe('');
-    expect(await reported(claiming(`${update} WHERE id = (${pick} FOR UPDATE)`) + every(reaper))).toBe(`${FENCE}?`);
+    expect(await reported(claiming(`${update} WHERE id = (${pick} FOR UPDATE)`) + every(reaper))).toBe(FENCE);
   });
 
   it('reads the last definition of an SQL function', async () => {
@@ -221,7 +221,7 @@ describe('claims in a job table', () => {
     const first = { 'migrations/1.sql': take(`status = 'queued'`) };
     const second = { 'migrations/2.sql': take(`status = 'queued' or (status = 'running' and taken_at < now())`) };
     expect(await reported(code, first)).toBe(TTL);
-    expect(await reported(code, { ...first, ...second })).toBe(`${FENCE}?`);
+    expect(await reported(code, { ...first, ...second })).toBe(FENCE);
   });
 });
 

@@ -1,5 +1,6 @@
 /** Rows that a worker marks as its own, in a table that is used as a work queue. */
-import type { Location } from './place.ts';
+import type { LockAcquisition } from './locks.ts';
+import type { Location, NamedCall } from './place.ts';
 import type { MethodChange } from './races.ts';
 
 export interface ClaimSite {
@@ -13,13 +14,25 @@ export interface ClaimSite {
   readonly polledAt: Location | undefined;
   /** The code that releases the claim of a crashed worker. */
   readonly recovery: Location | 'none' | 'unknown';
-  /** It is also a row lease, which has a lock site. */
+  /** It is also a row lease whose expiry is judged at its lock site. */
   readonly isLock: boolean;
   /** Why two runs can both claim the same row, and what starts overlapping runs, if that is known. */
   readonly race: { readonly cause: 'unconditional' | 'ignored'; readonly overlapsAt: Location | undefined } | undefined;
   readonly methodChange?: MethodChange | undefined;
-  /** A finishing write that still succeeds after the row has gone to another worker. */
+  /** A finishing write that may still succeed after the row has gone to another worker. `LateFinish` has the proved ones. */
   readonly lateFinish: Location | undefined;
   /** Its finishing writes were found, and each tests a value that the claim wrote. */
   readonly isFenced: boolean;
+}
+
+/** The claim of a table whose old claims pass to another worker, while a late holder can still end them. */
+export interface LateFinish extends NamedCall {
+  /** Empty if its name is unresolved. */
+  readonly table: string;
+  readonly otherClaims: readonly Location[];
+  readonly takeover: Location;
+  /** The writes that end a claim and do not test its holder. */
+  readonly finishes: readonly [NamedCall, ...NamedCall[]];
+  /** The lock sites of the same claims, in any file. */
+  readonly locks: readonly LockAcquisition[];
 }

@@ -46,6 +46,8 @@ export interface LockAcquisition {
     | Unknown;
   /** It is checked and taken in separate steps, so two processes can hold it however long the lease is. */
   readonly nonAtomic?: true;
+  /** For a row. `one`: nothing hands it to a second holder. `any`: each acquisition overwrites the holder. */
+  readonly holders?: 'one' | 'any';
   readonly extends: boolean;
   /** Set if the lock's only renewal cannot keep the lease alive. Gives the renewal's location and the reason. */
   readonly ineffectiveRenewal?: Related;

@@ -20,11 +20,9 @@ import type { CallRef } from '../../link/values/abstract.ts';
 import { embeddedPreparation } from '../../link/values/prepared-statements.ts';
 import type { Program } from '../../link/values/program.ts';
 import { wordOf } from '../../link/values/words.ts';
+import { assignmentTo, pathsTo, statementsAfter, textsOf, type Claim, type TableStatement } from '../tables/index.ts';
 import { lockedAt } from '../locks/index.ts';
-import { assignmentTo } from './claim-recovery.ts';
-import { pathsTo, statementsAfter, textsOf, type Claim } from './claim-runs.ts';
 import { driversOf } from './drivers.ts';
-import type { TableStatement } from './table-index.ts';
 
 export function raceOf(program: Program, claim: Claim): ClaimSite['race'] {
   const { statement, poll, finishes } = claim;

@@ -1,68 +1,42 @@
 /** Does anything free the claim of a worker that has died? */
 import { allUnits } from '../../link/callgraph/callers.ts';
 import { madeOf } from '../../link/dataflow/expression-parts.ts';
-import { POLLED_STATE, REAPER_NAME } from '../../link/heuristics/job-tables.ts';
-import { AGE_COLUMN } from '../../link/heuristics/lock-columns.ts';
+import { REAPER_NAME } from '../../link/heuristics/job-tables.ts';
 import { WHERE_METHOD } from '../../link/heuristics/lock-queries.ts';
 import { argumentIds, callsNamed } from '../../link/ir/calls.ts';
 import { methodName } from '../../link/ir/chain.ts';
 import { isInCatchOrFinally } from '../../link/ir/enclosing.ts';
 import { contains } from '../../link/ir/span.ts';
 import { whereClause } from '../../link/sql/clauses.ts';
-import { comparesAge } from '../../link/sql/locks.ts';
 import { definesSchedule, updateConditions } from '../../link/sql/statement-shape.ts';
-import { mayRun } from '../../models/may-run.ts';
-import type { Assignment } from '../../models/side-effects/statements/assignments.ts';
-import { normaliseColumnName } from '../../models/side-effects/statements/statement.ts';
 import type { CallRef } from '../../link/values/abstract.ts';
 import type { Program } from '../../link/values/program.ts';
 import { sqlOf } from '../../link/values/sql-text.ts';
 import { textOf, wordOf } from '../../link/values/words.ts';
-import { fileMentions, followsAgeTest } from '../locks/index.ts';
-import { readsBehind, textsOf, type Claim } from './claim-runs.ts';
+import { allStatements, assignmentTo, isCount, matchesClaimed, migrationsAround, readsBehind, selectsByIdentity, statementsIn, testsAge, textsOf, type Claim, type TableStatement } from '../tables/index.ts';
+import { fileMentions, followsAgeTest, isIdleSweep } from '../locks/index.ts';
 import { driversOf } from './drivers.ts';
-import { assignedValues } from './polled-again.ts';
-import { isCount, selectsByIdentity } from './polls.ts';
-import { allStatements, migrationsAround, statementsIn, type TableStatement } from './table-index.ts';
 
-export interface Recovery {
-  readonly ref: CallRef;
-  /** An old claim goes to another worker, although its holder may be alive. */
-  readonly requeues: boolean;
-}
-
-export function assignmentTo({ assignments }: TableStatement, column: string): Assignment | undefined {
-  return assignments.find((one) => normaliseColumnName(one.column) === column);
-}
-
-export function recoveryOf(program: Program, claim: Claim): Recovery | 'none' | 'unknown' {
+export function recoveryOf(program: Program, claim: Claim): CallRef | 'none' | 'unknown' {
   const { statement, poll, table, column } = claim;
   const { unit } = statement.via ?? statement.ref;
   const selection = poll ?? statement;
   const mayTakeOver = matchesClaimed(claim, selection) === 'yes' && (poll !== undefined || testsAge(statement));
-  if (mayTakeOver && matchesClaimed(claim, statement) !== 'no') return { ref: selection.ref, requeues: testsAge(selection) };
+  if (mayTakeOver && matchesClaimed(claim, statement) !== 'no') return selection.ref;
 
   const all = [...new Set([...statementsIn(program, unit), ...allStatements(program)])];
-  // A reaper that nothing runs frees nothing. One in another file may be the entry of another process.
-  const isIdle = ({ ref }: TableStatement): boolean => ref.unit === unit && !mayRun(program, ref) && mayRun(program, statement.ref);
+  const isIdle = (sweep: TableStatement): boolean => isIdleSweep(program, sweep, statement);
   const others = all.filter((one) => one !== statement && one.operation !== 'insert' && !isCount(program, one));
   const writes = others.filter((one) => [table, ''].includes(one.table) && assignmentTo(one, column) !== undefined && !isIdle(one));
-  const found = writes.flatMap((write): readonly Recovery[] => {
-    if (matchesClaimed(claim, write) === 'no') return [];
-    const selections = [write, ...readsBehind(program, write)].filter(
+  const freesClaims = (write: TableStatement): boolean =>
+    [write, ...readsBehind(program, write)].some(
       (one) =>
         one.table === table &&
         matchesClaimed(claim, one) === 'yes' &&
         (testsAge(one) ? one === write || !selectsByIdentity(one) : selectsAll(one)),
     );
-    const assignment = assignmentTo(write, column);
-    const isWaiting = (assignment === undefined ? [] : [assignment.constant, ...assignedValues(program, write, assignment)]).some((next) =>
-      typeof next !== 'string' ? claim.state === undefined : POLLED_STATE.test(next) && !/^failed$/i.test(next),
-    );
-    return selections.map((one) => ({ ref: write.via ?? write.ref, requeues: isWaiting && testsAge(one) }));
-  });
-  const recovery = found.find(({ requeues }) => requeues) ?? found[0];
-  if (recovery !== undefined) return recovery;
+  const recovery = writes.find((write) => matchesClaimed(claim, write) !== 'no' && freesClaims(write));
+  if (recovery !== undefined) return recovery.via ?? recovery.ref;
   if (program.files === undefined || poll === undefined || table === '' || claim.finishes.length === 0) return 'unknown';
   const isFinish = ({ ref }: TableStatement): boolean => claim.finishes.some((one) => one.statement.ref.call === ref.call);
   const isDoubtful =
@@ -74,37 +48,9 @@ export function recoveryOf(program: Program, claim: Claim): Recovery | 'none' | 
   return isDoubtful ? 'unknown' : 'none';
 }
 
-/** Whether the filter selects claimed rows. `any`: it does not test the claim. */
-export function matchesClaimed(
-  { column, state, statement: claiming }: Pick<Claim, 'column' | 'state' | 'statement'>,
-  { filter, sql }: TableStatement,
-): 'yes' | 'no' | 'any' | 'unknown' {
-  const tests = state === undefined ? [] : filter.filter((test) => test.column === column);
-  const answers = tests.map(({ operator, constants, role }) => {
-    if (constants === undefined || typeof constants[0] === 'number' || operator === 'unknown') return 'unknown';
-    if (constants.some((value) => String(value).toLowerCase() === state?.toLowerCase()) !== (operator === '=')) return 'no';
-    return role === 'unknown' ? 'unknown' : 'yes';
-  });
-  // In `status = 'queued' AND (SELECT count(*) … WHERE status = 'running') < 5`, the tests are about different rows.
-  const isExcluded = sql !== undefined && tests.some(({ role }, index) => role !== 'alternative' && answers[index] === 'no');
-  if (answers.includes('yes')) return isExcluded ? 'unknown' : 'yes';
-  if (answers.includes('unknown')) return 'unknown';
-  const ages = filter.filter((test) => isAgeTest(test) && assignmentTo(claiming, test.column) !== undefined);
-  if (tests.length === 0) return ages.length > 0 ? 'yes' : 'any';
-  return ages.length > 0 && [...ages, ...tests].every(({ role }) => role === 'alternative' || role === 'unknown') ? 'unknown' : 'no';
-}
-
 /** A reset of every claim, as at start-up, unlike the cancellation of one batch or the holder's own error handling. */
 function selectsAll({ filter, ref, via = ref }: TableStatement): boolean {
   return filter.every(({ constants, operator }) => constants !== undefined || operator !== '=') && !isInCatchOrFinally(via);
-}
-
-function isAgeTest({ column, operator }: TableStatement['filter'][number]): boolean {
-  return operator.startsWith('<') && AGE_COLUMN.test(column);
-}
-
-function testsAge({ filter, sql = '' }: TableStatement): boolean {
-  return filter.some(isAgeTest) || comparesAge(whereClause(sql));
 }
 
 /** A statement that may select claimed rows, with an effect that was not followed. */

@@ -13,12 +13,10 @@ import { normaliseColumnName } from '../../models/side-effects/statements/statem
 import type { CallRef } from '../../link/values/abstract.ts';
 import { calleeName } from '../../link/values/name.ts';
 import type { Program } from '../../link/values/program.ts';
-import { fileMentions, leaseAcquiredBy, rowStatementsIn, usesOutcome } from '../locks/index.ts';
+import { assignmentTo, isPoll, matchesClaimed, pathsTo, readsBehind, selectsByIdentity, statementsAfter, statementsIn, type Claim, type TableStatement } from '../tables/index.ts';
+import { endingsOf, fileMentions, holderTestOf, leaseAcquiredBy, rowStatementsIn, takeoverOf, usesOutcome } from '../locks/index.ts';
 import { raceOf } from './claim-races.ts';
-import { assignmentTo, matchesClaimed, recoveryOf, type Recovery } from './claim-recovery.ts';
-import { pathsTo, readsBehind, statementsAfter, type Claim } from './claim-runs.ts';
-import { isPoll, selectsByIdentity } from './polls.ts';
-import { statementsIn, statementsOn, type TableStatement } from './table-index.ts';
+import { recoveryOf } from './claim-recovery.ts';
 
 export const claimsIn = defineQuery((program: Program, unit: FileUnit): readonly ClaimSite[] => {
   if (!fileMentions(unit, suggestsClaim)) return [];
@@ -83,8 +81,15 @@ const placeOf = ({ unit, call }: CallRef): Location => locate(unit, call.span);
 function siteOf(program: Program, claim: Claim): ClaimSite {
   const { statement, table, column, state = assignmentTo(statement, column)?.column ?? column, poll } = claim;
   const { ref, via = ref } = statement;
-  const recovery = rollbackOf(program, claim) ?? recoveryOf(program, claim);
-  const lateFinish = typeof recovery === 'object' && recovery.requeues ? unfencedFinish(program, claim) : undefined;
+  const marks = { table, column, states: claim.state === undefined ? [] : [claim.state.toLowerCase()], claims: [statement] };
+  const rollback = rollbackOf(program, claim);
+  const takeover = rollback === undefined ? takeoverOf(program, marks) : undefined;
+  const recovery = rollback ?? takeover?.at ?? recoveryOf(program, claim);
+  const isFenced = (write: TableStatement): boolean => holderTestOf(program, marks, write) === 'tested';
+  const finishes = claim.finishes.map((one) => one.statement);
+  const lateFinish = poll && takeover && (finishes.length > 0 ? finishes : endingsOf(program, marks)).find((one) => !isFenced(one));
+  const row = rowStatementsIn(program, ref.unit).find((one) => one.ref.call === ref.call);
+  const lease = row && leaseAcquiredBy(program, row);
   // A saved record is claimed from the assignment of its status on.
   const assigned = savedEntities(via)
     .flatMap((entity) => via.unit.index.memberWrites.get(entity) ?? [])
@@ -95,34 +100,19 @@ function siteOf(program: Program, claim: Claim): ClaimSite {
     table,
     state,
     polledAt: poll && placeOf(poll.ref),
-    recovery: typeof recovery === 'object' ? placeOf(recovery.ref) : recovery,
-    isLock: rowStatementsIn(program, ref.unit).some((row) => row.ref.call === ref.call && leaseAcquiredBy(program, row) !== undefined),
+    recovery: typeof recovery === 'object' ? placeOf(recovery) : recovery,
+    isLock: lease !== undefined && lease.holders !== 'one',
     race: raceOf(program, claim),
     methodChange: conditionalUpdateFor(statement.effect),
     lateFinish: lateFinish && placeOf(lateFinish.ref),
-    isFenced: poll !== undefined && claim.finishes.length > 0 && unfencedFinish(program, claim) === undefined,
+    isFenced: poll !== undefined && finishes.length > 0 && finishes.every(isFenced),
   };
 }
 
 /** A crash undoes a claim whose transaction lasts until the finishing write. */
-function rollbackOf(program: Program, { path: [start], finishes }: Claim): Recovery | undefined {
+function rollbackOf(program: Program, { path: [start], finishes }: Claim): CallRef | undefined {
   const transactionsAt = (at: CallRef): readonly CallRef[] =>
     sessionHoldsAt(program, at).flatMap(({ kind, ref }) => (kind === 'transaction' ? ref : []));
   const atFinish = finishes.flatMap(({ from }) => transactionsAt(from));
-  const ref = start && transactionsAt(start).find(({ call }) => atFinish.some((one) => one.call === call));
-  return ref && { ref, requeues: false };
-}
-
-/** A test of the status is no fence: the next holder writes the same one. */
-function unfencedFinish(program: Program, claim: Claim): TableStatement | undefined {
-  const { statement, finishes, table, column, state, poll } = claim;
-  if (poll === undefined) return undefined;
-  const isFenced = ({ filter }: TableStatement): boolean =>
-    filter.some(
-      (test) =>
-        (state === undefined || test.column !== column) && test.operator === '=' && assignmentTo(statement, test.column) !== undefined,
-    );
-  if (finishes.length > 0) return finishes.map((one) => one.statement).find((one) => !isFenced(one));
-  const writes = statementsOn(program, table).filter((one) => one.operation !== 'delete' && isFinish(program, claim, one));
-  return writes.some(isFenced) ? undefined : writes[0];
+  return start && transactionsAt(start).find(({ call }) => atFinish.some((one) => one.call === call));
 }

@@ -15,7 +15,7 @@ import type { CallRef } from '../../link/values/abstract.ts';
 import { projectCallees } from '../../link/values/callee.ts';
 import type { Program } from '../../link/values/program.ts';
 import { callName, textOf, variableNamesOf, wordOf } from '../../link/values/words.ts';
-import { statementsAt } from './table-index.ts';
+import { statementsAt } from '../tables/index.ts';
 
 export interface FailureHandler {
   /** The calls whose failure it handles. */

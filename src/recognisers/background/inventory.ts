@@ -6,6 +6,7 @@ import type { BackgroundDriver, BackgroundSite, Location } from '../../link/prog
 import { entriesIn, type Entry } from '../../models/entries/entries.ts';
 import type { CallRef } from '../../link/values/abstract.ts';
 import type { Program } from '../../link/values/program.ts';
+import { printableTable } from '../tables/index.ts';
 import { callClosure, callsOfFunction } from './call-closure.ts';
 import { claimsIn } from './claims.ts';
 import { driversOf } from './drivers.ts';
@@ -13,7 +14,6 @@ import { periodOf } from './period.ts';
 import { pollersIn, pollsAmong, type Poll, type Poller } from './pollers.ts';
 import { callsOfRun, repeatersIn, type Repeater } from './repeaters.ts';
 import { storedRetriesIn } from './stored-retries.ts';
-import { printableTable } from './table-index.ts';
 
 /** The pollers and schedules of the file, and then its claims and stored retries, which a poller of any file may list too. */
 export function backgroundOf(program: Program, unit: FileUnit): readonly BackgroundSite[] {

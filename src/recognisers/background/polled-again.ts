@@ -1,23 +1,20 @@
 /** Decides whether a row still matches a poll after a write. */
-import { flowsFromRef, sourcesOf } from '../../link/dataflow/index.ts';
+import { flowsFromRef } from '../../link/dataflow/index.ts';
 import { enclosuresOf, functionBody } from '../../link/ir/enclosing.ts';
 import { returnsOf } from '../../link/ir/exits.ts';
 import { guardsOf } from '../../link/ir/guards.ts';
 import { literalProperties } from '../../link/ir/literals.ts';
 import { ALIAS } from '../../link/ir/operands.ts';
 import { contains } from '../../link/ir/span.ts';
-import { setClauses } from '../../link/sql/clauses.ts';
-import { constantResults } from '../../link/sql/expressions.ts';
 import { argumentsFor } from '../../models/configured-number.ts';
 import type { ReachedEffect } from '../../models/side-effects/reached.ts';
 import { savedEntities, type Assignment } from '../../models/side-effects/statements/assignments.ts';
-import { passedValue } from '../../models/side-effects/statements/callback-uses.ts';
 import { normaliseColumnName } from '../../models/side-effects/statements/statement.ts';
-import { possibleValuesOf, type CallRef, type Ref } from '../../link/values/abstract.ts';
+import type { CallRef, Ref } from '../../link/values/abstract.ts';
 import { projectCallees } from '../../link/values/callee.ts';
 import type { Program } from '../../link/values/program.ts';
 import { callOf, receiverOf } from '../../link/values/words.ts';
-import { enumMembers, statementsAt, type TableStatement } from './table-index.ts';
+import { assignedValues, statementsAt, type TableStatement } from '../tables/index.ts';
 
 export interface RowWrite extends TableStatement {
   readonly reached: ReachedEffect;
@@ -74,31 +71,6 @@ function isConditional({ ref: { unit, call }, effect }: TableStatement, { column
     value.kind === 'choice' && [call, ...effect.statement.chain].some(({ span }) => contains(span, value.span)) ? value.options : [],
   );
   return isInBranch || options.some((id) => literalProperties(unit, id).some(({ key }) => key === column));
-}
-
-/** The SQL expression that a statement assigns. */
-export function assignedText({ sql = '' }: TableStatement, { column }: Assignment): string {
-  return setClauses(sql).find((clause) => clause.column === column)?.value ?? '';
-}
-
-/** Undefined stands for a value that is no constant. */
-export function assignedValues(program: Program, write: TableStatement, assignment: Assignment): readonly unknown[] {
-  const constants = constantResults(assignedText(write, assignment));
-  if (constants.length > 0) return constants;
-  if (assignment.values.length === 0) return [assignment.constant];
-  // Before `save()`, each branch may assign its own status.
-  const expressions = write.effect.assignments.filter(({ column }) => column === assignment.column).flatMap(({ values }) => values);
-  return expressions.map(passedValue).flatMap((start) => {
-    const { ids } = sourcesOf(start.unit, start.id, {
-      edges: ['choice', 'merge'],
-      matches: ({ kind }) => kind !== 'choice' && kind !== 'merge',
-    });
-    return ids.flatMap((id) =>
-      possibleValuesOf(program.evaluate({ ...start, id })).map((value) =>
-        value.is === 'constant' ? value.value : enumMembers(program, assignment.column, [{ ...start, id }])?.[0],
-      ),
-    );
-  });
 }
 
 /** What the write does to the columns that the poll compares with constants. */

@@ -20,10 +20,8 @@ import type { CallRef } from '../../link/values/abstract.ts';
 import { argument } from '../../link/values/arguments.ts';
 import type { Program } from '../../link/values/program.ts';
 import { callName, callOf } from '../../link/values/words.ts';
-import { readsBehind } from './claim-runs.ts';
-import { isCount, isPoll, selectsByIdentity } from './polls.ts';
+import { isCount, isPoll, printableTable, readsBehind, selectsByIdentity, statementsAt, type TableStatement } from '../tables/index.ts';
 import { callsOfRun, isEndless, repeatersIn, type Repeater } from './repeaters.ts';
-import { printableTable, statementsAt, type TableStatement } from './table-index.ts';
 
 export interface Poll {
   readonly ref: CallRef;

@@ -19,11 +19,11 @@ import { normaliseColumnName } from '../../models/side-effects/statements/statem
 import type { CallRef, Ref } from '../../link/values/abstract.ts';
 import type { Program } from '../../link/values/program.ts';
 import { wordOf } from '../../link/values/words.ts';
+import { assignedText, statementsIn, statementsOn, statementsReached, type TableStatement } from '../tables/index.ts';
 import { driversOf } from './drivers.ts';
 import { functionsAbove, pausesIn, withHelpers } from './failure-handlers.ts';
-import { assignedText, effectOnPoll, pathTo, type RowWrite } from './polled-again.ts';
+import { effectOnPoll, pathTo, type RowWrite } from './polled-again.ts';
 import { byFailures, comparisonsInCode, limitsInCode, readsField, type DelayFunction, type Limit, type Policy } from './retry-policy.ts';
-import { statementsIn, statementsOn, statementsReached, type TableStatement } from './table-index.ts';
 
 interface RowRetry {
   readonly site: CallRef;

@@ -10,13 +10,12 @@ import type { ReachedEffect } from '../../models/side-effects/reached.ts';
 import type { CallRef } from '../../link/values/abstract.ts';
 import { projectCallees } from '../../link/values/callee.ts';
 import type { Program } from '../../link/values/program.ts';
+import { isCount, isPoll, selectsByIdentity, statementsIn, type TableStatement } from '../tables/index.ts';
 import { driversOf } from './drivers.ts';
 import { effectsReached, failedWorkAt, functionsAbove, startOf, type FailureHandler } from './failure-handlers.ts';
 import { effectOnPoll, pathTo, requeuingWrites, rowWritesOf, type RowWrite } from './polled-again.ts';
-import { isCount, isPoll, selectsByIdentity } from './polls.ts';
 import type { Policy } from './retry-policy.ts';
 import { periodOf, raisesCounter, rowPolicy, statementsAround } from './row-policy.ts';
-import { statementsIn, type TableStatement } from './table-index.ts';
 
 /** The handler writes to a table that its function, or a caller, polls. */
 export function rowRetries(program: Program, { work, effects }: FailureHandler): readonly Policy[] {

@@ -3,12 +3,12 @@ import type { FileUnit } from '../../link/ir/unit.ts';
 import type { RetryConstruct } from '../../link/program-facts.ts';
 import { defineQuery } from '../../link/query/query.ts';
 import type { Program } from '../../link/values/program.ts';
+import { statementsIn } from '../tables/index.ts';
 import { failureHandlersIn } from './failure-handlers.ts';
 import { jobRetry } from './job-retries.ts';
 import { repeatersIn } from './repeaters.ts';
 import { describeStoredRetry } from './retry-policy.ts';
 import { rowRetries, unfinishedRowRetry } from './row-retries.ts';
-import { statementsIn } from './table-index.ts';
 
 export const storedRetriesIn = defineQuery((program: Program, unit: FileUnit): readonly RetryConstruct[] => {
   const handled = failureHandlersIn(program, unit).flatMap((handler) => {

@@ -12,3 +12,6 @@ export { rowStatementsIn } from './rows/statements.ts';
 export { fileMentions } from './rows/tables.ts';
 export { clientLayers } from './stores/pools.ts';
 export { lockedAt } from './held-locks.ts';
+export { endingsOf } from './rows/claim-endings.ts';
+export { isIdleSweep, takeoverOf } from './rows/claim-takeovers.ts';
+export { holderTestOf } from './rows/holder-tests.ts';

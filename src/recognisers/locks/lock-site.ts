@@ -56,6 +56,7 @@ export function lockSite(program: Program, candidate: LockCandidate): LockAcquis
     ...(ignoredFlags !== 'unknown' && ignoredFlags.length > 0 && { ignoredFlags }),
     release: unlessTruncated(program, ref, primitive, release),
     ...(isNonAtomic(program, primitive) && { nonAtomic: true }),
+    ...(primitive.row?.holders !== undefined && { holders: primitive.row.holders }),
     extends: renewsItself(program, primitive) || isRenewedByWrapper(acquisition) || timerRenewal === 'yes',
     ...(renewalFault !== undefined && { ineffectiveRenewal: renewalFault }),
     ...(purpose === 'leadership' && isOnPool(program, primitive) && { pooled: true }),

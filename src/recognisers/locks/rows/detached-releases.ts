@@ -21,7 +21,7 @@ import { enclosingFunctionName, firstArgumentText, valueWords } from '../model/s
 import { valuesSent } from '../stores/store-calls.ts';
 import { selectsOldRows } from './age-conditions.ts';
 import { isLoginLockout, leaseAcquiredBy } from './leases.ts';
-import { rowOwnerCheck } from './owner-check.ts';
+import { rowOwnerCheck, unlessExcused } from './owner-check.ts';
 import { rowStatementsIn, type RowStatement } from './statements.ts';
 import { fileMentions, statementsOn } from './tables.ts';
 
@@ -38,7 +38,9 @@ export function detachedRowReleases(program: Program, unit: FileUnit): readonly 
 }
 
 /** One function of the file must both test and set the cleared column. A column that is only set locks an account, not work. */
-function ifAcquiredInTwoStatements(program: Program, { ref: { unit }, cleared, tested }: RowStatement): CheckedRelease | undefined {
+function ifAcquiredInTwoStatements(program: Program, release: RowStatement): CheckedRelease | undefined {
+  const { cleared, tested } = release;
+  const { unit } = release.ref;
   const statements = rowStatementsIn(program, unit).filter(({ verb }) => verb !== 'delete');
   const isAcquired = cleared
     .filter((column) => LOCK_COLUMN.test(column))
@@ -48,7 +50,8 @@ function ifAcquiredInTwoStatements(program: Program, { ref: { unit }, cleared, t
       return writes.some((write) => tests.some((test) => shareTopLevelFunction(unit, test.ref.call, write.ref.call)));
     });
   if (!isAcquired) return undefined;
-  return { owner: tested.some((column) => OWNER_OR_TIME_COLUMN.test(column)) ? OWNER_CHECKED : PLAIN_DELETE, related: [] };
+  const check = tested.some((column) => OWNER_OR_TIME_COLUMN.test(column)) ? OWNER_CHECKED : PLAIN_DELETE;
+  return { owner: unlessExcused(program, release, check), related: [] };
 }
 
 /** Only a function that is named as a release counts, since other code cancels and resets rows regardless of their holder. */

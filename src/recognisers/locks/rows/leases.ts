@@ -10,6 +10,7 @@ import {
   HOLDER_COLUMN,
   LEASE_COLUMN,
   LOCK_COLUMN,
+  LOCK_IDENTITY_COLUMN,
   TIME_COLUMN,
   WORK_STARTED_COLUMN,
 } from '../../../link/heuristics/lock-columns.ts';
@@ -20,9 +21,12 @@ import { isInProgressFlag, isLockFlag } from '../../../link/heuristics/lock-name
 import { UPSERT_METHOD } from '../../../link/heuristics/lock-queries.ts';
 import { RELEASE_WORD } from '../../../link/heuristics/lock-releases.ts';
 import { methodOf } from '../../../link/ir/chain.ts';
+import type { LockAcquisition } from '../../../link/program-facts.ts';
 import { whereClause } from '../../../link/sql/clauses.ts';
 import { CONDITIONAL_INSERT, emptyColumns } from '../../../link/sql/locks.ts';
 import { UPDATES_ON_CONFLICT } from '../../../link/sql/verbs.ts';
+import { hasUnreadCondition } from '../../../models/side-effects/statements/unread-condition.ts';
+import { accessOf } from '../../../models/side-effects/statements/operation.ts';
 import { normaliseColumnName } from '../../../models/side-effects/statements/statement.ts';
 import { fieldsOf } from '../../../link/values/fields.ts';
 import type { Program } from '../../../link/values/program.ts';
@@ -33,13 +37,15 @@ import { enclosingFunctionName } from '../model/syntax.ts';
 import { namesSweeper } from '../stores/stored-expiry.ts';
 import { boundedColumns, clockTestedColumnsIn, isComparedBefore, selectsOldRows } from './age-conditions.ts';
 import { expiresInStore, fileOfModel, leaseLength, someTakeoverRuns, ttlOfInsert, unenforcedExpiry } from './expiry.ts';
-import { cleanupsAfter, isEmptyValue, type RowStatement } from './statements.ts';
+import { hasOneHolder } from './second-holder.ts';
+import { cleanupsAfter, isEmptyValue, rowStatementsIn, type RowStatement } from './statements.ts';
 import { removesLock, rowReleasesOf, rowTakeoversOf, type LockStorage } from './tables.ts';
 
 export interface RowLease extends LockStorage {
   readonly ttl: Ttl;
   /** Another process can get the lock without a release, because old locks are overwritten or removed. */
   readonly allowsTakeover: boolean;
+  readonly holders?: LockAcquisition['holders'];
 }
 
 export const ROW_LEASE_FACTS: LockFacts = {
@@ -56,10 +62,32 @@ export function leaseAcquiredBy(program: Program, statement: RowStatement): RowL
   const inserted = statement.verb === 'insert' || isUpsertCall(program, statement) ? leaseByInsert(program, statement) : undefined;
   const isUpdate = statement.verb === 'other' && statement.set.length > 0;
   if (inserted !== undefined || !isUpdate) return inserted;
-  return (
-    leaseByExpiredColumn(program, statement) ??
-    statement.written.map(({ name }) => leaseByEmptyColumn(program, statement, name)).find((lease) => lease !== undefined)
-  );
+  const expiring = leaseByExpiredColumn(program, statement);
+  if (expiring !== undefined) return hasOneHolder(program, statement) ? { ...expiring, ...NEVER_TAKEN_OVER } : expiring;
+  return statement.written.map(({ name }) => leaseByEmptyColumn(program, statement, name)).find((lease) => lease !== undefined);
+}
+
+const NEVER_TAKEN_OVER: Omit<RowLease, keyof LockStorage> = {
+  holders: 'one',
+  allowsTakeover: false,
+  ttl: { kind: 'unknown', reason: 'it stores an expiry, but no other worker takes an expired row' },
+};
+
+const ALWAYS_TAKEN_OVER: Omit<RowLease, keyof LockStorage> = {
+  holders: 'any',
+  allowsTakeover: true,
+  ttl: { kind: 'unknown', reason: 'it overwrites any holder, so an abandoned row blocks nobody', elsewhere: true },
+};
+
+/** An upsert that replaces the holder and tests only the key, in a file that never looks whether the lock is free. */
+function overwritesAnyHolder(program: Program, statement: RowStatement): boolean {
+  const { ref, callee, sql, table, tested } = statement;
+  const isUnconditional =
+    sql === undefined
+      ? isUpsertCall(program, statement) && tested.length > 0 && tested.every((column) => LOCK_IDENTITY_COLUMN.test(column))
+      : UPDATES_ON_CONFLICT.test(sql) && !/\b(?:where|case|if|coalesce)\b/i.test(sql);
+  if (!isUnconditional || !setsHolder(statement) || hasUnreadCondition(program, accessOf(program, ref, callee))) return false;
+  return !rowStatementsIn(program, ref.unit).some((one) => one.table === table && accessOf(program, one.ref, one.callee).operation === 'read');
 }
 
 /** `upsert(…)`, `updateOne(filter, update, { upsert: true })`. */
@@ -79,6 +107,7 @@ function leaseByInsert(program: Program, statement: RowStatement): RowLease | un
   const takeovers = rowTakeoversOf(program, storage);
   const deletes = [...rowReleasesOf(program, storage), ...takeovers.filter(({ verb }) => verb === 'delete')];
   if (!replacesExpired && !deletes.some((release) => arePaired(statement, release))) return undefined;
+  if (overwritesAnyHolder(program, statement)) return { ...storage, ...ALWAYS_TAKEN_OVER };
   if (reliesOnUnprovenSweeper(program, statement, takeovers)) return { ...storage, allowsTakeover: true, ttl: UNPROVEN_SWEEPER };
   return { ...storage, ...expiryOfInsert(program, statement, takeovers) };
 }

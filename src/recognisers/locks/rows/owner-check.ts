@@ -22,20 +22,30 @@ import { incrementsOf } from '../../../models/side-effects/statements/increments
 import { accessOf } from '../../../models/side-effects/statements/operation.ts';
 import { isOneWayClaim } from '../../../models/side-effects/statements/one-way-claim.ts';
 import { comparesAndSets, normaliseColumnName, type StatementColumn } from '../../../models/side-effects/statements/statement.ts';
+import { hasUnreadCondition } from '../../../models/side-effects/statements/unread-condition.ts';
 import type { CallRef } from '../../../link/values/abstract.ts';
 import type { Program } from '../../../link/values/program.ts';
 import { wordOf } from '../../../link/values/words.ts';
 import { CONSTANT_OWNER, OWNER_CHECKED, PLAIN_DELETE, READ_THEN_DELETE, type OwnerCheck } from '../model/site-fields.ts';
 import type { RowLease } from './leases.ts';
+import { sparesOtherHolders } from './second-holder.ts';
 import type { RowStatement } from './statements.ts';
 import type { LockStorage } from './tables.ts';
 
 type ReleasedLease = Omit<RowLease, 'ttl'>;
 
 export function rowOwnerCheck(program: Program, release: RowStatement, lease: ReleasedLease): OwnerCheck {
-  if (testsRaisedCounter(program, release, lease.statement)) return OWNER_CHECKED;
+  if (lease.holders === 'one' || testsRaisedCounter(program, release, lease.statement)) return OWNER_CHECKED;
   const check = release.verb === 'delete' ? checkOfDelete(release, lease) : checkOfUpdate(program, release, lease);
-  return check.kind === 'checked' ? (faultOfOwnerTest(program, release) ?? check) : check;
+  return unlessExcused(program, release, check.kind === 'checked' ? (faultOfOwnerTest(program, release) ?? check) : check);
+}
+
+/** A missing owner test is no fault if the release cannot reach another holder's row, and is unproved if a condition was not read. */
+export function unlessExcused(program: Program, release: RowStatement, check: OwnerCheck): OwnerCheck {
+  if (check.kind === 'checked') return check;
+  if (hasUnreadCondition(program, accessOf(program, release.ref, release.callee)))
+    return { kind: 'unknown', reason: 'a part of the condition could not be read' };
+  return sparesOtherHolders(program, release) ? OWNER_CHECKED : check;
 }
 
 /** `WHERE epoch = $2` identifies the holder if every acquisition raises `epoch`. A delete would let the counter start again. */

@@ -1,0 +1,81 @@
+/** Judges a table as a whole: if old claims pass to another worker, each write that ends a claim must test its holder. */
+import { CLAIMED_STATE } from '../../link/heuristics/job-tables.ts';
+import { locate, type FileUnit } from '../../link/ir/unit.ts';
+import type { LateFinish, Location, LockAcquisition, NamedCall } from '../../link/program-facts.ts';
+import { defineQuery } from '../../link/query/query.ts';
+import { withLimitsAttributedTo } from '../../link/query/truncation.ts';
+import type { CallRef } from '../../link/values/abstract.ts';
+import { calleeName } from '../../link/values/name.ts';
+import type { Program } from '../../link/values/program.ts';
+import { isPoll, pathsTo, printableTable, statementsIn, testsAge, type TableStatement } from '../tables/index.ts';
+import { usesOutcome } from './model/results.ts';
+import { endingsOf } from './rows/claim-endings.ts';
+import { claimsOn, markWrittenBy, selectionsOf, tableOf, type ClaimMarks } from './rows/claim-marks.ts';
+import { takeoverOf } from './rows/claim-takeovers.ts';
+import { holderTestOf } from './rows/holder-tests.ts';
+import { fileMentions } from './rows/tables.ts';
+import { locksOf } from './sites.ts';
+
+export function lateFinishesIn(program: Program, unit: FileUnit): readonly LateFinish[] {
+  if (program.files === undefined || !fileMentions(unit, suggestsClaim)) return [];
+  const found = statementsIn(program, unit).flatMap((write) =>
+    withLimitsAttributedTo(unit, (write.via ?? write.ref).call.span, () =>
+      markWrittenBy(program, write) === undefined ? [] : (lateFinishOn(program, tableOf(program, write)) ?? []),
+    ),
+  );
+  return [...new Set(found)].filter(({ location }) => location.path === unit.path);
+}
+
+function suggestsClaim(text: string): boolean {
+  return /stat(?:e|us)|lock|lease|claim|^rpc$/i.test(text) || CLAIMED_STATE.test(text);
+}
+
+const lateFinishOn = defineQuery(
+  (program: Program, table: string): LateFinish | undefined => claimsOn(program, table).flatMap((marks) => lateFinishOf(program, marks) ?? [])[0],
+);
+
+function lateFinishOf(program: Program, marks: ClaimMarks): LateFinish | undefined {
+  const takeover = takeoverOf(program, marks);
+  if (takeover?.isCertain !== true) return undefined;
+  const unfenced = endingsOf(program, marks).filter((write) => holderTestOf(program, marks, write) === 'untested');
+  const [first, ...others] = new Map(unfenced.map(({ ref }) => [ref.call, named(ref)])).values();
+  const claim = mainClaim(program, marks, takeover.write);
+  if (first === undefined || claim === undefined) return undefined;
+  return {
+    ...named(claim.via ?? claim.ref),
+    table: printableTable(claim.effect.resource.table ?? marks.table),
+    otherClaims: marks.claims.filter((one) => one.ref.call !== claim.ref.call).map(({ ref, via = ref }) => placeOf(via)),
+    takeover: placeOf(takeover.at),
+    finishes: [first, ...others],
+    locks: marks.claims.flatMap((one) => locksTakenBy(program, one)),
+  };
+}
+
+/** Prefers the claim that takes work to one that only moves a held row to its next step. */
+function mainClaim(program: Program, marks: ClaimMarks, takeover: TableStatement): TableStatement | undefined {
+  const { claims } = marks;
+  const ranked = [
+    ...claims.filter((claim) => claim === takeover && testsAge(claim)),
+    ...claims.filter((claim) => isPoll(program, claim)),
+    ...claims.filter((claim) => selectionsOf(program, marks, claim).some((one) => isPoll(program, one))),
+    ...claims.filter(({ ref }) => usesOutcome(program, ref)),
+  ];
+  return ranked[0] ?? claims[0];
+}
+
+/** A claim that is also a row lease has lock sites, at the statement or at the callers of its function. */
+function locksTakenBy(program: Program, claim: TableStatement): readonly LockAcquisition[] {
+  const { path, start } = placeOf(claim.ref);
+  const units = new Set(pathsTo(program, claim).map(([{ unit }]) => unit));
+  return [...units]
+    .flatMap((unit) => locksOf(program, unit).locks)
+    .filter((lock) => [lock, ...lock.related].some(({ location }) => location.path === path && location.start.offset === start.offset));
+}
+
+function named(ref: CallRef): NamedCall {
+  return { location: placeOf(ref), callee: calleeName(ref.unit, ref.call) };
+}
+
+function placeOf({ unit, call }: CallRef): Location {
+  return locate(unit, call.span);
+}

@@ -1,0 +1,77 @@
+/** With which writes does a holder complete, fail, requeue, release or delete its row? */
+import { CANCELLED_STATE, POLLED_STATE, RECORD_METHOD } from '../../../link/heuristics/job-tables.ts';
+import { STATE_SUFFIX } from '../../../link/heuristics/lock-columns.ts';
+import { argumentIds } from '../../../link/ir/calls.ts';
+import { literalProperties } from '../../../link/ir/literals.ts';
+import { defineQuery } from '../../../link/query/query.ts';
+import type { Program } from '../../../link/values/program.ts';
+import { assignedStates, clearsColumn, pathsTo, selectsByIdentity, statementsAfter, statementsOn, type TableStatement } from '../../tables/index.ts';
+import { leasesSetBy, markWrittenBy, matchesHeld, tableOf, type ClaimMarks } from './claim-marks.ts';
+import { searchForOldClaims } from './claim-takeovers.ts';
+import { holderTestOf } from './holder-tests.ts';
+
+/** The writes that follow a claim come first, since any other may be an operator's and is meant to override the holder. */
+export function endingsOf(program: Program, marks: ClaimMarks): readonly TableStatement[] {
+  const own = writesOfHolder(program, marks);
+  const ownEndings = own.filter((write) => endsClaim(program, marks, write));
+  if (ownEndings.length > 0 || marks.states.length === 0) return ownEndings;
+
+  const others = statementsOn(program, marks.table).filter((write) => endsClaim(program, marks, write) && mayChangeHeldRow(program, marks, write));
+  const guarded = [...own.filter(hasUnresolvedValues), ...others].filter((write) => holderTestOf(program, marks, write) !== 'untested');
+  if (guarded.length > 0) return guarded;
+  const reports = others.filter((write) => reportsOutcome(program, marks, write));
+  if (reports.length > 0) return reports;
+
+  // Such a write may only store progress. It is the ending if no other write can be.
+  const unresolved = own.filter(hasUnresolvedValues);
+  return new Set(unresolved.map(({ ref }) => ref.call)).size === 1 ? unresolved : [];
+}
+
+/** The writes to a single row that the code reaches after a claim. */
+export const writesOfHolder = defineQuery((program: Program, marks: ClaimMarks): readonly TableStatement[] =>
+  marks.claims
+    .flatMap((claim) => pathsTo(program, claim))
+    .flatMap(([call]) => statementsAfter(program, call))
+    .filter(({ statement }) => [marks.table, ''].includes(statement.table))
+    .map(({ statement, from }) => (from.call === statement.ref.call ? statement : { ...statement, via: from }))
+    .filter((write) => mayChangeHeldRow(program, marks, write)),
+);
+
+export function hasUnresolvedValues({ assignments, operation }: TableStatement): boolean {
+  return assignments.length === 0 && operation !== 'delete' && operation !== 'increment';
+}
+
+function mayChangeHeldRow(program: Program, marks: ClaimMarks, write: TableStatement): boolean {
+  if (write.operation === 'read' || write.operation === 'insert' || matchesHeld(marks, write) === 'no') return false;
+  if (!selectsByIdentity(write) && !writesRecord(write)) return false;
+  return tableOf(program, write) === marks.table && searchForOldClaims(program, marks, write) === undefined;
+}
+
+/** `row.save()` and `row.update(values)` select their row without a filter. */
+function writesRecord({ filter, effect, ref }: TableStatement): boolean {
+  const { name } = effect.callee;
+  if (filter.length > 0 || !RECORD_METHOD.test(name)) return false;
+  const isPassedOnlyValues = ref.call.arguments.length === (name.startsWith('update') ? 1 : 0) && effect.statement.chain.length === 1;
+  const hasWhere = literalProperties(ref.unit, argumentIds(ref.call)[0] ?? -1).some(({ key }) => key === 'where');
+  return name === 'save' || (isPassedOnlyValues && !hasWhere);
+}
+
+function endsClaim(program: Program, marks: ClaimMarks, write: TableStatement): boolean {
+  if (write.operation === 'delete') return true;
+  if (markWrittenBy(program, write) !== undefined) return false;
+  const states = statusColumnsOf(marks).flatMap((column) => assignedStates(program, write, column));
+  if (states.length > 0) return states.some((state) => state === undefined || !CANCELLED_STATE.test(state));
+  return [marks.column, ...marks.claims.flatMap(leasesSetBy)].some((column) => clearsColumn(write, column));
+}
+
+/** A claim that only sets a lease ends with the status that it polls. */
+function statusColumnsOf({ column, states, claims }: ClaimMarks): readonly string[] {
+  if (states.length > 0) return [column];
+  return claims.flatMap(({ filter }) => filter.map((test) => test.column)).filter((name) => STATE_SUFFIX.test(name));
+}
+
+/** In another entry point, a write speaks for the worker if it requires a held row or stores a final state. */
+function reportsOutcome(program: Program, marks: ClaimMarks, write: TableStatement): boolean {
+  if (matchesHeld(marks, write) === 'yes') return true;
+  return assignedStates(program, write, marks.column).some((state) => state !== undefined && (state === 'failed' || !POLLED_STATE.test(state)));
+}
