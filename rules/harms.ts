@@ -57,6 +57,8 @@ const HARMS: Readonly<Record<string, Harm>> = {
 
   'require-fencing': harm('write', 0.25, '{call} can run after the lock is lost'),
   'require-fencing/nothingHanded': harm('write', 0.25, 'the protected code can run after the lock is lost'),
+  'require-fencing/lateFinish': harm('write', 0.25, 'a slow worker can finish a job that another has taken'),
+  'require-fencing/overwritesHolder': harm('write', 0.75, 'two processes can take the lock at once'),
   'require-fencing/kv': harm('write', 0.25, 'two processes can take the lock at once'),
   'require-fencing/twoSteps': harm('write', 0.75, 'two processes can take the lock at once'),
   'require-lease-renewal': brokenExclusion(0.75, 'a former leader keeps working beside the new one'),

@@ -63,6 +63,8 @@ export const RULE_PHRASES: Readonly<Record<string, string>> = {
   'require-backoff/spent': 'gives up on a failed {item} after {figure}',
   'require-deregistration': 'stays registered for discovery after it stops',
   'require-fencing': 'can still write after it has lost its lock',
+  'require-fencing/lateFinish': 'can finish a job that another worker has taken',
+  'require-fencing/overwritesHolder': 'takes a lock whoever holds it',
   'require-fencing/twoSteps': 'checks that a lock is free and takes it in two steps',
   'require-healthy-discovery': 'sends requests to instances that fail their health checks',
   'require-idempotency-key': 'retries a write to {peer} with no idempotency key',

@@ -114,9 +114,9 @@ describe('a row lease', () => {
   });
 
   it('that has a finding gets no second one for its table', async () => {
-    const found = await reported({ 'src/worker.ts': worker([RELEASE], takingOver) });
-    expect(found).toContain('unfenced');
-    expect(found).not.toContain('lateFinish');
+    expect(await reported({ 'src/worker.ts': worker([RELEASE], takingOver) })).toBe('plainDelete');
+    const credit = 'UPDATE accounts SET points = points + $2 WHERE id = $1';
+    expect(await reported({ 'src/worker.ts': worker([credit, DONE, `${RELEASE} AND locked_by = $2`], takingOver) })).toBe('unfenced');
   });
 
   it.each([

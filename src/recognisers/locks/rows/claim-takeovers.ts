@@ -4,7 +4,7 @@ import { mayRun } from '../../../models/may-run.ts';
 import { disjunctionsOf } from '../../../models/side-effects/statements/disjunctions.ts';
 import type { CallRef } from '../../../link/values/abstract.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { agedColumns, assignedStates, clearsColumn, readsBehind, selectedStates, selectsByIdentity, testsAge, type TableStatement } from '../../tables/index.ts';
+import { agedColumns, assignedStates, clearsColumn, isPoll, readsBehind, selectedStates, selectsByIdentity, testsAge, type TableStatement } from '../../tables/index.ts';
 import { followsAgeTest } from './age-conditions.ts';
 import { avoidsHeld, leasesSetBy, matchesHeld, selectionsOf, setsColumn, tableOf, updatesOn, type ClaimMarks } from './claim-marks.ts';
 
@@ -19,9 +19,11 @@ export interface Takeover {
 /** A claim that accepts old held rows, or a sweep that makes them wait again. A sweep that only fails them is none. */
 export function takeoverOf(program: Program, marks: ClaimMarks): Takeover | undefined {
   const { table, claims } = marks;
+  // Whatever hands a row to a claim without a poll may also call an exported sweep.
+  const exportsRun = !claims.some((claim) => selectionsOf(program, marks, claim).some((one) => isPoll(program, one)));
   const sweeps = updatesOn(program, table).filter(
     (write) =>
-      requeues(program, marks, write) && tableOf(program, write) === table && !claims.every((claim) => isIdleSweep(program, write, claim)),
+      requeues(program, marks, write) && tableOf(program, write) === table && !claims.every((claim) => isIdleSweep(program, write, claim, exportsRun)),
   );
   const found = [...claims, ...sweeps].flatMap((write): readonly Takeover[] => {
     const selection = searchForOldClaims(program, marks, write);
@@ -33,8 +35,8 @@ export function takeoverOf(program: Program, marks: ClaimMarks): Takeover | unde
 }
 
 /** A sweep that nothing runs frees nothing. One in another file may be the entry of another process. */
-export function isIdleSweep(program: Program, { ref }: TableStatement, claim: TableStatement): boolean {
-  return ref.unit === (claim.via ?? claim.ref).unit && !mayRun(program, ref) && mayRun(program, claim.ref);
+export function isIdleSweep(program: Program, { ref }: TableStatement, claim: TableStatement, exportsRun = false): boolean {
+  return ref.unit === (claim.via ?? claim.ref).unit && !mayRun(program, ref, exportsRun) && mayRun(program, claim.ref);
 }
 
 /** Whether a claim may accept the row after this write. */

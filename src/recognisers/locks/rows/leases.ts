@@ -10,7 +10,6 @@ import {
   HOLDER_COLUMN,
   LEASE_COLUMN,
   LOCK_COLUMN,
-  LOCK_IDENTITY_COLUMN,
   TIME_COLUMN,
   WORK_STARTED_COLUMN,
 } from '../../../link/heuristics/lock-columns.ts';
@@ -25,10 +24,7 @@ import type { LockAcquisition } from '../../../link/program-facts.ts';
 import { whereClause } from '../../../link/sql/clauses.ts';
 import { CONDITIONAL_INSERT, emptyColumns } from '../../../link/sql/locks.ts';
 import { UPDATES_ON_CONFLICT } from '../../../link/sql/verbs.ts';
-import { hasUnreadCondition } from '../../../models/side-effects/statements/unread-condition.ts';
-import { accessOf } from '../../../models/side-effects/statements/operation.ts';
 import { normaliseColumnName } from '../../../models/side-effects/statements/statement.ts';
-import { fieldsOf } from '../../../link/values/fields.ts';
 import type { Program } from '../../../link/values/program.ts';
 import { awaitingFunction } from '../model/position.ts';
 import { usesOutcome } from '../model/results.ts';
@@ -38,8 +34,9 @@ import { namesSweeper } from '../stores/stored-expiry.ts';
 import { boundedColumns, clockTestedColumnsIn, isComparedBefore, selectsOldRows } from './age-conditions.ts';
 import { expiresInStore, fileOfModel, leaseLength, someTakeoverRuns, ttlOfInsert, unenforcedExpiry } from './expiry.ts';
 import { hasOneHolder } from './second-holder.ts';
-import { cleanupsAfter, isEmptyValue, rowStatementsIn, type RowStatement } from './statements.ts';
+import { cleanupsAfter, isEmptyValue, type RowStatement } from './statements.ts';
 import { removesLock, rowReleasesOf, rowTakeoversOf, type LockStorage } from './tables.ts';
+import { isUpsertCall, overwritesAnyHolder } from './upserts.ts';
 
 export interface RowLease extends LockStorage {
   readonly ttl: Ttl;
@@ -78,24 +75,6 @@ const ALWAYS_TAKEN_OVER: Omit<RowLease, keyof LockStorage> = {
   allowsTakeover: true,
   ttl: { kind: 'unknown', reason: 'it overwrites any holder, so an abandoned row blocks nobody', elsewhere: true },
 };
-
-/** An upsert that replaces the holder and tests only the key, in a file that never looks whether the lock is free. */
-function overwritesAnyHolder(program: Program, statement: RowStatement): boolean {
-  const { ref, callee, sql, table, tested } = statement;
-  const isUnconditional =
-    sql === undefined
-      ? isUpsertCall(program, statement) && tested.length > 0 && tested.every((column) => LOCK_IDENTITY_COLUMN.test(column))
-      : UPDATES_ON_CONFLICT.test(sql) && !/\b(?:where|case|if|coalesce)\b/i.test(sql);
-  if (!isUnconditional || !setsHolder(statement) || hasUnreadCondition(program, accessOf(program, ref, callee))) return false;
-  return !rowStatementsIn(program, ref.unit).some((one) => one.table === table && accessOf(program, one.ref, one.callee).operation === 'read');
-}
-
-/** `upsert(…)`, `updateOne(filter, update, { upsert: true })`. */
-function isUpsertCall(program: Program, { callee, ref: { unit, call, frame } }: RowStatement): boolean {
-  if (callee.name === 'upsert') return true;
-  const id = call.arguments[2]?.value ?? -1;
-  return unit.facts.values[id]?.kind === 'object' && fieldsOf(program, { unit, id, frame }).some(({ key }) => key === 'upsert');
-}
 
 /** `INSERT INTO job_locks …` with a matching delete, or `INSERT … ON CONFLICT DO NOTHING` with a delete in `finally`. */
 function leaseByInsert(program: Program, statement: RowStatement): RowLease | undefined {
