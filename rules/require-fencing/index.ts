@@ -8,7 +8,15 @@ import { namedWrite } from '../named-write.ts';
 import { judgeLocks } from '../verdicts.ts';
 import { adviceFor } from './advice.ts';
 
-export type MessageId = 'unfenced' | 'otherConnection' | 'nothingHanded' | 'twoSteps' | 'kv' | 'unfencedRead' | 'lateFinish' | 'overwritesHolder';
+export type MessageId =
+  | 'unfenced'
+  | 'otherConnection'
+  | 'nothingHanded'
+  | 'twoSteps'
+  | 'kv'
+  | 'unfencedRead'
+  | 'lateFinish'
+  | 'overwritesHolder';
 
 export default defineRule<object, MessageId>({
   id: 'require-fencing',
@@ -64,7 +72,11 @@ export default defineRule<object, MessageId>({
     schema: { type: 'object', properties: {}, additionalProperties: false },
     defaults: {},
   },
-  judge: ({ locks, twoStepLocks, lateFinishes = [] }) => [...judgeLocks(locks, judgeLock), ...twoStepLocks.map(judgeTwoSteps), ...lateFinishes.filter(isUnreported).map(judgeLateFinish)],
+  judge: ({ locks, twoStepLocks, lateFinishes = [] }) => [
+    ...judgeLocks(locks, judgeLock),
+    ...twoStepLocks.map(judgeTwoSteps),
+    ...lateFinishes.filter(isUnreported).map(judgeLateFinish),
+  ],
 });
 
 function isUnreported({ locks }: LateFinish): boolean {

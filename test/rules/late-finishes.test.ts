@@ -29,7 +29,11 @@ function worker(endings: readonly string[], claiming = claim('ticket = $1, start
   }`;
 }
 
-const service = (endings: readonly string[], sweep = SWEEP): Files => ({ 'package.json': '{}', 'src/worker.ts': worker(endings), 'src/sweep.ts': sending(sweep) });
+const service = (endings: readonly string[], sweep = SWEEP): Files => ({
+  'package.json': '{}',
+  'src/worker.ts': worker(endings),
+  'src/sweep.ts': sending(sweep),
+});
 const analysed = (files: Files): Promise<Analysis> => analyse({ root: scratch(files), rules: RULES, hotspots: true, contexts: ['server'] });
 
 /** The message ids of the findings, and `?` for a question about a late finish. */
@@ -43,7 +47,9 @@ describe('a table whose old claims are requeued', () => {
   it('gets one finding, which shows the claim, the unfenced writes and the takeover', async () => {
     const { findings } = await analysed(service([DONE, FENCED, DONE.replace('done', 'failed')]));
     expect(findings).toMatchObject([{ messageId: 'lateFinish', severity: 'medium' }]);
-    const places = findings.flatMap((one) => [one, ...one.related]).map(({ location }) => `${location.path}:${String(location.start.line)}`);
+    const places = findings
+      .flatMap((one) => [one, ...one.related])
+      .map(({ location }) => `${location.path}:${String(location.start.line)}`);
     expect(places).toEqual(['src/worker.ts:2', 'src/worker.ts:4', 'src/worker.ts:6', 'src/sweep.ts:1']);
     expect(findings[0]?.message).toMatch(/\(src\/worker\.ts:4\) ends a claim on `jobs`.*can still happen twice/s);
   });
@@ -81,13 +87,29 @@ describe('a table whose old claims are requeued', () => {
     expect(await reported({ ...service([]), 'src/worker.ts': code })).toBe(expected);
   });
 
+  it.each([
+    ['', ''],
+    ['await render(job);', 'lateFinish'],
+  ])('excuses a rejection only before any work: %s', async (earlier, expected) => {
+    const handle = `async function handle(job) { ${earlier}
+      if (!job.layout) { await db.query("${DONE.replace('done', 'dead')}", [job.id]); return; }
+      await render(job); }`;
+    expect(await reported({ ...service([]), 'src/worker.ts': worker([FENCED]).replace('await render', 'await handle') + handle })).toBe(
+      expected,
+    );
+  });
+
   it('is judged alike by a fresh check, a cached one, a check of one file and ESLint, also after the sweep changes', async () => {
     const [root, cache] = [scratch(service([DONE])), scratch()];
     const linter = new Linter({ cwd: root });
     const config = [{ files: ['**/*.ts'], languageOptions: { parser } }, plugin.configs.project];
     const checked = async (...flags: readonly string[]): Promise<Analysis['findings']> =>
       (JSON.parse((await check(root, '--rule', 'require-fencing', ...flags)).output.stdout) as Analysis).findings;
-    for (const [sweep, lines] of [[SWEEP, [2]], [FAILING_SWEEP, []], [`${SWEEP} RETURNING id`, [2]]] as const) {
+    for (const [sweep, lines] of [
+      [SWEEP, [2]],
+      [FAILING_SWEEP, []],
+      [`${SWEEP} RETURNING id`, [2]],
+    ] as const) {
       writeFileSync(path.join(root, 'src/sweep.ts'), sending(sweep));
       const fresh = await checked('--no-cache');
       expect(fresh.map(({ location }) => location.start.line)).toEqual(lines);

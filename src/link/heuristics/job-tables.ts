@@ -44,7 +44,11 @@ export const HOOK_NAME = heuristic(
 );
 export const RECORD_METHOD = heuristic(/^(?:save|update|updateOne|destroy|deleteOne)$/, ['save'], ['reload']);
 /** Any other activity, in lower case. It marks a claim only in a table whose old rows are taken over. */
-export const PROGRESSIVE_STATE = heuristic(/^(?!await|wait|pend|miss|upcom|trial|cancel)[a-z]+ing(?:[_-]|$)/, ['generating_text'], ['awaiting_payment']);
+export const PROGRESSIVE_STATE = heuristic(
+  /^(?!await|wait|pend|miss|upcom|trial|cancel)[a-z]+ing(?:[_-]|$)/,
+  ['generating_text'],
+  ['awaiting_payment'],
+);
 /** Such a state is meant to override the holder. */
 export const CANCELLED_STATE = heuristic(/cancel|abort|archiv|delet/, ['cancelled'], ['failed']);
 export const LEASE_TIME_COLUMN = heuristic(
@@ -52,4 +56,8 @@ export const LEASE_TIME_COLUMN = heuristic(
   ['lockexpiresat', 'lastheartbeat'],
   ['releasedat'],
 );
-export const HOLDER_WORD = heuristic(/holder|worker|token|version|fenc|epoch|(?:lock|lease|claim)\w{0,20}(?:by|id|owner)/i, ['locked_by', 'leasetoken'], ['status']);
+export const HOLDER_WORD = heuristic(
+  /holder|worker|token|version|fenc|epoch|(?:lock|lease|claim)\w{0,20}(?:by|id|owner)/i,
+  ['locked_by', 'leasetoken'],
+  ['status'],
+);

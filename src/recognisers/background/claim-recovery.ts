@@ -13,7 +13,20 @@ import type { CallRef } from '../../link/values/abstract.ts';
 import type { Program } from '../../link/values/program.ts';
 import { sqlOf } from '../../link/values/sql-text.ts';
 import { textOf, wordOf } from '../../link/values/words.ts';
-import { allStatements, assignmentTo, isCount, matchesClaimed, migrationsAround, readsBehind, selectsByIdentity, statementsIn, testsAge, textsOf, type Claim, type TableStatement } from '../tables/index.ts';
+import {
+  allStatements,
+  assignmentTo,
+  isCount,
+  matchesClaimed,
+  migrationsAround,
+  readsBehind,
+  selectsByIdentity,
+  statementsIn,
+  testsAge,
+  textsOf,
+  type Claim,
+  type TableStatement,
+} from '../tables/index.ts';
 import { fileMentions, followsAgeTest, isIdleSweep } from '../locks/index.ts';
 import { driversOf } from './drivers.ts';
 

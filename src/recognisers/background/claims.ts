@@ -13,7 +13,18 @@ import { normaliseColumnName } from '../../models/side-effects/statements/statem
 import type { CallRef } from '../../link/values/abstract.ts';
 import { calleeName } from '../../link/values/name.ts';
 import type { Program } from '../../link/values/program.ts';
-import { assignmentTo, isPoll, matchesClaimed, pathsTo, readsBehind, selectsByIdentity, statementsAfter, statementsIn, type Claim, type TableStatement } from '../tables/index.ts';
+import {
+  assignmentTo,
+  isPoll,
+  matchesClaimed,
+  pathsTo,
+  readsBehind,
+  selectsByIdentity,
+  statementsAfter,
+  statementsIn,
+  type Claim,
+  type TableStatement,
+} from '../tables/index.ts';
 import { endingsOf, fileMentions, holderTestOf, leaseAcquiredBy, rowStatementsIn, takeoverOf, usesOutcome } from '../locks/index.ts';
 import { raceOf } from './claim-races.ts';
 import { recoveryOf } from './claim-recovery.ts';

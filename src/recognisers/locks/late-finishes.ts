@@ -31,7 +31,8 @@ function suggestsClaim(text: string): boolean {
 }
 
 const lateFinishOn = defineQuery(
-  (program: Program, table: string): LateFinish | undefined => claimsOn(program, table).flatMap((marks) => lateFinishOf(program, marks) ?? [])[0],
+  (program: Program, table: string): LateFinish | undefined =>
+    claimsOn(program, table).flatMap((marks) => lateFinishOf(program, marks) ?? [])[0],
 );
 
 function lateFinishOf(program: Program, marks: ClaimMarks): LateFinish | undefined {

@@ -42,7 +42,6 @@ export function assignedValues(program: Program, write: TableStatement, assignme
   });
 }
 
-
 /** The states that a write may store, in lower case. Undefined stands for an unresolved one. Empty if it leaves the column alone. */
 export function assignedStates(program: Program, write: TableStatement, column: string): readonly (string | undefined)[] {
   const assignment = assignmentTo(write, column);

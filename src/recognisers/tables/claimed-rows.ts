@@ -34,7 +34,6 @@ export function testsAge({ filter, sql = '' }: TableStatement): boolean {
   return filter.some(isAgeTest) || comparesAge(whereClause(sql));
 }
 
-
 /** The timestamps that the filter requires to be old. */
 export function agedColumns({ filter }: TableStatement): readonly string[] {
   return filter.filter(isAgeTest).map(({ column }) => column);

@@ -3,4 +3,13 @@ export { assignedStates, assignedText, assignedValues, assignmentTo, clearsColum
 export { pathsTo, readsBehind, statementsAfter, textsOf, type Claim } from './claim-runs.ts';
 export { agedColumns, matchesClaimed, selectedStates, testsAge } from './claimed-rows.ts';
 export { isCount, isPoll, selectsByIdentity } from './polls.ts';
-export { allStatements, migrationsAround, printableTable, statementsAt, statementsIn, statementsOn, statementsReached, type TableStatement } from './table-index.ts';
+export {
+  allStatements,
+  migrationsAround,
+  printableTable,
+  statementsAt,
+  statementsIn,
+  statementsOn,
+  statementsReached,
+  type TableStatement,
+} from './table-index.ts';

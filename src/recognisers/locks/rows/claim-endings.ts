@@ -1,11 +1,23 @@
 /** With which writes does a holder complete, fail, requeue, release or delete its row? */
+import type { CallEvent } from '../../../extract/file-facts.ts';
 import { CANCELLED_STATE, POLLED_STATE, RECORD_METHOD } from '../../../link/heuristics/job-tables.ts';
 import { STATE_SUFFIX } from '../../../link/heuristics/lock-columns.ts';
-import { argumentIds } from '../../../link/ir/calls.ts';
+import { argumentIds, directCalls, isUsedAsPromise } from '../../../link/ir/calls.ts';
+import { guardsUpTo } from '../../../link/ir/guards.ts';
 import { literalProperties } from '../../../link/ir/literals.ts';
 import { defineQuery } from '../../../link/query/query.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { assignedStates, clearsColumn, pathsTo, selectsByIdentity, statementsAfter, statementsOn, type TableStatement } from '../../tables/index.ts';
+import {
+  assignedStates,
+  clearsColumn,
+  pathsTo,
+  selectsByIdentity,
+  statementsAfter,
+  statementsIn,
+  statementsOn,
+  type TableStatement,
+} from '../../tables/index.ts';
+import { endsBefore } from '../model/position.ts';
 import { leasesSetBy, markWrittenBy, matchesHeld, tableOf, type ClaimMarks } from './claim-marks.ts';
 import { searchForOldClaims } from './claim-takeovers.ts';
 import { holderTestOf } from './holder-tests.ts';
@@ -14,9 +26,13 @@ import { holderTestOf } from './holder-tests.ts';
 export function endingsOf(program: Program, marks: ClaimMarks): readonly TableStatement[] {
   const own = writesOfHolder(program, marks);
   const ownEndings = own.filter((write) => endsClaim(program, marks, write));
+  if (ownEndings.some((write) => holderTestOf(program, marks, write) === 'tested'))
+    return ownEndings.filter((write) => !rejectsBeforeWork(program, write));
   if (ownEndings.length > 0 || marks.states.length === 0) return ownEndings;
 
-  const others = statementsOn(program, marks.table).filter((write) => endsClaim(program, marks, write) && mayChangeHeldRow(program, marks, write));
+  const others = statementsOn(program, marks.table).filter(
+    (write) => endsClaim(program, marks, write) && mayChangeHeldRow(program, marks, write),
+  );
   const guarded = [...own.filter(hasUnresolvedValues), ...others].filter((write) => holderTestOf(program, marks, write) !== 'untested');
   if (guarded.length > 0) return guarded;
   const reports = others.filter((write) => reportsOutcome(program, marks, write));
@@ -73,5 +89,20 @@ function statusColumnsOf({ column, states, claims }: ClaimMarks): readonly strin
 /** In another entry point, a write speaks for the worker if it requires a held row or stores a final state. */
 function reportsOutcome(program: Program, marks: ClaimMarks, write: TableStatement): boolean {
   if (matchesHeld(marks, write) === 'yes') return true;
-  return assignedStates(program, write, marks.column).some((state) => state !== undefined && (state === 'failed' || !POLLED_STATE.test(state)));
+  return assignedStates(program, write, marks.column).some(
+    (state) => state !== undefined && (state === 'failed' || !POLLED_STATE.test(state)),
+  );
+}
+
+/** `if (!handler) { await markDead(); return; } await handler(job)`. Every holder rejects such a job alike, and at once. */
+function rejectsBeforeWork(program: Program, { ref: { unit, call }, table }: TableStatement): boolean {
+  const awaited = directCalls(unit, call.function).filter(isUsedAsPromise);
+  if (awaited.some((one) => endsBefore(one, call))) return false;
+  const guards = guardsUpTo(unit, call, call.function);
+  const runsInstead = (work: CallEvent): boolean =>
+    guardsUpTo(unit, work, call.function).some(({ test, wanted }) =>
+      guards.some((guard) => guard.test === test && guard.wanted !== wanted),
+    );
+  const next = awaited.find((one) => endsBefore(call, one) && runsInstead(one));
+  return next !== undefined && !statementsIn(program, unit).some((one) => one.table === table && one.effect.statement.chain.includes(next));
 }

@@ -3,7 +3,19 @@ import { CLAIMED_STATE, LEASE_TIME_COLUMN, POLLED_STATE, PROGRESSIVE_STATE } fro
 import { STATE_SUFFIX } from '../../../link/heuristics/lock-columns.ts';
 import { defineQuery } from '../../../link/query/query.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { agedColumns, allStatements, assignedStates, assignmentTo, clearsColumn, isCount, matchesClaimed, readsBehind, selectedStates, writtenColumns, type TableStatement } from '../../tables/index.ts';
+import {
+  agedColumns,
+  allStatements,
+  assignedStates,
+  assignmentTo,
+  clearsColumn,
+  isCount,
+  matchesClaimed,
+  readsBehind,
+  selectedStates,
+  writtenColumns,
+  type TableStatement,
+} from '../../tables/index.ts';
 
 /** The claims that use one column. A table with `scan_status` and `mail_status` has two such sets. */
 export interface ClaimMarks {
@@ -24,7 +36,12 @@ export const claimsOn = defineQuery((program: Program, table: string): readonly 
     const mark = markWrittenBy(program, write);
     if (mark === undefined || tableOf(program, write) !== table) continue;
     const { states = [], claims = [] } = byColumn.get(mark.column) ?? {};
-    byColumn.set(mark.column, { table, column: mark.column, states: [...new Set([...states, ...mark.states])], claims: [...claims, write] });
+    byColumn.set(mark.column, {
+      table,
+      column: mark.column,
+      states: [...new Set([...states, ...mark.states])],
+      claims: [...claims, write],
+    });
   }
   return [...byColumn.values()];
 });

@@ -4,7 +4,17 @@ import { mayRun } from '../../../models/may-run.ts';
 import { disjunctionsOf } from '../../../models/side-effects/statements/disjunctions.ts';
 import type { CallRef } from '../../../link/values/abstract.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { agedColumns, assignedStates, clearsColumn, isPoll, readsBehind, selectedStates, selectsByIdentity, testsAge, type TableStatement } from '../../tables/index.ts';
+import {
+  agedColumns,
+  assignedStates,
+  clearsColumn,
+  isPoll,
+  readsBehind,
+  selectedStates,
+  selectsByIdentity,
+  testsAge,
+  type TableStatement,
+} from '../../tables/index.ts';
 import { followsAgeTest } from './age-conditions.ts';
 import { avoidsHeld, leasesSetBy, matchesHeld, selectionsOf, setsColumn, tableOf, updatesOn, type ClaimMarks } from './claim-marks.ts';
 
@@ -23,7 +33,9 @@ export function takeoverOf(program: Program, marks: ClaimMarks): Takeover | unde
   const exportsRun = !claims.some((claim) => selectionsOf(program, marks, claim).some((one) => isPoll(program, one)));
   const sweeps = updatesOn(program, table).filter(
     (write) =>
-      requeues(program, marks, write) && tableOf(program, write) === table && !claims.every((claim) => isIdleSweep(program, write, claim, exportsRun)),
+      requeues(program, marks, write) &&
+      tableOf(program, write) === table &&
+      !claims.every((claim) => isIdleSweep(program, write, claim, exportsRun)),
   );
   const found = [...claims, ...sweeps].flatMap((write): readonly Takeover[] => {
     const selection = searchForOldClaims(program, marks, write);
@@ -68,8 +80,11 @@ function selectsOldClaims(program: Program, marks: ClaimMarks, selection: TableS
   if (match !== 'unknown') return match === 'yes' && testsAge(selection);
   // `status = 'queued' OR locked_until < now()`
   const leases = marks.claims.flatMap(leasesSetBy).filter((column) => agedColumns(selection).includes(column));
-  const testsOnlyLease = (branch: readonly string[]): boolean => !branch.includes(marks.column) && leases.some((one) => branch.includes(one));
-  return disjunctionsOf(program, selection.effect).some((branches) => branches.flat().includes(marks.column) && branches.some(testsOnlyLease));
+  const testsOnlyLease = (branch: readonly string[]): boolean =>
+    !branch.includes(marks.column) && leases.some((one) => branch.includes(one));
+  return disjunctionsOf(program, selection.effect).some(
+    (branches) => branches.flat().includes(marks.column) && branches.some(testsOnlyLease),
+  );
 }
 
 function listsClaims(marks: ClaimMarks, selection: TableStatement): boolean {

@@ -14,7 +14,8 @@ export function holderTestOf(program: Program, marks: ClaimMarks, write: TableSt
   if (comparesHolder(marks, write)) return 'tested';
   const isDoubtful =
     mentionsHolder(marks, write) ||
-    hasUnreadCondition(program, write.effect) ||
+    // The argument of `save` is a record and no filter.
+    (write.effect.callee.name !== 'save' && hasUnreadCondition(program, write.effect)) ||
     followsGuard(program, marks, write);
   return isDoubtful ? 'unknown' : 'untested';
 }
@@ -32,7 +33,9 @@ function mentionsHolder(marks: ClaimMarks, { filter, sql = '', effect }: TableSt
   if (filter.length === 0 && effect.guard === 'version') return true;
   const tests = filter.filter(({ column }) => HOLDER_WORD.test(column) || isSetByClaim(marks, column));
   if (tests.length === 0) return HOLDER_WORD.test(whereClause(sql));
-  return tests.some(({ column, operator }) => operator === '=' || operator === 'unknown' || (operator !== '!=' && HOLDER_WORD.test(column)));
+  return tests.some(
+    ({ column, operator }) => operator === '=' || operator === 'unknown' || (operator !== '!=' && HOLDER_WORD.test(column)),
+  );
 }
 
 /** The function first locks the row, or renews the claim as its holder, and may stop if the row has passed on. */

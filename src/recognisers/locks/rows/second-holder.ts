@@ -4,7 +4,7 @@ import { defineQuery } from '../../../link/query/query.ts';
 import { definesSchedule } from '../../../link/sql/statement-shape.ts';
 import { hasUnreadCondition } from '../../../models/side-effects/statements/unread-condition.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { assignedStates, migrationsAround, statementsAt, type TableStatement } from '../../tables/index.ts';
+import { assignedStates, migrationsAround, statementsAt, statementsIn, type TableStatement } from '../../tables/index.ts';
 import { hasUnresolvedValues, writesOfHolder } from './claim-endings.ts';
 import { avoidsHeld, claimsOn, markWrittenBy, matchesHeld, setsColumn, updatesOn, type ClaimMarks } from './claim-marks.ts';
 import { requeues, takeoverOf } from './claim-takeovers.ts';
@@ -23,7 +23,9 @@ export function hasOneHolder(program: Program, acquire: RowStatement): boolean {
 export function sparesOtherHolders(program: Program, { ref, cleared, set, tested }: RowStatement): boolean {
   if (![...set, ...tested].some((column) => STATE_SUFFIX.test(column))) return false;
   return statementsAt(program, ref).some((release) => {
-    const released = claimsOn(program, release.table).filter(({ claims }) => claims.some((claim) => cleared.some((column) => setsColumn(claim, column))));
+    const released = claimsOn(program, release.table).filter(({ claims }) =>
+      claims.some((claim) => cleared.some((column) => setsColumn(claim, column))),
+    );
     return released.length > 0 && released.every((marks) => matchesHeld(marks, release) === 'no' || !mayPassOn(program, marks));
   });
 }
@@ -31,12 +33,19 @@ export function sparesOtherHolders(program: Program, { ref, cleared, set, tested
 /** False only if every claim avoids held rows, and nobody but the holder can make one wait again. */
 const mayPassOn = defineQuery((program: Program, marks: ClaimMarks): boolean => {
   const { table, column, claims } = marks;
-  const mayTakeHeldRow = (claim: TableStatement): boolean => !avoidsHeld(program, marks, claim) || hasUnreadCondition(program, claim.effect);
+  const mayTakeHeldRow = (claim: TableStatement): boolean =>
+    !avoidsHeld(program, marks, claim) || hasUnreadCondition(program, claim.effect);
   if (claims.some(mayTakeHeldRow) || takeoverOf(program, marks) !== undefined) return true;
   if (claims.some(({ ref }) => migrationsAround(program, ref.unit).some(definesSchedule))) return true;
   const own = new Set(writesOfHolder(program, marks).map(({ ref }) => ref.call));
   const mayRequeue = (write: TableStatement): boolean =>
-    requeues(program, marks, write) ||
+    (requeues(program, marks, write) && mayBeOn(program, table, write)) ||
     (write.table === table && (hasUnresolvedValues(write) || assignedStates(program, write, column).includes(undefined)));
   return updatesOn(program, table).some((write) => !own.has(write.ref.call) && mayRequeue(write) && !avoidsHeld(program, marks, write));
 });
+
+/** A record of an unresolved model is taken to belong to one of the tables that its file uses. */
+function mayBeOn(program: Program, table: string, { ref, via = ref }: TableStatement): boolean {
+  const used = statementsIn(program, via.unit).filter((one) => one.table !== '');
+  return used.length === 0 || used.some((one) => one.table === table);
+}
