@@ -88,9 +88,9 @@ describe('a table whose old claims are requeued', () => {
   });
 
   it.each([
-    ['', ''],
+    ['', '?'],
     ['await render(job);', 'lateFinish'],
-  ])('excuses a rejection only before any work: %s', async (earlier, expected) => {
+  ])('only asks about a rejection before any work: %s', async (earlier, expected) => {
     const handle = `async function handle(job) { ${earlier}
       if (!job.layout) { await db.query("${DONE.replace('done', 'dead')}", [job.id]); return; }
       await render(job); }`;
@@ -137,8 +137,16 @@ describe('a row lease', () => {
 
   it('that has a finding gets no second one for its table', async () => {
     expect(await reported({ 'src/worker.ts': worker([RELEASE], takingOver) })).toBe('plainDelete');
-    const credit = 'UPDATE accounts SET points = points + $2 WHERE id = $1';
-    expect(await reported({ 'src/worker.ts': worker([credit, DONE, `${RELEASE} AND locked_by = $2`], takingOver) })).toBe('unfenced');
+    const throughHelper = `${PG}
+      async function acquireJob(me) { const { rows } = await db.query("${takingOver}", [me]); return rows[0]; }
+      export async function work(me) {
+        const job = await acquireJob(me);
+        if (!job) return;
+        await db.query('UPDATE accounts SET points = points + 1 WHERE id = $1', [job.account]);
+        await db.query("${DONE}", [job.id]);
+        await db.query('UPDATE jobs SET locked_by = NULL, locked_until = NULL WHERE id = $1 AND locked_by = $2', [job.id, me]);
+      }`;
+    expect(await reported({ 'src/worker.ts': throughHelper })).toBe('unfenced');
   });
 
   it.each([
