@@ -12,11 +12,7 @@ import { isUpdate, setsColumn, shareFunction, type ClaimMarks } from './claim-ma
 
 export function holderTestOf(program: Program, marks: ClaimMarks, write: TableStatement): 'tested' | 'untested' | 'unknown' {
   if (comparesHolder(marks, write)) return 'tested';
-  const isDoubtful =
-    mentionsHolder(marks, write) ||
-    // The argument of `save` is a record and no filter.
-    (write.effect.callee.name !== 'save' && hasUnreadCondition(program, write.effect)) ||
-    followsGuard(program, marks, write);
+  const isDoubtful = mentionsHolder(marks, write) || hasUnreadCondition(program, write.effect) || followsGuard(program, marks, write);
   return isDoubtful ? 'unknown' : 'untested';
 }
 
