@@ -25,6 +25,7 @@ interface MongoClient {
     readonly collection: (name: string) => {
       readonly findOne: () => Promise<Readonly<Record<string, unknown>> | null>;
       readonly insertOne: (document: object) => Promise<unknown>;
+      readonly updateMany: (filter: object, update: object) => Promise<unknown>;
       readonly deleteMany: () => Promise<unknown>;
     };
   };

@@ -1,6 +1,7 @@
 import { cursor } from './cursor.ts';
 import { deliveries } from './deliveries.ts';
 import { jobTable } from './job-table.ts';
+import { lateFinish } from './late-finish.ts';
 import { payments } from './payments.ts';
 import type { CureScenario } from './scenario.ts';
 import { writes } from './writes.ts';
@@ -10,6 +11,7 @@ export const cureScenarios: Readonly<Record<string, CureScenario>> = {
   ...deliveries,
   ...writes,
   ...payments,
+  ...lateFinish,
   cursor,
   'job-table': jobTable,
 };
