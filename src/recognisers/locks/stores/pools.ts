@@ -3,7 +3,7 @@
  * sent on another connection, where it does nothing.
  */
 import type { CallEvent, ValueId } from '../../../extract/file-facts.ts';
-import { comesFrom, search } from '../../../link/dataflow/index.ts';
+import { comesFrom, flowsTo, search } from '../../../link/dataflow/index.ts';
 import { POOL_SIZE_OPTION } from '../../../link/heuristics/lock-stores.ts';
 import { callsIncludingCallbacks } from '../../../link/ir/calls.ts';
 import type { ReachedCall } from '../../../models/calls/index.ts';
@@ -16,7 +16,7 @@ import { fieldsOf } from '../../../link/values/fields.ts';
 import { frameOfCall, callPathOf } from '../../../link/values/frames.ts';
 import { poolingOf } from '../../../link/values/pooling.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { receiverOf } from '../../../link/values/words.ts';
+import { previousCallInChain, receiverOf } from '../../../link/values/words.ts';
 import { adoptedValue, adoptsClient, clientOf } from '../../deadlines/index.ts';
 import type { Primitive } from '../model/acquisition.ts';
 import { framesBinding } from '../../../link/callgraph/caller-frames.ts';
@@ -60,7 +60,7 @@ function isPinned(program: Program, { receiver, operation, ref }: Primitive): bo
   if (clientLayers(program, receiver).some((client) => hasOneConnection(program, client))) return true;
   // `em.getConnection()` only gives access to the pool that its client owns.
   const owner = clientOf(program, receiver)?.value;
-  if (owner !== undefined && [receiver, owner].every((client) => isPrivatePool(client, ref))) return true;
+  if (owner !== undefined && [receiver, owner].every((client) => isPrivatePool(program, client, ref))) return true;
   const position = operation.is === 'remote-call' ? operation.transactionAt : undefined;
   if (position !== undefined && (argument(program, ref, position) ?? absent).is !== 'undefined') return true;
   // `query(text, { transaction })` stays on the connection of the transaction.
@@ -89,12 +89,29 @@ function isPool(program: Program, client: LibraryValue): boolean {
   );
 }
 
-/** A function creates the pool and stores it nowhere. With no other users, consecutive queries reuse its first connection. */
-function isPrivatePool({ creation }: LibraryValue, acquire: CallRef): boolean {
+/** A function creates the pool and neither stores nor passes it. With no other users, consecutive queries reuse its first connection. */
+function isPrivatePool(program: Program, { creation }: LibraryValue, acquire: CallRef): boolean {
   const isImported = acquire.unit.facts.values[receiverOf(acquire.unit, acquire.call) ?? -1]?.kind === 'import';
   if (creation === undefined || isImported) return false;
   // A factory returns the pool, and each of its callers may keep it.
-  return callPathOf(creation).every(isKeptLocally);
+  const path = callPathOf(creation);
+  const factories = path.filter(({ call }) => !callPathOf(acquire).some((caller) => caller.call === call));
+  return path.every(isKeptLocally) && !factories.some((factory) => isPassedOn(program, factory));
+}
+
+/** Whether the result, or a client that is built on it, is an argument. `` sql`…`.execute(db) `` only sends a statement. */
+function isPassedOn(program: Program, { unit, call: { result }, frame }: CallRef): boolean {
+  const makesClient = (call: CallEvent): boolean =>
+    libraryCallees(program, { unit, call, frame }).some(({ operation }) => operation.is === 'client');
+  return flowsTo(program, unit, result, {
+    edges: ['same', 'property', 'element', 'spread'],
+    follow: (use) => {
+      // `const { pool } = open()`.
+      if (use.as === 'object') return program.evaluate({ unit, id: use.by, frame }).is === 'library' ? [use.by] : [];
+      return use.as === 'argument' && makesClient(use.call) ? [use.call.result] : undefined;
+    },
+    matches: (use) => use.as === 'argument' && !makesClient(use.call) && previousCallInChain(unit, use.call)?.tagged !== true,
+  }).found;
 }
 
 function isKeptLocally({ unit, call }: CallRef): boolean {
