@@ -1,11 +1,16 @@
 /** Decides whether a lock, transaction or `WATCH` excludes a second writer between a read and a write. */
 import { sourcesOf } from '../../../link/dataflow/index.ts';
 import type { UpdateProtection } from '../../../link/facts/updates.ts';
+import { CONNECTION_FACTORY } from '../../../link/heuristics/transactions.ts';
 import type { Ref } from '../../../link/values/abstract.ts';
+import { fieldIn } from '../../../link/values/fields.ts';
 import type { Program } from '../../../link/values/program.ts';
+import { receiverOf } from '../../../link/values/words.ts';
+import { optionsOf } from '../statements/arguments.ts';
+import { assignmentsOf } from '../statements/assignments.ts';
 import { argumentsAt } from '../statements/callback-uses.ts';
 import { connectionOf, runsOn, type Certainty } from './connections.ts';
-import { earlierReadOf } from '../statements/earlier-read.ts';
+import { earlierReadOf, readBehind } from '../statements/earlier-read.ts';
 import type { HeldQuery } from './held.ts';
 import { knownCallPath, type Hold } from './hold-order.ts';
 import { areDisjointKeys, keyText } from '../statements/key-text.ts';
@@ -40,13 +45,29 @@ export function isProtectedByTransaction(program: Program, write: Access): Certa
   const holdsFor = (read?: Access): readonly SessionHold[] => knownCallPath(write.ref).flatMap((ref) => sessionHoldsAt(program, ref, read));
   const holds = holdsFor();
   if (!holds.some(({ kind }) => kind === 'transaction')) return 'no';
+  const protectsFrom = (read: Access): Certainty => {
+    // An earlier write protects only what is read after it.
+    const relevant = read === write ? holds.filter(({ kind }) => kind !== 'write') : holdsFor(read);
+    return transactionProtects(program, { site: write.ref, read, write: write.ref }, (_program, _ref, accepts = () => true) =>
+      relevant.some(accepts) ? 'all' : 'none',
+    );
+  };
+  const reads = readsOfSavedDocument(program, write);
+  if (reads.length > 0) return allOf(...reads.map(protectsFrom));
   const earlier = earlierReadOf(program, write);
-  const read = typeof earlier === 'object' ? earlier : write;
-  // An earlier write protects only what is read after it.
-  const relevant = read === write ? holds.filter(({ kind }) => kind !== 'write') : holdsFor(read);
-  return transactionProtects(program, { site: write.ref, read, write: write.ref }, (_program, _ref, accepts = () => true) =>
-    relevant.some(accepts) ? 'all' : 'none',
-  );
+  return protectsFrom(typeof earlier === 'object' ? earlier : write);
+}
+
+/** `loan.save({ session })` stores no argument. Its data comes from the reads behind the document and the fields that were assigned. */
+function readsOfSavedDocument(program: Program, write: Access): readonly Access[] {
+  const { ref, callee, statement } = write;
+  const id = receiverOf(ref.unit, ref.call);
+  if (id === undefined || callee.name !== 'save' || fieldIn(optionsOf(program, ref), 'session') === undefined) return [];
+  const assigned = assignmentsOf(program, ref, { ...statement, written: [] }).flatMap(({ values }) => values);
+  return [{ ...ref, id }, ...assigned]
+    .map((value) => readBehind(program, write, value))
+    .filter((read) => typeof read === 'object')
+    .filter((read) => !CONNECTION_FACTORY.test(read.callee.name));
 }
 
 /** `WATCH` cancels only a `MULTI` on its own connection, and any `EXEC` on that connection ends it. */
