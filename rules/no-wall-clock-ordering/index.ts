@@ -68,8 +68,8 @@ export default defineRule<object, MessageId>({
       fix: cures.cursor.variants.margin,
     },
     cursor: {
-      what: 'The query resumes after {name}, with no overlap or tie-break.',
-      why: 'A row that shares that time or commits late is never read.',
+      what: 'The query resumes after {name}, with no overlap.',
+      why: 'A row that commits late is never read. A margin that a client subtracts cannot be seen.',
       fix: cures.cursor.variants.margin,
     },
     monotonicAcross: {

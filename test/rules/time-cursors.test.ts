@@ -32,17 +32,25 @@ describe('a time cursor', () => {
     pull("supabase.from('notes').select().gt('updated_at', since).order('updated_at', { ascending: true })"),
     `export async function list(after) { const rows = await ${page('gt: after')}; return [rows, rows[rows.length - 1].updatedAt]; }`,
     `let last = new Date(0); export async function tick() { for (const row of await ${page('gt: last')}) last = row.updatedAt; }`,
-  ])('is one medium finding in %s', async (code) => {
-    expect(await reportsOn(code)).toEqual(['medium']);
-  });
-
-  it.each([
     pull(page('gte: since')),
     pull(page('gt: since', 'desc')),
     pull(KEYSET),
     pull(sql('updated_at > $1')),
     pull(sql('updated_at > $1 OR (updated_at = $1 AND id > $2)')),
     `${pull(sql('updated_at > $1'))} export const touch = () => pool.query('UPDATE notes SET updated_at = now()');`,
+    pull('prisma.note.findMany({ where: { updatedAt: { gt: since } } })'),
+    pull(page('gte: since, lte: new Date()')),
+    `const read = (time) => ${page('gte: time')}; ${pull('read(since)')}`,
+  ])('is one medium finding in %s', async (code) => {
+    expect(await reportsOn(code)).toEqual(['medium']);
+  });
+
+  it.each([
+    `export const chart = (since) => ${page('gt: since')};`,
+    `export const changesReport = (since, until) => ${page('gte: since, lt: until')};`,
+    "export const syncHistory = (since) => prisma.run.findMany({ where: { createdAt: { gte: since } }, orderBy: { createdAt: 'desc' } });",
+    pull(KEYSET).replaceAll('since', 'cursor'),
+    `export async function pull(since) { const rows = await ${page('gte: since')}; await saveCursor(rows.at(-1).updatedAt - 300_000); }`,
   ])('is a hotspot in %s', async (code) => {
     expect(await reportsOn(code)).toEqual(['hotspot']);
   });
@@ -58,7 +66,11 @@ describe('a time cursor', () => {
     `${pull(page('gt: since'))} export const recent = () => pull(new Date(Date.now() - 60_000));`,
     `${pull(page('gt: since'))} export const recent = (days) => pull(dayjs().subtract(days, 'day').toDate());`,
     `export const browse = (since, id) => ${KEYSET};`,
-    `export const chart = (since) => ${page('gt: since')};`,
+    `export const chart = (since) => ${page('gte: since')};`,
+    `export const recentPage = (after) => ${page('gt: after', 'desc')};`,
+    `export const syncReport = (startDate) => ${page('gte: startDate')};`,
+    "app.get('/notes', (req) => prisma.note.findMany({ where: { updatedAt: { gt: new Date(req.query.updatedAfter) } } }));",
+    `const toDate = (at) => new Date(at - 60_000); ${pull(page('gt: toDate(since)'))}`,
   ])('is not reported in %s', async (code) => {
     expect(await reportsOn(code)).toEqual([]);
   });
@@ -70,6 +82,28 @@ describe('a time cursor', () => {
     ['new Date(since - 60_000)', []],
   ])('from the local clock, read as %s, gives %j', async (bound, expected) => {
     expect(await reportsOn(pull(`{ rows: await ${page(`gt: ${bound}`)}, serverTime: Date.now() }`))).toEqual(expected);
+  });
+
+  it.each([
+    ['nextSince: new Date(Date.now() - 300_000)', []],
+    ['cursor: rows.at(-1).updatedAt.getTime() - 300_000', []],
+    ['cursor: btoa(JSON.stringify({ at: Date.now() - 300_000, id: 0 }))', []],
+    ['serverTime: earlier(Date.now())', []],
+    ['serverTime: settled()', []],
+    ['next: Date.now() - 300_000', ['hotspot']],
+    ['cursor: rows.at(-1).updatedAt.getTime() - 300', ['medium']],
+    ['cursor: rows.at(-1).updatedAt.getTime() + 300_000', ['medium']],
+    ['extra: rows.length - 20', ['medium']],
+    ['since', ['medium']],
+  ])('that returns %s gives %j', async (field, expected) => {
+    const code = `const earlier = (at) => at - 300_000; const settled = () => Date.now() - 300_000;
+    export async function pull(query) {
+      const since = query.since ?? Date.now() - 86_400_000;
+      const rows = await ${page('gt: since')};
+      console.log({ cursor: Date.now() - 300_000 });
+      return { rows, ${field} };
+    }`;
+    expect(await reportsOn(code)).toEqual(expected);
   });
 });
 

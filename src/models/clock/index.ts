@@ -17,5 +17,6 @@ export {
   type FieldRead,
   type TimeOrigin,
 } from './origin.ts';
+export { ownConversionAt, withoutOwnConversion } from './own-converters.ts';
 export { callerArguments, matchesHereOrInCallers, readingHereOrInCallers, timeParameterOf, type PassedReading } from './parameters.ts';
 export { currentTimeCall, mayBeCurrentTime, readingsIn, readsClock, resolutionMs } from './readings.ts';

@@ -1,6 +1,6 @@
 /** Where a time comes from: a reading of this process's clock, or a field of a record. */
 import type { CallEvent, FunctionFacts, Value, ValueId } from '../../extract/file-facts.ts';
-import { CLOCK_METHOD, INJECTED_CLOCK, isDurationName } from '../../link/heuristics/time-names.ts';
+import { CLOCK_METHOD, INJECTED_CLOCK, isChangeTime, isDurationName, isTime } from '../../link/heuristics/time-names.ts';
 import { returnsOf } from '../../link/ir/exits.ts';
 import { literalAt } from '../../link/ir/literals.ts';
 import { ALIAS, operands } from '../../link/ir/operands.ts';
@@ -13,6 +13,7 @@ import { callees, type Callee } from '../../link/values/callee.ts';
 import type { Program } from '../../link/values/program.ts';
 import { callName, receiverOf, wordOf } from '../../link/values/words.ts';
 import { conversionOf } from './conversions.ts';
+import { ownConversionAt } from './own-converters.ts';
 
 export type TimeOrigin = ClockReading | FieldRead;
 
@@ -115,13 +116,22 @@ function computeOrigin(program: Program, unit: FileUnit, value: Value, resolve: 
     case 'member':
       return typeof value.property === 'string' ? originOfField(unit, value.object, value.property, resolve) : undefined;
     default: {
-      const origin = originOfAlternatives(operands(unit.facts, value, ALIAS), resolve);
+      const origin = defaultedChangeTime(value, resolve) ?? originOfAlternatives(operands(unit.facts, value, ALIAS), resolve);
       return value.kind === 'variable' && origin?.is === 'clock' ? { ...origin, saved: true } : origin;
     }
   }
 }
 
-/** Among alternatives such as `row.at ?? Date.now()`, a clock reading takes precedence over a field. */
+/** In `file.updatedAt ?? Date.now()` the time is the record's. The clock only stands in for a missing one. */
+function defaultedChangeTime(value: Value, resolve: Resolve): FieldRead | undefined {
+  if (value.kind !== 'choice' || value.operator === '&&') return undefined;
+  const preferred = resolve(value.options[0]);
+  if (!isFieldRead(preferred) || !isChangeTime(preferred.name)) return undefined;
+  const tested = value.test === undefined ? preferred : resolve(value.test);
+  return isFieldRead(tested) && tested.name === preferred.name ? preferred : undefined;
+}
+
+/** Among other alternatives, such as `row.at ?? Date.now()`, a clock reading takes precedence over a field. */
 function originOfAlternatives(ids: readonly ValueId[], resolve: Resolve): TimeOrigin | undefined {
   let firstField: TimeOrigin | undefined;
   for (const id of ids) {
@@ -166,6 +176,9 @@ export function readingTakenBy(program: Program, { unit, call }: CallRef): Clock
 
 function originOfCall(program: Program, unit: FileUnit, call: CallEvent, resolve: Resolve): TimeOrigin | undefined {
   const reading = readingTakenBy(program, { unit, call });
+  const field = convertedField(program, unit, call, resolve);
+  // A converter that reads the clock does so as a default.
+  if (field !== undefined && (reading === undefined || isChangeTime(field.name))) return field;
   if (reading !== undefined) return reading;
   // With an argument, a clock function only converts: `new Date(row.at)`.
   if (callees(program, { unit, call }).some(isClockOperation))
@@ -175,6 +188,15 @@ function originOfCall(program: Program, unit: FileUnit, call: CallEvent, resolve
   if (!conversion.shifts) return originOfAlternatives(conversion.inputs, resolve);
   const input = conversion.inputs.map(resolve).find((origin) => origin !== undefined);
   return input && { ...input, shifted: true };
+}
+
+/** Matches `ms(row.at)`. The function's body decides whether the time is shifted, whatever its name. */
+function convertedField(program: Program, unit: FileUnit, call: CallEvent, resolve: Resolve): FieldRead | undefined {
+  const conversion = ownConversionAt(program, unit, call.result);
+  if (conversion === undefined) return undefined;
+  const input = resolve(conversion.input);
+  if (!isFieldRead(input) || !(isTime(input.name) || isChangeTime(input.name))) return undefined;
+  return { ...input, shifted: input.shifted || conversion.shifts.length > 0 };
 }
 
 /** Whether the callee is a catalogued clock function, such as `Date.now` or `Date`. */

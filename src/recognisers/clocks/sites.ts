@@ -64,8 +64,8 @@ export function clocksOf(program: Program, unit: FileUnit): readonly ClockDecisi
   const statements = lastWriteWinsInSql(program, unit);
   const writes = [...statements, ...conditionalWritesIn(program, unit, [...inQueries, ...statements])];
   const cursors = timeCursorsIn(program, unit)
-    .map(({ span, column: subject, scope, skipsRows }) => {
-      if (!skipsRows) return decisionAt(unit, span, { decides: 'none', harmless: 'other', subject });
+    .map(({ span, column: subject, scope, skips }) => {
+      if (skips === 'unknown') return decisionAt(unit, span, { decides: 'none', harmless: 'other', subject });
       const store = storeOf({ program, unit, scope, span });
       return { ...decisionAt(unit, span, { decides: 'watermark', fromRows: true, subject }), ...(store && { store }) };
     })

@@ -136,7 +136,7 @@ describe('order', () => {
   it('ignores fields of one record, versions and distances', () => {
     expect(decided(skip('doc.updatedAt > doc.createdAt'))).toEqual([]);
     expect(decided(skip('doc.version > event.version'))).toEqual([]);
-    expect(decided(skip('doc.data?.updatedAt > event.data.updatedAt'))).toEqual(['order updatedAt']);
+    expect(decided(skip('doc.data?.updatedAt > event.data.updatedAt'))).toEqual(['last-write-wins updatedAt']);
     expect(decided(skip('doc.updatedAt - event.createdAt > 5000'))).toEqual([]);
   });
 

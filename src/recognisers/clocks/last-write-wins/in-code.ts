@@ -11,6 +11,7 @@ import type { FileUnit } from '../../../link/ir/unit.ts';
 import type { ClockDecision } from '../../../link/program-facts.ts';
 import type { Program } from '../../../link/values/program.ts';
 import { callName, callOf } from '../../../link/values/words.ts';
+import { withoutOwnConversion } from '../../../models/clock/index.ts';
 import { findValues, hasWords, isSameExpression, NO_VALUE, valueNames } from '../code/values.ts';
 import { bothOrders, type Comparison } from '../comparisons/in-code.ts';
 import { controlledNodes, derivedTests } from '../effects/control-flow.ts';
@@ -34,8 +35,18 @@ const FORMS = [
   guardsWriteAsPredicate,
 ];
 
-/** Tries each form with each side as the incoming write. Evidence that is only `possible` gives an unknown verdict. */
+/** With `ms(a.at) > ms(b.at)`, the write may store the converted time or the field, so both are tried. */
 export function lastWriteWinsInCode(program: Program, unit: FileUnit, comparison: Comparison): ClockDecision | undefined {
+  const asWritten = conflictAt(program, unit, comparison);
+  if (asWritten?.decides === 'last-write-wins') return asWritten;
+  const left = withoutOwnConversion(program, unit, comparison.left);
+  const right = withoutOwnConversion(program, unit, comparison.right);
+  if (left === comparison.left && right === comparison.right) return asWritten;
+  return conflictAt(program, unit, { ...comparison, left, right }) ?? asWritten;
+}
+
+/** Tries each form with each side as the incoming write. Evidence that is only `possible` gives an unknown verdict. */
+function conflictAt(program: Program, unit: FileUnit, comparison: Comparison): ClockDecision | undefined {
   // `a - b > limit` tests the distance between two times, not which is newer.
   if (comparison.limit !== undefined) return undefined;
   if (comparison.equality) return equalsNewestTime(program, unit, comparison);

@@ -18,6 +18,7 @@ import { hasWords, NO_VALUE, valueKind, valueNames } from '../code/values.ts';
 import { testsOrder, type Comparison } from '../comparisons/in-code.ts';
 import { controlsExitOrWrite } from '../effects/consequences.ts';
 import { conditionUses } from '../effects/control-flow.ts';
+import { picksVersion } from '../last-write-wins/versions-of-record.ts';
 import { isLocalData, isUpdateTimeOfDatabaseRow } from '../storage/record-sources.ts';
 import { changesExternalState, changesStateHereOrInCallers } from '../storage/remote-calls.ts';
 import { isEverSetFromClock } from '../storage/timestamp-fields.ts';
@@ -42,7 +43,8 @@ export function freshnessCheck(program: Program, unit: FileUnit, comparison: Com
   if (!mayUseTwoClocks(program, unit, times)) return undefined;
   // Two rows that are both stored already involve no incoming write that could be rejected.
   if (times.every(({ name, record }) => isUpdateTimeOfDatabaseRow(program, unit, name, record))) return undefined;
-  return confirmedBy(hasEffect, decisionAt(unit, comparison.span, { decides: 'order', subject: modified.name }));
+  const decides = picksVersion(program, unit, comparison) ? 'last-write-wins' : 'order';
+  return confirmedBy(hasEffect, decisionAt(unit, comparison.span, { decides, subject: modified.name }));
 }
 
 /** Both operands as event times. Empty if one is not an event time, or if both belong to one record or to local data. */

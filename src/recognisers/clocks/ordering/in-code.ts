@@ -12,6 +12,7 @@ import { usesOfValue } from '../code/values.ts';
 import { testsOrder, type Comparison } from '../comparisons/in-code.ts';
 import { controlsExitOrWrite } from '../effects/consequences.ts';
 import { conditionUses } from '../effects/control-flow.ts';
+import { picksVersion } from '../last-write-wins/versions-of-record.ts';
 import { comparedTimestamps, type FieldPair } from '../storage/compared-fields.ts';
 import { isUpdateTimeOfDatabaseRow } from '../storage/record-sources.ts';
 import { looksLikeSave, reachesRemoteWrite } from '../storage/remote-calls.ts';
@@ -40,7 +41,7 @@ export function recordOrderInCode(program: Program, unit: FileUnit, comparison: 
   return { ...decisionAt(unit, comparison.span, { decides, subject: left.name }), clock };
 }
 
-/** Returns `last-write-wins` if one of the records overwrites stored data, and `order` if the comparison guards another write. */
+/** Returns `last-write-wins` if the comparison picks the version of a record to keep, and `order` if the comparison guards another write. */
 function consequenceOf(program: Program, unit: FileUnit, comparison: Comparison, fields: FieldPair): ClockDecision['decides'] | undefined {
   const fn = comparison.function;
   const uses = conditionUses(program, unit, comparison.value);
@@ -51,7 +52,7 @@ function consequenceOf(program: Program, unit: FileUnit, comparison: Comparison,
   const storesRecord = fields.some((field) =>
     sinksOf(program, unit, field.record).some(({ call }) => call.function === fn && OVERWRITE.test(callName(unit, call))),
   );
-  return storesRecord ? 'last-write-wins' : 'order';
+  return storesRecord || picksVersion(program, unit, comparison) ? 'last-write-wins' : 'order';
 }
 
 /** Matches `if (events.some((other) => other.timestamp > event.timestamp))`, also with `filter(…).length`. */

@@ -4,7 +4,7 @@ import { LONG_TIME_UNIT } from '../../../link/heuristics/time-names.ts';
 import { argumentIds } from '../../../link/ir/calls.ts';
 import { literalProperties } from '../../../link/ir/literals.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
-import { conversionOf, derivationOf } from '../../../models/clock/index.ts';
+import { conversionOf, derivationOf, ownConversionAt } from '../../../models/clock/index.ts';
 import type { Program } from '../../../link/values/program.ts';
 import { callName, callOf, namesInExpression } from '../../../link/values/words.ts';
 import { hasWords, literalText, valueKind } from '../code/values.ts';
@@ -32,6 +32,11 @@ export function isSetBack(program: Program, unit: FileUnit, id: ValueId): boolea
   return /^(?:sub|minus|startOf)| -\d/.test(words) && !isTick;
 }
 
+/** Like `isSetBack`, but also looks into a project function that converts the time: `withOverlap(at)`. */
+export function subtractsMargin(program: Program, unit: FileUnit, id: ValueId): boolean {
+  return [{ unit, id }, ...(ownConversionAt(program, unit, id)?.shifts ?? [])].some((step) => isSetBack(program, step.unit, step.id));
+}
+
 /** A shift that cannot cover a late commit: back by less than a second, or forwards. One millisecond only decides about equal times. */
 export function isFailedMargin(program: Program, unit: FileUnit, id: ValueId): boolean {
   const value = unit.facts.values[id];
@@ -44,7 +49,7 @@ export function isFailedMargin(program: Program, unit: FileUnit, id: ValueId): b
 
 /** Whether the outermost operation gives a time a margin, or makes it a future time: `now + ttl`. A change of unit does neither. */
 export function isLargeShift(program: Program, unit: FileUnit, id: ValueId): boolean {
-  if (isSetBack(program, unit, id)) return true;
+  if (subtractsMargin(program, unit, id)) return true;
   const value = unit.facts.values[id];
   if (value?.kind === 'binary') return !['-', '*', '/'].includes(value.operator);
   const call = callOf(unit, id);

@@ -12,7 +12,7 @@ import type { Program } from '../../../link/values/program.ts';
 import { callOf } from '../../../link/values/words.ts';
 import { valuesWrittenTo } from '../code/fields.ts';
 import { accessedProperty, hasMemberAccess, NO_VALUE, valueKind } from '../code/values.ts';
-import { isSetBack } from '../times/offsets.ts';
+import { subtractsMargin } from '../times/offsets.ts';
 import { isWatermarkName } from './reads.ts';
 
 /** The values that a bound passes through. There are none if it has a margin, or comes only from the clock and constants. */
@@ -47,7 +47,7 @@ function hasMargin(program: Program, { unit, id }: Ref): boolean {
   const stored = isWatermarkName(field) ? derivationOf(unit, valuesWrittenTo(unit, field)) : [];
   return (
     hasMemberAccess(unit, id, DATE_MUTATOR) ||
-    [id, ...stored].some((step) => isSetBack(program, unit, step) && !isClockOnly(program, { unit, id: step }))
+    [id, ...stored].some((step) => subtractsMargin(program, unit, step) && !isClockOnly(program, { unit, id: step }))
   );
 }
 

@@ -1,25 +1,29 @@
 /** Finds queries that resume from the time of the last row read: `WHERE updated_at > $cursor ORDER BY updated_at`. */
 import type { FunctionFacts, Span } from '../../../extract/file-facts.ts';
+import { callersByName } from '../../../link/callgraph/callers.ts';
 import { sourcesOf } from '../../../link/dataflow/index.ts';
 import {
   CURSOR,
   FILTER_CALLBACK,
   LAST_ROW,
+  LAST_SYNC,
   LOWER_BOUND,
   RESUME_WORD,
   RETURNS_NO_FEED,
   SYNC_CODE,
   TIE_BREAK_COLUMN,
+  WATERMARK,
 } from '../../../link/heuristics/clock-watermarks.ts';
 import { isChangeTime, isEventTime } from '../../../link/heuristics/time-names.ts';
 import { callsNamed } from '../../../link/ir/calls.ts';
 import { ALIAS } from '../../../link/ir/operands.ts';
 import { contains } from '../../../link/ir/span.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
-import { derivationOf, isFromClock } from '../../../models/clock/index.ts';
+import { derivationOf, isFromClock, matchesHereOrInCallers, readingHereOrInCallers } from '../../../models/clock/index.ts';
 import { defineQuery } from '../../../link/query/query.ts';
 import { firstTable } from '../../../link/sql/clauses.ts';
 import { columnsSetToNow } from '../../../link/sql/newer-wins.ts';
+import { LIMIT_KEYWORD } from '../../../link/sql/row-counts.ts';
 import { COMPUTES_TOTAL, ID_TIE_BREAK, MODIFIES_ROWS, SELECTS_AGGREGATE, SUBTRACTS_INTERVAL } from '../../../link/sql/time-conditions.ts';
 import type { Ref } from '../../../link/values/abstract.ts';
 import type { Program } from '../../../link/values/program.ts';
@@ -38,8 +42,12 @@ import { cursorSourcesOf } from './cursor-sources.ts';
 import { watermarksIn } from './from-clock.ts';
 import { watermarkInQuery } from './in-variables.ts';
 import { isWatermarkName } from './reads.ts';
+import { returnedMargins, storesEarlierTime } from './returned-margins.ts';
 
 const OFFSETS = ['skip', 'offset'];
+const LIMITS = ['take', 'limit'];
+/** A feed is reported at the query that comes first in this order. */
+const SKIPPED_ROWS = ['ties', 'late-commits', 'unknown'] as const;
 
 interface TimeCursor {
   readonly span: Span;
@@ -47,15 +55,18 @@ interface TimeCursor {
   readonly scope: FunctionFacts;
   /** Queries of one function that share a cursor are one feed. */
   readonly feed: string;
-  /** A strict bound with no tie-break, on a sort column that the application's clocks fill. Other cursors are only hotspots. */
-  readonly skipsRows: boolean;
+  /**
+   * `ties`: a strict bound with no tie-break, on a sort column that the application's clocks fill.
+   * `late-commits`: a sync's bound, whatever its sort or clock. `unknown` is only a hotspot.
+   */
+  readonly skips: (typeof SKIPPED_ROWS)[number];
 }
 
 export const timeCursorsIn = defineQuery(
   (program: Program, unit: FileUnit): readonly TimeCursor[] => {
     const cursors = queryConditionsIn(program, unit)
       .flatMap((condition) => (readsNewerRows(program, unit, condition) ? (cursorAt(program, unit, condition) ?? []) : []))
-      .sort((a, b) => Number(b.skipsRows) - Number(a.skipsRows) || a.span[0] - b.span[0]);
+      .sort((a, b) => SKIPPED_ROWS.indexOf(a.skips) - SKIPPED_ROWS.indexOf(b.skips) || a.span[0] - b.span[0]);
     return cursors.filter((cursor) => cursors.find(({ feed }) => feed === cursor.feed) === cursor);
   },
   { initial: [] },
@@ -68,44 +79,103 @@ function readsNewerRows(program: Program, unit: FileUnit, condition: QueryCondit
   return !queryCallsOf(program, unit, condition).some((call) => RETURNS_NO_FEED.test(callName(unit, call)));
 }
 
-function cursorAt(program: Program, unit: FileUnit, { span, column, value, isStrict, text = '' }: QueryCondition): TimeCursor | undefined {
+/** The lower bound of a query, with the values, names and functions that it passes through. */
+interface Bound extends QueryCondition {
+  readonly scope: FunctionFacts;
+  readonly feed: string;
+  readonly sources: readonly Ref[];
+  readonly names: readonly string[];
+  readonly functions: ReturnType<typeof functionOf>;
+}
+
+/** Undefined if the bound is not named like a position to resume from, or if the query has a margin. */
+function boundAt(program: Program, unit: FileUnit, condition: QueryCondition): Bound | undefined {
+  const { span, column, value } = condition;
   const scope = queryFunctionAt(unit, span);
   const ownNames = derivationOf(unit, [value]).flatMap((id) => namesInExpression(unit, id));
-  if (scope === undefined || !hasWords(RESUME_WORD, ...ownNames)) return undefined;
-  if (staysBehind(program, unit, scope.span, column)) return undefined;
+  const isNamedHere = hasWords(RESUME_WORD, ...ownNames);
+  // A bound on the time of change may have its telling name only in a caller.
+  if (scope === undefined || !(isNamedHere || isChangeTime(column)) || staysBehind(program, unit, scope.span, column)) return undefined;
   const sources = cursorSourcesOf(program, { unit, id: value });
   const functions = sources.flatMap((source) => functionOf(source));
   if (sources.length === 0 || functions.some((fn) => hasText(fn.unit, fn.span, SUBTRACTS_INTERVAL))) return undefined;
-
   const names = sources.flatMap((source) => namesInExpression(source.unit, source.id));
+  if (!isNamedHere && !names.some((name) => WATERMARK.test(name))) return undefined;
+  return { ...condition, scope, feed: `${String(scope.id)} ${[...new Set(ownNames)].join(' ')}`, sources, names, functions };
+}
+
+function cursorAt(program: Program, unit: FileUnit, condition: QueryCondition): TimeCursor | undefined {
+  const bound = boundAt(program, unit, condition);
+  const skips = bound && rowsSkippedBy(program, unit, bound);
+  if (bound === undefined || skips === undefined) return undefined;
+  const { span, column, scope, feed, sources, functions } = bound;
+  const callers = callersByName(program, unit, scope.id).flatMap((caller) => functionOf({ unit: caller.unit, id: caller.call.result }));
+  const handlers = new Map([{ unit, span: scope.span }, ...functions, ...callers].map((fn) => [fn.span, fn.unit]));
+  const margins = [...handlers].flatMap(([body, file]) => returnedMargins(program, file, body, sources));
+  return margins.includes('certain') ? undefined : { span, column, scope, feed, skips: margins.length > 0 ? 'unknown' : skips };
+}
+
+/** Undefined for a report, a filter, and a feed that is reported at its clock reading. */
+function rowsSkippedBy(program: Program, unit: FileUnit, bound: Bound): TimeCursor['skips'] | undefined {
+  const { column, text = '', scope, sources, names, functions } = bound;
   const takesLastRow = [{ unit, span: scope.span }, ...functions].some((fn) => readsLastRow(fn.unit, fn.span, column));
-  const syncs = hasWords(
-    SYNC_CODE,
-    unit.path.split('/').slice(-2).join(' '),
-    scope.name ?? '',
-    ...functions.map(({ name }) => name),
-    ...names,
-  );
+  const syncs = isInSyncCode(unit, bound);
   // Only a feed needs a margin, so an attempt at one shows that the query is a feed.
   const isFeed = syncs || sources.some((source) => isFailedMargin(program, source.unit, source.id));
-  const isNamedAsFeed = (isFeed || hasWords(CURSOR, ...names)) && !hasText(unit, scope.span, COMPUTES_TOTAL);
-  if (!takesLastRow && (!isNamedAsFeed || isClockWatermark(program, sources))) return undefined;
+  const isTied = skipsTies(program, unit, bound);
+  if (!isTied && !isFeed) return undefined;
+  if (!takesLastRow) {
+    if (hasText(unit, scope.span, COMPUTES_TOTAL) || isClockWatermark(program, sources)) return undefined;
+    if (!isFeed && !hasWords(CURSOR, ...names)) return isLimited(unit, scope.span) ? 'unknown' : undefined;
+  }
+  if (isTied && isSetByApplication(program, unit, column, text)) return 'ties';
+  return syncs && readsChangesSince(program, unit, bound) && !mayStoreMargin(program, bound) ? 'late-commits' : 'unknown';
+}
 
+function isInSyncCode(unit: FileUnit, { scope, functions, names }: Bound): boolean {
+  return hasWords(SYNC_CODE, unit.path.split('/').slice(-2).join(' '), scope.name ?? '', ...functions.map(({ name }) => name), ...names);
+}
+
+function skipsTies(program: Program, unit: FileUnit, { column, isStrict, scope }: Bound): boolean {
   const isSorted = sortOrdersIn(unit).some(
     (sort) => !sort.isDescending && isSameFieldName(sort.column, column) && isValueWithin(unit, sort.container, scope.span),
   );
-  const skipsTies = isStrict && isSorted && !breaksTies(program, unit, scope.span);
-  if (!skipsTies && !isFeed) return undefined;
-  const feed = `${String(scope.id)} ${[...new Set(ownNames)].join(' ')}`;
-  return { span, column, scope, feed, skipsRows: skipsTies && isSetByApplication(program, unit, column, text) };
+  return isStrict && isSorted && !breaksTies(program, unit, scope.span);
+}
+
+/** Sync code also lists its history, reads a period that the caller chooses, and pages within one run. */
+function readsChangesSince(program: Program, unit: FileUnit, bound: Bound): boolean {
+  const { column, scope, names } = bound;
+  if (names.some((name) => LAST_SYNC.test(name))) return true;
+  const ends = upperBoundsOn(program, unit, scope.span, column);
+  if (ends.some(({ value }) => readingHereOrInCallers(program, unit, value) === undefined)) return false;
+  if (!isChangeTime(column)) return skipsTies(program, unit, bound);
+  return names.some((name) => WATERMARK.test(name)) || !breaksTies(program, unit, scope.span);
+}
+
+/** The margin may be subtracted on the way to the store, in any file that writes a field of the cursor's name. */
+function mayStoreMargin(program: Program, { sources, functions }: Bound): boolean {
+  if (functions.some(({ unit, span }) => storesEarlierTime(program, unit, span))) return true;
+  const fields = sources.map(({ unit, id }) => accessedProperty(unit, id) ?? '').filter(isStoredPosition);
+  const hasMargin = ({ unit, id }: Ref): boolean => derivationOf(unit, [id]).some((step) => isSetBack(program, unit, step));
+  return fields.some((field) =>
+    someFile(program, (unit) => valuesWrittenTo(unit, field).some((id) => matchesHereOrInCallers(program, { unit, id }, hasMargin))),
+  );
+}
+
+function isStoredPosition(field: string): boolean {
+  return isWatermarkName(field) && !hasWords(LOWER_BOUND, field);
+}
+
+function upperBoundsOn(program: Program, unit: FileUnit, span: Span, column: string): readonly QueryCondition[] {
+  return queryConditionsIn(program, unit).filter((other) => !other.isLowerBound && other.column === column && contains(span, other.span));
 }
 
 /** Matches an upper bound such as `column < now - LAG`, which is a margin too. */
 function staysBehind(program: Program, unit: FileUnit, span: Span, column: string): boolean {
-  const upperBounds = queryConditionsIn(program, unit).filter(
-    (other) => !other.isLowerBound && other.column === column && contains(span, other.span),
+  return upperBoundsOn(program, unit, span, column).some(({ value }) =>
+    derivationOf(unit, [value]).some((id) => isSetBack(program, unit, id)),
   );
-  return upperBounds.some(({ value }) => derivationOf(unit, [value]).some((id) => isSetBack(program, unit, id)));
 }
 
 /** The function that builds a query, which includes callbacks such as `where((builder) => …)`. */
@@ -121,7 +191,7 @@ function functionOf({ unit, id }: Ref): readonly { unit: FileUnit; span: Span; n
   return fn === undefined || fn.kind === 'module' ? [] : [{ unit, span: fn.span, name: fn.name ?? '' }];
 }
 
-function hasText(unit: FileUnit, span: Span, pattern: RegExp): boolean {
+function hasText(unit: FileUnit, span: Span, pattern: Pick<RegExp, 'test'>): boolean {
   return stringsIn(unit).some(({ id, text }) => isValueWithin(unit, id, span) && pattern.test(text));
 }
 
@@ -140,12 +210,16 @@ function readsLastRow(unit: FileUnit, span: Span, column: string): boolean {
   return reads.length > 0;
 }
 
-/** A position that is taken from the local clock is reported at that reading instead. */
+/** A position that is taken from the local clock is reported at that reading instead, or is stored with its margin. */
 function isClockWatermark(program: Program, sources: readonly Ref[]): boolean {
   if ([...new Set(sources.map(({ unit }) => unit))].some((unit) => watermarksIn(program, unit, []).length > 0)) return true;
   return sources.some(({ unit, id }) => {
     const field = accessedProperty(unit, id) ?? '';
-    return isWatermarkName(field) && !hasWords(LOWER_BOUND, field) && isEverSetFromClock(program, unit, field);
+    const isJudgedIn = (file: FileUnit): boolean => {
+      const written = derivationOf(file, valuesWrittenTo(file, field));
+      return written.length > 0 && (written.some((step) => isSetBack(program, file, step)) || watermarksIn(program, file, []).length > 0);
+    };
+    return isStoredPosition(field) && (isJudgedIn(unit) || someFile(program, isJudgedIn));
   });
 }
 
@@ -154,8 +228,19 @@ function breaksTies(program: Program, unit: FileUnit, span: Span): boolean {
   return (
     hasText(unit, span, ID_TIE_BREAK) ||
     queryConditionsIn(program, unit).some((other) => contains(span, other.span) && hasWords(TIE_BREAK_COLUMN, other.column)) ||
-    callsNamed(unit, OFFSETS).some((call) => contains(span, call.span)) ||
-    literalFieldsIn(unit).some((field) => OFFSETS.includes(field.key) && contains(span, field.span))
+    hasOption(unit, span, OFFSETS)
+  );
+}
+
+function isLimited(unit: FileUnit, span: Span): boolean {
+  return hasText(unit, span, LIMIT_KEYWORD) || hasOption(unit, span, LIMITS);
+}
+
+/** Matches both `.skip(n)` and `{ skip: n }`. */
+function hasOption(unit: FileUnit, span: Span, names: readonly string[]): boolean {
+  return (
+    callsNamed(unit, names).some((call) => contains(span, call.span)) ||
+    literalFieldsIn(unit).some((field) => names.includes(field.key) && contains(span, field.span))
   );
 }
 

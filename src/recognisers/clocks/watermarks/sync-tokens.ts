@@ -38,7 +38,7 @@ export function syncTokensIn(program: Program, unit: FileUnit): readonly ClockDe
 }
 
 /** Matches `res.json(literal)`, and a literal that goes to no call and so is presumably returned. */
-function mayBeResponse(program: Program, unit: FileUnit, literal: ValueId): boolean {
+export function mayBeResponse(program: Program, unit: FileUnit, literal: ValueId): boolean {
   const call = receivingCall(program, unit, literal);
   return call === undefined || RESPONDER.test(callName(unit, call));
 }
