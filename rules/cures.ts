@@ -257,7 +257,7 @@ export const cures = {
       script: 'Read and write through Lua scripts that store a fencing token from `INCR` and reject a lower one.',
       read: 'Store the token at the read too, and let the write accept an equal token.',
       callback: 'Pass the callback a fencing token from a counter, to test and store at its reads and writes.',
-      claim: 'Store a new token at each claim, and filter every write that ends the claim by that token and the claimed status.',
+      claim: 'Store a new token at each claim, and filter each write of the worker by that token and the claimed status.',
       atomicLock: 'Take the lock with one atomic set-if-absent that has a TTL, and check the result.',
       header: "Send an `Idempotency-Key` header made from the operation's id.",
       key: "Pass an idempotency key made from the operation's id.",
@@ -267,7 +267,7 @@ export const cures = {
     condition:
       'The token grows with each holder, and the store that holds the data tests it in a column that is never NULL. A call to another service needs an idempotency key.',
     prevents: 'lost',
-    proof: { scenarios: ['fence-at-read'] },
+    proof: { scenarios: ['fence-at-read', 'late-finish-postgres', 'late-finish-mongodb'] },
   },
   lockConnection: {
     fix: 'Write through the connection that holds the lock.',

@@ -14,7 +14,7 @@ import { libraryCallees } from '../../link/values/callee.ts';
 import { calleeName } from '../../link/values/name.ts';
 import type { Program } from '../../link/values/program.ts';
 import { maintainsRegistration } from '../discovery/index.ts';
-import { claimsForHolder, lockHelpersIn, mayAcquireLock, mayChangeConnection } from '../locks/index.ts';
+import { claimsForHolder, lockHelpersIn, mayAcquireLock, mayChangeConnection, sweepsClaims } from '../locks/index.ts';
 import { clearsClaim, concernsPerson, mentionsLockIncidentally } from './lock-mentions.ts';
 import { anyMatches, argumentNames, declarationSpan, mayCallStore, mayWriteToStore, siteAt } from './site.ts';
 
@@ -41,7 +41,9 @@ function possibleLockWrites(program: Program, unit: FileUnit): readonly HotspotS
     if (maintainsRegistration(program, { unit, call }) || storesExpiringData(program, { unit, call }, context)) return [];
     const kind = anyMatches(DELETE_WORDS, context) ? 'lock-delete' : 'lock-write';
     const doesOpposite =
-      kind === 'lock-write' ? clearsClaim({ unit, call }) || presentsToken(program, { unit, call }) : inserts(program, { unit, call });
+      kind === 'lock-write'
+        ? clearsClaim({ unit, call }) || presentsToken(program, { unit, call }) || sweepsClaims(program, { unit, call })
+        : inserts(program, { unit, call });
     const negligible = doesOpposite || mentionsLockIncidentally({ unit, call }) || concernsPerson(unit.path, context);
     return [{ ...siteAt(unit, kind, callee, call.span, declarationSpan(unit, call)), negligible }];
   });

@@ -15,3 +15,4 @@ export { lockedAt } from './held-locks.ts';
 export { endingsOf } from './rows/claim-endings.ts';
 export { isIdleSweep, takeoverOf } from './rows/claim-takeovers.ts';
 export { holderTestOf } from './rows/holder-tests.ts';
+export { sweepsClaims } from './late-finishes.ts';

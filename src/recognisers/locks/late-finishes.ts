@@ -26,6 +26,15 @@ export function lateFinishesIn(program: Program, unit: FileUnit): readonly LateF
   return [...new Set(found)].filter(({ location }) => location.path === unit.path);
 }
 
+/** Whether the call is the sweep that makes old claims wait again. It takes no lock itself. */
+export function sweepsClaims(program: Program, { unit, call }: CallRef): boolean {
+  return statementsIn(program, unit)
+    .filter((write) => write.effect.statement.chain.includes(call) && testsAge(write) && markWrittenBy(program, write) === undefined)
+    .some((write) =>
+      claimsOn(program, tableOf(program, write)).some((marks) => takeoverOf(program, marks)?.write.ref.call === write.ref.call),
+    );
+}
+
 function suggestsClaim(text: string): boolean {
   return /stat(?:e|us)|lock|lease|claim|^rpc$/i.test(text) || CLAIMED_STATE.test(text);
 }

@@ -1,7 +1,7 @@
 /** Which values a call binds to the placeholders of its SQL statement. */
-import type { CallEvent, Value, ValueId } from '../../../extract/file-facts.ts';
+import type { CallEvent, ValueId } from '../../../extract/file-facts.ts';
 import { operationsIn } from '../../../link/callgraph/search.ts';
-import { withoutSqlComments } from '../../../link/ir/templates.ts';
+import { templateOf } from '../../../link/values/assembled-sql.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
 import { defineQuery } from '../../../link/query/query.ts';
 import { alwaysRaises } from '../../../link/sql/newer-wins.ts';
@@ -29,7 +29,7 @@ export const sqlFieldsIn = defineQuery(
 function fieldsOfStatement(program: Program, unit: FileUnit, call: CallEvent): readonly FieldWrite[] {
   const text = statementText(program, unit, call);
   const container = argumentId(call, call.tagged ? 0 : 1);
-  const parameters = positionalValues(call, unit.facts.values[container]);
+  const parameters = positionalValues(program, unit, call, container);
   if (text === undefined || parameters.length === 0) return [];
   return boundColumns(text).flatMap(({ column, at: offset }) => {
     const value = parameters[placeholderIndexAt(text, offset)];
@@ -39,8 +39,10 @@ function fieldsOfStatement(program: Program, unit: FileUnit, call: CallEvent): r
 }
 
 /** The interpolations of a tagged template, or the elements of an array. A spread makes the positions unknown. */
-function positionalValues(call: CallEvent, container: Value | undefined): readonly ValueId[] {
-  if (container?.kind === 'template' && call.tagged) return withoutSqlComments(container).parts;
+function positionalValues(program: Program, unit: FileUnit, call: CallEvent, id: ValueId): readonly (ValueId | undefined)[] {
+  const container = unit.facts.values[id];
+  if (call.tagged)
+    return (templateOf(program.evaluate({ unit, id }))?.parts ?? []).map((part) => (part.unit === unit ? part.id : undefined));
   if (container?.kind !== 'array' || container.elements.some(({ spread }) => spread)) return [];
   return container.elements.map(({ value }) => value);
 }
