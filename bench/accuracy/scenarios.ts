@@ -37,7 +37,7 @@ export async function scoreScenario(sites: readonly Site[], corpus: string, list
   const found = new Set<Site>();
   for (const root of new Set(present.map(rootOf))) {
     const own = present.filter((site) => rootOf(site) === root);
-    const { findings } = await analyse({ root, rules: [...new Set(own.flatMap(({ rule }) => rule.split('|')))] });
+    const { findings } = await analyse({ root, contexts: ['server'], rules: [...new Set(own.flatMap(({ rule }) => rule.split('|')))] });
     for (const site of own) if (findings.some((finding) => meets(finding, site))) found.add(site);
   }
   const isFound = (site: Site): boolean => found.has(site);
