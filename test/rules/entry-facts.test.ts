@@ -183,7 +183,8 @@ describe('the result of a miss', () => {
       contexts: ['server'],
       hotspots: true,
     });
-    expect([...found, ...hotspots]).toHaveLength(isGuard ? 0 : 1);
+    // A working claim commits before the credit, which leaves a hotspot.
+    expect([found.length, hotspots.length]).toEqual(isGuard ? [0, 1] : [1, 0]);
   });
 });
 
