@@ -70,9 +70,18 @@ const EXEMPTIONS: Readonly<Record<Extract<Deadline, { kind: 'not-applicable' }>[
 type NoDeadline = Extract<Deadline, { kind: 'none' }>;
 type Limit = Extract<Deadline, { kind: 'set' | 'default' }>;
 
-/** The advice with the duration that the edit writes. */
-function withAdvisedDuration({ fix, written, needsDuration }: Remedy, { suggestedTimeout }: Options): string {
-  return needsDuration && suggestedTimeout === undefined ? withUnknownDuration(fix) : withSuggestedTimeout(fix, suggestedTimeout, written);
+const LOOKS_LIKE: Readonly<Record<NonNullable<Remedy['special']>, string>> = {
+  payment: 'a payment',
+  'keyless-payment': 'a payment',
+  transfer: 'a transfer',
+  slow: 'slow work',
+};
+
+/** The advice with the duration that the edit writes, or with the reason why it has none. */
+function withAdvisedDuration({ fix, written, needsDuration, special }: Remedy, { suggestedTimeout }: Options): string {
+  if (!needsDuration || suggestedTimeout !== undefined) return withSuggestedTimeout(fix, suggestedTimeout, written);
+  const open = withUnknownDuration(fix);
+  return open === fix || special === undefined ? open : `${open}, since this looks like ${LOOKS_LIKE[special]}`;
 }
 
 function judgeSite(site: DeadlineSite, options: Options): SiteVerdict<MessageId> {
@@ -264,7 +273,7 @@ function messageData(
     library: library.title,
     calls: callsLeft === undefined ? 'Every call on it' : 'Some calls on it',
     fix,
-    advice: sentence(fix),
+    advice: fix.includes(')` to this call') ? `${sentence(fix)} The time includes reading the body.` : sentence(fix),
     otherwise: remedy.noSafeOption ?? (says ?? `${library.title} has no default timeout`).replace(/\.$/, ''),
     then: whenOff === undefined ? ' forever' : `: ${whenOff}`,
     says: says ?? (ineffective.join(', ') || 'by its options'),

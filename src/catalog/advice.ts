@@ -65,7 +65,8 @@ export function mapDurations(fix: string, change: (ms: number, longestMs: number
 }
 
 function isInSeconds(fix: string): boolean {
-  return /Seconds|\bseconds\b/.test(fix) && SECONDS.test(fix);
+  // A pool's lifetime stands beside timeouts in milliseconds.
+  return /(?<!Lifetime)Seconds|\bseconds\b/.test(fix) && SECONDS.test(fix);
 }
 
 export { blockingLimit, blockingReadNote, oneTimerNote } from './wait-notes.ts';

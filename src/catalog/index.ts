@@ -37,3 +37,4 @@ export * from './serverless.ts';
 export { hmacSender, webhookSenders, type WebhookSender } from './webhook-senders.ts';
 export { bySeriousness, inProcessMigrators, preconditionNotes, preconditionsOf, withoutTimeoutSignal } from './preconditions.ts';
 export * from './stores.ts';
+export { poolWaitNote } from './shared/pg-advice.ts';

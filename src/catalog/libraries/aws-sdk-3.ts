@@ -120,6 +120,15 @@ const http2 = {
   fix: `set \`${http2Handler(30_000)}\` in the config`,
 } as const;
 
+/** The SDK retries the timeout of a handler, but not an aborted call. `maxAttempts: 1` would also end its retries after throttling. */
+const abortEachCall = (ms: number) => ({
+  unless: { option: 'maxAttempts', equals: 1 },
+  fix: `pass \`{ abortSignal: AbortSignal.timeout(${ms}) }\` as the second argument of each call on this client`,
+});
+const resent = { tag: 'aws retries', text: 'The SDK repeats a request that times out, so pass a shorter `abortSignal` with any write that must arrive once.' };
+const poll = { tag: 'sqs poll', text: 'If this client long-polls, keep the timeout above the `WaitTimeSeconds` of its polls.' };
+const retried = { attempts: 'configured', notes: [resent], forWrites: abortEachCall(30_000) } as const;
+
 const invokeOnce = (handler: string) => ({
   attempts: 1 as const,
   fix: `set \`${handler}, maxAttempts: 1\` in the config`,
@@ -196,17 +205,18 @@ export default {
   brokers: awsBrokers,
   baseError: 'none',
   deadlines: {
-    client: { ...client, attempts: 'configured' },
+    client: { ...client, ...retried },
     queues: {
       ...client,
       attempts: 'configured',
       longPoll: { method: 'receiveMessage', command: 'receiving', option: 'WaitTimeSeconds', mostSeconds: 20 },
-      notes: [{ tag: 'sqs poll', text: 'If this client long-polls, keep the timeout above the `WaitTimeSeconds` of its polls.' }],
+      notes: [poll, resent],
+      forWrites: { ...retried.forWrites, notes: [poll] },
     },
-    slow: { ...client, fix: `set \`${http1Handler(120_000)}\` in the config`, transferClients: ['S3', 'S3Client', 'Glacier', 'GlacierClient'] },
+    slow: { ...client, fix: `set \`${http1Handler(120_000)}\` in the config`, forWrites: abortEachCall(120_000), transferClients: ['S3', 'S3Client', 'Glacier', 'GlacierClient'] },
     models: { ...client, fix: `set \`${http1Handler(300_000)}\` in the config` },
     functions: { ...client, ...invokeOnce(http1Handler(910_000)) },
-    http2: { ...http2, attempts: 'configured' },
+    http2: { ...http2, ...retried },
     modelsHttp2: { ...http2, fix: `set \`${http2Handler(300_000)}\` in the config` },
     functionsHttp2: { ...http2, ...invokeOnce(http2Handler(910_000)) },
   },

@@ -24,7 +24,7 @@ export default {
     request: {
       byDefault: { kind: 'none', says: 'only the fetch underneath ends an attempt, after 300 s', on: 'node', evidence },
       options: [{ path: 'signal', at: 'call', form: 'abort-signal', coverage: 'call', evidence }],
-      fix: 'pass `signal: AbortSignal.timeout(5000)` in the options',
+      fix: 'add `signal: AbortSignal.timeout(5000)` to this call',
       streamed: whileSilent,
       suggest: { option: 'signal', value: 'abort-signal', argument: 1 },
     },

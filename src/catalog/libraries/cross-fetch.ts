@@ -48,7 +48,7 @@ export default {
           ],
         },
       ],
-      fix: 'pass `signal: AbortSignal.timeout(5000)` in the options',
+      fix: 'add `signal: AbortSignal.timeout(5000)` to this call',
       streamed: whileSilent,
       suggest: { option: 'signal', value: 'abort-signal', argument: 1 },
     },

@@ -54,7 +54,7 @@ export default {
           evidence: [{ kind: 'proven', result: 'lab/results/follow-redirects.json#deadlines.request.options[setTimeout]' }],
         },
       ],
-      fix: 'pass `signal: AbortSignal.timeout(5000)` in the options',
+      fix: 'add `signal: AbortSignal.timeout(5000)` to this call',
       streamed: whileSilent,
       suggest: { option: 'signal', value: 'abort-signal' },
     },

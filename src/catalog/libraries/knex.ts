@@ -1,5 +1,5 @@
 import type { LibraryFacts } from '../schema.ts';
-import { onlyMysqlDriver, ormTimeouts, pgDefaults, suggestOrmTimeouts } from '../shared/pg-advice.ts';
+import { lifetimeNote, onlyMysqlDriver, ormTimeouts, pgDefaults, serverAdvice, suggestOrmTimeouts } from '../shared/pg-advice.ts';
 import { pgUrl } from '../shared/connection-urls.ts';
 import { knex as misses } from '../misses/builders.ts';
 
@@ -126,12 +126,17 @@ export default {
           evidence: [{ kind: 'proven', result: 'lab/results/knex.json#deadlines.query.options[connection.connectionTimeoutMillis]' }],
         },
       ],
-      fix: `set \`connection: { ${ormTimeouts} }\` for PostgreSQL`,
-      suggest: { ...suggestOrmTimeouts('connection.'), argument: 0 },
+      ...serverAdvice((options) => `set \`connection: { ${options} }\` for PostgreSQL`, 'connection.'),
       variants: [
         { when: { option: 'client', oneOf: ['mysql', 'mysql2'] }, ...mysqlTimeouts },
         { when: { option: 'client', oneOf: ['mssql', 'oracledb'] }, fix: 'add `.timeout(5000)` to each query' },
         { when: onlyMysqlDriver, ...mysqlTimeouts },
+        {
+          when: { package: 'knex', versions: '>=3.2' },
+          fix: `set \`connection: { ${ormTimeouts} }, pool: { maxConnectionLifetimeMillis: 5000 }\` for PostgreSQL`,
+          notes: [lifetimeNote],
+          suggest: suggestOrmTimeouts('connection.', { option: 'pool.maxConnectionLifetimeMillis', plusMs: 0 }),
+        },
       ],
       processDefaults: pgDefaults,
     },

@@ -45,7 +45,7 @@ export default {
           ],
         },
       ],
-      fix: 'wrap each call in `Promise.race` with a timer of 10000 ms',
+      fix: 'wrap each call in `Promise.race` with a timer that rejects after 10000 ms and is cleared afterwards',
       notes: [raceNote],
     },
   },

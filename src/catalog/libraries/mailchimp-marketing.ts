@@ -26,7 +26,7 @@ export default {
         ],
       },
       options: [],
-      fix: 'wrap each call in `Promise.race` with a timer of 5000 ms',
+      fix: 'wrap each call in `Promise.race` with a timer that rejects after 5000 ms and is cleared afterwards',
       notes: [raceNote],
     },
   },

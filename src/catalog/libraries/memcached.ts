@@ -46,7 +46,7 @@ export default {
           ],
         },
       ],
-      fix: 'wrap each command in `Promise.race` with a timer of 5000 ms',
+      fix: 'wrap each command in `Promise.race` with a timer that rejects after 5000 ms and is cleared afterwards',
       notes: [raceNote],
     },
   },

@@ -1,7 +1,7 @@
 import mikroOrm from './mikro-orm.ts';
 import pg from './pg.ts';
 import type { LibraryFacts } from '../schema.ts';
-import { mysqlVariant, ormTimeouts, pgDefaults, suggestOrmTimeouts } from '../shared/pg-advice.ts';
+import { mysqlVariant, pgDefaults, pooledOrmAdvice } from '../shared/pg-advice.ts';
 
 const { kinds } = mikroOrm;
 const read = kinds.em.members.find;
@@ -37,9 +37,7 @@ export default {
         { ...statementTimeout, ...proven('driverOptions.statement_timeout') },
         { ...connectTimeout, ...proven('driverOptions.connectionTimeoutMillis') },
       ],
-      fix: `set \`driverOptions: { ${ormTimeouts} }\` for PostgreSQL`,
-      suggest: { ...suggestOrmTimeouts('driverOptions.'), argument: 0 },
-      variants: [mysqlVariant],
+      ...pooledOrmAdvice((options) => `set \`driverOptions: { ${options} }\` for PostgreSQL`, 'driverOptions.', [mysqlVariant]),
       processDefaults: pgDefaults,
     },
   },

@@ -1,5 +1,5 @@
 import type { LibraryFacts } from '../schema.ts';
-import { mysqlVariant, ormTimeouts, pgDefaults, suggestOrmTimeouts } from '../shared/pg-advice.ts';
+import { mysqlVariant, pgDefaults, serverAdvice } from '../shared/pg-advice.ts';
 import { finders } from '../shared/finders.ts';
 import { mikroOrm as misses } from '../misses/orms.ts';
 
@@ -88,8 +88,7 @@ export default {
           evidence: [{ kind: 'source', version: '6.6.16', file: '@mikro-orm/knex/AbstractSqlConnection.js', says: 'a knex client given here is used as it is' }],
         },
       ],
-      fix: `set \`driverOptions: { connection: { ${ormTimeouts} } }\` for PostgreSQL`,
-      suggest: { ...suggestOrmTimeouts('driverOptions.connection.'), argument: 0 },
+      ...serverAdvice((options) => `set \`driverOptions: { connection: { ${options} } }\` for PostgreSQL`, 'driverOptions.connection.'),
       variants: [mysqlVariant],
       processDefaults: pgDefaults,
     },

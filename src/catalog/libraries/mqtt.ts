@@ -41,7 +41,7 @@ export default {
           evidence: [{ kind: 'proven', result: 'lab/results/mqtt.json#deadlines.publish.options[connectTimeout]' }],
         },
       ],
-      fix: 'wrap each `publishAsync` in `Promise.race` with a timer of 5000 ms',
+      fix: 'wrap each `publishAsync` in `Promise.race` with a timer that rejects after 5000 ms and is cleared afterwards',
       notes: [raceNote],
     },
   },

@@ -1,3 +1,4 @@
+import mysql2 from './mysql2.ts';
 import type { LibraryFacts } from '../schema.ts';
 import { raceBehindOrm } from '../shared/timer-race.ts';
 
@@ -65,6 +66,7 @@ export default {
         },
       ],
       fix: 'run each query as `query({ sql, timeout: 5000 })`',
+      onOnlyConnection: mysql2.deadlines.query.onOnlyConnection,
       behindOrm: raceBehindOrm,
     },
   },

@@ -92,6 +92,11 @@ export default {
         },
       ],
       fix: 'run each query as `query({ sql, timeout: 5000 })`',
+      notes: [{ tag: 'pool queue', text: 'The timeout does not cover the wait for a free connection; `queueLimit` limits how many calls wait.' }],
+      onOnlyConnection: {
+        fix: 'replace `createConnection` with one shared `createPool`, and run each query as `query({ sql, timeout: 5000 })`',
+        notes: [{ tag: 'only connection', inFix: true, text: 'Run each transaction on its own `getConnection()`, and call `destroy()` on that after a timeout.' }],
+      },
       onHeldConnection: {
         fix: 'run each query as `query({ sql, timeout: 5000 })`, and after a timeout call `destroy()` on its connection',
         notes: [{ tag: 'busy connection', inFix: true, text: 'Otherwise it stays busy, and a `rollback()` or the next query on it hangs, also after `release()`.' }],

@@ -5,7 +5,7 @@ import { neon as misses } from '../misses/drivers.ts';
 const query = { is: 'remote-call', effect: { sql: 0 }, judged: 'client' } as const;
 const overHttp = { is: 'client', options: [1], deadline: 'http', url: { argument: 0, carriesOptions: false } } as const;
 const { Pool, Client, PoolClient, pool, connection } = pg.kinds;
-const { byDefault, options: [queryTimeout, statementTimeout, , connectTimeout], fix, behindOrm, withTransactions, withoutTransactions } = pg.deadlines.query;
+const { byDefault, options: [queryTimeout, statementTimeout, , connectTimeout], fix, notes, whenBorrowed, behindOrm, withTransactions, withoutTransactions } = pg.deadlines.query;
 
 function proven(fact: string) {
   return [{ kind: 'proven', result: `lab/results/neon.json#deadlines.${fact}` }] as const;
@@ -55,6 +55,8 @@ export default {
         { ...connectTimeout, evidence: proven('query.options[connectionTimeoutMillis]') },
       ],
       fix,
+      notes,
+      whenBorrowed,
       behindOrm: { fix: behindOrm.fix, notes: behindOrm.notes },
       withTransactions: { fix: withTransactions.fix, notes: withTransactions.notes },
       withoutTransactions: { fix: withoutTransactions.fix, notes: withoutTransactions.notes },

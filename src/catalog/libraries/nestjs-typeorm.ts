@@ -1,6 +1,6 @@
 import typeorm, { measured, mysqlAdvice } from './typeorm.ts';
 import type { LibraryFacts } from '../schema.ts';
-import { mysqlVariant, ormTimeouts, pgDefaults } from '../shared/pg-advice.ts';
+import { mysqlVariant, pgDefaults, pooledOrmAdvice } from '../shared/pg-advice.ts';
 import { suppressAfterRace } from '../shared/timer-race.ts';
 import { pgUrl } from '../shared/connection-urls.ts';
 
@@ -52,8 +52,7 @@ export default {
         { path: 'useClass', ...asClass },
         { path: 'useExisting', ...asClass },
       ],
-      fix: `set \`extra: { ${ormTimeouts} }\` in the options that \`useFactory\` returns, for PostgreSQL`,
-      variants: [suppressAfterRace(mysqlVariant)],
+      ...pooledOrmAdvice((options) => `set \`extra: { ${options} }\` in the options that \`useFactory\` returns, for PostgreSQL`, undefined, [suppressAfterRace(mysqlVariant)]),
       processDefaults: pgDefaults,
     },
   },

@@ -53,7 +53,7 @@ export default {
           evidence: [{ kind: 'source', version: '3.3.2', file: 'src/request.js', says: 'passes it to the request unchanged' }],
         },
       ],
-      fix: 'pass `signal: AbortSignal.timeout(5000)` in the options',
+      fix: 'add `signal: AbortSignal.timeout(5000)` to this call',
       streamed: whileSilent,
       suggest: { option: 'signal', value: 'abort-signal', argument: 1 },
     },

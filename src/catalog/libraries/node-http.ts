@@ -70,7 +70,7 @@ export default {
           evidence: [{ kind: 'source', version: '20.20.2', file: 'lib/_http_client.js', says: 'passes it to the request unchanged' }],
         },
       ],
-      fix: 'pass `signal: AbortSignal.timeout(5000)` in the options',
+      fix: 'add `signal: AbortSignal.timeout(5000)` to this call',
       streamed: 'set `timeout: 5000` in the options, and destroy the request on its `timeout` event',
       suggest: { option: 'signal', value: 'abort-signal' },
     },

@@ -74,7 +74,7 @@ export default {
           ],
         },
       ],
-      fix: 'wrap each operation in `Promise.race` with a timer of 5000 ms',
+      fix: 'wrap each operation in `Promise.race` with a timer that rejects after 5000 ms and is cleared afterwards',
       notes: [raceNote],
     },
   },

@@ -8,6 +8,13 @@ const retrying = { is: 'value', returns: 'Retrying' } as const;
 const construct = { is: 'client', returns: 'octokit', options: [0], deadline: 'client', retry: 'plugin' } as const;
 const ofApp = [{ kind: 'source', version: '16.1.5', file: '@octokit/app/dist-src/index.js', says: 'makes its clients of the class in Octokit, else of the plain one, without options for requests' }] as const;
 
+/** plugin-retry repeats a request after a TimeoutError, but not after an AbortError. */
+const timedRequest = 'request: { fetch: async (url, init) => { try { const response = await fetch(url, { ...init, signal: init.signal ?? AbortSignal.timeout(5000) }); await response.clone().arrayBuffer(); return response; } catch (error) { throw error instanceof DOMException ? new DOMException(error.message, "AbortError") : error; } } }';
+const timedNotes = [
+  { tag: 'empty data', inFix: true, text: 'Keep the read of the body: without it, a timeout there gives empty `data`, and `paginate` omits the page. It holds a streamed download in memory.' },
+  { tag: 'abort error', inFix: true, text: 'The `AbortError` keeps the retry plugin from repeating a slow write.' },
+] as const;
+
 export default {
   id: 'octokit',
   title: 'octokit',
@@ -50,7 +57,9 @@ export default {
     app: {
       byDefault: { kind: 'none', says: 'only the fetch underneath ends it, after 300 s', on: 'node', evidence: ofApp },
       options: [{ path: 'Octokit', at: 'client', form: 'function', coverage: 'call', evidence: ofApp }],
-      fix: 'set `Octokit: Octokit.defaults({ request: { fetch } })` in the options, using a `fetch` that adds `AbortSignal.timeout(10000)`',
+      fix: `set \`Octokit: Octokit.defaults({ ${timedRequest.replace('5000', '10000')} })\` in the options`,
+      notes: timedNotes,
+      attempts: 1,
     },
     client: {
       byDefault: {
@@ -98,8 +107,9 @@ export default {
           ],
         },
       ],
-      fix: 'set `request: { fetch: async (url, init) => { const response = await fetch(url, { ...init, signal: init.signal ?? AbortSignal.timeout(5000) }); await response.clone().arrayBuffer(); return response; } }` in the options of the client',
-      notes: [{ tag: 'empty data', inFix: true, text: 'Keep the read of the body: without it, a timeout there gives empty `data`, and `paginate` omits the page. It holds a streamed download in memory.' }],
+      fix: `set \`${timedRequest}\` in the options of the client`,
+      notes: timedNotes,
+      attempts: 1,
     },
   },
   retries: {

@@ -1,5 +1,5 @@
 import type { LibraryFacts } from '../schema.ts';
-import { pgDefaults, pgTimeouts, poolBehindOrm, poolWithoutTransactions, poolWithTransactions, suggestPgTimeouts } from '../shared/pg-advice.ts';
+import { pgDefaults, pgTimeouts, poolBehindOrm, poolThatLends, poolWaitNote, poolWithoutTransactions, poolWithTransactions, suggestPgTimeouts } from '../shared/pg-advice.ts';
 import { pgUrl } from '../shared/connection-urls.ts';
 import { pg as misses } from '../misses/drivers.ts';
 import { errorListener } from '../shared/cautions.ts';
@@ -75,6 +75,8 @@ export default {
       ],
       fix: `set \`${pgTimeouts}\` in the options, and end failed transactions with \`client.release(true)\``,
       suggest: { ...suggestPgTimeouts(), argument: 0 },
+      notes: [poolWaitNote],
+      whenBorrowed: poolThatLends,
       behindOrm: poolBehindOrm,
       withTransactions: poolWithTransactions,
       withoutTransactions: poolWithoutTransactions,

@@ -1,7 +1,7 @@
 import type { LibraryFacts } from '../schema.ts';
 import { prisma8 as misses } from '../misses/orms.ts';
 import { pgUrl } from '../shared/connection-urls.ts';
-import { pgDefaults } from '../shared/pg-advice.ts';
+import { pgDefaults, silentServerNote } from '../shared/pg-advice.ts';
 
 const call = { is: 'remote-call', judged: 'client' } as const;
 const read = { ...call, effect: 'read' } as const;
@@ -90,7 +90,8 @@ export default {
           evidence: [{ kind: 'proven', result: 'lab/results/prisma-8.json#deadlines.query.options[poolOptions.connectionTimeoutMillis]' }],
         },
       ],
-      fix: 'add `statement_timeout=5000&query_timeout=6000` to the query of the URL',
+      fix: 'add `statement_timeout=5000` to the query of the URL',
+      notes: [silentServerNote],
       processDefaults: pgDefaults,
     },
   },

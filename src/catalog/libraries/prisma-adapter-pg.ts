@@ -1,6 +1,6 @@
 import pg from './pg.ts';
 import type { LibraryFacts } from '../schema.ts';
-import { ormTimeouts, pgDefaults, suggestOrmTimeouts } from '../shared/pg-advice.ts';
+import { pgDefaults, pooledOrmAdvice } from '../shared/pg-advice.ts';
 import { pgUrl } from '../shared/connection-urls.ts';
 
 export default {
@@ -40,8 +40,7 @@ export default {
           evidence: [{ kind: 'proven', result: 'lab/results/prisma-adapter-pg.json#deadlines.query.options[query_timeout]' }],
         },
       ],
-      fix: `set \`${ormTimeouts}\` in the options of the adapter`,
-      suggest: { ...suggestOrmTimeouts(), argument: 0 },
+      ...pooledOrmAdvice((options) => `set \`${options}\` in the options of the adapter`, ''),
       processDefaults: pgDefaults,
     },
   },

@@ -1,4 +1,5 @@
 import type { LibraryFacts } from '../schema.ts';
+import { raceNote, timerRace } from '../shared/timer-race.ts';
 
 const call = { is: 'remote-call', effect: 'by-name', judged: 'client' } as const;
 
@@ -53,6 +54,13 @@ export default {
       whenOff: 'only the fetch underneath ends an attempt, in Node after 300 s, and ten retries follow',
       fix: 'set `timeout: 5000` in the options of `new WebClient`',
       suggest: { option: 'timeout', value: 'ms', argument: 1 },
+      notes: [{ tag: 'slack retries', text: 'If this client also posts, a slow message is sent again unless you set `retryConfig: { retries: 0 }`.' }],
+      // Without retries, a message that meets the rate limit is lost.
+      forWrites: {
+        unless: { option: 'retryConfig.retries', equals: 0 },
+        fix: timerRace().fix,
+        notes: [{ tag: 'slack timeout', inFix: true, text: "Leave the client's `timeout` unset, or a slow message is sent again." }, raceNote],
+      },
     },
   },
   retries: {

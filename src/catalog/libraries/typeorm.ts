@@ -1,5 +1,5 @@
 import type { LibraryFacts } from '../schema.ts';
-import { ormTimeouts, pgDefaults, suggestOrmTimeouts } from '../shared/pg-advice.ts';
+import { pgDefaults, pooledOrmAdvice } from '../shared/pg-advice.ts';
 import { timerRace } from '../shared/timer-race.ts';
 import { pgUrl } from '../shared/connection-urls.ts';
 import { typeorm as misses } from '../misses/orms.ts';
@@ -172,13 +172,11 @@ export default {
   deadlines: {
     query: {
       ...waits,
-      fix: `set \`extra: { ${ormTimeouts} }\` for PostgreSQL`,
-      suggest: { ...suggestOrmTimeouts('extra.'), argument: 0 },
-      variants: [
+      ...pooledOrmAdvice((options) => `set \`extra: { ${options} }\` for PostgreSQL`, 'extra.', [
         { when: { option: 'type', equals: 'mssql' }, fix: 'set `requestTimeout: 5000` in the options' },
         { when: { option: 'type', equals: 'mongodb' }, fix: 'set `socketTimeoutMS: 10000` in the options' },
         { when: { option: 'type', oneOf: ['oracle', 'sap', 'spanner'] }, ...timerRace('the known timeouts are for other databases') },
-      ],
+      ]),
       processDefaults: pgDefaults,
     },
     mysql: {

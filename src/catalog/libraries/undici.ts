@@ -132,7 +132,7 @@ export default {
           evidence: [{ kind: 'proven', result: 'lab/results/undici.json#deadlines.fetch.options[timeout]' }],
         },
       ],
-      fix: 'pass `signal: AbortSignal.timeout(5000)` in the options',
+      fix: 'add `signal: AbortSignal.timeout(5000)` to this call',
       streamed: whileSilent,
       suggest: { option: 'signal', value: 'abort-signal', argument: 1 },
     },

@@ -36,7 +36,7 @@ export default {
           evidence: [{ kind: 'proven', result: 'lab/results/whatwg-node-fetch.json#deadlines.request.options[signal]' }],
         },
       ],
-      fix: 'pass `signal: AbortSignal.timeout(5000)` in the options',
+      fix: 'add `signal: AbortSignal.timeout(5000)` to this call',
       streamed: whileSilent,
       suggest: { option: 'signal', value: 'abort-signal', argument: 1 },
     },

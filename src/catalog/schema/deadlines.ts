@@ -131,6 +131,12 @@ export interface DeadlineFacts extends Advice {
   readonly behindOrm?: Advice;
   /** Advice where the code holds a single connection, which a timed-out query keeps busy until the method `discardedBy` is called. */
   readonly onHeldConnection?: Advice & { readonly discardedBy: string };
+  /** Advice for a client that is one connection, which nothing reopens after a timeout. */
+  readonly onOnlyConnection?: Advice;
+  /** Advice for a pool from which the code borrows connections with the method `by`. */
+  readonly whenBorrowed?: Advice & { readonly by: string };
+  /** Advice for a client that sends a write which `fix` would make it repeat, `unless` its retries are off. It limits the whole call. */
+  readonly forWrites?: Advice & { readonly unless: Condition };
   /** Advice for a client that is shown to run no transaction. */
   readonly withoutTransactions?: Advice;
   /** The advice is one setting for the whole process, so it fixes all calls at once. */

@@ -4,7 +4,7 @@
  */
 import { SERVER_MARGIN_MS } from '../advice.ts';
 import { preconditionNotes } from '../preconditions.ts';
-import type { Advice, Condition, Suggestion } from '../schema.ts';
+import type { Advice, CompanionOption, Condition, Note, Suggestion } from '../schema.ts';
 import { timerRace } from './timer-race.ts';
 
 /** The options of pg, as a message shows them. */
@@ -28,34 +28,80 @@ export function suggestPgTimeouts(prefix = ''): Suggestion {
  */
 export const ormTimeouts = `${pgTimeouts}, idle_in_transaction_session_timeout: 5000`;
 
-/** The edit that sets `ormTimeouts` under a path prefix. */
-export function suggestOrmTimeouts(prefix = ''): Suggestion {
+/** The edit that sets `ormTimeouts` under a path prefix, and the lifetime of the pool's connections. */
+export function suggestOrmTimeouts(prefix: string, lifetime: CompanionOption): Suggestion {
   const { together = [], ...timeout } = suggestPgTimeouts(prefix);
-  return { ...timeout, together: [...together, { option: `${prefix}idle_in_transaction_session_timeout`, plusMs: 0 }] };
+  const idle = { option: `${prefix}idle_in_transaction_session_timeout`, plusMs: 0 };
+  return { ...timeout, argument: 0, together: [...together, idle, lifetime] };
 }
+
+/** A connection on which `query_timeout` fired has outlived a shorter lifetime, so its pool discards it. */
+export const lifetimeNote: Note = {
+  tag: 'lifetime',
+  inFix: true,
+  text: 'The short lifetime costs reconnects, but a dead connection fails queries until it expires.',
+};
+
+/** pg's pool has one option for connecting and for waiting in its queue. */
+export const poolWaitNote: Note = {
+  tag: 'pool wait',
+  inFix: true,
+  text: '`connectionTimeoutMillis` also limits the wait for a free connection, so set it above your longest burst.',
+};
+
+export const silentServerNote: Note = {
+  tag: 'silent server',
+  text: 'A silent server is still not detected; `query_timeout` would, but leaves a dead connection or an open transaction in the pool.',
+};
 
 /** Never commits half a transaction, but does not detect a silent server. */
 export const serverTimeouts = 'statement_timeout: 5000, connectionTimeoutMillis: 5000';
 
-/** For a bare pool that runs transactions: `query_timeout` is safe only with a change to the code that releases clients. */
-export const poolWithTransactions: Advice = {
-  fix: `set \`${serverTimeouts}\` in the options`,
-  notes: [
-    {
-      tag: 'silent database',
-      text: 'To detect a silent server, add a longer `query_timeout`, but only if failed transactions end in `client.release(true)`.',
-    },
-  ],
-  suggest: { option: 'statement_timeout', value: 'ms', argument: 0, together: [{ option: 'connectionTimeoutMillis', plusMs: 0 }] },
-};
+/** Words the advice for pg's options, given as code. */
+type Wording = (options: string) => string;
+type Variant = Advice & { readonly when: Condition };
+
+/** For a pool that cannot be made to discard a connection after `query_timeout`. Without a path prefix, there is no edit. */
+export function serverAdvice(word: Wording, prefix?: string): Advice {
+  const advice = { fix: word(serverTimeouts), notes: [silentServerNote] };
+  if (prefix === undefined) return advice;
+  const together = [{ option: `${prefix}connectionTimeoutMillis`, plusMs: 0 }];
+  return { ...advice, suggest: { option: `${prefix}statement_timeout`, value: 'ms', argument: 0, together } };
+}
+
+/** For a library that borrows from pg's own pool, and releases a client whose query timed out. `dialects` come first. */
+export function pooledOrmAdvice(
+  word: Wording,
+  prefix?: string,
+  dialects: readonly Variant[] = [],
+): Advice & { readonly variants: readonly Variant[] } {
+  const withoutLifetime = {
+    when: { package: 'pg', versions: '<8.8' },
+    ...serverAdvice(word, prefix),
+    notes: [poolWaitNote, silentServerNote],
+  };
+  return {
+    fix: word(`${ormTimeouts}, maxLifetimeSeconds: 5`),
+    notes: [lifetimeNote, poolWaitNote],
+    ...(prefix !== undefined && { suggest: suggestOrmTimeouts(prefix, { option: `${prefix}maxLifetimeSeconds`, constant: 5 }) }),
+    variants: [...dialects, withoutLifetime],
+  };
+}
 
 /** The ORM releases the clients, so the code cannot make `query_timeout` safe. */
 export const poolBehindOrm: Advice = {
-  ...poolWithTransactions,
+  ...serverAdvice((options) => `set \`${options}\` in the options`, ''),
+  notes: [poolWaitNote, silentServerNote],
+};
+
+/** For a bare pool that runs transactions: `query_timeout` is safe only with a change to the code that releases clients. */
+export const poolWithTransactions: Advice = {
+  ...poolBehindOrm,
   notes: [
+    poolWaitNote,
     {
-      tag: 'silent server',
-      text: 'A silent server is still not detected; `query_timeout` would, but can leave a failed transaction open.',
+      tag: 'silent database',
+      text: 'To detect a silent server, add a longer `query_timeout`, but only if every failure on a borrowed client ends in `client.release(true)`.',
     },
   ],
 };
@@ -71,9 +117,19 @@ export function suggestClientTimeouts(prefix = ''): Suggestion {
 /** Without a transaction, a timed-out query leaves nothing for the next borrower to commit. */
 export const poolWithoutTransactions: Advice = {
   fix: `set \`${clientTimeouts}\` in the options`,
-  notes: [preconditionNotes['no-transaction']],
+  notes: [poolWaitNote, preconditionNotes['no-transaction']],
   suggest: { ...suggestClientTimeouts(), argument: 0, requires: ['no-transaction'] },
 };
+
+/** There is no edit, because the options do harm until the code that releases clients has changed. */
+export const poolThatLends = {
+  by: 'connect',
+  fix: `set \`${clientTimeouts}\` in the options, and release a borrowed client with \`client.release(true)\` after a failed query`,
+  notes: [
+    { tag: 'borrowed client', inFix: true, text: 'After a timeout, a plain `release()` returns the dead connection to the pool.' },
+    poolWaitNote,
+  ],
+} as const;
 
 /** `pg.defaults` applies to every client of pg in the process, whichever library creates it. */
 export const pgDefaults = { library: 'pg', kind: 'defaults', deadline: 'query' } as const;

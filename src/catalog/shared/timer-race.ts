@@ -8,11 +8,15 @@ export function describeNoSafeOption(reason: string, checked: string | undefined
   return reason === NONE_KNOWN ? `${reason}${version}` : `no safe option is known${version}, because ${reason}`;
 }
 
-export const raceNote: Note = { tag: 'race', text: 'A race ends only the wait: the request may still succeed.' };
+export const raceNote: Note = { tag: 'race', text: '`Promise.race` does not cancel the request, so it may still succeed.' };
 
 /** Advice where no safe option is known, for the given reason. The race frees the caller; it does not cancel the request. */
 export function timerRace(noSafeOption = NONE_KNOWN, ms = 5000): Advice {
-  return { fix: `wrap each call in \`Promise.race\` with a timer of ${ms} ms`, notes: [raceNote], noSafeOption };
+  return {
+    fix: `wrap each call in \`Promise.race\` with a timer that rejects after ${ms} ms and is cleared afterwards`,
+    notes: [raceNote],
+    noSafeOption,
+  };
 }
 
 /** For a NestJS module. Calls on its injected repositories are not traced back to it, so a race does not clear its finding. */
@@ -24,7 +28,7 @@ export function suppressAfterRace<T extends Advice>(advice: T): T {
 export const raceBehindOrm: Advice = suppressAfterRace({
   ...timerRace('the ORM passes no timeout with its queries'),
   // The ORM's ROLLBACK waits behind a query that lost its race.
-  fix: 'wrap each query, and also each whole transaction, in `Promise.race` with a timer of 5000 ms',
+  fix: 'wrap each query, and also each whole transaction, in `Promise.race` with a timer that rejects after 5000 ms and is cleared afterwards',
 });
 
 /** The names under which SDKs take a timeout, a signal or a transport. They apply to libraries with no known safe option. */

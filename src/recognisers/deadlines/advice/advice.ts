@@ -2,6 +2,7 @@
 import {
   advisedMs,
   describeNoSafeOption,
+  poolWaitNote,
   preconditionNotes,
   slowEndpoints,
   uploads,
@@ -24,19 +25,22 @@ import { callOf, textOf, wordOf } from '../../../link/values/words.ts';
 import { lookUpOption } from '../../../models/written-options.ts';
 import { possibleValuesOf, type CallRef, type Ref } from '../../../link/values/abstract.ts';
 import { argument } from '../../../link/values/arguments.ts';
-import { callees, meetsCatalogCondition, libraryCalleeOf } from '../../../link/values/callee.ts';
-import { sqlText } from '../../../link/values/effect.ts';
+import { callees, meetsCatalogCondition, libraryCalleeOf, type OperationCallee } from '../../../link/values/callee.ts';
+import { effectOf, sqlText } from '../../../link/values/effect.ts';
 import { calleeName } from '../../../link/values/name.ts';
 import type { Program } from '../../../link/values/program.ts';
 import { refKeys } from '../../../link/values/ref-keys.ts';
-import { returnsSingleConnection } from '../clients/held-connections.ts';
+import { lendsConnections, returnsSingleConnection } from '../clients/held-connections.ts';
 import { usesOfClient } from '../clients/uses.ts';
+import { isRemote } from '../model/callees.ts';
 import { runsNoTransaction } from './client-escapes.ts';
 import { isStreamed } from './streamed-responses.ts';
 
 /** The catalog's advice, adjusted to what this call does and to the options it already has. */
 export function adviceAt(program: Program, facts: DeadlineFacts, ref: CallRef): Advice {
   const advice = chooseAdvice(program, facts, ref);
+  if (advice.notes?.includes(poolWaitNote) === true && returnsSingleConnection(program, ref))
+    return { ...advice, notes: advice.notes.filter((note) => note !== poolWaitNote) };
   if (advice.noSafeOption === undefined) return advice;
   return { ...advice, noSafeOption: describeNoSafeOption(advice.noSafeOption, libraryCalleeOf(program, ref)?.library.checked) };
 }
@@ -53,10 +57,10 @@ function chooseAdvice(program: Program, facts: DeadlineFacts, ref: CallRef): Adv
   if (facts.withTransactions && usesOfClient(program, ref.unit, ref.call).some((use) => mayBeginTransaction(program, use.ref))) {
     return facts.withTransactions;
   }
-  if (facts.onHeldConnection) {
-    const calls = [ref, ...usesOfClient(program, ref.unit, ref.call).map((use) => use.ref)];
-    if (calls.some((call) => returnsSingleConnection(program, call))) return facts.onHeldConnection;
-  }
+  if (facts.onOnlyConnection && callee.operation.is === 'client' && returnsSingleConnection(program, ref)) return facts.onOnlyConnection;
+  if (facts.whenBorrowed && lendsConnections(program, ref, facts.whenBorrowed.by)) return facts.whenBorrowed;
+  if (facts.onHeldConnection && callsAt(program, ref).some((call) => returnsSingleConnection(program, call))) return facts.onHeldConnection;
+  if (facts.forWrites && repeatsWrite(program, facts, ref, callee)) return facts.forWrites;
   if (facts.withoutTransactions && callee.operation.is === 'client' && runsNoTransaction(program, ref)) return facts.withoutTransactions;
   const advice = variant ?? facts;
   if (callee.library.category !== 'http') return advice;
@@ -64,6 +68,24 @@ function chooseAdvice(program: Program, facts: DeadlineFacts, ref: CallRef): Adv
   const uses = callee.operation.is === 'remote-call' ? [] : usesOfClient(program, ref.unit, ref.call);
   const ms = Math.max(slowRequestMs(program, ref), ...uses.map((use) => slowRequestMs(program, use.ref)));
   return ms > advisedMs(advice.fix) ? { ...advice, fix: withDuration(advice.fix, ms) } : advice;
+}
+
+function callsAt(program: Program, ref: CallRef): readonly CallRef[] {
+  return [ref, ...usesOfClient(program, ref.unit, ref.call).map((use) => use.ref)];
+}
+
+/** Whether the client retries, and sends a request that may take effect twice. A limit on the whole call does not suit transfers. */
+function repeatsWrite(
+  program: Program,
+  { forWrites, transferClients }: DeadlineFacts,
+  ref: CallRef,
+  { name, operation }: OperationCallee,
+): boolean {
+  if (forWrites === undefined || transferClients?.includes(name) === true) return false;
+  if (meetsCatalogCondition(program, ref, operation, forWrites.unless)) return false;
+  return callsAt(program, ref).some((call) =>
+    callees(program, call).some((callee) => isRemote(callee) && !['read', 'idempotent'].includes(effectOf(program, call, callee))),
+  );
 }
 
 /** `drizzle(pool)`, `new MysqlDialect({ pool })`. */

@@ -1,11 +1,11 @@
 /** Builds the remedy for a call or client without a timeout: the advice, and an edit where one is safe. */
 import { advisedMs, suggestedMs } from '../../../catalog/index.ts';
-import type { CompanionOption, DeadlineFacts, Operation, OptionPositions, Suggestion } from '../../../catalog/schema.ts';
+import type { Advice, CompanionOption, DeadlineFacts, Operation, OptionPositions, Suggestion } from '../../../catalog/schema.ts';
 import type { OptionChange, OptionEdit, Remedy } from '../../../link/program-facts.ts';
 import { absent, isDisablingValue, type CallRef } from '../../../link/values/abstract.ts';
 import { callees } from '../../../link/values/callee.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { planInCall, type Plan, type WantedOption } from '../../changes/index.ts';
+import { optionsPosition, planInCall, type Plan, type WantedOption } from '../../changes/index.ts';
 import { mergeRequestOptions } from '../clients/call-outcome.ts';
 import { mayServeBlockingCalls } from '../clients/worker-connections.ts';
 import { adviceAt, withoutEdit } from './advice.ts';
@@ -22,12 +22,21 @@ export function remedyFor(program: Program, facts: DeadlineFacts, ref: CallRef, 
     .find(({ operation }) => operation.options === positions);
   const changes = suggest && callee && planTimeout(program, ref, callee.operation, suggest, advisedMs(fix));
   const edit = suggest?.together === undefined && changes !== undefined ? asSingleInsertion(changes) : undefined;
+  const timing = callTimingAt(program, facts, ref);
   return {
     ...withoutEdit(advice),
-    ...callTimingAt(program, facts, ref),
+    ...(callee && { fix: withConfigPosition(program, ref, callee.operation, advice) }),
+    ...(advice === facts.forWrites ? { attempts: 1, ...(timing.waitMs && { waitMs: timing.waitMs }) } : timing),
     ...(changes && { changes, editForm: editFormAt(program, facts, ref) }),
     ...(edit && { edit }),
   };
+}
+
+/** `axios.post(url, data, config)` takes two objects, so the advice says which is the config. */
+function withConfigPosition(program: Program, ref: CallRef, operation: Operation, { fix, suggest }: Advice): string {
+  if (operation.is !== 'remote-call' || !fix.endsWith(' in the config')) return fix;
+  const ordinal = ['first', 'second', 'third'][optionsPosition(program, ref, operation, suggest?.argument) ?? -1];
+  return ordinal === undefined ? fix : `${fix}, the ${ordinal} argument of this call`;
 }
 
 /** Replaces the remedy's `changes`. Also drops `edit`, because its consumers would write their own duration and show no warning. */

@@ -21,6 +21,11 @@ export function borrowsDiscardedConnection(program: Program, facts: DeadlineFact
   return method !== undefined && returnsSingleConnection(program, ref) && creationsOfReceivers(program, ref.unit, method).has(ref.call);
 }
 
+/** Whether the code borrows a connection from the pool that `ref` creates. */
+export function lendsConnections(program: Program, ref: CallRef, method: string): boolean {
+  return !returnsSingleConnection(program, ref) && creationsOfReceivers(program, ref.unit, method).has(ref.call);
+}
+
 /** The calls that create the library values on which a method of this name is called. */
 const creationsOfReceivers = defineQuery(
   (program: Program, from: FileUnit, method: string): ReadonlySet<CallEvent> =>
