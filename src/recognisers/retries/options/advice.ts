@@ -85,8 +85,9 @@ function jitterAdvice(config: RetryConfig, library: LibraryFacts, unit: FileUnit
   // The library adds no jitter to the result of a custom delay function.
   if (written.some(({ is }) => is === 'function')) return `Add a random amount to the wait that \`${functionOption ?? ''}\` returns.`;
   if (written.length > 0) return randomiseFunction;
+  if (path === undefined && facts.write?.jitter !== undefined) return facts.write.jitter;
   if (mayHaveExactBaseDelay(config)) return 'Multiply the delay by `1 + Math.random() / 2`, which cannot shorten a `Retry-After`.';
-  if (path === undefined) return facts.write?.jitter ?? randomiseFunction;
+  if (path === undefined) return randomiseFunction;
   if (since !== undefined && versionSatisfies(program.binder.packageVersion(unit.path, since.package), `>=${since.version}`) === 'no') {
     const option = `${path}: ${String(suggestedAmount ?? true)}`;
     return `Upgrade ${since.package} to at least ${since.version}, and set \`${option}\`.`;
@@ -115,6 +116,6 @@ export function unsupportedFeatures({ form, delay, jitter, write }: RetryFacts):
   const acceptsCustomStrategy = form === 'redelivery' || (delay.computed ?? delay.hook) !== undefined;
   return {
     backoff: !acceptsCustomStrategy && delay.byDefault !== 'growing' && (delay.shape ?? delay.factor ?? write?.backoff) === undefined,
-    jitter: !acceptsCustomStrategy && jitter.byDefault === false && (jitter.path ?? write?.jitter) === undefined,
+    jitter: jitter.byDefault === false && (jitter.path ?? write?.jitter ?? delay.computed ?? delay.hook) === undefined,
   };
 }
