@@ -21,7 +21,7 @@ import { comparesAndSets } from './compare-and-set.ts';
 import { provesConflictNoticed, usesResultOfExec } from './conflicts.ts';
 import { originsOf } from './origins.ts';
 import { keyFactsOf } from './versioned-keys.ts';
-import type { FieldWrite } from './writes.ts';
+import { writesAt, type FieldWrite } from './writes.ts';
 
 export function protectionOf(program: Program, site: CallRef, read: Access, write: FieldWrite): UpdateProtection {
   const { effect } = write;
@@ -32,7 +32,9 @@ export function protectionOf(program: Program, site: CallRef, read: Access, writ
     const lock = heldProtectionOf(program, { site, read, write: effect.ref }, lockedAt);
     return lock === 'none' && compares === 'maybe' ? 'possible' : lock;
   }
-  if (isVersionedEntity(program, read, write)) return 'version';
+  // One field that tests the version protects all that are saved with it.
+  const savedWith = write.entity === undefined ? [] : writesAt(program, site).filter(({ entity }) => entity?.id === write.entity?.id);
+  if ([write, ...savedWith].some((saved) => isVersionedEntity(program, read, saved))) return 'version';
   const byCondition = effect === undefined ? 'no' : conditionProtects(program, read, effect);
   if (byCondition === 'yes' && write.isBatched !== true && provesConflictNoticed(program, site, effect)) return 'version';
   const held = heldProtectionOf(program, { site, read, write: effect?.ref ?? site }, lockedAt);

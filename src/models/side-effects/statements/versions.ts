@@ -5,7 +5,7 @@
 import { methodCalls } from '../../../link/ir/calls.ts';
 import { dominates } from '../../../link/ir/dominance.ts';
 import { setsInterpolatedColumns } from '../../../link/sql/clauses.ts';
-import { possibleValuesOf, type CallRef, type LibraryValue, type Ref } from '../../../link/values/abstract.ts';
+import { possibleValuesOf, type Abstract, type CallRef, type LibraryValue, type Ref } from '../../../link/values/abstract.ts';
 import { fieldsOf, type Field } from '../../../link/values/fields.ts';
 import { stringOf } from '../../../link/values/constant-string.ts';
 import type { Program } from '../../../link/values/program.ts';
@@ -31,18 +31,34 @@ export function savesWithVersion(program: Program, save: Call): boolean {
 }
 
 /** The same for a record that `read` has loaded, where the call that saves it may be unresolved. */
-export function isVersionedEntity(program: Program, read: Call, { entity }: { readonly entity?: Ref }): boolean {
-  return entity !== undefined && testsVersions(program, read, false);
+export function isVersionedEntity(
+  program: Program,
+  read: Call,
+  { entity, field }: { readonly entity?: Ref; readonly field?: string },
+): boolean {
+  return entity !== undefined && testsVersions(program, read, false, field);
 }
 
-function testsVersions(program: Program, call: Call, isRequested: boolean): boolean {
+function testsVersions(program: Program, call: Call, isRequested: boolean, field?: string): boolean {
   const options = modelOptions(program, call);
   const settingOf = (term: 'tests-version' | 'names-version'): unknown => {
     const option = options.findLast(({ key }) => program.catalog.terms(term).has(key));
     const value = option && program.evaluate(option.ref);
-    return value?.is === 'constant' ? value.value : undefined;
+    if (value?.is === 'constant') return value.value;
+    return term === 'tests-version' && value !== undefined && field !== undefined ? coversField(program, value, field) : undefined;
   };
   return settingOf('names-version') !== false && (isRequested || Boolean(settingOf('tests-version')));
+}
+
+/** Mongoose's `['balance']` and `{ exclude: ['nickname'] }` select the fields whose change tests the version. */
+function coversField(program: Program, setting: Abstract, field: string): boolean {
+  const isExclusion = setting.is === 'object';
+  const list = isExclusion ? program.property(setting, 'exclude') : setting;
+  if (list.is !== 'array') return false;
+  const literal = list.ref.unit.facts.values[list.ref.id];
+  const paths = literal?.kind === 'array' ? literal.elements.map(({ value: id }) => stringOf(program, { ...list.ref, id })) : [];
+  const isListed = paths.some((path) => path?.split('.').map(normaliseColumnName).includes(normaliseColumnName(field)));
+  return isListed !== isExclusion;
 }
 
 /** The options of the model's schema, of its class, or of `sequelize.define(name, columns, options)`. Later ones override. */
