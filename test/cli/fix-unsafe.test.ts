@@ -7,7 +7,7 @@ import plugin from '../../src/index.ts';
 import { checkJson, fallacies } from '../support/real-cli.ts';
 import { scratch } from '../support/scratch.ts';
 
-const dependencies = { axios: '1.7.0', ioredis: '5.4.1', knex: '3.1.0', pg: '8.13.0', sequelize: '6.37.0' };
+const dependencies = { axios: '1.7.0', ioredis: '5.4.1', knex: '3.3.0', pg: '8.13.0', sequelize: '6.37.0' };
 const AXIOS = "import axios from 'axios';\n";
 const POOL = "import { Pool } from 'pg';\nexport const pool = new Pool({ host: 'db' });\n";
 const REDIS = "import Redis from 'ioredis';\nconst client = new Redis();\nexport const f = () => client.get('a');\n";
@@ -74,7 +74,7 @@ describe('the preconditions of an edit', () => {
     [KEYLESS, 'export const f = (url, method) => fetch(url, { method });'],
     [KEYLESS, `${AXIOS}const api = axios.create();\nexport const f = () => [api.get('/a'), api.post('/shipments', {})];`],
     [KEYLESS, `${AXIOS}const pay = (http) => http.post('/shipments', {});\nexport const f = () => pay(axios.create());`],
-    [KEYLESS, "import { WebClient } from '@slack/web-api';\nexport const f = (text) => new WebClient('t').chat.postMessage({ text });"],
+    [KEYLESS, "import { IncomingWebhook } from '@slack/webhook';\nexport const f = (text) => new IncomingWebhook('u').send({ text });"],
     ['another write', inFunction(`try { await ${KEYED}; } catch { await ${REFUND}; }`)],
     ['another write', inFunction(`await ${PUT}.catch(() => ${REFUND});`)],
     ['another write', inFunction(`try { await ${PUT}; } catch { await all.refund(); }`)],

@@ -50,7 +50,9 @@ describe('a finding', () => {
   it('has its exact place, its message and a suggestion that puts it right', () => {
     const [message] = lint(`async function charge() {\n\n  ${CALL}}`);
     expect(message).toMatchObject({ line: 3, column: 9, endLine: 3, endColumn: 50, messageId: 'call' });
-    expect(message?.message).toBe('`fetch` has no timeout. Pass `signal: AbortSignal.timeout(5000)` in the options.');
+    expect(message?.message).toBe(
+      '`fetch` has no timeout. Add `signal: AbortSignal.timeout(5000)` to this call. The time includes reading the body.',
+    );
     expect(message?.suggestions).toMatchObject([
       { desc: 'Write signal: AbortSignal.timeout(5000).', fix: { range: [75, 75], text: ', { signal: AbortSignal.timeout(5000) }' } },
     ]);

@@ -15,7 +15,7 @@ it.each(['require-jitter', 'require-backoff'])("%s states in its fix what ends g
 
 it('ESLint prints the conditions of a fix', () => {
   const code = "import knex from 'knex'; export const db = knex({ client: 'pg', connection: { host: 'db' } }); await db('a').first();";
-  const root = scratch({ '.git/': '', 'package.json': '{}', 'main.js': code });
+  const root = scratch({ '.git/': '', 'package.json': JSON.stringify({ dependencies: { knex: '3.3.0' } }), 'main.js': code });
   const config = { plugins: { fallacies: plugin }, rules: { 'fallacies/require-timeout': 'error' } };
   const [report] = new Linter({ cwd: root }).verify(code, config, path.join(root, 'main.js'));
   expect(report?.message).toMatch(/statement_timeout: 5000.*The idle limit.*Behind PgBouncer/);

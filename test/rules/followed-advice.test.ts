@@ -106,11 +106,13 @@ describe('the cautions of a timeout', () => {
   it('name start-up code, but not what could not be followed', async () => {
     const load = 'async function load() { try { return await fetch(process.env.CATALOG); } catch { return undefined; } }';
     expect((await reported(`${load} export const list = await load();`)).messages).toEqual([expect.stringContaining('at start-up')]);
-    expect((await reported(`${load} export const table = wrap({ load });`)).messages).toEqual([expect.stringMatching(/in the options\.$/)]);
+    expect((await reported(`${load} export const table = wrap({ load });`)).messages).toEqual([
+      expect.stringMatching(/reading the body\.$/),
+    ]);
   });
 
   it.each([
-    ["responseType: 'arraybuffer'", /Set `timeout: 5000` in the config\.$/],
+    ["responseType: 'arraybuffer'", /Set `timeout: 5000` in the config, the second argument of this call\.$/],
     ["responseType: 'arraybuffer', adapter: 'fetch'", /slowest healthy call.*cut a healthy download/],
     ["responseType: 'stream'", /slowest healthy call.*cut a healthy stream/],
   ])('fit an axios download with %s', async (options, message) => {

@@ -89,6 +89,6 @@ describe('MySQL', () => {
     ['@nestjs/sequelize', 'SequelizeModule', "forRootAsync({ useFactory: () => ({ dialect: 'mysql', host: 'db' }) })"],
   ])('needs a suppression after the race under %s: %s.%s', async (name, module, call) => {
     const code = `import { ${module} } from '${name}'; export const database = ${module}.${call};`;
-    expect(await messageOf(code, { mysql2: '^3.0.0' })).toContain('5000 ms, and then suppress this finding');
+    expect(await messageOf(code, { mysql2: '^3.0.0' })).toContain('cleared afterwards, and then suppress this finding');
   });
 });

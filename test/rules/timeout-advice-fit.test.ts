@@ -18,21 +18,20 @@ describe('in a function with a time limit', () => {
       functions: Object.fromEntries(Object.entries(handlers).map(([handler, timeout]) => [handler, { handler, timeout }])),
     }),
   });
-  const lambda = (seconds: number, code: string) => check({ ...manifest({ 'items.run': seconds }), 'items.ts': code });
+  const lambda = (seconds: number, code: string) => check({ ...manifest({ 'items.run': seconds }), 'items.ts': code }, { knex: '3.3.0' });
   const handler = (call: string, name = 'run') => `export async function ${name}(event) { return await ${call}; }\n`;
   const FETCH = 'fetch(process.env.STOCK_URL)';
 
   it('advises an SQS client a timeout that can fire, and that clears the finding', async () => {
     const code = `import { SendMessageCommand, SQSClient } from '@aws-sdk/client-sqs';
-      import { NodeHttpHandler } from '@smithy/node-http-handler';
       const queue = new SQSClient({});
       ${handler('queue.send(new SendMessageCommand({ QueueUrl: process.env.JOBS_URL, MessageBody: event.body }))')}`;
-    const advised = 'requestHandler: new NodeHttpHandler({ socketTimeout: 2666 })';
+    const advised = '{ abortSignal: AbortSignal.timeout(8000) }';
     const [finding] = await lambda(10, code);
     expect(finding?.fix).toContain(advised);
     expect(finding?.message).toContain('stops this function after 10 s');
     expect(finding?.message).not.toContain('20 s');
-    expect(await lambda(10, code.replace('{}', `{ ${advised} }`))).toEqual([]);
+    expect(await lambda(10, code.replace('event.body })', `$&, ${advised}`))).toEqual([]);
   });
 
   it.each([
@@ -147,7 +146,9 @@ describe('in a function with a time limit', () => {
     const tooLong = all
       .map((advice) => withinFunctionLimit(advice, seconds * 1000).fix)
       .filter((fix) =>
-        (fix.match(/\b\d+(?:\.\d+)?/g) ?? []).some((n) => Number(n) > (/Seconds|in seconds/.test(fix) ? seconds : seconds * 1000)),
+        (fix.match(/\b\d+(?:\.\d+)?/g) ?? []).some(
+          (n) => Number(n) > (/(?<!Lifetime)Seconds|in seconds/.test(fix) ? seconds : seconds * 1000),
+        ),
       );
     expect(tooLong).toEqual([]);
   });
@@ -180,7 +181,7 @@ describe('a pool behind an ORM', () => {
     ],
   ])('is advised a race: %s %s', (orm, call) => {
     expect(broken(MYSQL + orm, call).map(({ fix }) => fix)).toEqual([
-      'Wrap each query, and also each whole transaction, in `Promise.race` with a timer of 5000 ms, and then suppress this finding.',
+      'Wrap each query, and also each whole transaction, in `Promise.race` with a timer that rejects after 5000 ms and is cleared afterwards, and then suppress this finding.',
     ]);
   });
 

@@ -1,6 +1,8 @@
 import pg from './pg.ts';
 import postgres from './postgres.ts';
+import postgres4 from './postgres-4.ts';
 import type { LibraryFacts } from '../schema.ts';
+import { driverOptions } from '../shared/driver-options.ts';
 import { pgDefaults, poolBehindOrm, serverTimeouts } from '../shared/pg-advice.ts';
 import { serverSettingsUrl } from '../shared/connection-urls.ts';
 import { drizzle as misses } from '../misses/builders.ts';
@@ -10,6 +12,18 @@ const adopts = { argument: 0, option: 'client' } as const;
 const url = { argument: 0, carriesOptions: true } as const;
 const passedOn = { kind: 'source', version: '0.45.4', file: 'postgres-js/driver.js', says: 'it gives the URL and the rest of connection to postgres()' } as const;
 const transaction = { is: 'transaction', runs: 0, handle: 0 } as const;
+const onPostgresJs = { is: 'client', returns: 'db', options: [0], adopts, url: { ...url, option: 'connection.url' }, deadline: 'postgresJs' } as const;
+const [withQueryTimeout] = postgres4.deadlines.query.variants;
+const postgresJs = {
+  byDefault: {
+    kind: 'none',
+    says: 'it has no timeout of its own, and neither has the postgres.js client that it makes from a URL or connection',
+    evidence: [...postgres.deadlines.query.byDefault.evidence, passedOn],
+  },
+  options: driverOptions(postgres.deadlines.query, 'connection.', [passedOn]),
+  fix: 'set `connection: { connection: { statement_timeout: 5000 } }` in the config, and keep the address in the outer `connection`',
+  notes: postgres.deadlines.query.behindOrm.notes,
+} as const;
 
 export default {
   id: 'drizzle-orm',
@@ -31,7 +45,7 @@ export default {
   },
   kinds: {
     nodePostgres: { call: { is: 'client', returns: 'db', options: [0], adopts, url, deadline: 'query' } },
-    postgresJs: { call: { is: 'client', returns: 'db', options: [0], adopts, url: { ...url, option: 'connection.url' }, deadline: 'postgresJs' } },
+    postgresJs: { call: [{ ...onPostgresJs, deadline: 'postgresJs4', when: withQueryTimeout.when }, onPostgresJs] },
     driver: { call: { is: 'client', returns: 'db', options: [0], adopts } },
     Database: { instance: 'db' },
     embedded: { call: { is: 'value', returns: 'local' } },
@@ -57,7 +71,7 @@ export default {
     rows: {},
   },
   traits: { hasMutableBuilders: true },
-  urlTimeouts: serverSettingsUrl,
+  urlTimeouts: { ...serverSettingsUrl, byDriver: { query: pg.urlTimeouts, postgresJs4: postgres4.urlTimeouts } },
   misses,
   baseError: 'unknown',
   deadlines: {
@@ -67,24 +81,16 @@ export default {
         says: 'it has no timeout of its own, and neither has the pool that it makes from a URL or connection',
         evidence: [{ kind: 'proven', result: 'lab/results/drizzle-orm.json#deadlines.query.byDefault' }],
       },
-      options: [
-        { ...pg.deadlines.query.options[0], at: 'client', path: 'connection.query_timeout' },
-        { ...pg.deadlines.query.options[1], path: 'connection.statement_timeout' },
-        { ...pg.deadlines.query.options[3], path: 'connection.connectionTimeoutMillis' },
-      ],
+      options: driverOptions(pg.deadlines.query, 'connection.'),
       fix: `set \`connection: { ${serverTimeouts} }\` in the config`,
       notes: poolBehindOrm.notes,
       processDefaults: pgDefaults,
     },
-    postgresJs: {
-      byDefault: {
-        kind: 'none',
-        says: 'it has no timeout of its own, and neither has the postgres.js client that it makes from a URL or connection',
-        evidence: [...postgres.deadlines.query.byDefault.evidence, passedOn],
-      },
-      options: postgres.deadlines.query.options.map((option) => ({ ...option, path: `connection.${option.path}`, evidence: [...option.evidence, passedOn] })),
-      fix: 'set `connection: { connection: { statement_timeout: 5000 } }` in the config, and keep the address in the outer `connection`',
-      notes: postgres.deadlines.query.behindOrm.notes,
+    postgresJs,
+    postgresJs4: {
+      byDefault: postgresJs.byDefault,
+      options: driverOptions(postgres4.deadlines.query, 'connection.', [passedOn]),
+      fix: 'set `connection: { query_timeout: 5 }` in the config, in seconds, and keep the address in that `connection`',
     },
   },
   terms: {

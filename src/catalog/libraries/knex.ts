@@ -1,4 +1,6 @@
+import pg from './pg.ts';
 import type { LibraryFacts } from '../schema.ts';
+import { driverOptions } from '../shared/driver-options.ts';
 import { lifetimeNote, onlyMysqlDriver, ormTimeouts, pgDefaults, serverAdvice, suggestOrmTimeouts } from '../shared/pg-advice.ts';
 import { pgUrl } from '../shared/connection-urls.ts';
 import { knex as misses } from '../misses/builders.ts';
@@ -101,14 +103,7 @@ export default {
           path: 'timeout', at: 'call', form: 'duration', unit: 'ms', coverage: 'attempt', off: [0],
           evidence: [{ kind: 'proven', result: 'lab/results/knex.json#deadlines.query.options[timeout]' }],
         },
-        {
-          path: 'connection.statement_timeout', at: 'client', form: 'duration', unit: 'ms', coverage: 'attempt', off: [0, false], enforcedBy: 'server',
-          evidence: [{ kind: 'proven', result: 'lab/results/knex.json#deadlines.query.options[connection.statement_timeout]' }],
-        },
-        {
-          path: 'connection.query_timeout', at: 'client', form: 'duration', unit: 'ms', coverage: 'attempt', off: [0, false],
-          evidence: [{ kind: 'proven', result: 'lab/results/knex.json#deadlines.query.options[connection.query_timeout]' }],
-        },
+        ...driverOptions(pg.deadlines.query, 'connection.'),
         {
           path: 'acquireConnectionTimeout', at: 'client', form: 'duration', unit: 'ms', coverage: 'connect',
           evidence: [{ kind: 'proven', result: 'lab/results/knex.json#deadlines.query.options[acquireConnectionTimeout]' }],
@@ -119,11 +114,6 @@ export default {
             { kind: 'proven', result: 'lab/results/knex.json#deadlines.query.options[pool.acquireTimeoutMillis]' },
             { kind: 'source', version: '3.3.0', file: 'lib/client.js', says: 'of it and acquireConnectionTimeout the smaller one holds' },
           ],
-        },
-        {
-          path: 'connection.connectionTimeoutMillis', at: 'client', form: 'duration', unit: 'ms', coverage: 'connect',
-          off: [0],
-          evidence: [{ kind: 'proven', result: 'lab/results/knex.json#deadlines.query.options[connection.connectionTimeoutMillis]' }],
         },
       ],
       ...serverAdvice((options) => `set \`connection: { ${options} }\` for PostgreSQL`, 'connection.'),

@@ -49,6 +49,7 @@ export default {
       whenOff: 'only the fetch underneath ends it, in Node after 300 s',
       fix: 'set `timeout: 5000` in the options',
       suggest: { option: 'timeout', value: 'ms', argument: 1 },
+      whenBodyReadLater: { fix: 'add `signal: AbortSignal.timeout(5000)` to this call' },
     },
   },
   retries: {
@@ -61,5 +62,5 @@ export default {
       ],
     },
   },
-  notes: ['timeout bounds one attempt with its body, totalTimeout the call with its retries.'],
+  notes: ['timeout bounds one attempt, totalTimeout the call with its retries. They cover the body only in a shortcut such as ky(url).json().'],
 } as const satisfies LibraryFacts;

@@ -1,16 +1,12 @@
 import mikroOrm from './mikro-orm.ts';
 import pg from './pg.ts';
 import type { LibraryFacts } from '../schema.ts';
+import { driverOptions } from '../shared/driver-options.ts';
 import { mysqlVariant, pgDefaults, pooledOrmAdvice } from '../shared/pg-advice.ts';
 
 const { kinds } = mikroOrm;
 const read = kinds.em.members.find;
 const reads = { countBy: read, stream: { ...read, stream: true } } as const;
-const [queryTimeout, statementTimeout, , connectTimeout] = pg.deadlines.query.options;
-
-function proven(path: string) {
-  return { path, evidence: [{ kind: 'proven', result: `lab/results/mikro-orm-7.json#deadlines.query.options[${path}]` }] } as const;
-}
 
 export default {
   ...mikroOrm,
@@ -32,11 +28,7 @@ export default {
         says: 'it has no timeout of its own, and neither have the drivers beneath it',
         evidence: [{ kind: 'proven', result: 'lab/results/mikro-orm-7.json#deadlines.query.byDefault' }],
       },
-      options: [
-        { ...queryTimeout, at: 'client', ...proven('driverOptions.query_timeout') },
-        { ...statementTimeout, ...proven('driverOptions.statement_timeout') },
-        { ...connectTimeout, ...proven('driverOptions.connectionTimeoutMillis') },
-      ],
+      options: driverOptions(pg.deadlines.query, 'driverOptions.'),
       ...pooledOrmAdvice((options) => `set \`driverOptions: { ${options} }\` for PostgreSQL`, 'driverOptions.', [mysqlVariant]),
       processDefaults: pgDefaults,
     },

@@ -1,4 +1,6 @@
+import pg from './pg.ts';
 import type { LibraryFacts } from '../schema.ts';
+import { driverOptions } from '../shared/driver-options.ts';
 import { mysqlVariant, pgDefaults, serverAdvice } from '../shared/pg-advice.ts';
 import { finders } from '../shared/finders.ts';
 import { mikroOrm as misses } from '../misses/orms.ts';
@@ -75,14 +77,9 @@ export default {
         ],
       },
       options: [
-        {
-          path: 'driverOptions.connection.query_timeout', at: 'client', form: 'duration', unit: 'ms', coverage: 'attempt', off: [0, false],
-          evidence: [{ kind: 'source', version: '6.6.16', file: '@mikro-orm/knex/AbstractSqlConnection.js', says: 'driverOptions are merged into the options of knex' }],
-        },
-        {
-          path: 'driverOptions.connection.statement_timeout', at: 'client', form: 'duration', unit: 'ms', coverage: 'attempt', off: [0, false], enforcedBy: 'server',
-          evidence: [{ kind: 'source', version: '6.6.16', file: '@mikro-orm/knex/AbstractSqlConnection.js', says: 'driverOptions are merged into the options of knex' }],
-        },
+        ...driverOptions(pg.deadlines.query, 'driverOptions.connection.', [
+          { kind: 'source', version: '6.6.16', file: '@mikro-orm/knex/AbstractSqlConnection.js', says: 'driverOptions are merged into the options of knex' },
+        ]),
         {
           path: 'driverOptions', at: 'client', form: 'agent', coverage: 'attempt',
           evidence: [{ kind: 'source', version: '6.6.16', file: '@mikro-orm/knex/AbstractSqlConnection.js', says: 'a knex client given here is used as it is' }],

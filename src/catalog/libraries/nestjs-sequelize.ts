@@ -1,10 +1,11 @@
 import sequelize from './sequelize.ts';
+import pg from './pg.ts';
 import type { LibraryFacts } from '../schema.ts';
+import { driverOptions } from '../shared/driver-options.ts';
 import { mysqlVariant, pgDefaults, pgTimeouts } from '../shared/pg-advice.ts';
 import { suppressAfterRace } from '../shared/timer-race.ts';
 
 const { query } = sequelize.deadlines;
-const [queryTimeout, statementTimeout] = query.options;
 
 export default {
   id: 'nestjs-sequelize',
@@ -32,8 +33,7 @@ export default {
     factory: {
       byDefault: query.byDefault,
       options: [
-        { ...queryTimeout, path: 'useFactory().dialectOptions.query_timeout' },
-        { ...statementTimeout, path: 'useFactory().dialectOptions.statement_timeout' },
+        ...driverOptions(pg.deadlines.query, 'useFactory().dialectOptions.'),
         {
           path: 'useClass', at: 'client', form: 'function', coverage: 'attempt',
           evidence: [{ kind: 'source', version: '12.0.0', file: 'dist/sequelize-core.module.js', says: 'createSequelizeOptions() returns the options' }],

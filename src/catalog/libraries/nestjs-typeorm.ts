@@ -1,11 +1,12 @@
 import typeorm, { measured, mysqlAdvice } from './typeorm.ts';
+import pg from './pg.ts';
 import type { LibraryFacts } from '../schema.ts';
+import { driverOptions } from '../shared/driver-options.ts';
 import { mysqlVariant, pgDefaults, pooledOrmAdvice } from '../shared/pg-advice.ts';
 import { suppressAfterRace } from '../shared/timer-race.ts';
 import { pgUrl } from '../shared/connection-urls.ts';
 
 const { query, mysql } = typeorm.deadlines;
-const [queryTimeout, statementTimeout] = query.options;
 const [mysqlTimeout] = mysql.options;
 const factory = { is: 'client', returns: 'dataSource', options: [0], deadline: 'factory', url: { option: 'useFactory().url', carriesOptions: true } } as const;
 const asClass = {
@@ -41,14 +42,13 @@ export default {
     mysql: { ...mysql, variants: mysql.variants.map(suppressAfterRace) },
     mysqlFactory: {
       byDefault: mysql.byDefault,
-      options: [{ ...mysqlTimeout, path: 'useFactory().maxQueryExecutionTime', requires: { path: 'useFactory().enableQueryTimeout', equals: true } }],
+      options: driverOptions({ options: [mysqlTimeout] }, 'useFactory().'),
       ...mysqlAdvice('the options that `useFactory` returns'),
     },
     factory: {
       byDefault: query.byDefault,
       options: [
-        { ...queryTimeout, path: 'useFactory().extra.query_timeout' },
-        { ...statementTimeout, path: 'useFactory().extra.statement_timeout' },
+        ...driverOptions(pg.deadlines.query, 'useFactory().extra.'),
         { path: 'useClass', ...asClass },
         { path: 'useExisting', ...asClass },
       ],

@@ -15,7 +15,7 @@ export default {
     Transporter: { instance: 'transport' },
     transport: {
       members: {
-        sendMail: { is: 'remote-call', effect: 'write', judged: 'client', delivers: 'mail' },
+        sendMail: { is: 'remote-call', effect: 'write', judged: 'client', delivers: 'mail', options: [0] },
         verify: { is: 'remote-call', effect: 'read', judged: 'client' },
       },
     },
@@ -68,6 +68,14 @@ export default {
             { kind: 'proven', result: 'lab/results/nodemailer.json#deadlines.client.options[connectionTimeout]' },
             { kind: 'source', version: '10.6.0', file: 'dist/esm/smtp-connection/index.js', says: 'connectionTimeout || CONNECTION_TIMEOUT' },
           ],
+        },
+        {
+          path: 'signal',
+          at: 'call',
+          form: 'abort-signal',
+          coverage: 'call',
+          versions: { package: 'nodemailer', range: '>=10.5.0', onlyIfCertain: true },
+          evidence: [{ kind: 'source', version: '10.5.0', file: 'dist/esm/mailer/index.js', says: 'the first version in which the signal of a message aborts sendMail' }],
         },
       ],
       fix: 'set `socketTimeout: 10000` in the options of `createTransport`',

@@ -1,5 +1,6 @@
 import pg from './pg.ts';
 import type { LibraryFacts } from '../schema.ts';
+import { driverOptions } from '../shared/driver-options.ts';
 import { pgDefaults, pooledOrmAdvice } from '../shared/pg-advice.ts';
 import { pgUrl } from '../shared/connection-urls.ts';
 
@@ -26,20 +27,7 @@ export default {
         says: 'a query on a slow or silent server waits forever, and so does a black-holed connect',
         evidence: [{ kind: 'proven', result: 'lab/results/prisma-adapter-pg.json#deadlines.query.byDefault' }],
       },
-      options: [
-        {
-          ...pg.deadlines.query.options[1],
-          evidence: [{ kind: 'proven', result: 'lab/results/prisma-adapter-pg.json#deadlines.query.options[statement_timeout]' }],
-        },
-        {
-          ...pg.deadlines.query.options[3],
-          evidence: [{ kind: 'proven', result: 'lab/results/prisma-adapter-pg.json#deadlines.query.options[connectionTimeoutMillis]' }],
-        },
-        {
-          ...pg.deadlines.query.options[0], at: 'client',
-          evidence: [{ kind: 'proven', result: 'lab/results/prisma-adapter-pg.json#deadlines.query.options[query_timeout]' }],
-        },
-      ],
+      options: driverOptions(pg.deadlines.query, ''),
       ...pooledOrmAdvice((options) => `set \`${options}\` in the options of the adapter`, ''),
       processDefaults: pgDefaults,
     },

@@ -1,4 +1,6 @@
+import pg from './pg.ts';
 import type { LibraryFacts } from '../schema.ts';
+import { driverOptions } from '../shared/driver-options.ts';
 import { clientTimeouts, mysqlVariant, pgDefaults, pgTimeouts, suggestClientTimeouts, suggestPgTimeouts } from '../shared/pg-advice.ts';
 import { timerRace } from '../shared/timer-race.ts';
 import { pgUrl } from '../shared/connection-urls.ts';
@@ -103,25 +105,13 @@ export default {
         ],
       },
       options: [
-        {
-          path: 'dialectOptions.query_timeout', at: 'client', form: 'duration', unit: 'ms', coverage: 'attempt', off: [0, false],
-          evidence: [{ kind: 'proven', result: 'lab/results/sequelize.json#deadlines.query.options[dialectOptions.query_timeout]' }],
-        },
-        {
-          path: 'dialectOptions.statement_timeout', at: 'client', form: 'duration', unit: 'ms', coverage: 'attempt', off: [0, false], enforcedBy: 'server',
-          evidence: [{ kind: 'proven', result: 'lab/results/sequelize.json#deadlines.query.options[dialectOptions.statement_timeout]' }],
-        },
+        ...driverOptions(pg.deadlines.query, 'dialectOptions.'),
         {
           path: 'dialectOptions.options.requestTimeout', at: 'client', form: 'duration', unit: 'ms', coverage: 'attempt', off: [0],
           evidence: [
             { kind: 'source', version: '6.37.8', file: 'lib/dialects/mssql/connection-manager.js', says: 'dialectOptions.options go to tedious' },
             { kind: 'source', version: '19.2.2', file: 'tedious/lib/connection.js', says: 'createRequestTimer makes none for 0' },
           ],
-        },
-        {
-          path: 'dialectOptions.connectionTimeoutMillis', at: 'client', form: 'duration', unit: 'ms', coverage: 'connect',
-          off: [0],
-          evidence: [{ kind: 'proven', result: 'lab/results/sequelize.json#deadlines.query.options[dialectOptions.connectionTimeoutMillis]' }],
         },
         {
           path: 'pool.acquire', at: 'client', form: 'duration', unit: 'ms', coverage: 'connect',

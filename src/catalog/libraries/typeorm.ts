@@ -1,4 +1,6 @@
+import pg from './pg.ts';
 import type { LibraryFacts } from '../schema.ts';
+import { driverOptions } from '../shared/driver-options.ts';
 import { pgDefaults, pooledOrmAdvice } from '../shared/pg-advice.ts';
 import { timerRace } from '../shared/timer-race.ts';
 import { pgUrl } from '../shared/connection-urls.ts';
@@ -49,14 +51,7 @@ const waits = {
     evidence: [{ kind: 'proven', result: 'lab/results/typeorm.json#deadlines.query.byDefault' }],
   },
   options: [
-    {
-      path: 'extra.query_timeout', at: 'client', form: 'duration', unit: 'ms', coverage: 'attempt', off: [0, false],
-      evidence: [{ kind: 'proven', result: 'lab/results/typeorm.json#deadlines.query.options[extra.query_timeout]' }],
-    },
-    {
-      path: 'extra.statement_timeout', at: 'client', form: 'duration', unit: 'ms', coverage: 'attempt', off: [0, false], enforcedBy: 'server',
-      evidence: [{ kind: 'proven', result: 'lab/results/typeorm.json#deadlines.query.options[extra.statement_timeout]' }],
-    },
+    ...driverOptions(pg.deadlines.query, 'extra.'),
     {
       path: 'connectTimeoutMS', at: 'client', form: 'duration', unit: 'ms', coverage: 'connect',
       off: [0],

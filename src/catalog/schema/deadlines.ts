@@ -139,6 +139,8 @@ export interface DeadlineFacts extends Advice {
   readonly forWrites?: Advice & { readonly unless: Condition };
   /** Advice for a client that is shown to run no transaction. */
   readonly withoutTransactions?: Advice;
+  /** The durations cover the body only where the call itself reads it. This is the advice if the code reads it from the response. */
+  readonly whenBodyReadLater?: Advice;
   /** The advice is one setting for the whole process, so it fixes all calls at once. */
   readonly setOnce?: true;
   /** With this client option, neither the default nor any timeout option is enforced. */

@@ -11,5 +11,7 @@ export interface UrlTimeouts {
    * `statement_timeout`. `variable` is the environment variable that can replace the parameter.
    */
   readonly session?: { readonly parameter: string; readonly setting: string; readonly variable: string };
+  /** For an ORM with several drivers: the facts that replace these, by the client's key in `deadlines`. */
+  readonly byDriver?: Readonly<Record<string, UrlTimeouts>>;
   readonly evidence: readonly Evidence[];
 }

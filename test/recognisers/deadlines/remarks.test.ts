@@ -73,8 +73,8 @@ describe('Redis connections that run blocking commands', () => {
 });
 
 describe('the advice for an SQS client', () => {
-  it('suggests a 30 s socket timeout to allow for long polling', () => {
+  it('suggests a 30 s signal to allow for long polling', () => {
     const text = `import { SQSClient, SendMessageCommand } from '@aws-sdk/client-sqs'; const queues = new SQSClient({}); export const send = (MessageBody: string) => queues.send(new SendMessageCommand({ QueueUrl: 'q', MessageBody }));`;
-    expect(sitesOf(programOf({ 'a.ts': text }), 'a.ts').deadlines[0]?.remedy.fix).toContain('socketTimeout: 30000');
+    expect(sitesOf(programOf({ 'a.ts': text }), 'a.ts').deadlines[0]?.remedy.fix).toContain('AbortSignal.timeout(30000)');
   });
 });

@@ -26,7 +26,7 @@ test.each<[string, string, string]>([
   [
     'forwarded options',
     `const get = (url: string, init: RequestInit) => fetch(url, init); get('x', {}); get('y', { signal: AbortSignal.timeout(900) });`,
-    'pass `signal: AbortSignal.timeout(5000)` in the options, through the second argument of `get`',
+    'add `signal: AbortSignal.timeout(5000)` to this call, through the second argument of `get`',
   ],
 ])('the advice for a caller names %s', (_, text, fix) => {
   expect(fixOf(text)).toBe(fix);

@@ -31,7 +31,8 @@ import { calleeName } from '../../../link/values/name.ts';
 import type { Program } from '../../../link/values/program.ts';
 import { refKeys } from '../../../link/values/ref-keys.ts';
 import { lendsConnections, returnsSingleConnection } from '../clients/held-connections.ts';
-import { usesOfClient } from '../clients/uses.ts';
+import { readsBodyLater } from '../clients/late-body-reads.ts';
+import { expandAdopter, usesOfClient } from '../clients/uses.ts';
 import { isRemote } from '../model/callees.ts';
 import { runsNoTransaction } from './client-escapes.ts';
 import { isStreamed } from './streamed-responses.ts';
@@ -62,7 +63,7 @@ function chooseAdvice(program: Program, facts: DeadlineFacts, ref: CallRef): Adv
   if (facts.onHeldConnection && callsAt(program, ref).some((call) => returnsSingleConnection(program, call))) return facts.onHeldConnection;
   if (facts.forWrites && repeatsWrite(program, facts, ref, callee)) return facts.forWrites;
   if (facts.withoutTransactions && callee.operation.is === 'client' && runsNoTransaction(program, ref)) return facts.withoutTransactions;
-  const advice = variant ?? facts;
+  const advice = (readsBodyLater(program, facts, ref) ? facts.whenBodyReadLater : variant) ?? facts;
   if (callee.library.category !== 'http') return advice;
   // A client's timeout must suit the slowest of its requests.
   const uses = callee.operation.is === 'remote-call' ? [] : usesOfClient(program, ref.unit, ref.call);
@@ -71,7 +72,12 @@ function chooseAdvice(program: Program, facts: DeadlineFacts, ref: CallRef): Adv
 }
 
 function callsAt(program: Program, ref: CallRef): readonly CallRef[] {
-  return [ref, ...usesOfClient(program, ref.unit, ref.call).map((use) => use.ref)];
+  return [
+    ref,
+    ...usesOfClient(program, ref.unit, ref.call)
+      .flatMap((use) => expandAdopter(program, use))
+      .map((use) => use.ref),
+  ];
 }
 
 /** Whether the client retries, and sends a request that may take effect twice. A limit on the whole call does not suit transfers. */

@@ -8,9 +8,12 @@ import { creationOptions, optionAt } from '../../../link/values/option-path.ts';
 import type { Program } from '../../../link/values/program.ts';
 import { usesOfClient } from '../clients/uses.ts';
 import { clientCreatedAt, clientOf, type Client } from '../model/client.ts';
+import { adviceAt } from './advice.ts';
 
 /** `ref` is a client's construction, or a request on that client. */
-export function callTimingAt(program: Program, { attempts, lateTimer, longPoll }: DeadlineFacts, ref: CallRef): CallTiming {
+export function callTimingAt(program: Program, facts: DeadlineFacts, ref: CallRef): CallTiming {
+  const limitsWholeCall = facts.forWrites !== undefined && adviceAt(program, facts, ref) === facts.forWrites;
+  const { attempts, lateTimer, longPoll } = limitsWholeCall ? { ...facts, attempts: 1, lateTimer: undefined } : facts;
   const callee = attempts === undefined && longPoll === undefined ? undefined : libraryCalleeOf(program, ref);
   const client = callee && (clientCreatedAt(ref, callee) ?? clientOf(program, callee.on));
   const count = attempts === 'configured' ? client && attemptsOf(program, client) : attempts;

@@ -22,11 +22,10 @@ export function remedyFor(program: Program, facts: DeadlineFacts, ref: CallRef, 
     .find(({ operation }) => operation.options === positions);
   const changes = suggest && callee && planTimeout(program, ref, callee.operation, suggest, advisedMs(fix));
   const edit = suggest?.together === undefined && changes !== undefined ? asSingleInsertion(changes) : undefined;
-  const timing = callTimingAt(program, facts, ref);
   return {
     ...withoutEdit(advice),
     ...(callee && { fix: withConfigPosition(program, ref, callee.operation, advice) }),
-    ...(advice === facts.forWrites ? { attempts: 1, ...(timing.waitMs && { waitMs: timing.waitMs }) } : timing),
+    ...callTimingAt(program, facts, ref),
     ...(changes && { changes, editForm: editFormAt(program, facts, ref) }),
     ...(edit && { edit }),
   };

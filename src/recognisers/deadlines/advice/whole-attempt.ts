@@ -1,6 +1,7 @@
 /** Advice for partial timeouts, which limit only connecting, waiting for headers or idling. A slow response can outlast them. */
 import { ORDINARY_MS, timerRace } from '../../../catalog/index.ts';
 import type { Coverage, DeadlineFacts } from '../../../catalog/schema.ts';
+import { versionSatisfies } from '../../../link/bind/version-range.ts';
 import type { Deadline, DeadlineSite } from '../../../link/program-facts.ts';
 import type { CallRef } from '../../../link/values/abstract.ts';
 import { lastSegment } from '../../../link/values/name.ts';
@@ -25,7 +26,13 @@ export function wholeAttemptAdvice(
   const advised = facts.options.filter(({ path }) => words.includes(lastSegment(path)));
   if (advised.length === 0 || advised.some(({ coverage }) => !PARTIAL_COVERAGES.has(coverage))) return {};
   const signal = facts.options.find(
-    ({ form, at, coverage }) => form === 'abort-signal' && at !== 'client' && !PARTIAL_COVERAGES.has(coverage),
+    ({ form, at, coverage, versions }) =>
+      form === 'abort-signal' &&
+      at !== 'client' &&
+      !PARTIAL_COVERAGES.has(coverage) &&
+      (versions?.onlyIfCertain !== true ||
+        versions.package === undefined ||
+        versionSatisfies(program.binder.packageVersion(ref.unit.path, versions.package), versions.range) === 'yes'),
   );
   if (signal !== undefined)
     return { wholeAttemptFix: `pass \`AbortSignal.timeout(${ORDINARY_MS})\` as the \`${signal.path}\` of each call` };

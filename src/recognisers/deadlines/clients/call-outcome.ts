@@ -20,6 +20,7 @@ import { proxyOutcome } from '../timers/deadline-proxies.ts';
 import { unlessMistimed } from '../timers/mistimed.ts';
 import { destroysOnTimeout } from '../timers/timeout-listeners.ts';
 import { clientOutcome } from './client-outcome.ts';
+import { readsBodyLater, untilHeaders } from './late-body-reads.ts';
 
 /**
  * The timeout of a call, taken from a race or timeout helper around it, then its options, then its client. `absent` means that the
@@ -33,6 +34,16 @@ export function callOutcome(program: Program, ref: CallRef, callee: RemoteCallee
 
 /** The timeout that is configured on the call or its client, ignoring any bound around the call. */
 export function configuredOutcome(program: Program, ref: CallRef, callee: RemoteCallee): Outcome {
+  const facts = deadlineFacts(callee.library, callee.operation);
+  const outcome = ownOrInheritedOutcome(program, ref, callee);
+  if (facts === undefined || !readsBodyLater(program, facts, ref)) return outcome;
+  const signals = { ...facts, options: facts.options.filter(({ form }) => form === 'abort-signal') };
+  const options = optionsIncludingUnresolved(program, ref, callee.operation.options ?? []);
+  const bySignal = optionsOutcome(program, signals, { place: 'call', options, call: ref, library: callee.library });
+  return bySignal.kind === 'set' ? outcome : untilHeaders(facts, outcome);
+}
+
+function ownOrInheritedOutcome(program: Program, ref: CallRef, callee: RemoteCallee): Outcome {
   const client = clientOf(program, callee.on);
   const perCall = perCallOutcome(program, ref, callee, client);
   if (perCall.kind === 'absent' || perCall.kind === 'partial') return withInherited(perCall, receiverOutcome(program, ref, callee, client));

@@ -60,6 +60,15 @@ export function usesOfInstance(program: Program, unit: FileUnit, creation: CallR
   );
 }
 
+/** Replaces the use of `link` in `new ApolloClient({ link })` with the queries on that client, and likewise for a document client of AWS. */
+export function expandAdopter(program: Program, use: ClientUse): readonly ClientUse[] {
+  const takesLimitOnCalls = callees(program, use.ref).some(
+    (callee) => callee.is === 'operation' && deadlineFacts(callee.library, callee.operation)?.forWrites !== undefined,
+  );
+  const uses = (use.ref.call.construct || takesLimitOnCalls) && !use.bounded ? usesOfClient(program, use.ref.unit, use.ref.call) : [];
+  return uses.length === 0 ? [use] : uses;
+}
+
 /** The uses of all clients in one file. */
 export function clientUsesIn(program: Program, unit: FileUnit): readonly UseEntry[] {
   const resolved = callsTo(program, unit, 'operation').flatMap((call) => libraryCallUses(program, { unit, call }));

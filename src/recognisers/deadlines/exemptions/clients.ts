@@ -3,7 +3,7 @@ import type { DeadlineFacts } from '../../../catalog/schema.ts';
 import type { Deadline } from '../../../link/program-facts.ts';
 import type { Program } from '../../../link/values/program.ts';
 import { deadlineFromUses } from '../clients/per-call-timeouts.ts';
-import { usesOfClient, type ClientUse } from '../clients/uses.ts';
+import { expandAdopter, type ClientUse } from '../clients/uses.ts';
 import type { Client } from '../model/client.ts';
 import { areMethodsReplaced, isTimeoutAddedToOptions, fileSetsSessionTimeout, setIndirectly } from '../options/indirect-options.ts';
 import { readsTimeoutFromSettings } from '../wrappers/configuration-setters.ts';
@@ -39,10 +39,4 @@ function exemptionByUses(program: Program, uses: readonly ClientUse[]): Deadline
     uses.length > 0 &&
     uses.every(({ bounded, blocking, ref }) => bounded || blocking || (!ref.call.construct && isRacedByCallers(program, ref)));
   return deadlineFromUses(withCallerTimeouts(program, uses)) ?? (isRaced ? racedByCallers : undefined);
-}
-
-/** Replaces the use of `link` in `new ApolloClient({ link })` with the queries on that Apollo client. */
-export function expandAdopter(program: Program, use: ClientUse): readonly ClientUse[] {
-  const uses = use.ref.call.construct && !use.bounded ? usesOfClient(program, use.ref.unit, use.ref.call) : [];
-  return uses.length === 0 ? [use] : uses;
 }

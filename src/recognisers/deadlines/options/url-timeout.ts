@@ -15,10 +15,11 @@ export function unknownIfLocal(urls: readonly UrlText[]): Outcome | undefined {
 }
 
 /** Combines the timeouts of all URLs that the client may use. Undefined if any of them cannot be read. */
-export function timeoutInUrls(program: Program, { value, creation }: Client, urls: readonly UrlText[]): Outcome | undefined {
+export function timeoutInUrls(program: Program, { value, creation, operation }: Client, urls: readonly UrlText[]): Outcome | undefined {
   const local = unknownIfLocal(urls);
   if (local !== undefined) return local;
-  const facts = value.library.urlTimeouts;
+  const { urlTimeouts } = value.library;
+  const facts = (operation.is === 'client' ? urlTimeouts?.byDriver?.[operation.deadline ?? ''] : undefined) ?? urlTimeouts;
   if (facts === undefined) return undefined;
   const outcomes = urls.map((url) => timeoutIn(url, facts));
   if (!outcomes.every((outcome) => outcome !== undefined)) return undefined;
