@@ -80,7 +80,7 @@ function callsAt(program: Program, ref: CallRef): readonly CallRef[] {
   ];
 }
 
-/** Whether the client retries, and sends a request that may take effect twice. A limit on the whole call does not suit transfers. */
+/** Whether the client retries, and writes: even an update may add to a value. A limit on the whole call does not suit transfers. */
 function repeatsWrite(
   program: Program,
   { forWrites, transferClients }: DeadlineFacts,
@@ -90,7 +90,7 @@ function repeatsWrite(
   if (forWrites === undefined || transferClients?.includes(name) === true) return false;
   if (meetsCatalogCondition(program, ref, operation, forWrites.unless)) return false;
   return callsAt(program, ref).some((call) =>
-    callees(program, call).some((callee) => isRemote(callee) && !['read', 'idempotent'].includes(effectOf(program, call, callee))),
+    callees(program, call).some((callee) => isRemote(callee) && effectOf(program, call, callee) !== 'read'),
   );
 }
 

@@ -18,5 +18,6 @@ function someBaseDelay(config: RetryConfig, matches: (ref: Ref, iteration: Itera
   const { base, constant } = config.facts.delay;
   return [base, constant]
     .flatMap((path) => readOption(config, path).written)
-    .some(({ ref }) => ref !== undefined && matches(ref, { unit: ref.unit, parameters: new Map() }));
+    .map(({ ref, value }) => ref ?? (value.is === 'computed' ? value.ref : undefined))
+    .some((ref) => ref !== undefined && matches(ref, { unit: ref.unit, parameters: new Map() }));
 }
