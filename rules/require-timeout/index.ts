@@ -115,10 +115,15 @@ function judgeDeadline(site: DeadlineSite, options: Options): SiteVerdict<Messag
     case 'not-applicable':
       return notApplicable(location, EXEMPTIONS[deadline.why]);
     case 'none':
-      return judgeNone(site, deadline, options);
+      return deadline.isExpired ? judgeExpired(site, deadline) : judgeNone(site, deadline, options);
     default:
       return judgeLimit(site, deadline, options);
   }
+}
+
+function judgeExpired(site: DeadlineSite, { at = site.location }: NoDeadline): SiteVerdict<MessageId> {
+  const data = { callee: site.callee, library: site.library.title, signal: `${at.path}:${at.start.line}` };
+  return breaks(site.location, 'expiredSignal', data, { related: relatedOf(site, at) });
 }
 
 function judgeUnresolvedClient({ location, callee, module }: UnseenClient, { ignore }: Options): SiteVerdict<MessageId> {

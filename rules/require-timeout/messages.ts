@@ -10,6 +10,7 @@ export type MessageId =
   | 'disabled'
   | 'connectOnly'
   | 'signalWithoutTimer'
+  | 'expiredSignal'
   | 'noEffect'
   | 'collectedSignal'
   | 'ignoredDispatcher'
@@ -69,6 +70,11 @@ export const messages: Readonly<Record<MessageId, Message>> = {
     what: '`{callee}` has an abort signal, but no timer aborts it.',
     why: 'If the server stops responding, the call hangs until something cancels it.',
     fix: '{advice}',
+  },
+  expiredSignal: {
+    what: '`{callee}` uses a timeout signal that starts once, when its module loads.',
+    why: 'After that time has passed, every call fails at once.',
+    fix: 'Move the `AbortSignal.timeout` from {signal} into this call, so that each call gets a new signal.',
   },
   noEffect: {
     what: '`{callee}` has no working timeout: `{says}` does not limit the wait.',

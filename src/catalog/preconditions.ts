@@ -1,7 +1,10 @@
 /** What must hold before a timeout is added. An edit with an unmet precondition is applied only by `fix --unsafe`. */
 import type { Advice, Category, LibraryFacts, Note, Precondition } from './schema.ts';
 
-/** The note for each unmet precondition, as messages, suggestions and `fix` show it. The most serious come first. */
+/**
+ * The note for each unmet precondition, the most serious first. Each ends in an action. One that is always about other code has a
+ * `{place}` and perhaps a `{name}`, which `preconditionNote` fills in.
+ */
 export const preconditionNotes: Readonly<Record<Precondition, Note>> = {
   'no-idle-transaction': {
     tag: 'idle transaction',
@@ -15,15 +18,19 @@ export const preconditionNotes: Readonly<Record<Precondition, Note>> = {
   },
   'no-keyless-payment': {
     tag: 'payment',
-    text: "A timed-out payment may still complete: exceed the provider's own limit, and check before you retry or refund.",
+    text: 'A timed-out payment may still go through, so wait longer than the provider does, and fetch its status before you retry or refund.',
+  },
+  'no-resent-write': {
+    tag: 'resent write',
+    text: 'A timed-out write may still complete, and {name}, so turn off its retries for writes or make them safe to repeat.',
   },
   'no-repeated-write': {
     tag: 'retried write',
-    text: 'A timed-out write may still complete and is then sent again, so give it an idempotency key.',
+    text: 'A timed-out write may still complete and is then sent again by the retry at {place}, so give it an idempotency key.',
   },
   'no-compensation': {
     tag: 'compensation',
-    text: 'A timed-out write may still complete, so check its outcome before the failure triggers another write.',
+    text: 'A timed-out write may still complete, so look up its outcome before {name} at {place} makes another write.',
   },
   'no-created-id': {
     tag: 'created id',
@@ -35,54 +42,101 @@ export const preconditionNotes: Readonly<Record<Precondition, Note>> = {
   },
   'handled-error': {
     tag: 'unhandled error',
-    text: 'The timeout error may end the process or be lost, so handle it here or in every caller.',
+    text: 'Nothing catches the error at {place} and a timeout may end the process, so catch it there first.',
+  },
+  'catching-handler': {
+    tag: 'async handler',
+    text: 'This version of {name} does not catch the errors of the handler at {place} and a timeout may end the process, so wrap its body in `try`/`catch`.',
+  },
+  'checked-callback': {
+    tag: 'ignored error',
+    text: 'The callback at {place} goes on after an error, which hides a timeout or may end the process, so test the error first and return.',
+  },
+  'heard-error': {
+    tag: 'no listener',
+    text: "The request at {place} has no `'error'` listener and a timeout may end the process, so add one first.",
+  },
+  'no-exit': {
+    tag: 'exit',
+    text: 'A timeout may end the process through {name} at {place}, so handle it before that unless the exit is intended.',
   },
   'no-shared-client': {
     tag: 'shared client',
-    text: 'A package that receives this client may block on it or crash on a timeout; if so, give it a separate client.',
+    text: 'A package that receives this client may block on it or crash on a timeout, so give it a separate client.',
   },
   'no-keyless-write': { tag: 'write', text: 'A timed-out write may still complete, so check its outcome before you retry or undo it.' },
-  'read-only-post': { tag: 'POST', text: 'If the POST does more than read, it may still take effect after a timeout.' },
+  'read-only-post': {
+    tag: 'POST',
+    text: 'A POST that does more than read may still take effect after a timeout, so check that before you retry it.',
+  },
   'known-requests': {
     tag: 'unseen requests',
-    text: "This client's requests could not be followed, and a timed-out write may still complete.",
+    text: "This client's requests could not be followed, so check for writes, which may still complete after a timeout.",
+  },
+  'known-reaction': {
+    tag: 'unseen reaction',
+    text: 'The handling of a failure could not be followed, so check that it does not undo a write that may still complete.',
   },
   'no-stored-promise': {
     tag: 'stored promise',
-    text: 'The promise is stored, so clear it on failure, or one timeout fails later calls too.',
+    text: 'The promise is stored at {place}, so clear it there on failure, or one timeout fails later calls too.',
   },
   'no-skipped-cleanup': {
     tag: 'skipped cleanup',
-    text: 'A timeout would skip a release or leave an outer variable set, so undo that on failure too.',
+    text: 'A timeout would skip {name} at {place}, so run that on failure too, as in a `finally`.',
   },
-  'guarded-response': { tag: 'no response', text: 'A handler reads `error.response`, which a timeout lacks, so test it first.' },
-  'no-cancelled-write': { tag: 'cancelled write', text: 'The signal can cancel a write that must follow the work before it.' },
-  'no-idle-connection': { tag: 'idle connection', text: 'A socket timeout may also close a healthy idle connection.' },
+  'no-state-left': { tag: 'state left', text: 'A timeout would leave {name} as it is set at {place}, so undo that on failure.' },
+  'no-body-fallback': {
+    tag: 'body fallback',
+    text: "The fallback at {place} hides a timeout during the body, so rethrow there if the signal's `aborted` is true.",
+  },
+  'prompt-body-read': {
+    tag: 'late read',
+    text: 'The signal also aborts a reply that has arrived, so read the body before the `await` at {place}.',
+  },
+  'guarded-response': {
+    tag: 'no response',
+    text: 'The handler at {place} reads `error.response`, which a timeout lacks, so test it first.',
+  },
+  'no-cancelled-write': {
+    tag: 'cancelled write',
+    text: 'The signal can cancel a write, so check that the work before it can stand alone.',
+  },
+  'no-idle-connection': {
+    tag: 'idle connection',
+    text: 'A socket timeout may also close a healthy idle connection, so set it above the longest pause.',
+  },
   'small-payloads': { tag: 'transfer', text: 'A timeout can cut a healthy upload, download or stream, so allow for the largest.' },
-  'no-upload': { tag: 'upload', text: 'A timeout can cut a healthy upload.' },
-  'no-download': { tag: 'download', text: 'A timeout can cut a healthy download.' },
-  'no-stream': { tag: 'stream', text: 'A timeout can cut a healthy stream.' },
-  'no-long-poll': { tag: 'long poll', text: 'A timeout can cut a long poll.' },
-  'no-remote-job': { tag: 'slow', text: 'The call may wait for a long job, which a short timeout would cut.' },
-  'no-blocking-command': { tag: 'blocking', text: 'A timeout can cut a blocking command or subscription.' },
-  'no-long-statement': { tag: 'long statement', text: 'A timeout can cut a migration, a bulk statement or a wait for a lock.' },
+  'no-upload': { tag: 'upload', text: 'A timeout can cut a healthy upload, so allow for the largest.' },
+  'no-download': { tag: 'download', text: 'A timeout can cut a healthy download, so allow for the largest.' },
+  'no-stream': { tag: 'stream', text: 'A timeout can cut a healthy stream, so allow for the longest.' },
+  'no-long-poll': { tag: 'long poll', text: 'A timeout can cut a long poll, so set it above the wait that the request asks for.' },
+  'no-remote-job': { tag: 'slow', text: 'The call may wait for a long job, so allow for the slowest.' },
+  'no-blocking-command': {
+    tag: 'blocking',
+    text: 'A timeout can cut a blocking command or subscription, so give that its own connection.',
+  },
+  'no-long-statement': {
+    tag: 'long statement',
+    text: 'A timeout can cut a migration, a bulk statement or a wait for a lock, so run those on a client with a longer one.',
+  },
   'timeout-signal': {
     tag: 'node version',
     text: "This package's Node.js or types may lack `AbortSignal.timeout`; upgrade them, or abort a controller from a timer.",
   },
-  'no-error-filter': {
-    tag: 'error type',
-    text: "A handler selects errors by type, so check that it covers timeouts, such as a signal's `TimeoutError`.",
+  'no-error-filter': { tag: 'error type', text: 'The handler at {place} selects errors by type, so check that it covers {name}.' },
+  'no-start-up': {
+    tag: 'start-up code',
+    text: 'This may run at start-up ({place}), so check that the service still starts after a timeout.',
   },
-  'no-start-up': { tag: 'start-up code', text: 'This may run at start-up, where one timeout can keep the service from starting.' },
   'no-background-work': {
     tag: 'background work',
-    text: 'This may run in a timer, a listener or an endless loop, which one timeout can stop for good.',
+    text: 'This may run outside a request ({place}), so check that the work goes on after an error.',
   },
-  'known-callers': { tag: 'unseen callers', text: 'Some callers could not be followed, so a timeout may fail more than one request.' },
+  'known-callers': { tag: 'unseen callers', text: 'Some callers could not be followed, so check that a timeout fails only one request.' },
   'catching-framework': {
     tag: 'unguarded handler',
-    text: 'The handler may throw after a timeout, and its framework is not known to catch that.',
+    text: 'The framework is not known to catch errors of the handler at {place}, so check that it cannot throw after a timeout.',
   },
   'known-error-path': { tag: 'error path', text: 'The timeout error could not be followed to a handler, so check that it has one.' },
   'proven-form': {
@@ -91,11 +145,19 @@ export const preconditionNotes: Readonly<Record<Precondition, Note>> = {
   },
 };
 
+/** `place` is the `path:line` of the code that the note is about, unless that is the reported call. */
+export function preconditionNote(unmet: Precondition, place?: string, name = ''): Note {
+  const note = preconditionNotes[unmet];
+  const text = note.text.replaceAll(/\{(?:place|name)\}/g, (slot) => (slot === '{name}' ? name : (place ?? 'this call')));
+  const needsPlace = place !== undefined && !note.text.includes('{place}');
+  return { ...note, text: needsPlace ? `At ${place}, ${text.charAt(0).toLowerCase()}${text.slice(1)}` : text };
+}
+
 /** Orders notes, the most serious first. A library's own come after those on lost data and crashes, and before those on slow calls. */
 export function bySeriousness(notes: readonly Note[]): readonly Note[] {
-  const order = Object.values(preconditionNotes);
-  const rank = (note: Note): number => (order.includes(note) ? order.indexOf(note) : order.indexOf(preconditionNotes['no-stored-promise']));
-  return [...new Set(notes)].sort((a, b) => rank(a) - rank(b));
+  const order = Object.values(preconditionNotes).map(({ tag }) => tag);
+  const rank = ({ tag }: Note): number => order.indexOf(order.includes(tag) ? tag : preconditionNotes['no-stored-promise'].tag);
+  return [...new Map(notes.map((note) => [note.text, note])).values()].sort((a, b) => rank(a) - rank(b));
 }
 
 const OF_REQUESTS: readonly Precondition[] = [
@@ -104,10 +166,7 @@ const OF_REQUESTS: readonly Precondition[] = [
   'no-stream',
   'no-long-poll',
   'no-remote-job',
-  'no-repeated-write',
-  'no-created-id',
   'no-keyless-write',
-  'no-compensation',
   'known-requests',
 ];
 
@@ -126,12 +185,12 @@ const BY_OPTION: Readonly<Record<string, Precondition>> = {
   statementTimeout: 'no-pooler',
 };
 
-/** The preconditions of a library's advice, most serious first. */
+/** The preconditions of a library's advice, most serious first. `no-keyless-write` stands for all those on writes. */
 export function preconditionsOf({ category }: LibraryFacts, { fix, suggest }: Advice): readonly Precondition[] {
   const ofOptions = Object.entries(BY_OPTION)
     .filter(([option]) => fix.includes(option))
     .map(([, precondition]) => precondition);
-  if (suggest === undefined) return ofOptions;
+  if (suggest === undefined) return category in BY_CATEGORY ? ofOptions : [...ofOptions, 'no-keyless-write'];
   const ofValue: readonly Precondition[] = suggest.value === 'abort-signal' ? ['timeout-signal'] : [];
   const all = [...ofOptions, ...(suggest.requires ?? []), ...(BY_CATEGORY[category] ?? OF_REQUESTS), ...ofValue];
   const exemptsStreams = suggest.value === 'call-options';

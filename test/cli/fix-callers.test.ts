@@ -8,11 +8,11 @@ import { scratch } from '../support/scratch.ts';
 
 const PLAIN = 'plain';
 const START_UP = 'at start-up';
-const BACKGROUND = 'a timer, a listener or an endless loop';
+const BACKGROUND = 'outside a request';
 const UNSEEN = 'callers could not be followed';
 const UNCAUGHT = 'not known to catch';
 const CRASH = 'may end the process';
-const CLEANUP = 'skip a release or leave an outer variable set';
+const CLEANUP = /would (?:skip|leave) .* at \w\.js:\d/;
 const RESPONSE = 'reads `error.response`';
 const STORED = 'The promise is stored';
 const WRITE = 'can cancel a write';

@@ -54,7 +54,11 @@ describe('the preconditions of an edit', () => {
     ['sent again', inFunction(`const go = () => ${POST}; for (;;) { try { return await go(); } catch { continue; } }`)],
     ['sent again', inFunction(`try { await ${POST}; } catch { setTimeout(() => f(size, uid), 100); }`)],
     ['sent again', `import again from 'p-retry';\n${inFunction(`await again(() => ${POST});`)}`],
-    ['sent again', `import again from 'axios-retry';\n${inFunction(`await ${POST};`)}\nagain(axios, { retryCondition: () => true });`],
+    [KEYLESS, `import again from 'axios-retry';\n${inFunction(`await ${POST};`)}\nagain(axios, { retryCondition: () => true });`],
+    [
+      'send it again',
+      `import again from 'axios-retry';\n${inFunction(`await ${POST};`)}\nagain(axios, { retryCondition: () => true, shouldResetTimeout: true });`,
+    ],
     ['sent again', inFunction(`for (;;) { const key = crypto.randomUUID(); try { return await ${KEYED}; } catch {} }`)],
     ['whose id you lose', inFunction(`const response = await ${POST}; return response.data.server.id;`)],
     ['whose id you lose', inFunction(`const go = () => ${POST}; return go().then(({ data }) => data.vm_id);`)],
@@ -153,7 +157,7 @@ describe('the preconditions of an edit', () => {
       'a.ts': inFunction(`await ${KEYED};`),
       'b.ts': `${AXIOS}import { f } from './a';\nconst g = (uid) => f(1, uid, uid);\nexport async function h(uid) { try { await g(uid); } catch { await ${REFUND}; } }`,
     });
-    expect((await fallacies(root, 'fix')).stdout).toMatch(/skipped +a\.ts.*triggers another write/);
+    expect((await fallacies(root, 'fix')).stdout).toMatch(/skipped +a\.ts.*`axios.post` at b\.ts:4 makes another write/);
   });
 
   it.each([
@@ -171,7 +175,7 @@ describe('the preconditions of an edit', () => {
     const config: Linter.Config = { plugins: { fallacies: plugin }, rules: { 'fallacies/require-timeout': 2 } };
     const [problem] = new Linter({ cwd }).verify(UPLOAD, config, join(cwd, 'a.js'));
     expect(problem?.message).toContain('A timeout can cut a healthy upload');
-    expect(problem?.suggestions?.[0]?.desc).toContain('Unsafe: A timeout can cut a healthy upload');
+    expect(problem?.suggestions?.[0]?.desc).toMatch(/Unsafe: .*A timeout can cut a healthy upload/);
     const [exported] = new Linter({ cwd }).verify(POOL, config, join(cwd, 'b.js'));
     expect(exported?.suggestions?.[0]?.desc).toMatch(/^Write query_timeout.*Unsafe: If this pool runs transactions/);
   });
@@ -181,7 +185,7 @@ describe('fallacies fix', () => {
   it('lists an unsafe edit, and applies it only with --unsafe', async () => {
     const root = service({ 'a.js': UPLOAD });
     const { code, stdout } = await fallacies(root, 'fix');
-    expect(stdout).toMatch(/skipped +a\.js.*needs --unsafe: A timeout can cut a healthy upload/);
+    expect(stdout).toMatch(/skipped +a\.js.*needs --unsafe: .*A timeout can cut a healthy upload/);
     expect([code, read(root, 'a.js')]).toEqual([1, UPLOAD]);
     expect((await fallacies(root, 'fix', '--unsafe')).stdout).toMatch(/fixed +a\.js.*Unsafe: /);
     expect(read(root, 'a.js')).toContain('AbortSignal.timeout');

@@ -103,7 +103,7 @@ describe('a reconnect', () => {
 });
 
 describe('the cautions of a timeout', () => {
-  it('name start-up code, but not what could not be followed', async () => {
+  it('name neither start-up code nor what could not be followed', async () => {
     const load = 'async function load() { try { return await fetch(process.env.CATALOG); } catch { return undefined; } }';
     expect((await reported(`${load} export const list = await load();`)).messages).toEqual([expect.stringContaining('at start-up')]);
     expect((await reported(`${load} export const table = wrap({ load });`)).messages).toEqual([

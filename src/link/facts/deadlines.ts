@@ -132,6 +132,8 @@ export type Deadline =
       readonly on?: 'node';
       /** Other paths to the call set a timeout. */
       readonly onSomePaths?: true;
+      /** The signal `at` starts once, when its module loads. */
+      readonly isExpired?: true;
       readonly fault?: RuntimeFault;
       readonly at?: Location;
     }

@@ -12,7 +12,7 @@ export const DOWNLOAD_WORDS = heuristic(
   [' get profile ', ' zip code '],
 );
 export const STREAM_WORDS = heuristic(/ (?:stream|streaming|sse|watch|tail) /, [' stream text '], [' upstream url ', ' watchlist ']);
-export const LONG_POLL_WORDS = heuristic(/ (?:long ?poll(?:ing)?|poll|get updates|wait) /, [' long poll '], [' waitlist ']);
+export const LONG_POLL_WORDS = heuristic(/ (?:long ?poll(?:ing)?|get updates) /, [' long poll '], [' poll order ', ' wait ']);
 export const JOB_WORDS = heuristic(
   / (?:run|execute|invoke|call|perform|dispatch) (?:\w+ )?(?:job|task|function|workflow|script|code|step|action)s? | transc(?:ode|ribe) /,
   [' run user job ', ' transcribe '],
@@ -47,7 +47,11 @@ export const JOB_PATH = heuristic(
   ['/jobs/1/run'],
   ['/runs'],
 );
-export const LONG_POLL_QUERY = heuristic(/[?&](?:timeout|wait\w*|block|follow)=/i, ['/next?timeout=30'], ['/next?page=2']);
+export const LONG_POLL_QUERY = heuristic(
+  /[?&](?:timeout|wait\w*|block|follow)=|\/(?:poll|wait)(?:\?|$)/i,
+  ['/next?timeout=30', '/jobs/1/wait'],
+  ['/next?page=2'],
+);
 
 /** An option as `path=value`. The value is empty unless it is a constant. */
 export const UPLOAD_OPTION = heuristic(
@@ -81,12 +85,6 @@ export const CREATED_ID = heuristic(
   /^(?!request|trace|correlation)(?:_?id|uuid|sid|\w*(?:_id|Id|ID))$/,
   ['id', 'orderId', 'order_id'],
   ['valid', 'requestId'],
-);
-/** An option as `path=value`. */
-export const RETRY_OPTION = heuristic(
-  /^(?:(?:retry|retries|maxRetries|retry\.limit)=(?:[1-9]|true)|retry\.methods=)/,
-  ['retry=3', 'retry.methods='],
-  ['retry.limit=0'],
 );
 /** An option as `path=value`. */
 export const KEY_OPTION = heuristic(/^[^=]*(?:idempoten|dedup|client_?token)/i, ['headers.Idempotency-Key='], ['uid=', 'mode=dedup']);

@@ -22,3 +22,4 @@ export { runsInLambda } from './sites/runtime.ts';
 export { isSlowByNature } from './advice/special-calls.ts';
 export { moduleRequests } from './nest/sites.ts';
 export { withoutTimeout } from './sites/calls-left.ts';
+export type { Resending } from './advice/resent-writes.ts';

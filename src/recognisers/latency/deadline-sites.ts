@@ -21,12 +21,12 @@ import {
   perCallOutcome,
   type RemoteCallee,
 } from '../deadlines/index.ts';
-import { implicitRetry } from '../retries/index.ts';
+import { implicitRetry, resendingOf } from '../retries/index.ts';
 import { withFunctionLimit } from './serving/function-limits.ts';
 
 /** The deadline sites of a file, computed once. */
 export const deadlinesIn = defineQuery((program: Program, unit: FileUnit): ReturnType<typeof deadlinesOf> => {
-  const { deadlines, ineffective } = deadlinesOf(program, unit, implicitRetry);
+  const { deadlines, ineffective } = deadlinesOf(program, unit, implicitRetry, resendingOf);
   return {
     deadlines: deadlines.map((site) => withFunctionLimit(program, unit, site)),
     ineffective: ineffective.map((site) => withFunctionLimit(program, unit, site)),

@@ -28,3 +28,4 @@ export { nacksIn } from './requeue/nacked.ts';
 export { removingOptionOfWorker } from './options/removed-jobs.ts';
 export { defaultJobPolicy, jobPolicies, type JobPolicy } from './options/job-policies.ts';
 export { isDetachedWithCatch, isFireAndForget } from './effects/failure-visibility.ts';
+export { resendingOf } from './resending.ts';

@@ -2,61 +2,45 @@
  * Recognises writes that a timeout makes unsafe, because the server may still complete them while the caller sees a failure. Retries and
  * reads of a created id, which give a more specific warning, are followed within one file.
  */
-import type { Precondition } from '../../../catalog/schema.ts';
 import type { CallEvent, FunctionId, LoopRegion, Span, TryRegion } from '../../../extract/file-facts.ts';
 import { callbackEdgeOf, callersInFile, functionOf } from '../../../link/callgraph/callers.ts';
-import { callsTo } from '../../../link/callgraph/search.ts';
 import { flowsFrom, flowsTo, search } from '../../../link/dataflow/index.ts';
-import { CREATED_ID, RETRY_OPTION } from '../../../link/heuristics/long-calls.ts';
+import { CREATED_ID } from '../../../link/heuristics/long-calls.ts';
 import { RETRY_HELPER_NAME } from '../../../link/heuristics/retry-scheduling.ts';
 import { enclosing, type Enclosure } from '../../../link/ir/enclosing.ts';
 import { alwaysLeaves, exitsOf } from '../../../link/ir/exits.ts';
 import { ALIAS, OBJECT, OPERATOR } from '../../../link/ir/operands.ts';
 import { contains } from '../../../link/ir/span.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
-import { defineQuery } from '../../../link/query/query.ts';
 import { operationsByCallers } from '../../../models/parameter-callees.ts';
 import { isNamedAsRead } from '../../../models/side-effects/requests/lookup-posts.ts';
 import type { CallRef } from '../../../link/values/abstract.ts';
-import { callees, libraryCalleeOf, type OperationCallee } from '../../../link/values/callee.ts';
+import { callees, libraryCalleeOf } from '../../../link/values/callee.ts';
 import { callPathOf } from '../../../link/values/frames.ts';
 import type { Program } from '../../../link/values/program.ts';
 import { calledName, callOf } from '../../../link/values/words.ts';
-import { mayBeCompensated } from './compensation.ts';
+import { compensationOf } from './compensation.ts';
 import { hasStableKey, isIdempotent, possibleWrites } from './request-effects.ts';
-import { traitsOf } from './request-traits.ts';
 import { callbackResponses } from './streamed-responses.ts';
+import { hazardAt, hazardOfCall, type Hazard } from '../model/hazard.ts';
 
 /**
  * The precondition that a timeout on a possible write violates. A write is safe if it is idempotent or has a stable idempotency key, unless
  * its failure may trigger a compensating write.
  */
-export function violatedByWrite(program: Program, ref: CallRef): Precondition | undefined {
+export function violatedByWrite(program: Program, ref: CallRef, reported: CallRef): Hazard | undefined {
   const callee = libraryCalleeOf(program, ref) ?? operationsByCallers(program, ref)[0];
   if (callee?.operation.is !== 'remote-call') return undefined;
   const writes = possibleWrites(program, ref, callee);
   if (writes.length === 0) return undefined;
-  const repeated = isRetriedByClient(program, ref, callee) ? ref.call.span : repeatedCode(program, ref);
+  const repeated = repeatedCode(program, ref);
   const isSafeToRepeat = (write: CallRef): boolean =>
     isIdempotent(program, write, callee) || hasStableKey(program, write, callee, repeated);
-  if (writes.every(isSafeToRepeat)) return mayBeCompensated(program, ref) ? 'no-compensation' : undefined;
-  if (repeated !== undefined) return 'no-repeated-write';
-  if (writes.every((write) => isNamedAsRead(program, callPathOf(write), callee))) return 'read-only-post';
-  return readsId(program, ref) ? 'no-created-id' : 'no-keyless-write';
+  if (writes.every(isSafeToRepeat)) return compensationOf(program, ref);
+  if (repeated !== undefined) return hazardAt('no-repeated-write', ref.unit, repeated);
+  if (writes.every((write) => isNamedAsRead(program, callPathOf(write), callee))) return hazardOfCall('read-only-post', ref, reported);
+  return hazardOfCall(readsId(program, ref) ? 'no-created-id' : 'no-keyless-write', ref, reported);
 }
-
-/** `{ retry: 3 }` on the call or its client, or `axiosRetry(…)` in the file of either. */
-function isRetriedByClient(program: Program, ref: CallRef, { on: client }: OperationCallee): boolean {
-  return [ref, ...(client?.creation ? [client.creation] : [])].some(
-    (call) => configuresRetries(program, call.unit) || traitsOf(program, call).options.some((option) => RETRY_OPTION.test(option)),
-  );
-}
-
-const configuresRetries = defineQuery((program: Program, unit: FileUnit): boolean => {
-  return callsTo(program, unit, 'operation')
-    .flatMap((call) => callees(program, { unit, call }))
-    .some((callee) => callee.is === 'operation' && callee.operation.is === 'retry' && callee.operation.configures !== undefined);
-});
 
 /** The loop or function that runs again after the call fails, around the call or one of its callers. */
 export function repeatedCode(program: Program, { unit, call: request }: CallRef): Span | undefined {

@@ -17,7 +17,7 @@ export function adjustForBlockingCommands(
   if (adviceExemptsStreams) return { remedy };
   const { fix } = remedy;
   // The messages for these connections already say how to spare the blocking commands.
-  const notes = (remedy.notes ?? []).filter((note) => note !== preconditionNotes['no-blocking-command']);
+  const notes = (remedy.notes ?? []).filter(({ tag }) => tag !== preconditionNotes['no-blocking-command'].tag);
   const blockingUses = uses.filter(({ blocksConnection }) => blocksConnection);
   if (blockingUses.length === 0) return isCreatedForWorkers(program, client) ? { blocking: 'perhaps', remedy: { fix, notes } } : { remedy };
   // The workaround is a race around each call, so the connection needs no splitting.

@@ -14,8 +14,8 @@ import { passedValues } from '../../../link/values/passed-values.ts';
 import type { Program } from '../../../link/values/program.ts';
 
 /** `createAdapter(redis, redis.duplicate())`, whether the catalog has the package or not. */
-export function isPassedToPackage(program: Program, creation: CallRef): boolean {
-  return isPassedToUnknownPackage(program, creation) || clientsPassedTo(program, creation.unit, 'catalogued').has(creation.call);
+export function packageCallWith(program: Program, { unit, call }: CallRef): CallRef | undefined {
+  return clientsPassedTo(program, unit, 'unknown').get(call) ?? clientsPassedTo(program, unit, 'catalogued').get(call);
 }
 
 /** `migrate({ client: pool })`, where `migrate` comes from a package that the catalog lacks. */
@@ -43,26 +43,28 @@ const anyContainsBegin = defineQuery((program: Program, from: FileUnit): boolean
 
 type PackageKind = 'catalogued' | 'unknown';
 
-/** The creations of the clients in the arguments of every call into such a package. */
+/** The creations of the clients in the arguments of every call into such a package, each with one such call. */
 const clientsPassedTo = defineQuery(
-  (program: Program, from: FileUnit, kind: PackageKind): ReadonlySet<CallEvent> => {
+  (program: Program, from: FileUnit, kind: PackageKind): ReadonlyMap<CallEvent, CallRef> => {
     const passed = [...unitsInScope(program, from)].flatMap((unit) =>
       unit.facts.calls
         .filter((call) => call.arguments.length > 0 && packageKindOf(program, { unit, call }) === kind)
-        .flatMap((call) => call.arguments.map(({ value }) => ({ unit, id: value }))),
+        .flatMap((call) => call.arguments.map(({ value }) => ({ unit, id: value, to: { unit, call } }))),
     );
-    const creations = new Set<CallEvent>();
-    search<Ref>(passed, {
+    const creations = new Map<CallEvent, CallRef>();
+    search<Ref & { readonly to: CallRef }>(passed, {
       key: ({ unit, id }) => `${unit.path} ${id}`,
       matches: () => false,
-      next: (ref) => {
+      next: ({ to, ...ref }) => {
         const values = possibleValuesOf(program.evaluate(ref)).flatMap((value) =>
           value.is === 'parameter'
             ? passedValues(program, value, (_program, { unit, function: id }) => callersOf(program, { unit, function: id })).flat()
             : [value],
         );
-        for (const creation of values.flatMap(creationsOf)) creations.add(creation);
-        return [ref, ...values.flatMap((value) => (value.is === 'object' ? value.ref : []))].flatMap(contentsOf);
+        for (const creation of values.flatMap(creationsOf)) creations.set(creation, to);
+        return [ref, ...values.flatMap((value) => (value.is === 'object' ? value.ref : []))]
+          .flatMap(contentsOf)
+          .map((inner) => ({ ...inner, to }));
       },
     });
     return creations;

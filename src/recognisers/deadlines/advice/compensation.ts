@@ -7,34 +7,41 @@ import type { CallRef } from '../../../link/values/abstract.ts';
 import type { Program } from '../../../link/values/program.ts';
 import { callName } from '../../../link/values/words.ts';
 import { followFailure, type FailureFlow } from '../../errors/index.ts';
+import { calleeName } from '../../../link/values/name.ts';
+import { hazardAt, type Hazard } from '../model/hazard.ts';
 
-/** Whether the request's function or a caller may write in reaction to its failure. Each call site is visited by its shortest path. */
-export function mayBeCompensated(program: Program, request: CallRef): boolean {
+const UNRESOLVED: Hazard = { unmet: 'known-reaction', isGuess: true };
+
+/** The write that the request's function or a caller makes in reaction to its failure. Each call site is visited by its shortest path. */
+export function compensationOf(program: Program, request: CallRef): Hazard | undefined {
   const start = { unit: request.unit, call: request.call };
   const queue = new Map([[start.call, { outermost: start, path: [start] }]]);
+  let guess: Hazard | undefined;
   for (const { outermost, path } of queue.values()) {
-    if (queue.size > limits.deadlines.compensationCallers) return true;
-    if (reactsWithWrite(program, followFailure(program, path), request)) return true;
+    if (queue.size > limits.deadlines.compensationCallers) return UNRESOLVED;
+    const reaction = writeInReaction(program, followFailure(program, path), request);
+    if (reaction === UNRESOLVED) guess = reaction;
+    else if (reaction !== undefined) return reaction;
     for (const { unit, call, label } of callersOf(program, functionOf(outermost))) {
       const caller = { unit, call };
       // `followFailure` steps out of a callback by itself.
       if (!queue.has(call)) queue.set(call, { outermost: caller, path: label === 'callback' ? path : [caller, ...path] });
     }
   }
-  return false;
+  return guess;
 }
 
-/**
- * Whether the failure handling may perform a write other than resending the request. Unresolved handlers and unresolved awaited calls in a
- * handler are assumed to write.
- */
-function reactsWithWrite(program: Program, { steps, handlers, isComplete }: FailureFlow, request: CallRef): boolean {
-  if (!isComplete && handlers.length > 0) return true;
+/** A write of the failure handling, other than resending the request. An unresolved handler or awaited call gives a guess. */
+function writeInReaction(program: Program, { steps, handlers, isComplete }: FailureFlow, request: CallRef): Hazard | undefined {
   const reactions = steps.flatMap(({ unit, frame, node, isReaction, isFollowed }) =>
     isReaction && !isFollowed && node.kind === 'call' ? [{ unit, frame, call: node }] : [],
   );
   // An unresolved call that is not awaited, such as `wallet.refund(id)`, can be recognised as a write only by its name.
-  if (reactions.some(({ unit, call }) => COMPENSATING_CALL.test(callName(unit, call)))) return true;
-  const { effects, complete } = sideEffectsOfCalls(program, reactions);
-  return !complete || effects.some(({ effect }) => effect.operation !== 'read' && effect.ref.call !== request.call);
+  const write = reactions.find(
+    (reaction) =>
+      COMPENSATING_CALL.test(callName(reaction.unit, reaction.call)) ||
+      sideEffectsOfCalls(program, [reaction]).effects.some(({ effect }) => effect.operation !== 'read' && effect.ref.call !== request.call),
+  );
+  if (write !== undefined) return hazardAt('no-compensation', write.unit, write.call.span, `\`${calleeName(write.unit, write.call)}\``);
+  return (!isComplete && handlers.length > 0) || !sideEffectsOfCalls(program, reactions).complete ? UNRESOLVED : undefined;
 }

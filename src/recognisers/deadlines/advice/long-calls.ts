@@ -31,6 +31,7 @@ import { RUNS_LONG, WAITS_ON_SERVER } from '../../../link/sql/sessions.ts';
 import type { CallRef } from '../../../link/values/abstract.ts';
 import type { Program } from '../../../link/values/program.ts';
 import { traitsOf, type RequestTraits } from './request-traits.ts';
+import { hazardOfCall, type Hazard } from '../model/hazard.ts';
 
 /** The first of the advice's preconditions that the call violates, itself or through the callers that supply its arguments. */
 export function violatedByCall(
@@ -38,13 +39,15 @@ export function violatedByCall(
   ref: CallRef,
   category: Category,
   preconditions: readonly Precondition[],
-): Precondition | undefined {
-  let violated: Precondition | undefined;
+  reported: CallRef = ref,
+): Hazard | undefined {
+  let violated: Hazard | undefined;
   const violates = (call: CallRef): boolean => {
     const traits = traitsOf(program, call);
     const isLibraryCall = call === ref;
     const signs = category === 'database' ? queryViolations(traits, call) : requestViolations(traits, call, isLibraryCall);
-    violated = preconditions.find((precondition) => signs[precondition] === true);
+    const unmet = preconditions.find((precondition) => signs[precondition] === true);
+    violated = unmet && hazardOfCall(unmet, call, reported);
     return violated !== undefined;
   };
   // With a frame, the call is already seen from one particular caller.

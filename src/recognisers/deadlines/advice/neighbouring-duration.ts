@@ -1,22 +1,31 @@
 /** Advises the timeout that the same file already gives to other requests to a peer. */
 import { preconditionNotes } from '../../../catalog/index.ts';
+import type { Precondition } from '../../../catalog/schema.ts';
 import type { CallEvent } from '../../../extract/file-facts.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
-import type { DeadlineSite, Note } from '../../../link/program-facts.ts';
+import type { DeadlineSite } from '../../../link/program-facts.ts';
 import { addressText } from '../../../models/side-effects/requests/safe-posts.ts';
 import type { Program } from '../../../link/values/program.ts';
 import { namesInExpression } from '../../../link/values/words.ts';
 import { SHORTEST_PLAUSIBLE_MS, withWrittenDuration } from './written-duration.ts';
 
 /** Notes on error handling. A call with only these can still use an ordinary duration. */
-const ERROR_NOTES: readonly Note[] = [
-  preconditionNotes['handled-error'],
-  preconditionNotes['no-stored-promise'],
-  preconditionNotes['no-skipped-cleanup'],
-  preconditionNotes['guarded-response'],
-  preconditionNotes['no-error-filter'],
-];
-const HAZARDS = Object.values(preconditionNotes);
+const ON_ERRORS: readonly string[] = [
+  'handled-error',
+  'catching-handler',
+  'checked-callback',
+  'heard-error',
+  'no-exit',
+  'no-stored-promise',
+  'no-skipped-cleanup',
+  'no-state-left',
+  'no-body-fallback',
+  'guarded-response',
+  'no-error-filter',
+] satisfies Precondition[];
+const TRAFFIC_TAGS: readonly string[] = Object.entries(preconditionNotes).flatMap(([unmet, { tag }]) =>
+  ON_ERRORS.includes(unmet) ? [] : tag,
+);
 
 /**
  * Advises each call without a timeout to use the longest one that the file sets for the same peer. Calls that need their own duration, such
@@ -29,10 +38,7 @@ export function withNeighbouringDurations(
 ): ReadonlyMap<CallEvent, DeadlineSite> {
   const ordinary = [...sites].filter(
     ([, { subject, remedy }]) =>
-      subject === 'call' &&
-      !remedy.special &&
-      (remedy.notes ?? []).every((note) => ERROR_NOTES.includes(note) || !HAZARDS.includes(note)) &&
-      !remedy.written,
+      subject === 'call' && !remedy.special && (remedy.notes ?? []).every(({ tag }) => !TRAFFIC_TAGS.includes(tag)) && !remedy.written,
   );
   const missing = ordinary.filter(([, { deadline }]) => deadline.kind === 'none');
   if (missing.length === 0) return sites;

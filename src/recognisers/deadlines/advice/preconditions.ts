@@ -1,17 +1,9 @@
 /** Warns when the advised timeout could break healthy traffic. The catalog lists the preconditions of each advice, such as `no-upload`. */
-import {
-  advisedMs,
-  bySeriousness,
-  inProcessMigrators,
-  preconditionsOf,
-  preconditionNotes,
-  SLOW_MS,
-  withoutTimeoutSignal,
-} from '../../../catalog/index.ts';
+import { advisedMs, bySeriousness, inProcessMigrators, preconditionsOf, SLOW_MS, withoutTimeoutSignal } from '../../../catalog/index.ts';
 import type { DeadlineFacts, Precondition } from '../../../catalog/schema.ts';
 import { versionSatisfies } from '../../../link/bind/version-range.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
-import type { Deadline, Note, Remedy } from '../../../link/program-facts.ts';
+import type { Deadline, Remedy } from '../../../link/program-facts.ts';
 import type { CallRef } from '../../../link/values/abstract.ts';
 import { libraryCalleeOf } from '../../../link/values/callee.ts';
 import type { Program } from '../../../link/values/program.ts';
@@ -20,73 +12,103 @@ import { usesOfClient, type ClientUse } from '../clients/uses.ts';
 import { errorHazardOf, failureHazardOf } from '../error-paths/index.ts';
 import { violatedByWrite } from './abandoned-writes.ts';
 import { adviceAt } from './advice.ts';
-import { isPassedToPackage, isPassedToUnknownPackage, staysInFile } from './client-escapes.ts';
+import { isPassedToUnknownPackage, packageCallWith, staysInFile } from './client-escapes.ts';
 import { isProvenEdit } from './edit-form.ts';
 import { violatedByCall } from './long-calls.ts';
 import { withChanges } from './remedy.ts';
-import { sparedBy, specialCallAt } from './special-calls.ts';
+import { paymentsAt, sendsUnknownWrite, sparedBy, specialCallAt } from './special-calls.ts';
 import { misspeltDuration, withWrittenDuration } from './written-duration.ts';
+import { hazardOfCall, noteOn, notesOn, type Hazard } from '../model/hazard.ts';
+import { bodyHazardsOf } from './body-reads.ts';
+import { resentWriteAt, type ResendLookup } from './resent-writes.ts';
 
 /** These depend on the deployment or the traffic, so source code never proves them. */
 const UNPROVABLE: ReadonlySet<Precondition> = new Set(['no-pooler', 'no-idle-transaction', 'no-idle-connection', 'small-payloads']);
 
-/** The reasons for an unsafe edit that the code shows. The others only say what the analysis could not follow, so a message omits them. */
-const SEEN_IN_CALLERS: ReadonlySet<Precondition> = new Set(['no-start-up', 'no-background-work', 'catching-framework']);
-
-/** The healthy traffic that the advised timeout could interrupt and, unless `advice-only`, the harm that its error could cause. */
-export function hazardsAt(program: Program, facts: DeadlineFacts, ref: CallRef, scope?: 'advice-only'): readonly Note[] {
-  return notesOn([...trafficHazards(program, facts, ref, scope), ...(scope === undefined ? errorHazards(program, ref) : [])]);
-}
-
-function notesOn(unmet: readonly Precondition[]): readonly Note[] {
-  return bySeriousness(unmet.map((precondition) => preconditionNotes[precondition]));
-}
-
-function errorHazards(program: Program, ref: CallRef, judged: FileUnit = ref.unit): readonly Precondition[] {
-  const hazard = errorHazardOf(program, callsAt(program, ref, judged));
-  return hazard === undefined || hazard === 'known-error-path' ? [] : [hazard];
+/** The hazards that the advice has wherever it is given. */
+export function hazardsOfAdvice(program: Program, facts: DeadlineFacts, ref: CallRef): readonly Hazard[] {
+  if (facts.transferClients?.includes(libraryCalleeOf(program, ref)?.name ?? '') === true) return [{ unmet: 'small-payloads' }];
+  return preconditionsAt(program, facts, ref).flatMap((unmet) => (UNPROVABLE.has(unmet) ? { unmet } : []));
 }
 
 /**
- * The unmet preconditions that concern healthy traffic: the unprovable ones, or else the first that is violated, a
- * check that `advice-only` skips. `judged` is the file being checked, which for a client from a factory is the caller's file.
+ * The harm that the advised timeout could do to writes, to healthy traffic and through its error. One kind never hides another.
+ * `judged` is the file being checked, which for a client from a factory is the caller's file.
  */
-function trafficHazards(
+export function hazardsAt(
   program: Program,
   facts: DeadlineFacts,
   ref: CallRef,
-  scope?: 'advice-only',
+  resendingOf?: ResendLookup,
   judged: FileUnit = ref.unit,
-): readonly Precondition[] {
-  const callee = libraryCalleeOf(program, ref);
-  if (callee === undefined) return [];
-  if (facts.transferClients?.includes(callee.name) === true) return ['small-payloads'];
-  const spared = sparedBy(program, facts, ref);
-  const preconditions = preconditionsOf(callee.library, adviceAt(program, facts, ref)).filter((one) => !spared.includes(one));
-  const unprovable = preconditions.filter((precondition) => UNPROVABLE.has(precondition));
-  if (unprovable.length > 0) return unprovable;
-  if (preconditions.length === 0 || scope === 'advice-only') return [];
+): readonly Hazard[] {
+  const preconditions = preconditionsAt(program, facts, ref);
+  const calls = callsAt(program, ref, judged);
+  const ofAdvice = hazardsOfAdvice(program, facts, ref);
+  const resent = resendingOf && resentWriteAt(program, facts, ref, calls, resendingOf);
+  const lacksSignal = preconditions.includes('timeout-signal') && mayLackTimeoutSignal(program, ref);
+  return [
+    ...(preconditions.includes('no-keyless-write') ? writeHazards(program, facts, ref, calls, resent) : [resent]),
+    ...(ofAdvice.length > 0 ? ofAdvice : [trafficHazard(program, preconditions, ref, judged)]),
+    ...errorHazards(program, facts, ref, calls),
+    lacksSignal ? ({ unmet: 'timeout-signal' } as const) : undefined,
+  ].filter((hazard) => hazard !== undefined);
+}
 
-  const uses = remoteUses(program, ref, judged);
+function preconditionsAt(program: Program, facts: DeadlineFacts, ref: CallRef): readonly Precondition[] {
+  const library = libraryCalleeOf(program, ref)?.library;
+  if (library === undefined) return [];
+  const spared = sparedBy(program, facts, ref);
+  return preconditionsOf(library, adviceAt(program, facts, ref)).filter((one) => !spared.includes(one));
+}
+
+/** A payment and a repeated write, or else the first other write. */
+function writeHazards(
+  program: Program,
+  facts: DeadlineFacts,
+  ref: CallRef,
+  calls: readonly CallRef[],
+  resent: Hazard | undefined,
+): readonly (Hazard | undefined)[] {
+  const payment = calls.find((call) => paymentsAt(program, call).includes('keyless-payment'));
+  const writes = resent ? [] : calls.flatMap((call) => violatedByWrite(program, call, ref) ?? []);
+  const repeated = resent ?? writes.find(({ unmet }) => unmet === 'no-repeated-write');
+  if (payment !== undefined) return [hazardOfCall('no-keyless-payment', payment, ref), repeated];
+  // The note on a race already says that the request may still succeed.
+  if (repeated !== undefined || adviceAt(program, facts, ref).noSafeOption !== undefined) return [repeated];
+  const seen = writes.filter(({ isGuess }) => !isGuess);
+  return [seen.find(({ unmet }) => unmet !== 'read-only-post') ?? seen[0] ?? writes[0]];
+}
+
+function errorHazards(program: Program, facts: DeadlineFacts, ref: CallRef, calls: readonly CallRef[]): readonly Hazard[] {
+  const { library, operation } = libraryCalleeOf(program, ref) ?? {};
+  const addsSignal = adviceAt(program, facts, ref).suggest?.value === 'abort-signal';
+  const resolvesAtHeaders = operation?.is === 'remote-call' && operation.failureIn?.includes('ok') === true;
+  const ofBody = addsSignal && resolvesAtHeaders ? bodyHazardsOf(program, ref) : [];
+  const hazard = errorHazardOf(program, calls);
+  if (hazard === undefined || hazard.isGuess) return ofBody;
+  if (hazard.unmet !== 'no-error-filter' || library === undefined) return [hazard, ...ofBody];
+  // Other libraries may wrap the signal's error in their own.
+  const name = addsSignal && library.title === 'fetch' ? "`error.name === 'TimeoutError'`" : `a timeout of ${library.title}`;
+  return [{ ...hazard, name }, ...ofBody];
+}
+
+/** The first sign of healthy traffic that the timeout would cut. */
+function trafficHazard(program: Program, preconditions: readonly Precondition[], ref: CallRef, judged: FileUnit): Hazard | undefined {
+  const category = libraryCalleeOf(program, ref)?.library.category;
+  if (category === undefined || preconditions.length === 0) return undefined;
   if (preconditions.includes('no-blocking-command')) {
-    if (uses.some(({ blocksConnection }) => blocksConnection)) return ['no-blocking-command'];
-    return preconditions.includes('no-shared-client') && isPassedToPackage(program, ref) ? ['no-shared-client'] : [];
+    const blocking = remoteUses(program, ref, judged).find(({ blocksConnection }) => blocksConnection);
+    if (blocking !== undefined) return hazardOfCall('no-blocking-command', blocking.ref, ref);
+    const receiver = preconditions.includes('no-shared-client') ? packageCallWith(program, ref) : undefined;
+    return receiver && hazardOfCall('no-shared-client', receiver, ref);
+  }
+  for (const call of callsAt(program, ref, judged)) {
+    const violated = violatedByCall(program, call, category, preconditions, ref);
+    if (violated !== undefined) return violated;
   }
   const dependsOnMigrator = inProcessMigrators.some((name) => program.binder.packageVersion(ref.unit.path, name)?.range !== undefined);
-  if (dependsOnMigrator && preconditions.includes('no-long-statement')) return ['no-long-statement'];
-  const calls = [ref, ...uses.map((use) => use.ref)];
-  for (const call of calls) {
-    const violated = violatedByCall(program, call, callee.library.category, preconditions);
-    if (violated !== undefined) return [violated];
-  }
-  let hasLookup = false;
-  for (const call of preconditions.includes('no-keyless-write') ? calls : []) {
-    const violated = violatedByWrite(program, call);
-    if (violated === 'read-only-post') hasLookup = true;
-    else if (violated !== undefined) return [violated];
-  }
-  if (hasLookup) return ['read-only-post'];
-  return preconditions.includes('timeout-signal') && mayLackTimeoutSignal(program, ref) ? ['timeout-signal'] : [];
+  return dependsOnMigrator && preconditions.includes('no-long-statement') ? { unmet: 'no-long-statement', isGuess: true } : undefined;
 }
 
 /** The requests on the client that `ref` creates, if it creates one. */
@@ -106,10 +128,11 @@ export function withNotes(
   ref: CallRef,
   advised: Remedy,
   deadline: Deadline,
+  resendingOf: ResendLookup,
   judged: FileUnit = ref.unit,
 ): Remedy {
   // Only a missing timeout is reported, so the calls of other sites are not inspected.
-  if (deadline.kind !== 'none') return withHazards(advised, hazardsAt(program, facts, ref, 'advice-only'));
+  if (deadline.kind !== 'none') return withHazards(advised, hazardsOfAdvice(program, facts, ref));
   const calls = callsAt(program, ref, judged);
   const special = specialCallAt(program, facts, ref, calls);
   const remedy = withWrittenDuration({ ...advised, ...(special && { special }) }, misspeltDuration(program, facts, ref));
@@ -118,44 +141,33 @@ export function withNotes(
   // Advising the same duration as the existing limit would not shorten a hang.
   const repeatsLimit = ms >= SLOW_MS && deadline.says?.includes(`after ${ms / 1000} s`) === true;
   const mayBeCut = special !== undefined && specialCallAt(program, facts, ref, calls, sparedBy(program, facts, ref)) !== undefined;
-  const isGuess = isKeylessPayment || (remedy.written === undefined && (repeatsLimit || (mayBeCut && ms < SLOW_MS)));
+  const isGuess =
+    isKeylessPayment || (remedy.written === undefined && (repeatsLimit || (ms < SLOW_MS && (mayBeCut || sendsUnknownWrite(program, ref)))));
   const planned = isGuess
     ? withChanges(
         { ...remedy, needsDuration: true },
         remedy.changes?.map((change) => ({ ...change, needsDuration: true }) as const),
       )
     : remedy;
-  const traffic = isKeylessPayment ? (['no-keyless-payment'] as const) : trafficHazards(program, facts, ref, undefined, judged);
-  const hazards = notesOn([...traffic, ...errorHazards(program, ref, judged)]);
-  const ofEdit = hazards.length === 0 && planned.changes !== undefined ? editOnlyHazard(program, facts, ref) : undefined;
-  if (ofEdit === undefined) return withHazards(planned, hazards);
-  if (SEEN_IN_CALLERS.has(ofEdit)) return withHazards(planned, notesOn([ofEdit]));
-  const unsafe = withHazards(planned, [], ofEdit);
-  // What other files might do with the client does not hide what this file's callers show.
-  const ofCallers = ofEdit === 'no-transaction' || ofEdit === 'no-shared-client' ? hazardOfFailure(program, facts, ref) : undefined;
-  if (ofCallers === undefined || !SEEN_IN_CALLERS.has(ofCallers)) return unsafe;
-  return withChanges({ ...unsafe, notes: bySeriousness([...notesOn([ofCallers]), ...(unsafe.notes ?? [])]) }, unsafe.changes);
+  return withHazards(planned, hazardsAt(program, facts, ref, resendingOf, judged), () => editOnlyHazard(program, facts, ref));
 }
 
-function withHazards(remedy: Remedy, hazards: readonly Note[], ofEdit?: Precondition): Remedy {
-  const changes = markUnsafe(remedy.changes, hazards, () => ofEdit);
-  if (hazards.length === 0) return changes === remedy.changes ? remedy : withChanges(remedy, changes);
-  return withChanges({ ...remedy, notes: bySeriousness([...hazards, ...(remedy.notes ?? [])]) }, changes);
+function withHazards(remedy: Remedy, hazards: readonly Hazard[], ofEdit?: () => Hazard | undefined): Remedy {
+  const changes = markUnsafe(remedy.changes, hazards, ofEdit);
+  const notes = notesOn(hazards);
+  if (notes.length === 0) return changes === remedy.changes ? remedy : withChanges(remedy, changes);
+  return withChanges({ ...remedy, notes: bySeriousness([...notes, ...(remedy.notes ?? [])]) }, changes);
 }
 
 /** Why the edit needs `--unsafe` although the call itself shows no hazard. */
-export function editOnlyHazard(program: Program, facts: DeadlineFacts, ref: CallRef): Precondition | undefined {
-  if (!isProvenEdit(program, facts, ref)) return 'proven-form';
-  if (hasUnresolvedRequests(program, facts, ref)) return 'known-requests';
+export function editOnlyHazard(program: Program, facts: DeadlineFacts, ref: CallRef): Hazard | undefined {
+  if (!isProvenEdit(program, facts, ref)) return { unmet: 'proven-form' };
+  if (hasUnresolvedRequests(program, facts, ref)) return { unmet: 'known-requests' };
   const { suggest } = adviceAt(program, facts, ref);
   // In single-file analysis, other files may run transactions on the client, or pass it to a package.
   const elsewhere = suggest?.requires?.find((precondition) => precondition === 'no-transaction' || precondition === 'no-shared-client');
-  if (elsewhere !== undefined && program.files === undefined && !staysInFile(program, ref)) return elsewhere;
-  return hazardOfFailure(program, facts, ref);
-}
-
-function hazardOfFailure(program: Program, facts: DeadlineFacts, ref: CallRef): Precondition | undefined {
-  const source = adviceAt(program, facts, ref).suggest?.value === 'abort-signal' ? 'signal' : 'option';
+  if (elsewhere !== undefined && program.files === undefined && !staysInFile(program, ref)) return { unmet: elsewhere };
+  const source = suggest?.value === 'abort-signal' ? 'signal' : 'option';
   return failureHazardOf(program, callsAt(program, ref, ref.unit), source);
 }
 
@@ -172,11 +184,12 @@ function hasUnresolvedRequests(program: Program, facts: DeadlineFacts, ref: Call
 }
 
 /** Marks every change of a plan as unsafe for the hazards of its site or, without any, for that of the edit itself. */
-export function markUnsafe(plan: Plan, notes: readonly Note[], ofEdit?: () => Precondition | undefined): Plan {
+export function markUnsafe(plan: Plan, hazards: readonly Hazard[], ofEdit?: () => Hazard | undefined): Plan {
   if (plan === undefined) return undefined;
+  const notes = notesOn(hazards);
   if (notes.length > 0) return plan.map((change) => ({ ...change, notes, warning: notes.map(({ text }) => text).join(' ') }));
-  const unmet = ofEdit?.();
-  return unmet === undefined ? plan : plan.map((change) => ({ ...change, warning: preconditionNotes[unmet].text }));
+  const guess = hazards[0] ?? ofEdit?.();
+  return guess === undefined ? plan : plan.map((change) => ({ ...change, warning: noteOn(guess).text }));
 }
 
 /** Whether the project's Node version, or one of its packages, does not support `AbortSignal.timeout`. */

@@ -82,7 +82,7 @@ function flattenProperties(program: Program, ref: Ref, prefix = '', depth = 0): 
 }
 
 /** `job.endpoint`, `(await load(id)).url`; not `config.url`. */
-function isRuntimeData({ unit, id }: Ref): boolean {
+export function isRuntimeData({ unit, id }: Ref): boolean {
   return flowsFrom(unit, id, {
     edges: [...ALIAS, ...OPERATOR, 'member', 'argument', 'receiver'],
     matches: ({ kind }) => kind === 'parameter' || kind === 'element' || kind === 'awaited',

@@ -16,7 +16,9 @@ import { isRemote } from '../model/callees.ts';
 import { adviceAt } from './advice.ts';
 import { violatedByCall } from './long-calls.ts';
 import { hasStableKey, isIdempotent, possibleWrites } from './request-effects.ts';
-import { traitsOf, type RequestTraits } from './request-traits.ts';
+import { isRuntimeData, traitsOf, type RequestTraits } from './request-traits.ts';
+import { callersOf, functionOf } from '../../../link/callgraph/callers.ts';
+import { addressText } from '../../../models/side-effects/requests/safe-posts.ts';
 
 const TRANSFERS: readonly Precondition[] = ['no-upload', 'no-download', 'no-stream'];
 const LONG_WAITS: readonly Precondition[] = ['no-long-poll', 'no-remote-job', 'no-long-statement'];
@@ -31,14 +33,14 @@ export function specialCallAt(
 ): SpecialCall | undefined {
   const category = libraryCalleeOf(program, ref)?.library.category;
   if (category === undefined || category === 'cache' || category === 'queue' || category === 'broker') return undefined;
-  const payments = category === 'http' || category === 'vendor' ? calls.flatMap((call) => paymentsAt(program, call)) : [];
+  const payments = calls.flatMap((call) => paymentsAt(program, call));
   if (payments.length > 0) return payments.includes('keyless-payment') ? 'keyless-payment' : 'payment';
   const { fix } = adviceAt(program, facts, ref);
   if (fix === facts.streamed) return 'transfer';
   const preconditions = [...TRANSFERS, ...LONG_WAITS].filter((one) => !spared.includes(one));
   for (const call of calls) {
     const violated = violatedByCall(program, call, category, preconditions);
-    if (violated !== undefined) return TRANSFERS.includes(violated) ? 'transfer' : 'slow';
+    if (violated !== undefined) return TRANSFERS.includes(violated.unmet) ? 'transfer' : 'slow';
   }
   return advisedMs(fix) > advisedMs(facts.fix) ? 'slow' : undefined;
 }
@@ -61,9 +63,9 @@ export function isSlowByNature(program: Program, request: CallRef): boolean {
  * Classifies the possible payments of a call. A false match only makes the advice more cautious, so any non-idempotent write counts if it
  * has a payment provider, a payment URL or an amount field.
  */
-function paymentsAt(program: Program, ref: CallRef): readonly SpecialCall[] {
+export function paymentsAt(program: Program, ref: CallRef): readonly SpecialCall[] {
   const callee = callees(program, ref).find(isRemote) ?? operationsByCallers(program, ref).find(isRemote);
-  if (callee === undefined) return [];
+  if (callee === undefined || !['http', 'vendor'].includes(callee.library.category)) return [];
   const mayPay = (write: CallRef): boolean =>
     isPayment(program, sideEffectOf(program, write, callee)) ||
     purposeOf(program, write, callee) === 'payments' ||
@@ -76,4 +78,17 @@ function paymentsAt(program: Program, ref: CallRef): readonly SpecialCall[] {
 function mentionsPayment({ options, texts }: RequestTraits): boolean {
   const fields = options.map((option) => option.split('=')[0]?.split('.').at(-1) ?? '');
   return fields.some(isAmountField) || texts.some((text) => text.includes('/') && moneyInUrl(text) !== undefined);
+}
+
+/** Whether a helper with several callers sends a write to a path that they choose and that is unresolved. It may be a payment. */
+export function sendsUnknownWrite(program: Program, ref: CallRef): boolean {
+  const callee = callees(program, ref).find(isRemote);
+  const url = ref.call.arguments[0]?.value;
+  if (callee?.library.category !== 'http' || url === undefined || !isRuntimeData({ unit: ref.unit, id: url })) return false;
+  if (callersOf(program, functionOf(ref)).length < 2) return false;
+  // An `x` stands for an unresolved part.
+  const hasUnknownPath = (write: CallRef): boolean => /^(?:\w+:\/\/[^/]*\/?x)?[x/]*$/.test(addressText(program, write));
+  return possibleWrites(program, ref, callee).some(
+    (write) => hasUnknownPath(write) && !isIdempotent(program, write, callee) && !hasStableKey(program, write, callee, undefined),
+  );
 }

@@ -10,9 +10,10 @@ import { EXPRESSION, OBJECT } from '../../../link/ir/operands.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
 import { usesIn } from '../../../link/ir/uses.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { skipsCleanup } from './cleanup.ts';
+import { skippedCleanup } from './cleanup.ts';
 import { stepsOfPromiseSettler, stepsOfHandler } from './handlers.ts';
 import type { ErrorCarrier, Step } from './model.ts';
+import { hazardAt } from '../model/hazard.ts';
 
 export function stepsOfCallback(program: Program, carrier: ErrorCarrier): readonly Step[] {
   const { unit, id, kind } = carrier;
@@ -31,10 +32,17 @@ export function stepsOfCallback(program: Program, carrier: ErrorCarrier): readon
   const error = fn.parameters[0]?.value;
   const nodes = nodesOnError(target.unit, fn, fn.body).nodes;
   const isRead = error !== undefined && usesIn(target.unit).has(error);
-  if (kind === 'callback' && (!isRead || nodes.some((node) => needsResult(target.unit, fn, node)))) return ['handled-error'];
+  if (kind === 'callback' && (!isRead || nodes.some((node) => needsResult(target.unit, fn, node))))
+    return [hazardAt('checked-callback', target.unit, fn.span)];
   const skipped = nodesIn(fn.body).filter((node) => !nodes.includes(node));
-  if (skipsCleanup(target.unit, fn, skipped, nodes)) return ['no-skipped-cleanup'];
-  return stepsOfHandler(program, { scope: { unit: target.unit }, fn, uncaught: ['handled-error'] }, nodes, error);
+  const cleanup = skippedCleanup(target.unit, fn, skipped, nodes);
+  if (cleanup !== undefined) return [cleanup];
+  return stepsOfHandler(
+    program,
+    { scope: { unit: target.unit }, fn, uncaught: [hazardAt('handled-error', target.unit, fn.span)] },
+    nodes,
+    error,
+  );
 }
 
 /** The nodes that may run when the callback gets an error, and whether they are sure to leave the block. */

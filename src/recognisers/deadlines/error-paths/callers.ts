@@ -1,5 +1,4 @@
 /** Whether a failure of a call stays within one request or job. Only the callers decide that, whatever catches the error. */
-import type { Precondition } from '../../../catalog/schema.ts';
 import type { FunctionFacts, LoopRegion, ValueId } from '../../../extract/file-facts.ts';
 import { factsOf, functionOf, unitsCalling } from '../../../link/callgraph/callers.ts';
 import { isFileLocal } from '../../../link/callgraph/file-local.ts';
@@ -20,8 +19,9 @@ import { isUnreferencedExport, usesOfFunction, type Host } from './function-uses
 import { mayLeaveUncaught, stepsOfFrameworks } from './functions.ts';
 import { parametersAt, timingAt } from './hosts.ts';
 import type { ErrorSource } from './model.ts';
+import { hazardAt, type Hazard } from '../model/hazard.ts';
 
-type CallerHazard = Extract<Precondition, 'no-start-up' | 'no-background-work' | 'known-callers' | 'catching-framework'>;
+const UNKNOWN_CALLERS: Hazard = { unmet: 'known-callers' };
 
 /** A function that leads to the call. Inside a `helper` that received it, the chain ends there: it goes on at the helper's one call. */
 interface Caller {
@@ -31,27 +31,30 @@ interface Caller {
 }
 
 /** `contained`: the chain ends at a request or job handler, or at a function that nothing refers to. */
-type Step = Caller | CallerHazard | 'contained';
+type Step = Caller | Hazard | 'contained';
 
 /** The nearest hazard on any chain of callers. Undefined only if every chain is contained. */
-export function callerHazardOf(program: Program, calls: readonly CallRef[], source: ErrorSource): CallerHazard | undefined {
+export function callerHazardOf(program: Program, calls: readonly CallRef[], source: ErrorSource): Hazard | undefined {
   const { match, visited, truncated } = search<Step>(
     calls.flatMap((call) => stepsOfCall(program, call)),
     {
       order: 'breadth-first',
       maxNodes: limits.deadlines.errorPathSteps,
-      key: (step) => (typeof step === 'string' ? step : `${step.unit.path} ${keyInFile(step)}`),
-      next: (step) => (typeof step === 'string' ? [] : stepsOfCaller(program, step)),
-      matches: (step) => typeof step === 'string' && step !== 'contained',
+      key: (step) => (isCaller(step) ? `${step.unit.path} ${keyInFile(step)}` : step),
+      next: (step) => (isCaller(step) ? stepsOfCaller(program, step) : []),
+      matches: (step) => step !== 'contained' && !isCaller(step),
     },
   );
-  if (typeof match === 'string' && match !== 'contained') return match;
-  if (truncated || !visited.includes('contained')) return 'known-callers';
+  if (match !== undefined && match !== 'contained' && !isCaller(match)) return match;
+  if (truncated || !visited.includes('contained')) return UNKNOWN_CALLERS;
   // A `catch` that survives a reset may throw on a `DOMException`, which has a numeric `code`, a read-only `message` and no `cause`.
-  const registrations = visited.flatMap((step) =>
-    typeof step === 'string' ? [] : usesOfFunction(program, step.unit, step.id).registrations,
-  );
-  return source === 'signal' && registrations.some((one) => mayLeaveUncaught(program, one)) ? 'catching-framework' : undefined;
+  const registrations = visited.flatMap((step) => (isCaller(step) ? usesOfFunction(program, step.unit, step.id).registrations : []));
+  const handler = source === 'signal' ? registrations.find((one) => mayLeaveUncaught(program, one))?.handler : undefined;
+  return handler && hazardAt('catching-framework', handler.unit, factsOf(handler)?.span);
+}
+
+function isCaller(step: Step): step is Caller {
+  return step !== 'contained' && 'id' in step;
 }
 
 function keyInFile({ id, helper }: Caller): string {
@@ -61,11 +64,13 @@ function keyInFile({ id, helper }: Caller): string {
 function stepsOfCall(program: Program, ref: CallRef, helper?: FunctionFacts): readonly Step[] {
   const { unit, call } = ref;
   const fn = unit.facts.functions[call.function];
-  if (enclosing(unit, call).some(({ region }) => region.kind === 'loop' && mayBeEndless(unit, region))) return ['no-background-work'];
-  if (fn === undefined || fn.kind === 'field' || fn.kind === 'static-block' || mayBeStartUpRoot(functionOf(ref))) return ['no-start-up'];
+  if (enclosing(unit, call).some(({ region }) => region.kind === 'loop' && mayBeEndless(unit, region)))
+    return [hazardAt('no-background-work', unit, call.span)];
+  if (fn === undefined || fn.kind === 'field' || fn.kind === 'static-block' || mayBeStartUpRoot(functionOf(ref)))
+    return [hazardAt('no-start-up', unit, call.span)];
   // A callee may have turned the error into a fallback value, on which the handler throws.
   const isUnguarded = call.used === 'awaited' && enclosingTries(unit, call).every((region) => region.catch === undefined);
-  if (isUnguarded && stepsOfFrameworks(program, unit, fn.value).length > 0) return ['catching-framework'];
+  if (isUnguarded && stepsOfFrameworks(program, unit, fn.value).length > 0) return [hazardAt('catching-framework', unit, fn.span)];
   return fn === helper ? [] : [{ unit, id: fn.value, helper }];
 }
 
@@ -80,30 +85,31 @@ const stepsOfCaller = defineQuery(
   (program: Program, { unit, id, helper }: Caller): readonly Step[] => {
     const fn = functionLiteral(unit, id);
     const { calls, hosts, registrations, escapes } = usesOfFunction(program, unit, id);
-    const isRecursive = [...calls, ...hosts].some((use) => fn !== undefined && use.unit === unit && contains(fn.span, use.call.span));
-    if (isRecursive || hosts.some((host) => timingAt(program, host) === 'later')) return ['no-background-work'];
+    const recursion = [...calls, ...hosts].find((use) => fn !== undefined && use.unit === unit && contains(fn.span, use.call.span));
+    const background = recursion ?? hosts.find((host) => timingAt(program, host) === 'later');
+    if (background !== undefined) return [hazardAt('no-background-work', background.unit, background.call.span)];
     const possibleCalls = fn === undefined ? [] : possibleCallsOf(program, unit, fn);
-    if (possibleCalls.length > limits.callgraph.callsPerName) return ['known-callers'];
+    if (possibleCalls.length > limits.callgraph.callsPerName) return [UNKNOWN_CALLERS];
     const callers = [...calls, ...possibleCalls].flatMap((call) => stepsOfCall(program, call, helper));
     // A platform runs an exported handler once for each event, whatever its trigger.
-    const ends = registrations.map(({ entry: { by, call } }) =>
-      by === 'request' || by === 'job' || !call ? 'contained' : 'no-background-work',
+    const ends = registrations.map(({ unit: file, entry: { by, call } }) =>
+      by === 'request' || by === 'job' || !call ? 'contained' : hazardAt('no-background-work', file, call.span),
     );
     if (ends.length > 0) return [...ends, ...callers];
-    if (escapes) return ['known-callers'];
+    if (escapes) return [UNKNOWN_CALLERS];
     if (fn === undefined || calls.length > 0 || hosts.length > 0)
       return [...callers, ...hosts.flatMap((host) => stepsOfHost(program, host, helper))];
     const isUnused = isFileLocal(unit, fn.id) || (possibleCalls.length === 0 && isUnreferencedExport(program, unit, fn));
-    return [isUnused ? 'contained' : 'known-callers'];
+    return [isUnused ? 'contained' : UNKNOWN_CALLERS];
   },
   { key: (_program, { unit }) => unit, variant: (_program, caller) => keyInFile(caller) },
 );
 
 function stepsOfHost(program: Program, host: Host, helper: FunctionFacts | undefined): readonly Step[] {
   const inside = parametersAt(program, host).map((parameter): Step => {
-    return parameter === undefined ? 'known-callers' : { unit: parameter.fn.unit, id: parameter.id, helper: factsOf(parameter.fn) };
+    return parameter === undefined ? UNKNOWN_CALLERS : { unit: parameter.fn.unit, id: parameter.id, helper: factsOf(parameter.fn) };
   });
-  if (inside.length === 0 && timingAt(program, host) === 'unknown') return ['known-callers'];
+  if (inside.length === 0 && timingAt(program, host) === 'unknown') return [UNKNOWN_CALLERS];
   return [...inside, ...stepsOfCall(program, host, helper)];
 }
 

@@ -13,15 +13,16 @@ import { defineQuery } from '../../../link/query/query.ts';
 import { calleeName, valueName } from '../../../link/values/name.ts';
 import type { Program } from '../../../link/values/program.ts';
 import { receiverOf } from '../../../link/values/words.ts';
+import { hazardAt, type Hazard } from '../model/hazard.ts';
 
 /**
  * `running = true; await fetch(url); running = false;`, or `client.release()` outside a `finally`.
  * A catch clause that runs to its end resumes the code after its `try` statement.
  */
-export function skipsCleanupAt(program: Program, unit: FileUnit, fn: FunctionFacts, failing: Node): boolean {
+export function skippedCleanupAt(program: Program, unit: FileUnit, fn: FunctionFacts, failing: Node): Hazard | undefined {
   const { body } = fn;
   const targets = changesByTarget(program, fn, unit);
-  if (targets.length === 0) return false;
+  if (targets.length === 0) return undefined;
   const tries = enclosuresOf(body, failing).flatMap(({ region }) => (region.kind === 'try' ? [region] : []));
   const catching = enclosuresOf(body, failing).findLast((around) => isTryBlock(around) && 'catch' in around.region)?.region;
   const resumes = catching?.kind === 'try' && exitsOf(catching.catch?.body ?? []).length === 0 ? catching.span[1] : Infinity;
@@ -32,17 +33,31 @@ export function skipsCleanupAt(program: Program, unit: FileUnit, fn: FunctionFac
     );
   const isBefore = (node: Node | undefined): boolean => node !== undefined && node.span[1] <= failing.span[0];
   const isLater = (node: Node | undefined): boolean => node !== undefined && node.span[1] > failing.span[1];
-  return targets.some(({ nodes, firstSet, lastReset }) => {
+  const pending = targets.find(({ nodes, firstSet, lastReset }) => {
     program.effort.step();
     const isPending = isBefore(firstSet) || isLater(lastReset) || (isBefore(nodes[0]) && isLater(nodes.at(-1)));
     return isPending && (tries.length === 0 || nodes.findLast((node) => isLater(node) && runsOnError(node)) === undefined);
   });
+  if (pending === undefined) return undefined;
+  const { nodes, firstSet, lastReset } = pending;
+  const skipped = [lastReset, nodes.at(-1)].find(isLater);
+  if (skipped !== undefined) return skipOf(unit, fn, skipped);
+  return firstSet && hazardAt('no-state-left', unit, firstSet.span, `\`${changeAt(unit, fn, firstSet)?.target ?? ''}\``);
 }
 
-/** Whether the `skipped` nodes of a callback reset something that the nodes which run on an error leave alone. */
-export function skipsCleanup(unit: FileUnit, fn: FunctionFacts, skipped: readonly Node[], onError: readonly Node[]): boolean {
+/** The first of the `skipped` nodes of a callback that resets something which the nodes that run on an error leave alone. */
+export function skippedCleanup(unit: FileUnit, fn: FunctionFacts, skipped: readonly Node[], onError: readonly Node[]): Hazard | undefined {
   const undone = new Set(onError.map((node) => changeAt(unit, fn, node)?.target));
-  return skipped.flatMap((node) => changeAt(unit, fn, node) ?? []).some(({ does, target }) => does === 'reset' && !undone.has(target));
+  const reset = skipped.find((node) => {
+    const change = changeAt(unit, fn, node);
+    return change?.does === 'reset' && !undone.has(change.target);
+  });
+  return reset && skipOf(unit, fn, reset);
+}
+
+function skipOf(unit: FileUnit, fn: FunctionFacts, node: Node): Hazard {
+  const name = node.kind === 'call' ? `\`${calleeName(unit, node)}\`` : `the update of \`${changeAt(unit, fn, node)?.target ?? ''}\``;
+  return hazardAt('no-skipped-cleanup', unit, node.span, name);
 }
 
 /** The nodes that change one target, in the order in which they end. */

@@ -10,8 +10,9 @@ import { installedName } from '../../../link/values/installed-name.ts';
 import type { Program } from '../../../link/values/program.ts';
 import { isStartUpRoot } from '../../../models/start-up/index.ts';
 import { exportNames, usesOfFunction, type Host, type Registration } from './function-uses.ts';
-import { memoises, parametersAt, timingAt } from './hosts.ts';
+import { mayReturnWrapper, memoises, parametersAt, timingAt } from './hosts.ts';
 import type { ErrorCarrier, Step } from './model.ts';
+import { hazardAt } from '../model/hazard.ts';
 
 export function stepsOfFunction(program: Program, carrier: ErrorCarrier): readonly Step[] {
   const { unit, id } = carrier;
@@ -47,9 +48,10 @@ function registers({ call }: Host, registrations: readonly Registration[]): bool
 }
 
 function stepsOfHost(program: Program, carrier: ErrorCarrier, host: Host): readonly Step[] {
-  if (memoises(host)) return ['no-stored-promise'];
+  if (memoises(host)) return [hazardAt('no-stored-promise', host.unit, host.call.span)];
   const timing = timingAt(program, host);
-  return timing === 'later' || timing === 'ignored' ? ['handled-error'] : stepsOfArgument(program, carrier, host, timing === 'waited');
+  if (timing === 'later' || timing === 'ignored') return [hazardAt('handled-error', host.unit, host.call.span)];
+  return stepsOfArgument(program, carrier, host, timing === 'waited');
 }
 
 /** A framework catches the rejection only if the catalog says so. */
@@ -58,13 +60,14 @@ function stepsOfFramework(program: Program, { unit, entry: { call, object }, han
   const catcher = rejectionCatchers.find(({ framework }) => framework === library?.id);
   if (library === undefined || catcher === undefined) return ['known-error-path'];
   const { versions, patch, maxParameters = Infinity } = catcher;
-  if ((factsOf(handler)?.parameters.length ?? 0) > maxParameters) return ['handled-error'];
+  const uncaught = hazardAt('catching-handler', handler.unit, factsOf(handler)?.span, library.title);
+  if ((factsOf(handler)?.parameters.length ?? 0) > maxParameters) return [uncaught];
   const installed = (name: string): ReturnType<Program['binder']['packageVersion']> => program.binder.packageVersion(unit.path, name);
   if (versions === undefined || (patch !== undefined && installed(patch)?.range !== undefined)) return [];
   const name = library.packages.find((one) => installed(one)?.range !== undefined) ?? installedName(library) ?? library.id;
   const catches = versionSatisfies(installed(name), versions);
   if (catches === 'yes') return [];
-  return [catches === 'no' && patch !== undefined ? 'handled-error' : 'known-error-path'];
+  return [catches === 'no' && patch !== undefined ? uncaught : 'known-error-path'];
 }
 
 /** Follows an argument into the project functions that receive it. `settles` means that the call's result rejects with the same error. */
@@ -72,6 +75,7 @@ export function stepsOfArgument(program: Program, carrier: ErrorCarrier, host: H
   const inside = parametersAt(program, host).map((parameter): Step => {
     return parameter === undefined ? 'known-error-path' : { ...carrier, unit: parameter.fn.unit, id: parameter.id, isInHelper: settles };
   });
-  if (settles) return [...inside, { ...carrier, unit: host.unit, kind: 'promise', id: host.call.result }];
+  const mayBeWrapper = carrier.kind === 'function' ? mayReturnWrapper(program, host) : carrier.mayBeWrapper === true;
+  if (settles) return [...inside, { ...carrier, unit: host.unit, kind: 'promise', id: host.call.result, mayBeWrapper }];
   return inside.length > 0 ? inside : ['known-error-path'];
 }

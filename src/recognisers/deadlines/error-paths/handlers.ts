@@ -8,8 +8,9 @@ import { isPromiseClass } from '../../../link/ir/promise.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
 import { calleeName, valueName } from '../../../link/values/name.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { skipsCleanupAt } from './cleanup.ts';
+import { skippedCleanupAt } from './cleanup.ts';
 import { rejectionOf, type Scope, type Step } from './model.ts';
+import { hazardAt } from '../model/hazard.ts';
 
 export interface Frame {
   readonly scope: Scope;
@@ -21,7 +22,8 @@ export interface Frame {
 /** Where the exception of an `await` or `throw` goes. */
 export function stepsOfException(program: Program, frame: Frame, node: Node): readonly Step[] {
   const { scope, fn, uncaught } = frame;
-  if (skipsCleanupAt(program, scope.unit, fn, node)) return ['no-skipped-cleanup'];
+  const cleanup = skippedCleanupAt(program, scope.unit, fn, node);
+  if (cleanup !== undefined) return [cleanup];
   const clause = enclosuresOf(fn.body, node)
     .filter(isTryBlock)
     .flatMap(({ region }) => (region.kind === 'try' ? (region.catch ?? []) : []))
@@ -35,7 +37,7 @@ export function stepsOfException(program: Program, frame: Frame, node: Node): re
 export function stepsOfHandler(program: Program, frame: Frame, nodes: readonly Node[], error: ValueId | undefined): readonly Step[] {
   const { scope, fn } = frame;
   const { unit } = scope;
-  if (selectsByType(program, unit, error)) return ['no-error-filter'];
+  if (selectsByType(program, unit, error)) return [hazardAt('no-error-filter', unit, unit.facts.values[error ?? -1]?.span, 'a timeout')];
   // Throws in the same `try` block go to the same place.
   const throws = new Map(
     nodes.filter(({ kind }) => kind === 'throw').map((node) => [enclosuresOf(fn.body, node).findLast(isTryBlock)?.region, node]),
@@ -44,7 +46,7 @@ export function stepsOfHandler(program: Program, frame: Frame, nodes: readonly N
     .filter((node) => node.kind === 'call')
     .flatMap((call): readonly Step[] => {
       const name = calleeName(unit, call);
-      if (name === 'process.exit' || name === 'process.kill') return ['handled-error'];
+      if (name === 'process.exit' || name === 'process.kill') return [hazardAt('no-exit', unit, call.span, `\`${name}\``)];
       if (name === 'Promise.reject') return [{ ...scope, kind: 'promise', id: call.result }];
       const callsBack = CALLBACK_PARAMETER.test(name) && error !== undefined && call.arguments[0]?.value === error;
       return stepsOfPromiseSettler(scope, call.callee) ?? (callsBack ? [{ ...scope, kind: 'callback', id: call.callee }] : []);

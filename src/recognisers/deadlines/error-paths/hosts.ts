@@ -26,6 +26,13 @@ export function timingAt(program: Program, ref: CallRef): 'later' | 'ignored' | 
   return isWaited || operation === 'retry' ? 'waited' : 'unknown';
 }
 
+/** `return trace(handler)`, where nothing shows that the result is a promise. */
+export function mayReturnWrapper(program: Program, { unit, call }: CallRef): boolean {
+  if (call.used !== 'returned' || PROMISE_CHAIN_METHOD.test(calledName(unit, call) ?? '')) return false;
+  const isRetry = libraryCalleeOf(program, { unit, call })?.operation.is === 'retry';
+  return !isRetry && !projectCallees(program, { unit, call }).some((fn) => factsOf(fn)?.async === true);
+}
+
 export function memoises({ unit, call }: CallRef): boolean {
   const root = unit.facts.values[rootOf(unit.facts, call.callee)];
   if (root?.kind !== 'import' && root?.kind !== 'module') return false;

@@ -1,6 +1,5 @@
 /** Follows the error that a new timeout adds to a request, and finds where it could end the process or fail later calls. */
 import { errorEventLibraries, errorEventPackages } from '../../../catalog/index.ts';
-import type { Precondition } from '../../../catalog/schema.ts';
 import { forwardSlice, lastAliasOf, search } from '../../../link/dataflow/index.ts';
 import { methodName } from '../../../link/ir/chain.ts';
 import { callsOnReceiver } from '../../../link/ir/lookups.ts';
@@ -16,14 +15,17 @@ import { operationsByCallers } from '../../../models/parameter-callees.ts';
 import { stepsOfCallback } from './callbacks.ts';
 import { callerHazardOf } from './callers.ts';
 import { stepsOfFunction } from './functions.ts';
-import type { ErrorCarrier, ErrorHazard, ErrorSource, Step } from './model.ts';
+import type { ErrorCarrier, ErrorSource, Step } from './model.ts';
 import { stepsOfCaughtError } from './response-reads.ts';
 import { stepsOfResult } from './results.ts';
+import { hazardAt, type Hazard } from '../model/hazard.ts';
+
+const UNRESOLVED: Hazard = { unmet: 'known-error-path', isGuess: true };
 
 /** Why a new error of these calls may not stay within one request or job. The creation of a client cannot time out, so it is left out. */
-export function failureHazardOf(program: Program, calls: readonly CallRef[], source: ErrorSource): Precondition | undefined {
+export function failureHazardOf(program: Program, calls: readonly CallRef[], source: ErrorSource): Hazard | undefined {
   const hazard = errorHazardOf(program, calls);
-  if (hazard !== undefined && hazard !== 'known-error-path') return hazard;
+  if (hazard !== undefined && hazard !== UNRESOLVED) return hazard;
   return (
     callerHazardOf(
       program,
@@ -34,21 +36,21 @@ export function failureHazardOf(program: Program, calls: readonly CallRef[], sou
 }
 
 /** The nearest hazard on any error path from these calls. `known-error-path` means that none was found, but a path is unresolved. */
-export function errorHazardOf(program: Program, calls: readonly CallRef[]): ErrorHazard | undefined {
+export function errorHazardOf(program: Program, calls: readonly CallRef[]): Hazard | undefined {
   const starts = calls.flatMap((call) => firstSteps(program, call));
-  if (starts.length === 0) return 'known-error-path';
-  const { match, visited, truncated } = search<Step>(starts, {
+  if (starts.length === 0) return UNRESOLVED;
+  const { match, visited, truncated } = search<ErrorCarrier | Hazard>(starts, {
     order: 'breadth-first',
     maxNodes: limits.deadlines.errorPathSteps,
-    key: (step) => (typeof step === 'string' ? step : `${step.unit.path} ${keyInFile(step)}`),
-    next: (step) => (typeof step === 'string' ? [] : nextSteps(program, step)),
-    matches: (step) => typeof step === 'string' && step !== 'known-error-path',
+    key: (step) => ('unmet' in step ? step.unmet : `${step.unit.path} ${keyInFile(step)}`),
+    next: (step) => ('unmet' in step ? [] : nextSteps(program, step)),
+    matches: (step) => 'unmet' in step && step !== UNRESOLVED,
   });
-  if (typeof match === 'string') return match;
-  return truncated || visited.includes('known-error-path') ? 'known-error-path' : undefined;
+  if (match !== undefined && 'unmet' in match) return match;
+  return truncated || visited.includes(UNRESOLVED) ? UNRESOLVED : undefined;
 }
 
-function firstSteps(program: Program, ref: CallRef): readonly Step[] {
+function firstSteps(program: Program, ref: CallRef): readonly ErrorCarrier[] {
   const { unit, call } = ref;
   const callee = libraryCalleeOf(program, ref) ?? operationsByCallers(program, ref)[0];
   if (callee === undefined || callee.operation.is === 'client' || callee.operation.is === 'value') return [];
@@ -68,8 +70,8 @@ function firstSteps(program: Program, ref: CallRef): readonly Step[] {
   return [call, ...bodyReads].map(({ result }) => ({ unit, kind: 'promise', id: result }));
 }
 
-function keyInFile({ kind, id, isRecovered = false, isInHelper = false }: ErrorCarrier): string {
-  return [kind, id, isRecovered, isInHelper].join(' ');
+function keyInFile({ kind, id, isRecovered = false, isInHelper = false, mayBeWrapper = false }: ErrorCarrier): string {
+  return [kind, id, isRecovered, isInHelper, mayBeWrapper].join(' ');
 }
 
 const STEPS: Readonly<Record<ErrorCarrier['kind'], (program: Program, carrier: ErrorCarrier) => readonly Step[]>> = {
@@ -82,9 +84,15 @@ const STEPS: Readonly<Record<ErrorCarrier['kind'], (program: Program, carrier: E
 };
 
 const nextSteps = defineQuery(
-  (program: Program, carrier: ErrorCarrier): readonly Step[] => {
-    const steps = STEPS[carrier.kind](program, carrier);
-    return carrier.isRecovered === true ? steps.filter((step) => typeof step !== 'string' || step === 'no-stored-promise') : steps;
+  (program: Program, carrier: ErrorCarrier): readonly (ErrorCarrier | Hazard)[] => {
+    const { unit, id, kind, isRecovered = false, mayBeWrapper = false } = carrier;
+    return STEPS[kind](program, carrier).flatMap((step): readonly (ErrorCarrier | Hazard)[] => {
+      if (typeof step !== 'string' && !('unmet' in step)) return [step];
+      const hazard = typeof step === 'string' ? hazardAt(step, unit, unit.facts.values[id]?.span) : step;
+      if (hazard.unmet === 'no-stored-promise') return [mayBeWrapper ? UNRESOLVED : hazard];
+      if (isRecovered) return [];
+      return [hazard.unmet === UNRESOLVED.unmet ? UNRESOLVED : hazard];
+    });
   },
   { key: (_program, { unit }) => unit, variant: (_program, carrier) => keyInFile(carrier) },
 );

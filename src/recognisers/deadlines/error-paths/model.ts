@@ -1,12 +1,7 @@
 /** The nodes of the graph along which the error of a timeout travels. */
-import type { Precondition } from '../../../catalog/schema.ts';
 import type { FunctionId, ValueId } from '../../../extract/file-facts.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
-
-export type ErrorHazard = Extract<
-  Precondition,
-  'handled-error' | 'no-stored-promise' | 'no-skipped-cleanup' | 'guarded-response' | 'no-error-filter' | 'known-error-path'
->;
+import type { Hazard } from '../model/hazard.ts';
 
 /** What an edit adds. A library's own `option` fails a call with that library's error, and a `signal` with an error of another shape. */
 export type ErrorSource = 'option' | 'signal';
@@ -17,6 +12,8 @@ export interface Scope {
   readonly isRecovered?: boolean;
   /** The path entered a helper from one call, so it does not return to the helper's other callers. */
   readonly isInHelper?: boolean;
+  /** The path passed `return wrap(fn)`, whose result may be another function and no promise. */
+  readonly mayBeWrapper?: boolean;
 }
 
 export interface ErrorCarrier extends Scope {
@@ -29,14 +26,14 @@ export interface ErrorCarrier extends Scope {
 }
 
 /**
- * A value that carries the error further, or a hazard, named after the precondition it violates (`handled-error` for an unhandled error).
+ * A value that carries the error further, or a hazard. A bare precondition is violated at the value that the step comes from.
  * An empty list of steps means that the error is handled or leaves the analysed code.
  */
-export type Step = ErrorCarrier | ErrorHazard;
+export type Step = ErrorCarrier | Hazard | 'handled-error' | 'heard-error' | 'known-error-path';
 
 /** The step for a function whose promise rejects. At the top level, that ends the process. */
 export function rejectionOf(scope: Scope, id: FunctionId): readonly Step[] {
   const fn = scope.unit.facts.functions[id];
   if (fn === undefined || fn.kind === 'module') return ['handled-error'];
-  return scope.isInHelper === true ? [] : [{ ...scope, kind: 'function', id: fn.value }];
+  return scope.isInHelper === true ? [] : [{ ...scope, kind: 'function', id: fn.value, ...(fn.async && { mayBeWrapper: false }) }];
 }

@@ -9,6 +9,7 @@ import type { FileUnit } from '../../../link/ir/unit.ts';
 import type { Program } from '../../../link/values/program.ts';
 import { parametersAt } from './hosts.ts';
 import type { ErrorCarrier, Step } from './model.ts';
+import { hazardAt } from '../model/hazard.ts';
 
 /** Checks the reads of a caught error, and follows it into the project functions that receive it. */
 export function stepsOfCaughtError(program: Program, { unit, id }: ErrorCarrier): readonly Step[] {
@@ -17,7 +18,10 @@ export function stepsOfCaughtError(program: Program, { unit, id }: ErrorCarrier)
   const { ids, ends } = forwardSlice(program, unit, responses, { edges: ['same'], barrier: (use) => suppliesFallback(unit, use) });
   const reads = ends.flatMap((use) => (use.as === 'object' && !isOptional(unit, use.by) ? [use.by] : []));
   const guarded = reads.length === 0 ? [] : guardedSpans(unit, ids, reads);
-  if (reads.some((read) => !guarded.some((span) => contains(span, unit.facts.values[read]?.span ?? [0, 0])))) return ['guarded-response'];
+  const unguarded = reads
+    .map((read) => unit.facts.values[read]?.span)
+    .find((read) => read && !guarded.some((span) => contains(span, read)));
+  if (unguarded !== undefined) return [hazardAt('guarded-response', unit, unguarded)];
   return uses
     .flatMap((use) => (use.as === 'argument' ? parametersAt(program, { unit, ...use }) : []))
     .flatMap((parameter) => (parameter === undefined ? [] : [{ unit: parameter.fn.unit, kind: 'caught', id: parameter.id }]));

@@ -1,5 +1,5 @@
 /** What the code does with a promise that rejects, or with a request that emits an error. */
-import type { AwaitEvent, CallEvent, FunctionFacts, ValueId } from '../../../extract/file-facts.ts';
+import type { AwaitEvent, CallEvent, FunctionFacts, Span, ValueId } from '../../../extract/file-facts.ts';
 import { factsOf } from '../../../link/callgraph/callers.ts';
 import { forwardSlice } from '../../../link/dataflow/index.ts';
 import { ADDS_LISTENER } from '../../../link/heuristics/callbacks.ts';
@@ -13,10 +13,11 @@ import type { Use } from '../../../link/ir/uses.ts';
 import { defineLocalQuery } from '../../../link/query/query.ts';
 import type { Program } from '../../../link/values/program.ts';
 import { callOf, receiverOf } from '../../../link/values/words.ts';
-import { skipsCleanup } from './cleanup.ts';
+import { skippedCleanup } from './cleanup.ts';
 import { stepsOfArgument } from './functions.ts';
 import { stepsOfPromiseSettler, stepsOfException, stepsOfHandler } from './handlers.ts';
 import { rejectionOf, type ErrorCarrier, type Step } from './model.ts';
+import { hazardAt, type Hazard } from '../model/hazard.ts';
 
 const PROMISE_METHODS: readonly string[] = ['then', 'catch', 'finally'];
 
@@ -29,8 +30,9 @@ export function stepsOfResult(program: Program, carrier: ErrorCarrier): readonly
   });
   const listeners = uses.flatMap((use) => (use.as === 'callee' ? errorListenerOf(unit, use.call) : []));
   if (listeners.length > 0) return listeners;
-  if (kind === 'emitter') return [ends.some(({ as }) => as === 'return' || as === 'argument') ? 'known-error-path' : 'handled-error'];
-  if ([...ids].some((id) => storedValues(unit).has(id))) return ['no-stored-promise'];
+  if (kind === 'emitter') return [ends.some(({ as }) => as === 'return' || as === 'argument') ? 'known-error-path' : 'heard-error'];
+  const stored = [...ids].find((id) => storedValues(unit).has(id));
+  if (stored !== undefined) return [hazardAt('no-stored-promise', unit, storedValues(unit).get(stored) ?? unit.facts.values[stored]?.span)];
   const consumers = ends.map((use) => stepsOfUse(program, carrier, use)).filter((steps) => steps !== undefined);
   const awaits = [...ids].flatMap((id) => awaitsByValue(unit).get(id) ?? []);
   if (carrier.isRecovered === true) return [...consumers.flat(), ...awaits.flatMap(({ fn }) => rejectionOf(carrier, fn.id))];
@@ -69,7 +71,7 @@ function stepsOfUse(program: Program, carrier: ErrorCarrier, use: Use): readonly
   const { call, index } = use;
   const method = methodName(unit, call);
   if (method === 'allSettled') return [{ ...carrier, id: call.result, isRecovered: true }];
-  if (method === 'set') return ['no-stored-promise'];
+  if (method === 'set') return [hazardAt('no-stored-promise', unit, call.span)];
   return stepsOfArgument(program, carrier, { unit, call, index }, call.used !== 'dropped');
 }
 
@@ -79,7 +81,8 @@ function stepsOfChain(program: Program, carrier: ErrorCarrier, call: CallEvent):
   const chained: ErrorCarrier = { ...carrier, id: call.result };
   const id = call.arguments[methodName(unit, call) === 'catch' ? 0 : 1]?.value;
   if (carrier.isRecovered === true) return [chained];
-  if (skipsCleanupInThen(unit, call)) return ['no-skipped-cleanup'];
+  const cleanup = skippedCleanupInThen(unit, call);
+  if (cleanup !== undefined) return [cleanup];
   if (id === undefined) return [chained];
   const recovered: ErrorCarrier = { ...chained, isRecovered: true };
   const target = program.evaluate({ unit, id });
@@ -90,12 +93,12 @@ function stepsOfChain(program: Program, carrier: ErrorCarrier, call: CallEvent):
 }
 
 /** `load().then(() => { running = false; })`, unless a later callback of the chain resets the variable too. */
-function skipsCleanupInThen(unit: FileUnit, call: CallEvent): boolean {
+function skippedCleanupInThen(unit: FileUnit, call: CallEvent): Hazard | undefined {
   const fn = methodName(unit, call) === 'then' ? functionLiteral(unit, call.arguments[0]?.value ?? -1) : undefined;
-  if (fn === undefined) return false;
+  if (fn === undefined) return undefined;
   const others = [...call.arguments.slice(1), ...callsOnReceiver(unit, call.result).flatMap((next) => next.arguments)];
   const onError = others.flatMap(({ value }) => nodesIn(functionLiteral(unit, value)?.body ?? []));
-  return skipsCleanup(unit, fn, nodesIn(fn.body), onError);
+  return skippedCleanup(unit, fn, nodesIn(fn.body), onError);
 }
 
 interface Await {
@@ -122,15 +125,15 @@ const awaitsByValue = defineLocalQuery((unit: FileUnit): ReadonlyMap<ValueId, re
   return byValue;
 });
 
-/** The values that outlive a call: those in a property, a field, an export, an outer variable or a shared module variable. */
-const storedValues = defineLocalQuery(({ facts, index }: FileUnit): ReadonlySet<ValueId | undefined> => {
+/** The values that outlive a call: those in a property, a field, an export, an outer variable or a shared module variable. Each with its assignment. */
+const storedValues = defineLocalQuery(({ facts, index }: FileUnit): ReadonlyMap<ValueId | undefined, Span | undefined> => {
   const variables = facts.bindings.flatMap(({ writes, captured, function: owner }) =>
     writes.filter((write) => write.function !== owner || (captured && facts.functions[owner]?.kind === 'module')),
   );
-  return new Set([
-    ...variables.map(({ value }) => value),
-    ...[...index.memberWrites.values()].flat().map(({ event }) => event.value),
+  const assignments = [...variables, ...[...index.memberWrites.values()].flat().map(({ event }) => event)];
+  const declared = [
     ...facts.classes.flatMap(({ fields }) => fields.map(({ initialiser }) => initialiser)),
     ...facts.exports.map((exported) => ('value' in exported ? exported.value : undefined)),
-  ]);
+  ];
+  return new Map([...declared.map((id) => [id, undefined] as const), ...assignments.map(({ value, span }) => [value, span] as const)]);
 });

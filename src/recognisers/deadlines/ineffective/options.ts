@@ -16,7 +16,7 @@ import type { Program } from '../../../link/values/program.ts';
 import type { Plan } from '../../changes/index.ts';
 import { adviceAt } from '../advice/advice.ts';
 import { callTimingAt } from '../advice/call-timing.ts';
-import { editOnlyHazard, hazardsAt, markUnsafe } from '../advice/preconditions.ts';
+import { editOnlyHazard, hazardsAt, hazardsOfAdvice, markUnsafe } from '../advice/preconditions.ts';
 import { durationOfOption } from '../advice/written-duration.ts';
 import { hasUnlistedOption } from '../exemptions/unlisted-options.ts';
 import { deadlineFacts } from '../model/callees.ts';
@@ -25,6 +25,8 @@ import { applicableRows, ineffectiveRows, rowValue, type PassedOptions } from '.
 import { wrongCallOptions } from './call-options.ts';
 import { planConversion, planMove } from './replacement.ts';
 import { wrongValue } from './wrong-values.ts';
+import { notesOn } from '../model/hazard.ts';
+import type { ResendLookup } from '../advice/resent-writes.ts';
 
 interface Mistake extends Pick<IneffectiveOption, 'option' | 'why' | 'does'> {
   /** The object that contains the option. */
@@ -35,7 +37,12 @@ interface Mistake extends Pick<IneffectiveOption, 'option' | 'why' | 'does'> {
 }
 
 /** The ineffective options of a request or a client construction. */
-export function ineffectiveOptionsAt(program: Program, ref: CallRef, callee: OperationCallee): readonly IneffectiveOption[] {
+export function ineffectiveOptionsAt(
+  program: Program,
+  ref: CallRef,
+  callee: OperationCallee,
+  resendingOf: ResendLookup,
+): readonly IneffectiveOption[] {
   const { library, operation } = callee;
   if (operation.is !== 'client' && operation.is !== 'remote-call') return [];
   const place = operation.is === 'client' ? 'client' : 'call';
@@ -59,7 +66,7 @@ export function ineffectiveOptionsAt(program: Program, ref: CallRef, callee: Ope
     ...wrongValues(program, facts, passed),
     ...timeoutInBody(program, ref, operation, facts),
   ];
-  return mistakes.map((mistake) => toIneffectiveOption(program, ref, callee, facts, mistake));
+  return mistakes.map((mistake) => toIneffectiveOption(program, ref, callee, facts, mistake, resendingOf));
 }
 
 /** `timeout: 5` where the unit is milliseconds. */
@@ -106,11 +113,12 @@ function toIneffectiveOption(
   callee: OperationCallee,
   facts: DeadlineFacts,
   mistake: Mistake,
+  resendingOf: ResendLookup,
 ): IneffectiveOption {
   const span = optionSpan(program, ref, mistake);
   // A timeout that already fails every call has no healthy traffic to protect.
   const isBroken = mistake.does === 'fails-at-once';
-  const hazards = hazardsAt(program, facts, ref, isBroken ? 'advice-only' : undefined);
+  const hazards = isBroken ? hazardsOfAdvice(program, facts, ref) : hazardsAt(program, facts, ref, resendingOf);
   const plan = span && mistake.plan?.(span);
   const changes = isBroken ? plan : markUnsafe(plan, hazards, () => editOnlyHazard(program, facts, ref));
   const { fix, notes = [] } = adviceAt(program, facts, ref);
@@ -122,7 +130,7 @@ function toIneffectiveOption(
     why: mistake.why,
     does: mistake.does,
     fix,
-    notes: bySeriousness([...hazards, ...notes]),
+    notes: bySeriousness([...notesOn(hazards), ...notes]),
     ...callTimingAt(program, facts, ref),
     ...(mistake.written && { written: mistake.written }),
     ...(changes && { changes }),

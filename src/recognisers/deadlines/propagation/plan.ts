@@ -1,5 +1,5 @@
 /** Plans the edit that passes a function's signal or timeout to one of its calls. */
-import type { DeadlineOption, Precondition } from '../../../catalog/schema.ts';
+import type { DeadlineOption } from '../../../catalog/schema.ts';
 import type { FunctionFacts } from '../../../extract/file-facts.ts';
 import { TIMEOUT_IN_MILLISECONDS } from '../../../link/heuristics/deadline-names.ts';
 import { functionsWithin } from '../../../link/ir/calls.ts';
@@ -18,6 +18,7 @@ import { failureHazardOf } from '../error-paths/index.ts';
 import { isRemote, type FunctionCallee, type RemoteCallee } from '../model/callees.ts';
 import { requestFacts } from '../model/client.ts';
 import { applicableRows } from '../options/options.ts';
+import type { Hazard } from '../model/hazard.ts';
 
 /** `ref` is a call in the body of `enclosing`, the function that receives the deadline. */
 export function planDeadlinePropagation(program: Program, ref: CallRef, enclosing: FunctionFacts, received: ReceivedDeadline): Plan {
@@ -25,7 +26,7 @@ export function planDeadlinePropagation(program: Program, ref: CallRef, enclosin
   const [callee] = callees(program, ref);
   if (code === undefined || callee === undefined) return undefined;
   if (received.kind === 'time' && !isAlwaysMilliseconds(enclosing, received)) return undefined;
-  const hazard = (): Precondition | undefined => propagationHazard(program, ref);
+  const hazard = (): Hazard | undefined => propagationHazard(program, ref);
   if (callee.is === 'function') return markUnsafe(planForProjectFunction(program, ref, callee, received, code), [], hazard);
   if (!isRemote(callee)) return undefined;
   const plan = planForLibrary(program, ref, callee, received, code);
@@ -33,10 +34,10 @@ export function planDeadlinePropagation(program: Program, ref: CallRef, enclosin
 }
 
 /** A caller's deadline may have passed before the call starts, so even a write that is safe to repeat may never be sent. */
-function propagationHazard(program: Program, ref: CallRef): Precondition | undefined {
+function propagationHazard(program: Program, ref: CallRef): Hazard | undefined {
   const requests = outgoingOfCall(program, ref, 'any');
-  if (requests.some((request) => possibleWrites(program, request.ref, request.callee).length > 0)) return 'no-cancelled-write';
-  if (isOutgoingTruncated(program, ref, 'any')) return 'known-requests';
+  if (requests.some((request) => possibleWrites(program, request.ref, request.callee).length > 0)) return { unmet: 'no-cancelled-write' };
+  if (isOutgoingTruncated(program, ref, 'any')) return { unmet: 'known-requests' };
   return failureHazardOf(
     program,
     requests.map((request) => ({ unit: request.ref.unit, call: request.ref.call })),

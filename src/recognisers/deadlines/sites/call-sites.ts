@@ -20,9 +20,11 @@ import type { Outcome } from '../model/outcome.ts';
 import { describeLibraryCall, SITE_DEFAULTS } from '../model/site.ts';
 import { isInjectedWithoutModule } from '../nest/modules.ts';
 import { absentIfCallersOmit } from '../wrappers/omitted-options.ts';
+import type { ResendLookup } from '../advice/resent-writes.ts';
+import { expiredSignalAt } from './expired-signals.ts';
 
 /** Undefined if the timeout belongs on the client, as for `pool.query(…)`, or the call reads a local file. */
-export function callSite(program: Program, ref: CallRef, callee: RemoteCallee): DeadlineSite | undefined {
+export function callSite(program: Program, ref: CallRef, callee: RemoteCallee, resendingOf: ResendLookup): DeadlineSite | undefined {
   const { library, operation } = callee;
   const belongsOnClient = operation.judged === 'client' && !isInjectedWithoutModule(program, callee);
   if (belongsOnClient) return undefined;
@@ -37,7 +39,7 @@ export function callSite(program: Program, ref: CallRef, callee: RemoteCallee): 
     ...describeLibraryCall(program, ref, library),
     subject: 'call',
     deadline,
-    remedy: withNotes(program, facts, ref, remedyFor(program, facts, ref, operation.options), deadline),
+    remedy: withNotes(program, facts, ref, remedyFor(program, facts, ref, operation.options), deadline, resendingOf),
     ...wholeAttemptAdvice(program, facts, ref, deadline),
     ...(facts.whenOff !== undefined && { whenOff: facts.whenOff }),
     // One process-wide setting fixes all such calls in the package.
@@ -57,6 +59,7 @@ function callDeadline(program: Program, ref: CallRef, callee: RemoteCallee, fact
   const isLeftToModule = deadline.kind === 'unknown' && deadline.seen === 'injected' && isInjectedWithoutModule(program, callee);
   // A file that is analysed alone is not expected to contain the module.
   if (isLeftToModule && program.files !== undefined) return { ...deadline, open: 'module' };
+  if (deadline.kind === 'unknown') return expiredSignalAt(program, ref, callee, facts) ?? deadline;
   if (deadline.kind === 'none' && hasUnlistedOption(program, ref, facts)) return givenUnlistedOption;
   // Exemptions apply to an omitted or unsupported timeout, not to one that is disabled or ineffective.
   const isOmitted = deadline.kind === 'none' && (deadline.cause === 'nothing-set' || deadline.fault !== undefined);

@@ -27,9 +27,10 @@ import { commonCauseAt } from '../wrappers/common-cause.ts';
 import { absentIfCallersOmit, absentIfOptionsUnsupplied } from '../wrappers/omitted-options.ts';
 import { withBlockingRead } from './blocking-reads.ts';
 import { limitsWholeAttempt, withCallsLeft } from './calls-left.ts';
+import type { ResendLookup } from '../advice/resent-writes.ts';
 
 /** Undefined if the call creates no client, the client sends nothing, or the timeout belongs on a client that it is built on. */
-export function clientSite(program: Program, ref: CallRef, callee: OperationCallee): DeadlineSite | undefined {
+export function clientSite(program: Program, ref: CallRef, callee: OperationCallee, resendingOf: ResendLookup): DeadlineSite | undefined {
   const client = clientCreatedAt(ref, callee);
   if (client?.facts === undefined) return undefined;
   const { facts, operation } = client;
@@ -48,7 +49,7 @@ export function clientSite(program: Program, ref: CallRef, callee: OperationCall
     ...describeLibraryCall(program, ref, callee.library),
     subject: 'client',
     deadline,
-    ...adjustForBlockingCommands(program, client, uses, withNotes(program, facts, ref, remedy, deadline)),
+    ...adjustForBlockingCommands(program, client, uses, withNotes(program, facts, ref, remedy, deadline, resendingOf)),
     ...urlEvidenceOf(program, client, deadline),
     ...missingPoolWait(program, client, deadline),
     ...wholeAttemptAdvice(program, facts, ref, deadline),

@@ -20,6 +20,7 @@ import { callSite } from './call-sites.ts';
 import { clientSite, workerSite } from './client-sites.ts';
 import { adjustForRuntime } from './runtime.ts';
 import { commonCauseSites, constructorSites, implementationSites, wrapperSites } from './wrapper-sites.ts';
+import type { ResendLookup } from '../advice/resent-writes.ts';
 
 export interface DeadlineFindings {
   readonly deadlines: readonly DeadlineSite[];
@@ -29,7 +30,7 @@ export interface DeadlineFindings {
 /** The retries that a library makes by default at a call. Passed in, because retries are recognised on top of deadlines. */
 type RetryLookup = (program: Program, ref: CallRef) => ImplicitRetry | undefined;
 
-export function deadlinesOf(program: Program, unit: FileUnit, retryAt: RetryLookup): DeadlineFindings {
+export function deadlinesOf(program: Program, unit: FileUnit, retryAt: RetryLookup, resendingOf: ResendLookup): DeadlineFindings {
   const deadlines: DeadlineSite[] = [];
   const ineffective: IneffectiveOption[] = [];
   const librarySites = new Map<CallEvent, DeadlineSite>();
@@ -38,20 +39,20 @@ export function deadlinesOf(program: Program, unit: FileUnit, retryAt: RetryLook
     const candidates = callees(program, ref);
     const callee = calleeToJudge(candidates);
     const runsProjectConstructor = candidates.some(({ is }) => is === 'class') || unit.facts.values[call.callee]?.kind === 'super';
-    if (runsProjectConstructor) deadlines.push(...constructorSites(program, ref));
+    if (runsProjectConstructor) deadlines.push(...constructorSites(program, ref, resendingOf));
     if (call.construct || candidates.some(({ is }) => is === 'parameter')) {
-      deadlines.push(...commonCauseSites(program, ref));
-      if (callee === undefined) deadlines.push(...factoryParameterSites(program, ref, retryAt));
+      deadlines.push(...commonCauseSites(program, ref, resendingOf));
+      if (callee === undefined) deadlines.push(...factoryParameterSites(program, ref, retryAt, resendingOf));
     }
     if (callee === undefined) {
-      deadlines.push(...implementationSites(program, ref, candidates));
+      deadlines.push(...implementationSites(program, ref, candidates, resendingOf));
     } else if (callee.is === 'function') {
-      deadlines.push(...wrapperSites(program, ref, callee).map((site) => deferToCallerSites(program, ref, site)));
+      deadlines.push(...wrapperSites(program, ref, callee, resendingOf).map((site) => deferToCallerSites(program, ref, site)));
     } else {
-      const options = ineffectiveOptionsAt(program, ref, callee);
+      const options = ineffectiveOptionsAt(program, ref, callee, resendingOf);
       const retry = options.length > 0 ? retryAt(program, ref) : undefined;
       ineffective.push(...options.map((option) => ({ ...option, ...(retry && { retry }) })));
-      const site = librarySite(program, ref, callee, options, retryAt);
+      const site = librarySite(program, ref, callee, options, retryAt, resendingOf);
       if (site !== undefined) librarySites.set(call, deferToCallerSites(program, ref, site));
     }
   }
@@ -89,9 +90,10 @@ function librarySite(
   callee: OperationCallee,
   ineffective: readonly IneffectiveOption[],
   retryAt: RetryLookup,
+  resendingOf: ResendLookup,
 ): DeadlineSite | undefined {
   if (callee.operation.is === 'handler') return workerSite(program, ref, callee);
-  const site = isRemote(callee) ? callSite(program, ref, callee) : clientSite(program, ref, callee);
+  const site = isRemote(callee) ? callSite(program, ref, callee, resendingOf) : clientSite(program, ref, callee, resendingOf);
   if (site === undefined) return undefined;
   const retry = retryAt(program, ref);
   return {
@@ -104,11 +106,11 @@ function librarySite(
 }
 
 /** `this.http = create({ baseURL })`, where `create` is a parameter and callers pass a library's factory such as `axios.create`. */
-function factoryParameterSites(program: Program, ref: CallRef, retryAt: RetryLookup): readonly DeadlineSite[] {
+function factoryParameterSites(program: Program, ref: CallRef, retryAt: RetryLookup, resendingOf: ResendLookup): readonly DeadlineSite[] {
   const wrapped = commonCauseAt(program, ref)?.wrapped;
   const site =
     wrapped?.ref.call === ref.call && !isRemote(wrapped.callee)
-      ? librarySite(program, wrapped.ref, wrapped.callee, [], retryAt)
+      ? librarySite(program, wrapped.ref, wrapped.callee, [], retryAt, resendingOf)
       : undefined;
   if (wrapped === undefined || site === undefined) return [];
   // The uses of such a client are not followed, so any timeout option in the file may belong to them.

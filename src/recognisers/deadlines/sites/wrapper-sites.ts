@@ -28,14 +28,15 @@ import { omittingCallers } from '../wrappers/omitted-options.ts';
 import { wrappedCallsAt, type WrappedCall } from '../wrappers/wrapped-calls.ts';
 import { withBlockingRead } from './blocking-reads.ts';
 import { withCallsLeft } from './calls-left.ts';
+import type { ResendLookup } from '../advice/resent-writes.ts';
 
 const mayBelongOnInjectedClient: Deadline = { kind: 'unknown', reason: 'the timeout may belong on the injected client', seen: 'injected' };
 
 /** `getJson(url, options)`, where `getJson` passes `options` on to `fetch`. */
-export function wrapperSites(program: Program, ref: CallRef, callee: FunctionCallee): readonly DeadlineSite[] {
+export function wrapperSites(program: Program, ref: CallRef, callee: FunctionCallee, resendingOf: ResendLookup): readonly DeadlineSite[] {
   const wrapped = wrappedCallsAt(program, ref, callee.fn);
   const [first] = wrapped;
-  const [site] = siteOfFirstWrapped(program, ref, wrapped);
+  const [site] = siteOfFirstWrapped(program, ref, wrapped, resendingOf);
   if (first === undefined || site === undefined) return [];
   if (site.deadline.kind !== 'none') return [site];
   if (isRemote(first.callee) && isRacedByCallers(program, ref)) return [{ ...site, deadline: racedByCallers }];
@@ -43,19 +44,29 @@ export function wrapperSites(program: Program, ref: CallRef, callee: FunctionCal
 }
 
 /** `model.ask(text)`, where an interface has several implementations: the one with the weakest deadline decides. */
-export function implementationSites(program: Program, ref: CallRef, candidates: readonly Callee[]): readonly DeadlineSite[] {
+export function implementationSites(
+  program: Program,
+  ref: CallRef,
+  candidates: readonly Callee[],
+  resendingOf: ResendLookup,
+): readonly DeadlineSite[] {
   if (candidates.length < 2 || !candidates.every((callee) => callee.is === 'function')) return [];
-  const sites = candidates.flatMap((callee) => wrapperSites(program, ref, callee));
+  const sites = candidates.flatMap((callee) => wrapperSites(program, ref, callee, resendingOf));
   const weakest = sites.find(({ deadline }) => deadline.kind === 'none') ?? sites.find(({ deadline }) => deadline.kind === 'unknown');
   return weakest === undefined ? sites.slice(0, 1) : [weakest];
 }
 
 /** `new Repository(config)`, where the constructor creates a client from `config`. */
-export function constructorSites(program: Program, ref: CallRef): readonly DeadlineSite[] {
-  return siteOfFirstWrapped(program, ref, wrappedByConstructor(program, ref));
+export function constructorSites(program: Program, ref: CallRef, resendingOf: ResendLookup): readonly DeadlineSite[] {
+  return siteOfFirstWrapped(program, ref, wrappedByConstructor(program, ref), resendingOf);
 }
 
-function siteOfFirstWrapped(program: Program, caller: CallRef, all: readonly WrappedCall[]): readonly DeadlineSite[] {
+function siteOfFirstWrapped(
+  program: Program,
+  caller: CallRef,
+  all: readonly WrappedCall[],
+  resendingOf: ResendLookup,
+): readonly DeadlineSite[] {
   const [wrapped] = all;
   if (wrapped === undefined) return [];
   const { ref: inner, callee, facts } = wrapped;
@@ -77,7 +88,7 @@ function siteOfFirstWrapped(program: Program, caller: CallRef, all: readonly Wra
       isRemote(callee) &&
       isUnawaitedTelemetry(program, inner, callee, [caller]) && { unawaitedTelemetry: true }),
     uses: 1,
-    remedy: withNotes(program, facts, inner, { ...remedy, ...callTimingAt(program, facts, inner) }, deadline, caller.unit),
+    remedy: withNotes(program, facts, inner, { ...remedy, ...callTimingAt(program, facts, inner) }, deadline, resendingOf, caller.unit),
     ...wholeAttemptAdvice(program, facts, inner, deadline),
     ...(hasWorkerOptions(program, { creation: inner, operation: callee.operation }) && { blocking: 'perhaps' }),
     ...(facts.whenOff !== undefined && { whenOff: facts.whenOff }),
@@ -96,7 +107,7 @@ function instanceExemption(uses: readonly ClientUse[]): Deadline | undefined {
  * The single site that replaces those of many callers. It is either `new ApiClient()`, whose request never gets a timeout, or the
  * request in `(fetch) => fetch(url)`, to which callers cannot add one.
  */
-export function commonCauseSites(program: Program, ref: CallRef): readonly DeadlineSite[] {
+export function commonCauseSites(program: Program, ref: CallRef, resendingOf: ResendLookup): readonly DeadlineSite[] {
   const cause = commonCauseAt(program, ref);
   if (cause === undefined) return [];
   const { ref: request, callee, facts, hasFixedOptions } = cause.wrapped;
@@ -113,7 +124,7 @@ export function commonCauseSites(program: Program, ref: CallRef): readonly Deadl
       related: [...(isRequestItself ? [] : relatedCalls([request], 'the request is made here')), ...omittingCallers(cause)],
       uses: cause.omitting.length,
       usedIn: filesOfCalls(cause.omitting),
-      remedy: withNotes(program, facts, request, remedy, defaultDeadline(facts)),
+      remedy: withNotes(program, facts, request, remedy, defaultDeadline(facts), resendingOf),
     },
   ];
 }

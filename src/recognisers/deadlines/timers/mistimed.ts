@@ -21,7 +21,7 @@ export function unlessMistimed({ unit, call }: CallRef, outcome: Outcome): Outco
 }
 
 /** `const signal = AbortSignal.timeout(ms)` at the top level, but not `await run(AbortSignal.timeout(ms))`. */
-function isSharedByModule({ unit, call: timer }: CallRef): boolean {
+export function isSharedByModule({ unit, call: timer }: CallRef): boolean {
   if (unit.facts.functions[timer.function]?.kind !== 'module') return false;
   return !directCalls(unit, timer.function).some((call) => call !== timer && call.used !== 'kept' && contains(call.span, timer.span));
 }

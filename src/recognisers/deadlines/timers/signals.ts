@@ -95,7 +95,7 @@ const combinedSignalOutcome = defineQuery(
 );
 
 /** The `AbortSignal.timeout` call that created the signal. */
-function timeoutCallOf(program: Program, signal: Abstract): CallRef | undefined {
+export function timeoutCallOf(program: Program, signal: Abstract): CallRef | undefined {
   const creation = signal.is === 'library' ? signal.creation : undefined;
   return creation && callees(program, creation).some((callee) => callee.is === 'operation' && callee.operation.is === 'bound')
     ? creation

@@ -1,0 +1,102 @@
+/** A signal stays armed until the body is read. Finds the reads, within one file, that it would cut or that would hide its error. */
+import type { CallEvent, Node, Span, ValueId } from '../../../extract/file-facts.ts';
+import { callbackEdgeOf, callersInFile } from '../../../link/callgraph/callers.ts';
+import { search } from '../../../link/dataflow/index.ts';
+import { methodName } from '../../../link/ir/chain.ts';
+import { enclosing, enclosingTries, enclosuresOf, functionBody } from '../../../link/ir/enclosing.ts';
+import { alwaysLeaves, exitsOf } from '../../../link/ir/exits.ts';
+import { groupBy } from '../../../link/ir/group-by.ts';
+import { functionLiteral } from '../../../link/ir/literals.ts';
+import { callsOnReceiver } from '../../../link/ir/lookups.ts';
+import { nodesIn } from '../../../link/ir/nodes.ts';
+import { isPromiseClass } from '../../../link/ir/promise.ts';
+import { contains } from '../../../link/ir/span.ts';
+import type { FileUnit } from '../../../link/ir/unit.ts';
+import { usesIn, type Use } from '../../../link/ir/uses.ts';
+import { defineLocalQuery } from '../../../link/query/query.ts';
+import type { CallRef } from '../../../link/values/abstract.ts';
+import type { Program } from '../../../link/values/program.ts';
+import { callOf, receiverOf } from '../../../link/values/words.ts';
+import { hazardAt, type Hazard } from '../model/hazard.ts';
+import { callbackResponses } from './streamed-responses.ts';
+
+const BODY_READERS: readonly string[] = ['json', 'text', 'arrayBuffer', 'blob', 'bytes', 'formData'];
+
+/** The call resolves at the headers, as `fetch` does. */
+export function bodyHazardsOf(program: Program, { unit, call }: CallRef): readonly Hazard[] {
+  const { visited: replies } = search([call.result], {
+    next: (id) => [...(usesIn(unit).get(id) ?? []).flatMap((use) => holdersAfter(program, unit, use)), ...(elementsOf(unit).get(id) ?? [])],
+  });
+  const reads = replies.flatMap((id) => callsOnReceiver(unit, id)).filter((read) => readsBody(unit, read));
+  let wait: Span | undefined;
+  let fallback: Span | undefined;
+  for (const read of reads.filter((one) => !describesFailure(unit, one))) {
+    const arrival = replies
+      .map((id) => callOf(unit, id))
+      .findLast((one) => one?.function === read.function && one.span[1] <= read.span[1])?.span;
+    wait ??= arrival && waitBefore(unit, read, arrival, replies);
+    fallback ??= fallbackOf(unit, read, arrival);
+  }
+  return [...(wait ? [hazardAt('prompt-body-read', unit, wait)] : []), ...(fallback ? [hazardAt('no-body-fallback', unit, fallback)] : [])];
+}
+
+/** The values that hold the reply after this use of it, alone, in a promise or in a list. */
+function holdersAfter(program: Program, unit: FileUnit, use: Use): readonly ValueId[] {
+  if (use.as === 'same' || use.as === 'element') return [use.by];
+  if (use.as === 'object') return use.property === 'then' || /^\d+$/.test(String(use.property)) ? [use.by] : [];
+  if (use.as === 'callee') return [...callbackResponses(unit, use.call)];
+  if (use.as === 'argument') return isPromiseClass(unit.facts.values[receiverOf(unit, use.call) ?? -1]) ? [use.call.result] : [];
+  if (use.as !== 'return') return [];
+  const fn = { unit, function: use.function };
+  return [callbackEdgeOf(fn), ...callersInFile(program, fn)].flatMap((edge) => edge?.call.result ?? []);
+}
+
+/** The loop variables, by the list that they iterate. */
+const elementsOf = defineLocalQuery(({ facts: { values } }: FileUnit): ReadonlyMap<ValueId | undefined, readonly ValueId[]> =>
+  groupBy([...values.keys()], (id) => {
+    const value = values[id];
+    return value?.kind === 'element' ? value.of : undefined;
+  }),
+);
+
+function readsBody(unit: FileUnit, call: CallEvent | undefined): boolean {
+  return call?.arguments.length === 0 && BODY_READERS.includes(methodName(unit, call));
+}
+
+/** A read under `if (!reply.ok)`, or in a branch that throws. The call has failed with or without its body. */
+function describesFailure(unit: FileUnit, read: CallEvent): boolean {
+  return enclosing(unit, read).some(({ region, block }) => {
+    if (region.kind !== 'branch') return false;
+    const test = unit.facts.values[region.test];
+    const isNegated = test?.kind === 'unary' && test.operator === '!';
+    const flag = isNegated ? unit.facts.values[test.operand] : test;
+    return (
+      block.some(({ kind }) => kind === 'throw') ||
+      (flag?.kind === 'member' && flag.property === 'ok' && isNegated === (block === region.then))
+    );
+  });
+}
+
+/** An `await` of other work between the reply's arrival and the read, which includes one in an earlier round of a loop. */
+function waitBefore(unit: FileUnit, read: CallEvent, arrival: Span, replies: readonly ValueId[]): Span | undefined {
+  const body = functionBody(unit, read.function);
+  const around = enclosing(unit, read);
+  const loop = around.find(({ region }) => region.kind === 'loop' && !contains(region.span, arrival))?.region;
+  const end = loop?.span[1] ?? read.span[0];
+  const leadsToRead = (node: Node): boolean =>
+    enclosuresOf(body, node).every(
+      ({ region, block }) => around.some((one) => one.block === block) || (!contains(region.span, read.span) && !block.some(alwaysLeaves)),
+    );
+  return nodesIn(body).find((node) => {
+    if (node.kind !== 'await' || node.span[0] < arrival[1] || node.span[1] > end || contains(node.span, read.span)) return false;
+    return !replies.includes(node.value) && !readsBody(unit, callOf(unit, node.value)) && leadsToRead(node);
+  })?.span;
+}
+
+/** `reply.json().catch(() => ({}))`, or a `catch` that covers the read but not the request, and never throws. */
+function fallbackOf(unit: FileUnit, read: CallEvent, arrival: Span | undefined): Span | undefined {
+  const chained = callsOnReceiver(unit, read.result).find((next) => methodName(unit, next) === 'catch');
+  const clause = enclosingTries(unit, read).findLast((region) => region.catch && !(arrival && contains(region.span, arrival)))?.catch;
+  const handler = chained ? functionLiteral(unit, chained.arguments[0]?.value ?? -1) : clause;
+  return handler && exitsOf(handler.body, ['throw']).length === 0 ? handler.span : undefined;
+}

@@ -1,0 +1,35 @@
+/** A harm that a new timeout could do, with the code that shows it. */
+import { bySeriousness, preconditionNote } from '../../../catalog/index.ts';
+import type { Precondition } from '../../../catalog/schema.ts';
+import type { Span } from '../../../extract/file-facts.ts';
+import { locate, type FileUnit } from '../../../link/ir/unit.ts';
+import type { Note } from '../../../link/program-facts.ts';
+import type { CallRef } from '../../../link/values/abstract.ts';
+
+export interface Hazard {
+  readonly unmet: Precondition;
+  /** `path:line`. Absent if the hazard is in the reported call or in the advice itself. */
+  readonly place?: string | undefined;
+  /** Fills the note's `{name}`. */
+  readonly name?: string | undefined;
+  /** The code does not show the harm. It keeps plain `fix` from editing, but a finding does not mention it. */
+  readonly isGuess?: true;
+}
+
+export function hazardAt(unmet: Precondition, unit: FileUnit, span: Span | undefined, name?: string): Hazard {
+  return { unmet, place: span && `${unit.path}:${locate(unit, span).start.line}`, name };
+}
+
+/** A hazard of one request, which needs no place if it is the `reported` call. */
+export function hazardOfCall(unmet: Precondition, { unit, call }: CallRef, reported: CallRef, name?: string): Hazard {
+  return hazardAt(unmet, unit, call === reported.call ? undefined : call.span, name);
+}
+
+export function noteOn({ unmet, place, name }: Hazard): Note {
+  return preconditionNote(unmet, place, name);
+}
+
+/** The notes of a finding. */
+export function notesOn(hazards: readonly Hazard[]): readonly Note[] {
+  return bySeriousness(hazards.filter(({ isGuess }) => !isGuess).map(noteOn));
+}

@@ -1,0 +1,34 @@
+/** Recognises an `AbortSignal.timeout` that starts when its module loads, on a call that serves requests or jobs long after that. */
+import type { DeadlineFacts } from '../../../catalog/schema.ts';
+import { factsOf, functionOf } from '../../../link/callgraph/callers.ts';
+import { someCaller } from '../../../link/callgraph/traverse.ts';
+import { locate } from '../../../link/ir/unit.ts';
+import type { Deadline } from '../../../link/program-facts.ts';
+import type { CallRef } from '../../../link/values/abstract.ts';
+import { optionsIncludingUnresolved } from '../../../link/values/arguments.ts';
+import { optionAt } from '../../../link/values/option-path.ts';
+import type { Program } from '../../../link/values/program.ts';
+import { usesOfFunction } from '../error-paths/function-uses.ts';
+import type { RemoteCallee } from '../model/callees.ts';
+import { isSharedByModule } from '../timers/mistimed.ts';
+import { timeoutCallOf } from '../timers/signals.ts';
+
+export function expiredSignalAt(program: Program, ref: CallRef, { operation }: RemoteCallee, facts: DeadlineFacts): Deadline | undefined {
+  const options = optionsIncludingUnresolved(program, ref, operation.options ?? []);
+  const timer = facts.options
+    .filter(({ form, ineffective }) => form === 'abort-signal' && ineffective === undefined)
+    .flatMap(({ path }) => timeoutCallOf(program, optionAt(program, options, path)) ?? [])
+    .find(isSharedByModule);
+  if (timer === undefined) return undefined;
+  const isServed =
+    isInHandler(program, ref) || someCaller(program, functionOf(ref), { matches: (edge) => isInHandler(program, edge) }) === 'yes';
+  return isServed ? { kind: 'none', cause: 'no-effect', isExpired: true, at: locate(timer.unit, timer.call.span) } : undefined;
+}
+
+function isInHandler(program: Program, ref: CallRef): boolean {
+  const fn = factsOf(functionOf(ref));
+  return (
+    fn !== undefined &&
+    usesOfFunction(program, ref.unit, fn.value).registrations.some(({ entry: { by } }) => by === 'request' || by === 'job')
+  );
+}
