@@ -22,7 +22,7 @@ export const preconditionNotes: Readonly<Record<Precondition, Note>> = {
   },
   'no-resent-write': {
     tag: 'resent write',
-    text: 'A timed-out write may still complete, and {name}, so turn off its retries for writes or make them safe to repeat.',
+    text: 'A timed-out write may still complete and be sent again by {name}, so turn off its retries for writes or make them safe to repeat.',
   },
   'no-repeated-write': {
     tag: 'retried write',
@@ -125,6 +125,10 @@ export const preconditionNotes: Readonly<Record<Precondition, Note>> = {
     text: "This package's Node.js or types may lack `AbortSignal.timeout`; upgrade them, or abort a controller from a timer.",
   },
   'no-error-filter': { tag: 'error type', text: 'The handler at {place} selects errors by type, so check that it covers {name}.' },
+  'no-skipped-entry': {
+    tag: 'skipped entry',
+    text: 'A timeout would skip the write of an entry at {place}, so check that no earlier state stays behind.',
+  },
   'no-start-up': {
     tag: 'start-up code',
     text: 'This may run at start-up ({place}), so check that the service still starts after a timeout.',

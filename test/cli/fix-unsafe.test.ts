@@ -56,7 +56,7 @@ describe('the preconditions of an edit', () => {
     ['sent again', `import again from 'p-retry';\n${inFunction(`await again(() => ${POST});`)}`],
     [KEYLESS, `import again from 'axios-retry';\n${inFunction(`await ${POST};`)}\nagain(axios, { retryCondition: () => true });`],
     [
-      'send it again',
+      'sent again',
       `import again from 'axios-retry';\n${inFunction(`await ${POST};`)}\nagain(axios, { retryCondition: () => true, shouldResetTimeout: true });`,
     ],
     ['sent again', inFunction(`for (;;) { const key = crypto.randomUUID(); try { return await ${KEYED}; } catch {} }`)],

@@ -59,6 +59,10 @@ const CAUTIONS: Record<Precondition, { shown: string } | { guess: string; hasPla
   'prompt-body-read': { shown: run('const reply = await fetch(url);\nawait other();\nreturn reply.json();') },
   'guarded-response': { shown: `${LOAD} ${run('try { await load(); } catch (error) {\nreturn error.response.status; }')}` },
   'no-error-filter': { shown: `${LOAD} ${run("try { await load(); }\ncatch (error) { if (error.code !== 'A') throw error; }")}` },
+  'no-skipped-entry': {
+    guess: `${LOAD} const seen = new Map(); ${run('seen.delete(url); await load();\nseen.set(url, 1);')}`,
+    hasPlace: true,
+  },
   'no-start-up': { guess: `${LOAD}\nload().catch(() => {});`, hasPlace: true },
   'no-background-work': { guess: `${LOAD}\nsetInterval(() => load().catch(() => {}), 9);`, hasPlace: true },
   'catching-framework': { guess: `${APP} ${LOAD}\napp.get('/', async () => { try { await load(); } catch {} });`, hasPlace: true },
@@ -101,7 +105,10 @@ it.each([
   [[], `import request from 'requestretry'; ${run('await request.get({ url });')}`],
   [['resent write'], `import agent from 'superagent'; ${run('await agent.post(url).retry(2);')}`],
   [['write'], `${GOT} ${run('await got.post(url);')}`],
-  [['write'], `import { ofetch } from 'ofetch'; ${run("await ofetch(url, { method: 'POST', retry: 2 });")}`],
+  [['write'], `import { ofetch } from 'ofetch'; ${run("await ofetch(url, { method: 'POST' });")}`],
+  [['write'], `import retrying from 'fetch-retry'; const send = retrying(fetch); ${run("await send(url, { method: 'POST' });")}`],
+  [[], `import { Worker } from 'bullmq'; ${LOAD} export const worker = new Worker('stock', async () => { await load(); });`],
+  [['resent write'], `import { ofetch } from 'ofetch'; ${run("await ofetch(url, { method: 'POST', retry: 2 });")}`],
   [
     ['late read'],
     run('for (const reply of await Promise.all(url.map((one) => fetch(one)))) await other(await reply.json()), await other();'),

@@ -72,6 +72,7 @@ export type Precondition =
   | 'heard-error'
   | 'no-exit'
   | 'no-state-left'
+  | 'no-skipped-entry'
   | 'no-body-fallback'
   | 'prompt-body-read'
   | 'no-stored-promise'

@@ -1,4 +1,5 @@
 /** Decides from the catalog's retry facts whether a library repeats a write whose attempt has timed out. */
+import { chainedCalls } from '../../link/ir/chained-calls.ts';
 import type { CallRef } from '../../link/values/abstract.ts';
 import type { OperationCallee } from '../../link/values/callee.ts';
 import { hasAutomaticIdempotencyKey } from '../../link/values/effect.ts';
@@ -7,17 +8,28 @@ import type { Resending } from '../deadlines/index.ts';
 import { libraryRetry } from './nested/library-layer.ts';
 import { configuredAttempts } from './options/attempt-limit.ts';
 import { hasOption } from './options/config.ts';
+import { optionSites, retryConfigOf } from './options/site.ts';
 
 export function resendingOf(program: Program, write: CallRef, callee: OperationCallee): Resending | undefined {
-  const retry = libraryRetry(program, write, callee);
+  const retry = chainedRetry(program, write) ?? libraryRetry(program, write, callee);
   if (retry === undefined || hasAutomaticIdempotencyKey(program, write, callee)) return undefined;
-  const { config, library } = retry;
-  const { writes, answers, oneTimeoutUnless, attempts } = config.facts;
+  const { config, library, configuredAt } = retry;
+  const { asked, writes, answers, oneTimeoutUnless, attempts } = config.facts;
   const hasOneTimeout = oneTimeoutUnless !== undefined && !hasOption(config, oneTimeoutUnless);
   if (writes !== undefined || answers !== undefined || hasOneTimeout) return undefined;
+  // The default count of such an HTTP client applies only to reads.
+  if (asked === 'option' && configuredAt === undefined && callee.library.category === 'http') return undefined;
   const limit = configuredAttempts(config);
   if (limit.kind === 'finite') return limit.count !== undefined && limit.count <= 1 ? undefined : { library, attempts: limit.count };
   // Unresolved options are no sign of retries in a library that makes none by default.
   const isOffByDefault = attempts.byDefault === (attempts.counts === 'retries' ? 0 : 1);
   return limit.kind === 'unknown' && isOffByDefault ? undefined : { library };
+}
+
+/** `agent.post(url).retry(2)` */
+function chainedRetry(program: Program, write: CallRef): ReturnType<typeof libraryRetry> {
+  const site = chainedCalls(write.unit, write.call)
+    .flatMap((call) => optionSites(program, { ...write, call }))
+    .find(({ explicit }) => explicit);
+  return site && { config: retryConfigOf(program, site), configuredAt: site.ref, library: site.callee.library.title };
 }

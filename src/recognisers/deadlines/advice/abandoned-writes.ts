@@ -19,10 +19,10 @@ import { callees, libraryCalleeOf } from '../../../link/values/callee.ts';
 import { callPathOf } from '../../../link/values/frames.ts';
 import type { Program } from '../../../link/values/program.ts';
 import { calledName, callOf } from '../../../link/values/words.ts';
+import { hazardAt, hazardOfCall, type Hazard } from '../model/hazard.ts';
 import { compensationOf } from './compensation.ts';
 import { hasStableKey, isIdempotent, possibleWrites } from './request-effects.ts';
 import { callbackResponses } from './streamed-responses.ts';
-import { hazardAt, hazardOfCall, type Hazard } from '../model/hazard.ts';
 
 /**
  * The precondition that a timeout on a possible write violates. A write is safe if it is idempotent or has a stable idempotency key, unless

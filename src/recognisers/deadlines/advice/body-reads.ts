@@ -5,7 +5,6 @@ import { search } from '../../../link/dataflow/index.ts';
 import { methodName } from '../../../link/ir/chain.ts';
 import { enclosing, enclosingTries, enclosuresOf, functionBody } from '../../../link/ir/enclosing.ts';
 import { alwaysLeaves, exitsOf } from '../../../link/ir/exits.ts';
-import { groupBy } from '../../../link/ir/group-by.ts';
 import { functionLiteral } from '../../../link/ir/literals.ts';
 import { callsOnReceiver } from '../../../link/ir/lookups.ts';
 import { nodesIn } from '../../../link/ir/nodes.ts';
@@ -13,7 +12,6 @@ import { isPromiseClass } from '../../../link/ir/promise.ts';
 import { contains } from '../../../link/ir/span.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
 import { usesIn, type Use } from '../../../link/ir/uses.ts';
-import { defineLocalQuery } from '../../../link/query/query.ts';
 import type { CallRef } from '../../../link/values/abstract.ts';
 import type { Program } from '../../../link/values/program.ts';
 import { callOf, receiverOf } from '../../../link/values/words.ts';
@@ -25,16 +23,14 @@ const BODY_READERS: readonly string[] = ['json', 'text', 'arrayBuffer', 'blob', 
 /** The call resolves at the headers, as `fetch` does. */
 export function bodyHazardsOf(program: Program, { unit, call }: CallRef): readonly Hazard[] {
   const { visited: replies } = search([call.result], {
-    next: (id) => [...(usesIn(unit).get(id) ?? []).flatMap((use) => holdersAfter(program, unit, use)), ...(elementsOf(unit).get(id) ?? [])],
+    next: (id) => (usesIn(unit).get(id) ?? []).flatMap((use) => holdersAfter(program, unit, use)),
   });
   const reads = replies.flatMap((id) => callsOnReceiver(unit, id)).filter((read) => readsBody(unit, read));
   let wait: Span | undefined;
   let fallback: Span | undefined;
   for (const read of reads.filter((one) => !describesFailure(unit, one))) {
-    const arrival = replies
-      .map((id) => callOf(unit, id))
-      .findLast((one) => one?.function === read.function && one.span[1] <= read.span[1])?.span;
-    wait ??= arrival && waitBefore(unit, read, arrival, replies);
+    const arrival = replies.map((id) => callOf(unit, id)).findLast((one) => one?.function === read.function && one.span[1] <= read.span[1]);
+    wait ??= arrival && waitBefore(unit, read, arrival.span, replies);
     fallback ??= fallbackOf(unit, read, arrival);
   }
   return [...(wait ? [hazardAt('prompt-body-read', unit, wait)] : []), ...(fallback ? [hazardAt('no-body-fallback', unit, fallback)] : [])];
@@ -50,14 +46,6 @@ function holdersAfter(program: Program, unit: FileUnit, use: Use): readonly Valu
   const fn = { unit, function: use.function };
   return [callbackEdgeOf(fn), ...callersInFile(program, fn)].flatMap((edge) => edge?.call.result ?? []);
 }
-
-/** The loop variables, by the list that they iterate. */
-const elementsOf = defineLocalQuery(({ facts: { values } }: FileUnit): ReadonlyMap<ValueId | undefined, readonly ValueId[]> =>
-  groupBy([...values.keys()], (id) => {
-    const value = values[id];
-    return value?.kind === 'element' ? value.of : undefined;
-  }),
-);
 
 function readsBody(unit: FileUnit, call: CallEvent | undefined): boolean {
   return call?.arguments.length === 0 && BODY_READERS.includes(methodName(unit, call));
@@ -81,7 +69,7 @@ function describesFailure(unit: FileUnit, read: CallEvent): boolean {
 function waitBefore(unit: FileUnit, read: CallEvent, arrival: Span, replies: readonly ValueId[]): Span | undefined {
   const body = functionBody(unit, read.function);
   const around = enclosing(unit, read);
-  const loop = around.find(({ region }) => region.kind === 'loop' && !contains(region.span, arrival))?.region;
+  const loop = around.find(({ region, block }) => region.kind === 'loop' && arrival[1] <= (block[0]?.span[0] ?? 0))?.region;
   const end = loop?.span[1] ?? read.span[0];
   const leadsToRead = (node: Node): boolean =>
     enclosuresOf(body, node).every(
@@ -94,9 +82,10 @@ function waitBefore(unit: FileUnit, read: CallEvent, arrival: Span, replies: rea
 }
 
 /** `reply.json().catch(() => ({}))`, or a `catch` that covers the read but not the request, and never throws. */
-function fallbackOf(unit: FileUnit, read: CallEvent, arrival: Span | undefined): Span | undefined {
+function fallbackOf(unit: FileUnit, read: CallEvent, arrival: CallEvent | undefined): Span | undefined {
   const chained = callsOnReceiver(unit, read.result).find((next) => methodName(unit, next) === 'catch');
-  const clause = enclosingTries(unit, read).findLast((region) => region.catch && !(arrival && contains(region.span, arrival)))?.catch;
+  const ofRequest = arrival ? enclosingTries(unit, arrival) : [];
+  const clause = enclosingTries(unit, read).findLast((region) => region.catch && !ofRequest.includes(region))?.catch;
   const handler = chained ? functionLiteral(unit, chained.arguments[0]?.value ?? -1) : clause;
   return handler && exitsOf(handler.body, ['throw']).length === 0 ? handler.span : undefined;
 }

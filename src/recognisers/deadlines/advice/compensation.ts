@@ -6,8 +6,8 @@ import { sideEffectsOfCalls } from '../../../models/side-effects/reached.ts';
 import type { CallRef } from '../../../link/values/abstract.ts';
 import type { Program } from '../../../link/values/program.ts';
 import { callName } from '../../../link/values/words.ts';
-import { followFailure, type FailureFlow } from '../../errors/index.ts';
 import { calleeName } from '../../../link/values/name.ts';
+import { followFailure, type FailureFlow } from '../../errors/index.ts';
 import { hazardAt, type Hazard } from '../model/hazard.ts';
 
 const UNRESOLVED: Hazard = { unmet: 'known-reaction', isGuess: true };

@@ -30,8 +30,8 @@ import { limits } from '../../../link/query/limits.ts';
 import { RUNS_LONG, WAITS_ON_SERVER } from '../../../link/sql/sessions.ts';
 import type { CallRef } from '../../../link/values/abstract.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { traitsOf, type RequestTraits } from './request-traits.ts';
 import { hazardOfCall, type Hazard } from '../model/hazard.ts';
+import { traitsOf, type RequestTraits } from './request-traits.ts';
 
 /** The first of the advice's preconditions that the call violates, itself or through the callers that supply its arguments. */
 export function violatedByCall(

@@ -10,6 +10,7 @@ import type { Program } from '../../../link/values/program.ts';
 import type { Plan } from '../../changes/index.ts';
 import { usesOfClient, type ClientUse } from '../clients/uses.ts';
 import { errorHazardOf, failureHazardOf } from '../error-paths/index.ts';
+import { hazardOfCall, noteOn, notesOn, type Hazard } from '../model/hazard.ts';
 import { violatedByWrite } from './abandoned-writes.ts';
 import { adviceAt } from './advice.ts';
 import { isPassedToUnknownPackage, packageCallWith, staysInFile } from './client-escapes.ts';
@@ -18,7 +19,6 @@ import { violatedByCall } from './long-calls.ts';
 import { withChanges } from './remedy.ts';
 import { paymentsAt, sendsUnknownWrite, sparedBy, specialCallAt } from './special-calls.ts';
 import { misspeltDuration, withWrittenDuration } from './written-duration.ts';
-import { hazardOfCall, noteOn, notesOn, type Hazard } from '../model/hazard.ts';
 import { bodyHazardsOf } from './body-reads.ts';
 import { resentWriteAt, type ResendLookup } from './resent-writes.ts';
 
@@ -89,7 +89,7 @@ function errorHazards(program: Program, facts: DeadlineFacts, ref: CallRef, call
   if (hazard === undefined || hazard.isGuess) return ofBody;
   if (hazard.unmet !== 'no-error-filter' || library === undefined) return [hazard, ...ofBody];
   // Other libraries may wrap the signal's error in their own.
-  const name = addsSignal && library.title === 'fetch' ? "`error.name === 'TimeoutError'`" : `a timeout of ${library.title}`;
+  const name = addsSignal && library.id === 'undici' ? "`error.name === 'TimeoutError'`" : `a timeout of ${library.title}`;
   return [{ ...hazard, name }, ...ofBody];
 }
 

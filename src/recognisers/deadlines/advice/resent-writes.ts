@@ -37,19 +37,14 @@ export function resentWriteAt(
       isIdempotent(program, write, callee) || hasStableKey(program, write, callee, call.call.span);
     if (possibleWrites(program, call, callee).every(isSafe)) continue;
     const { library, attempts } = resending;
-    return hazardOfCall(
-      'no-resent-write',
-      call,
-      ref,
-      `${library} can send it again${attempts === undefined ? '' : ` (${attempts} attempts in all)`}`,
-    );
+    return hazardOfCall('no-resent-write', call, ref, `${library}${attempts === undefined ? '' : ` (${attempts} attempts in all)`}`);
   }
   return undefined;
 }
 
 /** A race or a signal on the call also spans the retries. A replaced transport runs once for each attempt, whatever it contains. */
-function limitsEachAttempt({ options }: DeadlineFacts, { fix, noSafeOption }: Advice): boolean {
-  if (noSafeOption !== undefined) return false;
+function limitsEachAttempt({ options, attempts }: DeadlineFacts, { fix, noSafeOption }: Advice): boolean {
+  if (noSafeOption !== undefined || attempts === 1) return false;
   const words = (fix.match(/`[^`]+`/g) ?? []).join(' ').replaceAll('AbortSignal.timeout', 'signal').split(/\W+/);
   const advised = options.filter(
     ({ path, ineffective }) => ineffective === undefined && (path === '' || words.includes(lastSegment(path))),

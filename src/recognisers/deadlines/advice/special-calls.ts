@@ -12,13 +12,13 @@ import { argumentsFrom } from '../../../link/values/arguments.ts';
 import { lookUpOption } from '../../../models/written-options.ts';
 import { callees, libraryCalleeOf } from '../../../link/values/callee.ts';
 import type { Program } from '../../../link/values/program.ts';
+import { callersOf, functionOf } from '../../../link/callgraph/callers.ts';
+import { addressText } from '../../../models/side-effects/requests/safe-posts.ts';
 import { isRemote } from '../model/callees.ts';
 import { adviceAt } from './advice.ts';
 import { violatedByCall } from './long-calls.ts';
 import { hasStableKey, isIdempotent, possibleWrites } from './request-effects.ts';
 import { isRuntimeData, traitsOf, type RequestTraits } from './request-traits.ts';
-import { callersOf, functionOf } from '../../../link/callgraph/callers.ts';
-import { addressText } from '../../../models/side-effects/requests/safe-posts.ts';
 
 const TRANSFERS: readonly Precondition[] = ['no-upload', 'no-download', 'no-stream'];
 const LONG_WAITS: readonly Precondition[] = ['no-long-poll', 'no-remote-job', 'no-long-statement'];

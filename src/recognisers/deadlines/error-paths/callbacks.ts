@@ -10,10 +10,10 @@ import { EXPRESSION, OBJECT } from '../../../link/ir/operands.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
 import { usesIn } from '../../../link/ir/uses.ts';
 import type { Program } from '../../../link/values/program.ts';
+import { hazardAt } from '../model/hazard.ts';
 import { skippedCleanup } from './cleanup.ts';
 import { stepsOfPromiseSettler, stepsOfHandler } from './handlers.ts';
 import type { ErrorCarrier, Step } from './model.ts';
-import { hazardAt } from '../model/hazard.ts';
 
 export function stepsOfCallback(program: Program, carrier: ErrorCarrier): readonly Step[] {
   const { unit, id, kind } = carrier;

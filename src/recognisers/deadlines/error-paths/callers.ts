@@ -15,11 +15,11 @@ import { callees, type Callee } from '../../../link/values/callee.ts';
 import type { Program } from '../../../link/values/program.ts';
 import { receiverOf } from '../../../link/values/words.ts';
 import { mayBeStartUpRoot } from '../../../models/start-up/index.ts';
+import { hazardAt, type Hazard } from '../model/hazard.ts';
 import { isUnreferencedExport, usesOfFunction, type Host } from './function-uses.ts';
 import { mayLeaveUncaught, stepsOfFrameworks } from './functions.ts';
 import { parametersAt, timingAt } from './hosts.ts';
 import type { ErrorSource } from './model.ts';
-import { hazardAt, type Hazard } from '../model/hazard.ts';
 
 const UNKNOWN_CALLERS: Hazard = { unmet: 'known-callers' };
 

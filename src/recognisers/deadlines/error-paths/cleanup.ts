@@ -13,6 +13,7 @@ import { defineQuery } from '../../../link/query/query.ts';
 import { calleeName, valueName } from '../../../link/values/name.ts';
 import type { Program } from '../../../link/values/program.ts';
 import { receiverOf } from '../../../link/values/words.ts';
+import { methodName } from '../../../link/ir/chain.ts';
 import { hazardAt, type Hazard } from '../model/hazard.ts';
 
 /**
@@ -57,7 +58,12 @@ export function skippedCleanup(unit: FileUnit, fn: FunctionFacts, skipped: reado
 
 function skipOf(unit: FileUnit, fn: FunctionFacts, node: Node): Hazard {
   const name = node.kind === 'call' ? `\`${calleeName(unit, node)}\`` : `the update of \`${changeAt(unit, fn, node)?.target ?? ''}\``;
-  return hazardAt('no-skipped-cleanup', unit, node.span, name);
+  // A later `cache.set(…)` may record the success, and then must not run on failure.
+  const mayRecordSuccess = node.kind === 'call' && ['add', 'set'].includes(methodName(unit, node));
+  return {
+    ...hazardAt('no-skipped-cleanup', unit, node.span, name),
+    ...(mayRecordSuccess && { unmet: 'no-skipped-entry', isGuess: true }),
+  };
 }
 
 /** The nodes that change one target, in the order in which they end. */

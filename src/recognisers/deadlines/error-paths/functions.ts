@@ -9,10 +9,10 @@ import { libraryCalleeOf } from '../../../link/values/callee.ts';
 import { installedName } from '../../../link/values/installed-name.ts';
 import type { Program } from '../../../link/values/program.ts';
 import { isStartUpRoot } from '../../../models/start-up/index.ts';
+import { hazardAt } from '../model/hazard.ts';
 import { exportNames, usesOfFunction, type Host, type Registration } from './function-uses.ts';
 import { mayReturnWrapper, memoises, parametersAt, timingAt } from './hosts.ts';
 import type { ErrorCarrier, Step } from './model.ts';
-import { hazardAt } from '../model/hazard.ts';
 
 export function stepsOfFunction(program: Program, carrier: ErrorCarrier): readonly Step[] {
   const { unit, id } = carrier;

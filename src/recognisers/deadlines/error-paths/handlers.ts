@@ -8,9 +8,9 @@ import { isPromiseClass } from '../../../link/ir/promise.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
 import { calleeName, valueName } from '../../../link/values/name.ts';
 import type { Program } from '../../../link/values/program.ts';
+import { hazardAt } from '../model/hazard.ts';
 import { skippedCleanupAt } from './cleanup.ts';
 import { rejectionOf, type Scope, type Step } from './model.ts';
-import { hazardAt } from '../model/hazard.ts';
 
 export interface Frame {
   readonly scope: Scope;
@@ -23,14 +23,14 @@ export interface Frame {
 export function stepsOfException(program: Program, frame: Frame, node: Node): readonly Step[] {
   const { scope, fn, uncaught } = frame;
   const cleanup = skippedCleanupAt(program, scope.unit, fn, node);
-  if (cleanup !== undefined) return [cleanup];
+  const skipped = cleanup === undefined ? [] : [cleanup];
   const clause = enclosuresOf(fn.body, node)
     .filter(isTryBlock)
     .flatMap(({ region }) => (region.kind === 'try' ? (region.catch ?? []) : []))
     .at(-1);
-  if (clause === undefined) return uncaught;
+  if (clause === undefined) return [...skipped, ...uncaught];
   const recovered = fn.kind === 'module' ? [] : rejectionOf({ ...scope, isRecovered: true }, fn.id);
-  return [...stepsOfHandler(program, frame, nodesIn(clause.body), clause.parameter), ...recovered];
+  return [...skipped, ...stepsOfHandler(program, frame, nodesIn(clause.body), clause.parameter), ...recovered];
 }
 
 /** Follows the error through a handler. `nodes` are the parts of the handler that may run after it receives the error. */

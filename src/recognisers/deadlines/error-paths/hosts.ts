@@ -26,8 +26,9 @@ export function timingAt(program: Program, ref: CallRef): 'later' | 'ignored' | 
   return isWaited || operation === 'retry' ? 'waited' : 'unknown';
 }
 
-/** `return trace(handler)`, where nothing shows that the result is a promise. */
+/** `return trace(handler)` or `new Worker(handler)`, where nothing shows that the result is a promise. */
 export function mayReturnWrapper(program: Program, { unit, call }: CallRef): boolean {
+  if (call.construct) return true;
   if (call.used !== 'returned' || PROMISE_CHAIN_METHOD.test(calledName(unit, call) ?? '')) return false;
   const isRetry = libraryCalleeOf(program, { unit, call })?.operation.is === 'retry';
   return !isRetry && !projectCallees(program, { unit, call }).some((fn) => factsOf(fn)?.async === true);

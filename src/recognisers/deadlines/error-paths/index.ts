@@ -12,13 +12,13 @@ import { libraryRef } from '../../../link/values/effect.ts';
 import type { Program } from '../../../link/values/program.ts';
 import { endsInCallback } from '../../../models/continuation.ts';
 import { operationsByCallers } from '../../../models/parameter-callees.ts';
+import { hazardAt, type Hazard } from '../model/hazard.ts';
 import { stepsOfCallback } from './callbacks.ts';
 import { callerHazardOf } from './callers.ts';
 import { stepsOfFunction } from './functions.ts';
 import type { ErrorCarrier, ErrorSource, Step } from './model.ts';
 import { stepsOfCaughtError } from './response-reads.ts';
 import { stepsOfResult } from './results.ts';
-import { hazardAt, type Hazard } from '../model/hazard.ts';
 
 const UNRESOLVED: Hazard = { unmet: 'known-error-path', isGuess: true };
 
@@ -35,7 +35,7 @@ export function failureHazardOf(program: Program, calls: readonly CallRef[], sou
   );
 }
 
-/** The nearest hazard on any error path from these calls. `known-error-path` means that none was found, but a path is unresolved. */
+/** The nearest hazard on any error path from these calls. A guess, such as an unresolved path, counts only if there is no other. */
 export function errorHazardOf(program: Program, calls: readonly CallRef[]): Hazard | undefined {
   const starts = calls.flatMap((call) => firstSteps(program, call));
   if (starts.length === 0) return UNRESOLVED;
@@ -44,10 +44,10 @@ export function errorHazardOf(program: Program, calls: readonly CallRef[]): Haza
     maxNodes: limits.deadlines.errorPathSteps,
     key: (step) => ('unmet' in step ? step.unmet : `${step.unit.path} ${keyInFile(step)}`),
     next: (step) => ('unmet' in step ? [] : nextSteps(program, step)),
-    matches: (step) => 'unmet' in step && step !== UNRESOLVED,
+    matches: (step) => 'unmet' in step && !step.isGuess,
   });
   if (match !== undefined && 'unmet' in match) return match;
-  return truncated || visited.includes(UNRESOLVED) ? UNRESOLVED : undefined;
+  return visited.find((step) => 'unmet' in step) ?? (truncated ? UNRESOLVED : undefined);
 }
 
 function firstSteps(program: Program, ref: CallRef): readonly ErrorCarrier[] {

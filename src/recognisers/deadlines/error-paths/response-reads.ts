@@ -7,9 +7,9 @@ import { EXPRESSION } from '../../../link/ir/operands.ts';
 import { contains } from '../../../link/ir/span.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
 import type { Program } from '../../../link/values/program.ts';
+import { hazardAt } from '../model/hazard.ts';
 import { parametersAt } from './hosts.ts';
 import type { ErrorCarrier, Step } from './model.ts';
-import { hazardAt } from '../model/hazard.ts';
 
 /** Checks the reads of a caught error, and follows it into the project functions that receive it. */
 export function stepsOfCaughtError(program: Program, { unit, id }: ErrorCarrier): readonly Step[] {

@@ -13,11 +13,11 @@ import type { Use } from '../../../link/ir/uses.ts';
 import { defineLocalQuery } from '../../../link/query/query.ts';
 import type { Program } from '../../../link/values/program.ts';
 import { callOf, receiverOf } from '../../../link/values/words.ts';
+import { hazardAt, type Hazard } from '../model/hazard.ts';
 import { skippedCleanup } from './cleanup.ts';
 import { stepsOfArgument } from './functions.ts';
 import { stepsOfPromiseSettler, stepsOfException, stepsOfHandler } from './handlers.ts';
 import { rejectionOf, type ErrorCarrier, type Step } from './model.ts';
-import { hazardAt, type Hazard } from '../model/hazard.ts';
 
 const PROMISE_METHODS: readonly string[] = ['then', 'catch', 'finally'];
 

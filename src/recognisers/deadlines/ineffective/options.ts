@@ -22,11 +22,11 @@ import { hasUnlistedOption } from '../exemptions/unlisted-options.ts';
 import { deadlineFacts } from '../model/callees.ts';
 import { requestFacts } from '../model/client.ts';
 import { applicableRows, ineffectiveRows, rowValue, type PassedOptions } from '../options/options.ts';
+import { notesOn } from '../model/hazard.ts';
+import type { ResendLookup } from '../advice/resent-writes.ts';
 import { wrongCallOptions } from './call-options.ts';
 import { planConversion, planMove } from './replacement.ts';
 import { wrongValue } from './wrong-values.ts';
-import { notesOn } from '../model/hazard.ts';
-import type { ResendLookup } from '../advice/resent-writes.ts';
 
 interface Mistake extends Pick<IneffectiveOption, 'option' | 'why' | 'does'> {
   /** The object that contains the option. */

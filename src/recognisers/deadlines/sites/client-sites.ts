@@ -25,9 +25,9 @@ import { describeLibraryCall, relatedCalls, SITE_DEFAULTS, filesOfCalls } from '
 import { urlEvidenceOf } from '../options/connection-url.ts';
 import { commonCauseAt } from '../wrappers/common-cause.ts';
 import { absentIfCallersOmit, absentIfOptionsUnsupplied } from '../wrappers/omitted-options.ts';
+import type { ResendLookup } from '../advice/resent-writes.ts';
 import { withBlockingRead } from './blocking-reads.ts';
 import { limitsWholeAttempt, withCallsLeft } from './calls-left.ts';
-import type { ResendLookup } from '../advice/resent-writes.ts';
 
 /** Undefined if the call creates no client, the client sends nothing, or the timeout belongs on a client that it is built on. */
 export function clientSite(program: Program, ref: CallRef, callee: OperationCallee, resendingOf: ResendLookup): DeadlineSite | undefined {

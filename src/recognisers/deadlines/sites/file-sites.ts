@@ -16,11 +16,11 @@ import { moduleImportSites } from '../nest/sites.ts';
 import { fileSetsTimeoutOption, setIndirectly } from '../options/indirect-options.ts';
 import { commonCauseAt } from '../wrappers/common-cause.ts';
 import { deferToCallerSites } from '../wrappers/judged-at-callers.ts';
+import type { ResendLookup } from '../advice/resent-writes.ts';
 import { callSite } from './call-sites.ts';
 import { clientSite, workerSite } from './client-sites.ts';
 import { adjustForRuntime } from './runtime.ts';
 import { commonCauseSites, constructorSites, implementationSites, wrapperSites } from './wrapper-sites.ts';
-import type { ResendLookup } from '../advice/resent-writes.ts';
 
 export interface DeadlineFindings {
   readonly deadlines: readonly DeadlineSite[];

@@ -26,9 +26,9 @@ import { absentIfNeverConfigured } from '../wrappers/configuration-setters.ts';
 import { wrappedByConstructor } from '../wrappers/constructors.ts';
 import { omittingCallers } from '../wrappers/omitted-options.ts';
 import { wrappedCallsAt, type WrappedCall } from '../wrappers/wrapped-calls.ts';
+import type { ResendLookup } from '../advice/resent-writes.ts';
 import { withBlockingRead } from './blocking-reads.ts';
 import { withCallsLeft } from './calls-left.ts';
-import type { ResendLookup } from '../advice/resent-writes.ts';
 
 const mayBelongOnInjectedClient: Deadline = { kind: 'unknown', reason: 'the timeout may belong on the injected client', seen: 'injected' };
 
