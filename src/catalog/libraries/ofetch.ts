@@ -72,7 +72,7 @@ export default {
     request: {
       asked: 'option',
       form: 'operation',
-      attempts: { paths: ['retry'], counts: 'retries', byDefault: 1 },
+      attempts: { paths: ['retry'], counts: 'retries', byDefault: 1, defaultOnlyForReads: true },
       delay: { byDefault: 'none', constant: 'retryDelay', computed: 'retryDelay' },
       jitter: { byDefault: false },
       evidence: [

@@ -20,6 +20,8 @@ export interface RetryFacts {
     readonly counts: 'retries' | 'attempts';
     /** 'bounded': the count is finite but unspecified. */
     readonly byDefault: number | 'endless' | 'bounded';
+    /** `byDefault` does not apply to writes, but a count in the options does. */
+    readonly defaultOnlyForReads?: true;
     /** A count of 0 is treated as absent, so the default applies. */
     readonly ignoresZero?: true;
     /** Path of an option that turns retries off when it is `false`. */

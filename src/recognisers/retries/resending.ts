@@ -14,11 +14,10 @@ export function resendingOf(program: Program, write: CallRef, callee: OperationC
   const retry = chainedRetry(program, write) ?? libraryRetry(program, write, callee);
   if (retry === undefined || hasAutomaticIdempotencyKey(program, write, callee)) return undefined;
   const { config, library, configuredAt } = retry;
-  const { asked, writes, answers, oneTimeoutUnless, attempts } = config.facts;
+  const { writes, answers, oneTimeoutUnless, attempts } = config.facts;
   const hasOneTimeout = oneTimeoutUnless !== undefined && !hasOption(config, oneTimeoutUnless);
   if (writes !== undefined || answers !== undefined || hasOneTimeout) return undefined;
-  // The default count of such an HTTP client applies only to reads.
-  if (asked === 'option' && configuredAt === undefined && callee.library.category === 'http') return undefined;
+  if (attempts.defaultOnlyForReads && configuredAt === undefined) return undefined;
   const limit = configuredAttempts(config);
   if (limit.kind === 'finite') return limit.count !== undefined && limit.count <= 1 ? undefined : { library, attempts: limit.count };
   // Unresolved options are no sign of retries in a library that makes none by default.

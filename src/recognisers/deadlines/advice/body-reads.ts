@@ -84,7 +84,8 @@ function waitBefore(unit: FileUnit, read: CallEvent, arrival: Span, replies: rea
 /** `reply.json().catch(() => ({}))`, or a `catch` that covers the read but not the request, and never throws. */
 function fallbackOf(unit: FileUnit, read: CallEvent, arrival: CallEvent | undefined): Span | undefined {
   const chained = callsOnReceiver(unit, read.result).find((next) => methodName(unit, next) === 'catch');
-  const ofRequest = arrival ? enclosingTries(unit, arrival) : [];
+  // In `(await fetch(url)).json().catch(…)`, the handler spans the request but guards only the read.
+  const ofRequest = arrival ? enclosingTries(unit, arrival).filter(({ span }) => span[0] < read.span[0]) : [];
   const clause = enclosingTries(unit, read).findLast((region) => region.catch && !ofRequest.includes(region))?.catch;
   const handler = chained ? functionLiteral(unit, chained.arguments[0]?.value ?? -1) : clause;
   return handler && exitsOf(handler.body, ['throw']).length === 0 ? handler.span : undefined;
