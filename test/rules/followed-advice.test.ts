@@ -105,7 +105,7 @@ describe('a reconnect', () => {
 describe('the cautions of a timeout', () => {
   it('name neither start-up code nor what could not be followed', async () => {
     const load = 'async function load() { try { return await fetch(process.env.CATALOG); } catch { return undefined; } }';
-    expect((await reported(`${load} export const list = await load();`)).messages).toEqual([expect.stringContaining('at start-up')]);
+    expect((await reported(`${load} export const list = await load();`)).messages).toEqual([expect.not.stringContaining('at start-up')]);
     expect((await reported(`${load} export const table = wrap({ load });`)).messages).toEqual([
       expect.stringMatching(/reading the body\.$/),
     ]);

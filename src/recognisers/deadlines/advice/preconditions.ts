@@ -8,7 +8,7 @@ import type { CallRef } from '../../../link/values/abstract.ts';
 import { libraryCalleeOf } from '../../../link/values/callee.ts';
 import type { Program } from '../../../link/values/program.ts';
 import type { Plan } from '../../changes/index.ts';
-import { usesOfClient, type ClientUse } from '../clients/uses.ts';
+import { expandAdopter, usesOfClient, type ClientUse } from '../clients/uses.ts';
 import { errorHazardOf, failureHazardOf } from '../error-paths/index.ts';
 import { hazardOfCall, noteOn, notesOn, type Hazard } from '../model/hazard.ts';
 import { violatedByWrite } from './abandoned-writes.ts';
@@ -45,7 +45,13 @@ export function hazardsAt(
   const preconditions = preconditionsAt(program, facts, ref);
   const calls = callsAt(program, ref, judged);
   const ofAdvice = hazardsOfAdvice(program, facts, ref);
-  const resent = resendingOf && resentWriteAt(program, facts, ref, calls, resendingOf);
+  const requests = [
+    ref,
+    ...remoteUses(program, ref, judged)
+      .flatMap((use) => expandAdopter(program, use))
+      .map((use) => use.ref),
+  ];
+  const resent = resendingOf && resentWriteAt(program, facts, ref, requests, resendingOf);
   const lacksSignal = preconditions.includes('timeout-signal') && mayLackTimeoutSignal(program, ref);
   return [
     ...(preconditions.includes('no-keyless-write') ? writeHazards(program, facts, ref, calls, resent) : [resent]),
