@@ -92,7 +92,7 @@ function errorHazards(program: Program, facts: DeadlineFacts, ref: CallRef, call
   const resolvesAtHeaders = operation?.is === 'remote-call' && operation.failureIn?.includes('ok') === true;
   const ofBody = addsSignal && resolvesAtHeaders ? bodyHazardsOf(program, ref) : [];
   const hazard = errorHazardOf(program, calls);
-  if (hazard === undefined || hazard.isGuess) return ofBody;
+  if (hazard === undefined || hazard.isGuess === true) return ofBody;
   if (hazard.unmet !== 'no-error-filter' || library === undefined) return [hazard, ...ofBody];
   // Other libraries may wrap the signal's error in their own.
   const name = addsSignal && library.id === 'undici' ? "`error.name === 'TimeoutError'`" : `a timeout of ${library.title}`;

@@ -87,7 +87,10 @@ export function sendsUnknownWrite(program: Program, ref: CallRef): boolean {
   if (callee?.library.category !== 'http' || url === undefined || !isRuntimeData({ unit: ref.unit, id: url })) return false;
   if (callersOf(program, functionOf(ref)).length < 2) return false;
   // An `x` stands for an unresolved part.
-  const hasUnknownPath = (write: CallRef): boolean => /^(?:\w+:\/\/[^/]*\/?x)?[x/]*$/.test(addressText(program, write));
+  const hasUnknownPath = (write: CallRef): boolean => {
+    const address = addressText(program, write);
+    return address === '' || (address.endsWith('x') && /^[x/]*$/.test(address.replace(/^\w+:\/\/[^/]*/, '')));
+  };
   return possibleWrites(program, ref, callee).some(
     (write) => hasUnknownPath(write) && !isIdempotent(program, write, callee) && !hasStableKey(program, write, callee, undefined),
   );
