@@ -67,7 +67,7 @@ function firstSteps(program: Program, ref: CallRef): readonly ErrorCarrier[] {
   const bodyReads = [...forwardSlice(program, unit, lastAliasOf(program, unit, call.result), { edges: ['same'] }).ids]
     .flatMap((id) => callsOnReceiver(unit, id))
     .filter((read) => ['json', 'text'].includes(methodName(unit, read)));
-  return [call, ...bodyReads].map(({ result }) => ({ unit, kind: 'promise', id: result }));
+  return [call, ...bodyReads].map(({ result, construct }) => ({ unit, kind: 'promise', id: result, mayBeWrapper: construct }));
 }
 
 function keyInFile({ kind, id, isRecovered = false, isInHelper = false, mayBeWrapper = false }: ErrorCarrier): string {
