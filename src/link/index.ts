@@ -24,6 +24,8 @@ export { nestTransports, type Product } from '../catalog/index.ts';
 export { workerBindings, type BindingKind } from '../catalog/index.ts';
 export type * from './facts/service-links.ts';
 export { spacedWords } from './heuristics/tokenise.ts';
+/** The unit of time that a name ends in. */
+export { unitOfName } from './heuristics/time-units.ts';
 export { findSource } from './bind/sources.ts';
 export { ATTEMPTS_KEY, EXPIRY_KEY, RELEASING_NAME } from './heuristics/package-uses.ts';
 export type { DeclaredConsumer } from './values/program.ts';

@@ -1,5 +1,5 @@
 /** Drafts `clients` entries from the uses of a package. What the uses do not show is assumed to be unsafe, so it gives no pass. */
-import { ATTEMPTS_KEY, EXPIRY_KEY, RELEASING_NAME, SERVICE_CLIENT_CLASS, spacedWords } from '../../link/index.ts';
+import { ATTEMPTS_KEY, EXPIRY_KEY, RELEASING_NAME, SERVICE_CLIENT_CLASS, spacedWords, unitOfName } from '../../link/index.ts';
 import { RESULT, type PackageUse } from '../../recognisers/index.ts';
 import type { ClientSetting } from '../../settings/index.ts';
 
@@ -87,11 +87,8 @@ function fieldsOf({ is, use: { callbackAt, numberAt } }: Draft, calls: readonly 
     const seen = calls.flatMap(({ options }) => options).find(({ option }) => pattern.test(spacedWords(option)));
     if (seen === undefined) return `{ ${position === undefined ? `option: ${guess}` : `argument: ${position}`}${more} } # assumed`;
     const words = spacedWords(seen.option);
-    const measure = / (?:seconds|secs?) /.test(words)
-      ? ', unit: s'
-      : / retr(?:y|ies) /.test(words) && is === 'retry'
-        ? ', counts: retries'
-        : '';
+    const unit = [seen.option, ...words.split(' ')].map(unitOfName).find(Boolean);
+    const measure = unit === 's' ? ', unit: s' : / retr(?:y|ies) /.test(words) && is === 'retry' ? ', counts: retries' : '';
     return `{ argument: ${seen.argument}, option: ${JSON.stringify(seen.option)}${measure}${more} }${more && ' # default assumed'}`;
   };
   switch (is) {

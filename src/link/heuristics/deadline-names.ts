@@ -18,11 +18,6 @@ export const REMAINING_BUDGET = heuristic(
   ['budget', 'remaining', 'remainingItems'],
 );
 export const DEADLINE_INSTANT = heuristic(/^deadline(Ms)?$/, ['deadline', 'deadlineMs'], ['deadlineDays']);
-export const TIMEOUT_IN_MILLISECONDS = heuristic(
-  /timeout(?:in|_)?(?:ms|millis|milliseconds)$/i,
-  ['timeoutMs', 'request_timeout_ms'],
-  ['timeoutSeconds'],
-);
 export const TIMER_CALL = heuristic(/timeout|timer|deadline|delay|sleep|schedul/i, ['sleep', 'scheduleAbort'], ['subscribe']);
 export const TIMEOUT_WRAPPER = heuristic(
   /^(?!set|clear|on[A-Z]).{0,40}(?:time_?out|deadline|time_?limit)/i,

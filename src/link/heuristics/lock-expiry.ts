@@ -13,8 +13,6 @@ export const TTL_INDEX_OPTION = heuristic(/^(expireAfterSeconds|expires)$/, ['ex
 export const LOCK_SWEEPER = heuristic(/(Expired|Stale)\w*(Lock|Lease)/, ['deleteExpiredLocks'], ['deleteExpiredSessions']);
 /** Captures the `p` that means milliseconds. */
 export const SETEX_COMMAND = heuristic(/^(p?)setex$/i, ['setex', 'psetex'], ['setnx']);
-export const MILLISECONDS_SUFFIX = heuristic(/(Ms|_MS|_ms|illis(econds)?|ILLIS(ECONDS)?)$/, ['ttlMs', 'TTL_MILLIS'], ['items']);
-export const SECONDS_SUFFIX = heuristic(/sec(ond)?s?$/i, ['ttlSeconds'], ['secret']);
 export const TTL_OPTION = heuristic(/ttl|expir|lease|duration/i, ['ttl', 'leaseMs'], ['timeout']);
 export const EXPIRY_COLUMN = heuristic(/expir|ttl|until|valid/i, ['expires_at'], ['created_at']);
 export const LOCK_RENEWAL = heuristic(

@@ -1,6 +1,6 @@
 /** Recognises the calls that pause directly: a library's sleep, a promise around a timer, and an unresolved function named `sleep`. */
-import { SECONDS_SUFFIX } from '../../link/heuristics/lock-expiry.ts';
 import { ATTEMPT_NUMBER, SLEEP_ALIAS, SLEEP_FUNCTION } from '../../link/heuristics/retry-delays.ts';
+import { unitOfName } from '../../link/heuristics/time-units.ts';
 import { callsWithin, functionsWithin } from '../../link/ir/calls.ts';
 import { functionBody, isInCatch } from '../../link/ir/enclosing.ts';
 import { nodesIn } from '../../link/ir/nodes.ts';
@@ -128,7 +128,7 @@ export function isNamedAsSeconds(program: Program, duration: Ref): boolean {
   if (value?.kind === 'default') return isNamedAsSeconds(program, { ...duration, id: value.value });
   const argument = value?.kind === 'parameter' ? argumentInFrame(duration, value) : undefined;
   if (argument !== undefined) return isNamedAsSeconds(program, argument);
-  if (!SECONDS_SUFFIX.test(wordIn(duration.unit.facts, duration.id) ?? '')) return false;
+  if (unitOfName(wordIn(duration.unit.facts, duration.id) ?? '') !== 's') return false;
   const resolved = program.evaluate(duration);
   return resolved.is !== 'constant' || (typeof resolved.value === 'number' && resolved.value <= MAX_NAMED_SECONDS);
 }

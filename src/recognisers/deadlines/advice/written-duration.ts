@@ -1,6 +1,7 @@
 /** Finds the duration that the author wrote in an option which the library ignores, so that the advice can keep it. */
 import { distance } from 'fastest-levenshtein';
 import type { DeadlineFacts, DeadlineOption } from '../../../catalog/schema.ts';
+import { unitOfName, withoutUnit } from '../../../link/heuristics/time-units.ts';
 import type { NewOption, Remedy, WrittenDuration } from '../../../link/program-facts.ts';
 import { isDisablingValue, type Abstract, type CallRef } from '../../../link/values/abstract.ts';
 import { optionsIncludingUnresolved } from '../../../link/values/arguments.ts';
@@ -12,8 +13,6 @@ import { traitsOf } from './request-traits.ts';
 
 export const SHORTEST_PLAUSIBLE_MS = 100;
 
-const UNIT = /(?:in)?(?:ms|millis|milliseconds|(secs?|seconds))$/;
-
 /** The duration of `option` in `options`. It has never taken effect, so a small number without a unit was meant as seconds. */
 export function durationOfOption(program: Program, options: Abstract, option: string): WrittenDuration | undefined {
   const value = optionAt(program, options, option);
@@ -21,8 +20,8 @@ export function durationOfOption(program: Program, options: Abstract, option: st
   if (value.is !== 'constant') return { option };
   const amount = typeof value.value === 'boolean' ? NaN : Number(value.value);
   if (!Number.isFinite(amount) || amount <= 0) return undefined;
-  const unit = UNIT.exec(option.toLowerCase());
-  const isSeconds = unit === null ? amount < SHORTEST_PLAUSIBLE_MS : unit[1] !== undefined;
+  const unit = unitOfName(option);
+  const isSeconds = unit === undefined ? amount < SHORTEST_PLAUSIBLE_MS : unit === 's';
   return { option, ms: Math.round(isSeconds ? amount * 1000 : amount) };
 }
 
@@ -60,10 +59,6 @@ export function withWrittenDuration(remedy: Remedy, written: WrittenDuration | u
   const keep = ({ path, value }: NewOption): NewOption => ({ path, value: value.kind === 'timeout' ? { ...value, writtenMs: ms } : value });
   const changes = remedy.changes?.map((change) => ({ ...change, options: change.options.map(keep) }));
   return withChanges({ ...remedy, written }, changes);
-}
-
-function withoutUnit(option: string): string {
-  return option.toLowerCase().replaceAll(/[_-]/g, '').replace(UNIT, '');
 }
 
 function isAnagram(a: string, b: string): boolean {

@@ -1,7 +1,7 @@
 /** Plans the edit that passes a function's signal or timeout to one of its calls. */
 import type { DeadlineOption } from '../../../catalog/schema.ts';
 import type { FunctionFacts } from '../../../extract/file-facts.ts';
-import { TIMEOUT_IN_MILLISECONDS } from '../../../link/heuristics/deadline-names.ts';
+import { isTimeoutInMs } from '../../../link/heuristics/time-units.ts';
 import { functionsWithin } from '../../../link/ir/calls.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
 import { absent, type CallRef } from '../../../link/values/abstract.ts';
@@ -82,7 +82,7 @@ function planForProjectFunction(program: Program, ref: CallRef, { fn }: Function
   const facts = fn.unit.facts.functions[fn.function];
   const accepted =
     facts && receivedDeadlines(program, fn.unit, facts).find(({ kind, hasDefault }) => kind === received.kind && !hasDefault);
-  if (accepted === undefined || (accepted.kind === 'time' && !TIMEOUT_IN_MILLISECONDS.test(accepted.name))) return undefined;
+  if (accepted === undefined || (accepted.kind === 'time' && !isTimeoutInMs(accepted.name))) return undefined;
   // A new options object would displace the parameter's default, which may hold other options.
   const fallback = fn.unit.facts.values[facts?.parameters[accepted.parameter]?.initialiser ?? -1];
   const hasDefaults = fallback !== undefined && !(fallback.kind === 'object' && fallback.members.length === 0);
@@ -95,7 +95,7 @@ function optionWithCode(path: string, code: string): WantedOption {
 }
 
 function isAlwaysMilliseconds(enclosing: FunctionFacts, { name, member, parameter }: ReceivedDeadline): boolean {
-  return TIMEOUT_IN_MILLISECONDS.test(name) && member === undefined && !isOptionalParameter(enclosing, parameter);
+  return isTimeoutInMs(name) && member === undefined && !isOptionalParameter(enclosing, parameter);
 }
 
 function isOptionalParameter({ parameters }: FunctionFacts, index: number): boolean {

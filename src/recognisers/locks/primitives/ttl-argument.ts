@@ -1,6 +1,7 @@
 /** Which argument is the TTL, in a call that the catalog does not describe? */
-import { MILLISECONDS_SUFFIX, SECONDS_SUFFIX, TTL_OPTION } from '../../../link/heuristics/lock-expiry.ts';
+import { TTL_OPTION } from '../../../link/heuristics/lock-expiry.ts';
 import { isDurationName } from '../../../link/heuristics/time-names.ts';
+import { unitOfName } from '../../../link/heuristics/time-units.ts';
 import type { Ref } from '../../../link/values/abstract.ts';
 import { fieldsOf } from '../../../link/values/fields.ts';
 import { isEndlessTtl } from '../../../link/values/duration-amounts.ts';
@@ -41,9 +42,9 @@ function looksLikeDuration(program: Program, ref: Ref): boolean {
 export function ttlFromArgument(program: Program, arg: TtlArgument | undefined): Ttl {
   if (arg === undefined) return UNRESOLVED_TTL;
   const value = program.evaluate(arg.ref);
-  const inSeconds = arg.names.some((name) => SECONDS_SUFFIX.test(name) && !MILLISECONDS_SUFFIX.test(name));
+  const inSeconds = arg.names.some((name) => unitOfName(name) === 's');
   const ttl = ttlFromValue(value, inSeconds ? 's' : 'ms');
   if (ttl.kind !== 'finite') return isEndlessTtl(value) ? ttl : UNRESOLVED_TTL;
-  const hasUnit = inSeconds || arg.names.some((name) => MILLISECONDS_SUFFIX.test(name));
+  const hasUnit = arg.names.some((name) => unitOfName(name) !== undefined);
   return hasUnit || ttl.ms === undefined ? ttl : { kind: 'finite', shortestMs: ttl.ms };
 }

@@ -2,17 +2,10 @@
 import type { CallEvent, FunctionId, ValueId } from '../../../extract/file-facts.ts';
 import { comesFrom } from '../../../link/dataflow/index.ts';
 import { madeOf } from '../../../link/dataflow/expression-parts.ts';
-import {
-  EXPIRE_CALL,
-  EXPIRING_CALL,
-  EXPIRY_WORD,
-  LOCK_SWEEPER,
-  MILLISECONDS_SUFFIX,
-  SECONDS_SUFFIX,
-  SETEX_COMMAND,
-} from '../../../link/heuristics/lock-expiry.ts';
+import { EXPIRE_CALL, EXPIRING_CALL, EXPIRY_WORD, LOCK_SWEEPER, SETEX_COMMAND } from '../../../link/heuristics/lock-expiry.ts';
 import { GET_COMMAND, OVERWRITE_COMMAND } from '../../../link/heuristics/lock-stores.ts';
 import { isTime } from '../../../link/heuristics/time-names.ts';
+import { unitOfName } from '../../../link/heuristics/time-units.ts';
 import { callsIncludingCallbacks, directCalls } from '../../../link/ir/calls.ts';
 import { sameKey } from '../../../link/ir/same.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
@@ -126,8 +119,8 @@ function namedAsExpiry(unit: FileUnit, values: readonly ValueId[]): readonly Val
 
 /** Goes by the name. Otherwise round thousands such as 5000 are milliseconds, unless they would be whole hours in seconds. */
 function guessTimeUnit(names: readonly string[], value: Abstract): 'ms' | 's' | undefined {
-  if (names.some((name) => MILLISECONDS_SUFFIX.test(name))) return 'ms';
-  if (names.some((name) => SECONDS_SUFFIX.test(name))) return 's';
+  if (names.some((name) => unitOfName(name) === 'ms')) return 'ms';
+  if (names.some((name) => unitOfName(name) === 's')) return 's';
   const amount = value.is === 'constant' ? Number(value.value) : NaN;
   return amount >= 2000 && amount % 1000 === 0 && amount % 3600 !== 0 ? 'ms' : undefined;
 }
