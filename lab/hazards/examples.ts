@@ -16,6 +16,8 @@ export const PINNED = {
   express: '5.3.0',
   ioredis: '5.11.1',
   mongodb: '6.22.0',
+  mongoose: '9.12.1',
+  'mongoose-8': 'npm:mongoose@8.24.10',
   'node-cron': '4.6.0',
   'p-retry': '7.1.1',
   pg: '8.23.1',

@@ -2,8 +2,10 @@ import { cursor } from './cursor.ts';
 import { deliveries } from './deliveries.ts';
 import { jobTable } from './job-table.ts';
 import { lateFinish } from './late-finish.ts';
+import { leases } from './leases.ts';
 import { payments } from './payments.ts';
 import type { CureScenario } from './scenario.ts';
+import { storeForms } from './store-forms.ts';
 import { writes } from './writes.ts';
 
 /** By id. Importing this needs no server. */
@@ -12,6 +14,8 @@ export const cureScenarios: Readonly<Record<string, CureScenario>> = {
   ...writes,
   ...payments,
   ...lateFinish,
+  ...leases,
+  ...storeForms,
   cursor,
   'job-table': jobTable,
 };

@@ -21,6 +21,8 @@ export interface Replica {
   readonly attempt: (args: Arguments) => Promise<boolean>;
   /** Calls the variant, and pauses it once that many steps have taken effect. */
   readonly begin: (args: Arguments, steps: number, step?: RegExp) => Call;
+  /** Moves `Date.now()` of the running process. */
+  readonly shiftClock: (ms: number) => Promise<unknown>;
   /** Sends `SIGKILL`. The next call starts a new process. */
   readonly kill: () => Promise<void>;
   readonly close: () => Promise<void>;
@@ -62,6 +64,7 @@ export async function createReplica(ports: Ports, providerPort: number): Promise
       ({ file, name: variant } = next);
     },
     call: async (args, name = variant) => (await started()).call(name, ...args),
+    shiftClock: async (ms) => (await started()).send({ kind: 'skew-clock', ms }),
     begin: (args, steps, step = STEP) => pauseAfter(gate, steps, step, attempt(args)),
     close: () => {
       for (const proxy of proxies) proxy.close();

@@ -4,10 +4,10 @@ import { beforeCommit, crash, expire, once, overlap, pauses, untilNone } from '.
 import type { CureScenario, Trial } from './scenario.ts';
 import { FUTURE_VERSION } from './schema.ts';
 
-const ADD_10 = ['ada', 10];
-const ADD_20 = ['ada', 20];
+export const ADD_10 = ['ada', 10];
+export const ADD_20 = ['ada', 20];
 
-const CREDITS: Omit<CureScenario, 'flawed'> = {
+export const CREDITS: Omit<CureScenario, 'flawed'> = {
   rule: 'no-lost-update',
   advised: ['advised'],
   observed: { label: BALANCE.label, read: ({ select }) => select(BALANCE.sql) },
@@ -96,6 +96,7 @@ export const writes: Readonly<Record<string, CureScenario>> = {
     ...CREDITS,
     rule: 'require-fencing',
     flawed: ['fenceAtWrite'],
+    advised: ['advised', 'equalAtWrite'],
     trials: { ...CREDITS.trials, overlap: overlap(ADD_10, ADD_20, '130', expire) },
   },
   'owner-checked-release': {
