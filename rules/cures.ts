@@ -11,7 +11,20 @@ export interface Cure {
   readonly prevents?: 'lost' | 'repeated' | 'reordered';
   /** Ids in `lab hazards`, or why none can run it. */
   readonly proof?: { readonly scenarios: readonly [string, ...string[]] } | { readonly whyNotRun: string };
+  /** By variant, or `fix`. A wording in a store's own syntax needs a run on that store, and inherits none from `proof`. */
+  readonly variantProofs?: Readonly<Record<string, VariantProof>>;
 }
+
+/** `npm run lab -- LAB ID` runs the wording as it is printed. */
+export interface VariantProof {
+  readonly lab: 'hazards' | 'coordination' | 'faults' | 'proofs';
+  readonly ids: readonly [string, ...string[]];
+}
+
+const SET_WITH_TTL: VariantProof = {
+  lab: 'proofs',
+  ids: ['ioredis-4', 'ioredis', 'ioredis-6', 'iovalkey', 'redis-3', 'redis-4', 'redis-5'],
+};
 
 export const cures = {
   // Messages and requests that are lost or repeated.
@@ -19,7 +32,7 @@ export const cures = {
     fix: 'Write the message to an outbox table in the same transaction, and publish it from there.',
     variants: {
       publish: 'Publish it from an outbox table written in the same transaction.',
-      d1: 'Publish it from an outbox table written in the same `batch()`.',
+      d1: 'Publish it from an outbox table written in the same atomic batch.',
     },
     condition:
       'A relay publishes each row before it removes it, and the receiver deduplicates. The relay delays a row that fails, and sets aside one that is always refused.',
@@ -52,12 +65,16 @@ export const cures = {
       webhook: 'Insert the event id under a unique key in the same transaction, and stop if it exists.',
       mongodb: 'Insert the event id as `_id` in the same `withTransaction()`, and catch error 11000 outside it as success.',
       supabase: 'In one `rpc()` function, insert the event id under a unique key, and write only if that adds a row.',
-      d1: "Insert the event id under a unique key in the write's `batch()`, and treat a conflict as success.",
+      d1: 'Insert the event id under a unique key in one atomic batch with the write, and treat a conflict as success.',
     },
     condition:
       'The id and the effect commit together. A rollback does not undo a call to another service, so that service must deduplicate too.',
     prevents: 'repeated',
     proof: { scenarios: ['deduplication', 'webhook-key', 'payment-postgres', 'payment-mongodb'] },
+    variantProofs: {
+      mongodb: { lab: 'hazards', ids: ['payment-mongodb', 'duplicate-key-error'] },
+      supabase: { lab: 'hazards', ids: ['payment-postgres'] },
+    },
   },
   claim: {
     fix: 'Repeat the check in the filter of the update, and stop if no row changed.',
@@ -68,12 +85,12 @@ export const cures = {
       script: 'Test and write in one Lua script, and stop if it refuses.',
       limit: "Repeat the limit in the update's filter, and stop if no row changed.",
       status: 'Update first, filtered by the expected `{field}`, and stop if no row changed.',
-      d1Transaction:
-        'In one `batch()`, first move the value `WHERE EXISTS` a row with the expected `{field}`, then change `{field}` under the same condition.',
-      dynamodbLimit: 'Repeat the limit in a `ConditionExpression`, and stop if it fails.',
-      dynamodbPayment: 'Update first, with the expected `{field}` in a `ConditionExpression`, and stop if it fails.',
-      dynamodbTransaction: 'Send both writes in one `TransactWriteItems`, with the expected `{field}` in a `ConditionExpression`.',
-      supabasePayment: 'Update first, with `.eq()` on the expected `{field}` and `.select()`, and stop if no row comes back.',
+      d1Transaction: 'In one atomic batch, make both writes conditional on the expected `{field}`, and change `{field}` last.',
+      dynamodbLimit: 'Make the update conditional on the limit, and stop if it is refused.',
+      dynamodbPayment: 'Update first, conditional on the expected `{field}`, and stop if it is refused.',
+      dynamodbTransaction: 'Send both writes in one transaction, conditional on the expected `{field}`.',
+      supabasePayment: 'Update first, filtered by the expected `{field}`. Ask for the changed rows, and stop if none comes back.',
+      supabaseLimit: "In one `rpc()` function, change `{field}` with the limit in the update's filter, and stop if no row changed.",
       supabaseTransaction:
         'In one `rpc()` function, filter the update by the expected `{field}`, and move the value only if a row changed.',
     },
@@ -81,6 +98,11 @@ export const cures = {
       'The update changes the value that it tests. If the work is outside the transaction, a recovery job repeats unfinished claims with the same key.',
     prevents: 'repeated',
     proof: { scenarios: ['claim-before-acting'] },
+    variantProofs: {
+      script: { lab: 'hazards', ids: ['script-claim'] },
+      supabaseLimit: { lab: 'hazards', ids: ['function-claim'] },
+      supabaseTransaction: { lab: 'hazards', ids: ['function-claim'] },
+    },
   },
   permanentClaim: {
     fix: 'Delete the claim only when the work certainly did not happen.',
@@ -171,29 +193,29 @@ export const cures = {
     variants: {
       field: 'Have the database compute {name} from its stored value, in the update itself.',
       supabase: 'Compute the value in one `UPDATE`, in a function called with `rpc()`.',
-      kv: 'Move the value from KV to D1, and change it in one `UPDATE`.',
+      kv: 'Move the value from KV to D1, and change it in one atomic update.',
     },
     condition:
       'The store can compute the value, with COALESCE if it may be NULL. A repeated call still applies twice, unless it is deduplicated.',
     prevents: 'lost',
     proof: { scenarios: ['atomic-update'] },
+    variantProofs: { supabase: { lab: 'hazards', ids: ['function-update'] } },
   },
   versionCheck: {
     fix: 'Increment a version on every write, and have the store reject writes based on an older version.',
     variants: {
-      row: 'Filter the update by a version that it increments, and read again if no row changed.',
+      row: 'Give every row a `version` number. Update only where it is still the one that you read, and add 1 to it in that update. If no row changed, read again and retry.',
       lastWrite: 'Increment a version on every write, and reject writes based on an older one.',
-      dynamodb: 'Add a `ConditionExpression` on the old value, and read again if it fails.',
-      etcd: "Write with `if(key, 'Mod', '==', mod_revision).then(put).commit()`, using the revision from `get(key).exec()`, and read again unless it succeeded.",
-      zookeeper: "Pass the read's `stat.version` to `setData`, and read again on `BAD_VERSION`.",
-      consul: "Pass the read's `ModifyIndex` as `cas`, and read again if `kv.set` gives `false`.",
-      kubernetes: 'Send the `metadata.resourceVersion` that you read, and treat status 409 as a lost election.',
+      dynamodb: 'Make the write conditional on the old value, and read again if it is refused.',
+      coordinator: "Write with the store's compare-and-set, on the version that the read returned, and read again if it is refused.",
+      kubernetes: 'Send the version that you read with the write, and treat a conflict as a lost election.',
       insteadOfLock: 'Replace the lock with a conditional write that the store rejects on a conflict.',
       insteadOfRead: 'Decide with a conditional write.',
     },
     condition: 'Every writer raises the version, and a rejected writer reads again.',
     prevents: 'lost',
     proof: { scenarios: ['version-check'] },
+    variantProofs: { row: { lab: 'hazards', ids: ['version-check'] } },
   },
   compareAndSet: {
     fix: 'Compare and write in one atomic step, such as a Lua script.',
@@ -205,6 +227,11 @@ export const cures = {
     condition: 'Every writer of the key does so, and compared versions come from one source and are never NULL. A key keeps its expiry.',
     prevents: 'reordered',
     proof: { scenarios: ['compare-and-set'] },
+    variantProofs: {
+      fix: { lab: 'hazards', ids: ['compare-and-set'] },
+      keys: { lab: 'hazards', ids: ['script-update'] },
+      script: { lab: 'hazards', ids: ['compare-and-set'] },
+    },
   },
   storeVersion: {
     fix: 'Order by a version that a single store assigns: test and raise it in the write itself.',
@@ -253,12 +280,17 @@ export const cures = {
   fence: {
     fix: 'Test and store a fencing token in both the read and the write.',
     variants: {
-      statements: 'Store a fencing token from a counter at the read and the write, and reject a lower one.',
-      script: 'Read and write through Lua scripts that store a fencing token from `INCR` and reject a lower one.',
+      statements:
+        'With the lock, take the next number of a counter as a fencing token. As you read the row, set its `fence` (at first 0) to the token, unless it is higher. Write only where `fence` equals the token, and stop whenever no row matches.',
+      receiver:
+        'With the lock, take the next number of a counter as a fencing token. Send it with the read and the write, and have the receiver reject a lower one than it has seen.',
+      script: 'Read and write in atomic steps (Lua scripts in Redis) that store a fencing token from a counter and reject a lower one.',
       read: 'Store the token at the read too, and let the write accept an equal token.',
       callback: 'Pass the callback a fencing token from a counter, to test and store at its reads and writes.',
       claim: 'Store a new token at each claim, and filter each write of the worker by that token and the claimed status.',
       atomicLock: 'Take the lock with one atomic set-if-absent that has a TTL, and check the result.',
+      atomicRow:
+        "Insert the lock under a unique key, with an expiry from the database's clock. If it exists, update it only where it has expired, and stop if no row changed.",
       header: "Send an `Idempotency-Key` header made from the operation's id.",
       key: "Pass an idempotency key made from the operation's id.",
       insert: "Insert under a unique key made from the operation's id, and skip duplicates.",
@@ -268,6 +300,12 @@ export const cures = {
       'The token grows with each holder, and the store that holds the data tests it in a column that is never NULL. A call to another service needs an idempotency key.',
     prevents: 'lost',
     proof: { scenarios: ['fence-at-read', 'late-finish-postgres', 'late-finish-mongodb'] },
+    variantProofs: {
+      statements: { lab: 'hazards', ids: ['fence-at-read'] },
+      script: { lab: 'hazards', ids: ['script-fence'] },
+      atomicLock: { lab: 'hazards', ids: ['two-step-lock'] },
+      atomicRow: { lab: 'hazards', ids: ['upsert-lock'] },
+    },
   },
   lockConnection: {
     fix: 'Write through the connection that holds the lock.',
@@ -294,6 +332,11 @@ export const cures = {
     condition: 'Each acquisition has its own owner token. A holder that outlasts its lease still needs a fence.',
     prevents: 'repeated',
     proof: { scenarios: ['owner-checked-release'] },
+    variantProofs: {
+      fix: { lab: 'hazards', ids: ['owner-checked-release'] },
+      storeToken: { lab: 'hazards', ids: ['owner-checked-release'] },
+      oneStep: { lab: 'hazards', ids: ['owner-checked-release'] },
+    },
   },
   lockExpiry: {
     fix: 'Give the lock an expiry, and release it in a finally block with an atomic owner check.',
@@ -310,28 +353,37 @@ export const cures = {
     condition:
       "The key is a lock, not a permanent claim. Once it can expire, a release that ignores the owner can delete the next holder's lock.",
     proof: { scenarios: ['owner-checked-release', 'job-table'] },
+    variantProofs: {
+      ttl: SET_WITH_TTL,
+      sameCommand: SET_WITH_TTL,
+      session: { lab: 'coordination', ids: ['consul-session-ttl', 'consul-leader'] },
+      optionsObject: { lab: 'proofs', ids: ['redis-4', 'redis-5'] },
+    },
   },
   storeLease: {
     fix: 'Let the store both set and check the expiry with its own clock, and fence any write that is still unguarded.',
     variants: {
       any: "Set and test the expiry with the store's own clock.",
-      sql: 'Set and test the expiry in SQL, with `CURRENT_TIMESTAMP`.',
-      mongodb: 'Set the time from `$$NOW` in a pipeline update, and test it against `$$NOW` in `$expr`.',
+      sql: "Set and test the expiry in SQL, with the database's own clock, in the column's type and unit.",
+      mongodb:
+        'In one pipeline update, set the time from `$$NOW` and test it against `$$NOW` in `$expr`. An upsert rejects `$expr`: move any `upsert` to an earlier call that only creates an expired lease, with `$setOnInsert`.',
       dynamodb: "Take over only after a margin for clock skew, and fence the holder's writes.",
     },
     condition: 'Each run has its own owner, even on one node. A margin makes an early takeover rarer, and the fence makes it harmless.',
     prevents: 'repeated',
     proof: { scenarios: ['lease-owner', 'fence-at-read'] },
+    variantProofs: { mongodb: { lab: 'hazards', ids: ['lease-mongodb', 'lease-mongodb-upsert'] } },
   },
   longerLease: {
     fix: 'Make the lease longer than the worst case of the work.',
     variants: {
       raise: "Raise the lock's TTL well above {work}.",
-      timeout: "Give `{call}` a timeout well below the lock's TTL.",
+      timeout: 'Give `{call}` a timeout, so short that all the work ends before {lease} expires.',
     },
     condition: 'The writes are fenced too: this only makes a second holder rarer.',
     prevents: 'repeated',
     proof: { whyNotRun: 'No lease outlasts every pause, so a forced overlap always defeats it.' },
+    variantProofs: { timeout: { lab: 'hazards', ids: ['timeout-under-lock'] } },
   },
   leaderElection: {
     fix: "Elect through a quorum service, and fence the leader's writes.",
@@ -395,8 +447,8 @@ export const cures = {
   backoff: {
     fix: 'Add capped exponential backoff with full jitter.',
     variants: {
-      jitter: 'Multiply the delay by `Math.random()`.',
-      addedJitter: 'Multiply the delay by `1 + Math.random() / 2`.',
+      jitter: 'On each attempt, multiply the delay by `Math.random()`.',
+      addedJitter: 'On each attempt, multiply the delay by `1 + Math.random() / 2`.',
       missing: 'Wait before every retry, with capped exponential backoff and jitter.',
       fixed: 'Double the delay after each failure, up to a cap, and add jitter.',
       random: "Double the delay's range after each failure, up to a cap.",
@@ -406,6 +458,7 @@ export const cures = {
       reconnect: 'Add capped exponential backoff, which makes unlimited reconnects safe.',
     },
     condition: 'Every retry path waits, and never less than a Retry-After header demands.',
+    variantProofs: { jitter: { lab: 'faults', ids: ['backoff'] }, addedJitter: { lab: 'faults', ids: ['added-jitter'] } },
   },
   retryLimit: {
     fix: 'Limit the number of attempts.',
@@ -489,9 +542,10 @@ export const cures = {
       limiter: 'Run the calls through one `pLimit(10)` limiter from the p-limit package.',
       loop: 'If order does not matter, run the calls with bounded concurrency.',
       mapped: 'Replace the loop with `pMap` from p-map, and set its `concurrency`.',
-      batch: 'Process the elements in batches, with one {request} for each batch.',
+      batch: 'Split the elements into batches, and send one {request} for each batch: read by a list of ids, and write in bulk.',
     },
     condition: 'The order of the calls does not matter. Chunks, and p-map by default, skip the remaining items after a failure.',
+    variantProofs: { batch: { lab: 'hazards', ids: ['batched-queries'] } },
   },
   boundedRead: {
     fix: 'Read it in pages, with a limit and a cursor.',

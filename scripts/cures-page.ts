@@ -1,4 +1,4 @@
-import type { Cure } from '../rules/cures.ts';
+import type { Cure, VariantProof } from '../rules/cures.ts';
 
 /** The text of docs/cures.md. */
 export function curesPage(cures: Readonly<Record<string, Cure>>): string {
@@ -10,8 +10,9 @@ export function curesPage(cures: Readonly<Record<string, Cure>>): string {
 A finding or problem advises one cure. This page gives the condition under which each works. The [rule pages](rules.md) have examples and
 alternatives, and [timeout advice](advice.md) has its own page.
 
-In a clone, \`npm run lab -- hazards SCENARIO\` runs a scenario on PostgreSQL and Redis, with a stand-in for other services.
-It does not run the forms of a cure for other stores, such as DynamoDB, D1 and Supabase.
+In a clone, \`npm run lab -- hazards SCENARIO\` runs a scenario on PostgreSQL, Redis or MongoDB, with a stand-in for other services.
+A cure uses a store's own syntax only if it has run on that store. DynamoDB, D1, Upstash, and the conditional writes of Kubernetes, etcd, ZooKeeper
+and Consul get general words, which were not run there. The functions for Supabase ran on PostgreSQL, but not through \`rpc()\`.
 
 ## Against lost, repeated or reordered work
 
@@ -26,6 +27,7 @@ ${table(all.filter(({ prevents }) => prevents === undefined))}
 ## Variants
 
 Most findings print a variant that fits their library or situation. The finding fills in each \`{name}\`.
+Where a lab runs that very wording, its arguments for \`npm run lab --\` follow.
 
 ${all.flatMap(variantList).join('\n')}
 `;
@@ -36,9 +38,16 @@ function table(cures: readonly Cure[]): string {
   return ['| Cure | Works if | Scenarios |', '|---|---|---|', ...rows].join('\n');
 }
 
-function variantList({ fix, variants }: Cure): readonly string[] {
+function variantList({ fix, variants, variantProofs = {} }: Cure): readonly string[] {
   if (variants === undefined) return [];
-  return [`- ${fix}`, ...Object.entries(variants).map(([name, text]) => `  - \`${name}\`: ${text}`)];
+  return [
+    `- ${fix}${runText(variantProofs.fix)}`,
+    ...Object.entries(variants).map(([name, text]) => `  - \`${name}\`: ${text}${runText(variantProofs[name])}`),
+  ];
+}
+
+function runText(proof: VariantProof | undefined): string {
+  return proof === undefined ? '' : ` (\`${proof.lab} ${proof.ids.join(' ')}\`)`;
 }
 
 function proofText(proof: Cure['proof']): string {

@@ -106,6 +106,7 @@ function adviceFor({ kind, store, movement }: CheckThenAct): readonly [fix: stri
   if (store === 'kv') return [variants.kv];
   if (store === 'keys') return [variants.script];
   // No transaction spans two Supabase queries, and an update that matches no row is no error.
+  if (store === 'supabase' && kind === 'limit') return [variants.supabaseLimit];
   if (store === 'supabase') return isPayment ? [variants.supabasePayment, UNFINISHED_PAYMENT] : [variants.supabaseTransaction];
   if (kind === 'limit') return [store === 'dynamodb' ? variants.dynamodbLimit : variants.limit];
   if (store === 'dynamodb') return isPayment ? [variants.dynamodbPayment, UNFINISHED_PAYMENT] : [variants.dynamodbTransaction];

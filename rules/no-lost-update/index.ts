@@ -49,17 +49,17 @@ export default defineRule<object, MessageId>({
     etcd: {
       what: '`{callee}` overwrites a key with a value computed from an earlier read.',
       why: WHY,
-      fix: cures.versionCheck.variants.etcd,
+      fix: cures.versionCheck.variants.coordinator,
     },
     zookeeper: {
       what: '`{callee}` overwrites a key with a value computed from an earlier read.',
       why: WHY,
-      fix: cures.versionCheck.variants.zookeeper,
+      fix: cures.versionCheck.variants.coordinator,
     },
     consul: {
       what: '`{callee}` overwrites a key with a value computed from an earlier read.',
       why: WHY,
-      fix: cures.versionCheck.variants.consul,
+      fix: cures.versionCheck.variants.coordinator,
     },
     compared: {
       what: '`{callee}` overwrites a value after comparing its `{compared}` in a separate step.',
@@ -85,9 +85,9 @@ const ATOMIC_COMPARISONS: Readonly<Record<ReadModifyWrite['store'], string>> = {
   keys: cures.compareAndSet.variants.script,
   kv: cures.atomicUpdate.variants.kv,
   dynamodb: cures.versionCheck.variants.dynamodb,
-  etcd: cures.versionCheck.variants.etcd,
-  zookeeper: cures.versionCheck.variants.zookeeper,
-  consul: cures.versionCheck.variants.consul,
+  etcd: cures.versionCheck.variants.coordinator,
+  zookeeper: cures.versionCheck.variants.coordinator,
+  consul: cures.versionCheck.variants.coordinator,
 };
 
 const DOUBTS = {

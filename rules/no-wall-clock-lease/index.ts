@@ -14,6 +14,11 @@ const NO_STORE_CLOCK: Note = {
   text: 'DynamoDB has no clock to test, so suppress this finding once the writes are fenced.',
 };
 
+const MONGODB_NOTES: readonly Note[] = [
+  { tag: 'dates', inFix: true, text: 'First convert times stored as numbers or text to dates, or they all count as expired.' },
+  { tag: 'pipeline option', inFix: true, text: 'Mongoose 9 needs `updatePipeline: true`.' },
+];
+
 export default defineRule<object, MessageId>({
   id: 'no-wall-clock-lease',
   description: 'Disallow using the local clock to decide who holds a lease.',
@@ -42,7 +47,7 @@ export default defineRule<object, MessageId>({
 
 function judgeLease({ location, subject, readings, minLeaseMs = 0, store }: ClockDecision): SiteVerdict<MessageId> {
   const advice = cures.storeLease.variants[store ?? 'any'];
-  const notes = store === 'dynamodb' ? [NO_STORE_CLOCK] : [];
+  const notes = store === 'dynamodb' ? [NO_STORE_CLOCK] : store === 'mongodb' ? MONGODB_NOTES : [];
   return breaks(
     location,
     'lease',

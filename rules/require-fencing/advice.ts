@@ -12,7 +12,8 @@ const UNFINISHED: Note = {
 /** A fencing token cannot stop an insert or a payment from running twice. Mail, lists and most SDKs take no idempotency key. */
 export function adviceFor({ late, category, operation, money }: SectionEffect): { readonly fix: string; readonly notes?: readonly Note[] } {
   const { variants } = cures.fence;
-  if (late !== 'duplicate') return { fix: category === 'cache' ? variants.script : variants.statements };
+  if (late !== 'duplicate' && category === 'cache') return { fix: variants.script };
+  if (late !== 'duplicate') return { fix: category === 'database' ? variants.statements : variants.receiver };
   if (category === 'database') return { fix: operation === 'insert' ? variants.insert : variants.increment };
   if (category === 'http') return { fix: variants.header, notes: [RECEIVER] };
   if (money === true && category !== 'cache') return { fix: variants.key, notes: [RECEIVER] };

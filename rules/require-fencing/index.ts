@@ -55,7 +55,7 @@ export default defineRule<object, MessageId>({
     overwritesHolder: {
       what: '`{what}` takes a lock with an upsert that overwrites any holder.',
       why: 'Two processes can both take it, and both run {write}.',
-      fix: cures.fence.variants.atomicLock,
+      fix: cures.fence.variants.atomicRow,
     },
     lateFinish: {
       what: '{write} ends a claim on {table} without testing who holds it.',

@@ -6,7 +6,6 @@ import { FENCE } from '../lock-notes.ts';
 const SET_OPTIONS: readonly (readonly [RegExp, string])[] = [
   [/^(?:ioredis(?:-\d)?|iovalkey|redis-3)$/, "'PX', 30000, 'NX'"],
   [/^redis-[45]$/, '{ NX: true, PX: 30000 }'],
-  [/^upstash-redis$/, '{ nx: true, px: 30000 }'],
 ];
 
 /** A clause that shows how this client takes a lock with a TTL. It is empty for any other library. */

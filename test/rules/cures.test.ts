@@ -1,8 +1,12 @@
+import { existsSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { riskKinds } from '../../checklist/guidelines/risk-kinds.ts';
+import { retryCases } from '../../lab/faults/cases/retries.ts';
 import { cureScenarios } from '../../lab/hazards/cures/index.ts';
-import { cures, type Cure } from '../../rules/cures.ts';
+import { sourcesOf } from '../../lab/hazards/cures/results.ts';
+import { cures, type Cure, type VariantProof } from '../../rules/cures.ts';
 import { rules } from '../../rules/registry.ts';
+import { expiringLockExample } from '../../rules/require-lock-ttl/advice.ts';
 import { findingsOf } from '../support/run-case.ts';
 
 const table = Object.entries<Cure>(cures).map(([id, cure]) => ({ id, ...cure, texts: [cure.fix, ...Object.values(cure.variants ?? {})] }));
@@ -38,6 +42,63 @@ describe('a cure', () => {
 
   it('offers no alternative', () => {
     expect(table.flatMap(({ texts }) => texts).filter(offersChoice)).toEqual([]);
+  });
+});
+
+describe("a wording in a store's syntax", () => {
+  /** Code of JavaScript, Node, HTTP and libraries that are no store. Any other code counts as a store's. */
+  const OTHER_CODE = new Set([
+    ...'cause Error TypeError forEach for...of .catch() try finally error done Pool pLimit(10) pMap concurrency step.run()'.split(' '),
+    ...'randomUUID() performance.now() process.stderr NODE_EXTRA_CA_CERTS SIGTERM app.enableShutdownHooks() app.listen()'.split(' '),
+    ...'Idempotency-Key headers response.status'.split(' '),
+    "error.responseCode < 500 || error.syscall === 'connect'",
+  ]);
+  const codeIn = (text: string) => (text.match(/`[^`]+`/g) ?? []).map((code) => code.slice(1, -1));
+  const hasStoreSyntax = (text: string) =>
+    /Lua|\{(?:example|step)\}/.test(text) || codeIn(text).some((code) => !OTHER_CODE.has(code) && !/^\{\w+\}$/.test(code));
+  const wordings = table.flatMap(({ id, fix, variants, variantProofs }) =>
+    Object.entries({ fix, ...variants }).map(([name, text]) => ({ name: `${id}.${name}`, text, proof: variantProofs?.[name] })),
+  );
+  const inLab = (file: string) => new URL(`../../lab/${file}`, import.meta.url);
+  const HAS_RUN: Record<VariantProof['lab'], (id: string) => boolean> = {
+    hazards: (id) => id in cureScenarios,
+    faults: (id) => id in retryCases,
+    coordination: (id) => existsSync(inLab(`coordination/results/${id}.json`)),
+    proofs: (id) => readFileSync(inLab(`results/${id}.json`), 'utf8').includes('"locks.set-nx"'),
+  };
+
+  it.each([
+    ['Add a `ConditionExpression`.', true],
+    ['Use a Lua script.', true],
+    ['Reset `{field}` in `finally`.', false],
+  ])('is found in "%s": %s', (text, expected) => {
+    expect(hasStoreSyntax(text)).toBe(expected);
+  });
+
+  it('has a proof of its own', () => {
+    expect(wordings.filter(({ text, proof }) => hasStoreSyntax(text) && proof === undefined)).toEqual([]);
+  });
+
+  it.each(table.filter(({ variantProofs }) => variantProofs !== undefined))('of $id names runs that exist', (cure) => {
+    for (const [name, { lab, ids }] of Object.entries(cure.variantProofs ?? {})) {
+      expect(['fix', ...Object.keys(cure.variants ?? {})]).toContain(name);
+      expect(ids.filter((id) => !HAS_RUN[lab](id))).toEqual([]);
+    }
+  });
+
+  // The lab calls Supabase's functions through pg.
+  it.each(wordings.filter(({ text, proof }) => proof?.lab === 'hazards' && hasStoreSyntax(text) && !text.includes('`rpc()`')))(
+    '$name occurs in the files that ran',
+    ({ text, proof }) => {
+      const ran = (proof?.ids ?? []).flatMap((id) => [...sourcesOf(id, cureScenarios[id]?.advised ?? []).values()]).join('');
+      const needed = [...codeIn(text), ...(/Lua|\{step\}/.test(text) ? ['redis.eval()'] : [])];
+      expect(needed.filter((code) => !ran.includes(code.replace('()', '(')))).toEqual([]);
+    },
+  );
+
+  it('is the example of a TTL only for the clients that ran it', () => {
+    const { ids } = cures.lockExpiry.variantProofs.ttl;
+    expect([...ids, 'upstash-redis'].filter((id) => expiringLockExample({ id, title: id, module: id }) !== '')).toEqual(ids);
   });
 });
 

@@ -53,7 +53,7 @@ describe('the review', () => {
   });
 
   it.each([
-    ["client.query('UPDATE seats SET free = true WHERE id = $1', [row.id])", 'in batches'],
+    ["client.query('UPDATE seats SET free = true WHERE id = $1', [row.id])", 'into batches'],
     ["fetch('https://seats.acme.dev/' + row.id)", 'concurrency'],
   ])('advises for a loop of %s: %s', async (call, advice) => {
     const body = `const client = await pool.connect(); await client.query('BEGIN');

@@ -112,13 +112,16 @@ const EXAMPLES: readonly Example[] = [
   lock('ioredis', '5.11.1', "import Redis from 'ioredis'; const redis = new Redis();", 'setnx', "'PX', 30000, 'NX'"),
   lock('redis', '4.7.1', NODE_REDIS, 'setNX', '{ NX: true, PX: 30000 }'),
   lock('redis', '6.4.0', NODE_REDIS, 'setNX', '{ NX: true, PX: 30000 }'),
-  lock(
-    '@upstash/redis',
-    '1.39.0',
-    "import { Redis } from '@upstash/redis'; const redis = new Redis({});",
-    'setnx',
-    '{ nx: true, px: 30000 }',
-  ),
+  {
+    ...lock(
+      '@upstash/redis',
+      '1.39.0',
+      "import { Redis } from '@upstash/redis'; const redis = new Redis({});",
+      'setnx',
+      '{ nx: true, px: 30000 }',
+    ),
+    says: 'with a TTL longer than the work.',
+  },
   ...['12.0.0', '18.0.0'].map((stripe) => ({
     name: `stripe ${stripe} without a key`,
     rule: 'no-nested-retry',
@@ -175,7 +178,7 @@ const EXAMPLES: readonly Example[] = [
     code: `export async function load(url) { for (let i = 0; i < 4; i++) { const reply = await fetch(url); if (reply.status !== 429) return reply;
       const delay = Number(reply.headers.get('retry-after')) * 1000 || 500 * 2 ** i; await sleep(SLOT); } }`,
     wrong: 'delay',
-    says: 'Multiply the delay by `1 + Math.random() / 2`',
+    says: 'On each attempt, multiply the delay by `1 + Math.random() / 2`',
     advised: 'delay * (1 + Math.random() / 2)',
   },
   ...Object.entries(SERVER_DELAYS).map(([name, call]) => ({
@@ -320,7 +323,7 @@ const EXAMPLES: readonly Example[] = [
         SLOT }`,
     wrong: `await db.prepare("UPDATE vouchers SET status = 'redeemed' WHERE id = ?").bind(id).run();
       await db.prepare('UPDATE wallets SET balance = balance + ? WHERE id = ?').bind(voucher.amount, voucher.owner).run();`,
-    says: 'In one `batch()`, first move the value `WHERE EXISTS`',
+    says: 'In one atomic batch, make both writes conditional on the expected `status`',
     advised: `await db.batch([
       db.prepare("UPDATE wallets SET balance = balance + ? WHERE id = ? AND EXISTS (SELECT 1 FROM vouchers WHERE id = ? AND status = 'open')")
         .bind(voucher.amount, voucher.owner, id),

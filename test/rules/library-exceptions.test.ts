@@ -305,6 +305,10 @@ describe('a lease', () => {
     ],
     [`${put('')} await pool.query('UPDATE locks SET owner = $1 WHERE expires_at < $2', [owner, new Date()]);`, variants.sql],
     ['await mongo.updateOne({ name, expiresAt: { $lt: new Date() } }, { $set: { owner } });', variants.mongodb],
+    [
+      'await mongo.updateOne({ name, expiresAt: { $lt: new Date() } }, { $set: { owner } }, { upsert: true });',
+      '`$setOnInsert`. First convert',
+    ],
     ['await prisma.lock.updateMany({ where: { name, expiresAt: { lt: new Date() } }, data: { owner } });', variants.any],
   ])("is left to the store's clock only if it has one: %s", async (body, advice) => {
     const code = `${CLIENTS} export async function acquireLease(name, owner) { ${body} }`;

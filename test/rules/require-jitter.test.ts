@@ -11,7 +11,7 @@ describe('require-jitter', () => {
     const judgement = judge({});
     expect(judgement).toMatchObject({ verdict: 'breaks', messageId: 'none', severity: 'medium' });
     expect(judgement.message).toContain('The delay between retry attempts has no jitter.');
-    expect(judgement.message).toContain('Multiply the delay by `1 + Math.random() / 2`.');
+    expect(judgement.message).toContain('On each attempt, multiply the delay by `1 + Math.random() / 2`.');
   });
 
   it("advises the library's own jitter option", () => {
