@@ -82,7 +82,7 @@ export const cures = {
       job: 'Filter the update by the waiting status, and skip the row if nothing changed.',
       method: 'Write first with `{advised}`, not `{used}`, filtered by id and the tested condition, and stop if nothing matched.',
       kv: 'Keep the record in a Durable Object, since KV has no conditional write.',
-      script: 'Test and write in one Lua script, and stop if it refuses.',
+      script: 'Test and write in one atomic step (a Lua script in Redis), and stop if it refuses.',
       limit: "Repeat the limit in the update's filter, and stop if no row changed.",
       status: 'Update first, filtered by the expected `{field}`, and stop if no row changed.',
       d1Transaction: 'In one atomic batch, make both writes conditional on the expected `{field}`, and change `{field}` last.',
@@ -220,8 +220,8 @@ export const cures = {
   compareAndSet: {
     fix: 'Compare and write in one atomic step, such as a Lua script.',
     variants: {
-      keys: 'Write with a Lua script that refuses if the value has changed, and then retry.',
-      script: 'Compare and write in one Lua script.',
+      keys: 'Write with a compare-and-set (a Lua script in Redis) that refuses if the value has changed, and then retry.',
+      script: 'Compare and write in one atomic step (a Lua script in Redis).',
       rows: "Repeat the comparison in the write's filter.",
     },
     condition: 'Every writer of the key does so, and compared versions come from one source and are never NULL. A key keeps its expiry.',
@@ -299,10 +299,11 @@ export const cures = {
     condition:
       'The token grows with each holder, and the store that holds the data tests it in a column that is never NULL. A call to another service needs an idempotency key.',
     prevents: 'lost',
-    proof: { scenarios: ['fence-at-read', 'late-finish-postgres', 'late-finish-mongodb'] },
+    proof: { scenarios: ['fence-at-read'] },
     variantProofs: {
       statements: { lab: 'hazards', ids: ['fence-at-read'] },
       script: { lab: 'hazards', ids: ['script-fence'] },
+      claim: { lab: 'hazards', ids: ['late-finish-postgres', 'late-finish-mongodb'] },
       atomicLock: { lab: 'hazards', ids: ['two-step-lock'] },
       atomicRow: { lab: 'hazards', ids: ['upsert-lock'] },
     },

@@ -33,7 +33,7 @@ describe.each(Object.entries(cureScenarios))('the cure %s', (id, scenario) => {
     expect(problemOf(scenario, result.variants)).toBeUndefined();
   });
 
-  it.each(scenario.advised)('gets no finding of its rule in %s', async (variant) => {
+  it.each(scenario.advised)('clears the finding of its rule in %s', async (variant) => {
     expect(rules.map((rule) => rule.id)).toContain(scenario.rule);
     const { file } = locate(id, variant);
     const files = new Map(sourcesOf(id, [variant]));
@@ -42,7 +42,8 @@ describe.each(Object.entries(cureScenarios))('the cure %s', (id, scenario) => {
     const isFlawed = (text: string): boolean => scenario.flawed.includes(/^export (?:const|async function) (\w+)/.exec(text)?.[1] ?? '');
     files.set(file, declarations.filter((text) => !isFlawed(text)).join('\n\n'));
     files.set('package.json', JSON.stringify({ name: 'wallets', scripts: { start: `node ${file}` }, dependencies: PINNED }));
-    expect((await runCase({ rule: scenario.rule, files, marks: [] })).findings).toEqual([]);
+    const { findings } = await runCase({ rule: scenario.rule, files, marks: [] });
+    expect(findings.map(({ messageId }) => messageId)).toEqual(scenario.remaining ?? []);
   });
 });
 

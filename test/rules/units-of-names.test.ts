@@ -16,8 +16,7 @@ it.each([
   ['PAUSE_MILLI_SECONDS', false],
   ['pauseMsec', false],
 ])('advises multiplying the delay %s by 1000: %s', async (name, isMultiplied) => {
-  const code = `const ${name} = 200;
-    export async function forecast() {
+  const code = `export async function forecast(${name} = 200) {
       for (let attempt = 1; attempt <= 5; attempt++) {
         try { return await fetch('https://weather.acme.dev/today'); }
         catch { await new Promise((resolve) => setTimeout(resolve, ${name})); }

@@ -53,6 +53,8 @@ export const leases: Readonly<Record<string, CureScenario>> = {
     ...RUNS,
     rule: 'require-fencing',
     flawed: ['overwritesHolder', 'setIfAbsent'],
+    // A key on the request would hide a second holder.
+    remaining: ['unfenced'],
     prepare: ({ pool }) =>
       pool.query(`
         CREATE TABLE IF NOT EXISTS locks (task text PRIMARY KEY, holder text, expires_at timestamptz);

@@ -28,6 +28,8 @@ export interface CureScenario {
   readonly flawed: readonly string[];
   /** Variants that must pass them all. */
   readonly advised: readonly string[];
+  /** The rule's message ids that those variants still get, for another fault than the cured one. */
+  readonly remaining?: readonly string[];
   readonly prepare?: (context: Context) => Promise<unknown>;
   readonly observed: { readonly label: string; readonly read: (context: Context) => unknown };
   /** By the fault that they inject. */
