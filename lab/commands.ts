@@ -3,6 +3,7 @@ import { Command, CommanderError, InvalidArgumentError } from 'commander';
 import { closest } from 'fastest-levenshtein';
 import { proofIds } from './harness/proofs.ts';
 import { LONG_PATIENCE } from './harness/watchdog.ts';
+import type { Options as TimeoutOptions } from './timeouts/run.ts';
 
 const UPDATE = 'accept the run: rewrite its stored result and its examples on the rule page';
 const EXAMPLES = `
@@ -61,21 +62,15 @@ function createProgram(finish: (exitCode: number) => void): Command {
     });
 
   program
-    .command('advice')
-    .description('run the code that timeout messages advise')
-    .argument('[case...]', 'cases in lab/advice/cases, such as axios')
-    .action(async (names: string[]) => {
-      const { main } = await import('./advice/run.ts');
-      finish(await main(names));
-    });
-
-  program
-    .command('cautions')
-    .description('run the cautions on blocking reads, reconnects, pools and downloads')
-    .argument('[scenario...]', 'scenarios in lab/cautions/scenarios, such as two-listeners')
-    .action(async (names: string[]) => {
-      const { main } = await import('./cautions/run.ts');
-      finish(await main(names));
+    .command('timeouts')
+    .description('run the timeout advice of the CLI against a control; needs a build')
+    .argument('[form...]', 'forms in lab/timeouts/forms, such as axios')
+    .option('--common', 'only the forms that CI runs', false)
+    .option('--update', 'record the run in lab/timeouts/results.json', false)
+    .option('--no-rerun', 'do not run a failed form again, alone')
+    .action(async (names: string[], options: TimeoutOptions) => {
+      const { main } = await import('./timeouts/run.ts');
+      finish(await main(names, options));
     });
 
   program
@@ -85,24 +80,6 @@ function createProgram(finish: (exitCode: number) => void): Command {
     .action(async (names: string[]) => {
       const { main } = await import('./faults/run.ts');
       finish(await main(names));
-    });
-
-  program
-    .command('shared')
-    .description('run the shared timeout fixes that `explain` prints')
-    .argument('[node...]', 'paths of other Node executables to run them on too')
-    .action(async (nodes: string[]) => {
-      const { main } = await import('./shared/run.ts');
-      finish(await main(nodes));
-    });
-
-  program
-    .command('edits')
-    .description('run the code that `fix` writes; needs a build')
-    .argument('[library...]', 'libraries in lab/edits/cases, such as axios')
-    .action(async (libraries: string[]) => {
-      const { main } = await import('./edits/run.ts');
-      finish(await main(libraries));
     });
 
   program

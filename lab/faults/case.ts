@@ -3,8 +3,8 @@ import type { PackageName } from './packages.ts';
 
 /** Any code that calls the service can meet these. */
 export const FAULTS = ['droppedConnection', 'typeError', 'permanentError', 'retryAfter', 'slowCall', 'slowAnswer'] as const;
-/** These need code that retries, polls or claims rows. */
-export const SPECIFIC_FAULTS = ['secondAttempt', 'idleLongPoll', 'severalRows'] as const;
+/** These need code that claims rows. */
+export const SPECIFIC_FAULTS = ['severalRows'] as const;
 export type Fault = (typeof FAULTS)[number] | (typeof SPECIFIC_FAULTS)[number];
 
 export type Harm =
@@ -40,8 +40,6 @@ export interface FaultCase {
   /** Keys of `cures` in rules/cures.ts. */
   readonly cures: readonly string[];
   readonly packages: readonly PackageName[];
-  /** The catalog's text, if the case takes its code from there. */
-  readonly advice?: string;
   /** The versions of Node that its packages need. */
   readonly node?: string;
   readonly server?: ServerName;

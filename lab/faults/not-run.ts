@@ -46,6 +46,7 @@ export const NOT_RUN: Readonly<Record<string, string>> = {
   permanentClaim: `${NO_CASE} \`lab hazards\` runs it under an overlap and a crash.`,
   resumeWatch: COORDINATION,
   sessionLock: `${NO_CASE} \`lab hazards\` runs its unlock.`,
+  timeout: '`lab timeouts` runs it.',
   tls: 'The service and the servers of this command do not speak TLS.',
   versionCheck: 'It repeats only after a conflict between writers, which is not one of the faults.',
   visibilityTimeout: 'It needs Amazon SQS.',

@@ -8,14 +8,14 @@ import type { Observation } from './trial.ts';
 export type Observations = Readonly<Partial<Record<Fault, Observation>>>;
 
 export interface FaultResult extends Readonly<Partial<Record<FormName, Observations>>> {
-  /** The versions and the catalog's text that were run. */
+  /** The versions that were run. */
   readonly inputs: readonly string[];
 }
 
 const fileOf = (name: string): URL => new URL(`results/${name}.json`, import.meta.url);
 
-export function inputsOf({ packages, advice }: FaultCase): readonly string[] {
-  return [...packages.map((name) => `${name}@${PINNED[name]}`), ...(advice === undefined ? [] : [advice])];
+export function inputsOf({ packages }: FaultCase): readonly string[] {
+  return packages.map((name) => `${name}@${PINNED[name]}`);
 }
 
 export function readFaultResult(name: string): FaultResult {

@@ -9,8 +9,6 @@ import type { Fault } from './case.ts';
 export const FAULT_MS = 3000;
 /** Longer than the usual advised timeout of 5 s. */
 export const SLOW_ANSWER_MS = 7000;
-/** A long poll of 10 s, and the time that its answer travels. */
-const IDLE_POLL_MS = 10_300;
 const WORK_ID = /(?:healthy|faulted|later)(?:-\d+)?/;
 
 export interface Service {
@@ -43,8 +41,6 @@ export async function startService(): Promise<Service> {
     if (secondsOfBan() > 0) return 429;
     if (fault === 'permanentError' && id === 'faulted') return 400;
     if (fault === 'typeError' && isFirstAttempt) return 'cut';
-    if (fault === 'secondAttempt' && isFirstAttempt) return sleep(FAULT_MS, 'cut' as const);
-    if (fault === 'idleLongPoll' && id === 'faulted') await sleep(IDLE_POLL_MS);
     const key = request.headers['idempotency-key'] ?? Symbol('no key');
     if (keys.has(key)) return keys.get(key) === 'running' ? 409 : 200;
     keys.set(key, 'running');

@@ -3,9 +3,9 @@ import { randomUUID } from 'node:crypto';
 import { rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
-import type { Query } from '../advice/case.ts';
-import { PINNED } from '../advice/packages.ts';
 import { folderOf, installInto } from '../harness/install.ts';
+
+type Query = (sql: string) => PromiseLike<unknown>;
 
 export interface Client {
   /** Sends a statement that takes this long. */
@@ -16,20 +16,19 @@ export interface Client {
 /** The export of each program in fixtures/pgbouncer. */
 export type Open = (port: number, role: string) => Client | Promise<Client>;
 
-const SHARED = [
-  '@mikro-orm/core',
-  '@mikro-orm/postgresql',
-  '@prisma/adapter-pg',
-  'drizzle-orm',
-  'knex',
-  'pg',
-  'pg-promise',
-  'reflect-metadata',
-  'sequelize',
-  'typeorm',
-] as const;
-
-export const DEPENDENCIES = { ...Object.fromEntries(SHARED.map((name) => [name, PINNED[name]])), postgres: '3.4.9' };
+export const DEPENDENCIES = {
+  '@mikro-orm/core': '6.6.16',
+  '@mikro-orm/postgresql': '6.6.16',
+  '@prisma/adapter-pg': '7.10.1',
+  'drizzle-orm': '0.45.4',
+  knex: '3.3.0',
+  pg: '8.23.1',
+  'pg-promise': '12.7.1',
+  'reflect-metadata': '0.2.2',
+  sequelize: '6.37.8',
+  typeorm: '0.3.27',
+  postgres: '3.4.9',
+};
 
 /** `--quick` leaves these programs out, because their packages take most of the time to install. */
 export const SLOW_TO_INSTALL = /drizzle|mikro-orm|prisma|typeorm/;

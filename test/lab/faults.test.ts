@@ -1,6 +1,5 @@
 import { readdirSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { advisedCode } from '../../lab/advice/advised-code.ts';
 import { FAULTS, SPECIFIC_FAULTS, type FaultCase, type Harm } from '../../lab/faults/case.ts';
 import { cases } from '../../lab/faults/cases/index.ts';
 import { harmsOf, problemsOf } from '../../lab/faults/judge.ts';
@@ -25,13 +24,15 @@ describe('the table', () => {
   });
 
   it('has a control for each fault, which shows that the fault is injected', () => {
-    expect(new Set(Object.values(cases).flatMap(({ control }) => control?.fault ?? []))).toEqual(new Set([...FAULTS, ...SPECIFIC_FAULTS]));
+    // A slow answer harms only code with a timeout, which lab/timeouts runs.
+    const faults = [...FAULTS, ...SPECIFIC_FAULTS].filter((fault) => fault !== 'slowAnswer');
+    expect(new Set(Object.values(cases).flatMap(({ control }) => control?.fault ?? []))).toEqual(new Set(faults));
   });
 });
 
 describe.each(Object.entries(cases))('%s', (name, subject) => {
-  it(`was run with today's versions and advice, or needs \`npm run lab -- faults ${name}\``, () => {
-    expect(readFaultResult(name).inputs.map(advisedCode)).toEqual(inputsOf(subject).map(advisedCode));
+  it(`was run with today's versions, or needs \`npm run lab -- faults ${name}\``, () => {
+    expect(readFaultResult(name).inputs).toEqual(inputsOf(subject));
   });
 
   it('does no worse after the cure than is stated, and its control fails', () => {

@@ -1,0 +1,106 @@
+// Runs forms that share their packages. Each trial has its own copy of the module, and its own proxy.
+import { AsyncLocalStorage } from 'node:async_hooks';
+import { readFileSync, writeFileSync } from 'node:fs';
+import { Socket } from 'node:net';
+import path from 'node:path';
+import { pathToFileURL } from 'node:url';
+import type { Advice } from './advise.ts';
+import { addressOf, type Form, type TrialName } from './form.ts';
+import { forms } from './forms/index.ts';
+import type { Observed, Side } from './judge.ts';
+import { startOrigin } from './origin.ts';
+import { startProxy } from './proxy.ts';
+import { laterCalls, trials, trialsOf, type Module, type Outcome, type Subject } from './trials.ts';
+
+export interface Job {
+  readonly name: string;
+  readonly advice: Advice;
+  readonly storePort: number | undefined;
+}
+
+/** Longer advice is scaled to this. Below it, the AWS SDK takes another path. */
+const LONGEST_MS = 6000;
+const LOOPBACK = '127.0.0.1';
+
+const [folder = ''] = process.argv.slice(2);
+const crashLog = new AsyncLocalStorage<(error: unknown) => void>();
+const unowned: string[] = [];
+for (const event of ['uncaughtException', 'unhandledRejection']) {
+  process.on(event, (error: unknown) => {
+    const log = crashLog.getStore();
+    if (log === undefined) unowned.push(String(error));
+    else log(error);
+  });
+}
+process.on('disconnect', () => process.exit(1));
+stayOnLoopback();
+
+try {
+  const running: Promise<Observed>[] = [];
+  // One at a time, since starting is the only heavy part.
+  for (const job of JSON.parse(readFileSync(path.join(folder, 'jobs.json'), 'utf8')) as readonly Job[])
+    running.push((await start(job)).observed);
+  process.send?.('started');
+  const observed = await Promise.all(running);
+  if (unowned.length > 0) throw new Error(`thrown outside any trial: ${unowned.join('; ')}`);
+  writeFileSync(path.join(folder, 'observed.json'), JSON.stringify(observed));
+} catch (error) {
+  console.error(error);
+  process.exitCode = 1;
+}
+process.exit();
+
+/** A form that forgets its endpoint must not leave the machine. */
+function stayOnLoopback(): void {
+  const connect = Reflect.get(Socket.prototype, 'connect') as (...args: unknown[]) => Socket;
+  Socket.prototype.connect = function (this: Socket, ...args: unknown[]): Socket {
+    const [first, second] = args.flat();
+    const host = typeof first === 'object' && first !== null && 'host' in first ? first.host : second;
+    if (host !== LOOPBACK) throw new Error(`not loopback: ${String(host)}`);
+    return connect.apply(this, args);
+  };
+}
+
+async function start({ name, advice, storePort }: Job): Promise<{ readonly observed: Promise<Observed> }> {
+  const form = forms[name];
+  if (form === undefined) throw new Error(`no form ${name}`);
+  if (form.collectsGarbage) setInterval(() => globalThis.gc?.(), advice.ms * 0.8);
+  const timeoutMs = form.keepsDuration ? advice.ms : Math.min(advice.ms, LONGEST_MS);
+  const scaled = advice.source.replaceAll(/\b\d{4,}\b/g, (ms) => String(Math.round((Number(ms) * timeoutMs) / advice.ms)));
+  const common = { form, timeoutMs, serverPort: storePort ?? (await startOrigin(form, timeoutMs)) };
+  const runControl = await loadSide({ ...common, isControl: true }, form.source);
+  const runAdvised = await loadSide({ ...common, isControl: false }, scaled);
+  return { observed: Promise.all([runControl(), runAdvised()]).then(([control, advised]) => ({ control, advised })) };
+}
+
+async function loadSide(common: Omit<Subject, 'module' | 'proxy'>, source: string): Promise<() => Promise<Side>> {
+  const loaded = await Promise.all(
+    trialsOf(common.form).map(async (trial) => {
+      let crash: string | undefined;
+      const log = (error: unknown): void => void (crash ??= String(error));
+      const run = await crashLog.run(log, () => loadTrial(common, source, trial));
+      return async () => [trial, { ...(await crashLog.run(log, run)), crash }] as const;
+    }),
+  );
+  return async () => Object.fromEntries(await Promise.all(loaded.map((run) => run())));
+}
+
+async function loadTrial(common: Omit<Subject, 'module' | 'proxy'>, source: string, trial: TrialName): Promise<() => Promise<Outcome>> {
+  const proxy = await startProxy(common.serverPort);
+  if (trial === 'coldStart') proxy.become({ kind: 'silent' });
+  const file = path.join(folder, `on-${proxy.port}.mjs`);
+  writeFileSync(file, addressOf(common.form.server, LOOPBACK, proxy.port) + source);
+  try {
+    const subject = { ...common, proxy, module: (await import(pathToFileURL(file).href)) as Module };
+    return async () => {
+      const warm = needsWarmUp(common.form, subject.module, trial) ? await laterCalls(subject) : undefined;
+      return warm === undefined || warm.end === 'ok' ? trials[trial](subject) : { ...warm, end: 'unready' };
+    };
+  } catch (error) {
+    return () => Promise.resolve({ end: 'unready', detail: String(error) });
+  }
+}
+
+function needsWarmUp({ server }: Form, module: Partial<Module>, trial: TrialName): boolean {
+  return module.read !== undefined && server !== 'mute' && trial !== 'coldStart';
+}

@@ -1,0 +1,37 @@
+import type { Forms } from '../form.ts';
+import { awsForms, otherAwsForms } from './aws.ts';
+import { callForms } from './calls.ts';
+import { errorForms } from './errors.ts';
+import { httpForms, otherHttpForms } from './http.ts';
+import { limitForms } from './limits.ts';
+import { mongodbForms, otherMongodbForms } from './mongodb.ts';
+import { mysqlForms } from './mysql.ts';
+import { otherPostgresForms, postgresForms } from './postgres.ts';
+import { otherRedisForms, redisForms } from './redis.ts';
+import { otherSdkForms, sdkForms } from './sdks.ts';
+import { sharedForms } from './shared.ts';
+
+/** The most reported libraries, and the clients of PostgreSQL and Redis. CI runs these. */
+export const commonForms: Forms = {
+  ...httpForms,
+  ...errorForms,
+  ...sharedForms,
+  ...awsForms,
+  ...sdkForms,
+  ...redisForms,
+  ...postgresForms,
+  ...mongodbForms,
+};
+
+export const forms: Forms = {
+  ...commonForms,
+  ...callForms,
+  ...otherHttpForms,
+  ...otherAwsForms,
+  ...otherSdkForms,
+  ...otherRedisForms,
+  ...otherPostgresForms,
+  ...otherMongodbForms,
+  ...mysqlForms,
+  ...limitForms,
+};

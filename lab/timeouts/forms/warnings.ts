@@ -1,0 +1,6 @@
+/** The words that name a harm. */
+export const CUTS_TRANSFER = /cut a healthy|slowest healthy|largest|choose `ms`/;
+export const CUTS_BURST = /burst/;
+export const SENDS_AGAIN = /sent again|sends .* again/;
+export const ENDS_PROCESS = /(?:end|crash)\w* the process/;
+export const MISSES_SILENCE = /silent server/;
