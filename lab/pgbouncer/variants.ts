@@ -21,7 +21,7 @@ const OPTION_PATHS: Readonly<Record<string, readonly string[]>> = {
 };
 const SERVER_SETTING = /^(?:statement_timeout|idle_in_transaction_session_timeout):/;
 /** Their advice has no client-side timeout, as their messages say. */
-const SERVER_SIDE_ONLY = new Set(['drizzle', 'pg-transactions', 'postgres']);
+const SERVER_SIDE_ONLY = new Set(['drizzle', 'mikro-orm', 'pg-transactions', 'postgres']);
 
 /** Each edit that the CLI made, the advice for poolers, and any controls. */
 export function variantsOf(program: Program): readonly Variant[] {

@@ -54,6 +54,8 @@ export interface Form {
   readonly reply?: (id: string, request: Received) => unknown;
   /** Sending its write again changes nothing. */
   readonly isIdempotent?: boolean;
+  /** One of many ways to write a call. It skips `crowd` and `trickle`, which mainly record times. */
+  readonly isSpelling?: true;
   /** A SQL client without a pool, which gets a smaller burst. */
   readonly hasOneConnection?: true;
   /** A long duration is not scaled down, because the trial is about that number. */

@@ -25,7 +25,7 @@ type Task = Entry & Job;
 
 /** More failures than this are no accident of load, and each rerun takes a minute. */
 const MOST_RERUNS = 8;
-const FORMS_PER_PROCESS = 12;
+const FORMS_PER_PROCESS = 18;
 
 export async function main(asked: readonly string[], { common, update, rerun }: Options): Promise<number> {
   const known = Object.entries(common ? commonForms : forms).map(([name, form]) => ({ name, form }));

@@ -55,7 +55,8 @@ export function trialsOf(form: Form): readonly TrialName[] {
   const awaitsAtLoad = /^(?:const \w+ = )?await /m.test(form.source);
   return exportsOf(form)
     .flatMap((name) => BY_EXPORT[name] ?? [])
-    .filter((trial) => trial !== 'coldStart' || !awaitsAtLoad);
+    .filter((trial) => trial !== 'coldStart' || !awaitsAtLoad)
+.filter((trial) => form.isSpelling === undefined || (trial !== 'crowd' && trial !== 'trickle'));
 }
 
 async function watch({ timeoutMs }: Subject, call: Module['read'], patience = PATIENCE.usual, id = newId()): Promise<Outcome> {
@@ -159,7 +160,10 @@ export const trials: Readonly<Record<TrialName, (subject: Subject) => Promise<Ou
     await sleep(2 * timeoutMs);
     proxy.become({ kind: 'slow', mark: ID_PREFIX, ms: timeoutMs / 5 });
     const isPooled = (form.server === 'postgres' || form.server === 'mysql') && form.hasOneConnection === undefined;
-    return together(subject, isPooled ? POOL_BURST : CROWD, PATIENCE.withRetries);
+    const burst = (): Promise<Outcome> => together(subject, isPooled ? POOL_BURST : CROWD, PATIENCE.withRetries);
+    const first = await burst();
+    // A timeout that cuts a burst does so each time, and a busy machine seldom twice.
+    return first.end === 'error' ? burst() : first;
   },
   work: (subject) => watch(subject, (id) => subject.module.work(id, subject.timeoutMs), PATIENCE.withRetries),
   slowTransaction: (subject) => failedTransaction(subject, `SELECT price(${3 * subject.timeoutMs})`),

@@ -24,7 +24,7 @@ export { platformTriggers, stepFunctions, workflowEngines, type TriggerFacts, ty
 export { otherUrlTimeouts, postgresSession } from './shared/connection-urls.ts';
 export { dialects, nestTransports, peerlessPackages, products, type Product } from './products/index.ts';
 export * from './error-delivery.ts';
-export { provenEdits } from './proven-edits.ts';
+export { provenEdits, triedLibraries } from './proven-edits.ts';
 export { transport } from './transport.ts';
 export * from './discovery.ts';
 export * from './instance-lookups.ts';

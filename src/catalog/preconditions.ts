@@ -145,7 +145,7 @@ export const preconditionNotes: Readonly<Record<Precondition, Note>> = {
   'known-error-path': { tag: 'error path', text: 'The timeout error could not be followed to a handler, so check that it has one.' },
   'proven-form': {
     tag: 'untested edit',
-    text: 'This form of the edit has not been run against the library, so check that the timeout fires.',
+    text: 'This form of the edit has not passed our trials, so test it with a slow write, a dead connection and a burst.',
   },
 };
 

@@ -180,3 +180,4 @@ export const provenEdits: ReadonlySet<string> = new Set([
   'web3-1: HttpProvider(_, { timeout: ms })',
   'whatwg-node-fetch: fetch(_, { signal: abort-signal })',
 ]);
+export const triedLibraries: ReadonlySet<string> = new Set([]);

@@ -1,4 +1,4 @@
-/** Modules that give every call of a library a timeout. `npm run lab -- shared` runs this code, and `explain` prints it. */
+/** Modules that give every call of a library a timeout. `npm run lab -- timeouts` runs this code, and `explain` prints it. */
 
 export interface SharedTimeout {
   /** The library's title in findings, which `fallacies explain` also takes. */

@@ -1,4 +1,4 @@
-/** Cautions on waits that the usual advice would cut or multiply. `lab/cautions` runs each. */
+/** Cautions on waits that the usual advice would cut or multiply. `lab/timeouts` runs each. */
 import type { Note } from './schema.ts';
 
 /** What a blocking read is given beyond its own wait, for the round trip and a busy server. */

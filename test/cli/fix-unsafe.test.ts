@@ -161,7 +161,7 @@ describe('the preconditions of an edit', () => {
   });
 
   it.each([
-    ['has not been run', "import { Cluster } from 'ioredis';\nexport const f = () => new Cluster([{ host: 'a' }]).get('a');"],
+    ['has not passed', "import { Cluster } from 'ioredis';\nexport const f = () => new Cluster([{ host: 'a' }]).get('a');"],
     ['could not be followed', "import Redis from 'ioredis';\nexport const redis = new Redis();"],
     ['requests could not be followed', `${AXIOS}export const api = axios.create();`],
   ])('mark only the edit when it %s', async (words, source) => {

@@ -1,52 +1,49 @@
 import { expect, it } from 'vitest';
-import { formIn, programOf } from '../../lab/edits/case.ts';
-import { editCases } from '../../lab/edits/cases/index.ts';
-import { readResults, verdictOf } from '../../lab/edits/results.ts';
+import { exportsOf } from '../../lab/timeouts/form.ts';
+import { forms } from '../../lab/timeouts/forms/index.ts';
+import { filesOf, MODULE, moduleOf } from '../../lab/timeouts/project.ts';
+import { readResults } from '../../lab/timeouts/results.ts';
 import { rules } from '../../rules/registry.ts';
-import { fixedText, sitesIn } from '../support/suggestions.ts';
+import { suggestionFor } from '../../src/edit/index.ts';
+import { sitesOf } from '../../src/recognisers/index.ts';
+import { programOf } from '../support/program.ts';
 
 const requireTimeout = rules.find(({ id }) => id === 'require-timeout');
+const results = readResults();
 
-const forms = editCases.flatMap((editCase) => {
-  const recorded = readResults(editCase.library);
-  return editCase.forms.map((form) => ({
-    title: `${editCase.library}: ${form}`,
-    source: programOf(editCase, form),
-    results: recorded.filter(({ before }) => before === form),
-  }));
-});
+/** Each form that goes through the whole contract, with the edits that the analyser plans for it today. */
+const runs = Object.entries(forms)
+  .filter(([, form]) => form.trials === undefined && form.explained === undefined)
+  .filter(([, form]) => ['read', 'write'].every((name) => exportsOf(form).includes(name)))
+  .map(([name, form]) => {
+    const sites = sitesOf(programOf(filesOf(form, 'service')), MODULE);
+    const findings = requireTimeout?.judgeSites(sites, {}).filter(({ verdict }) => verdict === 'breaks') ?? [];
+    const edits = findings.flatMap((finding) => suggestionFor(finding, moduleOf(form), { suggestedTimeout: 5000 })?.replacements ?? []);
+    const reported = sites.deadlines.filter((site) => findings.some(({ location }) => location === site.location));
+    return { name, result: results[name], reported, written: [...new Set(edits.map(({ text }) => text))].sort() };
+  });
 
-/** Each recorded run, with the edit that the analyser plans for the same program. */
-const runs = forms.flatMap(({ title, source, results }) =>
-  results.map((result) => {
-    const sites = sitesIn(source, result.dependencies);
-    const finding = requireTimeout?.judgeSites(sites, {}).find(({ verdict }) => verdict === 'breaks');
-    const site = sites.deadlines.find(({ location }) => location === finding?.location);
-    return { title, result, written: formIn(fixedText(source, finding) ?? source), editForm: site?.remedy.editForm };
-  }),
-);
-
-it('has run every form of lab/edits', () => {
-  expect(forms.filter(({ results }) => results.length === 0).map(({ title }) => title)).toEqual([]);
+it('has a record of each form, and none of a failure', () => {
+  expect(Object.keys(results)).toEqual(Object.keys(forms));
+  expect(Object.entries(results).filter(([, { problems }]) => problems.length > 0)).toEqual([]);
 });
 
 it('writes the text that the lab ran', () => {
-  for (const { title, result, written } of runs) expect.soft(written, `${title}; see npm run lab -- edits`).toBe(result.after);
+  for (const { name, result, written } of runs.filter((run) => run.result?.written !== undefined))
+    expect.soft(written, `see npm run lab -- timeouts --update "${name}"`).toEqual(result?.written);
 });
 
-it('has no edit that hung or was inconclusive', () => {
-  for (const { title, result } of runs) expect.soft(['cured', 'no edit'], title).toContain(verdictOf(result));
-});
-
-it('lists exactly the cured forms as proven', async () => {
-  const cured = runs.flatMap(({ result, editForm }) => (verdictOf(result) === 'cured' ? (editForm ?? []) : []));
+it('lists as proven exactly the edits that did no harm', async () => {
+  const passed = runs.filter(({ result }) => result?.problems.length === 0);
+  const harmless = passed.filter(({ result }) => result?.written !== undefined && result.costs.length === 0);
+  const setOf = (name: string, items: readonly string[]): string =>
+    `export const ${name}: ReadonlySet<string> = new Set([\n${[...new Set(items)].sort().map((item) => `  '${item}',\n`).join('')}]);\n`;
   const lines = [
-    '// Generated from lab/edits/results by `npx vitest run test/edit/proven-edits.test.ts --update`; do not edit.',
-    '',
-    '/** The forms of timeout edit that ended a call to a silent server. Any other needs `fix --unsafe`. */',
-    'export const provenEdits: ReadonlySet<string> = new Set([',
-    ...[...new Set(cured)].sort().map((form) => `  '${form}',`),
-    ']);\n',
+    '// Generated from lab/timeouts/results.json by `npx vitest run test/edit/proven-edits.test.ts --update`; do not edit.\n',
+    '/** The forms of timeout edit that did no worse than a control in any trial. Any other needs `fix --unsafe`. */',
+    setOf('provenEdits', harmless.flatMap(({ reported }) => reported.flatMap(({ remedy }) => remedy.editForm ?? []))),
+    '/** The entries whose timeout advice went through those trials, and did no harm that it does not name. */',
+    setOf('triedLibraries', passed.flatMap(({ reported }) => reported.map(({ library }) => library.id))),
   ];
   await expect(lines.join('\n')).toMatchFileSnapshot('../../src/catalog/proven-edits.ts');
 });

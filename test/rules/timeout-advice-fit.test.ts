@@ -1,6 +1,4 @@
 import { describe, expect, it } from 'vitest';
-import { cases } from '../../lab/advice/cases/index.ts';
-import { readAdviceResult } from '../../lab/advice/results.ts';
 import { withinFunctionLimit } from '../../rules/function-limit.ts';
 import { catalog } from '../../src/catalog/index.ts';
 import { checkJson } from '../support/real-cli.ts';
@@ -56,7 +54,7 @@ describe('in a function with a time limit', () => {
     `import { ${command}Command, ${service}Client } from '@aws-sdk/client-${service.toLowerCase()}';
     const client = new ${service}Client(${config}); ${handler(`client.send(new ${command}Command(${input}))`)}`;
   const poll = (input: string, config?: string) => aws('SQS', 'ReceiveMessage', input, config);
-  const LAB_PROGRAMS: Readonly<Record<string, string>> = {
+  const PROGRAMS: Readonly<Record<string, string>> = {
     'aws-sqs': aws('SQS', 'ListQueues', '{}'),
     'aws-sqs-poll': poll('{ WaitTimeSeconds: 20 }'),
     'aws-dynamodb': aws('DynamoDB', 'GetItem', 'event'),
@@ -68,15 +66,22 @@ describe('in a function with a time limit', () => {
   const timeoutFinding = async (seconds: number, code: string) =>
     (await lambda(seconds, code)).find(({ rule }) => rule === 'require-timeout' || rule === 'no-ineffective-timeout');
 
-  it.each(Object.entries(cases).flatMap(([name, { inFunctions = [] }]) => inFunctions.map((one, index) => ({ name, index, ...one }))))(
-    'advises what the lab ran for $name in $limitSeconds s, and says what the lab saw',
-    async ({ name, index, limitSeconds, ms, outlasts }) => {
-      const finding = await timeoutFinding(limitSeconds, LAB_PROGRAMS[name] ?? '');
-      const attempts = readAdviceResult(name).inFunctions?.[index]?.trials.silent?.attempts;
-      expect(finding?.fix).toMatch(new RegExp(`\\b${ms}\\b`));
-      expect(finding?.message).toMatch(outlasts ? /can outlast that|before a stalled call fails/ : `leave time for ${attempts} attempts`);
-    },
-  );
+  it.each([
+    ['aws-sqs', 3, 800, 'leave time for 3 attempts'],
+    ['aws-sqs', 30, 5000, 'leave time for 3 attempts'],
+    ['aws-sqs', 60, 13_000, 'leave time for 3 attempts'],
+    ['aws-sqs-poll', 30, 21_000, 'before a stalled call fails'],
+    ['aws-dynamodb', 3, 600, 'leave time for 4 attempts'],
+    ['aws-dynamodb', 6, 1200, 'leave time for 4 attempts'],
+    ['aws-dynamodb', 30, 5000, 'leave time for 4 attempts'],
+    ['aws-kinesis', 30, 8000, 'leave time for 3 attempts'],
+    ['got', 6, 5000, 'can outlast that'],
+    ['supabase', 10, 5000, 'can outlast that'],
+  ])('advises %s in %i s a timeout of %i ms', async (name, seconds, ms, says) => {
+    const finding = await timeoutFinding(seconds, PROGRAMS[name] ?? '');
+    expect(finding?.fix).toMatch(new RegExp(`\\b${ms}\\b`));
+    expect(finding?.message).toContain(says);
+  });
 
   it.each([
     ['a short poll', 30, poll('{ WaitTimeSeconds: 0 }'), 5000],
@@ -110,7 +115,7 @@ describe('in a function with a time limit', () => {
   });
 
   it('does not mention a limit that the retries are far from', async () => {
-    expect((await timeoutFinding(60, LAB_PROGRAMS.got ?? ''))?.message).not.toContain('platform');
+    expect((await timeoutFinding(60, PROGRAMS.got ?? ''))?.message).not.toContain('platform');
   });
 
   it('does not move an ignored duration that exceeds the limit', async () => {

@@ -11,7 +11,7 @@ export interface Wording {
   readonly libraries: readonly string[];
 }
 
-/** Their advice is written for each library in the catalog, and `lab advice` runs it. */
+/** Their advice is written for each library in the catalog, and `lab timeouts` runs it. */
 const TIMEOUT_RULES = ['require-timeout', 'no-ineffective-timeout'];
 const PACKAGES = new Set<string>(catalog.flatMap(({ packages }) => packages));
 const IMPORT = /(?:from |require\()'((?:@[\w.-]+\/)?[\w.-]+)/g;

@@ -20,7 +20,8 @@ function library(name: string, packages: readonly PackageName[], imports: string
       : call;
   const formOf = (call: string): Form =>
     form('http', packages, [imports, readWrite(`const path = '/items/' + id, to = url + path; await ${awaited(call)}; return id;`)], {
-      isIdempotent: !/post|patch/i.test(call),
+      isSpelling: true,
+isIdempotent: !/post|patch/i.test(call),
       ...more,
     });
   return Object.fromEntries(all.map((call) => [`${name}: ${call}`, formOf(call)]));

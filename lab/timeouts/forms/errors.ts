@@ -58,7 +58,7 @@ export const errorForms: Forms = {
     }`,
       'export async function write(id) { void notify(id); return id; }',
     ],
-    { follow: mend(new RegExp(`${ENDS_PROCESS.source}|TimeoutError`), 'instanceof TypeError', "$& || error.name === 'TimeoutError'") },
+    { follow: mend(/selects errors by type/, 'instanceof TypeError', "$& || error.name === 'TimeoutError'") },
   ),
   'request-ignored-error': request(
     `${GET}, (error, reply) => { resolve(reply.body); });`,

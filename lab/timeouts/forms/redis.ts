@@ -37,7 +37,7 @@ const queue = (name: PackageName): Form => bullmq(name, `new Queue('mail', ${CON
 /** The server ends this read after a second, so only a dead connection makes it hang. */
 function blocking(withCalls: (calls: string) => Form, read: string, open: string): Form {
   return {
-    ...withCalls(`export async function read(id) { await redis.${read}; return id; }`),
+    ...withCalls(readWrite(`await redis.${read}; return id;`, 'await /*RACE*/(redis.incr(id)); return id;')),
     trials: ['silent', 'deadLink', 'idle'],
     cures: 'deadLink',
     follow(source, { text }) {

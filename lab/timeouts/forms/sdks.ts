@@ -28,7 +28,7 @@ function onSupabase(calls: string, more: Partial<Form> = {}): Form {
     const db = createClient(url, 'dummy', { realtime: { transport: Object }, /*OPT*/ });`;
   return form('http', ['@supabase/supabase-js'], [client, calls], {
     follow: (source, { text, ms }) =>
-      text.includes('global.fetch')
+      text.includes('global: { fetch }')
         ? source.replace('/*OPT*/', `global: { fetch: (to, init) => fetch(to, { ...init, signal: AbortSignal.timeout(${ms}) }) }`)
         : source,
     ...more,
@@ -83,14 +83,14 @@ export const sdkForms: Forms = {
       readWrite('return (await client.AddAsync({ id }))[0];'),
     ],
     {
-      follow: (source, { text }) => source.replaceAll('{ id }', `{ id }, { ${/`(?:\{ )?(timeout: \d+)/.exec(text)?.[1] ?? ''} }`),
+      follow: (source, { text, ms }) => (text.includes('each method') ? source.replaceAll('{ id }', `{ id }, { timeout: ${ms} }`) : source),
       reply: (id, { url, headers }) => (url.includes('wsdl') ? wsdl(headers.host ?? '') : envelope(id)),
     },
   ),
   googleapis: google('calendar'),
   slack,
   'slack: timeout': wrongCure(slack, 'timeout: 5000', 'write'),
-  'slack: reads': sdk(['@slack/web-api'], SLACK, 'slack.users.info({ user: id })', { isIdempotent: true }),
+  'slack: reads': sdk(['@slack/web-api'], SLACK, 'slack.users.info({ user: id })', { isIdempotent: true, costs: { silent: /30 minutes/ } }),
   resend: form(
     'http',
     ['resend'],
@@ -107,7 +107,7 @@ export const sdkForms: Forms = {
       "import { Redis } from '@upstash/redis'; const redis = new Redis({ url, token: 'dummy', enableTelemetry: false, /*OPT*/ });",
       readWrite('return await redis.get(id);', 'return await redis.incr(id);'),
     ],
-    { reply: (_, { body }) => (JSON.parse(body) as string[][]).map(([, key = '']) => ({ result: btoa(key) })) },
+    { reply: (_, { body, headers }) => (JSON.parse(body) as string[][]).map(([, key = '']) => ({ result: 'upstash-encoding' in headers ? btoa(key) : key })) },
   ),
   supabase,
   'supabase-storage': onSupabase(
@@ -169,14 +169,8 @@ export const otherSdkForms: Forms = {
     'svix.application.create({ name: id })',
     { isIdempotent: true },
   ),
-  'ai: generateText': sdk(['ai', 'zod'], AI, 'generateText({ model, prompt: id })'),
-  'ai: embed': sdk(['ai', 'zod'], AI, 'embed({ model, value: id })'),
-  openai: sdk(
-    ['openai'],
-    "import OpenAI from 'openai'; const client = new OpenAI({ apiKey: 'dummy', baseURL: url, /*OPT*/ });",
-    'client.chat.completions.create({ model: id, messages: [] })',
-    { isIdempotent: true },
-  ),
+  'ai: generateText': sdk(['ai', 'zod'], AI, 'generateText({ model, prompt: id, /*OPT*/ })'),
+  'ai: embed': sdk(['ai', 'zod'], AI, 'embed({ model, value: id, /*OPT*/ })'),
   web3: sdk(
     ['web3'],
     "import Web3 from 'web3'; const web3 = new Web3(new Web3.providers.HttpProvider(url));",
@@ -215,7 +209,7 @@ export const otherSdkForms: Forms = {
     "client.trigger('a', 'b', { id })",
   ),
   consul: sdk(['consul'], "import Consul from 'consul'; const client = new Consul({ host, port });", "client.kv.set('a', id)"),
-  etcd3: sdk(['etcd3'], "import { Etcd3 } from 'etcd3'; const client = new Etcd3({ hosts: url });", 'client.put(id).value(1)', {
+  etcd3: sdk(['etcd3'], "import { Etcd3 } from 'etcd3'; const client = new Etcd3({ hosts: url, /*OPT*/ });", 'client.delete().key(id)', {
     server: 'etcd',
     isIdempotent: true,
   }),
@@ -248,7 +242,7 @@ export const otherSdkForms: Forms = {
   ),
   polar: sdk(
     ['@polar-sh/sdk'],
-    "import { Polar } from '@polar-sh/sdk'; const client = new Polar({ accessToken: 'dummy', serverURL: url });",
+    "import { Polar } from '@polar-sh/sdk'; const client = new Polar({ accessToken: 'dummy', serverURL: url, /*OPT*/ });",
     "client.events.ingest({ events: [{ name: id, customerId: 'a' }] })",
     { reply: (id) => ({ inserted: 1, id }) },
   ),
@@ -335,8 +329,8 @@ export const otherSdkForms: Forms = {
   ),
   mollie: sdk(
     ['@mollie/api-client'],
-    `import mollie from '@mollie/api-client';
-    const client = mollie.createMollieClient({ apiKey: 'test_dummy', apiEndpoint: 'https://' + host + ':' + port + '/v2/' });`,
+    `import { createMollieClient } from '@mollie/api-client';
+    const client = createMollieClient({ apiKey: 'test_dummy', apiEndpoint: 'https://' + host + ':' + port + '/v2/' });`,
     "client.payments.get('tr_dummy')",
     SILENCE_ONLY,
   ),

@@ -9,6 +9,7 @@ import {
 } from '../../catalog/index.ts';
 import { describeDeadlines } from './describe-deadline.ts';
 import { because } from './describe-evidence.ts';
+import { describeTrials } from './describe-trials.ts';
 import { describeHandedIn } from './describe-untyped-clients.ts';
 import { describeLock } from './describe-lock.ts';
 import { describeOperations } from './describe-operations.ts';
@@ -21,6 +22,7 @@ export function describeLibrary(library: LibraryFacts): string {
     heading(library),
     [...describeOperations(library), ...describeHandedIn(library)],
     ...describeDeadlines(library),
+    ...(library.deadlines ? [describeTrials(library)] : []),
     ...each(library.retries, describeRetry),
     ...each(library.locks, describeLock),
     ...each(library.hooks, describeHooks),

@@ -20,6 +20,7 @@ export function toChain(finding: Finding, { colours, source, width }: Pick<Termi
     ...framed(location),
     '',
     ...messageLines(finding).map((line) => wrap(visible(line), width, '  ')),
+    ...(finding.unsafeSuggestion ? [wrap(`The edit needs --unsafe: ${visible(finding.unsafeSuggestion.reason)}`, width, '  ')] : []),
     ...related.flatMap((step, index) => [
       '',
       wrap(`${String(index + 1)}. ${visible(step.message)}  ${palette.dim(at(step.location))}`, width, '   '),

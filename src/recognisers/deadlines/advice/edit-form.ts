@@ -1,4 +1,4 @@
-/** Names the form of a timeout edit, so that it can be looked up among those that `lab/edits` has run. */
+/** Names the form of a timeout edit, so that it can be looked up among those that `lab/timeouts` has run. */
 import { provenEdits } from '../../../catalog/index.ts';
 import type { DeadlineFacts } from '../../../catalog/schema.ts';
 import type { CallRef } from '../../../link/values/abstract.ts';
@@ -19,7 +19,7 @@ export function editFormAt(program: Program, facts: DeadlineFacts, ref: CallRef)
   return `${callee.library.id}: ${catalogName(callee)}(${'_, '.repeat(position)}{ ${options.join(', ')} })`;
 }
 
-/** Whether the lab has seen this edit end a call that hangs without it. */
+/** Whether the lab has seen this edit end a call that hangs without it, and do no harm. */
 export function isProvenEdit(program: Program, facts: DeadlineFacts, ref: CallRef): boolean {
   const form = editFormAt(program, facts, ref);
   return form !== undefined && provenEdits.has(form);
