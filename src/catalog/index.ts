@@ -44,4 +44,4 @@ export {
   withoutTimeoutSignal,
 } from './preconditions.ts';
 export * from './stores.ts';
-export { poolWaitNote } from './shared/pg-advice.ts';
+export { clientQueueNote, poolWaitNote } from './shared/pg-advice.ts';

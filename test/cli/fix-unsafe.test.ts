@@ -101,7 +101,6 @@ describe('the preconditions of an edit', () => {
   });
 
   it.each([
-    ['query_timeout', `${POOL}export const f = () => pool.query('SELECT 1');`],
     [
       'dialectOptions: { query_timeout',
       "import { Sequelize } from 'sequelize';\nconst db = new Sequelize({ dialect: 'postgres' });\nexport const f = () => db.query('SELECT 1');",
@@ -168,6 +167,12 @@ describe('the preconditions of an edit', () => {
     const { findings } = await checkJson(service({ 'a.ts': source }), '--rule', 'require-timeout');
     expect(findings[0]?.unsafeSuggestion?.reason).toContain(words);
     expect(findings[0]?.notes).toBeUndefined();
+  });
+
+  it("keep pg's edit, which cuts a burst, from plain fix, and explain says so", async () => {
+    const root = service({ 'a.ts': `${POOL}export const f = () => pool.query('SELECT 1');` });
+    expect((await fallacies(root, 'fix')).stdout).toMatch(/skipped +a\.ts.*has not passed/);
+    expect((await fallacies(root, 'explain', 'a.ts:2')).stdout).toMatch(/The edit needs --unsafe: .*has not passed/);
   });
 
   it('reach ESLint messages and suggestions', () => {

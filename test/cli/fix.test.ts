@@ -11,7 +11,7 @@ const AFTER = BEFORE.replace('read\n', 'read\n\tsignal: AbortSignal.timeout(5000
 const RETRY = "import pRetry from 'p-retry';\nexport const run = (url) => pRetry(() => fetch(url), { retries: 4, factor: 1 });\n";
 
 function service(files: Record<string, string> = {}): string {
-  const dependencies = { axios: '1.7.0', got: '14.4.0', ioredis: '5.4.1', pg: '8.13.0', 'p-retry': '6.2.1' };
+  const dependencies = { axios: '1.7.0', got: '14.4.0', ioredis: '5.4.1', sequelize: '6.37.0', 'p-retry': '6.2.1' };
   return scratch({ 'package.json': JSON.stringify({ dependencies }), 'a.js': BEFORE, ...files });
 }
 
@@ -24,7 +24,7 @@ describe('fallacies fix', () => {
       'retry.ts': RETRY,
       'http.ts': "import axios from 'axios';\nimport got from 'got';\nexport const both = (url: string) => [axios({ url }), got(url)];\n",
       'stores.ts':
-        "import Redis from 'ioredis';\nimport { Pool } from 'pg';\nexport const redis = new Redis(), pool = new Pool();\nexport const f = () => [redis.get('a'), pool.query('SELECT 1')];\n",
+        "import Redis from 'ioredis';\nimport { Sequelize } from 'sequelize';\nexport const redis = new Redis(), db = new Sequelize({ dialect: 'postgres' });\nexport const f = () => [redis.get('a'), db.query('SELECT 1')];\n",
     });
     expect((await fix(root)).stdout).toContain('Fixed 8 findings in 4 files. No findings left.');
     expect((await analyse({ root, contexts: ['server'] })).findings).toEqual([]);

@@ -31,7 +31,7 @@ describe('a dead connection', () => {
       { pg: '8.23.1' },
       `import pg from 'pg'; const db = new pg.${kind}({ host: 'db' }); export async function run() { ${use} }`,
     );
-    expect([text.includes('release a borrowed client'), text.includes('longest burst')]).toEqual([isBorrowed, waits]);
+    expect([text.includes('release a borrowed client'), text.includes('wait for a free connection')]).toEqual([isBorrowed, waits]);
   });
 
   it.each(['mysql', 'mysql2'])('of %s is replaced by a pool', async (name) => {

@@ -299,7 +299,7 @@ export const otherSdkForms: Forms = {
     `import { createClient, createChannel } from 'nice-grpc';
     const service = { add: { path: '/a.A/Add', options: {}, requestSerialize: Buffer.from, responseDeserialize: String } };
     const client = createClient(service, createChannel(url));`,
-    'client.add(id)',
+    'client.add(Buffer.from(id))',
     { server: 'http2' },
   ),
   ldapjs: sdk(

@@ -54,7 +54,7 @@ export default {
       whenOff: 'only the fetch underneath ends an attempt, in Node after 300 s, and ten retries follow',
       fix: 'set `timeout: 5000` in the options of `new WebClient`',
       suggest: { option: 'timeout', value: 'ms', argument: 1 },
-      notes: [{ tag: 'slack retries', text: 'If this client also posts, a slow message is sent again unless you set `retryConfig: { retries: 0 }`.' }],
+      notes: [{ tag: 'slack retries', text: 'A call that times out is sent again for about 30 minutes, a message too, so lower `retryConfig.retries`: to 0 if this client posts.' }],
       // Without retries, a message that meets the rate limit is lost.
       forWrites: {
         unless: { option: 'retryConfig.retries', equals: 0 },

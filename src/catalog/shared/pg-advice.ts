@@ -49,6 +49,13 @@ export const poolWaitNote: Note = {
   text: '`connectionTimeoutMillis` also limits the wait for a free connection, so set it above your longest burst.',
 };
 
+/** A single client starts the timer of a query when it joins the queue. */
+export const clientQueueNote: Note = {
+  tag: 'client queue',
+  inFix: true,
+  text: '`query_timeout` includes the wait behind earlier queries, so set it above your longest burst.',
+};
+
 export const silentServerNote: Note = {
   tag: 'silent server',
   text: 'A silent server is still not detected; `query_timeout` would, but leaves a dead connection or an open transaction in the pool.',

@@ -1,6 +1,7 @@
 /** Chooses the timeout advice that is safe for one call or client. */
 import {
   advisedMs,
+  clientQueueNote,
   describeNoSafeOption,
   poolWaitNote,
   preconditionNotes,
@@ -40,8 +41,10 @@ import { isStreamed } from './streamed-responses.ts';
 /** The catalog's advice, adjusted to what this call does and to the options it already has. */
 export function adviceAt(program: Program, facts: DeadlineFacts, ref: CallRef): Advice {
   const advice = chooseAdvice(program, facts, ref);
-  if (advice.notes?.includes(poolWaitNote) === true && returnsSingleConnection(program, ref))
-    return { ...advice, notes: advice.notes.filter((note) => note !== poolWaitNote) };
+  if (advice.notes?.includes(poolWaitNote) === true && returnsSingleConnection(program, ref)) {
+    const ofClient = advice.fix.includes('query_timeout') ? [clientQueueNote] : [];
+    return { ...advice, notes: advice.notes.flatMap((note) => (note === poolWaitNote ? ofClient : note)) };
+  }
   if (advice.noSafeOption === undefined) return advice;
   return { ...advice, noSafeOption: describeNoSafeOption(advice.noSafeOption, libraryCalleeOf(program, ref)?.library.checked) };
 }
