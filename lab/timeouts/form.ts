@@ -99,6 +99,11 @@ export function wrongCure(base: Form, options: string, harms: TrialName): Form {
   return { ...base, trials: [harms], wrong: { source: base.source.replaceAll('/*OPT*/', options), harms } };
 }
 
+/** Replaces the code if the advice has this caution. */
+export function mend(caution: RegExp, code: string, mended: string): NonNullable<Form['follow']> {
+  return (source, { text }) => (caution.test(text) ? source.replaceAll(code, mended) : source);
+}
+
 /** Declares `host`, `port` and `url`, which each form uses for its server. */
 export function addressOf(server: ServerName, host: string, port: number): string {
   const at = `${host}:${port}`;

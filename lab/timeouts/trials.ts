@@ -56,7 +56,7 @@ export function trialsOf(form: Form): readonly TrialName[] {
   return exportsOf(form)
     .flatMap((name) => BY_EXPORT[name] ?? [])
     .filter((trial) => trial !== 'coldStart' || !awaitsAtLoad)
-.filter((trial) => form.isSpelling === undefined || (trial !== 'crowd' && trial !== 'trickle'));
+    .filter((trial) => form.isSpelling === undefined || (trial !== 'crowd' && trial !== 'trickle'));
 }
 
 async function watch({ timeoutMs }: Subject, call: Module['read'], patience = PATIENCE.usual, id = newId()): Promise<Outcome> {

@@ -37,13 +37,22 @@ it('lists as proven exactly the edits that did no harm', async () => {
   const passed = runs.filter(({ result }) => result?.problems.length === 0);
   const harmless = passed.filter(({ result }) => result?.written !== undefined && result.costs.length === 0);
   const setOf = (name: string, items: readonly string[]): string =>
-    `export const ${name}: ReadonlySet<string> = new Set([\n${[...new Set(items)].sort().map((item) => `  '${item}',\n`).join('')}]);\n`;
+    `export const ${name}: ReadonlySet<string> = new Set([\n${[...new Set(items)]
+      .sort()
+      .map((item) => `  '${item}',\n`)
+      .join('')}]);\n`;
   const lines = [
     '// Generated from lab/timeouts/results.json by `npx vitest run test/edit/proven-edits.test.ts --update`; do not edit.\n',
     '/** The forms of timeout edit that did no worse than a control in any trial. Any other needs `fix --unsafe`. */',
-    setOf('provenEdits', harmless.flatMap(({ reported }) => reported.flatMap(({ remedy }) => remedy.editForm ?? []))),
+    setOf(
+      'provenEdits',
+      harmless.flatMap(({ reported }) => reported.flatMap(({ remedy }) => remedy.editForm ?? [])),
+    ),
     '/** The entries whose timeout advice went through those trials, and did no harm that it does not name. */',
-    setOf('triedLibraries', passed.flatMap(({ reported }) => reported.map(({ library }) => library.id))),
+    setOf(
+      'triedLibraries',
+      passed.flatMap(({ reported }) => reported.map(({ library }) => library.id)),
+    ),
   ];
   await expect(lines.join('\n')).toMatchFileSnapshot('../../src/catalog/proven-edits.ts');
 });

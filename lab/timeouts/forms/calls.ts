@@ -1,7 +1,7 @@
 /** Each way to call a general HTTP client, since plain `fix` edits only a callee and an argument that were run. */
-import { form, readWrite, type Form, type Forms } from '../form.ts';
+import { form, mend, readWrite, type Form, type Forms } from '../form.ts';
 import type { PackageName } from '../packages.ts';
-import { SENDS_AGAIN } from './warnings.ts';
+import { RETRIES_OFF } from './warnings.ts';
 
 const METHODS = ['get', 'head', 'put', 'delete', 'post', 'patch'];
 
@@ -21,7 +21,7 @@ function library(name: string, packages: readonly PackageName[], imports: string
   const formOf = (call: string): Form =>
     form('http', packages, [imports, readWrite(`const path = '/items/' + id, to = url + path; await ${awaited(call)}; return id;`)], {
       isSpelling: true,
-isIdempotent: !/post|patch/i.test(call),
+      isIdempotent: !/post|patch/i.test(call),
       ...more,
     });
   return Object.fromEntries(all.map((call) => [`${name}: ${call}`, formOf(call)]));
@@ -75,7 +75,7 @@ export const callForms: Forms = {
       ...calls('request', ['del', ...METHODS], '{ url: to }', 'to, { json: true }'),
       ...calls('request', [''], `{ url: to, ${POST} }`, `to, { ${POST} }`),
     ],
-    { costs: { write: SENDS_AGAIN } },
+    { follow: mend(RETRIES_OFF, 'timeout:', 'maxAttempts: 1, $&') },
   ),
   ...library('needle', ['needle'], "import needle from 'needle';", [
     ...calls('needle', [''], "'get', to", "'post', to", "'post', to, { a: 1 }, { json: true }"),

@@ -1,12 +1,8 @@
 /** Code that does not expect the error that a timeout adds. It is mended only if a caution asks for that. */
-import { form, readWrite, type Form, type Forms } from '../form.ts';
+import { form, mend, readWrite, type Form, type Forms } from '../form.ts';
 import { ENDS_PROCESS } from './warnings.ts';
 
 const ITEM = "url + '/items/' + id";
-
-function mend(caution: RegExp, code: string, mended: string): NonNullable<Form['follow']> {
-  return (source, { text }) => (caution.test(text) ? source.replaceAll(code, mended) : source);
-}
 
 function request(body: string, follow: NonNullable<Form['follow']>): Form {
   const imports = "import request from 'request'; import { PassThrough } from 'node:stream';";

@@ -1,8 +1,8 @@
 /** Vendor SDKs, each with dummy credentials and its endpoint on loopback. */
 import { setTimeout as sleep } from 'node:timers/promises';
-import { form, readWrite, work, wrongCure, type Form, type Forms } from '../form.ts';
+import { form, mend, readWrite, work, wrongCure, type Form, type Forms } from '../form.ts';
 import type { PackageName } from '../packages.ts';
-import { CUTS_TRANSFER, SENDS_AGAIN } from './warnings.ts';
+import { CUTS_TRANSFER, RETRIES_OFF } from './warnings.ts';
 
 /** One call serves as the read and as the write. */
 function sdk(packages: readonly PackageName[], client: string, call: string, more: Partial<Form> = {}): Form {
@@ -107,7 +107,10 @@ export const sdkForms: Forms = {
       "import { Redis } from '@upstash/redis'; const redis = new Redis({ url, token: 'dummy', enableTelemetry: false, /*OPT*/ });",
       readWrite('return await redis.get(id);', 'return await redis.incr(id);'),
     ],
-    { reply: (_, { body, headers }) => (JSON.parse(body) as string[][]).map(([, key = '']) => ({ result: 'upstash-encoding' in headers ? btoa(key) : key })) },
+    {
+      reply: (_, { body, headers }) =>
+        (JSON.parse(body) as string[][]).map(([, key = '']) => ({ result: 'upstash-encoding' in headers ? btoa(key) : key })),
+    },
   ),
   supabase,
   'supabase-storage': onSupabase(
@@ -250,7 +253,10 @@ export const otherSdkForms: Forms = {
     ['@unkey/api'],
     "import { Unkey } from '@unkey/api'; const client = new Unkey({ rootKey: 'dummy', serverURL: url });",
     'client.apis.createApi({ name: id })',
-    { reply: (id) => ({ meta: { requestId: id }, data: { apiId: id } }), costs: { write: SENDS_AGAIN } },
+    {
+      reply: (id) => ({ meta: { requestId: id }, data: { apiId: id } }),
+      follow: mend(RETRIES_OFF, 'timeoutMs:', "retryConfig: { strategy: 'none' }, $&"),
+    },
   ),
   'azure-core': sdk(
     ['@azure/core-rest-pipeline'],

@@ -9,7 +9,9 @@ export function describeTrials({ id }: LibraryFacts): readonly string[] {
     triedLibraries.has(id)
       ? '  run on ordinary calls, beside the same code without it; advice for other uses may not have been run'
       : '  not run against a slow write, a dead connection or a burst, so test those yourself',
-    edits.length === 0 ? '  no edit has passed, so any edit needs fix --unsafe' : '  these edits have passed, and any other needs fix --unsafe:',
+    edits.length === 0
+      ? '  no edit has passed, so any edit needs fix --unsafe'
+      : '  these edits have passed, and any other needs fix --unsafe:',
     ...edits,
   ];
 }

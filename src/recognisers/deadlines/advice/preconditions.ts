@@ -167,12 +167,12 @@ function withHazards(remedy: Remedy, hazards: readonly Hazard[], ofEdit?: () => 
 
 /** Why the edit needs `--unsafe` although the call itself shows no hazard. */
 export function editOnlyHazard(program: Program, facts: DeadlineFacts, ref: CallRef): Hazard | undefined {
-  if (!isProvenEdit(program, facts, ref)) return { unmet: 'proven-form' };
   if (hasUnresolvedRequests(program, facts, ref)) return { unmet: 'known-requests' };
   const { suggest } = adviceAt(program, facts, ref);
   // In single-file analysis, other files may run transactions on the client, or pass it to a package.
   const elsewhere = suggest?.requires?.find((precondition) => precondition === 'no-transaction' || precondition === 'no-shared-client');
   if (elsewhere !== undefined && program.files === undefined && !staysInFile(program, ref)) return { unmet: elsewhere };
+  if (!isProvenEdit(program, facts, ref)) return { unmet: 'proven-form' };
   const source = suggest?.value === 'abort-signal' ? 'signal' : 'option';
   return failureHazardOf(program, callsAt(program, ref, ref.unit), source);
 }
