@@ -1,6 +1,6 @@
 /** Turns suspicious code into questions, wherever the rules have no verdict. */
 import type { DeadlineSite, FileSites, HotspotSite, Location, LockAcquisition, RepeatedEffect, Usage } from '../src/link/program-facts.ts';
-import { questionsAboutClaim, questionsAboutRace } from './claims.ts';
+import { questionsAboutClaim, questionsAboutEnding, questionsAboutRace } from './claims.ts';
 import { elementsOf, quoted } from './code-names.ts';
 import type { Hotspot, Judgement } from './finding.ts';
 import { whatOf } from './message-parts.ts';
@@ -264,8 +264,12 @@ function unrecoveredClaims({ sites, ran }: HotspotInput): readonly Candidate[] {
 
 function contestedClaims({ sites, ran }: HotspotInput, broken: readonly Judgement[]): readonly Raised[] {
   if (!ran.has('no-check-then-act') && !ran.has('require-fencing')) return [];
+  const unasked = (ran.has('require-fencing') ? (sites.lateFinishes ?? []) : []).filter(
+    ({ location }) => !(sites.claims ?? []).some((claim) => claim.lateFinish !== undefined && overlaps(claim.location, location)),
+  );
   const contested = [
     ...(sites.claims ?? []).map((claim) => ({ location: claim.location, questions: questionsAboutClaim(claim) })),
+    ...unasked.map((ending) => ({ location: ending.location, questions: questionsAboutEnding(ending) })),
     ...(ran.has('no-check-then-act') ? sites.races : []).map((race) => ({ location: race.location, questions: questionsAboutRace(race) })),
   ];
   return contested.flatMap(({ location, questions }) => {

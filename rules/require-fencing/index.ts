@@ -83,7 +83,8 @@ function isUnreported({ locks }: LateFinish): boolean {
   return locks.every((lock) => judgeLock(lock).verdict !== 'breaks');
 }
 
-function judgeLateFinish({ location, callee, table, otherClaims, takeover, finishes }: LateFinish): SiteVerdict<MessageId> {
+function judgeLateFinish({ location, callee, table, otherClaims, takeover, finishes, isByHolder }: LateFinish): SiteVerdict<MessageId> {
+  if (!isByHolder) return unknown(location, { reason: 'no path was found from the claim to a write that ends it' });
   const data = { what: callee, table: table === '' ? 'a row' : `\`${table}\``, write: namedWrite(finishes[0], location) };
   return breaks(location, 'lateFinish', data, {
     severity: 'medium',

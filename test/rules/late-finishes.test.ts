@@ -76,6 +76,41 @@ describe('a table whose old claims are requeued', () => {
     expect(await reported({ ...service(endings), 'src/route.ts': sending(sql) })).toBe(expected);
   });
 
+  const BY_ID = "UPDATE jobs SET status = 'running', ticket = $1, started_at = now() WHERE id = 1 RETURNING *";
+
+  it.each([
+    ['id', '?'],
+    ['id, startedAt, status', '?'],
+    ['{ id, ticket }', 'lateFinish'],
+  ])('with or without a poll, an unreached ending that receives (%s) gives "%s"', async (parameters, expected) => {
+    const route = `${PG} export async function close(${parameters}) { await db.query("${DONE}", [id]); }`;
+    for (const code of [worker([]), worker([], BY_ID)])
+      expect(await reported({ ...service([]), 'src/worker.ts': code, 'src/route.ts': route })).toBe(expected);
+  });
+
+  it('only asks about a write before the claim', async () => {
+    const code = worker([]).replace('const { rows', `await db.query("${DONE}", [mine()]); const { rows`);
+    expect(await reported({ ...service([]), 'src/worker.ts': code })).toBe('?');
+  });
+
+  it.each([
+    ['renders', DONE, 'lateFinish'],
+    ['renders', FENCED, ''],
+    ['mails', DONE, '?'],
+  ])('follows a job only to its own queue: %s, %s', async (queue, sql, expected) => {
+    const producer = `import { Queue } from 'bullmq'; const queue = new Queue('renders');
+      ${worker([]).replace('render(job)', "queue.add('render', job)")}`;
+    const consumer = `${PG} import { Worker } from 'bullmq';
+      new Worker('${queue}', async ({ data }) => { await render(data); await db.query("${sql}", [data.id, data.pass]); });`;
+    expect(await reported({ ...service([]), 'src/worker.ts': producer, 'src/consumer.ts': consumer })).toBe(expected);
+  });
+
+  it('names an ending of the claim at which it is reported', async () => {
+    const { findings } = await analysed({ ...service([DONE]), 'src/by-id.ts': worker([DONE], BY_ID) });
+    expect(findings.map(({ location }) => location.path)).toEqual(['src/worker.ts']);
+    expect(findings[0]?.message).toContain('(src/worker.ts:4)');
+  });
+
   it.each([
     ['', 'lateFinish'],
     ["await db.job.updateMany({ where: { id, ticket }, data: { status: 'done' } });", ''],

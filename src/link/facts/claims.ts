@@ -19,7 +19,7 @@ export interface ClaimSite {
   /** Why two runs can both claim the same row, and what starts overlapping runs, if that is known. */
   readonly race: { readonly cause: 'unconditional' | 'ignored'; readonly overlapsAt: Location | undefined } | undefined;
   readonly methodChange?: MethodChange | undefined;
-  /** A finishing write that may still succeed after the row has gone to another worker. `LateFinish` has the proved ones. */
+  /** A finishing write that may still succeed after the row has gone to another worker. */
   readonly lateFinish: Location | undefined;
   /** Its finishing writes were found, and each tests a value that the claim wrote. */
   readonly isFenced: boolean;
@@ -33,6 +33,8 @@ export interface LateFinish extends NamedCall {
   readonly takeover: Location;
   /** The writes that end a claim and do not test its holder. */
   readonly finishes: readonly [NamedCall, ...NamedCall[]];
+  /** False if no path leads from a claim to these writes, and they receive no value that it stored. */
+  readonly isByHolder: boolean;
   /** The lock sites of the same claims, in any file. */
   readonly locks: readonly LockAcquisition[];
 }

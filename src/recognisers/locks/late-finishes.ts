@@ -9,7 +9,7 @@ import { calleeName } from '../../link/values/name.ts';
 import type { Program } from '../../link/values/program.ts';
 import { isPoll, pathsTo, printableTable, statementsIn, testsAge, type TableStatement } from '../tables/index.ts';
 import { usesOutcome } from './model/results.ts';
-import { endingsOf } from './rows/claim-endings.ts';
+import { endingsOf, speaksForHolder } from './rows/claim-endings.ts';
 import { claimsOn, markWrittenBy, selectionsOf, tableOf, type ClaimMarks } from './rows/claim-marks.ts';
 import { takeoverOf } from './rows/claim-takeovers.ts';
 import { holderTestOf } from './rows/holder-tests.ts';
@@ -39,24 +39,30 @@ function suggestsClaim(text: string): boolean {
   return /stat(?:e|us)|lock|lease|claim|^rpc$/i.test(text) || CLAIMED_STATE.test(text);
 }
 
-const lateFinishOn = defineQuery(
-  (program: Program, table: string): LateFinish | undefined =>
-    claimsOn(program, table).flatMap((marks) => lateFinishOf(program, marks) ?? [])[0],
-);
+const lateFinishOn = defineQuery((program: Program, table: string): LateFinish | undefined => {
+  const found = claimsOn(program, table).flatMap((marks) => lateFinishOf(program, marks) ?? []);
+  return found.find(({ isByHolder }) => isByHolder) ?? found[0];
+});
 
 function lateFinishOf(program: Program, marks: ClaimMarks): LateFinish | undefined {
   const takeover = takeoverOf(program, marks);
   if (takeover?.isCertain !== true) return undefined;
-  const unfenced = endingsOf(program, marks).filter((write) => holderTestOf(program, marks, write) === 'untested');
-  const [first, ...others] = new Map(unfenced.map(({ ref }) => [ref.call, named(ref)])).values();
   const claim = mainClaim(program, marks, takeover.write);
-  if (first === undefined || claim === undefined) return undefined;
+  if (claim === undefined) return undefined;
+  // The message names the first write, so the endings of the reported claim lead.
+  const ordered = { ...marks, claims: [...new Set([claim, ...marks.claims])] };
+  const unfenced = endingsOf(program, ordered).filter((write) => holderTestOf(program, marks, write) === 'untested');
+  const proved = unfenced.filter((write) => speaksForHolder(program, ordered, write));
+  const isByHolder = proved.length > 0;
+  const [first, ...others] = new Map((isByHolder ? proved : unfenced).map(({ ref }) => [ref.call, named(ref)])).values();
+  if (first === undefined) return undefined;
   return {
     ...named(claim.via ?? claim.ref),
     table: printableTable(claim.effect.resource.table ?? marks.table),
     otherClaims: marks.claims.filter((one) => one.ref.call !== claim.ref.call).map(({ ref, via = ref }) => placeOf(via)),
     takeover: placeOf(takeover.at),
     finishes: [first, ...others],
+    isByHolder,
     locks: marks.claims.flatMap((one) => locksTakenBy(program, one)),
   };
 }

@@ -65,11 +65,17 @@ export const readsBehind = defineQuery((program: Program, write: TableStatement)
 });
 
 /** The statements that the function of a call reaches after it. */
-export function statementsAfter(program: Program, { unit, call }: CallRef): readonly Reached[] {
+export function statementsAfter(program: Program, start: CallRef): readonly Reached[] {
+  return statementsFrom(program, callsFollowing(start));
+}
+
+export function callsFollowing({ unit, call }: CallRef): readonly CallRef[] {
   const later = callsIncludingCallbacks(unit, call.function).filter(({ span }) => span[0] >= call.span[1]);
-  return later
-    .map((one) => ({ unit, call: one }))
-    .flatMap((from) => statementsReached(program, from, limits.claims.callerDepth).map((statement) => ({ statement, from })));
+  return later.map((one) => ({ unit, call: one }));
+}
+
+export function statementsFrom(program: Program, calls: readonly CallRef[]): readonly Reached[] {
+  return calls.flatMap((from) => statementsReached(program, from, limits.claims.callerDepth).map((statement) => ({ statement, from })));
 }
 
 /** The SQL, strings and names in the arguments of a statement. They include the tests that its filter lacks. */

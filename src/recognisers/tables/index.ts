@@ -1,6 +1,6 @@
 /** The statements on each table, for row leases and job tables. */
 export { assignedStates, assignedText, assignedValues, assignmentTo, clearsColumn, writtenColumns } from './assigned-values.ts';
-export { pathsTo, readsBehind, statementsAfter, textsOf, type Claim } from './claim-runs.ts';
+export { callsFollowing, pathsTo, readsBehind, statementsAfter, statementsFrom, textsOf, type Claim } from './claim-runs.ts';
 export { agedColumns, matchesClaimed, selectedStates, testsAge } from './claimed-rows.ts';
 export { isCount, isPoll, selectsByIdentity } from './polls.ts';
 export {

@@ -6,13 +6,15 @@ import { argumentIds, directCalls, isUsedAsPromise } from '../../../link/ir/call
 import { guardsUpTo } from '../../../link/ir/guards.ts';
 import { literalProperties } from '../../../link/ir/literals.ts';
 import { defineQuery } from '../../../link/query/query.ts';
+import type { CallRef } from '../../../link/values/abstract.ts';
 import type { Program } from '../../../link/values/program.ts';
 import {
   assignedStates,
+  callsFollowing,
   clearsColumn,
   pathsTo,
   selectsByIdentity,
-  statementsAfter,
+  statementsFrom,
   statementsIn,
   statementsOn,
   type TableStatement,
@@ -21,10 +23,11 @@ import { endsBefore } from '../model/position.ts';
 import { leasesSetBy, markWrittenBy, matchesHeld, tableOf, type ClaimMarks } from './claim-marks.ts';
 import { searchForOldClaims } from './claim-takeovers.ts';
 import { holderTestOf } from './holder-tests.ts';
+import { callsOfQueuedJobs, receivesToken } from './passed-claims.ts';
 
 /** The writes that follow a claim come first, since any other may be an operator's and is meant to override the holder. */
 export function endingsOf(program: Program, marks: ClaimMarks): readonly TableStatement[] {
-  const own = writesOfHolder(program, marks);
+  const own = writesReached(program, marks);
   const ownEndings = own.filter((write) => endsClaim(program, marks, write));
   if (ownEndings.some((write) => holderTestOf(program, marks, write) === 'tested'))
     return ownEndings.filter((write) => !rejectsBeforeWork(program, write));
@@ -45,13 +48,31 @@ export function endingsOf(program: Program, marks: ClaimMarks): readonly TableSt
 
 /** The writes to a single row that the code reaches after a claim. */
 export const writesOfHolder = defineQuery((program: Program, marks: ClaimMarks): readonly TableStatement[] =>
-  marks.claims
-    .flatMap((claim) => pathsTo(program, claim))
-    .flatMap(([call]) => statementsAfter(program, call))
+  writesFrom(program, marks, callsAfterClaims(program, marks)),
+);
+
+/** If the claiming code does not end the claim, it may leave that to a job which it enqueues. */
+const writesReached = defineQuery((program: Program, marks: ClaimMarks): readonly TableStatement[] => {
+  const own = writesOfHolder(program, marks);
+  if (own.some((write) => endsClaim(program, marks, write))) return own;
+  return [...own, ...writesFrom(program, marks, callsOfQueuedJobs(program, callsAfterClaims(program, marks)))];
+});
+
+/** Any other ending may come from code that holds no claim, such as a cancel request or a later stage. */
+export function speaksForHolder(program: Program, marks: ClaimMarks, write: TableStatement): boolean {
+  return writesReached(program, marks).some(({ ref }) => ref.call === write.ref.call) || receivesToken(program, marks, write);
+}
+
+function callsAfterClaims(program: Program, { claims }: ClaimMarks): readonly CallRef[] {
+  return claims.flatMap((claim) => pathsTo(program, claim)).flatMap(([call]) => callsFollowing(call));
+}
+
+function writesFrom(program: Program, marks: ClaimMarks, calls: readonly CallRef[]): readonly TableStatement[] {
+  return statementsFrom(program, calls)
     .filter(({ statement }) => [marks.table, ''].includes(statement.table))
     .map(({ statement, from }) => (from.call === statement.ref.call ? statement : { ...statement, via: from }))
-    .filter((write) => mayChangeHeldRow(program, marks, write)),
-);
+    .filter((write) => mayChangeHeldRow(program, marks, write));
+}
 
 export function hasUnresolvedValues({ assignments, operation }: TableStatement): boolean {
   return assignments.length === 0 && operation !== 'delete' && operation !== 'increment';
@@ -86,7 +107,7 @@ function statusColumnsOf({ column, states, claims }: ClaimMarks): readonly strin
   return claims.flatMap(({ filter }) => filter.map((test) => test.column)).filter((name) => STATE_SUFFIX.test(name));
 }
 
-/** In another entry point, a write speaks for the worker if it requires a held row or stores a final state. */
+/** In another entry point, a write may speak for the worker if it requires a held row or stores a final state. */
 function reportsOutcome(program: Program, marks: ClaimMarks, write: TableStatement): boolean {
   if (matchesHeld(marks, write) === 'yes') return true;
   return assignedStates(program, write, marks.column).some(
