@@ -105,6 +105,19 @@ describe('a table whose old claims are requeued', () => {
     expect(await reported({ ...service([]), 'src/worker.ts': producer, 'src/consumer.ts': consumer })).toBe(expected);
   });
 
+  it.each([
+    ['job.id', 'lateFinish'],
+    ['{ id: job.id, ticket }', ''],
+  ])("reads TypeORM's update(%s, values)", async (criteria, expected) => {
+    const code = `import { DataSource } from 'typeorm'; import { render } from 'render-kit';
+      class Job {} const jobs = new DataSource({}).getRepository(Job);
+      export async function work(job, ticket) {
+        const { affected } = await jobs.update({ id: job.id, status: 'queued' }, { status: 'running', ticket });
+        if (!affected) return;
+        await render(job); await jobs.update(${criteria}, { status: 'done' }); }`;
+    expect(await reported({ ...service([]), 'src/worker.ts': code })).toBe(expected);
+  });
+
   it('names an ending of the claim at which it is reported', async () => {
     const { findings } = await analysed({ ...service([DONE]), 'src/by-id.ts': worker([DONE], BY_ID) });
     expect(findings.map(({ location }) => location.path)).toEqual(['src/worker.ts']);

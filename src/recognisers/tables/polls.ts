@@ -11,10 +11,13 @@ import { STATE_SUFFIX } from '../../link/heuristics/lock-columns.ts';
 import { methodName } from '../../link/ir/chain.ts';
 import { refersToRows } from '../../link/sql/expressions.ts';
 import { hasSubqueryOrJoin, selectsCount } from '../../link/sql/statement-shape.ts';
+import { argumentsAfterEntity } from '../../models/side-effects/statements/arguments.ts';
 import { argumentsAt } from '../../models/side-effects/statements/callback-uses.ts';
 import type { FilterTest } from '../../models/side-effects/statements/filter.ts';
+import { normaliseColumnName } from '../../models/side-effects/statements/statement.ts';
 import { fieldsOf } from '../../link/values/fields.ts';
 import type { Program } from '../../link/values/program.ts';
+import { wordOf } from '../../link/values/words.ts';
 import type { TableStatement } from './table-index.ts';
 
 /** It selects rows by a waiting status, an empty completion time or a due time, and not by an id or a user. */
@@ -32,7 +35,7 @@ function selectsWaiting({ column, operator, constants = [] }: FilterTest): boole
 
 /** `id = $1`, but not `id IN (SELECT …)` or the join `jobs.id = picked.id`. */
 export function selectsByIdentity({ filter, sql = '', effect }: TableStatement): boolean {
-  if (/By(?:Id|Pk)/.test(effect.callee.name)) return true;
+  if (/By(?:Id|Pk)/.test(effect.callee.name) || (filter.length === 0 && isPassedId(effect))) return true;
   return filter.some(
     ({ column, operator, operands, constants }) =>
       operator === '=' &&
@@ -41,6 +44,12 @@ export function selectsByIdentity({ filter, sql = '', effect }: TableStatement):
       !PARTITION_COLUMN.test(column) &&
       !(operands.some((operand) => typeof operand === 'string' && refersToRows(operand)) && hasSubqueryOrJoin(sql)),
   );
+}
+
+/** TypeORM's `repository.update(job.id, values)` and `manager.delete(Job, id)`. */
+function isPassedId({ ref, callee }: TableStatement['effect']): boolean {
+  const [first] = ['update', 'delete'].includes(callee.name) ? argumentsAfterEntity(ref, callee) : [];
+  return first !== undefined && IDENTITY_COLUMN.test(normaliseColumnName(wordOf(first.unit, first.id) ?? ''));
 }
 
 export function isCount(program: Program, { ref, sql, effect, operation }: TableStatement): boolean {
