@@ -69,7 +69,7 @@ export default defineRule<object, MessageId>({
     },
     cursor: {
       what: 'The query resumes after {name}, with no overlap.',
-      why: 'A row that commits late is never read. A margin that a client subtracts cannot be seen.',
+      why: 'A row that commits late is never read. This check cannot see if clients subtract a margin.',
       fix: cures.cursor.variants.margin,
     },
     monotonicAcross: {

@@ -24,6 +24,13 @@ describe("a record's time", () => {
     },
   );
 
+  it.each([
+    ['Math.min(edit.updatedAt, Date.now() + 60_000)', LATER_WINS],
+    ['Math.min(edit.from, Date.now() - 60_000)', []],
+  ])('is kept under a cap, unlike the start of a period: %s', async (time, expected) => {
+    expect(await messagesOn(`note.updatedAt > ${time}`)).toEqual(expected);
+  });
+
   it('decides an order if it is compared with another kind of time', async () => {
     expect(await messagesOn('note.updatedAt > edit.createdAt')).toEqual([expect.stringContaining('Order is decided')]);
   });

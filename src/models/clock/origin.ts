@@ -131,6 +131,12 @@ function defaultedChangeTime(value: Value, resolve: Resolve): FieldRead | undefi
   return isFieldRead(tested) && tested.name === preferred.name ? preferred : undefined;
 }
 
+/** In `Math.min(edit.updatedAt, now + SKEW)` the time is the record's. The clock only caps it. */
+function cappedChangeTime(inputs: readonly ValueId[], resolve: Resolve): FieldRead | undefined {
+  const [time, ...others] = inputs.map(resolve).filter((origin) => origin?.is !== 'clock');
+  return others.length === 0 && isFieldRead(time) && isChangeTime(time.name) ? time : undefined;
+}
+
 /** Among other alternatives, such as `row.at ?? Date.now()`, a clock reading takes precedence over a field. */
 function originOfAlternatives(ids: readonly ValueId[], resolve: Resolve): TimeOrigin | undefined {
   let firstField: TimeOrigin | undefined;
@@ -185,7 +191,7 @@ function originOfCall(program: Program, unit: FileUnit, call: CallEvent, resolve
     return call.arguments.length === 1 ? resolve(call.arguments[0]?.value ?? -1) : undefined;
   const conversion = conversionOf(unit, call);
   if (conversion === undefined) return undefined;
-  if (!conversion.shifts) return originOfAlternatives(conversion.inputs, resolve);
+  if (!conversion.shifts) return cappedChangeTime(conversion.inputs, resolve) ?? originOfAlternatives(conversion.inputs, resolve);
   const input = conversion.inputs.map(resolve).find((origin) => origin !== undefined);
   return input && { ...input, shifted: true };
 }
