@@ -88,9 +88,24 @@ describe('a table whose old claims are requeued', () => {
       expect(await reported({ ...service([]), 'src/worker.ts': code, 'src/route.ts': route })).toBe(expected);
   });
 
-  it('only asks about a write before the claim', async () => {
+  it('only asks about a write before the claim, which the next run reaches', async () => {
     const code = worker([]).replace('const { rows', `await db.query("${DONE}", [mine()]); const { rows`);
-    expect(await reported({ ...service([]), 'src/worker.ts': code })).toBe('?');
+    expect(
+      await reported({
+        ...service([]),
+        'src/worker.ts': `${code} export async function drain() { await work(mine()); await work(mine()); }`,
+      }),
+    ).toBe('?');
+  });
+
+  it.each([
+    ['new Date()', '?'],
+    ['new Date(Date.now() - 60_000)', 'lateFinish'],
+    ['new Date(); limit.setMinutes(limit.getMinutes() - 5)', 'lateFinish'],
+  ])('with a time that no claim sets, a sweep of rows before %s gives "%s"', async (limit, expected) => {
+    const sweep = `${PG} export async function sweep() { const limit = ${limit};
+      await db.query("UPDATE jobs SET status = 'queued' WHERE status = 'running' AND linked_at < $1", [limit]); }`;
+    expect(await reported({ ...service([DONE]), 'src/sweep.ts': sweep })).toBe(expected);
   });
 
   it.each([

@@ -20,7 +20,7 @@ import {
   type TableStatement,
 } from '../../tables/index.ts';
 import { endsBefore } from '../model/position.ts';
-import { leasesSetBy, markWrittenBy, matchesHeld, tableOf, type ClaimMarks } from './claim-marks.ts';
+import { leasesSetBy, markWrittenBy, matchesHeld, shareFunction, tableOf, type ClaimMarks } from './claim-marks.ts';
 import { searchForOldClaims } from './claim-takeovers.ts';
 import { holderTestOf } from './holder-tests.ts';
 import { callsOfQueuedJobs, receivesToken } from './passed-claims.ts';
@@ -60,6 +60,9 @@ const writesReached = defineQuery((program: Program, marks: ClaimMarks): readonl
 
 /** Any other ending may come from code that holds no claim, such as a cancel request or a later stage. */
 export function speaksForHolder(program: Program, marks: ClaimMarks, write: TableStatement): boolean {
+  // A write that precedes the claim is reached from it only by the next run of their function.
+  const beside = marks.claims.filter((claim) => claim.via === undefined && shareFunction(claim, write));
+  if (beside.length > 0 && beside.every(({ ref }) => endsBefore(write.ref.call, ref.call))) return false;
   return writesReached(program, marks).some(({ ref }) => ref.call === write.ref.call) || receivesToken(program, marks, write);
 }
 

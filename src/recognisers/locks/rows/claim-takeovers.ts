@@ -1,8 +1,10 @@
 /** Does an old claim pass to another worker, although its holder may be alive? */
 import { DUE_COLUMN, LEASE_TIME_COLUMN, POLLED_STATE } from '../../../link/heuristics/job-tables.ts';
+import { callName, receiverOf } from '../../../link/values/words.ts';
+import { clockReadingAt } from '../../../models/clock/index.ts';
 import { mayRun } from '../../../models/may-run.ts';
 import { disjunctionsOf } from '../../../models/side-effects/statements/disjunctions.ts';
-import type { CallRef } from '../../../link/values/abstract.ts';
+import type { CallRef, Ref } from '../../../link/values/abstract.ts';
 import type { Program } from '../../../link/values/program.ts';
 import {
   agedColumns,
@@ -41,7 +43,7 @@ export function takeoverOf(program: Program, marks: ClaimMarks): Takeover | unde
     const selection = searchForOldClaims(program, marks, write);
     if (selection === undefined) return [];
     const at = claims.includes(write) ? selection.ref : (write.via ?? write.ref);
-    return [{ write, at, isCertain: !testsOnlyDueTime(marks, selection) }];
+    return [{ write, at, isCertain: !testsOnlyDueTime(program, marks, selection) }];
   });
   return found.find(({ isCertain }) => isCertain) ?? found[0];
 }
@@ -99,7 +101,19 @@ function isAgeTestedApart(program: Program, write: TableStatement): boolean {
 }
 
 /** `run_at < now()` is a lease only if a claim moves that time. */
-function testsOnlyDueTime({ claims }: ClaimMarks, selection: TableStatement): boolean {
+function testsOnlyDueTime(program: Program, { claims }: ClaimMarks, selection: TableStatement): boolean {
   const ages = agedColumns(selection);
-  return ages.length > 0 && ages.every((column) => DUE_COLUMN.test(column) && !claims.some((claim) => setsColumn(claim, column)));
+  const isOnlyPast = (column: string): boolean =>
+    selection.filter
+      .flatMap((test) => (test.column === column ? test.operands : []))
+      .some((bound) => typeof bound !== 'string' && isPresent(program, bound));
+  const isDue = (column: string): boolean => DUE_COLUMN.test(column) || (!LEASE_TIME_COLUMN.test(column) && isOnlyPast(column));
+  return ages.length > 0 && ages.every((column) => isDue(column) && !claims.some((claim) => setsColumn(claim, column)));
+}
+
+/** `new Date()`, unless a setter such as `setMinutes` moves it. */
+function isPresent(program: Program, { unit, id }: Ref): boolean {
+  const reading = clockReadingAt(program, unit, id);
+  if (reading === undefined || reading.shifted || reading.wraps !== undefined) return false;
+  return !unit.facts.calls.some((call) => receiverOf(unit, call) === reading.call.result && callName(unit, call).startsWith('set'));
 }

@@ -11,7 +11,7 @@ import { knownEffectsOfCalls } from '../../../models/side-effects/reached.ts';
 import { normaliseColumnName } from '../../../models/side-effects/statements/statement.ts';
 import { jobHandlers } from '../../retries/index.ts';
 import type { TableStatement } from '../../tables/index.ts';
-import { shareFunction, type ClaimMarks } from './claim-marks.ts';
+import type { ClaimMarks } from './claim-marks.ts';
 
 /** The calls in the handlers of the jobs that these calls enqueue. */
 export function callsOfQueuedJobs(program: Program, calls: readonly CallRef[]): readonly CallRef[] {
@@ -23,7 +23,6 @@ export function callsOfQueuedJobs(program: Program, calls: readonly CallRef[]): 
 
 /** Whether the write's function has a parameter, or a field of one, named like a value that a claim stores: `report(id, run)`. */
 export function receivesToken(program: Program, { claims }: ClaimMarks, write: TableStatement): boolean {
-  if (claims.some((claim) => shareFunction(claim, write))) return false;
   const tokens = claims.flatMap((claim) => tokenNamesOf(program, claim));
   const { unit, call } = write.ref;
   const received = unit.facts.values.flatMap((_value, id) => {
