@@ -35,13 +35,5 @@ export { slowEndpoints, uploads, urlOptions } from './slow-requests.ts';
 export { mixedRouteExports, serverConventions } from './server-conventions.ts';
 export * from './serverless.ts';
 export { hmacSender, webhookSenders, type WebhookSender } from './webhook-senders.ts';
-export {
-  bySeriousness,
-  inProcessMigrators,
-  preconditionNote,
-  preconditionNotes,
-  preconditionsOf,
-  withoutTimeoutSignal,
-} from './preconditions.ts';
+export * from './preconditions.ts';
 export * from './stores.ts';
-export { clientQueueNote, poolWaitNote } from './shared/pg-advice.ts';

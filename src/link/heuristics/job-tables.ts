@@ -50,8 +50,8 @@ export const PROGRESSIVE_STATE = heuristic(
   ['awaiting_payment'],
 );
 /** Such a state is meant to override the holder. */
-export const CANCELLED_STATE = heuristic(/cancel|abort|archiv|delet/, ['cancelled'], ['failed']);
-export const LEASE_TIME_COLUMN = heuristic(
+export const WITHDRAWN_STATE = heuristic(/cancel|abort|archiv|delet/, ['cancelled'], ['failed']);
+export const LEASE_STAMP_COLUMN = heuristic(
   /(?:(?<!b|un)lock|(?<!re)lease|claim|processing)\w{0,20}(?:at|until|since|expiry|expires)$|heartbeat/,
   ['lockexpiresat', 'lastheartbeat'],
   ['releasedat'],

@@ -1,6 +1,6 @@
 /** With which writes does a holder complete, fail, requeue, release or delete its row? */
 import type { CallEvent } from '../../../extract/file-facts.ts';
-import { CANCELLED_STATE, POLLED_STATE, RECORD_METHOD } from '../../../link/heuristics/job-tables.ts';
+import { WITHDRAWN_STATE, POLLED_STATE, RECORD_METHOD } from '../../../link/heuristics/job-tables.ts';
 import { STATE_SUFFIX } from '../../../link/heuristics/lock-columns.ts';
 import { argumentIds, directCalls, isUsedAsPromise } from '../../../link/ir/calls.ts';
 import { guardsUpTo } from '../../../link/ir/guards.ts';
@@ -100,7 +100,7 @@ function endsClaim(program: Program, marks: ClaimMarks, write: TableStatement): 
   if (write.operation === 'delete') return true;
   if (markWrittenBy(program, write) !== undefined) return false;
   const states = statusColumnsOf(marks).flatMap((column) => assignedStates(program, write, column));
-  if (states.length > 0) return states.some((state) => state === undefined || !CANCELLED_STATE.test(state));
+  if (states.length > 0) return states.some((state) => state === undefined || !WITHDRAWN_STATE.test(state));
   return [marks.column, ...marks.claims.flatMap(leasesSetBy)].some((column) => clearsColumn(write, column));
 }
 

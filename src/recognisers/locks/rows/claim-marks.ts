@@ -1,5 +1,5 @@
 /** Which writes claim the rows of a table, and what marks a row as held? */
-import { CLAIMED_STATE, LEASE_TIME_COLUMN, POLLED_STATE, PROGRESSIVE_STATE } from '../../../link/heuristics/job-tables.ts';
+import { CLAIMED_STATE, LEASE_STAMP_COLUMN, POLLED_STATE, PROGRESSIVE_STATE } from '../../../link/heuristics/job-tables.ts';
 import { STATE_SUFFIX } from '../../../link/heuristics/lock-columns.ts';
 import { defineQuery } from '../../../link/query/query.ts';
 import type { Program } from '../../../link/values/program.ts';
@@ -105,7 +105,7 @@ export function setsColumn(write: TableStatement, column: string): boolean {
 }
 
 export function leasesSetBy(write: TableStatement): readonly string[] {
-  return writtenColumns(write).filter((column) => LEASE_TIME_COLUMN.test(column) && setsColumn(write, column));
+  return writtenColumns(write).filter((column) => LEASE_STAMP_COLUMN.test(column) && setsColumn(write, column));
 }
 
 /** The write, and the reads of the table that chose its rows. */

@@ -1,5 +1,5 @@
 /** Does an old claim pass to another worker, although its holder may be alive? */
-import { DUE_COLUMN, LEASE_TIME_COLUMN, POLLED_STATE } from '../../../link/heuristics/job-tables.ts';
+import { DUE_COLUMN, LEASE_STAMP_COLUMN, POLLED_STATE } from '../../../link/heuristics/job-tables.ts';
 import { callName, receiverOf } from '../../../link/values/words.ts';
 import { clockReadingAt } from '../../../models/clock/index.ts';
 import { mayRun } from '../../../models/may-run.ts';
@@ -96,7 +96,7 @@ function listsClaims(marks: ClaimMarks, selection: TableStatement): boolean {
 /** The age is compared in code, or in a table of workers. */
 function isAgeTestedApart(program: Program, write: TableStatement): boolean {
   const findsSilentWorkers = (read: TableStatement): boolean =>
-    read.table !== write.table && agedColumns(read).some((column) => LEASE_TIME_COLUMN.test(column));
+    read.table !== write.table && agedColumns(read).some((column) => LEASE_STAMP_COLUMN.test(column));
   return followsAgeTest(program, write) || readsBehind(program, write).some(findsSilentWorkers);
 }
 
@@ -107,7 +107,7 @@ function testsOnlyDueTime(program: Program, { claims }: ClaimMarks, selection: T
     selection.filter
       .flatMap((test) => (test.column === column ? test.operands : []))
       .some((bound) => typeof bound !== 'string' && isPresent(program, bound));
-  const isDue = (column: string): boolean => DUE_COLUMN.test(column) || (!LEASE_TIME_COLUMN.test(column) && isOnlyPast(column));
+  const isDue = (column: string): boolean => DUE_COLUMN.test(column) || (!LEASE_STAMP_COLUMN.test(column) && isOnlyPast(column));
   return ages.length > 0 && ages.every((column) => isDue(column) && !claims.some((claim) => setsColumn(claim, column)));
 }
 
