@@ -204,8 +204,9 @@ export const cures = {
   versionCheck: {
     fix: 'Increment a version on every write, and have the store reject writes based on an older version.',
     variants: {
-      row: 'Give every row a `version` number. Update only where it is still the one that you read, and add 1 to it in that update. If no row changed, read again and retry.',
-      lastWrite: 'Increment a version on every write, and reject writes based on an older one.',
+      row: 'Give every row a `version` number. Update only where it is still the one that you read, and add 1 to it in that update. If no row changed, read again and retry, without repeating any other effect.',
+      lastWrite:
+        'Increment a version on every write, and have each writer send back the one that it read. Reject an older one, so that its writer reads again.',
       dynamodb: 'Make the write conditional on the old value, and read again if it is refused.',
       coordinator: "Write with the store's compare-and-set, on the version that the read returned, and read again if it is refused.",
       kubernetes: 'Send the version that you read with the write, and treat a conflict as a lost election.',
@@ -543,7 +544,8 @@ export const cures = {
       limiter: 'Run the calls through one `pLimit(10)` limiter from the p-limit package.',
       loop: 'If order does not matter, run the calls with bounded concurrency.',
       mapped: 'Replace the loop with `pMap` from p-map, and set its `concurrency`.',
-      batch: 'Split the elements into batches, and send one {request} for each batch: read by a list of ids, and write in bulk.',
+      batch:
+        'Split the elements into batches, and send one {request} for each batch: read by a list of ids, and write in bulk. One bad element can then fail its batch.',
     },
     condition: 'The order of the calls does not matter. Chunks, and p-map by default, skip the remaining items after a failure.',
     variantProofs: { batch: { lab: 'hazards', ids: ['batched-queries'] } },

@@ -5,7 +5,10 @@ export const retryNotes = {
   retryAfter: { tag: 'retry-after', text: 'Never wait less than a `Retry-After` header demands.' },
   receiver: { tag: 'receiver', text: 'The key helps only if the receiver deduplicates on it.' },
   smtp: { tag: 'smtp', text: 'SMTP takes no idempotency key, and other connection errors may come after the mail was sent.' },
-  rollback: { tag: 'event key', text: 'A rollback cannot undo a call to another service, so send it the event id as an idempotency key.' },
+  rollback: {
+    tag: 'event key',
+    text: 'If this also writes to another service, send it the event id as an idempotency key: a rollback cannot undo that.',
+  },
   session: {
     tag: 'session',
     text: 'This needs a replica set, and `session` on every write. Rethrow if `error.keyPattern` names another key.',

@@ -73,7 +73,7 @@ type Limit = Extract<Deadline, { kind: 'set' | 'default' }>;
 const LOOKS_LIKE: Readonly<Record<NonNullable<Remedy['special']>, string>> = {
   payment: 'a payment',
   'keyless-payment': 'a payment',
-  transfer: 'a transfer',
+  transfer: 'a file transfer',
   slow: 'slow work',
 };
 
