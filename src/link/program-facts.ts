@@ -105,6 +105,7 @@ export interface FileSites {
   readonly updates: readonly ReadModifyWrite[];
   readonly races: readonly CheckThenAct[];
   readonly claims?: readonly ClaimSite[];
+  /** @internal In the published types, it would widen `ListName`. */
   readonly lateFinishes?: readonly LateFinish[];
   readonly callLoops: readonly CallLoop[];
   readonly transports: readonly TransportSite[];
