@@ -1,11 +1,11 @@
-import { readFileSync, statSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import type { Repository } from '../../checklist/index.ts';
-import { createFileHost, DISK, type FileSystem } from '../discover/index.ts';
+import { createFileHost, DISK, gitDirectoryOf, type FileSystem, type GitDirectory } from '../discover/index.ts';
 
 /** Name, commit and forge of a clone, read from its `.git`: git itself need not be there. */
 export function readRepository(root: string, fileSystem = DISK): Repository {
-  const git = fileSystem.stat(path.join(root, '.git')) && gitDirectory(root);
+  const git = fileSystem.stat(path.join(root, '.git')) && gitDirectoryOf(root, read);
   if (git === undefined) return localIdentity(root, fileSystem);
   const commit = headCommit(git);
   const remote = parseRemote(originUrl(git) ?? '');
@@ -22,22 +22,6 @@ function localIdentity(root: string, fileSystem: FileSystem): Repository {
   const manifest = data && 'value' in data ? data.value : undefined;
   const name = typeof manifest === 'object' && manifest !== null && 'name' in manifest ? manifest.name : undefined;
   return { name: path.basename(root) || 'project', ...(typeof name === 'string' && { package: name }) };
-}
-
-interface GitDirectory {
-  /** HEAD is here, */
-  readonly own: string;
-  /** branches and configuration here: the same but in a linked work tree. */
-  readonly common: string;
-}
-
-function gitDirectory(root: string): GitDirectory | undefined {
-  const dot = path.join(root, '.git');
-  const stat = statSync(dot, { throwIfNoEntry: false });
-  if (stat === undefined) return undefined;
-  const own = stat.isDirectory() ? dot : path.resolve(root, /^gitdir: (.+)$/m.exec(read(dot) ?? '')?.[1] ?? '.git');
-  const common = read(path.join(own, 'commondir'))?.trim();
-  return { own, common: common === undefined ? own : path.resolve(own, common) };
 }
 
 const COMMIT = /^[0-9a-f]{40}(?:[0-9a-f]{24})?$/;

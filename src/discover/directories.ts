@@ -4,6 +4,7 @@ import { withoutStrays } from '../base/stray-files.ts';
 import { isBuildOutput, type Surroundings } from './build-output.ts';
 import { decodeText } from './decode.ts';
 import { DISK, type DirectoryEntry, type FileSystem } from './file-system.ts';
+import { gitDirectoryOf } from './git-directory.ts';
 import { IgnoreRules, isNeverRead } from './ignore-rules.ts';
 import { isOwnPackage, listsPackages, MODULES, ownerOfList } from './own-packages.ts';
 
@@ -169,7 +170,14 @@ export class Directories {
   /** The rules of `.git/info/exclude`, which every .gitignore overrides. */
   #localExcludes(): IgnoreRules {
     const file = path.join(this.root, '.git/info/exclude');
-    return new IgnoreRules().enter('', this.#follow(file)?.kind === 'file' ? readText(this.#fileSystem, file) : undefined);
+    return new IgnoreRules().enter('', this.#follow(file)?.kind === 'file' ? readText(this.#fileSystem, file) : this.#sharedExcludes());
+  }
+
+  /** A linked worktree and a submodule keep that file outside the root. */
+  #sharedExcludes(): string | undefined {
+    const read = (file: string): string | undefined => readRegularText(this.#fileSystem, file);
+    const git = read(path.join(this.root, '.git')) === undefined ? undefined : gitDirectoryOf(this.root, read);
+    return git && read(path.join(git.common, 'info/exclude'));
   }
 
   #matchesIgnoreRule(rules: IgnoreRules, directory: string, entry: DirectoryEntry): boolean {
@@ -248,6 +256,15 @@ function readEntries(fileSystem: FileSystem, place: string): readonly DirectoryE
 function readText(fileSystem: FileSystem, file: string): string | undefined {
   try {
     return decodeText(fileSystem.read(file));
+  } catch {
+    return undefined;
+  }
+}
+
+/** Undefined for a link, a pipe or a device. */
+function readRegularText(fileSystem: FileSystem, file: string): string | undefined {
+  try {
+    return fileSystem.stat(file)?.isFile() ? readText(fileSystem, file) : undefined;
   } catch {
     return undefined;
   }

@@ -1,6 +1,7 @@
 /** Which files of a work tree git tracks. */
-import { lstatSync, statSync } from 'node:fs';
+import { lstatSync } from 'node:fs';
 import path from 'node:path';
+import { gitDirectoryOf } from './git-directory.ts';
 import { readIndexPaths } from './git-index.ts';
 import { LIMITS, readLimited } from './limits.ts';
 import { workTreeOf } from './named-files.ts';
@@ -12,31 +13,19 @@ interface ParsedIndex {
 }
 
 const MAX_KEPT_INDEXES = 16;
-const GITDIR_PREFIX = 'gitdir: ';
 const indexes = new Map<string, ParsedIndex>();
 
 /** Those entries of a directory that are tracked or hold a tracked file. Undefined if the index cannot be read. */
 export function trackedAmong(directory: string, names: readonly string[]): readonly string[] | undefined {
   const workTree = workTreeOf(directory);
   if (workTree === undefined) return [];
-  const paths = attempt(() => trackedPaths(gitDirectoryOf(workTree)));
+  const git = gitDirectoryOf(workTree, (file) => attempt(() => readRegularFile(file).toString()));
+  const paths = git && attempt(() => trackedPaths(git.own));
   if (paths === undefined) return undefined;
   return names.filter((name) => {
     const entry = path.relative(workTree, path.join(directory, name)).split(path.sep).join('/').normalize();
     return firstFrom(paths, entry) === entry || firstFrom(paths, `${entry}/`)?.startsWith(`${entry}/`) === true;
   });
-}
-
-/** In a linked worktree and in a submodule, `.git` is a file that names the directory. */
-function gitDirectoryOf(workTree: string): string {
-  const dotGit = path.join(workTree, '.git');
-  if (statSync(dotGit).isDirectory()) return dotGit;
-  const target = readRegularFile(dotGit).toString().slice(GITDIR_PREFIX.length).trim();
-  const directory = path.resolve(workTree, target);
-  // On Windows, opening `\\host\share` is a network call.
-  const { root } = path.parse(directory);
-  if (root.startsWith('\\\\') && root !== path.parse(workTree).root) throw new Error('the git directory is on another host');
-  return directory;
 }
 
 function trackedPaths(gitDirectory: string): readonly string[] | undefined {
