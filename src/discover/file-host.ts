@@ -13,6 +13,7 @@ import { whyUnread } from './limits.ts';
 import { locateFile, readNamedFile, stampOfNamedFile, type Located, type NamedFile } from './named-files.ts';
 import { Directories } from './directories.ts';
 import type { Directory, HiddenTest } from './directories.ts';
+import type { ProjectAliases } from './project/project-aliases.ts';
 
 /** Something about a file that the user should know; the work goes on. */
 export interface FileWarning {
@@ -58,6 +59,7 @@ interface ProjectFiles {
   /** By absolute path. Only these files are judged. */
   readonly texts: ReadonlyMap<string, string>;
   readonly fileSystem: FileSystem;
+  readonly aliases: ProjectAliases | undefined;
   /** About those that the host does not list. */
   readonly warnings: readonly FileWarning[];
 }

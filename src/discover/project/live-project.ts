@@ -6,6 +6,7 @@ import type { FileSystem } from '../file-system.ts';
 import { LiveDisk, type DiskChange } from '../live-disk.ts';
 import { contains, readNamedFile, relative, type Located } from '../named-files.ts';
 import { isOnDisk, type MorphProject } from './morph-project.ts';
+import { aliasesOf } from './project-aliases.ts';
 import { projectFileSystem, textsOf, type Texts } from './project-file-system.ts';
 
 export class LiveProject {
@@ -22,6 +23,7 @@ export class LiveProject {
   open(): DiskHost {
     const [project, root] = [this.#project, this.#root];
     const texts = textsOf(project, root);
+    const aliases = aliasesOf(project, root, texts);
     const fileSystem = projectFileSystem(project, texts);
     const disk = new LiveDisk(root, fileSystem, { hasFileTimes: false });
     const host = disk.open();
@@ -29,11 +31,12 @@ export class LiveProject {
     const isInMemory = (file: string): boolean => !isOnDisk(project) || texts.has(path.resolve(root, file));
     this.#poll = (): DiskChange => {
       const isNamedChanged = [...namedStamps].some(([place, stamp]) => fileSystem.stat(place)?.stamp !== stamp);
-      return isNamedChanged || !isDeepStrictEqual(texts, textsOf(project, root)) ? 'layout' : disk.poll();
+      const isSame = isDeepStrictEqual([texts, aliases], [textsOf(project, root), aliasesOf(project, root, texts)]);
+      return isNamedChanged || !isSame ? 'layout' : disk.poll();
     };
     return {
       ...host,
-      project: { texts, fileSystem, warnings: unreadFiles(host, texts) },
+      project: { texts, fileSystem, aliases, warnings: unreadFiles(host, texts) },
       locate(file) {
         if (!isInMemory(file)) return host.locate(file);
         const place = path.resolve(root, file);

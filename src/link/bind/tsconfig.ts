@@ -79,7 +79,28 @@ export function readProjectConfigs(sources: ConfigSources): ProjectConfigs {
     return including === undefined ? chain.slice(0, 1) : [including];
   }
 
-  return { at, inDirectory, above, governing };
+  return withHostAliases({ at, inDirectory, above, governing }, sources.host);
+}
+
+/** The host's aliases override the configs in and above their directory. The config of another package still comes first for its files. */
+function withHostAliases(configs: ProjectConfigs, { project }: FileHost): ProjectConfigs {
+  if (project?.aliases === undefined) return configs;
+  const own: ProjectConfig = { ...project.aliases, path: '', rootDirs: [], outDirs: [], references: [] };
+  const roots = new Set([own.directory, ...own.sourceRoots]);
+  const isOverridden = ({ directory }: ProjectConfig): boolean => relativeWithin(directory, own.directory) !== undefined;
+  function insert(chain: readonly ProjectConfig[], directory: string): readonly ProjectConfig[] {
+    if (!ancestors(directory).some((one) => roots.has(one))) return chain;
+    const index = chain.findIndex(isOverridden);
+    return chain.toSpliced(index === -1 ? chain.length : index, 0, own);
+  }
+  return {
+    ...configs,
+    above: (directory) => insert(configs.above(directory), directory),
+    governing(directory) {
+      const chain = configs.governing(directory);
+      return chain.every(isOverridden) ? insert(chain, directory) : chain;
+    },
+  };
 }
 
 function includes({ sourceRoots }: ProjectConfig, directory: string): boolean {
