@@ -1,7 +1,10 @@
 import path from 'node:path';
 import { InputError } from '../base/input-error.ts';
-import { isProject, placesIn, rootOfProject, type MorphProject, type Texts } from '../discover/index.ts';
+import { isProject, placesIn, rootOfProject, type MorphProject } from '../discover/index.ts';
+import { provenanceOf } from '../engine/provenance.ts';
+import type { Analysis } from '../engine/result.ts';
 import type { Location } from '../link/program-facts.ts';
+import { AnalysedTexts } from './analysed-texts.ts';
 
 /** The part of a ts-morph `Node` that is used. */
 interface MorphNode<N> {
@@ -10,16 +13,21 @@ interface MorphNode<N> {
   forEachChildAsArray(): readonly N[];
 }
 
-/** The texts of each project's latest analysis, by root. */
-const analysed = new WeakMap<MorphProject, Map<string, Texts>>();
+/** The texts of each project's analyses, by root. */
+const analysed = new WeakMap<MorphProject, Map<string, AnalysedTexts>>();
 
-export function rememberTexts(project: MorphProject, root: string, texts: Texts): void {
-  analysed.set(project, (analysed.get(project) ?? new Map<string, Texts>()).set(root, texts));
+export function rememberTexts(project: MorphProject, analysis: Analysis): void {
+  const { disk, options } = provenanceOf(analysis) ?? {};
+  if (disk?.project === undefined) return;
+  const roots = analysed.get(project) ?? new Map<string, AnalysedTexts>();
+  const texts = roots.get(analysis.root) ?? new AnalysedTexts();
+  texts.add(analysis, disk.project.texts, options?.buffers);
+  analysed.set(project, roots.set(analysis.root, texts));
 }
 
 /**
  * The smallest node that covers a location, or undefined if the project has none. `root` defaults to the one that the project was
- * analysed with. Throws an `InputError` if an edit since the latest analysis may have moved the location.
+ * analysed with. Throws an `InputError` if an edit since the location's own analysis may have moved it.
  */
 export function nodeAt<N extends MorphNode<N>>(project: MorphProject<N>, location: Location, root?: string): N | undefined {
   if (!isProject(project) || !isLocation(location)) {
@@ -32,15 +40,17 @@ export function nodeAt<N extends MorphNode<N>>(project: MorphProject<N>, locatio
     const [place, placeOf] = [path.resolve(directory, location.path), placesIn(project, directory)];
     const file =
       files.find((one) => path.resolve(one.getFilePath()) === place) ?? files.find((one) => placeOf(one.getFilePath()) === place);
-    return file ? [{ file, text: known?.get(directory)?.get(place) }] : [];
+    return file ? [{ file, texts: known?.get(directory) }] : [];
   });
   if (match === undefined) return undefined;
   if (others.some(({ file }) => file !== match.file)) {
     throw new InputError(`${location.path} is in several analysed roots; name one: nodeAt(project, location, analysis.root)`);
   }
   const current = match.file.getFullText();
-  if (!current.startsWith(match.text?.slice(0, location.end.offset) ?? '')) {
-    throw new InputError(`${location.path} was edited after the analysis; get all nodes before the first edit, or analyse again`);
+  if (match.texts?.fits(location, current) === false) {
+    throw new InputError(
+      `${location.path} was edited after the analysis; get all nodes before the first edit, or analyse again and pass the new location itself`,
+    );
   }
   // Locations do not count a byte-order mark.
   const shift = current.startsWith('\uFEFF') ? 1 : 0;

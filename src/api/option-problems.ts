@@ -4,35 +4,27 @@ import path from 'node:path';
 import { rules as registry } from '../../rules/registry.ts';
 import { didYouMean } from '../base/nearest.ts';
 import { isOnDisk, isProject, isSourcePath, LiveProject, portablePath } from '../discover/index.ts';
+import type { AnalysisRequest } from '../engine/request.ts';
 import { CONTEXTS, PRESETS, ruleIdOf } from '../settings/index.ts';
 import type { ProjectOptions } from './options.ts';
+import { INTERNAL_OPTIONS, PUBLIC_OPTIONS } from './read-options.ts';
 
-const OPTIONS: Readonly<Record<keyof ProjectOptions, true>> = {
-  root: true,
-  project: true,
-  paths: true,
-  examples: true,
-  contexts: true,
-  rules: true,
-  preset: true,
-  config: true,
-  buffers: true,
-  hotspots: true,
-  workers: true,
-  onProgress: true,
-  leaveFacts: true,
-};
+const SWITCHES = ['hotspots', 'reportCalls', 'leaveFacts'];
 
-export function optionProblems(given: Partial<ProjectOptions>, root: string): readonly string[] {
+export function optionProblems(given: Partial<ProjectOptions>, options: AnalysisRequest): readonly string[] {
+  const { root } = options;
+  const names = Object.keys(given).filter((name) => !INTERNAL_OPTIONS.includes(name));
+  const badSwitches = SWITCHES.filter((name) => name in options && typeof Reflect.get(options, name) !== 'boolean');
   const ruleIds = registry.map(({ id }) => id);
   return [
-    ...unknownNames('option', Object.keys(given), Object.keys(OPTIONS)),
-    ...unknownNames('rule', namesIn(given.rules).map(ruleIdOf), ruleIds),
-    ...unknownNames('context', namesIn(given.contexts), CONTEXTS),
-    ...unknownNames('preset', namesIn(given.preset), PRESETS),
-    ...[...(given.buffers ?? [])].flatMap(([file]) => bufferProblem(root, file) ?? []),
+    ...unknownNames('option', names, PUBLIC_OPTIONS),
+    ...INTERNAL_OPTIONS.filter((name) => name in options).map((name) => `the option '${name}' takes effect, but is internal`),
+    ...badSwitches.map((name) => `\`${name}\` is neither true nor false, so it is off`),
+    ...unknownNames('rule', namesIn(options.rules).map(ruleIdOf), ruleIds),
+    ...unknownNames('context', namesIn(options.contexts), CONTEXTS),
+    ...unknownNames('preset', namesIn(options.preset), PRESETS),
+    ...[...(options.buffers ?? [])].flatMap(([file]) => bufferProblem(root, file) ?? []),
     ...projectProblems(given, root),
-    ...aliasProblems(given.project),
   ];
 }
 
@@ -50,12 +42,6 @@ function namesIn(value: unknown): readonly string[] {
 function bufferProblem(root: string, file: string): string | undefined {
   if (path.isAbsolute(portablePath(root, file))) return `the buffer ${file} is outside the root, so it replaces no file`;
   return isSourcePath(file) ? undefined : `\`buffers\` takes JavaScript and TypeScript files; save ${file} instead`;
-}
-
-function aliasProblems(project: unknown): readonly string[] {
-  const { paths, baseUrl, configFilePath } = isProject(project) ? project.getCompilerOptions() : {};
-  if ((paths ?? baseUrl) === undefined || configFilePath !== undefined) return [];
-  return ["`paths` and `baseUrl` are read from tsconfig files, not from the project's `compilerOptions`; use `tsConfigFilePath`"];
 }
 
 function projectProblems({ project, root: named }: Partial<ProjectOptions>, root: string): readonly string[] {

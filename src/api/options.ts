@@ -1,15 +1,21 @@
 import { statSync } from 'node:fs';
 import path from 'node:path';
 import { InputError } from '../base/input-error.ts';
-import { isProject, LiveProject, portablePath, rootOfProject, type MorphProject } from '../discover/index.ts';
+import { isProject, LiveProject, rootOfProject, type MorphProject } from '../discover/index.ts';
 import type { AnalysisOptions } from '../engine/result.ts';
 import { optionProblems } from './option-problems.ts';
+import { readOptions } from './read-options.ts';
+
+interface LibraryOptions extends Partial<AnalysisOptions> {
+  /** Turns on this option of `require-timeout`, unless the settings give it. */
+  readonly reportCalls?: boolean;
+}
 
 /** The engine's options. `root` may be relative to the working directory; `contexts` defaults to server code. */
-export type AnalyseOptions = Pick<AnalysisOptions, 'root'> & Partial<AnalysisOptions>;
+export type AnalyseOptions = Pick<AnalysisOptions, 'root'> & LibraryOptions;
 
 /** The same for a ts-morph project, with which `root` is optional. */
-export interface ProjectOptions extends Partial<AnalysisOptions> {
+export interface ProjectOptions extends LibraryOptions {
   /** Its source files are judged as they are now, saved or not. */
   readonly project: MorphProject;
 }
@@ -23,16 +29,11 @@ export interface ResolvedOptions {
 
 /** Checks the options and fills in the defaults. `caller` is named in the error. */
 export function resolveOptions(given: Partial<ProjectOptions> | undefined, caller: string): ResolvedOptions {
-  const { project: offered, buffers, ...rest } = given ?? {};
+  const offered = given?.project;
   const project = isProject(offered) ? offered : undefined;
   const root = resolveRoot(given?.root, project, caller);
-  const options: AnalysisOptions = {
-    ...rest,
-    root,
-    contexts: given?.contexts ?? ['server'],
-    ...(buffers && { buffers: new Map([...buffers].map(([file, text]) => [portablePath(root, file), text])) }),
-  };
-  return { options, project, problems: optionProblems(given ?? {}, root) };
+  const options = readOptions(given ?? {}, { root, project });
+  return { options, project, problems: optionProblems(given ?? {}, options) };
 }
 
 /** JavaScript callers can pass anything. */

@@ -9,8 +9,7 @@ const aboutOptions = new WeakSet<InputWarning>();
 
 /** Adds the warnings about options and the note on a project to a fresh analysis, and prepares `nodeAt` for it. */
 export function withRemarks(analysis: Analysis, { project, problems }: ResolvedOptions): Analysis {
-  const texts = provenanceOf(analysis)?.disk.project?.texts;
-  if (project && texts) rememberTexts(project, analysis.root, texts);
+  if (project) rememberTexts(project, analysis);
   if (project === undefined && problems.length === 0) return analysis;
   return {
     ...analysis,

@@ -5,6 +5,7 @@ import type { Analysis } from '../engine/result.ts';
 import { Workspace as EngineWorkspace } from '../engine/workspace.ts';
 import { inputsFor, withLinkedFacts } from './linked/gather.ts';
 import { resolveOptions, type AnalyseOptions, type ProjectOptions } from './options.ts';
+import { fromRoot } from './read-options.ts';
 import { withRemarks } from './remarks.ts';
 
 /** A repository that stays in memory between analyses. Paths are relative to the root, or absolute. It needs no closing. */
@@ -39,7 +40,9 @@ export function openWorkspace(given: ProjectOptions | AnalyseOptions): Workspace
     },
     judge(paths: unknown) {
       if (paths !== undefined && !Array.isArray(paths)) throw new InputError("judge needs a list of paths: judge(['src/main.ts'])");
-      const analysis = workspace.judge(paths?.map((file) => inside(root, file)));
+      const analysis = workspace.judge(
+        paths?.map((file: unknown) => inside(root, typeof file === 'string' ? fromRoot(file, { root, project }) : file)),
+      );
       return withRemarks(withLinkedFacts(analysis, inputs), resolved);
     },
     refresh: () => workspace.refresh(),

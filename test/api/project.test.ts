@@ -5,6 +5,7 @@ import { Project } from 'ts-morph';
 import { describe, expect, it } from 'vitest';
 import { analyse, buildReview, nodeAt, openWorkspace } from '../../src/api/index.ts';
 import type { Analysis } from '../../src/engine/result.ts';
+import { fetching } from '../support/git-repository.ts';
 import { readRepositories } from '../support/repositories.ts';
 import { sampleOf } from '../support/sample.ts';
 import { scratch } from '../support/scratch.ts';
@@ -137,7 +138,6 @@ describe('options', () => {
     [{ path: ['src'] }, "did you mean 'paths'"],
     [{ project: 'tsconfig.json' }, 'not a ts-morph Project'],
     [{ project: new Project() }, 'no source files'],
-    [{ project: new Project({ compilerOptions: { paths: {} } }) }, 'read from tsconfig files'],
     [{ project: inMemory(FILES) }, 'on disk are not read'],
     [{ buffers: new Map([['../b.ts', '']]) }, 'outside the root'],
     [{ buffers: new Map([['package.json', '{}']]) }, 'save package.json'],
@@ -155,5 +155,63 @@ describe('options', () => {
       const analysis = await analyse({ root, buffers: new Map([[file, 'export {};']]) });
       expect(analysis).toMatchObject({ findings: [], warnings: [], files: [{ path: 'src/a.ts' }] });
     }
+  });
+});
+
+describe('nodeAt after another analysis', () => {
+  it('refuses a moved location and its copy, and finds the others', async () => {
+    const project = inMemory({ 'a.ts': fetching('a', 'b') });
+    const earlier = (await analyse({ project })).findings;
+    project
+      .getSourceFileOrThrow('a.ts')
+      .getFunctionOrThrow('load')
+      .insertStatements(1, 'await audit.record(user, Date.now(), 1, 2, 3, 4);');
+    const latest = (await analyse({ project })).findings;
+    const texts = (findings: Analysis['findings']) => findings.map(({ location }) => nodeAt(project, location)?.getText());
+    for (const findings of [earlier, structuredClone(earlier)]) {
+      expect(texts(findings.slice(0, 1))).toEqual(["fetch('https://api.example/a')"]);
+      expect(() => texts(findings)).toThrow('a.ts was edited');
+    }
+    for (const findings of [latest, structuredClone(latest)]) expect(texts(findings)[1]).toBe("fetch('https://api.example/b')");
+  });
+
+  it('tells two findings with the same range apart', () => {
+    const project = inMemory({ 'a.ts': fetching('a') });
+    const workspace = openWorkspace({ project });
+    const earlier = workspace.judge().findings;
+    project.getSourceFileOrThrow('a.ts').replaceWithText(fetching('b'));
+    expect(workspace.judge().findings.map(({ location }) => nodeAt(project, location)?.getText())).toEqual([
+      "fetch('https://api.example/b')",
+    ]);
+    for (const findings of [earlier, structuredClone(earlier)]) {
+      expect(() => findings.map(({ location }) => nodeAt(project, location))).toThrow('was edited');
+    }
+  });
+});
+
+describe("a project's aliases", () => {
+  const tsconfig = (target: string) => JSON.stringify({ compilerOptions: { paths: { '@lib/*': [target] } } });
+  const files = {
+    'package.json': '{"dependencies":{"axios":"^1.7.0"}}',
+    'src/remote/http.ts': "export { default as http } from 'axios';",
+    'src/local/http.ts': 'export const http = new Map();',
+    'src/a.ts': "import { http } from '@lib/http';\nexport const load = (url: string) => http.get(url);\n",
+  };
+
+  it('come from a tsconfig that is not above the sources', async () => {
+    const root = scratch({ ...files, 'config/tsconfig.json': tsconfig('../src/remote/*') });
+    const project = new Project({ tsConfigFilePath: path.join(root, 'config/tsconfig.json') });
+    project.addSourceFilesAtPaths(`${root}/${SOURCES}`);
+    const analysis = await analyse({ project });
+    expect([reported(analysis), analysis.warnings]).toEqual([['src/a.ts'], []]);
+  });
+
+  it.each([onDisk, inMemory])("override the root's tsconfig, but not that of another package (%#)", (open) => {
+    const other = { 'other/tsconfig.json': tsconfig('../src/local/*'), 'other/b.ts': files['src/a.ts'] };
+    const project = open({ ...files, ...other, 'tsconfig.json': tsconfig('src/local/*') });
+    const workspace = openWorkspace({ project });
+    expect(reported(workspace.judge())).toEqual([]);
+    project.compilerOptions.set({ baseUrl: 'src', paths: { '@lib/*': ['remote/*'] } });
+    expect(reported(workspace.judge())).toEqual(['src/a.ts']);
   });
 });
