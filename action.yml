@@ -18,10 +18,10 @@ inputs:
     description: Whether to fail if no file was judged. A change without source files still passes.
     default: 'false'
   changed:
-    description: A git ref, such as origin/main. Use the base branch, not the event's base.sha, which can be stale. Annotate and fail only for findings that involve a file changed since then.
+    description: A git ref, or auto to take the base from the event. Needs a checkout with fetch-depth 0. Annotate and fail only for findings that involve a file changed since then.
     default: ''
   new-since:
-    description: A git ref, such as origin/main. Use the base branch, not the event's base.sha, which can be stale. Annotate and fail only for findings that the merge base with it does not have.
+    description: A git ref, or auto to take the base from the event. Needs a checkout with fetch-depth 0. Annotate and fail only for findings that the merge base with it does not have.
     default: ''
   show-risks:
     description: Whether to annotate and upload the open risks of design-review.yml too. With new-since, only those that the change adds or touches are annotated, and the job summary lists those that it closes. They never fail the step.
@@ -79,11 +79,20 @@ runs:
           echo "::error::show-risks must be true or false"
           exit 2
         fi
+        # "origin/" is what origin/ and github.base_ref give outside a pull request.
+        resolve() {
+          case "$1" in
+            auto | origin/) node "$GITHUB_ACTION_PATH/dist/event-base.js" ;;
+            *) printf '%s' "$1" ;;
+          esac
+        }
+        INPUT_CHANGED=$(resolve "$INPUT_CHANGED")
+        INPUT_NEW_SINCE=$(resolve "$INPUT_NEW_SINCE")
         places=
         if [ "$INPUT_SHOW_PLACES" = true ] && [ -n "$INPUT_NEW_SINCE" ]; then
           places=--show=places
         elif [ "$INPUT_SHOW_PLACES" = true ]; then
-          echo "::notice::No places are listed: show-places needs new-since."
+          echo "::notice::No places are listed: show-places needs new-since, and a base to compare with."
         elif [ "$INPUT_SHOW_PLACES" != false ]; then
           echo "::error::show-places must be true or false"
           exit 2

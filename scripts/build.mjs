@@ -14,7 +14,7 @@ const manifest = JSON.parse(readFileSync(path.join(root, 'package.json'), 'utf8'
 // What a user's node_modules holds. Everything else is bundled.
 const provided = Object.keys({ ...manifest.dependencies, ...manifest.peerDependencies });
 
-const entries = { index: 'src/index.ts', eslint: 'src/eslint/index.ts', cli: 'src/cli/main.ts' };
+const entries = { index: 'src/index.ts', eslint: 'src/eslint/index.ts', cli: 'src/cli/main.ts', 'event-base': 'src/cli/action/main.ts' };
 // Built beside dist and swapped in at the end, so that a process that reads dist never finds it half written.
 const staging = path.join(root, `dist.next-${process.pid}`);
 const dist = path.join(root, 'dist');

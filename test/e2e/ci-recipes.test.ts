@@ -30,7 +30,7 @@ function bash(script: string, cwd: string, env: Strings = {}): SpawnSyncReturns<
 }
 
 /** Runs the shell steps of the Action up to the first that fails. */
-function runAction(workspace: string, inputs: Strings, actionPath = packageRoot, summary = '') {
+function runAction(workspace: string, inputs: Strings, actionPath = packageRoot, summary = '', event: Strings = {}) {
   const temporary = scratch({ outputs: '' });
   const runner = { GITHUB_ACTION_PATH: actionPath, RUNNER_TEMP: temporary, GITHUB_OUTPUT: path.join(temporary, 'outputs') };
   const expand = (text: string): string =>
@@ -40,7 +40,12 @@ function runAction(workspace: string, inputs: Strings, actionPath = packageRoot,
   for (const { run, env = {}, 'working-directory': directory = '.' } of action.runs.steps) {
     if (run === undefined || status !== 0) continue;
     const variables = Object.fromEntries(Object.entries(env).map(([name, value]) => [name, expand(value)]));
-    const result = bash(expand(run), path.join(workspace, expand(directory)), { ...runner, GITHUB_STEP_SUMMARY: summary, ...variables });
+    const result = bash(expand(run), path.join(workspace, expand(directory)), {
+      ...runner,
+      GITHUB_STEP_SUMMARY: summary,
+      ...event,
+      ...variables,
+    });
     status = result.status;
     log += result.stdout + result.stderr;
   }
@@ -139,6 +144,70 @@ describe('the Action', () => {
     { 'fail-on': 'error' },
   ])('cannot run with %j', (inputs) => {
     expect(runAction(scratch(), inputs).status).toBe(2);
+  });
+});
+
+describe('the Action with auto', () => {
+  beforeEach(skipWithoutBash);
+  const ZERO = '0'.repeat(40);
+  const MAIN = { ref: 'refs/heads/main', repository: { default_branch: 'main' } };
+  const TOPIC = { ...MAIN, ref: 'refs/heads/topic' };
+  type Commits = Readonly<Record<'a' | 'c' | 'replaced' | 'unrelated', string>>;
+  type Payload = (commits: Commits) => unknown;
+
+  /** Each commit adds a file with a finding: a and b on main, then c and d on topic. No branch leads to the other two commits. */
+  function runOn(name: string, checkout: string, payload: Payload, inputs: Strings = { 'new-since': 'auto' }) {
+    const [remote, clone] = [scratch(), scratch()];
+    const commit = (file: string): string => {
+      write(remote, `${file}.ts`, fetching(file));
+      return git(commitAll(remote), 'rev-parse', 'HEAD').trim();
+    };
+    const a = commit('a');
+    const replaced = git(remote, 'commit-tree', 'HEAD^{tree}', '-p', a, '-m', 'replaced').trim();
+    const unrelated = git(remote, 'commit-tree', 'HEAD^{tree}', '-m', 'unrelated').trim();
+    commit('b');
+    git(remote, 'switch', '-c', 'topic');
+    const c = commit('c');
+    commit('d');
+    git(clone, 'clone', '--no-local', '--branch', ...checkout.split(' '), remote, '.');
+    const file = path.join(scratch({ event: JSON.stringify(payload({ a, c, replaced, unrelated })) }), 'event');
+    const { status, log } = runAction(clone, inputs, packageRoot, '', { GITHUB_EVENT_NAME: name, GITHUB_EVENT_PATH: file });
+    const files = log.match(/(?<=^::error file=)\w/gm)?.join('') ?? '';
+    return { status, files, messages: log.match(/^::\w+::.*/gm) ?? [] };
+  }
+
+  const EVENTS: [title: string, name: string, checkout: string, payload: Payload, files: string, warning?: string][] = [
+    ['a push to main', 'push', 'main', ({ a }) => ({ ...MAIN, before: a }), 'b'],
+    ['a push to a branch', 'push', 'topic', ({ c }) => ({ ...TOPIC, before: c }), 'd'],
+    ['a pull request', 'pull_request', 'topic', ({ a, c }) => ({ before: c, pull_request: { base: { ref: 'main', sha: a } } }), 'cd'],
+    ['a merge queue', 'merge_group', 'topic', ({ c }) => ({ merge_group: { base_sha: c } }), 'd'],
+    ['a new branch', 'push', 'topic', () => ({ ...TOPIC, before: ZERO }), 'cd'],
+    ['a tag on main', 'push', 'main', () => ({ ...MAIN, ref: 'refs/tags/v1', before: ZERO }), '', 'with itself'],
+    ['the first push to main', 'push', 'main', () => ({ ...MAIN, before: ZERO }), 'ab', 'first push'],
+    ['a rebased branch', 'push', 'topic', ({ replaced }) => ({ ...TOPIC, before: replaced, forced: true }), 'cd'],
+    ['a forced push to main', 'push', 'main', ({ replaced }) => ({ ...MAIN, before: replaced, forced: true }), 'b'],
+    ['a lost commit', 'push', 'main', () => ({ ...MAIN, before: '1'.repeat(40), forced: true }), 'ab', 'could not be fetched'],
+    ['a new history', 'push', 'main', ({ unrelated }) => ({ ...MAIN, before: unrelated, forced: true }), 'ab', 'whole history'],
+    ['a schedule', 'schedule', 'main', () => ({ repository: MAIN.repository }), 'ab', 'no base'],
+    ['a manual run on a branch', 'workflow_dispatch', 'topic', () => TOPIC, 'cd'],
+  ];
+
+  it.each(sampleOf(EVENTS))('reports what %s adds', (...[, name, checkout, payload, files, warning]) => {
+    const messages = warning ? [expect.stringContaining(warning)] : [];
+    expect(runOn(name, checkout, payload)).toEqual({ status: files ? 1 : 0, files, messages });
+  });
+
+  it.each(sampleOf<Strings>([{ 'new-since': 'origin/' }, { changed: 'auto' }]))('does the same for %j', (inputs) => {
+    expect(runOn('push', 'main', ({ a }) => ({ ...MAIN, before: a }), inputs)).toEqual({ status: 1, files: 'b', messages: [] });
+  });
+
+  it.each<[string, string, string, Payload]>([
+    ['fetch-depth: 0', 'push', 'main --depth=1', ({ a }) => ({ ...MAIN, before: a })],
+    ['before is not a commit id', 'push', 'main', () => ({ ...MAIN, before: '--all' })],
+    ['base_sha is not a commit id', 'merge_group', 'main', () => null],
+    ['ref is not a branch name', 'pull_request', 'main', () => ({ pull_request: { base: { ref: 'main\n::notice::text' } } })],
+  ])('stops with "%s"', (message, name, checkout, payload) => {
+    expect(runOn(name, checkout, payload)).toEqual({ status: 2, files: '', messages: [expect.stringContaining(message)] });
   });
 });
 
