@@ -1,5 +1,5 @@
 import type { Progress } from '../engine/result.ts';
-import type { Output } from './io.ts';
+import type { Io, Output } from './io.ts';
 
 /** In milliseconds: the silence at the start, and the least time between two updates. */
 const TERMINAL = { delay: 1000, interval: 100 };
@@ -12,6 +12,11 @@ export interface ProgressLine {
   readonly start: (step: string) => void;
   /** Ends the last step. Call it before other output. */
   readonly clear: () => Promise<void>;
+}
+
+/** Gives progress whole lines. A CI runner with a terminal reads both streams as one, and finds an annotation only at the start of a line. */
+export function withPlainProgress(io: Io): Io {
+  return { ...io, stderr: { ...io.stderr, isTerminal: false } };
 }
 
 /** Shows how far a long run is: in one line that a terminal overwrites, and elsewhere in occasional plain lines. */

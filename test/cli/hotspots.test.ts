@@ -162,7 +162,7 @@ describe('check with nothing to report', () => {
   it.each([
     [['one.js'], 'one.js'],
     [['[id].js'], "'[id].js'"],
-    [['lib'], undefined],
+    [['lib'], 'lib/two.js'],
     [['one.js', 'lib/two.js'], undefined],
     [['one.js', '--quiet'], undefined],
     [['free.js'], undefined],

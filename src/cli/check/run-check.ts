@@ -40,21 +40,20 @@ import { hotspotLister, hotspotsToCount } from './list-hotspots.ts';
 import { newPlaces } from './list-places.ts';
 import { recordedRisks } from './list-risks.ts';
 import { findPreexisting, openBases } from './new-since.ts';
+import { onlyFileOf } from './only-file.ts';
 import { pairWithBase } from './pair-with-base.ts';
 import { searchOfBranch } from './place-search.ts';
+import { widenForPreCommit, type ChangeFlags } from './pre-commit.ts';
+import { selfComparisonWarnings } from './self-comparison.ts';
 import { withPlaceSearch, withSharedFacts, withSnapshot } from './snapshot-engine.ts';
 import { sourceReader } from './source-reader.ts';
 import { openIndex, STAGED_ONLY_NOTE, stagedChangesSince, stagedFiles } from './staged.ts';
 import { failsStrictSuppressions } from './strict-suppressions.ts';
 import { redundantCalls } from './new-calls.ts';
 
-export interface CheckOptions extends RuleSelection, CacheFlags {
+export interface CheckOptions extends RuleSelection, CacheFlags, ChangeFlags {
   readonly format: 'terminal' | 'compact' | 'json' | 'sarif' | 'github' | 'gitlab' | 'md';
   readonly baseline: boolean;
-  readonly changed?: string;
-  readonly newSince?: string;
-  readonly staged?: boolean;
-  readonly stagedOnly?: boolean;
   readonly sarifCategory?: string;
   readonly sarifOmitSuppressed?: boolean;
   readonly sarifGitRoot?: boolean;
@@ -75,10 +74,12 @@ export interface CheckOptions extends RuleSelection, CacheFlags {
 }
 
 /** `fallacies check`: analyses, prints, and says by its exit code whether something reaches the threshold. */
-export async function runCheck(given: readonly string[], options: CheckOptions, session: Session): Promise<ExitCode> {
+export async function runCheck(given: readonly string[], asked: CheckOptions, session: Session): Promise<ExitCode> {
   const { io } = session;
-  validateSarifFlags(options);
-  validateShow(options);
+  validateSarifFlags(asked);
+  validateShow(asked);
+  const widened = widenForPreCommit(asked, io);
+  const options: CheckOptions = { ...asked, ...widened?.flags };
   const input = await chooseInput(given, options, io);
   const { index, notes: indexNotes = [] } = options.staged ? openIndex(input, session) : {};
   // Before the analysis, so that a corrupt baseline or an unknown ref fails at once.
@@ -110,7 +111,7 @@ export async function runCheck(given: readonly string[], options: CheckOptions, 
     ));
   const filters = { ...chosen, preexisting, redundant };
   const { analysis, leftOut } = filterFindings(
-    { ...whole, notes: [...whole.notes, ...indexNotes, ...(subset ? [STAGED_ONLY_NOTE] : [])] },
+    { ...whole, notes: [...whole.notes, ...indexNotes, ...(widened ? [widened.note] : []), ...(subset ? [STAGED_ONLY_NOTE] : [])] },
     filters,
     allPaths,
   );
@@ -126,9 +127,14 @@ export async function runCheck(given: readonly string[], options: CheckOptions, 
   );
   // The notes of the hotspots name the same mistakes.
   const riskWarnings = showsRisks || notes.length === 0 ? recorded.warnings : [];
+  const baseWarnings = selfComparisonWarnings(whole, options, io.env);
   const report = {
     ...buildCheckReport(
-      { ...analysis, warnings: [...analysis.warnings, ...riskWarnings], notes: [...analysis.notes, ...notes, ...placeNotes] },
+      {
+        ...analysis,
+        warnings: [...analysis.warnings, ...baseWarnings, ...riskWarnings],
+        notes: [...analysis.notes, ...notes, ...placeNotes],
+      },
       { contexts: options.context, unknown: show.includes('unknown') },
     ),
     ...((listHotspots !== undefined || options.format === 'compact') && { hotspots }),
@@ -150,15 +156,18 @@ export async function runCheck(given: readonly string[], options: CheckOptions, 
     ...(whyEmpty !== undefined && { nothingJudged: whyEmpty }),
   };
   // `explain` reads the work tree, so it cannot speak for staged text.
-  const onlyFile = given.length === 1 && !index && analysis.files.some(({ path }) => path === input.paths[0]) ? given[0] : undefined;
+  const onlyFile = index || options.pathPrefix !== undefined ? undefined : onlyFileOf(whole, given, input, io.cwd);
   await deliver(
-    render({ ...report, summary }, options, { ...input, index, analysis, openHotspots: hotspots, onlyFile }, io),
+    render({ ...report, summary }, options, { ...input, index, analysis, openHotspots: hotspots, onlyFile, baseWarnings }, io),
     options.output,
     forFormat(io, options.format),
   );
   if (options.summaryFile !== undefined) await deliver(toJobSummary({ ...report, summary }), options.summaryFile, io);
   if (!options.quiet) await io.stderr.write(toWarnings(report.warnings, [...report.notes, ...eslintNote(input.root)]));
-  else await io.stderr.write(toWarnings([...essentialWarnings(analysis, options), ...(showsRisks ? riskWarnings : [])], placeNotes));
+  else
+    await io.stderr.write(
+      toWarnings([...essentialWarnings(analysis, options), ...baseWarnings, ...(showsRisks ? riskWarnings : [])], placeNotes),
+    );
   await warnIfEmpty(whyEmpty, io);
   if (whyEmpty !== undefined && options.failOnEmpty) return 2;
   const hasFaultyComments = await failsStrictSuppressions(analysis, options, io);
@@ -223,19 +232,21 @@ interface RenderContext extends Input {
   readonly analysis: Analysis;
   readonly openHotspots: NonNullable<CheckReport['hotspots']>;
   readonly onlyFile: string | undefined;
+  /** They quote no input, so they need no escaping. */
+  readonly baseWarnings: Analysis['warnings'];
 }
 
 function render(
   report: CheckReport,
   options: CheckOptions,
-  { root, buffers, index, analysis, openHotspots, onlyFile }: RenderContext,
+  { root, buffers, index, analysis, openHotspots, onlyFile, baseWarnings }: RenderContext,
   io: Io,
 ): string {
   const { format, quiet = false, output } = options;
   if (format === 'json') return toJson(report);
   if (format === 'compact') return toCompact(report, options.pathPrefix);
   if (format === 'md') return toJobSummary(report, { complete: true });
-  if (format === 'github') return toGithub(report, gitPrefix(root));
+  if (format === 'github') return baseWarnings.map(({ message }) => `::warning::${message}\n`).join('') + toGithub(report, gitPrefix(root));
   if (format === 'gitlab') return toGitlab(report, gitPrefix(root));
   const source = sourceReader(root, buffers, index);
   if (format === 'sarif') {

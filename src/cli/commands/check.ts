@@ -13,6 +13,7 @@ import {
   strictInputOption,
   workersOption,
 } from '../options.ts';
+import { withPlainProgress } from '../progress.ts';
 import type { Session } from '../session.ts';
 
 const HELP = `
@@ -113,6 +114,8 @@ export function addCheck(program: Command, session: Session): void {
     .addHelpText('after', HELP)
     .action(async (paths: string[], options: CheckOptions & Mode) => {
       const run = await loadCheck(options);
-      session.exitCode = await run(paths, options, session);
+      // Problem matchers read `compact` from the start of a line too.
+      const isForRunner = options.format === 'github' || Boolean(session.io.env.CI);
+      session.exitCode = await run(paths, options, isForRunner ? { ...session, io: withPlainProgress(session.io) } : session);
     });
 }
