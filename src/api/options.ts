@@ -32,8 +32,9 @@ export function resolveOptions(given: Partial<ProjectOptions> | undefined, calle
   const offered = given?.project;
   const project = isProject(offered) ? offered : undefined;
   const root = resolveRoot(given?.root, project, caller);
-  const options = readOptions(given ?? {}, { root, project });
-  return { options, project, problems: optionProblems(given ?? {}, options) };
+  const problems: string[] = [];
+  const options = readOptions(given ?? {}, { root, project, warn: (message) => problems.push(message) });
+  return { options, project, problems: [...problems, ...optionProblems(given ?? {}, options)] };
 }
 
 /** JavaScript callers can pass anything. */

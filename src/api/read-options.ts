@@ -9,14 +9,19 @@ interface Scope {
   readonly project: MorphProject | undefined;
 }
 
-type Reader = (value: unknown, name: string, scope: Scope) => unknown;
+interface Reading extends Scope {
+  /** For a wrong value that released versions ran with. */
+  readonly warn: (message: string) => void;
+}
+
+type Reader = (value: unknown, name: string, scope: Reading) => unknown;
 
 /** For options with which no value makes the engine fail. `optionProblems` warns of the useless ones. */
 const asGiven: Reader = (value) => value;
 
 const READERS: Readonly<Record<Exclude<keyof AnalysisRequest, 'root' | 'places'>, Reader>> = {
   paths: readPaths,
-  examples: readPaths,
+  examples: readExamples,
   contexts: (value, name) =>
     typeof value === 'string' ? value.split(/[\s,]+/) : (itemsOf(value) ?? refuse(name, "a list, such as ['server']")),
   rules: (value, name) => textsOf(value) ?? refuse(name, "a list of rule ids; a rule's options belong in the settings file"),
@@ -29,7 +34,7 @@ const READERS: Readonly<Record<Exclude<keyof AnalysisRequest, 'root' | 'places'>
   onProgress: readCallback,
   leaveFacts: asGiven,
   onActivity: readCallback,
-  subset: (value, name) => (Array.isArray(Reflect.get(new Object(value), 'files')) ? value : refuse(name, 'left out; use `paths`')),
+  subset: asGiven,
 };
 
 /** The command line's own options, which released versions of the library pass on too. */
@@ -41,7 +46,7 @@ export const PUBLIC_OPTIONS: readonly string[] = [
 ];
 
 /** `null` counts as absent. Throws an `InputError` for a value that the engine cannot run with. */
-export function readOptions(given: object, scope: Scope): AnalysisRequest {
+export function readOptions(given: object, scope: Reading): AnalysisRequest {
   const entries = Object.entries(READERS).flatMap(([name, read]): readonly (readonly [string, unknown])[] => {
     const value: unknown = Reflect.get(given, name);
     return value === undefined || value === null ? [] : [[name, read(value, name, scope)]];
@@ -62,14 +67,21 @@ function readPaths(value: unknown, name: string, scope: Scope): readonly string[
   return textsOf(value)?.map((pattern) => fromRoot(pattern, scope)) ?? refuse(name, "a list of paths, such as ['src']");
 }
 
-function readBuffers(value: unknown, name: string, { root }: Scope): ReadonlyMap<string, string> {
+function readExamples(value: unknown, name: string, scope: Reading): readonly string[] {
+  const folders = textsOf(value);
+  if (folders === undefined) scope.warn(`\`${name}\` is not a list of folders, so it names none`);
+  return readPaths(folders ?? [], name, scope);
+}
+
+function readBuffers(value: unknown, name: string, { root, warn }: Reading): ReadonlyMap<string, string> {
   const expected = 'a Map from paths to texts';
   const buffers = new Map<string, string>();
   // Callers write `isDirty && buffers`.
-  for (const entry of value ? (itemsOf(value) ?? refuse(name, expected)) : []) {
-    const [file, text] = itemsOf(entry) ?? [];
+  for (const entry of value ? (itemsOf(value) ?? [value]) : []) {
+    const [file, text] = itemsOf(entry) ?? [entry];
     if (typeof file !== 'string' || (typeof text !== 'string' && text !== undefined)) refuse(name, expected);
-    if (text !== undefined) buffers.set(portablePath(root, file), text);
+    if (text === undefined) warn(`the buffer ${file} has no text, so it replaces no file`);
+    else buffers.set(portablePath(root, file), text);
   }
   return buffers;
 }

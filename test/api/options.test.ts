@@ -28,6 +28,8 @@ it.each<[object, readonly string[], string?]>([
   [{ contexts: 'server,browser' }, BOTH],
   [{ contexts: ['server', false] }, BOTH, "unknown context 'false'"],
   [{ buffers: new Map([['src/a.ts', '']]).entries() }, ['src/b.ts']],
+  [{ examples: true }, BOTH, 'not a list of folders'],
+  [{ buffers: ['src/a.ts'] }, BOTH, 'has no text'],
   [{ hotspots: 'yes' }, BOTH, 'so it is off'],
   [{ subset: { files: ['src/a.ts'] } }, ['src/a.ts'], 'is internal'],
 ])('runs with %j', async (options, expected, warning) => {
@@ -40,12 +42,10 @@ it.each<[string, unknown]>([
   ['rules', { 'require-timeout': { reportCalls: true } }],
   ['config', { preset: 'all' }],
   ['paths', [1]],
-  ['examples', true],
   ['contexts', {}],
   ['buffers', { 'src/a.ts': '' }],
   ['buffers', [['src/a.ts', 1]]],
   ['onProgress', true],
-  ['subset', 'src'],
 ])('refuses %s: %j by name', async (name, value) => {
   const options = { root: scratch(FILES), [name]: value };
   await expect(analyse(options)).rejects.toThrow(`\`${name}\` must be`);

@@ -211,7 +211,8 @@ describe("a project's aliases", () => {
     const project = open({ ...files, ...other, 'tsconfig.json': tsconfig('src/local/*') });
     const workspace = openWorkspace({ project });
     expect(reported(workspace.judge())).toEqual([]);
-    project.compilerOptions.set({ baseUrl: 'src', paths: { '@lib/*': ['remote/*'] } });
+    const aliases = { baseUrl: 'src', paths: { '@lib/*': ['remote/*'] } };
+    project.compilerOptions.set(aliases);
     expect(reported(workspace.judge())).toEqual(['src/a.ts']);
   });
 });
