@@ -12,8 +12,8 @@ const COMMANDS = [
   'answer --list',
 ];
 
-/** Formats wrap, escape and mark up a text, but keep its letters. */
-const letters = (text: string) => text.replace(/<\/?code>|&#?\w+;/g, '').replace(/[^a-z]/gi, '');
+/** Formats wrap, escape and mark up a text, but keep its letters and digits. */
+const letters = (text: string) => text.replace(/<\/?code>|&#?\w+;/g, '').replace(/[^a-z\d]/gi, '');
 
 export const hasCautions = ({ fix = '', notes }: { fix?: string; notes?: readonly string[] }) => notes !== undefined || fix.includes('. ');
 
