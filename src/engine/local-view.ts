@@ -1,4 +1,5 @@
 import { createBinder, type CatalogIndex, type ModuleBinder } from '../link/index.ts';
+import { EditedWorld } from './edited-world.ts';
 import type { FactsCache } from './facts-cache.ts';
 import { ownLibraries } from './libraries-from-settings.ts';
 import type { Repository } from './repository.ts';
@@ -13,6 +14,8 @@ export class LocalView {
   readonly #facts: FactsCache;
   readonly #binder: ModuleBinder;
   #saved: World | undefined;
+  /** The file that is being typed in. Its saved text has a world of its own, since an editor compares the two. */
+  #edited: { readonly path: string; readonly unsaved: EditedWorld; readonly saved: EditedWorld } | undefined;
 
   constructor(repository: Repository, catalog: CatalogIndex, facts: FactsCache) {
     this.repository = repository;
@@ -21,17 +24,25 @@ export class LocalView {
     this.#binder = createBinder(repository.host);
   }
 
-  /** The world in which a file has this text. Saved files share one; an unsaved text gets its own, and no other file sees it. */
+  /** The world in which a file has this text. No other file sees an unsaved text. Ask again after an edit, which may reuse the world. */
   worldWith(path: string, buffer: Buffer): World {
     const isPlain = buffer.code === undefined && buffer.language === undefined;
-    if (!isPlain || this.repository.host.readSource(path).text !== buffer.text) return this.#open(new Map([[path, buffer]]));
+    if (!isPlain) return this.#open(new Map([[path, buffer]]));
+    if (this.repository.host.readSource(path).text !== buffer.text) {
+      const open = (): EditedWorld => new EditedWorld(path, (buffers) => this.#open(buffers));
+      if (this.#edited?.path !== path) this.#edited = { path, unsaved: open(), saved: open() };
+      return this.#edited.unsaved.with(buffer.text);
+    }
+    if (this.#edited?.path === path) return this.#edited.saved.with(buffer.text);
     if (this.#saved === undefined || this.#saved.sources.size > this.#facts.limit) this.#saved = this.#open(new Map());
     return this.#saved;
   }
 
-  /** Drops what was linked, after a source file has changed. */
+  /** Drops what was linked, after a source file has changed. The edited file keeps its imports if they are the same. */
   unlink(): void {
     this.#saved = undefined;
+    this.#edited?.unsaved.dropIfOutdated();
+    this.#edited?.saved.dropIfOutdated();
   }
 
   #open(buffers: ReadonlyMap<string, Buffer>): World {

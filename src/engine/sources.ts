@@ -34,6 +34,16 @@ export class Sources {
     return file;
   }
 
+  /** Makes `file` read this path again. Its earlier texts still count in `size`, since results refer to them. */
+  forget(path: string): void {
+    this.#files.delete(path);
+  }
+
+  /** Whether the host still has the text of each file that was read from it. */
+  isCurrent(): boolean {
+    return [...this.#files].every(([path, file]) => this.#buffers.has(path) || this.#host.readSource(path).text === file?.text);
+  }
+
   /** Whether `file` was asked for this path. */
   has(path: string): boolean {
     return this.#files.has(path);

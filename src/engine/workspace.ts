@@ -98,8 +98,10 @@ export class Workspace {
   #invalidate(change: DiskChange): void {
     this.#revision = undefined;
     this.#cache = undefined;
-    this.#local?.unlink();
-    if (change !== 'layout') return;
+    if (change !== 'layout') {
+      this.#local?.unlink();
+      return;
+    }
     this.#layout = undefined;
     this.#local = undefined;
     this.#readAsData.clear();

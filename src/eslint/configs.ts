@@ -65,6 +65,7 @@ export function createConfigs<Plugin extends { readonly rules: object }>(plugin:
   };
 }
 
-function severityOf({ severity }: Rule): 'error' | 'warn' {
+/** The level of a rule in the configs. */
+export function severityOf({ severity }: Rule): 'error' | 'warn' {
   return severity === 'critical' || severity === 'high' ? 'error' : 'warn';
 }

@@ -6,6 +6,7 @@ import { analysisWith, reportsOf } from './file-analysis.ts';
 import { BELOW_THRESHOLD } from './gate.ts';
 import { pageUrl } from './page-url.ts';
 import type { Report } from './question.ts';
+import { onProgram, UNUSABLE_INPUT } from './unusable-input.ts';
 
 type Options = readonly [object?];
 type RuleContext = Readonly<TSESLint.RuleContext<string, Options>>;
@@ -25,7 +26,7 @@ export function createRule(rule: Rule): RuleModule {
     meta: {
       type: 'problem',
       docs: { description: rule.description },
-      messages: { ...messagesOf(rule), [EDIT]: '{{title}}', blanketDisable: BLANKET_DISABLE },
+      messages: { ...messagesOf(rule), [EDIT]: '{{title}}', blanketDisable: BLANKET_DISABLE, ...UNUSABLE_INPUT },
       hasSuggestions: true,
       schema: [rule.options.schema as object as JSONSchema.JSONSchema4],
       // The rule knows its defaults: written here they would hide what the settings file says.
@@ -42,24 +43,21 @@ export const belowThresholdRule: RuleModule = {
   meta: {
     type: 'suggestion',
     docs: { description: 'Show findings whose severity does not fail the run.', url: pageUrl('docs/eslint.md') },
-    messages: { finding: '{{message}} ({{severity}}, {{rule}})', [EDIT]: '{{title}}' },
+    messages: { finding: '{{message}} ({{severity}}, {{rule}})', [EDIT]: '{{title}}', ...UNUSABLE_INPUT },
     hasSuggestions: true,
     schema: [],
   },
-  create: (context) => ({
-    Program() {
+  create: (context) =>
+    onProgram(BELOW_THRESHOLD, context, () => {
       for (const one of reportsOf(BELOW_THRESHOLD, context)) report(context, one);
-    },
-  }),
+    }),
 };
 
 function listen(rule: string, context: RuleContext): TSESLint.RuleListener {
   const analysis = analysisWith(rule, context.options[0] ?? {}, context);
-  return {
-    Program() {
-      for (const one of analysis.reports(rule)) report(context, one);
-    },
-  };
+  return onProgram(rule, context, () => {
+    for (const one of analysis.reports(rule)) report(context, one);
+  });
 }
 
 /** The templates of `briefOf`. ESLint fills in `{{name}}`, where our own messages have `{name}`. */

@@ -1,3 +1,4 @@
+import { InputError } from '../base/input-error.ts';
 import type { LintContext } from './linted-file.ts';
 import type { Report } from './question.ts';
 import { reportsFor } from './reports.ts';
@@ -6,7 +7,7 @@ import { reportsFor } from './reports.ts';
 export class FileAnalysis {
   readonly #context: LintContext;
   readonly #given: Record<string, object> = {};
-  #reports: readonly Report[] | undefined;
+  #reports: readonly Report[] | InputError | undefined;
 
   constructor(context: LintContext) {
     this.#context = context;
@@ -24,10 +25,25 @@ export class FileAnalysis {
     return true;
   }
 
-  /** What a rule has to report. */
+  /** What a rule has to report. Throws what is wrong with the settings or the baseline. */
   reports(rule: string): readonly Report[] {
-    const reports = (this.#reports ??= reportsFor(this.#context, this.#given));
+    const reports = (this.#reports ??= this.#analyse());
+    if (reports instanceof InputError) throw reports;
     return reports.length === 0 ? reports : reports.filter((report) => report.rule === rule);
+  }
+
+  /** The rules that broken settings or a broken baseline keep from running. */
+  get stopped(): readonly string[] {
+    return (this.#reports ??= this.#analyse()) instanceof InputError ? Object.keys(this.#given) : [];
+  }
+
+  #analyse(): readonly Report[] | InputError {
+    try {
+      return reportsFor(this.#context, this.#given);
+    } catch (error) {
+      if (error instanceof InputError) return error;
+      throw error;
+    }
   }
 }
 
@@ -41,6 +57,11 @@ export function analysisWith(rule: string, options: object, context: LintContext
   fresh.switchOn(rule, options);
   analyses.set(context.sourceCode, fresh);
   return fresh;
+}
+
+/** The rules whose shared analysis of the linted file could not start. */
+export function stoppedRules(context: LintContext): readonly string[] {
+  return analyses.get(context.sourceCode)?.stopped ?? [];
 }
 
 /** What a rule reports in the linted file; nothing if it is off. */

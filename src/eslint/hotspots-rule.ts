@@ -12,6 +12,7 @@ import { lintedFile, type LintContext } from './linted-file.ts';
 import { LocalAnalysis } from './local-analysis.ts';
 import { pageUrl } from './page-url.ts';
 import { hotspotsInProject } from './project/hotspots.ts';
+import { onProgram, UNUSABLE_INPUT } from './unusable-input.ts';
 import { refreshIfDue } from './workspaces.ts';
 
 interface Options {
@@ -27,7 +28,7 @@ export const hotspotsRule: RuleModule = {
   meta: {
     type: 'suggestion',
     docs: { description: 'Ask about suspicious code that the rules cannot decide.', url: pageUrl('docs/hotspots.md') },
-    messages: { hotspot: '{{question}} ({{rule}})' },
+    messages: { hotspot: '{{question}} ({{rule}})', ...UNUSABLE_INPUT },
     schema: [
       {
         type: 'object',
@@ -43,15 +44,13 @@ export const hotspotsRule: RuleModule = {
   create(context) {
     const options: Options = context.options[0] ?? {};
     const shared = options.project === true ? analysisWith(HOTSPOTS, {}, context) : undefined;
-    return {
-      Program() {
-        for (const { rule, question, location } of hotspotsFor(context, options, shared?.given ?? {})) {
-          const { start, end } = location;
-          const loc = { start: { line: start.line, column: start.column - 1 }, end: { line: end.line, column: end.column - 1 } };
-          context.report({ messageId: 'hotspot', data: { question, rule }, loc });
-        }
-      },
-    };
+    return onProgram(HOTSPOTS, context, () => {
+      for (const { rule, question, location } of hotspotsFor(context, options, shared?.given ?? {})) {
+        const { start, end } = location;
+        const loc = { start: { line: start.line, column: start.column - 1 }, end: { line: end.line, column: end.column - 1 } };
+        context.report({ messageId: 'hotspot', data: { question, rule }, loc });
+      }
+    });
   },
 };
 

@@ -1,4 +1,5 @@
 import { rules } from '../../rules/registry.ts';
+import { InputError } from '../base/input-error.ts';
 import type { Repository } from '../engine/index.ts';
 import { layOver, type Settings } from '../settings/index.ts';
 
@@ -51,11 +52,11 @@ export function setupOf({ [HOTSPOTS]: hotspots, ...given }: Setup['given'], sett
 /** Each note about the settings is printed once in a process. */
 const warned = new Set<string>();
 
-/** The settings for a path: those of its file, and ESLint's configuration over them. What is wrong with either ends the run. */
+/** The settings for a path: those of its file, and ESLint's configuration over them. Throws what is wrong with either. */
 export function settingsFor({ settings: tree }: Repository, path: string, setup: Setup): Settings {
   const settings = tree.for(path);
   const [problem] = tree.problems();
-  if (problem !== undefined) throw new Error(`${problem.path}:${problem.line}: ${problem.message}`);
+  if (problem !== undefined) throw new InputError(`${problem.path}:${problem.line}: ${problem.message}`);
   for (const note of tree.notes().filter((one) => !warned.has(one))) {
     warned.add(note);
     process.emitWarning(note.replaceAll(/\p{Cc}/gu, '?'), 'FallaciesWarning');

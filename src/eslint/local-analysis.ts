@@ -52,9 +52,15 @@ export class LocalAnalysis {
 
   /** As far as the file itself tells; its importers may show otherwise. */
   isServerCode(): boolean {
+    return this.side().isServer;
+  }
+
+  /** The same, and whether the file has evidence for it. */
+  side(): { readonly isServer: boolean; readonly isCertain: boolean } {
     const { path, buffer } = this.#question.file;
-    const context = this.settings.contextOf(path) ?? this.#view.repository.classify(path, buffer.text).context;
-    return context === 'server';
+    const set = this.settings.contextOf(path);
+    const { context, certain } = set === undefined ? this.#view.repository.classify(path, buffer.text) : { context: set, certain: true };
+    return { isServer: context === 'server', isCertain: certain };
   }
 
   /** The judgements that break, one for each cause. */

@@ -14,10 +14,16 @@ interface Kept {
   readonly workspace: Workspace;
   readonly lintedInPass: Set<string>;
   nextCheck: number;
+  lintedAt: number;
+  /** The files of a pass since the last pause or change on disk. */
+  inRow: number;
 }
 
 /** During one pass over many files, checking the disk for changes may take this share of the time. */
 const CHECK_SHARE = 1 / 100;
+/** Fewer lints in a row may come from an editor, where each must see the latest save. */
+const LINTS_OF_A_PASS = 20;
+const PAUSE_MS = 1000;
 const MAX_WORKSPACES = 16;
 
 /** The least recently used first. */
@@ -41,8 +47,13 @@ export function refreshIfDue(question: Question, asker: 'findings' | 'hotspots' 
   const isNewText = (): boolean =>
     isWholeSource(file) && host.readSource(file.path).text !== file.buffer.text && !host.isIgnored(file.path);
   const started = performance.now();
-  if (!isNewPass && started < entry.nextCheck && !isNewText()) return;
-  workspace.refresh();
+  if (started - entry.lintedAt > PAUSE_MS) entry.inRow = 0;
+  entry.lintedAt = started;
+  if (!isNewPass && !isNewText()) {
+    entry.inRow += 1;
+    if (entry.inRow > LINTS_OF_A_PASS && started < entry.nextCheck) return;
+  }
+  if (workspace.refresh()) entry.inRow = 0;
   entry.nextCheck = started + (performance.now() - started) / CHECK_SHARE;
 }
 
@@ -61,7 +72,7 @@ function open(root: string, examples: readonly string[], { config, over }: Setup
     { root, examples, contexts: ['server'], ...(config !== undefined && { config }) },
     { facts, openCache, overrides: { value: over, apply: (settings) => withOverrides(settings, over) } },
   );
-  return { root, facts, workspace, lintedInPass: new Set(), nextCheck: 0 };
+  return { root, facts, workspace, lintedInPass: new Set(), nextCheck: 0, lintedAt: 0, inRow: 0 };
 }
 
 function openCache(disk: DiskHost): StageCache | undefined {

@@ -104,9 +104,9 @@ describe.each(sampleOf(['eslint8', 'eslint9', 'eslint']))('the command of %s', (
     expect({ status, found }).toEqual({ status: 0, found: ['ledger.js:2 fallacies/hotspots'] });
   });
 
-  slowIt('exits with 2 and names the file and line of invalid settings', () => {
-    const { status, stderr } = lint({ 'src/routes/fallacies.config.json': '{ "rulez": {} }' }, ['src']);
-    expect(status).toBe(2);
-    expect(stderr).toContain('src/routes/fallacies.config.json:1');
+  slowIt('exits with 1 and names the file and line of invalid settings', () => {
+    const { status, messages } = lint({ 'src/routes/fallacies.config.json': '{ "rulez": {} }' }, ['src']);
+    expect(status).toBe(1);
+    expect(messages.at(-1)?.message).toContain('src/routes/fallacies.config.json:1');
   });
 });

@@ -58,8 +58,8 @@ describe('configs.check exits as check does', () => {
     ['a blanket disable of the file', 1, 0, { 'a.js': `/* eslint-disable */\n${CALL} // eslint-disable-line` }],
     ['blanket disables of two lines', 1, 0, { 'a.js': `let a; // eslint-disable-line\n${CALL} // eslint-disable-line` }],
     ['build output', 0, 0, { 'a.js': '', 'dist/a.js': CALL }],
-    ['invalid settings', 2, 2, settings({ rulez: {} })],
-    ['a corrupt baseline', 2, 2, { 'fallacies-baseline.json': '{' }],
+    ['invalid settings', 2, 1, settings({ rulez: {} })],
+    ['a corrupt baseline', 2, 1, { 'fallacies-baseline.json': '{' }],
     ['a broken file under strictInput', 2, 0, { 'a.js': '', 'b.ts': 'export const = fetch(;', ...settings({ strictInput: true }) }],
   ])('for %s: %i, where configs.project gives %i', async (_, expected, underProject, files) => {
     const cwd = repository(files);

@@ -181,8 +181,10 @@ describe('options', () => {
     expect(message?.suggestions?.[0]?.fix.text).toBe(', { signal: AbortSignal.timeout(250) }');
   });
 
-  it('throw an error that names their source when invalid', () => {
-    expect(() => lint(CALL, 'charge.ts', { files: { 'fallacies.config.json': '{ "rule": 1 }' } })).toThrow(/fallacies\.config\.json:1: /);
+  it('name their source when invalid', () => {
+    expect(lint(CALL, 'charge.ts', { files: { 'fallacies.config.json': '{ "rule": 1 }' } })[0]?.message).toMatch(
+      /fallacies\.config\.json:1: /,
+    );
     expect(() => lint(CALL, 'charge.ts', { settings: { fallacies: { rule: 1 } } })).toThrow(/settings\.fallacies: /);
   });
 });

@@ -122,7 +122,8 @@ describe('configs.project on unsaved text', () => {
     save('src/.checkout.ts.swp', 'x');
     expect(linksProgram(() => [lint('src/checkout.ts', `\n${CHECKOUT}`), lint(), lint('src/payments.ts')])).toBe(false);
     save('src/checkout.ts', `\n${CHECKOUT}`);
-    expect(linksProgram(() => lint('src/payments.ts', `\n${PAYMENTS}`))).toBe(false);
+    expect(linksProgram(() => lint('src/payments.ts', `\n${PAYMENTS}`))).toBe(true);
+    expect(linksProgram(() => lint('src/payments.ts', `\n\n${PAYMENTS}`))).toBe(false);
     expect(linksProgram(lint)).toBe(true);
   });
 
@@ -286,7 +287,7 @@ describe.each([
     save('src/other.ts', grown);
     expect(lint('src/other.ts')).toEqual(['2:7 require-timeout']);
     save('fallacies-baseline.json', '{');
-    expect(() => lint('src/gateway.ts')).toThrow(/fallacies-baseline\.json:1: /);
+    expect(lint('src/gateway.ts')).toEqual([expect.stringMatching(/^1:1 /)]);
   });
 
   it('keeps a comment for a baselined finding', async () => {

@@ -7,6 +7,7 @@ import { LocalAnalysis } from '../local-analysis.ts';
 import type { Question } from '../question.ts';
 import { workspaceFor } from '../workspaces.ts';
 import { unsettled } from './answers.ts';
+import { scopeOf } from './edited-scope.ts';
 import { createRelocator, without } from './relocate.ts';
 import { verdictsFor } from './verdicts.ts';
 
@@ -21,7 +22,8 @@ export function hotspotsInProject(question: Question, rules: readonly string[]):
   if (text === undefined) {
     return local.isServerCode() && !host.isIgnored(file.path) ? unsettled(question, local.hotspots().filter(isWanted), []) : [];
   }
-  if (!workspace.revision.paths.has(file.path)) return [];
+  const scope = scopeOf(question, local, text);
+  if (scope !== 'program') return scope === 'imports' ? unsettled(question, local.hotspots().filter(isWanted), []) : [];
   const saved = verdictsFor(workspace.revision, setup).hotspotsIn(file.path, rules);
   return unsettled(question, text === file.buffer.text ? saved : applyToEdited(saved, text, local, isWanted), saved);
 }

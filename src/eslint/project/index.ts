@@ -1,34 +1,13 @@
-import { isDeepStrictEqual } from 'node:util';
 import type { Judgement } from '../../../rules/finding.ts';
 import { wordsOf } from '../../../rules/message-parts.ts';
-import { byPlace, shownIn, type Workspace } from '../../engine/index.ts';
+import { byPlace, shownIn } from '../../engine/index.ts';
 import { escapeLogCommands } from '../../base/log-commands.ts';
-import type { Setup } from '../lint-settings.ts';
 import type { LocalAnalysis } from '../local-analysis.ts';
 import type { Question } from '../question.ts';
 import { workspaceFor } from '../workspaces.ts';
+import { scopeOf } from './edited-scope.ts';
 import { createRelocator, without } from './relocate.ts';
 import { verdictsFor } from './verdicts.ts';
-
-/** What the whole program says about the saved text of a file. */
-interface Saved {
-  readonly setup: Setup;
-  readonly text: string;
-  /** Undefined if `check` does not judge the file. */
-  readonly shown: readonly Judgement[] | undefined;
-}
-
-interface Combined {
-  readonly shown: readonly Judgement[];
-  /** Some of them were taken from the saved text, and may no longer be true of the edited one. */
-  readonly hasCarriedOver?: boolean;
-}
-
-/** More than anyone edits at a time. */
-const MAX_RECENT_FILES = 100;
-
-/** The latest results by path. They outlive a change on disk, so that typing does not wait for the whole program. */
-const recent = new WeakMap<Workspace, Map<string, Saved>>();
 
 /** The judgements to show in a file, given the whole program. Only a change on disk makes it link the program again. */
 export function shownInProject(question: Question, local: LocalAnalysis): readonly Judgement[] {
@@ -49,15 +28,11 @@ export function shownInProject(question: Question, local: LocalAnalysis): readon
   }
   if (text === buffer.text) {
     if (setup.failOn !== undefined) assertUsableInput(question);
-    return judgeSaved(question, local, text).shown ?? [];
+    return judgeSaved(question, local);
   }
-
-  const earlier = recent.get(workspace)?.get(path);
-  const combined = earlier && isDeepStrictEqual(earlier.setup, setup) ? applyToEdited(earlier, local) : undefined;
-  if (combined !== undefined && combined.hasCarriedOver !== true) return combined.shown;
-  // Some editors do not lint on save. Without this, a cross-file finding would outlive the save that fixed it.
-  const saved = judgeSaved(question, local, text);
-  return (combined !== undefined && isDeepStrictEqual(saved, earlier) ? combined : applyToEdited(saved, local)).shown;
+  const scope = scopeOf(question, local, text);
+  if (scope === 'program') return applyToEdited(judgeSaved(question, local), text, local);
+  return scope === 'imports' ? local.shown() : [];
 }
 
 /** What each of the other files shows, as it is saved. */
@@ -85,7 +60,7 @@ function warnAbout(question: Question): void {
   }
 }
 
-function judgeSaved(question: Question, local: LocalAnalysis, text: string): Saved {
+function judgeSaved(question: Question, local: LocalAnalysis): readonly Judgement[] {
   const {
     file: { path },
     setup,
@@ -95,20 +70,14 @@ function judgeSaved(question: Question, local: LocalAnalysis, text: string): Sav
   warnAbout(question);
   const isOn = ({ rule }: Judgement): boolean => (setup.failOn === undefined ? local.isOn(rule) : rule in setup.given);
   const brokenIn = (other: string): readonly Judgement[] => verdicts.including(other).byPath.get(other)?.filter(isOn) ?? [];
-  const saved = { setup, text, shown: workspace.revision.paths.has(path) ? shownIn(path, brokenIn) : undefined };
-  const files = recent.get(workspace) ?? new Map<string, Saved>();
-  files.delete(path);
-  recent.set(workspace, files.set(path, saved));
-  for (const oldest of [...files.keys()].slice(0, -MAX_RECENT_FILES)) files.delete(oldest);
-  return saved;
+  return workspace.revision.paths.has(path) ? shownIn(path, brokenIn) : [];
 }
 
 /** The local results for the edited text, corrected by what the whole program added or ruled out in the saved text. */
-function applyToEdited({ shown: saved, text: savedText }: Saved, local: LocalAnalysis): Combined {
-  if (saved === undefined) return { shown: [] };
+function applyToEdited(saved: readonly Judgement[], savedText: string, local: LocalAnalysis): readonly Judgement[] {
   const current = local.shown();
   const source = local.source();
-  if (source === undefined || saved.length + current.length === 0) return { shown: current };
+  if (source === undefined || saved.length + current.length === 0) return current;
 
   const relocate = createRelocator(savedText, source);
   const relocated = (judgements: readonly Judgement[]): readonly Judgement[] =>
@@ -123,5 +92,5 @@ function applyToEdited({ shown: saved, text: savedText }: Saved, local: LocalAna
   const savedLocally = local.withText(savedText).shown();
   const added = without(relocated(without(saved, savedLocally)), current);
   const ruledOut = relocated(without(savedLocally, saved));
-  return { shown: [...without(current, ruledOut), ...added].sort(byPlace), hasCarriedOver: added.length > 0 };
+  return [...without(current, ruledOut), ...added].sort(byPlace);
 }

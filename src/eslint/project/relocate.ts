@@ -17,6 +17,11 @@ const MAX_CHANGED_TOKENS = 2000;
 
 /** Maps locations of a saved text to its edited version. The function gives undefined for code that was removed. */
 export function createRelocator(saved: string, edited: EditedText): (location: Location) => Location | undefined {
+  let relocate: ReturnType<typeof createRelocator> | undefined;
+  return (location) => (relocate ??= compareTexts(saved, edited))(location);
+}
+
+function compareTexts(saved: string, edited: EditedText): ReturnType<typeof createRelocator> {
   const before = tokenize(saved);
   const after = tokenize(edited.text);
   let surviving: ReadonlyMap<Token, Token> | undefined;

@@ -6,7 +6,7 @@ import { defineLocalQuery, defineQuery } from '../query/query.ts';
 import { absent, possibleValuesOf, type Abstract, type CallRef, type FunctionValue, type ParameterValue } from './abstract.ts';
 import { argument } from './arguments.ts';
 import { constructionsOf } from './constructions.ts';
-import { filesMentioning, keyOfFiles, unitsOf } from './mentions.ts';
+import { filesMentioning, keyOfFiles } from './mentions.ts';
 import type { Program } from './program.ts';
 
 export type ValuesByCaller = readonly (readonly Abstract[])[];
@@ -84,7 +84,9 @@ function callsOfDeclaringFunction(program: Program, { unit, function: id }: Para
   return candidates.filter((ref) => resolve(program, ref).some((fn) => fn.unit === unit && fn.function === id));
 }
 
-const unitsIn = defineQuery(unitsOf, { key: keyOfFiles });
+const unitsIn = defineQuery((program: Program, files: readonly string[]) => files.flatMap((path) => program.ownUnit(path) ?? []), {
+  key: keyOfFiles,
+});
 
 const callsByName = defineQuery(
   (program: Program, files: readonly string[], name: string): readonly CallRef[] => {

@@ -39,7 +39,7 @@ const constructionsByName = defineQuery(
   (program: Program, files: readonly string[]): ReadonlyMap<string, readonly CallRef[]> => {
     const index = new Map<string, CallRef[]>();
     for (const path of files) {
-      const unit = program.unit(path);
+      const unit = program.ownUnit(path);
       if (unit === undefined) continue;
       for (const call of newCallsIn(unit)) {
         const name = writtenName(program, unit, call.callee);

@@ -95,8 +95,8 @@ function storedBy(program: Program, ref: CallRef, name: string): Abstract {
 
 const decoratingCalls = defineQuery(
   (program: Program, unit: FileUnit, method: string): readonly CallRef[] => {
-    const files = program.files === undefined ? [unit.path] : filesMentioning(program, callOfMethod(method));
-    const units = unitsOf(program, files).filter(({ path }) => !isTestOrMockPath(path));
+    const searched = program.files === undefined ? [unit] : unitsOf(program, filesMentioning(program, callOfMethod(method)));
+    const units = searched.filter(({ path }) => !isTestOrMockPath(path));
     return units.flatMap((one) => methodCalls(one, method).map(({ call }) => ({ unit: one, call })));
   },
   { key: programOrFile, variant: (_program, _unit, method) => method },

@@ -34,7 +34,7 @@ const RECOGNISERS = [
 
 /** The candidates of one file. Undefined if the search exceeded its budget. */
 export function hotspotSitesOf(program: Program, path: string): readonly HotspotSite[] | undefined {
-  const unit = program.unit(path);
+  const unit = program.ownUnit(path);
   if (unit === undefined) return [];
   return program.effort.within('hotspots', () => RECOGNISERS.flatMap((recognise) => recognise(program, unit)));
 }

@@ -32,7 +32,7 @@ const mountPrefixes = defineQuery(
   (program: Program, creation: CallEvent, home: FileUnit): readonly string[] | undefined => {
     const files = program.files === undefined ? [home.path] : (program.filesMentioning?.(/\.(?:use|route)\(/) ?? program.files);
     const mounts = files
-      .flatMap((path) => program.unit(path) ?? [])
+      .flatMap((path) => program.ownUnit(path) ?? [])
       .flatMap((unit) => callsNamed(unit, ['use', 'route']).map((call) => ({ unit, call })))
       .filter(({ unit, call }) =>
         call.arguments

@@ -106,20 +106,20 @@ function isStartedByRunner(program: Program, { routing }: LibraryFacts, { path }
   return runner !== undefined && /(?:^|\/)app\.\w+$/.test(path) && program.binder.packageVersion(path, runner) !== undefined;
 }
 
-const knownPrefixes = defineQuery<[LibraryFacts], Map<string, readonly string[]>>(() => new Map());
+const knownPrefixes = defineQuery<[string], Map<LibraryFacts, readonly string[]>>(() => new Map());
 
 /** Memoises. A cycle of mounts adds no prefix, since each iteration would make the path longer. */
 function once(program: Program, library: LibraryFacts, key: string, compute: () => readonly string[]): readonly string[] {
-  const known = knownPrefixes(program, library);
-  const stored = known.get(key);
+  const known = knownPrefixes(program, key);
+  const stored = known.get(library);
   if (stored !== undefined) return stored;
   let prefixes: readonly string[] = [];
-  known.set(key, prefixes);
+  known.set(library, prefixes);
   try {
     return (prefixes = [...new Set(compute())]);
   } finally {
     // An empty result may only mean that the search began inside the cycle.
-    if (prefixes.length > 0) known.set(key, prefixes);
-    else known.delete(key);
+    if (prefixes.length > 0) known.set(library, prefixes);
+    else known.delete(library);
   }
 }

@@ -1,0 +1,120 @@
+// @module-tag slow
+import { renameSync } from 'node:fs';
+import path from 'node:path';
+import { Linter } from 'eslint';
+import fc from 'fast-check';
+import { expect, it } from 'vitest';
+import { HEADLINE_RULES } from '../../rules/headline.ts';
+import plugin from '../../src/eslint/index.ts';
+import { write } from '../support/git-repository.ts';
+import { checkJson } from '../support/real-cli.ts';
+import { scratch } from '../support/scratch.ts';
+
+const numRuns = Number(process.env.PROPERTY_RUNS ?? 4);
+const seed = Number(process.env.PROPERTY_SEED ?? 1);
+
+const AXIOS = "import axios from 'axios';\n";
+const REDIS = "import Redis from 'ioredis';\nconst redis = new Redis({ commandTimeout: 500 });\n";
+const pay = (limit: number): string => `${AXIOS}import { options } from './options';
+export const limit = ${limit};
+export const pay = (body) => axios.post('https://bank.acme.dev/payouts', body, options);`;
+const locked = (work: string): string => `${REDIS}import { free } from './free';
+import { pay } from './pay';
+export async function run(id) {
+  if (!(await redis.set('lock:' + id, '1', 'PX', 5000, 'NX'))) return;
+  try { ${work} } finally { await free(id); }
+}`;
+
+/** The texts of each file. The repository starts with the first, in which pay.ts and options.ts import each other. */
+const VERSIONS: Readonly<Record<string, readonly string[]>> = {
+  'src/pay.ts': [pay(0), pay(900), `'use client';\n${pay(0)}`, 'export const pay = (http) => http.get(process.env.BANK);'],
+  'src/options.ts': [
+    "import { limit } from './pay';\nexport const options = { timeout: limit };",
+    'export const options = {};',
+    'export const options = { timeout: 900 };',
+  ],
+  'src/main.ts': [
+    "import pRetry from 'p-retry';\nimport { pay } from './pay';\nexport const run = (body) => pRetry(() => pay(body), { retries: 3 });",
+    `${AXIOS}import './pay';\naxios.defaults.timeout = 3000;`,
+    `${AXIOS}import { pay } from './pay';\npay(axios);`,
+    locked("await redis.set('total:' + id, await pay(id));"),
+  ],
+  'src/free.ts': [`${REDIS}export const free = (id) => redis.del('lock:' + id);`, "export { run as free } from './main';"],
+};
+
+/** Switches to a file, types some texts, and then saves it, renames it or leaves it unsaved. */
+const visits = fc.constantFrom(...Object.entries(VERSIONS)).chain(([name, versions]) =>
+  fc.record({
+    name: fc.constant(name),
+    texts: fc.array(
+      fc.tuple(fc.constantFrom('', '\n', '// edited\n\n'), fc.constantFrom(...versions)).map((parts) => parts.join('')),
+      { minLength: 1, maxLength: 3 },
+    ),
+    end: fc.constantFrom('save', 'save', 'save and type', 'save and type', 'rename', 'leave'),
+  }),
+);
+
+/** An editor that compares each lint with that of a new workspace. */
+class Session {
+  readonly saved: Map<string, string> = new Map(Object.entries(VERSIONS).map(([file, [text = '']]) => [file, text]));
+  readonly root: string = this.#copy();
+  readonly #config: 'editor' | 'project';
+
+  constructor(config: 'editor' | 'project') {
+    this.#config = config;
+  }
+
+  lint(file: string, text: string): readonly Linter.LintMessage[] {
+    const lintIn = (cwd: string) =>
+      new Linter({ cwd }).verify(text, [plugin.configs.parser, plugin.configs[this.#config]], path.join(cwd, file));
+    const messages = lintIn(this.root);
+    expect(messages).toEqual(lintIn(this.#copy()));
+    return messages;
+  }
+
+  /** Returns the rules that marked the file. */
+  async compareWithCheck(file: string, typed = ''): Promise<readonly string[]> {
+    const messages = this.lint(file, (this.saved.get(file) ?? '') + typed);
+    const { findings, hotspots = [] } = await checkJson(this.root, '--no-cache', '--show', 'hotspots');
+    const asked = this.#config === 'editor' ? hotspots.filter(({ rule }) => HEADLINE_RULES.includes(rule)) : [];
+    const expected = [...findings, ...asked.map(({ location }) => ({ rule: 'hotspots', location }))]
+      .filter(({ location }) => location.path === file)
+      .map(({ rule, location: { start } }) => `${start.line}:${start.column} fallacies/${rule}`);
+    expect(messages.map(({ line, column, ruleId }) => `${line}:${column} ${String(ruleId)}`).sort()).toEqual(expected.sort());
+    return messages.map(({ ruleId }) => String(ruleId));
+  }
+
+  rename(file: string): string {
+    const to = file.endsWith('.ts') ? `${file}x` : file.slice(0, -1);
+    renameSync(path.join(this.root, file), path.join(this.root, to));
+    this.saved.set(to, this.saved.get(file) ?? '').delete(file);
+    return to;
+  }
+
+  #copy(): string {
+    return scratch({ '.git/': '', 'package.json': '{"dependencies":{"express":"5","axios":"1"}}', ...Object.fromEntries(this.saved) });
+  }
+}
+
+it.each(['editor', 'project'] as const)(
+  'under configs.%s each lint equals that of a new workspace, and after a save equals check',
+  async (config) => {
+    const rules: string[] = [];
+    const property = fc.asyncProperty(fc.array(visits, { minLength: 6, maxLength: 8 }), async (sequence) => {
+      const session = new Session(config);
+      for (const { name, texts, end } of sequence) {
+        const file = session.saved.has(name) ? name : `${name}x`;
+        rules.push(...(await session.compareWithCheck(file)));
+        for (const text of texts) session.lint(file, text);
+        if (end === 'rename') await session.compareWithCheck(session.rename(file));
+        if (!end.startsWith('save')) continue;
+        session.saved.set(file, texts.at(-1) ?? '');
+        write(session.root, file, texts.at(-1) ?? '');
+        if (end === 'save and type') rules.push(...(await session.compareWithCheck(file, '\n')));
+      }
+    });
+    await fc.assert(property, { numRuns, seed: config === 'editor' ? seed : -seed, endOnFailure: true });
+    expect(new Set(rules).size).toBeGreaterThan(2);
+  },
+  120_000 + numRuns * 10_000,
+);
