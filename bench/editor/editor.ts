@@ -6,27 +6,43 @@ import { scratch } from '../speed/scratch.ts';
 import { check } from '../speed/contestants.ts';
 import { measure } from '../speed/measure.ts';
 import { spread } from '../speed/spread.ts';
+import { compareTyping } from './compare-typing.ts';
 import { editFiles, type EditCosts, type EditPlan } from './edit-files.ts';
 import { chooseFiles, LIBRARY, startWithPlugin } from './setup.ts';
 
-const USAGE = `npm run bench -- editor DIR    compares a save in the ESLint language server with a cold check
-  --rounds N   save each file N times under configs.project, to compare the heap (default: 1)`;
+const USAGE = `npm run bench -- editor DIR…    compares keystrokes and saves with the parser and typed typescript-eslint
+  --base CHECKOUT   also measure configs.editor of another built checkout
+  --edits N         read the heap over N more edits (default: 500)
+  --rounds N        instead, save 20 files N times in the ESLint language server, and compare with a cold check`;
 const CLI = path.resolve(import.meta.dirname, '../../dist/cli.js');
 const NOT_COPIED = new Set(['node_modules', '.git', 'fallacies-baseline.json']);
 
 export async function main(args: string[]): Promise<void> {
-  const {
-    values,
-    positionals: [directory],
-  } = parseArgs({ args, allowPositionals: true, options: { rounds: { type: 'string', default: '1' } } });
-  if (directory === undefined || !/^[1-9]\d*$/.test(values.rounds)) throw new Error(USAGE);
-  const root = path.join(scratch, 'copy');
+  const { values, positionals } = parseArgs({
+    args,
+    allowPositionals: true,
+    options: { base: { type: 'string' }, edits: { type: 'string', default: '500' }, rounds: { type: 'string' } },
+  });
+  if (positionals.length === 0 || !/^[1-9]\d*$/.test(values.rounds ?? '1') || !/^\d+$/.test(values.edits)) throw new Error(USAGE);
+  for (const [index, directory] of positionals.entries()) {
+    const root = path.join(scratch, `copy-${index}`);
+    copy(directory, root);
+    console.log(`\n${directory}`);
+    if (values.rounds === undefined) await compareTyping(root, values.base, Number(values.edits));
+    else await compareWithCheck(root, Number(values.rounds));
+  }
+}
+
+function copy(directory: string, root: string): void {
   cpSync(realpathSync(directory), root, { recursive: true, verbatimSymlinks: true, filter: (one) => !NOT_COPIED.has(path.basename(one)) });
   mkdirSync(path.join(root, '.git'));
+}
+
+async function compareWithCheck(root: string, rounds: number): Promise<void> {
   const plan = await chooseFiles(root);
   const { cpuSeconds: cold } = await measure(check('check', 'fallacies check', root, scratch), root, scratch);
   console.log(`CPU seconds; a cold check takes ${cold.toFixed(2)}`);
-  print('configs.project', await edit('project', { ...plan, rounds: Number(values.rounds) }), cold);
+  print('configs.project', await edit('project', { ...plan, rounds }), cold);
   execFileSync(process.execPath, [CLI, 'baseline'], { cwd: root, stdio: 'pipe' });
   for (const config of ['project', 'recommended'] as const) print(`configs.${config} with a baseline`, await edit(config, plan), cold);
 }

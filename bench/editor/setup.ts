@@ -9,14 +9,22 @@ import { MODULES, startLanguageServer, type LanguageServer } from './language-se
 const FILES = 20;
 export const LIBRARY = new URL('../../dist/index.js', import.meta.url).href;
 
-/** Server files at even steps through the sorted list. */
-export async function chooseFiles(root: string): Promise<EditPlan> {
+/** Classifies the files once. The lists are sorted. */
+export async function filesByContext(root: string): Promise<(context: 'server' | 'browser') => readonly string[]> {
   const { analyse } = (await import(LIBRARY)) as typeof Library;
   const { files } = await analyse({ root, paths: ['package.json'] });
-  const ofContext = (wanted: string): string[] => files.filter(({ context }) => context === wanted).map((file) => file.path);
-  const all = ofContext('server');
-  const serverFiles = Array.from({ length: FILES }, (_, index) => all[Math.floor(((index + 0.5) * all.length) / FILES)] ?? []).flat();
-  return { root, browserFile: ofContext('browser')[0], serverFiles: [...new Set(serverFiles)], rounds: 1 };
+  return (wanted) => files.filter(({ context }) => context === wanted).map((file) => file.path);
+}
+
+/** At most `count` files, at even steps through the list. */
+export function evenlySpaced(all: readonly string[], count: number): readonly string[] {
+  return [...new Set(Array.from({ length: count }, (_, index) => all[Math.floor(((index + 0.5) * all.length) / count)] ?? []).flat())];
+}
+
+/** Server files at even steps through the sorted list. */
+export async function chooseFiles(root: string): Promise<EditPlan> {
+  const ofContext = await filesByContext(root);
+  return { root, browserFile: ofContext('browser')[0], serverFiles: evenlySpaced(ofContext('server'), FILES), rounds: 1 };
 }
 
 /** The server starts with an empty cache. `plugin` is a module URL. */

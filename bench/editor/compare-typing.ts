@@ -1,0 +1,70 @@
+/** Types and saves in the same files under the bare parser, typed typescript-eslint and our configs, and compares their CPU time. */
+import { execFileSync } from 'node:child_process';
+import { mkdtempSync, readFileSync } from 'node:fs';
+import path from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { scratch } from '../speed/scratch.ts';
+import { spread } from '../speed/spread.ts';
+import { evenlySpaced, filesByContext, LIBRARY } from './setup.ts';
+
+interface Session {
+  readonly config: 'parser' | 'typed' | 'editor' | 'project';
+  /** The module URL of the plugin that has the config. */
+  readonly plugin?: string;
+  /** Further edits of the first file, with a save and a reading of the heap for each hundred. */
+  readonly edits?: number;
+}
+
+/** CPU milliseconds, and megabytes for `heaps`. A save is timed by the keystroke after it. */
+type Costs = Readonly<Record<'opens' | 'keystrokes' | 'saves' | 'heaps', readonly number[]>>;
+
+const FILES = 5;
+const MIN_LINES = 150;
+const SESSION = path.join(import.meta.dirname, 'typing-session.mjs');
+
+/** Edits files in `root`. `base` is another built checkout. */
+export async function compareTyping(root: string, base: string | undefined, edits: number): Promise<void> {
+  const files = evenlySpaced(
+    (await filesByContext(root))('server').filter((file) => isWorthTyping(path.join(root, file))),
+    FILES,
+  );
+  if (files.length === 0) throw new Error(`no TypeScript server file has ${MIN_LINES} lines and an await`);
+  console.log(files.join('\n'));
+  const run = (session: Session): Costs => runSession(root, files, session);
+  const parser = run({ config: 'parser' });
+  const costs = {
+    parser,
+    'typed typescript-eslint': run({ config: 'typed' }),
+    project: run({ config: 'project', plugin: LIBRARY }),
+    editor: run({ config: 'editor', plugin: LIBRARY, edits }),
+    ...(base !== undefined && {
+      'editor of --base': run({ config: 'editor', plugin: pathToFileURL(path.resolve(base, 'dist/index.js')).href }),
+    }),
+  };
+  console.log('CPU milliseconds; a keystroke and a save are medians');
+  console.table(Object.fromEntries(Object.entries(costs).map(([name, one]) => [name, rowOf(one, parser)])));
+  const { heaps } = costs.editor;
+  if (heaps.length > 0) console.log(`live heap under editor after each 100 edits: ${heaps.map(Math.round).join(', ')} MB`);
+}
+
+function isWorthTyping(file: string): boolean {
+  const text = readFileSync(file, 'utf8');
+  return /\.[cm]?ts$/.test(file) && text.includes('await ') && text.split('\n').length >= MIN_LINES;
+}
+
+function runSession(root: string, files: readonly string[], session: Session): Costs {
+  const env = { ...process.env, FALLACIES_CACHE_LOCATION: mkdtempSync(path.join(scratch, 'cache-')) };
+  const args = ['--expose-gc', SESSION, JSON.stringify({ root, files, ...session })];
+  return JSON.parse(execFileSync(process.execPath, args, { env, encoding: 'utf8' })) as Costs;
+}
+
+function rowOf({ opens, keystrokes, saves }: Costs, parser: Costs): Record<string, number> {
+  const { median } = spread(keystrokes);
+  return {
+    'open all': Math.round(opens.reduce((sum, one) => sum + one, 0)),
+    keystroke: Math.round(median),
+    '× parser': Number((median / spread(parser.keystrokes).median).toFixed(1)),
+    save: Math.round(spread(saves).median),
+    'slowest save': Math.round(spread(saves).max),
+  };
+}
