@@ -56,7 +56,7 @@ const visits = fc.constantFrom(...Object.entries(VERSIONS)).chain(([name, versio
 
 /** An editor that compares each lint with that of a new workspace. */
 class Session {
-  readonly saved: Map<string, string> = new Map(Object.entries(VERSIONS).map(([file, [text = '']]) => [file, text]));
+  readonly saved = new Map<string, string>(Object.entries(VERSIONS).map(([file, [text = '']]) => [file, text]));
   readonly root: string = this.#copy();
   readonly #config: 'editor' | 'project';
 
