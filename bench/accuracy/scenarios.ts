@@ -18,8 +18,8 @@ export interface Site extends Lines {
   readonly rule: string;
   /** Other places of the same site. */
   readonly also?: readonly Lines[];
-  /** Absent for a bug. */
-  readonly verdict?: 'ok';
+  /** A site without one is a bug. */
+  readonly verdict?: 'ok' | 'bug';
   /** Only for the site of a trial: whether the first run on it gave a finding. */
   readonly foundFirst?: boolean;
 }
@@ -66,8 +66,8 @@ function meets(finding: Finding, site: Site): boolean {
 
 function tally(sites: readonly Site[], isFound: (site: Site) => boolean): string {
   const share = (verdict: Site['verdict']): string => {
-    const all = sites.filter((site) => site.verdict === verdict);
+    const all = sites.filter((site) => (site.verdict ?? 'bug') === verdict);
     return `${String(all.filter(isFound).length)} of ${String(all.length)}`;
   };
-  return `${share(undefined)} bugs and ${share('ok')} correct sites are findings`;
+  return `${share('bug')} bugs and ${share('ok')} correct sites are findings`;
 }

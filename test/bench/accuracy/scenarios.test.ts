@@ -12,7 +12,7 @@ it('keeps first scores apart from fitted sites, and names what it could not scor
   });
   const site = { repo: 'a/shop', parent: 'abc', path: 'src/app.ts', line: 1, rule: 'require-idempotency-key' };
   const sites = [
-    site,
+    { ...site, verdict: 'bug' as const },
     { ...site, verdict: 'ok' as const },
     { ...site, also: [{ path: site.path, line: 3 }], foundFirst: false },
     { ...site, repo: 'a/absent', foundFirst: true },
