@@ -20,7 +20,7 @@ export default {
   },
   kinds: {
     // Without a provider it encodes and signs, and asks nobody.
-    Web3: { construct: [{ is: 'value', returns: 'web3', when: { arguments: 0 } }, { is: 'client', returns: 'web3', adopts: { argument: 0 }, deadline: 'provider' }] },
+    Web3: { construct: [{ is: 'value', returns: 'web3', when: { arguments: 0 } }, { is: 'client', returns: 'web3', adopts: { argument: 0 }, options: [], deadline: 'provider' }] },
     HttpProvider: { construct: { is: 'client', returns: 'provider', options: [1], deadline: 'provider' } },
     provider: { members: { request: { ...call, effect: 'unknown' } } },
     web3: { members: { eth: { kind: 'eth' } } },

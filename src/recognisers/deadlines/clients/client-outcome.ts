@@ -41,9 +41,13 @@ export function clientOutcome(program: Program, client: Client, { ignoresCallers
   return underlyingFetchOutcome(program, library, facts, creation);
 }
 
-/** Whether the client wraps an agent, as `new RetryAgent(agent)` does. Its timeout options are then those of the inner agent. */
+/** Whether the client wraps another, as `new RetryAgent(agent)` and DynamoDB's document client do. Its timeouts are then the inner one's. */
 function wrapsAgent({ operation }: Client): boolean {
-  return operation.is === 'client' && operation.deadline === undefined && operation.adopts?.argument !== undefined;
+  return (
+    operation.is === 'client' &&
+    (operation.deadline === undefined || operation.options === undefined) &&
+    operation.adopts?.argument !== undefined
+  );
 }
 
 /** `{ fetch: nodeFetch }` bypasses the global dispatcher. */
