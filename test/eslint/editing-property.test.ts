@@ -1,4 +1,5 @@
 // @module-tag slow
+import { execFileSync } from 'node:child_process';
 import { renameSync } from 'node:fs';
 import path from 'node:path';
 import { Linter } from 'eslint';
@@ -54,10 +55,30 @@ const visits = fc.constantFrom(...Object.entries(VERSIONS)).chain(([name, versio
   }),
 );
 
-/** An editor that compares each lint with that of a new workspace. */
+interface Lint {
+  /** A copy of the repository at that moment. */
+  readonly cwd: string;
+  readonly file: string;
+  readonly text: string;
+  readonly messages: readonly Linter.LintMessage[];
+}
+
+/** Repeats the lints in a new process. Each has its own copy, so none can reuse a workspace. */
+function inNewProcess(config: string, lints: readonly Lint[]): unknown {
+  const script = `import { readFileSync } from 'node:fs'; import path from 'node:path'; import { Linter } from 'eslint';
+    import plugin from '${new URL('../../src/eslint/index.ts', import.meta.url).href}';
+    const configs = [plugin.configs.parser, plugin.configs.${config}];
+    const lint = ({ cwd, file, text }) => new Linter({ cwd }).verify(text, configs, path.join(cwd, file));
+    console.log(JSON.stringify(JSON.parse(readFileSync(0, 'utf8')).map(lint)));`;
+  const args = ['--import', new URL('../support/register-hooks.mjs', import.meta.url).href, '--input-type=module', '-e', script];
+  return JSON.parse(execFileSync(process.execPath, args, { input: JSON.stringify(lints), encoding: 'utf8', maxBuffer: Infinity }));
+}
+
+/** An editor that records its lints. */
 class Session {
   readonly saved = new Map<string, string>(Object.entries(VERSIONS).map(([file, [text = '']]) => [file, text]));
   readonly root: string = this.#copy();
+  readonly lints: Lint[] = [];
   readonly #config: 'editor' | 'project';
 
   constructor(config: 'editor' | 'project') {
@@ -65,10 +86,9 @@ class Session {
   }
 
   lint(file: string, text: string): readonly Linter.LintMessage[] {
-    const lintIn = (cwd: string) =>
-      new Linter({ cwd }).verify(text, [plugin.configs.parser, plugin.configs[this.#config]], path.join(cwd, file));
-    const messages = lintIn(this.root);
-    expect(messages).toEqual(lintIn(this.#copy()));
+    const configs = [plugin.configs.parser, plugin.configs[this.#config]];
+    const messages = new Linter({ cwd: this.root }).verify(text, configs, path.join(this.root, file));
+    this.lints.push({ cwd: this.#copy(), file, text, messages });
     return messages;
   }
 
@@ -97,9 +117,10 @@ class Session {
 }
 
 it.each(['editor', 'project'] as const)(
-  'under configs.%s each lint equals that of a new workspace, and after a save equals check',
+  'under configs.%s each lint equals that of a new process, and after a save equals check',
   async (config) => {
     const rules: string[] = [];
+    const lints: Lint[] = [];
     const property = fc.asyncProperty(fc.array(visits, { minLength: 6, maxLength: 8 }), async (sequence) => {
       const session = new Session(config);
       for (const { name, texts, end } of sequence) {
@@ -112,8 +133,10 @@ it.each(['editor', 'project'] as const)(
         write(session.root, file, texts.at(-1) ?? '');
         if (end === 'save and type') rules.push(...(await session.compareWithCheck(file, '\n')));
       }
+      lints.push(...session.lints);
     });
     await fc.assert(property, { numRuns, seed: config === 'editor' ? seed : -seed, endOnFailure: true });
+    expect(lints.map(({ messages }) => messages)).toEqual(inNewProcess(config, lints));
     expect(new Set(rules).size).toBeGreaterThan(2);
   },
   120_000 + numRuns * 10_000,
