@@ -79,7 +79,7 @@ describe('a hotspot', () => {
     return hotspots.filter((one) => one.rule === rule).map(({ question }) => question);
   };
 
-  it('asks about a webhook whose only guard is a find-or-create', async () => {
+  it('gives way to a finding for a credit whose only guard is a find-or-create', async () => {
     const code = `${ENROL}
     express().post('/paid', async (req, res) => {
       const event = stripe.webhooks.constructEvent(req.body, req.get('stripe-signature'), process.env.SECRET);
@@ -87,7 +87,8 @@ describe('a hotspot', () => {
       await db.query('UPDATE funds SET balance = balance + $1 WHERE id = 1', [event.data.object.amount]);
       res.end();
     }).listen(80);`;
-    expect(await questionsOf(code, 'require-idempotency-key')).toEqual([expect.stringContaining('db.query')]);
+    const { findings, hotspots } = await analyse({ root: service(code), rules: ['require-idempotency-key'], hotspots: true });
+    expect([findings.map(({ messageId }) => messageId), hotspots]).toEqual([['movesValue'], []]);
   });
 
   it('asks about a stream that is reopened at once', async () => {

@@ -19,12 +19,13 @@ function consumerOf(topic: string, work: string): string {
   return `void (async () => { const one = consumer(); await one.subscribe({ topic: '${topic}' }); await one.run({ eachMessage: async ({ message }) => { if (!(await ready(message))) return; ${work} } }); })();`;
 }
 
+/** The unread condition keeps the rule from deciding. */
 const CLAIM = `setInterval(async () => {
   const { rows } = await pool.query("SELECT id FROM jobs WHERE status = 'pending' LIMIT 5 FOR UPDATE SKIP LOCKED");
   for (const { id } of rows) {
     await pool.query("UPDATE jobs SET status = 'processing', started_at = now() WHERE id = $1 AND status = 'pending'", [id]);
     await ready(id);
-    await pool.query("UPDATE jobs SET status = 'done' WHERE id = $1", [id]);
+    await pool.query("UPDATE jobs SET status = 'done' WHERE id = $1 AND " + process.env.FILTER, [id]);
   }
 }, 5000);
 setInterval(() => pool.query("UPDATE jobs SET status = 'pending' WHERE status = 'processing' AND started_at < now() - interval '5 minutes'"), 60000);`;

@@ -22,6 +22,9 @@ const COLUMNS_BEFORE = /\[([\w\s,'"]+)\], \{ ?$/;
 /** `{ owner: String, reference: { type: String, ` before the keyword. */
 const FIELD_BEFORE = /\b(?!index)(\w+)['"]?: ?\{[^{}]*$/;
 
+/** `{ owner: text(), reference: text('ref').` before the keyword. It captures both names. */
+const COLUMN_BEFORE = /\b(\w+: \w+\([^()]*\))(?:\.\w+\(\))*\.$/;
+
 export interface TablesInCode {
   readonly defined: readonly string[];
   readonly keys: readonly UniqueKey[];
@@ -58,7 +61,7 @@ function keysAt(lines: readonly string[], index: number): readonly Omit<UniqueKe
     const before = pieces[at]?.slice(-200) ?? '';
     const listed = wordsIn([(COLUMNS_AFTER.exec(after) ?? COLUMNS_BEFORE.exec(before))?.[1] ?? '']);
     if (listed.length > 1) return { columns: listed.map(schemaName), isPrimary };
-    const field = FIELD_BEFORE.exec(before)?.[1];
+    const field = (FIELD_BEFORE.exec(before) ?? COLUMN_BEFORE.exec(before))?.[1];
     return { columns: wordsIn(field === undefined ? declarationAt(lines, index) : [field]).map(schemaName), isPrimary, isLoose: true };
   });
 }

@@ -15,7 +15,7 @@ import { modelClassOf, schemaOf } from '../statements/models.ts';
 import { tableNameOf } from '../statements/selectors.ts';
 import type { StatementColumn } from '../statements/statement.ts';
 import { declaresNoneUnique, expectsDuplicates, skipsDuplicates } from '../statements/unique.ts';
-import { insertedColumns } from './row-key.ts';
+import { insertedColumns, namedKeyColumns } from './row-key.ts';
 
 export const isRejectedAsDuplicate = defineQuery((program: Program, insert: SideEffect): Certainty => {
   const { ref, callee, statement } = insert;
@@ -38,7 +38,7 @@ export const isRejectedAsDuplicate = defineQuery((program: Program, insert: Side
     )
       ? 'maybe'
       : 'yes';
-  if (!isComplete && insert.guard === 'unique-key') return 'yes';
+  if ((!isComplete || columns.length === 0) && insert.guard === 'unique-key') return 'yes';
   if (kept.some((name) => SURROGATE_KEY.test(name))) return 'yes';
   if (!isComplete) return columns.length === 0 || kept.some(mayIdentifyEvent) ? 'maybe' : 'no';
   if (expectsDuplicates(ref) || skipsDuplicates(program, ref, statement)) return 'maybe';
@@ -54,7 +54,8 @@ export const mayIdentifyEvent = (column: string): boolean => EXTERNAL_ID_COLUMN.
 /** Like `insertedColumns`, and also for `new Payment({ … }).save()` and `payments.save(payments.create({ … }))`. */
 export function columnsOfNewRow(program: Program, insert: SideEffect): readonly StatementColumn[] {
   const { ref, callee, assignments } = insert;
-  if (callee.name !== 'save') return insertedColumns(program, insert);
+  // An upsert also inserts the fields of its filter.
+  if (callee.name !== 'save') return [...insertedColumns(program, insert), ...namedKeyColumns(program, insert)];
   const receiver = receiverOf(ref.unit, ref.call);
   const entities = [...argumentsAt(ref), ...(receiver === undefined ? [] : [{ ...ref, id: receiver }])].map((one) => passedValue(one));
   const fields = entities.flatMap((entity) => {

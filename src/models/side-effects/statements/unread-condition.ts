@@ -14,7 +14,7 @@ import { callName, callOf, receiverOf, wordOf } from '../../../link/values/words
 import { argumentFactsOf, argumentsAfterEntity } from './arguments.ts';
 import { argumentsAt, passedValue } from './callback-uses.ts';
 import type { Access } from './operation.ts';
-import { conditionIn, updateAt } from './statement.ts';
+import { comparedIn, conditionIn, updateAt } from './statement.ts';
 
 /** True for an unresolved SQL fragment where a condition stands, an unresolved spread or filter object, and a helper in `and(…)`. */
 export function hasUnreadCondition(program: Program, access: Access): boolean {
@@ -77,6 +77,10 @@ function isUnreadFilter(program: Program, filter: Ref): boolean {
 
 function partsOf(program: Program, ref: Ref): Parts {
   const { unit } = ref;
+  const written = unit.facts.values[ref.id];
+  // JavaScript reduces `eq(…) && eq(…)` to one of the two.
+  if (written?.kind === 'choice' && written.operator !== '?:' && comparedIn(ref, ref.id).length > 0)
+    return written.options.map((id) => ({ ...ref, id }));
   const call = callOf(unit, ref.id);
   if (call !== undefined && projectCallees(program, { ...ref, call }).length === 0) {
     if (call.arguments.some(({ spread }) => spread)) return [undefined];
