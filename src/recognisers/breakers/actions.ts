@@ -1,10 +1,6 @@
 /** Whether the failures of a breaker's action reach the breaker. */
-import { factsOf, functionOf } from '../../link/callgraph/callers.ts';
 import { forwardSlice } from '../../link/dataflow/index.ts';
 import { hasCallback } from '../../link/ir/calls.ts';
-import { enclosing } from '../../link/ir/enclosing.ts';
-import { exitsOf } from '../../link/ir/exits.ts';
-import { nodesIn } from '../../link/ir/nodes.ts';
 import type { BreakerUse } from '../../link/program-facts.ts';
 import { undecided } from '../../models/api-calls.ts';
 import { outgoingOfFunction, type Outgoing } from '../../models/outgoing.ts';
@@ -13,7 +9,7 @@ import { argument } from '../../link/values/arguments.ts';
 import { calleeFrom, type Callee } from '../../link/values/callee.ts';
 import type { Program } from '../../link/values/program.ts';
 import { boundAround, isRemote } from '../deadlines/index.ts';
-import { isLog } from '../errors/index.ts';
+import { ANY_ERROR, followFailure, type FailureFlow } from '../errors/index.ts';
 import { remoteTime } from '../latency/index.ts';
 import { contextsOf, firesOf, forwardingCalls } from './contexts.ts';
 
@@ -48,7 +44,9 @@ export function actionOutcome(program: Program, breaker: Breaker): Outcome {
     const callee = calleeFrom(program, { ...ref, call: { ...ref.call, construct: false } }, action);
     if (callee.is !== 'function') return [{ state: libraryActionState(callee, hasTimeout) }];
     const calls = remoteCallsOf(program, callee.fn);
-    return calls.length > 0 ? [{ state: stateOfCalls(program, calls, hasTimeout) }] : [worstOf(firedOutcomes(program, breaker, callee.fn))];
+    return calls.length > 0
+      ? [{ state: stateOfCalls(program, callee.fn, calls, hasTimeout) }]
+      : [worstOf(firedOutcomes(program, breaker, callee.fn))];
   });
   return worstOf(outcomes);
 }
@@ -85,16 +83,16 @@ function firedOutcomes(program: Program, { ref, hasTimeout, firedBy }: Breaker, 
       .flatMap((fire) => contextsOf(program, fire, parameter.index))
       .map(({ ref: fire, caller = fire }) => {
         const calls = callsBehind(program, hop, argument(program, fire, parameter.index) ?? absent);
-        return { state: stateOfCalls(program, calls, hasTimeout), caller };
+        return { state: stateOfCalls(program, action, calls, hasTimeout), caller };
       });
   });
 }
 
-function stateOfCalls(program: Program, calls: readonly Outgoing[], hasTimeout: boolean): State {
+function stateOfCalls(program: Program, action: FunctionValue, calls: readonly Outgoing[], hasTimeout: boolean): State {
   if (calls.length === 0) return NOT_FOUND;
-  if (calls.every(({ hops, ref }) => swallowsFailure(program, [...hops, ref]))) return 'swallowed';
-  if (calls.every(({ hops, ref }) => finalCatch([...hops, ref]) !== undefined))
-    return undecided('the action catches its failures, and may not throw again');
+  const flows = calls.map(({ hops, ref }) => followFailure(program, [...hops, ref], action.function, ANY_ERROR));
+  if (flows.every(({ handlers, rejects }) => handlers.length > 0 && !rejects))
+    return flows.every(isOnlyLogged) ? 'swallowed' : undecided('the action catches its failures, and may not throw again');
   if (calls.every(isDetached)) return undecided('the action does not wait for its remote calls');
   const counting = calls.every((call) => resolvesOnErrorStatus(program, call)) ? 'statusIgnored' : 'counting';
   if (hasTimeout) return counting;
@@ -105,23 +103,9 @@ function stateOfCalls(program: Program, calls: readonly Outgoing[], hasTimeout: 
   return ends.includes('unknown') ? undecided('the timeout behind the breaker could not be resolved') : counting;
 }
 
-/** Whether the failure ends in a catch clause that only logs. */
-function swallowsFailure(program: Program, path: readonly CallRef[]): boolean {
-  return finalCatch(path)?.every(({ unit, call }) => isLog(program, unit, call)) === true;
-}
-
-/** The calls in the outermost catch clause on the path. Undefined if there is none, or if it or code further out throws. */
-function finalCatch(path: readonly CallRef[]): readonly CallRef[] | undefined {
-  for (const ref of path) {
-    const { unit, call } = ref;
-    const region = enclosing(unit, call).find((one) => one.region.kind === 'try' && one.region.block === one.block)?.region;
-    const guarded = region?.kind === 'try' ? region : undefined;
-    const throws = exitsOf(factsOf(functionOf(ref))?.body ?? [], ['throw']);
-    if (throws.length > exitsOf(guarded?.block ?? [], ['throw']).length) return undefined;
-    if (guarded?.catch === undefined || call.used !== 'awaited') continue;
-    return nodesIn(guarded.catch.body).flatMap((node) => (node.kind === 'call' ? { unit, call: node } : []));
-  }
-  return undefined;
+/** Any other call in a handler may throw, or report the failure to the breaker. */
+function isOnlyLogged({ isComplete, steps }: FailureFlow): boolean {
+  return isComplete && steps.every(({ node, handlerBody, isFollowed }) => node.kind !== 'call' || handlerBody === undefined || isFollowed);
 }
 
 /** `() => fetch(url)`: every function on the path returns the response as it is. */

@@ -10,6 +10,7 @@ import { pathOf } from '../../models/side-effects/idempotency/effect-order.ts';
 import {
   commentGivesReason,
   errorTests,
+  followFailureLocally,
   guardsAuxiliaryCalls,
   isBookkeeping,
   isCleanup,
@@ -49,6 +50,7 @@ export function continuedFailuresIn(program: Program, unit: FileUnit, code: Serv
     const errors = handler.error === undefined ? [] : [handler.error];
     const does = continuationOf(program, { unit, block: codeOnFailure(handler), success: handler.success, errors });
     if (does === undefined || !code.serves(fn) || isInLoopUntilSuccess(handler) || isCleanup(program, handler)) return [];
+    if (isAnsweredLater(program, handler)) return [];
     const host = code.hostOf(fn);
     const failing = new Set(calls.map(({ ref }) => ref.call));
     const steps = host
@@ -67,6 +69,17 @@ export function continuedFailuresIn(program: Program, unit: FileUnit, code: Serv
     return [{ ...does, host, span, steps, isDeliberate, returnsOutcome: returnsOutcome(program, handler) }];
   });
   return [...caught, ...code.hostsIn(unit).flatMap((host) => testedErrors(program, host))].flatMap((one) => rowOf(program, one) ?? []);
+}
+
+/** After the handler, `if (id == null) return res.status(502).end();` tests what the `try` block assigns. A `throw` there counts too. */
+function isAnsweredLater(program: Program, { unit, guardedCalls, success, isCallback }: Handler): boolean {
+  if (!isCallback && success.some(alwaysLeaves)) return false;
+  const call = isCallback ? guardedCalls[0] : guardedCalls.findLast(({ used }) => used === 'awaited');
+  if (call === undefined) return false;
+  const { steps, rethrows } = followFailureLocally(program, { unit, call });
+  const later = [...steps, ...rethrows].filter((step) => step.isReaction && step.isCertain && step.handlerBody === undefined);
+  const kinds = new Set(later.map(({ node }) => node.kind));
+  return kinds.has('throw') || (kinds.has('call') && kinds.has('return'));
 }
 
 /** Every success gives `true`. From `isMember(id)` or a look-up, that is an answer and not an outcome. */

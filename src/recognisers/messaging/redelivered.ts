@@ -1,6 +1,6 @@
 /** Consumers whose message comes again when they fail, though no option asks for it. */
 import type { LibraryFacts } from '../../catalog/schema.ts';
-import type { Block, CallEvent, Node, Span } from '../../extract/file-facts.ts';
+import type { CallEvent, Span } from '../../extract/file-facts.ts';
 import { locate, type FileUnit } from '../../link/ir/unit.ts';
 import type { RetryConstruct } from '../../link/program-facts.ts';
 import { sitesAt } from '../../link/query/truncation.ts';
@@ -73,11 +73,7 @@ function consumer(program: Program, unit: FileUnit, worker: Consumer): readonly 
   // A wrapper gives a function too, and may catch, or look the message up.
   if (handlerArguments(program, registration, callee.operation).length > 1) return [];
   const explicit = givingBack(program, callee.library);
-  const onThrow: RedeliveryTriggers = {
-    uncaught: true,
-    catchRedelivers: (file, body) => [explicit, REDELIVERY_ON_THROW].some((one) => one.catchRedelivers(file, body)),
-  };
-  const triggers = site.ackMode === 'on-return' ? onThrow : explicit;
+  const triggers = site.ackMode === 'on-return' ? { ...explicit, uncaught: true } : explicit;
   const { start, end } = site.location;
   return described(program, { unit, span: [start.offset, end.offset], what: site.callee }, handler, triggers);
 }
@@ -122,11 +118,10 @@ function redelivery({ unit, span, what }: Site, runs: RetryConstruct['runs'], re
 function givingBack(program: Program, { kinds }: LibraryFacts): RedeliveryTriggers {
   const members = Object.values(kinds).flatMap((kind) => Object.entries(kind.members ?? {}));
   const names = members.flatMap(([name, member]) => ('is' in member && member.is === 'ack' && member.settles === 'again' ? [name] : []));
-  const isGivenBack = (unit: FileUnit, node: Node) =>
-    node.kind === 'call' && names.includes(calledName(unit, node) ?? '') && requeues(program, unit, node);
-  return names.length === 0
-    ? REDELIVERY_ON_THROW
-    : { uncaught: false, catchRedelivers: (unit: FileUnit, body: Block) => body.some((node) => isGivenBack(unit, node)) };
+  return {
+    uncaught: names.length === 0,
+    givesBack: ({ unit, call }) => names.includes(calledName(unit, call) ?? '') && requeues(program, unit, call),
+  };
 }
 
 /** `nack(message, all, requeue)`, `reject(message, requeue)`: unless it is told otherwise. */

@@ -29,3 +29,4 @@ export { removingOptionOfWorker } from './options/removed-jobs.ts';
 export { defaultJobPolicy, jobPolicies, type JobPolicy } from './options/job-policies.ts';
 export { isDetachedWithCatch, isFireAndForget } from './effects/failure-visibility.ts';
 export { resendingOf } from './resending.ts';
+export { neverFails } from './attempts/failure-propagation.ts';

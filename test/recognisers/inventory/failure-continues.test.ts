@@ -39,6 +39,14 @@ describe('failure-continues', () => {
       `const { error } = await supabase.from('orders').insert({ id }); if (error) console.error(error);`,
       'If writing `orders` fails, `run` only logs the error.',
     ],
+    [
+      `let row; try { row = ${save} } catch (error) { console.error(error); } if (!id) { res.status(400).end(); return; }`,
+      'If writing `order` fails, `run` only logs the error.',
+    ],
+    [
+      `let row; try { row = ${save} } catch (error) { console.error(error); } if (!row) return;`,
+      'If writing `order` fails, `run` only logs the error.',
+    ],
   ])('lists %s', async (body, text) => {
     expect(await rows(body)).toEqual([text]);
   });
@@ -47,6 +55,8 @@ describe('failure-continues', () => {
     `try { ${save} } catch (error) { console.error(error); throw error; }`,
     `try { ${save} } catch (error) { res.status(500).end(); }`,
     `try { ${save} } catch (error) { res.error(error); }`,
+    `let row; try { row = ${save} } catch (error) { console.error(error); } if (row == null) { res.status(502).end(); return; }`,
+    `let row; try { row = ${save} } catch (error) { console.error(error); } if (!row) throw new Error('unsaved');`,
     `try { ${save} } catch (error) { return { ok: false }; }`,
     `try { return ${load}; } catch (error) { return { cause: error }; }`,
     `try { ${save} } catch (error) { return { order: 'failed' }; }`,

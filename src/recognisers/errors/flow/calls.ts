@@ -112,7 +112,7 @@ function chained(visit: Visit, promise: Completion): Known {
 function runRejectionCallback(visit: Visit, position: number): Completion {
   const callback = visit.call.arguments[position]?.value;
   if (callback === undefined) return completionOf(REJECTED);
-  const completion = runCallback(visit, position, ERROR);
+  const completion = runCallback(visit, position, visit.walker.error);
   addHandler(visit, { callbackSpan: functionLiteral(visit.unit, callback)?.span, rethrows: completion.result === undefined });
   return completion;
 }
@@ -125,7 +125,7 @@ function runCallback(visit: Visit, position: number, value: Known): Completion {
   const { program, walker, unit, call } = visit;
   const id = call.arguments[position]?.value ?? -1;
   const inline = inlineCallbacks(visit).find((callback) => callback.value === id);
-  if (inline !== undefined) return walker.enter(inline, [value], value === ERROR || walker.mode.isReaction);
+  if (inline !== undefined) return walker.enter(inline, [value], value === walker.error || walker.mode.isReaction);
   const named = argument(program, { ...walker.scope, call }, position);
   const flow = named?.is === 'function' ? enterHelper(visit, named, [value]) : undefined;
   if (flow !== undefined) return flow;
@@ -141,7 +141,10 @@ function combined(visit: Visit, [given]: Arguments): Known | undefined {
   const { walker, unit, call } = visit;
   if (!isPromiseClass(unit.facts.values[receiverOf(unit, call) ?? -1])) return undefined;
   const method = methodName(unit, call);
-  if (method === 'reject') return REJECTED;
+  if (method === 'reject') {
+    walker.recordRethrow(call);
+    return REJECTED;
+  }
   if (method === 'resolve') return promiseOf(completionOf(walker.state.valueOf(call.arguments[0]?.value ?? -1)));
   if (given?.is !== 'list') return isPending(given) ? given : UNKNOWN;
   const { rejects, result } = completionOf(given.element);
@@ -234,9 +237,10 @@ function inlineCallbacks({ unit, call }: Visit): readonly FunctionFacts[] {
     .filter(({ span }) => contains(call.span, span));
 }
 
-function enterHelper({ program, walker, depth }: Visit, helper: FunctionValue, given: Arguments): FailureFlow | undefined {
+function enterHelper({ program, walker, call, depth }: Visit, helper: FunctionValue, given: Arguments): FailureFlow | undefined {
   const flow = depth < limits.errors.failureHelpers ? flowOfHelper(program, helper, given, depth + 1) : undefined;
   if (flow !== undefined) walker.include(flow);
+  if (flow?.rejects === true) walker.recordRethrow(call, { inHelper: flow.rethrows });
   return flow;
 }
 

@@ -7,7 +7,7 @@ import { argumentIds, callsWithin } from '../../../link/ir/calls.ts';
 import { methodName } from '../../../link/ir/chain.ts';
 import { isPromiseClass } from '../../../link/ir/promise.ts';
 import { usesIn } from '../../../link/ir/uses.ts';
-import { registersCallback } from '../../../models/calls/index.ts';
+import { reachOfCall, registersCallback } from '../../../models/calls/index.ts';
 import { limits } from '../../../link/query/limits.ts';
 import { defineQuery } from '../../../link/query/query.ts';
 import type { CallRef } from '../../../link/values/abstract.ts';
@@ -16,20 +16,31 @@ import { calleeOf, callees } from '../../../link/values/callee.ts';
 import type { Program } from '../../../link/values/program.ts';
 import { receiverOf } from '../../../link/values/words.ts';
 import { createWalker } from './calls.ts';
-import { completionOf, promiseOf, REJECTED, UNDEFINED, UNKNOWN, type Completion, type FailureFlow, type Known } from './model.ts';
+import {
+  ANY_ERROR,
+  completionOf,
+  ERROR,
+  promiseOf,
+  REJECTED,
+  UNDEFINED,
+  UNKNOWN,
+  type Completion,
+  type FailureFlow,
+  type Known,
+} from './model.ts';
 import type { FailureWalker } from './walker.ts';
 
 /**
  * What happens when the last call of the path rejects. Each call of the path leads to the next. The walk ends with `root`, a function
  * around the first call; by default the innermost one that is not a callback.
  */
-export function followFailure(program: Program, path: readonly CallRef[], root?: FunctionId): FailureFlow {
+export function followFailure(program: Program, path: readonly CallRef[], root?: FunctionId, error: Known = ERROR): FailureFlow {
   const flows: FailureFlow[] = [];
   let value = failureOf(program, path.at(-1));
   for (const [index, ref] of [...path.entries()].reverse()) {
     const caller = path[index - 1];
     const entered = caller && functionEnteredBy(program, caller, ref);
-    const flow = flowInFunction(program, ref, value, caller === undefined ? root : entered, 0);
+    const flow = flowInFunction(program, ref, { value, error }, caller === undefined ? root : entered, 0);
     flows.push(flow);
     value = caller !== undefined && entered === undefined ? resultOfHost(caller, flow) : promiseOf(flow);
   }
@@ -39,10 +50,24 @@ export function followFailure(program: Program, path: readonly CallRef[], root?:
     result,
     handlers: flows.flatMap(({ handlers }) => handlers),
     steps: flows.flatMap(({ steps }) => steps),
+    rethrows: flows.at(-1)?.rethrows ?? [],
     isLogged: flows.some(({ isLogged }) => isLogged),
     isAwaited: flows.every(({ isAwaited }) => isAwaited),
     isComplete: flows.every(({ isComplete }) => isComplete),
   };
+}
+
+/** The same within the call's own function. A synchronous call, or one whose result nothing awaits or handles, throws where it stands. */
+export function followFailureLocally(program: Program, { unit, call }: CallRef, error: Known = ERROR): FailureFlow {
+  const ref = { unit, call };
+  const flow = isSynchronous(program, ref) ? undefined : followFailure(program, [ref], call.function, error);
+  if (flow !== undefined && (flow.isAwaited || flow.handlers.length > 0)) return flow;
+  return flowInFunction(program, ref, { value: error, error }, call.function, 0);
+}
+
+function isSynchronous(program: Program, ref: CallRef): boolean {
+  const callee = ref.call.used === 'kept' ? calleeOf(program, ref) : undefined;
+  return callee?.is === 'function' && factsOf(callee.fn)?.async === false && reachOfCall(program, ref).locality === 'local';
 }
 
 /** In `ids.map(save)` it is the callback that rejects. */
@@ -60,21 +85,28 @@ function functionEnteredBy(program: Program, caller: CallRef, inner: CallRef): F
 
 /** It recurses only with a greater `depth`, so a cycle of wrappers ends at the limit. */
 const flowInFunction = defineQuery(
-  (program: Program, ref: CallRef, value: Known, root: FunctionId | undefined, depth: number): FailureFlow => {
+  (
+    program: Program,
+    ref: CallRef,
+    { value, error }: Record<'value' | 'error', Known>,
+    root: FunctionId | undefined,
+    depth: number,
+  ): FailureFlow => {
     const walker = createWalker(program, ref, 0);
+    walker.error = error;
     let completion = walker.resume(ref.call, value);
     const visited = new Set([ref.call.function]);
     for (const callback of visited) {
       const host = callback === root ? undefined : hostOf(program, ref, callback);
       if (host === undefined || visited.has(host.function)) break;
       visited.add(host.function);
-      completion = walker.resume(host, leaveCallback(program, walker, { host, callback, completion }, depth));
+      completion = walker.resume(host, leaveCallback(program, walker, { host, callback, completion, error }, depth));
     }
     return walker.flow(completion);
   },
   {
     key: (_program, { frame, unit }) => frame ?? unit,
-    variant: (_program, { call }, value, root, depth) => JSON.stringify([call.id, value, root, depth]),
+    variant: (_program, { call }, failure, root, depth) => JSON.stringify([call.id, failure, root, depth]),
   },
 );
 
@@ -90,6 +122,7 @@ interface FinishedCallback {
   readonly host: CallEvent;
   readonly callback: FunctionId;
   readonly completion: Completion;
+  readonly error: Known;
 }
 
 /** The value of the call that ran the callback. */
@@ -118,8 +151,15 @@ function leaveCallback(program: Program, walker: FailureWalker, finished: Finish
   return resultOfHost(ref, completion);
 }
 
+/** Matches `orDefault(() => load(), 0)`, where the project function `orDefault` catches every error of the callback. */
+export function catchesCallback(program: Program, ref: CallRef, callback: FunctionId): boolean {
+  const flow = flowInWrapper(program, ref, { host: ref.call, callback, completion: completionOf(REJECTED), error: ANY_ERROR }, 0);
+  return flow !== undefined && flow.handlers.length > 0 && !flow.rejects;
+}
+
 /** `safely(() => save())`: continues where the project's wrapper calls its parameter, or passes it on. */
-function flowInWrapper(program: Program, ref: CallRef, { callback, completion }: FinishedCallback, depth: number): FailureFlow | undefined {
+function flowInWrapper(program: Program, ref: CallRef, finished: FinishedCallback, depth: number): FailureFlow | undefined {
+  const { callback, completion, error } = finished;
   const callee = calleeOf(program, ref);
   if (callee.is !== 'function' || depth >= limits.errors.failureHelpers) return undefined;
   const { unit, function: id } = callee.fn;
@@ -127,7 +167,9 @@ function flowInWrapper(program: Program, ref: CallRef, { callback, completion }:
   const parameter = factsOf(callee.fn)?.parameters[position]?.value ?? -1;
   const calls = callsWithin(unit, id);
   const call = calls.findLast((one) => one.callee === parameter) ?? calls.find((one) => argumentIds(one).includes(parameter));
-  const flow = call && flowInFunction(program, { unit, call, frame: program.frame(callee.fn, ref) }, promiseOf(completion), id, depth + 1);
+  const flow =
+    call &&
+    flowInFunction(program, { unit, call, frame: program.frame(callee.fn, ref) }, { value: promiseOf(completion), error }, id, depth + 1);
   return flow?.isAwaited === true ? flow : undefined;
 }
 

@@ -1,10 +1,10 @@
 /** The result of following a failure, and the abstract values that carry it. */
-import type { Event, Span } from '../../../extract/file-facts.ts';
+import type { Block, Event, Span } from '../../../extract/file-facts.ts';
 import type { CallRef } from '../../../link/values/abstract.ts';
 
 /** What is known about a value once the call has failed. It is plain data, so its JSON can be a cache key. */
 export type Known =
-  | { readonly is: 'error' | 'unknown' }
+  | { readonly is: 'error' | 'any-error' | 'unknown' }
   | { readonly is: 'constant'; readonly value: string | number | boolean | null | undefined }
   /** A field that is missing here is unrelated to the failure. */
   | { readonly is: 'object'; readonly fields: readonly (readonly [string, Known])[] }
@@ -22,6 +22,8 @@ export interface Completion {
 }
 
 export const ERROR: Known = { is: 'error' };
+/** Unlike an outage, it may pass any test of its class or code. */
+export const ANY_ERROR: Known = { is: 'any-error' };
 export const UNKNOWN: Known = { is: 'unknown' };
 export const EMPTY_LIST: Known = { is: 'empty-list' };
 export const UNDEFINED: Known = { is: 'constant', value: undefined };
@@ -52,12 +54,21 @@ export interface FailureStep extends Scope {
   readonly isOptional: boolean;
   /** Its effect is already part of the flow: a helper that was entered, a promise method, a change of a local variable. */
   readonly isFollowed: boolean;
+  /** The innermost catch clause, callback or helper that runs it because of the failure. */
+  readonly handlerBody?: Block | undefined;
+}
+
+/** A `throw`, a `Promise.reject`, or a call of a helper that has one. */
+export interface Rethrow extends FailureStep {
+  readonly inHelper?: readonly Rethrow[];
 }
 
 export interface FailureFlow extends Completion {
   /** The handlers that the failure reaches, innermost first. */
   readonly handlers: readonly FailureHandler[];
   readonly steps: readonly FailureStep[];
+  /** Those of the outermost function that no catch clause stops. */
+  readonly rethrows: readonly Rethrow[];
   /** A log call runs because of the failure. */
   readonly isLogged: boolean;
   /** False if some function on the path ends without waiting for the call. */

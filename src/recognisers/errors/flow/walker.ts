@@ -27,19 +27,23 @@ import {
   type FailureHandler,
   type FailureStep,
   type Known,
+  type Rethrow,
   type Scope,
 } from './model.ts';
 import { elementOf, FailureState, truthOf } from './state.ts';
 
 /** How control can leave a node. */
 export type Exits = readonly ('next' | 'throw' | 'return' | 'break' | 'continue')[];
-type Mode = Pick<FailureStep, 'isReaction' | 'isCertain' | 'isOptional'>;
+type Mode = Pick<FailureStep, 'isReaction' | 'isCertain' | 'isOptional' | 'handlerBody'>;
 
 export class FailureWalker {
   readonly scope: Scope;
   readonly state: FailureState;
   readonly handlers: FailureHandler[] = [];
   readonly steps: FailureStep[] = [];
+  readonly rethrows: Rethrow[] = [];
+  /** What a handler receives. */
+  error: Known = ERROR;
   mode: Mode = { isReaction: false, isCertain: true, isOptional: false };
   isLogged = false;
   isAwaited = true;
@@ -58,7 +62,7 @@ export class FailureWalker {
     this.#visitCall = visitCall;
   }
 
-  /** Runs the rest of the call's function, given that the call evaluates to `value`. */
+  /** Runs the rest of the call's function, given that the call evaluates to `value`, or throws it if it is the error. */
   resume(call: CallEvent, value: Known): Completion {
     const { unit } = this.scope;
     this.state.set(call.result, value);
@@ -73,11 +77,15 @@ export class FailureWalker {
   /** Runs a function of this file. An undefined argument is unrelated to the failure. */
   enter({ parameters, body }: FunctionFacts, given: readonly (Known | undefined)[], isReaction: boolean): Completion {
     for (const [index, value] of given.entries()) if (value !== undefined) this.state.set(parameters[index]?.value, value);
-    return this.#run(body, { isReaction });
+    return this.#run(body, { isReaction, handlerBody: isReaction ? body : undefined });
   }
 
   record(node: Event, details: Partial<FailureStep> = {}): void {
     this.steps.push({ ...this.scope, ...this.mode, node, isFollowed: false, ...details });
+  }
+
+  recordRethrow(node: Event, details: Partial<Rethrow> = {}): void {
+    this.rethrows.push({ ...this.scope, ...this.mode, node, isFollowed: true, ...details });
   }
 
   /** Adds the steps of a function that another walker ran. */
@@ -96,8 +104,8 @@ export class FailureWalker {
   }
 
   flow({ rejects, result }: Completion): FailureFlow {
-    const { handlers, steps, isLogged, isAwaited, isComplete } = this;
-    return { rejects, result, handlers, steps, isLogged, isAwaited, isComplete };
+    const { handlers, steps, rethrows, isLogged, isAwaited, isComplete } = this;
+    return { rejects, result, handlers, steps, rethrows, isLogged, isAwaited, isComplete };
   }
 
   #run(body: Block, mode: Partial<Mode>): Completion {
@@ -126,6 +134,7 @@ export class FailureWalker {
   #seek(node: Node): Exits {
     if (node === this.#start?.call) {
       this.#start = undefined;
+      if (this.state.valueOf(node.result) === this.error) return ['throw'];
       return node.used === 'awaited' ? this.#await(this.state.valueOf(node.result)) : ['next'];
     }
     const block = this.#start?.blocks.get(node);
@@ -153,7 +162,9 @@ export class FailureWalker {
       }
       case 'throw':
         // `if (!order.total) throw …` further down does not report this failure.
-        return this.mode.isOptional && !this.mode.isReaction && !this.state.dependsOnFailure(node.value) ? [] : ['throw'];
+        if (this.mode.isOptional && !this.mode.isReaction && !this.state.dependsOnFailure(node.value)) return [];
+        this.recordRethrow(node);
+        return ['throw'];
       case 'break':
       case 'continue':
         this.record(node);
@@ -219,7 +230,7 @@ export class FailureWalker {
   #alternatives(blocks: readonly Block[], testsFailure: boolean): Exits {
     const outer = this.mode;
     const isReaction = outer.isReaction || testsFailure;
-    const inner = { isReaction, isCertain: outer.isCertain && (blocks.length === 1 || !isReaction), isOptional: !isReaction };
+    const inner = { ...outer, isReaction, isCertain: outer.isCertain && (blocks.length === 1 || !isReaction), isOptional: !isReaction };
     const runs = blocks.map((block) => {
       this.mode = inner;
       return { exits: this.#block(block), isCertain: this.mode.isCertain };
@@ -249,8 +260,10 @@ export class FailureWalker {
 
   #try(node: TryRegion, first: Block): Exits {
     const outer = this.mode;
+    const earlierRethrows = this.rethrows.length;
     let exits = this.#block(first);
     if (first === node.block && exits.includes('throw')) {
+      if (node.catch !== undefined) this.rethrows.length = earlierRethrows;
       this.state.skip(node.block, node.span, this.#failedAt);
       exits = [...exits.filter((exit) => exit !== 'throw'), ...this.#catch(node, outer)];
     }
@@ -267,9 +280,9 @@ export class FailureWalker {
 
   #catch({ block, catch: clause }: TryRegion, outer: Mode): Exits {
     if (clause === undefined) return ['throw'];
-    this.state.set(clause.parameter, ERROR);
+    this.state.set(clause.parameter, this.error);
     const { isCertain } = this.mode;
-    this.mode = { ...outer, isReaction: true };
+    this.mode = { ...outer, isReaction: true, handlerBody: clause.body };
     const exits = this.#block(clause.body);
     this.handlers.push({ ...this.scope, span: clause.span, rethrows: exits.every((exit) => exit === 'throw') });
     // What follows `try { return await load(); } catch {}` runs only on failure.

@@ -17,7 +17,7 @@ import { effectOf } from '../../../link/values/effect.ts';
 import type { Program } from '../../../link/values/program.ts';
 import { calledName, namesInChain } from '../../../link/values/words.ts';
 import type { Handler, Outcome } from '../handler.ts';
-import { isFollowedByThrow } from '../propagation/later-throw.ts';
+import { isFollowedByThrow } from '../propagation/escaping.ts';
 import { containsLog, hasFailedState, isLog, usesError } from '../propagation/reporting.ts';
 import { isCleanup, isSilentRollback } from './cleanup.ts';
 import { classifyFallback } from './fallbacks.ts';
@@ -99,7 +99,7 @@ function outcomeOfReturns(program: Program, handler: Handler): Outcome {
 function outcomeOfFallThrough(program: Program, handler: Handler): Outcome {
   const { fn, success, block, isCallback } = handler;
   if (isCallback) return { outcome: 'dropped' };
-  if (isFollowedByThrow(fn.body, success, block)) return { outcome: 'rethrown' };
+  if (isFollowedByThrow(program, handler.unit, success)) return { outcome: 'rethrown' };
   const emptyDefault = outcomeOfEmptyDefault(program, handler);
   if (emptyDefault !== undefined) return emptyDefault;
   if (returnsFailureDefault(program, handler)) return { outcome: 'distinguishable' };

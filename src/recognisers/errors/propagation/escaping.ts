@@ -1,10 +1,11 @@
 /** Lists the calls, awaits and throws of a block whose error leaves that block. It does not look into callees. */
 import type { Block, CallEvent, TryRegion, ValueId } from '../../../extract/file-facts.ts';
-import { containsThrow } from '../../../link/ir/exits.ts';
+import { callsInBlock } from '../../../link/ir/calls.ts';
+import { containsThrow, exitsOf } from '../../../link/ir/exits.ts';
 import { innerBlocks, isRegion } from '../../../link/ir/regions.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { isFollowedByThrow } from './later-throw.ts';
+import { followFailureLocally } from '../flow/follow.ts';
 import { caughtCalls, logsAndRethrows } from './promise-chains.ts';
 import { reportsError } from './reporting.ts';
 
@@ -33,7 +34,7 @@ export function escapingFrom(program: Program, unit: FileUnit, block: Block): Es
   }
 
   function visitTry(region: TryRegion, handler: Block): void {
-    const rethrows = containsThrow(handler) || isFollowedByThrow(block, region.block, handler);
+    const rethrows = containsThrow(handler) || isFollowedByThrow(program, unit, region.block);
     if (reportsError(program, unit, handler, region.catch?.parameter)) {
       // The handler's own calls, as in `catch { await markFailed(id); log(…); }`, are skipped too: the outage is already reported.
       hasLoggingClause ||= rethrows;
@@ -51,4 +52,13 @@ export function escapingFrom(program: Program, unit: FileUnit, block: Block): Es
     thrown,
     loggedBeforeRethrow: calls.some((call) => logsAndRethrows(program, { unit, call })) || hasLoggingClause,
   };
+}
+
+/** `try { return await load(); } catch {} throw new Unavailable();`. The block must return, so that only a failure reaches the throw. */
+export function isFollowedByThrow(program: Program, unit: FileUnit, tryBlock: Block): boolean {
+  const exit = exitsOf(tryBlock, ['return']).at(-1);
+  const call = exit && callsInBlock(tryBlock).findLast(({ used }) => used === 'awaited');
+  if (exit === undefined || call === undefined) return false;
+  const { rejects, result, handlers } = followFailureLocally(program, { unit, call });
+  return (rejects && result === undefined) || handlers.filter(({ span }) => span[0] >= exit.span[1]).length > 1;
 }

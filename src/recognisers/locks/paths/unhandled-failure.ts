@@ -1,19 +1,19 @@
 /** Without a `finally`, which call can throw and skip the release? In `acquire(); await charge(); release();` it is `charge`. */
 import type { CallEvent } from '../../../extract/file-facts.ts';
 import { LOCK_SETUP_CALL } from '../../../link/heuristics/lock-names.ts';
-import { chainOf, methodOf } from '../../../link/ir/chain.ts';
-import { enclosing, functionBody, isCatchClause, isFinallyBlock } from '../../../link/ir/enclosing.ts';
-import { exitsOf, endsInReturnOrThrow } from '../../../link/ir/exits.ts';
+import { methodOf } from '../../../link/ir/chain.ts';
+import { enclosing, isCatchClause, isFinallyBlock, isInCatch } from '../../../link/ir/enclosing.ts';
+import { contains } from '../../../link/ir/span.ts';
 import { locate, type FileUnit } from '../../../link/ir/unit.ts';
 import { reachOfCall } from '../../../models/calls/index.ts';
 import { isSleep } from '../../../models/sleep/index.ts';
 import type { CallRef } from '../../../link/values/abstract.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { callName } from '../../../link/values/words.ts';
-import { failuresOfCall, isLog } from '../../errors/index.ts';
+import { callName, callOf, receiverOf } from '../../../link/values/words.ts';
+import { failuresOfCall, followFailureLocally, isLog } from '../../errors/index.ts';
+import { neverFails } from '../../retries/index.ts';
 import { callsAfter, outerCallIn } from '../model/position.ts';
 import type { ReleasePaths } from '../model/site-fields.ts';
-import { firstArgumentId } from '../model/syntax.ts';
 import type { HeldLock } from './held-events.ts';
 import { runsOnlyWhenRefused } from './refusal.ts';
 
@@ -48,7 +48,7 @@ function isProvenLeak(program: Program, { unit, call }: CallRef): boolean {
   return !LOCK_SETUP_CALL.test(callName(unit, call)) && failuresOfCall(program, { unit, call }).calls.length > 0;
 }
 
-/** The calls that run with the lock held, and whose failure skips the release on the success path. Logging never counts. */
+/** The calls that run with the lock held, and whose failure skips the release on the success path. Logs and handlers never count. */
 function unprotectedCalls(program: Program, { acquire, releases, via, isHeldAt }: HeldLock): readonly CallEvent[] {
   const {
     unit,
@@ -57,8 +57,9 @@ function unprotectedCalls(program: Program, { acquire, releases, via, isHeldAt }
   const sectionEnd = Math.max(...releases.map((release) => outerCallIn(unit, release, id).span[1]));
   return callsAfter(unit, acquire.call)
     .filter((call) => call.function === id && call.span[1] <= sectionEnd && !releases.includes(call))
-    .filter((call) => !isCaughtBeforeRelease(unit, call, releases) && !hasSafeCatchCallback(program, unit, call, releases))
-    .filter((call) => !runsOnlyWhenRefused(acquire, call, via) && isHeldAt(call) && !isLog(program, unit, call));
+    .filter((call) => !runsOnlyWhenRefused(acquire, call, via) && isHeldAt(call) && !isLog(program, unit, call))
+    .filter((call) => !enclosing(unit, call).some((around) => isCatchClause(around) && !contains(around.region.span, acquire.call.span)))
+    .filter((call) => skipsRelease(program, { unit, call }, releases));
 }
 
 /** Prefers a call that is known to fail. Otherwise any awaited call counts, except a sleep. */
@@ -69,22 +70,21 @@ function likeliestFailure(program: Program, unit: FileUnit, calls: readonly Call
   );
 }
 
-/** `try { await charge(); } catch { … } release();`. Calls in the catch clause itself are presumed not to fail. */
-function isCaughtBeforeRelease(unit: FileUnit, call: CallEvent, releases: readonly CallEvent[]): boolean {
-  return enclosing(unit, call).some(({ region, block }) => {
-    if (region.kind !== 'try' || block === region.finally || region.catch === undefined || endsInReturnOrThrow(region.catch.body))
-      return false;
-    return !releases.some((release) => enclosing(unit, release).some((around) => around.region === region));
-  });
-}
-
-/** `charge().catch(handler)`, where the handler releases the lock or does not throw. */
-function hasSafeCatchCallback(program: Program, unit: FileUnit, call: CallEvent, releases: readonly CallEvent[]): boolean {
-  const last = chainOf(program, unit, call).at(-1) ?? call;
-  const handler = methodOf(unit, last) === 'catch' ? unit.facts.values[firstArgumentId(last)] : undefined;
-  if (handler?.kind !== 'function') return false;
-  const rethrows = exitsOf(functionBody(unit, handler.function), ['throw']).length > 0;
-  return !rethrows || releases.some((release) => release.function === handler.function);
+function skipsRelease(program: Program, ref: CallRef, releases: readonly CallEvent[]): boolean {
+  const { unit, call } = ref;
+  const method = methodOf(unit, call);
+  if (method === 'allSettled' || neverFails(program, ref)) return false;
+  // `charge().catch(log)` fails only as `charge()` does.
+  const passesOn =
+    method === 'catch' || (method === 'then' && call.arguments.length > 1 && failuresOfCall(program, ref).calls.length === 0);
+  const receiver = passesOn ? receiverOf(unit, call) : undefined;
+  const source = receiver === undefined ? undefined : callOf(unit, receiver);
+  const { steps, isComplete } = followFailureLocally(program, { unit, call: source ?? call });
+  // A release in a catch clause is judged separately, since a success needs one too.
+  const releasing = releases
+    .filter((release) => !isInCatch(unit, release))
+    .flatMap((release) => [release, outerCallIn(unit, release, call.function)]);
+  return (passesOn && !isComplete) || !steps.some(({ node }) => node.kind === 'call' && releasing.includes(node));
 }
 
 /** Whether the call throws errors of its own, propagates a remote failure, or awaits unresolved code. */

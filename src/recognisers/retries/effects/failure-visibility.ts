@@ -2,9 +2,9 @@
  * Can the failure of a call trigger a retry? It cannot if the call is unawaited, or if its error is swallowed.
  * Such a call is repeated only when a later call fails.
  */
-import type { Block, CallEvent, Node, ValueId } from '../../../extract/file-facts.ts';
+import type { CallEvent, Node, ValueId } from '../../../extract/file-facts.ts';
 import { ERROR_REPORTING_CALL, FAILURE_SIGNAL, NON_RETRYABLE_ERROR } from '../../../link/heuristics/retry-error-filters.ts';
-import { hasCallback, methodCalls } from '../../../link/ir/calls.ts';
+import { hasCallback } from '../../../link/ir/calls.ts';
 import { enclosing, enclosingTries, functionBody, isInCatch } from '../../../link/ir/enclosing.ts';
 import { stepsIn } from '../../../link/ir/guards.ts';
 import { nodesIn } from '../../../link/ir/nodes.ts';
@@ -13,16 +13,10 @@ import { firstMethodCallOnResult, reachOfCall } from '../../../models/calls/inde
 import type { CallRef } from '../../../link/values/abstract.ts';
 import { callees } from '../../../link/values/callee.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { calledName, callOf, wordOf } from '../../../link/values/words.ts';
-import { isLog } from '../../errors/index.ts';
+import { calledName, callOf } from '../../../link/values/words.ts';
+import { ANY_ERROR, followFailureLocally, isLog, type FailureFlow, type FailureStep, type Rethrow } from '../../errors/index.ts';
 import { hasThrowStatement, isRejectCall } from '../attempts/failure-propagation.ts';
 import { guardsImplySafeFailure } from './error-filters.ts';
-
-interface ErrorHandler {
-  readonly body: Block;
-  /** The offset at which the code after the handler starts. */
-  readonly end: number;
-}
 
 /** Matches `send(mail);`, which has neither an `await` nor a callback that could report a failure. */
 export function isFireAndForget(ref: CallRef): boolean {
@@ -40,9 +34,12 @@ export function isDetachedWithCatch({ unit, call }: CallRef): boolean {
  * throws or signals it, in the handler or after it.
  */
 export function isFailureHiddenFromRetry(program: Program, ref: CallRef): boolean {
-  const handler = errorHandlerOf(ref);
-  if (handler === undefined || reportsFailure(program, ref, handler, (node) => isFailureSignal(ref.unit, node))) return false;
-  return !reachableNodes(ref).some((node) => node.span[0] >= handler.end && (node.kind === 'throw' || isFailureSignal(ref.unit, node)));
+  const flow = caughtFlow(program, ref);
+  if (flow === undefined) return false;
+  const reactions = reactionsIn(program, ref, flow);
+  if (reactions.some(doesMoreThanLog) && reactions.some(({ unit, node }) => isFailureSignal(unit, node))) return false;
+  // The attempt may still fail for another reason.
+  return !reachableNodes(ref).some((node) => node.span[0] >= endOf(flow) && (node.kind === 'throw' || isFailureSignal(ref.unit, node)));
 }
 
 /**
@@ -51,10 +48,10 @@ export function isFailureHiddenFromRetry(program: Program, ref: CallRef): boolea
  */
 export function isFailureHiddenFromCaller(program: Program, ref: CallRef): boolean {
   const { unit, call } = ref;
-  const handler = errorHandlerOf(ref);
-  if (handler === undefined || reportsFailure(program, ref, handler, (node) => doesMoreThanLog(unit, node))) return false;
+  const flow = caughtFlow(program, ref);
+  if (flow === undefined || reactionsIn(program, ref, flow).some(doesMoreThanLog)) return false;
   const returnsValue = reachableNodes(ref).some((node) => node.kind === 'return' && node.value !== undefined);
-  return !returnsValue && !enclosing(unit, call).some(({ region }) => region.kind === 'loop' && region.span[1] > handler.end);
+  return !returnsValue && !enclosing(unit, call).some(({ region }) => region.kind === 'loop' && region.span[1] > endOf(flow));
 }
 
 /** Whether the code of `block` that follows a successful call may throw or signal a failure, as `if (!result.ok) throw …` does. */
@@ -76,46 +73,50 @@ export function mayThrowAfter(program: Program, { unit, call }: CallRef, block =
 
 /** Matches `save(row).catch(console.error)`, and a handler that does no more than that. A `catch` in a loop may be the retry itself. */
 export function isFailureOnlyLogged(program: Program, ref: CallRef): boolean {
+  const flow = caughtFlow(program, ref);
+  const reactions = flow && reactionsIn(program, ref, flow);
+  if (reactions === undefined || reactions.some(doesMoreThanLog)) return false;
+  const isInLoop = enclosing(ref.unit, ref.call).some(({ region }) => region.kind === 'loop');
+  return ref.call.used === 'chained' || (!isInLoop && !reactions.some(({ node }) => node.kind === 'return'));
+}
+
+/** What follows the failure, if a handler stops every error that could start an unsafe retry. */
+function caughtFlow(program: Program, ref: CallRef): FailureFlow | undefined {
   const { unit, call } = ref;
-  const next = call.used === 'chained' ? firstMethodCallOnResult(unit, call) : undefined;
-  const hasCatchCall = next !== undefined && calledName(unit, next) === 'catch';
-  if (hasCatchCall && !hasCallback({ unit, call: next }))
-    return ERROR_REPORTING_CALL.test(wordOf(unit, next.arguments[0]?.value ?? -1) ?? '');
-  const handler = errorHandlerOf(ref);
-  if (
-    handler === undefined ||
-    reportsFailure(program, ref, handler, (node) => (node.kind === 'return' ? !hasCatchCall : doesMoreThanLog(unit, node)))
-  )
-    return false;
-  return hasCatchCall || !enclosing(unit, call).some(({ region }) => region.kind === 'loop');
+  // No handler can be reached, or the failure goes to a callback.
+  if (call.used !== 'chained' && call.used !== 'kept' && enclosingTries(unit, call).length === 0) return undefined;
+  if (call.used !== 'chained' && unit.facts.functions[call.function]?.async !== true) return undefined;
+  const flow = followFailureLocally(program, ref, ANY_ERROR);
+  return flow.isComplete && flow.handlers.length > 0 && (!flow.rejects || areHarmless(program, ref, flow.rethrows)) ? flow : undefined;
 }
 
-function doesMoreThanLog(unit: FileUnit, node: Node): boolean {
-  return node.kind === 'write' || (node.kind === 'call' && !ERROR_REPORTING_CALL.test(calledName(unit, node) ?? ''));
+function areHarmless(program: Program, ref: CallRef, rethrows: readonly Rethrow[] = []): boolean {
+  const isHarmless = (one: Rethrow): boolean =>
+    !followsUnsafeFailure(program, ref, one) ||
+    (one.node.kind === 'throw' ? isNonRetryableError(one.unit, one.node.value) : areHarmless(program, ref, one.inHelper));
+  return rethrows.length > 0 && rethrows.every(isHarmless);
 }
 
-/** Whether the handler throws or otherwise reports a failure, except one that is safe to retry, such as status 429. */
-function reportsFailure(program: Program, ref: CallRef, handler: ErrorHandler, isReport: (node: Node) => boolean): boolean {
-  const { unit } = ref;
-  // async-retry's `bail(error)` ends the retries.
-  const isBail = (node: Node): boolean => node.kind === 'call' && calledName(unit, node) === 'bail';
-  return stepsIn(handler.body, isBail).some(({ node, passed: guards }) => {
-    if (node === undefined || isBail(node)) return false;
-    const reports = node.kind === 'throw' ? !isNonRetryableError(unit, node.value) : isReport(node);
-    return reports && !guardsImplySafeFailure(program, ref, guards);
-  });
+/** What the handlers do about a failure that is unsafe to retry. */
+function reactionsIn(program: Program, ref: CallRef, { steps }: FailureFlow): readonly FailureStep[] {
+  return steps.filter((step) => step.handlerBody !== undefined && followsUnsafeFailure(program, ref, step));
 }
 
-/** The callback of a `.catch(…)` on the call, or the `catch` clause of the outermost `try` around it. */
-function errorHandlerOf({ unit, call }: CallRef): ErrorHandler | undefined {
-  const catchCall = call.used === 'chained' ? methodCalls(unit, 'catch').find(({ object }) => object === call.result)?.call : undefined;
-  const callback = catchCall?.arguments[0] && unit.facts.values[catchCall.arguments[0].value];
-  if (catchCall !== undefined && callback?.kind === 'function')
-    return { body: functionBody(unit, callback.function), end: catchCall.span[1] };
-  // Without `await`, the promise rejects after the `try` block has ended.
-  if (unit.facts.functions[call.function]?.async !== true || call.used === 'returned') return undefined;
-  const statement = enclosing(unit, call).find(({ region, block }) => region.kind === 'try' && block === region.block)?.region;
-  return statement?.kind === 'try' && statement.catch !== undefined ? { body: statement.catch.body, end: statement.span[1] } : undefined;
+/** False under a test for a safe failure, such as status 429, and from async-retry's `bail(error)` on, which ends the retries. */
+function followsUnsafeFailure(program: Program, ref: CallRef, { unit, frame = ref.frame, node, handlerBody }: FailureStep): boolean {
+  if (handlerBody === undefined) return true;
+  const isBail = (one: Node): boolean => one.kind === 'call' && calledName(unit, one) === 'bail';
+  const guards = stepsIn(handlerBody, isBail).find((step) => step.node === node)?.passed;
+  return guards !== undefined && !isBail(node) && !guardsImplySafeFailure(program, { unit, frame }, guards);
+}
+
+function doesMoreThanLog({ unit, node, isFollowed }: FailureStep): boolean {
+  return node.kind === 'write' || (node.kind === 'call' && !isFollowed && !ERROR_REPORTING_CALL.test(calledName(unit, node) ?? ''));
+}
+
+/** The offset at which the code after the last handler starts. */
+function endOf({ handlers }: FailureFlow): number {
+  return Math.max(...handlers.map(({ span }) => span[1]));
 }
 
 /** The reachable nodes of the function that contains the call. */

@@ -5,31 +5,31 @@
 import { catalog } from '../../../catalog/index.ts';
 import type { Block, CallEvent } from '../../../extract/file-facts.ts';
 import { tokenise } from '../../../link/heuristics/tokenise.ts';
+import { directCalls } from '../../../link/ir/calls.ts';
 import { enclosing, isInCatchOrFinally } from '../../../link/ir/enclosing.ts';
-import { locate, type FileUnit } from '../../../link/ir/unit.ts';
+import { locate } from '../../../link/ir/unit.ts';
 import type { Location, RepeatedEffect } from '../../../link/program-facts.ts';
 import { exceeds } from '../../../link/query/truncation.ts';
 import { handlerAsAttempt, type Attempt } from '../../../models/side-effects/requests/fresh-values.ts';
 import type { CallRef, FunctionValue } from '../../../link/values/abstract.ts';
 import { callees } from '../../../link/values/callee.ts';
 import type { Program } from '../../../link/values/program.ts';
+import { followFailureLocally, type FailureStep } from '../../errors/index.ts';
+import { neverFails } from '../attempts/failure-propagation.ts';
 import { effectsInHandler, isHarmful } from '../effects/effects.ts';
 import { mayFollowLookup } from '../effects/existence-checks.ts';
-import { awaitedOrReturnedCalls, catchBodiesFor } from '../loops/call-facts.ts';
+import { awaitedOrReturnedCalls } from '../loops/call-facts.ts';
 
 /** Describes which failures make the broker deliver the message again. */
 export interface RedeliveryTriggers {
   /** An uncaught error causes a redelivery. */
   readonly uncaught: boolean;
-  /** Whether this `catch` body causes a redelivery for every error. */
-  readonly catchRedelivers: (unit: FileUnit, body: Block) => boolean;
+  /** Whether this call gives the message back to the broker. */
+  readonly givesBack?: (ref: CallRef) => boolean;
 }
 
 /** The usual case: the message is redelivered if the handler throws. */
-export const REDELIVERY_ON_THROW: RedeliveryTriggers = {
-  uncaught: true,
-  catchRedelivers: (_, body) => body.some(({ kind }) => kind === 'throw'),
-};
+export const REDELIVERY_ON_THROW: RedeliveryTriggers = { uncaught: true };
 
 interface EffectBeforeFailure {
   readonly effect: RepeatedEffect;
@@ -60,12 +60,14 @@ export function effectBeforeFailure(
     // Only the first write is examined, because it may be the deduplication record that protects the later ones.
     const [first] = effects;
     if (first !== undefined && isHarmful(first) && isVisibleExternally(first)) {
-      const later = calls.find((next) => alwaysFollows(ref, next.call) && causesRedelivery(next, redelivery) && effectsAt(next).length > 0);
+      const later = directCalls(unit, handler.function)
+        .map((call) => ({ unit, call, frame }))
+        .find((next) => alwaysFollows(ref, next.call) && causesRedelivery(program, next, redelivery) && effectsAt(next).length > 0);
       if (later !== undefined) return { effect: first, laterCall: locate(unit, later.call.span) };
     }
     // The search of the callee cannot see this function's check.
     if (looksGuarded && !effects.some(isHarmful)) return undefined;
-    return causesRedelivery(ref, redelivery) ? searchCallee(program, ref, attempt, depth + 1) : undefined;
+    return causesRedelivery(program, ref, redelivery) ? searchCallee(program, ref, attempt, depth + 1) : undefined;
   }
   return undefined;
 }
@@ -97,9 +99,16 @@ function alwaysFollows({ unit, call }: CallRef, later: CallEvent): boolean {
   return !finishedBlocks.flat().some(({ kind }) => kind === 'return' || kind === 'continue' || kind === 'throw');
 }
 
-function causesRedelivery(ref: CallRef, redelivery: RedeliveryTriggers): boolean {
-  const catchBodies = catchBodiesFor(ref);
-  // A promise that is returned without `await` rejects outside the `try`.
-  if (catchBodies.length === 0 || ref.call.used === 'returned') return redelivery.uncaught;
-  return catchBodies.every((body) => redelivery.catchRedelivers(ref.unit, body));
+/** A handler counts if it always throws or gives the message back, or does so after its early exits. */
+function causesRedelivery(program: Program, ref: CallRef, { uncaught, givesBack }: RedeliveryTriggers): boolean {
+  const { rejects, result, rethrows, steps, isAwaited } = followFailureLocally(program, ref);
+  if (!isAwaited || neverFails(program, ref)) return false;
+  const isDefault = ({ node, handlerBody }: FailureStep): boolean => handlerBody?.includes(node) === true;
+  if (uncaught && rejects && (result === undefined || rethrows.some((one) => isDefault(one) && one.inHelper === undefined))) return true;
+  return steps
+    .filter(isDefault)
+    .some(
+      ({ unit, node, isCertain }) =>
+        node.kind === 'call' && (isCertain || node.function === ref.call.function) && givesBack?.({ unit, call: node }) === true,
+    );
 }
