@@ -1,15 +1,14 @@
 /** Finds the retry layers that enclose a call within its file, such as the loop and the helper in `for (…) withRetry(() => send())`. */
 import type { CallEvent, FunctionId } from '../../../extract/file-facts.ts';
-import { factsOf } from '../../../link/callgraph/callers.ts';
-import { callsWithin, functionArguments } from '../../../link/ir/calls.ts';
+import { functionArguments } from '../../../link/ir/calls.ts';
 import { contains } from '../../../link/ir/span.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
 import { getOrCreate } from '../../../link/query/get-or-create.ts';
 import { defineLocalQuery, defineQuery } from '../../../link/query/query.ts';
-import type { CallRef, FunctionValue } from '../../../link/values/abstract.ts';
-import { callees } from '../../../link/values/callee.ts';
+import type { CallRef } from '../../../link/values/abstract.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { isRejectCall, failureReachesCaller } from '../attempts/failure-propagation.ts';
+import { catchesCallback } from '../../errors/index.ts';
+import { failureReachesCaller } from '../attempts/failure-propagation.ts';
 import { codeLayersIn } from './code-layers.ts';
 import type { CodeLayer } from './layer.ts';
 
@@ -47,34 +46,11 @@ export function layersAround(program: Program, ref: CallRef, boundary?: CodeLaye
     if (boundary !== undefined && wrappers.includes(boundary)) break;
     layers.push(...wrappers);
     if (outerCall === undefined) break;
-    propagatesFailure &&= !swallowsCallbackFailure(program, unit, outerCall, call.function);
+    propagatesFailure &&= !catchesCallback(program, { unit, call: outerCall }, call.function);
     worklist.add(outerCall);
   }
   return { layers, propagatesFailure };
 }
-
-/** Matches `orDefault(() => load(), 0)`, where the project function `orDefault` catches the error. */
-function swallowsCallbackFailure(program: Program, unit: FileUnit, call: CallEvent, callback: FunctionId): boolean {
-  const index = call.arguments
-    .map(({ value }) => unit.facts.values[value])
-    .findIndex((value) => value?.kind === 'function' && value.function === callback);
-  return (
-    index !== -1 &&
-    callees(program, { unit, call }).every((callee) => callee.is === 'function' && catchesParameterFailure(program, callee.fn, index))
-  );
-}
-
-/** The function calls its parameter at `index`, and neither throws nor rejects when such a call fails. */
-const catchesParameterFailure = defineQuery(
-  (program: Program, fn: FunctionValue, index: number): boolean => {
-    const { unit } = fn;
-    const calls = callsWithin(unit, fn.function);
-    const parameterCalls = calls.filter(({ callee }) => callee === factsOf(fn)?.parameters[index]?.value);
-    if (parameterCalls.length === 0 || calls.some((call) => isRejectCall(unit, call))) return false;
-    return parameterCalls.every((call) => !layersAround(program, { unit, call }).propagatesFailure);
-  },
-  { initial: false, key: (_program, fn) => factsOf(fn) ?? fn, variant: (_program, _fn, index) => index },
-);
 
 /** The function's only use, if that is `run(fn)` or `(() => …)()`. A call by name is a separate step of the call path. */
 function callThatRuns(unit: FileUnit, id: FunctionId): CallEvent | undefined {

@@ -12,6 +12,7 @@ import { outgoingOf, outgoingOfCall, type Outgoing } from '../../../models/outgo
 import type { FunctionValue } from '../../../link/values/abstract.ts';
 import type { Program } from '../../../link/values/program.ts';
 import { callOf } from '../../../link/values/words.ts';
+import { catchesCallback } from '../../errors/index.ts';
 import { isRejectCall, failureReachesCaller } from '../attempts/failure-propagation.ts';
 import { distinguishesErrorKinds } from '../conditions/error-kinds.ts';
 
@@ -30,19 +31,21 @@ export function requestsInRetry(program: Program, retry: CodeRange): readonly Ou
   return callsWithin(retry.unit, retry.function)
     .filter(({ span }) => isInRange(retry, span))
     .flatMap((call) => outgoingOfCall(program, { unit: retry.unit, call }, 'peers'))
-    .filter((request) => failureEscapes(program, request, retry));
+    .filter((request) => failureEscapes(program, request, retry.function, retry));
 }
 
 export function requestsOfCallback(program: Program, { unit, function: id }: FunctionValue): readonly Outgoing[] {
-  return outgoingOf(program, unit, id, 'peers').filter((request) => failureEscapes(program, request));
+  return outgoingOf(program, unit, id, 'peers').filter((request) => failureEscapes(program, request, id));
 }
 
 /** Follows a failure up the call path. The function of the retry is skipped, because its `catch` is the retry itself. */
-function failureEscapes(program: Program, { hops, ref }: Outgoing, retry?: CodeRange): boolean {
+function failureEscapes(program: Program, { hops, ref }: Outgoing, root: FunctionId, retry?: CodeRange): boolean {
   let isThrown = true;
   for (const { unit, call } of [...hops, ref].reverse()) {
     if (unit === retry?.unit && call.function === retry.function) continue;
     isThrown = isThrown ? failureReachesCaller(program, { unit, call }) : throwsOnResult(unit, call);
+    const host = call === (hops[0] ?? ref).call && call.function === root ? undefined : unit.index.passedTo.get(call.function)?.call;
+    if (host !== undefined && catchesCallback(program, { unit, call: host }, call.function)) isThrown = throwsOnResult(unit, host);
   }
   return isThrown;
 }
