@@ -74,6 +74,10 @@ function visitCall(visit: Visit): Exits {
     return ['next'];
   }
   if (receiver?.is !== 'promise' && isPartOfLogging(program, unit, call)) {
+    // In `new Observable((subscriber) => …)`, `subscriber.error(error)` is only named like a log call.
+    const target = unit.facts.values[receiverOf(unit, call) ?? -1];
+    const isSink = target?.kind === 'parameter' && unit.index.passedTo.get(target.function)?.call.construct === true;
+    if (isSink && methodName(unit, call) === 'error') walker.isComplete = false;
     walker.isLogged = true;
     if (call.used === 'returned') walker.state.set(call.result, UNDEFINED);
     return ['next'];
