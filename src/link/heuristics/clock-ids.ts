@@ -32,11 +32,7 @@ export const ID_GENERATOR = heuristic(
 );
 export const HASH_FUNCTION = heuristic(/hash|md5|sha\d|^(hex)?digest$/i, ['sha256', 'digest'], ['sendDigest']);
 export const DATE_FORMATTER = heuristic(/^(format|toFormat)$/, ['format'], ['formatPrice']);
-export const TEXT_CONVERSION = heuristic(
-  /^(toString|getTime|valueOf|toISOString|String|Number|floor|round|toJSON|replace|slice|substring|substr|toMillis|unix|padStart|toUpperCase|toLowerCase|replaceAll)$/,
-  ['toString'],
-  ['getDay'],
-);
+export const TEXT_EDIT = heuristic(/^(replace|replaceAll|slice|substring|substr|toUpperCase|toLowerCase)$/, ['slice'], ['split']);
 export const REQUEST_BODY = heuristic(/^(body|data|json)$/, ['body'], ['headers']);
 export const UNIQUE_COLUMN_OPTION = heuristic(/^(unique|primary(Key)?)$/, ['unique'], ['index']);
 export const UPLOAD_METHOD = heuristic(/^(upload\w*|put)$/, ['upload'], ['download']);

@@ -36,6 +36,11 @@ export function conversionOf(unit: FileUnit, call: CallEvent): Conversion | unde
   return { inputs: TIME_SHIFT_METHOD.test(name) ? [...receiver, ...firstArgument] : [...firstArgument, ...receiver], shifts: true };
 }
 
+/** Whether a method or function of this name gives the same time in another form. A formatter may drop a part of it. */
+export function keepsTime(name: string): boolean {
+  return (TIME_CONVERSION_METHOD.test(name) || TIME_CONVERSION_FUNCTION.test(name)) && !name.toLowerCase().includes('format');
+}
+
 /** The input of a conversion that keeps both the instant and the unit: `at` in `at.getTime()` and `Number(at)`, but not in `at.unix()`. */
 export function convertedValue(unit: FileUnit, call: CallEvent): ValueId | undefined {
   const conversion = TO_SECONDS.test(callName(unit, call)) ? undefined : conversionOf(unit, call);

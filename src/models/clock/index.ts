@@ -1,5 +1,5 @@
 /** Whether a value is a clock reading, and what a time is computed from. */
-export { baseTimesOf, conversionOf, convertedValue, derivationOf, timeInputsOf } from './conversions.ts';
+export { baseTimesOf, conversionOf, convertedValue, derivationOf, keepsTime, timeInputsOf } from './conversions.ts';
 export { entropyOf, maxEntropy, type Entropy } from './entropy.ts';
 export {
   clockReadingAt,

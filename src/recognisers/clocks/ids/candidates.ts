@@ -9,15 +9,15 @@ import {
   HASH_FUNCTION,
   ID_GENERATOR,
   isIdentifier,
-  TEXT_CONVERSION,
+  TEXT_EDIT,
 } from '../../../link/heuristics/clock-ids.ts';
 import { argumentIds, callsNamed } from '../../../link/ir/calls.ts';
 import { arrayElements, literalAt } from '../../../link/ir/literals.ts';
 import { operands } from '../../../link/ir/operands.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
 import type { Use } from '../../../link/ir/uses.ts';
-import { entropyOf, maxEntropy, MS_PER_SECOND, type ClockReading, type Entropy } from '../../../models/clock/index.ts';
-import type { CallRef, Ref } from '../../../link/values/abstract.ts';
+import { entropyOf, keepsTime, maxEntropy, MS_PER_SECOND, type ClockReading, type Entropy } from '../../../models/clock/index.ts';
+import { possibleValuesOf, type CallRef, type Ref } from '../../../link/values/abstract.ts';
 import type { Program } from '../../../link/values/program.ts';
 import { callName, receiverOf } from '../../../link/values/words.ts';
 import { argumentId, receivingParameters } from '../code/calls.ts';
@@ -43,6 +43,7 @@ export interface IdCandidate extends Ref {
 }
 
 const MAX_CALL_DEPTH = 2;
+const ISO_METHODS: ReadonlySet<string> = new Set(['toISOString', 'toISO', 'toJSON', 'toSQL']);
 const ISO_MINUTE_LENGTH = '2024-05-31T12:00'.length;
 
 /** The result of a clock call. Undefined for a wrapper that returns a time bucket, or an id: that is followed from inside the wrapper. */
@@ -127,8 +128,8 @@ function convertsToSeconds(unit: FileUnit, id: ValueId): boolean {
 }
 
 function throughFormattingMethod(candidate: IdCandidate, method: ValueId, name: string): readonly IdCandidate[] {
-  if (!TEXT_CONVERSION.test(name) && !DATE_FORMATTER.test(name)) return [];
-  return [{ ...candidate, id: method, isIsoString: candidate.isIsoString === true || name === 'toISOString' }];
+  if (!keepsTime(name) && !TEXT_EDIT.test(name) && !DATE_FORMATTER.test(name)) return [];
+  return [{ ...candidate, id: method, isIsoString: candidate.isIsoString === true || ISO_METHODS.has(name) }];
 }
 
 /** Matches `.format('YYYY-MM-DD')` and `.toISOString().slice(0, 10)`. A day, an hour or a minute is meant to be shared. */
@@ -148,7 +149,7 @@ function followIdArgument(program: Program, candidate: IdCandidate, call: CallEv
   const { unit } = candidate;
   const name = callName(unit, call);
   const formatsTime = name === 'format' && argumentId(call, 0) === candidate.id && formatHasSeconds(unit, argumentId(call, 1));
-  if (formatsTime || TEXT_CONVERSION.test(name)) return [{ ...candidate, id: call.result }];
+  if (formatsTime || keepsTime(name) || TEXT_EDIT.test(name)) return [{ ...candidate, id: call.result }];
   if (name === 'push') return throughArrayJoin(program, candidate, receiverOf(unit, call) ?? NO_VALUE);
   if (name === 'join') return [joinedWith(program, candidate, argumentIds(call), call.result)];
   if (HASH_FUNCTION.test(name) && call.arguments.length === 1)
@@ -196,8 +197,8 @@ function throughConcatenation(program: Program, candidate: IdCandidate, result: 
 }
 
 function looksLikeString(program: Program, unit: FileUnit, id: ValueId): boolean {
-  const value = program.evaluate({ unit, id });
-  if (value.is === 'template' || (value.is === 'constant' && typeof value.value === 'string')) return true;
+  const values = possibleValuesOf(program.evaluate({ unit, id }));
+  if (values.every((value) => value.is === 'template' || (value.is === 'constant' && typeof value.value === 'string'))) return true;
   return entropyOf(program, unit, id) === 'enough' || CATEGORY.test(nearestName(unit, id)) || valueKind(unit, id) === 'binary';
 }
 
