@@ -9,11 +9,13 @@ import { namesHealth, namesLiveness, classifyHealthPath } from '../../models/ent
 import { describeCallPath } from '../../models/describe-path.ts';
 import type { FunctionValue } from '../../link/values/abstract.ts';
 import { argument } from '../../link/values/arguments.ts';
+import { libraryCalleeOf } from '../../link/values/callee.ts';
 import { libraryRef } from '../../link/values/effect.ts';
 import { calleeName, lastSegment } from '../../link/values/name.ts';
 import type { Program } from '../../link/values/program.ts';
+import { calledName } from '../../link/values/words.ts';
+import { hasUnreadPrefix, routesOf, UNRESOLVED_PATH } from '../routes/index.ts';
 import { handlerDependencies, type HandlerDependencies, type Dependency } from './dependencies.ts';
-import { isMountUnresolved, prefixesOf } from './mounts.ts';
 import { nearestProbes } from './probes.ts';
 
 export function livenessOf(program: Program, unit: FileUnit): readonly LivenessCheck[] {
@@ -48,10 +50,10 @@ function livenessOfEntry(program: Program, unit: FileUnit, entry: Entry, hasRead
   const path = entry.paths[Math.max(0, purposes.includes('live') ? purposes.indexOf('live') : purposes.indexOf('open'))] ?? '';
   const certain = purposes.includes('live') ? ({ by: 'path' } as const) : evidenceFromNames(unit, path, handler, hasReadiness);
   const checked = entryDependencies(program, entry);
-  const isUnseen = certain === undefined && entry.call !== undefined && isMountUnresolved(program, { unit, call: entry.call });
-  const known = certain ?? (checked.dependencies.length > 0 ? evidenceFromProbe(program, unit, entry, path, isUnseen) : undefined);
-  if (known === undefined) return [];
-  return [siteOf(program, unit, entry, path, known, isUnseen ? MOUNT_UNRESOLVED : checked)];
+  if (certain !== undefined) return [siteOf(program, unit, entry, path, certain, checked)];
+  const probe = checked.dependencies.length > 0 ? probeOf(program, unit, entry, path) : undefined;
+  if (probe === undefined) return [];
+  return [siteOf(program, unit, entry, path, { by: 'manifest', at: probe.file }, probe.needsImporters ? MOUNT_UNRESOLVED : checked)];
 }
 
 /** An HTTP probe sends GET, so it never reaches `app.post(…)`, `@Put()` or `route({ method: 'POST' })`. */
@@ -81,17 +83,31 @@ function evidenceFromNames(
   return namesLiveness(name) ? { by: 'handler', name } : undefined;
 }
 
-function evidenceFromProbe(
-  program: Program,
-  unit: FileUnit,
-  { call }: Entry,
-  path: string,
-  anyPrefix: boolean,
-): LivenessEvidence | undefined {
+interface ProbeMatch {
+  readonly file: string;
+  readonly isExact: boolean;
+  /** A file that this host cannot see decides the route's prefix. */
+  readonly needsImporters: boolean;
+}
+
+const UNKNOWN_ROOT = `/${UNRESOLVED_PATH}`;
+
+/** The probe that requests this route. A router that is not seen to be mounted is taken to be served at the root. */
+function probeOf(program: Program, unit: FileUnit, entry: Entry, path: string): ProbeMatch | undefined {
   const probes = nearestProbes(program, unit.path).filter((one) => one.path.endsWith(path));
-  const prefixes = call === undefined || probes.length === 0 ? [''] : prefixesOf(program, { unit, call });
-  const probe = probes.find((one) => anyPrefix || prefixes.some((prefix) => one.path === prefix + path));
-  return probe && { by: 'manifest', at: probe.file };
+  const ref = entry.call && { unit, call: entry.call };
+  if (probes[0] === undefined) return undefined;
+  const routes = routesOf(program, unit, entry).flatMap((route) => route.path ?? []);
+  const isRootUnknown = routes.some((route) => route.startsWith(UNKNOWN_ROOT)) && !(ref && hasUnreadPrefix(program, ref));
+  const served = routes.map((route) => (isRootUnknown && route.startsWith(UNKNOWN_ROOT) ? route.slice(UNKNOWN_ROOT.length) : route));
+  const exact = probes.find((one) => (routes.length === 0 ? one.path === path : served.includes(one.path.replace(/\/$/, ''))));
+  const router = ref && libraryCalleeOf(program, ref)?.on?.creation;
+  // Express's `Router()` usually gets its prefix from its importer, so even an equal path proves nothing.
+  const isBareRouter = router !== undefined && !router.call.construct && calledName(router.unit, router.call) === 'Router';
+  const needsImporters = program.files === undefined && isRootUnknown && (exact === undefined || isBareRouter);
+  return exact !== undefined || needsImporters
+    ? { file: (exact ?? probes[0]).file, isExact: exact !== undefined, needsImporters }
+    : undefined;
 }
 
 function entryDependencies(program: Program, { handlers }: Entry): HandlerDependencies {
@@ -122,7 +138,7 @@ function siteOf(
   const calls = elsewhere ? describeCallPath(found) : describeCallPath(found).slice(1);
   return {
     ...base,
-    ...(evidenceFromProbe(program, unit, entry, path, false) && { probed: true }),
+    ...(probeOf(program, unit, entry, path)?.isExact === true && { probed: true }),
     location: elsewhere ? route : locate(at.unit, at.call.span),
     checks: { kind: 'dependency', callee, reaches: reached },
     related: [

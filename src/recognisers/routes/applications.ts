@@ -31,9 +31,15 @@ export const callsInProgram = defineQuery((program: Program, name: string): read
   productionUnits(program).flatMap((unit) => callsNamed(unit, [name]).map((call) => ({ unit, call }))),
 );
 
+/** Like `callsInProgram`. A host that sees no importers gets the calls of the given file. */
+export function callsInScope(program: Program, unit: FileUnit, name: string): readonly CallRef[] {
+  return program.files === undefined ? callsNamed(unit, [name]).map((call) => ({ unit, call })) : callsInProgram(program, name);
+}
+
 /** The calls of this name in the applications that import the file. If none does, those in its package. */
-export function applicationCalls(program: Program, { path }: FileUnit, name: string): readonly CallRef[] {
-  const calls = callsInProgram(program, name);
+export function applicationCalls(program: Program, home: FileUnit, name: string): readonly CallRef[] {
+  const { path } = home;
+  const calls = callsInScope(program, home, name);
   const owners = calls.length === 0 ? [] : applicationFiles(program).filter((files) => files.has(path));
   return calls.filter(({ unit }) =>
     owners.length > 0

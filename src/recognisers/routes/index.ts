@@ -2,4 +2,6 @@
 export { serverFrameworkOf } from './applications.ts';
 export { autoloadedBy } from './autoload.ts';
 export { routesOf, routesWithoutHandler } from './names.ts';
+export { UNRESOLVED_PATH } from './path-texts.ts';
+export { hasUnreadPrefix } from './prefixes.ts';
 export { unrecognisedRoutesIn } from './unrecognised.ts';

@@ -5,8 +5,8 @@ import { factsOf } from '../../link/callgraph/callers.ts';
 import { argumentIds, directCalls } from '../../link/ir/calls.ts';
 import { parameterIds } from '../../link/ir/functions.ts';
 import { rootOf } from '../../link/ir/operands.ts';
-import { append } from '../../link/ir/unit.ts';
-import { defineQuery } from '../../link/query/query.ts';
+import { append, type FileUnit } from '../../link/ir/unit.ts';
+import { defineQuery, programOrFile } from '../../link/query/query.ts';
 import { exceeds } from '../../link/query/truncation.ts';
 import { possibleValuesOf, type Abstract, type FunctionValue, type LibraryValue } from '../../link/values/abstract.ts';
 import { argument } from '../../link/values/arguments.ts';
@@ -15,7 +15,7 @@ import { isRouter, originOf } from '../../link/values/frameworks.ts';
 import { moduleExportsValue } from '../../link/values/modules.ts';
 import type { Program } from '../../link/values/program.ts';
 import { receiverOf } from '../../link/values/words.ts';
-import { callsInProgram } from './applications.ts';
+import { callsInScope } from './applications.ts';
 import { textsAt, textsOf, valueAt, writtenOption } from './path-texts.ts';
 import { elementsOf, passedFor, registrationsOf, valueIn } from './registrations.ts';
 
@@ -37,11 +37,16 @@ export interface Mount extends Mounted {
   readonly prefixes: readonly string[];
 }
 
-/** A call counts by its name: that it receives a router of this framework shows what its receiver is. */
-export const mountsOf = defineQuery((program: Program, library: LibraryFacts): ReadonlyMap<MountKey, readonly Mount[]> => {
+const PER_LIBRARY_AND_SCOPE = {
+  key: (program: Program, _library: LibraryFacts, home: FileUnit): object | string => programOrFile(program, home),
+  variant: (_program: Program, { id }: LibraryFacts): string => id,
+};
+
+/** Any `x.use(router)` counts, even if `x` is unresolved, because only another router takes a router of this framework. */
+export const mountsOf = defineQuery((program: Program, library: LibraryFacts, home: FileUnit): ReadonlyMap<MountKey, readonly Mount[]> => {
   const found = new Map<MountKey, Mount[]>();
   for (const [method, places] of Object.entries(library.routing?.mounts ?? {})) {
-    for (const registration of callsInProgram(program, method).flatMap((ref) => registrationsOf(program, ref))) {
+    for (const registration of callsInScope(program, home, method).flatMap((ref) => registrationsOf(program, ref))) {
       const { unit, call } = registration;
       const receiver = receiverOf(unit, call);
       const mounted = argumentIds(call).flatMap((id) => mountedIn(program, library, valueIn(program, registration, id)));
@@ -52,18 +57,21 @@ export const mountsOf = defineQuery((program: Program, library: LibraryFacts): R
     }
   }
   return found;
-});
+}, PER_LIBRARY_AND_SCOPE);
 
 /** The prefixes that `router.prefix(path)` sets, as mounts without a parent. */
-export const prefixSettersOf = defineQuery((program: Program, library: LibraryFacts): readonly Required<Omit<Mounted, 'isWrapped'>>[] => {
-  const method = library.routing?.prefixSetter;
-  return (method === undefined ? [] : callsInProgram(program, method)).flatMap((ref) => {
-    const router = libraryCalleeOf(program, ref)?.on;
-    const origin = router && originOf(router);
-    const prefixes = textsOf(program, valueAt(program, ref, { argument: 0 }));
-    return origin?.creation === undefined ? [] : [{ key: origin.creation.call, origin, prefixes }];
-  });
-});
+export const prefixSettersOf = defineQuery(
+  (program: Program, library: LibraryFacts, home: FileUnit): readonly Required<Omit<Mounted, 'isWrapped'>>[] => {
+    const method = library.routing?.prefixSetter;
+    return (method === undefined ? [] : callsInScope(program, home, method)).flatMap((ref) => {
+      const router = libraryCalleeOf(program, ref)?.on;
+      const origin = router && originOf(router);
+      const prefixes = textsOf(program, valueAt(program, ref, { argument: 0 }));
+      return origin?.creation === undefined ? [] : [{ key: origin.creation.call, origin, prefixes }];
+    });
+  },
+  PER_LIBRARY_AND_SCOPE,
+);
 
 /** What a value holds that can be mounted. */
 export function mountedIn(program: Program, library: LibraryFacts, given: Abstract, depth = 0): readonly Mounted[] {

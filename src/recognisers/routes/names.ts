@@ -100,7 +100,7 @@ function ofObject(program: Program, { library, ref }: NonNullable<Entry['object'
   const route = program.evaluate(ref);
   const literal = ref.unit.facts.values[ref.id];
   const path = library.routing?.objects?.path.map((name) => program.property(route, name)).find(({ is }) => is !== 'undefined');
-  const prefixes = (literal && prefixesOfMounted(program, library, literal)) ?? [UNRESOLVED_PATH];
+  const prefixes = (literal && prefixesOfMounted(program, library, ref.unit, literal)) ?? [UNRESOLVED_PATH];
   return httpRoutes(textsOf(program, program.property(route, 'method')), joinPaths(prefixes, path ? textsOf(program, path) : ['']));
 }
 

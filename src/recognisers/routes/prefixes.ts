@@ -1,6 +1,7 @@
 /** The paths below which a router, a plugin or a route object is served. */
 import type { LibraryFacts } from '../../catalog/schema.ts';
 import { factsOf } from '../../link/callgraph/callers.ts';
+import { search } from '../../link/dataflow/index.ts';
 import { rootOf } from '../../link/ir/operands.ts';
 import type { FileUnit } from '../../link/ir/unit.ts';
 import { defineQuery } from '../../link/query/query.ts';
@@ -8,7 +9,7 @@ import { possibleValuesOf, type Abstract, type CallRef, type LibraryValue, type 
 import { parameterPathKey } from '../../link/values/argument-search.ts';
 import { libraryCalleeOf } from '../../link/values/callee.ts';
 import { callPathOf } from '../../link/values/frames.ts';
-import { chainOfRouter } from '../../link/values/frameworks.ts';
+import { chainOfRouter, originOf } from '../../link/values/frameworks.ts';
 import { lineage } from '../../link/values/inheritance.ts';
 import type { Program } from '../../link/values/program.ts';
 import { receiverOf } from '../../link/values/words.ts';
@@ -28,8 +29,8 @@ export function prefixesOf(program: Program, library: LibraryFacts, receiver: Ab
 }
 
 /** The prefixes of a route object or a plugin. Undefined if it is not seen to be registered. */
-export function prefixesOfMounted(program: Program, library: LibraryFacts, key: MountKey): readonly string[] | undefined {
-  const mounts = allMounts(program, library, key);
+export function prefixesOfMounted(program: Program, library: LibraryFacts, home: FileUnit, key: MountKey): readonly string[] | undefined {
+  const mounts = allMounts(program, library, home, key);
   return mounts.length === 0 ? undefined : through(program, library, mounts);
 }
 
@@ -39,14 +40,33 @@ export function prefixesOfReceiver(program: Program, library: LibraryFacts, regi
   const id = receiverOf(unit, call) ?? -1;
   const written = unit.facts.values[rootOf(unit.facts, id, ['receiver'])];
   const plugin = written?.kind === 'parameter' && written.index === 0 ? unit.facts.functions[written.function] : undefined;
-  const mounts = plugin && library.routing?.plugins ? allMounts(program, library, plugin) : [];
+  const mounts = plugin && library.routing?.plugins ? allMounts(program, library, unit, plugin) : [];
   return mounts.some(({ isWrapped }) => isWrapped)
     ? through(program, library, mounts)
     : prefixesOf(program, library, valueIn(program, registration, id));
 }
 
-function allMounts(program: Program, library: LibraryFacts, key: MountKey): readonly Mount[] {
-  return [mountsOf, autoloadMountsOf].flatMap((index) => index(program, library).get(key) ?? []);
+/** Whether a mount above this route has a prefix that could not be read, as in `app.use(process.env.BASE, router)`. */
+export function hasUnreadPrefix(program: Program, route: CallRef): boolean {
+  const library = libraryCalleeOf(program, route)?.library;
+  const receiver = receiverOf(route.unit, route.call);
+  if (library === undefined || receiver === undefined) return false;
+  const mountsAbove = (child: Abstract): readonly Mount[] =>
+    possibleValuesOf(child).flatMap((value) => {
+      const origin = value.is === 'library' ? originOf(value) : undefined;
+      if (origin?.creation !== undefined) return allMounts(program, library, origin.creation.unit, origin.creation.call);
+      const parameter = value.is === 'parameter' ? value : origin?.parameter;
+      const plugin = parameter && factsOf({ unit: parameter.unit, function: parameter.function });
+      return parameter && plugin ? allMounts(program, library, parameter.unit, plugin) : [];
+    });
+  return search(mountsAbove(valueIn(program, route, receiver)), {
+    next: ({ parent }) => mountsAbove(parent),
+    matches: ({ prefixes }) => prefixes.some((prefix) => prefix.includes(UNRESOLVED_PATH)),
+  }).found;
+}
+
+function allMounts(program: Program, library: LibraryFacts, home: FileUnit, key: MountKey): readonly Mount[] {
+  return [mountsOf(program, library, home), autoloadMountsOf(program, library)].flatMap((index) => index.get(key) ?? []);
 }
 
 function through(program: Program, library: LibraryFacts, mounts: readonly Mount[]): readonly string[] {
@@ -67,13 +87,13 @@ function ofRouter(program: Program, library: LibraryFacts, router: LibraryValue)
 function ownPrefixes(program: Program, library: LibraryFacts, router: LibraryValue): readonly string[] {
   const { creation } = router;
   if (creation === undefined) return [''];
-  const set = prefixSettersOf(program, library).findLast(({ origin }) => isSameRouter(program, router, origin));
+  const set = prefixSettersOf(program, library, creation.unit).findLast(({ origin }) => isSameRouter(program, router, origin));
   const operation = libraryCalleeOf(program, creation)?.operation;
   return set?.prefixes ?? textsAt(program, creation, (operation?.is === 'value' ? operation.prefix : undefined) ?? []) ?? [''];
 }
 
 function ofCreation(program: Program, library: LibraryFacts, router: LibraryValue, creation: CallRef): readonly string[] | undefined {
-  const mounts = mountsOf(program, library).get(creation.call) ?? [];
+  const mounts = mountsOf(program, library, creation.unit).get(creation.call) ?? [];
   const own = mounts.filter(({ origin }) => isSameRouter(program, router, origin));
   const path = callPathOf(creation).map(({ unit, call }) => `${unit.path}#${String(call.id)}`);
   const key = [...path, router.owner?.unit.path, router.owner?.class].join(' ');
@@ -93,7 +113,7 @@ function ofParameter(program: Program, library: LibraryFacts, parameter: Paramet
   const { unit, index, path } = parameter;
   const plugin = index === 0 && path.length === 0 ? factsOf({ unit, function: parameter.function }) : undefined;
   const found = once(program, library, parameterPathKey(parameter), () => [
-    ...((plugin && prefixesOfMounted(program, library, plugin)) ?? []),
+    ...((plugin && prefixesOfMounted(program, library, unit, plugin)) ?? []),
     ...passedFor(program, parameter).flatMap((value) => prefixesOf(program, library, value)),
   ]);
   if (found.length > 0) return found;
