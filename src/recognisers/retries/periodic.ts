@@ -14,15 +14,18 @@ import type { RetryConstruct } from '../../link/program-facts.ts';
 import { withLimitsAttributedTo } from '../../link/query/truncation.ts';
 import type { Program } from '../../link/values/program.ts';
 import { calledName, namesInExpression } from '../../link/values/words.ts';
-import { sourceCallsOf } from './attempts/retried-calls.ts';
+import { findRetriedCalls, sourceCallsOf } from './attempts/retried-calls.ts';
 import { callIgnoringAwait } from './conditions/call-results.ts';
 import { testsOf, type Path } from './conditions/path.ts';
 import { UNNAMED_FILTER, failureKeywords } from './conditions/keywords.ts';
 import { rotatesEndpoint } from './loops/alternatives.ts';
 import { describeLoop } from './loops/describe-loop.ts';
+import { reopensAtOnce } from './loops/lifelong.ts';
 import { loopsIn, loopPathsOf, type Loop, type LoopPaths } from './loops/loop.ts';
+import { hasDelay, isImmediate } from './loops/path-predicates.ts';
 import { retryLoopsIn } from './loops/recognise-loop.ts';
 import { CONSUMING_METHODS, operationSameness } from './loops/same-operation.ts';
+import { requestAtStoredPosition } from './loops/stored-position.ts';
 import { cycleIteration } from './recursion/cycle-arguments.ts';
 import { describeRecursion } from './recursion/describe-recursion.ts';
 import { failureCyclesOfTimers, recursivePollsIn, type WalkedCycle } from './recursion/recognise.ts';
@@ -33,7 +36,7 @@ export function retriesInPeriodicCode(program: Program, unit: FileUnit): readonl
   // A loop over a collection takes a new item in each iteration.
   const loops = loopsIn(unit).filter(({ region }) => region.over === undefined && !ordinaryRetries.has(region));
   const retries = [
-    ...loops.flatMap((loop) => withLimitsAttributedTo(unit, loop.region.headSpan, () => retryOnFailurePath(program, loop)) ?? []),
+    ...loops.flatMap((loop) => withLimitsAttributedTo(unit, loop.region.headSpan, () => retryInLoop(program, loop)) ?? []),
     ...failureCyclesOfTimers(program, unit).flatMap((retry) => describeRecursion(program, retry) ?? []),
     ...recursivePollsIn(program, unit).flatMap((poll) => retryInRecursivePoll(program, unit, poll) ?? []),
   ];
@@ -43,11 +46,34 @@ export function retriesInPeriodicCode(program: Program, unit: FileUnit): readonl
     .map((retry) => ({ ...retry, lifetime: 'unknown', retries: 'unknown', runs: [], runsKnown: false }));
 }
 
-function retryOnFailurePath(program: Program, loop: Loop): RetryConstruct | undefined {
+function retryInLoop(program: Program, loop: Loop): RetryConstruct | undefined {
   const { unit, region } = loop;
-  const request = firstRequest(program, unit, [...region.head, ...region.body], region.span);
+  const first = firstRequest(program, unit, [...region.head, ...region.body], region.span);
+  const retry = first && retryOnFailurePath(program, loop, loopPathsOf(program, loop), first);
+  return retry ?? retryFromStoredPosition(program, loop) ?? reopenedStream(program, loop);
+}
+
+function retryFromStoredPosition(program: Program, loop: Loop): RetryConstruct | undefined {
+  const request = requestAtStoredPosition(program, loop);
   if (request === undefined) return undefined;
   const paths = loopPathsOf(program, loop);
+  return retryOnFailurePath(program, loop, { ...paths, failurePaths: paths.failurePaths.filter(isImmediate) }, request);
+}
+
+/** A loop that begins by reading a stream, however it learns of a failure: `await read().catch((error) => error)`. */
+function reopenedStream(program: Program, loop: Loop): RetryConstruct | undefined {
+  const first = nodesIn([loop.region]).find((node) => node.kind === 'await');
+  if (first === undefined) return undefined;
+  const paths = loopPathsOf(program, loop);
+  const failurePaths = paths.failurePaths.filter(hasDelay);
+  const retriedCalls = findRetriedCalls(program, loop.unit, failurePaths).filter(({ span }) => contains(first.span, span));
+  const candidate = { loop, paths: { ...paths, failurePaths }, retriedCalls };
+  const isReopened = retriedCalls.length > 0 && reopensAtOnce(program, candidate);
+  return isReopened && operationSameness(program, loop, retriedCalls) === 'same' ? describeLoop(program, candidate) : undefined;
+}
+
+function retryOnFailurePath(program: Program, loop: Loop, paths: LoopPaths, request: CallEvent): RetryConstruct | undefined {
+  const { unit, region } = loop;
   const failurePaths = failuresWithoutRegularDelay(program, unit, paths, request).filter((path) => !rotatesEndpoint(loop, path));
   if (paths.successPaths.length === 0 || failurePaths.length === 0) return undefined;
   if (

@@ -44,7 +44,7 @@ function selfCallOf(unit: FileUnit, id: FunctionId): CallEvent | undefined {
 }
 
 /** The call that passes arguments to the start function. For `setTimeout(() => load(n + 1))` it is inside the callback. */
-function callToStart(program: Program, unit: FileUnit, { start, closing }: Cycle): CallEvent | undefined {
+export function callToStart(program: Program, unit: FileUnit, { start, closing }: Cycle): CallEvent | undefined {
   if (closing.trigger === 'call') return closing.call;
   if (closing.to === start) return undefined;
   return unit.index.callsOf.get(closing.to)?.find((call) => localFunctionsAt(program, unit, call.callee).includes(start));

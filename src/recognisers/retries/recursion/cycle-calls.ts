@@ -1,17 +1,19 @@
 /** Finds the calls that a cycle retries. A cycle without such a call is not a retry. */
 import type { CallEvent } from '../../../extract/file-facts.ts';
 import { CONNECTION_CLASS } from '../../../link/heuristics/retry-scheduling.ts';
-import { callsInBlock } from '../../../link/ir/calls.ts';
+import { callsInBlock, functionArguments } from '../../../link/ir/calls.ts';
 import { functionBody } from '../../../link/ir/enclosing.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
 import { reachOfCall } from '../../../models/calls/index.ts';
-import { projectCallees } from '../../../link/values/callee.ts';
+import type { CallRef } from '../../../link/values/abstract.ts';
+import { libraryCalleeOf, projectCallees } from '../../../link/values/callee.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { calledName, receiverOf } from '../../../link/values/words.ts';
+import { calledName, callOf, receiverOf } from '../../../link/values/words.ts';
 import { listensToLocalSource } from '../attempts/local-operations.ts';
 import { findRetriedCalls, sourceCallsOf } from '../attempts/retried-calls.ts';
 import { isConnectCall } from '../conditions/names.ts';
 import { awaitedOrReturnedCalls } from '../loops/call-facts.ts';
+import { callToStart } from './cycle-arguments.ts';
 import { hasFailureEvent, type Cycle } from './cycles.ts';
 import type { FailureCycle } from './recognise.ts';
 
@@ -30,12 +32,14 @@ export function retriedCallsOfCycle(program: Program, unit: FileUnit, { cycle, f
     (call) => call !== closing.call,
   );
   if (handled.length > 0) return handled;
+  const handedOver = handedOverConnections(program, unit, cycle);
+  if (handedOver.length > 0) return handedOver;
 
   const startCalls = callsInBlock(functionBody(unit, cycle.start)).filter(
     (call) => call !== closing.call && !staysInCycle(program, unit, cycle, call),
   );
   const remoteCalls = startCalls.filter(mayBeRemote);
-  return remoteCalls.length > 0 ? remoteCalls : guessConnectCalls(unit, cycle, startCalls);
+  return remoteCalls.length > 0 ? remoteCalls : guessConnectCalls(program, unit, cycle, startCalls);
 }
 
 /** Matches `spawn(command).on('exit', restart)` and the events of a file, which involve no peer. */
@@ -67,9 +71,32 @@ function staysInCycle(program: Program, unit: FileUnit, { start, chain }: Cycle,
 }
 
 /** A failure event with a timer is a reconnect, whatever the socket's library. Either sign alone also needs a suitable name. */
-function guessConnectCalls(unit: FileUnit, cycle: Cycle, calls: readonly CallEvent[]): readonly CallEvent[] {
+function guessConnectCalls(program: Program, unit: FileUnit, cycle: Cycle, calls: readonly CallEvent[]): readonly CallEvent[] {
   if (cycle.closing.trigger === 'timer')
     return hasFailureEvent(cycle) ? calls.slice(0, 1) : calls.filter((call) => isConnectCall(unit, call));
   if (!hasFailureEvent(cycle)) return [];
-  return calls.filter((call) => call.construct && CONNECTION_CLASS.test(calledName(unit, call) ?? '')).slice(0, 1);
+  return calls.filter((call) => opensConnection(program, { unit, call })).slice(0, 1);
+}
+
+/** The attempt in `feed.on('close', () => follow(new WebSocket(url)))`, which the listener makes and passes to the start. */
+export function handedOverConnections(program: Program, unit: FileUnit, cycle: Cycle): readonly CallEvent[] {
+  const restart = hasFailureEvent(cycle) ? callToStart(program, unit, cycle) : undefined;
+  return (restart?.arguments ?? [])
+    .flatMap(({ value }) => callOf(unit, value) ?? [])
+    .filter((call) => call.function === restart?.function && opensConnection(program, { unit, call }));
+}
+
+/** `new WebSocket(url)`, `net.connect(port)`, or a function or Promise executor with such a call. A server's `listen` has no peer. */
+function opensConnection(program: Program, ref: CallRef): boolean {
+  const opens = ({ unit, call }: CallRef): boolean => {
+    const name = calledName(unit, call) ?? '';
+    const operation = libraryCalleeOf(program, { unit, call })?.operation;
+    if (operation?.is === 'client' && operation.stream === true) return true;
+    if (call.construct) return CONNECTION_CLASS.test(name);
+    return call.used !== 'dropped' && name !== 'listen' && isConnectCall(unit, call);
+  };
+  const executors = functionArguments(ref.unit, ref.call).map((id) => ({ unit: ref.unit, function: id }));
+  const factories = ref.call.construct ? executors : projectCallees(program, ref);
+  if ((ref.call.construct || factories.length === 0) && opens(ref)) return true;
+  return factories.some(({ unit, function: id }) => callsInBlock(functionBody(unit, id)).some((call) => opens({ unit, call })));
 }

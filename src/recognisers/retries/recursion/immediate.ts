@@ -46,8 +46,12 @@ function listensAfterConnecting(unit: FileUnit, { start, chain: [first] }: Cycle
 /** In `runJob → finish → runJob`, `finish` may take the next job instead of the failed one. */
 function passesThroughOtherFunctions(unit: FileUnit, { chain }: Cycle): boolean {
   const { functions } = unit.facts;
-  // A synchronous `reconnect()` does not count, because restarting is its only purpose.
+  // A synchronous `reconnect()` does not count, because restarting is its only purpose. Nor does a named Promise executor.
   return chain.some(
-    ({ to, trigger }) => trigger === 'call' && functions[to]?.name !== undefined && (functions[to].async || !isRestartFunction(unit, to)),
+    ({ to, trigger, call }) =>
+      trigger === 'call' &&
+      call?.construct !== true &&
+      functions[to]?.name !== undefined &&
+      (functions[to].async || !isRestartFunction(unit, to)),
   );
 }

@@ -26,7 +26,7 @@ import { pollsUntilReady, isProbe } from '../policy/polling.ts';
 import { errorsRetried } from '../policy/retried-errors.ts';
 import { restartsAfterLostRace, repairsFailure, omitsRejectedArgument, createsMissingResource } from '../policy/recovery.ts';
 import { cycleIteration, isRuledOutByArguments, passesSameArguments, skipsFailedCalls } from './cycle-arguments.ts';
-import { retriedCallsOfCycle } from './cycle-calls.ts';
+import { handedOverConnections, retriedCallsOfCycle } from './cycle-calls.ts';
 import { createCycleWalker, markFailed } from './cycle-paths.ts';
 import { cyclesIn, encloses, isMutualRecursion, mayCompensate, closingCallSpan, type Cycle } from './cycles.ts';
 import { withoutDuplicates } from './duplicates.ts';
@@ -34,7 +34,14 @@ import { isIndirectEventHandler, isRecoveryStepOfLoop, restartsAfterRepair, rest
 import { retryIntervalsIn } from './intervals.ts';
 import { localFunctionsAt } from './local-functions.ts';
 import { exitsIfReconnectFails, reconnectsOnStatus } from './reconnects.ts';
-import { countsSuccesses, defersStart, isBoundedByCount, isPeriodicWork, passesRetryCounter } from './success-cycles.ts';
+import {
+  countsSuccesses,
+  defersStart,
+  isBoundedByCount,
+  isPeriodicWork,
+  onlySchedulesAttempt,
+  passesRetryCounter,
+} from './success-cycles.ts';
 
 export interface FailureCycle {
   readonly cycle: Cycle;
@@ -64,7 +71,7 @@ export const recursiveRetries = defineQuery(
     const periodicFunctions = new Set(
       cycles
         .filter(({ cycle, repeatsOnSuccess }) => repeatsOnSuccess && !isMutualRecursion(unit, cycle) && !defersStart(program, unit, cycle))
-        .filter((walked) => !countsSuccesses(program, unit, walked))
+        .filter((walked) => !countsSuccesses(program, unit, walked) && !onlySchedulesAttempt(walked.cycle, cycles))
         .map(({ cycle }) => cycle.start),
     );
     const recognised = cycles.flatMap(({ retry }) => retry ?? []);
@@ -180,11 +187,15 @@ function withInferredFailures(program: Program, unit: FileUnit, { start, closing
 
 /** Arguments such as a token may change if the cycle waits for a lock, or counts its attempts and sleeps between them. */
 function repeatsOperation(program: Program, retry: RecursiveRetry): boolean {
+  const { unit, cycle, iteration, retriedCalls } = retry;
+  // In `follow(new WebSocket(feed.url))`, the new `feed` is the result of the attempt, and no other input.
+  const sockets = handedOverConnections(program, unit, cycle).map(({ result }) => result);
+  const parameters = new Map([...iteration.parameters].filter(([, next]) => next === 'counter' || !sockets.includes(next.id)));
   return (
-    operationSameness(program, retry, retry.retriedCalls) !== 'differs' ||
+    operationSameness(program, { unit, iteration: { ...iteration, parameters } }, retriedCalls) !== 'differs' ||
     retry.failurePaths.every(isContentionPath) ||
     countsAndDelays(program, retry) ||
-    passesSameArguments(program, retry.unit, retry.cycle, retry.failurePaths)
+    passesSameArguments(program, unit, cycle, retry.failurePaths)
   );
 }
 

@@ -60,3 +60,13 @@ export function defersStart(program: Program, unit: FileUnit, { start, chain, cl
     callsInBlock(beforeGuard).every((earlier) => reachOfCall(program, { unit, call: earlier }).locality === 'local')
   );
 }
+
+/**
+ * `function send() { setTimeout(async () => { try { … } catch { send(); } }, ms); }` always sets its timer, but is not periodic.
+ * The cycles that start in the timer's callback show when it runs again.
+ */
+export function onlySchedulesAttempt({ start, closing }: Cycle, cycles: readonly WalkedCycle[]): boolean {
+  if (closing.to === start) return false;
+  const fromCallback = cycles.filter(({ cycle }) => cycle.closing === closing && cycle.start === closing.to);
+  return fromCallback.length > 0 && fromCallback.every(({ repeatsOnSuccess }) => !repeatsOnSuccess);
+}
