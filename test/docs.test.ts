@@ -14,7 +14,7 @@ function pagesIn(folder: string) {
 const labFolders = readdirSync(path.join(root, 'lab'), { withFileTypes: true })
   .filter((entry) => entry.isDirectory() && entry.name !== '.packages')
   .map(({ name }) => `lab/${name}`);
-const pages = ['docs', 'src', 'checklist', 'bench', ...labFolders].flatMap(pagesIn);
+const pages = ['docs', 'rules', 'src', 'checklist', 'bench', ...labFolders].flatMap(pagesIn);
 
 it.each(['README.md', 'CONTRIBUTING.md', 'CHANGELOG.md', 'lab/README.md', 'test/README.md', ...pages])('%s has no dead link', (page) => {
   expect(deadLinks(path.join(root, page))).toEqual([]);

@@ -16,7 +16,9 @@ describe('explain', () => {
     expect(stdout.match(/^(?:Wrong:\n {4}.|Right:\n {4}.|Why: .|##)/gm)?.map((start) => start.slice(0, 3))).toEqual(['Wro', 'Rig', 'Why']);
     expect(stdout.split('\n').length).toBeLessThanOrEqual(50);
     expect(stdout).toContain(`fallacies explain ${id} --full\n`);
-    expect((await runCli(['explain', id, '--full'])).stdout).toBe(rulePage(id));
+    const [page, reference = ''] = (await runCli(['explain', id, '--full'])).stdout.split(`\n# ${id}: reference\n`);
+    expect(page).toBe(rulePage(id));
+    expect(reference.includes('\n## What is exempt\n')).toBe(page.includes('](reference.md)'));
   });
 
   it.each(['no-early-ack', 'require-timeout', 'fencing', 'ioredis'])('wraps the prose of %s, and loses no word', async (name) => {

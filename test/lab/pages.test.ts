@@ -1,7 +1,9 @@
 /** Rule pages quote the files that the lab runs. */
+import { readFileSync } from 'node:fs';
+import path from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { scenarios as coordination } from '../../lab/coordination/scenarios/index.ts';
-import { readExample, type Lab, type Variant } from '../../lab/hazards/examples.ts';
+import { EXAMPLES, readExample, type Lab, type Variant } from '../../lab/hazards/examples.ts';
 import { pageExamples } from '../../lab/hazards/scenarios/index.ts';
 import { rulePage } from '../../src/cli/rule-page.ts';
 import { blocks } from '../support/page.ts';
@@ -56,6 +58,16 @@ describe.each([
       expect(readExample(name, 'flagged', lab)).not.toContain(fragment);
     });
   }
+});
+
+it.each([
+  ['require-idempotency-key', 'cures/deduplication.ts', 'AND EXISTS (SELECT FROM added)'],
+  ['require-fencing', 'late-finish/postgres-by-token.ts', "WHERE id = $1 AND claim_token = $3 AND status = 'running'"],
+  ['require-fencing', 'cures/fence-at-read.ts', 'UPDATE wallets SET fence = $2 WHERE id = $1 AND fence <= $2 RETURNING balance'],
+  ['no-wall-clock-ordering', 'cures/cursor.ts', '(tx, id) > ($1, $2) AND tx < pg_snapshot_xmin(pg_current_snapshot()) ORDER BY tx, id'],
+])('the page of %s quotes the guard of %s', (rule, file, guard) => {
+  expect(rulePage(rule)).toContain(guard);
+  expect(readFileSync(path.join(EXAMPLES, file), 'utf8')).toContain(guard);
 });
 
 it('advises the tested etcd leader in place of a homegrown election', () => {

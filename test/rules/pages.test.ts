@@ -8,8 +8,14 @@ import { findingsOf, runCase } from '../support/run-case.ts';
 const pageOf = (id: string) => readFileSync(new URL(`../../rules/${id}/index.md`, import.meta.url), 'utf8');
 
 const programs = rules.flatMap(({ id }) =>
-  (['Wrong', 'Right', 'Other fixes'] as const).flatMap((heading) =>
-    blocks(pageOf(id), heading).map((text, index) => ({ id, heading, number: index + 1, text })),
+  (['Wrong', 'Right', 'Common forms', 'Other fixes'] as const).flatMap((heading) =>
+    blocks(pageOf(id), heading).map((text, index) => ({
+      id,
+      heading,
+      number: index + 1,
+      text,
+      isWrong: heading === 'Wrong' || (heading === 'Common forms' && index % 2 === 0),
+    })),
   ),
 );
 
@@ -49,11 +55,24 @@ describe.each(rules)('the page of $id', (rule) => {
 });
 
 // require-backoff is on that list only for its hotspots.
-it.each(HEADLINE_RULES.filter((id) => id !== 'require-backoff'))('the page of %s has one short Wrong and one short Right example', (id) => {
-  for (const heading of ['Wrong', 'Right'] as const) {
-    expect(blocks(pageOf(id), heading)).toHaveLength(1);
-    expect(section(pageOf(id), heading).trim().split('\n').length).toBeLessThanOrEqual(20);
-  }
+describe.each(HEADLINE_RULES.filter((id) => id !== 'require-backoff'))('the headline page of %s', (id) => {
+  const page = pageOf(id);
+
+  it.each(['Wrong', 'Right'] as const)('leads with one short %s example', (heading) => {
+    expect(blocks(page, heading)).toHaveLength(1);
+    expect(section(page, heading).trim().split('\n').length).toBeLessThanOrEqual(20);
+  });
+
+  it('shows each common form as short wrong code, then right code', () => {
+    const forms = section(page, 'Common forms').split('\n### ').slice(1);
+    expect(forms).not.toEqual([]);
+    for (const form of forms) expect(form.match(/^.+(?=\n+```ts$)/gm)).toEqual(['Wrong:', 'Right:']);
+    expect(blocks(page, 'Common forms').filter((text) => text.split('\n').length > 20)).toEqual([]);
+  });
+
+  it('has no code that goes unchecked', () => {
+    expect(page.match(/^```(?!json)\w+$/gm)).toHaveLength(programs.filter((program) => program.id === id).length);
+  });
 });
 
 /** The manifests that a page's examples presume. */
@@ -78,11 +97,11 @@ async function reportingRules(id: string, text: string, preset?: 'all'): Promise
 }
 
 describe('a program on a page', () => {
-  it.each(programs)('$id: $heading $number is reported only if it is a Wrong example', async ({ id, heading, text }) => {
-    expect(await reportingRules(id, text)).toEqual(heading === 'Wrong' ? [id] : []);
+  it.each(programs)('$id: $heading $number is reported only if it is a Wrong example', async ({ id, isWrong, text }) => {
+    expect(await reportingRules(id, text)).toEqual(isWrong ? [id] : []);
   });
 
-  it.each(programs.filter(({ heading }) => heading !== 'Wrong'))(
+  it.each(programs.filter(({ isWrong }) => !isWrong))(
     '$id: $heading $number breaks exactly the rules stated beside it',
     async ({ id, heading, number, text }) => {
       expect(await reportingRules(id, text, 'all')).toEqual(statedExceptions(id, heading, number).toSorted());

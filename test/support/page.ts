@@ -4,6 +4,7 @@ export const HEADINGS = [
   'Wrong',
   'Right',
   'Why',
+  'Common forms',
   'Other fixes',
   'What is reported',
   'What is not seen',
@@ -15,7 +16,7 @@ export const HEADINGS = [
 
 export type Heading = (typeof HEADINGS)[number];
 
-export const OPTIONAL_HEADINGS: readonly Heading[] = ['Other fixes', 'Recognised forms'];
+export const OPTIONAL_HEADINGS: readonly Heading[] = ['Common forms', 'Other fixes', 'Recognised forms'];
 
 /** The line of a rule's page that follows from its metadata. */
 export function metadataLine({ preset, severity, items, fallacy }: Rule): string {
