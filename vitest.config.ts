@@ -3,15 +3,12 @@ import os from 'node:os';
 import path from 'node:path';
 import { defineConfig } from 'vitest/config';
 import { V8_FLAGS } from './scripts/v8-flags.mjs';
-import { TAGS } from './test/support/tags.mjs';
 
 // What a check leaves behind stays out of the user's cache.
 const env = { XDG_CACHE_HOME: mkdtempSync(path.join(os.tmpdir(), 'fallacies-cache-')) };
 
 const workers = {
   env,
-  tags: TAGS,
-  ...(process.env.FALLACIES_TEST_SAMPLE === '1' && { runner: './test/support/sampling-runner.ts' }),
   // Loading the sources takes seconds, so a worker keeps them for all of its files. No module holds state that a test could see.
   isolate: false,
   // Node's own loader needs a fraction of the processor time of Vite's runner, and loads dist as it does for a user.
@@ -20,8 +17,8 @@ const workers = {
 };
 
 // Set by scripts/test.mjs.
-const slowFiles = JSON.parse(process.env.FALLACIES_TEST_EXCLUDE ?? '[]') as readonly string[];
-const never = ['**/node_modules/**', '**/dist/**', 'fixtures/**', 'lab/**', 'bench/**', ...slowFiles];
+const leftOut = JSON.parse(process.env.FALLACIES_TEST_EXCLUDE ?? '[]') as readonly string[];
+const never = ['**/node_modules/**', '**/dist/**', 'fixtures/**', 'lab/**', 'bench/**', ...leftOut];
 
 export default defineConfig({
   test: {

@@ -1,12 +1,11 @@
 // What `npm test` runs: the build and the tests. `--lint` adds types, borders, the package lint and the linters.
-// `--all` runs every test instead of a sample, and a named file runs whole. `--no-build` uses dist as it is. Every step runs, whatever failed before it.
+// `--all` adds the files of test/all-only.json, which also run when they are named. `--no-build` uses dist as it is. Every step runs, whatever failed before it.
 // The last line counts steps and tests together: `N passed, N failed`. Skipped tests are counted above it; `--no-skip` fails them.
 import { spawn } from 'node:child_process';
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { startVitest } from 'vitest/node';
-import { KEEP_TAGS, LEFT_TO_ALL } from '../test/support/tags.mjs';
 import { provideBrowser } from './browser.mjs';
 import { startProgress } from './test-progress.mjs';
 import { V8_FLAGS } from './v8-flags.mjs';
@@ -20,8 +19,8 @@ const progress = startProgress(console.log);
 const withLint = process.argv.includes('--lint');
 const maySkip = !process.argv.includes('--no-skip');
 const filters = process.argv.slice(2).filter((word) => !['--lint', '--all', '--no-skip', '--no-build'].includes(word));
-const isSampled = !process.argv.includes('--all') && filters.length === 0;
-process.env.FALLACIES_TEST_SAMPLE = isSampled ? '1' : '0';
+const isDefaultRun = !process.argv.includes('--all') && filters.length === 0;
+const leftOut = isDefaultRun ? JSON.parse(readFileSync(path.join(root, 'test/all-only.json'), 'utf8')) : [];
 
 /** The command for a script in node_modules. NODE_OPTIONS does not accept these flags. */
 function tool(script, ...args) {
@@ -51,43 +50,9 @@ function run(title, [command, ...args]) {
   });
 }
 
-function plural(number, noun) {
-  return `${number} ${noun}${number === 1 ? '' : 's'}`;
-}
-
-/** Vitest would load a file before it looks at its tags, and so do the work at its top level. */
-function findSlowFiles() {
-  return readdirSync(path.join(root, 'test'), { recursive: true })
-    .map((name) => ['test', ...name.split(path.sep)].join('/'))
-    .filter((file) => file.endsWith('.test.ts') && /^\/\/ @module-tag slow$/m.test(readFileSync(path.join(root, file), 'utf8')));
-}
-
-function isLeftOut(test) {
-  return test.result().note === LEFT_TO_ALL;
-}
-
-function summariseSample(tests, slowFiles) {
-  const chosen = new Set(tests.filter((test) => !isLeftOut(test)).flatMap(({ tags }) => tags));
-  for (const tag of KEEP_TAGS.filter((name) => !chosen.has(name))) {
-    summary.push(`✗ the sample has no test with the tag ${tag}: see test/README.md`);
-    count(false);
-  }
-  const left = `${plural(tests.filter(isLeftOut).length, 'test')}, ${plural(slowFiles.length, 'more test file')}`;
-  summary.push(`Left to \`npm test -- --all\`: ${left}, and further inputs of the tests that ran`);
-}
-
-/** Keeps the marks current. It only advises, because times depend on the machine. */
-function nameUnmarkedFiles(modules) {
-  const total = modules.reduce((sum, module) => sum + module.diagnostic().duration, 0);
-  const isUnmarked = (module) => [...module.children.allTests()].every(({ tags }) => tags.length === 0);
-  for (const module of modules.filter((one) => isUnmarked(one) && one.diagnostic().duration > Math.max(5000, total / 50))) {
-    summary.push(`${module.relativeModuleId} took over 2% of the time: make it cheaper, or mark it (see test/README.md)`);
-  }
-}
-
 function summariseSkipped(tests) {
   const reasons = tests
-    .filter((test) => test.result().state === 'skipped' && !isLeftOut(test))
+    .filter((test) => test.result().state === 'skipped')
     .map((test) => test.result().note ?? `in ${test.module.relativeModuleId}${test.parent.type === 'suite' ? ` > ${test.parent.fullName}` : ''}`);
   if (!maySkip) tally.failed += reasons.length;
   for (const reason of [...new Set(reasons)].sort()) {
@@ -102,8 +67,7 @@ async function runTests() {
   const project = ['unit', 'e2e', ...(withLint ? ['lint'] : [])];
   // `minimal` prints only failures, their console output and the totals.
   const reporters = ['minimal', progress];
-  const slowFiles = isSampled ? findSlowFiles() : [];
-  process.env.FALLACIES_TEST_EXCLUDE = JSON.stringify(slowFiles);
+  process.env.FALLACIES_TEST_EXCLUDE = JSON.stringify(leftOut);
   const vitest = await startVitest('test', filters, { root, project, reporters, watch: false, run: true });
   const modules = vitest.state.getTestModules();
   if (modules.length === 0) throw new Error('no test was found');
@@ -120,8 +84,7 @@ async function runTests() {
   }
   tally.failed += vitest.state.getUnhandledErrors().length;
   const tests = modules.flatMap((module) => [...module.children.allTests()]);
-  if (isSampled) nameUnmarkedFiles(modules);
-  if (isSampled) summariseSample(tests, slowFiles);
+  if (isDefaultRun) summary.push(`More test files run with \`npm test -- --all\`: ${leftOut.length}`);
   summariseSkipped(tests);
   await vitest.close();
 }

@@ -1,4 +1,3 @@
-// @module-tag sampled
 import { describe, expect, it } from 'vitest';
 import { entryWarnings, missingFromConclusion, openHotspotsOf, type Review } from '../../checklist/index.ts';
 import { openCitations } from '../../src/api/citations.ts';

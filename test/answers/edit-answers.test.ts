@@ -2,7 +2,6 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
 import { editAnswers, parseValidAnswers, type EntryEdit, type EntryValues, type Section } from '../../src/answers/index.ts';
-import { isSampled } from '../support/sample.ts';
 import { violations } from '../support/schemas.ts';
 
 const A = 'a'.repeat(32);
@@ -179,7 +178,7 @@ describe('any edits of any layout', () => {
       expect(source.replaceAll(ending, '')).not.toMatch(/[\r\n]/);
     });
     fc.assert(property, {
-      numRuns: Number(process.env.PROPERTY_RUNS ?? (isSampled ? 20 : 100)),
+      numRuns: Number(process.env.PROPERTY_RUNS ?? 100),
       seed: Number(process.env.PROPERTY_SEED ?? 1),
     });
   });

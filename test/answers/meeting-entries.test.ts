@@ -1,4 +1,3 @@
-// @module-tag sampled
 import { describe, expect, it } from 'vitest';
 import { withoutScript } from '../report/reviews.ts';
 import { entryWarnings, mergeReviews, missingFromConclusion, shortId, type Review } from '../../checklist/index.ts';

@@ -1,4 +1,3 @@
-// @module-tag sampled
 import { spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
@@ -8,7 +7,6 @@ import { describe, expect, it } from 'vitest';
 import { stringify } from 'yaml';
 import { editAnswers, parseValidAnswers, storedEntries, type EntryEdit, type EntryValues } from '../../src/answers/index.ts';
 import { shop, write } from './shop.ts';
-import { isSampled } from '../support/sample.ts';
 
 const FILE = 'design-review.yml';
 const hash = (n: number) => createHash('md5').update(String(n)).digest('hex');
@@ -61,7 +59,7 @@ function merge(root: string, texts: { ours: string; base: string; theirs: string
   return git(root, '-c', 'merge.conflictStyle=merge', 'merge-file', '-p', ...flags, 'ours', 'base', 'theirs').stdout;
 }
 
-const RUNS = { numRuns: Number(process.env.PROPERTY_RUNS ?? (isSampled ? 4 : 40)), seed: Number(process.env.PROPERTY_SEED ?? 1) };
+const RUNS = { numRuns: Number(process.env.PROPERTY_RUNS ?? 40), seed: Number(process.env.PROPERTY_SEED ?? 1) };
 const risk = (id: string, values: EntryValues): EntryEdit => ({
   action: 'set',
   section: 'risks',

@@ -1,4 +1,3 @@
-// @module-tag sampled
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { parseValidAnswers, storedEntries } from '../../src/answers/index.ts';
@@ -6,7 +5,6 @@ import { answersText, riskFlags, SIGNED, SYNC } from '../support/answer-project.
 import { commitAll, fetching, git, write } from '../support/git-repository.ts';
 import { JOIN } from '../support/places-project.ts';
 import { checkJson, fallacies } from '../support/real-cli.ts';
-import { isSampled } from '../support/sample.ts';
 import { scratch } from '../support/scratch.ts';
 import { CLOSING, KINDS, type Command } from './branch-commands.ts';
 
@@ -18,7 +16,7 @@ const FILES = {
   'src/orders.js': fetching('orders'),
   [FILE]: SIGNED,
 };
-const RUNS = Number(process.env.PROPERTY_RUNS ?? (isSampled ? 3 : 30));
+const RUNS = Number(process.env.PROPERTY_RUNS ?? 30);
 let baseText: string | undefined;
 
 async function repository() {

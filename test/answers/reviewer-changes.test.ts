@@ -1,4 +1,3 @@
-// @module-tag sampled
 import { marked } from 'marked';
 import { describe, expect, it } from 'vitest';
 import type { Review } from '../../checklist/index.ts';

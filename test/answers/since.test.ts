@@ -1,4 +1,3 @@
-// @module-tag sampled
 import { renameSync, rmSync } from 'node:fs';
 import path from 'node:path';
 import { assert, describe, expect, it } from 'vitest';

@@ -1,4 +1,3 @@
-// @module-tag sampled
 import { symlinkSync } from 'node:fs';
 import path from 'node:path';
 import { Project } from 'ts-morph';
@@ -7,7 +6,6 @@ import { analyse, buildReview, nodeAt, openWorkspace } from '../../src/api/index
 import type { Analysis } from '../../src/engine/result.ts';
 import { fetching } from '../support/git-repository.ts';
 import { readRepositories } from '../support/repositories.ts';
-import { sampleOf } from '../support/sample.ts';
 import { scratch } from '../support/scratch.ts';
 
 const CALL = 'export const get = (url: string) => fetch(url);\n';
@@ -29,7 +27,7 @@ function onDisk(files: Record<string, string>, root = scratch(files)): Project {
   return project;
 }
 
-it.each(sampleOf(readRepositories(path.resolve(import.meta.dirname, '../../fixtures/repositories')), 5))(
+it.each(readRepositories(path.resolve(import.meta.dirname, '../../fixtures/repositories')))(
   'a project of $name has the findings of its files',
   async (repository) => {
     const files = Object.fromEntries(repository.files);

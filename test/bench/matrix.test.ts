@@ -1,4 +1,3 @@
-// @module-tag sampled
 import { describe, expect, it } from 'vitest';
 import { cells, filesOf, sampleOf } from '../../bench/rewrites/matrix/cells.ts';
 import { hazards } from '../../bench/rewrites/matrix/hazards/index.ts';

@@ -1,4 +1,3 @@
-// @module-tag sampled
 import { runInNewContext } from 'node:vm';
 import ts from 'typescript';
 import { describe, expect, it } from 'vitest';

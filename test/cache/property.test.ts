@@ -1,4 +1,3 @@
-// @module-tag sampled
 import { rmSync } from 'node:fs';
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
@@ -6,7 +5,6 @@ import { layOut } from '../support/lay-out.ts';
 import { apply, changes as codeChanges, START, type Change } from '../support/repository-changes.ts';
 import { checkBoth, type Checked } from './cached-check.ts';
 import { cached, cachedAndFresh } from './cached-review.ts';
-import { slowIt } from '../support/sample.ts';
 import { scratch } from '../support/scratch.ts';
 
 const numRuns = Number(process.env.PROPERTY_RUNS ?? 15);
@@ -57,7 +55,7 @@ it('reused verdicts give a new finding when generated code starts to use a funct
   expect(after?.reused).toBe('verdicts');
 });
 
-slowIt(
+it(
   'a cached run equals a fresh one after any edits, additions, renames and deletions',
   async () => {
     const seen = new Set<Checked['reused']>();
@@ -87,7 +85,7 @@ const WRITING_COMMANDS = [
   'review --json -o api/before.json',
 ];
 
-slowIt(
+it(
   'a cached review equals a fresh one after any changes, answers and reports',
   async () => {
     const seen = new Set<string>();
@@ -160,7 +158,7 @@ it.each(OUTSIDE_EDITS)('after %s, the stored review is kept: %s', async (_name, 
   expect((await cachedAndFresh(root, cache, 'review', '--json')).stdout).not.toBe(before.stdout);
 });
 
-slowIt(
+it(
   'a cached review equals a fresh one after any edits to tests and browser code',
   async () => {
     const seen = new Set<boolean>();

@@ -1,4 +1,3 @@
-// @module-tag sampled
 import { cpSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';
@@ -7,7 +6,6 @@ import { DEMO } from '../report/reviews.ts';
 import { write } from '../support/git-repository.ts';
 import { placesProject } from '../support/places-project.ts';
 import { fallacies } from '../support/real-cli.ts';
-import { sampleOf, slowIt } from '../support/sample.ts';
 import { scratch } from '../support/scratch.ts';
 import { cached, cachedAndFresh } from './cached-review.ts';
 
@@ -33,7 +31,7 @@ function entriesIn(cache: string): readonly string[] {
 
 it('each command that needs a review analyses for every other command', async () => {
   const root = copyOfDemo();
-  const caches = sampleOf(['review --service orders', 'answer --list', 'init --print']).map((first) => [first, scratch()] as const);
+  const caches = ['review --service orders', 'answer --list', 'init --print'].map((first) => [first, scratch()] as const);
   for (const [first, cache] of caches)
     expect(await cached(root, cache, ...first.split(' ')), first).toMatchObject({ isCached: false, code: 0 });
   for (const command of [
@@ -93,7 +91,7 @@ it('knows the services that run any line of a shared file', async () => {
   expect([isCached, (JSON.parse(stdout) as Review).reviewerRisks?.[0]?.services]).toEqual([true, ['stock']]);
 });
 
-slowIt('is not invalidated by a report in the repository', async () => {
+it('is not invalidated by a report in the repository', async () => {
   const [root, cache] = await reviewedDemo();
   for (const command of [
     'review -o review.md',
@@ -126,7 +124,7 @@ it('is invalidated by an edit to a manifest, a Dockerfile, a decision record or 
   }
 });
 
-it.each(sampleOf(['review orders', 'review --context server,test', 'review --config other.json']))('keeps %s apart', async (command) => {
+it.each(['review orders', 'review --context server,test', 'review --config other.json'])('keeps %s apart', async (command) => {
   const [root, cache] = await reviewedDemo();
   write(root, 'other.json', '{ "ignore": ["shipping"] }');
   await cached(root, cache, 'review');

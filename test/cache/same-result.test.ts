@@ -1,10 +1,8 @@
-// @module-tag slow
 import { cpSync, readdirSync } from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';
 import { write } from '../support/git-repository.ts';
 import { fallacies } from '../support/real-cli.ts';
-import { sampleOf } from '../support/sample.ts';
 import { scratch } from '../support/scratch.ts';
 import { cached, cachedAndFresh } from './cached-review.ts';
 
@@ -32,7 +30,7 @@ const BORDERLINE = {
   'docs/adr/0099-queue.md': '# Use a queue\n',
 };
 
-it.each(sampleOf(REPOSITORIES))(
+it.each(REPOSITORIES)(
   '%s gives the same output with no cache, an empty one and a filled one',
   async (fixture) => {
     const [root, cache] = [scratch({ '.git/': '', ...BORDERLINE }), scratch()];

@@ -1,4 +1,3 @@
-// @module-tag sampled
 import { describe, expect, it } from 'vitest';
 import { stringify } from 'yaml';
 import { get, itemOf, reviewOf, route, server, type Files } from '../system/support.ts';

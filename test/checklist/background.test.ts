@@ -1,4 +1,3 @@
-// @module-tag sampled
 import { describe, expect, it } from 'vitest';
 import { analyse, buildReview, type Review } from '../../src/index.ts';
 import { toHtml, toMarkdown } from '../../src/report/index.ts';

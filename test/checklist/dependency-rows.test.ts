@@ -1,4 +1,3 @@
-// @module-tag sampled
 import { describe, expect, it } from 'vitest';
 import type { Review } from '../../checklist/index.ts';
 import { fallacies } from '../support/real-cli.ts';

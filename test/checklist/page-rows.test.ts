@@ -1,4 +1,3 @@
-// @module-tag sampled
 import { describe, expect, it } from 'vitest';
 import { reviewOf } from '../answers/shop.ts';
 import { commitAll, write } from '../support/git-repository.ts';

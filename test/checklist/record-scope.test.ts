@@ -1,4 +1,3 @@
-// @module-tag sampled
 import { describe, expect, it } from 'vitest';
 import { entryWarnings, type Review } from '../../checklist/index.ts';
 import { reviewOf, server, shop, write } from '../answers/shop.ts';

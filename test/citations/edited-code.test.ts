@@ -1,4 +1,3 @@
-// @module-tag sampled
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Citation } from '../../checklist/index.ts';

@@ -1,4 +1,3 @@
-// @module-tag sampled
 import { describe, expect, it } from 'vitest';
 import { answersText, riskFlags } from '../support/answer-project.ts';
 import { commitAll, write } from '../support/git-repository.ts';

@@ -1,4 +1,3 @@
-// @module-tag sampled
 import path from 'node:path';
 import { expect, it } from 'vitest';
 import { commitAll, fetching, git, write } from '../support/git-repository.ts';

@@ -1,4 +1,3 @@
-// @module-tag sampled
 import { readFileSync, renameSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';

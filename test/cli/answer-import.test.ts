@@ -1,4 +1,3 @@
-// @module-tag sampled
 import { renameSync } from 'node:fs';
 import path from 'node:path';
 import fc from 'fast-check';
@@ -9,9 +8,8 @@ import { answersText, SIGNED } from '../support/answer-project.ts';
 import { editJoin, placesOf, placesProject, reviewOf, statesOf } from '../support/places-project.ts';
 import { answerBatch, fallacies } from '../support/real-cli.ts';
 import { runCli } from '../support/run-cli.ts';
-import { isSampled } from '../support/sample.ts';
 
-const RUNS = Number(process.env.PROPERTY_RUNS ?? (isSampled ? 6 : 40));
+const RUNS = Number(process.env.PROPERTY_RUNS ?? 40);
 
 /** A number stands for the place at that position of the page. */
 async function saved(root: string, entries: { id: string | number }[]) {

@@ -1,4 +1,3 @@
-// @module-tag sampled
 import { execSync } from 'node:child_process';
 import { describe, expect, it } from 'vitest';
 import { parse } from 'yaml';

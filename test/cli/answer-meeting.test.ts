@@ -1,4 +1,3 @@
-// @module-tag sampled
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
@@ -8,7 +7,6 @@ import { reviewOf } from '../answers/shop.ts';
 import { answerProject, answersText, SIGNED, SYNC } from '../support/answer-project.ts';
 import { fetching, write } from '../support/git-repository.ts';
 import { answerBatch, fallacies } from '../support/real-cli.ts';
-import { isSampled } from '../support/sample.ts';
 import { violations } from '../support/schemas.ts';
 
 const FILE = 'design-review.yml';
@@ -177,7 +175,7 @@ describe('numbers', () => {
         expect(numbers()).toEqual(expected);
       }
     });
-    await fc.assert(property, { numRuns: isSampled ? 8 : 60, seed: 1 });
+    await fc.assert(property, { numRuns: 60, seed: 1 });
   });
 });
 

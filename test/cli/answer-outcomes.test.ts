@@ -1,4 +1,3 @@
-// @module-tag sampled
 import { describe, expect, it } from 'vitest';
 import { readAnswers } from '../../src/api/answers-file.ts';
 import { answerProject, answersText, riskFlags, SYNC } from '../support/answer-project.ts';

@@ -1,4 +1,3 @@
-// @module-tag sampled
 import { execFileSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';

@@ -1,4 +1,3 @@
-// @module-tag slow
 import { writeFileSync } from 'node:fs';
 import path from 'node:path';
 import fc from 'fast-check';
@@ -8,11 +7,10 @@ import { seenTokens } from '../../src/api/seen-tokens.ts';
 import { answersText } from '../support/answer-project.ts';
 import { placesOf } from '../support/places-project.ts';
 import { fallacies } from '../support/real-cli.ts';
-import { isSampled } from '../support/sample.ts';
 import { scratch } from '../support/scratch.ts';
 import { PLAIN_CALLS, serviceReview, SERVICES, twoServices } from '../support/two-services.ts';
 
-const RUNS = Number(process.env.PROPERTY_RUNS ?? (isSampled ? 3 : 25));
+const RUNS = Number(process.env.PROPERTY_RUNS ?? 25);
 const SEED = Number(process.env.PROPERTY_SEED ?? 116);
 const CHAIRS = ['Ann', 'Bo'];
 /** The two lines and the owner of `plaintext` share one entry, and so do the dismissal and the owner of `no-timeout`. */

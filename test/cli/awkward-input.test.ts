@@ -1,4 +1,3 @@
-// @module-tag sampled
 import { symlinkSync } from 'node:fs';
 import path from 'node:path';
 import { Linter } from 'eslint';

@@ -1,4 +1,3 @@
-// @module-tag sampled
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { Linter } from 'eslint';

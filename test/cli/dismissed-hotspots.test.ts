@@ -1,4 +1,3 @@
-// @module-tag sampled
 import { describe, expect, it } from 'vitest';
 import { openHotspotsOf, type Review } from '../../checklist/index.ts';
 import { write } from '../support/git-repository.ts';

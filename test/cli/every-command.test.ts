@@ -1,4 +1,3 @@
-// @module-tag keep/commands
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';

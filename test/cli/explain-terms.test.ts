@@ -1,4 +1,3 @@
-// @module-tag sampled
 import { expect, it } from 'vitest';
 import { guidelines, howDecided, riskKinds } from '../../checklist/index.ts';
 import { SOURCES } from '../../rules/hotspot-sources.ts';

@@ -1,4 +1,3 @@
-// @module-tag sampled
 import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';

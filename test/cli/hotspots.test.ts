@@ -1,4 +1,3 @@
-// @module-tag sampled
 import { Linter } from 'eslint';
 import { describe, expect, it } from 'vitest';
 import { parse } from 'yaml';

@@ -1,4 +1,3 @@
-// @module-tag sampled
 import { chmodSync, linkSync, readdirSync, readFileSync, statSync, symlinkSync } from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';
@@ -9,7 +8,6 @@ import { redactedLines } from '../../src/report/index.ts';
 import { answerProject } from '../support/answer-project.ts';
 import { fallacies } from '../support/real-cli.ts';
 import { runCli } from '../support/run-cli.ts';
-import { slowIt } from '../support/sample.ts';
 import { scratch } from '../support/scratch.ts';
 
 const FILES = { 'team.json': '{"preset":"all"}', 'old.txt': '{"version":1,"findings":[]}', 'yarn.lock': '# yarn', Dockerfile: 'FROM node' };
@@ -83,7 +81,7 @@ it('shows status words in an excerpt, but no other word', () => {
   expect(redactedLines('a.js', "set('paid', 'swordfish')\npassword = 'open'")).toEqual(["set('paid', '…')", "password = '…'"]);
 });
 
-slowIt('refuses YAML with too many tokens', async () => {
+it('refuses YAML with too many tokens', async () => {
   const { code, stderr } = await fallacies(answerProject({ 'design-review.yml': '- a\n'.repeat(1e6) }), 'answer', '--list');
   expect([code, stderr]).toEqual([2, expect.stringContaining('more than 500000 YAML tokens')]);
 });

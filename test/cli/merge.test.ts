@@ -1,4 +1,3 @@
-// @module-tag sampled
 import { readFileSync } from 'node:fs';
 import { marked } from 'marked';
 import { beforeAll, expect, it } from 'vitest';
@@ -6,7 +5,6 @@ import type { Review } from '../../checklist/index.ts';
 import { DEMO, DEMO_DATE } from '../report/reviews.ts';
 import { fallacies } from '../support/real-cli.ts';
 import type { CliResult } from '../support/run-cli.ts';
-import { sampleOf } from '../support/sample.ts';
 import { scratch } from '../support/scratch.ts';
 
 const released = JSON.parse(readFileSync(new URL('../../fixtures/compatibility/review-v1.json', import.meta.url), 'utf8')) as Review;
@@ -106,7 +104,7 @@ it('does not overwrite a report', async () => {
 
 it('refuses or escapes markup in any field', async () => {
   const fields = new Set(JSON.stringify(orders).match(/(?<=")\w+(?=":)/g));
-  for (const field of sampleOf([...fields], 8)) {
+  for (const field of fields) {
     const hostile: unknown = JSON.parse(JSON.stringify(orders, (key, value: unknown) => (key === field ? '"><img src=x>' : value)));
     const { stdout, stderr } = await merge([hostile, { ...orders, repository: { name: 'other' } }], '--date', '2036-11-01');
     expect(marked.parse(stdout, { async: false }), field).not.toContain('<img');

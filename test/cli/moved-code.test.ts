@@ -1,8 +1,6 @@
-// @module-tag sampled
 import { describe, expect, it } from 'vitest';
 import { commitAll, git, write } from '../support/git-repository.ts';
 import { checkJson, fallacies, reported } from '../support/real-cli.ts';
-import { sampleOf } from '../support/sample.ts';
 import { scratch } from '../support/scratch.ts';
 
 type Files = Readonly<Record<string, string>>;
@@ -21,7 +19,7 @@ function edited(before: string, after: Files): string {
 }
 
 describe('check --new-since, in each mode', () => {
-  const modes = sampleOf([[], ['--staged'], ['--staged-only'], ['b.ts']], 2);
+  const modes = [[], ['--staged'], ['--staged-only'], ['b.ts']];
 
   it.each([
     ['a move', REST, FAULTY, []],

@@ -1,4 +1,3 @@
-// @module-tag sampled
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
 import type { Review } from '../../checklist/index.ts';

@@ -1,4 +1,3 @@
-// @module-tag sampled
 import { expect, it } from 'vitest';
 import { answerProject, riskFlags } from '../support/answer-project.ts';
 import { fallacies } from '../support/real-cli.ts';

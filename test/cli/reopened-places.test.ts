@@ -1,4 +1,3 @@
-// @module-tag sampled
 import { describe, expect, it } from 'vitest';
 import { SIGNED } from '../support/answer-project.ts';
 import { commitAll, git, write } from '../support/git-repository.ts';

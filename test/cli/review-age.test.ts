@@ -1,4 +1,3 @@
-// @module-tag sampled
 import { readdirSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { parse } from 'yaml';

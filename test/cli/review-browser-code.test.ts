@@ -1,4 +1,3 @@
-// @module-tag sampled
 import { expect, it } from 'vitest';
 import type { Review } from '../../checklist/index.ts';
 import { analyse, buildReview } from '../../src/index.ts';

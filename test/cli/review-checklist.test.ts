@@ -2,7 +2,6 @@ import { expect, it } from 'vitest';
 import { answeredDemo, RISK_TITLES } from '../report/answered-demo.ts';
 import { DEMO_DATE } from '../report/reviews.ts';
 import { fallacies } from '../support/real-cli.ts';
-import { sampleOf } from '../support/sample.ts';
 
 const report = async (format: string) => (await fallacies(answeredDemo(), 'review', '--date', DEMO_DATE, '--format', format)).stdout;
 
@@ -14,7 +13,7 @@ it("prints ten guidelines, one row for each item, then the actions and the revie
   for (const title of RISK_TITLES) expect(actions).toContain(title);
 });
 
-it.each(sampleOf(['summary', 'md', 'html', 'json']))("shows every reviewer's risk and its code in %s", async (format) => {
+it.each(['summary', 'md', 'html', 'json'])("shows every reviewer's risk and its code in %s", async (format) => {
   const text = await report(format);
   for (const part of [...RISK_TITLES, 'author-5', 'await bookParcel(']) expect(text).toContain(part);
 });

@@ -1,4 +1,3 @@
-// @module-tag sampled
 import { readFileSync, renameSync, rmSync, symlinkSync } from 'node:fs';
 import path from 'node:path';
 import type { Log } from 'sarif';

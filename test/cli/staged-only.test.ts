@@ -1,10 +1,8 @@
-// @module-tag sampled
 import { cpSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { commitAll, fetching, git, write } from '../support/git-repository.ts';
 import { checkJson, fallacies, reported } from '../support/real-cli.ts';
-import { slowIt } from '../support/sample.ts';
 import { violations } from '../support/schemas.ts';
 import { scratch } from '../support/scratch.ts';
 
@@ -62,7 +60,7 @@ describe('check --staged-only', () => {
     expect((await checkJson(root, '--staged-only')).notes.join()).not.toContain('--prune');
   });
 
-  slowIt('reports no finding that a full run merges into one of another file', async () => {
+  it('reports no finding that a full run merges into one of another file', async () => {
     const root = scratch();
     cpSync(path.join(import.meta.dirname, '../../fixtures/rules/require-lock-ttl/own-lock'), root, { recursive: true });
     const all = await reported(commitAll(root));

@@ -1,4 +1,3 @@
-// @module-tag sampled
 import { expect, it } from 'vitest';
 import { analyse } from '../../src/engine/analyse.ts';
 import { reviewOf, server, shop } from '../answers/shop.ts';

@@ -1,4 +1,3 @@
-// @module-tag sampled
 import { describe, expect, it } from 'vitest';
 import type { CheckReport } from '../../src/report/index.ts';
 import { checkJson, fallacies } from '../support/real-cli.ts';

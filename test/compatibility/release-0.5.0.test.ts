@@ -1,4 +1,3 @@
-// @module-tag sampled
 import { describe, expect, it } from 'vitest';
 import { answersText } from '../support/answer-project.ts';
 import { checkJson, fallacies } from '../support/real-cli.ts';

@@ -1,4 +1,3 @@
-// @module-tag sampled
 import { describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
 import { answersText } from '../support/answer-project.ts';

@@ -1,4 +1,3 @@
-// @module-tag sampled
 /** What 0.8.0 added to the stored files. `full-reviews.test.ts` tests the rest. */
 import { describe, expect, it } from 'vitest';
 import { parse } from 'yaml';

@@ -1,4 +1,3 @@
-// @module-tag sampled
 /** What 0.9.0 added to the stored files. `full-reviews.test.ts` tests the rest. */
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';

@@ -1,4 +1,3 @@
-// @module-tag sampled
 import { execSync, spawnSync } from 'node:child_process';
 import { readFileSync, rmSync, symlinkSync } from 'node:fs';
 import path from 'node:path';
@@ -8,7 +7,6 @@ import { commitAll, fetching, git, write } from '../support/git-repository.ts';
 import { installCli, installedModules, runInstalled } from '../support/installed-cli.ts';
 import { tokensOf } from '../support/markdown.ts';
 import { withoutProgress } from '../support/progress-lines.ts';
-import { slowIt } from '../support/sample.ts';
 import { scratch } from '../support/scratch.ts';
 
 beforeAll(installCli);
@@ -58,7 +56,7 @@ describe('the documented hook', () => {
     for (const count of [1, 10]) expect(stop(root, { loop_count: count })).toMatchObject({ status: 0, stderr: '' });
   });
 
-  slowIt('finds a change in one service after the agent has moved into another', () => {
+  it('finds a change in one service after the agent has moved into another', () => {
     const root = project();
     for (const service of ['orders', 'billing']) {
       write(root, `${service}/fallacies.config.json`, '{ "root": true }');
@@ -69,7 +67,7 @@ describe('the documented hook', () => {
     expect(stop(root, undefined, path.join(root, 'billing'))).toMatchObject(blocked);
   });
 
-  slowIt('checks a worktree without node_modules that the session started in', () => {
+  it('checks a worktree without node_modules that the session started in', () => {
     const root = project();
     const worktree = path.join(root, '.claude/worktrees/task');
     git(root, 'worktree', 'add', worktree);
@@ -77,7 +75,7 @@ describe('the documented hook', () => {
     expect(stop(worktree)).toMatchObject(blocked);
   });
 
-  slowIt('checks a worktree without node_modules that lies outside the project', () => {
+  it('checks a worktree without node_modules that lies outside the project', () => {
     const root = project();
     const worktree = path.join(root, '../task');
     git(root, 'worktree', 'add', worktree);
@@ -120,7 +118,7 @@ describe('the documented hook', () => {
     expect(stop(root)).toMatchObject(failed);
   });
 
-  slowIt('does not block the agent if the package is not installed', () => {
+  it('does not block the agent if the package is not installed', () => {
     const root = project();
     rmSync(path.join(root, 'node_modules'));
     write(root, 'lib/new.js', fetching('new'));
@@ -128,7 +126,7 @@ describe('the documented hook', () => {
     expect([status, stderr]).toEqual([1, expect.stringMatching(/fallacies: .*not found/)]);
   });
 
-  slowIt('does not block the agent if the check cannot run', () => {
+  it('does not block the agent if the check cannot run', () => {
     const root = project();
     write(root, 'fallacies.config.json', '{ "rules": ');
     const { status, stderr } = stop(root);

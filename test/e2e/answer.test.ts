@@ -1,10 +1,8 @@
-// @module-tag sampled
 import { execFile } from 'node:child_process';
 import { rmSync } from 'node:fs';
 import path from 'node:path';
 import { promisify } from 'node:util';
 import { beforeAll, describe, expect, it } from 'vitest';
-import { slowIt } from '../support/sample.ts';
 import { readAnswers } from '../../src/api/answers-file.ts';
 import { answerProject, answersText, RELEASE, riskFlags, SIGNED } from '../support/answer-project.ts';
 import { installCli, installedCli, runInstalled } from '../support/installed-cli.ts';
@@ -84,7 +82,7 @@ describe.skipIf(!hasScript)('the prompts, in a terminal from util-linux script',
     expect((await reviewOf(root)).reviewerRisks).toMatchObject([{ what: 'Half done', severity: 'high', at: { line: 11 } }]);
   });
 
-  slowIt('record one risk for all places of a question', async () => {
+  it('record one risk for all places of a question', async () => {
     const root = placesProject();
     const session = start(root);
     await session.choose('Places');
@@ -98,7 +96,7 @@ describe.skipIf(!hasScript)('the prompts, in a terminal from util-linux script',
     expect(readAnswers(root)?.risks).toMatchObject([{ severity: 'low', places: [{ line: 6 }, { line: 11 }] }]);
   });
 
-  slowIt('do not ask again about a hotspot that was answered with its place', async () => {
+  it('do not ask again about a hotspot that was answered with its place', async () => {
     const root = placesProject({ 'src/join.js': LEAVE });
     const session = start(root);
     await session.choose('Places');
@@ -110,7 +108,7 @@ describe.skipIf(!hasScript)('the prompts, in a terminal from util-linux script',
     expect(await statesOf(root)).toEqual(['settled', 'open']);
   });
 
-  slowIt('repair a lost place, and keep its note and the other place', async () => {
+  it('repair a lost place, and keep its note and the other place', async () => {
     const root = answerProject();
     const risk = { risk: 'Freed', severity: 'high', reason: 'Harm.', place: ['src/sync.js:2 reads', 'src/a.js:2 frees'] };
     runInstalled(root, ['answer', '--stdin'], JSON.stringify(risk));
@@ -128,7 +126,7 @@ describe.skipIf(!hasScript)('the prompts, in a terminal from util-linux script',
     ]);
   });
 
-  slowIt('give risks their outcomes, and confirm the drafts of a conclusion', async () => {
+  it('give risks their outcomes, and confirm the drafts of a conclusion', async () => {
     const root = answerProject();
     const record = (entries: readonly object[], ...flags: readonly string[]): void => {
       expect(runInstalled(root, ['answer', '--stdin', ...flags], JSON.stringify(entries))).toMatchObject({ code: 0 });
@@ -223,7 +221,7 @@ describe.skipIf(!hasScript)('the prompts, in a terminal from util-linux script',
       await session.until('Confirmed long');
     });
 
-    slowIt('confirm all drafts after showing them, unless one has changed meanwhile', async () => {
+    it('confirm all drafts after showing them, unless one has changed meanwhile', async () => {
       const root = crowded();
       const session = start(root);
       const read = async (): Promise<string> => {
@@ -246,7 +244,7 @@ describe.skipIf(!hasScript)('the prompts, in a terminal from util-linux script',
     });
   });
 
-  slowIt('confirm a draft, dismiss, assign, answer an item and add a risk, beside another run', async () => {
+  it('confirm a draft, dismiss, assign, answer an item and add a risk, beside another run', async () => {
     const root = answerProject({ 'design-review.yml': 'version: 1\nanswers:\n  "2.5": { answer: yes, why: Cached., proposed: true }\n' });
     const session = start(root);
     await session.type('Your name', 'Ada');

@@ -1,4 +1,3 @@
-// @module-tag sampled
 import { once } from 'node:events';
 import { createServer, type RequestListener } from 'node:http';
 import type { AddressInfo } from 'node:net';

@@ -1,11 +1,9 @@
-// @module-tag keep/cache
 import { execFile, execFileSync } from 'node:child_process';
 import { readdirSync } from 'node:fs';
 import path from 'node:path';
 import { promisify } from 'node:util';
 import { expect, it } from 'vitest';
 import { cliFile, runDist } from '../support/dist-cli.ts';
-import { slowIt } from '../support/sample.ts';
 import { scratch } from '../support/scratch.ts';
 
 const FILES = { 'package.json': '{}', 'src/load.js': "export const load = () => fetch('https://billing.acme.dev/due');\n" };
@@ -27,7 +25,7 @@ it('concurrent runs leave a cache that answers without the engine or the compile
   expect(loaded.match(/chunks\/engine-|typescript\.js/g)).toBeNull();
 });
 
-slowIt('configs.project reuses the analysis of an earlier process', async () => {
+it('configs.project reuses the analysis of an earlier process', async () => {
   const plugin = new URL('../../dist/eslint.js', import.meta.url).href;
   const config = `import plugin from '${plugin}';\nexport default [plugin.configs.project, { rules: { 'fallacies/require-timeout': 'warn' } }];`;
   const cwd = scratch({ ...FILES, 'eslint.config.mjs': config });
@@ -44,7 +42,7 @@ slowIt('configs.project reuses the analysis of an earlier process', async () => 
   expect(await lint()).toEqual(first);
 });
 
-slowIt('a review that the shell redirects into the repository leaves a cache that answers without the engine', () => {
+it('a review that the shell redirects into the repository leaves a cache that answers without the engine', () => {
   const cwd = scratch({ ...FILES, '.git/': '' });
   const env = { FALLACIES_CACHE_LOCATION: scratch() };
   execFileSync('sh', ['-c', '"$0" "$1" review > review.md', process.execPath, cliFile], { cwd, env: { ...process.env, ...env } });

@@ -1,4 +1,3 @@
-// @module-tag sampled
 import { spawnSync, type SpawnSyncReturns } from 'node:child_process';
 import { readFileSync, symlinkSync } from 'node:fs';
 import path from 'node:path';
@@ -8,7 +7,6 @@ import { parse } from 'yaml';
 import { codeBlocks } from '../support/code-blocks.ts';
 import { cliFile } from '../support/dist-cli.ts';
 import { commitAll, fetching, git, GIT_ENV, SUPPRESSED, write } from '../support/git-repository.ts';
-import { isSampled, sampleOf, slowIt } from '../support/sample.ts';
 import { scratch } from '../support/scratch.ts';
 
 type Strings = Readonly<Record<string, string>>;
@@ -71,7 +69,7 @@ describe('the Action', () => {
     expect(readFileSync(summary, 'utf8')).toMatch(/^## fallacies\n\n1 high in 1 file.+\| high \| `a\\\|<b>\.ts:2` \| require-timeout/s);
   });
 
-  it.each(sampleOf(['changed', 'new-since']))('annotates what %s selects, and writes all open findings for the upload', (input) => {
+  it.each(['changed', 'new-since'])('annotates what %s selects, and writes all open findings for the upload', (input) => {
     const workspace = commitAll(
       scratch({ 'api/fallacies.config.json': '{ "root": true }', 'api/a.ts': fetching('a'), 'api/b.ts': SUPPRESSED }),
     );
@@ -100,7 +98,7 @@ describe('the Action', () => {
     });
   });
 
-  slowIt('annotates and uploads recorded risks only if asked to, and still passes', () => {
+  it('annotates and uploads recorded risks only if asked to, and still passes', () => {
     const risks = [{ title: 'Skips rows', item: '4.6', severity: 'high', places: ['a.ts:1'] }];
     const workspace = scratch({ '.git/': '', 'a.ts': 'export const a = 1;\n', 'design-review.yml': JSON.stringify({ version: 1, risks }) });
     expect(runAction(workspace, {}).log).not.toContain('Skips rows');
@@ -130,7 +128,7 @@ describe('the Action', () => {
     expect(log).toContain('check|--format|github|--fail-on|never|--preset=all|--|*.ts|my $dir\n');
   });
 
-  slowIt('fails on an empty run if asked to, before an upload could close every alert', () => {
+  it('fails on an empty run if asked to, before an upload could close every alert', () => {
     const { status, log, outputs } = runAction(scratch({ '.git/': '' }), { 'fail-on-empty': 'true', 'upload-sarif': 'true' });
     expect([status, outputs]).toEqual([2, '']);
     expect(log).toContain('no file was judged');
@@ -192,12 +190,12 @@ describe('the Action with auto', () => {
     ['a manual run on a branch', 'workflow_dispatch', 'topic', () => TOPIC, 'cd'],
   ];
 
-  it.each(sampleOf(EVENTS))('reports what %s adds', (...[, name, checkout, payload, files, warning]) => {
+  it.each(EVENTS)('reports what %s adds', (...[, name, checkout, payload, files, warning]) => {
     const messages = warning ? [expect.stringContaining(warning)] : [];
     expect(runOn(name, checkout, payload)).toEqual({ status: files ? 1 : 0, files, messages });
   });
 
-  it.each(sampleOf<Strings>([{ 'new-since': 'origin/' }, { changed: 'auto' }]))('does the same for %j', (inputs) => {
+  it.each<Strings>([{ 'new-since': 'origin/' }, { changed: 'auto' }])('does the same for %j', (inputs) => {
     expect(runOn('push', 'main', ({ a }) => ({ ...MAIN, before: a }), inputs)).toEqual({ status: 1, files: 'b', messages: [] });
   });
 
@@ -228,7 +226,7 @@ describe('the documented recipe', () => {
     ]);
   });
 
-  slowIt('for a SARIF upload fails only if the answers file is broken', (context) => {
+  it('for a SARIF upload fails only if the answers file is broken', (context) => {
     skipWithoutBash(context);
     const script = codeBlocks('ci.md', 'sh').find((block) => block.includes('executionSuccessful')) ?? '';
     const root = installed();
@@ -238,7 +236,7 @@ describe('the documented recipe', () => {
     expect(bash(script, root).status).toBe(1);
   });
 
-  slowIt('for lint-staged judges each root by its own baseline', (context) => {
+  it('for lint-staged judges each root by its own baseline', (context) => {
     skipWithoutBash(context);
     const [command = ''] = Object.values(JSON.parse(codeBlocks('ci.md', 'json')[0] ?? '') as Strings);
     const root = installed();
@@ -254,7 +252,7 @@ describe('the documented recipe', () => {
     expect(task(nested)).toBe(0);
   });
 
-  it.each(isSampled ? [] : ['--staged-only', '--staged'])('for pre-commit with %s stops a commit for the finding that it adds', (flag) => {
+  it.each(['--staged-only', '--staged'])('for pre-commit with %s stops a commit for the finding that it adds', (flag) => {
     const {
       repos: [
         {

@@ -5,7 +5,6 @@ import { describe, expect, it } from 'vitest';
 import type { Review } from '../../checklist/index.ts';
 import { demo, runDist } from '../support/dist-cli.ts';
 import { checkJson, fallacies } from '../support/real-cli.ts';
-import { slowIt } from '../support/sample.ts';
 import { violations } from '../support/schemas.ts';
 
 const reviewed = runDist(['review', '.', '--date', '2026-03-01', '--format', 'json']);
@@ -128,7 +127,7 @@ describe('the review of the bundled repository', () => {
     expect(violations('sarif', JSON.parse((await fallacies(demo, 'check', '--format', 'sarif')).stdout) as Log)).toEqual([]);
   });
 
-  slowIt('is the same twice, and from another directory', () => {
+  it('is the same twice, and from another directory', () => {
     expect(runDist(['review', '.', '--date', '2026-03-01', '--format', 'json']).stdout).toBe(reviewed.stdout);
     expect(
       runDist(['review', 'fixtures/order-service', '--date', '2026-03-01', '--format', 'json'], { cwd: path.resolve(demo, '../..') })

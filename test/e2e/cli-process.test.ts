@@ -1,11 +1,9 @@
-// @module-tag sampled
 import { execFileSync, spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { closeSync, existsSync, openSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { cliFile, demo, runDist } from '../support/dist-cli.ts';
 import { fallacies } from '../support/real-cli.ts';
-import { slowIt } from '../support/sample.ts';
 import { scratch } from '../support/scratch.ts';
 
 describe('the built command', () => {
@@ -66,7 +64,7 @@ describe('the built command', () => {
     );
   });
 
-  slowIt('gives the same bytes twice, and whatever the order of its arguments', () => {
+  it('gives the same bytes twice, and whatever the order of its arguments', () => {
     const first = runDist(['check', '--format', 'sarif', 'src/clients', 'src/orders']).stdout;
     expect(runDist(['check', '--format', 'sarif', 'src/orders', 'src/clients']).stdout).toBe(first);
   });

@@ -1,4 +1,3 @@
-// @module-tag sampled
 import { spawnSync } from 'node:child_process';
 import { rmSync } from 'node:fs';
 import path from 'node:path';
@@ -6,7 +5,6 @@ import { pathToFileURL } from 'node:url';
 import type { ESLint } from 'eslint';
 import { afterEach, describe, expect, it } from 'vitest';
 import { layOut } from '../support/lay-out.ts';
-import { sampleOf, slowIt } from '../support/sample.ts';
 
 const project = path.resolve(import.meta.dirname, '../..');
 const numbers = Array.from({ length: 40 }, (_, index) => String(index).padStart(2, '0'));
@@ -35,7 +33,7 @@ afterEach(() => {
   rmSync(root, { recursive: true });
 });
 
-describe.each(sampleOf(['eslint8', 'eslint9', 'eslint']))('the command of %s', (linter) => {
+describe.each(['eslint8', 'eslint9', 'eslint'])('the command of %s', (linter) => {
   function lint(files: Readonly<Record<string, string>>, args: readonly string[], { input = '' } = {}) {
     root = layOut({ ...service, 'eslint.config.js': configWith(), ...files });
     const { stdout, stderr, status } = spawnSync(
@@ -63,7 +61,7 @@ describe.each(sampleOf(['eslint8', 'eslint9', 'eslint']))('the command of %s', (
     expect(found).toEqual([...everyOther, 'r31.js:2 fallacies/require-timeout'].sort());
   });
 
-  slowIt('lints standard input instead of the saved file, and suggests an edit for it', () => {
+  it('lints standard input instead of the saved file, and suggests an edit for it', () => {
     const { messages } = lint({}, ['--stdin', '--stdin-filename', 'src/routes/r01.js'], {
       input: "\n\nexport const load = () => fetch('https://peer.example/');\n",
     });
@@ -93,7 +91,7 @@ describe.each(sampleOf(['eslint8', 'eslint9', 'eslint']))('the command of %s', (
     expect(status).toBe(1);
   });
 
-  slowIt('under configs.editor warns of a hotspot, and passes', () => {
+  it('under configs.editor warns of a hotspot, and passes', () => {
     const { status, found } = lint(
       {
         'eslint.config.js': configWith().replace('configs.recommended', 'configs.editor'),
@@ -104,7 +102,7 @@ describe.each(sampleOf(['eslint8', 'eslint9', 'eslint']))('the command of %s', (
     expect({ status, found }).toEqual({ status: 0, found: ['ledger.js:2 fallacies/hotspots'] });
   });
 
-  slowIt('exits with 1 and names the file and line of invalid settings', () => {
+  it('exits with 1 and names the file and line of invalid settings', () => {
     const { status, messages } = lint({ 'src/routes/fallacies.config.json': '{ "rulez": {} }' }, ['src']);
     expect(status).toBe(1);
     expect(messages.at(-1)?.message).toContain('src/routes/fallacies.config.json:1');

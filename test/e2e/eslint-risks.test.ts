@@ -1,4 +1,3 @@
-// @module-tag sampled
 import { renameSync, rmSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import path from 'node:path';

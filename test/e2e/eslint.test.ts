@@ -1,4 +1,3 @@
-// @module-tag keep/eslint
 import path from 'node:path';
 import * as parser from '@typescript-eslint/parser';
 import { ESLint } from 'eslint';

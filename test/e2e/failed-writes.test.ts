@@ -1,4 +1,3 @@
-// @module-tag sampled
 import { spawnSync } from 'node:child_process';
 import { chmodSync, chownSync, cpSync, linkSync, lstatSync, readdirSync, readFileSync, statSync, symlinkSync } from 'node:fs';
 import path from 'node:path';
@@ -6,7 +5,6 @@ import { describe, expect, it } from 'vitest';
 import { server, shop, write } from '../answers/shop.ts';
 import { cliFile, runDist, type ProcessResult } from '../support/dist-cli.ts';
 import { answerBatch, fallacies } from '../support/real-cli.ts';
-import { slowIt } from '../support/sample.ts';
 import { scratch } from '../support/scratch.ts';
 
 /** The unit of `ulimit -f` in a POSIX shell. */
@@ -92,9 +90,8 @@ async function expectAllOrNothing({ argv, prepare }: Writer, limitsBelow: (block
 describe.skipIf(process.platform === 'win32')('a limit on file size, which stands in for a full disk', () => {
   for (const [name, writer] of Object.entries(WRITERS)) {
     it(`changes no file when it stops ${name} halfway`, () => expectAllOrNothing(writer, (blocks) => [Math.floor(blocks / 2)]));
-    slowIt(`changes no file wherever it stops ${name}`, () =>
-      expectAllOrNothing(writer, (blocks) => [0, 0.2, 0.4, 0.6, 0.8, 1].map((share) => Math.round(share * (blocks - 1)))),
-    );
+    it(`changes no file wherever it stops ${name}`, () =>
+      expectAllOrNothing(writer, (blocks) => [0, 0.2, 0.4, 0.6, 0.8, 1].map((share) => Math.round(share * (blocks - 1)))));
   }
 });
 

@@ -1,4 +1,3 @@
-// @module-tag slow
 import { beforeAll, expect, it } from 'vitest';
 import { demo } from '../support/dist-cli.ts';
 import { installCli, runInstalled } from '../support/installed-cli.ts';

@@ -1,11 +1,9 @@
-// @module-tag slow
 import { rmSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { compareHosts, type Hosts } from '../../bench/agreement/compare-hosts.ts';
 import { readCases } from '../support/cases.ts';
 import { layOutCase } from '../support/lay-out.ts';
-import { sampleOf } from '../support/sample.ts';
 
 const root = path.resolve(import.meta.dirname, '../..');
 const { analyse, default: plugin } = (await import(path.join(root, 'dist/index.js'))) as {
@@ -32,7 +30,7 @@ describe('the command line and ESLint agree', () => {
     expect(await unexplained(path.join(root, 'fixtures/order-service'), true)).toEqual([]);
   });
 
-  it.each(sampleOf(readCases(path.join(root, 'fixtures/rules')), 25))('on $name', async (fixture) => {
+  it.each(readCases(path.join(root, 'fixtures/rules')))('on $name', async (fixture) => {
     const directory = layOutCase(fixture);
     const found = await unexplained(directory);
     rmSync(directory, { recursive: true });

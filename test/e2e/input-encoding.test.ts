@@ -1,4 +1,3 @@
-// @module-tag sampled
 import { spawnSync } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
 import path from 'node:path';

@@ -1,4 +1,3 @@
-// @module-tag keep/language-server
 import { mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import path from 'node:path';
@@ -7,7 +6,6 @@ import { describe, expect, it, onTestFinished } from 'vitest';
 import { startLanguageServer, type Range } from '../../bench/editor/language-server.ts';
 import { CHECKOUT, checkoutService, PAYMENTS } from '../support/checkout-service.ts';
 import { runDist } from '../support/dist-cli.ts';
-import { sampleOf, slowIt } from '../support/sample.ts';
 import { scratch } from '../support/scratch.ts';
 
 interface TextEdit {
@@ -60,7 +58,7 @@ function applyEdit(text: string, { range, newText }: TextEdit): string {
   return text.slice(0, offsetOf(range.start)) + newText + text.slice(offsetOf(range.end));
 }
 
-describe.each(sampleOf(['eslint9', 'eslint']))('the ESLint language server with %s', (linter) => {
+describe.each(['eslint9', 'eslint'])('the ESLint language server with %s', (linter) => {
   function install(files: Readonly<Record<string, string>>): string {
     const root = scratch(files);
     mkdirSync(path.join(root, 'node_modules'));
@@ -68,7 +66,7 @@ describe.each(sampleOf(['eslint9', 'eslint']))('the ESLint language server with 
     return root;
   }
 
-  slowIt('under configs.editor marks a hotspot in a loose file until it is answered', async () => {
+  it('under configs.editor marks a hotspot in a loose file until it is answered', async () => {
     const text = "import { LedgerClient } from 'ledger-sdk';\nexport const ledger = new LedgerClient({ apiKey: 'k' });\n";
     const root = install({ 'ledger.ts': text, 'eslint.config.mjs': CONFIG.replace('configs.project', 'configs.editor') });
     const editor = await openInEditor(root, 'ledger.ts', text);
@@ -84,7 +82,7 @@ describe.each(sampleOf(['eslint9', 'eslint']))('the ESLint language server with 
     expect(await editor.problems()).toEqual([]);
   });
 
-  slowIt('under configs.parser follows unsaved text, applies a quick fix and obeys a disable comment', async () => {
+  it('under configs.parser follows unsaved text, applies a quick fix and obeys a disable comment', async () => {
     const config = `import fallacies from '${url(project, 'dist/index.js')}';
       export default [fallacies.configs.parser, fallacies.configs.editor];`;
     const saved = 'export const limit: number = 1;\n';

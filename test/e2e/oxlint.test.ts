@@ -1,4 +1,3 @@
-// @module-tag keep/oxlint
 import { spawnSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -6,7 +5,6 @@ import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { analyse as Analyse } from '../../src/engine/analyse.ts';
 import type Plugin from '../../src/eslint/index.ts';
-import { slowIt } from '../support/sample.ts';
 
 const root = path.resolve(import.meta.dirname, '../..');
 const demo = path.join(root, 'fixtures/order-service');
@@ -62,7 +60,7 @@ describe('oxlint', () => {
     expect(await lint(demo, { 'fallacies/project': true })).toEqual(expected.sort());
   });
 
-  slowIt('reports a finding in a Vue script block at its position in the file', async () => {
+  it('reports a finding in a Vue script block at its position in the file', async () => {
     const text = '<template><p /></template>\n<script setup lang="ts">\nawait fetch(\'https://a.example\');\n</script>\n';
     const directory = path.join(scratch, 'components');
     mkdirSync(directory);

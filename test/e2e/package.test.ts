@@ -1,15 +1,12 @@
-// @module-tag sampled
 import { execFileSync, spawnSync } from 'node:child_process';
 import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { commitAll } from '../support/git-repository.ts';
-import { installCli, installedModules } from '../support/installed-cli.ts';
 import { layOut } from '../support/lay-out.ts';
 import { deadLinks, tokensOf } from '../support/markdown.ts';
 import { scratch } from '../support/scratch.ts';
-import { isSampled, sampleOf, slowIt } from '../support/sample.ts';
 
 type Manifest = Record<'dependencies' | 'devDependencies', Record<string, string>>;
 
@@ -62,17 +59,11 @@ function packInstalled(): string {
   return path.join(copy, npm(copy, 'pack', '--silent'));
 }
 
-describe(`the package, installed alone from ${isSampled ? 'its tarball' : 'a git URL'}`, () => {
-  beforeAll(async () => {
+describe('the package, installed alone from a git URL', () => {
+  beforeAll(() => {
     directory = layOut({ 'user/package.json': '{ "private": true }\n', 'user/src/load.ts': CALL });
     user = path.join(directory, 'user');
-    if (isSampled) {
-      // Other files use this installation too, so no test of a sampled run may write into it.
-      await installCli();
-      symlinkSync(installedModules, path.join(user, 'node_modules'));
-    } else {
-      npm(user, 'install', commitCleanCopy(path.join(directory, 'clone')));
-    }
+    npm(user, 'install', commitCleanCopy(path.join(directory, 'clone')));
   }, 600_000);
 
   afterAll(() => {
@@ -118,7 +109,7 @@ describe(`the package, installed alone from ${isSampled ? 'its tarball' : 'a git
     expect(pages.flatMap((page) => deadLinks(path.join(installed, page)).map((link) => `${page}: ${link}`))).toEqual([]);
   });
 
-  it.each(sampleOf(['README.md', 'docs/getting-started.md']))('runs the commands of %s as written', (page) => {
+  it.each(['README.md', 'docs/getting-started.md'])('runs the commands of %s as written', (page) => {
     const cwd = scratch({
       'package.json': '{}',
       'src/a.ts': '\n'.repeat(11) + CALL,
@@ -131,7 +122,7 @@ describe(`the package, installed alone from ${isSampled ? 'its tarball' : 'a git
       .flatMap((token) => (token.type === 'code' || token.type === 'codespan' ? token.text.split('\n') : []))
       .filter((line) => line.startsWith('npx --no-install fallacies '));
     expect(commands.length).toBeGreaterThan(4);
-    for (const command of isSampled ? commands.slice(0, 3) : commands) {
+    for (const command of commands) {
       const { status, stdout, stderr } = spawnSync(command, {
         cwd,
         shell: true,
@@ -192,7 +183,7 @@ describe(`the package, installed alone from ${isSampled ? 'its tarball' : 'a git
     expect(readFileSync(path.join(cwd, 'src/a.ts'), 'utf8')).toContain('fetch(url, { signal: AbortSignal.timeout(5000) })');
   });
 
-  it('carries the Terraform parser', { tags: ['keep/package'] }, () => {
+  it('carries the Terraform parser', () => {
     writeFileSync(
       path.join(user, 'main.tf'),
       'resource "aws_lambda_function" "resize" {\n  runtime = "python3.12"\n  handler = "resize.run"\n}\n',
@@ -201,7 +192,7 @@ describe(`the package, installed alone from ${isSampled ? 'its tarball' : 'a git
     expect(services.map(({ language }) => language)).toContain('python');
   });
 
-  it.each(isSampled ? [] : ['7.32.0'])('installs from its tarball beside ESLint %s, and survives an upgrade to ESLint 8', (version) => {
+  it.each(['7.32.0'])('installs from its tarball beside ESLint %s, and survives an upgrade to ESLint 8', (version) => {
     // npm resolves peers by name and version alone.
     const cwd = scratch({
       'package.json': '{ "devDependencies": { "eslint": "file:seven" } }',
@@ -217,7 +208,7 @@ describe(`the package, installed alone from ${isSampled ? 'its tarball' : 'a git
     expect(status).toBe(1);
   });
 
-  slowIt('has declarations that tseslint.config and defineConfig accept', () => {
+  it('has declarations that tseslint.config and defineConfig accept', () => {
     const cwd = scratch({
       'node_modules/': '',
       'eslint.config.mts': `
@@ -250,7 +241,7 @@ describe(`the package, installed alone from ${isSampled ? 'its tarball' : 'a git
     expect(printed).toMatch(/^analyse needs a root.*\nthere is no such directory: .*gone$/);
   });
 
-  slowIt("gates with the README's ESLint config as with check, before and after a baseline", () => {
+  it("gates with the README's ESLint config as with check, before and after a baseline", () => {
     saveExample('eslint.config.mjs');
     symlinkSync(path.join(root, 'node_modules/typescript-eslint'), path.join(user, 'node_modules/typescript-eslint'));
     for (const { status, stdout } of [fallacies('check'), eslint('eslint8')]) {

@@ -1,4 +1,3 @@
-// @module-tag sampled
 import { createRequire } from 'node:module';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
@@ -13,7 +12,6 @@ import { DEMO, DEMO_DATE, HOSTILE_NAMES, withHostileText, withoutConclusion, wit
 import { isBrowserMissing, launchChromium, seriousViolations, skipWithoutBrowser } from '../support/browser.ts';
 import { runDist } from '../support/dist-cli.ts';
 import { fallacies } from '../support/real-cli.ts';
-import { isSampled, sampleOf, slowIt } from '../support/sample.ts';
 import { scratch } from '../support/scratch.ts';
 
 const BEFORE_BACKTICKS = HOSTILE_NAMES.slice(0, 3).join(' ');
@@ -73,7 +71,7 @@ async function tabTo(page: Page, selector: string): Promise<void> {
 describe('the HTML report', () => {
   beforeEach(skipWithoutBrowser);
 
-  it('works with the keyboard alone', { tags: ['keep/browser'] }, async () => {
+  it('works with the keyboard alone', async () => {
     const page = await open(await blankHtml());
     await tabTo(page, '#start strong a');
     await page.keyboard.press('Enter');
@@ -149,7 +147,7 @@ describe('the HTML report', () => {
     expect(await page.locator('.arrows path:not(.dim)').count()).toBe(1);
   });
 
-  it.each(sampleOf(['light', 'dark'] as const))('has no serious accessibility violation in the %s theme', async (colorScheme) => {
+  it.each(['light', 'dark'] as const)('has no serious accessibility violation in the %s theme', async (colorScheme) => {
     const page = await open(await answeredHtml(), { colorScheme });
     expect(await seriousViolations(page)).toEqual([]);
     await showEvidence(page);
@@ -157,7 +155,7 @@ describe('the HTML report', () => {
     expect(await seriousViolations(page)).toEqual([]);
   });
 
-  slowIt('follows the system theme until one is chosen, and prints in the light one', async () => {
+  it('follows the system theme until one is chosen, and prints in the light one', async () => {
     const page = await open(html, { colorScheme: 'dark' });
     const isDark = (): Promise<boolean> => page.evaluate('getComputedStyle(document.body).color === "rgb(233, 235, 240)"');
     expect(await isDark()).toBe(true);
@@ -182,7 +180,7 @@ describe('the HTML report', () => {
     }
   });
 
-  it.each(isSampled ? ['A4'] : ['A4', 'Letter'])('prints the minutes on at most four %s sheets, with folded answers', async (format) => {
+  it.each(['A4', 'Letter'])('prints the minutes on at most four %s sheets, with folded answers', async (format) => {
     const form = { identity: 'minutes', seen: () => '', imported: {}, listed: '' };
     const page = await open(await toHtml(withRows(review, 300), { ...NO_SOURCES, form }));
     await page.getByText('295 more').click();
@@ -227,7 +225,7 @@ describe('the HTML report', () => {
     expect(await page.evaluate(dangling)).toEqual([]);
   });
 
-  it.each(sampleOf(['html', 'md', 'checklist']))("keeps reviewers' text as text in %s", async (format) => {
+  it.each(['html', 'md', 'checklist'])("keeps reviewers' text as text in %s", async (format) => {
     const text = await report(format, concludedDemo(HOSTILE_TEXT));
     const content = format === 'html' ? text : `<!doctype html><meta charset="utf-8">${marked.parse(text, { async: false })}`;
     const page = await open(content, { bypassCSP: true });
@@ -302,7 +300,7 @@ describe('the merged page', () => {
     }
   });
 
-  slowIt('is accessible, and fits a phone', async () => {
+  it('is accessible, and fits a phone', async () => {
     const page = await open(mergedWith({ ...review, repository: { name: 'other' } }), { viewport: { width: 375, height: 700 } });
     expect(await page.locator('section table').count()).toBeGreaterThanOrEqual(9);
     expect(await page.evaluate('document.documentElement.scrollWidth')).toBe(375);
@@ -327,7 +325,7 @@ describe('the Markdown report, rendered with Mermaid', () => {
     return page;
   }
 
-  slowIt('draws every dependency of the demo', async () => {
+  it('draws every dependency of the demo', async () => {
     const page = await render(toMarkdown(review, { evidence: true }));
     expect(await page.locator('.nodeLabel').allTextContents()).toContain('PostgreSQL (orders-db)');
     expect(await page.locator('.flowchart-link').count()).toBe(9);
@@ -347,7 +345,7 @@ describe('the Markdown report, rendered with Mermaid', () => {
   });
 });
 
-slowIt('loads the layout library for the HTML report only', () => {
+it('loads the layout library for the HTML report only', () => {
   const directory = scratch({
     'register.mjs': "import { register } from 'node:module'; register('./hooks.mjs', import.meta.url);",
     'hooks.mjs': 'export const resolve = (name, context, next) => next(name.replace(/.*dagre.*/, "not-installed"), context);',

@@ -1,4 +1,3 @@
-// @module-tag slow
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { Browser, BrowserContextOptions, Locator } from 'playwright-core';

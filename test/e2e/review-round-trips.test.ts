@@ -1,4 +1,3 @@
-// @module-tag slow
 import type { Browser } from 'playwright-core';
 import { beforeAll, beforeEach, expect, it } from 'vitest';
 import { isBrowserMissing, launchChromium, skipWithoutBrowser } from '../support/browser.ts';

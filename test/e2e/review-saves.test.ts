@@ -1,4 +1,3 @@
-// @module-tag sampled
 import { readFileSync } from 'node:fs';
 import type { Browser } from 'playwright-core';
 import { beforeAll, beforeEach, expect, it } from 'vitest';
@@ -18,7 +17,7 @@ beforeEach(skipWithoutBrowser);
 
 const meeting = (chair?: string) => pageMeeting(browser, chair);
 
-it('approves one service and no other, with a command and a file that any shell passes on whole', { tags: ['keep/browser'] }, async () => {
+it('approves one service and no other, with a command and a file that any shell passes on whole', async () => {
   const { root, home, run, box, review, save } = await meeting('Zoë');
   for (const met of await box('Met').all()) await met.check();
   await box('Approved').check();

@@ -6,7 +6,6 @@ import { parse } from 'yaml';
 import { guidelines, openHotspotsOf, shortId, type Review } from '../../checklist/index.ts';
 import { installCli, installedCli, runInstalled } from '../support/installed-cli.ts';
 import { relativeLinks, tokensOf } from '../support/markdown.ts';
-import { slowIt } from '../support/sample.ts';
 import { scratch } from '../support/scratch.ts';
 
 const installed = path.resolve(installedCli, '../..');
@@ -43,64 +42,52 @@ it('ships the guide as a valid agent skill that needs no file outside its folder
   expect(ids).toEqual(expect.arrayContaining([...((body + readFileSync(recording, 'utf8')).match(/\b\d{1,2}\.\d{1,2}\b/g) ?? [])]));
 });
 
-slowIt(
-  'completes a review with the commands of the guide, then compares and merges it',
-  () => {
-    const { cwd, run, read } = demo();
-    rmSync(path.join(cwd, 'design-review.yml'));
+it('completes a review with the commands of the guide, then compares and merges it', () => {
+  const { cwd, run, read } = demo();
+  rmSync(path.join(cwd, 'design-review.yml'));
 
-    const [start = '', ...others] = [guide, recording].flatMap(scriptsOf);
-    run(`${start}\nnpx --no-install fallacies review --format json --output before.json\nwait`);
-    const [hotspot = 'no hotspot'] = openHotspotsOf(JSON.parse(read('before.json')) as Review).map(({ fingerprint }) =>
-      shortId(fingerprint),
-    );
-    const [listed, recorded] = others.map((script) => run(script.replace('PLACE_ID', hotspot)));
-    for (const id of [hotspot, 'b28a7875', '1d0bf743']) {
-      expect(listed).toContain(id);
-      expect(read('design-review.yml')).toContain(id);
-    }
-    expect(recorded).toMatch(/Guidelines 1, 2, 4, .+ have no rating/);
-    expect(read('review.md')).toMatch(
-      /Do not take real payments[^]+## Agenda[^]+### D1\. [^]+Ann pays[^]+A customer is charged twice[^]+payments\/src\/main\.ts#L19/,
-    );
-    expect(read('review.html')).toContain('Can every caller supply a stable key?');
+  const [start = '', ...others] = [guide, recording].flatMap(scriptsOf);
+  run(`${start}\nnpx --no-install fallacies review --format json --output before.json\nwait`);
+  const [hotspot = 'no hotspot'] = openHotspotsOf(JSON.parse(read('before.json')) as Review).map(({ fingerprint }) => shortId(fingerprint));
+  const [listed, recorded] = others.map((script) => run(script.replace('PLACE_ID', hotspot)));
+  for (const id of [hotspot, 'b28a7875', '1d0bf743']) {
+    expect(listed).toContain(id);
+    expect(read('design-review.yml')).toContain(id);
+  }
+  expect(recorded).toMatch(/Guidelines 1, 2, 4, .+ have no rating/);
+  expect(read('review.md')).toMatch(
+    /Do not take real payments[^]+## Agenda[^]+### D1\. [^]+Ann pays[^]+A customer is charged twice[^]+payments\/src\/main\.ts#L19/,
+  );
+  expect(read('review.html')).toContain('Can every caller supply a stable key?');
 
-    writeFileSync(path.join(cwd, 'orders/src/main.ts'), read('orders/src/main.ts').replace('status(201)', 'status(202)'));
-    runInstalled(cwd, ['review', '--since', 'before.json', '--format', 'json', '--output', 'after.json']);
-    const { changes, reviewerRisks } = JSON.parse(read('after.json')) as Review;
-    expect(reviewerRisks).toContainEqual(
-      expect.objectContaining({ id: 'charge-without-an-order', proposedOutcome: expect.objectContaining({ status: 'fixed' }) as object }),
-    );
-    expect(changes?.reviewers?.recheck.map(({ id }) => id)).toEqual([
-      'charge-without-an-order',
-      'a-repeated-request-charges-again',
-      '10.5',
-    ]);
-    expect(runInstalled(cwd, ['merge', 'after.json']).stdout).toMatch(/Charge without an order.*as fixed.*await payments\.post/);
-  },
-  240_000,
-);
+  writeFileSync(path.join(cwd, 'orders/src/main.ts'), read('orders/src/main.ts').replace('status(201)', 'status(202)'));
+  runInstalled(cwd, ['review', '--since', 'before.json', '--format', 'json', '--output', 'after.json']);
+  const { changes, reviewerRisks } = JSON.parse(read('after.json')) as Review;
+  expect(reviewerRisks).toContainEqual(
+    expect.objectContaining({ id: 'charge-without-an-order', proposedOutcome: expect.objectContaining({ status: 'fixed' }) as object }),
+  );
+  expect(changes?.reviewers?.recheck.map(({ id }) => id)).toEqual(['charge-without-an-order', 'a-repeated-request-charges-again', '10.5']);
+  expect(runInstalled(cwd, ['merge', 'after.json']).stdout).toMatch(/Charge without an order.*as fixed.*await payments\.post/);
+}, 240_000);
 
-slowIt(
-  'updates the confirmed review of the demo with the commands of the update page, and keeps what the team decided',
-  () => {
-    const { cwd, run, read } = demo();
-    const write = (name: string, text: string) => writeFileSync(path.join(cwd, name), text);
-    expect(runInstalled(cwd, ['skill', '--print', 'update']).stdout).toMatch(/^# Updating a review/);
-    runInstalled(cwd, ['answer', 'D1', '--decided', 'Take the proposal.', '--by', 'Ada']);
-    const decided = () => read('design-review.yml').match(/^ +(?:owner|due|decided|decidedOn): [^#\n]*[^#\s]/gm);
-    const before = decided();
-    write('orders/src/main.ts', read('orders/src/main.ts').replace('status(201)', 'status(202)'));
-    write(
-      'payments/src/main.ts',
-      read('payments/src/main.ts')
-        .replace('confirm: true }', '$&, { idempotencyKey: order }')
-        .replace(/app\.post\('\/credit[^]+?\n\}\);/, 'support(app, ledger);')
-        .replace("{ addCredit } from './credit.ts'", "{ support } from './support.ts'"),
-    );
-    write(
-      'payments/src/support.ts',
-      `import { addCredit } from './credit.ts';
+it('updates the confirmed review of the demo with the commands of the update page, and keeps what the team decided', () => {
+  const { cwd, run, read } = demo();
+  const write = (name: string, text: string) => writeFileSync(path.join(cwd, name), text);
+  expect(runInstalled(cwd, ['skill', '--print', 'update']).stdout).toMatch(/^# Updating a review/);
+  runInstalled(cwd, ['answer', 'D1', '--decided', 'Take the proposal.', '--by', 'Ada']);
+  const decided = () => read('design-review.yml').match(/^ +(?:owner|due|decided|decidedOn): [^#\n]*[^#\s]/gm);
+  const before = decided();
+  write('orders/src/main.ts', read('orders/src/main.ts').replace('status(201)', 'status(202)'));
+  write(
+    'payments/src/main.ts',
+    read('payments/src/main.ts')
+      .replace('confirm: true }', '$&, { idempotencyKey: order }')
+      .replace(/app\.post\('\/credit[^]+?\n\}\);/, 'support(app, ledger);')
+      .replace("{ addCredit } from './credit.ts'", "{ support } from './support.ts'"),
+  );
+  write(
+    'payments/src/support.ts',
+    `import { addCredit } from './credit.ts';
 
 export function support(router, pool) {
   router.post('/support/credit', async ({ body }, reply) => {
@@ -108,18 +95,16 @@ export function support(router, pool) {
   });
 }
 `,
-    );
+  );
 
-    const printed = scriptsOf(update).map(run);
-    expect(printed[0]).toContain('payments/src/main.ts:29-30 (lost)');
-    expect(printed.at(-1)).toContain('The review is complete');
-    expect(runInstalled(cwd, ['answer', '--list']).stdout).not.toMatch(/^Entries wh/m);
-    expect(decided()).toEqual(before);
-    expect(parse(read('design-review.yml'))).toMatchObject({
-      risks: expect.arrayContaining([expect.objectContaining({ number: 1, outcome: 'fixed', outcomeProposed: true })]) as unknown,
-      decisions: { 'charge-once': { by: 'Ada', decided: 'Take the proposal.', confirmedBy: 'agent' } },
-      guidelines: { 3: { rating: 'partly', holds: 'Retries are bounded [orders/src/main.ts:22].', by: 'agent' } },
-    });
-  },
-  240_000,
-);
+  const printed = scriptsOf(update).map(run);
+  expect(printed[0]).toContain('payments/src/main.ts:29-30 (lost)');
+  expect(printed.at(-1)).toContain('The review is complete');
+  expect(runInstalled(cwd, ['answer', '--list']).stdout).not.toMatch(/^Entries wh/m);
+  expect(decided()).toEqual(before);
+  expect(parse(read('design-review.yml'))).toMatchObject({
+    risks: expect.arrayContaining([expect.objectContaining({ number: 1, outcome: 'fixed', outcomeProposed: true })]) as unknown,
+    decisions: { 'charge-once': { by: 'Ada', decided: 'Take the proposal.', confirmedBy: 'agent' } },
+    guidelines: { 3: { rating: 'partly', holds: 'Retries are bounded [orders/src/main.ts:22].', by: 'agent' } },
+  });
+}, 240_000);

@@ -1,4 +1,3 @@
-// @module-tag slow
 /** Follows docs/review.md with the installed package, and a stand-in for the GitHub command line. */
 import { spawnSync } from 'node:child_process';
 import { chmodSync, cpSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';

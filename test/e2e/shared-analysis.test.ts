@@ -1,4 +1,3 @@
-// @module-tag slow
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync, readdirSync, rmSync, statSync, utimesSync, writeFileSync } from 'node:fs';
@@ -6,7 +5,6 @@ import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { cliFile } from '../support/dist-cli.ts';
-import { slowIt } from '../support/sample.ts';
 import { scratch } from '../support/scratch.ts';
 
 const FILES = { '.git/': '', 'package.json': '{}', 'src/load.js': "export const load = () => fetch('https://billing.acme.dev/due');\n" };
@@ -63,7 +61,7 @@ async function pausedRun(command: string) {
   return { cwd, cache, holder, lock, resume: () => rmSync(gate) };
 }
 
-slowIt('commands wait for the analysis that they need, and others do not', async () => {
+it('commands wait for the analysis that they need, and others do not', async () => {
   const { cwd, cache, holder, lock, resume } = await pausedRun('review --output review.md');
   const waiters = ['review --format summary', 'answer --list'].map((command) => start(cwd, cache, command));
   for (const waiter of waiters) await waiter.says(WAITING);
@@ -95,7 +93,7 @@ it('one waiter takes over from a killed process', async () => {
   expect(results.map(({ analysed }) => analysed).sort()).toEqual([false, true]);
 });
 
-slowIt('a lock that is not renewed is ignored, though its process exists', async () => {
+it('a lock that is not renewed is ignored, though its process exists', async () => {
   const { cwd, cache, holder, lock } = await pausedRun('review');
   holder.child.kill('SIGSTOP');
   utimesSync(lock, 1, 1);

@@ -1,4 +1,3 @@
-// @module-tag slow
 import { expect, it } from 'vitest';
 import type { Review } from '../../checklist/index.ts';
 import type { CheckReport } from '../../src/report/index.ts';

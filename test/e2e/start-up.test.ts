@@ -1,10 +1,8 @@
-// @module-tag sampled
 import { readdirSync, readFileSync } from 'node:fs';
 import nodeModule from 'node:module';
 import path from 'node:path';
 import { expect, it } from 'vitest';
 import { runDist } from '../support/dist-cli.ts';
-import { slowIt } from '../support/sample.ts';
 import { scratch } from '../support/scratch.ts';
 
 const FILES = {
@@ -94,7 +92,7 @@ it('check loads the bare compiler and the engine, and neither on a cache hit', (
   expect(definedIn(warm, STAGES)).toEqual(['runCheck']);
 });
 
-slowIt('counts recorded risks on a cache hit without the compiler', () => {
+it('counts recorded risks on a cache hit without the compiler', () => {
   const cwd = scratch(FILES);
   const argv = ['check', 'src', '--cache-location', scratch()];
   const record = (title: string): unknown =>

@@ -1,11 +1,9 @@
-// @module-tag sampled
 import { spawn } from 'node:child_process';
 import { renameSync, rmSync } from 'node:fs';
 import path from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { cliFile, runDist } from '../support/dist-cli.ts';
 import { fetching, write } from '../support/git-repository.ts';
-import { slowIt } from '../support/sample.ts';
 import { scratch } from '../support/scratch.ts';
 
 it('check --watch follows edits, renames and the baseline, and outlives broken settings', async () => {
@@ -40,7 +38,7 @@ it('check --watch follows edits, renames and the baseline, and outlives broken s
   expect(watcher.exitCode).toBeNull();
 });
 
-slowIt('check --watch follows design-review.yaml, even if git ignores it', async () => {
+it('check --watch follows design-review.yaml, even if git ignores it', async () => {
   const root = scratch({ '.git/': '', '.gitignore': '*.yaml', 'a.ts': fetching('a'), 'design-review.yaml': '' });
   const watcher = spawn(process.execPath, [cliFile, 'check', '--watch', '--show', 'hotspots'], { cwd: root });
   onTestFinished(() => {

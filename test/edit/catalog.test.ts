@@ -1,4 +1,3 @@
-// @module-tag sampled
 import { describe, expect, it } from 'vitest';
 import { catalog } from '../../src/catalog/index.ts';
 import type { LibraryFacts, RetryFacts } from '../../src/catalog/schema.ts';

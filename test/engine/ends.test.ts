@@ -1,9 +1,7 @@
-// @module-tag sampled
 import { rmSync } from 'node:fs';
 import { afterEach, describe, expect, it } from 'vitest';
 import { analyse } from '../../src/engine/analyse.ts';
 import { layOut } from '../support/lay-out.ts';
-import { slowIt } from '../support/sample.ts';
 
 let root = '';
 afterEach(() => rmSync(root, { recursive: true }));
@@ -30,7 +28,7 @@ export const run = (id) => db.transaction(async (transaction) => {
 
 // The limit tells a walk without end from one that ends; how fast it is on a busy machine is no matter of a test.
 describe('the analysis terminates', { timeout: 120_000 }, () => {
-  slowIt('with a chain of a thousand calls over a thousand files', async () => {
+  it('with a chain of a thousand calls over a thousand files', async () => {
     const chain = times(
       1000,
       (n) =>
@@ -57,7 +55,7 @@ describe('the analysis terminates', { timeout: 120_000 }, () => {
     );
   });
 
-  slowIt('with a function that a thousand others call, and one that calls a thousand', async () => {
+  it('with a function that a thousand others call, and one that calls a thousand', async () => {
     const callers = times(
       1000,
       (n) => `export const c${String(n)} = async (id) => { for (let i = 0; i < 3; i++) { try { return await ask(id); } catch {} } };\n`,
@@ -87,7 +85,7 @@ describe('the analysis terminates', { timeout: 120_000 }, () => {
     ).toContain('src/plain.js:2 require-backoff');
   });
 
-  slowIt('with a hundred modules that all import and call each other', async () => {
+  it('with a hundred modules that all import and call each other', async () => {
     const count = 100;
     const module = (
       n: number,
@@ -136,7 +134,7 @@ ${times(6, () => `  await h${String((n + 1) % 3)}(work);\n`).join('')}}
     expect((await found([['src/lists.js', text]])).filter((one) => one.endsWith('require-timeout'))).toHaveLength(40);
   });
 
-  slowIt('with a timeout that is handed down twelve layers, each of which calls the next six times', async () => {
+  it('with a timeout that is handed down twelve layers, each of which calls the next six times', async () => {
     const layers = times(
       12,
       (n) => `async function f${String(n)}(ms) {\n${times(6, () => `  await f${String(n + 1)}(ms);\n`).join('')}}\n`,
@@ -174,7 +172,7 @@ export async function run(all) {
     expect(await found([['src/run.js', text]])).toContain('src/run.js:6 require-backoff');
   });
 
-  slowIt('with classes a hundred deep that override each other, and a service behind an interface with fifty implementations', async () => {
+  it('with classes a hundred deep that override each other, and a service behind an interface with fifty implementations', async () => {
     const deep = times(
       100,
       (n) =>

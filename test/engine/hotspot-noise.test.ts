@@ -1,4 +1,3 @@
-// @module-tag sampled
 import { describe, expect, it } from 'vitest';
 import { groupHotspots } from '../../checklist/index.ts';
 import { analyse } from '../../src/api/index.ts';

@@ -1,4 +1,3 @@
-// @module-tag sampled
 import { describe, expect, it } from 'vitest';
 import { ASK, reportedUnder } from '../support/grown-service.ts';
 

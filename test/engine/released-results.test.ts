@@ -1,4 +1,3 @@
-// @module-tag sampled
 import { cpSync, readdirSync } from 'node:fs';
 import path from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';

@@ -1,4 +1,3 @@
-// @module-tag slow
 import { readdirSync, rmSync } from 'node:fs';
 import path from 'node:path';
 import fc from 'fast-check';
@@ -6,7 +5,6 @@ import { expect, it } from 'vitest';
 import { analyse, InputError, openWorkspace, type Analysis } from '../../src/index.ts';
 import { layOut } from '../support/lay-out.ts';
 import { apply, changes, START } from '../support/repository-changes.ts';
-import { sampleOf, slowIt } from '../support/sample.ts';
 
 const numRuns = Number(process.env.PROPERTY_RUNS ?? 25);
 const seed = Number(process.env.PROPERTY_SEED ?? 1);
@@ -33,7 +31,7 @@ const steps = fc.record({
   judged: fc.constantFrom(undefined, undefined, 'api/src/main.ts', 'api/src/load.ts', 'lib/src/client.ts'),
 });
 
-slowIt(
+it(
   'a workspace equals a fresh run after any edits, additions, renames and deletions',
   async () => {
     const counts = new Set<number>();
@@ -68,18 +66,15 @@ slowIt(
   20_000 + numRuns * 5_000,
 );
 
-it.each(sampleOf(readdirSync(REPOSITORIES)))(
-  'each file of %s, judged alone after a change, has the results of a full run',
-  async (name) => {
-    const options = { root: path.join(REPOSITORIES, name), preset: 'all', hotspots: true } as const;
-    const full = await analyse(options);
-    const workspace = openWorkspace(options);
-    for (const { path: file } of full.files.filter(({ judged }) => judged)) {
-      workspace.update(file, '');
-      workspace.judge([file]);
-      workspace.update(file, undefined);
-      expect(resultsIn(workspace.judge([file]), file), file).toEqual(resultsIn(full, file));
-    }
-    expect(full.findings).not.toEqual([]);
-  },
-);
+it.each(readdirSync(REPOSITORIES))('each file of %s, judged alone after a change, has the results of a full run', async (name) => {
+  const options = { root: path.join(REPOSITORIES, name), preset: 'all', hotspots: true } as const;
+  const full = await analyse(options);
+  const workspace = openWorkspace(options);
+  for (const { path: file } of full.files.filter(({ judged }) => judged)) {
+    workspace.update(file, '');
+    workspace.judge([file]);
+    workspace.update(file, undefined);
+    expect(resultsIn(workspace.judge([file]), file), file).toEqual(resultsIn(full, file));
+  }
+  expect(full.findings).not.toEqual([]);
+});

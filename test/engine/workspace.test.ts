@@ -1,4 +1,3 @@
-// @module-tag sampled
 import { renameSync, rmSync, utimesSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';

@@ -1,4 +1,3 @@
-// @module-tag sampled
 import { readdirSync, readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import path from 'node:path';
@@ -6,7 +5,6 @@ import typescriptParser from '@typescript-eslint/parser';
 import type { ESLint, Linter, Rule } from 'eslint';
 import { describe, expect, it } from 'vitest';
 import plugin from '../../src/eslint/index.ts';
-import { sampleOf } from '../support/sample.ts';
 import { scratch } from '../support/scratch.ts';
 
 const require = createRequire(import.meta.url);
@@ -52,7 +50,7 @@ describe.each(['eslint8', 'eslint9', 'eslint'])('--fix of %s', (host) => {
 
   it('changes no TypeScript fixture under configs.parser with every fixable rule', async () => {
     expect(Math.min(SOURCES.length, Object.keys(formatting.rules ?? {}).length)).toBeGreaterThan(150);
-    const results = await open(FIXTURES, [parser, formatting]).lintFiles([...sampleOf(SOURCES, 40)]);
+    const results = await open(FIXTURES, [parser, formatting]).lintFiles(SOURCES);
     const affected = results.filter(
       ({ output, messages }) => output !== undefined || messages.some(({ ruleId, fatal }) => fatal ?? ruleId),
     );

@@ -1,4 +1,3 @@
-// @module-tag sampled
 import { ESLint, type Linter } from 'eslint';
 import { describe, expect, it } from 'vitest';
 import plugin from '../../src/eslint/index.ts';

@@ -1,4 +1,3 @@
-// @module-tag sampled
 import path from 'node:path';
 import js from '@eslint/js';
 import typescriptParser from '@typescript-eslint/parser';

@@ -1,4 +1,3 @@
-// @module-tag sampled
 import { expect, it } from 'vitest';
 import { extract } from '../../src/extract/index.ts';
 import { checkJson } from '../support/real-cli.ts';

@@ -1,4 +1,3 @@
-// @module-tag sampled
 import { describe, expect, it } from 'vitest';
 import { extract } from '../../src/extract/index.ts';
 import { read } from './reading.ts';

@@ -1,4 +1,3 @@
-// @module-tag sampled
 import { spawnSync } from 'node:child_process';
 import path from 'node:path';
 import { afterEach, expect, it, vi } from 'vitest';

@@ -6,11 +6,10 @@ import type { Review } from '../../checklist/index.ts';
 import { buildReview } from '../../src/api/index.ts';
 import { createFileHost } from '../../src/discover/index.ts';
 import { analyseSync } from '../../src/engine/analyse.ts';
-import { isSampled } from '../support/sample.ts';
 import { scratch } from '../support/scratch.ts';
 import { cyclicPrograms } from './cyclic-programs.ts';
 
-const numRuns = Math.ceil(Number(process.env.PROPERTY_RUNS ?? (isSampled ? 400 : 2000)) / 100);
+const numRuns = Math.ceil(Number(process.env.PROPERTY_RUNS ?? 2000) / 100);
 const seed = Number(process.env.PROPERTY_SEED ?? 1);
 /** Only a script's timeout can interrupt an endless loop. */
 const HANG_MS = 120_000;

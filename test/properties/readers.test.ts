@@ -1,4 +1,3 @@
-// @module-tag sampled
 /** Mutated input never crashes or hangs a reader. PROPERTY_RUNS is the number of inputs, over all kinds. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { createContext, Script } from 'node:vm';
@@ -21,9 +20,8 @@ import { read, type Files } from '../deployment/read.ts';
 import { scratch } from '../support/scratch.ts';
 import { mutated } from './mutations.ts';
 import { DEPLOYMENTS, LOCK_FILES, MANIFESTS, PACKAGE, SCHEMAS, SOURCES, STATEMENTS, TERRAFORM } from './samples.ts';
-import { isSampled } from '../support/sample.ts';
 
-const TOTAL = Number(process.env.PROPERTY_RUNS ?? (isSampled ? 400 : 2000));
+const TOTAL = Number(process.env.PROPERTY_RUNS ?? 2000);
 const seed = Number(process.env.PROPERTY_SEED ?? 1);
 const HANG_MS = 20_000;
 const TERRAFORM_BATCH = 200;

@@ -1,4 +1,3 @@
-// @module-tag sampled
 import path from 'node:path';
 import fc from 'fast-check';
 import { marked } from 'marked';

@@ -1,4 +1,3 @@
-// @module-tag sampled
 import fc from 'fast-check';
 import jsTokens from 'js-tokens';
 import { describe, expect, it } from 'vitest';

@@ -1,4 +1,3 @@
-// @module-tag sampled
 import fc from 'fast-check';
 import { marked } from 'marked';
 import { beforeEach, expect, it } from 'vitest';

@@ -1,4 +1,3 @@
-// @module-tag keep/rules
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
 import { rules } from '../../rules/registry.ts';

@@ -1,4 +1,3 @@
-// @module-tag sampled
 /** Short examples of ordering by the wall clock. Each has a twin that orders by a version. */
 import { Linter } from 'eslint';
 import { describe, expect, it } from 'vitest';

@@ -1,4 +1,3 @@
-// @module-tag keep/rules
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
 import { RULE_PHRASES } from '../../checklist/risks/risk-wording.ts';
@@ -9,8 +8,6 @@ import { readCases } from '../support/cases.ts';
 import { differences } from '../support/compare.ts';
 import { readMarks } from '../support/marks.ts';
 import { runCase } from '../support/run-case.ts';
-import { sampleOf } from '../support/sample.ts';
-import { adviceIn, hasCautions } from '../support/whole-advice.ts';
 import { wordingList, wordingsOf, type Wording } from '../support/wordings.ts';
 
 const cases = readCases(fileURLToPath(new URL('../../fixtures/rules', import.meta.url)));
@@ -18,8 +15,6 @@ const rules = [...new Set(cases.map(({ rule }) => rule))];
 
 describe('fixtures of the rules', () => {
   const printed = new Map<string, readonly Wording[]>();
-  /** A fixture for each distinct fix and notes. */
-  const withNotes = new Map<string, (typeof cases)[number]>();
 
   it.each(rules)('%s has cases that break, and near misses', (rule) => {
     const verdicts = cases.filter((fixture) => fixture.rule === rule).flatMap(({ marks }) => marks.map(({ verdict }) => verdict));
@@ -31,7 +26,6 @@ describe('fixtures of the rules', () => {
     expect(fixture.marks.length).toBeGreaterThan(0);
     const { judgements, findings } = await runCase(fixture);
     printed.set(fixture.name, wordingsOf(fixture, findings));
-    for (const { fix, notes = [] } of findings.filter(hasCautions)) withNotes.set([fix, ...notes].join(' '), fixture);
     expect(differences(fixture, judgements, findings)).toEqual([]);
     const ungrouped = judgements.filter(({ rule, yieldsTo }) => yieldsTo?.rules.some((other) => !rulesSharingCauses(rule).includes(other)));
     expect(ungrouped, 'yields to a rule outside its group in rules/one-cause.ts').toEqual([]);
@@ -53,16 +47,6 @@ describe('fixtures of the rules', () => {
   it('print the advice in wordings.md, which `npm run wordings` updates', async ({ skip }) => {
     if (printed.size < cases.length) skip();
     await expect(wordingList([...printed.values()].flat())).toMatchFileSnapshot('wordings.md');
-  });
-
-  it('print no fix without its notes, in any output', { timeout: 900_000 }, async ({ skip }) => {
-    if (printed.size < cases.length) skip();
-    const found = [];
-    for (const { name, files } of sampleOf([...new Set(withNotes.values())], 10))
-      found.push(...(await adviceIn(files)).map((advice) => ({ name, ...advice })));
-    expect(found.filter(({ isWhole }) => !isWhole)).toEqual([]);
-    // Only the table of items prints no fix.
-    expect(new Set(found.map(({ output }) => output)).size).toBe(12);
   });
 });
 

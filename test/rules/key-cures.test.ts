@@ -1,4 +1,3 @@
-// @module-tag sampled
 import { describe, expect, it } from 'vitest';
 import { analyse } from '../../src/engine/analyse.ts';
 import { scratch } from '../support/scratch.ts';

@@ -1,4 +1,3 @@
-// @module-tag sampled
 /** Timeouts that depend on the version of Node, on the order of loading, or on code around the client. */
 import { describe, expect, it } from 'vitest';
 import { analyse } from '../../src/api/index.ts';

@@ -1,4 +1,3 @@
-// @module-tag sampled
 import { isBuiltin } from 'node:module';
 import { describe, expect, it } from 'vitest';
 import { runCase } from '../support/run-case.ts';

@@ -1,31 +1,22 @@
-// @module-tag sampled
 import { spawnSync } from 'node:child_process';
 import { cpSync, symlinkSync } from 'node:fs';
 import path from 'node:path';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { startProgress } from '../../scripts/test-progress.mjs';
 import { scratch } from '../support/scratch.ts';
-import { KEEP_TAGS } from '../support/tags.mjs';
 
 const ROOT = path.resolve(import.meta.dirname, '../..');
 const RUNNER = ['scripts', 'test/support', 'bench/strip-types.mjs', 'vitest.config.ts'];
 
-function testFile(body: string, ...tags: readonly string[]): string {
-  const imports = "import { expect, it } from 'vitest';\nimport { slowIt } from './support/sample.ts';";
-  return [...tags.map((tag) => `// @module-tag ${tag}`), imports, body].join('\n');
+function testFile(body: string): string {
+  return `import { beforeAll, describe, expect, it } from 'vitest';\n${body}`;
 }
 
 const SUITE = {
   'package.json': '{ "type": "module" }',
-  'test/rows.test.ts': testFile(
-    `let next = 0;
-    it.each([...Array(19).keys()])('row %i', (row) => expect(row).toBe(next++));
-    it('is kept', { tags: ${JSON.stringify(KEEP_TAGS)} }, () => {});
-    slowIt('has a snapshot', () => expect(1).toMatchSnapshot());`,
-    'sampled',
-  ),
-  'test/__snapshots__/rows.test.ts.snap': '// Vitest Snapshot v1\n\nexports[`has a snapshot 1`] = `1`;\n',
-  'test/slow.test.ts': testFile("it('is slow', () => {});", 'slow'),
+  'test/all-only.json': '["test/slow.test.ts"]',
+  'test/rows.test.ts': testFile("it.each([...Array(21).keys()])('row %i', () => {});"),
+  'test/slow.test.ts': testFile("it('is slow', () => {});"),
   'test/skips.test.ts': testFile("it.for(['bash', 'bash', 'git'])('%s', (name, { skip }) => skip('needs ' + name));"),
 };
 
@@ -42,35 +33,39 @@ function npmTest(
   return { status, lines: stdout.trimEnd().split('\n') };
 }
 
-it('runs a sample, and ends with what it left out, the reasons for skips and the totals', () => {
-  const { status, lines } = npmTest([], { 'test/slow.test.ts': testFile("throw new Error('loaded');", 'slow') });
+it('runs whole files, and ends with what it left out, the reasons for skips and the totals', () => {
+  const { status, lines } = npmTest([], { 'test/slow.test.ts': testFile("throw new Error('loaded');") });
   expect(lines.slice(-4)).toEqual([
-    'Left to `npm test -- --all`: 18 tests, 1 more test file, and further inputs of the tests that ran',
+    'More test files run with `npm test -- --all`: 1',
     '2 skipped: needs bash',
     '1 skipped: needs git',
-    '3 passed, 0 failed',
+    '21 passed, 0 failed',
   ]);
   expect(status).toBe(0);
 });
 
 it('leaves nothing out under --all, and fails skipped tests under --no-skip', () => {
   const { status, lines } = npmTest(['--all', '--no-skip']);
-  expect(lines.join('\n')).not.toContain('Left to');
+  expect(lines.join('\n')).not.toContain('More test files');
   expect(lines.slice(-2)).toEqual(['1 skipped, and counted as failed: needs git', '22 passed, 3 failed']);
   expect(status).toBe(1);
 });
 
-it('runs named files whole', () => {
+it('runs a named file that it would leave out', () => {
   expect(npmTest(['test/rows.test.ts', 'test/slow.test.ts']).lines.at(-1)).toBe('22 passed, 0 failed');
 });
 
-it('fails if the sample loses its last test of a host', () => {
-  const others = KEEP_TAGS.filter((tag) => tag !== 'keep/browser');
+it('prints the failure of a test, a hook or a file with its message, before the final report', () => {
   const { status, lines } = npmTest([], {
-    'test/rows.test.ts': testFile("it('runs', () => {});\nit('has a snapshot', { tags: ['slow', 'keep/browser'] }, () => {});", ...others),
+    'test/rows.test.ts': testFile(`describe('sums', () => { it('adds', () => expect(1).toBe(2)); });
+      describe('store', () => { beforeAll(() => { throw new Error('no store'); }); it('reads', () => {}); });`),
+    'test/skips.test.ts': "throw new Error('cannot load');",
   });
-  expect(lines).toContain('✗ the sample has no test with the tag keep/browser: see test/README.md');
-  expect([status, lines.at(-1)]).toEqual([1, '1 passed, 1 failed']);
+  const [early] = lines.join('\n').split('Test Files');
+  expect(early).toContain('✗ test/rows.test.ts > sums > adds\n  expected 1 to be 2');
+  expect(early).toContain('✗ test/rows.test.ts > store\n  no store');
+  expect(early).toContain('✗ test/skips.test.ts\n  cannot load');
+  expect([status, lines.at(-1)]).toEqual([1, '0 passed, 3 failed']);
 });
 
 it('prints progress every 15 seconds, even while no file ends', () => {
@@ -82,7 +77,7 @@ it('prints progress every 15 seconds, even while no file ends', () => {
   const progress = startProgress((line: string) => lines.push(line));
   vi.advanceTimersByTime(15_000);
   progress.onTestRunStart(['a', 'b']);
-  progress.onTestModuleEnd();
+  progress.onTestModuleEnd({ errors: () => [] });
   vi.advanceTimersByTime(30_000);
   progress.stop();
   vi.advanceTimersByTime(30_000);

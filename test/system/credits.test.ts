@@ -1,4 +1,3 @@
-// @module-tag sampled
 import { describe, expect, it } from 'vitest';
 import { toMermaid } from '../../src/report/review/mermaid.ts';
 import { serviceMap } from '../../src/report/review/service-map.ts';

@@ -1,4 +1,3 @@
-// @module-tag sampled
 import { describe, expect, it } from 'vitest';
 import { analyse, type Finding } from '../../src/index.ts';
 import { runCli } from '../support/run-cli.ts';

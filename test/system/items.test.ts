@@ -1,4 +1,3 @@
-// @module-tag sampled
 import { describe, expect, it } from 'vitest';
 import type { ItemVerdict } from '../../src/index.ts';
 import { get, ingress, istio, itemOf, resource, retrying, reviewOf, route, sam, server, service, workload, type Files } from './support.ts';

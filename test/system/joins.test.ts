@@ -1,4 +1,3 @@
-// @module-tag sampled
 import { describe, expect, it } from 'vitest';
 import { edges, failures, get, itemOf, reviewOf, route, server, service, workload, type Files } from './support.ts';
 

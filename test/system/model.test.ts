@@ -1,4 +1,3 @@
-// @module-tag sampled
 import { describe, expect, it } from 'vitest';
 import { riskOfRule } from '../../checklist/guidelines/risk-kinds.ts';
 import { rules } from '../../rules/registry.ts';

@@ -1,4 +1,3 @@
-// @module-tag sampled
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import type { Review } from '../../src/index.ts';

@@ -1,4 +1,3 @@
-// @module-tag sampled
 import { describe, expect, it } from 'vitest';
 import { stringify } from 'yaml';
 import { edges, reviewOf, server, workload, type Files } from './support.ts';

@@ -1,4 +1,3 @@
-// @module-tag slow
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import os from 'node:os';
@@ -6,7 +5,6 @@ import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { readSarif } from '../../../bench/accuracy/read-sarif.ts';
-import { slowIt } from '../../support/sample.ts';
 import { scratch } from '../../support/scratch.ts';
 
 const bench = fileURLToPath(new URL('../../../bench/', import.meta.url));
@@ -70,7 +68,7 @@ describe('npm run accuracy', () => {
     expect(stderr).toContain('--held-out goes without --list');
   });
 
-  slowIt('runs without the heuristics that are disabled', () => {
+  it('runs without the heuristics that are disabled', () => {
     const corpus = scratch({
       'outline+outline/server/orders.ts': `export async function place(orders, total) {
         await orders.save({ id: 'order-' + Date.now(), total });

@@ -1,11 +1,9 @@
-// @module-tag slow
 import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
 import { sitesOf } from '../../../src/recognisers/index.ts';
 import { programOf } from '../../support/program.ts';
-import { sampleOf } from '../../support/sample.ts';
 
 const fixtures = fileURLToPath(new URL('../../../fixtures', import.meta.url));
 const services = ['order-service', ...readdirSync(path.join(fixtures, 'repositories')).map((name) => `repositories/${name}`)];
@@ -37,7 +35,7 @@ const shuffled = (paths: readonly string[]) =>
   paths.toSorted((a, b) => path.basename(a).slice(1).localeCompare(path.basename(b).slice(1)) || a.length - b.length);
 
 describe('the sites of each file', () => {
-  it.each(sampleOf(services))('in %s do not depend on the order in which files are queried', (service) => {
+  it.each(services)('in %s do not depend on the order in which files are queried', (service) => {
     const texts = textsOf(service);
     const forward = answers(texts, (paths) => paths);
     expect([...forward.values()].some((text) => text.includes('"location"'))).toBe(true);

@@ -1,4 +1,3 @@
-// @module-tag sampled
 import { describe, expect, test } from 'vitest';
 import type { Program } from '../../../src/link/values/program.ts';
 import type { FileUnit } from '../../../src/link/ir/unit.ts';

@@ -1,4 +1,3 @@
-// @module-tag sampled
 import { describe, expect, it } from 'vitest';
 import { inventoryOf, listed, serviceWith } from '../../support/inventory.ts';
 import { fallacies } from '../../support/real-cli.ts';

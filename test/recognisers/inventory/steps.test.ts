@@ -1,4 +1,3 @@
-// @module-tag slow
 import { expect, it } from 'vitest';
 import { analyse, buildReview } from '../../../src/api/index.ts';
 import { provenanceOf } from '../../../src/engine/provenance.ts';

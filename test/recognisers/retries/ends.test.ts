@@ -1,4 +1,3 @@
-// @module-tag sampled
 import { describe, expect, test } from 'vitest';
 import { sitesOf } from '../../../src/recognisers/index.ts';
 import type { RetryConstruct } from '../../../src/link/program-facts.ts';
