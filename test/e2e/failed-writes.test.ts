@@ -64,8 +64,8 @@ const WRITERS: Record<string, Writer> = {
   },
 };
 
-/** `limitsBelow` chooses limits under the number of blocks that the largest written file needs. */
-async function expectAllOrNothing({ argv, prepare }: Writer, limitsBelow: (blocks: number) => readonly number[]): Promise<void> {
+/** Tries limits under the number of blocks that the largest written file needs. */
+async function expectAllOrNothing({ argv, prepare }: Writer): Promise<void> {
   const root = shop();
   await prepare?.(root);
   const before = filesOf(root);
@@ -77,7 +77,8 @@ async function expectAllOrNothing({ argv, prepare }: Writer, limitsBelow: (block
   const blocks = Math.ceil(Math.max(...changed.map(([, text]) => Buffer.byteLength(text))) / BLOCK);
   const runWithin = (limit: number): ProcessResult => inShell(root, `ulimit -c 0; ulimit -f ${limit}; exec "$@"`, argv);
 
-  for (const limit of new Set(limitsBelow(blocks))) {
+  const limits = [0, 0.2, 0.4, 0.5, 0.6, 0.8, 1].map((share) => Math.round(share * (blocks - 1)));
+  for (const limit of new Set(limits)) {
     const { code, stderr } = runWithin(limit);
     expect([code, stderr], `${limit} blocks`).toEqual([2, expect.stringMatching(/(?:cannot be written: |cannot write \S+ \()EFBIG/)]);
     expect(filesOf(root), `${limit} blocks`).toEqual(before);
@@ -88,15 +89,12 @@ async function expectAllOrNothing({ argv, prepare }: Writer, limitsBelow: (block
 }
 
 describe.skipIf(process.platform === 'win32')('a limit on file size, which stands in for a full disk', () => {
-  for (const [name, writer] of Object.entries(WRITERS)) {
-    it(`changes no file when it stops ${name} halfway`, () => expectAllOrNothing(writer, (blocks) => [Math.floor(blocks / 2)]));
-    it(`changes no file wherever it stops ${name}`, () =>
-      expectAllOrNothing(writer, (blocks) => [0, 0.2, 0.4, 0.6, 0.8, 1].map((share) => Math.round(share * (blocks - 1)))));
-  }
+  it.each(Object.entries(WRITERS))('changes no file wherever it stops %s', (_, writer) => expectAllOrNothing(writer), 300_000);
 });
 
 describe.skipIf(process.platform === 'win32')('--output', () => {
-  const report = (): string => runDist(RULES.slice(0, -1)).stdout;
+  let printed: string | undefined;
+  const report = (): string => (printed ??= runDist(RULES.slice(0, -1)).stdout);
 
   it('keeps the mode and owner of a file, and the links to it', () => {
     const root = scratch({ 'real/out.txt': 'old' });
