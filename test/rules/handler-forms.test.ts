@@ -113,3 +113,17 @@ describe.each(CHECKS)('$rule ($name)', ({ rule, reports, source }) => {
     expect(findings.some(({ location }) => location.path === `src/${name}.ts`)).toBe(name in reports);
   });
 });
+
+describe('an empty catch around a helper', () => {
+  it.each([
+    ['a helper that throws', caught('fail();'), 1],
+    ['a rejected promise', caught('return Promise.reject(error);'), 1],
+    ['a callback that calls such a helper', chained('.catch(() => { fail(); })'), 1],
+    ['a throw that is caught again', caught('try { throw error; } catch { e.failed = true; }'), 0],
+  ])('follows the failure through %s', async (_name, form, count) => {
+    const source = `${PRELUDE} function fail() { throw new Error('not saved'); } async function save(e) { ${form(UPDATE)} }
+      ${route('try { await save(e); } catch {}')}`;
+    const findings = await findingsOf(new Map([['src/main.ts', source]]), { rules: ['no-swallowed-remote-error'] });
+    expect(findings.filter(({ location }) => location.start.line === source.split('\n').length)).toHaveLength(count);
+  });
+});

@@ -1,5 +1,6 @@
 /** Follows the failure of a call outwards: through its function, the calls that run that function as a callback, and its callers. */
-import type { CallEvent, FunctionId } from '../../../extract/file-facts.ts';
+import type { Block, CallEvent, FunctionId, ValueId } from '../../../extract/file-facts.ts';
+import type { FileUnit } from '../../../link/ir/unit.ts';
 import { factsOf } from '../../../link/callgraph/callers.ts';
 import { TRANSACTION_METHOD } from '../../../link/heuristics/callbacks.ts';
 import { callsInPlace } from '../../../link/ir/called-in-place.ts';
@@ -10,7 +11,7 @@ import { usesIn } from '../../../link/ir/uses.ts';
 import { reachOfCall, registersCallback } from '../../../models/calls/index.ts';
 import { limits } from '../../../link/query/limits.ts';
 import { defineQuery } from '../../../link/query/query.ts';
-import type { CallRef } from '../../../link/values/abstract.ts';
+import type { CallRef, FunctionValue } from '../../../link/values/abstract.ts';
 import { argument } from '../../../link/values/arguments.ts';
 import { calleeOf, callees } from '../../../link/values/callee.ts';
 import type { Program } from '../../../link/values/program.ts';
@@ -63,6 +64,23 @@ export function followFailureLocally(program: Program, { unit, call }: CallRef, 
   const flow = isSynchronous(program, ref) ? undefined : followFailure(program, [ref], call.function, error);
   if (flow !== undefined && (flow.isAwaited || flow.handlers.length > 0)) return flow;
   return flowInFunction(program, ref, { value: error, error }, call.function, 0);
+}
+
+/** Whether an error may leave this `catch` block or callback, which receives it as `parameter`. */
+export const handlerRethrows = defineQuery((program: Program, body: Block, unit: FileUnit, parameter: ValueId | undefined): boolean => {
+  const walker = createWalker(program, { unit }, 0);
+  walker.error = ANY_ERROR;
+  walker.state.set(parameter, ANY_ERROR);
+  return walker.enter({ parameters: [], body }, [], true).rejects;
+});
+
+/** Matches `attempt` of `attempt(db.query(text))`, if it catches every rejection of the promise at that position. */
+export function catchesPromise(program: Program, wrapper: FunctionValue, position: number): boolean {
+  const { parameters = [], body = [] } = factsOf(wrapper) ?? {};
+  const walker = createWalker(program, { unit: wrapper.unit }, 0);
+  walker.error = ANY_ERROR;
+  walker.state.set(parameters[position]?.value, REJECTED);
+  return !walker.enter({ parameters, body }, [], false).rejects && walker.handlers.length > 0;
 }
 
 function isSynchronous(program: Program, ref: CallRef): boolean {

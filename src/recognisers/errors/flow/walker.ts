@@ -75,7 +75,11 @@ export class FailureWalker {
   }
 
   /** Runs a function of this file. An undefined argument is unrelated to the failure. */
-  enter({ parameters, body }: FunctionFacts, given: readonly (Known | undefined)[], isReaction: boolean): Completion {
+  enter(
+    { parameters, body }: Pick<FunctionFacts, 'parameters' | 'body'>,
+    given: readonly (Known | undefined)[],
+    isReaction: boolean,
+  ): Completion {
     for (const [index, value] of given.entries()) if (value !== undefined) this.state.set(parameters[index]?.value, value);
     return this.#run(body, { isReaction, handlerBody: isReaction ? body : undefined });
   }

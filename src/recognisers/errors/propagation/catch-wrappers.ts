@@ -1,15 +1,12 @@
 /** Recognises project functions that catch on behalf of their callers: `safely(() => store.list(), [])`, `attempt(store.list())`. */
 import type { CallEvent, FunctionFacts, ValueId } from '../../../extract/file-facts.ts';
-import { callersOf, factsOf } from '../../../link/callgraph/callers.ts';
-import { callsInBlock } from '../../../link/ir/calls.ts';
-import { containsThrow } from '../../../link/ir/exits.ts';
+import { callersOf } from '../../../link/callgraph/callers.ts';
 import { functionLiteral } from '../../../link/ir/literals.ts';
-import { nodesIn } from '../../../link/ir/nodes.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
-import type { CallRef, FunctionValue } from '../../../link/values/abstract.ts';
+import type { CallRef } from '../../../link/values/abstract.ts';
 import { callees } from '../../../link/values/callee.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { calledName } from '../../../link/values/words.ts';
+import { catchesPromise } from '../flow/follow.ts';
 import { callReceiving, type DeclaredFunction } from './calls.ts';
 
 interface PassedArgument {
@@ -52,13 +49,7 @@ export function isCaughtByWrapper(program: Program, { unit, call }: CallRef): bo
   const wrapperCall = call.used === 'kept' ? callReceiving(unit, call) : undefined;
   if (wrapperCall === undefined) return false;
   const index = wrapperCall.arguments.findIndex(({ value }) => value === call.result);
-  return callees(program, { unit, call: wrapperCall }).every((callee) => callee.is === 'function' && catchesParameter(callee.fn, index));
-}
-
-/** Whether the wrapper awaits the parameter in a `try`, and neither throws nor rejects. */
-function catchesParameter(wrapper: FunctionValue, index: number): boolean {
-  const { parameters = [], body = [] } = factsOf(wrapper) ?? {};
-  const guarded = nodesIn(body).flatMap((node) => (node.kind === 'try' && node.catch ? nodesIn(node.block) : []));
-  const awaitsInTry = guarded.some((node) => node.kind === 'await' && node.value === parameters[index]?.value);
-  return awaitsInTry && !containsThrow(body) && !callsInBlock(body).some((call) => calledName(wrapper.unit, call) === 'reject');
+  return callees(program, { unit, call: wrapperCall }).every(
+    (callee) => callee.is === 'function' && catchesPromise(program, callee.fn, index),
+  );
 }

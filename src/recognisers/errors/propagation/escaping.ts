@@ -1,11 +1,11 @@
-/** Lists the calls, awaits and throws of a block whose error leaves that block. It does not look into callees. */
+/** Lists the calls, awaits and throws of a block whose error leaves that block. It lists nothing inside callees. */
 import type { Block, CallEvent, TryRegion, ValueId } from '../../../extract/file-facts.ts';
 import { callsInBlock } from '../../../link/ir/calls.ts';
-import { containsThrow, exitsOf } from '../../../link/ir/exits.ts';
+import { exitsOf } from '../../../link/ir/exits.ts';
 import { innerBlocks, isRegion } from '../../../link/ir/regions.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { followFailureLocally } from '../flow/follow.ts';
+import { followFailureLocally, handlerRethrows } from '../flow/follow.ts';
 import { caughtCalls, logsAndRethrows } from './promise-chains.ts';
 import { reportsError } from './reporting.ts';
 
@@ -34,7 +34,7 @@ export function escapingFrom(program: Program, unit: FileUnit, block: Block): Es
   }
 
   function visitTry(region: TryRegion, handler: Block): void {
-    const rethrows = containsThrow(handler) || isFollowedByThrow(program, unit, region.block);
+    const rethrows = handlerRethrows(program, handler, unit, region.catch?.parameter) || isFollowedByThrow(program, unit, region.block);
     if (reportsError(program, unit, handler, region.catch?.parameter)) {
       // The handler's own calls, as in `catch { await markFailed(id); log(…); }`, are skipped too: the outage is already reported.
       hasLoggingClause ||= rethrows;

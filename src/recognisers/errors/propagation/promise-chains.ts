@@ -3,12 +3,12 @@ import type { CallEvent, ValueId } from '../../../extract/file-facts.ts';
 import { callsBehind } from '../../../link/dataflow/index.ts';
 import { NOOP_FUNCTION } from '../../../link/heuristics/error-handling.ts';
 import { callsInBlock, methodCalls } from '../../../link/ir/calls.ts';
-import { containsThrow } from '../../../link/ir/exits.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
 import { defineQuery } from '../../../link/query/query.ts';
 import type { CallRef } from '../../../link/values/abstract.ts';
 import type { Program } from '../../../link/values/program.ts';
 import { calledName, wordOf } from '../../../link/values/words.ts';
+import { handlerRethrows } from '../flow/follow.ts';
 import { isRxjsImport } from './rxjs.ts';
 import { functionArgument } from './calls.ts';
 import { isLog, reportsError } from './reporting.ts';
@@ -44,7 +44,9 @@ export function logsAndRethrows(program: Program, ref: CallRef): boolean {
   const callback = catches ? functionArgument(program, ref, 0) : undefined;
   if (callback === undefined) return false;
   const { body, parameters } = callback.facts;
-  const rethrows = containsThrow(body) || callsInBlock(body).some(({ callee }) => isRxjsImport(callback.unit, callee, 'failing'));
+  const rethrows =
+    handlerRethrows(program, body, callback.unit, parameters[0]?.value) ||
+    callsInBlock(body).some(({ callee }) => isRxjsImport(callback.unit, callee, 'failing'));
   return rethrows && reportsError(program, callback.unit, body, parameters[0]?.value);
 }
 
@@ -55,10 +57,12 @@ export function isNoop(unit: FileUnit, id: ValueId | undefined): boolean {
 
 function neverThrows(program: Program, catchCall: CallRef): boolean {
   const callback = functionArgument(program, catchCall, 0);
-  return callback ? !containsThrow(callback.facts.body) : isNoop(catchCall.unit, catchCall.call.arguments[0]?.value);
+  return callback
+    ? !handlerRethrows(program, callback.facts.body, callback.unit, callback.facts.parameters[0]?.value)
+    : isNoop(catchCall.unit, catchCall.call.arguments[0]?.value);
 }
 
-/** `.catch(() => loadFromReplica())`, `.catch((error) => Promise.reject(error))` */
+/** Another call may fail in turn: `.catch(() => loadFromReplica())`. */
 function mayRejectAgain(program: Program, catchCall: CallRef): boolean {
   const callback = functionArgument(program, catchCall, 0);
   if (callback === undefined) return false;
