@@ -2,7 +2,7 @@
 import { guidelineOfAddedRisk, type Review } from '../../checklist/index.ts';
 import { ENTRY_KEYS, storedEntries } from '../answers/index.ts';
 import { inScope, lastImports, SEEN_PARTS, seenIn, type Entry, type Seen } from '../answers/record/index.ts';
-import { hash } from '../citations/index.ts';
+import { hash, type Citations } from '../citations/index.ts';
 import { violations, type Schema } from '../settings/index.ts';
 import { readAnswers } from './answers-file.ts';
 import { openCitations } from './citations.ts';
@@ -33,8 +33,7 @@ const SEEN: Schema = {
 };
 
 /** Gives the token for an id that `seenIn` takes. */
-export function seenTokens(review: Review, root: string): (id: string) => string {
-  const citations = openCitations(root);
+export function seenTokens(review: Review, root: string, citations: Citations = openCitations(root)): (id: string) => string {
   const seenOf = seenIn(review, entriesOf(review, root), citations);
   return (id) => {
     const text = Buffer.from(JSON.stringify(seenOf(id))).toString('base64url');

@@ -9,6 +9,7 @@ import { wantsColours } from '../colours.ts';
 import type { Io } from '../io.ts';
 import { rulePage } from '../rule-page.ts';
 import { terminalWidth } from '../terminal-width.ts';
+import { CachedCitations } from './cached-citations.ts';
 import { shownLines, type ShownCode } from './shown-lines.ts';
 
 export type ReviewFormat = 'md' | 'html' | 'summary' | 'brief' | 'checklist' | 'json';
@@ -18,11 +19,12 @@ interface RenderOptions extends ShownCode {
   readonly root: string;
   readonly output: string | undefined;
   readonly evidence?: boolean | undefined;
+  readonly cacheDirectory: string | undefined;
 }
 
 /** Renders a review, giving each format what it needs from the machine. */
 export async function renderReview(review: Review, options: RenderOptions, io: Io): Promise<string> {
-  const { format, root, output, evidence, redact = true } = options;
+  const { format, root, output, evidence, cacheDirectory, redact = true } = options;
   const folder = output === undefined ? root : path.dirname(path.resolve(io.cwd, output));
   const page = { evidence, base: path.relative(folder, root).replaceAll(path.sep, '/') };
   switch (format) {
@@ -33,13 +35,17 @@ export async function renderReview(review: Review, options: RenderOptions, io: I
     case 'checklist':
       return toMarkdownChecklist(review, page);
     case 'html': {
+      const citations = cacheDirectory === undefined ? undefined : new CachedCitations(root, cacheDirectory);
       const form = {
         identity: identityOf(review, root),
-        seen: seenTokens(review, root),
+        seen: seenTokens(review, root, citations),
         imported: importTimes(review, root),
         listed: listedOn(review),
       };
-      return toHtml(review, { lines: shownLines(root, options), isRedacted: redact, rulePage, form }, { ...page, files: filesOf(root) });
+      const sources = { lines: shownLines(root, options), isRedacted: redact, rulePage, form };
+      const html = await toHtml(review, sources, { ...page, files: filesOf(root) });
+      citations?.save();
+      return html;
     }
     case 'summary':
     case 'brief': {

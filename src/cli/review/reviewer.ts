@@ -67,7 +67,7 @@ export class Reviewer {
     });
     if (this.#fresh !== undefined) return reviewOf(this.#fresh, judgingNow());
 
-    const directory = this.#cacheDirectory();
+    const directory = reviewCacheDirectory(this.#subject, this.#flags, this.#session);
     return loadOrCompute(() => {
       const judging = judgingNow();
       const host = createFileHost(root, { watch: true, isHidden: ownFilesIn(root, io) });
@@ -118,19 +118,18 @@ export class Reviewer {
     return reviewed;
   }
 
-  /** Rendered manifests may hold real secrets, which the evidence would bring to disk. */
-  #cacheDirectory(): string | undefined {
-    const { root, manifests = [] } = this.#subject;
-    const { cache = true, cacheLocation: given } = this.#flags;
-    const { cwd, env, cacheDirectory: fallback } = this.#session.io;
-    return cache && manifests.length === 0 ? cacheDirectory({ root, cwd, env, given, fallback }) : undefined;
-  }
-
   #openCache(directory: string, host: DiskHost, { repository }: Judging): ResultCache<StoredEvidence> {
     const { root, paths, examples, contexts } = this.#subject;
     const { config } = this.#session;
     return new ResultCache(directory, host, ['review', paths, examples, contexts, config && portablePath(root, config), repository.name]);
   }
+}
+
+/** None with rendered manifests: they may hold real secrets, which the evidence would bring to disk. */
+export function reviewCacheDirectory({ root, manifests = [] }: ReviewSubject, flags: CacheFlags, { io }: Session): string | undefined {
+  const { cache = true, cacheLocation: given } = flags;
+  const { cwd, env, cacheDirectory: fallback } = io;
+  return cache && manifests.length === 0 ? cacheDirectory({ root, cwd, env, given, fallback }) : undefined;
 }
 
 function reviewOf({ evidence, world }: Pick<FreshEvidence, 'evidence' | 'world'>, judging: Judging): Reviewed {
