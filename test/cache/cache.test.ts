@@ -36,9 +36,12 @@ describe('a cached result', () => {
   it('serves every format, in another checkout too', async () => {
     const { cache } = await warmed();
     const other = scratch(FILES);
-    for (const format of ['terminal', 'json', 'sarif', 'github', 'gitlab']) {
+    for (const format of ['terminal', 'json', 'github']) {
       expect((await checkBoth(other, cache, '--format', format)).reused).toBe('everything');
     }
+    // These two have a result of their own, without hotspots.
+    expect((await checkBoth(other, cache, '--format', 'sarif')).reused).toBe('verdicts');
+    expect((await checkBoth(other, cache, '--format', 'gitlab')).reused).toBe('everything');
   });
 
   it.each([

@@ -53,7 +53,7 @@ export async function findPreexisting(
   answered: readonly string[] = [],
 ): Promise<Preexisting> {
   const { root, fileSystem, config } = current;
-  const { examples } = request;
+  const { examples, hotspots = false } = request;
   const analysed: AnalysedBase[] = [];
   for (const base of bases) {
     const changed = changedSources(base, current, request);
@@ -65,7 +65,7 @@ export async function findPreexisting(
       : settingsForBase(createFileHost(root, { fileSystem: base }), createFileHost(root, { fileSystem }), config);
     // All paths, since a file may have moved into the given ones.
     const analysis = await analyseSelection(
-      { root, paths: [], ...(examples && { examples }), hotspots: true, ...(subset && { subset }), ...(places && { places }) },
+      { root, paths: [], ...(examples && { examples }), hotspots, ...(subset && { subset }), ...(places && { places }) },
       options,
       withSnapshot(session, options, base, settings),
     );

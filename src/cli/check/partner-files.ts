@@ -6,7 +6,7 @@ import type { Snapshot } from '../git/snapshot.ts';
 import { matchesBlob } from './changed-files.ts';
 import type { SourcedAnalysis } from './snapshot-engine.ts';
 
-export type CurrentRequest = Pick<AnalysisRequest, 'paths' | 'examples' | 'subset' | 'buffers'>;
+export type CurrentRequest = Pick<AnalysisRequest, 'paths' | 'examples' | 'subset' | 'buffers' | 'hotspots'>;
 
 /** The source files of the base that are edited or gone. Object ids are compared, since a partial clone may lack the content. */
 export function changedSources(

@@ -88,7 +88,7 @@ export async function runCheck(given: readonly string[], asked: CheckOptions, se
   const { show = [], workers } = options;
   const listHotspots = show.includes('hotspots') ? await hotspotLister(input.root, io, index) : undefined;
   const subset = index && options.stagedOnly ? stagedFiles(index, input.root, io.env) : undefined;
-  const request = { ...input, ...(workers !== undefined && { workers }), hotspots: true, ...(subset && { subset }) };
+  const request = { ...input, ...(workers !== undefined && { workers }), hotspots: needsHotspots(options), ...(subset && { subset }) };
   const sharing = withPlaceSearch(withSharedFacts(session));
   const current = index ? withSnapshot(sharing, options, index) : withCache(sharing, options);
   // With snapshots of its own, since one that lacks the answers file in a partial clone would fail the analysis.
@@ -172,6 +172,12 @@ export async function runCheck(given: readonly string[], asked: CheckOptions, se
   if (whyEmpty !== undefined && options.failOnEmpty) return 2;
   const hasFaultyComments = await failsStrictSuppressions(analysis, options, io);
   return exitCode(analysis, options) || (hasFaultyComments ? 1 : 0);
+}
+
+/** Whether the output has hotspots or their number. Recorded risks and new places are matched with them too. */
+function needsHotspots({ format, quiet = false, show = [], summaryFile }: CheckOptions): boolean {
+  const hasOnlyFindings = format === 'sarif' || format === 'gitlab' || (format === 'terminal' && quiet);
+  return !hasOnlyFindings || summaryFile !== undefined || show.some((list) => list !== 'unknown');
 }
 
 /** What `--quiet` still prints: the analyser's own faults, and the warnings that fail the run. */
