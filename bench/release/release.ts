@@ -1,5 +1,5 @@
 /** Compares the cost of this checkout with that of another. The two alternate, so that a slow spell affects both. */
-import { existsSync, mkdtempSync, readFileSync, realpathSync } from 'node:fs';
+import { existsSync, mkdtempSync, readFileSync } from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
@@ -14,10 +14,9 @@ import { EditedCopy } from '../speed/edited-copy.ts';
 import { measure, type Measurement } from '../speed/measure.ts';
 import { ratioSpread, spread } from '../speed/spread.ts';
 
-const PARTS = ['cli', 'editor', 'large', 'scale'];
+const PARTS = ['cli', 'editor', 'scale'];
 const USAGE = `npm run bench -- release DIR --base CHECKOUT --edit FILE    compares time and memory with another built checkout
   --runs N             rounds of the command line (default: 5)
-  --large DIR          also a cold check and review of a large repository, in one round
   --only PART          ${PARTS.join(', ')} (default: all); scale needs no other argument`;
 
 /** A checkout, its own copy of the repository, and its measurements. */
@@ -33,7 +32,7 @@ type Sides = readonly [own: Side, base: Side];
 
 export async function main(args: string[]): Promise<void> {
   const {
-    values: { base, edit, runs, only, large },
+    values: { base, edit, runs, only },
     positionals: [directory],
   } = parseArgs({
     args,
@@ -43,13 +42,11 @@ export async function main(args: string[]): Promise<void> {
       edit: { type: 'string' },
       runs: { type: 'string', default: '5' },
       only: { type: 'string' },
-      large: { type: 'string' },
     },
   });
   if (only === 'scale') return measureGrowth();
   if (directory === undefined || base === undefined || edit === undefined) throw new Error(USAGE);
   if (!/^[1-9]\d*$/.test(runs) || ![undefined, ...PARTS].includes(only)) throw new Error(USAGE);
-  if (only === 'large' && large === undefined) throw new Error(USAGE);
   const side = (name: string, checkout: string): Side => {
     const dist = path.resolve(checkout, 'dist');
     if (!existsSync(dist)) throw new Error(`there is no ${dist}; build that checkout first`);
@@ -62,7 +59,6 @@ export async function main(args: string[]): Promise<void> {
   const includes = (part: string): boolean => only === undefined || only === part;
   if (includes('cli')) await compareCommands(sides, Number(runs));
   if (includes('editor')) await compareSaves(sides);
-  if (includes('large') && large !== undefined) await compareLarge(sides, realpathSync(large));
   if (includes('scale')) await measureGrowth();
 }
 
@@ -83,15 +79,6 @@ async function compareCommands(sides: Sides, runs: number): Promise<void> {
   print('check FILE, CPU seconds', sides, ({ edited }) => edited.map((one) => one.cpuSeconds));
   print('check FILE, wall seconds', sides, ({ edited }) => edited.map((one) => one.seconds));
   printCosts('cold review', sides, ({ reviews }) => reviews);
-}
-
-/** Nothing is edited, so both checkouts read the repository in place. */
-async function compareLarge(sides: Sides, root: string): Promise<void> {
-  for (const command of [check('check', 'large check', root, scratch), review('large review', root, scratch)]) {
-    const costs = new Map<Side, readonly Measurement[]>();
-    for (const side of sides) costs.set(side, [await run(side, command, root)]);
-    printCosts(command.title, sides, (side) => costs.get(side) ?? []);
-  }
 }
 
 /** Runs the command with the build of one checkout, by default with an empty cache. */

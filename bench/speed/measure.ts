@@ -18,8 +18,11 @@ export interface Measurement {
 
 const preload = new URL('peak-memory.mjs', import.meta.url).href;
 
+/** A process was stopped at its cap of wall time. */
+export class OverTime extends Error {}
+
 /** Runs a contestant once. Throws with its error output when it fails. */
-export async function measure(contestant: Contestant, directory: string, scratch: string): Promise<Measurement> {
+export async function measure(contestant: Contestant, directory: string, scratch: string, capSeconds?: number): Promise<Measurement> {
   const memoryFile = path.join(scratch, 'peak-memory');
   rmSync(memoryFile, { force: true });
   contestant.prepare?.();
@@ -28,12 +31,14 @@ export async function measure(contestant: Contestant, directory: string, scratch
     cwd: directory,
     env: { ...process.env, PEAK_MEMORY_FILE: memoryFile, FALLACIES_CACHE: '1', FALLACIES_CACHE_LOCATION: contestant.cache },
     stdio: ['ignore', contestant.counts ? 'pipe' : 'ignore', 'pipe'],
+    ...(capSeconds !== undefined && { timeout: capSeconds * 1000, killSignal: 'SIGKILL' as const }),
   });
   const [{ code, seconds }, output, errors] = await Promise.all([
     endOf(child, started),
     child.stdout ? text(child.stdout) : '',
     child.stderr ? text(child.stderr) : '',
   ]);
+  if (child.killed) throw new OverTime(`${contestant.title} was stopped after ${seconds.toFixed(0)} s`);
   if (code === null || !contestant.accepted.includes(code)) {
     throw new Error(`${contestant.title} ended with ${code ?? 'a signal'}:\n${errors || output}`);
   }

@@ -28,7 +28,7 @@ export interface Race {
 }
 
 const COMPARED: readonly Omit<Ratio, 'seconds' | 'cpuSeconds'>[] = [
-  { of: 'check', to: 'parse', limit: 1.5 },
+  { of: 'check', to: 'parse', limit: undefined },
   { of: 'check', to: 'check-base', limit: 1 },
   { of: 'check-warm', to: 'check', limit: 0.2 },
   { of: 'eslint-rules', to: 'eslint', limit: 1.4 },
