@@ -249,6 +249,8 @@ function definesSubcommands({ name, inPackage }: Place, text: string): boolean {
 /** `if (import.meta.url.endsWith(process.argv[1])) { … }`, `purge().then(() => …)`. */
 const RUNS_ON_LOAD =
   /^if\s{0,3}\([^\n]{0,100}\b(?:process\.argv\[1\]|require\.main|import\.meta\.main)|^(?:void |await )?\w{1,60}\([^\n]{0,200}\)\s{0,20}\.(?:then|catch|finally)\(/m;
+/** `await connect();`, `const rows = await load();`. */
+const TOP_LEVEL_AWAIT = /^(?:(?:const|let|var) [^\n=]{1,200}= )?await /m;
 /** `process.on(…)`, `parentPort`: the file may be a child process or worker thread of the service. */
 const CHILD_PROCESS_API = /\bprocess\.(?:on|once|send)\b|\bparentPort\b|\bworkerData\b/;
 
@@ -256,7 +258,7 @@ const CHILD_PROCESS_API = /\bprocess\.(?:on|once|send)\b|\bparentPort\b|\bworker
 function isScript({ segments }: Place, text: string): boolean {
   return (
     segments.some((segment) => /^scripts$/i.test(segment)) &&
-    (RUNS_ON_LOAD.test(text) || CALLS_MAIN.test(text)) &&
+    (RUNS_ON_LOAD.test(text) || CALLS_MAIN.test(text) || TOP_LEVEL_AWAIT.test(text)) &&
     !HAS_EXPORTS.test(text) &&
     !CHILD_PROCESS_API.test(text) &&
     !keepsRunning(text)

@@ -17,7 +17,7 @@ export default {
       },
     },
   },
-  traits: { buffersCalls: true },
+  traits: { buffersCalls: true, acceptsConnections: true },
   baseError: 'unknown',
   deadlines: {
     handshake: {

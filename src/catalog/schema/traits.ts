@@ -22,6 +22,8 @@ export interface Traits {
   readonly wrapsStore?: true;
   /** The class of a client names its AWS service. */
   readonly namesAwsService?: true;
+  /** A connection that its server accepts has the type of its client, so that type alone does not show a dependency. */
+  readonly acceptsConnections?: true;
   /** `createSubscription` and `subscription` attach a subscription to a topic. */
   readonly subscribesToTopics?: true;
   /** Calls only buffer data or write it to a socket, so awaiting one does not confirm delivery. */
