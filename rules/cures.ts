@@ -139,7 +139,7 @@ export const cures = {
     fix: 'Report a failure so that the message is delivered again, a limited number of times.',
     variants: {
       rethrow: 'Rethrow unexpected errors.',
-      stops: 'Rethrow it as the `cause` of a new `Error`, since a `TypeError` stops the consumer.',
+      stops: 'Rethrow the error as the `cause` of a new `Error`, since a `TypeError` stops the consumer.',
       redelivered: 'Rethrow unexpected errors, and limit how often the message is delivered.',
     },
     condition: 'The work is safe to repeat, and someone replays the messages that were given up.',
@@ -454,7 +454,7 @@ export const cures = {
       missing: 'Wait before every retry, with capped exponential backoff and jitter.',
       fixed: 'Double the delay after each failure, up to a cap, and add jitter.',
       random: "Double the delay's range after each failure, up to a cap.",
-      seconds: 'Multiply it by 1000, and add capped exponential backoff with jitter.',
+      seconds: 'Multiply the delay by 1000, and add capped exponential backoff with jitter.',
       row: 'Store a due time that backs off to minutes, and poll only rows that are due.',
       job: 'Enqueue it with a jittered delay that backs off to minutes.',
       reconnect: 'Add capped exponential backoff, which makes unlimited reconnects safe.',
@@ -551,7 +551,7 @@ export const cures = {
     variantProofs: { batch: { lab: 'hazards', ids: ['batched-queries'] } },
   },
   boundedRead: {
-    fix: 'Read it in pages, with a limit and a cursor.',
+    fix: 'Read the result in pages, with a limit and a cursor.',
     variants: { body: 'Set it to the largest size that you expect.' },
     condition: 'The parts are not all kept in memory.',
   },

@@ -192,7 +192,7 @@ export const SOURCES: Readonly<Record<Exclude<HotspotSource, 'unused-code'>, Sou
     questions: { 'require-retry-limit': 'Does a workflow timeout or a non-retryable error end a failure that lasts?' },
   },
   'failure-pause': {
-    observation: (call) => `${call} seems to delay another attempt after a failure.`,
+    observation: (call) => `${call} waits after a failure, so this may be a retry.`,
     questions: {
       'require-backoff': 'Does the delay grow?',
       'require-jitter': 'Is the delay randomised?',
