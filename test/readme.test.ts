@@ -30,12 +30,11 @@ it('its first command marks exactly what the comments of its example say', async
   expect(findings.map(({ location, rule }) => `${location.start.line} ${rule}`)).toEqual(claimed);
 });
 
-it("its command for a clone prints the tool's own checklist in about two screens, with no recorded prose", async () => {
+it("its command for a clone prints the tool's own checklist on one screen, with no recorded prose", async () => {
   const { code, stdout, stderr } = await fallacies(path.resolve(DEMO, '../..'), ...argumentsOf(/node dist\/cli\.js (review .+)/));
   expect([code, stderr]).toEqual([0, '']);
-  expect(stdout.split('\n').length).toBeLessThan(100);
-  for (const part of ['payments/src/credit.ts:8', 'The later changed_at wins', 'cancellations is kept', 'rejectDuringMaintenance runs'])
-    expect(stdout).toContain(part);
+  expect(stdout.trimEnd().split('\n').length).toBeLessThanOrEqual(40);
+  expect(stdout).toMatch(/problems open[^]+Start here.*\n 1 (?:Critical|High)[^]+review fixtures\/demo --no-answers -o review\.html/);
   expect(stdout).not.toMatch(/checkout team|Recommendation|\bR\d/);
 });
 

@@ -69,7 +69,7 @@ const NONE: Readonly<Record<Extract<Deadline, { kind: 'none' }>['cause'], string
 
 const COVERS: Readonly<Record<NonNullable<Timeout['coverage']>, string>> = {
   connect: 'connecting only',
-  headers: 'to the headers',
+  headers: 'until the response starts',
   idle: 'idle',
   attempt: 'each attempt',
   call: 'per call',

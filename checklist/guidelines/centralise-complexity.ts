@@ -3,7 +3,7 @@ import type { Guideline } from './item.ts';
 export const centraliseComplexity: Guideline = {
   number: 8,
   title: 'Centralise complexity, not data paths',
-  question: 'Is policy in one place, and off the data path?',
+  question: 'Are shared rules kept in one place, without every request waiting for it?',
   items: [
     {
       id: '8.1',

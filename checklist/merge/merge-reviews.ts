@@ -1,6 +1,9 @@
 /** Joins stored reviews. It judges nothing again, except whether an acceptance has expired or work is overdue. */
+import { storedReviewerRisks } from '../answers/stored-reviewer-risks.ts';
 import { placeOf } from '../model/place.ts';
-import type { GuidelineReview } from '../model/review.ts';
+import type { Review } from '../model/review.ts';
+import { withContradictions } from '../page/index.ts';
+import { openWorkOf } from '../page/open-work.ts';
 import { rankedRisks } from '../risks/risk-order.ts';
 import { countEvidence } from '../verdicts/evidence-counts.ts';
 import { joinRepeated } from './join-repeated.ts';
@@ -15,7 +18,6 @@ import type {
   MergeOptions,
   SharedDependency,
   StoredReport,
-  VerdictRow,
 } from './merged-review.ts';
 import { mergedRisks, subjectsOf } from './merged-risks.ts';
 import { standingOf } from './merged-scopes.ts';
@@ -33,14 +35,18 @@ export function mergeReviews(stored: readonly StoredReport[], options: MergeOpti
     .flatMap((report) => acceptances(report, options.date))
     .filter(({ daysLeft }) => daysLeft <= options.expiringWithin)
     .sort((a, b) => a.daysLeft - b.daysLeft);
-  const risks = joinRepeated(mergedRisks(reports), ({ id, count, proposedDismissal, coveredBy }) =>
-    JSON.stringify([id, count, proposedDismissal, coveredBy]),
+  const risks = joinRepeated(mergedRisks(reports), ({ id, severity, count, proposedDismissal, coveredBy, owner, due, ticket }) =>
+    JSON.stringify([id, severity, count, proposedDismissal, coveredBy, owner, due, ticket]),
   );
   return {
     ...options,
     reports,
     ...mergedConclusions(reports, risks, options.date),
-    verdicts: reports.flatMap(verdictRows),
+    verdicts: reports.map(({ label, review: { guidelines } }) => ({
+      label,
+      verdicts: guidelines.map(({ verdict }) => verdict),
+      evidence: guidelines.map(({ items }) => countEvidence(items)),
+    })),
     risks,
     actions: joinWithinScope(reports.flatMap((report) => actionsOf(report, options.date))).sort(compareDueDates),
     dismissed: joinWithinScope(reports.flatMap(dismissals)),
@@ -64,30 +70,23 @@ function labelled(stored: readonly StoredReport[]): MergedReport[] {
     const prefix = repositories.size > 1 ? `${review.repository.name}: ` : '';
     const name = review.service === undefined ? review.repository.name : prefix + review.service;
     const paths = reviewedPaths(review);
-    return { review, prefix, label: paths.length === 0 ? name : `${name} (${paths.join(', ')})`, ...standingOf(review) };
+    return {
+      review: withOpenWork(review),
+      prefix,
+      label: paths.length === 0 ? name : `${name} (${paths.join(', ')})`,
+      ...standingOf(review),
+    };
   });
 }
 
-/** A review of several services tells which of them fail a guideline, but not which pass. */
-function verdictRows({ label, review }: MergedReport): readonly VerdictRow[] {
-  const evidenceOf = (service?: string): VerdictRow['evidence'] => review.guidelines.map(({ items }) => countEvidence(items, service));
-  const own = { label, verdicts: review.guidelines.map(({ verdict }) => verdict), evidence: evidenceOf() };
-  const services = (review.services ?? []).filter(({ analysed }) => analysed);
-  if (review.service !== undefined || services.length < 2) return [own];
-  const failing = review.guidelines.map(failingServices);
-  return [
-    own,
-    ...services.map(({ name }): VerdictRow => ({
-      label: `${label}: ${name}`,
-      verdicts: failing.map((names) => (names.has(name) ? 'fail' : undefined)),
-      evidence: evidenceOf(name),
-    })),
-  ];
-}
-
-function failingServices({ items }: GuidelineReview): ReadonlySet<string> {
-  const evidence = items.filter(({ verdict }) => verdict === 'fail').flatMap((item) => item.evidence);
-  return new Set(evidence.flatMap(({ verdict, services = [] }) => (verdict === 'breaks' ? services : [])));
+/** Reports of earlier releases lack the list, and what contradicts a rating. */
+function withOpenWork(stored: Review): Review {
+  const review = { ...stored, reviewerRisks: storedReviewerRisks(stored) };
+  return {
+    ...review,
+    guidelines: review.guidelines.map((guideline) => withContradictions(guideline, review)),
+    openWork: openWorkOf(review),
+  };
 }
 
 function actionsOf(report: MergedReport, date: string): readonly Scoped<MergedAction>[] {

@@ -38,8 +38,7 @@ export function mergedConclusions(reports: readonly MergedReport[], ranked: read
       ranked,
     );
   const isLate = ({ due }: TrackedEntry): boolean => due !== undefined && due < date;
-  const rankOf = ({ risks: [worst], repository }: MergedDecision): number =>
-    worst === undefined ? ranked.length : ranked.findIndex((risk) => risk.repository.name === repository.name && risk.id === worst);
+  const rankOf = (decision: MergedDecision): number => positionIn(ranked, decision, decision.risks[0]);
   return {
     recommendations: merge(({ conclusion }) => (conclusion?.recommendation ? [conclusion.recommendation] : [])),
     meetings: joinParts(
@@ -70,7 +69,7 @@ function joinParts<T extends Part & Attributed>(parts: readonly T[], ranked: rea
     const content = contentOf(part);
     const copies = parts.filter((one) => isOwn(one) && one.at.line === part.at.line && contentOf(one) === content);
     const ids = new Set(copies.flatMap(({ risks = [] }) => risks));
-    const risks = [...new Set(ranked.filter((risk) => isOwn(risk) && ids.has(risk.id)).map(({ id }) => id))];
+    const risks = [...ids].sort((a, b) => positionIn(ranked, part, a) - positionIn(ranked, part, b));
     const closed = [...new Set(copies.flatMap(({ closedRisks = [] }) => closedRisks))];
     const since = new Map(copies.flatMap(({ closedSince = [] }) => closedSince).map((risk) => [risk.id, risk]));
     return {
@@ -80,6 +79,12 @@ function joinParts<T extends Part & Attributed>(parts: readonly T[], ranked: rea
       ...(closed.length > 0 && { closedRisks: closed.filter((id) => !ids.has(id)) }),
     };
   });
+}
+
+/** An entry can name a practice or a covered problem, which is no open work and comes last. */
+function positionIn(ranked: readonly MergedRisk[], { repository }: Attributed, id: string | undefined): number {
+  const index = ranked.findIndex((risk) => risk.repository.name === repository.name && risk.id === id);
+  return index < 0 ? ranked.length : index;
 }
 
 function contentOf(part: Part): string {

@@ -1,6 +1,7 @@
 /** Several reviews, joined for one page. */
 import type {
   Action,
+  Assignment,
   Decision,
   EvidenceCounts,
   GuidelineRating,
@@ -36,8 +37,8 @@ export interface MergedReport {
   readonly progress?: ReviewProgress;
 }
 
-/** The guideline verdicts of a report or service, in order. Undefined: the report has none for this service alone. */
-export interface VerdictRow {
+/** The guideline verdicts of a report, in order. */
+interface VerdictRow {
   readonly label: string;
   readonly verdicts: readonly (ItemVerdict | undefined)[];
   readonly evidence: readonly EvidenceCounts[];
@@ -55,11 +56,12 @@ export interface Attributed {
 export interface MergedRisk
   extends
     Attributed,
+    Assignment,
     Pick<SystemRisk, 'id' | 'severity' | 'what' | 'count'>,
     Partial<
       Pick<
         SystemRisk,
-        'impact' | 'consequence' | 'fix' | 'stakes' | 'score' | 'proposedDismissal' | 'coveredBy' | 'unaddressed' | 'ofRepository'
+        'title' | 'impact' | 'consequence' | 'fix' | 'stakes' | 'score' | 'proposedDismissal' | 'coveredBy' | 'unaddressed' | 'ofRepository'
       >
     > {
   /** Undefined for a risk of the analysis. */
@@ -126,8 +128,9 @@ export interface MergedConclusions {
 /** The content of the merged page. */
 export interface MergedReview extends MergeOptions, MergedConclusions {
   readonly reports: readonly MergedReport[];
+  /** Deprecated. No page prints it. */
   readonly verdicts: readonly VerdictRow[];
-  /** The worst first. */
+  /** The open work of all reports, the worst first. */
   readonly risks: readonly MergedRisk[];
   /** The earliest first, then those without a date. */
   readonly actions: readonly MergedAction[];

@@ -1,4 +1,5 @@
 /** What the checklist page says under each guideline: problems and questions, each with its places. */
+import type { Severity } from '../../rules/finding.ts';
 import type { Place } from './place.ts';
 
 /** A question that the meeting decides. */
@@ -85,11 +86,27 @@ export interface LabelledLine {
   readonly label: string;
 }
 
+/** A problem or a recorded risk that is still open. */
+export interface OpenWork {
+  readonly kind: 'problem' | 'risk';
+  /** That of an entry of `Review.systemRisks` or `Review.reviewerRisks`. The two can share an id. */
+  readonly id: string;
+  /** Untrusted. */
+  readonly title: string;
+  readonly severity: Severity;
+  /** A risk also has those of the problems that it covers. It may have none. */
+  readonly guidelines: readonly number[];
+  /** Its worst place. For a problem, the worst that no risk covers. */
+  readonly at: Place;
+  /** The number of its places. */
+  readonly count: number;
+}
+
 /** An entry of the list with which the page starts. */
 export interface AgendaEntry {
-  /** `problem` or `place`. */
+  /** `problem`, `risk` or `place`. */
   readonly kind: string;
-  /** That of a `PageProblem` or of a `QuestionPlace`. */
+  /** That of an `OpenWork` or of a `QuestionPlace`. */
   readonly id: string;
   /** Here and in `text`, names from the code are in backticks. */
   readonly title: string;

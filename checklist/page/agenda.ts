@@ -1,58 +1,62 @@
-/** The one list with which the page starts. */
+/** "Start here": the top of the open work, and the places where money moves. */
+import { groupBy } from '../../src/base/group-by.ts';
 import { isSeedCode } from '../../src/base/seed-code.ts';
 import { pageQuestions, type QuestionDefinition } from '../guidelines/page-questions.ts';
 import { lineKey } from '../model/place.ts';
-import type { AgendaEntry, PageProblem, Review, StartingPoint, SystemRisk } from '../model/review.ts';
+import type { AgendaEntry, PageProblem, Review, StartingPoint } from '../model/review.ts';
 import { reaches } from '../model/severity.ts';
 
-const MAX_ENTRIES = 6;
-const MAX_PLACES = 2;
+const MIN_ENTRIES = 3;
+const MAX_PLACES = 3;
 const QUESTIONS: Readonly<Partial<Record<string, QuestionDefinition>>> = pageQuestions;
 
 type Topic = Omit<AgendaEntry, 'also'>;
 
-interface OpenProblem extends Pick<PageProblem, 'places'>, Pick<SystemRisk, 'severity'> {
+interface WorkTopic extends Pick<PageProblem, 'places'> {
   readonly topic: Topic;
+  readonly isSerious: boolean;
 }
 
-/** Critical and high problems, then places, then lesser problems. In `functions`, money moves or several facts meet. */
-export function pageAgenda(review: Review, functions: readonly StartingPoint[]): readonly AgendaEntry[] {
-  const [problems, open] = [openProblems(review), openPlaces(review)];
-  const groups = byWorstLine(problems);
+/** Money moves in the functions `withMoney`. Several facts meet in the `busy` ones, which only fill a short list, after the lesser work. */
+export function pageAgenda(review: Review, withMoney: readonly StartingPoint[], busy: readonly StartingPoint[]): readonly AgendaEntry[] {
+  const open = openPlaces(review);
+  const groups = byWorstLine(workTopics(review));
   const entries = groups.map((group) => {
     const [{ topic }, ...others] = group;
     const here = group.flatMap(({ places }) => places.filter(({ at }) => lineKey(at) === lineKey(topic.at)));
     const repeats = here.flatMap(({ repeatedBy = [] }) => repeatedBy).flatMap((id) => open.get(id) ?? []);
     return entryOf(topic, [...others.map((other) => other.topic), ...new Set(repeats)]);
   });
-  const serious = groups.filter(([{ severity }]) => reaches(severity, 'high')).length;
-  return entries.toSpliced(serious, 0, ...placeEntries(review, functions, open)).slice(0, MAX_ENTRIES);
+  const serious = groups.filter(([{ isSerious }]) => isSerious).length;
+  const byLine = groupBy([...functionEntries(review, withMoney, open), ...moneyHotspots(review, open)], ({ at }) => lineKey(at));
+  const money = [...byLine.values()].map(([first, ...others]) => entryOf(first, [...first.also, ...others])).slice(0, MAX_PLACES);
+  const all = [...entries.toSpliced(serious, 0, ...money), ...functionEntries(review, busy, open)];
+  return all.slice(0, Math.max(MIN_ENTRIES, serious + money.length));
 }
 
-function entryOf(topic: Topic, others: readonly Topic[]): AgendaEntry {
+function entryOf(topic: Topic, others: AgendaEntry['also']): AgendaEntry {
   return { ...topic, also: others.map(({ kind, id, title }) => ({ kind, id, title })) };
 }
 
-/** Each at the worst place that no reviewer's risk covers. */
-function openProblems({ pageProblems = [], systemRisks = [] }: Review): readonly OpenProblem[] {
-  return pageProblems.flatMap(({ id, places }) => {
-    const risk = systemRisks.find((one) => one.id === id);
-    if (risk === undefined || (risk.coveredBy && risk.unaddressed === null)) return [];
-    const { what, at } = (risk.coveredBy && risk.unaddressed) ?? risk;
-    return { places, severity: risk.severity, topic: { kind: 'problem', id, title: risk.title ?? what, text: what, at } };
+function workTopics({ openWork = [], pageProblems = [], systemRisks = [] }: Review): readonly WorkTopic[] {
+  return openWork.map(({ kind, id, title, severity, at }) => {
+    const risk = systemRisks.find((one) => kind === 'problem' && one.id === id);
+    const text = ((risk?.coveredBy && risk.unaddressed) ?? risk)?.what ?? title;
+    const places = pageProblems.find((one) => one.id === risk?.id)?.places ?? [];
+    return { places, isSerious: reaches(severity, 'high'), topic: { kind, id, title, text, at } };
   });
 }
 
-/** A problem joins an earlier one with the same worst line, unless it has a line of its own. */
-function byWorstLine(problems: readonly OpenProblem[]): readonly (readonly [OpenProblem, ...OpenProblem[]])[] {
-  const groups: [OpenProblem, ...OpenProblem[]][] = [];
-  for (const problem of problems) {
+/** A lesser problem joins an earlier one with the same worst line, unless it has a line of its own. */
+function byWorstLine(all: readonly WorkTopic[]): readonly (readonly [WorkTopic, ...WorkTopic[]])[] {
+  const groups: [WorkTopic, ...WorkTopic[]][] = [];
+  for (const work of all) {
     const group = groups.find(([{ topic, places }]) => {
       const lines = new Set(places.map(({ at }) => lineKey(at)));
-      return lineKey(topic.at) === lineKey(problem.topic.at) && problem.places.every(({ at }) => lines.has(lineKey(at)));
+      return lineKey(topic.at) === lineKey(work.topic.at) && work.places.every(({ at }) => lines.has(lineKey(at)));
     });
-    if (group) group.push(problem);
-    else groups.push([problem]);
+    if (group && !work.isSerious && work.topic.kind === 'problem') group.push(work);
+    else groups.push([work]);
   }
   return groups;
 }
@@ -66,20 +70,23 @@ function openPlaces({ pageQuestions: questions = [], pageHides }: Review): Reado
   return new Map(topics.map((topic) => [topic.id, topic]));
 }
 
-function placeEntries(
-  { pageProblems = [], guidelines }: Review,
+function functionEntries(
+  { pageProblems = [] }: Review,
   functions: readonly StartingPoint[],
   open: ReadonlyMap<string, Topic>,
 ): readonly AgendaEntry[] {
   const repeats = new Set(pageProblems.flatMap(({ places }) => places.flatMap(({ repeatedBy = [] }) => repeatedBy)));
-  const inFunctions = functions.flatMap(({ name, facts }) => {
+  return functions.flatMap(({ name, facts }) => {
     const [first, ...others] = facts.filter(({ id }) => !repeats.has(id)).flatMap(({ id }) => open.get(id) ?? []);
     const where = name === undefined ? '' : ` in \`${name.replaceAll('`', '')}\``;
     return first ? entryOf({ ...first, title: first.title + where }, others) : [];
   });
-  const withMoney = guidelines
+}
+
+function moneyHotspots({ guidelines }: Review, open: ReadonlyMap<string, Topic>): readonly AgendaEntry[] {
+  const topics = guidelines
     .flatMap(({ items }) => items.flatMap(({ hotspots = [] }) => hotspots))
     .filter(({ stakes, location }) => stakes === 'money' && !isSeedCode(location.path, ''))
     .flatMap(({ fingerprint }) => open.get(fingerprint) ?? []);
-  return [...inFunctions, ...[...new Set(withMoney)].map((topic) => entryOf(topic, []))].slice(0, MAX_PLACES);
+  return [...new Set(topics)].map((topic) => entryOf(topic, []));
 }

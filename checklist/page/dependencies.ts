@@ -59,7 +59,7 @@ function splitByCaller(edges: readonly DependencyModel[]): readonly DependencyMo
           ...edge,
           calls,
           failsWith: new Set([...edge.failsWith].filter(({ waitsFor }) => calls.some((call) => waitsFor.has(call)))),
-          peer: { ...edge.peer, name: `Target of ${shortName(path)}` },
+          peer: { ...edge.peer, name: `Host called by ${shortName(path)}` },
         }))
       : edge,
   );
@@ -152,7 +152,7 @@ function retryCell(uses: readonly TracedDependency[], untraced: readonly RetryCo
   const layers = [
     ...libraryLayer(rows),
     ...codeLayer(own, faulty),
-    ...(mesh.length > 0 ? [`mesh retries (${either(mesh)} attempts)`] : []),
+    ...(mesh.length > 0 ? [`the mesh retries (${either(mesh)} attempts)`] : []),
   ];
   if (layers.length > 0) return layers.join('; ');
   if (nearby.length > 0) return SEE_RETRIES;
@@ -164,15 +164,17 @@ function retryCell(uses: readonly TracedDependency[], untraced: readonly RetryCo
 /** Different values belong to different calls. */
 function libraryLayer(rows: readonly ServiceDependency[]): readonly string[] {
   const retries = rows.flatMap((row) => row.retries).filter(({ by, attempts }) => by === 'library' && attempts !== 1);
-  return retries.length > 0 ? [`library retries (${policyText(retries)})`] : [];
+  return retries.length > 0 ? [`its library retries (${policyText(retries)})`] : [];
 }
 
 /** The `possible` retries may repeat the same calls, so no policy is stated that one of them contradicts. */
 function codeLayer(own: readonly RetryConstruct[], possible: readonly RetryConstruct[]): readonly string[] {
   const [policy, ...others] = new Set(own.map(codePolicy));
-  if (policy === undefined) return possible.length > 0 ? [`code ${SEE_RETRIES}`] : [];
-  if (others.length > 0) return ['code retries (policies differ, see guideline 3)'];
-  return [`code retries (${possible.every((retry) => codePolicy(retry) === policy) ? policy : 'policies may differ, see guideline 3'})`];
+  if (policy === undefined) return possible.length > 0 ? ['your code may retry it (see guideline 3)'] : [];
+  if (others.length > 0) return ['your code retries (policies differ, see guideline 3)'];
+  return [
+    `your code retries (${possible.every((retry) => codePolicy(retry) === policy) ? policy : 'policies may differ, see guideline 3'})`,
+  ];
 }
 
 function codePolicy(retry: RetryConstruct): string {

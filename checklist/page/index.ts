@@ -3,6 +3,7 @@ import type { GuidelineReview, Review } from '../model/review.ts';
 import { risksAgainst } from '../sections/contradictions.ts';
 import { pageHides } from './hidden.ts';
 import { notesOf } from './notes.ts';
+import { openWorkOf } from './open-work.ts';
 import { problemsOf } from './problems.ts';
 import { progressOf } from './questions.ts';
 import { sinceMeeting } from './since-meeting.ts';
@@ -21,13 +22,14 @@ export function withPage(review: Review, listed: string | undefined): Review {
   const since = sinceMeeting(page, listed);
   const judged: Review = {
     ...page,
+    openWork: openWorkOf(page),
     guidelines: page.guidelines.map((guideline) => withContradictions(guideline, page)),
     ...(conclusion?.meeting && since && { conclusion: { ...conclusion, meeting: { ...conclusion.meeting, since } } }),
   };
   return { ...judged, ...pageHides(judged) };
 }
 
-function withContradictions(guideline: GuidelineReview, review: Review): GuidelineReview {
+export function withContradictions(guideline: GuidelineReview, review: Review): GuidelineReview {
   const contradictedBy = risksAgainst(guideline, review).map(({ id }) => id);
   return guideline.rating && contradictedBy.length > 0 ? { ...guideline, rating: { ...guideline.rating, contradictedBy } } : guideline;
 }

@@ -7,7 +7,7 @@ import { groupBy } from '../../src/base/group-by.ts';
 import { namesSite } from '../answers/dismissals.ts';
 import type { Evidence, QuestionPlace, Review, TriageEntry } from '../model/review.ts';
 import { placeKey } from '../risks/risk-sites.ts';
-import { failingSites } from './problems.ts';
+import { findingsByPlace } from './problems.ts';
 
 const TOKEN_LENGTH = 6;
 const TOKEN = new RegExp(`[\\w-]{${TOKEN_LENGTH}}`, 'g');
@@ -45,7 +45,9 @@ export function siteToken({ risk = '', fingerprint, path, note, what = note }: E
 }
 
 function problemSites({ pageProblems = [], systemRisks = [], guidelines }: Review): readonly Evidence[] {
-  return systemRisks.filter((risk) => pageProblems.some(({ id }) => id === risk.id)).flatMap((risk) => failingSites(risk, guidelines));
+  return systemRisks
+    .filter((risk) => pageProblems.some(({ id }) => id === risk.id))
+    .flatMap((risk) => findingsByPlace(risk, guidelines).flat());
 }
 
 function listedIn(review: Review): Listed {

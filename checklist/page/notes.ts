@@ -67,7 +67,6 @@ export function notesOf(review: Review): readonly PageNote[] {
       stated(lacking('no-health-check')),
       listed('Health endpoints', held('9.2')),
       stated(lacking('no-drain')),
-      listed('Graceful shutdown', held('9.3')),
       stated(lacking('capacity')),
     ],
     10: [stated(held('10.1')), stated(lacking('no-decision-record'))],

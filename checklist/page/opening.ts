@@ -80,7 +80,12 @@ export function openingLists(
   });
   const varied = firstOfEach(functions, ([first, second]) => (first && second ? lineKey(first.at) : (first?.kind ?? '')));
   const weighty = [...new Set([...varied, ...functions])].filter((facts) => scoreOf(facts) > 1);
-  return { startHere: varied.slice(0, MAX_ENTRIES).map(pointOf), pageAgenda: pageAgenda(review, weighty.map(pointOf)) };
+  const withMoney = weighty.filter((facts) => facts.some(({ movesMoney }) => movesMoney));
+  const busy = weighty.filter((facts) => !withMoney.includes(facts));
+  return {
+    startHere: varied.slice(0, MAX_ENTRIES).map(pointOf),
+    pageAgenda: pageAgenda(review, withMoney.map(pointOf), busy.map(pointOf)),
+  };
 }
 
 function firstOfEach<T>(values: readonly T[], keyOf: (value: T) => string): readonly T[] {

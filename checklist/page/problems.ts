@@ -91,7 +91,15 @@ export function distinctRows<T extends ProblemPlace>(places: readonly T[]): read
 }
 
 /** The most harmful first. A place that fails several items counts once, in the words of the rule whose fix is printed. */
-export function failingSites({ id, rule, at, also }: SystemRisk, guidelines: Review['guidelines']): readonly Evidence[] {
+export function failingSites(risk: SystemRisk, guidelines: Review['guidelines']): readonly Evidence[] {
+  return findingsByPlace(risk, guidelines).map(([shown]) => shown);
+}
+
+/** Each of those sites, followed by the other findings at its place. Which of them is shown depends on the problem's other places. */
+export function findingsByPlace(
+  { id, rule, at, also }: SystemRisk,
+  guidelines: Review['guidelines'],
+): readonly (readonly [Evidence, ...Evidence[]])[] {
   const evidence = guidelines.flatMap(({ items }) => items.flatMap((item) => item.evidence));
   const own = groupBy(
     evidence.filter(({ verdict, risk }) => verdict === 'breaks' && risk === id),
@@ -100,6 +108,10 @@ export function failingSites({ id, rule, at, also }: SystemRisk, guidelines: Rev
   const order = [at, ...also].map(placeKey);
   const rank = (site: Evidence): number => (order.includes(placeKey(site)) ? order.indexOf(placeKey(site)) : order.length);
   return [...own.values()]
-    .map((same) => same.find((site) => site.rule === rule) ?? same.find((site) => site.rule !== undefined) ?? same[0])
-    .sort((a, b) => rank(a) - rank(b));
+    .map((same): readonly [Evidence, ...Evidence[]] => {
+      const shown = same.find((site) => site.rule === rule) ?? same.find((site) => site.rule !== undefined) ?? same[0];
+      const others = same.filter(({ fingerprint }) => fingerprint !== undefined && fingerprint !== shown.fingerprint);
+      return [shown, ...new Map(others.map((site) => [site.fingerprint, site])).values()];
+    })
+    .sort(([a], [b]) => rank(a) - rank(b));
 }

@@ -3,7 +3,7 @@ import { groupBy } from '../../src/base/group-by.ts';
 import { placeOf } from '../model/place.ts';
 import type { PlaceSince, ProblemSince, Review, SinceMeeting } from '../model/review.ts';
 import { placeTokens, readListed, siteToken } from './listed.ts';
-import { distinctRows, failingSites } from './problems.ts';
+import { distinctRows, findingsByPlace } from './problems.ts';
 
 /** Undefined if the outcome does not say what was listed. */
 export function sinceMeeting(review: Review, stored: string | undefined): SinceMeeting | undefined {
@@ -19,9 +19,14 @@ export function sinceMeeting(review: Review, stored: string | undefined): SinceM
     const risk = systemRisks.find((one) => one.id === id);
     if (risk === undefined) return [];
     // Like places cannot be told apart, so all of them are named once there are more.
-    const places = [...groupBy(failingSites(risk, guidelines), siteToken)]
-      .filter(([token, like]) => like.length > (open.get(token)?.length ?? 0))
-      .flatMap(([token, like]) => like.map((site) => ({ at: placeOf(site), text: site.what ?? site.note, ...markOf([token]) })));
+    const found = findingsByPlace(risk, guidelines);
+    const surplus = new Set(
+      [...groupBy(found.flat(), siteToken)].flatMap(([token, like]) => (like.length > (open.get(token)?.length ?? 0) ? like : [])),
+    );
+    // An outcome of 0.10.0 lists only one finding of each place.
+    const places = found
+      .filter((sites) => sites.every((site) => surplus.has(site)))
+      .map((sites) => ({ at: placeOf(sites[0]), text: sites[0].what ?? sites[0].note, ...markOf(sites.map(siteToken)) }));
     return places.length > 0 ? { id, title: risk.title ?? risk.what, severity: risk.severity, places: distinctRows(places) } : [];
   });
   const places = pageQuestions.flatMap(({ guideline, question, places: asked }) =>

@@ -36,7 +36,7 @@ export function inReviewersOrder<T extends Pick<SystemRisk, 'severity'>>(
 }
 
 /** Reviewers' high and critical risks lead, by severity and then stakes. All others tie. Undefined stands for a risk of the analysis. */
-export function compareLeading(a: UnrankedRisk | undefined, b: UnrankedRisk | undefined): number {
+function compareLeading(a: UnrankedRisk | undefined, b: UnrankedRisk | undefined): number {
   if (!isLeading(a) || !isLeading(b)) return Number(isLeading(b)) - Number(isLeading(a));
   return severities.indexOf(a.severity) - severities.indexOf(b.severity) || compareStakes(a, b);
 }
@@ -69,7 +69,7 @@ function familyOf(risk: Candidate): string {
 }
 
 /** What a reviewer has seen is certain, and wins a tie. Its stakes `request` count as `work`, so generic risks do not bury it. */
-export function harmOf(risk: Candidate): Priority {
+function harmOf(risk: Candidate): Priority {
   if (!('origin' in risk)) return priorityOf(risk);
   const { stakes, severity } = risk;
   return { stakes: stakes === 'request' ? 'work' : stakes, severity, weight: SEVERITY_WEIGHT[severity], reach: MAX_REACH };

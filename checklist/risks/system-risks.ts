@@ -76,7 +76,7 @@ function riskOf(id: string, kind: RiskKind, sites: readonly RiskSite[], items: r
     impact,
     stakes: lead.stakes,
     severity: lead.severity,
-    what: headline(lead) + otherPeers(lead, scored),
+    what: headline(lead),
     consequence: consequenceAt(lead) ?? kind.consequence,
     fix: adviceOf(evidence) || kind.fix,
     at: placeOf(evidence),
@@ -96,21 +96,7 @@ function riskOf(id: string, kind: RiskKind, sites: readonly RiskSite[], items: r
   };
 }
 
-/** The headline describes one place, and would hide that the others concern other dependencies. */
-function otherPeers(lead: RiskSite, sites: readonly RiskSite[]): string {
-  const { size } = new Set(sites.flatMap(({ peer }) => peerLabel(peer) ?? []).filter((name) => name !== peerLabel(lead.peer)));
-  return size === 0 ? '' : ` The same problem affects ${size} more ${size === 1 ? 'dependency' : 'dependencies'}.`;
-}
-
 /** Between equal sites, the service with more entry points and calls is the better example. */
 function sizeOf({ service }: RiskSite): number {
   return service === undefined ? 0 : service.entries.length + service.calls.length;
-}
-
-/** Lost money, then lost messages, then the rest by severity. It orders the risks of stored reports, which may have no score. */
-export function tierOf({ impact, severity }: Partial<Pick<SystemRisk, 'impact' | 'severity'>>): number {
-  if (severity === 'low') return 4;
-  if (impact === 'money') return 0;
-  if (impact === 'messages') return 1;
-  return severity === 'medium' ? 3 : 2;
 }

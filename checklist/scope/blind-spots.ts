@@ -107,7 +107,12 @@ function unresolvedImports(examples: Analysis['imports']['examples'], system: Sy
     .flatMap((service) => missingImport(service, system) ?? [])
     .map(({ location, name }) => ({ path: location.path, specifier: name }));
   return [...new Map([...examples, ...ofServices].map((one) => [`${one.path} ${one.specifier}`, one])).values()].map(
-    ({ path, specifier }) => ({ path, kind: 'unresolved import', reason: `${specifier} was not found.`, hides: ['calls'] }),
+    ({ path, specifier }) => ({
+      path,
+      kind: 'unresolved import',
+      reason: `Its import of ${specifier} could not be resolved, so calls through it are missed.`,
+      hides: ['calls'],
+    }),
   );
 }
 
@@ -136,7 +141,7 @@ function unreachedCode({ unreached, services }: SystemModel, only: ServiceModel 
     const holds = [...new Set(own.flatMap((file) => file.holds))];
     const subject = own.length === 1 ? 'this file' : `this file and ${own.length - 1} more in its package`;
     const contents = new Intl.ListFormat('en-GB').format(holds.map((kind) => `${kind}s`));
-    const reason = `No service was seen to import ${subject}, with ${contents}. The rules still judge the code.`;
+    const reason = `There are ${contents} in ${subject}, but it is not known which service runs them. The rules still judge the code.`;
     const checks = holds.flatMap((kind) => NEEDS_SERVICE[kind]);
     const remedy = 'List the entry file that runs this code in the `services` setting.';
     return { path: own[0]?.path ?? directory, kind: 'unreached code', reason, remedy, hides: [], checks };

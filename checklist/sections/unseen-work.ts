@@ -18,7 +18,7 @@ interface Lead {
 /** The most specific first. Each completes "The service uses the library, but …". */
 const REASONS: Readonly<Record<Reason, string>> = {
   'unresolved-handler': 'the code that one of its workers runs was not found',
-  'shared-registration': 'several of its jobs share one registration and are listed as one',
+  'shared-registration': 'this code handles several kinds of job, so check each: the review lists them as one',
   'unlisted-workflows': 'the workflows that its worker loads were not found',
   'no-trigger': 'nothing was seen to start several of its functions',
   'no-worker': 'no worker was found for what is sent',

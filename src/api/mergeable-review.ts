@@ -46,8 +46,13 @@ const systemRisk = object(
     at: place,
     count: integer,
     services: list(text),
+    items: list(text),
   },
   {
+    title: text,
+    owner: text,
+    due: text,
+    ticket: text,
     score: object({ total: number }),
     coveredBy: list(text),
     unaddressed: { oneOf: [{ enum: [null] }, object({ what: text, severity, at: place, count: integer }, { fix: text })] },
@@ -60,7 +65,12 @@ const action = object({ id: text, what: text, at: place }, { fix: text, owner: t
 const MERGEABLE = object(
   {
     repository: object({}, { files: text, package: text }),
-    guidelines: list(object({ number: integer, title: text, verdict, items: list(object({ title: text })) }, { question: text })),
+    guidelines: list(
+      object(
+        { number: integer, title: text, verdict, items: list(object({ title: text })) },
+        { question: text, rating: object({}, { contradictedBy: list(text) }) },
+      ),
+    ),
     risks: list(object({ rule: text, severity, message: text, at: place, also: list(place) })),
     findings: list(object({}, { suppression: object({}, { owner: text, reason: text, until: text }) })),
     looked: object({ unknown: object({ total: integer }) }),
@@ -69,6 +79,9 @@ const MERGEABLE = object(
     services: list(object({ name: text, analysed: flag }, { directory: text })),
     serviceDependencies: list(dependency),
     systemRisks: list(systemRisk),
+    pageProblems: list(object({ id: text, places: list(object({})) })),
+    pageQuestions: list(object({ guideline: integer, places: list(object({ state: text })) })),
+    nothingFound: text,
     actions: list(action),
     progress: object({ places: object({ open: integer, settled: integer, risk: integer }), rated: integer, finished: flag }),
   },

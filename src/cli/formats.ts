@@ -46,10 +46,18 @@ export function pageFormat<Format extends string>(
   return options.format ?? (/\.html?$/i.test(options.output ?? '') ? 'html' : otherwise);
 }
 
+/** A review can also be JSON, which `merge` and `--since` read. */
+export function reviewFormat<Format extends string>(
+  options: { readonly format?: Format; readonly output?: string },
+  otherwise: Format | 'md' = 'md',
+): Format | 'html' | 'md' | 'json' {
+  return pageFormat<Format | 'json'>(options, /\.json$/i.test(options.output ?? '') ? 'json' : otherwise);
+}
+
 /** Rejects two different formats, and prints a note if the name of the output suggests another one. */
 export async function checkFormat(command: Command, { stderr }: Io): Promise<void> {
   const options = command.opts<FormatOptions>();
-  const format = pageFormat(options);
+  const format = command.name() === 'review' ? reviewFormat(options) : pageFormat(options);
   if (options.json && format !== 'json') throw new InputError(`--json cannot be combined with --format ${format}`);
   const choices = command.options.find(({ long }) => long === '--format')?.argChoices;
   if (options.output === undefined || options.quiet || choices === undefined) return;

@@ -102,12 +102,12 @@ describe('merge', () => {
     const root = await reviewed({ risks, answers: NO, triage }, '--service', 'cart');
     write(root, 'stock.json', JSON.stringify(await reviewOf(root, '--service', 'stock')));
     const { stdout } = await fallacies(root, 'merge', 'before.json', 'stock.json', '--date', '2030-02-01');
-    const rows = section(stdout, 'Worst').trim().split('\n').slice(4);
+    const rows = section(stdout, 'Open work').trim().split('\n').slice(4);
     expect(rows[0]).toMatch(/A draft.*\[draft\]/);
-    expect(rows[1]).toMatch(/\| cart \|.*Prices go stale.*`res\.json\(await fetch.*Expire them.*By Ada.*cart\/main\.js:4/);
+    expect(rows[1]).toMatch(/\| cart \|.*Prices go stale.*cart\/main\.js:4.*`res\.json\(await fetch.*Expire them.*By Ada/);
     expect(rows.filter((row) => row.includes('No fallback'))).toEqual([expect.stringMatching(/cart<br>stock|stock<br>cart/)]);
     expect(rows.join()).not.toContain('no timeout');
-    expect(section(stdout, 'Actions')).toMatch(/Prices go stale.*Bo.*2030-01-31.*overdue/);
+    expect(rows[1]).toMatch(/Prices go stale.*Bo.*2030-01-31.*overdue/);
     expect(section(stdout, 'Dismissed')).toMatch(/no timeout.*Ada.*A proxy ends it/);
   });
 
@@ -122,7 +122,7 @@ describe('merge', () => {
     }));
     const root = await reviewed({ by: hostile, risks, triage: { 'no-timeout': { dismissed: hostile } } });
     const markdown = (await fallacies(root, 'merge', 'before.json')).stdout;
-    expect(section(markdown, 'Worst').match(/Risk \d+/g)).toHaveLength(16);
+    expect(section(markdown, 'Open work').match(/Risk \d+/g)).toHaveLength(16);
     expect(marked.parse(markdown, { async: false })).not.toContain('<img');
     expect((await fallacies(root, 'merge', 'before.json', '--format', 'html')).stdout).not.toContain('<img');
   });
@@ -137,5 +137,5 @@ it('finds the risk of a no in a report from before reviewers had risks', async (
     JSON.stringify(await reviewOf(root), (key, value: unknown) => (laterFields.includes(key) ? undefined : value)),
   );
   expect(await changesAfter(root, { answers: NO })).toMatchObject({ reviewers: { new: [], unchanged: 1 } });
-  expect(section((await fallacies(root, 'merge', 'before.json')).stdout, 'Worst')).toMatch(/No fallback.*By Ada/);
+  expect(section((await fallacies(root, 'merge', 'before.json')).stdout, 'Open work')).toMatch(/No fallback.*By Ada/);
 });

@@ -24,13 +24,13 @@ it.each(['md', 'html', 'summary', 'checklist'])('is in the %s review', async (fo
   expect((await fallacies(await record(shop()), 'review', '--format', format)).stdout).toContain(TITLE);
 });
 
-it('is one risk and one action when the reviews of two services are merged', async () => {
+it('is listed once when the reviews of two services are merged', async () => {
   const root = await record(shop());
   for (const name of ['cart', 'stock']) write(root, `${name}.json`, JSON.stringify(await reviewOf(root, '--service', name)));
   for (const format of ['md', 'html']) {
     expect(
       (await fallacies(root, 'merge', 'cart.json', 'stock.json', '--format', format)).stdout.match(new RegExp(TITLE, 'g')),
-    ).toHaveLength(2);
+    ).toHaveLength(1);
   }
 });
 

@@ -40,7 +40,7 @@ const LIBRARIES = [
     call: "get('key')",
   },
   {
-    peer: /^(?:main\.partner\.io|Target of main\.ts)$/,
+    peer: /^(?:main\.partner\.io|Host called by main\.ts)$/,
     head: "import axios, { type AxiosInstance } from 'axios';",
     type: 'AxiosInstance',
     make: (ms?: number, host = 'main.partner.io') => `axios.create({ baseURL: 'https://${host}', ${ms ? `timeout: ${ms}` : ''} })`,
@@ -208,7 +208,7 @@ describe('the peers', () => {
 
   it.each([
     ['test', ['Stripe']],
-    ['production', ['Stripe', 'Target of main.ts']],
+    ['production', ['Stripe', 'Host called by main.ts']],
   ])('of a transport for %s are %j', async (stage, names) => {
     const code = `import Stripe from 'stripe'; const send = (...args) => fetch(...args);
       const stripe = new Stripe('key', { httpClient: process.env.NODE_ENV === '${stage}' ? Stripe.createFetchHttpClient(send) : undefined });

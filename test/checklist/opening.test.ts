@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Review } from '../../checklist/index.ts';
 import { pageAgenda } from '../../checklist/page/agenda.ts';
+import { withPage } from '../../checklist/page/index.ts';
 import { toMarkdown } from '../../src/report/index.ts';
 import { DEMO } from '../report/reviews.ts';
 import { fallacies } from '../support/real-cli.ts';
@@ -71,7 +72,7 @@ describe('the agenda', () => {
     `import { setTimeout as sleep } from 'node:timers/promises';\n${POOL}` +
     ['create', 'join', 'renew'].map((name) => handler(name, FETCH, WRITES)).join('');
 
-  it('has two places between the high and the lesser problems, and replaces an answered one', async () => {
+  it('fills up to three entries with lesser problems and then places, and replaces an answered one', async () => {
     const root = service(
       code +
         handler(
@@ -79,9 +80,9 @@ describe('the agenda', () => {
           "for (let i = 0; i < 3; i++) try { return await fetch('https://a.acme.dev', { signal: AbortSignal.timeout(900) }); } catch { await sleep(100 * 2 ** i); }",
         ),
     );
-    expect(await agendaIn(root)).toEqual(['no-timeout', halfDone('create'), halfDone('join'), expect.stringMatching(/^[a-z-]+$/)]);
-    await fallacies(root, 'answer', (await json(root)).pageAgenda[1].id, '--dismiss', 'A sweep repairs it', '--by', 'Ada');
-    expect(await agendaIn(root)).toEqual(['no-timeout', halfDone('join'), halfDone('renew'), expect.stringMatching(/^[a-z-]+$/)]);
+    expect(await agendaIn(root)).toEqual(['no-timeout', expect.stringMatching(/^[a-z-]+$/), halfDone('create')]);
+    await fallacies(root, 'answer', (await json(root)).pageAgenda[2].id, '--dismiss', 'A sweep repairs it', '--by', 'Ada');
+    expect(await agendaIn(root)).toEqual(['no-timeout', expect.stringMatching(/^[a-z-]+$/), halfDone('join')]);
   });
 
   it('has no place where neither money nor another fact is', async () => {
@@ -91,9 +92,9 @@ describe('the agenda', () => {
   it('leaves out what a reviewer covers', async () => {
     const review = await json(service(code));
     const systemRisks = review.systemRisks.map((risk) => ({ ...risk, coveredBy: ['slow-crm'], unaddressed: null }));
-    const covered = { ...review, systemRisks };
-    expect(toMarkdown({ ...covered, pageAgenda: pageAgenda(covered, review.startHere ?? []) })).toMatch(
-      /## Start here\n\n1\. \*\*A crash[^]+Covered by slow-crm.+AbortSignal/,
+    const covered = withPage({ ...review, systemRisks }, undefined);
+    expect(toMarkdown({ ...covered, pageAgenda: pageAgenda(covered, [], review.startHere ?? []) })).toMatch(
+      /## Start here\n\n1\. \*\*A crash[^]+Covered by slow-crm.+\n.+AbortSignal/,
     );
   });
 });

@@ -50,13 +50,13 @@ describe('the table of dependencies', () => {
       'names no host that is replaced',
       {},
       route("await fetch('https://zone.parcels.io/a'.replace('zone', req.params.id))"),
-      { name: 'Target of main.ts' },
+      { name: 'Host called by main.ts' },
     ],
     [
       'does not rule out a retry whose call was not traced',
       { 'p-retry': '6' },
       `import retry from 'p-retry'; ${route("await retry(() => req.task()); await fetch('https://parcels.io')")}`,
-      { retries: 'code retries unknown: see guideline 3' },
+      { retries: 'your code may retry it (see guideline 3)' },
     ],
     [
       'takes the AWS product from the command',
@@ -96,7 +96,7 @@ describe('the table of dependencies', () => {
     const root = service({}, `import { preview } from './preview'; ${route('await fetch(req.body.to); await preview(req.body.link)')}`, {
       'preview.ts': 'export const preview = (link) => fetch(link, { signal: AbortSignal.timeout(3000) });',
     });
-    expect(await page(root)).toMatch(/Target of main\.ts \| \*\*no timeout\*\*.+\n\| Target of preview\.ts \| 3 s/);
+    expect(await page(root)).toMatch(/Host called by main\.ts \| \*\*no timeout\*\*.+\n\| Host called by preview\.ts \| 3 s/);
     expect((await json(root)).serviceDependencies).toMatchObject([{ peer: 'HTTP (unresolved)' }]);
   });
 });
@@ -113,25 +113,25 @@ describe('a dependency agrees with the findings', () => {
       'in a helper',
       HELPER + route(`await again(() => ${GET})`),
       'has no jitter',
-      { retries: 'code retries (no limit, no backoff, no jitter)' },
+      { retries: 'your code retries (no limit, no backoff, no jitter)' },
     ],
     [
       'on an untraced retry beside a traced one',
       RETRY + JITTERED + UNTRACED,
       'has no jitter',
-      { retries: 'code retries (policies may differ, see guideline 3)' },
+      { retries: 'your code retries (policies may differ, see guideline 3)' },
     ],
     [
       'on one of two retries',
       RETRY + JITTERED + route(`await retry(() => ${GET}, { retries: 5 })`),
       'has no jitter',
-      { retries: 'code retries (policies differ, see guideline 3)' },
+      { retries: 'your code retries (policies differ, see guideline 3)' },
     ],
     [
       "on an untraced retry beside the library's",
       `${RETRY} import Stripe from 'stripe'; const billing = new Stripe(process.env.KEY); ${route('await billing.products.list()')} ${UNTRACED}`,
       'has no jitter',
-      { retries: expect.stringMatching(/^library retries \(.+\); code retries unknown: see guideline 3$/) as unknown },
+      { retries: expect.stringMatching(/^its library retries \(.+\); your code may retry it \(see guideline 3\)$/) as unknown },
     ],
     [
       'on a retry around a package that was not followed',
@@ -176,7 +176,9 @@ it('lists equal retries in one row', async () => {
   const root = service({}, `${retry}\n${retry}`);
   expect(await rowsOf(root)).toEqual([[2, '3', 'fixed, 2 s', 'no', '`fetch`', 'none seen']]);
   const text = await page(root);
-  expect(text).toMatch(/code retries \(3 attempts, fixed delay, no jitter\)[^]+Table of retries \(2 places\)[^]+No lock was recognised/);
+  expect(text).toMatch(
+    /your code retries \(3 attempts, fixed delay, no jitter\)[^]+Table of retries \(2 places\)[^]+No lock was recognised/,
+  );
   expect(text).not.toContain('No retry of');
 });
 

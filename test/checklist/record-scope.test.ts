@@ -141,7 +141,7 @@ describe('merge', () => {
   it('shows an outcome for its service only', async () => {
     const page = await merged(recorded(OF_CART));
     expect(page).toContain('| cart | approved on 2026-03-02<br>By Bo. | | stock | no outcome yet |');
-    expect(page).toMatch(/\*\*cart\*\* \| finished .*\*\*stock\*\* \| not finished \| 0 of 10/);
+    expect(page).toMatch(/### cart \[Approved[^#]+is finished[^#]+### stock \[No outcome yet[^#]+ 0 of 10/);
   });
 
   it('keeps apart what two services record for shared code', async () => {
@@ -154,7 +154,7 @@ describe('merge', () => {
         SHARED,
       ),
     );
-    expect(owners).toMatch(/\| cart \|[^|]+\|[^|]+\| Team cart \|[ |]+stock \|[^|]+\|[^|]+\| Team stock \|/);
+    expect(owners).toMatch(/\| cart \|[^|]+\| Team cart \|[ |]+High \| stock \|[^|]+\| Team stock \|/);
     const reasons = await merged(
       recorded(
         both((name) => ({ dismissed: `Proxy of ${name}` })),
@@ -171,6 +171,6 @@ describe('merge', () => {
     expect(page).toMatch(
       /\(whole repository\\?\) \| approved on 2026-03-01<br>By Ada\. \| \| cart \| no outcome yet \| \| stock \| no outcome yet/,
     );
-    expect(page).not.toMatch(/\| finished|\| cart[^|]*\| G1/);
+    expect(page).not.toMatch(/is finished|10 of 10|\| cart[^|]*\| G1/);
   });
 });

@@ -38,21 +38,16 @@ beforeAll(async () => {
 it('joins services, in any order', async () => {
   const page = await merge([shipping, orders]);
   expect(page).toEqual(await merge([orders, shipping]));
-  expect(rows(page, 'Guidelines').map((row) => row.match(/[a-z/]+(?=\** \|)/g))).toEqual(
-    [orders, shipping].map(({ service, guidelines }) => [service, ...guidelines.map(({ verdict }) => verdict)]),
-  );
+  expect(page.stdout.match(/(?<=^### ).+/gm)).toEqual(['orders', 'shipping']);
   expect(rows(page, 'Shared').map((row) => row.split('<br>')[0])).toEqual(['| **Kafka** | orders', '| Kafka | shipping']);
 });
 
 it('joins repositories, one of them reviewed by the first release', async () => {
   const page = await merge([released, { ...whole, repository: { name: 'shop', files: 'https://forge.example/shop/' } }]);
-  expect(rows(page, 'Worst')[0]).toMatch(/Lost money.*shop: payments.*By checkout team/);
-  expect(rows(page, 'Worst').find((row) => !row.includes('<br>By '))).toMatch(
-    /Lost money.*shop: payments.*\(https:\/\/forge\.example\/shop\/payments\/src/,
-  );
-  expect(rows(page, 'Guidelines').find((row) => row.includes('shop: shipping'))).toContain('fail');
+  expect(rows(page, 'Open work')).toHaveLength(whole.openWork.length + released.risks.length);
+  expect(rows(page, 'Open work').join('\n')).toMatch(/shop: .*\(https:\/\/forge\.example\/shop\//);
   expect(page.stdout).toContain('Not compared, because the report is of an earlier release');
-  expect(rows(await merge([released]), 'Worst')).toHaveLength(Math.min(15, released.risks.length));
+  expect(rows(await merge([released]), 'Open work')).toHaveLength(released.risks.length);
 });
 
 it.each([
@@ -92,7 +87,7 @@ it('tells repositories in directories of one name apart by their packages, or sa
       `${scratch({ 'app/.git/': '', 'app/package.json': JSON.stringify({ name }), 'app/main.ts': "await fetch('https://a.acme.dev');" })}/app`,
     );
   const [shop, billing] = [await reviewApp('shop'), await reviewApp('billing')];
-  expect(rows(await merge([shop, billing]), 'Guidelines').join()).toMatch(/app.+billing.*app.+shop/);
+  expect((await merge([shop, billing])).stdout.match(/^### .+/gm).join()).toMatch(/app.+billing.*app.+shop/);
   for (const same of [shop, { ...billing, repository: { name: 'app' } }]) {
     expect((await merge([shop, billing, same])).stderr).toContain('change `repository.name` in one report');
   }

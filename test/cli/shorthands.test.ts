@@ -76,7 +76,7 @@ describe('the name of the output', () => {
     ['check -o json', 'json gets the terminal format; use --format json to match its name'],
     ['check --json -o out.SARIF', 'out.SARIF gets the json format; use --format sarif to match its name'],
     ['check -o out.html', 'out.html gets the terminal format; check has no html format'],
-    ['review -o out.json', 'out.json gets the md format; use --format json to match its name'],
+    ['review --format md -o out.json', 'out.json gets the md format; use --format json to match its name'],
     ['review -o out.pdf', 'out.pdf gets the md format; review has no pdf format'],
   ])('gets a note in %s', async (line, note) => {
     expect(await run(project(), `${line} --fail-on never`)).toMatchObject({ code: 0, stderr: `note: the file ${note}\n` });

@@ -27,7 +27,7 @@ describe('the evidence of a guideline', () => {
     expect(review.guidelines[0]?.evidence).toEqual({ total: 8, holds: 6, breaks: 2, accepted: 0, unknown: 0, questions: 2 });
   });
 
-  it('is compared and merged, also from a report that has no counts', async () => {
+  it('is compared, also from a report that has no counts', async () => {
     const root = shop();
     const review = JSON.parse(await run(root, 'review', '--format', 'json')) as Review;
     const guidelines = review.guidelines.map((guideline) => ({ ...guideline, evidence: undefined }));
@@ -35,7 +35,6 @@ describe('the evidence of a guideline', () => {
     writeFileSync(path.join(root, 'src/rates.ts'), source([TIMED, TIMED, TIMED, TIMED]));
     const { changes } = JSON.parse(await run(root, 'review', '--since', 'old.json', '--json')) as Review;
     expect(changes?.evidence?.[0]).toMatchObject({ guideline: 1, from: { breaks: 2 } });
-    expect(await run(root, 'merge', 'old.json')).toContain('6 hold<br>2 fail<br>2 questions');
   });
 });
 

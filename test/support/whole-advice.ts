@@ -8,7 +8,7 @@ import { scratch } from './scratch.ts';
 
 const COMMANDS = [
   ...['terminal', 'sarif', 'github', 'gitlab', 'compact', 'md'].map((format) => `check --preset all --format ${format}`),
-  ...['md', 'html', 'summary', 'brief', 'checklist'].map((format) => `review --format ${format}`),
+  ...['md', 'html', 'summary', 'checklist'].map((format) => `review --format ${format}`),
   'answer --list',
 ];
 

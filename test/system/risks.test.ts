@@ -21,7 +21,7 @@ describe('the ranking of risks', () => {
   it('represents a risk by the place that most entry points reach', async () => {
     const code = route('/logo', "fetch('https://logos.example-cdn.dev/')") + RATES + routes(3, 'rates()');
     expect(await riskOf(server('api', code), 'no-timeout')).toMatchObject({
-      what: 'api calls rates.acme.dev with no timeout. That code can be reached from POST /r0 and 2 other entry points. The same problem affects 1 more dependency.',
+      what: 'api calls rates.acme.dev with no timeout. That code can be reached from POST /r0 and 2 other entry points.',
       service: 'api',
       peer: 'rates.acme.dev',
       entryPointCount: 3,

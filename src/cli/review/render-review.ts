@@ -17,6 +17,8 @@ export type ReviewFormat = 'md' | 'html' | 'summary' | 'brief' | 'checklist' | '
 interface RenderOptions extends ShownCode {
   readonly format: ReviewFormat;
   readonly root: string;
+  /** The arguments that a suggested command repeats. */
+  readonly given?: string;
   readonly output: string | undefined;
   readonly evidence?: boolean | undefined;
   readonly cacheDirectory: string | undefined;
@@ -50,7 +52,7 @@ export async function renderReview(review: Review, options: RenderOptions, io: I
     case 'summary':
     case 'brief': {
       const screen = output === undefined ? { colours: wantsColours(io), width: terminalWidth(io) } : { colours: false };
-      return toSummary(review, { evidence, brief: format === 'brief', ...screen });
+      return toSummary(review, { evidence, brief: format === 'brief', given: options.given, ...screen });
     }
   }
 }

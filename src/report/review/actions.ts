@@ -13,7 +13,7 @@ export function isAssigned({ owner, due, ticket }: Assignment): boolean {
   return (owner ?? due ?? ticket) !== undefined;
 }
 
-export function isReplaced(action: Action, planned: readonly PlannedAction[]): boolean {
+function isReplaced(action: Action, planned: readonly PlannedAction[]): boolean {
   return !isAssigned(action) && planned.some(({ risks }) => risks.includes(action.id));
 }
 

@@ -44,7 +44,6 @@ export function markdownMarkup({ repository, ...risks }: Pick<Review, 'repositor
     heading: (content) => `### ${content}`,
     ticket: (ticket) => link(text(ticket), ticketUrl(ticket)),
     verdict: (verdict) => `${SYMBOLS[verdict]} ${verdict}`,
-    bar: () => '',
     paragraph: (content) => content,
     fold,
     box: (blocks) => `> ${blocks.join('\n\n').replaceAll('\n', '\n> ')}`.replaceAll('> \n', '>\n'),

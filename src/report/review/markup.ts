@@ -1,5 +1,5 @@
 /** The interface through which Markdown, HTML and the terminal share every page of a review. */
-import type { CitedLines, EvidenceCounts, ItemVerdict, ReviewerRisk } from '../../../checklist/index.ts';
+import type { CitedLines, ItemVerdict, ReviewerRisk } from '../../../checklist/index.ts';
 import type { RiskPlace } from './risks.ts';
 
 export interface Row {
@@ -76,8 +76,6 @@ export interface Markup {
   /** A link if the ticket is an HTTP or HTTPS address. */
   readonly ticket: (ticket: string) => string;
   readonly verdict: (verdict: ItemVerdict) => string;
-  /** Empty where the format has no graphics. */
-  readonly bar: (counts: EvidenceCounts) => string;
   /** Within a section. */
   readonly heading: (content: string, id: string) => string;
   /** A block that is collapsed under a title of plain text. A terminal prints only the title. */

@@ -34,12 +34,11 @@ export function sinceSentence(review: Review): string {
   const { problems, places } = meeting.since;
   const where = review.recordScope?.isPart ? ' in the reviewed paths' : '';
   if (!hasNews(meeting.since)) return `No open problem or place${where} is new or reopened since.`;
-  const ofProblems = problems.flatMap((problem) => problem.places).length;
   const counts = [
-    ofProblems > 0 && `${count(problems.length, 'problem')} at ${count(ofProblems, 'place')}`,
+    problems.length > 0 && count(problems.length, 'problem'),
     places.length > 0 && `${count(places.length, 'place')} to check`,
   ];
-  return `New or reopened since${where}, and not covered by this outcome: ${counts.filter(Boolean).join(', and ')}.`;
+  return `Since that meeting, ${counts.filter(Boolean).join(' and ')} appeared or reopened${where}.`;
 }
 
 /** That sentence, set apart if something is new. */

@@ -1,5 +1,5 @@
 /** Plain-text phrases that every format of the review uses. */
-import type { CitedLines, Service, SystemRisk } from '../../../checklist/index.ts';
+import type { CitedLines, Service } from '../../../checklist/index.ts';
 import type { Severity } from '../../../rules/finding.ts';
 
 /** From worst to best. */
@@ -8,8 +8,6 @@ export const SEVERITIES: readonly Severity[] = ['critical', 'high', 'medium', 'l
 export const VERDICT_LEGEND =
   'Fail: at least one place fails. Partial: none fails, but some are unknown. Review: this tool cannot decide. ' +
   'Accepted: the failure has an owner, a reason and an expiry date, or was dismissed. Pass: every checked place passes or is exempt. Not seen, or n/a: nothing was recognised to check.';
-
-export const EVIDENCE_LEGEND = 'Counts are of checked sites; one failing site fails its guideline. Questions need a person.';
 
 export const PLATFORMS: Readonly<Record<NonNullable<Service['platform']>, string>> = {
   lambda: 'AWS Lambda',
@@ -22,15 +20,6 @@ export const PLATFORMS: Readonly<Record<NonNullable<Service['platform']>, string
   amplify: 'AWS Amplify',
   fly: 'Fly.io',
   procfile: 'Procfile process',
-};
-
-export const IMPACTS: Readonly<Record<SystemRisk['impact'], string>> = {
-  money: 'Lost money',
-  messages: 'Lost messages',
-  data: 'Wrong data',
-  outage: 'Outage',
-  security: 'Security',
-  degradation: 'Degradation',
 };
 
 /** `path:line` or `path:first-last`. The path `.` stands for the whole repository. */

@@ -5,7 +5,17 @@ import type { ListItem, Markup } from './markup.ts';
 import { asSentence } from './phrases.ts';
 import { citedPlace, marks, prose, spaced, stacked, titleOf } from './prose.ts';
 import { repositoryRemark } from './record-scope.ts';
-import { DISMISSAL_MARK, dismissalReason, isFromReviewer, isSerious, outcomeProposal, placePrefix, placesOf, reasonOf } from './risks.ts';
+import {
+  DISMISSAL_MARK,
+  dismissalReason,
+  guidelineNames,
+  isFromReviewer,
+  isSerious,
+  outcomeProposal,
+  placePrefix,
+  placesOf,
+  reasonOf,
+} from './risks.ts';
 
 /** The id of the element that states a risk. A reviewer's risk can have the id of one of the analysis. */
 export function riskAnchor(risk: RankedRisk): string {
@@ -24,9 +34,7 @@ export function remarksOn(risk: RankedRisk, markup: Markup): string {
 
 export function riskItem(risk: ReviewerRisk, markup: Markup): ListItem {
   const { text, code, bold, badge, muted } = markup;
-  const names = muted(
-    [...(risk.number === undefined ? [] : [`R${risk.number}`]), code(risk.id), ...risk.items.map((id) => text(`item ${id}`))].join(', '),
-  );
+  const names = muted([...(risk.number === undefined ? [] : [`R${risk.number}`]), code(risk.id), ...guidelineNames(risk)].join(', '));
   const title = spaced(bold(titleOf(risk, markup)), badge(risk.severity, isSerious(risk) ? 'fail' : 'partial'), marks(risk, markup), names);
   const author = asSentence(spaced(`By ${authorOf(risk)}`, risk.on && `on ${risk.on}`));
   const origin = spaced(text(author), assignmentLine(risk, markup), remarksOn(risk, markup), text(risk.problem ?? ''));

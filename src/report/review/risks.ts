@@ -23,9 +23,8 @@ export function isSerious({ severity }: RankedRisk): boolean {
 }
 
 /** The numbers of the guidelines that its items belong to. */
-export function guidelinesOf(risk: RankedRisk): readonly number[] {
-  if (isFromReviewer(risk) && risk.guideline !== undefined) return [risk.guideline];
-  return risk.items.map((item) => Number.parseInt(item, 10));
+export function guidelinesOf({ guideline, items }: Pick<ReviewerRisk, 'guideline' | 'items'>): readonly number[] {
+  return guideline === undefined ? items.map((item) => Number.parseInt(item, 10)) : [guideline];
 }
 
 /** Why the risk matters, if the headline does not say. That of an answer is the reviewer's reason, and its `reason` only the question. */
@@ -76,12 +75,15 @@ export function placePrefix(risk: RankedRisk): string {
   return risk.citations.some(({ lost }) => lost) ? 'Place lost; recorded in ' : 'Recorded in ';
 }
 
-/** `By Ada on 2027-01-31: high, item 4.6.` */
+/** `guideline 4`, for each that the risk falls under. */
+export function guidelineNames(risk: Pick<ReviewerRisk, 'guideline' | 'items'>): readonly string[] {
+  return [...new Set(guidelinesOf(risk))].map((number) => `guideline ${number}`);
+}
+
+/** `By Ada on 2027-01-31: high, guideline 4.` */
 export function recordedBy(risk: ReviewerRisk | ClosedRisk): string {
-  const { on, severity, items } = risk;
-  const date = on === undefined ? '' : ` on ${on}`;
-  const item = items.length === 0 ? '' : `, item ${items.join(', ')}`;
-  return oneLine(`By ${authorOf(risk)}${date}: ${severity}${item}.`);
+  const date = risk.on === undefined ? '' : ` on ${risk.on}`;
+  return oneLine(`By ${authorOf(risk)}${date}: ${[risk.severity, ...guidelineNames(risk)].join(', ')}.`);
 }
 
 export type RiskPlace = Pick<ResolvedCitation, 'path' | 'line' | 'endLine' | 'note' | 'inline' | 'excerpt' | 'lost'>;

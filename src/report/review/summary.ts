@@ -16,21 +16,23 @@ export interface SummaryOptions extends PageOptions {
   readonly colours: boolean;
   /** Lines are not wrapped without it. */
   readonly width?: number | undefined;
-  /** Gives the checklist page in about two screens. */
+  /** Gives only the first screen of the checklist page. */
   readonly brief?: boolean;
+  /** The arguments that its next command repeats. */
+  readonly given?: string | undefined;
 }
 
 const ARROWS = { out: '→', in: '←', both: '↔' } as const;
 
 /** The meeting document or the checklist page, for a terminal. */
-export function toSummary(review: Review, { colours, width, evidence = false, brief = false }: SummaryOptions): string {
+export function toSummary(review: Review, { colours, width, evidence = false, brief = false, given }: SummaryOptions): string {
   const palette = createPalette(colours);
+  if (brief) return briefPage(review, given, palette, width);
   const markup = { ...terminalMarkup(palette, width), riskStates: riskStates(review) };
   const draw = (map: ServiceMap): string => mapLines(map, palette, width).join('\n');
   const heading = (title: string): string => title && `${wrap(markup.strong(title), width)}\n`;
-  const isMeeting = hasConclusion(review) && !evidence && !brief;
-  const checklist = brief ? briefPage : checklistPage;
-  const page = isMeeting ? meetingDocument(review, markup, draw) : checklist(review, markup, [draw(serviceMap(review))]);
+  const isMeeting = hasConclusion(review) && !evidence;
+  const page = isMeeting ? meetingDocument(review, markup, draw) : checklistPage(review, markup, [draw(serviceMap(review))]);
   const parts = page.sections.map(({ title, blocks }) => heading(title) + blocks.join('\n\n'));
   return `${heading(page.title)}${wrap(palette.dim(visible(page.byline)), width)}\n\n${parts.join('\n\n')}\n`;
 }

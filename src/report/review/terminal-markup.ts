@@ -81,7 +81,6 @@ export function terminalMarkup(palette: Palette, width: number | undefined): Mar
     cross: palette.red('✗'),
     toHeading: (content) => content,
     verdict: visible,
-    bar: () => '',
     fold: (title) => hang('  ', more(title)),
     // Every block is indented, so the bar takes the place of a space.
     box: (blocks) => blocks.join('\n').replace(/^ ?/gm, palette.dim('│')),

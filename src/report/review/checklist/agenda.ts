@@ -1,38 +1,49 @@
 /** Prints the list "Start here". */
-import type { AgendaEntry, QuestionPlace, Review } from '../../../../checklist/index.ts';
+import type { AgendaEntry, QuestionPlace, Review, ReviewerRisk } from '../../../../checklist/index.ts';
+import { assignmentLine, authorOf } from '../assignment.ts';
 import { foldedAfter, type ListItem, type Markup } from '../markup.ts';
-import { spaced, withCodeSpans } from '../prose.ts';
-import { extentOf, fixOf, placeItems, problemsOf, recorded, type Problem } from './problems.ts';
+import { marks, spaced, stacked, titleOf, withCodeSpans } from '../prose.ts';
+import { placePrefix } from '../risks.ts';
+import { extentOf, placeItems, problemsOf, recorded, type Problem } from './problems.ts';
 import type { Room } from './room.ts';
 
 /** The number of the entry that states a problem, or 0. */
 export function numberOn(agenda: readonly AgendaEntry[], problem: Problem): number {
-  return agenda.findIndex((entry) => [entry, ...entry.also].some(({ id }) => id === problem.id)) + 1;
+  return agenda.findIndex((entry) => [entry, ...entry.also].some(({ kind, id }) => kind === 'problem' && id === problem.id)) + 1;
 }
 
 export function agendaItems(agenda: readonly AgendaEntry[], review: Review, room: Room, markup: Markup): readonly ListItem[] {
-  const { text, strong, bold, italic, lineBreak } = markup;
+  const { text, strong, bold, italic } = markup;
   const problems = problemsOf(review);
   const places = (review.pageQuestions ?? []).flatMap((question) => question.places);
-  return agenda.map((entry, index) => {
+  return agenda.flatMap((entry, index): ListItem | [] => {
+    const anchor = `start-${index + 1}`;
+    if (entry.kind === 'risk') {
+      const risk = review.reviewerRisks?.find(({ id }) => id === entry.id);
+      return risk ? { id: anchor, content: recordedRisk(risk, markup) } : [];
+    }
     const isJoined = ({ id }: Problem | QuestionPlace): boolean => entry.also.some((other) => other.id === id);
     const joined = [
       ...problems.filter(isJoined).map((other) => joinedProblem(other, markup)),
       ...places.filter(isJoined).map((place) => spaced(italic('Also to check:'), sentenceAt(place, markup))),
     ];
     const problem = problems.find(({ id }) => id === entry.id);
-    const lead = problem
-      ? [
-          spaced(strong(problem.title), `${extentOf(problem)}.`, text(problem.risk.consequence), recorded(problem, markup)),
-          fixOf(problem, markup),
-        ]
-      : [`${bold(withCodeSpans(entry.title, markup))} (to check).`, sentenceAt(entry, markup)];
-    return {
-      id: `start-${index + 1}`,
-      content: [...lead, ...joined].join(lineBreak),
-      ...(problem && foldedAfter(placeItems(problem, markup), room.placesOfFix)),
-    };
+    const content = problem
+      ? spaced(strong(problem.title), `${extentOf(problem)}.`, text(problem.risk.consequence), recorded(problem, markup))
+      : stacked(markup, `${bold(withCodeSpans(entry.title, markup))} (to check).`, sentenceAt(entry, markup));
+    const own = foldedAfter(problem ? placeItems(problem, markup) : [], room.placesOfFix);
+    return { id: anchor, content, ...own, children: (own.children ?? []).toSpliced(1, 0, ...joined.map((line) => ({ content: line }))) };
   });
+}
+
+/** Who recorded a risk, and who will deal with it. */
+export function recordedLine(risk: ReviewerRisk, markup: Markup): string {
+  return spaced(markup.text(`Recorded by ${authorOf(risk)}.`), assignmentLine(risk, markup), marks(risk, markup));
+}
+
+function recordedRisk(risk: ReviewerRisk, markup: Markup): string {
+  const headline = spaced(markup.bold(titleOf(risk, markup)), `(${risk.severity})`, placePrefix(risk) + markup.place(risk.at));
+  return stacked(markup, headline, recordedLine(risk, markup));
 }
 
 function sentenceAt({ at, text }: Pick<AgendaEntry, 'at' | 'text'>, markup: Markup): string {
@@ -40,11 +51,12 @@ function sentenceAt({ at, text }: Pick<AgendaEntry, 'at' | 'text'>, markup: Mark
 }
 
 function joinedProblem(problem: Problem, markup: Markup): string {
+  const others = [...new Set(problem.places.map(({ at }) => markup.place(at)))].slice(1);
   return spaced(
-    markup.italic('With it:'),
-    markup.text(`${problem.title} ${extentOf(problem)}:`),
-    `${[...new Set(problem.places.map(({ at }) => markup.place(at)))].join(', ')}.`,
+    markup.italic('Another problem at this line:'),
+    markup.text(`${problem.title} ${extentOf(problem)}.`),
     recorded(problem, markup),
-    fixOf(problem, markup),
+    placeItems(problem, markup)[0]?.content,
+    others.length > 0 && `Also at ${others.join(', ')}.`,
   );
 }

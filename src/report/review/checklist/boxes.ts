@@ -1,5 +1,5 @@
 /** What the meeting fills in: the ratings, the outcome and the owners. What is recorded ticks its box. */
-import type { GuidelineReview, MeetingVerdict, Provenance, Rating, Review } from '../../../../checklist/index.ts';
+import type { Assignment, GuidelineReview, MeetingVerdict, Provenance, Rating, Review } from '../../../../checklist/index.ts';
 import { count } from '../../markdown-text.ts';
 import { actionTable } from '../actions.ts';
 import { authorOf, dueCell, ownerCell } from '../assignment.ts';
@@ -9,7 +9,8 @@ import type { Markup, Row } from '../markup.ts';
 import { outcomePhrase, sinceLine } from '../outcome.ts';
 import { capitalised } from '../phrases.ts';
 import { marks, prose, spaced, titleOf } from '../prose.ts';
-import type { Problem } from './problems.ts';
+import { riskMarks } from '../risk-items.ts';
+import { otherActions, workOf, workTitle } from './work.ts';
 
 const RATINGS: readonly Rating[] = ['met', 'partly', 'not met'];
 const OUTCOMES: readonly MeetingVerdict[] = ['changes required', 'approved with conditions', 'approved'];
@@ -47,14 +48,13 @@ export function ratingRecord({ number, rating }: Rated, review: Review, markup: 
   );
 }
 
-/** `Progress: 3 of 59 places answered (1 risk), 4 of 10 guidelines rated, no outcome yet.` */
+/** `Progress: 3 of 59 places answered, 4 of 10 guidelines rated, no outcome yet.` */
 export function progressLine(review: Review, markup: Markup): string {
   const { progress, guidelines } = review;
   if (progress === undefined) return '';
   const { open, settled, risk } = progress.places;
   const parts = [
-    open + settled + risk > 0 &&
-      spaced(`${settled + risk} of ${count(open + settled + risk, 'place')} answered`, risk > 0 && `(${count(risk, 'risk')})`),
+    open + settled + risk > 0 && `${settled + risk} of ${count(open + settled + risk, 'place')} answered`,
     `${progress.rated} of ${guidelines.length} guidelines rated`,
     markup.text(outcomePhrase(review)),
   ];
@@ -67,31 +67,29 @@ export function outcomeRecord({ conclusion: { meeting } = {} }: Review, markup: 
   return meeting ? spaced(signature(meeting, markup), prose(meeting.why, meeting, markup), tailOf(meeting, markup)) : '';
 }
 
-export function recordBlocks(fixes: readonly Problem[], review: Review, markup: Markup): readonly string[] {
+export function recordBlocks(review: Review, markup: Markup): readonly string[] {
   return [
     markup.paragraph(spaced('Outcome:', boxes(OUTCOMES, review.conclusion?.meeting?.verdict), outcomeRecord(review, markup))),
-    actionGrid(fixes, review, markup),
+    actionGrid(review, markup),
     hasConclusion(review) ? '' : actionTable(review, markup, []),
   ];
 }
 
-/** The fixes, whatever else has an owner or is a confirmed risk, and room to write. */
-function actionGrid(fixes: readonly Problem[], review: Review, markup: Markup): string {
-  const { actions = [], reviewerRisks = [] } = review;
-  const others = actions.filter(
-    ({ id, kind }) =>
-      !fixes.some(({ risk }) => risk.id === id) && (kind !== 'reviewer-risk' || reviewerRisks.some((risk) => risk.id === id)),
-  );
-  const row = (id: string, title: string): Row => {
-    const assigned = actions.find((action) => action.id === id) ?? {};
-    return { cells: [title, ownerCell(assigned, '', markup), dueCell(assigned, markup)] };
+/** The open work, whatever else has an owner, and room to write. */
+function actionGrid(review: Review, markup: Markup): string {
+  const row = (severity: string | undefined, title: string, assigned: Assignment): Row => {
+    const overdue = assigned.due !== undefined && assigned.due < review.date;
+    return { cells: [capitalised(severity ?? ''), title, ownerCell(assigned, '', markup), dueCell({ ...assigned, overdue }, markup)] };
   };
   const rows = [
-    ...fixes.map(({ title, risk }) => row(risk.id, markup.text(`Fix: ${title}`))),
-    ...others.map((action) => {
-      const title = titleOf(reviewerRisks.find(({ id }) => id === action.id) ?? action, markup);
-      return row(action.id, spaced(title, markup.place(action.at), action.stale && markup.badge('recheck', 'partial')));
-    }),
+    ...workOf(review).map((work) => row(work.severity, spaced(workTitle(work, markup), riskMarks(work.risk, markup)), work.risk)),
+    ...otherActions(review).map((action) =>
+      row(
+        action.severity,
+        spaced(titleOf(action, markup), markup.place(action.at), action.stale && markup.badge('recheck', 'partial')),
+        action,
+      ),
+    ),
   ];
-  return markup.grid(['Action', 'Owner', 'Due'], markup.isPlain ? rows : [...rows, { cells: ['', '', ''] }]);
+  return markup.grid(['Severity', 'Action', 'Owner', 'Due'], markup.isPlain ? rows : [...rows, { cells: ['', '', '', ''] }]);
 }

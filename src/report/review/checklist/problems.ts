@@ -3,7 +3,7 @@ import type { PageProblem, Review, SystemRisk } from '../../../../checklist/inde
 import { count } from '../../markdown-text.ts';
 import { assignmentLine } from '../assignment.ts';
 import { foldedAfter, type ListItem, type Markup } from '../markup.ts';
-import { spaced, withCodeSpans } from '../prose.ts';
+import { spaced, stacked, withCodeSpans } from '../prose.ts';
 import { remarksOn, riskMarks } from '../risk-items.ts';
 import type { Room } from './room.ts';
 
@@ -30,10 +30,9 @@ export function problemItem(problem: Problem, number: number, room: Room, markup
   const { title, fixNumber, risk } = problem;
   if (number > 0) return { content: spaced(cross, strong(`${title}.`), link(`See Start here, ${number}.`, `start-${number}`)) };
   const headline = spaced(cross, strong(title), `${extentOf(problem)}.`, recorded(problem, markup));
-  const [advice, places] = [fixOf(problem, markup), placeItems(problem, markup)];
-  if (fixNumber !== undefined || room.stated.includes(risk.severity))
-    return { content: spaced(headline, advice), ...foldedAfter(places, 1) };
-  return { content: spaced(headline, markup.place(risk.at)), folded: { title: 'Details', items: [{ content: advice }, ...places] } };
+  const places = placeItems(problem, markup);
+  if (fixNumber !== undefined || room.stated.includes(risk.severity)) return { content: headline, ...foldedAfter(places, 1) };
+  return { content: spaced(headline, markup.place(risk.at)), folded: { title: 'Details', items: places } };
 }
 
 export function recorded({ risk }: Problem, markup: Markup): string {
@@ -41,16 +40,18 @@ export function recorded({ risk }: Problem, markup: Markup): string {
   return spaced(riskMarks(risk, markup), cover, assignmentLine(risk, markup), remarksOn(risk, markup));
 }
 
-/** That of the worst place, which is named if other places need another. */
+/** That of the worst place. Other places may need another. */
 export function fixOf({ risk, hasOtherFixes }: Problem, markup: Markup): string {
-  const { fix, rule, at } = risk;
-  const label = hasOtherFixes ? `Fix at ${markup.place(at)}:` : 'Fix:';
+  const { fix, rule } = risk;
+  const label = hasOtherFixes ? 'Fix here:' : 'Fix:';
   return spaced(markup.italic(label), withCodeSpans(fix, markup), rule && markup.explanation(rule));
 }
 
-export function placeItems({ places }: Problem, markup: Markup): readonly ListItem[] {
-  return places.map(({ at, text, ignored }) => {
+/** The fix follows the first place, whose sentence it refers to. */
+export function placeItems(problem: Problem, markup: Markup): readonly ListItem[] {
+  return problem.places.map(({ at, text, ignored }, index) => {
     const mark = ignored && markup.badge('ignored in the code, not accepted', 'review');
-    return { content: spaced(at.path !== '.' && markup.place(at), withCodeSpans(text, markup), mark) };
+    const fault = spaced(at.path !== '.' && markup.place(at), withCodeSpans(text, markup), mark);
+    return { content: stacked(markup, fault, index === 0 && fixOf(problem, markup)) };
   });
 }

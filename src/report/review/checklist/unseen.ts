@@ -1,5 +1,5 @@
 /** What the analysis did not see. */
-import type { BlindSpot, Review } from '../../../../checklist/index.ts';
+import type { BlindSpot, Review, ServiceDependency } from '../../../../checklist/index.ts';
 import { CLIENT_PACKAGES } from '../../../base/client-packages.ts';
 import { groupBy } from '../../../base/group-by.ts';
 import { MANY_UNRESOLVED_IMPORTS } from '../../../base/unresolved-imports.ts';
@@ -11,7 +11,12 @@ import { spaced, withCodeSpans } from '../prose.ts';
 const MAX_NAMED = 4;
 const MAX_PACKAGES = 8;
 const VISIBLE_GAPS = 2;
-const LIMITS = 'Static analysis misses most lock, clock and idempotency bugs, and all calls through libraries that it does not know.';
+export const LIMITS =
+  'Static analysis misses most lock, clock and idempotency bugs, and all calls through libraries that it does not know.';
+
+function isAt({ at }: ServiceDependency, spot: BlindSpot): boolean {
+  return at.some(({ path, line }) => path === spot.path && line === spot.line);
+}
 
 /** The stores, queues, payment providers and unknown client packages whose calls were not followed, by their names in markup. */
 function mainGaps(
@@ -21,12 +26,15 @@ function mainGaps(
   const nameOf = (spot: BlindSpot): string => {
     if (CLIENT_PACKAGES.has(spot.kind)) return spot.package === undefined ? '' : code(spot.package);
     const dependency = serviceDependencies.find(
-      ({ at, peerKind, payments = false }) =>
+      (one) =>
         spot.kind === 'untraced client' &&
-        (payments || ['database', 'cache', 'broker'].includes(peerKind)) &&
-        at.some(({ path, line }) => path === spot.path && line === spot.line),
+        (one.payments === true || ['database', 'cache', 'broker'].includes(one.peerKind)) &&
+        isAt(one, spot),
     );
-    return text(dependency?.peer ?? '');
+    // Services can share a client, and one of them may only import it.
+    const sharers = serviceDependencies.filter((other) => isAt(other, spot));
+    const isFollowed = sharers.some(({ calls }) => calls === 0) && sharers.some(({ calls }) => calls > 0);
+    return dependency && !isFollowed ? text(`a client of ${dependency.peer}`) : '';
   };
   return [...groupBy(blindSpots, nameOf)].filter(([name]) => name !== '');
 }

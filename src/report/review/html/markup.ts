@@ -7,7 +7,6 @@ import { placeLabel } from '../phrases.ts';
 import { placesOf, type RiskPlace } from '../risks.ts';
 import type { CodeView } from './code/view.ts';
 import { badge, fold } from './components.ts';
-import { evidenceBar } from './evidence.ts';
 import { escapeHtml, h, render, trusted, type Attributes, type Child, type Html } from './h.ts';
 
 const around = (tag: string, content: string, attributes: Attributes = {}): string => h(tag, attributes, trusted(content)).html;
@@ -58,7 +57,6 @@ export function htmlMarkup(
     heading: (content, id) => around('h3', content, { id }),
     ticket: (ticket) => link(escapeHtml(ticket), ticketUrl(ticket)),
     verdict: (verdict) => badge(verdict, verdict).html,
-    bar: evidenceBar,
     paragraph: (content) => content && around('p', content),
     fold: (title, block) => fold(title, trusted(block)).html,
     box: (blocks) => around('div', blocks.join(''), { class: 'box' }),

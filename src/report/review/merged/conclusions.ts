@@ -1,6 +1,6 @@
 /** What the reviewers concluded, for the merged page. */
 import type { MergedDecision, MergedReview, Provenance, Repository, Review } from '../../../../checklist/index.ts';
-import { ACTION_COLUMNS, actionCells, isReplaced } from '../actions.ts';
+import { ACTION_COLUMNS, actionCells } from '../actions.ts';
 import { authorOf, dueCell, ownerCell, teamDecision } from '../assignment.ts';
 import { decidedCell, DECISION_FIELDS, DEPENDENCY_COLUMNS, dependencyCells, RATING_COLUMNS, ratingCells, tailOf } from '../conclusion.ts';
 import { shortCommit } from '../heading.ts';
@@ -26,9 +26,13 @@ export function conclusionSections(merged: MergedReview, markupFor: MarkupFor): 
     ownerCell(one, 'no owner', markup),
     dueCell(one, markup) || 'no date',
   ]);
+  // Open work has its owner in its own table.
   const work = [
     ...merged.plannedActions,
-    ...merged.actions.filter((one) => !isReplaced(one, ofRepository(merged.plannedActions, one.repository))),
+    ...merged.actions.filter(
+      ({ id, repository, subjects }) =>
+        !ofRepository(merged.risks, repository).some((risk) => risk.id === id && risk.subjects.some((name) => subjects.includes(name))),
+    ),
   ];
   const actions = serviceTable(ACTION_COLUMNS, work, markupFor, (one, markup) => actionCells(one, risksIn(merged, one.repository), markup));
   const ratings = serviceTable(['Guideline', 'Rating', ...RATING_COLUMNS, 'Risks'], merged.ratings, markupFor, (one, markup) => [
@@ -39,7 +43,11 @@ export function conclusionSections(merged: MergedReview, markupFor: MarkupFor): 
   ]);
   const dependencies = serviceTable(DEPENDENCY_COLUMNS, merged.namedDependencies, markupFor, dependencyCells);
   return [
-    { id: 'recommendations', title: 'Recommendations', blocks: [recommendations, ...outcomeBlocks(merged, markupFor)] },
+    {
+      id: 'recommendations',
+      title: recommendations ? 'Recommendations' : 'Outcomes',
+      blocks: [recommendations, ...outcomeBlocks(merged, markupFor)],
+    },
     { id: 'merged-decisions', title: 'Decisions', blocks: [decisions] },
     { id: 'ratings', title: "Reviewers' ratings", blocks: [ratings] },
     { id: 'merged-actions', title: 'Actions', blocks: [actions] },

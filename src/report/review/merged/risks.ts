@@ -1,9 +1,9 @@
-/** The risks of the merged page. */
+/** The open work and the dismissals of the merged page. */
 import type { MergedReview, MergedRisk, ReviewerRisk } from '../../../../checklist/index.ts';
-import { assignmentLine } from '../assignment.ts';
+import { dueCell, ownerCell } from '../assignment.ts';
 import type { Markup, Section } from '../markup.ts';
-import { andMore, IMPACTS, oneLine } from '../phrases.ts';
-import { marks, prose, spaced, stacked, titleOf } from '../prose.ts';
+import { andMore, oneLine } from '../phrases.ts';
+import { marks, prose, spaced, stacked, titleOf, withCodeSpans } from '../prose.ts';
 import { repositoryRemark } from '../record-scope.ts';
 import {
   citedLine,
@@ -18,39 +18,40 @@ import {
 } from '../risks.ts';
 import { serviceTable, subjectsCell, type MarkupFor } from './subjects.ts';
 
-const MAX_RISKS = 15;
+/** A format's label for a severity. */
+export type DrawSeverity = (severity: MergedRisk['severity']) => string;
 
-/** The worst risks, and every reviewer's risk below them. */
-export function riskSection({ risks }: MergedReview, markup: Markup, markupFor: MarkupFor): Section {
-  const { table, paragraph } = markup;
-  const shown = risks.filter(({ reviewer }, index) => index < MAX_RISKS || reviewer !== undefined);
-  const rows = shown.map((risk) => ({
-    cells: [
-      impactCell(risk),
-      subjectsCell(risk, markup),
-      risk.reviewer === undefined ? analysisCell(risk, markup) : reviewerCell(risk.reviewer, markupFor(risk.repository)),
-      (risk.reviewer ? placePrefix(risk.reviewer) : '') + markupFor(risk.repository).place(risk.at) + andMore(risk.count),
-    ],
-  }));
-  const blocks = [table(['Impact', 'Service', 'Risk', 'Where'], rows) || paragraph(NO_RISKS)];
-  if (shown.length > MAX_RISKS) blocks.push(paragraph(`After the first ${MAX_RISKS}, only risks from reviewers are listed.`));
-  const title = risks.length > shown.length ? `Worst risks (${shown.length} of ${risks.length})` : 'Worst risks';
-  return { id: 'worst-risks', title, blocks };
+export function workSection({ risks, date }: MergedReview, markupFor: MarkupFor, drawSeverity: DrawSeverity): Section {
+  const { table, paragraph } = markupFor({ name: '' });
+  const rows = risks.map((risk) => {
+    const { reviewer, due } = risk;
+    const markup = markupFor(risk.repository);
+    const where = (reviewer ? placePrefix(reviewer) : '') + markup.place(risk.at) + andMore(risk.count);
+    return {
+      cells: [
+        drawSeverity(risk.severity),
+        subjectsCell(risk, markup),
+        reviewer ? reviewerCell(reviewer, where, markup) : analysisCell(risk, where, markup),
+        ownerCell(risk, '', markup),
+        dueCell({ ...risk, overdue: due !== undefined && due < date }, markup),
+      ],
+    };
+  });
+  return {
+    id: 'open-work',
+    title: 'Open work',
+    blocks: [table(['Severity', 'Service', 'Problem or risk', 'Owner', 'Due'], rows) || paragraph(NO_RISKS)],
+  };
 }
 
-function impactCell({ impact, stakes, severity }: MergedRisk): string {
-  const known = stakes === 'money' ? 'money' : impact;
-  return known === undefined ? severity : `${IMPACTS[known]},<br>${severity}`;
-}
-
-function analysisCell(risk: MergedRisk, { text, strong }: Markup): string {
-  const { what, consequence = '', fix } = risk;
-  if (fix === undefined) return text(what);
+function analysisCell(risk: MergedRisk, where: string, markup: Markup): string {
+  const { text, strong, badge, muted } = markup;
+  const { what, title = what, consequence, fix } = risk;
   const dismissal = dismissalReason(risk);
-  const headline = dismissal === '' ? what : `[${DISMISSAL_MARK}] ${what}`;
   return [
-    `${strong(headline)} ${text(consequence)}`,
-    `Fix: ${text(fix)}`,
+    spaced(strong(title), dismissal && badge(DISMISSAL_MARK, 'review')),
+    spaced(where, withCodeSpans(spaced(title !== what && what, consequence), markup)),
+    fix && muted(`Fix: ${withCodeSpans(fix, markup)}`),
     text(dismissal),
     text(repositoryRemark(risk)),
     risk.coveredBy && text(`Covered by ${risk.coveredBy.join(', ')}.`),
@@ -59,7 +60,7 @@ function analysisCell(risk: MergedRisk, { text, strong }: Markup): string {
     .join('<br>');
 }
 
-function reviewerCell(risk: ReviewerRisk, markup: Markup): string {
+function reviewerCell(risk: ReviewerRisk, where: string, markup: Markup): string {
   const headline = spaced(
     risk.number !== undefined && markup.strong(`R${risk.number}.`),
     markup.bold(titleOf(risk, markup)),
@@ -69,11 +70,11 @@ function reviewerCell(risk: ReviewerRisk, markup: Markup): string {
     .filter(({ lost }) => !lost)
     .map(citedLine);
   const fix = risk.fix && `Fix: ${prose(risk.fix, risk, markup)}`;
-  const people = spaced(markup.text(recordedBy(risk)), prose(outcomeProposal(risk), risk, markup), assignmentLine(risk, markup));
+  const people = spaced(markup.text(recordedBy(risk)), prose(outcomeProposal(risk), risk, markup));
   return stacked(
     markup,
     spaced(headline, prose(reasonOf(risk), risk, markup)),
-    line && markup.code(line),
+    spaced(where, line && markup.code(line)),
     fix,
     spaced(people, markup.codeOf?.(risk)),
   );

@@ -3,16 +3,15 @@ import type { Acceptance, MergedReview, Review } from '../../../../checklist/ind
 import { count } from '../../markdown-text.ts';
 import { ownerCell } from '../assignment.ts';
 import { withContent, type Markup, type Page, type Section } from '../markup.ts';
-import { datedVerdict } from '../outcome.ts';
-import { EVIDENCE_LEGEND, firstOf, VERDICT_LEGEND } from '../phrases.ts';
+import { firstOf } from '../phrases.ts';
 import { prose } from '../prose.ts';
 import { conclusionSections } from './conclusions.ts';
-import { describeCounts } from './counts.ts';
 import { POLICY_COLUMNS, policyCells } from './policy-cells.ts';
-import { dismissalSection, riskSection } from './risks.ts';
+import { dismissalSection, workSection, type DrawSeverity } from './risks.ts';
+import { serviceSection, type DrawTiles } from './services.ts';
 import { MAX_SUBJECTS, subjectsCell, type MarkupFor } from './subjects.ts';
 
-export function mergedPage(merged: MergedReview, markupFor: MarkupFor): Page {
+export function mergedPage(merged: MergedReview, markupFor: MarkupFor, drawTiles: DrawTiles, drawSeverity: DrawSeverity): Page {
   const { date, reports } = merged;
   const markup = markupFor({ name: '' });
   const repositories = new Set(reports.map(({ review }) => review.repository.name));
@@ -20,46 +19,15 @@ export function mergedPage(merged: MergedReview, markupFor: MarkupFor): Page {
     title: 'Merged design review',
     byline: `${date}, from ${count(reports.length, 'report')} of ${firstOf([...repositories], MAX_SUBJECTS)}.`,
     sections: withContent([
-      // The verdicts and risks follow the recommendations and decisions.
-      ...conclusionSections(merged, markupFor).toSpliced(2, 0, verdictSection(merged, markup), riskSection(merged, markup, markupFor)),
-      progressSection(merged, markup),
+      serviceSection(merged, markup, drawTiles),
+      workSection(merged, markupFor, drawSeverity),
+      ...conclusionSections(merged, markupFor),
       sharedSection(merged, markup, markupFor),
       expirySection(merged, markup, markupFor),
       dismissalSection(merged, markupFor),
       reportSection(merged, markup),
     ]),
   };
-}
-
-function verdictSection({ reports, verdicts }: MergedReview, { text, strong, verdict, bar, table, paragraph }: Markup): Section {
-  const titles = (reports[0]?.review.guidelines ?? []).map(({ number, title }) => `G${number}<br>${text(title)}`);
-  const rows = verdicts.map((row) => ({
-    cells: [
-      strong(row.label),
-      ...row.evidence.map((counts, index) => {
-        const result = row.verdicts[index];
-        return bar(counts) + [...describeCounts(counts), result === undefined ? '·' : verdict(result)].join('<br>');
-      }),
-    ],
-  }));
-  const blocks = [table(['Service', ...titles], rows), paragraph(`${EVIDENCE_LEGEND} ${VERDICT_LEGEND}`)];
-  if (verdicts.some((row) => row.verdicts.includes(undefined))) {
-    blocks.push(paragraph('A dot is not a pass: the review of the whole repository ties no failure to that service.'));
-  }
-  return { id: 'by-service', title: 'Guidelines by service', blocks };
-}
-
-function progressSection({ reports }: MergedReview, { text, strong, table }: Markup): Section {
-  const rows = reports.map(({ label, meeting, progress, review: { guidelines } }) => {
-    const outcome = meeting && !meeting.proposed ? text(datedVerdict(meeting)) : 'no outcome yet';
-    if (progress === undefined)
-      return { cells: [strong(label), 'not known: the report is of an earlier release', '–', '–', '–', '–', outcome] };
-    const { places, rated, finished } = progress;
-    const counts = [places.open, places.settled, places.risk].map(String);
-    return { cells: [strong(label), finished ? 'finished' : 'not finished', `${rated} of ${guidelines.length}`, ...counts, outcome] };
-  });
-  const head = ['Service', 'Review', 'Guidelines rated', 'Open places', 'Settled places', 'Places with a risk', 'Outcome'];
-  return { id: 'progress', title: 'Progress by service', blocks: reports.some(({ review }) => review.progress) ? [table(head, rows)] : [] };
 }
 
 function sharedSection({ shared, reports }: MergedReview, markup: Markup, markupFor: MarkupFor): Section {
@@ -105,13 +73,12 @@ function timeLeft({ daysLeft }: Acceptance, { strong }: Markup): string {
 
 function reportSection({ reports }: MergedReview, { text, strong, table, paragraph }: Markup): Section {
   const rows = reports.map(({ label, review }) => {
-    const { date, repository, tool, guidelines } = review;
-    const checklist = `${tool.version}, ${count(guidelines.flatMap(({ items }) => items).length, 'item')}`;
-    return { cells: [strong(label), ...[date, repository.commit?.slice(0, 12) ?? '–', checklist, notCovered(review)].map(text)] };
+    const { date, repository, tool } = review;
+    return { cells: [strong(label), ...[date, repository.commit?.slice(0, 12) ?? '–', tool.version, notCovered(review)].map(text)] };
   });
   const blocks = [table(['Report', 'Date', 'Commit', 'Release', 'Not covered'], rows)];
   const releases = new Set(reports.map(({ review }) => review.tool.version));
-  if (releases.size > 1) blocks.push(paragraph('The reports are of different releases, so their verdicts rest on different checks.'));
+  if (releases.size > 1) blocks.push(paragraph('The reports are of different releases, so their problems rest on different checks.'));
   return { id: 'reports', title: 'Reports and blind spots', blocks };
 }
 

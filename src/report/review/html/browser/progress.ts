@@ -1,6 +1,20 @@
 /** Keeps the bar, the counts and the tiles in step with the states that the form sets. */
-import { answeredText, conflictText, openPlaces, ratedText, tileText, toCheckText, toneOf, type Tally } from '../page/tally.ts';
+import {
+  answeredText,
+  conflictsWith,
+  conflictText,
+  openPlaces,
+  ratedText,
+  ratingText,
+  severityText,
+  tileText,
+  tileTone,
+  toCheckText,
+  workText,
+  type Tally,
+} from '../page/tally.ts';
 import { all } from './dom.ts';
+import { SEVERITIES } from './form/values.ts';
 
 const places = all('.place');
 const problems = all('.problem');
@@ -19,34 +33,36 @@ function show(id: string, text: string): void {
   if (element && element.textContent !== text) element.textContent = text;
 }
 
+/** The rows of the action table are the open work. */
+function tallyOf(actions: readonly HTMLElement[], asked: readonly HTMLElement[], dismissed: number): Tally {
+  const severities = (kind: string): readonly string[] =>
+    actions.flatMap(({ dataset }) => (dataset.kind === kind ? (dataset.severity ?? []) : []));
+  return { problems: severities('problem'), risks: severities('risk'), places: valuesOf(asked, 'state'), dismissed };
+}
+
 /** Returns the guideline's rating. */
 function showChapter({ section, number, links }: (typeof chapters)[number], actions: readonly HTMLElement[]): string {
-  const found = problems.filter((problem) => section.contains(problem));
-  const open = found.filter(({ dataset }) => dataset.state !== 'dismissed');
-  const asked = places.filter(({ dataset }) => dataset.under === number);
-  const severities = (kind: string): readonly string[] =>
-    actions.flatMap(({ dataset }) =>
-      dataset.kind === kind && dataset.guideline?.split(' ').includes(number) ? (dataset.severity ?? []) : [],
-    );
-  const tally: Tally = {
-    problems: valuesOf(open, 'tone'),
-    risks: severities('risk'),
-    places: valuesOf(asked, 'state'),
-    dismissed: found.length - open.length,
-  };
+  const tally = tallyOf(
+    actions.filter(({ dataset }) => dataset.guideline?.split(' ').includes(number)),
+    places.filter(({ dataset }) => dataset.under === number),
+    problems.filter((problem) => section.contains(problem) && problem.dataset.state === 'dismissed').length,
+  );
   const { state: rating = '', edited } = links[0]?.dataset ?? {};
-  for (const link of links) link.dataset.tone = rating || toneOf(tally);
+  // A recorded rating states its own conflict.
+  const isStated = rating !== '' && edited === undefined && section.dataset.contradicted !== undefined;
+  const conflicts = isStated ? Number(section.dataset.contradicted) : conflictsWith(rating, tally);
+  for (const link of links) link.dataset.tone = tileTone(rating, conflicts, tally);
   show(`tally-${number}`, tileText(tally));
-  show(`rated-${number}`, capitalised(rating));
-  // A recorded rating states its own conflict. A problem that a risk covers has no action, and counts as that risk.
-  const isStated = edited === undefined && section.dataset.contradicted !== undefined;
-  show(`conflict-${number}`, isStated ? '' : conflictText(rating, { ...tally, problems: severities('problem') }));
+  show(`rated-${number}`, ratingText(rating, conflicts));
+  show(`conflict-${number}`, isStated ? '' : conflictText(conflicts));
   return rating;
 }
 
 export function showProgress(): void {
   const actions = all('#actions [data-kind]:not([hidden])');
-  const total: Tally = { problems: [], risks: [], places: valuesOf(places, 'state'), dismissed: 0 };
+  const total = tallyOf(actions, places, 0);
+  show('open-work', workText(total));
+  for (const severity of SEVERITIES) show(`open-${severity}`, severityText(severity, total));
   show('rated', ratedText(chapters.map((chapter) => showChapter(chapter, actions))));
   show('answered', answeredText(total));
   show('to-check', toCheckText(total));

@@ -6,6 +6,10 @@ import { prose, withCodeSpans } from '../../prose.ts';
 import { h, trusted, type Child, type Html } from '../h.ts';
 import { NO_CONTROLS, type Fields } from './fields.ts';
 
+export function isListedDismissal({ dismissed, proposed, status }: ReviewedTriage): boolean {
+  return dismissed !== undefined && !proposed && status !== 'out-of-scope';
+}
+
 export function dismissalList({ triage = [], service }: Review, fields: Fields, markup: Markup): Child {
   function item(entry: ReviewedTriage): Html {
     const { id, target, problem } = entry;
@@ -20,8 +24,6 @@ export function dismissalList({ triage = [], service }: Review, fields: Fields, 
     return h('li', {}, h('div', {}, words), buttons, inputs);
   }
 
-  const items = triage
-    .filter(({ dismissed, proposed, status }) => dismissed !== undefined && !proposed && status !== 'out-of-scope')
-    .map(item);
+  const items = triage.filter(isListedDismissal).map(item);
   return items.length > 0 && h('div', { id: 'dismissals', class: 'card' }, h('h3', {}, 'Dismissed'), h('ul', {}, items));
 }

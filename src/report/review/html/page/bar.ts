@@ -1,13 +1,14 @@
 /** What the bar at the top holds for the checklist page. */
+import { glancesOf, totalOf } from '../../checklist/work.ts';
 import { h, type Child } from '../h.ts';
 import type { PageContext } from './context.ts';
 import { answeredText, openPlaces } from './tally.ts';
-import { chapterLink, tallyOf } from './tiles.ts';
+import { chapterLink } from './tiles.ts';
 
-export function pageLinks({ chapters }: PageContext): Child {
-  const steps = chapters.map((chapter) => {
-    const { number, title } = chapter.guideline;
-    const link = { ...chapterLink(chapter), class: 'step', title, 'aria-label': `${number}. ${title}` };
+export function pageLinks({ review }: PageContext): Child {
+  const steps = glancesOf(review).map((glance) => {
+    const { number, title } = glance;
+    const link = { ...chapterLink(glance), class: 'step', title, 'aria-label': `${number}. ${title}` };
     return h('a', link, h('span', { class: 'number' }, number));
   });
   return [
@@ -18,8 +19,8 @@ export function pageLinks({ chapters }: PageContext): Child {
   ];
 }
 
-export function pageTools({ chapters, form }: PageContext): Child {
-  const tally = tallyOf(...chapters);
+export function pageTools({ review, form }: PageContext): Child {
+  const tally = totalOf(review);
   const { length } = tally.places;
   const meter = h('progress', { max: length, value: length - openPlaces(tally), 'aria-label': 'Places answered' });
   return [

@@ -1,9 +1,10 @@
 /** What the parts of the checklist page print from: the review, joined by guideline and by id. */
 import type { GuidelineReview, PageQuestion, QuestionPlace, Review, ReviewerRisk } from '../../../../../checklist/index.ts';
 import { problemsOf, type Problem } from '../../checklist/problems.ts';
+import { workOf, type Work } from '../../checklist/work.ts';
 import type { Markup } from '../../markup.ts';
 import { withCodeSpans } from '../../prose.ts';
-import { guidelinesOf, isProposedFixed } from '../../risks.ts';
+import { isFromReviewer } from '../../risks.ts';
 import type { CodeView } from '../code/view.ts';
 import type { Form } from '../form/form.ts';
 import { trusted, type Html } from '../h.ts';
@@ -19,7 +20,6 @@ export interface Chapter {
   readonly guideline: GuidelineReview;
   readonly problems: readonly Problem[];
   readonly questions: readonly PageQuestion[];
-  readonly places: readonly QuestionPlace[];
   readonly risks: readonly ReviewerRisk[];
 }
 
@@ -30,6 +30,7 @@ export interface AskedPlace {
 
 export interface PageContext extends Printers {
   readonly chapters: readonly Chapter[];
+  readonly work: readonly Work[];
   readonly problems: readonly Problem[];
   readonly places: ReadonlyMap<string, AskedPlace>;
   /** By the id of a place, the problem that it repeats and is printed with. */
@@ -42,16 +43,16 @@ export interface PageContext extends Printers {
 
 export function pageContext(printers: Printers): PageContext {
   const { review, markup } = printers;
-  const { pageQuestions = [], pageAgenda = [], reviewerRisks = [] } = review;
+  const { pageQuestions = [], pageAgenda = [] } = review;
+  const work = workOf(review);
   const problems = problemsOf(review);
   const chapters = review.guidelines.map((guideline): Chapter => {
     const questions = pageQuestions.filter((question) => question.guideline === guideline.number);
     return {
       guideline,
       questions,
-      places: questions.flatMap(({ places }) => places),
       problems: problems.filter((problem) => problem.guideline === guideline.number),
-      risks: reviewerRisks.filter((risk) => !isProposedFixed(risk) && guidelinesOf(risk).includes(guideline.number)),
+      risks: work.flatMap(({ risk, guidelines }) => (isFromReviewer(risk) && guidelines.includes(guideline.number) ? risk : [])),
     };
   });
   const repeats = problems.flatMap((problem) =>
@@ -60,6 +61,7 @@ export function pageContext(printers: Printers): PageContext {
   return {
     ...printers,
     chapters,
+    work,
     problems,
     places: new Map(pageQuestions.flatMap((question) => question.places.map((place) => [place.id, { place, question }]))),
     // Of two problems, the worse one takes the place.

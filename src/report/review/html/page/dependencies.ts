@@ -129,7 +129,7 @@ function tableRow(row: PageDependency, index: number, { review: { services = [] 
             h('summary', {}, count(entryPoints.length, 'entry point')),
             h('ul', { class: 'card', tabindex: 0 }, listed, rest),
           )
-        : h('small', {}, 'none traced'),
+        : h('small', {}, 'no route or job seen to wait'),
     ),
   );
 }

@@ -1,29 +1,33 @@
 /** The first screen: the counts, the tiles and the list to start with. */
-import type { AgendaEntry } from '../../../../../checklist/index.ts';
+import type { AgendaEntry, ReviewerRisk } from '../../../../../checklist/index.ts';
 import { count } from '../../../markdown-text.ts';
 import { changeCounts } from '../../changes.ts';
+import { recordedLine } from '../../checklist/agenda.ts';
 import { bylineOf } from '../../checklist/page.ts';
 import { notFollowedLine } from '../../checklist/unseen.ts';
+import { glancesOf, totalOf, workFor } from '../../checklist/work.ts';
 import { hasConclusion } from '../../conclusion.ts';
 import { subjectOf, verdictNotes } from '../../heading.ts';
+import type { Markup } from '../../markup.ts';
 import { outcomeLine, signedOutcome, sinceSection } from '../../outcome.ts';
-import { capitalised, SEVERITIES } from '../../phrases.ts';
+import { capitalised, placeLabel, SEVERITIES } from '../../phrases.ts';
 import { progressOf } from '../../progress.ts';
-import { spaced } from '../../prose.ts';
+import { spaced, titleOf } from '../../prose.ts';
 import { scopeNote } from '../../record-scope.ts';
 import { riskAnchor } from '../../risk-items.ts';
+import { isFromReviewer } from '../../risks.ts';
 import { badge } from '../components.ts';
 import { proseSection, titleBlock } from '../frame.ts';
 import { h, trusted, type Child, type Html } from '../h.ts';
 import type { PageContext } from './context.ts';
 import { placeBadge, sectionHead } from './parts.ts';
-import { ratedText, toCheckText } from './tally.ts';
-import { ratingOf, tallyOf, tile } from './tiles.ts';
+import { ratedText, severityText, toCheckText, workText } from './tally.ts';
+import { tile } from './tiles.ts';
 
 const NO_PROOF = 'Nothing here proves that a guideline is met.';
 
 export function overview(context: PageContext): Html {
-  const { review, markup, form, chapters } = context;
+  const { review, markup, form } = context;
   const agenda = (review.pageAgenda ?? []).map((entry) => agendaItem(entry, context));
   return h(
     'section',
@@ -32,7 +36,7 @@ export function overview(context: PageContext): Html {
     notices(context),
     form.notices(),
     proseSection(sinceSection(review, markup)),
-    h('div', { id: 'summary', class: 'tiles' }, chapters.map(tile)),
+    h('div', { id: 'summary', class: 'tiles' }, glancesOf(review).map(tile)),
     agenda.length > 0
       ? h(
           'section',
@@ -44,31 +48,37 @@ export function overview(context: PageContext): Html {
   );
 }
 
-function counts({ review, problems, chapters }: PageContext): Child {
-  const bySeverity = SEVERITIES.map((severity) => {
-    const { length } = problems.filter(({ risk }) => risk.severity === severity);
-    return length > 0 && h('span', {}, h('i', { class: 'pip', 'data-tone': severity }), `${length} ${severity} `);
-  });
+function counts({ review }: PageContext): Child {
+  const total = totalOf(review);
+  const bySeverity = SEVERITIES.map((severity) =>
+    h(
+      'span',
+      { class: 'severity' },
+      h('i', { class: 'pip', 'data-tone': severity }),
+      h('span', { id: `open-${severity}` }, severityText(severity, total)),
+      ' ',
+    ),
+  );
   const verdict = signedOutcome(review)?.verdict;
   const outcome = { id: 'verdict', 'data-of': 'outcome meeting', 'data-state': verdict ?? '', 'data-tone': verdict };
   return [
     h(
       'div',
       { class: 'stat' },
-      h('strong', {}, `${count(problems.length, 'problem')} found`),
-      h('p', {}, problems.length > 0 ? bySeverity : 'in the calls that the rules followed'),
+      h('strong', { id: 'open-work' }, workText(total)),
+      h('p', {}, bySeverity, h('span', { class: 'if-none' }, 'in the calls that the rules followed')),
     ),
     h(
       'div',
       { class: 'stat' },
-      h('strong', { id: 'to-check' }, toCheckText(tallyOf(...chapters))),
-      h('p', {}, h('i', { class: 'pip ring' }), 'mark each fine or a risk'),
+      h('strong', { id: 'to-check' }, toCheckText(total)),
+      h('p', {}, h('i', { class: 'pip ring' }), 'you decide if each is safe'),
     ),
     h(
       'a',
       { class: 'stat', href: '#decision' },
       h('strong', outcome, capitalised(verdict ?? 'no outcome yet')),
-      h('p', { id: 'rated' }, ratedText(chapters.map(ratingOf))),
+      h('p', { id: 'rated' }, ratedText(glancesOf(review).map(({ rating }) => rating))),
     ),
   ];
 }
@@ -91,13 +101,19 @@ function notices({ review, markup }: PageContext): Child {
   ];
 }
 
-function agendaItem(entry: AgendaEntry, { problems, markup, words }: PageContext): Html {
-  const link = ({ kind, id, title }: AgendaEntry['also'][number]): Html => {
-    const risk = kind === 'problem' && problems.find((one) => one.id === id)?.risk;
-    return h('a', { href: `#${risk ? riskAnchor(risk) : `place-${id}`}` }, words(title));
+function recordedSummary(risk: ReviewerRisk, markup: Markup): Child {
+  // A title can cite a place, and links do not nest.
+  const title = titleOf(risk, { ...markup, place: (place) => markup.code(placeLabel(place)) });
+  return [h('strong', {}, trusted(markup.link(title, riskAnchor(risk)))), h('p', {}, trusted(recordedLine(risk, markup)))];
+}
+
+function agendaItem(entry: AgendaEntry, { work: all, markup, words }: PageContext): Html {
+  const link = (topic: AgendaEntry['also'][number]): Html => {
+    const risk = workFor(topic, all)?.risk;
+    return h('a', { href: `#${risk ? riskAnchor(risk) : `place-${topic.id}`}` }, words(topic.title));
   };
-  const problem = problems.find(({ id }) => id === entry.id);
-  const others = (problem?.places.length ?? 1) - 1;
+  const work = workFor(entry, all);
+  const others = (work?.count ?? 1) - 1;
   const also =
     entry.also.length > 0 &&
     h(
@@ -107,11 +123,15 @@ function agendaItem(entry: AgendaEntry, { problems, markup, words }: PageContext
       entry.also.map((other, index) => [index > 0 && '; ', link(other)]),
       '.',
     );
+  const summary =
+    work && isFromReviewer(work.risk)
+      ? recordedSummary(work.risk, markup)
+      : [h('strong', {}, link(entry)), h('p', {}, words(entry.text), ' ', also)];
   return h(
     'li',
     { 'data-of': `${entry.kind} ${entry.id}`, 'data-state': 'open' },
-    problem ? badge(capitalised(problem.risk.severity), problem.risk.severity) : placeBadge(),
-    h('div', {}, h('strong', {}, link(entry)), h('p', {}, words(entry.text), ' ', also)),
+    work ? badge(capitalised(work.severity), work.severity) : placeBadge(),
+    h('div', {}, summary),
     h(
       'span',
       { class: 'where' },

@@ -18,11 +18,7 @@ export function problemCard(problem: Problem, context: PageContext): Html {
   const { id, risk, title, places } = problem;
   const extent = places.length > 1 && [' ', h('small', {}, count(places.length, 'place'))];
   const heading = h('h3', {}, badge(capitalised(risk.severity), risk.severity), ' ', title, extent);
-  const body = [
-    h('p', {}, words(risk.consequence)),
-    h('p', { class: 'fix' }, trusted(fixOf(problem, markup))),
-    record(recorded(problem, markup)),
-  ];
+  const body = [h('p', {}, words(risk.consequence)), record(recorded(problem, markup))];
   const sites = places.map((site, index) => siteItem(problem, site, index, context));
   const repeats = [...context.places.values()].filter(({ place }) => repeated.get(place.id) === problem);
   return h(
@@ -35,10 +31,11 @@ export function problemCard(problem: Problem, context: PageContext): Html {
 }
 
 function siteItem(problem: Problem, site: ProblemPlace, index: number, context: PageContext): Html {
-  const { form, words, leads } = context;
+  const { markup, form, words, leads } = context;
   const sentence = h('p', {}, words(site.text), site.ignored && [' ', badge('ignored in the code, not accepted', 'review')]);
   const body = [
     citedCode(site, index === 0 && leads.has(problem.id), context),
+    index === 0 && h('p', { class: 'fix' }, trusted(fixOf(problem, markup))),
     site.fix && h('p', { class: 'fix' }, h('i', {}, 'Fix here:'), ' ', words(site.fix)),
   ];
   const state = { 'data-of': `site ${problem.id} ${index}`, 'data-state': 'open' };

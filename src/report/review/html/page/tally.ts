@@ -18,7 +18,7 @@ export function openPlaces({ places }: Tally): number {
   return places.filter((state) => state !== 'settled' && state !== 'risk').length;
 }
 
-export function toneOf(tally: Tally): string {
+function toneOf(tally: Tally): string {
   const worst = BY_HARM.find((severity) => tally.problems.includes(severity) || tally.risks.includes(severity));
   return worst ?? (openPlaces(tally) > 0 ? 'review' : 'none');
 }
@@ -47,9 +47,36 @@ export function ratedText(ratings: readonly string[]): string {
   return `${ratings.filter(Boolean).length} of ${ratings.length} guidelines rated`;
 }
 
-/** Empty unless something serious is open under a guideline that is rated met. */
-export function conflictText(rating: string, { problems, risks }: Tally): string {
-  const { length } = [...problems, ...risks].filter((severity) => severity === 'critical' || severity === 'high');
-  if (rating !== 'met' || length === 0) return '';
-  return `Rated met, but ${counted(length, 'high or critical problem')} ${length === 1 ? 'is' : 'are'} open.`;
+/** `3 problems and 1 risk open` */
+export function workText({ problems, risks }: Tally): string {
+  const parts = [
+    (problems.length > 0 || risks.length === 0) && counted(problems.length, 'problem'),
+    risks.length > 0 && counted(risks.length, 'risk'),
+  ];
+  return `${parts.filter(Boolean).join(' and ')} open`;
+}
+
+/** `2 high`. Empty if nothing of that severity is open. */
+export function severityText(severity: string, { problems, risks }: Tally): string {
+  const { length } = [...problems, ...risks].filter((one) => one === severity);
+  return length > 0 ? `${length} ${severity}` : '';
+}
+
+/** How much serious work is open under a guideline that is rated met. */
+export function conflictsWith(rating: string, { problems, risks }: Tally): number {
+  return rating === 'met' ? [...problems, ...risks].filter((severity) => severity === 'critical' || severity === 'high').length : 0;
+}
+
+export function conflictText(conflicts: number): string {
+  return conflicts > 0 ? `Rated met, but ${counted(conflicts, 'high or critical problem')} ${conflicts === 1 ? 'is' : 'are'} open.` : '';
+}
+
+/** `Met`, or `Met, but 2 serious open`. */
+export function ratingText(rating: string, conflicts: number): string {
+  return rating.charAt(0).toUpperCase() + rating.slice(1) + (conflicts > 0 ? `, but ${conflicts} serious open` : '');
+}
+
+/** That of a guideline's rating, or else of the worst that is open under it. */
+export function tileTone(rating: string, conflicts: number, tally: Tally): string {
+  return conflicts > 0 ? 'fail' : rating || toneOf(tally);
 }

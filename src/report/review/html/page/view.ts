@@ -12,6 +12,7 @@ import { titleOf } from '../../prose.ts';
 import { riskAnchor } from '../../risk-items.ts';
 import { count } from '../../../markdown-text.ts';
 import { badge, fold } from '../components.ts';
+import { isListedDismissal } from '../form/dismissals.ts';
 import { proseSection } from '../frame.ts';
 import { h, trusted, type Child, type Html } from '../h.ts';
 import type { Chapter, PageContext } from './context.ts';
@@ -27,6 +28,7 @@ export function checklistView(context: PageContext, explanations: ReadonlyMap<st
   // The meeting document has these statements.
   const { system, scope } = (hasConclusion(review) ? undefined : review.conclusion) ?? {};
   const limits = [...statementBlocks(scope, markup), ...unseenBlocks(review, markup), markup.paragraph(closingOf(review, markup))];
+  const triage = (review.triage ?? []).filter((entry) => !isListedDismissal(entry));
   const rules = [...explanations].map(([rule, html]) =>
     h('details', { id: `rule-${rule}`, class: 'more' }, h('summary', {}, rule), h('div', { class: 'prose' }, trusted(html))),
   );
@@ -40,7 +42,7 @@ export function checklistView(context: PageContext, explanations: ReadonlyMap<st
     dependencySection(context),
     chapters.map((chapter) => guidelineSection(chapter, context)),
     decisionSection(context),
-    recordedSections(remainingRecords(review), markup).map(proseSection),
+    recordedSections(remainingRecords({ ...review, triage }), markup).map(proseSection),
     sideSection({ id: 'limits' }, ['Limits', 'What was not seen'], undefined, h('div', { class: 'card prose' }, limits.map(trusted))),
     rules.length > 0 &&
       sideSection({ id: 'rules' }, ['Reference', 'The rules behind these problems'], undefined, h('div', { class: 'card' }, rules)),
@@ -71,7 +73,7 @@ function guidelineSection({ guideline, problems, questions, risks }: Chapter, co
     return h('p', { class: 'card pointer' }, badge(`${risk.severity} risk`, risk.severity), ' ', link, ' ', trusted(titleOf(risk, markup)));
   });
   return sideSection(
-    { id: `g${number}`, 'data-number': number, 'data-contradicted': guideline.rating?.contradictedBy !== undefined },
+    { id: `g${number}`, 'data-number': number, 'data-contradicted': guideline.rating?.contradictedBy?.length },
     [`Guideline ${number}`, title],
     side,
     [

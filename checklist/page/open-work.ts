@@ -1,0 +1,55 @@
+/** The one ranked list of what a review leaves open. It reads only the review's JSON, so it serves the reports of every release. */
+import type { OpenWork, Review, ReviewerRisk, SystemRisk } from '../model/review.ts';
+import { severities } from '../model/severity.ts';
+import { guidelineOfProblem } from '../sections/contradictions.ts';
+
+/** By severity. Among equals, what a person recorded comes before what a rule found. */
+export function compareWork(a: OpenWork, b: OpenWork): number {
+  return severities.indexOf(a.severity) - severities.indexOf(b.severity) || Number(b.kind === 'risk') - Number(a.kind === 'risk');
+}
+
+/** A draft can add work, but closes and covers none until it is confirmed. */
+export function openWorkOf(review: Review): readonly OpenWork[] {
+  const { reviewerRisks = [], systemRisks } = review;
+  const listed = listedProblems(review);
+  const problems = systemRisks ? listed.filter((risk) => !isCovered(risk, reviewerRisks)).map(problemWork) : firstReleaseWork(review);
+  return [...reviewerRisks.map((risk) => recordedWork(risk, listed)), ...problems].sort(compareWork);
+}
+
+/** In the order of the page, and with its count of places. */
+function listedProblems({ pageProblems, systemRisks = [] }: Review): readonly SystemRisk[] {
+  if (pageProblems === undefined) return systemRisks.filter(({ practice }) => !practice);
+  return pageProblems.flatMap(({ id, places }) =>
+    systemRisks.filter((risk) => risk.id === id).map((risk) => ({ ...risk, count: places.length })),
+  );
+}
+
+function isCovered({ coveredBy, unaddressed, proposedDismissal }: SystemRisk, risks: readonly ReviewerRisk[]): boolean {
+  if (coveredBy === undefined || unaddressed !== null || proposedDismissal !== undefined) return false;
+  return !risks.some(({ id, proposed }) => proposed && coveredBy.includes(id));
+}
+
+function problemWork(risk: SystemRisk): OpenWork {
+  const { id, what, title = what, severity, count } = risk;
+  const { at } = (risk.coveredBy && risk.unaddressed) ?? risk;
+  return { kind: 'problem', id, title, severity, guidelines: [guidelineOfProblem(risk)], at, count };
+}
+
+function recordedWork({ id, what, severity, guideline, items, at, count }: ReviewerRisk, problems: readonly SystemRisk[]): OpenWork {
+  const own = guideline === undefined ? items.map((item) => Number.parseInt(item, 10)) : [guideline];
+  const covered = problems.filter(({ coveredBy }) => coveredBy?.includes(id)).map(guidelineOfProblem);
+  return { kind: 'risk', id, title: what, severity, guidelines: [...new Set([...own, ...covered])], at, count };
+}
+
+function firstReleaseWork({ risks, findings }: Review): readonly OpenWork[] {
+  const guidelines = new Map(findings.map(({ rule, item }) => [rule, [Number.parseInt(item, 10)]]));
+  return risks.map(({ rule, message, severity, at, also }) => ({
+    kind: 'problem',
+    id: rule,
+    title: message,
+    severity,
+    guidelines: guidelines.get(rule) ?? [],
+    at,
+    count: also.length + 1,
+  }));
+}

@@ -1,0 +1,90 @@
+/** The open work of a review, and what each guideline has of it. Every format prints from these. */
+import type { Action, AgendaEntry, OpenWork, QuestionPlace, RankedRisk, Review } from '../../../../checklist/index.ts';
+import { workText, type Tally } from '../html/page/tally.ts';
+import type { Markup } from '../markup.ts';
+import { countEach, SEVERITIES } from '../phrases.ts';
+import { titleOf } from '../prose.ts';
+import { isFromReviewer } from '../risks.ts';
+
+export interface Work extends OpenWork {
+  readonly risk: RankedRisk;
+}
+
+/** A guideline at a glance. */
+export interface Glance {
+  readonly number: number;
+  readonly title: string;
+  readonly work: readonly OpenWork[];
+  readonly places: readonly QuestionPlace[];
+  readonly tally: Tally;
+  /** Empty without a rating, or for a draft. */
+  readonly rating: string;
+  /** How much serious work contradicts the rating. */
+  readonly conflicts: number;
+}
+
+/** Each with its risk. */
+export function workOf({ openWork = [], systemRisks = [], reviewerRisks = [] }: Review): readonly Work[] {
+  return openWork.flatMap((work) => {
+    const risk = (work.kind === 'risk' ? reviewerRisks : systemRisks).find(({ id }) => id === work.id);
+    return risk ? { ...work, risk } : [];
+  });
+}
+
+/** Undefined for a place. */
+export function workFor({ kind, id }: Pick<AgendaEntry, 'kind' | 'id'>, all: readonly Work[]): Work | undefined {
+  return all.find((work) => work.kind === kind && work.id === id);
+}
+
+export function workTitle({ title, risk }: Work, markup: Markup): string {
+  return isFromReviewer(risk) ? titleOf(risk, markup) : markup.text(title);
+}
+
+/** What has an owner without being on the list, such as one finding of a problem. */
+export function otherActions({ actions = [], openWork = [] }: Review): readonly Action[] {
+  return actions.filter(({ id, kind }) => kind !== 'reviewer-risk' && !openWork.some((work) => work.id === id));
+}
+
+function tallyOf(work: readonly OpenWork[], places: readonly QuestionPlace[]): Tally {
+  const severities = (wanted: OpenWork['kind']): readonly string[] =>
+    work.flatMap(({ kind, severity }) => (kind === wanted ? severity : []));
+  return { problems: severities('problem'), risks: severities('risk'), places: places.map(({ state }) => state), dismissed: 0 };
+}
+
+export function totalOf({ openWork = [], pageQuestions = [] }: Review): Tally {
+  return tallyOf(
+    openWork,
+    pageQuestions.flatMap(({ places }) => places),
+  );
+}
+
+/** `1 critical, 2 high` */
+export function severityCounts({ problems, risks }: Tally): string {
+  return countEach(SEVERITIES, [...problems, ...risks]);
+}
+
+/** `2 problems and 1 risk open (1 critical, 2 high).`, as plain text. Empty if nothing is open and nothing was found to judge. */
+export function workSentence(review: Review): string {
+  const { openWork = [], pageProblems = [], nothingFound } = review;
+  const total = totalOf(review);
+  if (openWork.length > 0) return `${workText(total)} (${severityCounts(total)}).`;
+  if (pageProblems.length > 0) return 'No problem is open.';
+  return nothingFound === undefined ? 'The rules found no problem in the calls that they followed.' : '';
+}
+
+export function glancesOf({ guidelines, openWork = [], pageQuestions = [] }: Review): readonly Glance[] {
+  return guidelines.map(({ number, title, rating }) => {
+    const work = openWork.filter((one) => one.guidelines.includes(number));
+    const places = pageQuestions.flatMap((question) => (question.guideline === number ? question.places : []));
+    const signed = rating?.proposed ? undefined : rating;
+    return {
+      number,
+      title,
+      work,
+      places,
+      tally: tallyOf(work, places),
+      rating: signed?.rating ?? '',
+      conflicts: signed?.contradictedBy?.length ?? 0,
+    };
+  });
+}

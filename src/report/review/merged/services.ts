@@ -1,0 +1,39 @@
+/** Each report's outcome, counts and tiles, as its own page shows them. */
+import type { MergedReview } from '../../../../checklist/index.ts';
+import { glancesOf, severityCounts, totalOf, workSentence, type Glance } from '../checklist/work.ts';
+import { ratedText, ratingText, tileText, toCheckText } from '../html/page/tally.ts';
+import { filledTable, type Markup, type Section } from '../markup.ts';
+import { datedVerdict, sinceLine } from '../outcome.ts';
+import { capitalised } from '../phrases.ts';
+import { spaced } from '../prose.ts';
+
+/** A format's drawing of the ten tiles. */
+export type DrawTiles = (glances: readonly Glance[], markup: Markup) => string;
+
+const TONES = { approved: 'pass', 'approved with conditions': 'partial', 'changes required': 'fail' } as const;
+
+export function serviceSection({ reports }: MergedReview, markup: Markup, drawTiles: DrawTiles): Section {
+  const { text, strong, badge, heading, paragraph } = markup;
+  const blocks = reports.flatMap(({ label, review, meeting, progress }, index) => {
+    // A service's report of a release before 0.10.0 has the repository's ratings.
+    const hasOwnRatings = review.service === undefined || review.recordScope !== undefined;
+    const glances = glancesOf(review).map((glance) => (hasOwnRatings ? glance : { ...glance, rating: '', conflicts: 0 }));
+    const standing = spaced(
+      meeting && !meeting.proposed ? badge(capitalised(datedVerdict(meeting)), TONES[meeting.verdict]) : badge('No outcome yet', 'n/a'),
+      strong(spaced(review.nothingFound, workSentence(review))),
+      progress ? `${toCheckText(totalOf(review))},` : 'This report of an earlier release lists no places to check.',
+      `${ratedText(glances.map(({ rating }) => rating))}.`,
+      progress?.finished && 'The review is finished.',
+      meeting?.since && sinceLine(review, markup),
+    );
+    return [heading(text(label), `service-${index + 1}`), paragraph(standing), drawTiles(glances, markup)];
+  });
+  return { id: 'by-service', title: 'Services', blocks };
+}
+
+export function tileTable(glances: readonly Glance[], markup: Markup): string {
+  const rows = glances.map(({ number, title, tally, rating, conflicts }) => ({
+    cells: [`${number}. ${markup.text(title)}`, tileText(tally), severityCounts(tally), ratingText(rating, conflicts)],
+  }));
+  return filledTable(markup, ['Guideline', 'Open', 'Severity', 'Rating'], rows);
+}
