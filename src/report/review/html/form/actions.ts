@@ -1,11 +1,11 @@
-/** The action table: the problems that no risk covers, the risks, and whatever else is assigned. */
-import type { Action, Review, ReviewerRisk, SystemRisk } from '../../../../../checklist/index.ts';
-import { problemsOf } from '../../checklist/problems.ts';
+/** The action table: the open work in its order, and then whatever else is assigned. */
+import type { Action, Review } from '../../../../../checklist/index.ts';
+import { otherActions, workOf } from '../../checklist/work.ts';
 import type { Markup } from '../../markup.ts';
-import { capitalised, SEVERITIES } from '../../phrases.ts';
+import { capitalised } from '../../phrases.ts';
 import { marks, titleOf } from '../../prose.ts';
 import { riskAnchor } from '../../risk-items.ts';
-import { guidelinesOf, isProposedFixed } from '../../risks.ts';
+import { isFromReviewer } from '../../risks.ts';
 import { h, trusted, type Child, type Html } from '../h.ts';
 import type { Fields } from './fields.ts';
 
@@ -19,10 +19,7 @@ interface Row extends Pick<Action, 'id' | 'what' | 'at' | 'severity' | 'owner' |
 }
 
 export function actionsTable(review: Review, fields: Fields, markup: Markup): Html {
-  const rank = ({ severity }: Row): number => (severity ? SEVERITIES.indexOf(severity) : SEVERITIES.length);
-  const rows = rowsOf(review, markup)
-    .toSorted((a, b) => rank(a) - rank(b))
-    .map((row) => actionRow(row, review, fields, markup));
+  const rows = rowsOf(review, markup).map((row) => actionRow(row, review, fields, markup));
   const head = ['Severity', 'Action', 'Owner', 'Due'].map((name) => h('th', { scope: 'col' }, name));
   return h(
     'div',
@@ -33,35 +30,18 @@ export function actionsTable(review: Review, fields: Fields, markup: Markup): Ht
 }
 
 function rowsOf(review: Review, markup: Markup): readonly Row[] {
-  const { actions = [], reviewerRisks = [] } = review;
-  const problems = problemsOf(review)
-    .filter(({ risk }) => !isCovered(risk, reviewerRisks))
-    .map(({ risk, title, guideline }): Row => {
-      const link = h('a', { href: `#${riskAnchor(risk)}` }, title);
-      return { ...risk, kind: 'problem', what: title, title: link, guidelines: [guideline], follows: `dismiss dismiss:${risk.id}` };
-    });
-  const risks = reviewerRisks.map((risk): Row => ({
-    ...risk,
-    kind: 'risk',
-    title: trusted(titleOf(risk, markup)),
-    remark: trusted(marks(risk, markup)),
-    guidelines: isProposedFixed(risk) ? [] : guidelinesOf(risk),
-    follows: `${risk.origin === 'hotspot' ? 'place' : 'risk'} ${risk.id}`,
-  }));
-  const listed = new Set([...problems, ...risks].map(({ id }) => id));
-  const others = actions
-    .filter(({ id, kind }) => !listed.has(id) && kind !== 'reviewer-risk')
-    .map((action): Row => {
-      const remark = action.stale && trusted(markup.badge('recheck', 'partial'));
-      return { ...action, kind: 'action', title: trusted(titleOf(action, markup)), remark };
-    });
-  return [...problems, ...risks, ...others];
-}
-
-/** A draft covers nothing yet. */
-function isCovered({ coveredBy, unaddressed, proposedDismissal }: SystemRisk, risks: readonly ReviewerRisk[]): boolean {
-  if (coveredBy === undefined || unaddressed !== null || proposedDismissal !== undefined) return false;
-  return !risks.some(({ id, proposed }) => proposed && coveredBy.includes(id));
+  const work = workOf(review).map(({ risk, kind, title, at, guidelines }): Row => {
+    const row = { ...risk, kind, what: title, at, guidelines };
+    if (!isFromReviewer(risk))
+      return { ...row, title: h('a', { href: `#${riskAnchor(risk)}` }, title), follows: `dismiss dismiss:${risk.id}` };
+    const follows = `${risk.origin === 'hotspot' ? 'place' : 'risk'} ${risk.id}`;
+    return { ...row, title: trusted(titleOf(risk, markup)), remark: trusted(marks(risk, markup)), follows };
+  });
+  const others = otherActions(review).map((action): Row => {
+    const remark = action.stale && trusted(markup.badge('recheck', 'partial'));
+    return { ...action, kind: 'action', title: trusted(titleOf(action, markup)), remark };
+  });
+  return [...work, ...others];
 }
 
 function actionRow(row: Row, review: Review, fields: Fields, markup: Markup): Html {

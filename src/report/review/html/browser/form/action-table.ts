@@ -65,8 +65,9 @@ function showRecordedRow(row: HTMLElement): void {
   if (correctedRows.has(row)) showRisk(row, edit ? completed(edit) : prefilled(key));
 }
 
-function rankOf({ dataset: { severity } }: HTMLElement): number {
-  return severity ? SEVERITIES.indexOf(severity) : SEVERITIES.length;
+/** Puts a new or corrected risk where the next review will: before the problems of its severity. */
+function rankOf({ dataset: { kind, severity = '' } }: HTMLElement): number {
+  return 2 * (kind === 'action' ? SEVERITIES.length : SEVERITIES.indexOf(severity)) + Number(kind !== 'risk');
 }
 
 export function showActions(): void {
