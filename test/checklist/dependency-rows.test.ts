@@ -208,7 +208,7 @@ describe('the peers', () => {
 
   it.each([
     ['test', ['Stripe']],
-    ['production', ['Stripe', 'Host called by main.ts']],
+    ['production', ['Host called by main.ts', 'Stripe']],
   ])('of a transport for %s are %j', async (stage, names) => {
     const code = `import Stripe from 'stripe'; const send = (...args) => fetch(...args);
       const stripe = new Stripe('key', { httpClient: process.env.NODE_ENV === '${stage}' ? Stripe.createFetchHttpClient(send) : undefined });

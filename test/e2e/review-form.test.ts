@@ -290,7 +290,7 @@ it('lists a risk among the actions at once, and lets a later page correct it or 
   await page.reload();
   await input(page, /^Added risk/, 'Severity').selectOption('critical');
   await input(page, /^Added risk/, 'Where').fill('orders/src/main.ts:10');
-  expect(await page.locator('#actions tbody tr').nth(1).innerText()).toMatch(/Critical\s+Nobody is on call/);
+  expect(await page.locator('#actions tbody tr').first().innerText()).toMatch(/Critical\s+Nobody is on call/);
   await record(page, root);
   expect((await reviewOf(root)).reviewerRisks).toMatchObject([
     { what: 'Nobody is on call', severity: 'critical', guideline: 9 },

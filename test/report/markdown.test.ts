@@ -41,7 +41,7 @@ describe('the review as Markdown', () => {
       'What was not seen',
     ]);
     expect(plain).toMatch(
-      /^1\. \*\*Remote calls lack a timeout\*\* \(high, 1 place\)\. .+<br>\*Fix:\* .+\n +- \[src\/a\.ts:12\] require-timeout breaks/m,
+      /^1\. \*\*Remote calls lack a timeout\*\* \(high, 1 place\)\. .+\n +- \[src\/a\.ts:12\] require-timeout breaks.*<br>\*Fix:\* /m,
     );
   });
 
@@ -52,7 +52,7 @@ describe('the review as Markdown', () => {
 
   it('renders every table with the same number of cells in each row', () => {
     const tables = tokensOf(toMarkdown(buildReview(fullAnalysis, fullMeta))).filter(isTable);
-    expect(tables.map(({ header }) => header[0]?.text)).toEqual(['Guideline', 'Where', 'Where', 'Action']);
+    expect(tables.map(({ header }) => header[0]?.text)).toEqual(['Guideline', 'Where', 'Where', 'Severity']);
     for (const { header, rows } of tables) for (const row of rows) expect(row).toHaveLength(header.length);
     expect(tables[0]?.rows).toHaveLength(10);
   });

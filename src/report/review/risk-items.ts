@@ -34,7 +34,9 @@ export function remarksOn(risk: RankedRisk, markup: Markup): string {
 
 export function riskItem(risk: ReviewerRisk, markup: Markup): ListItem {
   const { text, code, bold, badge, muted } = markup;
-  const names = muted([...(risk.number === undefined ? [] : [`R${risk.number}`]), code(risk.id), ...guidelineNames(risk)].join(', '));
+  const names = muted(
+    [...(risk.number === undefined ? [] : [`R${risk.number}`]), code(risk.id), ...guidelineNames(risk).map(text)].join(', '),
+  );
   const title = spaced(bold(titleOf(risk, markup)), badge(risk.severity, isSerious(risk) ? 'fail' : 'partial'), marks(risk, markup), names);
   const author = asSentence(spaced(`By ${authorOf(risk)}`, risk.on && `on ${risk.on}`));
   const origin = spaced(text(author), assignmentLine(risk, markup), remarksOn(risk, markup), text(risk.problem ?? ''));

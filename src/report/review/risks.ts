@@ -75,9 +75,10 @@ export function placePrefix(risk: RankedRisk): string {
   return risk.citations.some(({ lost }) => lost) ? 'Place lost; recorded in ' : 'Recorded in ';
 }
 
-/** `guideline 4`, for each that the risk falls under. */
+/** `guideline 4`, for each that the risk falls under, and the items that its author chose. */
 export function guidelineNames(risk: Pick<ReviewerRisk, 'guideline' | 'items'>): readonly string[] {
-  return [...new Set(guidelinesOf(risk))].map((number) => `guideline ${number}`);
+  const items = risk.items.map((id) => `checklist item ${id}`);
+  return [...new Set(guidelinesOf(risk).map((number) => `guideline ${number}`)), ...items];
 }
 
 /** `By Ada on 2027-01-31: high, guideline 4.` */
