@@ -87,7 +87,7 @@ function workerText({ kind, name, handler, mainCall, within, platform, startedBy
     return starter ? `${task} is started by ${starter}.` : `${task} runs on an unknown number of replicas.`;
   }
   if (atMostOnce) return `${subject} gets each message at most once.`;
-  if (work !== undefined) return `${subject} may run twice.`;
+  if (work !== undefined) return subject;
   return `\`${name}\` (${kind}${kind === 'consumer' && handler?.includes('.') ? `, \`${handler}\`` : ''})`;
 }
 

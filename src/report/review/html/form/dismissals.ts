@@ -6,10 +6,6 @@ import { prose, withCodeSpans } from '../../prose.ts';
 import { h, trusted, type Child, type Html } from '../h.ts';
 import { NO_CONTROLS, type Fields } from './fields.ts';
 
-export function isListedDismissal({ dismissed, proposed, status }: ReviewedTriage): boolean {
-  return dismissed !== undefined && !proposed && status !== 'out-of-scope';
-}
-
 export function dismissalList({ triage = [], service }: Review, fields: Fields, markup: Markup): Child {
   function item(entry: ReviewedTriage): Html {
     const { id, target, problem } = entry;
@@ -26,4 +22,8 @@ export function dismissalList({ triage = [], service }: Review, fields: Fields, 
 
   const items = triage.filter(isListedDismissal).map(item);
   return items.length > 0 && h('div', { id: 'dismissals', class: 'card' }, h('h3', {}, 'Dismissed'), h('ul', {}, items));
+}
+
+export function isListedDismissal({ dismissed, proposed, status }: ReviewedTriage): boolean {
+  return dismissed !== undefined && !proposed && status !== 'out-of-scope';
 }
