@@ -55,7 +55,7 @@ it('makes no place new by dismissing another, and lists the dismissal once', asy
   const root = await record(seatShop(RETRIES), { meeting: 'approved' });
   const before = await reviewOf(root);
   const [id] = before.pageProblems.find((one) => one.id === 'retry-storm').places.find(({ at }) => at.line === 13).fingerprints;
-  const after = await reviewOf(await record(root, { id, dismiss: 'A local sidecar' }));
+  const after = await reviewOf(await record(root, { id: String(id), dismiss: 'A local sidecar' }));
   const [shownBefore, shownAfter] = [before, after].map(({ systemRisks }) => systemRisks.find((one) => one.id === 'retry-storm').rule);
   expect(shownAfter).not.toBe(shownBefore);
   expect(after.conclusion.meeting.since).toEqual({ problems: [], places: [] });

@@ -23,7 +23,7 @@ export function isSerious({ severity }: RankedRisk): boolean {
 }
 
 /** The numbers of the guidelines that its items belong to. */
-export function guidelinesOf({ guideline, items }: Pick<ReviewerRisk, 'guideline' | 'items'>): readonly number[] {
+function guidelinesOf({ guideline, items }: Pick<ReviewerRisk, 'guideline' | 'items'>): readonly number[] {
   return guideline === undefined ? items.map((item) => Number.parseInt(item, 10)) : [guideline];
 }
 
