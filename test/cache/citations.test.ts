@@ -1,4 +1,3 @@
-// @module-tag sampled
 import { readdirSync, renameSync, rmSync } from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';

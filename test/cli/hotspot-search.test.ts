@@ -1,4 +1,3 @@
-// @module-tag sampled
 import path from 'node:path';
 import { expect, it } from 'vitest';
 import { placesProject } from '../support/places-project.ts';
