@@ -11,7 +11,7 @@ export { toJson } from './json.ts';
 export { RISKS_RULE, riskText } from './check/listed-risks.ts';
 export { toMarkdown } from './review/markdown.ts';
 export { toMarkdownChecklist } from './review/item-table.ts';
-export { maskedSlice } from './check/mask-secrets.ts';
+export { maskedSlice } from '../base/mask-secrets.ts';
 export { toMergedHtml, toMergedMarkdown } from './review/merged/formats.ts';
 export { outcomePhrase, sinceLines, sinceSentence } from './review/outcome.ts';
 export { toRuleTable } from './check/rule-table.ts';

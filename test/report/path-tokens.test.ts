@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import { expect, it } from 'vitest';
-import { maskedSlice } from '../../src/report/check/mask-secrets.ts';
+import { maskedSlice } from '../../src/base/mask-secrets.ts';
 import { fallacies } from '../support/real-cli.ts';
 import { scratch } from '../support/scratch.ts';
 

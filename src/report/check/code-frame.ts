@@ -1,5 +1,5 @@
 import type { Location } from '../../link/program-facts.ts';
-import { maskedSlice } from './mask-secrets.ts';
+import { maskedSlice } from '../../base/mask-secrets.ts';
 import type { Palette } from '../palette.ts';
 import { visible } from '../../base/visible.ts';
 import { wrap } from '../wrap.ts';

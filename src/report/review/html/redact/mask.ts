@@ -1,5 +1,5 @@
 /** Applies the masks of the terminal's code frames to a whole script, and keeps its quotes and comments closed. */
-import { maskedSlice } from '../../../check/mask-secrets.ts';
+import { maskedSlice } from '../../../../base/mask-secrets.ts';
 import { closerLength, type SourceToken } from './tokens.ts';
 import { HIDDEN } from './words.ts';
 

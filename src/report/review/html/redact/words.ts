@@ -1,5 +1,5 @@
 /** The texts that are harmless by their form, and the mark of all others. */
-import { maskedSlice } from '../../../check/mask-secrets.ts';
+import { maskedSlice } from '../../../../base/mask-secrets.ts';
 
 export const HIDDEN = '…';
 export const SECRET_NAME = /secret|pass|pwd|token|credential|auth|key|salt|pin\b/i;
