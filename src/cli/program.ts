@@ -14,6 +14,7 @@ import { useCompileCache } from './compile-cache.ts';
 import { addConfigOption } from './config-option.ts';
 import { checkFormat } from './formats.ts';
 import { guardOutputs } from './output-guard.ts';
+import { warnOfRepeatedFlags } from './repeated-flags.ts';
 import type { Session } from './session.ts';
 
 const EPILOGUE = `
@@ -41,6 +42,7 @@ export function createProgram(session: Session): Command {
   for (const add of [addCheck, addFix, addBaseline, addReview, addAnswer, addMerge, addInit, addExplain, addRules, addSkill])
     add(program, session);
   addConfigOption(program, session);
+  for (const command of program.commands) warnOfRepeatedFlags(command, session);
   program.hook('preAction', (_, command) => guardOutputs(command, session.io));
   program.hook('preAction', (_, command) => checkFormat(command, session.io));
   return program;
