@@ -6,10 +6,11 @@ import type { AnswersFile, CitedLines, Evidence, HotspotAnswer, Place, ReviewedH
 import { shortId } from '../model/short-id.ts';
 import type { Reviewed } from '../scope/reviewed.ts';
 import { attribution, whyInvalid, withExpiry } from './answer-validity.ts';
-import { citationsOf, isStale, missingPlace } from './cited-code.ts';
+import { citationsOf, isStale, missingPlace, whyStale } from './cited-code.ts';
 import { coverFinder, describeOutcome, type CoveringRisk } from './risk-outcome.ts';
 
 const STATUS_BY_ANSWER = { yes: 'settled', 'n/a': 'settled', accepted: 'accepted', no: 'confirmed' } as const;
+const EARLIER_ANSWERS = { yes: 'found fine', 'n/a': 'found not to apply', accepted: 'accepted', no: 'marked as a risk' } as const;
 
 type HotspotEntries = Pick<AnswersFile, 'hotspots' | 'risks'>;
 
@@ -86,7 +87,11 @@ export function changedCode({ hotspots = [] }: HotspotEntries, id: string): read
 
 function pendingNote(given: HotspotAnswer): Pick<ReviewedHotspot, 'note'> | undefined {
   if (given.proposed) return { note: `The answer '${given.answer}' is proposed.` };
-  return isStale(given) ? { note: `The answer '${given.answer}' is stale.` } : undefined;
+  if (!isStale(given)) return undefined;
+  const { answer, by, on, why, risk } = given;
+  const changes = new Set(citationsOf(given).flatMap((cited) => whyStale({ ...given, citations: [cited] }) ?? []));
+  const earlier = [EARLIER_ANSWERS[answer], risk && `(${risk})`, by && `by ${by}`, on && `on ${on}`].filter(Boolean).join(' ');
+  return { note: `Reopened: ${[...changes].join('; ')}. It was ${earlier}${why === undefined ? '.' : `: ${why}`}`.replace(/\s+/g, ' ') };
 }
 
 /** The hotspots that an answer lists. */

@@ -18,6 +18,7 @@ import type {
 } from '../model/review.ts';
 import { shortId } from '../model/short-id.ts';
 import type { Reviewed } from '../scope/reviewed.ts';
+import { findService } from '../scope/scope.ts';
 import { isExpired } from './answer-validity.ts';
 import { assignmentOf } from './assignment.ts';
 import { citationsOf, isInScope, isStale, missingPlace, whyStale, withCurrentPlaces } from './cited-code.ts';
@@ -28,9 +29,10 @@ import { coverFinder, describeOutcome, outcomeState } from './risk-outcome.ts';
 export type UnrankedRisk = Omit<ReviewerRisk, 'rank' | 'firstPage'>;
 
 /** What the risks need of a review. */
-type RiskScope = Pick<Reviewed, 'date' | 'isPartial' | 'includesPath' | 'servicesOf'> & {
-  readonly hotspots: readonly (Hotspot & Pick<ReviewedHotspot, 'reviewerRisk'>)[];
-};
+type RiskScope = Pick<Reviewed, 'date' | 'isPartial' | 'includesPath' | 'servicesOf'> &
+  Partial<Pick<Reviewed, 'system' | 'allServices'>> & {
+    readonly hotspots: readonly (Hotspot & Pick<ReviewedHotspot, 'reviewerRisk'>)[];
+  };
 
 type Description = Pick<
   ReviewerRisk,
@@ -55,7 +57,7 @@ export function reviewerRisks(file: AnswersFile, reviewed: RiskScope): RecordedR
   const covering = new Set(reviewed.hotspots.map(({ reviewerRisk }) => reviewerRisk));
   const numbers = numbersOf(risks, file.retired?.risks);
   const entries = risks
-    .filter((entry) => isInScope(entry, reviewed) || covering.has(entry.id))
+    .filter((entry) => (isInScope(entry, reviewed) && !isOfOtherService(entry, reviewed)) || covering.has(entry.id))
     .map((entry) => fromEntry(entry, numbers.get(entry.id), file, reviewed));
   const open = [
     ...entries.filter((risk) => !('outcome' in risk)),
@@ -63,6 +65,17 @@ export function reviewerRisks(file: AnswersFile, reviewed: RiskScope): RecordedR
     ...items.filter(isRisk).flatMap((given) => fromItemAnswer(given, reviewed) ?? []),
   ];
   return { open, closed: entries.filter((risk) => 'outcome' in risk) };
+}
+
+/** The service of a risk without places. Undefined for an unknown name, so that renaming a service hides no risk. */
+function namedService(entry: RiskEntry | Answer, { allServices = [] }: RiskScope): string | undefined {
+  const service = 'service' in entry && citationsOf(entry).length === 0 ? findService(entry.service, allServices) : undefined;
+  return service?.analysed ? service.name : undefined;
+}
+
+function isOfOtherService(entry: RiskEntry, reviewed: RiskScope): boolean {
+  const service = namedService(entry, reviewed);
+  return service !== undefined && reviewed.isPartial && !reviewed.system?.services.some(({ name }) => name === service);
 }
 
 /** A risk fails its item at each of its places in the reviewed code, or else at its entry. An accepted one is accepted there. */
@@ -191,7 +204,7 @@ function riskOf(entry: RiskEntry | Answer, reviewed: RiskScope, description: Des
     also,
     count: also.length + 1,
     citations,
-    services: [...new Set(places.flatMap(reviewed.servicesOf))],
+    services: [...new Set(places.flatMap(reviewed.servicesOf).concat(namedService(entry, reviewed) ?? []))],
     entry: entry.at,
     ...(by !== undefined && { by }),
     ...(on !== undefined && { on }),

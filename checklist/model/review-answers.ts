@@ -79,6 +79,10 @@ export interface RiskEntry extends FileEntry, Assignment {
   readonly number?: number;
   readonly title: string;
   readonly item?: string;
+  /** The service that it belongs to while it cites no code. Absent: all of them. */
+  readonly service?: string;
+  /** Its earlier authors, and others who changed it. */
+  readonly alsoBy?: string;
   /** An exposed secret or a missing access check. */
   readonly exposure?: boolean;
   readonly severity: Severity;

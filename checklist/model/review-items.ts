@@ -109,6 +109,8 @@ export interface Evidence extends Place {
   readonly reviewerRisk?: string;
   /** For what is accepted because it was dismissed: the id of its entry in `Review.triage`. */
   readonly dismissedBy?: string;
+  /** What stands for it in an outcome's `listed`, if a token was hidden in its words. */
+  readonly listedAs?: string;
   /** Deprecated. For what is unknown because no manifest describes the service. */
   readonly needsManifest?: true;
 }

@@ -43,6 +43,10 @@ export interface QuestionPlace {
   readonly also: readonly Place[];
   /** Every line that the text rests on, `at` first, with its part in it. */
   readonly lines?: readonly LabelledLine[];
+  /** Up to three calls that lead to it. No answer rests on them. */
+  readonly callers?: readonly LabelledLine[];
+  /** How many further calls of its function were found. */
+  readonly moreCallers?: number;
   readonly state: PlaceState;
   /** The fingerprints of further hotspots that it stands for: those with the same cause or line, and the same answer. */
   readonly members?: readonly string[];

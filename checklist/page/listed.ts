@@ -40,7 +40,8 @@ export function placeTokens({ id, members = [] }: Pick<QuestionPlace, 'id' | 'me
 }
 
 /** What a check finds has no fingerprint. Its words stand in for one, without their figures. */
-export function siteToken({ risk = '', fingerprint, path, note, what = note }: Evidence): string {
+export function siteToken({ risk = '', fingerprint, path, note, what = note, listedAs }: Evidence): string {
+  if (listedAs !== undefined) return listedAs;
   return fingerprint === undefined ? tokenOf(risk, path, what.replace(/\d+/g, '')) : tokenOf(risk, fingerprint);
 }
 

@@ -1,13 +1,14 @@
 /** Words the workers, hotspots and ignored findings as places of the page. */
 import { rankOf } from '../../rules/hotspot-sources.ts';
+import { withoutTokens } from '../../src/base/route-tokens.ts';
 import { missingFrom } from '../answers/accepted.ts';
 import type { Settlement } from '../answers/hotspots.ts';
 import { QUESTION_OF_RULE, type PlaceKind, type QuestionId } from '../guidelines/page-questions.ts';
 import { joinLines, labelled } from '../model/labelled-lines.ts';
 import { withPlaceIds } from '../model/place-ids.ts';
 import { lineKey, placeOf } from '../model/place.ts';
-import type { BackgroundFact, ItemReview, LabelledLine, QuestionPlace, ReviewedHotspot, Worker } from '../model/review.ts';
-import type { Reviewed } from '../scope/reviewed.ts';
+import type { BackgroundFact, ItemReview, LabelledLine, PageQuestion, QuestionPlace, ReviewedHotspot, Worker } from '../model/review.ts';
+import type { Reviewed, ReviewRun } from '../scope/reviewed.ts';
 
 export interface FoundPlace extends Pick<QuestionPlace, 'id' | 'text' | 'at' | 'also'> {
   readonly kind: PlaceKind;
@@ -61,7 +62,7 @@ export function workerPlaces(workers: readonly Worker[]): readonly FoundPlace[] 
   }));
 }
 
-function workerLines({ kind, at, handlersAt = [], repeats, guards, attempts, atMostOnce }: Worker): readonly LabelledLine[] {
+export function workerLines({ kind, at, handlersAt = [], repeats, guards, attempts, atMostOnce }: Worker): readonly LabelledLine[] {
   const cited = (facts: readonly BackgroundFact[], label: string): readonly LabelledLine[] =>
     facts.flatMap((fact) => (fact.at ? labelled(fact.at, label) : []));
   return joinLines(
@@ -75,7 +76,8 @@ function workerLines({ kind, at, handlersAt = [], repeats, guards, attempts, atM
   );
 }
 
-function workerText({ kind, name, handler, mainCall, within, platform, startedBy, atMostOnce }: Worker): string {
+function workerText({ kind, name: written, handler, mainCall, within, platform, startedBy, atMostOnce }: Worker): string {
+  const name = withoutTokens(written);
   const starter = platform ?? startedBy;
   const work = mainCall === undefined ? within && `in \`${within}\`` : `that calls \`${mainCall}\``;
   const subject = `The ${kind} ${work ?? `\`${name}\``}`;
@@ -87,7 +89,8 @@ function workerText({ kind, name, handler, mainCall, within, platform, startedBy
     return starter ? `${task} is started by ${starter}.` : `${task} runs on an unknown number of replicas.`;
   }
   if (atMostOnce) return `${subject} gets each message at most once.`;
-  if (work !== undefined) return subject;
+  if (work !== undefined)
+    return `This code handles a ${kind === 'consumer' ? 'message' : kind}${mainCall === undefined ? ` ${work}` : `, and calls \`${mainCall}\``}.`;
   return `\`${name}\` (${kind}${kind === 'consumer' && handler?.includes('.') ? `, \`${handler}\`` : ''})`;
 }
 
@@ -114,7 +117,7 @@ export function hotspotPlaces(items: readonly Pick<ItemReview, 'hotspots'>[], wo
 
 function hotspotText({ source, repeats, question, observation = question }: ReviewedHotspot, worker: Worker | undefined): string {
   if (worker === undefined) return observation;
-  if (!repeats || source !== 'unguarded-schedule') return `\`${worker.mainCall ?? worker.name}\`: ${observation}`;
+  if (!repeats || source !== 'unguarded-schedule') return `\`${worker.mainCall ?? withoutTokens(worker.name)}\`: ${observation}`;
   return workerText(worker) + (repeats.call === worker.mainCall ? '' : ` It calls \`${repeats.call}\`.`);
 }
 
@@ -128,4 +131,14 @@ export function ignoredPlaces({ findings, date }: Pick<Reviewed, 'findings' | 'd
     return { kind: 'ignored-finding', fingerprint, text, lines, at: placeOf(location), also: [placeOf(suppression.location)] } as const;
   });
   return withPlaceIds(ignored, ({ kind, fingerprint }) => [kind, fingerprint]);
+}
+
+export function withCallers(questions: readonly PageQuestion[], run: ReviewRun | undefined): readonly PageQuestion[] {
+  const called = (place: QuestionPlace): QuestionPlace => {
+    const found = run?.callers?.()?.get(`${place.at.path}:${place.at.line}`);
+    if (found === undefined) return place;
+    const callers = found.shown.map(({ location, label }) => labelled(location, label));
+    return { ...place, callers, ...(found.more > 0 && { moreCallers: found.more }) };
+  };
+  return questions.map((question) => ({ ...question, places: question.places.map(called) }));
 }

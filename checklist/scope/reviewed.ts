@@ -2,7 +2,7 @@ import type { FileContext, Finding, Judgement } from '../../rules/finding.ts';
 import { renumbered } from '../../rules/ranking.ts';
 import type { Analysis } from '../../src/engine/result.ts';
 import type { DeadlineSite, FileSites, Location } from '../../src/link/program-facts.ts';
-import type { ListedPlace } from '../../src/recognisers/index.ts';
+import type { InventoryPlaces, ListedPlace } from '../../src/recognisers/index.ts';
 import { isRunOnlyByOthers, type DependencyModel, type ServiceModel, type SystemModel } from '../../src/system/index.ts';
 import { dependencyRows } from '../dependencies/dependency-rows.ts';
 import { placeOf, siteKey } from '../model/place.ts';
@@ -58,6 +58,9 @@ export interface ReviewRun {
   readonly paths?: readonly string[];
   /** The ranked rows of the inventory, in every service. */
   readonly inventory?: () => readonly ListedPlace[];
+  readonly callers?: () => InventoryPlaces['callers'];
+  /** By the id of an answered hotspot that a rule now decides: the fingerprints of those findings. */
+  readonly findingsOf?: ReadonlyMap<string, readonly string[]> | undefined;
   /** What the id of the place at a location is made from. */
   readonly anchorOf?: (location: Location) => string;
   /** The answers to hotspots and places, with the ids that these places have after a rename. Undefined if none can have changed. */

@@ -41,7 +41,13 @@ export function gatherEvidence(analysis: Analysis, options: GatherOptions): Revi
     artefacts,
     hotspots,
     negligibleHotspots: record(() => (provenance ? findNegligibleHotspots(provenance.judged, provenance.world) : [])),
-    inventory: record(() => provenance?.world.inventory(inventoryRequest(analysis)) ?? { rows: [], warnings: [] }),
+    inventory: record(
+      () =>
+        provenance?.world.inventory({ ...inventoryRequest(analysis), withCallersOf: hotspots.map(({ location }) => location) }) ?? {
+          rows: [],
+          warnings: [],
+        },
+    ),
     literals: record(() => {
       const paths = analysis.files.filter(({ judged }) => judged).map(({ path }) => path);
       return provenance?.world.knownLiterals(paths) ?? { files: new Map(), warnings: [] };

@@ -44,12 +44,22 @@ export function judgeEvidence(evidence: ReviewEvidence, judging: Judging, world?
   const meta: ReviewMeta = { tool, repository, date, contexts, artefacts, service };
   const paths = run?.paths ?? [];
   const contain = <T>(task: string, work: () => T): T | undefined => (world ? world.faults.contain('.', task, work) : work());
-  const { answers, hotspots, followPlaces } = matchAnswers(judging.answers, root, evidence, fileSystem);
+  const { answers, hotspots, followPlaces, findingsOf } = matchAnswers(judging.answers, root, evidence, fileSystem);
   const inventory = (): Inventory['rows'] => resultOf(evidence.inventory).rows;
+  const callers = (): Inventory['callers'] => resultOf(evidence.inventory).callers;
   const anchorOf = ({ path, start, end }: Location): string => resultOf(evidence.anchors, path, start.offset, end.offset);
   const functionAt: ReviewRun['functionAt'] = ({ path, line, column }) => resultOf(evidence.functions, path, line, column);
   const judged = withLateFaults(analysis, world, (current) =>
-    buildReview(current, meta, system, answers, hotspots, { paths, contain, inventory, anchorOf, functionAt, followPlaces }),
+    buildReview(current, meta, system, answers, hotspots, {
+      paths,
+      contain,
+      inventory,
+      callers,
+      anchorOf,
+      functionAt,
+      followPlaces,
+      findingsOf,
+    }),
   );
   const warnings = [...judged.looked.warnings, ...resultOf(evidence.inventory).warnings];
   const notes = [...judged.looked.notes, ...misplacedAnswers(root, judged, paths, fileSystem), ...evidence.notes];

@@ -4,11 +4,12 @@ import { resultOf } from '../base/recording.ts';
 import { resolveAnswers, subjectOfPlace } from '../citations/index.ts';
 import type { FileSystem } from '../discover/index.ts';
 import { openCitations } from './citations.ts';
+import { formerHotspots } from './former-hotspots.ts';
 import type { ReviewEvidence } from './review-evidence.ts';
 
-interface MatchedAnswers extends Pick<ReviewRun, 'followPlaces'> {
+interface MatchedAnswers extends Pick<ReviewRun, 'followPlaces' | 'findingsOf'> {
   readonly answers: AnswersFile | undefined;
-  /** Those that are asked about, and the negligible ones that have an answer. */
+  /** Those that are asked about, and the negligible or former ones that have an answer. */
   readonly hotspots: readonly Hotspot[];
 }
 
@@ -27,12 +28,19 @@ export function matchAnswers(
   const [citations, known] = [openCitations(root, fileSystem), [...asked, ...negligible]];
   const answers = resolveAnswers(written, citations, { hotspots: known, findings: analysis.findings });
   const answered = new Set(answeredIds(answers));
+  const former = formerHotspots(answers.hotspots ?? [], negligible, evidence, citations);
+  const findingsOf = new Map(former.map(({ hotspot, findings }) => [hotspot.fingerprint, findings]));
   const ofPlaces = { items: [], hotspots: written.hotspots ?? [] };
   const followPlaces: ReviewRun['followPlaces'] = (places) =>
     resolveAnswers(ofPlaces, citations, { hotspots: [...known, ...places.map(subjectOfPlace)] }).hotspots;
   return {
     answers,
-    hotspots: [...asked, ...negligible.filter(({ fingerprint }) => answered.has(fingerprint))],
+    hotspots: [
+      ...asked,
+      ...negligible.filter(({ fingerprint }) => answered.has(fingerprint) && !findingsOf.has(fingerprint)),
+      ...former.map(({ hotspot }) => hotspot),
+    ],
+    findingsOf,
     ...(hasUnmatched && { followPlaces }),
   };
 }

@@ -3,4 +3,4 @@ export { hash, keepStoredDigests } from './digest.ts';
 export { followIds } from './follow-ids.ts';
 export { resolveAnswers } from './resolve-answers.ts';
 export { citedFor, citedMember, isSupporting } from './support.ts';
-export { subjectOfPlace, type Subject } from './subject.ts';
+export { citesSubjectOf, subjectOfPlace, type Subject } from './subject.ts';

@@ -1,13 +1,14 @@
 /** Identifies a hotspot or finding within cited code, without the path and text that its fingerprint contains. */
-import type { QuestionPlace } from '../../checklist/index.ts';
+import type { Citation, QuestionPlace } from '../../checklist/index.ts';
 import type { Hotspot } from '../../rules/finding.ts';
-import { hash, type Digest } from './digest.ts';
+import { hash, parseDigest, type Digest } from './digest.ts';
 import type { Outline, TokenRange } from './outline/outline.ts';
 
 /** A hotspot or a finding. */
 export type Subject = Pick<Hotspot, 'rule' | 'location' | 'fingerprint'> & Partial<Pick<Hotspot, 'source'>>;
 
 const SUBJECT_HASH = 6;
+const MAX_SUBJECT_TOKENS = 5000;
 
 /** For a place of the checklist page that is no hotspot. Its first token stands for it. */
 export function subjectOfPlace({ id, kind, at: { path, line, column } }: Pick<QuestionPlace, 'id' | 'kind' | 'at'>): Subject {
@@ -23,7 +24,21 @@ export function tokensOfSubject({ tokens }: Outline, { location: { start, end } 
 
 export function subjectKeyOf(outline: Outline, code: TokenRange, subject: Subject): string {
   const own = tokensOfSubject(outline, subject);
-  return hash([subject.rule, subject.source ?? '', own && [own.start - code.start, own.end - code.start]], SUBJECT_HASH);
+  return keyOf(subject, own && [own.start - code.start, own.end - code.start]);
+}
+
+function keyOf({ rule, source }: Pick<Subject, 'rule' | 'source'>, range: readonly [number, number] | undefined): string {
+  return hash([rule, source ?? '', range], SUBJECT_HASH);
+}
+
+/** Whether the place was cited for a subject of this rule and source. The key also hashes the subject's length, so each is tried. */
+export function citesSubjectOf({ digest = '' }: Citation, kind: Pick<Subject, 'rule' | 'source'>): boolean {
+  const parsed = parseDigest(digest);
+  if (parsed === undefined) return false;
+  const start = parsed.first.token;
+  const longest = Math.min(parsed.length - start, MAX_SUBJECT_TOKENS);
+  for (let length = 1; length <= longest; length += 1) if (keyOf(kind, [start, start + length]) === parsed.subjectKey) return true;
+  return false;
 }
 
 /** Whether the subject starts in these intact lines, and has the rule and the length of the one that was cited. */

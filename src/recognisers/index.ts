@@ -7,7 +7,7 @@ export type * from './topology/facts.ts';
 export { traceInfrastructure } from './infrastructure/trace.ts';
 export type * from './infrastructure/facts.ts';
 export { hotspotSitesOf } from './hotspots/index.ts';
-export { inventoryOf, type InventoryRequest, type ListedPlace } from './inventory/index.ts';
+export { inventoryOf, type InventoryPlaces, type InventoryRequest, type ListedPlace } from './inventory/index.ts';
 export { knownLiteralsIn } from './literals/index.ts';
 export { lockHelpersIn, type LockHelper } from './locks/index.ts';
 export { RESULT } from './topology/package-origin.ts';

@@ -131,7 +131,10 @@ describe('the answer in a renamed function', () => {
     rename(root);
     const after = (await placesByLine(root))[ORDER];
     expect(after.id).not.toBe(before.id);
-    expect(after).toMatchObject({ state: 'open', note: "The answer 'yes' is stale." });
+    expect(after).toMatchObject({
+      state: 'open',
+      note: expect.stringMatching(/^Reopened: the code at .* It was found fine by /) as string,
+    });
     await answer(root, { 'old id': before.id.slice(0, 8), 'new id': after.id.slice(0, 8), line: ORDER }[name], '--rechecked');
     const { state, note } = (await placesByLine(root))[ORDER];
     expect(`${state}: ${note}`).toMatch(/^settled: .*A sweep repairs it$/);
@@ -163,7 +166,10 @@ export class Tasks {\n  @Cron('0 7 * * *')\n  async count() {\n    return db.sub
     const page = await savedPage(root, [ORDER]);
     rename(root);
     await answerBatch(root, page);
-    expect((await placesByLine(root))[ORDER]).toMatchObject({ state: 'open', note: "The answer 'yes' is stale." });
+    expect((await placesByLine(root))[ORDER]).toMatchObject({
+      state: 'open',
+      note: expect.stringMatching(/^Reopened: the code at .* It was found fine by /) as string,
+    });
   });
 
   const ORIGINAL = /async function placeOrder[^]*?\n\}\n/.exec(JOB_FILES['src/main.js'])[0];

@@ -2,8 +2,9 @@
 import {
   itemOfPlace,
   namesFingerprint,
+  workerLines,
   type Citation,
-  type Place,
+  type CitedLines,
   type PageQuestion,
   type QuestionPlace,
   type Review,
@@ -26,8 +27,8 @@ export function askedPlaces(review: Review | undefined): readonly AskedPlace[] {
 }
 
 interface Answerable extends Subject {
-  /** The other lines that its text rests on, and the handlers of a worker at its line. */
-  readonly restsOn: readonly Place[];
+  /** The lines that the page highlights for it. */
+  readonly restsOn: readonly CitedLines[];
 }
 
 const ANSWERABLE = new WeakMap<Review, ReadonlyMap<string, Answerable>>();
@@ -38,14 +39,14 @@ export function answerableCode(review: Review): ReadonlyMap<string, Answerable> 
   if (byId === undefined) {
     const hotspots = review.guidelines.flatMap(({ items }) => items.flatMap((item) => item.hotspots ?? []));
     const workers = groupBy(review.workers ?? [], ({ at }) => formatPlace(at));
-    const answerable = (subject: Subject, also: readonly Place[]): readonly [string, Answerable] => {
+    const answerable = (subject: Subject, also: readonly CitedLines[]): readonly [string, Answerable] => {
       const { path, start } = subject.location;
-      const handlers = workers.get(formatPlace({ path, line: start.line }))?.flatMap(({ handlersAt = [] }) => handlersAt) ?? [];
-      return [subject.fingerprint, { ...subject, restsOn: [...also, ...handlers] }];
+      const ofWorkers = workers.get(formatPlace({ path, line: start.line }))?.flatMap(workerLines) ?? [];
+      return [subject.fingerprint, { ...subject, restsOn: [...also, ...ofWorkers] }];
     };
     // A hotspot replaces its place, whose `also` has the lines of the other members too.
     byId = new Map([
-      ...askedPlaces(review).map((place) => answerable(subjectOfPlace(place), place.also)),
+      ...askedPlaces(review).map((place) => answerable(subjectOfPlace(place), [...place.also, ...(place.lines ?? [])])),
       ...hotspots.map((one) => answerable(one, one.repeats ? [{ path: one.repeats.location.path, ...one.repeats.location.start }] : [])),
     ]);
     ANSWERABLE.set(review, byId);

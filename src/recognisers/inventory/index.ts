@@ -1,6 +1,8 @@
 /** Lists the places where the design must answer a question. They are facts, and no findings. */
 import type { FileUnit } from '../../link/ir/unit.ts';
+import type { Location } from '../../link/program-facts.ts';
 import type { Program } from '../../link/values/program.ts';
+import { callerFinder, type Callers } from './callers.ts';
 import { checksThenWritesIn } from './check-then-write.ts';
 import { waitingMiddlewareIn } from './every-request.ts';
 import { continuedFailuresIn } from './failure-continues.ts';
@@ -33,17 +35,25 @@ export interface InventoryRequest {
   readonly files: readonly string[];
   /** Those to search for rows. */
   readonly searched: readonly string[];
+  /** Asks for the callers of the rows, and of these other places. */
+  readonly withCallersOf?: readonly Location[];
+}
+
+export interface InventoryPlaces {
+  readonly rows: readonly ListedPlace[];
+  /** By the `path:line` of a place. */
+  readonly callers?: ReadonlyMap<string, Callers>;
 }
 
 /** A search that throws or exceeds its budget loses the rows of one kind in one file, and is passed to `onFault`. */
 export function inventoryOf(
   program: Program,
-  { files, searched }: InventoryRequest,
+  { files, searched, withCallersOf }: InventoryRequest,
   onFault: (path: string, error: unknown) => void,
   afterFile: (done: number, total: number) => void,
-): readonly ListedPlace[] {
+): InventoryPlaces {
   const unitsAt = (paths: readonly string[]): readonly FileUnit[] => paths.flatMap((path) => program.unit(path) ?? []);
-  function contained<T>({ path }: FileUnit, find: () => readonly T[]): readonly T[] {
+  function contained<T>({ path }: Pick<FileUnit, 'path'>, find: () => readonly T[]): readonly T[] {
     try {
       const found = program.effort.within('inventory', find);
       if (found === undefined) onFault(path, 'the search did not end');
@@ -59,5 +69,13 @@ export function inventoryOf(
     afterFile(index + 1, length);
     return found;
   });
-  return ranked(rows);
+  const listed = ranked(rows);
+  if (withCallersOf === undefined) return { rows: listed };
+  const callersAt = callerFinder(program, code, new Set(files));
+  const callers = [...withCallersOf.map((location) => ({ location, also: [] })), ...listed].flatMap(({ location, also }) =>
+    contained(location, () => [callersAt([location, ...also]) ?? []].flat()).map(
+      (found) => [`${location.path}:${location.start.line}`, found] as const,
+    ),
+  );
+  return { rows: listed, callers: new Map(callers) };
 }

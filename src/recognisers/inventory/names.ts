@@ -1,4 +1,5 @@
 /** The names that rows show for functions and remote calls. */
+import { withoutTokens } from '../../base/route-tokens.ts';
 import type { FunctionFacts } from '../../extract/file-facts.ts';
 import { enclosingClassName } from '../../link/ir/class-around.ts';
 import { nearestFunctionName } from '../../link/ir/functions.ts';
@@ -15,9 +16,9 @@ import type { Step } from './steps.ts';
 
 const MAX_NAME_LENGTH = 80;
 
-/** A name as a row's text has it: in backticks, on one line, and without a backtick or quotation mark of its own. */
+/** A name as a row's text has it: in backticks, on one line, and without a route's token or a backtick or quotation mark of its own. */
 export function quoted(name: string): string {
-  const plain = name
+  const plain = withoutTokens(name)
     .replaceAll(/[`'"]/g, '')
     .replaceAll(/[\s\p{C}]+/gu, ' ')
     .trim();

@@ -35,7 +35,7 @@ export interface ListedPlace {
   readonly location: Location;
   /** The other places that the sentence rests on. */
   readonly also: readonly Location[];
-  /** What a reader needs to decide it, `location` first. Stored answers cite `also`, so only this list may grow. */
+  /** What a reader needs to decide it, `location` first. An answer cites the function of each. */
   readonly parts: readonly Part[];
   readonly stakes: Stakes;
   /** What it may share with other places of its kind. `text` continues "3 places". Equal keys have equal texts. */

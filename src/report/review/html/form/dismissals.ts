@@ -6,16 +6,25 @@ import { prose, withCodeSpans } from '../../prose.ts';
 import { h, trusted, type Child, type Html } from '../h.ts';
 import { NO_CONTROLS, type Fields } from './fields.ts';
 
-export function dismissalList({ triage = [], service }: Review, fields: Fields, markup: Markup): Child {
+export function dismissalList({ triage = [], hotspotAnswers = [], service }: Review, fields: Fields, markup: Markup): Child {
   function item(entry: ReviewedTriage): Html {
     const { id, target, problem } = entry;
     const text = target?.what ?? id;
     const isOwn = service === undefined || entry.service === service || target?.kind === 'finding';
-    const { buttons, inputs } = isOwn ? fields.controls({ kind: 'dismissal', id: `dismissal:${id}`, text }, ['reopen']) : NO_CONTROLS;
+    const answer = hotspotAnswers.find(({ at }) => at.line === entry.at.line && at.column === entry.at.column);
+    const { buttons, inputs } =
+      isOwn && !answer ? fields.controls({ kind: 'dismissal', id: `dismissal:${id}`, text }, ['reopen']) : NO_CONTROLS;
     const signature = [authorOf(entry), entry.on].filter(Boolean).join(', ');
     const words = [
       h('p', {}, trusted(withCodeSpans(text, markup)), ' ', target && trusted(markup.place(target.at))),
       h('p', { class: 'form-note' }, trusted(prose(entry.dismissed, entry, markup)), ` (${signature}) `, problem),
+      answer &&
+        h(
+          'p',
+          { class: 'form-note' },
+          'Answered when this was only a question. ',
+          h('a', { href: `#place-${answer.fingerprint}` }, 'Change it there.'),
+        ),
     ];
     return h('li', {}, h('div', {}, words), buttons, inputs);
   }

@@ -37,7 +37,7 @@ interface Cited {
 }
 
 /** The link to a place, and the fold with all the code that it cites. */
-export function citedCode({ at, also = [], lines }: Cited, isOpen: boolean, { code, markup }: PageContext): Child {
+export function citedCode({ at, also = [], lines }: Cited, isOpen: boolean, { code, markup }: PageContext, after?: Child): Child {
   if (at.path === '.') return undefined;
   const marks = lines ?? [at, ...also];
   const shown = code.show(marks);
@@ -46,7 +46,7 @@ export function citedCode({ at, also = [], lines }: Cited, isOpen: boolean, { co
     'div',
     { class: 'cited' },
     trusted([...links].join(', ')),
-    shown && h('details', { open: isOpen }, h('summary', {}, 'Code'), shown),
+    shown && h('details', { open: isOpen }, h('summary', {}, 'Code'), shown, after),
   );
 }
 

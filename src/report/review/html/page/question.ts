@@ -1,10 +1,10 @@
 /** The card of a question, with the places at which the meeting answers it. */
-import type { PageQuestion } from '../../../../../checklist/index.ts';
+import type { LabelledLine, PageQuestion, QuestionPlace, Review } from '../../../../../checklist/index.ts';
 import { count } from '../../../markdown-text.ts';
 import { answerOf, arranged, newsAt, type OpenGroup } from '../../checklist/questions.ts';
 import { sinceBadge } from '../../outcome.ts';
 import { badge } from '../components.ts';
-import { h, trusted, type Html } from '../h.ts';
+import { h, trusted, type Child, type Html } from '../h.ts';
 import type { AskedPlace, PageContext } from './context.ts';
 import { answerable, citedCode, firstRows, record } from './parts.ts';
 
@@ -46,10 +46,24 @@ export function placeItem({ place, question }: AskedPlace, context: PageContext)
     words(text),
     news && [' ', trusted(sinceBadge(news, markup))],
   );
-  const body = [citedCode(place, leads.has(id), context), record(answerOf(place, review, markup))];
+  const cited = { ...place, ...(place.lines && { lines: [...place.lines, ...changedLines(place, review)] }) };
+  const body = [citedCode(cited, leads.has(id), context, callersFold(place, context)), record(answerOf(place, review, markup))];
   return h(
     'div',
     { id: `place-${id}`, class: 'item place', 'data-of': `place ${id}`, 'data-state': state, 'data-under': question.guideline },
     answerable(sentence, form.place(place, question.guideline), body),
   );
+}
+
+function changedLines({ id }: QuestionPlace, { hotspotAnswers = [] }: Review): readonly LabelledLine[] {
+  const { citations = [] } = hotspotAnswers.find(({ fingerprint, also = [] }) => [fingerprint, ...also].includes(id)) ?? {};
+  return citations
+    .filter(({ status, lost, hotspot = id }) => status === 'stale' && !lost && hotspot === id)
+    .map(({ path, line }) => ({ path, line, label: 'this function changed since the answer' }));
+}
+
+function callersFold({ callers = [], moreCallers }: QuestionPlace, { code }: PageContext): Child {
+  const shown = code.show(callers);
+  const title = moreCallers ? `${callers.length} of ${callers.length + moreCallers} callers` : count(callers.length, 'caller');
+  return shown && h('details', { class: 'callers' }, h('summary', {}, title), shown);
 }
