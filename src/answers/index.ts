@@ -23,3 +23,4 @@ export { contentOf, storedEntries } from './stored-entries.ts';
 export { formatPlace, parsePlace, splitNote } from './places.ts';
 export { outcomeProblems } from './parse-outcome.ts';
 export { usedByOf, type UsePair } from './used-by.ts';
+export { hunksBetween } from './hunks.ts';

@@ -361,10 +361,12 @@ class AnswersReader {
     if (item !== undefined && !isItemId(item)) this.#read.report(fields.get('item'), `'${item}' is not an item id such as 4.6`);
     const severity = this.#read.choice(fields.get('severity'), 'the severity', SEVERITIES);
     const stakes = this.#read.choice(fields.get('stakes'), 'the stakes', STAKES);
+    const alsoBy = this.#read.list(fields.get('alsoby')).join(', ');
     const exposure = this.#isTrue(fields, 'exposure');
     const rest = {
       ...this.#number(fields),
-      ...this.#read.texts(fields, ['reason', 'fix']),
+      ...this.#read.texts(fields, ['reason', 'fix', 'service']),
+      ...(alsoBy && { alsoBy }),
       ...parseOutcome(fields, this.#read, this.#isTrue(fields, 'outcomeProposed')),
       ...this.#common(entry, fields),
     };

@@ -1,10 +1,12 @@
 import { readFileSync, renameSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
+import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { listedOn } from '../../checklist/index.ts';
 import { readListed } from '../../checklist/page/listed.ts';
 import { importTimes, seenTokens } from '../../src/api/seen-tokens.ts';
 import { answersText } from '../support/answer-project.ts';
+import { commitAll } from '../support/git-repository.ts';
 import { editJoin, JOIN, placesOf, placesProject, reviewOf, statesOf } from '../support/places-project.ts';
 import { answerBatch, fallacies } from '../support/real-cli.ts';
 import { PLAIN_CALLS } from '../support/two-services.ts';
@@ -133,7 +135,7 @@ it.each(['src/join.js:999', 'the gateway', '../outside.js:1'])(
     await imported(root, right);
     expect((await reviewOf(root)).reviewerRisks).toMatchObject([{ number: 1, at: { path: 'src/join.js', line: 6 } }]);
     await record(root, { [ADDED]: { remove: true } }, 'Bo');
-    expect(answersText(root)).not.toContain(risk.title);
+    expect((await reviewOf(root)).closedRisks).toMatchObject([{ what: risk.title, owner: 'ops', outcome: { by: 'Bo' } }]);
   },
 );
 
@@ -195,4 +197,90 @@ it("refuses another subject's token, and keys that the subject does not take", a
   ];
   for (const entry of wrong) expect((await answerBatch(root, { ...file, entries: [entry] })).code).toBe(2);
   expect(answersText(root)).toBe(before);
+});
+
+it('deletes a risk only for the chair who raised it, if nobody else has touched it', { timeout: 300_000 }, async () => {
+  const ENDINGS = ['fine', 'clear', 'withdraw', 'fixed', 'accepted', 'rejected'] as const;
+  const chair = fc.constantFrom('Ann', 'Bo');
+  const touches = fc.array(fc.tuple(chair, fc.constantFrom('owner', 'title', 'command')), { maxLength: 2 });
+  const root = project();
+  const empty = answersText(root);
+  const [{ id: place }] = placesOf(await reviewOf(root));
+  const property = fc.asyncProperty(fc.boolean(), touches, chair, fc.constantFrom(...ENDINGS), async (isAdded, steps, last, ending) => {
+    const isAtPlace = ending === 'fine' || ending === 'clear';
+    writeFileSync(path.join(root, 'design-review.yml'), empty);
+    await record(root, {
+      [isAdded && !isAtPlace ? ADDED : place]: { title: 'Lost', severity: 'critical', owner: 'ops', due: '2999-01-01' },
+    });
+    const [{ id }] = (await reviewOf(root)).reviewerRisks;
+    for (const [index, [by, key]] of steps.entries()) {
+      if (key === 'command') await fallacies(root, 'answer', id, '--owner', `team ${index}`, '--by', by);
+      else await record(root, { [id]: { [key]: `Text ${index}` } }, by);
+    }
+    const [{ what, owner, due, by }] = (await reviewOf(root)).reviewerRisks;
+    expect(by).toBe(steps.findLast(([, key]) => key === 'title')?.[0] ?? 'Ann');
+    const takesBack = isAtPlace || ending === 'withdraw';
+    const outcome = { outcome: ending, why: 'Agreed', ...(ending === 'accepted' && { expires: '2999-01-01' }) };
+    await record(
+      root,
+      { [isAtPlace ? place : id]: ending === 'fine' ? { dismissed: 'Safe' } : takesBack ? { remove: true } : outcome },
+      last,
+    );
+    const { reviewerRisks = [], closedRisks = [] } = await reviewOf(root);
+    const isAlone = last === 'Ann' && steps.every(([who]) => who === 'Ann') && steps.at(-1)?.[1] !== 'command';
+    const closed = { id, what, owner, due, by, severity: 'critical', outcome: { by: last, status: takesBack ? 'rejected' : ending } };
+    expect([reviewerRisks, closedRisks]).toMatchObject([[], takesBack && isAlone ? [] : [closed]]);
+  });
+  await fc.assert(property, {
+    numRuns: Number(process.env.PROPERTY_RUNS ?? 25),
+    seed: 132,
+    endOnFailure: true,
+    examples: [
+      [true, [], 'Ann', 'withdraw'],
+      [false, [], 'Ann', 'fine'],
+      [true, [['Bo', 'title']], 'Bo', 'withdraw'],
+      [
+        false,
+        [
+          ['Bo', 'command'],
+          ['Ann', 'title'],
+        ],
+        'Ann',
+        'withdraw',
+      ],
+    ],
+  });
+});
+
+it('keeps a plain no as a closed risk when its place is found fine', async () => {
+  const root = project();
+  const [{ id }] = placesOf(await reviewOf(root));
+  await fallacies(root, 'answer', id, '--answer', 'no', '--why', 'Half done', '--owner', 'ops', '--by', 'Bo');
+  await record(root, { [id]: { dismissed: 'A sweep' } });
+  expect((await reviewOf(root)).closedRisks).toMatchObject([
+    { what: 'Half done', by: 'Bo', owner: 'ops', outcome: { by: 'Ann', why: 'A sweep' } },
+  ]);
+});
+
+it("reports an acceptance that has ended, and keeps another chair's outcome", async () => {
+  const root = project();
+  await record(root, { [ADDED]: { title: 'Lost' } });
+  await imported(root, await saved(root, { [ADDED]: { outcome: 'accepted', why: 'Rare', expires: '2001-01-01' } }), 1);
+  const late = await saved(root, { [ADDED]: { title: 'Lost', severity: 'low' } }, 'Cy');
+  await record(root, { [ADDED]: { outcome: 'fixed' } }, 'Bo');
+  await imported(root, late, 1);
+  expect((await reviewOf(root)).closedRisks).toMatchObject([{ severity: 'medium', outcome: { status: 'fixed', by: 'Bo' } }]);
+});
+
+it.each([
+  [[], 'import', '\n\nimport', 'src/join.js:19, which was line 17', [19]],
+  [[], '.1/stock', '.1/items', 'src/join.js:17 has changed since the page', []],
+  [['src/join.js'], 'import', '\nimport', "today's src/join.js:17: app.get", [17]],
+])('follows the line of an added risk, or says what it cites (%#)', async (uncommitted, from, to, note, lines) => {
+  const root = commitAll(project());
+  const file = await saved(root, { [ADDED]: { title: 'Lost', location: 'join.js:17' } });
+  const { commit } = (await reviewOf(root)).repository;
+  editJoin(root, from, to);
+  expect(await imported(root, { ...file, page: { ...file.page, commit, uncommitted } })).toContain(note);
+  expect((await reviewOf(root)).reviewerRisks[0].citations.map(({ line }) => line)).toEqual(lines);
 });

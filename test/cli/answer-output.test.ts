@@ -26,7 +26,7 @@ describe('the summary of a batch', () => {
     ]);
     expect(stderr).toBe('');
     expect(stdout.split('\n')).toEqual([
-      'Recorded 1 risk (R1), 1 dependency (Order API), 10 ratings (G1–G10), 3 statements (recommendation, system, scope), 1 response to the analysis (no-timeout).',
+      'Recorded 1 risk (R1), 1 dependency (Order API), 10 ratings (G1–G10), 3 parts of the conclusion (recommendation, system, scope), 1 answer to a problem (no-timeout).',
       '',
       'The review is complete: nothing is missing from its conclusion.',
       'The team has yet to confirm 16 drafts: see `fallacies answer --drafts`.',
@@ -117,7 +117,7 @@ it.each([
   ['answer', 'Record a risk:', '--severity'],
   ['check', 'Set the exit code:', '--fail-on'],
 ])('%s --help groups its options by task', async (command, heading, flag) => {
-  const groups = (await runCli([command, '--help'])).stdout.split('\n\n');
+  const groups = (await runCli([command, command === 'answer' ? '--help-all' : '--help'])).stdout.split('\n\n');
   expect(groups.find((group) => group.startsWith(heading))).toContain(flag);
   expect(Math.max(...groups.map((group) => group.match(/^ {2}-/gm)?.length ?? 0))).toBeLessThanOrEqual(10);
 });

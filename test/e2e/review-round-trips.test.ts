@@ -1,6 +1,8 @@
 import type { Browser } from 'playwright-core';
 import { beforeAll, beforeEach, expect, it } from 'vitest';
+import { answersText } from '../support/answer-project.ts';
 import { isBrowserMissing, launchChromium, skipWithoutBrowser } from '../support/browser.ts';
+import { edit as editFile } from '../support/jobs-project.ts';
 import { pageMeeting } from '../support/page-meeting.ts';
 import { PLAIN_CALLS } from '../support/two-services.ts';
 
@@ -116,9 +118,53 @@ it("lets another chair correct a place's risk and its Fine, and reopen the place
   await edit(place, 'Half done');
   expect((await record()).reviewerRisks).toMatchObject([{ what: 'Half done', owner: 'ops', number: 1 }]);
   await choose(place, 'Fine', 'A swep');
-  expect((await record()).reviewerRisks ?? []).toEqual([]);
+  expect(await page.locator('#actions').innerText()).not.toContain('Half done');
+  expect((await record()).closedRisks).toMatchObject([{ owner: 'ops', due: '2099-01-31', outcome: { by: 'Bo', why: 'A swep' } }]);
   await edit(place, 'A sweep');
   expect((await record()).hotspotAnswers).toMatchObject([{ why: 'A sweep', by: 'Bo' }]);
   await choose(place, 'Fine');
   expect((await record()).progress.places).toMatchObject({ settled: 0, risk: 0 });
+});
+
+it('lets a second chair fix, accept, dismiss and lower the risks of one service', async () => {
+  const { page, addRisk, choose, field, input, record, review, send, status } = await meeting();
+  for (const title of ['One', 'Two', 'Three', 'Four']) await addRisk(title);
+  const [fixed, accepted, dismissed, lowered] = (await record()).reviewerRisks.map(({ id }) => `risk ${id}`);
+  expect(review('billing').reviewerRisks).toBeUndefined();
+  await page.getByLabel('Chair').fill('Bo');
+  await choose(fixed, 'Fixed');
+  await choose(accepted, 'Accepted', 'Rare');
+  await input(accepted, 'expires').fill('2001-01-31');
+  await choose(dismissed, 'Dismissed');
+  expect(await status()).toContain('2 answers wait');
+  await input(accepted, 'expires').fill('2099-01-31');
+  await input(dismissed, 'why').fill('Untrue');
+  await field(lowered).getByRole('button', { name: 'Edit' }).click();
+  await input(lowered, 'severity').selectOption('low');
+  await choose(lowered, 'Fixed');
+  expect(await page.locator('#actions [data-kind=risk]:visible').count()).toBe(0);
+  await send();
+  await choose(lowered, 'Fixed');
+  const { reviewerRisks, closedRisks } = await record();
+  expect(reviewerRisks).toMatchObject([{ what: 'Four', severity: 'low', by: 'Bo', services: ['orders'] }]);
+  expect(Object.fromEntries(closedRisks.map(({ what, outcome }) => [what, outcome]))).toMatchObject({
+    One: { status: 'fixed', by: 'Bo' },
+    Two: { status: 'accepted', by: 'Bo', why: 'Rare', expires: '2099-01-31' },
+    Three: { status: 'rejected', by: 'Bo', why: 'Untrue' },
+  });
+});
+
+it('shows the earlier reason of a reopened place, and prints an earlier outcome without its boxes', async () => {
+  const { page, root, run, open } = await meeting();
+  run(['answer', '--service', 'orders', '--meeting', 'approved']);
+  editFile(root, 'design-review.yml', /(?<= )on: [\d-]{10}/.exec(answersText(root))[0], 'on: 2020-01-01');
+  run(['answer', 'orders/src/main.js:6', '--dismiss', 'A nightly sweep', '--by', 'Ann']);
+  editFile(root, 'services/orders/src/main.js', '\n});', '\n  console.log(1);\n});');
+  await open();
+  const place = await page.locator('.place', { hasText: 'Reopened:' }).innerText();
+  expect(place).toMatch(/this function changed since the answer[^]*found fine by Ann on [\d-]+: A nightly sweep/);
+  await page.emulateMedia({ media: 'print' });
+  const decision = await page.locator('#decision > header').innerText();
+  expect(decision).toMatch(/approved[^]*2020-01-01/i);
+  expect(decision).not.toMatch(/Choose again|Changes required/);
 });

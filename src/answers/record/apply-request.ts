@@ -12,6 +12,7 @@ import { citeInlineAgain, withInlinePlaces } from './inline-places.ts';
 import { changedKeys, isWholeDraft, titledSectionOf, type Request } from './request.ts';
 import { recordedIds, entryOf, type Entry } from './entries.ts';
 import { asOutcome, checkNotClosed, concernsOutcome, withOutcome, withoutOutcome } from './risk-outcome.ts';
+import { signedRisk } from './risk-signature.ts';
 import { belongsToScope } from './scope.ts';
 import { hasChosenId, isSystemRisk, ownPlaces, printedId, subjectsOf, type Subject } from './subjects.ts';
 
@@ -52,7 +53,8 @@ export function applyRequest(
     checkOverwrite(request, subject, existing);
     const repaired = withEditedPlaces(existing[0], request, context);
     const changed = changeOf(request, subject, repaired, context);
-    const change = withInlinePlaces(changed, repaired, request, context);
+    const cited = withInlinePlaces(changed, repaired, request, context);
+    const change = subject.section === 'risks' ? { ...cited, entry: signedRisk(cited.entry, entries, request, context) } : cited;
     const leavesGroup = change.action === 'recorded' || (change.action === 'removed' && request.seen !== undefined);
     const remainders = leavesGroup ? existing.flatMap((entry) => restOfGroup(entry, subject, context) ?? []) : [];
     entries = [...entries.filter((entry) => !existing.includes(entry)), ...remainders];

@@ -107,7 +107,9 @@ function coveringRisk({ section, ids }: Subject, title: string, entries: readonl
 function withDefaults(request: Request, defaults: RiskDefaults): Request {
   const notes = [
     ...(request.severity === undefined ? ['Its severity is medium by default; --severity changes it.'] : []),
-    ...(request.reason === undefined ? ['Its reason is the question that raised it; --reason gives your own.'] : []),
+    ...(request.reason === undefined
+      ? ['No reason was given, so the record quotes the question asked at this place; --reason replaces that.']
+      : []),
   ];
   return { severity: 'medium', ...defaults, ...request, notes: [...(request.notes ?? []), ...notes] };
 }

@@ -1,17 +1,18 @@
 /** Decides which saved answers to record, now that the code and the answers file may differ from what the page showed. */
 import type { Review } from '../../../checklist/index.ts';
 import { groupBy } from '../../base/group-by.ts';
-import { InputError } from '../../base/input-error.ts';
 import { hash } from '../../citations/index.ts';
 import { formatPlace, type EntryValues } from '../index.ts';
+import { hasOtherLocation, withLocation, type FileVersions } from './added-risks.ts';
 import type { Context } from './apply-request.ts';
 import type { Plan } from './change-record.ts';
 import { isInForce } from './dismissed-lines.ts';
-import type { Entry } from './entries.ts';
+import { recordedIds, type Entry } from './entries.ts';
 import { askedPlaces } from './page-places.ts';
 import { takesBack, type Request, type SavedAnswer } from './request.ts';
+import { peopleOf } from './risk-signature.ts';
 import { SaveHistory, stateOf, subjectOf, type Mark } from './save-history.ts';
-import { hasOtherLocation, isWithdrawn, riskObstacle, riskRequests, withdrawsRisk, withLocation, type Accepted } from './saved-risks.ts';
+import { reopensRisk, riskObstacle, riskRequests, withdrawsRisk, type Accepted } from './saved-risks.ts';
 import { dismissesNewLine, splitDismissals, triageObstacle, triageRequest } from './saved-triage.ts';
 import { coveringRiskOf, hashOfAnswer, storedAnswer, storedParts } from './seen.ts';
 import { printedId } from './subjects.ts';
@@ -58,12 +59,25 @@ interface Compared {
   readonly sharedWith: string | undefined;
 }
 
-type ImportContext = Context & { readonly review: Review };
+type ImportContext = Context & { readonly review: Review; readonly versionsOf: FileVersions };
 
 type Decision = 'unchanged' | 'record' | { readonly advice: string; readonly kept?: Entry | undefined };
 
 const SHORT_DIGITS = 8;
-const SAID_KEYS = ['dismissed', 'title', 'severity', 'reason', 'rating', 'verdict', 'answer', 'why', 'outcome', 'owner', 'due'] as const;
+const SAID_KEYS = [
+  'dismissed',
+  'title',
+  'severity',
+  'reason',
+  'rating',
+  'verdict',
+  'answer',
+  'why',
+  'outcome',
+  'expires',
+  'owner',
+  'due',
+] as const;
 
 /** The answers with the ids in `overwrite` replace what was recorded meanwhile. */
 export function planImport(
@@ -74,9 +88,7 @@ export function planImport(
 ): ImportPlan {
   const { review, serviceReview, citations, date } = context;
   const forced = overwrite.map(shortened);
-  const unknown = overwrite.find((id) => !given.map(idOf).includes(shortened(id)));
-  if (unknown !== undefined) throw new InputError(`--overwrite: no saved answer has the id '${unknown}'`);
-  const answers = splitDismissals(given, citations).map((answer) => withLocation(answer, context));
+  const answers = splitDismissals(given, citations).map((answer) => withLocation(answer, entries, context));
   const service = serviceReview?.service;
   const history = by === undefined || saved === undefined ? undefined : new SaveHistory(entries, { by, saved, service, isUnsigned });
   const open = new Set([
@@ -121,8 +133,28 @@ export function planImport(
       ? { subject, result: 'agreed', state }
       : (history?.markOf(subject) ?? { subject });
   };
+  const isChairsAlone = (risk: Entry): boolean => {
+    const covers = entries.filter(({ values }) => values.risk === risk.id);
+    const written = [risk, ...covers].flatMap((entry) =>
+      recordedIds(entry).map((id) => {
+        const ids = askedPlaces(review).find((place) => place.id === id)?.ids ?? ([id] as const);
+        return {
+          subject: subjectOf({ section: entry.section, ids, answers: [] }, service),
+          state: stateOf(
+            ids.map(() => entry),
+            entries,
+          ),
+        };
+      }),
+    );
+    return (
+      [risk, ...covers].every(({ values }) => peopleOf(values).every((name) => by?.split(', ').includes(name))) &&
+      (ownRisks.includes(risk) || written.some(({ subject, state }) => history?.wrote(subject, state))) &&
+      !written.some(({ subject }) => history?.isTouchedByOthers(subject))
+    );
+  };
   return {
-    requests: requestsFor(accepted, entries, context),
+    requests: requestsFor(accepted, entries, context, isChairsAlone),
     unchanged: [...byId].flatMap(([id, parts]) => (parts.every(({ decision }) => decision === 'unchanged') ? id : [])),
     conflicts: decided.flatMap(({ answer, entry, stored, decision }): Conflict | [] => {
       if (typeof decision === 'string') return [];
@@ -162,6 +194,10 @@ function joinedByGroup(requests: readonly Request[], { pageQuestions = [] }: Rev
   });
 }
 
+export function hasAnswerTo({ answers }: SavedAnswers, id: string): boolean {
+  return answers.map(idOf).includes(shortened(id));
+}
+
 function idOf({ ids: [id = ''] }: SavedAnswer): string {
   return shortened(id);
 }
@@ -181,7 +217,7 @@ interface Today {
 
 function decide(compared: Compared, history: SaveHistory | undefined, { entries, open, isForced, context }: Today): Decision {
   const { answer, subject, stored, newer, isOwn, sharedWith } = compared;
-  const differs = (entry: Entry | undefined): boolean => !agrees(answer, entry && saidBy(entry, entries));
+  const differs = (entry: Entry | undefined): boolean => !agrees(answer, entry && saidBy(entry, entries), context.date);
   // A withdrawal takes back only what the chair saved, which may never have been recorded.
   const mayBeTheirs = newer.some((entry) => entry !== undefined && (entry.values.by ?? compared.entry?.values.by) === answer.by);
   if (answer.withdrawn && !isOwn && !mayBeTheirs && !isForced) return 'unchanged';
@@ -213,26 +249,27 @@ function isJudgement(section: Entry['section']): boolean {
 function obstacleTo(
   answer: SavedAnswer,
   entry: Entry | undefined,
-  { review, serviceReview, citations }: ImportContext,
+  { review, serviceReview, citations, date }: ImportContext,
 ): string | undefined {
   const { holds, gaps, next } = entry?.values ?? {};
   if (takesBack(answer) && (holds ?? gaps ?? next) !== undefined)
     return `The rating has a reviewer's texts. To delete them with it, use \`fallacies answer ${idOf(answer)} --remove\`.`;
   if (answer.seen.section === 'triage') return triageObstacle(answer, entry?.values ?? {}, serviceReview ?? review, citations);
-  return isAssignment(answer) ? riskObstacle(answer, entry) : undefined;
+  return isAssignment(answer) ? riskObstacle(answer, entry, date) : undefined;
 }
 
 function requestsFor(
   accepted: readonly Accepted[],
   entries: readonly Entry[],
-  { review, serviceReview, citations }: ImportContext,
+  { review, serviceReview, citations, date }: ImportContext,
+  isChairsAlone: (risk: Entry) => boolean,
 ): readonly Request[] {
   const kinds = groupBy(accepted, ({ answer: { seen } }) =>
     seen.section === 'triage' ? 'triage' : isJudgement(seen.section) ? 'judgement' : 'risk',
   );
   const triage = groupBy(kinds.get('triage') ?? [], ({ answer, entry }) => entry?.id ?? answer.seen.ids[0]);
   const requests = [
-    ...joinedByGroup(riskRequests(kinds.get('risk') ?? [], entries, review), serviceReview ?? review),
+    ...joinedByGroup(riskRequests(kinds.get('risk') ?? [], entries, { review, date, isChairsAlone }), serviceReview ?? review),
     ...[...triage.values()].map(([first, ...others]) =>
       triageRequest([first.answer, ...others.map(({ answer }) => answer)], first.entry?.values ?? {}, citations),
     ),
@@ -257,10 +294,11 @@ function saidBy(entry: Entry, entries: readonly Entry[]): EntryValues {
   return risk ? { ...rest, ...risk.values } : entry.values;
 }
 
-function agrees(answer: SavedAnswer, said: EntryValues | undefined): boolean {
+function agrees(answer: SavedAnswer, said: EntryValues | undefined, date: string): boolean {
   if (withdrawsRisk(answer)) return said === undefined || (said.outcome === 'rejected' && !said.outcomeProposed);
   if (takesBack(answer)) return isAssignment(answer) ? (said?.owner ?? said?.due) === undefined : said === undefined;
-  if (said && answer.seen.section === 'risks' && (isWithdrawn(said) || hasOtherLocation(answer, said))) return false;
+  if (said && answer.seen.section === 'risks' && (reopensRisk(answer, said, date) || hasOtherLocation(answer, said))) return false;
+  if (answer.outcome && said?.outcomeProposed) return false;
   const endsDraft =
     !isAssignment(answer) && said?.proposed === true && (answer.dismissed ?? answer.title ?? answer.rating ?? answer.verdict) !== undefined;
   return !endsDraft && SAID_KEYS.every((key) => answer[key] === undefined || answer[key] === (said?.[key] ?? ''));

@@ -73,6 +73,11 @@ export class SaveHistory {
     return this.#own(subject).some((mark) => mark.result === 'wrote' && mark.state === state);
   }
 
+  /** Whether a file of another chair changed or repeated it. */
+  isTouchedByOthers(subject: string): boolean {
+    return (this.#marks.get(subject) ?? []).some(({ by, result }) => by !== this.#save.by && result !== undefined);
+  }
+
   /** Another chair whose last answer is the one in the record. */
   sharedWith(subject: string, state: string): string | undefined {
     const last = new Map(this.#marks.get(subject)?.map((mark) => [mark.by, mark]));

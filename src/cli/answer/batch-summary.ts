@@ -12,8 +12,8 @@ const NOUNS: Readonly<Record<Section, readonly [one: string, several: string]>> 
   actions: ['action', 'actions'],
   dependencies: ['dependency', 'dependencies'],
   guidelines: ['rating', 'ratings'],
-  conclusion: ['statement', 'statements'],
-  triage: ['response to the analysis', 'responses to the analysis'],
+  conclusion: ['part of the conclusion', 'parts of the conclusion'],
+  triage: ['answer to a problem', 'answers to problems'],
   hotspots: ['answer to a place', 'answers to places'],
   answers: ['checklist answer', 'checklist answers'],
   imports: ['note of an import', 'notes of imports'],
@@ -44,14 +44,16 @@ function notesOf({ action, name, lostPlaces = [], notes = [] }: Outcome): readon
 
 /** `2 risks (R1, R2), 1 rating (G3)` */
 function countsOf(outcomes: readonly Outcome[]): string {
+  const meeting = outcomes.find(({ section, name }) => section === 'conclusion' && name === 'meeting');
   return Object.entries(NOUNS)
     .flatMap(([section, [one, several]]) => {
-      const listed = outcomes.filter((outcome) => outcome.section === section);
+      const listed = outcomes.filter((outcome) => outcome.section === section && outcome !== meeting);
       const count = new Set(listed.map(({ name }) => name)).size;
       return count === 0
         ? []
         : `${count} ${count === 1 ? one : several} (${idFor(namesOf(listed), listed.every(({ service }) => service) ? listed[0]?.service : undefined)})`;
     })
+    .concat(meeting ? idFor("the meeting's outcome", meeting.service) : [])
     .join(', ');
 }
 

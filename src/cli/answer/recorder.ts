@@ -104,6 +104,11 @@ export class Recorder {
     return this.#serviceReview.service ?? service;
   }
 
+  /** Makes the whole repository the subject again. */
+  widen(): void {
+    this.#serviceReview = undefined;
+  }
+
   /** The entries as this meeting sees them. */
   entries(): readonly Entry[] {
     return inScope(storedEntries(this.file()), this.#serviceReview?.service);

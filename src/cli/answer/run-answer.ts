@@ -1,6 +1,6 @@
 import type { FileContext } from '../../../rules/finding.ts';
 import { splitId } from '../../answers/index.ts';
-import { belongsToScope, isDraft, planImport, type Entry, type ImportPlan } from '../../answers/record/index.ts';
+import { belongsToScope, hasAnswerTo, isDraft, planImport, type Entry, type ImportPlan } from '../../answers/record/index.ts';
 import { InputError } from '../../base/input-error.ts';
 import { visible } from '../../report/index.ts';
 import type { CacheFlags } from '../check/cached-engine.ts';
@@ -12,6 +12,7 @@ import { terminalWidth } from '../terminal-width.ts';
 import { batchSummary } from './batch-summary.ts';
 import { reviewDiff } from './diff-command.ts';
 import { confirmationOf, readDrafts } from './drafts.ts';
+import { fileVersions } from './file-versions.ts';
 import { hazardFilter } from './hazards.ts';
 import {
   describeExcluded,
@@ -100,7 +101,7 @@ export interface AnswerOptions extends CacheFlags, Readonly<Partial<Record<(type
   readonly drafts?: boolean;
   readonly confirmDrafts?: string;
   readonly stdin?: boolean;
-  readonly import?: string;
+  readonly import?: readonly string[];
   readonly from?: string;
   readonly overwrite?: readonly string[];
   readonly by?: string;
@@ -118,10 +119,10 @@ const NO_SCOPE =
 /** `fallacies answer`: lists what is open, records what the flags or standard input say, or asks. */
 export async function runAnswer(ids: readonly string[], options: AnswerOptions, session: Session): Promise<void> {
   const { io } = session;
-  const { list, drafts, confirmDrafts, stdin, import: file, service, format, by, proposed } = options;
+  const { list, drafts, confirmDrafts, stdin, import: files, service, format, by, proposed } = options;
   const fields = Object.fromEntries(ENTRY_FLAGS.map((flag) => [flag, options[flag]]));
   const hasEntry = ids.length > 0 || Object.values(fields).some((value) => value !== undefined);
-  if ([list, drafts, confirmDrafts !== undefined, stdin, file !== undefined, hasEntry].filter(Boolean).length > 1)
+  if ([list, drafts, confirmDrafts !== undefined, stdin, files !== undefined, hasEntry].filter(Boolean).length > 1)
     throw new InputError('use only one of --list, --drafts, --confirm-drafts, --import, --stdin, and the ids and flags of an entry');
   if (!list && options.hazard !== undefined) throw new InputError('--hazard needs --list');
   if (!list && options.checklist) throw new InputError('--checklist needs --list');
@@ -129,20 +130,16 @@ export async function runAnswer(ids: readonly string[], options: AnswerOptions, 
   await warnOfUnionMerge(recorder.code.root, io);
   // A mistake in the file fails before the analysis.
   recorder.file();
-  const isBatch = stdin === true || file !== undefined;
-  const json = isBatch
-    ? parseJson(file === undefined ? await io.readStdin() : readImport(file, io), visible(file ?? 'standard input'))
-    : undefined;
-  const page = readSavedPage(json, () => by ?? recorder.author(), file);
-  if (page) return runImport(recorder, page, options, session);
-  if ((options.from ?? options.overwrite) !== undefined)
+  const batches = await readBatches(recorder, options, io);
+  if ((options.from ?? options.overwrite) !== undefined && !batches.some(({ page }) => page))
     throw new InputError('--from and --overwrite need --import or --stdin, with the answers that the HTML page saved');
+  if (batches.length > 0) return runBatches(recorder, batches, options, session);
   if (service !== undefined) await recorder.narrowTo(service);
   if (list) return runList(recorder, options, io);
   if (drafts || confirmDrafts !== undefined) return runDrafts(recorder, options, io);
-  if (isBatch || hasEntry) {
-    const requests = isBatch ? requestsFromJson(json, { by, proposed }) : [toRequest({ ...fields, also: ids, by, proposed })];
-    return printOutcomes(recorder, await recorder.record(requests), { format, isBatch }, io);
+  if (hasEntry) {
+    const outcomes = await recorder.record([toRequest({ ...fields, also: ids, by, proposed })]);
+    return printOutcomes(recorder, outcomes, { format, isBatch: false }, io);
   }
   const terminal = io.terminal?.();
   if (terminal === undefined) throw new InputError(NO_TERMINAL);
@@ -151,8 +148,73 @@ export async function runAnswer(ids: readonly string[], options: AnswerOptions, 
   return runPrompts(recorder, toRequest({ by, proposed }), terminal, terminalWidth(io));
 }
 
-async function runImport(recorder: Recorder, page: SavedPage, options: AnswerOptions, session: Session): Promise<void> {
-  const { from, overwrite = [], format, proposed } = options;
+/** One file of `--import`, or standard input. */
+interface Batch {
+  readonly name: string;
+  readonly json: unknown;
+  readonly page: SavedPage | undefined;
+}
+
+interface RecordedBatch {
+  readonly outcomes: readonly Outcome[];
+  readonly plan?: ImportPlan | undefined;
+}
+
+/** All are read and checked before the first is recorded. */
+async function readBatches(recorder: Recorder, options: AnswerOptions, io: Io): Promise<readonly Batch[]> {
+  const { stdin, import: files = [], by } = options;
+  const batches: Batch[] = [];
+  for (const file of stdin ? [undefined] : files) {
+    const name = visible(file ?? 'standard input');
+    const json = parseJson(file === undefined ? await io.readStdin() : readImport(file, io), name);
+    try {
+      const page = readSavedPage(json, () => by ?? recorder.author(), file);
+      if (page) await checkPage(recorder, page, options);
+      batches.push({ name, json, page });
+    } catch (error) {
+      throw error instanceof InputError && files.length > 1 ? new InputError(`${name}: ${error.message}`) : error;
+    }
+  }
+  return batches;
+}
+
+/** In order. Exit code 2 means that nothing was written, so a later file that is refused gives 1. */
+async function runBatches(recorder: Recorder, batches: readonly Batch[], options: AnswerOptions, session: Session): Promise<void> {
+  const { io } = session;
+  const { format, overwrite = [] } = options;
+  const unknown = overwrite.find((id) => !batches.some(({ page }) => page && hasAnswerTo(page, id)));
+  if (unknown !== undefined) throw new InputError(`--overwrite: no saved answer has the id '${unknown}'`);
+  const recorded: RecordedBatch[] = [];
+  for (const batch of batches) {
+    const result = await recordBatch(recorder, batch, options, io).catch(async (error: unknown) => {
+      if (!(error instanceof InputError) || batches.length === 1) throw error;
+      if (recorded.length === 0) throw new InputError(`${batch.name}: ${error.message}`);
+      await io.stderr.write(`Not recorded: ${batch.name}: ${error.message.split('\n').map(visible).join('\n')}\n`);
+      return undefined;
+    });
+    if (result === undefined || (options.import && result.plan?.conflicts.length)) session.exitCode = 1;
+    if (result === undefined) continue;
+    recorded.push(result);
+    if (format === 'json') continue;
+    if (batches.length > 1) await io.stdout.write(`${batch.name}:\n`);
+    await printOutcomes(recorder, result.outcomes, { format, isBatch: true, plan: result.plan }, io);
+  }
+  if (format === 'text') return;
+  const plans = recorded.flatMap(({ plan }) => plan ?? []);
+  const plan = plans[0] && {
+    requests: [],
+    unchanged: plans.flatMap((one) => one.unchanged),
+    conflicts: plans.flatMap((one) => one.conflicts),
+  };
+  await printOutcomes(
+    recorder,
+    recorded.flatMap(({ outcomes }) => outcomes),
+    { format, isBatch: true, plan },
+    io,
+  );
+}
+
+async function checkPage(recorder: Recorder, page: SavedPage, { from, proposed }: AnswerOptions): Promise<void> {
   if (proposed) throw new InputError("--proposed cannot be used with a page's saved answers, which are the team's own");
   const review = await recorder.repositoryReview();
   if (page.repository !== review.repository.name && page.repository !== from) {
@@ -161,16 +223,26 @@ async function runImport(recorder: Recorder, page: SavedPage, options: AnswerOpt
       visible(`these answers are for ${page.repository}, but this is ${review.repository.name}; nothing was recorded. ${advice}`),
     );
   }
+}
+
+async function recordBatch(recorder: Recorder, { json, page }: Batch, options: AnswerOptions, io: Io): Promise<RecordedBatch> {
+  const { overwrite = [], by, proposed } = options;
+  recorder.widen();
+  if (page === undefined) {
+    if (options.service !== undefined) await recorder.narrowTo(options.service);
+    return { outcomes: await recorder.record(requestsFromJson(json, { by, proposed })) };
+  }
+  const review = await recorder.repositoryReview();
   const service = await narrowToPage(recorder, page, options);
+  const versionsOf = fileVersions(page.code, await recorder.review(), recorder.code.root, io);
   let plan: ImportPlan | undefined;
   const outcomes = await recorder.recordPlanned(
-    (entries, context) => (plan = planImport(page, overwrite, entries, { ...context, review })),
+    (entries, context) => (plan = planImport(page, overwrite, entries, { ...context, review, versionsOf })),
   );
-  await printOutcomes(recorder, outcomes, { format, isBatch: true, plan }, session.io);
   const hasServices = (review.services ?? []).filter(({ analysed }) => analysed).length > 1;
   if (!page.hasScope && service === undefined && hasServices && outcomes.some(({ section, name }) => belongsToScope({ section, id: name })))
-    await session.io.stderr.write(`warning: ${NO_SCOPE}\n`);
-  if (options.import !== undefined && plan?.conflicts.length) session.exitCode = 1;
+    await io.stderr.write(`warning: ${NO_SCOPE}\n`);
+  return { outcomes, plan };
 }
 
 /** A file goes to the scope of its page. `--service` can only give that of an older file, or the new name of a service. */

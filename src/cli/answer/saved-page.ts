@@ -9,6 +9,8 @@ import { toRequest } from './parse-request.ts';
 export interface SavedPage extends SavedAnswers {
   readonly repository: string;
   readonly service: string | undefined;
+  /** The commit of the page, and the files that differed from it. Files up to 0.10.0 lack that list. */
+  readonly code: Pick<Content['page'], 'commit' | 'uncommitted'>;
   /** Files of 0.9.0 do not say whether their page was that of a service. */
   readonly hasScope: boolean;
 }
@@ -24,7 +26,12 @@ interface SavedEntry {
 }
 
 interface Content {
-  readonly page: { readonly repository: string; readonly service?: string };
+  readonly page: {
+    readonly repository: string;
+    readonly service?: string;
+    readonly commit?: string;
+    readonly uncommitted?: readonly string[];
+  };
   readonly by?: string;
   readonly saved?: string;
   readonly entries: readonly SavedEntry[];
@@ -48,7 +55,11 @@ const CONTENT: Schema = {
   required: ['page', 'entries'],
   additionalProperties: false,
   properties: {
-    page: { type: 'object', required: ['repository'], properties: { repository: TEXT, service: TEXT, commit: TEXT } },
+    page: {
+      type: 'object',
+      required: ['repository'],
+      properties: { repository: TEXT, service: TEXT, commit: TEXT, uncommitted: { type: 'array', items: TEXT } },
+    },
     by: TEXT,
     saved: TEXT,
     entries: { type: 'array', items: ENTRY },
@@ -71,8 +82,8 @@ export function readSavedPage(json: unknown, author: () => string | undefined, f
     if (entries.filter(({ id }) => id === entry.id).length > 1) throw new InputError(`${entry.id} is answered twice; keep one`);
     return answerOf(entry, chair);
   });
-  const { repository, service } = page;
-  return { repository, service, hasScope: saved !== undefined, by: chair, isUnsigned, saved: saved ?? timeInName(fileName), answers };
+  const { repository, service, ...code } = page;
+  return { repository, service, code, hasScope: saved !== undefined, by: chair, isUnsigned, saved: saved ?? timeInName(fileName), answers };
 }
 
 /** 0.9.0 put the time only there. */
@@ -106,10 +117,19 @@ function answerOf(
   return { ...request, seen, location: location.trim(), ...(request.verdict && listed && { listed }) };
 }
 
-function keysFor({ section, cited, sites, part }: Seen, { title }: Request): readonly string[] {
+function keysFor({ section, cited, sites, part }: Seen, { title, outcome }: Request): readonly string[] {
   if (cited) return title === undefined ? ['dismissed'] : ['title', 'severity', 'reason', 'owner', 'due'];
   if (sites) return ['dismissed'];
-  if (section === 'risks') return ['title', 'severity', 'owner', 'due', ...(part === 'added' ? ['location'] : [])];
+  if (section === 'risks')
+    return [
+      'title',
+      'severity',
+      'owner',
+      'due',
+      'outcome',
+      ...(outcome ? ['why', 'expires'] : []),
+      ...(part === 'added' ? ['location'] : []),
+    ];
   if (section === 'guidelines') return ['rating', 'why'];
   return section === 'conclusion' ? ['verdict', 'why'] : ['owner', 'due'];
 }

@@ -5,6 +5,27 @@ import { cacheLocationOption, noCacheOption, contextOption } from '../options.ts
 import { parseDate } from '../review/review-date.ts';
 import type { Session } from '../session.ts';
 
+const COMMON_USES = `Usage: fallacies answer [options] [id...]
+
+Records what the team decided in design-review.yml.
+
+Record the files that the review page saved:
+  fallacies answer --import ann.json bo.json
+See what is open, with ids:
+  fallacies answer --list
+Mark a place as fine, or dismiss a problem:
+  fallacies answer src/join.ts:41 --dismiss "A nightly job repairs it"
+Record a risk:
+  fallacies answer src/join.ts:41 --risk "A seat is sold twice" --severity high
+Close a risk that is fixed:
+  fallacies answer R1 --fixed
+Record the outcome of the meeting:
+  fallacies answer --meeting approved
+
+Without ids or flags, it asks about everything that is open.
+For every flag and more examples: fallacies answer --help-all
+`;
+
 const HELP = `
 Without ids or flags, it asks about everything that is open, in the order of the page.
 
@@ -32,8 +53,8 @@ const collect = (value: string, earlier: readonly string[] = []): readonly strin
 
 /** Adds `fallacies answer`. */
 export function addAnswer(program: Command, session: Session): void {
-  program
-    .command('answer')
+  const command = program.command('answer');
+  command
     .description('record answers, risks, decisions, actions, ratings and owners in design-review.yml')
     .argument('[id...]', 'places, items, problems, risks, findings or other entries: an id, path:line, or a label such as R1')
     .optionsGroup('See what is open:')
@@ -41,7 +62,7 @@ export function addAnswer(program: Command, session: Session): void {
     .option('--checklist', 'with --list, also print the open checklist items; the JSON always has them')
     .option('--hazard <hazard>', 'with --list, only locks, clocks, repeats or timeouts')
     .optionsGroup('Record any entry:')
-    .option('--import <file>', 'record the answers that the HTML page saved; exits with 1 if one is not recorded')
+    .option('--import <file...>', 'record the answers that the HTML page saved, file by file; exits with 1 if one is not recorded')
     .option('--stdin', 'read JSON from standard input: entries, or the answers that the HTML page saved')
     .option('--service <name>', 'ratings, the outcome and entries for a whole problem hold for this service; also narrows the lists')
     .option('--overwrite <id>', 'let this saved answer replace one that was recorded meanwhile; repeatable', collect)
@@ -125,7 +146,10 @@ export function addAnswer(program: Command, session: Session): void {
     .addOption(contextOption())
     .addOption(cacheLocationOption())
     .addOption(noCacheOption())
-    .addHelpText('after', HELP)
+    .option('--help-all', 'print this help')
+    .helpOption('-h, --help', 'print the common uses')
+    .configureHelp({ formatHelp: () => COMMON_USES })
+    .on('option:help-all', () => command.configureHelp({}).addHelpText('after', HELP).help())
     .action(async (ids: readonly string[], options: AnswerOptions) => {
       const { runAnswer } = await import('../answer/run-answer.ts');
       await runAnswer(ids, options, session);

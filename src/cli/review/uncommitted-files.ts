@@ -29,7 +29,7 @@ export function committedBlobs(root: string, commit: string, env: Io['env']): Re
   }
 }
 
-function pathsIn(value: unknown, found: Set<string>): ReadonlySet<string> {
+export function pathsIn(value: unknown, found: Set<string>): ReadonlySet<string> {
   if (typeof value !== 'object' || value === null) return found;
   if ('path' in value && typeof value.path === 'string') found.add(value.path);
   for (const member of Object.values(value)) pathsIn(member, found);

@@ -50,9 +50,15 @@ export function formFields(review: Review, sources: FormSources | undefined): Fi
     };
   }
 
+  const { commit, uncommitted = [] } = review.repository;
   const dataOf = ({ identity, imported, listed, seen }: FormSources): PageData => ({
     identity,
-    page: { repository: review.repository.name, service: review.service, commit: review.repository.commit },
+    page: {
+      repository: review.repository.name,
+      service: review.service,
+      commit,
+      uncommitted: commit === undefined ? undefined : uncommitted,
+    },
     imported,
     listed,
     seenOfAdded: seen('added'),

@@ -25,7 +25,7 @@ export interface Form {
   readonly problem: (problem: Problem) => Controls;
   /** One of a problem's places. */
   readonly site: (problem: Problem, index: number) => Controls;
-  /** Corrects or withdraws a recorded risk. */
+  /** Corrects, closes or withdraws a recorded risk. */
   readonly risk: (risk: ReviewerRisk) => Controls;
   readonly rating: (guideline: GuidelineReview) => Child;
   readonly outcome: () => Child;
@@ -40,6 +40,7 @@ export interface Form {
 }
 
 const ANSWERS = ['fine', 'risk'];
+const RISK_ENDS = ['fixed', 'accepted', 'dismissed', 'withdraw'];
 const RATINGS: readonly Rating[] = ['met', 'partly', 'not met'];
 const OUTCOMES: readonly MeetingVerdict[] = ['changes required', 'approved with conditions', 'approved'];
 
@@ -52,7 +53,10 @@ export function htmlForm(review: Review, sources: FormSources | undefined, marku
     group: (id, text, open) => controls({ kind: 'place', id, text, fills: open.map((place) => `place ${place.id}`) }, ANSWERS),
     problem: (problem) => problemControls(problem, fields),
     site: (problem, index) => siteControls(problem, index, fields),
-    risk: ({ id, what, origin }) => (origin === 'risk' ? controls({ kind: 'risk', id, text: what }, ['withdraw']) : NO_CONTROLS),
+    risk: (risk) =>
+      risk.origin === 'risk'
+        ? controls({ kind: 'risk', id: risk.id, text: risk.what, raisedAt: raisedAt(risk, review) }, RISK_ENDS)
+        : NO_CONTROLS,
     rating: ({ number }) => {
       const { buttons, inputs } = controls({ kind: 'rating', id: `G${number}`, text: `Rating of guideline ${number}` }, RATINGS);
       return h('div', { class: 'side-form' }, buttons, inputs);
@@ -85,6 +89,21 @@ function saveButton(label: string): Html {
 function placeControls({ id, at, text, state, risk }: QuestionPlace, guideline: number, fields: Fields): Controls {
   if (state === 'risk' ? !fields.isRecorded(`place ${id}`) : state === 'settled' && risk !== undefined) return NO_CONTROLS;
   return fields.controls({ kind: 'place', id, text, where: placeLabel(at), guideline, risk: risk && `risk ${risk}` }, ANSWERS);
+}
+
+/** Empty if the risk has a reviewer's texts, or if more than places rely on it. The import then leaves it open. */
+function raisedAt(
+  { id, reason = '', fix, ticket, proposed, proposedOutcome, expiredAcceptance }: ReviewerRisk,
+  review: Review,
+): readonly string[] {
+  const { pageQuestions = [], hotspotAnswers = [], triage = [], decisions = [], plannedActions = [], guidelines } = review;
+  const naming = [...decisions, ...plannedActions, ...guidelines.flatMap(({ rating }) => rating ?? [])];
+  const isNamed = triage.some(({ risk }) => risk === id) || naming.some(({ risks }) => risks?.includes(id));
+  const hasOwnReason = !pageQuestions.some(({ question }) => reason.endsWith(`"${question}"`));
+  if (isNamed || hasOwnReason || (fix ?? ticket ?? proposed ?? proposedOutcome ?? expiredAcceptance) !== undefined) return [];
+  const members = new Set(pageQuestions.flatMap(({ places }) => places.flatMap((place) => place.members ?? [])));
+  const covered = hotspotAnswers.flatMap(({ risk, fingerprint, also = [] }) => (risk === id ? [fingerprint, ...also] : []));
+  return covered.filter((one) => !members.has(one)).map((one) => `place ${one}`);
 }
 
 function siteId(problem: string, { fingerprints, at }: ProblemPlace): string {

@@ -6,7 +6,7 @@
  */
 export type Kind = 'place' | 'rating' | 'outcome' | 'assignment' | 'dismiss' | 'dismissal' | 'risk' | 'added';
 
-export type InputName = 'why' | 'title' | 'severity' | 'location' | 'owner' | 'due';
+export type InputName = 'why' | 'title' | 'severity' | 'location' | 'owner' | 'due' | 'expires';
 
 /** `sentence` is the title of a risk that was given none. */
 export type Values = Readonly<Partial<Record<InputName | 'choice' | 'sentence', string | undefined>>>;
@@ -26,6 +26,8 @@ export interface Field {
   readonly fills?: readonly string[];
   /** Of a problem: the keys of its places. */
   readonly sites?: readonly string[];
+  /** Of a risk that ends with the answers to its places: their keys. */
+  readonly raisedAt?: readonly string[];
   /** Of a place: the key of the recorded risk that covers it. */
   readonly risk?: string | undefined;
 }
@@ -40,7 +42,12 @@ export interface Recorded {
 
 export interface PageData {
   readonly identity: string;
-  readonly page: { readonly repository: string; readonly service: string | undefined; readonly commit: string | undefined };
+  readonly page: {
+    readonly repository: string;
+    readonly service: string | undefined;
+    readonly commit: string | undefined;
+    readonly uncommitted?: readonly string[] | undefined;
+  };
   readonly imported: Readonly<Record<string, string>>;
   readonly listed: string;
   /** The `seen` of every risk that the chair adds. */

@@ -51,8 +51,12 @@ export function lackOf(edit: Edit): Lack | undefined {
 function requestFor(edit: Edit, name: InputName): string {
   const { kind, values } = edit;
   const value = textOf(completed(edit), name);
-  if (value !== '') return name === 'due' && !/^[2-9]\d{3}-\d\d-\d\d$/.test(value) ? 'Give a whole date, or delete it.' : '';
+  const isWholeDate = /^[2-9]\d{3}-\d\d-\d\d$/.test(value);
+  if (name === 'expires')
+    return isWholeDate && new Date(`${value}T23:59:59`) >= new Date() ? '' : 'Give the last day of the acceptance, today or later.';
+  if (value !== '') return name === 'due' && !isWholeDate ? 'Give a whole date, or delete it.' : '';
   if (name === 'title') return 'Say what can go wrong.';
+  if (kind === 'risk') return values.choice === 'fixed' ? '' : `Say why this risk is ${textOf(values, 'choice')}.`;
   if (kind === 'dismiss' || kind === 'dismissal') return 'Say why this is no problem.';
   if (kind === 'place' || kind === 'added') return name === 'why' ? 'Say why this is fine.' : '';
   const before = prefilled(keyOf(edit));

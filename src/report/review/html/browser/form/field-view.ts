@@ -92,6 +92,7 @@ function showValue(input: Input, values: Values, { kind, text }: Field): void {
   const name = input.name as InputName;
   const value = name === 'severity' ? textOf(values, name) || DEFAULT_SEVERITY : (values[name] ?? '');
   if (input.value !== value && !input.validity.badInput) input.value = value;
+  if (name === 'why' && kind === 'risk') input.setAttribute('placeholder', values.choice === 'fixed' ? 'How it was fixed (optional)' : '');
   if (name === 'title' && kind === 'place') input.setAttribute('placeholder', plain(values.sentence ?? text));
 }
 

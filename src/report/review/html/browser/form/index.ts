@@ -1,4 +1,5 @@
 /** Lets the chair fill in the page. */
+import type { InputName } from '../../form/model.ts';
 import { create } from '../dom.ts';
 import { showActions } from './action-table.ts';
 import { addRisk, showAddedRisks } from './added-risks.ts';
@@ -9,6 +10,7 @@ import { fields } from './page-data.ts';
 import { save, toSave } from './saved-file.ts';
 import { showStates } from './states.ts';
 import { edits, load, state, STORAGE_KEY, store } from './storage.ts';
+import { isDate } from './values.ts';
 import { fill, type Input } from './widgets.ts';
 
 /** Stands for a date that is typed in part, which the browser does not give. */
@@ -46,7 +48,7 @@ function onTick(event: Event): void {
   const { checked, value } = event.target as HTMLInputElement;
   setOpened(key, false);
   (checked ? tick : untick)(key, value);
-  if (checked && ['fine', 'risk', 'dismiss'].includes(value)) focusField(key, slot);
+  if (checked && ['fine', 'risk', 'dismiss', 'accepted', 'dismissed'].includes(value)) focusField(key, slot);
 }
 
 function onType(event: Event): void {
@@ -55,7 +57,7 @@ function onType(event: Event): void {
   if (key === undefined) return;
   const { name, value, validity } = event.target as Input;
   const typed = validity.badInput ? PART_OF_DATE : value;
-  if (name === 'due' && typed === (valuesOf(key).due ?? '')) return;
+  if (isDate(name) && typed === (valuesOf(key)[name as InputName] ?? '')) return;
   setOpened(key, true);
   change(key, { [name]: typed });
 }
@@ -83,7 +85,7 @@ export function setUpForm(): void {
   addEventListener('click', onClick);
   // Part of a date causes no input event.
   addEventListener('keyup', (event) => {
-    if (closest(event, '[name=due]')) onType(event);
+    if (closest(event, '[type=date]')) onType(event);
   });
   // Another tab with this repository's page would otherwise be overwritten.
   addEventListener('storage', ({ key }) => {

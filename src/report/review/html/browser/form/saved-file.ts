@@ -4,7 +4,7 @@ import { create } from '../dom.ts';
 import { canSave, completed, isOutdated, keyOf, type Edit } from './edit.ts';
 import { data, lastImport, prefilled } from './page-data.ts';
 import { edits, state, store } from './storage.ts';
-import { givenNames, isBlank, isCorrection, namesOf, textOf } from './values.ts';
+import { givenNames, isBlank, isCorrection, namesOf, RISK_OUTCOMES, textOf } from './values.ts';
 
 type Entry = Readonly<Record<string, unknown>>;
 
@@ -23,6 +23,8 @@ function inputsOf(edit: Edit): Entry {
 function contentOf(edit: Edit): Entry {
   const { kind, values, removes, listed } = edit;
   if (isBlank(kind, values)) return removes ? { remove: true } : { withdrawn: true };
+  const closing = kind === 'risk' && RISK_OUTCOMES[values.choice ?? ''];
+  if (closing) return { outcome: closing.outcome, ...inputsOf(edit) };
   if (isCorrection(kind) && values.choice) return { remove: true };
   if (kind === 'rating') return { rating: values.choice, ...inputsOf(edit) };
   if (kind === 'outcome') return { verdict: values.choice, listed, ...inputsOf(edit) };

@@ -11,14 +11,17 @@ interface Mark {
   readonly recorded: string;
 }
 
-const STATES: Readonly<Record<string, string>> = { fine: 'settled', risk: 'risk', dismiss: 'dismissed', withdraw: 'dismissed' };
+const STATES: Readonly<Record<string, string>> = { fine: 'settled', risk: 'risk', dismiss: 'dismissed' };
 let marks: readonly Mark[] | undefined;
 
-/** Undefined if the input says what the record says. A problem is dismissed once all its places are. */
+/** Undefined if the input says what the record says. A problem is dismissed once all its places are. So is a risk that ends in any way. */
 export function editedState(key: string): string | undefined {
   const sites = fields.get(key)?.sites ?? [];
   if (sites.length > 0 && sites.every((site) => editedState(site) === 'dismissed')) return 'dismissed';
   const edit = edits.get(key);
+  const raisedAt = fields.get(key)?.raisedAt ?? [];
+  const losesPlaces = raisedAt.length > 0 && raisedAt.every((place) => ['settled', 'open'].includes(editedState(place) ?? ''));
+  if (losesPlaces || (edit?.kind === 'risk' && edit.values.choice && !lackOf(edit))) return 'dismissed';
   if (edit === undefined || isSame(edit.kind, edit.values, prefilled(key))) return undefined;
   const { choice = '' } = edit.values;
   if (edit.kind === 'rating' || edit.kind === 'outcome') return choice;

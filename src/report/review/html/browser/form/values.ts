@@ -4,18 +4,26 @@ import type { Field, InputName, Kind, Values } from '../../form/model.ts';
 export const SEVERITIES = ['critical', 'high', 'medium', 'low'];
 export const DEFAULT_SEVERITY = 'medium';
 
+/** The boxes that close a recorded risk, each with the record's word for it and its inputs. */
+export const RISK_OUTCOMES: Readonly<Record<string, { readonly outcome: string; readonly names: readonly InputName[] }>> = {
+  fixed: { outcome: 'fixed', names: ['why'] },
+  accepted: { outcome: 'accepted', names: ['why', 'expires'] },
+  dismissed: { outcome: 'rejected', names: ['why'] },
+};
+
+export const isDate = (name: string): boolean => name === 'due' || name === 'expires';
 export const capitalised = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
 export const plain = (text: string): string => text.replaceAll('`', '');
 export const labelOf = ({ where, text }: Field): string => plain(where ? `${where} ${text}` : text);
 export const textOf = (values: Values, name: keyof Values): string => (values[name] ?? '').replace(/\s+/g, ' ').trim();
 
-/** Its inputs correct what is recorded, and its box takes that back. */
+/** Its inputs correct what is recorded, and a box ends that. */
 export const isCorrection = (kind: Kind): boolean => kind === 'risk' || kind === 'dismissal';
 
 /** The inputs that go with the choice. */
 export function namesOf(kind: Kind, { choice }: Values): readonly InputName[] {
   if (kind === 'assignment') return ['owner', 'due'];
-  if (kind === 'risk') return choice ? [] : ['title', 'severity'];
+  if (kind === 'risk') return choice ? (RISK_OUTCOMES[choice]?.names ?? []) : ['title', 'severity'];
   if (kind === 'dismissal') return choice ? [] : ['why'];
   if (!choice) return [];
   if (kind === 'added') return ['title', 'severity', 'location', 'owner', 'due'];

@@ -1,7 +1,7 @@
 /** The elements that the form makes on demand. */
 import type { InputName, Kind } from '../../form/model.ts';
 import { create } from '../dom.ts';
-import { capitalised, SEVERITIES } from './values.ts';
+import { capitalised, isDate, SEVERITIES } from './values.ts';
 
 export type Input = HTMLInputElement | HTMLSelectElement | HTMLTextAreaElement;
 
@@ -12,6 +12,7 @@ const LABELS: Readonly<Record<InputName, string>> = {
   location: 'Where',
   owner: 'Owner',
   due: 'Due',
+  expires: 'Until',
 };
 
 export function button(label: string, onclick: () => void, className = ''): HTMLElement {
@@ -30,7 +31,7 @@ export function fill(element: Element, ...children: readonly (Node | string)[]):
 }
 
 function inputFor(name: InputName, kind: Kind): Input {
-  if (name === 'due') return create('input', { type: 'date', min: '2000-01-01', max: '9999-12-31' });
+  if (isDate(name)) return create('input', { type: 'date', min: '2000-01-01', max: '9999-12-31' });
   if (name === 'severity') return create('select', {}, ...SEVERITIES.map((value) => new Option(capitalised(value), value)));
   if (name === 'owner') return create('input', { type: 'text', placeholder: 'Name or team' });
   if (name === 'location') return create('input', { type: 'text', placeholder: 'file:line (optional)' });
