@@ -212,12 +212,12 @@ it('deletes a risk only for the chair who raised it, if nobody else has touched 
     await record(root, {
       [isAdded && !isAtPlace ? ADDED : place]: { title: 'Lost', severity: 'critical', owner: 'ops', due: '2999-01-01' },
     });
-    const [{ id }] = (await reviewOf(root)).reviewerRisks;
+    const id = (await reviewOf(root)).reviewerRisks[0].id;
     for (const [index, [by, key]] of steps.entries()) {
       if (key === 'command') await fallacies(root, 'answer', id, '--owner', `team ${index}`, '--by', by);
       else await record(root, { [id]: { [key]: `Text ${index}` } }, by);
     }
-    const [{ what, owner, due, by }] = (await reviewOf(root)).reviewerRisks;
+    const { what, owner, due, by } = { ...(await reviewOf(root)).reviewerRisks[0] };
     expect(by).toBe(steps.findLast(([, key]) => key === 'title')?.[0] ?? 'Ann');
     const takesBack = isAtPlace || ending === 'withdraw';
     const outcome = { outcome: ending, why: 'Agreed', ...(ending === 'accepted' && { expires: '2999-01-01' }) };
@@ -254,7 +254,7 @@ it('deletes a risk only for the chair who raised it, if nobody else has touched 
 
 it('keeps a plain no as a closed risk when its place is found fine', async () => {
   const root = project();
-  const [{ id }] = placesOf(await reviewOf(root));
+  const id = placesOf(await reviewOf(root))[0].id;
   await fallacies(root, 'answer', id, '--answer', 'no', '--why', 'Half done', '--owner', 'ops', '--by', 'Bo');
   await record(root, { [id]: { dismissed: 'A sweep' } });
   expect((await reviewOf(root)).closedRisks).toMatchObject([

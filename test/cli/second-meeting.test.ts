@@ -51,8 +51,8 @@ it('reopens a place for a helper that it highlights, and not for a caller', asyn
 
 it('shows three callers, the unlike ones first, and counts the others', async () => {
   const root = shop(['a', 'b', 'c'].map((name) => route(name)).join('') + route('d', 'settle(req.body);'));
-  const { callers, moreCallers } = await placeIn(root);
-  expect([callers.map(({ label }) => label), moreCallers]).toEqual([
+  const place = await placeIn(root);
+  expect([place.callers.map(({ label }) => label), place.moreCallers]).toEqual([
     ['a', 'd', 'b'].map((name) => `\`POST /${name}\` calls \`settle\``),
     1,
   ]);

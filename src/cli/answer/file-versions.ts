@@ -18,6 +18,6 @@ export function fileVersions({ commit = '', uncommitted }: SavedPage['code'], re
     const blob = id === undefined ? undefined : gitBytes(root, ['cat-file', 'blob', id], env);
     if (!blob?.ok) return undefined;
     const [before, today] = [decodeText(blob.stdout), sourceReader(root)(path)];
-    return before === undefined || today === undefined ? undefined : [before, today];
+    return today === undefined ? undefined : [before, today];
   };
 }
