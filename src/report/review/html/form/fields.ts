@@ -44,9 +44,11 @@ export function formFields(review: Review, sources: FormSources | undefined): Fi
       const box = h('input', { type: 'checkbox', value, checked: value === choice && !isOpen, disabled: true });
       return h('label', {}, box, h('span', {}, capitalised(value)));
     });
+    const isEarlierOutcome = field.kind === 'outcome' && !review.conclusion?.meeting?.proposed;
+    const prompt = isEarlierOutcome && h('span', { class: 'live' }, ' Choose again to sign for this review.');
     return {
       buttons: h('span', { class: 'choice', 'data-field': key }, boxes),
-      inputs: [note && h('p', { class: 'form-note' }, note), h('div', { class: 'fields', 'data-inputs': key })],
+      inputs: [note && h('p', { class: 'form-note' }, note, prompt), h('div', { class: 'fields', 'data-inputs': key })],
     };
   }
 

@@ -52,5 +52,5 @@ function verdicts({ guidelines, conclusion, date }: Review): readonly Keyed[] {
 /** Undefined for an outcome that was signed today, for what the page lists. */
 function earlierOutcome({ verdict, on, since }: MeetingOutcome, date: string): string | undefined {
   const isCurrent = on === date && since?.problems.length === 0 && since.places.length === 0;
-  return isCurrent ? undefined : `Recorded: ${verdict}. Choose again to sign for this review.`;
+  return isCurrent ? undefined : `Recorded: ${verdict}.`;
 }
