@@ -10,9 +10,9 @@ import type { Unknown, Usage } from '../link/program-facts.ts';
 import { possibleValuesOf, type Abstract, type CallRef } from '../link/values/abstract.ts';
 import { callees } from '../link/values/callee.ts';
 import { sqlText } from '../link/values/effect.ts';
-import { calleeName } from '../link/values/name.ts';
+import { calleeText } from '../link/values/name.ts';
 import type { Program } from '../link/values/program.ts';
-import { variableNamesOf, calledName, receiverOf, wordOf } from '../link/values/words.ts';
+import { variableNamesOf } from '../link/values/words.ts';
 
 /** The matching calls of a file. */
 export function apiCallsIn(program: Program, unit: FileUnit, api: ApiCalls): readonly CallRef[] {
@@ -23,7 +23,7 @@ export function apiCallsIn(program: Program, unit: FileUnit, api: ApiCalls): rea
 
 /** Whether the call has one of the names and resolves to one of the packages. */
 export function isApiCall(program: Program, ref: CallRef, { packages, methods }: ApiCalls): boolean {
-  return methods.includes(calledName(ref.unit, ref.call) ?? '') && packagesOf(program, ref).some((name) => packages.includes(name));
+  return methods.includes(ref.unit.callName(ref.call)) && packagesOf(program, ref).some((name) => packages.includes(name));
 }
 
 /** The packages that the callee or its receiver comes from. */
@@ -38,7 +38,7 @@ export function packagesOf(program: Program, ref: CallRef): readonly string[] {
 
 /** The possible values of a method call's receiver. */
 export function receiversOf(program: Program, { unit, call }: CallRef): readonly Abstract[] {
-  const id = receiverOf(unit, call);
+  const id = unit.receiverId(call);
   return id === undefined ? [] : possibleValuesOf(program.evaluate({ unit, id }));
 }
 
@@ -66,15 +66,15 @@ export function argumentTerms(program: Program, { unit, call }: CallRef): readon
     barrier: ({ kind }) => kind === 'awaited',
   });
   return ids.flatMap((id) => {
-    const value = unit.facts.values[id];
+    const value = unit.value(id);
     const keys = value?.kind === 'object' ? value.members.flatMap((one) => (one.kind === 'property' ? one.key : [])) : [];
-    return [...keys, ...variableNamesOf(unit, id), wordOf(unit, id) ?? [], sqlText(program.evaluate({ unit, id })) ?? []].flat();
+    return [...keys, ...variableNamesOf(unit, id), unit.identifier(id) ?? [], sqlText(program.evaluate({ unit, id })) ?? []].flat();
   });
 }
 
 /** The site of a call. */
 export function usageAt<State extends string>({ unit, call }: CallRef, state: State | Unknown): Usage<State> {
-  return { location: locate(unit, call.span), what: calleeName(unit, call), state };
+  return { location: locate(unit, call.span), what: calleeText(unit, call), state };
 }
 
 /** The state of a site that could not be decided. */

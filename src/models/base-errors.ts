@@ -2,7 +2,6 @@
 import { catalog, type LibraryFacts } from '../catalog/index.ts';
 import type { ValueId } from '../extract/file-facts.ts';
 import type { FileUnit } from '../link/ir/unit.ts';
-import { wordOf } from '../link/values/words.ts';
 import { importedFrom } from './products.ts';
 
 export function isBaseError({ baseError }: LibraryFacts, name: string): boolean {
@@ -11,6 +10,6 @@ export function isBaseError({ baseError }: LibraryFacts, name: string): boolean 
 
 /** Whether the expression is the base error of the package that it is imported from. */
 export function isImportedBaseError(unit: FileUnit, id: ValueId): boolean {
-  const [module, name = ''] = [importedFrom(unit, id), wordOf(unit, id)];
+  const [module, name = ''] = [importedFrom(unit, id), unit.identifier(id)];
   return module !== undefined && catalog.some((library) => library.packages.includes(module) && isBaseError(library, name));
 }

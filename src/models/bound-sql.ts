@@ -1,5 +1,6 @@
 /** A statement together with the values of its placeholders. */
 import { regionsOf } from '../link/sql/regions.ts';
+import { argumentId } from '../link/ir/calls.ts';
 import { parameterOptions } from '../catalog/index.ts';
 import { ANY_STATEMENT } from '../link/sql/statement-start.ts';
 import type { CallRef, Ref } from '../link/values/abstract.ts';
@@ -8,7 +9,6 @@ import { fieldsOf, type Field } from '../link/values/fields.ts';
 import { embeddedPreparation, preparingCall } from '../link/values/prepared-statements.ts';
 import type { Program } from '../link/values/program.ts';
 import { sqlParts, statementMember } from '../link/values/sql-text.ts';
-import { callOf, receiverOf } from '../link/values/words.ts';
 
 export interface BoundSql {
   /** Every interpolation, `$1`, `?1` and `?` is written as `?0?`, an index into `values`. */
@@ -23,7 +23,7 @@ export const BOUND_VALUE = /\?(\d+)\?/g;
 /** Reads `query(text, [values])`, a prepared statement, and a tagged template that is the call, its first argument or its receiver. */
 export function boundSql(program: Program, ref: CallRef): BoundSql | undefined {
   const { unit, call } = ref;
-  const tagged = [call.arguments[0]?.value, receiverOf(unit, call)].map((id) => callOf(unit, id ?? -1)).find((one) => one?.tagged);
+  const tagged = [argumentId(call, 0), unit.receiverId(call)].map((id) => unit.callOf(id)).find((one) => one?.tagged);
   const written = sqlParts(
     program,
     preparingCall(program, ref, 'sql') ?? embeddedPreparation(program, ref) ?? { ...ref, call: tagged ?? call },
@@ -62,7 +62,7 @@ function parametersOf(program: Program, ref: CallRef): readonly Ref[] {
   const list =
     given?.is === 'object' ? parameterOptions.map((name) => program.property(given, name)).find(({ is }) => is === 'array') : given;
   if (list?.is !== 'array') return [];
-  const literal = list.ref.unit.facts.values[list.ref.id];
+  const literal = list.ref.unit.value(list.ref.id);
   if (literal?.kind !== 'array' || literal.elements.some(({ spread }) => spread)) return [];
   return literal.elements.map(({ value }) => ({ ...list.ref, id: value }));
 }

@@ -73,6 +73,6 @@ export function topicsAt(program: Program, ref: CallRef, slots: readonly Slot[])
 
 function elementsOf(program: Program, value: Abstract): readonly Abstract[] {
   if (value.is !== 'array') return [value];
-  const written = value.ref.unit.facts.values[value.ref.id];
+  const written = value.ref.unit.value(value.ref.id);
   return written?.kind === 'array' ? written.elements.map(({ value: id }) => program.evaluate({ ...value.ref, id })) : [];
 }

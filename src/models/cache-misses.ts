@@ -11,7 +11,6 @@ import { isNegation } from '../link/ir/negation.ts';
 import type { FileUnit } from '../link/ir/unit.ts';
 import { defineLocalQuery } from '../link/query/query.ts';
 import { valueName } from '../link/values/name.ts';
-import { callOf, receiverOf, wordOf } from '../link/values/words.ts';
 import type { Step } from './feasible-paths.ts';
 
 /** Whether the call runs only on a cache miss. How often that happens is unknown. */
@@ -29,7 +28,7 @@ const cacheMissGuards = defineLocalQuery(
 /** The values that the test checks for absence when its outcome is `wanted`: `cached` in `if (!cached)`. */
 function missing(unit: FileUnit, test: ValueId, wanted: boolean): readonly ValueId[] {
   const next = (part: TestPart): readonly TestPart[] => {
-    const value = unit.facts.values[part.id];
+    const value = unit.value(part.id);
     if (isNegation(value)) return [{ id: value.operand, wanted: !part.wanted }];
     return value?.kind === 'choice' && value.test === undefined ? value.options.map((id) => ({ ...part, id })) : [];
   };
@@ -44,10 +43,10 @@ interface TestPart {
 
 /** Whether the value is read from an in-process cache. A remote cache does not count, because it may miss on any request. */
 function isRemembered(unit: FileUnit, id: ValueId, within: FunctionId): boolean {
-  const call = callOf(unit, id);
+  const call = unit.callOf(id);
   if (call === undefined) return isFilledBy(unit, id, within);
-  const name = wordOf(unit, call.callee) ?? '';
-  const map = name === 'get' ? receiverOf(unit, call) : undefined;
+  const name = unit.callName(call);
+  const map = name === 'get' ? unit.receiverId(call) : undefined;
   return map === undefined
     ? CACHE_OR_MEMO.test(name)
     : methodCalls(unit, 'set').some(({ object }) => valueName(unit, object) === valueName(unit, map));
@@ -55,12 +54,12 @@ function isRemembered(unit: FileUnit, id: ValueId, within: FunctionId): boolean 
 
 /** A field, or a variable outside the function, that the function writes itself. */
 function isFilledBy(unit: FileUnit, id: ValueId, within: FunctionId): boolean {
-  const value = unit.facts.values[id];
-  const written = nodesIn(unit.facts.functions[within]?.body ?? []).flatMap((node) => (node.kind === 'write' ? [node.target] : []));
+  const value = unit.value(id);
+  const written = nodesIn(unit.function(within)?.body ?? []).flatMap((node) => (node.kind === 'write' ? [node.target] : []));
   if (value?.kind === 'variable') return written.some((target) => target.kind === 'binding' && target.binding === value.binding);
   return (
     value?.kind === 'member' &&
-    unit.facts.values[value.object]?.kind === 'this' &&
+    unit.value(value.object)?.kind === 'this' &&
     written.some((target) => target.kind === 'member' && target.property === value.property)
   );
 }
@@ -68,8 +67,8 @@ function isFilledBy(unit: FileUnit, id: ValueId, within: FunctionId): boolean {
 /** Whether the function returns the value, a member of it, or a result computed from that variable. This excludes "already done" flags. */
 function isAnswer(unit: FileUnit, id: ValueId, within: FunctionId): boolean {
   const name = valueName(unit, id);
-  const uses = unit.facts.values[id]?.kind === 'variable' ? new Mentions(unit, readingsOf(unit, id), undefined) : undefined;
-  return returnsOf(unit.facts.functions[within]?.body ?? []).some(
+  const uses = unit.value(id)?.kind === 'variable' ? new Mentions(unit, readingsOf(unit, id), undefined) : undefined;
+  return returnsOf(unit.function(within)?.body ?? []).some(
     ({ value }) => value !== undefined && (`${valueName(unit, value)}.`.startsWith(`${name}.`) || uses?.in(value) === true),
   );
 }

@@ -1,5 +1,6 @@
 /** Computes a number or time from the source, assuming that environment variables keep their defaults. */
-import type { Value } from '../extract/file-facts.ts';
+import type { Value, ValueId } from '../extract/file-facts.ts';
+import { argumentId } from '../link/ir/calls.ts';
 import { VARIABLE_NAME } from '../link/heuristics/environment-files.ts';
 import { isTestOrMockPath } from '../link/heuristics/unresolved-clients.ts';
 import { callersOf, unitsMentioning } from '../link/callgraph/callers.ts';
@@ -12,15 +13,15 @@ import { callsOnReceiver } from '../link/ir/lookups.ts';
 import type { FileUnit } from '../link/ir/unit.ts';
 import { conversionOf, convertedValue, readingTakenBy } from './clock/index.ts';
 import { defineQuery } from '../link/query/query.ts';
-import { possibleValuesOf, type Abstract, type CallRef, type Ref } from '../link/values/abstract.ts';
+import { possibleValuesOf, type Abstract, type CallRef, type Ref, type MaybeRef, isPresent } from '../link/values/abstract.ts';
 import { projectCallees } from '../link/values/callee.ts';
 import { fieldsOf } from '../link/values/fields.ts';
 import { frameOf } from '../link/values/frames.ts';
-import { calleeName } from '../link/values/name.ts';
+import { calleeText } from '../link/values/name.ts';
 import { passedValues } from '../link/values/passed-values.ts';
 import type { Program } from '../link/values/program.ts';
 import { refKeys } from '../link/values/ref-keys.ts';
-import { callName, callOf, textOf } from '../link/values/words.ts';
+import { textOf } from '../link/values/words.ts';
 
 export interface NumberInputs {
   /** The value of a field, such as the attempt count of a row. */
@@ -40,7 +41,7 @@ export function configuredNumberOf(program: Program, ref: Ref, inputs: NumberInp
 
 /** The arguments that a parameter, or a field of one, receives: from its frame, or else from every caller. */
 export function argumentsFor(program: Program, ref: Ref): readonly Ref[] {
-  const value = ref.unit.facts.values[ref.id];
+  const value = ref.unit.value(ref.id);
   if (value?.kind === 'default') return argumentsFor(program, { ...ref, id: value.value });
   if (value?.kind === 'member') {
     const objects = argumentsFor(program, { ...ref, id: value.object });
@@ -89,9 +90,10 @@ class Calculator {
     this.#inputs = inputs;
   }
 
-  readonly compute = (ref: Ref): number => {
+  readonly compute = (ref: MaybeRef): number => {
+    if (!isPresent(ref)) return NaN;
     const key = this.#keyOf(ref);
-    const value = ref.unit.facts.values[ref.id];
+    const value = ref.unit.value(ref.id);
     if (value !== undefined && !this.#results.has(key) && this.#results.size < MAX_EXPRESSIONS) {
       this.#results.set(key, NaN);
       this.#results.set(key, this.#expression(ref, value));
@@ -103,7 +105,7 @@ class Calculator {
     const at = (id: number): number => this.compute({ ...ref, id });
     const orDefault = (id: number, fallback: number): number =>
       Number.isNaN(at(id)) && this.#isUnset({ ...ref, id }) ? at(fallback) : at(id);
-    const call = callOf(ref.unit, ref.id);
+    const call = ref.unit.callOf(ref.id);
     if (call !== undefined) return this.#call({ ...ref, call });
     if (value.kind === 'binary') return apply(value.operator, [at(value.left), at(value.right)]);
     if (value.kind === 'unary' && value.operator === '+') return at(value.operand);
@@ -121,7 +123,7 @@ class Calculator {
     if (list.is === 'array') {
       const ids = arrayElements(list.ref.unit, list.ref.id) ?? [];
       if (value.property === 'length') return ids.length || NaN;
-      return this.compute({ ...list.ref, id: ids[typeof value.property === 'number' ? at(value.property) : NaN] ?? -1 });
+      return this.compute({ ...list.ref, id: ids[typeof value.property === 'number' ? at(value.property) : NaN] });
     }
     const name = String(value.property);
     if (VARIABLE_NAME.test(name)) return this.#setting(ref.unit, name);
@@ -129,14 +131,14 @@ class Calculator {
   }
 
   /** The values assigned to a property: in the object literal for `config.limit`, or by initialisers and writes for `this.limit`. */
-  #definitions(ref: Ref, object: number, name: string): readonly Ref[] {
+  #definitions(ref: Ref, object: number, name: string): readonly MaybeRef[] {
     const { unit } = ref;
-    const owner = unit.facts.values[object];
+    const owner = unit.value(object);
     if (owner?.kind !== 'this') return fieldsOf(this.#program, { ...ref, id: object }).flatMap((one) => (one.key === name ? one.ref : []));
-    const fields = unit.facts.classes[owner.class ?? -1]?.fields ?? [];
+    const fields = unit.class(owner.class)?.fields ?? [];
     return [
       ...fields.flatMap((field) => (field.name === name ? (field.initialiser ?? []) : [])),
-      ...[...unit.index.memberWrites.values()].flat().flatMap(({ property, event }) => (property === name ? (event.value ?? -1) : [])),
+      ...[...unit.index.memberWrites.values()].flat().flatMap(({ property, event }) => (property === name ? [event.value] : [])),
     ].map((id) => ({ unit, id }));
   }
 
@@ -149,8 +151,8 @@ class Calculator {
 
   #call(ref: CallRef): number {
     const { unit, call } = ref;
-    const at = (id = -1): number => this.compute({ unit, id, frame: ref.frame });
-    const name = calleeName(unit, call).replace(/^new /, '');
+    const at = (id: ValueId | undefined): number => this.compute({ unit, id, frame: ref.frame });
+    const name = calleeText(unit, call).replace(/^new /, '');
     // `due.setMinutes(…)` changes the date in place.
     if (callsOnReceiver(unit, call.result).some((later) => conversionOf(unit, later)?.shifts === true)) return NaN;
     if (name === 'Math.random') return this.#inputs.random ?? NaN;
@@ -166,11 +168,11 @@ class Calculator {
       if (converted !== undefined) return at(converted);
     }
     const setting = settingReadBy(ref);
-    if (setting !== undefined) return this.#setting(unit, setting) || at(call.arguments[1]?.value);
+    if (setting !== undefined) return this.#setting(unit, setting) || at(argumentId(call, 1));
     return agreed(
       projectCallees(this.#program, ref).flatMap((fn) => {
         const frame = this.#program.frame(fn, ref);
-        return returnsOf(functionBody(fn.unit, fn.function)).map(({ value: id = -1 }) => this.compute({ unit: fn.unit, id, frame }));
+        return returnsOf(functionBody(fn.unit, fn.function)).map(({ value: id }) => this.compute({ unit: fn.unit, id, frame }));
       }),
     );
   }
@@ -191,21 +193,21 @@ class Calculator {
 
 /** The variable in `config.get('MAX_RETRIES')` and `envInt('MAX_RETRIES', 5)`. */
 function settingReadBy({ unit, call }: CallRef): string | undefined {
-  const name = textOf(unit.facts.values[call.arguments[0]?.value ?? -1]) ?? '';
-  return VARIABLE_NAME.test(name) && (call.arguments.length === 2 || SETTING_GETTER.test(callName(unit, call))) ? name : undefined;
+  const name = textOf(unit.argument(call, 0)) ?? '';
+  return VARIABLE_NAME.test(name) && (call.arguments.length === 2 || SETTING_GETTER.test(unit.callName(call))) ? name : undefined;
 }
 
 /** The `5` of `MAX_RETRIES: z.coerce.number().default(5)`. */
 const schemaDefaults = defineQuery(
-  (program: Program, from: FileUnit, name: string): readonly Ref[] =>
+  (program: Program, from: FileUnit, name: string): readonly MaybeRef[] =>
     unitsMentioning(program, from, name)
       .filter((unit) => unit.index.callsNamed.has('default'))
       .flatMap((unit) => {
         const schemas = unit.facts.values
           .flatMap((_, id) => literalProperties(unit, id))
           .flatMap(({ key, value }) => (key === name ? value : []));
-        const defaults = callsBehind(unit, schemas, { edges: ['receiver'] }).calls.filter((call) => callName(unit, call) === 'default');
-        return defaults.map((call) => ({ unit, id: call.arguments[0]?.value ?? -1 }));
+        const defaults = callsBehind(unit, schemas, { edges: ['receiver'] }).calls.filter((call) => unit.callName(call) === 'default');
+        return defaults.map((call) => ({ unit, id: argumentId(call, 0) }));
       }),
   { variant: (_program, _from, name) => name },
 );

@@ -1,19 +1,16 @@
 /** Callback-style code, in which the last argument of a call holds the code that runs after it. */
 import type { CallEvent, FunctionFacts, FunctionId } from '../extract/file-facts.ts';
+import { startsAfter, endsAfter } from '../link/ir/span.ts';
 import { CALLBACK_PARAMETER } from '../link/heuristics/callbacks.ts';
 import { ERROR_LIKE_PARAMETER } from '../link/heuristics/lock-helpers.ts';
-import { callsWithin } from '../link/ir/calls.ts';
+import { argumentId, callsWithin } from '../link/ir/calls.ts';
 import type { FileUnit } from '../link/ir/unit.ts';
-import { wordOf } from '../link/values/words.ts';
 
 /** The inline error-first callback that is the call's last argument: `acquire(key, (error, lock) => …)`. */
 export function continuationOf(unit: FileUnit, call: CallEvent): FunctionFacts | undefined {
-  const last = unit.facts.values[call.arguments.at(-1)?.value ?? -1];
-  const fn = last?.kind === 'function' ? unit.facts.functions[last.function] : undefined;
-  return fn !== undefined &&
-    fn.span[0] > call.span[0] &&
-    fn.span[1] <= call.span[1] &&
-    ERROR_LIKE_PARAMETER.test(fn.parameters[0]?.name ?? '')
+  const last = unit.argument(call, -1);
+  const fn = last?.kind === 'function' ? unit.function(last.function) : undefined;
+  return fn !== undefined && startsAfter(fn, call) && !endsAfter(fn, call) && ERROR_LIKE_PARAMETER.test(fn.parameters[0]?.name ?? '')
     ? fn
     : undefined;
 }
@@ -28,20 +25,20 @@ export const isCallbackName = (name: string | undefined): boolean => CALLBACK_PA
 
 /** Whether the last argument is a function of this file or is named like a callback: `del(key, () => …)`, `del(key, done)`. */
 export function endsInCallback(unit: FileUnit, call: CallEvent): boolean {
-  const last = call.arguments.at(-1)?.value ?? -1;
-  return unit.facts.values[last]?.kind === 'function' || isCallbackName(wordOf(unit, last));
+  const last = argumentId(call, -1);
+  return unit.value(last)?.kind === 'function' || isCallbackName(unit.identifier(last));
 }
 
 /** `done(null, () => unlock(key))`: the call is in a closure that the caller receives, and may run at any time. */
 export function isInCallbackResult(unit: FileUnit, call: CallEvent, id: FunctionId): boolean {
-  const passed = unit.index.passedTo.get(call.function);
-  const callee = passed !== undefined && passed.position > 0 ? unit.facts.values[passed.call.callee] : undefined;
+  const passed = unit.passedTo(call.function);
+  const callee = passed !== undefined && passed.position > 0 ? unit.callee(passed.call) : undefined;
   return callee?.kind === 'parameter' && callee.function === id && isCompletionCallback(unit, id, callee.index);
 }
 
 /** Whether the parameter is the function's completion callback, as opposed to work that it runs. */
 export function isCompletionCallback(unit: FileUnit, id: FunctionId, index: number): boolean {
-  const fn = unit.facts.functions[id];
+  const fn = unit.function(id);
   return (
     fn !== undefined &&
     !fn.async &&

@@ -4,7 +4,6 @@ import type { FileUnit } from '../link/ir/unit.ts';
 import { defineQuery } from '../link/query/query.ts';
 import { possibleValuesOf, type Ref } from '../link/values/abstract.ts';
 import type { Program } from '../link/values/program.ts';
-import { callOf, wordOf } from '../link/values/words.ts';
 import { importedFrom, productNamed, productOfModule } from './products.ts';
 import { prismaSchemasOf } from './schema-files.ts';
 
@@ -27,8 +26,8 @@ export function databasesAt(program: Program, ref: Ref): readonly (Product | und
   const texts = values.flatMap((one) => (one.is === 'constant' ? [String(one.value)] : []));
   // `process.env.DB_TYPE ?? 'sqlite'`: an embedded default is for development.
   if (texts.length > 0) return texts.map(databaseNamed).filter((one) => one?.embedded !== true || texts.length === values.length);
-  const id = callOf(ref.unit, ref.id)?.callee ?? ref.id;
-  return [databaseNamed(wordOf(ref.unit, id) ?? '') ?? productOfModule(importedFrom(ref.unit, id) ?? '')];
+  const id = ref.unit.callOf(ref.id)?.callee ?? ref.id;
+  return [databaseNamed(ref.unit.identifier(id) ?? '') ?? productOfModule(importedFrom(ref.unit, id) ?? '')];
 }
 
 export function databaseNamed(word: string): Product | undefined {

@@ -3,13 +3,13 @@ import type { CallEvent } from '../extract/file-facts.ts';
 import { locate, type FileUnit } from '../link/ir/unit.ts';
 import type { LeavingCall, Related } from '../link/program-facts.ts';
 import { libraryRef } from '../link/values/effect.ts';
-import { calleeName } from '../link/values/name.ts';
+import { calleeText } from '../link/values/name.ts';
 import type { Program } from '../link/values/program.ts';
 import type { Outgoing } from './outgoing.ts';
 
 /** The call path that ends in the remote call. Reports show its start, and `explain --finding` shows all of it. */
 export function describeCallPath({ ref, hops }: Outgoing): readonly Related[] {
-  return [...hops, ref].map(({ unit, call }) => ({ location: locate(unit, call.span), message: `calls ${calleeName(unit, call)}` }));
+  return [...hops, ref].map(({ unit, call }) => ({ location: locate(unit, call.span), message: `calls ${calleeText(unit, call)}` }));
 }
 
 /** Describes `call` for a finding, with the remote call `found` that it leads to and the path between them. */
@@ -18,8 +18,8 @@ export function describeOutgoingCall(program: Program, unit: FileUnit, call: Cal
   const { operation } = callee;
   return {
     location: locate(unit, call.span),
-    callee: calleeName(unit, call),
-    reaches: { callee: calleeName(ref.unit, ref.call), library: libraryRef(program, callee.library, ref.unit.path, ref.call.callee) },
+    callee: calleeText(unit, call),
+    reaches: { callee: calleeText(ref.unit, ref.call), library: libraryRef(program, callee.library, ref.unit.path, ref.call.callee) },
     ...(operation.is === 'remote-call' && operation.delivers !== undefined ? { delivers: operation.delivers } : {}),
     path: describeCallPath(found).filter(({ location }) => location.path !== unit.path || location.start.offset !== call.span[0]),
   };

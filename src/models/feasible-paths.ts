@@ -12,7 +12,7 @@ import { callees } from '../link/values/callee.ts';
 import { frameOfCall } from '../link/values/frames.ts';
 import type { Program } from '../link/values/program.ts';
 import { isRuledOut } from '../link/values/branch-reachability.ts';
-import { variableNamesOf, calledName, receiverOf } from '../link/values/words.ts';
+import { variableNamesOf } from '../link/values/words.ts';
 import { isOutgoingTruncated, outgoingOfCall, outgoingWithin, type Outgoing, type OutgoingFilter } from './outgoing.ts';
 
 /** A call on the path, after the first. */
@@ -154,7 +154,7 @@ const feasibleCalls = defineQuery((program: Program, frame: Frame): readonly Cal
 function frameAt(program: Program, from: CallRef, { unit, call }: CallRef): Frame | undefined {
   for (const callee of callees(program, from)) {
     if (callee.is !== 'function' || callee.fn.unit !== unit) continue;
-    for (let at: number | undefined = call.function; at !== undefined; at = unit.facts.functions[at]?.parent) {
+    for (let at: number | undefined = call.function; at !== undefined; at = unit.function(at)?.parent) {
       if (at === callee.fn.function) return frameOfCall(program, callee.fn, from);
     }
   }
@@ -166,7 +166,7 @@ function frameAt(program: Program, from: CallRef, { unit, call }: CallRef): Fram
 function iteratesEmptyList(program: Program, unit: FileUnit, call: CallEvent, frame: Frame): boolean {
   return listsAround(unit, call, frame.function).some(
     (id) =>
-      unit.facts.values[id]?.kind === 'parameter' &&
+      unit.value(id)?.kind === 'parameter' &&
       !isFilled(unit, id) &&
       possibleValuesOf(program.evaluate({ unit, id, frame })).every(isEmptyArgument),
   );
@@ -178,21 +178,21 @@ function listsAround(unit: FileUnit, call: CallEvent, root: FunctionId): readonl
   const looped = enclosing(unit, call).flatMap(({ region, block }) =>
     region.kind === 'loop' && block === region.body ? (region.over ?? []) : [],
   );
-  const host = call.function === root ? undefined : unit.index.passedTo.get(call.function)?.call;
+  const host = call.function === root ? undefined : unit.passedTo(call.function)?.call;
   if (host === undefined || host.function >= call.function) return looped;
-  const mapped = iterating.test(calledName(unit, host) ?? '') ? receiverOf(unit, host) : undefined;
+  const mapped = iterating.test(unit.callName(host)) ? unit.receiverId(host) : undefined;
   return [...looped, ...(mapped === undefined ? [] : [mapped]), ...listsAround(unit, host, root)];
 }
 
 function isFilled(unit: FileUnit, list: ValueId): boolean {
-  return callsOnReceiver(unit, list).some((call) => /^(push|unshift|splice)$/.test(calledName(unit, call) ?? ''));
+  return callsOnReceiver(unit, list).some((call) => /^(push|unshift|splice)$/.test(unit.callName(call)));
 }
 
 /** Whether the value is `[]` written directly as an argument. An array in a variable may be filled before the call. */
 function isEmptyArgument(value: Abstract): boolean {
   if (value.is !== 'array') return false;
   const { unit, id } = value.ref;
-  const literal = unit.facts.values[id];
+  const literal = unit.value(id);
   return (
     literal?.kind === 'array' &&
     literal.elements.length === 0 &&

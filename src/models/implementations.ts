@@ -22,7 +22,7 @@ function areAlternatives(called: readonly Callee[]): boolean {
 }
 
 function isMethod(callee: Callee): boolean {
-  return callee.is === 'function' && callee.fn.unit.facts.functions[callee.fn.function]?.kind === 'method';
+  return callee.is === 'function' && callee.fn.unit.function(callee.fn.function)?.kind === 'method';
 }
 
 // A call on `this` in a base class reaches the receiver's own methods, not the overrides of other subclasses.
@@ -52,7 +52,7 @@ function inherits(program: Program, instance: InstanceValue, from: InstanceValue
 
 /** `this.afterRemove(row)`, `super.remove(row)`. */
 function isOnItself({ unit, call }: CallRef): boolean {
-  const callee = unit.facts.values[call.callee];
-  const object = callee?.kind === 'member' ? unit.facts.values[callee.object] : callee;
+  const callee = unit.callee(call);
+  const object = callee?.kind === 'member' ? unit.value(callee.object) : callee;
   return object?.kind === 'this' || object?.kind === 'super';
 }

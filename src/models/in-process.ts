@@ -15,9 +15,9 @@ export function isInProcess(program: Program, ref: Ref, depth = 0): boolean {
   return from !== undefined && isInProcess(program, { ...ref, id: from }, depth + 1);
 }
 
-function takenFrom({ unit: { facts }, id }: Ref): ValueId | undefined {
-  const value = facts.values[id];
-  return value && operands(facts, value, ['member', 'awaited', 'callee'])[0];
+function takenFrom({ unit, id }: Ref): ValueId | undefined {
+  const value = unit.value(id);
+  return value && operands(unit.facts, value, ['member', 'awaited', 'callee'])[0];
 }
 
 function isLocal(program: Program, value: Abstract, depth: number): boolean {

@@ -20,7 +20,6 @@ import { sqlText } from '../link/values/effect.ts';
 import { valueName } from '../link/values/name.ts';
 import { filesMentioning, unitsOf } from '../link/values/mentions.ts';
 import type { Program } from '../link/values/program.ts';
-import { calledName, wordOf } from '../link/values/words.ts';
 import { clientFamilyByCallShape } from './unmistakable-calls.ts';
 import { isUnresolvedCallee } from './unresolved-clients.ts';
 
@@ -50,12 +49,12 @@ const byReceiver = defineQuery((program: Program, { unit, call }: CallRef) => me
 });
 
 function meant(program: Program, unit: FileUnit, id: ValueId, depth: number): Abstract | undefined {
-  const value = unit.facts.values[id];
+  const value = unit.value(id);
   if (value === undefined || exceeds(depth, 'summaries.clientChain')) return undefined;
   if (value.kind === 'awaited') return meant(program, unit, value.value, depth + 1);
-  if (value.kind === 'result') return givenBy(program, unit, unit.facts.calls[value.call], depth);
+  if (value.kind === 'result') return givenBy(program, unit, unit.call(value.call), depth);
   if (value.kind === 'this') return value.class === undefined ? extendedRepository(program, unit) : undefined;
-  const named = byName(program, unit, wordOf(unit, id));
+  const named = byName(program, unit, unit.identifier(id));
   if (named !== undefined || value.kind !== 'member' || typeof value.property !== 'string') return named;
   const object = meant(program, unit, value.object, depth + 1);
   return object && program.property(object, value.property);
@@ -87,7 +86,7 @@ function givenBy(program: Program, unit: FileUnit, call: CallEvent | undefined, 
   if (call === undefined) return undefined;
   const callee = meant(program, unit, call.callee, depth + 1);
   if (callee?.is !== 'operation') {
-    const table = call.arguments.length > 0 ? tables.get(wordOf(unit, call.callee) ?? '') : undefined;
+    const table = call.arguments.length > 0 ? tables.get(unit.callName(call)) : undefined;
     return table && clientOf(program, unit, table);
   }
   const kind = callee.operations.find(({ returns }) => returns !== undefined)?.returns;
@@ -103,14 +102,14 @@ function byName(program: Program, unit: FileUnit, word: string | undefined): Lib
 
 /** `Order.findByPk(id)` of models in an object, `pool.query('select …')`. */
 function byMethod(program: Program, ref: CallRef): Abstract | undefined {
-  const callee = ref.unit.facts.values[ref.call.callee];
+  const callee = ref.unit.callee(ref.call);
   if (callee?.kind !== 'member' || typeof callee.property !== 'string') return undefined;
   const { property, object } = callee;
   const known = methods.find(
     ({ method, statement, filter }) =>
       method.test(property) &&
       (filter !== true || takesFilter(program, ref)) &&
-      (statement === true ? takesStatement(program, ref) : /^[A-Z]/.test(wordOf(ref.unit, object) ?? '')),
+      (statement === true ? takesStatement(program, ref) : /^[A-Z]/.test(ref.unit.identifier(object) ?? '')),
   );
   if (known === undefined) return undefined;
   const isInstalled = known.family.clients.some((one) => clientOf(program, ref.unit, one) !== undefined);
@@ -120,9 +119,9 @@ function byMethod(program: Program, ref: CallRef): Abstract | undefined {
 
 /** `context.db.order.findMany({ where })`, `tx.order.create({ data })`. */
 function byModel(program: Program, { unit, call }: CallRef): Abstract | undefined {
-  const callee = unit.facts.values[call.callee];
-  const model = callee?.kind === 'member' ? unit.facts.values[callee.object] : undefined;
-  if (callee?.kind !== 'member' || model?.kind !== 'member' || !withModels.word.test(wordOf(unit, model.object) ?? '')) return undefined;
+  const callee = unit.callee(call);
+  const model = callee?.kind === 'member' ? unit.value(callee.object) : undefined;
+  if (callee?.kind !== 'member' || model?.kind !== 'member' || !withModels.word.test(unit.identifier(model.object) ?? '')) return undefined;
   const client = clientOf(program, unit, withModels.client);
   return client && program.property(program.property(client, String(model.property)), String(callee.property));
 }
@@ -154,7 +153,7 @@ function byShape(program: Program, ref: CallRef): Abstract | undefined {
   const family = clientFamilyByCallShape(program, ref);
   if (family === undefined) return undefined;
   const client = clientOfFamily(program, ref.unit, family);
-  const path = [...(family.path ?? []), family.method ?? calledName(ref.unit, ref.call) ?? ''];
+  const path = [...(family.path ?? []), family.method ?? ref.unit.callName(ref.call)];
   return client && path.reduce<Abstract>((value, name) => program.property(value, name), client);
 }
 

@@ -13,7 +13,7 @@ export function isLeftOutByCallers(
   { unit, function: id, index, path }: ParameterValue,
   mayHold: (given: Abstract) => boolean,
 ): boolean {
-  if (path.length > 0 || !PLAIN_FUNCTION_KINDS.has(unit.facts.functions[id]?.kind)) return false;
+  if (path.length > 0 || !PLAIN_FUNCTION_KINDS.has(unit.function(id)?.kind)) return false;
   // In an open world, callers in other files are unknown.
   if (program.files === undefined && !isUnexportedFunction(unit, id)) return false;
   const callers = callersOf(program, { is: 'function', unit, function: id });

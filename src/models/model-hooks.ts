@@ -19,7 +19,7 @@ import { instanceOf } from '../link/values/instances.ts';
 import { lineage } from '../link/values/inheritance.ts';
 import type { Program } from '../link/values/program.ts';
 import { elementOf } from '../link/values/value-types.ts';
-import { calledName, textOf } from '../link/values/words.ts';
+import { textOf } from '../link/values/words.ts';
 
 /** The hooks that a write runs at once or, with `afterCommit`, those that defer their work until the commit. */
 export function hooksRunBy(
@@ -43,7 +43,7 @@ function declaredHooks(program: Program, row: InstanceValue, { declared, runs }:
       .filter(({ name, function: id }) =>
         declared === 'method'
           ? runs.includes(name)
-          : unit.facts.functions[id]?.decorators.some((decorator) => runs.includes(decoratorName(unit, decorator))),
+          : unit.function(id)?.decorators.some((decorator) => runs.includes(decoratorName(unit, decorator))),
       )
       .map(({ function: id }) => ({ is: 'function', unit, function: id }) as const),
   );
@@ -52,14 +52,14 @@ function declaredHooks(program: Program, row: InstanceValue, { declared, runs }:
 /** Whether the hook defers work until the commit, by calling a method such as `afterCommit`. */
 function waitsForCommit(unit: FileUnit, id: FunctionId): boolean {
   return callsWithin(unit, id).some(({ callee }) => {
-    const value = unit.facts.values[callee];
+    const value = unit.value(callee);
     return value?.kind === 'member' && typeof value.property === 'string' && AFTER_COMMIT_METHOD.test(value.property);
   });
 }
 
 /** The imported name of a decorator, with or without a call: `@BeforeSave`, `@BeforeSave()`. */
-function decoratorName({ facts }: FileUnit, id: ValueId): string {
-  const value = facts.values[rootOf(facts, id, ['callee'])];
+function decoratorName(unit: FileUnit, id: ValueId): string {
+  const value = unit.value(rootOf(unit.facts, id, ['callee']));
   return value?.kind === 'import' ? value.name : '';
 }
 
@@ -99,7 +99,7 @@ function withCreators(program: Program, values: readonly Abstract[]): readonly A
 
 /** The possible receivers of a call: `row` in `row.save()`, `User` in `new User()`. */
 function possibleReceivers(program: Program, { unit, call, frame }: CallRef): readonly Abstract[] {
-  const callee = unit.facts.values[call.callee];
+  const callee = unit.callee(call);
   const on = callee?.kind === 'member' ? callee.object : call.construct ? call.callee : undefined;
   return on === undefined ? [] : valuesOrElements(program, { unit, id: on, frame });
 }
@@ -143,8 +143,8 @@ function hooksOn(program: Program, { creation }: LibraryValue, registration: str
 
 /** Whether the first argument is the event's name, such as `'save'`, or an array that contains it. */
 function namesEvent(unit: FileUnit, { arguments: [first] }: CallEvent, event: string | undefined): boolean {
-  const value = first === undefined ? undefined : unit.facts.values[first.value];
-  const texts = value?.kind === 'array' ? value.elements.map((element) => unit.facts.values[element.value]) : [value];
+  const value = first === undefined ? undefined : unit.value(first.value);
+  const texts = value?.kind === 'array' ? value.elements.map((element) => unit.value(element.value)) : [value];
   return texts.some((text) => text?.kind === 'constant' && text.value === event);
 }
 
@@ -167,13 +167,13 @@ function watchedFields(program: Program, { unit, function: id }: FunctionValue):
   const calls = callsWithin(unit, id);
   const firstWait = Math.min(...calls.filter(({ used }) => used === 'awaited').map(({ span }) => span[0]));
   return calls
-    .filter((call) => call.span[0] < firstWait && program.catalog.terms('asks-field').has(calledName(unit, call) ?? ''))
-    .flatMap(({ arguments: [field] }) => textOf(unit.facts.values[field?.value ?? -1]) ?? []);
+    .filter((call) => call.span[0] < firstWait && program.catalog.terms('asks-field').has(unit.callName(call)))
+    .flatMap(({ arguments: [field] }) => textOf(unit.value(field?.value)) ?? []);
 }
 
 /** Whether the function or an enclosing one sets the field: `row.avatar = url`, `{ avatar }`. */
-function setsField(unit: FileUnit, id: FunctionId, field: string): boolean {
-  const fn = unit.facts.functions[id];
+function setsField(unit: FileUnit, id: FunctionId | undefined, field: string): boolean {
+  const fn = unit.function(id);
   if (fn === undefined || fn.kind === 'module') return false;
   const spans = [
     ...[...unit.index.memberWrites.values()]
@@ -184,5 +184,5 @@ function setsField(unit: FileUnit, id: FunctionId, field: string): boolean {
       members.flatMap((member) => (member.kind === 'property' && member.key === field ? [member.span] : [])),
     ),
   ];
-  return spans.some(([from, to]) => fn.span[0] <= from && to <= fn.span[1]) || setsField(unit, fn.parent ?? -1, field);
+  return spans.some(([from, to]) => fn.span[0] <= from && to <= fn.span[1]) || setsField(unit, fn.parent, field);
 }

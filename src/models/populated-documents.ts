@@ -1,16 +1,14 @@
 /** A document that a query has loaded into a field of another: `order.user` after `Order.findOne(…).populate('user')`. */
-import { methodOf } from '../link/ir/chain.ts';
 import { possibleValuesOf, type CallRef, type LibraryValue } from '../link/values/abstract.ts';
 import { argumentAt } from '../link/values/arguments.ts';
 import type { OperationCallee } from '../link/values/callee.ts';
 import { memberOf } from '../link/values/catalog-index.ts';
 import { stringOf } from '../link/values/constant-string.ts';
 import type { Program } from '../link/values/program.ts';
-import { receiverOf } from '../link/values/words.ts';
 
 /** The operation of `order.user.save()`. Its model stays unresolved, since it is not that of `order`. */
 export function populatedSave(program: Program, { unit, call, frame }: CallRef): OperationCallee | undefined {
-  const field = methodOf(unit, call) === 'save' ? unit.facts.values[receiverOf(unit, call) ?? -1] : undefined;
+  const field = unit.methodName(call) === 'save' ? unit.receiver(call) : undefined;
   if (field?.kind !== 'member' || typeof field.property !== 'string') return undefined;
   const parent = possibleValuesOf(program.evaluate({ unit, id: field.object, frame })).find((value) => value.is === 'library');
   if (parent?.library.traits?.populatesDocuments !== true || !populatedFields(program, parent).includes(field.property)) return undefined;
@@ -23,6 +21,6 @@ function populatedFields(program: Program, document: LibraryValue): readonly str
   const calls: CallRef[] = [];
   for (let at: LibraryValue | undefined = document; at?.creation !== undefined; at = at.from) calls.push(at.creation);
   return calls
-    .filter(({ unit, call }) => methodOf(unit, call) === 'populate')
+    .filter(({ unit, call }) => unit.methodName(call) === 'populate')
     .flatMap((ref) => stringOf(program, argumentAt(ref, 0))?.split(' ') ?? []);
 }

@@ -37,7 +37,7 @@ export function awsProduct(service: string): Product {
 }
 
 /** The module that `a` is imported from in `a.b.c`. */
-export function importedFrom({ facts }: FileUnit, id: ValueId): string | undefined {
-  const root = facts.values[rootOf(facts, id, ['member', 'awaited'])];
+export function importedFrom(unit: FileUnit, id: ValueId): string | undefined {
+  const root = unit.value(rootOf(unit.facts, id, ['member', 'awaited']));
   return root?.kind === 'import' || root?.kind === 'module' ? root.specifier : undefined;
 }

@@ -6,11 +6,10 @@ import { dominates } from '../link/ir/dominance.ts';
 import { awaitsOf, callsOnReceiver } from '../link/ir/lookups.ts';
 import type { FileUnit } from '../link/ir/unit.ts';
 import { lastOfChain } from './calls/index.ts';
-import { calledName, callOf, receiverOf } from '../link/values/words.ts';
 
 /** Whether the response is sent from a callback of the call: `pool.query(…).then(() => response.send(…), next)`. */
 export function respondsInCallback(unit: FileUnit, call: CallEvent, handler: FunctionId): boolean {
-  const parameters = unit.facts.functions[handler]?.parameters.map(({ value }) => value) ?? [];
+  const parameters = unit.function(handler)?.parameters.map(({ value }) => value) ?? [];
   // The parameters after the request are used to respond. Koa and Hono have one context parameter for both.
   const answer = new Mentions(unit, parameters.length > 1 ? parameters.slice(1) : parameters, undefined);
   return callbacksOf(unit, call).some((callback) => answer.in(callback));
@@ -34,11 +33,11 @@ function isAwaitedLater(unit: FileUnit, { used, result }: CallEvent): boolean {
 
 /** `response.status(202).json(…)`. */
 function isAnswer(unit: FileUnit, call: CallEvent): boolean {
-  if (!SENDS_RESPONSE.test(calledName(unit, call) ?? '')) return false;
-  const on = receiverOf(unit, call) ?? -1;
-  const before = callOf(unit, on);
-  const root = unit.facts.values[(before && receiverOf(unit, before)) ?? on];
-  return root?.kind === 'parameter' && RESPONSE_PARAMETER.test(unit.facts.functions[root.function]?.parameters[root.index]?.name ?? '');
+  if (!SENDS_RESPONSE.test(unit.callName(call))) return false;
+  const on = unit.receiverId(call);
+  const before = unit.callOf(on);
+  const root = unit.value(unit.receiverId(before) ?? on);
+  return root?.kind === 'parameter' && RESPONSE_PARAMETER.test(unit.function(root.function)?.parameters[root.index]?.name ?? '');
 }
 
 /** The callbacks of a call and of the methods chained to it that run on success. */
@@ -49,12 +48,12 @@ function callbacksOf(unit: FileUnit, call: CallEvent): readonly ValueId[] {
     if (next.name !== 'catch') passed.push(...next.call.arguments);
     next = chainedOn(unit, next.call);
   }
-  return passed.map(({ value }) => value).filter((value) => unit.facts.values[value]?.kind === 'function');
+  return passed.map(({ value }) => value).filter((value) => unit.value(value)?.kind === 'function');
 }
 
 function chainedOn(unit: FileUnit, { result, function: fn }: CallEvent): { readonly name: string; readonly call: CallEvent } | undefined {
   for (const call of callsOnReceiver(unit, result)) {
-    const callee = unit.facts.values[call.callee];
+    const callee = unit.callee(call);
     if (callee?.kind === 'member' && call.function === fn && typeof callee.property === 'string') return { name: callee.property, call };
   }
   return undefined;

@@ -35,13 +35,13 @@ export function lockScript(program: Program, ref: CallRef): ScriptLock | undefin
 
 /** Whether the called method is one that this file defines with `defineCommand`, which implies an ioredis client. */
 export function isCustomCommand(program: Program, { unit, call }: CallRef): boolean {
-  const callee = unit.facts.values[call.callee];
+  const callee = unit.callee(call);
   return callee?.kind === 'member' && typeof callee.property === 'string' && scriptCommands(program, unit).has(callee.property);
 }
 
 /** Recognises a lock by command name when its script is unresolved (`lua: readFileSync(…)`). Assumes the arguments are key, then owner. */
 function unreadLock(program: Program, ref: CallRef): ScriptLock | undefined {
-  const callee = ref.unit.facts.values[ref.call.callee];
+  const callee = ref.unit.callee(ref.call);
   const name = callee?.kind === 'member' && typeof callee.property === 'string' ? callee.property : '';
   if (!LOCKING_SCRIPT_NAME.test(name) || scriptCommands(program, ref.unit).get(name)?.text !== '' || ref.call.arguments.length < 2)
     return undefined;
@@ -170,7 +170,7 @@ const at = (ref: CallRef, id: ValueId): Ref => ({ unit: ref.unit, id, frame: ref
 
 /** `redis.acquire(key, owner, ttl)` after `defineCommand('acquire', …)`. */
 function commandAt(program: Program, ref: CallRef): Script | undefined {
-  const callee = ref.unit.facts.values[ref.call.callee];
+  const callee = ref.unit.callee(ref.call);
   const name = callee?.kind === 'member' ? callee.property : undefined;
   const command = typeof name === 'string' ? scriptCommands(program, ref.unit).get(name) : undefined;
   const given = ref.call.arguments.map(({ value }) => at(ref, value));
@@ -181,12 +181,12 @@ function commandAt(program: Program, ref: CallRef): Script | undefined {
 
 /** `eval(script, 1, key, owner)`, `eval(script, { keys, arguments })`, `eval(script, [key], [owner])`. */
 function evaluated(program: Program, ref: CallRef): Script | undefined {
-  const callee = ref.unit.facts.values[ref.call.callee];
+  const callee = ref.unit.callee(ref.call);
   const [script, second, third] = ref.call.arguments;
   if (callee?.kind !== 'member' || callee.property !== 'eval' || script === undefined || second === undefined) return undefined;
   const text = textOf(program.evaluate(at(ref, script.value)));
   if (text === '') return undefined;
-  const literal = ref.unit.facts.values[second.value];
+  const literal = ref.unit.value(second.value);
   if (literal?.kind === 'array') return { text, keys: listed(ref, second.value), argv: listed(ref, third?.value) };
   if (literal?.kind === 'object') {
     const [keys, argv] = ['keys', 'arguments'].map((key) =>
@@ -204,7 +204,7 @@ function evaluated(program: Program, ref: CallRef): Script | undefined {
 }
 
 function listed(ref: CallRef, id: ValueId | undefined): readonly Ref[] {
-  const list = id === undefined ? undefined : ref.unit.facts.values[id];
+  const list = ref.unit.value(id);
   return list?.kind === 'array' ? list.elements.map(({ value }) => at(ref, value)) : [];
 }
 

@@ -1,5 +1,5 @@
 /** The unique keys of a table, from the schemas, entities and migrations of its repository. */
-import { append } from '../link/ir/unit.ts';
+import { append } from '../link/ir/group-by.ts';
 import { defineQuery } from '../link/query/query.ts';
 import { MENTIONS_TABLE, tablesInCode, type TablesInCode } from '../link/sql/keys-in-code.ts';
 import { keysOfMigrations, schemaName, tableKey, type UniqueKey } from '../link/sql/migrations.ts';

@@ -6,7 +6,7 @@ import type { TransactionOperation } from '../catalog/schema.ts';
 import type { CallEvent, FunctionId, ValueId } from '../extract/file-facts.ts';
 import { flowsFrom } from '../link/dataflow/index.ts';
 import { RAW_QUERY_METHOD, TRANSACTION_BEGIN, TRANSACTION_END, TRANSACTION_FACTORY } from '../link/heuristics/transactions.ts';
-import { callsIncludingCallbacks } from '../link/ir/calls.ts';
+import { argumentId, callsIncludingCallbacks } from '../link/ir/calls.ts';
 import { ALIAS } from '../link/ir/operands.ts';
 import type { FileUnit } from '../link/ir/unit.ts';
 import { defineFunctionQuery, defineQuery } from '../link/query/query.ts';
@@ -14,9 +14,9 @@ import { BEGIN_STATEMENT, END_STATEMENT } from '../link/sql/housekeeping.ts';
 import { possibleValuesOf, type CallRef, type FunctionValue, type Ref } from '../link/values/abstract.ts';
 import { argumentRef } from '../link/values/arguments.ts';
 import { callees } from '../link/values/callee.ts';
-import { calleeName } from '../link/values/name.ts';
+import { calleeText } from '../link/values/name.ts';
 import type { Program } from '../link/values/program.ts';
-import { calledName, callOf, receiverOf, textOf } from '../link/values/words.ts';
+import { textOf } from '../link/values/words.ts';
 
 export interface Control {
   readonly call: CallEvent;
@@ -44,7 +44,7 @@ export function transactionControlOf(program: Program, ref: CallRef): Controls |
   if (operation !== undefined)
     return operation.runs === 'decorated' || callbackOf(program, ref, operation) !== undefined
       ? undefined
-      : { does: 'begin', what: calleeName(ref.unit, ref.call) };
+      : { does: 'begin', what: calleeText(ref.unit, ref.call) };
   return bySql(program, ref) ?? byOwn(program, ref) ?? byName(program, ref);
 }
 
@@ -66,7 +66,7 @@ function bySql(program: Program, ref: CallRef): Controls | undefined {
   const sql = first && startOfText(ref.unit, first.value);
   if (sql === undefined || !(BEGIN_STATEMENT.test(sql) || END_STATEMENT.test(sql))) return undefined;
   if (
-    !RAW_QUERY_METHOD.test(calledName(ref.unit, ref.call) ?? '') &&
+    !RAW_QUERY_METHOD.test(ref.unit.callName(ref.call)) &&
     !callees(program, ref).some((callee) => callee.is === 'operation' && callee.library.category === 'database')
   )
     return undefined;
@@ -80,24 +80,24 @@ function bySql(program: Program, ref: CallRef): Controls | undefined {
 function startOfText(unit: FileUnit, id: ValueId): string | undefined {
   let start = id;
   for (let part = leadingPart(unit, id); part !== undefined; part = leadingPart(unit, part)) start = part;
-  return textOf(unit.facts.values[start]);
+  return textOf(unit.value(start));
 }
 
 function leadingPart(unit: FileUnit, id: ValueId): ValueId | undefined {
-  const value = unit.facts.values[id];
+  const value = unit.value(id);
   if (value?.kind === 'binary') return value.left;
   if (value?.kind === 'choice') return value.options[1];
   if (value?.kind === 'object')
     return value.members.filter((one) => one.kind === 'property').find(({ key }) => key === 'text' || key === 'sql')?.value;
-  const call = callOf(unit, id);
-  return call?.tagged === true ? call.arguments[0]?.value : undefined;
+  const call = unit.callOf(id);
+  return call?.tagged === true ? argumentId(call, 0) : undefined;
 }
 
 /** Recognises a project function that begins or ends a transaction: `await unit.begin()`, `await rollback(client)`. */
 function byOwn(program: Program, ref: CallRef): Controls | undefined {
   for (const callee of callees(program, ref)) {
     const does = callee.is === 'function' ? roleOf(program, callee.fn) : undefined;
-    if (does !== undefined) return { does, what: calleeName(ref.unit, ref.call) };
+    if (does !== undefined) return { does, what: calleeText(ref.unit, ref.call) };
   }
   return undefined;
 }
@@ -108,7 +108,7 @@ function byOwn(program: Program, ref: CallRef): Controls | undefined {
  */
 function roleOf(program: Program, fn: FunctionValue): Control['does'] | undefined {
   const { unit, function: id } = fn;
-  if (unit.facts.functions[id]?.kind === 'module') return undefined;
+  if (unit.function(id)?.kind === 'module') return undefined;
   const frame = fn.frame !== undefined && callsWhatItWasMadeWith(unit, id) ? fn.frame : undefined;
   return roleOfBody(program, frame === fn.frame ? fn : { ...fn, frame });
 }
@@ -127,22 +127,22 @@ const roleOfBody = defineFunctionQuery(
 
 /** Whether the function calls a parameter of its enclosing function. Other functions are analysed once, without a call frame. */
 function callsWhatItWasMadeWith(unit: FileUnit, id: FunctionId): boolean {
-  const given = unit.facts.functions[unit.facts.functions[id]?.parent ?? -1]?.parameters ?? [];
+  const given = unit.function(unit.function(id)?.parent)?.parameters ?? [];
   return given.length > 0 && callsIncludingCallbacks(unit, id).some(({ callee }) => given.some(({ value }) => value === callee));
 }
 
 /** Recognises the start or end of a transaction by name. A factory such as `transaction()` counts only if it is committed or returned. */
 function byName(program: Program, ref: CallRef): Controls | undefined {
-  const name = calledName(ref.unit, ref.call) ?? '';
+  const name = ref.unit.callName(ref.call);
   if (TRANSACTION_END.test(name)) return { does: 'end', what: name };
   const begins = TRANSACTION_BEGIN.test(name) || (TRANSACTION_FACTORY.test(name) && (isCommitted(ref) || isReturnedToCaller(ref, name)));
-  return begins && isUnresolvedCall(program, ref) ? { does: 'begin', what: calleeName(ref.unit, ref.call) } : undefined;
+  return begins && isUnresolvedCall(program, ref) ? { does: 'begin', what: calleeText(ref.unit, ref.call) } : undefined;
 }
 
 /** `const trx = await knex.transaction(); … await trx.commit();`. */
 function isCommitted({ unit, call }: CallRef): boolean {
-  const commits = (unit.index.callsOf.get(call.function) ?? []).filter((one) => calledName(unit, one) === 'commit');
-  const handles = commits.flatMap((commit) => receiverOf(unit, commit) ?? []);
+  const commits = unit.callsIn(call.function).filter((one) => unit.callName(one) === 'commit');
+  const handles = commits.flatMap((commit) => unit.receiverId(commit) ?? []);
   return flowsFrom(unit, handles, { edges: ALIAS, matches: (_, id) => id === call.result }).found;
 }
 

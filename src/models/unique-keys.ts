@@ -12,7 +12,6 @@ import { fieldIn, fieldsOf } from '../link/values/fields.ts';
 import { frameOf } from '../link/values/frames.ts';
 import type { Program } from '../link/values/program.ts';
 import { isNullish } from '../link/values/value-types.ts';
-import { calledName, callOf } from '../link/values/words.ts';
 import { boundSql, type BoundSql } from './bound-sql.ts';
 import { certainKeysOf } from './table-keys.ts';
 
@@ -84,10 +83,9 @@ export function mayBeGenerated(program: Program, start: Ref, edges: Edges = ALIA
 }
 
 function isFreshValue(program: Program, { unit, id, frame }: Ref): boolean {
-  const call = callOf(unit, id);
+  const call = unit.callOf(id);
   if (call === undefined) return false;
   return (
-    FRESH_VALUE_CALL.test(calledName(unit, call) ?? '') ||
-    callees(program, { unit, call, frame }).some((callee) => producesFreshValue(callee, call))
+    FRESH_VALUE_CALL.test(unit.callName(call)) || callees(program, { unit, call, frame }).some((callee) => producesFreshValue(callee, call))
   );
 }

@@ -6,12 +6,11 @@ import type { Abstract, CallRef } from '../link/values/abstract.ts';
 import { argument, argumentsFrom } from '../link/values/arguments.ts';
 import { sqlText } from '../link/values/effect.ts';
 import type { Program } from '../link/values/program.ts';
-import { calledName, receiverOf, wordOf } from '../link/values/words.ts';
 
 /** `store.set(key, id, 'NX')`, `db.query('SELECT … FROM …')`, `users.updateOne(…)`, `db.user.update({ where, data })`. */
 export function clientFamilyByCallShape(program: Program, ref: CallRef): ClientFamily | undefined {
-  const name = calledName(ref.unit, ref.call);
-  if (name === undefined || ref.call.construct) return undefined;
+  const name = ref.unit.callName(ref.call);
+  if (name === '' || ref.call.construct) return undefined;
   return shapesOfMethod(program, name).find((shape) => hasShape(program, ref, shape))?.family;
 }
 
@@ -19,8 +18,8 @@ const shapesOfMethod = defineQuery((_program: Program, name: string) => handedIn
 
 function hasShape(program: Program, ref: CallRef, { receiver, statement, address, flag, option }: CallShape): boolean {
   if (statement === true) return isSqlStatement(statementOf(program, argument(program, ref, 0)) ?? '');
-  const object = receiverOf(ref.unit, ref.call);
-  if (object === undefined || receiver?.test(wordOf(ref.unit, object) ?? '') === false) return false;
+  const object = ref.unit.receiverId(ref.call);
+  if (object === undefined || receiver?.test(ref.unit.identifier(object) ?? '') === false) return false;
   if (address !== undefined) return isRequest(program, ref, address);
   if (flag !== undefined) return argumentsFrom(program, ref, 2).some((one) => one.is === 'constant' && flag.test(String(one.value)));
   return option === undefined || option.keys.every((key) => hasKey(argument(program, ref, option.at), key));
@@ -39,6 +38,6 @@ function statementOf(program: Program, first: Abstract | undefined): string | un
 }
 
 function hasKey(value: Abstract | undefined, key: RegExp): boolean {
-  const literal = value?.is === 'object' ? value.ref.unit.facts.values[value.ref.id] : undefined;
+  const literal = value?.is === 'object' ? value.ref.unit.value(value.ref.id) : undefined;
   return literal?.kind === 'object' && literal.members.some((member) => member.kind === 'property' && key.test(member.key));
 }

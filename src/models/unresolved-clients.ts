@@ -26,7 +26,6 @@ import {
 import { CREATING_METHOD } from '../link/heuristics/retry-writes.ts';
 import { rootOf } from '../link/ir/operands.ts';
 import type { FileUnit } from '../link/ir/unit.ts';
-import { wordIn } from '../link/ir/word.ts';
 import type { ReachedCall } from './calls/index.ts';
 import { isUnambiguousPayment } from './money/index.ts';
 import {
@@ -38,10 +37,10 @@ import {
   type LibraryValue,
 } from '../link/values/abstract.ts';
 import type { Callee, OperationCallee } from '../link/values/callee.ts';
-import { calleeName, valueName } from '../link/values/name.ts';
+import { calleeText, valueName } from '../link/values/name.ts';
 import { lineage } from '../link/values/inheritance.ts';
 import type { Program } from '../link/values/program.ts';
-import { calledName, namesInChain, receiverOf } from '../link/values/words.ts';
+import { namesInChain } from '../link/values/words.ts';
 
 /** Finds the remote operation that a method of a project class performs, such as `request(…)` of a custom client. */
 type Sends = (fn: FunctionValue) => OperationCallee | undefined;
@@ -53,12 +52,7 @@ type Sends = (fn: FunctionValue) => OperationCallee | undefined;
 export function sentByUnresolvedClient(program: Program, ref: CallRef, sends: Sends): OperationCallee | undefined {
   const { unit, call, frame } = ref;
   // A result that is used without `await` is assumed to be computed locally: `const token = tokens.sign(id)`.
-  if (
-    call.construct ||
-    call.used === 'kept' ||
-    unit.facts.values[call.callee]?.kind !== 'member' ||
-    LOCAL_CLIENT_METHOD.test(calledName(unit, call) ?? '')
-  )
+  if (call.construct || call.used === 'kept' || unit.callee(call)?.kind !== 'member' || LOCAL_CLIENT_METHOD.test(unit.callName(call)))
     return undefined;
   for (const value of possibleValuesOf(program.evaluate({ unit, id: call.callee, frame }))) {
     const found = value.is === 'unknown' && value.made !== undefined ? madeWith(program, value.made, sends) : undefined;
@@ -80,7 +74,7 @@ function madeWith(program: Program, made: CallRef, sends: Sends): OperationCalle
 
 /** The value of an argument and, for an object literal such as `{ client: axios }`, the values of its properties. */
 function withMembers(program: Program, { unit, frame }: CallRef, id: ValueId): readonly Abstract[] {
-  const written = unit.facts.values[id];
+  const written = unit.value(id);
   const members = written?.kind === 'object' ? written.members.flatMap((member) => (member.kind === 'property' ? member.value : [])) : [];
   return [id, ...members].map((one) => program.evaluate({ unit, id: one, frame }));
 }
@@ -129,11 +123,11 @@ const adapter: LibraryFacts = {
 
 /** Presumes a remote write for an unresolved call that is named like sending mail: `email.sendEmail(message)`. */
 export function sentByMailAdapter({ unit, call }: CallRef, called: readonly Callee[]): OperationCallee | undefined {
-  const name = calledName(unit, call) ?? '';
+  const name = unit.callName(call);
   if (!SEND_MAIL_METHOD.test(name)) return undefined;
   const isUnseen =
     call.used !== 'kept' &&
-    !DEFERRED_DELIVERY.test(calleeName(unit, call)) &&
+    !DEFERRED_DELIVERY.test(calleeText(unit, call)) &&
     called.some(({ is }) => is === 'builtin' || is === 'unknown' || is === 'parameter' || is === 'external');
   return isUnseen
     ? { is: 'operation', operation: { is: 'remote-call', judged: 'client', effect: 'write', delivers: 'mail' }, library: adapter, name }
@@ -151,7 +145,7 @@ function byItsConfiguration(program: Program, { unit, call, frame }: CallRef): O
   const telling = SERVICE_CLIENT_CLASS.test(name) ? CONNECTION_OPTION : API_KEY_OPTION;
   const given = call.arguments.flatMap(({ value }) => possibleValuesOf(program.evaluate({ unit, id: value, frame })));
   const isAddressed = given.some((one) => {
-    const options = one.is === 'object' ? one.ref.unit.facts.values[one.ref.id] : undefined;
+    const options = one.is === 'object' ? one.ref.unit.value(one.ref.id) : undefined;
     return (
       options?.kind === 'object' &&
       (names(one, telling) ||
@@ -169,12 +163,12 @@ function byItsConfiguration(program: Program, { unit, call, frame }: CallRef): O
 }
 
 function names(one: Abstract, wanted: RegExp): boolean {
-  const options = one.is === 'object' ? one.ref.unit.facts.values[one.ref.id] : undefined;
+  const options = one.is === 'object' ? one.ref.unit.value(one.ref.id) : undefined;
   return options?.kind === 'object' && options.members.some((member) => member.kind === 'property' && wanted.test(member.key));
 }
 
-function specifierOf({ facts }: FileUnit, id: ValueId): string | undefined {
-  const value = facts.values[rootOf(facts, id)];
+function specifierOf(unit: FileUnit, id: ValueId): string | undefined {
+  const value = unit.value(rootOf(unit.facts, id));
   return value?.kind === 'import' || value?.kind === 'module' ? value.specifier : undefined;
 }
 
@@ -206,7 +200,7 @@ export function sentByPackage(ref: CallRef, callee: Callee): ReachedCall | undef
 }
 
 function isSender(unit: FileUnit, id: ValueId): boolean {
-  const value = unit.facts.values[id];
+  const value = unit.value(id);
   if (value?.kind === 'object')
     return value.members.some((member) => member.kind === 'property' && (ADDRESS_ARGUMENT.test(member.key) || member.key === 'http'));
   const name = valueName(unit, id).split('.').at(-1) ?? '';
@@ -234,7 +228,7 @@ export const unseenStore: LibraryFacts = { ...unseenClient, id: 'unseen-store', 
  */
 export function remoteByName({ unit, call }: CallRef, callee: Callee): OperationCallee | undefined {
   if (call.construct || call.used === 'kept' || call.used === 'dropped' || !isUnresolvedCallee(callee)) return undefined;
-  const name = wordIn(unit.facts, call.callee) ?? '';
+  const name = unit.callName(call);
   const effect = CLIENT_READ_METHOD.test(name)
     ? 'read'
     : CLIENT_CREATE_METHOD.test(name)
@@ -250,9 +244,9 @@ export function remoteByName({ unit, call }: CallRef, callee: Callee): Operation
 
 /** Presumes a remote write for an unresolved call that is named like a payment: `await payments.charge(order)`. */
 export function presumedPaymentOperation({ unit, call }: CallRef, callee: Callee): OperationCallee | undefined {
-  const name = calledName(unit, call) ?? '';
+  const name = unit.callName(call);
   const isWaited = !call.construct && call.used !== 'kept' && call.used !== 'dropped';
-  const isPayment = isUnambiguousPayment(name === 'create' ? calleeName(unit, call) : name);
+  const isPayment = isUnambiguousPayment(name === 'create' ? calleeText(unit, call) : name);
   if (!isWaited || call.arguments.length === 0 || !isPayment || !isUnresolvedCallee(callee)) return undefined;
   const library = callee.is === 'external' ? placeholderLibraryFor(callee.package) : unseenClient;
   return { is: 'operation', operation: { is: 'remote-call', judged: 'client', effect: 'write' }, library, name };
@@ -269,7 +263,7 @@ export function isUnresolvedCallee(callee: Callee): boolean {
 }
 
 function libraryBehind(unit: FileUnit, id: ValueId, callee: Callee, name: string): LibraryFacts | undefined {
-  const method = unit.facts.values[id];
+  const method = unit.value(id);
   const words = method?.kind === 'member' ? namesInChain(unit, method.object) : [];
   if (words.some((word) => STORE_CLIENT_NAME.test(word) || (word === 'client' && name === 'query'))) return unseenStore;
   if (!words.some((word) => SERVICE_CLIENT_NAME.test(word)) && !(callee.is === 'external' && TRANSFER_FUNCTION.test(name)))
@@ -279,7 +273,7 @@ function libraryBehind(unit: FileUnit, id: ValueId, callee: Callee, name: string
 
 /** Treats an unresolved method such as `rooms.createRoom` as a remote write. Any other callee is returned unchanged. */
 export function presumeRemoteWrite({ unit, call }: CallRef, callee: Callee): Callee {
-  const name = calledName(unit, call) ?? '';
-  if (receiverOf(unit, call) === undefined || !isUnresolvedCallee(callee) || !CREATING_METHOD.test(name)) return callee;
+  const name = unit.callName(call);
+  if (unit.receiverId(call) === undefined || !isUnresolvedCallee(callee) || !CREATING_METHOD.test(name)) return callee;
   return { is: 'operation', operation: { is: 'remote-call', judged: 'client', effect: 'by-name' }, library: unseenClient, name };
 }

@@ -55,7 +55,7 @@ export function mayWriteOption(program: Program, unit: FileUnit, { keys, groups 
   };
   const matches = (member: ObjectMember): boolean =>
     member.kind === 'property'
-      ? keys.has(member.key) || (groups.has(member.key) && unit.facts.values[member.value]?.kind !== 'constant')
+      ? keys.has(member.key) || (groups.has(member.key) && unit.value(member.value)?.kind !== 'constant')
       : member.kind === 'computed' && mayBeKey(member.key);
   return (
     objects.some(({ members }) => members.some(matches)) ||
@@ -82,7 +82,7 @@ export function evaluateAssumingDefaults(program: Program, { ref, value }: Writt
 }
 
 function settledAt(program: Program, ref: Ref, depth: number): readonly Abstract[] {
-  const value = ref.unit.facts.values[ref.id];
+  const value = ref.unit.value(ref.id);
   if (value?.kind === 'awaited') return settledAt(program, { ...ref, id: value.value }, depth + 1);
   if (value?.kind !== 'choice' || value.operator === '&&' || depth > limits.retries.alternatives)
     return valuesAssumingDefaults(program.evaluate(ref));
@@ -95,7 +95,7 @@ function settledAt(program: Program, ref: Ref, depth: number): readonly Abstract
 }
 
 function isDecided(program: Program, ref: Ref): boolean {
-  const value = ref.unit.facts.values[ref.id];
+  const value = ref.unit.value(ref.id);
   const test = value?.kind === 'choice' && value.test !== undefined ? program.evaluate({ ...ref, id: value.test }) : undefined;
   return test !== undefined && truthOf(test) !== undefined;
 }
@@ -165,7 +165,7 @@ function firstSuccessfulLookup(parts: readonly (() => OptionLookupResult)[]): Op
 function objectMember(program: Program, ref: Ref, name: string, depth: number): OptionLookupResult {
   const later = lastWriteTo(ref.unit, ref.id, name);
   if (later?.value !== undefined) return { written: [written(program, { ...ref, id: later.value }, later.span)], open: false };
-  const value = ref.unit.facts.values[ref.id];
+  const value = ref.unit.value(ref.id);
   if (value?.kind === 'rest') {
     return value.except.includes(name)
       ? nothing

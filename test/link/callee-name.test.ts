@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { calleeName } from '../../src/link/values/name.ts';
+import { calleeText } from '../../src/link/values/name.ts';
 import { programOf } from '../support/program.ts';
 
 function namesIn(text: string): readonly string[] {
   const unit = programOf({ 'service.ts': text }).unit('service.ts');
-  return unit?.facts.calls.map((call) => calleeName(unit, call)) ?? [];
+  return unit?.facts.calls.map((call) => calleeText(unit, call)) ?? [];
 }
 
 describe('the name of what is called', () => {

@@ -4,11 +4,10 @@ import type { FileUnit } from '../ir/unit.ts';
 import { usesIn } from '../ir/uses.ts';
 import { defineLocalQuery } from '../query/query.ts';
 import { bindingsIn } from '../values/token-bindings.ts';
-import { calledName } from '../values/words.ts';
 
 /** The function is only called, or passed to a call whose result is dropped: `router.get('/', (ctx) => { … });`. */
 export function isFileLocal(unit: FileUnit, id: FunctionId): boolean {
-  const facts = unit.facts.functions[id];
+  const facts = unit.function(id);
   if (facts?.kind === 'module') return true;
   if ((facts?.kind !== 'function' && facts?.kind !== 'arrow') || storedIn(unit).has(facts.value)) return false;
   const uses = usesIn(unit).get(facts.value) ?? [];
@@ -31,5 +30,5 @@ const storedIn = defineLocalQuery((unit: FileUnit): ReadonlySet<ValueId | undefi
 /** The evaluator reaches an argument through the call's result, the fields of an instance, or the entries of a `Map`. */
 function hidesArguments(unit: FileUnit, call: CallEvent): boolean {
   if (call.used !== 'dropped' || usesIn(unit).has(call.result)) return false;
-  return !call.construct && unit.facts.values[call.callee]?.kind !== 'super' && calledName(unit, call) !== 'set';
+  return !call.construct && unit.callee(call)?.kind !== 'super' && unit.callName(call) !== 'set';
 }

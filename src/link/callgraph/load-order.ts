@@ -1,7 +1,8 @@
 /** Which modules load which, and the order in which their top-level code runs. */
 import type { ImportFacts } from '../../extract/file-facts.ts';
 import { contains } from '../ir/span.ts';
-import { append, type FileUnit } from '../ir/unit.ts';
+import { append } from '../ir/group-by.ts';
+import type { FileUnit } from '../ir/unit.ts';
 import { defineQuery } from '../query/query.ts';
 import type { Program } from '../values/program.ts';
 import { allUnits } from './callers.ts';

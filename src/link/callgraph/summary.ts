@@ -81,7 +81,7 @@ export function functionEntered(callee: Callee): FunctionValue | undefined {
   if (callee.is === 'function') return callee.fn;
   if (callee.is !== 'class') return undefined;
   const { unit } = callee.value;
-  const id = unit.facts.classes[callee.value.class]?.constructor_;
+  const id = unit.class(callee.value.class)?.constructor_;
   return id === undefined ? undefined : { is: 'function', unit, function: id };
 }
 

@@ -13,7 +13,6 @@ import type { CallRef, Ref } from '../values/abstract.ts';
 import { argument } from '../values/arguments.ts';
 import { callees } from '../values/callee.ts';
 import type { Program } from '../values/program.ts';
-import { callName, receiverOf } from '../values/words.ts';
 import { search } from './search.ts';
 
 export interface Spread {
@@ -77,15 +76,15 @@ function throughUse(program: Program, at: Step, use: Use): readonly Step[] {
   if (use.as === 'return') return throughReturn(program, at, { unit, function: use.function });
   if (use.as === 'argument') return throughArgument(program, at, use.call, use.index);
   const ref = { unit, call: use.call };
-  const received = PASSES_CONTENT.has(callName(unit, use.call)) ? listenerParameters(program, ref, 0) : [];
+  const received = PASSES_CONTENT.has(unit.callName(use.call)) ? listenerParameters(program, ref, 0) : [];
   return [resultOf(ref), ...received].map((next) => ({ ...next, entered }));
 }
 
 function throughReturn(program: Program, at: Step, fn: FunctionRef): readonly Step[] {
   const { unit, entered } = at;
   if (entered !== undefined && entered.fn === factsOf(fn)) return [{ ...resultOf(entered), entered: entered.outer }];
-  const taker = unit.index.passedTo.get(fn.function)?.call;
-  if (taker !== undefined && KEEPS_CALLBACK_RESULT.has(callName(unit, taker))) return [{ ...at, id: taker.result }];
+  const taker = unit.passedTo(fn.function)?.call;
+  if (taker !== undefined && KEEPS_CALLBACK_RESULT.has(unit.callName(taker))) return [{ ...at, id: taker.result }];
   return callersOf(program, fn).map(resultOf);
 }
 
@@ -95,7 +94,7 @@ function throughArgument(program: Program, at: Step, call: CallEvent, index: num
     parametersOf(fn)
       .slice(index, index + 1)
       .map((parameter) => ({ ...parameter, entered: { unit, call, fn: factsOf(fn), outer: at.entered } }));
-  const called = unit.facts.values[call.callee];
+  const called = unit.callee(call);
   if (called?.kind === 'parameter') return throughCallback(program, { unit, function: called.function }, called.index, index);
   return callees(program, { unit, call }).flatMap((callee): readonly Step[] => {
     if (callee.is === 'function') return enter(callee.fn);
@@ -103,7 +102,7 @@ function throughArgument(program: Program, at: Step, call: CallEvent, index: num
       const { unit: home, class: id } = callee.value;
       return enter({ unit: home, function: home.facts.classes[id]?.constructor_ ?? -1 });
     }
-    const collection = STORES_ARGUMENT.has(callName(unit, call)) ? receiverOf(unit, call) : undefined;
+    const collection = STORES_ARGUMENT.has(unit.callName(call)) ? unit.receiverId(call) : undefined;
     if (collection !== undefined) return readsOfCollection(unit, collection);
     const isRemote = callee.is === 'operation' && callee.operation.is !== 'value';
     return isRemote ? [] : [{ ...at, id: call.result }];
@@ -113,8 +112,8 @@ function throughArgument(program: Program, at: Step, call: CallEvent, index: num
 /** `resolve(value)` and `done(null, value)`, where the callee is parameter number `position` of `owner`. */
 function throughCallback(program: Program, owner: FunctionRef, position: number, index: number): readonly Ref[] {
   const { unit } = owner;
-  const taker = unit.index.passedTo.get(owner.function)?.call;
-  if (taker !== undefined && callName(unit, taker) === 'Promise') return position === 0 ? [{ unit, id: taker.result }] : [];
+  const taker = unit.passedTo(owner.function)?.call;
+  if (taker !== undefined && unit.callName(taker) === 'Promise') return position === 0 ? [{ unit, id: taker.result }] : [];
   return callersOf(program, owner).flatMap((caller) => listenerParameters(program, caller, position)[index] ?? []);
 }
 
@@ -134,13 +133,13 @@ function readsOfField(unit: FileUnit, object: ValueId, property: string): readon
 }
 
 function readsOfCollection(unit: FileUnit, collection: ValueId): readonly Ref[] {
-  const value = unit.facts.values[collection];
+  const value = unit.value(collection);
   if (value?.kind === 'member' && typeof value.property !== 'string') return readsOfCollection(unit, value.object);
   return unit.facts.values.flatMap((_, id) => (isSameObject(unit, id, collection) ? { unit, id } : []));
 }
 
 function isSameObject(unit: FileUnit, a: ValueId, b: ValueId): boolean {
-  const [one, other] = [unit.facts.values[a], unit.facts.values[b]];
+  const [one, other] = [unit.value(a), unit.value(b)];
   if (one?.kind === 'this' && other?.kind === 'this') return one.class === other.class;
   const variable = variableReadBy(unit, a);
   return sameValue(unit, a, b) || (variable !== undefined && variable === variableReadBy(unit, b));

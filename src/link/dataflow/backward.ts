@@ -2,7 +2,7 @@
 import type { CallEvent, Value, ValueId } from '../../extract/file-facts.ts';
 import { operands, type Edges } from '../ir/operands.ts';
 import type { FileUnit } from '../ir/unit.ts';
-import type { Ref } from '../values/abstract.ts';
+import { type Ref, type MaybeRef, isPresent } from '../values/abstract.ts';
 import { refKeys } from '../values/ref-keys.ts';
 import { search, startsOf, type Bound, type FlowResult, type SearchResult, type Start } from './search.ts';
 
@@ -82,17 +82,17 @@ export function callsBehind(
 }
 
 /** {@link flowsFrom} across functions and files: `follow` supplies the steps into callers and callees. */
-export function flowsFromRef(start: Ref, query: BackwardQuery<Ref>): FlowResult<Ref> {
+export function flowsFromRef(start: MaybeRef, query: BackwardQuery<Ref>): FlowResult<Ref> {
   const { edges, matches, barrier, follow, maxDepth } = query;
-  return search([start], {
+  return search(isPresent(start) ? [start] : [], {
     maxDepth,
     key: refKeys(),
     matches: (ref) => {
-      const value = ref.unit.facts.values[ref.id];
+      const value = ref.unit.value(ref.id);
       return value !== undefined && matches(value, ref);
     },
     next: (ref) => {
-      const value = ref.unit.facts.values[ref.id];
+      const value = ref.unit.value(ref.id);
       if (value === undefined || barrier?.(value, ref) === true) return [];
       return follow?.(value, ref) ?? operands(ref.unit.facts, value, edges).map((id) => ({ ...ref, id }));
     },

@@ -10,7 +10,7 @@ const COMPUTES: Edges = ['awaited', 'merge', 'choice', 'test', 'member', 'array'
 const DEPENDS: Edges = [...EXPRESSION, ...CONTENTS, 'element', 'rest'];
 
 /** Whether a value is a source or a part of one, possibly passed through a call: `attempt(acquire()).token`. */
-export function comesFrom(unit: FileUnit, id: ValueId, sources: ReadonlySet<ValueId>): boolean {
+export function comesFrom(unit: FileUnit, id: ValueId | undefined, sources: ReadonlySet<ValueId>): boolean {
   return flowsFrom(unit, id, { edges: CARRIES, matches: (_, at) => sources.has(at) }).found;
 }
 

@@ -8,7 +8,6 @@ import { usesOf, type Use } from '../ir/uses.ts';
 import { argument } from '../values/arguments.ts';
 import { calleeOf } from '../values/callee.ts';
 import type { Program } from '../values/program.ts';
-import { calledName } from '../values/words.ts';
 import { search } from './search.ts';
 
 export interface Derived {
@@ -25,7 +24,7 @@ export function outcomesOf(program: Program, unit: FileUnit, call: CallEvent): r
 export function callbackParameters(program: Program, unit: FileUnit, call: CallEvent, at: number): readonly ValueId[] {
   const callback = argument(program, { unit, call }, at);
   if (callback?.is !== 'function' || callback.unit !== unit) return [];
-  return unit.facts.functions[callback.function]?.parameters.map(({ value }) => value) ?? [];
+  return unit.function(callback.function)?.parameters.map(({ value }) => value) ?? [];
 }
 
 /** Everything computed from the values: through operators, methods, `then`, fields and the functions of the file. */
@@ -56,12 +55,12 @@ function successors(program: Program, unit: FileUnit, use: Use): readonly ValueI
   }
   const { call } = use;
   if (use.as === 'callee') {
-    return [call.result, ...(calledName(unit, call) === 'then' ? callbackParameters(program, unit, call, 0) : [])];
+    return [call.result, ...(unit.callName(call) === 'then' ? callbackParameters(program, unit, call, 0) : [])];
   }
   const callee = calleeOf(program, { unit, call });
   if (callee.is === 'builtin' || callee.is === 'external') return [call.result];
   if (callee.is !== 'function' || callee.fn.unit !== unit) return [];
-  const parameter = unit.facts.functions[callee.fn.function]?.parameters[use.index];
+  const parameter = unit.function(callee.fn.function)?.parameters[use.index];
   return parameter === undefined ? [] : [parameter.value];
 }
 

@@ -9,7 +9,8 @@ export interface Atom {
 }
 
 /** The facts that follow when the condition has this value. A true `a && !b` gives `a` true and `b` false; a true `a || b` stays whole. */
-export function atomsOf(facts: FileFacts, condition: ValueId, isTrue: boolean): readonly Atom[] {
+export function atomsOf(facts: FileFacts, condition: ValueId | undefined, isTrue: boolean): readonly Atom[] {
+  if (condition === undefined) return [];
   const [test, truth] = withoutNegation(facts, condition, isTrue);
   const value = facts.values[test];
   if (value?.kind === 'choice' && (value.operator === '&&' || value.operator === '||')) {

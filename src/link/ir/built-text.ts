@@ -2,7 +2,6 @@
 import type { CallEvent, ValueId } from '../../extract/file-facts.ts';
 import { withoutCommentsIfSql } from '../sql/comments.ts';
 import { DATA_STATEMENT } from '../sql/statement-start.ts';
-import { methodOf } from './chain.ts';
 import { arrayElements } from './literals.ts';
 import { callsOnReceiver, defineLookup } from './lookups.ts';
 import type { FileUnit } from './unit.ts';
@@ -24,17 +23,17 @@ export function startsStatement(unit: FileUnit, start: ValueId): boolean {
 }
 
 function firstPart(unit: FileUnit, id: ValueId): string | ValueId | undefined {
-  const value = unit.facts.values[id];
+  const value = unit.value(id);
   if (value?.kind === 'constant') return String(value.value);
   if (value?.kind === 'template') return value.quasis[0]?.trim() === '' ? value.parts[0] : value.quasis[0];
   if (value?.kind === 'binary') return value.operator === '+' ? value.left : undefined;
   if (value?.kind === 'merge') return value.values[0];
-  return value?.kind === 'result' ? firstPartOfCall(unit, unit.facts.calls[value.call]) : undefined;
+  return value?.kind === 'result' ? firstPartOfCall(unit, unit.call(value.call)) : undefined;
 }
 
 function firstPartOfCall(unit: FileUnit, call: CallEvent | undefined): ValueId | undefined {
   if (call === undefined || call.tagged) return call?.arguments[0]?.value;
-  const callee = unit.facts.values[call.callee];
+  const callee = unit.callee(call);
   return callee?.kind === 'member' && callee.property === 'join' ? arrayElements(unit, callee.object)?.[0] : undefined;
 }
 
@@ -50,10 +49,10 @@ export function statementAround(unit: FileUnit, piece: ValueId): ValueId | undef
 }
 
 function builtFrom(unit: FileUnit, id: ValueId): readonly ValueId[] {
-  const joined = callsOnReceiver(unit, id).flatMap((call) => (methodOf(unit, call) === 'join' ? call.result : []));
+  const joined = callsOnReceiver(unit, id).flatMap((call) => (unit.methodName(call) === 'join' ? call.result : []));
   const containers = (usesIn(unit).get(id) ?? []).flatMap((use) => {
     if (use.as === 'same' || use.as === 'part' || use.as === 'element') return use.by;
-    const callee = use.as === 'argument' ? unit.facts.values[use.call.callee] : undefined;
+    const callee = use.as === 'argument' ? unit.callee(use.call) : undefined;
     return callee?.kind === 'member' && callee.property === 'push' ? callee.object : [];
   });
   return [...joined, ...containers];
@@ -61,5 +60,5 @@ function builtFrom(unit: FileUnit, id: ValueId): readonly ValueId[] {
 
 /** The calls `list.push(…)`, in source order. */
 export function pushesTo(unit: FileUnit, list: ValueId): readonly CallEvent[] {
-  return callsOnReceiver(unit, list).filter((call) => methodOf(unit, call) === 'push');
+  return callsOnReceiver(unit, list).filter((call) => unit.methodName(call) === 'push');
 }

@@ -10,7 +10,7 @@ import type { FileUnit } from './unit.ts';
 export function methodCalls(unit: FileUnit, name: string): readonly { readonly call: CallEvent; readonly object: ValueId }[] {
   const found: { call: CallEvent; object: ValueId }[] = [];
   for (const call of unit.index.callsNamed.get(name) ?? []) {
-    const callee = unit.facts.values[call.callee];
+    const callee = unit.callee(call);
     if (callee?.kind === 'member' && callee.property === name) found.push({ call, object: callee.object });
   }
   return found;
@@ -34,8 +34,8 @@ export function functionsWithin(unit: FileUnit, id: FunctionId): readonly Functi
  * callbacks that run later, such as listeners.
  */
 export function callsIncludingCallbacks(unit: FileUnit, id: FunctionId): readonly CallEvent[] {
-  const fn = unit.facts.functions[id];
-  return fn !== undefined && unit.index.childrenOf.has(id) ? ownAndCallbackCalls(fn, unit) : directCalls(unit, id);
+  const fn = unit.function(id);
+  return fn !== undefined && unit.index.childrenOf.has(id) ? ownAndCallbackCalls(fn, unit) : unit.callsIn(id);
 }
 
 const ownAndCallbackCalls = defineLocalQuery(({ id }: FunctionFacts, unit: FileUnit): readonly CallEvent[] => {
@@ -43,7 +43,7 @@ const ownAndCallbackCalls = defineLocalQuery(({ id }: FunctionFacts, unit: FileU
   const found: FunctionId[] = [id];
   for (const at of found)
     found.push(...(unit.index.childrenOf.get(at) ?? []).filter((child) => passed.has(child) || callsInPlace(unit, child).length > 0));
-  return found.flatMap((at) => directCalls(unit, at));
+  return found.flatMap((at) => unit.callsIn(at));
 });
 
 /** The callbacks of the calls that a function leads to. A helper that it only declares or returns passes none. */
@@ -52,8 +52,8 @@ function callbacksPassedBy(unit: FileUnit, id: FunctionId): ReadonlySet<Function
   const running = new Set([id]);
   const passed = new Set<FunctionId>();
   for (const at of running) {
-    for (const call of directCalls(unit, at)) {
-      const callee = unit.facts.values[call.callee];
+    for (const call of unit.callsIn(at)) {
+      const callee = unit.callee(call);
       if (callee?.kind === 'function' && nested.has(callee.function)) running.add(callee.function);
       for (const callback of functionArguments(unit, call)) {
         passed.add(callback);
@@ -65,13 +65,13 @@ function callbacksPassedBy(unit: FileUnit, id: FunctionId): ReadonlySet<Function
 }
 
 /** Every call made in the function or in functions nested in it. */
-export function callsWithin(unit: FileUnit, id: FunctionId): readonly CallEvent[] {
-  const fn = unit.facts.functions[id];
-  return fn !== undefined && unit.index.childrenOf.has(id) ? ownAndNestedCalls(fn, unit) : directCalls(unit, id);
+export function callsWithin(unit: FileUnit, id: FunctionId | undefined): readonly CallEvent[] {
+  const fn = unit.function(id);
+  return fn !== undefined && unit.index.childrenOf.has(fn.id) ? ownAndNestedCalls(fn, unit) : unit.callsIn(id);
 }
 
 const ownAndNestedCalls = defineLocalQuery(({ id }: FunctionFacts, unit: FileUnit): readonly CallEvent[] =>
-  functionsWithin(unit, id).flatMap((at) => directCalls(unit, at)),
+  functionsWithin(unit, id).flatMap((at) => unit.callsIn(at)),
 );
 
 /**
@@ -83,20 +83,20 @@ export function enclosingCallbackCalls(unit: FileUnit, call: CallEvent, root: Fu
   const seen = new Set<FunctionId>([root]);
   for (let at: CallEvent | undefined = call; at !== undefined && !seen.has(at.function);) {
     seen.add(at.function);
-    at = unit.index.passedTo.get(at.function)?.call;
+    at = unit.passedTo(at.function)?.call;
     if (at !== undefined) found.push(at);
   }
   return found;
 }
 
-/** The calls of a function, without those of its nested functions. */
-export function directCalls(unit: FileUnit, id: FunctionId): readonly CallEvent[] {
-  return unit.index.callsOf.get(id) ?? [];
-}
-
 /** The calls of a block and its nested blocks, without those of nested functions. */
 export function callsInBlock(block: Block): readonly CallEvent[] {
   return nodesIn(block).filter((node) => node.kind === 'call');
+}
+
+/** The id of `unit.argument(call, position)`. */
+export function argumentId(call: CallEvent | undefined, position: number): ValueId | undefined {
+  return call?.arguments.at(position)?.value;
 }
 
 /** The argument expressions of a call, in order. A spread counts as one argument. */
@@ -111,7 +111,7 @@ export function functionArguments({ facts }: FileUnit, call: CallEvent): readonl
 
 /** Whether a function of this file is passed directly as an argument: `get(key, () => …)`. */
 export function hasCallback({ unit, call }: CallRef): boolean {
-  return call.arguments.some(({ value }) => unit.facts.values[value]?.kind === 'function');
+  return call.arguments.some(({ value }) => unit.value(value)?.kind === 'function');
 }
 
 /** Matches `await call()`, `return call()` and `call().then(…)`. */

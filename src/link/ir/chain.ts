@@ -11,18 +11,12 @@ export function chainOf(program: Program, unit: FileUnit, call: CallEvent): read
   return [...before(unit, call), call, ...after(methodsOn(program, unit), call)];
 }
 
-/** `get` of `client.get(…)`. Undefined for a plain function call or a computed member. */
-export function methodOf(unit: FileUnit, call: CallEvent): string | undefined {
-  const callee = unit.facts.values[call.callee];
-  return callee?.kind === 'member' && typeof callee.property === 'string' ? callee.property : undefined;
-}
-
 function before(unit: FileUnit, call: CallEvent): readonly CallEvent[] {
   const found: CallEvent[] = [];
   for (let id: ValueId | undefined = call.callee; id !== undefined && found.length < longest;) {
-    const value: FileUnit['facts']['values'][number] | undefined = unit.facts.values[id];
+    const value: FileUnit['facts']['values'][number] | undefined = unit.value(id);
     if (value?.kind === 'result') {
-      const made: CallEvent | undefined = unit.facts.calls[value.call];
+      const made: CallEvent | undefined = unit.call(value.call);
       if (made !== undefined) found.unshift(made);
       id = made?.callee;
     } else id = value?.kind === 'member' ? value.object : undefined;
@@ -40,13 +34,8 @@ function after(methods: ReadonlyMap<ValueId, CallEvent>, call: CallEvent): reado
 const methodsOn = defineQuery((_program: Program, unit: FileUnit): ReadonlyMap<ValueId, CallEvent> => {
   const found = new Map<ValueId, CallEvent>();
   for (const call of unit.facts.calls) {
-    const callee = unit.facts.values[call.callee];
+    const callee = unit.callee(call);
     if (callee?.kind === 'member') found.set(callee.object, call);
   }
   return found;
 });
-
-/** `get` of `cache.get(key)`. Empty for a plain call, `get(key)`, and for a computed member. */
-export function methodName(unit: FileUnit, call: CallEvent): string {
-  return methodOf(unit, call) ?? '';
-}

@@ -1,7 +1,8 @@
 /** Follows a builder such as `request.get(url).timeout(ms).retry(2)` forwards from its first call. */
 import type { CallEvent, ValueId } from '../../extract/file-facts.ts';
 import { defineLocalQuery } from '../query/query.ts';
-import { append, type FileUnit } from './unit.ts';
+import { append } from './group-by.ts';
+import type { FileUnit } from './unit.ts';
 
 /** The method calls on the call's result and on their results, also through variables. */
 export function chainedCalls(unit: FileUnit, call: CallEvent): readonly CallEvent[] {

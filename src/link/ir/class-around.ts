@@ -4,7 +4,7 @@ import type { FileUnit } from './unit.ts';
 
 /** The class of the function if it is a method, or else of the nearest method that it is nested in. */
 export function classAround(unit: FileUnit, id: FunctionId): ClassId | undefined {
-  for (let at = unit.facts.functions[id]; at !== undefined; at = at.parent === undefined ? undefined : unit.facts.functions[at.parent]) {
+  for (let at = unit.function(id); at !== undefined; at = unit.function(at.parent)) {
     if (at.class !== undefined) return at.class;
   }
   return undefined;
@@ -12,5 +12,5 @@ export function classAround(unit: FileUnit, id: FunctionId): ClassId | undefined
 
 /** The name of the class around a function, or an empty string. */
 export function enclosingClassName(unit: FileUnit, fn: FunctionId): string {
-  return unit.facts.classes[classAround(unit, fn) ?? -1]?.name ?? '';
+  return unit.class(classAround(unit, fn))?.name ?? '';
 }

@@ -23,7 +23,7 @@ export function takenWhenDeployed(unit: FileUnit, { form, test }: BranchRegion, 
 }
 
 function whenDeployed(unit: FileUnit, id: ValueId, depth: number, resolve?: ImportResolver): boolean | undefined {
-  const value = depth > limits.ir.environmentTest ? undefined : unit.facts.values[id];
+  const value = depth > limits.ir.environmentTest ? undefined : unit.value(id);
   switch (value?.kind) {
     case 'import': {
       if (DEVELOPMENT_FLAG.test(value.name)) return false;

@@ -26,8 +26,8 @@ const enclosureIndex = defineLocalQuery((body: Block): ReadonlyMap<Node, readonl
 });
 
 /** The root block of a function. */
-export function functionBody({ facts }: FileUnit, id: FunctionId): Block {
-  return facts.functions[id]?.body ?? [];
+export function functionBody(unit: FileUnit, id: FunctionId | undefined): Block {
+  return unit.function(id)?.body ?? [];
 }
 
 /** The regions of `body` around a node, outermost first. */

@@ -1,5 +1,5 @@
 /** How control leaves a block. Exceptions thrown by calls are not exits. */
-import type { Block, JumpEvent, Node, ReturnEvent, ThrowEvent } from '../../extract/file-facts.ts';
+import type { Block, JumpEvent, Node, ReturnEvent, ThrowEvent, ValueId } from '../../extract/file-facts.ts';
 import { walk } from './walk.ts';
 
 export type Exit = ReturnEvent | ThrowEvent | JumpEvent;
@@ -51,4 +51,9 @@ export function alwaysLeaves(node: Node): boolean {
 /** Whether the block has a `throw` statement at any depth. */
 export function containsThrow(block: Block): boolean {
   return exitsOf(block, ['throw']).length > 0;
+}
+
+/** The expressions that a block returns. A bare `return` has none. */
+export function returnedIds(block: Block): readonly ValueId[] {
+  return returnsOf(block).flatMap(({ value }) => value ?? []);
 }

@@ -3,8 +3,8 @@ import type { FunctionFacts, ObjectMember, Value, ValueId } from '../../extract/
 import type { FileUnit } from './unit.ts';
 
 /** The value of a literal such as `1000`, `true` or `'jobs'`. Undefined for any other expression or a missing one. */
-export function literalAt(unit: FileUnit, id: ValueId = -1): Extract<Value, { kind: 'constant' }>['value'] | undefined {
-  const value = unit.facts.values[id];
+export function literalAt(unit: FileUnit, id: ValueId | undefined): Extract<Value, { kind: 'constant' }>['value'] | undefined {
+  const value = unit.value(id);
   return value?.kind === 'constant' ? value.value : undefined;
 }
 
@@ -14,32 +14,32 @@ export function isLiteral(unit: FileUnit, id: ValueId | undefined, literal: bool
 }
 
 /** The elements of an array literal. Undefined for any other expression. */
-export function arrayElements(unit: FileUnit, id: ValueId = -1): readonly ValueId[] | undefined {
-  const array = unit.facts.values[id];
+export function arrayElements(unit: FileUnit, id: ValueId | undefined): readonly ValueId[] | undefined {
+  const array = unit.value(id);
   return array?.kind === 'array' ? array.elements.map(({ value }) => value) : undefined;
 }
 
 /** The members of an object literal, including spreads. Empty for any other value. */
-export function literalMembers(unit: FileUnit, id: ValueId): readonly ObjectMember[] {
-  const value = unit.facts.values[id];
+export function literalMembers(unit: FileUnit, id: ValueId | undefined): readonly ObjectMember[] {
+  const value = unit.value(id);
   return value?.kind === 'object' ? value.members : [];
 }
 
 /** The `key: value` members of an object literal. Empty for any other value. */
-export function literalProperties(unit: FileUnit, id: ValueId): readonly Extract<ObjectMember, { kind: 'property' }>[] {
-  const literal = unit.facts.values[id];
+export function literalProperties(unit: FileUnit, id: ValueId | undefined): readonly Extract<ObjectMember, { kind: 'property' }>[] {
+  const literal = unit.value(id);
   return literal?.kind === 'object' ? literal.members.filter((member) => member.kind === 'property') : [];
 }
 
 /** The value of one property of an object literal. */
-export function literalProperty(unit: FileUnit, id: ValueId, key: string): ValueId | undefined {
+export function literalProperty(unit: FileUnit, id: ValueId | undefined, key: string): ValueId | undefined {
   return literalProperties(unit, id).find((member) => member.key === key)?.value;
 }
 
 /** The function literal that a value of this file is. */
 export function functionLiteral(unit: FileUnit, id: ValueId | undefined): FunctionFacts | undefined {
-  const value = unit.facts.values[id ?? -1];
-  return value?.kind === 'function' ? unit.facts.functions[value.function] : undefined;
+  const value = unit.value(id);
+  return value?.kind === 'function' ? unit.function(value.function) : undefined;
 }
 
 /** The kinds of expression that neither are nor hold a function, whatever their operands are. */

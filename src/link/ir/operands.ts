@@ -124,8 +124,9 @@ function callOperands(facts: FileFacts, call: CallEvent | undefined, edges: Edge
 type AcyclicEdge = Exclude<Edge, 'merge' | 'variable'>;
 
 /** Follows the first operand for as long as there is one: `a` of `a.b.c`. */
-export function rootOf(facts: FileFacts, id: ValueId, edges: readonly AcyclicEdge[] = ['member']): ValueId {
-  for (let root = id; ;) {
+export function rootOf<Id extends ValueId | undefined>(facts: FileFacts, id: Id, edges: readonly AcyclicEdge[] = ['member']): ValueId | Id {
+  if (id === undefined) return id;
+  for (let root: ValueId = id; ;) {
     const value = facts.values[root];
     const next = value && operands(facts, value, edges)[0];
     if (next === undefined) return root;

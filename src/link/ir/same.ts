@@ -8,7 +8,8 @@ type Alike = (a: ValueId, b: ValueId) => boolean;
 const different: Alike = () => false;
 
 /** Whether two expressions are written alike. `leaf` can accept a pair of operands that are written differently. */
-export function isSameSyntax(unit: FileUnit, a: ValueId, b: ValueId, leaf = different): boolean {
+export function isSameSyntax(unit: FileUnit, a: ValueId | undefined, b: ValueId | undefined, leaf = different): boolean {
+  if (a === undefined || b === undefined) return a === b;
   const pairs = new Map<string, readonly [ValueId, ValueId]>();
   const compareLater: Alike = (left, right) => {
     if (left !== right && !leaf(left, right)) pairs.set(`${String(left)}:${String(right)}`, [left, right]);
@@ -16,8 +17,8 @@ export function isSameSyntax(unit: FileUnit, a: ValueId, b: ValueId, leaf = diff
   };
   compareLater(a, b);
   for (const [left, right] of pairs.values()) {
-    const one = unit.facts.values[left];
-    const other = unit.facts.values[right];
+    const one = unit.value(left);
+    const other = unit.value(right);
     if (one === undefined || one.kind !== other?.kind || !sameShape(unit, one, other, compareLater)) return false;
   }
   return true;
@@ -55,8 +56,8 @@ function shapeOf(value: Value): { readonly text: string; readonly parts: readonl
 
 /** The same function with the same arguments: `this.keyOf(id)`. */
 function sameCall(unit: FileUnit, a: number, b: number, alike: Alike): boolean {
-  const one = unit.facts.calls[a];
-  const other = unit.facts.calls[b];
+  const one = unit.call(a);
+  const other = unit.call(b);
   if (one === undefined || one.arguments.length !== other?.arguments.length || one.arguments.length === 0) return false;
   return (
     alike(one.callee, other.callee) && one.arguments.every((argument, index) => alike(argument.value, other.arguments[index]?.value ?? -1))
@@ -67,7 +68,7 @@ function sameCall(unit: FileUnit, a: number, b: number, alike: Alike): boolean {
  * Like {@link isSameSyntax}, but equates parameters of the same name in two functions: `acquire(key)` and `release(key)`. The
  * functions must be in the same class, or both in none. A parameter also equals the field of its name, `this.key`.
  */
-export function sameKey(unit: FileUnit, a: ValueId, b: ValueId): boolean {
+export function sameKey(unit: FileUnit, a: ValueId | undefined, b: ValueId | undefined): boolean {
   return isSameSyntax(unit, a, b, (one, other) => sameParameter(unit, one, other));
 }
 
@@ -86,11 +87,11 @@ interface Given {
 }
 
 function parameterOf(unit: FileUnit, id: ValueId): Given | undefined {
-  const value = unit.facts.values[id];
-  const owner = value?.kind === 'member' ? unit.facts.values[value.object] : undefined;
+  const value = unit.value(id);
+  const owner = value?.kind === 'member' ? unit.value(value.object) : undefined;
   if (value?.kind === 'member' && typeof value.property === 'string' && owner?.kind === 'this' && owner.class !== undefined)
     return { function: undefined, class: owner.class, name: value.property };
-  const fn = value?.kind === 'parameter' ? unit.facts.functions[value.function] : undefined;
+  const fn = value?.kind === 'parameter' ? unit.function(value.function) : undefined;
   const name = value?.kind === 'parameter' ? fn?.parameters[value.index]?.name : undefined;
   return fn === undefined || name === undefined ? undefined : { function: fn.id, class: classAround(unit, fn.id), name };
 }

@@ -1,78 +1,28 @@
-/** The facts of one file, together with indexes over them. */
+/** One file's facts, and the accessors through which they are read. */
 import type {
+  BindingFacts,
+  BindingId,
   CallEvent,
-  CompareEvent,
+  CallId,
+  ClassFacts,
+  ClassId,
   FileFacts,
+  FunctionFacts,
   FunctionId,
-  ObjectMember,
   Span,
   Value,
   ValueId,
-  WriteEvent,
 } from '../../extract/file-facts.ts';
 import type { Location, Position } from '../program-facts.ts';
-import { withoutCommentsIfSql } from '../sql/comments.ts';
+import { indexFile, type FileIndex, type MemberWrite } from './file-index.ts';
 import { heightsOf } from './heights.ts';
-import { membersAsWritten } from './written-members.ts';
-import { withoutSqlComments } from './templates.ts';
-import { walk } from './walk.ts';
 import { wordIn } from './word.ts';
 
-/** One file's facts and indexes. Programs share it, so it must hold nothing that depends on another file. */
-export interface FileUnit {
-  readonly path: string;
-  readonly facts: FileFacts;
-  /** How deep each value is nested in the file. */
-  readonly heights: Uint16Array;
-  readonly index: FileIndex;
-}
-
-export interface FileIndex {
-  readonly objects: readonly ObjectLiteral[];
-  /** What string literals say, and the written parts of templates. */
-  readonly texts: readonly string[];
-  /** `a - b`. */
-  readonly differences: readonly Difference[];
-  readonly comparisons: readonly { readonly event: CompareEvent; readonly function: FunctionId }[];
-  /** Calls by the last word of their callee; '' where it has none. */
-  readonly callsNamed: ReadonlyMap<string, readonly CallEvent[]>;
-  /** Writes to members, by the id of the object value written to. */
-  readonly memberWrites: ReadonlyMap<ValueId, readonly MemberWrite[]>;
-  readonly callsOf: ReadonlyMap<FunctionId, readonly CallEvent[]>;
-  readonly childrenOf: ReadonlyMap<FunctionId, readonly FunctionId[]>;
-  /**
-   * The last call that receives a function as an argument, `pool.transaction(async (tx) => …)`. A function can pass itself, so these
-   * edges have cycles: follow them with `enclosingCallbackCalls`.
-   */
-  readonly passedTo: ReadonlyMap<FunctionId, { readonly call: CallEvent; readonly position: number }>;
-}
-
-type Difference = Extract<Value, { kind: 'binary' }>;
-
-/** An object literal of the file, with its value id. */
-export interface ObjectLiteral {
-  readonly id: ValueId;
-  readonly members: readonly ObjectMember[];
-}
-
-/** An assignment `object.property = …`, and the function that contains it. A computed property is a value id. */
-export interface MemberWrite {
-  readonly property: string | ValueId;
-  readonly event: WriteEvent;
-  readonly function: FunctionId;
-}
-
-const units = new WeakMap<FileFacts, FileUnit>();
-
-/** The same unit for as long as the facts live, so that its index and its local queries serve every program. */
-export function unitOf(path: string, facts: FileFacts): FileUnit {
-  let unit = units.get(facts);
-  if (unit?.path !== path) units.set(facts, (unit = new Unit(path, facts)));
-  return unit;
-}
-
-/** A class, for V8 keeps a literal with getters as a dictionary, and nothing is read more often than this. */
-class Unit implements FileUnit {
+/**
+ * Programs share a unit, so it must hold nothing that depends on another file.
+ * Every accessor takes `undefined` and then finds nothing, so they chain: `unit.callName(unit.callOf(unit.receiverId(call)))`.
+ */
+export class FileUnit {
   readonly path: string;
   readonly facts: FileFacts;
   #index: FileIndex | undefined;
@@ -83,6 +33,7 @@ class Unit implements FileUnit {
     this.facts = facts;
   }
 
+  /** How deep each value is nested in the file. */
   get heights(): Uint16Array {
     return (this.#heights ??= heightsOf(this.facts));
   }
@@ -90,53 +41,91 @@ class Unit implements FileUnit {
   get index(): FileIndex {
     return (this.#index ??= indexFile(this.facts));
   }
-}
 
-function indexFile(facts: FileFacts): FileIndex {
-  const memberWrites = new Map<ValueId, MemberWrite[]>();
-  const callsOf = new Map<FunctionId, CallEvent[]>();
-  const childrenOf = new Map<FunctionId, FunctionId[]>();
-  const passedTo = new Map<FunctionId, { call: CallEvent; position: number }>();
-  const callsNamed = new Map<string, CallEvent[]>();
-  const comparisons: FileIndex['comparisons'][number][] = [];
-  for (const call of facts.calls) {
-    append(callsNamed, wordIn(facts, call.callee) ?? '', call);
-    append(callsOf, call.function, call);
-    call.arguments.forEach(({ value }, position) => {
-      const argument = facts.values[value];
-      if (argument?.kind === 'function') passedTo.set(argument.function, { call, position });
-    });
+  value(id: ValueId | undefined): Value | undefined {
+    return id === undefined ? undefined : this.facts.values[id];
   }
-  for (const fn of facts.functions) {
-    if (fn.parent !== undefined) append(childrenOf, fn.parent, fn.id);
-    walk(fn.body, (node) => {
-      if (node.kind === 'compare') comparisons.push({ event: node, function: fn.id });
-      if (node.kind !== 'write' || node.target.kind !== 'member') return;
-      append(memberWrites, node.target.object, { property: node.target.property, event: node, function: fn.id });
-    });
+
+  function(id: FunctionId | undefined): FunctionFacts | undefined {
+    return id === undefined ? undefined : this.facts.functions[id];
   }
-  return { comparisons, memberWrites, callsOf, callsNamed, childrenOf, passedTo, ...indexValues(facts) };
+
+  class(id: ClassId | undefined): ClassFacts | undefined {
+    return id === undefined ? undefined : this.facts.classes[id];
+  }
+
+  binding(id: BindingId | undefined): BindingFacts | undefined {
+    return id === undefined ? undefined : this.facts.bindings[id];
+  }
+
+  call(id: CallId | undefined): CallEvent | undefined {
+    return id === undefined ? undefined : this.facts.calls[id];
+  }
+
+  /** The call that a value is the result of. */
+  callOf(id: ValueId | undefined): CallEvent | undefined {
+    const value = this.value(id);
+    return value?.kind === 'result' ? this.call(value.call) : undefined;
+  }
+
+  /** The name of a member (`b` of `a.b`), import, global, function, parameter or reassignable variable. For a constant, see `variableNamesOf`. */
+  identifier(id: ValueId | undefined): string | undefined {
+    return id === undefined ? undefined : wordIn(this.facts, id);
+  }
+
+  /** The expression `a.b` of `a.b()`. */
+  callee(call: CallEvent | undefined): Value | undefined {
+    return this.value(call?.callee);
+  }
+
+  /** A negative position counts from the end. A spread counts as one argument. */
+  argument(call: CallEvent | undefined, position: number): Value | undefined {
+    return this.value(call?.arguments.at(position)?.value);
+  }
+
+  /** The expression `a` of `a.b()`. Undefined for a plain call. */
+  receiver(call: CallEvent | undefined): Value | undefined {
+    return this.value(this.receiverId(call));
+  }
+
+  receiverId(call: CallEvent | undefined): ValueId | undefined {
+    const callee = this.callee(call);
+    return callee?.kind === 'member' ? callee.object : undefined;
+  }
+
+  /** `get` of both `cache.get(key)` and `get(key)`. Empty if the callee has no name. */
+  callName(call: CallEvent | undefined): string {
+    return this.identifier(call?.callee) ?? '';
+  }
+
+  /** The name of a call that has a receiver. Empty for `get(key)`. */
+  methodName(call: CallEvent | undefined): string {
+    return this.receiverId(call) === undefined ? '' : this.callName(call);
+  }
+
+  /** The calls of a function, without those of its nested functions. */
+  callsIn(fn: FunctionId | undefined): readonly CallEvent[] {
+    return fn === undefined ? [] : (this.index.callsOf.get(fn) ?? []);
+  }
+
+  /** The last call that receives the function as an argument. */
+  passedTo(fn: FunctionId | undefined): { readonly call: CallEvent; readonly position: number } | undefined {
+    return fn === undefined ? undefined : this.index.passedTo.get(fn);
+  }
+
+  /** The assignments `object.property = …`. */
+  writesTo(object: ValueId | undefined): readonly MemberWrite[] {
+    return object === undefined ? [] : (this.index.memberWrites.get(object) ?? []);
+  }
 }
 
-function indexValues({ values }: FileFacts): Pick<FileIndex, 'objects' | 'texts' | 'differences'> {
-  const objects: ObjectLiteral[] = [];
-  const texts: string[] = [];
-  const differences: Difference[] = [];
-  values.forEach((value, id) => {
-    const { kind } = value;
-    if (kind === 'object') objects.push({ id, members: membersAsWritten(value) });
-    else if (kind === 'constant' && typeof value.value === 'string') texts.push(withoutCommentsIfSql(value.value));
-    else if (kind === 'template') for (const text of withoutSqlComments(value).quasis) texts.push(text);
-    else if (kind === 'binary' && value.operator === '-') differences.push(value);
-  });
-  return { objects, texts, differences };
-}
+const units = new WeakMap<FileFacts, FileUnit>();
 
-/** Adds to the list under a key. */
-export function append<K, V>(map: Map<K, V[]>, key: K, value: V): void {
-  const list = map.get(key);
-  if (list) list.push(value);
-  else map.set(key, [value]);
+/** The same unit for as long as the facts live, so that its index and its local queries serve every program. */
+export function unitOf(path: string, facts: FileFacts): FileUnit {
+  let unit = units.get(facts);
+  if (unit?.path !== path) units.set(facts, (unit = new FileUnit(path, facts)));
+  return unit;
 }
 
 /** Converts a span of offsets to a location with a path, lines and columns. */

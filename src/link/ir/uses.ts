@@ -27,6 +27,10 @@ export function usesOf(_program: Program, unit: FileUnit): Uses {
 /** The uses of every value of a file, computed once. Unlike `usesOf`, it needs no program. */
 export const usesIn = defineLocalQuery(collect);
 
+export function usesOfValue(unit: FileUnit, id: ValueId | undefined): readonly Use[] {
+  return id === undefined ? [] : (usesIn(unit).get(id) ?? []);
+}
+
 function collect(unit: FileUnit): Uses {
   const uses = new Map<ValueId, Use[]>();
   const add = (id: ValueId | undefined, use: Use) => {
@@ -79,7 +83,7 @@ function ofValue(unit: FileUnit, value: Value, by: ValueId, add: Add): void {
       return;
     case 'variable':
       each(
-        (unit.facts.bindings[value.binding]?.writes ?? []).map((write) => write.value),
+        (unit.binding(value.binding)?.writes ?? []).map((write) => write.value),
         'same',
       );
       return;
@@ -110,7 +114,7 @@ function ofObject(value: Extract<Value, { kind: 'object' }>, by: ValueId, add: A
 }
 
 function ofBody(unit: FileUnit, id: FunctionId, add: Add): void {
-  walk(unit.facts.functions[id]?.body ?? [], (node) => {
+  walk(unit.function(id)?.body ?? [], (node) => {
     if (node.kind === 'return') add(node.value, { as: 'return', function: id });
     if (node.kind === 'branch' || node.kind === 'loop') add(node.test, { as: 'test', function: id });
     if (node.kind !== 'switch') return;

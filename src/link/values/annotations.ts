@@ -26,7 +26,7 @@ const containingObjectsIn = defineLocalQuery((unit: FileUnit): ReadonlyMap<Value
   const holders = new Map<ValueId, ContainingObject>();
   for (const { id: object, members } of unit.index.objects) {
     for (const member of members) {
-      if (member.kind !== 'property' || unit.facts.values[member.value]?.kind !== 'function') continue;
+      if (member.kind !== 'property' || unit.value(member.value)?.kind !== 'function') continue;
       holders.set(member.value, { object, key: member.key });
     }
   }

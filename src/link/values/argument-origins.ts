@@ -3,7 +3,6 @@ import { OBJECT, operands, type Edges } from '../ir/operands.ts';
 import { possibleValuesOf, type Abstract, type CallRef, type Ref } from './abstract.ts';
 import type { Program } from './program.ts';
 import { refKeys } from './ref-keys.ts';
-import { callOf } from './words.ts';
 
 /** Whether every possible value is a string with one of these prefixes. */
 export function startsWithOneOf(value: Abstract, prefixes: readonly string[]): boolean {
@@ -35,8 +34,8 @@ export function packagesInArguments(program: Program, { unit, call, frame }: Cal
 }
 
 function partsOf(program: Program, ref: Ref): readonly Ref[] {
-  const written = ref.unit.facts.values[ref.id];
-  const ids = [...(written ? operands(ref.unit.facts, written, PARTS) : []), callOf(ref.unit, ref.id)?.callee ?? []].flat();
+  const written = ref.unit.value(ref.id);
+  const ids = [...(written ? operands(ref.unit.facts, written, PARTS) : []), ref.unit.callOf(ref.id)?.callee ?? []].flat();
   const value = program.evaluate(ref);
   return [...ids.map((id) => ({ ...ref, id })), ...(value.is === 'object' || value.is === 'array' ? [value.ref] : [])];
 }

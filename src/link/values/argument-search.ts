@@ -1,6 +1,7 @@
 /** The search behind `passedValues`. Callee resolution also uses it, so the callee resolver is passed in to avoid an import cycle. */
 import { isTestOrMockPath } from '../heuristics/unresolved-clients.ts';
-import { append, type FileUnit } from '../ir/unit.ts';
+import { append } from '../ir/group-by.ts';
+import type { FileUnit } from '../ir/unit.ts';
 import { limits } from '../query/limits.ts';
 import { defineLocalQuery, defineQuery } from '../query/query.ts';
 import { absent, possibleValuesOf, type Abstract, type CallRef, type FunctionValue, type ParameterValue } from './abstract.ts';
@@ -24,7 +25,7 @@ export function searchArguments(program: Program, start: ParameterValue, findCal
   let examined = 0;
   for (const parameter of parameters.values()) {
     const { unit, function: id, index, path } = parameter;
-    const isTraceable = unit.facts.functions[id]?.parameters[index]?.rest === false && path.length <= limits.values.parameterMembers;
+    const isTraceable = unit.function(id)?.parameters[index]?.rest === false && path.length <= limits.values.parameterMembers;
     const callers = isTraceable
       ? findCallers(program, parameter).filter((ref) => ref.unit === unit || !isTestOrMockPath(ref.unit.path))
       : [];
@@ -69,7 +70,7 @@ export function callerSearch(resolve: CalleeResolver): CallerSearch {
  * The call graph cannot be used, since it depends on the evaluator. Candidates are found by name and then resolved.
  */
 function callsOfDeclaringFunction(program: Program, { unit, function: id }: ParameterValue, resolve: CalleeResolver): readonly CallRef[] {
-  const facts = unit.facts.functions[id];
+  const facts = unit.function(id);
   if (facts === undefined) return [];
   if (facts.kind === 'constructor') return constructionsOf(program, unit, facts.class ?? -1);
   const exports = unit.facts.exports.filter((one) => 'value' in one && one.value === facts.value);
@@ -113,7 +114,7 @@ const moduleCallsIn = defineLocalQuery((unit: FileUnit): readonly CallRef[] => {
 });
 
 function calledSpecifier({ unit, call }: CallRef): string | undefined {
-  const callee = unit.facts.values[call.callee];
+  const callee = unit.callee(call);
   return callee?.kind === 'module' || (callee?.kind === 'import' && callee.name === 'default') ? callee.specifier : undefined;
 }
 

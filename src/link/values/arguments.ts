@@ -44,7 +44,7 @@ function spreadRestParameter(
   index: number,
 ): { readonly function: FunctionId; readonly index: number; readonly at: number } | undefined {
   const first = list.findIndex(({ spread }) => spread);
-  const value = unit.facts.values[list[first]?.value ?? -1];
+  const value = unit.value(list[first]?.value);
   return value?.kind === 'parameter' && value.rest && first === list.length - 1
     ? { function: value.function, index: value.index, at: index - first }
     : undefined;

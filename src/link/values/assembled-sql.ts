@@ -1,7 +1,6 @@
 /** Assembles a statement from its fragments. The evaluator keeps the result, so all readers of SQL see the same text. */
 import type { Value, ValueId } from '../../extract/file-facts.ts';
 import { pushesTo, startsStatement, tagsOf } from '../ir/built-text.ts';
-import { methodOf } from '../ir/chain.ts';
 import { dominates } from '../ir/dominance.ts';
 import { functionBody } from '../ir/enclosing.ts';
 import { returnsOf } from '../ir/exits.ts';
@@ -16,7 +15,6 @@ import { truthOf } from './operators.ts';
 import type { Program } from './program.ts';
 import { reachingValues } from './reaching-values.ts';
 import { refKeys } from './ref-keys.ts';
-import { callOf, receiverOf } from './words.ts';
 
 /** Text, and the expressions that stay interpolated: values, unresolved fragments, and fragments that only some paths add. */
 type Pieces = readonly (string | Ref)[];
@@ -33,15 +31,15 @@ export function withAssembledSql(program: Program, ref: Ref, folded: Abstract): 
 
 /** Such a call, or a variable that holds one, gives an object of its library. Only its template is text. */
 function isTaggedCall({ unit, id }: Ref): boolean {
-  const value = unit.facts.values[id];
-  const ids = value?.kind === 'merge' ? (unit.facts.bindings[value.binding]?.writes ?? []).map((write) => write.value) : [id];
-  return ids.some((one) => callOf(unit, one)?.tagged === true);
+  const value = unit.value(id);
+  const ids = value?.kind === 'merge' ? (unit.binding(value.binding)?.writes ?? []).map((write) => write.value) : [id];
+  return ids.some((one) => unit.callOf(one)?.tagged === true);
 }
 
 /** The text and interpolations of a template or an assembled statement, without SQL comments. */
 export function templateOf(value: Abstract): AssembledSql | undefined {
   if (value.is !== 'template') return undefined;
-  const written = value.ref.unit.facts.values[value.ref.id];
+  const written = value.ref.unit.value(value.ref.id);
   if (value.sql !== undefined || written?.kind !== 'template') return value.sql;
   const { quasis, parts } = withoutSqlComments(written);
   return { quasis, parts: parts.map((id) => ({ ...value.ref, id })) };
@@ -76,7 +74,7 @@ class Assembly {
   read(ref: Ref, isBound: boolean): Pieces {
     const key = this.keyOf(ref, isBound);
     const known = this.known.get(key);
-    const value = ref.unit.facts.values[ref.id];
+    const value = ref.unit.value(ref.id);
     if (known !== undefined || value === undefined || this.known.size > MAX_PIECES) return known ?? [ref];
     this.known.set(key, [ref]);
     const found = (isBound ? undefined : this.text(ref, value)) ?? this.indirect(ref, value, isBound) ?? this.resolved(ref, isBound);
@@ -98,7 +96,7 @@ class Assembly {
       const id = value.parts[at];
       return id === undefined ? [quasi] : [quasi, ...this.read({ ...ref, id }, tag !== undefined)];
     });
-    const grows = callsOnReceiver(ref.unit, tag?.result ?? -1).some((call) => methodOf(ref.unit, call) === 'append');
+    const grows = callsOnReceiver(ref.unit, tag?.result ?? -1).some((call) => ref.unit.methodName(call) === 'append');
     return grows ? [...pieces, ' ', ref] : pieces;
   }
 
@@ -120,12 +118,12 @@ class Assembly {
     }
     const passed = value.kind === 'parameter' ? frameOf(ref.frame, ref.unit, value.function)?.arguments[value.index] : undefined;
     if (passed?.spread === false) return this.read(passed.ref, isBound);
-    const call = callOf(ref.unit, ref.id);
+    const call = ref.unit.callOf(ref.id);
     return call && this.result(ref, { unit: ref.unit, call, frame: ref.frame }, isBound);
   }
 
   private resolved(ref: Ref, isBound: boolean): Pieces {
-    if (isBound && ref.unit.facts.values[ref.id]?.kind !== 'import') return [ref];
+    if (isBound && ref.unit.value(ref.id)?.kind !== 'import') return [ref];
     const value = this.program.evaluate(ref);
     if (isBound) {
       const made = value.is === 'unknown' ? value.made : value.is === 'library' ? value.creation : undefined;
@@ -138,11 +136,11 @@ class Assembly {
   private result(ref: Ref, site: CallRef, isBound: boolean): Pieces | undefined {
     const { unit, call } = site;
     const [first, second] = call.arguments.map(({ value: id }) => ({ ...ref, id }));
-    const method = methodOf(unit, call);
+    const method = unit.methodName(call);
     if (call.tagged || method === 'raw' || method === 'unsafe') return first && this.read(first, false);
     if (method === 'join') {
       if (isBound) return first && second && this.joined(site, first, this.read(second, false), true);
-      return this.joined(site, { ...ref, id: receiverOf(unit, call) ?? -1 }, first ? this.read(first, false) : [','], false);
+      return this.joined(site, { ...ref, id: unit.receiverId(call) ?? -1 }, first ? this.read(first, false) : [','], false);
     }
     const returned = projectCallees(this.program, site).flatMap((fn) => {
       const frame = this.program.frame(fn, site);
@@ -155,7 +153,7 @@ class Assembly {
 
   private joined(site: CallRef, given: Ref, separator: Pieces, isBound: boolean): Pieces {
     const list = this.program.evaluate(given);
-    const literal = list.is === 'array' ? list.ref.unit.facts.values[list.ref.id] : undefined;
+    const literal = list.is === 'array' ? list.ref.unit.value(list.ref.id) : undefined;
     if (list.is !== 'array' || literal?.kind !== 'array' || mayChangeUnseen(list.ref, site)) return [given];
     const { ref } = list;
     const pushed = pushesTo(ref.unit, ref.id).flatMap((push) =>

@@ -68,7 +68,7 @@ const globalWrites = defineQuery((program: Program, files: readonly string[]): R
     files.filter((path) => !isTestOrMockPath(path)),
   )) {
     for (const [id, writes] of unit.index.memberWrites) {
-      const object = unit.facts.values[id];
+      const object = unit.value(id);
       if (object?.kind !== 'global' || (object.name !== 'globalThis' && object.name !== 'global')) continue;
       for (const {
         property: name,

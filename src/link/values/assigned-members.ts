@@ -14,7 +14,7 @@ export function ownExportMember(program: Program, unit: FileUnit, object: Abstra
 
 /** Resolves a member assigned as in `Order.cancel = async (id) => …`. Only the declaring file is searched. */
 export function assignedMember(program: Program, unit: FileUnit, owner: ValueId | undefined, name: string): Abstract | undefined {
-  const writes = unit.index.memberWrites.get(owner ?? -1) ?? [];
+  const writes = unit.writesTo(owner);
   return chooseUnlessData(
     writes.flatMap(({ property, event }) =>
       property === name && event.value !== undefined ? [program.evaluate({ unit, id: event.value })] : [],

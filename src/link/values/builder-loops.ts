@@ -27,7 +27,7 @@ type Merge = Extract<Value, { kind: 'merge' }>;
  * The values are therefore computed once without a frame, and the caller's frame is attached afterwards.
  */
 export function sharedBuilderLoop(program: Program, { unit, id, frame }: Ref, merge: Merge): Abstract | undefined {
-  const binding = unit.facts.bindings[merge.binding];
+  const binding = unit.binding(merge.binding);
   const isLoopHead = merge.values.some((value) => value > id);
   if (frame === undefined || binding === undefined || !isLoopHead || !isChainedRepeatedly(binding, unit, merge.binding)) return undefined;
   const [initial] = binding.writes;

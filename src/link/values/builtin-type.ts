@@ -5,6 +5,6 @@ const BUILTIN_TYPE = /^(?:string|number|bigint|boolean|(?:readonly )?\w+\[\])$/;
 
 /** Whether the parameter has a type such as `string` or `Order[]`, so that its methods are built in. */
 export function hasBuiltinType({ unit, function: id, index }: ParameterValue): boolean {
-  const parameter = unit.facts.functions[id]?.parameters[index];
+  const parameter = unit.function(id)?.parameters[index];
   return parameter?.rest === false && BUILTIN_TYPE.test(parameter.type?.text ?? '');
 }

@@ -19,7 +19,7 @@ const promisified: Builtin = (program, ref) => {
 const opaqueObject: Builtin = (_program, ref) => ({ is: 'computed', ref: { unit: ref.unit, id: ref.call.result, frame: ref.frame } });
 
 const mapGet: Builtin = (program, { unit, call }) => {
-  const callee = unit.facts.values[call.callee];
+  const callee = unit.callee(call);
   return (callee?.kind === 'member' ? storedInMap(program, unit, callee.object) : undefined) ?? unknownResult('.get');
 };
 

@@ -8,9 +8,9 @@ import { elementOf, identifiesOrigin } from './value-types.ts';
 
 /** The value that a callback's parameter receives, such as a transaction handle or a promise's result. Undefined if it is unknown. */
 export function callbackParameterValue(program: Program, ref: Ref, value: Extract<Value, { kind: 'parameter' }>): Abstract | undefined {
-  const passed = ref.unit.index.passedTo.get(value.function);
+  const passed = ref.unit.passedTo(value.function);
   if (passed === undefined) return undefined;
-  const callee = ref.unit.facts.values[passed.call.callee];
+  const callee = ref.unit.callee(passed.call);
   if (callee?.kind === 'member' && passed.position === 0 && value.index === 0 && typeof callee.property === 'string') {
     const object = { unit: ref.unit, id: callee.object, frame: ref.frame };
     if (callee.property === 'then') return promiseResult(program, object);
@@ -35,7 +35,7 @@ function iteratedElement(program: Program, list: Ref): Abstract | undefined {
 
 /** The elements of an array literal that holds only project instances, as a choice: `[new ByMail(), new BySms()]`. */
 export function instancesInArray(program: Program, { unit, id, frame }: Ref): Abstract | undefined {
-  const array = unit.facts.values[id];
+  const array = unit.value(id);
   if (array?.kind !== 'array' || array.elements.length > MAX_ALTERNATIVES || array.elements.some(({ spread }) => spread)) return undefined;
   const each = array.elements.map(({ value }) => program.evaluate({ unit, id: value, frame }));
   return each.length > 0 && each.every(({ is }) => is === 'instance') ? choose(each) : undefined;
@@ -66,9 +66,9 @@ function passedByProjectFunction(
   position: number,
   index: number,
 ): Abstract | undefined {
-  const work = unit.facts.functions[id]?.parameters[position];
+  const work = unit.function(id)?.parameters[position];
   if (work === undefined) return undefined;
-  for (const call of functionsWithin(unit, id).flatMap((fn) => unit.index.callsOf.get(fn) ?? [])) {
+  for (const call of functionsWithin(unit, id).flatMap((fn) => unit.callsIn(fn))) {
     const argument = call.callee === work.value ? call.arguments[index] : undefined;
     if (argument === undefined || argument.spread) continue;
     const given = afterAwait(program.evaluate({ unit, id: argument.value }));

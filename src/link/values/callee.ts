@@ -112,8 +112,8 @@ function mayBeTableEntry(value: Abstract): boolean {
 /** Treats `super({ host })` in `class Cache extends Redis` as `new Redis({ host })`. */
 function librarySuperConstructor(program: Program, ref: CallRef): Callee | undefined {
   const { unit, call } = ref;
-  const callee = unit.facts.values[call.callee];
-  const id = callee?.kind === 'super' ? unit.facts.classes[callee.class ?? -1]?.extends : undefined;
+  const callee = unit.callee(call);
+  const id = callee?.kind === 'super' ? unit.class(callee.class)?.extends : undefined;
   const written = id === undefined ? undefined : program.evaluate({ unit, id });
   const parent = written?.is === 'external' ? packageAsValue(program, written) : written;
   if (parent?.is !== 'library') return undefined;
@@ -195,7 +195,7 @@ function memberBuiltin(ref: CallRef): Callee | undefined {
 }
 
 function lastName(ref: CallRef): string | undefined {
-  const callee = ref.unit.facts.values[ref.call.callee];
+  const callee = ref.unit.callee(ref.call);
   if (callee?.kind === 'import' && callee.name !== 'default' && callee.name !== '*') return callee.name;
   return callee?.kind === 'member' && typeof callee.property === 'string' ? callee.property : undefined;
 }
@@ -260,13 +260,13 @@ function isString(value: Abstract | undefined): boolean {
 function hasExplicitOption(program: Program, within: Abstract, [step = '', ...others]: readonly string[]): boolean {
   if (others.length > 0) return hasExplicitOption(program, program.property(within, step), others);
   return (within.is === 'merged' ? within.parts : [within]).some((one) => {
-    const literal = one.is === 'object' ? one.ref.unit.facts.values[one.ref.id] : undefined;
+    const literal = one.is === 'object' ? one.ref.unit.value(one.ref.id) : undefined;
     return literal?.kind === 'object' && literal.members.some((member) => member.kind === 'property' && member.key === step);
   });
 }
 
 function lacksOption(program: Program, options: Abstract, name: string): boolean {
-  const literal = options.is === 'object' ? options.ref.unit.facts.values[options.ref.id] : undefined;
+  const literal = options.is === 'object' ? options.ref.unit.value(options.ref.id) : undefined;
   return (
     literal?.kind === 'object' &&
     literal.members.every((member) => member.kind === 'spread' || (member.kind === 'property' && member.key !== name)) &&
@@ -305,7 +305,7 @@ function mayBeFunction({ unit, call }: CallRef, value: Abstract): boolean {
     case 'unknown': {
       // The unresolved result of a call or of `new` is assumed to be data.
       const last = call.arguments.at(-1);
-      return last === undefined || unit.facts.values[last.value]?.kind !== 'result';
+      return last === undefined || unit.value(last.value)?.kind !== 'result';
     }
     default:
       return false;

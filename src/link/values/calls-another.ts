@@ -44,13 +44,13 @@ function isDifferentCallee(program: Program, callee: Callee, target: FunctionVal
 }
 
 function declaringClassOf({ unit, function: id }: FunctionValue): number | undefined {
-  const fn = unit.facts.functions[id];
+  const fn = unit.function(id);
   return fn?.kind === 'method' ? fn.class : undefined;
 }
 
 /** Whether the class is, extends or implements `parent`, and so may be injected in its place. `implements` is matched by name. */
 function isSubtypeOf(program: Program, unit: FileUnit, subclass: number, parentUnit: FileUnit, parent: number): boolean {
-  const name = parentUnit.facts.classes[parent]?.name;
+  const name = parentUnit.class(parent)?.name;
   for (const [at, { implements: contracts }] of lineage(program, instanceOf(program, unit, subclass))) {
     if ((at.unit === parentUnit && at.class === parent) || contracts.some(({ text }) => text.replace(/<.*/s, '') === name)) return true;
   }

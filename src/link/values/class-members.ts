@@ -45,13 +45,13 @@ export function instanceMember(program: Program, instance: InstanceValue, name: 
   return (
     opaque ??
     memberInSubclasses(program, instance, name) ??
-    unknown(`${instance.unit.facts.classes[instance.class]?.name ?? 'the class'} has no known member ${name}`)
+    unknown(`${instance.unit.class(instance.class)?.name ?? 'the class'} has no known member ${name}`)
   );
 }
 
 /** Resolves an abstract member, such as `abstract handle(order: Order): void`, to the implementations in the subclasses. */
 function memberInSubclasses(program: Program, { unit, class: id }: InstanceValue, name: string): Abstract | undefined {
-  const classFacts = unit.facts.classes[id];
+  const classFacts = unit.class(id);
   const filled =
     classFacts?.abstract === true
       ? implementations(program, unit, classFacts.value)
@@ -63,7 +63,7 @@ function memberInSubclasses(program: Program, { unit, class: id }: InstanceValue
 
 /** Evaluates a method or getter. A stub in an abstract class resolves to the implementations in the subclasses. */
 function methodValue(program: Program, instance: InstanceValue, at: InstanceValue, { name, function: id, kind }: MethodFacts): Abstract {
-  const classFacts = instance.unit.facts.classes[instance.class];
+  const classFacts = instance.unit.class(instance.class);
   if (classFacts?.abstract === true && isAbstractStub(at.unit, id)) {
     return choose(implementations(program, instance.unit, classFacts.value).map((one) => program.property(one, name)));
   }
@@ -85,12 +85,12 @@ function stubOverrides(program: Program, unit: FileUnit, classFacts: ClassFacts,
 
 /** Whether the method has no body, or a body that only throws. */
 export function isAbstractStub(unit: FileUnit, id: FunctionId): boolean {
-  return (unit.facts.functions[id]?.body ?? []).length === 0 || onlyThrows(unit, id);
+  return (unit.function(id)?.body ?? []).length === 0 || onlyThrows(unit, id);
 }
 
 /** Matches a body such as `throw new Error('not implemented')`. */
 function onlyThrows(unit: FileUnit, id: FunctionId): boolean {
-  const body = unit.facts.functions[id]?.body ?? [];
+  const body = unit.function(id)?.body ?? [];
   return body.at(-1)?.kind === 'throw' && body.slice(0, -1).every((node) => node.kind === 'call' && node.construct);
 }
 
@@ -134,7 +134,7 @@ function isInitialiserFallback({ initialiser }: FieldFacts, assigned: readonly A
 
 /** Whether the constructor unconditionally overwrites the field: `constructor(private client: Got) { this.client = client.extend(…); }`. */
 function isOverwrittenInConstructor({ unit }: InstanceValue, { constructor_ }: ClassFacts, { writes }: FieldFacts): boolean {
-  const body = constructor_ === undefined ? undefined : unit.facts.functions[constructor_]?.body;
+  const body = unit.function(constructor_)?.body;
   return writes.length > 0 && body?.some((node) => node.kind === 'write' && writes.some(({ value }) => value === node.value)) === true;
 }
 
@@ -149,7 +149,7 @@ function constructorParameter(
   index: number,
   frame: Frame | undefined,
 ): Abstract {
-  const parameter = instance.unit.facts.functions[facts.constructor_ ?? -1]?.parameters[index];
+  const parameter = instance.unit.function(facts.constructor_)?.parameters[index];
   if (parameter === undefined) return unknown('no such parameter');
   const value = program.evaluate({ unit: instance.unit, id: parameter.value, frame });
   const { initialiser } = parameter;
@@ -165,7 +165,7 @@ function frameOfConstruction(program: Program, instance: InstanceValue, facts: C
 }
 
 export function staticMember(program: Program, value: Extract<Abstract, { is: 'class' }>, name: string): Abstract {
-  const facts = value.unit.facts.classes[value.class];
+  const facts = value.unit.class(value.class);
   const field = facts?.fields.find((one) => one.name === name && one.static);
   if (field !== undefined) return staticField(program, value, field);
   const method = facts?.methods.find((one) => one.name === name && one.static);
@@ -209,7 +209,7 @@ interface PrototypeAssignment {
 const prototypeAssignments = defineLocalQuery((unit: FileUnit): ReadonlyMap<string, readonly PrototypeAssignment[]> => {
   const found = new Map<string, PrototypeAssignment[]>();
   for (const [object, writes] of unit.index.memberWrites) {
-    const prototype = unit.facts.values[object];
+    const prototype = unit.value(object);
     if (prototype?.kind !== 'member' || prototype.property !== 'prototype') continue;
     for (const { property, event } of writes) {
       if (typeof property === 'string' && event.value !== undefined)
@@ -238,15 +238,13 @@ function withConstructorArguments(program: Program, instance: InstanceValue, val
 }
 
 function isConstructorParameter(instance: InstanceValue, value: Abstract): value is ParameterValue {
-  return (
-    value.is === 'parameter' && value.unit === instance.unit && value.function === instance.unit.facts.classes[instance.class]?.constructor_
-  );
+  return value.is === 'parameter' && value.unit === instance.unit && value.function === instance.unit.class(instance.class)?.constructor_;
 }
 
 /** The alternatives of a choice (`options?.request ?? defaults`), or the spread values of an object (`{ ...defaults, ...options }`). */
 function partsOf(program: Program, value: Abstract): readonly Abstract[] {
   if (value.is !== 'object') return value.is === 'choice' ? value.options : [];
-  const literal = value.ref.unit.facts.values[value.ref.id];
+  const literal = value.ref.unit.value(value.ref.id);
   const spreads = literal?.kind === 'object' ? literal.members.filter((member) => member.kind === 'spread') : [];
   return spreads.flatMap(({ value: id }) => possibleValuesOf(program.evaluate({ ...value.ref, id })));
 }
@@ -269,7 +267,7 @@ function evaluatePerConstruction(
 }
 
 function argumentAtConstruction(program: Program, creation: CallRef, fn: FunctionValue, value: ParameterValue): Abstract {
-  const parameter = value.unit.facts.functions[value.function]?.parameters[value.index]?.value;
+  const parameter = value.unit.function(value.function)?.parameters[value.index]?.value;
   const frame = program.frame(fn, creation);
   if (parameter === undefined || frame === undefined) return value;
   return value.path.reduce((at, name) => program.property(at, name), program.evaluate({ unit: value.unit, id: parameter, frame }));
@@ -321,8 +319,8 @@ function subclassesOf(program: Program, unit: FileUnit, base: ClassFacts): reado
 /** The constructor parameter that is the field's only value. Undefined if anything else is assigned to the field. */
 function parameterOf({ unit }: InstanceValue, { constructor_ }: ClassFacts, { writes, parameter }: FieldFacts): ParameterFacts | undefined {
   const [write, ...others] = writes;
-  const written = write && others.length === 0 ? unit.facts.values[write.value] : undefined;
+  const written = write && others.length === 0 ? unit.value(write.value) : undefined;
   const index =
     written?.kind === 'parameter' && written.function === constructor_ ? written.index : write === undefined ? parameter : undefined;
-  return index === undefined ? undefined : unit.facts.functions[constructor_ ?? -1]?.parameters[index];
+  return index === undefined ? undefined : unit.function(constructor_)?.parameters[index];
 }

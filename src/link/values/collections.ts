@@ -8,16 +8,18 @@ import { isNullish } from './value-types.ts';
 
 /** The values assigned under computed keys to an object that starts as `{}`. */
 export function storedByComputedKey(program: Program, { unit, id }: Ref): Abstract | undefined {
-  const held = unit.facts.values[id];
-  const writes = (unit.index.memberWrites.get(id) ?? []).flatMap(({ property, event }) =>
-    typeof property === 'number' && event.operator === '=' && event.value !== undefined ? [event.value] : [],
-  );
+  const held = unit.value(id);
+  const writes = unit
+    .writesTo(id)
+    .flatMap(({ property, event }) =>
+      typeof property === 'number' && event.operator === '=' && event.value !== undefined ? [event.value] : [],
+    );
   return held?.kind === 'object' && held.members.length === 0 && writes.length > 0 ? chooseStored(program, unit, writes) : undefined;
 }
 
 /** Any entry of an object literal that holds only clients, instances or packages: `{ 'http:': http, 'https:': https }[url.protocol]`. */
 export function anyLiteralEntry(program: Program, { unit, id, frame }: Ref): Abstract | undefined {
-  const table = unit.facts.values[id];
+  const table = unit.value(id);
   if (table?.kind !== 'object' || table.members.length === 0 || table.members.length > MAX_ALTERNATIVES) return undefined;
   const held = table.members.flatMap((member) =>
     member.kind === 'property' ? possibleValuesOf(program.evaluate({ unit, id: member.value, frame })) : [unknown('a computed member')],
@@ -68,7 +70,7 @@ const mapSetValues = defineQuery(
       callee,
       arguments: [, given],
     } of unit.facts.calls) {
-      const method = unit.facts.values[callee];
+      const method = unit.value(callee);
       if (method?.kind !== 'member' || method.property !== 'set' || given === undefined || given.spread) continue;
       const list = found.get(method.object);
       if (list) list.push(given.value);

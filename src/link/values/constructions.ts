@@ -15,8 +15,8 @@ import type { Program } from './program.ts';
 const OR_LOADS_MODULE = String.raw`|\b(?:require\b|import\s*[(/])`;
 
 /** The `new` calls of a class. Empty if there are more than the limit, or if the world is open and the class may be exported. */
-export function constructionsOf(program: Program, unit: FileUnit, id: ClassId): readonly CallRef[] {
-  const name = unit.facts.classes[id]?.name;
+export function constructionsOf(program: Program, unit: FileUnit, id: ClassId | undefined): readonly CallRef[] {
+  const name = unit.class(id)?.name;
   if (name === undefined || (program.files === undefined && mayBeExported(unit, id))) return [];
   const files = program.files === undefined ? [unit.path] : filesNaming(program, name, OR_LOADS_MODULE);
   const named = (constructionsByName(program, files).get(name) ?? []).filter((ref) => {
@@ -27,7 +27,7 @@ export function constructionsOf(program: Program, unit: FileUnit, id: ClassId): 
 }
 
 /** Whether other files may construct or extend the class. */
-export function mayBeExported({ facts }: FileUnit, id: ClassId): boolean {
+export function mayBeExported({ facts }: FileUnit, id: ClassId | undefined): boolean {
   return facts.exports.some((one) => {
     const value = 'value' in one ? facts.values[one.value] : undefined;
     return value?.kind === 'class' ? value.class === id : value?.kind === 'object';
@@ -57,12 +57,12 @@ const constructionsByName = defineQuery(
 const newCallsIn = defineLocalQuery(({ facts }: FileUnit): readonly CallEvent[] => facts.calls.filter(({ construct }) => construct));
 
 function writtenName(program: Program, unit: FileUnit, id: ValueId, seen: readonly FileUnit[] = []): string | undefined {
-  const value = unit.facts.values[id];
+  const value = unit.value(id);
   switch (value?.kind) {
     case 'import':
       return value.name;
     case 'class':
-      return unit.facts.classes[value.class]?.name;
+      return unit.class(value.class)?.name;
     case 'member':
       return typeof value.property === 'string' ? value.property : undefined;
     case 'module':

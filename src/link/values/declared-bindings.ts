@@ -3,7 +3,7 @@ import { workerAssetsBinding, workerBindings, workerTypesPackage, type BindingKi
 import type { TypeFacts, ValueId } from '../../extract/file-facts.ts';
 import { BINDING_HOLDER, BINDING_NAME } from '../heuristics/worker-bindings.ts';
 import type { FileUnit } from '../ir/unit.ts';
-import { wordOf, namesInChain } from './words.ts';
+import { namesInChain } from './words.ts';
 
 /** A member of a Worker's `env`. */
 export interface DeclaredBinding {
@@ -41,7 +41,7 @@ export function typedBindingsIn(unit: FileUnit): readonly DeclaredBinding[] {
 
 /** Whether the value looks like a Worker's environment: `env`, `c.env`, `getEnv()`, or a parameter whose member is named like a binding. */
 export function holdsBindings(unit: FileUnit, id: ValueId, member: string): boolean {
-  if (unit.facts.values[id]?.kind === 'parameter' && BINDING_NAME.test(member)) return true;
+  if (unit.value(id)?.kind === 'parameter' && BINDING_NAME.test(member)) return true;
   const words = namesInChain(unit, id);
-  return words[0] !== 'process' && [wordOf(unit, id), words.at(-1)].some((word) => BINDING_HOLDER.test(word ?? ''));
+  return words[0] !== 'process' && [unit.identifier(id), words.at(-1)].some((word) => BINDING_HOLDER.test(word ?? ''));
 }

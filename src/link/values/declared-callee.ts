@@ -58,7 +58,7 @@ function isTarget(program: Program, { unit, call, frame }: CallRef, called: Abst
 /** `client` in `client.charges.create`, for the members `charges` and `create`. */
 function receiverBefore(unit: FileUnit, callee: ValueId, members: readonly string[]): ValueId | undefined {
   return members.reduceRight<ValueId | undefined>((id, member) => {
-    const value = unit.facts.values[id ?? -1];
+    const value = unit.value(id);
     return value?.kind === 'member' && value.property === member ? value.object : undefined;
   }, callee);
 }
@@ -76,7 +76,7 @@ function definition({ facts }: FileUnit, id: ValueId): ValueId {
 }
 
 function hasNameOf({ unit, function: id }: FunctionValue, { name, members }: Entry): boolean {
-  return unit.facts.functions[id]?.name?.split('.').at(-1) === (members.at(-1) ?? name);
+  return unit.function(id)?.name?.split('.').at(-1) === (members.at(-1) ?? name);
 }
 
 /** A base class or a factory shares its functions with other owners, so the receiver and the closure must match too. */

@@ -24,7 +24,7 @@ const contextNames = defineLocalQuery(({ libraries }: CatalogIndex): ReadonlySet
 });
 
 function declaredContext(program: Program, { unit, function: id, path }: ParameterValue): Abstract | undefined {
-  const call = unit.index.passedTo.get(id)?.call;
+  const call = unit.passedTo(id)?.call;
   for (let builder = call && libraryCalleeOf(program, { unit, call })?.on; builder !== undefined; builder = builder.from) {
     const { creation } = builder;
     const type = creation?.call.typeArguments[0];

@@ -18,7 +18,7 @@ export function declaredResult(program: Program, ref: CallRef, callee: Callee): 
   if (located !== undefined) return located;
   if (callee.is !== 'function') return signatureResult(program, ref);
   const { unit, function: id } = callee.fn;
-  const type = unit.facts.functions[id]?.returnType;
+  const type = unit.function(id)?.returnType;
   return type && (resultByTypeArgument(program, ref, callee.fn) ?? typedValue(program, unit, type));
 }
 
@@ -38,7 +38,7 @@ const ELEMENT_METHODS = new Set(['get', 'find', 'findLast', 'at']);
 
 /** Resolves a typed collection, `new Map<string, Gateway>()`, or an element read from one: `gateways.get(name)`, `gateways.find(fits)`. */
 function fromCollection(program: Program, { unit, call, frame }: CallRef): Abstract | undefined {
-  const callee = unit.facts.values[call.callee];
+  const callee = unit.callee(call);
   if (call.construct && callee?.kind === 'global')
     return typedValue(program, unit, { references: [call.callee], arguments: call.typeArguments, members: [], array: false, text: '' });
   const collection =

@@ -60,7 +60,7 @@ export function decorationOfContext(program: Program, parameter: ParameterValue,
 }
 
 function isHandlerOf(program: Program, { unit, function: id }: ParameterValue, library: LibraryFacts): boolean {
-  const call = unit.index.passedTo.get(id)?.call;
+  const call = unit.passedTo(id)?.call;
   const callee = call && libraryCalleeOf(program, { unit, call });
   return callee?.library === library && callee.operation.is === 'handler';
 }

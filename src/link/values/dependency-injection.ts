@@ -36,7 +36,7 @@ export function injectedByName(program: Program, parameter: ParameterValue, name
 
 function isRegistered(program: Program, { gives, target }: Registration, { unit, function: id }: ParameterValue): boolean {
   const made = gives === 'itself' ? undefined : classAt(program, target.unit, target.id);
-  if (made?.is === 'class') return made.unit === unit && unit.facts.classes[made.class]?.constructor_ === id;
+  if (made?.is === 'class') return made.unit === unit && unit.class(made.class)?.constructor_ === id;
   return made?.is === 'function' && made.unit === unit && made.function === id;
 }
 
@@ -62,12 +62,12 @@ const registrations = defineQuery(
 
 /** Parses a registration such as `asClass(Orders)`, skipping chained calls such as `.singleton()`. */
 function registrationAt(unit: FileUnit, name: string, id: ValueId): readonly Registration[] {
-  const value = unit.facts.values[id];
-  const call: CallEvent | undefined = value?.kind === 'result' ? unit.facts.calls[value.call] : undefined;
+  const value = unit.value(id);
+  const call: CallEvent | undefined = value?.kind === 'result' ? unit.call(value.call) : undefined;
   if (call === undefined) return [];
   const gives = resolvers.gives.get(exportNamed(unit, call.callee, resolvers.package) ?? '');
   const [target] = call.arguments;
   if (gives !== undefined && target !== undefined) return [{ name, gives, target: { unit, id: target.value } }];
-  const callee = unit.facts.values[call.callee];
+  const callee = unit.callee(call);
   return callee?.kind === 'member' ? registrationAt(unit, name, callee.object) : [];
 }

@@ -32,9 +32,9 @@ export function amountOf(value: Abstract): number | undefined {
 
 /** Evaluates `ms('5m')` of the `ms` package, for seconds, minutes, hours and days. */
 function resultOfMsCall({ unit, call }: CallRef): number | undefined {
-  const callee = unit.facts.values[call.callee];
+  const callee = unit.callee(call);
   if ((callee?.kind !== 'import' && callee?.kind !== 'module') || callee.specifier !== 'ms') return undefined;
-  const text = textOf(unit.facts.values[call.arguments[0]?.value ?? -1]) ?? '';
+  const text = textOf(unit.argument(call, 0)) ?? '';
   const [, count, timeUnit = ''] = /^(\d+) ?(?!ms|mil|mo)([smhd])[a-z]*$/.exec(text) ?? [];
   return count === undefined ? undefined : Number(count) * (MS_PER_UNIT[timeUnit] ?? 1);
 }

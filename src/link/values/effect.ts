@@ -106,7 +106,7 @@ function bySql(value: Abstract | undefined): PlainEffect {
 
 function byUpdate({ unit, call }: CallRef, position: number): PlainEffect {
   const document = call.arguments[position];
-  const value = document && unit.facts.values[document.value];
+  const value = document && unit.value(document.value);
   if (value?.kind !== 'object') return 'unknown';
   return hasAdditiveOperator(unit, document?.value ?? -1) ? 'write' : 'idempotent';
 }
@@ -141,8 +141,7 @@ export function commandName(program: Program, ref: CallRef, position: number): s
 /** The class name of the library object at this argument position: `PutItemCommand` for `send(new PutItemCommand(…))`. */
 export function commandClass(program: Program, ref: CallRef, position: number): string | undefined {
   const command = argument(program, ref, position);
-  const callee =
-    command?.is === 'library' && command.creation ? command.creation.unit.facts.values[command.creation.call.callee] : undefined;
+  const callee = command?.is === 'library' && command.creation ? command.creation.unit.callee(command.creation.call) : undefined;
   return callee?.kind === 'import'
     ? callee.name
     : callee?.kind === 'member' && typeof callee.property === 'string'
@@ -196,7 +195,7 @@ export function libraryRef(program: Program, library: LibraryFacts, from: string
 
 /** The specifier by which the file imports the library. The callee's import is preferred, and otherwise the first match is used. */
 function moduleOf(program: Program, unit: FileUnit, library: LibraryFacts, callee: ValueId | undefined): string | undefined {
-  const root = callee === undefined ? undefined : unit.facts.values[rootOf(unit.facts, callee)];
+  const root = callee === undefined ? undefined : unit.value(rootOf(unit.facts, callee));
   const imports = root?.kind === 'import' || root?.kind === 'module' ? [root, ...unit.facts.imports] : unit.facts.imports;
   return imports.map(({ specifier }) => bareSpecifier(program, unit, specifier)).find((specifier) => isFrom(library, specifier));
 }

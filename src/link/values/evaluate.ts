@@ -2,7 +2,19 @@
 import type { FunctionId, TypeFacts, Value, ValueId } from '../../extract/file-facts.ts';
 import type { FileUnit } from '../ir/unit.ts';
 import { limits } from '../query/limits.ts';
-import { absent, choose, possibleValuesOf, recursive, afterAwait, unknown, type Abstract, type Frame, type Ref } from './abstract.ts';
+import {
+  absent,
+  choose,
+  possibleValuesOf,
+  recursive,
+  afterAwait,
+  unknown,
+  type Abstract,
+  type Frame,
+  type Ref,
+  type MaybeRef,
+  isPresent,
+} from './abstract.ts';
 import { annotationsIn } from './annotations.ts';
 import { withAssembledSql } from './assembled-sql.ts';
 import { moduleOfGlobal, withAssignedGlobal } from './assigned-globals.ts';
@@ -25,7 +37,8 @@ import { elementOf, isNullish, isUnresolvedAndUntyped, orDeclared } from './valu
 import { typedValue } from './typed.ts';
 import { storeInGlobal, storeInMember } from './worker-stores.ts';
 
-export function evaluate(program: Program, ref: Ref): Abstract {
+export function evaluate(program: Program, ref: MaybeRef): Abstract {
+  if (!isPresent(ref)) return unknown('no such value');
   const { evaluation, effort } = program;
   effort.step();
   const answers = ref.frame?.answers ?? program.states.of(ref.unit).answers;
@@ -46,7 +59,7 @@ function jumpsTo(at: Ref | undefined, { unit, id, frame }: Ref): number {
 }
 
 function evaluateUncached(program: Program, ref: Ref): Abstract {
-  const value = ref.unit.facts.values[ref.id];
+  const value = ref.unit.value(ref.id);
   if (value === undefined) return unknown('no such value');
   // An expression's nesting depth (its height) cannot exceed its id, so the table of heights is only needed for large ids.
   if (ref.id > limits.values.expressionHeight && (ref.unit.heights[ref.id] ?? 0) > limits.values.expressionHeight)
@@ -152,7 +165,7 @@ function encloses({ facts: { functions } }: FileUnit, outer: FunctionId, inner: 
 }
 
 function variable(program: Program, ref: Ref, binding: number): Abstract {
-  const facts = ref.unit.facts.bindings[binding];
+  const facts = ref.unit.binding(binding);
   if (facts === undefined) return unknown('no such variable');
   const written = facts.writes.map(({ value }) => evaluate(program, { unit: ref.unit, id: value, frame: ref.frame }));
   const useful = written.filter((option) => option !== recursive && !isNullish(option));
@@ -181,9 +194,9 @@ function asTyped(program: Program, unit: FileUnit, type: TypeFacts | undefined, 
 
 function member(program: Program, ref: Ref, value: Extract<Value, { kind: 'member' }>): Abstract {
   const forwarded =
-    typeof value.property === 'string' ? restElement(program, ref, ref.unit.facts.values[value.object], value.property) : undefined;
+    typeof value.property === 'string' ? restElement(program, ref, ref.unit.value(value.object), value.property) : undefined;
   if (forwarded !== undefined) return forwarded;
-  const written = ref.unit.facts.values[value.object];
+  const written = ref.unit.value(value.object);
   const isDefaultExport = written?.kind === 'module' && value.property === 'default';
   const object = isDefaultExport
     ? moduleValue(program, ref.unit, written.specifier)
@@ -220,7 +233,7 @@ function constantKeyValue(program: Program, object: Abstract, key: string): Abst
 }
 
 function resultOf(program: Program, ref: Ref, id: number): Abstract {
-  const call = ref.unit.facts.calls[id];
+  const call = ref.unit.call(id);
   return call === undefined ? unknown('the call could not be resolved') : evaluateCall(program, { unit: ref.unit, call, frame: ref.frame });
 }
 

@@ -1,6 +1,5 @@
 /** Resolves calls on the dependencies of a factory: `repo.save(order)` inside `createService({ repo })`. */
 import type { FunctionFacts } from '../../extract/file-facts.ts';
-import { directCalls } from '../ir/calls.ts';
 import { returnsOf } from '../ir/exits.ts';
 import { contains } from '../ir/span.ts';
 import type { FileUnit } from '../ir/unit.ts';
@@ -12,7 +11,6 @@ import { hasBuiltinType } from './builtin-type.ts';
 import { computeAndCache, cachedResult } from './evaluation-cache.ts';
 import { callersAgree, isCallable, parameterPathKey, callerSearch, searchArguments, type CalleeResolver } from './argument-search.ts';
 import type { Program } from './program.ts';
-import { calledName, callOf } from './words.ts';
 
 /**
  * Resolves a callee such as `repo.save` inside `createService({ repo })` to the value that the factory's callers pass.
@@ -37,7 +35,7 @@ export function withDependencies(program: Program, ref: CallRef, callee: Abstrac
 
 function mayBeDependency({ call }: CallRef, parameter: ParameterValue): boolean {
   const name = parameter.path.at(-1);
-  const owner = parameter.unit.facts.functions[parameter.function];
+  const owner = parameter.unit.function(parameter.function);
   if (name === undefined || owner === undefined || hasBuiltinType(parameter)) return false;
   if (isBuiltinMethodName(name) && call.used !== 'awaited' && call.used !== 'returned') return false;
   return returnsClosures(owner, parameter.unit) || (!mayBeCallback(parameter) && buildsService(owner, parameter.unit));
@@ -50,9 +48,9 @@ function mayBeCallback({ path }: ParameterValue): boolean {
 const returnsClosures = defineLocalQuery((fn: FunctionFacts, unit: FileUnit): boolean => {
   if (unit.index.childrenOf.get(fn.id)?.some((id) => !unit.index.passedTo.has(id)) !== true) return false;
   return returnsOf(fn.body).some(({ value = -1 }) => {
-    const call = callOf(unit, value);
-    const returned = call !== undefined && calledName(unit, call) === 'freeze' ? call.arguments[0]?.value : value;
-    const kind = unit.facts.values[returned ?? -1]?.kind;
+    const call = unit.callOf(value);
+    const returned = call !== undefined && unit.callName(call) === 'freeze' ? call.arguments[0]?.value : value;
+    const kind = unit.value(returned)?.kind;
     return kind === 'function' || kind === 'object' || kind === 'class';
   });
 });
@@ -62,7 +60,7 @@ const buildsService = defineLocalQuery((fn: FunctionFacts, unit: FileUnit): bool
   const { functions, values } = unit.facts;
   if (!fn.async && unit.index.childrenOf.get(fn.id)?.some((id) => functions[id]?.async) === true) return true;
   return returnsOf(fn.body).some(({ value = -1 }) => {
-    const call = callOf(unit, value);
+    const call = unit.callOf(value);
     return call?.construct === true && values[call.callee]?.kind !== 'global';
   });
 });
@@ -73,10 +71,10 @@ const buildsService = defineLocalQuery((fn: FunctionFacts, unit: FileUnit): bool
  */
 function isWrittenInCall(value: Abstract): boolean {
   if (value.is !== 'function') return false;
-  const fn = value.unit.facts.functions[value.function];
+  const fn = value.unit.function(value.function);
   return (
     fn?.parent !== undefined &&
-    directCalls(value.unit, fn.parent).some((call) => contains(call.span, fn.span) && calledName(value.unit, call) !== 'freeze')
+    value.unit.callsIn(fn.parent).some((call) => contains(call.span, fn.span) && value.unit.callName(call) !== 'freeze')
   );
 }
 

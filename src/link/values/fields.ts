@@ -32,7 +32,7 @@ function membersOf(program: Program, value: Abstract): readonly (Field | Ref)[] 
   if (value.is === 'merged') return value.parts.flatMap((part) => membersOf(program, part));
   if (value.is !== 'object') return [];
   const { ref } = value;
-  const literal = ref.unit.facts.values[ref.id];
+  const literal = ref.unit.value(ref.id);
   const own =
     literal?.kind === 'object'
       ? membersAsWritten(literal).flatMap((member): readonly (Field | Ref)[] => {
@@ -49,7 +49,7 @@ function membersOf(program: Program, value: Abstract): readonly (Field | Ref)[] 
 
 /** The fields assigned after the literal: `update.status = 'sent'`. */
 function writtenLater(ref: Ref): readonly Field[] {
-  const writes = ref.unit.index.memberWrites.get(ref.id) ?? [];
+  const writes = ref.unit.writesTo(ref.id);
   return writes.flatMap(({ property, event }) =>
     typeof property === 'string' && event.value !== undefined ? [{ key: property, ref: { ...ref, id: event.value } }] : [],
   );

@@ -49,7 +49,7 @@ function argumentsOf({ unit, call, frame }: CallRef): readonly Argument[] {
 
 /** Expands a forwarded rest parameter, as in `(...params) => f(...params)`, to the arguments of the wrapper's caller. */
 function forwardedRestArguments(unit: FileUnit, id: ValueId, frame: Frame | undefined): readonly Argument[] | undefined {
-  const value = unit.facts.values[id];
+  const value = unit.value(id);
   if (value?.kind !== 'parameter' || !value.rest) return undefined;
   return frameOf(frame, unit, value.function)?.arguments.slice(value.index);
 }
@@ -69,7 +69,7 @@ function isRecursiveOrTooDeep(fn: FunctionValue, from: Frame | undefined): boole
 
 /** The number of project calls that may contribute to the function's result, or to the fields that a constructor sets. At least one. */
 function contributingCallCount({ unit, function: id }: Frame): number {
-  const facts = unit.facts.functions[id];
+  const facts = unit.function(id);
   return facts === undefined ? 1 : Math.max(1, countCalls(facts, unit));
 }
 
@@ -79,9 +79,9 @@ const countCalls = defineLocalQuery((facts: FunctionFacts, unit: FileUnit): numb
   const found = new Set<ValueId>(resultsOf(unit, facts));
   let count = 0;
   for (const id of found) {
-    const value = unit.facts.values[id];
+    const value = unit.value(id);
     if (value === undefined) continue;
-    if (value.kind === 'result' && mayBeProjectFunction(unit, unit.facts.calls[value.call]?.callee)) count += 1;
+    if (value.kind === 'result' && mayBeProjectFunction(unit, unit.call(value.call)?.callee)) count += 1;
     for (const part of operands(unit.facts, value, resultEdges)) found.add(part);
   }
   return count;
@@ -94,7 +94,7 @@ function mayBeProjectFunction({ facts }: FileUnit, callee: ValueId | undefined):
 
 function resultsOf(unit: FileUnit, { id, body, kind, class: of }: FunctionFacts): readonly ValueId[] {
   if (kind === 'constructor') {
-    const fields = unit.facts.classes[of ?? -1]?.fields ?? [];
+    const fields = unit.class(of)?.fields ?? [];
     return fields.flatMap((field) => field.writes.filter((write) => write.function === id).map(({ value }) => value));
   }
   return exitsOf(body, ['return']).flatMap(({ value }) => value ?? []);

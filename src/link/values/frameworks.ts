@@ -37,5 +37,5 @@ export function originOf(router: LibraryValue): LibraryValue {
 export function withOwner(member: Abstract, owner: InstanceValue): Abstract {
   if (!isRouter(member) || member.owner !== undefined || member.creation === undefined) return member;
   const { unit, call } = member.creation;
-  return unit.facts.functions[call.function]?.class === undefined ? member : { ...member, owner };
+  return unit.function(call.function)?.class === undefined ? member : { ...member, owner };
 }

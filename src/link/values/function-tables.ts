@@ -6,7 +6,6 @@ import { valuesOfMap } from './collections.ts';
 import { frameOf } from './frames.ts';
 import type { Program } from './program.ts';
 import { isNullish } from './value-types.ts';
-import { calledName, receiverOf } from './words.ts';
 
 const unlisted = unknown('an entry that the table does not list');
 
@@ -30,7 +29,7 @@ export function callbacksAt(program: Program, ref: Ref): readonly Abstract[] {
 
 function entriesAt(program: Program, ref: Ref, depth: number): readonly Abstract[] {
   const { unit, frame } = ref;
-  const value = depth > limits.values.tableDepth ? undefined : unit.facts.values[ref.id];
+  const value = depth > limits.values.tableDepth ? undefined : unit.value(ref.id);
   switch (value?.kind) {
     case 'member': {
       const { property: key } = value;
@@ -71,11 +70,11 @@ function entriesForKey(program: Program, table: Ref, key: Abstract): readonly Ab
 function entriesOf(program: Program, table: Abstract): readonly Abstract[] {
   if (table.is !== 'object' && table.is !== 'array') return [];
   const { unit, id } = table.ref;
-  const written = literalEntries(unit.facts.values[id]);
+  const written = literalEntries(unit.value(id));
   if (written.length === 0) return [];
-  const assigned = (unit.index.memberWrites.get(id) ?? []).map(({ event }) => event.value);
+  const assigned = unit.writesTo(id).map(({ event }) => event.value);
   const additions = table.is === 'array' ? ['push', 'unshift', 'splice'].flatMap((name) => unit.index.callsNamed.get(name) ?? []) : [];
-  const isExtended = additions.some((call) => receiverOf(unit, call) === id);
+  const isExtended = additions.some((call) => unit.receiverId(call) === id);
   return evaluateAll(program, table.ref, [...written, ...assigned, ...(isExtended ? [undefined] : [])]);
 }
 
@@ -88,8 +87,8 @@ function literalEntries(literal: Value | undefined): readonly (ValueId | undefin
 
 function entriesFromMapGet(program: Program, ref: Ref, result: Extract<Value, { kind: 'result' }>): readonly Abstract[] {
   const { unit } = ref;
-  const call = unit.facts.calls[result.call];
-  const map = call !== undefined && calledName(unit, call) === 'get' ? receiverOf(unit, call) : undefined;
+  const call = unit.call(result.call);
+  const map = call !== undefined && unit.callName(call) === 'get' ? unit.receiverId(call) : undefined;
   const values = map === undefined ? [] : valuesOfMap(program, unit, map);
   const key = values.length === 0 ? undefined : call?.arguments[0]?.value;
   return key === undefined || program.evaluate({ ...ref, id: key }).is === 'constant' ? [] : evaluateAll(program, ref, values);

@@ -13,7 +13,7 @@ import type { Program } from './program.ts';
  */
 export function createdByHelper(program: Program, ref: CallRef, fn: FunctionValue): Abstract | undefined {
   const { unit } = fn;
-  const facts = unit.facts.functions[fn.function];
+  const facts = unit.function(fn.function);
   const stored = facts === undefined ? [] : storedAndReturned(program, facts, unit);
   const frame = stored.length === 0 ? undefined : program.frame(fn, ref);
   if (frame === undefined) return undefined;
@@ -41,7 +41,7 @@ function storedAt(unit: FileUnit, fn: FunctionFacts, read: ValueId): readonly Va
   const get = value?.kind === 'result' ? calls[value.call] : undefined;
   const getter = get && values[get.callee];
   if (getter?.kind !== 'member' || getter.property !== 'get') return [];
-  return (unit.index.callsOf.get(fn.id) ?? []).flatMap(({ callee, arguments: [key, given] }) => {
+  return unit.callsIn(fn.id).flatMap(({ callee, arguments: [key, given] }) => {
     const setter = values[callee];
     const isSameTable = setter?.kind === 'member' && setter.property === 'set' && sameValue(unit, setter.object, getter.object);
     return isSameTable && given !== undefined && key?.value === get?.arguments[0]?.value ? given.value : [];

@@ -31,7 +31,7 @@ export function implementationsByName(program: Program, unit: FileUnit, name: st
   const found = new Set(types.flatMap((one) => subtypesOf(program, subtypes, one.unit, one.name)));
   // Indirect subclasses count too: an intermediate base class often has only methods that throw.
   for (const subtype of found) {
-    const className = subtype.unit.facts.classes[subtype.class]?.name;
+    const className = subtype.unit.class(subtype.class)?.name;
     if (className === undefined) continue;
     if (found.size > limits.values.implementations) {
       // Callers would mistake a partial list for the complete one. An empty list leaves the call unresolved instead.
@@ -40,9 +40,7 @@ export function implementationsByName(program: Program, unit: FileUnit, name: st
     }
     for (const next of subtypesOf(program, subtypes, subtype.unit, className)) found.add(next);
   }
-  const concrete = [...found]
-    .filter((subtype) => subtype.unit.facts.classes[subtype.class]?.abstract !== true)
-    .sort((a, b) => a.order - b.order);
+  const concrete = [...found].filter((subtype) => subtype.unit.class(subtype.class)?.abstract !== true).sort((a, b) => a.order - b.order);
   return [...new Set(concrete.map((subtype) => instanceOf(program, subtype.unit, subtype.class)))];
 }
 
@@ -164,7 +162,7 @@ function parentsOf(unit: FileUnit, facts: Pick<ClassFacts, 'extends' | 'implemen
 
 function writtenName(program: Program, unit: FileUnit, parent: ValueId | string): string {
   if (typeof parent === 'string') return parent;
-  const value = unit.facts.values[parent];
+  const value = unit.value(parent);
   if (value?.kind !== 'import') return classNameOf(unit, parent);
   return value.name === 'default' ? importedDefaultClassName(program, unit, value.specifier) : value.name;
 }
@@ -196,5 +194,5 @@ function hasParent(program: Program, { unit: at, parent }: Pick<Subtype, 'unit' 
   if (typeof parent === 'string') return at === unit && parent === name;
   const found = typeAt(program, { unit: at, id: parent });
   if (found.is === 'interface') return found.unit === unit && found.name === name;
-  return found.is === 'class' && found.unit === unit && found.unit.facts.classes[found.class]?.name === name;
+  return found.is === 'class' && found.unit === unit && found.unit.class(found.class)?.name === name;
 }

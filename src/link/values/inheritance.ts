@@ -16,7 +16,7 @@ export function thisValue(program: Program, ref: Ref, value: Of<'this'> | Of<'su
   if (value.kind === 'this' && value.static === true) return { is: 'class', unit: ref.unit, class: value.class };
   const plain = instanceOf(program, ref.unit, value.class);
   if (value.kind === 'this') return receiverOf(program, ref.frame, ref.unit, value.class) ?? plain;
-  const facts = ref.unit.facts.classes[value.class];
+  const facts = ref.unit.class(value.class);
   return (facts && parentInstance(program, plain, facts)) ?? unknown('the superclass could not be resolved');
 }
 
@@ -45,7 +45,7 @@ export function* lineage(program: Program, instance: InstanceValue): Generator<r
   const seen = new Set<ClassFacts>();
   let at: Abstract | undefined = instance;
   while (at?.is === 'instance') {
-    const facts: ClassFacts | undefined = at.unit.facts.classes[at.class];
+    const facts: ClassFacts | undefined = at.unit.class(at.class);
     if (facts === undefined || seen.has(facts)) return;
     seen.add(facts);
     yield [at, facts];
@@ -81,7 +81,7 @@ export function classAt(program: Program, unit: FileUnit, id: ValueId): Abstract
 }
 
 function superCall(unit: FileUnit, facts: ClassFacts): CallRef | undefined {
-  const calls = facts.constructor_ === undefined ? [] : (unit.index.callsOf.get(facts.constructor_) ?? []);
-  const call = calls.find((one) => unit.facts.values[one.callee]?.kind === 'super');
+  const calls = facts.constructor_ === undefined ? [] : unit.callsIn(facts.constructor_);
+  const call = calls.find((one) => unit.callee(one)?.kind === 'super');
   return call && { unit, call };
 }

@@ -1,6 +1,5 @@
 import type { CallEvent, FieldFacts, ParameterFacts } from '../../extract/file-facts.ts';
-import type { Ref } from './abstract.ts';
-import { callOf } from './words.ts';
+import type { MaybeRef } from './abstract.ts';
 
 export interface InjectedField {
   readonly field: FieldFacts;
@@ -9,9 +8,9 @@ export interface InjectedField {
 }
 
 /** The declaration of `this.orders`: `constructor(@Inject(ORDERS) private orders)` or `@Inject(ORDERS) orders`. */
-export function injectedFieldAt({ unit, id }: Ref): InjectedField | undefined {
+export function injectedFieldAt({ unit, id }: MaybeRef): InjectedField | undefined {
   const { values, classes, functions } = unit.facts;
-  const value = values[id];
+  const value = unit.value(id);
   if (value?.kind !== 'member') return undefined;
   const object = values[value.object];
   const owner = object?.kind === 'this' ? classes[object.class ?? -1] : undefined;
@@ -20,6 +19,6 @@ export function injectedFieldAt({ unit, id }: Ref): InjectedField | undefined {
   const parameter = functions[owner?.constructor_ ?? -1]?.parameters.find(
     (one, index) => index === field.parameter || field.writes.some((write) => write.value === one.value),
   );
-  const decorators = [...field.decorators, ...(parameter?.decorators ?? [])].flatMap((one) => callOf(unit, one) ?? []);
+  const decorators = [...field.decorators, ...(parameter?.decorators ?? [])].flatMap((one) => unit.callOf(one) ?? []);
   return { field, parameter, decorators };
 }

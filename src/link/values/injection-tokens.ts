@@ -11,7 +11,6 @@ import { classAt } from './inheritance.ts';
 import type { Program } from './program.ts';
 import { identifiesOrigin } from './value-types.ts';
 import { BINDING_WORDS, bindingsIn, selfBindingsIn, type TokenBinding } from './token-bindings.ts';
-import { callOf } from './words.ts';
 
 /** A string, a class, or the call that creates a unique symbol. */
 type Token = string | ClassFacts | CallEvent;
@@ -43,7 +42,7 @@ function writtenToken(unit: FileUnit, owner: ClassFacts, place: FieldFacts | Par
     return isByType ? place.type.references[0] : undefined;
   }
   const inject = place.decorators
-    .flatMap((id) => callOf(unit, id) ?? [])
+    .flatMap((id) => unit.callOf(id) ?? [])
     .find(({ callee }) => {
       return tokenContainers.decorators.some((one) => exportNamed(unit, callee, one.package) === one.name);
     });
@@ -53,7 +52,7 @@ function writtenToken(unit: FileUnit, owner: ClassFacts, place: FieldFacts | Par
 function tokenAt(program: Program, unit: FileUnit, id: ValueId): Token | undefined {
   const value = classAt(program, unit, id);
   if (value.is === 'constant') return JSON.stringify(value.value);
-  if (value.is === 'class') return value.unit.facts.classes[value.class];
+  if (value.is === 'class') return value.unit.class(value.class);
   return value.is === 'unknown' ? value.symbol : undefined;
 }
 

@@ -10,7 +10,7 @@ const instancesOf = defineQuery<[ClassFacts], Map<CallEvent | undefined, Instanc
 
 /** The instance of a class that `creation` constructs. The same call and frame give the same object, so it can be a cache key. */
 export function instanceOf(program: Program, unit: FileUnit, id: ClassId, creation?: CallRef): InstanceValue {
-  const facts = unit.facts.classes[id];
+  const facts = unit.class(id);
   const fresh = (): InstanceValue => ({ is: 'instance', unit, class: id, creation });
   if (facts === undefined) return fresh();
   const made = instancesOf(program, facts);

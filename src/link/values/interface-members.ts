@@ -117,6 +117,6 @@ const literalsIn = defineLocalQuery((unit: FileUnit): readonly Literal[] => {
     return type !== undefined && last?.kind === 'return' && last.value !== undefined ? [{ unit, id: last.value, type }] : [];
   });
   return [...returned, ...[...annotationsIn(unit)].map(([id, type]) => ({ unit, id, type }))].filter(
-    ({ id }) => unit.facts.values[id]?.kind === 'object',
+    ({ id }) => unit.value(id)?.kind === 'object',
   );
 });

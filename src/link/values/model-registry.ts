@@ -1,7 +1,7 @@
 /** Objects that are filled with the models of an ORM at run time, such as the `models/index.js` that sequelize-cli generates. */
 import type { ValueId } from '../../extract/file-facts.ts';
 import { sameValue } from '../ir/same-value.ts';
-import type { MemberWrite } from '../ir/unit.ts';
+import type { MemberWrite } from '../ir/file-index.ts';
 import { choose, possibleValuesOf, type Abstract, type Ref } from './abstract.ts';
 import { memberOf } from './catalog-index.ts';
 import type { Program } from './program.ts';
@@ -11,7 +11,8 @@ const MODELS = 'models';
 
 /** Resolves `db.Order` after `const model = define(sequelize); db[model.name] = model` as `sequelize.models.Order`. */
 export function registeredModel(program: Program, registry: Ref, name: string): Abstract | undefined {
-  const models = (registry.unit.index.memberWrites.get(registry.id) ?? [])
+  const models = registry.unit
+    .writesTo(registry.id)
     .flatMap((write) => inputsOfNamedValue(registry, write))
     .flatMap((id) => possibleValuesOf(program.evaluate({ ...registry, id })))
     .filter((client) => client.is === 'library' && keepsModels(memberOf(client.library, client.kind, MODELS)))

@@ -1,7 +1,8 @@
 /** Resolves imports and exports across files and packages. */
 import type { LibraryFacts } from '../../catalog/schema.ts';
 import type { ExportFacts, Value } from '../../extract/file-facts.ts';
-import { append, type FileUnit } from '../ir/unit.ts';
+import { append } from '../ir/group-by.ts';
+import type { FileUnit } from '../ir/unit.ts';
 import { defineLocalQuery } from '../query/query.ts';
 import { type Ref, choose, possibleValuesOf, unknown, type Abstract, type LibraryValue } from './abstract.ts';
 import { invocationOperations, memberOf } from './catalog-index.ts';
@@ -300,7 +301,7 @@ export function globalValue(program: Program, name: string): Abstract {
 
 /** The expression behind an import, if the imported file of the project exports it itself. */
 export function importedExpression(program: Program, ref: Ref): Ref | undefined {
-  const value = ref.unit.facts.values[ref.id];
+  const value = ref.unit.value(ref.id);
   if (value?.kind !== 'import') return undefined;
   const module = moduleValue(program, ref.unit, value.specifier);
   const unit = module.is === 'namespace' ? program.unit(module.path) : undefined;

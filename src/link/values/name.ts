@@ -6,9 +6,9 @@ import { limits } from '../query/limits.ts';
 import { variableNamesOf } from './words.ts';
 
 /** The approximate source text of the callee, for a message: `axios.post`, `new Redis`, `this.http.get`. */
-export function calleeName(unit: FileUnit, call: CallEvent): string {
-  const callee = unit.facts.values[call.callee];
-  const parent = callee?.kind === 'super' ? unit.facts.classes[callee.class ?? -1]?.extends : undefined;
+export function calleeText(unit: FileUnit, call: CallEvent): string {
+  const callee = unit.callee(call);
+  const parent = callee?.kind === 'super' ? unit.class(callee.class)?.extends : undefined;
   if (parent !== undefined) return `super(…) of ${nameOf(unit, parent, 0)}`;
   const written = nameOf(unit, call.callee, 0);
   // `(customFetch ?? fetch)(url)` is named after its fallback, `fetch`.
@@ -22,7 +22,7 @@ export function valueName(unit: FileUnit, id: ValueId): string {
 }
 
 function nameOf(unit: FileUnit, id: ValueId, depth: number): string {
-  const value = unit.facts.values[id];
+  const value = unit.value(id);
   if (value === undefined || depth > limits.values.nameDepth) return '…';
   const element =
     value.kind === 'member' && typeof value.property === 'string' && /^\d+$/.test(value.property) ? bindingName(unit, id) : undefined;
@@ -36,7 +36,7 @@ function nameOf(unit: FileUnit, id: ValueId, depth: number): string {
 
 /** `const { db } = await import('./db')` is named like `import { db } from './db'`. */
 function isDestructuredImport(unit: FileUnit, member: ValueId, object: ValueId): boolean {
-  return unit.facts.values[object]?.kind === 'module' && bindingName(unit, object) === undefined && bindingName(unit, member) !== undefined;
+  return unit.value(object)?.kind === 'module' && bindingName(unit, object) === undefined && bindingName(unit, member) !== undefined;
 }
 
 /** The name that the value itself carries, as a variable, import or named function does. Undefined for a compound expression. */
@@ -51,13 +51,13 @@ function intrinsicName(unit: FileUnit, value: Value): string | undefined {
       return value.kind;
     case 'variable':
     case 'merge':
-      return unit.facts.bindings[value.binding]?.name;
+      return unit.binding(value.binding)?.name;
     case 'parameter':
-      return unit.facts.functions[value.function]?.parameters[value.index]?.name;
+      return unit.function(value.function)?.parameters[value.index]?.name;
     case 'function':
-      return unit.facts.functions[value.function]?.name;
+      return unit.function(value.function)?.name;
     case 'class':
-      return unit.facts.classes[value.class]?.name;
+      return unit.class(value.class)?.name;
     default:
       return undefined;
   }
@@ -66,7 +66,7 @@ function intrinsicName(unit: FileUnit, value: Value): string | undefined {
 function derivedName(unit: FileUnit, value: Value, depth: number): string {
   if (value.kind === 'awaited') return nameOf(unit, value.value, depth + 1);
   if (value.kind === 'import' || value.kind === 'module') return moduleBaseName(value.specifier);
-  const call = value.kind === 'result' ? unit.facts.calls[value.call] : undefined;
+  const call = value.kind === 'result' ? unit.call(value.call) : undefined;
   return call === undefined ? '…' : `${nameOf(unit, call.callee, depth + 1)}()`;
 }
 

@@ -38,7 +38,7 @@ export function pickedSource(program: Program, ref: CallRef, name: string): Abst
 }
 
 function objectHelperName(program: Program, { unit, call, frame }: CallRef): string | undefined {
-  const callee = unit.facts.values[call.callee];
+  const callee = unit.callee(call);
   if (callee?.kind === 'import') return packages.test(callee.specifier) ? callee.name : single.exec(callee.specifier)?.[1];
   if (callee?.kind === 'module') return single.exec(callee.specifier)?.[1];
   if (callee?.kind !== 'member' || typeof callee.property !== 'string') return undefined;
@@ -54,7 +54,7 @@ function objectHelperName(program: Program, { unit, call, frame }: CallRef): str
 function selectedKeys(program: Program, ref: CallRef): readonly string[] | undefined {
   const given = argumentsFrom(program, ref, 1);
   const texts = given.flatMap((one) => {
-    const array = one.is === 'array' ? one.ref.unit.facts.values[one.ref.id] : undefined;
+    const array = one.is === 'array' ? one.ref.unit.value(one.ref.id) : undefined;
     if (one.is === 'array' && array?.kind === 'array')
       return array.elements.map(({ value }) => program.evaluate({ ...one.ref, id: value }));
     return [one];

@@ -123,7 +123,7 @@ export function foldUnary(ref: Ref, value: Of<'unary'>, evaluate: Evaluate): Abs
 
 /** Whether the value is a global that old code tests for with `typeof`, but that Node has had since version 15. */
 function isAlwaysAvailableGlobal({ unit }: Ref, id: number): boolean {
-  const value = unit.facts.values[id];
+  const value = unit.value(id);
   return value?.kind === 'global' && (value.name === 'AbortController' || value.name === 'AbortSignal');
 }
 

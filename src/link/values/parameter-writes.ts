@@ -9,7 +9,7 @@ import type { Program } from './program.ts';
 /** Evaluates a returned expression. If it is a parameter, the function's assignments to its properties are merged over the argument. */
 export function withParameterWrites(program: Program, ref: Ref, { body }: FunctionFacts): Abstract {
   const value = program.evaluate(ref);
-  const writes = isParameterReference(ref.unit, ref.id) ? (ref.unit.index.memberWrites.get(ref.id) ?? []) : [];
+  const writes = isParameterReference(ref.unit, ref.id) ? ref.unit.writesTo(ref.id) : [];
   if (writes.length === 0 || !possibleValuesOf(value).every(({ is }) => is === 'object' || is === 'merged' || is === 'parameter'))
     return value;
   const parts = [value];

@@ -13,7 +13,7 @@ type Of<K extends Value['kind']> = Extract<Value, { kind: K }>;
 
 export function parameterValue(program: Program, ref: Ref, value: Of<'parameter'>): Abstract {
   const frame = frameOf(ref.frame, ref.unit, value.function);
-  const type = ref.unit.facts.functions[value.function]?.parameters[value.index]?.type;
+  const type = ref.unit.function(value.function)?.parameters[value.index]?.type;
   const declared = (): Abstract | undefined => type && typedValue(program, ref.unit, type);
   if (frame !== undefined) return orDeclared(argumentValue(program, frame, value), declared);
   const provided = injectedParameter(program, ref, value);
@@ -28,8 +28,8 @@ export function parameterValue(program: Program, ref: Ref, value: Of<'parameter'
 }
 
 function injectedParameter(program: Program, { unit }: Ref, { function: id, index }: Of<'parameter'>): Abstract | undefined {
-  const facts = unit.facts.functions[id];
-  const owner = facts?.kind === 'constructor' ? unit.facts.classes[facts.class ?? -1] : undefined;
+  const facts = unit.function(id);
+  const owner = facts?.kind === 'constructor' ? unit.class(facts.class) : undefined;
   const parameter = facts?.parameters[index];
   return owner && parameter && injectedByToken(program, unit, owner, parameter);
 }

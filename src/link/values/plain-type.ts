@@ -28,7 +28,7 @@ const plainWord = /^(?:string|number|boolean|bigint|symbol|null|undefined|void|n
 /** Whether the parameter, or its selected member, cannot hold options, because of its type or because it is a callback. */
 export function isPlainParameter(program: Program, value: ParameterValue): boolean {
   const { unit } = value;
-  const parameter = unit.facts.functions[value.function]?.parameters[value.index];
+  const parameter = unit.function(value.function)?.parameters[value.index];
   let type = parameter?.type;
   if (
     type === undefined &&
@@ -47,15 +47,15 @@ export function isPlainParameter(program: Program, value: ParameterValue): boole
 
 /** Whether the parameter belongs to a promise executor: `done` in `new Promise((done) => https.get(url, done))`. */
 function isPromiseExecutorParameter({ unit, function: id }: ParameterValue): boolean {
-  const call = unit.index.passedTo.get(id)?.call;
-  const callee = call?.construct === true ? unit.facts.values[call.callee] : undefined;
+  const call = unit.passedTo(id)?.call;
+  const callee = call?.construct === true ? unit.callee(call) : undefined;
   return isPromiseClass(callee);
 }
 
 function isPlain(unit: FileUnit, type: TypeFacts): boolean {
   if (type.array) return true;
   if (type.members.length > 0) return false;
-  const names = type.references.map((id) => unit.facts.values[id]);
+  const names = type.references.map((id) => unit.value(id));
   if (!names.every((name) => name?.kind === 'global' && plainGlobals.has(name.name))) return false;
   // Other named types were ruled out above, so a type that starts with a parenthesis is taken to be a function type.
   return type.text.startsWith('(') || type.text.split('|').every((part) => isPlainText(part.trim()));

@@ -4,7 +4,6 @@ import { possibleValuesOf, type CallRef, type LibraryValue } from './abstract.ts
 import { argument } from './arguments.ts';
 import { libraryCalleeOf, type OperationCallee } from './callee.ts';
 import type { Program } from './program.ts';
-import { calledName, callOf, receiverOf } from './words.ts';
 
 /** The call that was given the SQL or the parameters of this call's statement. Undefined if the statement is not a prepared one. */
 export function preparingCall(program: Program, ref: CallRef, part: NonNullable<Kind['prepared']>): CallRef | undefined {
@@ -24,13 +23,13 @@ export function preparingCall(program: Program, ref: CallRef, part: NonNullable<
 /** Finds `db.prepare(sql)` for `statement.run(id)` of a SQLite driver. These drivers make no remote calls, so the catalog omits them. */
 export function embeddedPreparation(program: Program, ref: CallRef): CallRef | undefined {
   const { unit, call, frame } = ref;
-  const id = /^(?:run|get|all|iterate)$/.test(calledName(unit, call) ?? '') ? receiverOf(unit, call) : undefined;
+  const id = /^(?:run|get|all|iterate)$/.test(unit.callName(call)) ? unit.receiverId(call) : undefined;
   if (id === undefined || libraryCalleeOf(program, ref) !== undefined) return undefined;
-  const own = callOf(unit, id);
+  const own = unit.callOf(id);
   const creations = possibleValuesOf(program.evaluate({ unit, id, frame })).flatMap((one) =>
     one.is === 'unknown' ? (one.made ?? []) : [],
   );
-  return (own === undefined ? creations : [{ unit, call: own, frame }]).find((one) => calledName(one.unit, one.call) === 'prepare');
+  return (own === undefined ? creations : [{ unit, call: own, frame }]).find((one) => one.unit.callName(one.call) === 'prepare');
 }
 
 /** The calls that build the statements of `db.batch([a, b])`, where the list is a literal. */
@@ -38,7 +37,7 @@ export function batchedStatements(program: Program, ref: CallRef, { operation }:
   const position = operation.is === 'remote-call' ? operation.statements : undefined;
   const list = position === undefined ? undefined : argument(program, ref, position);
   if (list?.is !== 'array') return [];
-  const literal = list.ref.unit.facts.values[list.ref.id];
+  const literal = list.ref.unit.value(list.ref.id);
   return (literal?.kind === 'array' ? literal.elements : [])
     .flatMap(({ value: id }) => possibleValuesOf(program.evaluate({ ...list.ref, id })))
     .flatMap((statement) => (statement.is === 'library' ? (statement.creation ?? []) : []));

@@ -135,7 +135,7 @@ function composedMember(program: Program, value: Abstract, name: string): Abstra
 }
 
 function memberOfFunction(program: Program, value: Abstract, name: string): Abstract | undefined {
-  return value.is === 'function' ? assignedMember(program, value.unit, value.unit.facts.functions[value.function]?.value, name) : undefined;
+  return value.is === 'function' ? assignedMember(program, value.unit, value.unit.function(value.function)?.value, name) : undefined;
 }
 
 export function libraryMember(value: LibraryValue, written: string): Abstract {
@@ -184,7 +184,7 @@ function mergedMember(program: Program, { parts, likeSpread }: Extract<Abstract,
 function objectProperty(program: Program, ref: Ref, name: string): Abstract {
   const written = lastWrite(program, ref, name);
   if (written !== undefined) return written;
-  const value = ref.unit.facts.values[ref.id];
+  const value = ref.unit.value(ref.id);
   if (value?.kind === 'rest')
     return value.except.includes(name) ? absent : property(program, program.evaluate({ ...ref, id: value.of }), name);
   if (value?.kind === 'result') return pickedProperty(program, ref, value.call, name);
@@ -206,7 +206,7 @@ function withComputedWrites({ unit, id }: Ref, held: Abstract): Abstract {
 
 /** A property of the result of `pick` or `omit`, such as `omit(options, ['json'])`. */
 function pickedProperty(program: Program, { unit, frame }: Ref, id: number, name: string): Abstract {
-  const call = unit.facts.calls[id];
+  const call = unit.call(id);
   const from = call && pickedSource(program, { unit, call, frame }, name);
   if (from === undefined) return unknown('not an object literal');
   return from === 'left' ? absent : property(program, from, name);
@@ -254,7 +254,7 @@ function valueFromMember(program: Program, ref: Ref, member: ObjectMember, name:
 function isExplicitKey(program: Program, ref: Ref, member: ObjectMember, name: string): boolean {
   if (member.kind !== 'spread') return member.kind !== 'computed';
   const spread = program.evaluate({ ...ref, id: member.value });
-  const literal = spread.is === 'object' ? spread.ref.unit.facts.values[spread.ref.id] : undefined;
+  const literal = spread.is === 'object' ? spread.ref.unit.value(spread.ref.id) : undefined;
   return literal?.kind === 'object' && membersAsWritten(literal).some((one) => one.kind === 'property' && one.key === name);
 }
 
@@ -320,7 +320,7 @@ function memberByDeclaredType(
  * because arrays of data are often sorted or modified.
  */
 function arrayMember(program: Program, ref: Ref, name: string): Abstract {
-  const array = ref.unit.facts.values[ref.id];
+  const array = ref.unit.value(ref.id);
   const element = array?.kind === 'array' && !array.elements.some(({ spread }) => spread) ? array.elements[Number(name)] : undefined;
   const held = element && afterAwait(program.evaluate({ ...ref, id: element.value }));
   return held !== undefined && (held.is === 'function' || identifiesOrigin(held)) ? held : unknown('a member of a list');
@@ -331,7 +331,7 @@ function elementMember(program: Program, value: Extract<Abstract, { is: 'element
   const each = elementOf(collection);
   if (each !== undefined) return property(program, each, name);
   if (collection.is !== 'array') return unknown('an element of a collection');
-  const array = collection.ref.unit.facts.values[collection.ref.id];
+  const array = collection.ref.unit.value(collection.ref.id);
   if (array?.kind !== 'array' || array.elements.length > MAX_ALTERNATIVES || array.elements.some(({ spread }) => spread))
     return unknown('an element of a collection');
   return choose(array.elements.map((element) => property(program, program.evaluate({ ...collection.ref, id: element.value }), name)));

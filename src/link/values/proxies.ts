@@ -6,7 +6,6 @@ import { absent, choose, possibleValuesOf, unknownResult, type Abstract, type Ca
 import { argument } from './arguments.ts';
 import type { Program } from './program.ts';
 import { widenToType } from './value-types.ts';
-import { calledName, receiverOf, wordOf } from './words.ts';
 
 const unresolved = unknownResult('a Proxy');
 
@@ -23,7 +22,7 @@ export function proxiedValue(program: Program, ref: CallRef): Abstract {
   const target = argument(program, ref, 0) ?? absent;
   if (possibleValuesOf(target).some(isClient)) return withProxy(target, ref);
   const isTarget = ({ unit, function: trap, frame }: FunctionValue, id: ValueId | undefined): boolean =>
-    id !== undefined && (id === unit.facts.functions[trap]?.parameters[0]?.value || program.evaluate({ unit, id, frame }) === target);
+    id !== undefined && (id === unit.function(trap)?.parameters[0]?.value || program.evaluate({ unit, id, frame }) === target);
 
   const get = trapOf(program, ref, 'get');
   if (get.is === 'function') {
@@ -48,9 +47,9 @@ function immediateCalls({ unit, function: trap }: FunctionValue): readonly CallE
 
 /** `fn` in `fn(…)`, `fn.apply(…)`, `fn.call(…)` and `Reflect.apply(fn, …)`. */
 function invokedBy(unit: FileUnit, call: CallEvent): ValueId | undefined {
-  const receiver = receiverOf(unit, call);
-  if (receiver === undefined || !['apply', 'call'].includes(calledName(unit, call) ?? '')) return call.callee;
-  return wordOf(unit, receiver) === 'Reflect' ? call.arguments[0]?.value : receiver;
+  const receiver = unit.receiverId(call);
+  if (receiver === undefined || !['apply', 'call'].includes(unit.callName(call))) return call.callee;
+  return unit.identifier(receiver) === 'Reflect' ? call.arguments[0]?.value : receiver;
 }
 
 function withProxy(value: Abstract, proxy: CallRef): Abstract {

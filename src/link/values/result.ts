@@ -33,7 +33,6 @@ import { withParameterWrites } from './parameter-writes.ts';
 import type { Program } from './program.ts';
 import { orDeclared } from './value-types.ts';
 import { resultByTypeArgument } from './type-arguments.ts';
-import { calledName } from './words.ts';
 
 export function evaluateCall(program: Program, ref: CallRef): Abstract {
   const known = boundFunction(program, ref) ?? memoisedFunction(program, ref) ?? objectHelperResult(program, ref);
@@ -57,7 +56,7 @@ export function evaluateCall(program: Program, ref: CallRef): Abstract {
 
 /** Records the originating call in `made` if an import or `prepare` returns an unknown value. Its arguments may identify the value. */
 function withOriginCall(ref: CallRef, { is }: Callee, value: Abstract): Abstract {
-  if (value.is === 'unknown' && is !== 'function' && calledName(ref.unit, ref.call) === 'prepare') return { ...value, made: ref };
+  if (value.is === 'unknown' && is !== 'function' && ref.unit.callName(ref.call) === 'prepare') return { ...value, made: ref };
   return value.is === 'unknown' && (is === 'external' || is === 'builtin' || is === 'unknown') && isImported(ref.unit, ref.call.callee)
     ? { ...value, made: ref }
     : value;
@@ -70,7 +69,7 @@ function isImported({ facts }: FileUnit, id: ValueId): boolean {
 
 /** Evaluates `f.bind(x)` to `f` itself, ignoring the bound receiver and arguments. */
 function boundFunction(program: Program, ref: CallRef): Abstract | undefined {
-  const callee = ref.unit.facts.values[ref.call.callee];
+  const callee = ref.unit.callee(ref.call);
   if (callee?.kind !== 'member' || callee.property !== 'bind') return undefined;
   const bound = program.evaluate({ unit: ref.unit, id: callee.object, frame: ref.frame });
   return bound.is === 'function' ||
@@ -91,7 +90,7 @@ function memoisedFunction(program: Program, ref: CallRef): Abstract | undefined 
   const from = callee?.kind === 'member' ? values[callee.object] : callee;
   if (from?.kind !== 'import' && from?.kind !== 'module') return undefined;
   const given = isMemoiser(from.specifier, wordIn(ref.unit.facts, ref.call.callee) ?? 'default') ? argument(program, ref, 0) : undefined;
-  return given?.is === 'function' && given.unit.facts.functions[given.function]?.parameters.length !== 0 ? given : undefined;
+  return given?.is === 'function' && given.unit.function(given.function)?.parameters.length !== 0 ? given : undefined;
 }
 
 function resultOf(program: Program, ref: CallRef, callee: Callee): Abstract {
@@ -133,7 +132,7 @@ function operationResult(program: Program, ref: CallRef, callee: Extract<Callee,
 }
 
 export function returnedBy(program: Program, fn: FunctionValue, from: CallRef | undefined): Abstract {
-  const facts = fn.unit.facts.functions[fn.function];
+  const facts = fn.unit.function(fn.function);
   if (facts === undefined || facts.generator) return unknownResult('a generator');
   const frame = from === undefined ? fn.frame : frameOfCall(program, fn, from);
   if (from !== undefined && frame === undefined) return unknown('calls are nested too deeply');
@@ -182,7 +181,7 @@ function modelClassResult(
 }
 
 function mapReceiverClasses(program: Program, { unit, call, frame }: CallRef, gives: (of: ClassValue) => Abstract): Abstract | undefined {
-  const callee = unit.facts.values[call.callee];
+  const callee = unit.callee(call);
   if (callee?.kind !== 'member') return undefined;
   const classes = possibleValuesOf(program.evaluate({ unit, id: callee.object, frame })).filter(
     (one) => one.is === 'class',
@@ -198,9 +197,9 @@ function mapReceiverClasses(program: Program, { unit, call, frame }: CallRef, gi
  */
 function wrappedClient(program: Program, ref: CallRef, callee: Callee): Abstract | undefined {
   if (callee.is !== 'function') {
-    return tracingWrappers.has(calledName(ref.unit, ref.call) ?? '') ? argument(program, ref, 0) : undefined;
+    return tracingWrappers.has(ref.unit.callName(ref.call)) ? argument(program, ref, 0) : undefined;
   }
-  const facts = callee.fn.unit.facts.functions[callee.fn.function];
+  const facts = callee.fn.unit.function(callee.fn.function);
   const returned = facts?.returnType?.text;
   // Only a generic signature counts. A function typed `(client: Redis): Redis` may also reconfigure the client.
   if (returned === undefined || !typeParameter.test(returned) || facts?.parameters[0]?.type?.text !== returned) return undefined;

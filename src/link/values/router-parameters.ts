@@ -4,7 +4,8 @@ import type { CallEvent, FunctionId, ValueId } from '../../extract/file-facts.ts
 import { ERROR_FIRST_PARAMETER } from '../heuristics/callbacks.ts';
 import { argumentIds, callsNamed } from '../ir/calls.ts';
 import { literalProperty } from '../ir/literals.ts';
-import { append, type FileUnit } from '../ir/unit.ts';
+import { append } from '../ir/group-by.ts';
+import type { FileUnit } from '../ir/unit.ts';
 import { defineLocalQuery } from '../query/query.ts';
 import { possibleValuesOf, type Abstract, type LibraryValue, type ParameterValue, type Ref } from './abstract.ts';
 import { annotationsIn } from './annotations.ts';
@@ -12,7 +13,7 @@ import { libraryCalleeOf } from './callee.ts';
 import { frameworksUsedBy, webFrameworksOf } from './frameworks.ts';
 import { passedValues } from './passed-values.ts';
 import type { Program } from './program.ts';
-import { callName, callOf, previousCallInChain, receiverOf, textOf } from './words.ts';
+import { previousCallInChain, textOf } from './words.ts';
 
 export const ROUTE_METHODS: readonly string[] = ['get', 'post', 'put', 'patch', 'delete', 'del', 'all'];
 
@@ -27,13 +28,13 @@ export function routerParameter(program: Program, ref: Ref, parameter: Parameter
 
 /** The framework for which the function is a plugin, judged by its type, its first parameter's name or the call that receives it. */
 function frameworkOfPlugin(program: Program, unit: FileUnit, id: FunctionId): LibraryFacts | undefined {
-  const fn = unit.facts.functions[id];
+  const fn = unit.function(id);
   const type = annotationsIn(unit).get(fn?.value ?? -1)?.text ?? '';
   const declared = webFrameworksOf(program.catalog).find(({ routing }) => {
     const { type: start, parameter } = routing?.plugins ?? {};
     return (start !== undefined && type.includes(start)) || (parameter !== undefined && parameter === fn?.parameters[0]?.name);
   });
-  const call = unit.index.passedTo.get(id)?.call;
+  const call = unit.passedTo(id)?.call;
   if (declared !== undefined || call === undefined) return declared;
   const operation = libraryCalleeOf(program, { unit, call })?.operation;
   const name = operation?.is === 'value' ? operation.pluginOf : undefined;
@@ -61,7 +62,7 @@ export const routeShapedCalls = defineLocalQuery((unit: FileUnit): ReadonlyMap<V
   const found = new Map<ValueId, CallEvent[]>();
   for (const call of callsNamed(unit, [...ROUTE_METHODS, 'route'])) {
     if (call.used === 'awaited' || call.used === 'chained' || !hasRouteArguments(unit, call)) continue;
-    const receiver = receiverOf(unit, startOfChain(unit, call));
+    const receiver = unit.receiverId(startOfChain(unit, call));
     if (receiver !== undefined) append(found, receiver, call);
   }
   return found;
@@ -69,22 +70,22 @@ export const routeShapedCalls = defineLocalQuery((unit: FileUnit): ReadonlyMap<V
 
 function hasRouteArguments(unit: FileUnit, call: CallEvent): boolean {
   const [first = -1, ...others] = argumentIds(call);
-  if (callName(unit, call) === 'route') return ['method', 'url'].every((key) => literalProperty(unit, first, key) !== undefined);
+  if (unit.callName(call) === 'route') return ['method', 'url'].every((key) => literalProperty(unit, first, key) !== undefined);
   const start = startOfChain(unit, call);
-  if (callName(unit, start) === 'route') return isPath(unit, start.arguments[0]?.value);
+  if (unit.callName(start) === 'route') return isPath(unit, start.arguments[0]?.value);
   // restify also takes the path as an option.
   return others.length > 0 && isPath(unit, literalProperty(unit, first, 'path') ?? first);
 }
 
 /** Whether the value looks like a route path: `'/orders'`, `''`, or a template such as `${prefix}/orders`. */
-function isPath(unit: FileUnit, id: ValueId = -1): boolean {
-  return /^\??(?:\/|$)/.test(textOf(unit.facts.values[id]) ?? ' ');
+function isPath(unit: FileUnit, id: ValueId | undefined): boolean {
+  return /^\??(?:\/|$)/.test(textOf(unit.value(id)) ?? ' ');
 }
 
 function startOfChain(unit: FileUnit, call: CallEvent): CallEvent {
   let start = call;
   for (let at = previousCallInChain(unit, start); at !== undefined; at = previousCallInChain(unit, start)) {
-    if (![...ROUTE_METHODS, 'route', 'use'].includes(callName(unit, at))) break;
+    if (![...ROUTE_METHODS, 'route', 'use'].includes(unit.callName(at))) break;
     start = at;
   }
   return start;
@@ -93,11 +94,11 @@ function startOfChain(unit: FileUnit, call: CallEvent): CallEvent {
 /** Whether the call passes a route handler. An error-first function does not count, because it is the callback of a client. */
 export function passesHandler(program: Program, unit: FileUnit, call: CallEvent): boolean {
   const last = argumentIds(call).at(-1) ?? -1;
-  const wrapper = callOf(unit, last);
+  const wrapper = unit.callOf(last);
   const candidates = [literalProperty(unit, last, 'handler') ?? last, ...(wrapper === undefined ? [] : argumentIds(wrapper))];
   return candidates.some((id) => possibleValuesOf(program.evaluate({ unit, id })).some(isHandler));
 }
 
 function isHandler(value: Abstract): boolean {
-  return value.is === 'function' && !ERROR_FIRST_PARAMETER.test(value.unit.facts.functions[value.function]?.parameters[0]?.name ?? '');
+  return value.is === 'function' && !ERROR_FIRST_PARAMETER.test(value.unit.function(value.function)?.parameters[0]?.name ?? '');
 }

@@ -16,14 +16,14 @@ import type { Program } from './program.ts';
 export function readsRunTimeState(program: Program, { unit, id: test, frame }: Ref): boolean {
   const parts = new Set([test]);
   for (const id of parts) {
-    const value = unit.facts.values[id];
+    const value = unit.value(id);
     if (value === undefined) continue;
     for (const part of operands(unit.facts, value, ['choice', 'unary', 'binary'])) parts.add(part);
     // The result of a built-in, such as `Number.isFinite(settings.limit)`, changes with its arguments.
-    const call = value.kind === 'result' ? unit.facts.calls[value.call] : undefined;
-    if (call !== undefined && unit.facts.values[rootOf(unit.facts, call.callee)]?.kind === 'global')
+    const call = value.kind === 'result' ? unit.call(value.call) : undefined;
+    if (call !== undefined && unit.value(rootOf(unit.facts, call.callee))?.kind === 'global')
       for (const given of call.arguments) parts.add(given.value);
-    if (value.kind === 'variable' && isAssignedByClosure(unit.facts.bindings[value.binding])) return true;
+    if (value.kind === 'variable' && isAssignedByClosure(unit.binding(value.binding))) return true;
     if (value.kind !== 'member' && value.kind !== 'import') continue;
     const withoutArguments = program.evaluate({ unit, id });
     if (isPlaceholder(withoutArguments)) return true;
@@ -75,8 +75,8 @@ const assignmentsIn = defineLocalQuery((unit: FileUnit): ReadonlyMap<string, rea
   const byName = new Map<string, Assignment[]>();
   for (const [id, writes] of unit.index.memberWrites) {
     for (const { property, function: writer } of writes) {
-      const kind = unit.facts.functions[writer]?.kind;
-      if (typeof property !== 'string' || (kind === 'constructor' && unit.facts.values[id]?.kind === 'this')) continue;
+      const kind = unit.function(writer)?.kind;
+      if (typeof property !== 'string' || (kind === 'constructor' && unit.value(id)?.kind === 'this')) continue;
       const assignments = byName.get(property) ?? [];
       assignments.push({ object: { unit, id }, isTopLevel: kind === 'module' });
       byName.set(property, assignments);
@@ -95,13 +95,13 @@ function mayBeSame(program: Program, a: Abstract, b: Abstract): boolean {
 
 /** Whether every write to the property is nested in a block, and so may not have run: `if (body) options.body = body`. */
 function isWrittenInBranch({ unit, id }: Ref, name: string): boolean {
-  const writes = (unit.index.memberWrites.get(id) ?? []).filter(({ property }) => property === name);
-  return writes.length > 0 && writes.every((write) => unit.facts.functions[write.function]?.body.includes(write.event) !== true);
+  const writes = unit.writesTo(id).filter(({ property }) => property === name);
+  return writes.length > 0 && writes.every((write) => unit.function(write.function)?.body.includes(write.event) !== true);
 }
 
 /** Whether the object initialises a class field and lacks the property, which any method may add later: `private proxy: Proxy = {}`. */
 function isFilledLater({ unit, id }: Ref, name: string): boolean {
-  const literal = unit.facts.values[id];
+  const literal = unit.value(id);
   if (literal?.kind !== 'object' || literal.members.some((member) => member.kind !== 'property' || member.key === name)) return false;
   return unit.facts.classes.some(({ fields }) => fields.some(({ initialiser }) => initialiser === id));
 }

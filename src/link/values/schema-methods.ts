@@ -17,7 +17,7 @@ export function schemaMethod(program: Program, receiver: LibraryValue, name: str
   const { unit, call } = schema.creation;
   const assigned = [...unit.index.memberWrites.keys()]
     .flatMap((id) => {
-      const target = unit.facts.values[id];
+      const target = unit.value(id);
       const isTable = target?.kind === 'member' && target.object === call.result && target.property === table;
       return isTable ? (lastWriteTo(unit, id, name)?.value ?? []) : [];
     })

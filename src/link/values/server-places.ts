@@ -20,7 +20,7 @@ export function carriesFetch(program: Program, { unit, function: id, index, path
   const isEvent = index === 0 && path.every((name) => name === 'event');
   return (
     isEvent &&
-    exportedValues(unit).has(unit.facts.functions[id]?.value ?? -1) &&
+    exportedValues(unit).has(unit.function(id)?.value ?? -1) &&
     serverPlacesOf(program, unit.path).some(({ files }) => files.providesFetch)
   );
 }

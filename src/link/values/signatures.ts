@@ -24,12 +24,12 @@ export function contextualParameter(program: Program, unit: FileUnit, id: Functi
 }
 
 function expectedFunctionType(program: Program, unit: FileUnit, id: FunctionId): TypeInFile | undefined {
-  const passed = unit.index.passedTo.get(id);
+  const passed = unit.passedTo(id);
   if (passed !== undefined) {
     const callee = calleeOf(program, { unit, call: passed.call });
     return callee.is === 'function' ? parameterOf(callee.fn, passed.position) : undefined;
   }
-  const value = unit.facts.functions[id]?.value ?? -1;
+  const value = unit.function(id)?.value ?? -1;
   const annotations = annotationsIn(unit);
   const holder = annotations.has(value) ? undefined : containingObjectOf(unit, value);
   if (holder === undefined) return { unit, type: annotations.get(value) };
@@ -50,14 +50,14 @@ export function signatureResult(program: Program, ref: CallRef): Abstract | unde
 function calledType(program: Program, { unit, call, frame }: CallRef): TypeInFile | undefined {
   const called = program.evaluate({ unit, id: call.callee, frame });
   if (called.is === 'parameter' && called.path.length === 0) return parameterOf(called, called.index);
-  const callee = unit.facts.values[call.callee];
+  const callee = unit.callee(call);
   if (callee?.kind !== 'member' || typeof callee.property !== 'string') return undefined;
   const object = program.evaluate({ unit, id: callee.object, frame });
   return memberOf(object.is === 'parameter' || object.is === 'unknown' ? object.type : object, callee.property);
 }
 
 function parameterOf({ unit, function: id }: { readonly unit: FileUnit; readonly function: FunctionId }, index: number): TypeInFile {
-  return { unit, type: unit.facts.functions[id]?.parameters[index]?.type };
+  return { unit, type: unit.function(id)?.parameters[index]?.type };
 }
 
 function memberOf(shape: Abstract | undefined, name: string): TypeInFile | undefined {

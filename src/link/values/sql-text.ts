@@ -10,14 +10,13 @@ import { callees } from './callee.ts';
 import { sqlText } from './effect.ts';
 import { embeddedPreparation, preparingCall } from './prepared-statements.ts';
 import type { Program } from './program.ts';
-import { calledName, callOf, receiverOf } from './words.ts';
 
 /** The SQL of `query('SELECT …')`, `query({ text: 'SELECT …' })` or a tagged template, with `?` for each interpolation. */
 export function sqlOf(program: Program, sender: CallRef): string | undefined {
   const ref = preparingCall(program, sender, 'sql') ?? embeddedPreparation(program, sender) ?? sender;
-  const receiver = receiverOf(ref.unit, ref.call);
+  const receiver = ref.unit.receiverId(ref.call);
   // In `` sql`SELECT …`.execute(db) ``, the statement is the receiver rather than an argument.
-  const isStatement = receiver !== undefined && calledName(ref.unit, ref.call) === 'execute' && callOf(ref.unit, receiver)?.tagged === true;
+  const isStatement = receiver !== undefined && ref.unit.callName(ref.call) === 'execute' && ref.unit.callOf(receiver)?.tagged === true;
   for (const { value } of isStatement ? [{ value: receiver }] : ref.call.arguments) {
     const found = textAt(program, { unit: ref.unit, id: value, frame: ref.frame });
     if (found !== undefined && ANY_STATEMENT.test(found)) return found;
@@ -42,15 +41,15 @@ export function textAt(program: Program, ref: Ref): string | undefined {
  * The text of `` sql`…` ``, `` Prisma.sql`…` `` or `sql.raw('…')`, written inline, held in a constant or returned by a project function.
  */
 function taggedText(program: Program, ref: Ref, depth = 0): string | undefined {
-  const value = ref.unit.facts.values[ref.id];
+  const value = ref.unit.value(ref.id);
   if (value?.kind === 'choice')
     return value.options.map((id) => taggedText(program, { ...ref, id }, depth + 1)).find((text) => text !== undefined);
-  const call = value?.kind === 'result' ? ref.unit.facts.calls[value.call] : undefined;
+  const call = value?.kind === 'result' ? ref.unit.call(value.call) : undefined;
   const [first] = call?.arguments ?? [];
   if (call === undefined || exceeds(depth, 'values.sqlBuilders')) return undefined;
   const built = call.tagged ? undefined : sqlReturnedBy(program, { unit: ref.unit, call, frame: ref.frame }, depth);
   if (built !== undefined || first === undefined) return built;
-  const callee = ref.unit.facts.values[call.callee];
+  const callee = ref.unit.callee(call);
   const isRaw = callee?.kind === 'member' && (callee.property === 'raw' || callee.property === 'sql' || callee.property === 'unsafe');
   return call.tagged || isRaw ? sqlText(program.evaluate({ ...ref, id: first.value })) : undefined;
 }
@@ -60,7 +59,7 @@ function sqlReturnedBy(program: Program, ref: CallRef, depth: number): string | 
   for (const callee of callees(program, ref)) {
     if (callee.is !== 'function') continue;
     const { unit, function: id } = callee.fn;
-    for (const { value } of returnsOf(unit.facts.functions[id]?.body ?? [])) {
+    for (const { value } of returnsOf(unit.function(id)?.body ?? [])) {
       const text = value === undefined ? undefined : taggedText(program, { unit, id: value }, depth + 1);
       if (text !== undefined) return text;
     }

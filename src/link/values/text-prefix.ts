@@ -7,7 +7,7 @@ export function knownPrefix(program: Program, value: Abstract): string {
   if (value.is === 'constant') return typeof value.value === 'string' ? value.value : '';
   if (value.is !== 'template') return '';
   const { unit, id } = value.ref;
-  const template = unit.facts.values[id];
+  const template = unit.value(id);
   if (template?.kind !== 'template') return '';
   let text = template.quasis[0] ?? '';
   for (const [index, part] of template.parts.entries()) {

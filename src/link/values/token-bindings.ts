@@ -4,7 +4,6 @@ import type { ObjectMember, ValueId } from '../../extract/file-facts.ts';
 import { methodCalls } from '../ir/calls.ts';
 import type { FileUnit } from '../ir/unit.ts';
 import { defineLocalQuery } from '../query/query.ts';
-import { calledName, callOf } from './words.ts';
 
 /** One registration. `token` and `target` are values of `unit`. */
 export interface TokenBinding {
@@ -30,14 +29,14 @@ export const bindingsIn = defineLocalQuery((unit: FileUnit): readonly TokenBindi
         arguments: [token, provider],
       },
     }) => {
-      const literal = unit.facts.values[provider?.value ?? -1];
+      const literal = unit.value(provider?.value);
       return literal?.kind === 'object' ? fromProvider(unit, token?.value, literal.members) : [];
     },
   );
   const chained = [...targetMethods].flatMap(([name, provision]) =>
     methodCalls(unit, name).flatMap(({ call, object }) => {
-      const bind = callOf(unit, object);
-      if (bind === undefined || !bindMethods.includes(calledName(unit, bind) ?? '')) return [];
+      const bind = unit.callOf(object);
+      if (bind === undefined || !bindMethods.includes(unit.callName(bind))) return [];
       return binding(unit, provision, bind.arguments[0]?.value, call.arguments[0]?.value);
     }),
   );
@@ -52,7 +51,7 @@ export const bindingsIn = defineLocalQuery((unit: FileUnit): readonly TokenBindi
 /** Registrations in which each class serves as its own token: `providers: [Orders]`. */
 export const selfBindingsIn = defineLocalQuery((unit: FileUnit): readonly TokenBinding[] => {
   return unit.index.objects.flatMap(({ members }) => {
-    const list = unit.facts.values[propertyOf(members, listKey) ?? -1];
+    const list = unit.value(propertyOf(members, listKey));
     return list?.kind === 'array' ? list.elements.flatMap(({ value }) => binding(unit, 'instance', value, value)) : [];
   });
 });

@@ -5,15 +5,14 @@ import type { Abstract, CallRef, FunctionValue } from './abstract.ts';
 import { annotationsIn } from './annotations.ts';
 import type { Program } from './program.ts';
 import { typedValue } from './typed.ts';
-import { receiverOf } from './words.ts';
 
 /** Resolves a method's result to the type argument in the receiver's annotation: `Orders` for `Traced<Orders>`. */
 export function resultByTypeArgument(program: Program, ref: CallRef, fn: FunctionValue): Abstract | undefined {
-  const method = fn.unit.facts.functions[fn.function];
-  const parameters = fn.unit.facts.classes[method?.class ?? -1]?.typeParameters;
+  const method = fn.unit.function(fn.function);
+  const parameters = fn.unit.class(method?.class)?.typeParameters;
   const returned = method?.returnType?.text;
   const index = parameters?.findIndex((name) => returned === name || returned === `Promise<${name}>`) ?? -1;
-  const type = index < 0 ? undefined : declaredType(ref, receiverOf(ref.unit, ref.call) ?? -1);
+  const type = index < 0 ? undefined : declaredType(ref, ref.unit.receiverId(ref.call) ?? -1);
   const given = type?.arguments[index];
   if (type === undefined || given === undefined) return undefined;
   // A subclass or an alias may order its type parameters differently.

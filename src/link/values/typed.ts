@@ -77,7 +77,7 @@ function listOf(each: Abstract | undefined): Abstract | undefined {
 }
 
 function referencedType(program: Program, unit: FileUnit, id: ValueId, type: TypeFacts): Abstract | undefined {
-  const value = unit.facts.values[id];
+  const value = unit.value(id);
   if (value?.kind === 'global' && WRAPPER_TYPES.has(value.name)) return unwrapBuiltinType(program, unit, value.name, type.arguments[0]);
   if (value?.kind === 'global' && KEYED_COLLECTION_TYPES.has(value.name))
     return listOf(unwrapBuiltinType(program, unit, value.name, type.arguments[1]));
@@ -155,7 +155,7 @@ export function localName(unit: FileUnit, value: Value, type: TypeFacts): string
     case 'global':
       return value.name;
     case 'variable':
-      return unit.facts.bindings[value.binding]?.name;
+      return unit.binding(value.binding)?.name;
     case 'unknown':
       return type.text.replace(/<.*/, '');
     default:
@@ -169,7 +169,7 @@ export function localName(unit: FileUnit, value: Value, type: TypeFacts): string
  */
 export function typeAt(program: Program, ref: Ref): Abstract {
   const found = program.evaluate(ref);
-  const written = ref.unit.facts.values[ref.id];
+  const written = ref.unit.value(ref.id);
   if (written?.kind !== 'import' || TYPE_LIKE_KINDS.has(found.is)) return found;
   return findImportedInterface(program, ref.unit, written.specifier, written.name, new Set()) ?? found;
 }

@@ -3,40 +3,17 @@ import type { CallEvent, Value, ValueId } from '../../extract/file-facts.ts';
 import { operands } from '../ir/operands.ts';
 import { withoutSqlComments } from '../ir/templates.ts';
 import type { FileUnit } from '../ir/unit.ts';
-import { wordIn } from '../ir/word.ts';
 import { limits } from '../query/limits.ts';
 import { defineLocalQuery } from '../query/query.ts';
 import { withoutCommentsIfSql } from '../sql/comments.ts';
 
-/** The name of the called function or method: `now` for `clock.now()`. Undefined if the callee has no name. */
-export function calledName(unit: FileUnit, call: CallEvent): string | undefined {
-  return wordIn(unit.facts, call.callee);
-}
-
-/** The object that a method is called on: `a` for `a.b()`. Undefined for a plain call. */
-export function receiverOf(unit: FileUnit, call: CallEvent): ValueId | undefined {
-  const callee = unit.facts.values[call.callee];
-  return callee?.kind === 'member' ? callee.object : undefined;
-}
-
-/** The call that a value is the result of. */
-export function callOf(unit: FileUnit, id: ValueId): CallEvent | undefined {
-  const value = unit.facts.values[id];
-  return value?.kind === 'result' ? unit.facts.calls[value.call] : undefined;
-}
-
-/** The name of a member (`b` of `a.b`), import, global, function, parameter or reassignable variable. For a constant, see `variableNamesOf`. */
-export function wordOf(unit: FileUnit, id: ValueId): string | undefined {
-  return wordIn(unit.facts, id);
-}
-
 const chainEdges = ['member', 'awaited', 'callee'] as const;
 
 /** The names in a chain, from left to right: `a`, `b`, `c` for `a.b.c()`. Variables that hold a part of the chain are included. */
-export function namesInChain(unit: FileUnit, id: ValueId, depth = 0): readonly string[] {
-  const value = unit.facts.values[id];
+export function namesInChain(unit: FileUnit, id: ValueId | undefined, depth = 0): readonly string[] {
+  const value = unit.value(id);
   if (value === undefined || depth > limits.values.wordDepth) return [];
-  const own = [wordOf(unit, id), ...variableNamesOf(unit, id)].filter((word) => word !== undefined);
+  const own = [unit.identifier(id), ...variableNamesOf(unit, id)].filter((word) => word !== undefined);
   const [inner] = operands(unit.facts, value, chainEdges);
   return inner === undefined ? own : [...namesInChain(unit, inner, depth + 1), ...own];
 }
@@ -50,16 +27,16 @@ const bindingNamesIn = defineLocalQuery((unit: FileUnit): ReadonlyMap<ValueId, r
 });
 
 /** The names of the variables and constants that the value is assigned to. */
-export function variableNamesOf(unit: FileUnit, id: ValueId): readonly string[] {
-  return bindingNamesIn(unit).get(id) ?? [];
+export function variableNamesOf(unit: FileUnit, id: ValueId | undefined): readonly string[] {
+  return id === undefined ? [] : (bindingNamesIn(unit).get(id) ?? []);
 }
 
 /**
  * Collects the identifiers and property names in an expression: `job`, `age`, `limit` and `ttl` for `job.age > limit(ttl)`.
  * If a part of the expression is assigned to a variable, that variable's name is included too.
  */
-export function namesInExpression(unit: FileUnit, id: ValueId, depth = 0): readonly string[] {
-  const value = unit.facts.values[id];
+export function namesInExpression(unit: FileUnit, id: ValueId | undefined, depth = 0): readonly string[] {
+  const value = unit.value(id);
   if (value === undefined || depth > limits.values.wordDepth) return [];
   return [
     ...variableNamesOf(unit, id),
@@ -71,11 +48,11 @@ export function namesInExpression(unit: FileUnit, id: ValueId, depth = 0): reado
 function operandsOf(unit: FileUnit, value: Value): readonly ValueId[] {
   if (value.kind === 'binary') return [value.left, value.right];
   if (value.kind === 'awaited') return [value.value];
-  const call = value.kind === 'result' ? unit.facts.calls[value.call] : undefined;
-  const object = call && receiverOf(unit, call);
+  const call = value.kind === 'result' ? unit.call(value.call) : undefined;
+  const object = unit.receiverId(call);
   return [
     ...(call?.arguments.map((argument) => argument.value) ?? []),
-    ...(object !== undefined && callOf(unit, object) !== undefined ? [object] : []),
+    ...(object !== undefined && unit.callOf(object) !== undefined ? [object] : []),
   ];
 }
 
@@ -101,18 +78,13 @@ export const stringsIn = defineLocalQuery((unit: FileUnit): readonly WrittenText
   return found;
 });
 
-/** The name of the called function or method, or an empty string. */
-export function callName(unit: FileUnit, call: CallEvent | undefined): string {
-  return (call && calledName(unit, call)) ?? '';
-}
-
 /** Returns `load()` for the value `await load()`. */
-export function awaitedCall(unit: FileUnit, id: ValueId = -1): CallEvent | undefined {
-  const value = unit.facts.values[id];
-  return value?.kind === 'awaited' ? callOf(unit, value.value) : undefined;
+export function awaitedCall(unit: FileUnit, id: ValueId | undefined): CallEvent | undefined {
+  const value = unit.value(id);
+  return value?.kind === 'awaited' ? unit.callOf(value.value) : undefined;
 }
 
 /** `first()`, given the second call of `first().second()`. */
 export function previousCallInChain(unit: FileUnit, call: CallEvent): CallEvent | undefined {
-  return callOf(unit, receiverOf(unit, call) ?? -1);
+  return unit.callOf(unit.receiverId(call));
 }

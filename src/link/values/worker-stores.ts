@@ -9,7 +9,6 @@ import { possibleValuesOf, type Abstract, type LibraryValue } from './abstract.t
 import { holdsBindings, typedBindingsIn, type DeclaredBinding } from './declared-bindings.ts';
 import type { Program } from './program.ts';
 import { isStandardGlobal } from './standard-globals.ts';
-import { wordOf } from './words.ts';
 
 /** The store types by name. A Worker's types are global, so `db: D1Database` needs no import. */
 export const storeTypes = defineQuery((program: Program): ReadonlyMap<string, LibraryValue> => {
@@ -38,7 +37,7 @@ const UNRESOLVED: ReadonlySet<Abstract['is']> = new Set(['unknown', 'parameter',
 export function storeInMember(program: Program, unit: FileUnit, object: ValueId, name: string, evaluated: Abstract): Abstract | undefined {
   const isTypedStore = evaluated.is === 'library' && evaluated.library.binding !== undefined;
   if (!isTypedStore && !possibleValuesOf(evaluated).every(({ is }) => UNRESOLVED.has(is))) return undefined;
-  const isCandidate = BINDING_NAME.test(name) || BINDING_HOLDER.test(wordOf(unit, object) ?? '');
+  const isCandidate = BINDING_NAME.test(name) || BINDING_HOLDER.test(unit.identifier(object) ?? '');
   if (!isCandidate || !holdsBindings(unit, object, name)) return undefined;
   if (isTypedStore) return { binding: name, ...evaluated };
   return storeAmong(program, wranglerBindingsFor(program, unit), name) ?? storeAmong(program, typedBindingsFor(program, unit), name);

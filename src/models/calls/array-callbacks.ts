@@ -1,8 +1,6 @@
 /** The methods of arrays that call a function for each element. They finish at once, and wait for no promise that it returns. */
 import type { CallEvent } from '../../extract/file-facts.ts';
-import { methodName } from '../../link/ir/chain.ts';
 import type { FileUnit } from '../../link/ir/unit.ts';
-import { receiverOf } from '../../link/values/words.ts';
 
 export interface ArrayCallback {
   readonly index: number;
@@ -22,9 +20,9 @@ const RESULTS = new Map<string, ArrayCallback['results']>([
 
 /** Recognises an array method by its name alone, so the argument may not be a function, as in `users.find(query)`. */
 export function arrayCallbackOf(unit: FileUnit, call: CallEvent): ArrayCallback | undefined {
-  const method = methodName(unit, call);
+  const method = unit.methodName(call);
   const results = RESULTS.get(method);
   if (results !== undefined) return { index: 0, results };
-  const receiver = method === 'from' && call.arguments.length > 1 ? unit.facts.values[receiverOf(unit, call) ?? -1] : undefined;
+  const receiver = method === 'from' && call.arguments.length > 1 ? unit.receiver(call) : undefined;
   return receiver?.kind === 'global' && receiver.name === 'Array' ? { index: 1, results: 'listed' } : undefined;
 }

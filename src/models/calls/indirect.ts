@@ -4,23 +4,21 @@ import type { FunctionId, ValueId } from '../../extract/file-facts.ts';
 import { allUnits } from '../../link/callgraph/callers.ts';
 import { INSTRUMENTATION_WRAPPER, WORK_WRAPPER } from '../../link/heuristics/callbacks.ts';
 import type { FileUnit } from '../../link/ir/unit.ts';
-import { wordIn } from '../../link/ir/word.ts';
 import { defineQuery } from '../../link/query/query.ts';
 import { possibleValuesOf, type Abstract, type CallRef, type FunctionValue } from '../../link/values/abstract.ts';
 import { argument, argumentsFrom } from '../../link/values/arguments.ts';
 import { exportNamed } from '../../link/values/imported-name.ts';
 import type { Program } from '../../link/values/program.ts';
-import { callOf } from '../../link/values/words.ts';
 
 /** The functions behind an unresolved callee: the target of `.call`, the handlers of an in-process bus, or a traced function. */
 export function functionsBehindCallee(program: Program, ref: CallRef): readonly FunctionValue[] {
-  if (ref.unit.facts.values[ref.call.callee]?.kind !== 'member') return instrumented(program, ref);
+  if (ref.unit.callee(ref.call)?.kind !== 'member') return instrumented(program, ref);
   return calleesOfCallOrApply(program, ref) ?? dispatchedTo(program, ref);
 }
 
 /** The functions that `send` may be in `this.send.call(undefined, url)`. Undefined unless the method is `call` or `apply`. */
 export function calleesOfCallOrApply(program: Program, { unit, call, frame }: CallRef): readonly FunctionValue[] | undefined {
-  const callee = unit.facts.values[call.callee];
+  const callee = unit.callee(call);
   return callee?.kind === 'member' && (callee.property === 'call' || callee.property === 'apply')
     ? possibleValuesOf(program.evaluate({ unit, id: callee.object, frame })).filter(isFunction)
     : undefined;
@@ -28,12 +26,12 @@ export function calleesOfCallOrApply(program: Program, { unit, call, frame }: Ca
 
 /** Whether the callee is named like a wrapper that only observes its callback: `tracer.startActiveSpan(name, fn)`, `traced(fn)`. */
 export function isInstrumentationCall({ unit, call }: CallRef): boolean {
-  return INSTRUMENTATION_WRAPPER.test(wordIn(unit.facts, call.callee) ?? '');
+  return INSTRUMENTATION_WRAPPER.test(unit.callName(call));
 }
 
 /** Whether the callee is named like a wrapper that runs its callback and passes on the result or the error. */
 export function isNamedAsWrapper({ unit, call }: CallRef): boolean {
-  return WORK_WRAPPER.test(wordIn(unit.facts, call.callee) ?? '');
+  return WORK_WRAPPER.test(unit.callName(call));
 }
 
 /** The function that a package's tracing wrapper runs: for `charge(order)`, `fn` in `const charge = traced('charge', fn)`. */
@@ -57,7 +55,7 @@ interface Handler {
 
 /** The handlers that a bus call runs, as for `events.emitAsync('order.paid', order)` or `bus.execute(new PayOrder(id))`. */
 function dispatchedTo(program: Program, ref: CallRef): readonly FunctionValue[] {
-  const name = wordIn(ref.unit.facts, ref.call.callee);
+  const name = ref.unit.identifier(ref.call.callee);
   const dispatcher = dispatchers.find(({ method }) => method === name);
   const topic = dispatcher && topicOf(argument(program, ref, 0));
   if (dispatcher === undefined || topic === undefined) return [];
@@ -70,7 +68,7 @@ function dispatchedTo(program: Program, ref: CallRef): readonly FunctionValue[] 
 
 function topicOf(value: Abstract | undefined): unknown {
   if (value?.is === 'constant') return value.value;
-  return value?.is === 'class' || value?.is === 'instance' ? value.unit.facts.classes[value.class] : undefined;
+  return value?.is === 'class' || value?.is === 'instance' ? value.unit.class(value.class) : undefined;
 }
 
 const handlersOf = defineQuery(
@@ -78,8 +76,7 @@ const handlersOf = defineQuery(
     return allUnits(program).flatMap((unit) =>
       unit.facts.classes.flatMap(({ methods, decorators }) =>
         methods.flatMap(({ name, function: id }) => {
-          const marks =
-            dispatcher.runs === undefined ? unit.facts.functions[id]?.decorators : name === dispatcher.runs ? decorators : undefined;
+          const marks = dispatcher.runs === undefined ? unit.function(id)?.decorators : name === dispatcher.runs ? decorators : undefined;
           return (marks ?? []).flatMap((mark) => marked(program, dispatcher, unit, id, mark));
         }),
       ),
@@ -90,7 +87,7 @@ const handlersOf = defineQuery(
 
 /** The handler that a decorator registers. A decorator with options is skipped, because they may defer the handler. */
 function marked(program: Program, dispatcher: Dispatcher, unit: FileUnit, id: FunctionId, decorator: ValueId): readonly Handler[] {
-  const call = callOf(unit, decorator);
+  const call = unit.callOf(decorator);
   if (call?.arguments.length !== 1 || !dispatcher.decorators.includes(exportNamed(unit, call.callee, dispatcher.package) ?? '')) return [];
   return [{ topic: topicOf(argument(program, { unit, call }, 0)), fn: { is: 'function', unit, function: id } }];
 }

@@ -2,11 +2,9 @@
 import { socketPackages } from '../../catalog/index.ts';
 import { SOCKET_PATH_NAME } from '../../link/heuristics/retry-safe-operations.ts';
 import { callsWithin } from '../../link/ir/calls.ts';
-import { wordIn } from '../../link/ir/word.ts';
 import type { FunctionValue, Ref } from '../../link/values/abstract.ts';
 import { callees, type Callee } from '../../link/values/callee.ts';
 import type { Program } from '../../link/values/program.ts';
-import { calledName, callOf } from '../../link/values/words.ts';
 
 /** Whether the function connects to a Unix socket: `net.createConnection('/run/agent.sock')`. */
 export function opensLocalSocket(program: Program, { unit, function: id, frame }: FunctionValue): boolean {
@@ -28,16 +26,16 @@ function isFilePath(program: Program, ref: Ref): boolean {
   if (address.is === 'object') return program.property(address, 'path').is !== 'undefined';
   if (address.is === 'constant') return typeof address.value === 'string' && !/^\d+$/.test(address.value);
   if (address.is === 'template') return true;
-  const call = callOf(unit, id);
-  if (call !== undefined) return /^(join|resolve)$/.test(calledName(unit, call) ?? '');
-  const kind = unit.facts.values[id]?.kind;
-  return (kind === 'parameter' || kind === 'member') && SOCKET_PATH_NAME.test(wordIn(unit.facts, id) ?? '');
+  const call = unit.callOf(id);
+  if (call !== undefined) return /^(join|resolve)$/.test(unit.callName(call));
+  const kind = unit.value(id)?.kind;
+  return (kind === 'parameter' || kind === 'member') && SOCKET_PATH_NAME.test(unit.identifier(id) ?? '');
 }
 
 /** Matches `server.listen(port)`. A function that uses promises is excluded, because `await db.listen(channel)` is a remote call. */
 export function listensOnPort({ unit, function: id }: FunctionValue): boolean {
-  const calls = unit.index.callsOf.get(id) ?? [];
-  const listenCalls = calls.filter((call) => calledName(unit, call) === 'listen');
+  const calls = unit.callsIn(id);
+  const listenCalls = calls.filter((call) => unit.callName(call) === 'listen');
   const usesPromises = calls.some(({ used }) => used === 'awaited') || listenCalls.some(({ used }) => used === 'returned');
   return listenCalls.length > 0 && !usesPromises;
 }

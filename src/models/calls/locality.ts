@@ -9,7 +9,6 @@ import { PROMISE_JOINS } from '../../link/ir/promise.ts';
 import type { CallRef } from '../../link/values/abstract.ts';
 import { callees, type Callee } from '../../link/values/callee.ts';
 import type { Program } from '../../link/values/program.ts';
-import { calledName, callOf } from '../../link/values/words.ts';
 
 /** 'remote' is a network operation in the catalog. 'unknown' is an unresolved call that may be one. */
 export type Locality = 'remote' | 'unknown' | 'local';
@@ -23,8 +22,8 @@ const SYNC_FILE_FUNCTIONS = new Set(
 
 /** Matches `import('./texts.json')`, and Node's synchronous file functions on any receiver: `options.rmdirSync(path)`. */
 export function accessesLocalFile({ unit, call }: CallRef): boolean {
-  const callee = unit.facts.values[call.callee];
-  return (callee?.kind === 'unknown' && callee.what === 'import') || SYNC_FILE_FUNCTIONS.has(calledName(unit, call) ?? '');
+  const callee = unit.callee(call);
+  return (callee?.kind === 'unknown' && callee.what === 'import') || SYNC_FILE_FUNCTIONS.has(unit.callName(call));
 }
 
 export const PROMISE_METHODS = new Set(['.then', '.catch', '.finally']);
@@ -66,9 +65,9 @@ function looksAsynchronous(ref: CallRef): boolean {
 
 /** Matches `client.check(request, (error, result) => …)`, but not `emitter.on('error', (error) => …)`. */
 function hasErrorFirstCallback({ unit, call }: CallRef): boolean {
-  const callback = unit.facts.values[call.arguments.at(-1)?.value ?? -1];
-  const firstParameter = callback?.kind === 'function' ? unit.facts.functions[callback.function]?.parameters[0]?.name : undefined;
-  return firstParameter !== undefined && ERROR_FIRST_PARAMETER.test(firstParameter) && !TAKES_LISTENER.test(calledName(unit, call) ?? '');
+  const callback = unit.argument(call, -1);
+  const firstParameter = callback?.kind === 'function' ? unit.function(callback.function)?.parameters[0]?.name : undefined;
+  return firstParameter !== undefined && ERROR_FIRST_PARAMETER.test(firstParameter) && !TAKES_LISTENER.test(unit.callName(call));
 }
 
 /** Node's network functions resolve to catalog operations, so every other function of a `node:` module is local. */
@@ -79,7 +78,7 @@ export function isFromLocalPackage(callee: Callee): boolean {
 
 /** Matches `run(command)` after `const run = $({ stdio: 'inherit' })`. */
 function isCreatedByLocalPackage(program: Program, ref: CallRef): boolean {
-  const factory = callOf(ref.unit, ref.call.callee);
+  const factory = ref.unit.callOf(ref.call.callee);
   return factory !== undefined && callees(program, { ...ref, call: factory }).every(isFromLocalPackage);
 }
 

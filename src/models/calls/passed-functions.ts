@@ -1,7 +1,6 @@
 /** Finds the functions that are passed to a call by reference and run before it completes: `withRetry(readStock)`. */
 import type { CallEvent, FunctionFacts } from '../../extract/file-facts.ts';
 import { factsOf } from '../../link/callgraph/callers.ts';
-import { methodName } from '../../link/ir/chain.ts';
 import { limits } from '../../link/query/limits.ts';
 import { defineQuery } from '../../link/query/query.ts';
 import { possibleValuesOf, type Abstract, type CallRef, type FunctionValue, type ParameterValue } from '../../link/values/abstract.ts';
@@ -118,7 +117,7 @@ function givenAs(program: Program, ref: CallRef, { index, path }: Place): Abstra
 }
 
 export function isInlineInCall({ unit, call }: CallRef, fn: FunctionValue): boolean {
-  const span = fn.unit === unit ? unit.facts.functions[fn.function]?.span : undefined;
+  const span = fn.unit === unit ? unit.function(fn.function)?.span : undefined;
   return span !== undefined && span[0] >= call.span[0] && span[1] <= call.span[1];
 }
 
@@ -132,7 +131,7 @@ function ranBy(program: Program, { unit, call }: CallRef, callee: Callee): reado
   if (callee.is === 'function') return distinctRuns(parametersRun(program, callee.fn));
   if (callee.is !== 'operation') {
     const { index = 0, results } = arrayCallbackOf(unit, call) ?? {};
-    return results === 'listed' || results === 'last' || methodName(unit, call) === 'then' ? [{ index, path: [] }] : [];
+    return results === 'listed' || results === 'last' || unit.methodName(call) === 'then' ? [{ index, path: [] }] : [];
   }
   if (!runsCallbacks(callee)) return [];
   const { operation } = callee;

@@ -2,14 +2,14 @@
 import type { CallEvent } from '../../extract/file-facts.ts';
 import { factsOf, type FunctionRef } from '../../link/callgraph/callers.ts';
 import { defineSummary } from '../../link/callgraph/summary.ts';
-import { callsIncludingCallbacks, callsWithin } from '../../link/ir/calls.ts';
+import { argumentId, callsIncludingCallbacks, callsWithin } from '../../link/ir/calls.ts';
 import { chainOf } from '../../link/ir/chain.ts';
 import { limits } from '../../link/query/limits.ts';
 import type { Abstract, CallRef, FunctionValue } from '../../link/values/abstract.ts';
 import { argument } from '../../link/values/arguments.ts';
 import type { Callee } from '../../link/values/callee.ts';
 import type { Program } from '../../link/values/program.ts';
-import { callOf, previousCallInChain } from '../../link/values/words.ts';
+import { previousCallInChain } from '../../link/values/words.ts';
 import { arrayCallbackOf } from './array-callbacks.ts';
 import { listensOnPort, opensLocalSocket } from './local-socket.ts';
 import { accessesLocalFile, continuesChain, localityOfCallee, type Locality } from './locality.ts';
@@ -83,7 +83,7 @@ function reachOfArguments(program: Program, ref: CallRef, called: readonly Calle
     const reach = ofCallback(argument(program, ref, iteration.index));
     return reach.locality === 'remote' || (call.used === 'kept' && waitsForElements(program, ref)) ? [reach] : [];
   }
-  const request = callOf(unit, call.arguments[0]?.value ?? -1);
+  const request = unit.callOf(argumentId(call, 0));
   if (request === undefined) return [];
   if (builtin === 'Promise.resolve') return [reachOfCall(program, { ...ref, call: request })];
   if (callee.is !== 'operation' || !continuesChain(call, callee)) return [];

@@ -9,13 +9,12 @@ import { defineLocalQuery } from '../../link/query/query.ts';
 import type { CallRef } from '../../link/values/abstract.ts';
 import { callees } from '../../link/values/callee.ts';
 import type { Program } from '../../link/values/program.ts';
-import { calledName } from '../../link/values/words.ts';
 import { arrayCallbackOf } from './array-callbacks.ts';
 import { isInBackground } from './waited.ts';
 
 /** The calls of a function and its callbacks, except callbacks that are registered for later or run in the background. */
 export function callsRunNow(unit: FileUnit, id: FunctionId): readonly CallEvent[] {
-  const fn = unit.facts.functions[id];
+  const fn = unit.function(id);
   return fn === undefined ? [] : callsRunBy(fn, unit);
 }
 
@@ -25,8 +24,8 @@ const callsRunBy = defineLocalQuery(({ id }: FunctionFacts, unit: FileUnit): rea
 
 /** Whether the function, or an enclosing one below `root`, is registered to run later or is started in the background. */
 function isLater(unit: FileUnit, fn: FunctionId, root: FunctionId): boolean {
-  for (let at = unit.facts.functions[fn]; at !== undefined && at.id !== root; at = unit.facts.functions[at.parent ?? -1]) {
-    const passed = unit.index.passedTo.get(at.id);
+  for (let at = unit.function(fn); at !== undefined && at.id !== root; at = unit.function(at.parent)) {
+    const passed = unit.passedTo(at.id);
     if (passed === undefined ? startsBehind(unit, at) : registersCallback(unit, passed.call) || isPutAside(unit, passed.call, root))
       return true;
     if (passed !== undefined && isRouteHandler(at, passed.call)) return true;
@@ -41,7 +40,7 @@ function isRouteHandler({ parameters: [first, second] }: FunctionFacts, { used }
 
 /** Whether the callee's name shows that it keeps its callback to run later: `emitter.on('close', callback)`. */
 export function registersCallback(unit: FileUnit, call: CallEvent): boolean {
-  const name = calledName(unit, call) ?? '';
+  const name = unit.callName(call);
   return DEFERS_CALLBACK.test(name) || (call.used === 'dropped' && STORES_CALLBACK.test(name));
 }
 
@@ -50,11 +49,11 @@ export function registersCallback(unit: FileUnit, call: CallEvent): boolean {
  * or is a callback that captures it.
  */
 function isPutAside(unit: FileUnit, call: CallEvent, root: FunctionId): boolean {
-  const callee = unit.facts.values[call.callee];
+  const callee = unit.callee(call);
   if (callee?.kind !== 'member' || (callee.property !== 'push' && callee.property !== 'unshift')) return false;
-  const list = unit.facts.values[callee.object];
+  const list = unit.value(callee.object);
   if (list?.kind !== 'array') return list?.kind === 'member' || list?.kind === 'parameter';
-  const { span: [start, end] = [0, 0], body = [] } = unit.facts.functions[root] ?? {};
+  const { span: [start, end] = [0, 0], body = [] } = unit.function(root) ?? {};
   return (
     (unit.index.passedTo.has(root) && (list.span[0] < start || list.span[1] > end)) ||
     returnsOf(body).some(({ value }) => value === callee.object)

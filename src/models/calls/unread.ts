@@ -7,7 +7,6 @@ import { possibleValuesOf, type CallRef } from '../../link/values/abstract.ts';
 import { argumentsFrom } from '../../link/values/arguments.ts';
 import type { Callee } from '../../link/values/callee.ts';
 import type { Program } from '../../link/values/program.ts';
-import { callName } from '../../link/values/words.ts';
 import { arrayCallbackOf } from './array-callbacks.ts';
 import { isFromLocalPackage, isStandardMethod, PROMISE_METHODS } from './locality.ts';
 import { argumentsRun, functionsRunBy, isInlineInCall } from './passed-functions.ts';
@@ -22,7 +21,7 @@ export function unreadWorkOf(program: Program, ref: CallRef, callee: Callee): 'n
   if (passesUnreadFunction(program, ref, callee)) return 'unknown';
   if (callee.is === 'function' || callee.is === 'operation' || callee.is === 'class') return 'none';
   const { unit, call } = ref;
-  const name = callName(unit, call);
+  const name = unit.callName(call);
   if (arrayCallbackOf(unit, call)?.results === 'listed' && callee.is !== 'external') return 'none';
   const isPromise = isTreatedAsPromise(program, ref, false);
   if (callee.is === 'builtin') {
@@ -46,7 +45,7 @@ export function passesUnreadFunction(program: Program, ref: CallRef, callee: Cal
   const { unit, call } = ref;
   if (callee.is === 'function' || call.arguments.length === 0) return false;
   // A listener or an interval callback runs independently of the code that registers it.
-  if (TAKES_LISTENER.test(callName(unit, call)) || callName(unit, call) === 'setInterval') return false;
+  if (TAKES_LISTENER.test(unit.callName(call)) || unit.callName(call) === 'setInterval') return false;
   if (callee.is === 'operation' || arrayCallbackOf(unit, call) === undefined || waitsForElements(program, ref)) {
     const callbacks = argumentsRun(program, ref, callee)
       .slice(0, 1)

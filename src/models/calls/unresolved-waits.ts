@@ -3,7 +3,7 @@ import type { CallEvent, ValueId } from '../../extract/file-facts.ts';
 import { withoutContext } from '../../link/callgraph/summary.ts';
 import { callsBehind } from '../../link/dataflow/index.ts';
 import { TRANSACTION_METHOD } from '../../link/heuristics/callbacks.ts';
-import { argumentIds, callsNamed, isUsedAsPromise } from '../../link/ir/calls.ts';
+import { argumentId, argumentIds, callsNamed, isUsedAsPromise } from '../../link/ir/calls.ts';
 import { callsOnReceiver } from '../../link/ir/lookups.ts';
 import { rootOf } from '../../link/ir/operands.ts';
 import { PROMISE_JOINS } from '../../link/ir/promise.ts';
@@ -13,7 +13,6 @@ import { defineFunctionQuery, defineLocalQuery } from '../../link/query/query.ts
 import { possibleValuesOf, type CallRef, type FunctionValue } from '../../link/values/abstract.ts';
 import { callees, type Callee } from '../../link/values/callee.ts';
 import type { Program } from '../../link/values/program.ts';
-import { calledName, callOf, receiverOf } from '../../link/values/words.ts';
 import { isBuiltinMethodName } from '../../link/values/builtin-methods.ts';
 import { arrayCallbackOf } from './array-callbacks.ts';
 import { callsRunNow } from './run-now.ts';
@@ -29,8 +28,8 @@ const ofBodies = /^(?:json|text|arrayBuffer|blob|bytes|formData)$/;
  */
 export function isAwaitedMethod(program: Program, ref: CallRef, isJoined = false): boolean {
   const { unit, call } = ref;
-  const name = receiverOf(unit, call) === undefined ? undefined : calledName(unit, call);
-  if (name === undefined || ofPromises.test(name) || ofBodies.test(name)) return false;
+  const name = unit.methodName(call);
+  if (name === '' || ofPromises.test(name) || ofBodies.test(name)) return false;
   const mayBe = isJoined || (call.used === 'returned' && isOnField(ref));
   return (call.used === 'awaited' || isSettled(ref) || (mayBe && !isBuiltinMethodName(name))) && !goesOnFromKnown(program, ref);
 }
@@ -39,33 +38,33 @@ export function isAwaitedMethod(program: Program, ref: CallRef, isJoined = false
 function isSettled({ unit, call }: CallRef): boolean {
   return (
     call.used === 'chained' &&
-    callsOnReceiver(unit, call.result).some((next) => next.function === call.function && ofPromises.test(calledName(unit, next) ?? ''))
+    callsOnReceiver(unit, call.result).some((next) => next.function === call.function && ofPromises.test(unit.callName(next)))
   );
 }
 
 /** Whether the receiver is a field of `this`: `this.billing.charge(order)`, but not `response.send(order)`. */
 function isOnField({ unit, call }: CallRef): boolean {
-  const receiver = unit.facts.values[receiverOf(unit, call) ?? -1];
-  return receiver?.kind === 'member' && unit.facts.values[receiver.object]?.kind === 'this';
+  const receiver = unit.receiver(call);
+  return receiver?.kind === 'member' && unit.value(receiver.object)?.kind === 'this';
 }
 
 /** Whether the call continues a chain on a known library or a transaction handle: `Order.find(filter).sort(order).exec()`. */
 function goesOnFromKnown(program: Program, { unit, call, frame }: CallRef): boolean {
-  let on: ValueId | undefined = receiverOf(unit, call);
+  let on: ValueId | undefined = unit.receiverId(call);
   for (let links = 0; on !== undefined && links < limits.summaries.chainLinks; links += 1) {
     if (isHandle(unit, on) || possibleValuesOf(program.evaluate({ unit, id: on, frame })).some(({ is }) => is === 'library')) return true;
-    const before = callOf(unit, on);
+    const before = unit.callOf(on);
     if (before !== undefined && callees(program, { unit, call: before, frame }).some(({ is }) => is === 'operation')) return true;
-    on = before && receiverOf(unit, before);
+    on = unit.receiverId(before);
   }
   return false;
 }
 
 /** `tx` and `tx.orders` in `db.transaction(async (tx) => …)`. */
 function isHandle(unit: FileUnit, id: ValueId): boolean {
-  const value = unit.facts.values[rootOf(unit.facts, id)];
-  const opening = value?.kind === 'parameter' && value.index === 0 ? unit.index.passedTo.get(value.function)?.call : undefined;
-  return opening !== undefined && TRANSACTION_METHOD.test(calledName(unit, opening) ?? '');
+  const value = unit.value(rootOf(unit.facts, id));
+  const opening = value?.kind === 'parameter' && value.index === 0 ? unit.passedTo(value.function)?.call : undefined;
+  return opening !== undefined && TRANSACTION_METHOD.test(unit.callName(opening));
 }
 
 /** Whether the call waits for unresolved code, directly or in the functions that it leads to. Only calls used as promises count. */
@@ -103,10 +102,10 @@ function isUnseen(program: Program, ref: CallRef, callee: Exclude<Callee, { is: 
 
 /** Whether the first argument is a call on a parameter, so that the library only wraps a caller's work: `lastValueFrom(next.handle())`. */
 function wrapsGiven(program: Program, { unit, call }: CallRef): boolean {
-  const work = callOf(unit, call.arguments[0]?.value ?? -1);
+  const work = unit.callOf(argumentId(call, 0));
   return (
     work !== undefined &&
-    !isBuiltinMethodName(calledName(unit, work) ?? '') &&
+    !isBuiltinMethodName(unit.callName(work)) &&
     callees(program, { unit, call: work }).some(({ is }) => is === 'parameter')
   );
 }
@@ -124,14 +123,14 @@ const functionWaits = defineFunctionQuery(
  */
 export function isTreatedAsPromise(program: Program, ref: CallRef, atOnce: boolean): boolean {
   const { unit, call } = ref;
-  if (call.used === 'returned') return unit.facts.functions[call.function]?.async === true || (!atOnce && mayAwaitResultOf(program, ref));
+  if (call.used === 'returned') return unit.function(call.function)?.async === true || (!atOnce && mayAwaitResultOf(program, ref));
   if (call.used === 'chained') return isSettled(ref) || beginsPromise(program, ref, atOnce);
   return call.used === 'awaited' || (call.used === 'kept' && awaitedLaterIn(unit).has(call));
 }
 
 /** False in the callback of an array method whose results nothing waits for: `rows.reduce((sum, row) => sum.plus(row.cents), zero)`. */
 function mayAwaitResultOf(program: Program, ref: CallRef): boolean {
-  const host = ref.unit.index.passedTo.get(ref.call.function);
+  const host = ref.unit.passedTo(ref.call.function);
   if (host === undefined || host.call.function === ref.call.function || arrayCallbackOf(ref.unit, host.call)?.index !== host.position)
     return true;
   return waitsForElements(program, { ...ref, call: host.call });
@@ -165,13 +164,13 @@ const awaitedLaterIn = defineLocalQuery((unit: FileUnit): ReadonlySet<CallEvent>
     edges: ['variable', 'merge', 'choice', 'array'],
     follow: (value, id) => {
       if (value.kind !== 'array') return undefined;
-      const pushes = callsOnReceiver(unit, id).filter((call) => calledName(unit, call) === 'push');
+      const pushes = callsOnReceiver(unit, id).filter((call) => unit.callName(call) === 'push');
       return [...value.elements.map((element) => element.value), ...pushes.flatMap(argumentIds)];
     },
   });
   const lists = calls
-    .filter((call) => isUsedAsPromise(call) && receiverOf(unit, call) === undefined)
-    .flatMap((call) => argumentIds(call).flatMap((id) => callOf(unit, id) ?? []))
+    .filter((call) => isUsedAsPromise(call) && unit.receiverId(call) === undefined)
+    .flatMap((call) => argumentIds(call).flatMap((id) => unit.callOf(id) ?? []))
     .filter((call) => arrayCallbackOf(unit, call)?.results === 'listed');
   return new Set([...promises.calls, ...lists]);
 });

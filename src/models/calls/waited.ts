@@ -3,7 +3,7 @@ import type { CallEvent, CallId, FunctionId, ValueId } from '../../extract/file-
 import { callsBehind } from '../../link/dataflow/index.ts';
 import { Mentions } from '../../link/dataflow/mentions.ts';
 import { ADDS_LISTENER, COLLECTS_TASKS } from '../../link/heuristics/callbacks.ts';
-import { callsNamed, enclosingCallbackCalls } from '../../link/ir/calls.ts';
+import { callsNamed, enclosingCallbackCalls, argumentIds } from '../../link/ir/calls.ts';
 import { callsOnReceiver } from '../../link/ir/lookups.ts';
 import { operands } from '../../link/ir/operands.ts';
 import { isPromiseClass, PROMISE_JOINS } from '../../link/ir/promise.ts';
@@ -11,7 +11,6 @@ import type { FileUnit } from '../../link/ir/unit.ts';
 import { usesIn } from '../../link/ir/uses.ts';
 import { defineLocalQuery } from '../../link/query/query.ts';
 import type { CallRef } from '../../link/values/abstract.ts';
-import { calledName, receiverOf } from '../../link/values/words.ts';
 
 type Waited = Pick<CallRef, 'unit' | 'call'>;
 
@@ -25,12 +24,12 @@ export function isWaitedFor(ref: Waited): boolean {
 
 /** Whether the call is in a callback that `root` does not wait for: `orders.forEach(async (order) => { await send(order); })`. */
 export function isLeftRunning({ unit, call }: Waited, root: FunctionId): boolean {
-  for (let at = unit.facts.functions[call.function]; at !== undefined && at.id !== root; at = unit.facts.functions[at.parent ?? -1]) {
-    const receiver = unit.index.passedTo.get(at.id)?.call;
+  for (let at = unit.function(call.function); at !== undefined && at.id !== root; at = unit.function(at.parent)) {
+    const receiver = unit.passedTo(at.id)?.call;
     const host = at.async || (receiver && isOnlyInDroppedJoin(unit, receiver)) ? receiver : undefined;
     if (
       host !== undefined &&
-      !COLLECTS_TASKS.test(calledName(unit, host) ?? '') &&
+      !COLLECTS_TASKS.test(unit.callName(host)) &&
       !isOutcomeConsumed({ unit, call: host }) &&
       !isInPromise(unit, host, root)
     )
@@ -63,11 +62,7 @@ function isOnlyInDroppedJoin(unit: FileUnit, { result }: CallEvent): boolean {
 
 const droppedJoins = defineLocalQuery(
   (unit: FileUnit): ReadonlySet<CallEvent> =>
-    new Set(
-      callsNamed(unit, PROMISE_JOINS).filter(
-        (call) => call.used === 'dropped' && isPromiseClass(unit.facts.values[receiverOf(unit, call) ?? -1]),
-      ),
-    ),
+    new Set(callsNamed(unit, PROMISE_JOINS).filter((call) => call.used === 'dropped' && isPromiseClass(unit.receiver(call)))),
 );
 
 /**
@@ -87,9 +82,9 @@ export function settlesAwaitedPromise(unit: FileUnit, call: CallEvent): boolean 
 }
 
 function promiseSettledBy(unit: FileUnit, call: CallEvent): CallEvent | undefined {
-  const promise = unit.index.passedTo.get(call.function)?.call;
-  if (promise?.construct !== true || !isPromiseClass(unit.facts.values[promise.callee])) return undefined;
-  const mentions = new Mentions(unit, unit.facts.functions[call.function]?.parameters.map(({ value }) => value) ?? [], undefined);
+  const promise = unit.passedTo(call.function)?.call;
+  if (promise?.construct !== true || !isPromiseClass(unit.callee(promise))) return undefined;
+  const mentions = new Mentions(unit, unit.function(call.function)?.parameters.map(({ value }) => value) ?? [], undefined);
   const tellers = [call, ...listeningOn(unit, call)];
   return tellers.some((one) => one.arguments.some(({ value }) => mentions.in(value))) ? promise : undefined;
 }
@@ -98,20 +93,20 @@ function promiseSettledBy(unit: FileUnit, call: CallEvent): CallEvent | undefine
 function listeningOn(unit: FileUnit, call: CallEvent): readonly CallEvent[] {
   const object = chainStart(unit, call);
   if (object === undefined) return [];
-  return (unit.index.callsOf.get(call.function) ?? []).filter(
-    (one) => one !== call && ADDS_LISTENER.test(calledName(unit, one) ?? '') && chainStart(unit, one) === object,
-  );
+  return unit
+    .callsIn(call.function)
+    .filter((one) => one !== call && ADDS_LISTENER.test(unit.callName(one)) && chainStart(unit, one) === object);
 }
 
 /** The receiver at the start of a method chain. */
-function chainStart({ facts: { values, calls } }: FileUnit, call: CallEvent): ValueId | undefined {
-  let callee = values[call.callee];
+function chainStart(unit: FileUnit, call: CallEvent): ValueId | undefined {
+  let callee = unit.callee(call);
   while (callee?.kind === 'member') {
     const { object } = callee;
-    const on = values[object];
-    const before = on?.kind === 'result' ? calls[on.call] : undefined;
-    if (before === undefined || before.construct || values[before.callee]?.kind !== 'member') return object;
-    callee = values[before.callee];
+    const on = unit.value(object);
+    const before = on?.kind === 'result' ? unit.call(on.call) : undefined;
+    if (before === undefined || before.construct || unit.callee(before)?.kind !== 'member') return object;
+    callee = unit.callee(before);
   }
   return undefined;
 }
@@ -148,13 +143,13 @@ export function isInBackground(unit: FileUnit, { id }: CallEvent): boolean {
 /** The calls in the arguments of `waitUntil(…)`: those of a chain, and those that `Promise.all` joins there. */
 const callsInBackground = defineLocalQuery((unit: FileUnit): ReadonlySet<CallId> => {
   const promises = callsNamed(unit, [...background])
-    .filter((call) => call.used === 'dropped' && background.has(calledName(unit, call) ?? ''))
-    .flatMap((call) => call.arguments.map(({ value }) => value));
+    .filter((call) => call.used === 'dropped' && background.has(unit.callName(call)))
+    .flatMap((call) => argumentIds(call));
   const { calls } = callsBehind(unit, promises, {
     edges: ['array', 'receiver'],
     follow: (value) => {
-      const call = value.kind === 'result' ? unit.facts.calls[value.call] : undefined;
-      const isJoin = call !== undefined && PROMISE_JOINS.includes(calledName(unit, call) ?? '');
+      const call = value.kind === 'result' ? unit.call(value.call) : undefined;
+      const isJoin = call !== undefined && PROMISE_JOINS.includes(unit.callName(call));
       return isJoin ? operands(unit.facts, value, ['receiver', 'argument']) : undefined;
     },
   });

@@ -12,7 +12,6 @@ import {
 import { argumentIds } from '../../link/ir/calls.ts';
 import { operands } from '../../link/ir/operands.ts';
 import type { FileUnit } from '../../link/ir/unit.ts';
-import { callName, callOf, receiverOf } from '../../link/values/words.ts';
 
 interface Conversion {
   /** The values that may be the input time, the most likely first. */
@@ -23,8 +22,8 @@ interface Conversion {
 
 /** Recognises, by its name, a call that takes a time and returns a time. */
 export function conversionOf(unit: FileUnit, call: CallEvent): Conversion | undefined {
-  const name = callName(unit, call);
-  const object = receiverOf(unit, call);
+  const name = unit.callName(call);
+  const object = unit.receiverId(call);
   const receiver = object === undefined ? [] : [object];
   const firstArgument = argumentIds(call).slice(0, 1);
   if (receiver.length > 0 && TIME_CONVERSION_METHOD.test(name)) return { inputs: receiver, shifts: false };
@@ -43,15 +42,15 @@ export function keepsTime(name: string): boolean {
 
 /** The input of a conversion that keeps both the instant and the unit: `at` in `at.getTime()` and `Number(at)`, but not in `at.unix()`. */
 export function convertedValue(unit: FileUnit, call: CallEvent): ValueId | undefined {
-  const conversion = TO_SECONDS.test(callName(unit, call)) ? undefined : conversionOf(unit, call);
+  const conversion = TO_SECONDS.test(unit.callName(call)) ? undefined : conversionOf(unit, call);
   return conversion?.shifts === false && conversion.inputs.length === 1 ? conversion.inputs[0] : undefined;
 }
 
 /** The direct operands that carry the time: `at` in `at + ttl` and in `at.getTime()`. */
 export function timeInputsOf(unit: FileUnit, id: ValueId): readonly ValueId[] {
-  const call = callOf(unit, id);
+  const call = unit.callOf(id);
   if (call !== undefined) return conversionOf(unit, call)?.inputs ?? [];
-  const value = unit.facts.values[id];
+  const value = unit.value(id);
   if (value === undefined) return [];
   return value.kind === 'binary' ? [value.left] : operands(unit.facts, value, ['choice', 'merge', 'default', 'fallback']);
 }

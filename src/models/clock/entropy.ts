@@ -1,14 +1,15 @@
 /** How much randomness an identifier contains in addition to a clock reading. */
 import type { CallEvent, Value, ValueId } from '../../extract/file-facts.ts';
+import { presentIds } from '../../link/ir/missing-ids.ts';
 import { UNIQUE_GENERATOR } from '../../link/heuristics/clock-ids.ts';
-import { argumentIds } from '../../link/ir/calls.ts';
+import { argumentId, argumentIds } from '../../link/ir/calls.ts';
 import { literalAt } from '../../link/ir/literals.ts';
 import { operands } from '../../link/ir/operands.ts';
 import type { FileUnit } from '../../link/ir/unit.ts';
 import { limits } from '../../link/query/limits.ts';
 import { callees, type Callee } from '../../link/values/callee.ts';
 import type { Program } from '../../link/values/program.ts';
-import { callName, callOf, previousCallInChain, receiverOf } from '../../link/values/words.ts';
+import { previousCallInChain } from '../../link/values/words.ts';
 
 export type Entropy = 'none' | 'short' | 'enough' | 'unknown';
 
@@ -19,16 +20,16 @@ const MIN_RANDOM_RANGE = 1e7;
 
 /** How much randomness an expression contains: `enough` for `randomUUID()`, `short` for `Math.random() * 1000`. */
 export function entropyOf(program: Program, unit: FileUnit, id: ValueId, depth = 0): Entropy {
-  const value = unit.facts.values[id];
+  const value = unit.value(id);
   if (value === undefined) return 'none';
   if (depth > limits.clocks.entropyDepth) return 'unknown';
   const ofInputs = (inputs: readonly ValueId[]): Entropy => maxEntropy(inputs.map((input) => entropyOf(program, unit, input, depth + 1)));
-  const call = callOf(unit, id);
+  const call = unit.callOf(id);
   if (call === undefined) {
     return entropyOfRandomRange(unit, value) ?? ofInputs(operands(unit.facts, value, ['template', 'binary', 'member', 'awaited']));
   }
-  if (UNIQUE_GENERATOR.test(callName(unit, call)) || callees(program, { unit, call }).some(isRandomSource)) return 'enough';
-  const entropy = ofInputs([receiverOf(unit, call) ?? -1, ...argumentIds(call)]);
+  if (UNIQUE_GENERATOR.test(unit.callName(call)) || callees(program, { unit, call }).some(isRandomSource)) return 'enough';
+  const entropy = ofInputs(presentIds(unit.receiverId(call), ...argumentIds(call)));
   return entropy === 'enough' && keepsFewCharacters(unit, call) ? 'short' : entropy;
 }
 
@@ -43,7 +44,7 @@ function entropyOfRandomRange(unit: FileUnit, value: Value): Entropy | undefined
     [value.left, value.right],
     [value.right, value.left],
   ] as const) {
-    if (callName(unit, callOf(unit, random)) !== 'random') continue;
+    if (unit.callName(unit.callOf(random)) !== 'random') continue;
     const range = literalAt(unit, factor);
     return typeof range === 'number' && range < MIN_RANDOM_RANGE ? 'short' : 'enough';
   }
@@ -58,11 +59,11 @@ function isRandomSource(callee: Callee): boolean {
 
 /** Matches the last call in `Math.random().toString(36).slice(2, 5)`. */
 function keepsFewCharacters(unit: FileUnit, call: CallEvent): boolean {
-  const name = callName(unit, call);
+  const name = unit.callName(call);
   const [start, endOrLength] = argumentIds(call).map((id) => literalAt(unit, id));
   if (!['slice', 'substring', 'substr'].includes(name) || typeof start !== 'number' || typeof endOrLength !== 'number') return false;
   const length = name === 'substr' ? endOrLength : endOrLength - start;
   const encoding = previousCallInChain(unit, call);
-  const isBase36 = callName(unit, encoding) === 'toString' && literalAt(unit, encoding?.arguments[0]?.value) === 36;
+  const isBase36 = unit.callName(encoding) === 'toString' && literalAt(unit, argumentId(encoding, 0)) === 36;
   return length >= 0 && length < (isBase36 ? MIN_BASE36_LENGTH : MIN_OTHER_LENGTH);
 }

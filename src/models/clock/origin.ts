@@ -1,5 +1,7 @@
 /** Where a time comes from: a reading of this process's clock, or a field of a record. */
 import type { CallEvent, FunctionFacts, Value, ValueId } from '../../extract/file-facts.ts';
+import { argumentIds } from '../../link/ir/calls.ts';
+import { presentIds } from '../../link/ir/missing-ids.ts';
 import { CLOCK_METHOD, INJECTED_CLOCK, isChangeTime, isDurationName, isTime } from '../../link/heuristics/time-names.ts';
 import { returnsOf } from '../../link/ir/exits.ts';
 import { literalAt } from '../../link/ir/literals.ts';
@@ -11,7 +13,6 @@ import { exceeds, recall, traced, type Traced } from '../../link/query/truncatio
 import type { CallRef } from '../../link/values/abstract.ts';
 import { callees, type Callee } from '../../link/values/callee.ts';
 import type { Program } from '../../link/values/program.ts';
-import { callName, receiverOf, wordOf } from '../../link/values/words.ts';
 import { conversionOf } from './conversions.ts';
 import { ownConversionAt } from './own-converters.ts';
 
@@ -53,7 +54,7 @@ const originCache = defineQuery<[FileUnit], Map<ValueId, Traced<TimeOrigin | und
 
 /** The origin of a value, through aliases, conversions and arithmetic. The result is memoised. */
 export function originOf(program: Program, unit: FileUnit, id: ValueId, depth = 0): TimeOrigin | undefined {
-  const value = unit.facts.values[id];
+  const value = unit.value(id);
   if (value === undefined || exceeds(depth, 'clocks.originDepth')) return undefined;
   const cache = originCache(program, unit);
   // `traced` stores a result with the analysis limits that it reached. `recall` unwraps it and records those limits again.
@@ -74,8 +75,8 @@ export function originOf(program: Program, unit: FileUnit, id: ValueId, depth = 
 }
 
 /** The origin of the value, if it is a clock reading. */
-export function clockReadingAt(program: Program, unit: FileUnit, id: ValueId): ClockReading | undefined {
-  const origin = originOf(program, unit, id);
+export function clockReadingAt(program: Program, unit: FileUnit, id: ValueId | undefined): ClockReading | undefined {
+  const origin = id === undefined ? undefined : originOf(program, unit, id);
   return origin?.is === 'clock' ? origin : undefined;
 }
 
@@ -89,7 +90,7 @@ export function isFieldRead(origin: TimeOrigin | undefined): origin is FieldRead
   return origin?.is === 'stamp';
 }
 
-export function isFromClock(program: Program, unit: FileUnit, id: ValueId): boolean {
+export function isFromClock(program: Program, unit: FileUnit, id: ValueId | undefined): boolean {
   return clockReadingAt(program, unit, id) !== undefined;
 }
 
@@ -106,7 +107,7 @@ export function wallClockReading(unit: FileUnit, call: CallEvent): ClockReading 
 function computeOrigin(program: Program, unit: FileUnit, value: Value, resolve: Resolve): TimeOrigin | undefined {
   switch (value.kind) {
     case 'result': {
-      const call = unit.facts.calls[value.call];
+      const call = unit.call(value.call);
       return call && originOfCall(program, unit, call, resolve);
     }
     case 'binary':
@@ -164,10 +165,10 @@ function originOfArithmetic(unit: FileUnit, value: Extract<Value, { kind: 'binar
 
 /** `this.loadedAt` is a saved reading if its class sets it from the clock. Any other property is a field read. */
 function originOfField(unit: FileUnit, record: ValueId, name: string, resolve: Resolve): TimeOrigin {
-  const object = unit.facts.values[record];
-  const owner = object?.kind === 'this' ? unit.facts.classes[object.class ?? -1] : undefined;
+  const object = unit.value(record);
+  const owner = object?.kind === 'this' ? unit.class(object.class) : undefined;
   const field = owner?.fields.find((candidate) => candidate.name === name);
-  const assigned = field && originOfAlternatives([...field.writes.map(({ value }) => value), field.initialiser ?? -1], resolve);
+  const assigned = field && originOfAlternatives(presentIds(...field.writes.map(({ value }) => value), field.initialiser), resolve);
   return assigned?.is === 'clock' ? { ...assigned, saved: true } : { is: 'stamp', name, record, shifted: false };
 }
 
@@ -188,7 +189,7 @@ function originOfCall(program: Program, unit: FileUnit, call: CallEvent, resolve
   if (reading !== undefined) return reading;
   // With an argument, a clock function only converts: `new Date(row.at)`.
   if (callees(program, { unit, call }).some(isClockOperation))
-    return call.arguments.length === 1 ? resolve(call.arguments[0]?.value ?? -1) : undefined;
+    return call.arguments.length === 1 ? argumentIds(call).map(resolve)[0] : undefined;
   const conversion = conversionOf(unit, call);
   if (conversion === undefined) return undefined;
   if (!conversion.shifts) return cappedChangeTime(conversion.inputs, resolve) ?? originOfAlternatives(conversion.inputs, resolve);
@@ -226,12 +227,12 @@ function clockReadBy(program: Program, unit: FileUnit, call: CallEvent, callee: 
   if (callee.is === 'operation') {
     const { operation } = callee;
     if (operation.is !== 'clock' || operation.gives === 'id' || !producesFreshValue(callee, call)) return undefined;
-    const resolutionMs = callName(unit, call) === 'bigint' ? MS_PER_NANOSECOND : operation.gives === 's' ? MS_PER_SECOND : 1;
+    const resolutionMs = unit.callName(call) === 'bigint' ? MS_PER_NANOSECOND : operation.gives === 's' ? MS_PER_SECOND : 1;
     // `startOfToday()` reads the clock, but gives another instant.
     return { clock: operation.clock, shifted: conversionOf(unit, call)?.shifts === true, resolutionMs };
   }
   if (callee.is === 'function') {
-    const fn = callee.fn.unit.facts.functions[callee.fn.function];
+    const fn = callee.fn.unit.function(callee.fn.function);
     const isShort = fn !== undefined && fn.span[1] - fn.span[0] <= limits.clocks.wrapperLength;
     return isShort ? clockReturnedBy(program, fn, callee.fn.unit) : undefined;
   }
@@ -241,8 +242,9 @@ function clockReadBy(program: Program, unit: FileUnit, call: CallEvent, callee: 
 /** Matches a function whose only `return` is a fresh reading: `const nowSeconds = () => Date.now() / 1000`. */
 const clockReturnedBy = defineQuery(
   (program: Program, fn: FunctionFacts, unit: FileUnit): ClockResult | undefined => {
-    const [returned = -1, ...others] = returnsOf(fn.body).map(({ value }) => value);
-    const reading = others.length === 0 ? clockReadingAt(program, unit, returned) : undefined;
+    const [returned, ...others] = returnsOf(fn.body).map(({ value }) => value);
+    if (returned === undefined || others.length > 0) return undefined;
+    const reading = clockReadingAt(program, unit, returned);
     return reading?.saved === false ? { clock: reading.clock, shifted: reading.shifted, wraps: { reading, returned } } : undefined;
   },
   { initial: undefined },
@@ -250,6 +252,6 @@ const clockReturnedBy = defineQuery(
 
 /** Matches `this.clock.now()` and `timer.getTimestamp()`. Such a clock is injected so that tests can replace it. */
 function readsInjectedClock(unit: FileUnit, call: CallEvent): boolean {
-  if (call.arguments.length > 0 || !CLOCK_METHOD.test(callName(unit, call))) return false;
-  return INJECTED_CLOCK.test(wordOf(unit, receiverOf(unit, call) ?? -1) ?? '');
+  if (call.arguments.length > 0 || !CLOCK_METHOD.test(unit.callName(call))) return false;
+  return INJECTED_CLOCK.test(unit.identifier(unit.receiverId(call)) ?? '');
 }

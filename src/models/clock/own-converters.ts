@@ -1,12 +1,12 @@
 /** Recognises a project's time converter by its body: `const ms = (text) => Date.parse(text) || 0`. */
 import type { FunctionFacts, ValueId } from '../../extract/file-facts.ts';
+import { isAmong } from '../../link/ir/missing-ids.ts';
 import { returnsOf } from '../../link/ir/exits.ts';
 import type { FileUnit } from '../../link/ir/unit.ts';
 import { defineQuery } from '../../link/query/query.ts';
 import type { Ref } from '../../link/values/abstract.ts';
 import { libraryCallees, projectCallees } from '../../link/values/callee.ts';
 import type { Program } from '../../link/values/program.ts';
-import { callOf } from '../../link/values/words.ts';
 import { conversionOf, derivationOf, timeInputsOf } from './conversions.ts';
 
 interface OwnConversion {
@@ -22,10 +22,10 @@ interface Converter extends Pick<OwnConversion, 'shifts'> {
 
 /** Describes the result of a project function that returns only forms of one argument, or a default for it. */
 export function ownConversionAt(program: Program, unit: FileUnit, id: ValueId): OwnConversion | undefined {
-  const call = callOf(unit, id);
+  const call = unit.callOf(id);
   if (call === undefined || call.arguments.length === 0) return undefined;
   const [callee, ...others] = projectCallees(program, { unit, call });
-  const fn = callee?.unit.facts.functions[callee.function];
+  const fn = callee?.unit.function(callee.function);
   if (callee === undefined || fn === undefined || others.length > 0) return undefined;
   const converter = converterOf(program, fn, callee.unit);
   const argument = converter && call.arguments[converter.parameter];
@@ -42,10 +42,10 @@ const converterOf = defineQuery(
   (program: Program, fn: FunctionFacts, unit: FileUnit): Converter | undefined => {
     const returned = returnsOf(fn.body).flatMap(({ value }) => value ?? []);
     const steps = derivationOf(unit, returned);
-    const [input = -1, ...others] = steps.filter((id) => timeInputsOf(unit, id).length === 0 && !isDefault(program, unit, id));
-    const value = unit.facts.values[input];
+    const [input, ...others] = steps.filter((id) => timeInputsOf(unit, id).length === 0 && !isDefault(program, unit, id));
+    const value = unit.value(input);
     if (value?.kind !== 'parameter' || value.function !== fn.id || others.length > 0) return undefined;
-    const shifts = steps.filter((id) => isShift(unit, id) && derivationOf(unit, [id]).includes(input));
+    const shifts = steps.filter((id) => isShift(unit, id) && isAmong(input, derivationOf(unit, [id])));
     return { parameter: value.index, shifts: shifts.map((id) => ({ unit, id })) };
   },
   { initial: undefined },
@@ -53,17 +53,17 @@ const converterOf = defineQuery(
 
 /** What stands in for a missing time: `0`, `null`, `NaN`, `-Infinity` or the current time. */
 function isDefault(program: Program, unit: FileUnit, id: ValueId): boolean {
-  const call = callOf(unit, id);
+  const call = unit.callOf(id);
   if (call !== undefined) return libraryCallees(program, { unit, call }).some(({ operation }) => operation.is === 'clock');
-  const value = unit.facts.values[id];
+  const value = unit.value(id);
   if (value?.kind === 'unary') return isDefault(program, unit, value.operand);
   return ['constant', 'undefined', 'global'].includes(value?.kind ?? '');
 }
 
 /** Multiplying and dividing only change the unit. */
 function isShift(unit: FileUnit, id: ValueId): boolean {
-  const call = callOf(unit, id);
+  const call = unit.callOf(id);
   if (call !== undefined) return conversionOf(unit, call)?.shifts === true;
-  const value = unit.facts.values[id];
+  const value = unit.value(id);
   return value?.kind === 'binary' && !['*', '/'].includes(value.operator);
 }

@@ -21,10 +21,10 @@ interface TimeParameter {
 /** The parameter that a time is derived from: `now` for `now.getTime() - ttl`. */
 export function timeParameterOf(unit: FileUnit, id: ValueId): TimeParameter | undefined {
   for (const base of baseTimesOf(unit, id)) {
-    const value = unit.facts.values[base];
+    const value = unit.value(base);
     if (value?.kind === 'parameter') return { function: value.function, index: value.index };
     if (value?.kind !== 'member' || typeof value.property !== 'string') continue;
-    const object = unit.facts.values[value.object];
+    const object = unit.value(value.object);
     if (object?.kind === 'parameter') return { function: object.function, index: object.index, key: value.property };
   }
   return undefined;
@@ -45,7 +45,7 @@ export function callerArguments(program: Program, unit: FileUnit, id: ValueId): 
 export function matchesHereOrInCallers(program: Program, time: Ref, matches: (time: Ref) => boolean): boolean {
   const { match } = search([time], {
     order: 'breadth-first',
-    key: ({ unit, id }) => unit.facts.values[id],
+    key: ({ unit, id }) => unit.value(id),
     matches,
     next: ({ unit, id }) => callerArguments(program, unit, id),
     maxDepth: 'clocks.argumentCallers',

@@ -7,7 +7,6 @@ import type { FileUnit } from '../../link/ir/unit.ts';
 import { defineQuery } from '../../link/query/query.ts';
 import type { Ref } from '../../link/values/abstract.ts';
 import type { Program } from '../../link/values/program.ts';
-import { callName, callOf, wordOf } from '../../link/values/words.ts';
 import { derivationOf, timeInputsOf } from './conversions.ts';
 import { clockReadingAt, MS_PER_SECOND, readingTakenBy, type ClockReading } from './origin.ts';
 
@@ -28,7 +27,7 @@ export function currentTimeCall(program: Program, unit: FileUnit, id: ValueId): 
 export function mayBeCurrentTime(program: Program, unit: FileUnit, id: ValueId): boolean {
   const reading = clockReadingAt(program, unit, id);
   if (reading !== undefined) return !reading.shifted;
-  const name = wordOf(unit, callOf(unit, id)?.callee ?? id) ?? '';
+  const name = unit.identifier(unit.callOf(id)?.callee ?? id) ?? '';
   return name === 'getTime' || CLOCK_METHOD.test(name);
 }
 
@@ -38,7 +37,7 @@ export function readsClock(program: Program, { unit, id: start }: Ref): boolean 
     edges: ['binary', 'unary', 'awaited', 'default', 'merge', 'variable', 'member'],
     follow: ({ kind }, id) => (kind === 'result' ? timeInputsOf(unit, id) : undefined),
     matches: (_value, id) => {
-      const call = callOf(unit, id);
+      const call = unit.callOf(id);
       return call !== undefined && readingTakenBy(program, { unit, call }) !== undefined;
     },
   }).found;
@@ -56,8 +55,8 @@ export function resolutionMs(program: Program, unit: FileUnit, times: readonly V
 
 function changeOfUnit(unit: FileUnit, times: readonly ValueId[]): number | undefined {
   for (const id of derivationOf(unit, times)) {
-    const value = unit.facts.values[id];
-    if (TO_SECONDS.test(callName(unit, callOf(unit, id)))) return MS_PER_SECOND;
+    const value = unit.value(id);
+    if (TO_SECONDS.test(unit.callName(unit.callOf(id)))) return MS_PER_SECOND;
     if (value?.kind !== 'binary') continue;
     if (value.operator === '*') return 1;
     if (value.operator === '/') return literalAt(unit, value.right) === MS_PER_SECOND ? MS_PER_SECOND : 1;

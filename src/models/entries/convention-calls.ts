@@ -3,14 +3,14 @@ import { serverConventions, type ServerCall, type ServerConvention } from '../..
 import type { CallEvent } from '../../extract/file-facts.ts';
 import { sourcesOf } from '../../link/dataflow/index.ts';
 import { EVENT_TRIGGER, SCHEDULE_TRIGGER } from '../../link/heuristics/serverless.ts';
-import { argumentIds } from '../../link/ir/calls.ts';
+import { argumentId, argumentIds } from '../../link/ir/calls.ts';
 import type { FileUnit } from '../../link/ir/unit.ts';
 import { defineQuery } from '../../link/query/query.ts';
 import type { CallRef, FunctionValue } from '../../link/values/abstract.ts';
-import { calleeName } from '../../link/values/name.ts';
+import { calleeText } from '../../link/values/name.ts';
 import type { Program } from '../../link/values/program.ts';
 import { serverPlacesOf } from '../../link/values/server-places.ts';
-import { callName, callOf, textOf, variableNamesOf } from '../../link/values/words.ts';
+import { textOf, variableNamesOf } from '../../link/values/words.ts';
 import type { Entry } from './entries.ts';
 import { methodsOf, writtenProperties } from './exported-handlers.ts';
 import { functionsByPath, functionsOf } from './handlers.ts';
@@ -53,7 +53,7 @@ function mayCall({ facts, index }: FileUnit, { from, names }: ServerCall): boole
 /** Follows a chain such as `functions.region(name).https.onCall(…)` to the import or global at its start. */
 function registrationAt({ unit, call }: CallRef, convention: ServerConvention, row: ServerCall): Registration | undefined {
   const { ids } = sourcesOf(unit, [call.callee], { edges: ['member', 'callee'] });
-  const chain = ids.flatMap((id) => unit.facts.values[id] ?? []);
+  const chain = ids.flatMap((id) => unit.value(id) ?? []);
   const names = chain.flatMap((value) => {
     if (value.kind === 'member') return [String(value.property)];
     return value.kind === 'import' || value.kind === 'global' ? [value.name] : [];
@@ -64,7 +64,7 @@ function registrationAt({ unit, call }: CallRef, convention: ServerConvention, r
   const isGlobal = row.from === undefined && row.names.includes(qualified);
   if (!(isImported || isGlobal) || row.registers?.test(called) !== true) return undefined;
   const what = isGlobal ? qualified : (names.find((name) => row.names.includes(name)) ?? called);
-  const [basePath] = ids.flatMap((id) => textOf(unit.facts.values[callOf(unit, id)?.arguments[0]?.value ?? -1]) ?? []);
+  const [basePath] = ids.flatMap((id) => textOf(unit.value(unit.callOf(id)?.arguments[0]?.value)) ?? []);
   return { unit, call, convention, what, routeTables: row.routeTables, schedules: row.schedules, basePath };
 }
 
@@ -73,9 +73,9 @@ function customBuilders(program: Program, unit: FileUnit): readonly Registration
   const convention = serverPlacesOf(program, unit.path).find(({ files }) => files.customBuilders)?.convention;
   if (convention === undefined) return [];
   return unit.facts.exports
-    .flatMap((one) => (one.kind === 'value' ? (callOf(unit, one.value) ?? []) : []))
-    .filter((call) => writtenProperties(unit, call.arguments[0]?.value).has('handler'))
-    .map((call) => ({ unit, call, convention, what: calleeName(unit, call) }));
+    .flatMap((one) => (one.kind === 'value' ? (unit.callOf(one.value) ?? []) : []))
+    .filter((call) => writtenProperties(unit, argumentId(call, 0)).has('handler'))
+    .map((call) => ({ unit, call, convention, what: calleeText(unit, call) }));
 }
 
 function entryOf({ convention, what, call }: Registration, handlers: readonly FunctionValue[]): CallEntry {
@@ -97,7 +97,7 @@ function tableEntries(program: Program, registration: Registration): readonly Ca
         {
           ...entryOf(registration, handlers),
           what: method ?? what,
-          method: method ?? callName(registration.unit, registration.call),
+          method: method ?? registration.unit.callName(registration.call),
           paths: path === undefined ? [] : [path],
         },
       ];
@@ -126,9 +126,9 @@ type Route = ReturnType<typeof routeOf>;
 /** The route on which the call's result is mounted: `http.route({ path: '/hook', method: 'POST', handler: httpAction(…) })`. */
 function mountedRoute(unit: FileUnit, { result }: CallEvent): Route | undefined {
   const options = (unit.index.callsNamed.get('route') ?? [])
-    .map((call) => writtenProperties(unit, call.arguments[0]?.value))
+    .map((call) => writtenProperties(unit, argumentId(call, 0)))
     .find((properties) => properties.get('handler') === result);
-  const [path, method] = ['path', 'method'].map((key) => textOf(unit.facts.values[options?.get(key) ?? -1]));
+  const [path, method] = ['path', 'method'].map((key) => textOf(unit.value(options?.get(key))));
   return path === undefined ? undefined : { path, method };
 }
 

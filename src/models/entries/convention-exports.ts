@@ -56,7 +56,7 @@ function entryAt(unit: FileUnit, place: RoutePlace, exported: ExportedHandler): 
   }
   const config = exportedConfig(unit);
   const by = config.has('schedule') ? 'cron' : 'request';
-  const path = textOf(unit.facts.values[config.get('path') ?? -1]) ?? (files.route === undefined ? undefined : route.path);
+  const path = textOf(unit.value(config.get('path'))) ?? (files.route === undefined ? undefined : route.path);
   if (path === undefined) return { ...entry, by, label: GENERIC_EXPORT.test(name) ? stem : name };
   const method = route.method ?? name.replace(GENERIC_EXPORT, '');
   return { ...entry, by, paths: [path], label: `${method.toUpperCase()} ${path}`.trim() };

@@ -1,5 +1,6 @@
 /** Finds the entry points of a file: the handlers of requests, messages, jobs and schedules. */
 import type { HandlerOperation, LibraryFacts } from '../../catalog/schema.ts';
+import { argumentId } from '../../link/ir/calls.ts';
 import type { CallEvent, LoopRegion, Span } from '../../extract/file-facts.ts';
 import { operationsIn, type FoundCall } from '../../link/callgraph/search.ts';
 import { SERVER_LIFECYCLE_HOOK } from '../../link/heuristics/entry-points.ts';
@@ -8,9 +9,8 @@ import type { PollerKind } from '../../link/program-facts.ts';
 import { defineQuery } from '../../link/query/query.ts';
 import type { Abstract, FunctionValue, Ref } from '../../link/values/abstract.ts';
 import { stringOf } from '../../link/values/constant-string.ts';
-import { calleeName } from '../../link/values/name.ts';
+import { calleeText } from '../../link/values/name.ts';
 import type { Program } from '../../link/values/program.ts';
-import { callName } from '../../link/values/words.ts';
 import { fileEntries } from './file-routes.ts';
 import { decoratedFunctions, functionsByPath, handlerArguments } from './handlers.ts';
 import { resolverEntries } from './resolvers.ts';
@@ -63,14 +63,14 @@ export const entriesIn = defineQuery(
 
 function registered(program: Program, unit: FileUnit, { call, callee: { operation } }: FoundCall<'handler'>): readonly Entry[] {
   const ref = { unit, call };
-  const base = { by: operation.entry, what: calleeName(unit, call), method: callName(unit, call), span: call.span, call };
+  const base = { by: operation.entry, what: calleeText(unit, call), method: unit.callName(call), span: call.span, call };
   const byPath = functionsByPath(program, ref, operation);
   if (byPath.length > 0)
     return byPath.flatMap(([path, found]) => (found.length === 0 ? [] : [{ ...base, paths: [path], handlers: found }]));
   const handlers = operation.runs === 'decorated' ? decoratedFunctions(ref) : handlerArguments(program, ref, operation);
-  if (handlers.length === 0 || isOfTheServer(unit, call.arguments[0]?.value)) return [];
+  if (handlers.length === 0 || isOfTheServer(unit, argumentId(call, 0))) return [];
   if (operation.registers !== undefined) {
-    const name = stringOf(program, { unit, id: call.arguments[0]?.value ?? -1 });
+    const name = stringOf(program, { unit, id: argumentId(call, 0) });
     return [{ ...base, paths: [], handlers, ...(name !== undefined && { label: `${operation.registers} ${name}` }) }];
   }
   return [{ ...base, paths: routePaths(program, ref, operation), handlers }];
@@ -78,6 +78,6 @@ function registered(program: Program, unit: FileUnit, { call, callee: { operatio
 
 /** Whether the first argument names a server lifecycle hook, as in `addHook('onClose', …)`. Such a hook handles no request. */
 function isOfTheServer(unit: FileUnit, first: number | undefined): boolean {
-  const value = first === undefined ? undefined : unit.facts.values[first];
+  const value = unit.value(first);
   return value?.kind === 'constant' && typeof value.value === 'string' && SERVER_LIFECYCLE_HOOK.test(value.value);
 }

@@ -5,7 +5,6 @@ import { membersAsWritten } from '../../link/ir/written-members.ts';
 import type { FileUnit } from '../../link/ir/unit.ts';
 import { possibleValuesOf, type FunctionValue } from '../../link/values/abstract.ts';
 import type { Program } from '../../link/values/program.ts';
-import { callOf } from '../../link/values/words.ts';
 import { functionsOf } from './handlers.ts';
 
 export interface ExportedHandler {
@@ -31,7 +30,7 @@ export function exportedHandlers(
     if (!isMeant(name)) return [];
     const located = (handlers: readonly FunctionValue[]): readonly ExportedHandler[] => {
       const own = handlers.findLast((handler) => handler.unit === unit);
-      const span = (own && factsOf(own)?.nameSpan) ?? unit.facts.values[one.value]?.span ?? [0, 0];
+      const span = (own && factsOf(own)?.nameSpan) ?? unit.value(one.value)?.span ?? [0, 0];
       return handlers.length === 0 ? [] : [{ name, span, handlers }];
     };
     const keys = members.includes('*') ? [...writtenProperties(unit, one.value).keys()] : members;
@@ -52,16 +51,16 @@ function reExported(program: Program, unit: FileUnit, name: string, specifier: s
  * fetch })`, `class extends WorkerEntrypoint { fetch() { … } }`.
  */
 export function methodsOf(program: Program, unit: FileUnit, id: ValueId, member: string): readonly FunctionValue[] {
-  const { values, classes } = unit.facts;
+  const { classes } = unit.facts;
   const declared = classes.find((one) => one.value === id);
   if (declared !== undefined) {
-    const base = values[declared.extends ?? -1];
+    const base = unit.value(declared.extends);
     const isEntry = base?.kind === 'import' && base.name === 'WorkerEntrypoint';
     return declared.methods
       .filter(({ name }) => isEntry && name === member)
       .map((one) => ({ is: 'function', unit, function: one.function }));
   }
-  const wrapped = callOf(unit, id)?.arguments.map(({ value }) => value) ?? [];
+  const wrapped = unit.callOf(id)?.arguments.map(({ value }) => value) ?? [];
   return [id, ...wrapped].flatMap((object) => {
     const written = writtenProperties(unit, object).get(member);
     if (written !== undefined) return functionsOf(program, { unit, id: written }, 0);
@@ -71,7 +70,7 @@ export function methodsOf(program: Program, unit: FileUnit, id: ValueId, member:
 
 /** Empty unless the value is an object literal. */
 export function writtenProperties(unit: FileUnit, id: ValueId | undefined): ReadonlyMap<string, ValueId> {
-  const value = unit.facts.values[id ?? -1];
+  const value = unit.value(id);
   const members = value?.kind === 'object' ? membersAsWritten(value) : [];
   return new Map(members.flatMap((member) => (member.kind === 'property' ? [[member.key, member.value] as const] : [])));
 }

@@ -47,7 +47,7 @@ function platformEntries(program: Program, unit: FileUnit): readonly Entry[] {
 /** Recognises a Lambda handler by its name and first parameter: `export const handler = async (event: APIGatewayProxyEvent) => …`. */
 function handlersByName(program: Program, unit: FileUnit): readonly Entry[] {
   return exported(program, unit, (name) => name === 'handler').flatMap((one) => {
-    const first = unit.facts.functions[one.function]?.parameters[0];
+    const first = unit.function(one.function)?.parameters[0];
     const type = EVENT_TYPE.exec(first?.type?.text ?? '')?.[1] ?? (EVENT_PARAMETER.test(first?.name ?? '') ? 'Event' : undefined);
     if (type === undefined) return [];
     return [entryOf(unit, one, [], SCHEDULE_EVENT_TYPE.test(type) ? 'cron' : HTTP_EVENT_TYPE.test(type) ? 'request' : 'message')];
@@ -55,7 +55,7 @@ function handlersByName(program: Program, unit: FileUnit): readonly Entry[] {
 }
 
 function entryOf(unit: FileUnit, { name, function: id }: Exported, paths: readonly string[], by: Entry['by']): Entry {
-  return { by, what: name, paths, span: unit.facts.functions[id]?.nameSpan ?? [0, 0], handlers: [{ is: 'function', unit, function: id }] };
+  return { by, what: name, paths, span: unit.function(id)?.nameSpan ?? [0, 0], handlers: [{ is: 'function', unit, function: id }] };
 }
 
 interface Exported {
@@ -76,10 +76,10 @@ function exported(program: Program, unit: FileUnit, isMeant: (name: string) => b
 }
 
 function wrappedFunctions(unit: FileUnit, id: number): readonly FunctionId[] {
-  const value = unit.facts.values[id];
-  const call = value?.kind === 'result' ? unit.facts.calls[value.call] : undefined;
+  const value = unit.value(id);
+  const call = value?.kind === 'result' ? unit.call(value.call) : undefined;
   return (call?.arguments ?? []).flatMap((argument) => {
-    const given = unit.facts.values[argument.value];
+    const given = unit.value(argument.value);
     return given?.kind === 'function' ? [given.function] : [];
   });
 }

@@ -26,14 +26,14 @@ function functionsFrom(program: Program, { unit, call, frame }: CallRef, index: 
 
 /** The functions in a value: the value itself, array elements, a `handler` property, or the arguments of a wrapper call. */
 export function functionsOf(program: Program, ref: Ref, depth: number): readonly FunctionValue[] {
-  const value = ref.unit.facts.values[ref.id];
+  const value = ref.unit.value(ref.id);
   if (value === undefined || value.kind === 'constant' || value.kind === 'template' || exceeds(depth, 'summaries.handlerWrappers'))
     return [];
   if (value.kind === 'array')
     return value.elements.flatMap((element) => (element.spread ? [] : functionsOf(program, { ...ref, id: element.value }, depth + 1)));
   if (value.kind === 'object') return handlerMember(program, ref);
   const found = onlyFunctions(program.evaluate(ref));
-  const call = value.kind === 'result' ? ref.unit.facts.calls[value.call] : undefined;
+  const call = value.kind === 'result' ? ref.unit.call(value.call) : undefined;
   return call === undefined
     ? found
     : [...found, ...call.arguments.flatMap(({ value: id, spread }) => (spread ? [] : functionsOf(program, { ...ref, id }, depth + 1)))];

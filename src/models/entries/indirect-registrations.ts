@@ -54,7 +54,7 @@ export function registrantsOf(ref: CallRef): readonly Registrant[] {
 export function subclassOf({ unit, call, frame }: CallRef): ClassFacts | undefined {
   const receiver = frame?.receiver;
   if (receiver?.is !== 'instance') return undefined;
-  const facts = receiver.unit.facts.classes[receiver.class];
+  const facts = receiver.unit.class(receiver.class);
   return facts && receiver.unit === unit && contains(facts.span, call.span) ? undefined : facts;
 }
 
@@ -80,8 +80,9 @@ function throughCall(program: Program, ref: CallRef, depth: number): readonly Ca
     .filter((call) => call.function === id)
     .map((call) => ({ unit, call, frame }));
   if (own.length > 0 || depth >= limits.messaging.registrationHelpers) return own;
-  return (unit.index.callsOf.get(id) ?? [])
-    .filter((call) => call.arguments.some(({ value }) => unit.facts.values[rootOf(unit.facts, value)]?.kind === 'parameter'))
+  return unit
+    .callsIn(id)
+    .filter((call) => call.arguments.some(({ value }) => unit.value(rootOf(unit.facts, value))?.kind === 'parameter'))
     .flatMap((call) => throughCall(program, { unit, call, frame }, depth + 1));
 }
 
@@ -89,10 +90,10 @@ function throughCall(program: Program, ref: CallRef, depth: number): readonly Ca
 export function functionsPassed(program: Program, { unit, call, frame }: CallRef): readonly FunctionValue[] {
   return call.arguments
     .flatMap(({ value: id }) => {
-      const value = unit.facts.values[id];
+      const value = unit.value(id);
       return value?.kind === 'object' ? value.members.flatMap((member) => (member.kind === 'property' ? [member.value] : [])) : [id];
     })
-    .filter((id) => !PRIMITIVE_KINDS.has(unit.facts.values[id]?.kind))
+    .filter((id) => !PRIMITIVE_KINDS.has(unit.value(id)?.kind))
     .map((id) => program.evaluate({ unit, id, frame }))
     .filter((value) => value.is === 'function');
 }

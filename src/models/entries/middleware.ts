@@ -1,12 +1,14 @@
 /** The functions that run before a route's handlers without being among its arguments. */
 import type { CallEvent, ValueId } from '../../extract/file-facts.ts';
+import { argumentIds } from '../../link/ir/calls.ts';
+import { endsBefore } from '../../link/ir/span.ts';
 import { callsBehind, sourcesOf } from '../../link/dataflow/index.ts';
 import { MIDDLEWARE_REGISTRATION } from '../../link/heuristics/webhooks.ts';
 import type { FileUnit } from '../../link/ir/unit.ts';
 import { possibleValuesOf, type FunctionValue } from '../../link/values/abstract.ts';
-import { calleeName, valueName } from '../../link/values/name.ts';
+import { calleeText, valueName } from '../../link/values/name.ts';
 import type { Program } from '../../link/values/program.ts';
-import { receiverOf, textOf } from '../../link/values/words.ts';
+import { textOf } from '../../link/values/words.ts';
 import { entriesIn, type Entry } from './entries.ts';
 
 /** `app.use('/hooks', verify)`, `{ preHandler: [verify] }`, `@UseGuards(Verify)`, `export const POST = verified(handler)`. */
@@ -19,7 +21,7 @@ export function middlewareOf(program: Program, unit: FileUnit, entry: Entry): re
     .flatMap((id) => possibleValuesOf(program.evaluate({ unit, id })))
     .flatMap((value): readonly FunctionValue[] => {
       if (value.is !== 'class') return value.is === 'function' ? [value] : [];
-      const hooks = value.unit.facts.classes[value.class]?.methods.filter(({ name }) => name === 'canActivate' || name === 'intercept');
+      const hooks = value.unit.class(value.class)?.methods.filter(({ name }) => name === 'canActivate' || name === 'intercept');
       return (hooks ?? []).map((method) => ({ is: 'function', unit: value.unit, function: method.function }));
     });
   return [...mounted, ...attached].filter((fn) => !entry.handlers.some((own) => own.unit === fn.unit && own.function === fn.function));
@@ -27,24 +29,22 @@ export function middlewareOf(program: Program, unit: FileUnit, entry: Entry): re
 
 /** The calls that make a route's middleware or wrap its handler: `app.post(path, verifier(), handler)`, `POST = verified(handler)`. */
 export function attachedCalls(unit: FileUnit, entry: Entry): readonly CallEvent[] {
-  const mounted = (unit.index.callsOf.get(entry.call?.function ?? -1) ?? []).filter((call) =>
-    isMountedBefore(unit, { call, what: calleeName(unit, call) }, entry),
-  );
-  const given = [...mounted, ...(entry.call ? [entry.call] : [])].flatMap((call) => call.arguments.map(({ value }) => value));
+  const mounted = unit.callsIn(entry.call?.function).filter((call) => isMountedBefore(unit, { call, what: calleeText(unit, call) }, entry));
+  const given = [...mounted, ...(entry.call ? [entry.call] : [])].flatMap((call) => argumentIds(call));
   return callsBehind(unit, [...attachedTo(unit, entry), ...given], { edges: ['argument', 'array', 'property'] }).calls;
 }
 
-function attachedTo({ facts }: FileUnit, { call, what }: Entry): readonly ValueId[] {
-  if (call === undefined) return facts.exports.flatMap((one) => (one.kind === 'value' && one.name === what ? [one.value] : []));
-  const method = facts.functions.find(({ decorators }) => decorators.includes(call.result));
-  if (method !== undefined) return [...method.decorators, ...(facts.classes[method.class ?? -1]?.decorators ?? [])];
-  return call.arguments.map(({ value }) => value).filter((id) => facts.values[id]?.kind === 'object');
+function attachedTo(unit: FileUnit, { call, what }: Entry): readonly ValueId[] {
+  if (call === undefined) return unit.facts.exports.flatMap((one) => (one.kind === 'value' && one.name === what ? [one.value] : []));
+  const method = unit.facts.functions.find(({ decorators }) => decorators.includes(call.result));
+  if (method !== undefined) return [...method.decorators, ...(unit.class(method.class)?.decorators ?? [])];
+  return argumentIds(call).filter((id) => unit.value(id)?.kind === 'object');
 }
 
 function isMountedBefore(unit: FileUnit, { call, what }: Pick<Entry, 'call' | 'what'>, route: Entry): boolean {
-  if (call === undefined || call.function !== route.call?.function || call.span[1] >= route.span[1]) return false;
+  if (call === undefined || call.function !== route.call?.function || !endsBefore(call, route)) return false;
   if (!MIDDLEWARE_REGISTRATION.test(what)) return false;
-  const [own, other] = [call, route.call].map((one) => valueName(unit, receiverOf(unit, one) ?? one.callee));
-  const prefix = textOf(unit.facts.values[call.arguments[0]?.value ?? -1]) ?? '';
+  const [own, other] = [call, route.call].map((one) => valueName(unit, unit.receiverId(one) ?? one.callee));
+  const prefix = textOf(unit.argument(call, 0)) ?? '';
   return own === other && (!prefix.startsWith('/') || route.paths.some((path) => path.includes(prefix.replace(/\/?\*$/, ''))));
 }

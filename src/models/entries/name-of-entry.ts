@@ -1,6 +1,6 @@
 import type { CallEvent } from '../../extract/file-facts.ts';
 import type { FileUnit } from '../../link/ir/unit.ts';
-import { variableNamesOf, calledName } from '../../link/values/words.ts';
+import { variableNamesOf } from '../../link/values/words.ts';
 import type { Entry } from './entries.ts';
 
 const longestName = 80;
@@ -8,13 +8,13 @@ const longestName = 80;
 /** The display name of an entry point: `app.post /orders`, `router.post documents.list` or `mutation cancelOrder`. */
 export function nameOfEntry(unit: FileUnit, { what, paths: [path], call, label }: Entry): string {
   if (label !== undefined) return label;
-  const first = unit.facts.values[call?.arguments[0]?.value ?? -1];
+  const first = unit.argument(call, 0);
   const given =
     path ?? (first?.kind === 'constant' && typeof first.value === 'string' && first.value.length <= longestName ? first.value : undefined);
   if (given !== undefined && given !== '') return `${what} ${given}`;
   const own = call && ownName(unit, call);
   // A chain such as `procedure.input(schema).use(guard).mutation(…)` is named after its last method.
-  return call === undefined || own === undefined ? what : `${call.construct ? what : (calledName(unit, call) ?? what)} ${own}`;
+  return call === undefined || own === undefined ? what : `${call.construct ? what : unit.callName(call) || what} ${own}`;
 }
 
 /** The name of the method or class that the call decorates, or else of the property or variable that holds its result. */
@@ -32,7 +32,7 @@ export function ownName(unit: FileUnit, { result }: CallEvent): string | undefin
 
 export function handlerName({ handlers }: Entry): string | undefined {
   const handler = handlers.at(-1);
-  const { name, class: id } = handler?.unit.facts.functions[handler.function] ?? {};
-  const owner = handler?.unit.facts.classes[id ?? -1]?.name;
+  const { name, class: id } = handler?.unit.function(handler.function) ?? {};
+  const owner = handler?.unit.class(id)?.name;
   return name !== undefined && owner !== undefined ? `${owner}.${name}` : name;
 }

@@ -9,7 +9,6 @@ import { argument } from '../../link/values/arguments.ts';
 import { filesMentioning, unitsOf } from '../../link/values/mentions.ts';
 import { optionAt } from '../../link/values/option-path.ts';
 import type { Program } from '../../link/values/program.ts';
-import { calledName, wordOf } from '../../link/values/words.ts';
 import { memberRef } from '../side-effects/requests/payload.ts';
 
 /** Options that choose a transport. */
@@ -24,7 +23,7 @@ export interface Setup {
 /** `NestFactory.createMicroservice(AppModule, options)` and `app.connectMicroservice(options)`. */
 export function serversIn(program: Program, unit: FileUnit): readonly Setup[] {
   return callsNamed(unit, nest.servers).flatMap((call): readonly Setup[] => {
-    const options = argument(program, { unit, call }, calledName(unit, call) === 'createMicroservice' ? 1 : 0);
+    const options = argument(program, { unit, call }, unit.callName(call) === 'createMicroservice' ? 1 : 0);
     return possibleValuesOf(options ?? { is: 'undefined' }).map((one) => ({ options: one, span: call.span, side: 'server' }));
   });
 }
@@ -33,7 +32,7 @@ export function serversIn(program: Program, unit: FileUnit): readonly Setup[] {
 export function transportOf(program: Program, options: Abstract): string | undefined {
   const all = [optionAt(program, options, 'useFactory()'), options].filter(({ is }) => is !== 'undefined');
   const written = all.flatMap(possibleValuesOf).flatMap((one) => memberRef(program, one, (key) => key === 'transport') ?? []);
-  const [only, ...others] = new Set(written.map(({ unit, id }) => wordOf(unit, id)));
+  const [only, ...others] = new Set(written.map(({ unit, id }) => unit.identifier(id)));
   if (written.length > 0) return others.length === 0 ? only : undefined;
   return all.every((one) => nest.selectors.every((key) => optionAt(program, one, key).is === 'undefined')) ? 'TCP' : undefined;
 }

@@ -7,7 +7,7 @@ import { possibleValuesOf, type CallRef, type FunctionValue } from '../../link/v
 import { argument } from '../../link/values/arguments.ts';
 import { callees } from '../../link/values/callee.ts';
 import type { Program } from '../../link/values/program.ts';
-import { receiverOf, textOf } from '../../link/values/words.ts';
+import { textOf } from '../../link/values/words.ts';
 import type { Entry } from './entries.ts';
 import { onlyFunctions } from './handlers.ts';
 
@@ -32,8 +32,8 @@ function serverCreations(program: Program, unit: FileUnit): readonly CallRef['ca
 }
 
 function addsRequestListener(program: Program, { unit, call }: CallRef): boolean {
-  const id = receiverOf(unit, call);
-  if (id === undefined || textOf(unit.facts.values[call.arguments[0]?.value ?? -1]) !== 'request') return false;
+  const id = unit.receiverId(call);
+  if (id === undefined || textOf(unit.argument(call, 0)) !== 'request') return false;
   return possibleValuesOf(program.evaluate({ unit, id })).some(
     (value) => value.is === 'library' && value.library.id === 'node-http' && value.kind === 'server',
   );
@@ -45,7 +45,7 @@ function passesToFramework(program: Program, { unit, function: id, frame }: Func
   return callsWithin(unit, id).some((call) => {
     const ids = argumentIds(call);
     if (response === undefined || !ids.some((one, index) => one === request && ids[index + 1] === response)) return false;
-    const takesCallback = ids.some((one) => unit.facts.values[one]?.kind === 'function');
+    const takesCallback = ids.some((one) => unit.value(one)?.kind === 'function');
     return !takesCallback && callees(program, { unit, call, frame }).every(({ is }) => is !== 'function');
   });
 }

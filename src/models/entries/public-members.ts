@@ -14,7 +14,7 @@ export function membersOf(program: Program, value: Abstract): readonly (readonly
   if (value.is === 'instance' || value.is === 'namespace')
     return publicMembers(program, value).map((name) => [name, program.property(value, name)]);
   if (value.is === 'merged') return value.parts.flatMap((part) => membersOf(program, part));
-  const written = value.is === 'object' ? value.ref.unit.facts.values[value.ref.id] : undefined;
+  const written = value.is === 'object' ? value.ref.unit.value(value.ref.id) : undefined;
   if (value.is !== 'object' || written?.kind !== 'object') return [];
   return membersAsWritten(written).flatMap((member) => {
     if (member.kind === 'property') return [[member.key, program.evaluate({ ...value.ref, id: member.value })] as const];
@@ -45,7 +45,7 @@ function reExportedBy(program: Program, unit: FileUnit): readonly FileUnit[] {
 
 function exportNames(unit: FileUnit, exported: ExportFacts): readonly string[] {
   if (exported.kind !== 'module') return exported.kind === 'star' ? [] : [exported.name];
-  const value = unit.facts.values[exported.value];
+  const value = unit.value(exported.value);
   return value?.kind === 'object' ? value.members.flatMap((member) => (member.kind === 'property' ? [member.key] : [])) : [];
 }
 
@@ -53,7 +53,7 @@ function exportNames(unit: FileUnit, exported: ExportFacts): readonly string[] {
 function publicMethods(program: Program, instance: InstanceValue): readonly string[] {
   const classes = [...lineage(program, instance)];
   const isHelper = (name: string): boolean =>
-    classes.some(([{ unit }]) => methodCalls(unit, name).some(({ object }) => unit.facts.values[object]?.kind === 'this'));
+    classes.some(([{ unit }]) => methodCalls(unit, name).some(({ object }) => unit.value(object)?.kind === 'this'));
   const names = classes.flatMap(([, { methods, fields }]) => [...methods, ...fields].map(({ name }) => name));
   return [...new Set(names)].filter((name) => !name.startsWith('_') && !name.startsWith('#') && !isHelper(name));
 }

@@ -2,7 +2,8 @@
 import type { ValueId } from '../../extract/file-facts.ts';
 import { argumentIds } from '../../link/ir/calls.ts';
 import { literalAt } from '../../link/ir/literals.ts';
-import type { FileUnit, ObjectLiteral } from '../../link/ir/unit.ts';
+import type { FileUnit } from '../../link/ir/unit.ts';
+import type { ObjectLiteral } from '../../link/ir/file-index.ts';
 import { possibleValuesOf, type FunctionValue } from '../../link/values/abstract.ts';
 import type { Program } from '../../link/values/program.ts';
 import { variableNamesOf } from '../../link/values/words.ts';
@@ -22,7 +23,7 @@ export function resolverEntries(program: Program, unit: FileUnit): readonly Entr
       by: 'request',
       what: 'resolve',
       paths: namesOf(unit, id),
-      span: unit.facts.functions[handler.function]?.nameSpan ?? unit.facts.values[resolve.value]?.span ?? [0, 0],
+      span: unit.function(handler.function)?.nameSpan ?? unit.value(resolve.value)?.span ?? [0, 0],
       handlers: [handler],
     }));
   });
@@ -35,7 +36,7 @@ function namesOf(unit: FileUnit, id: ValueId): readonly string[] {
   const keys = unit.index.objects.flatMap(({ members }) =>
     members.flatMap((member) => (member.kind === 'property' && holders.includes(member.value) ? [member.key] : [])),
   );
-  const around = calls.flatMap((call) => (call.used === 'returned' ? (unit.index.passedTo.get(call.function)?.call ?? []) : []));
+  const around = calls.flatMap((call) => (call.used === 'returned' ? (unit.passedTo(call.function)?.call ?? []) : []));
   const given = [...calls, ...around].flatMap(
     (call) =>
       argumentIds(call)

@@ -4,7 +4,8 @@ import type { FunctionFacts, Span } from '../../extract/file-facts.ts';
 import { callersOf, factsOf, unitsInScope } from '../../link/callgraph/callers.ts';
 import { operationsIn, type FoundCall } from '../../link/callgraph/search.ts';
 import { contains } from '../../link/ir/span.ts';
-import type { FileUnit, ObjectLiteral } from '../../link/ir/unit.ts';
+import type { FileUnit } from '../../link/ir/unit.ts';
+import type { ObjectLiteral } from '../../link/ir/file-index.ts';
 import { defineQuery } from '../../link/query/query.ts';
 import type { Abstract, Frame, FunctionValue, Ref } from '../../link/values/abstract.ts';
 import { frameworksUsedBy } from '../../link/values/frameworks.ts';
@@ -23,7 +24,7 @@ export function routeObjectEntries(program: Program, unit: FileUnit): readonly E
       const library = frameworksUsedBy(program, unit).find(({ routing }) => routing?.objects?.path.some((key) => hasKey(literal, key)));
       if (library === undefined) return [];
       const { id } = literal;
-      const span = unit.facts.values[id]?.span ?? [0, 0];
+      const span = unit.value(id)?.span ?? [0, 0];
       return (
         routeAt(program, library, { unit, id }, span) ??
         callerFrames(program, unit, span).flatMap((frame) => routeAt(program, library, { unit, id, frame }, span) ?? [])
@@ -34,7 +35,7 @@ export function routeObjectEntries(program: Program, unit: FileUnit): readonly E
 
 /** `for (const route of routes) server.route(route)`: each route is an entry point, and the call is none. */
 export function registersEachRoute(unit: FileUnit, { call, callee }: FoundCall<'handler'>): boolean {
-  const given = unit.facts.values[call.arguments[0]?.value ?? -1];
+  const given = unit.argument(call, 0);
   return (
     callee.library.routing?.objects !== undefined &&
     callee.name === 'route' &&

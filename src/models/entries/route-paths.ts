@@ -5,7 +5,7 @@ import type { FileUnit } from '../../link/ir/unit.ts';
 import { possibleValuesOf, type CallRef } from '../../link/values/abstract.ts';
 import { argument } from '../../link/values/arguments.ts';
 import type { Program } from '../../link/values/program.ts';
-import { callName, callOf, previousCallInChain } from '../../link/values/words.ts';
+import { previousCallInChain } from '../../link/values/words.ts';
 
 export function routePaths(program: Program, ref: CallRef, operation: HandlerOperation): readonly string[] {
   if (operation.runs !== 'decorated') return registeredPaths(program, ref);
@@ -22,7 +22,7 @@ function jobNames(program: Program, { unit, call }: CallRef): readonly string[] 
   const own = namesIn(call);
   if (own.length > 0) return own;
   const method = unit.facts.functions.find(({ decorators }) => decorators.includes(call.result));
-  const ofClass = (unit.facts.classes[method?.class ?? -1]?.decorators ?? []).flatMap((id) => callOf(unit, id) ?? []);
+  const ofClass = (unit.class(method?.class)?.decorators ?? []).flatMap((id) => unit.callOf(id) ?? []);
   return ofClass.flatMap(namesIn).slice(0, 1);
 }
 
@@ -43,8 +43,8 @@ function registeredPaths(program: Program, { unit, call }: CallRef): readonly st
 /** `router.route('/orders')`, and the handlers that follow it. */
 function isRouteChain(unit: FileUnit, call: CallEvent | undefined): boolean {
   if (call === undefined) return false;
-  if (callName(unit, call) !== 'route') return isRouteChain(unit, previousCallInChain(unit, call));
-  return call.arguments.length === 1 && unit.facts.values[call.arguments[0]?.value ?? -1]?.kind === 'constant';
+  if (unit.callName(call) !== 'route') return isRouteChain(unit, previousCallInChain(unit, call));
+  return call.arguments.length === 1 && unit.argument(call, 0)?.kind === 'constant';
 }
 
 /** `server.route(health)`, where the route is imported or built by a function. */
@@ -54,8 +54,8 @@ function resolvedPath(program: Program, unit: FileUnit, id: ValueId): readonly s
 }
 
 function pathsInOptions(program: Program, unit: FileUnit, id: ValueId): readonly string[] {
-  const value = unit.facts.values[id];
-  const made = value?.kind === 'result' ? unit.facts.calls[value.call]?.arguments[0] : undefined;
+  const value = unit.value(id);
+  const made = value?.kind === 'result' ? unit.call(value.call)?.arguments[0] : undefined;
   if (made !== undefined && !made.spread) return pathsInOptions(program, unit, made.value);
   if (value?.kind !== 'object') return [];
   return value.members.flatMap((member) =>
@@ -66,7 +66,7 @@ function pathsInOptions(program: Program, unit: FileUnit, id: ValueId): readonly
 /** Joins the controller's prefixes with the method's paths, as for `@Get('live')` in a class with `@Controller('health')`. */
 function decoratorPaths(program: Program, { unit, call }: CallRef): readonly string[] {
   const method = unit.facts.functions.find(({ decorators }) => decorators.includes(call.result));
-  const own = method?.class === undefined ? undefined : unit.facts.classes[method.class];
+  const own = method?.class === undefined ? undefined : unit.class(method.class);
   const prefixes = (own?.decorators ?? []).flatMap((id) => controllerPaths(program, unit, id));
   const [first] = call.arguments;
   const written = first === undefined || first.spread ? [''] : textsOf(program, unit, first.value);
@@ -74,8 +74,8 @@ function decoratorPaths(program: Program, { unit, call }: CallRef): readonly str
 }
 
 function controllerPaths(program: Program, unit: FileUnit, decorator: ValueId): readonly string[] {
-  const call = callOf(unit, decorator);
-  const callee = call && unit.facts.values[call.callee];
+  const call = unit.callOf(decorator);
+  const callee = unit.callee(call);
   if (call === undefined || callee?.kind !== 'import' || !(callee.name.endsWith('Controller') || callee.name === 'Route')) return [];
   const [first] = call.arguments;
   if (first === undefined || first.spread) return [];
@@ -92,15 +92,15 @@ function joined(...parts: readonly string[]): string {
 
 /** The string constants that the value may be or, if it is an array, contain. */
 function textsOf(program: Program, unit: FileUnit, id: ValueId): readonly string[] {
-  const written = unit.facts.values[id];
+  const written = unit.value(id);
   if (written?.kind === 'function' || written?.kind === 'object') return [];
   return possibleValuesOf(program.evaluate({ unit, id })).flatMap((one) => {
     if (one.is === 'constant') return typeof one.value === 'string' ? [one.value] : [];
-    const list = one.is === 'array' ? one.ref.unit.facts.values[one.ref.id] : undefined;
+    const list = one.is === 'array' ? one.ref.unit.value(one.ref.id) : undefined;
     if (list?.kind !== 'array' || one.is !== 'array') return [];
     const { unit: at } = one.ref;
     return list.elements.flatMap(({ value }) => {
-      const element = at.facts.values[value];
+      const element = at.value(value);
       return element?.kind === 'constant' && typeof element.value === 'string' ? [element.value] : [];
     });
   });

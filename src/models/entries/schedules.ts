@@ -8,7 +8,6 @@ import type { FileUnit } from '../../link/ir/unit.ts';
 import { defineQuery } from '../../link/query/query.ts';
 import { sitesAt } from '../../link/query/truncation.ts';
 import type { Program } from '../../link/values/program.ts';
-import { receiverOf } from '../../link/values/words.ts';
 import type { DeliveredEntry } from './delivery.ts';
 import { decoratedFunctions, handlerArguments } from './handlers.ts';
 
@@ -47,7 +46,7 @@ export const schedulesIn = defineQuery((program: Program, unit: FileUnit): reado
 });
 
 function isRuntimeTimer(unit: FileUnit, call: CallEvent): boolean {
-  const value = unit.facts.values[receiverOf(unit, call) ?? call.callee];
+  const value = unit.value(unit.receiverId(call) ?? call.callee);
   if (value?.kind === 'global') return value.name !== 'window';
   return (value?.kind === 'import' || value?.kind === 'module') && ['timers', 'node:timers'].includes(value.specifier);
 }

@@ -127,7 +127,7 @@ function lambdaFunctions(program: Program, unit: FileUnit): readonly ServerlessE
 function answersByPromise({ handlers }: Handlers): boolean {
   return handlers.some((handler) => {
     const { async = false, parameters = [], body = [] } = factsOf(handler) ?? {};
-    const writes = handler.unit.index.memberWrites.get(parameters[1]?.value ?? -1) ?? [];
+    const writes = handler.unit.writesTo(parameters[1]?.value);
     return (
       async ||
       writes.some(({ property }) => property === 'callbackWaitsForEmptyEventLoop') ||

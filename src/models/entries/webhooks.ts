@@ -5,14 +5,15 @@ import { someCall } from '../../link/callgraph/traverse.ts';
 import { HMAC_CALLEE, NON_POST_ROUTE, SIGNATURE_HEADER, WEBHOOK_HINT } from '../../link/heuristics/webhooks.ts';
 import { rootOf } from '../../link/ir/operands.ts';
 import { contains } from '../../link/ir/span.ts';
-import { append, type FileUnit } from '../../link/ir/unit.ts';
+import { append } from '../../link/ir/group-by.ts';
+import type { FileUnit } from '../../link/ir/unit.ts';
 import { limits } from '../../link/query/limits.ts';
 import { defineLocalQuery, defineQuery } from '../../link/query/query.ts';
 import { sitesAt } from '../../link/query/truncation.ts';
 import type { CallRef, FunctionValue } from '../../link/values/abstract.ts';
-import { calleeName } from '../../link/values/name.ts';
+import { calleeText } from '../../link/values/name.ts';
 import type { Program } from '../../link/values/program.ts';
-import { calledName, textOf } from '../../link/values/words.ts';
+import { textOf } from '../../link/values/words.ts';
 import type { DeliveredEntry } from './delivery.ts';
 import { entriesIn, type Entry } from './entries.ts';
 import { attachedCalls, middlewareOf } from './middleware.ts';
@@ -47,7 +48,7 @@ export const webhooksIn = defineQuery((program: Program, unit: FileUnit): readon
       ({ verifiesHeader: name, sendsToken }) =>
         hasHmac ||
         (sendsToken === true && calls.some((ref) => namesTokenHeader(ref.unit))) ||
-        (name !== undefined && calls.some((ref) => calledName(ref.unit, ref.call) === name)),
+        (name !== undefined && calls.some((ref) => ref.unit.callName(ref.call) === name)),
     );
     if (verified === undefined && possible.length === 0) return [];
     const words = [...namesRead(calls), ...entry.paths.flatMap((path) => path.split('/'))];
@@ -65,7 +66,7 @@ export const webhooksIn = defineQuery((program: Program, unit: FileUnit): readon
     }
     const bySender = new Map<WebhookSender, CallRef['call'][]>();
     for (const ref of calls) {
-      const name = textOf(ref.unit.facts.values[ref.call.arguments.at(-1)?.value ?? -1]) ?? '';
+      const name = textOf(ref.unit.argument(ref.call, -1)) ?? '';
       const sender = senderVerifiedBy(ref) ?? senderOfHeaders([name.toLowerCase()]);
       if (sender !== undefined) append(bySender, sender, ref.call);
     }
@@ -100,7 +101,7 @@ export const hasWebhookHint = defineLocalQuery((unit: FileUnit): boolean => {
 });
 
 /** Memoised, because routes share their middleware. */
-const computesHmac = defineLocalQuery((call: CallRef['call'], unit: FileUnit): boolean => HMAC_CALLEE.test(calleeName(unit, call)));
+const computesHmac = defineLocalQuery((call: CallRef['call'], unit: FileUnit): boolean => HMAC_CALLEE.test(calleeText(unit, call)));
 
 const verifierNames = new Set(
   webhookSenders.flatMap(({ verifiers, wrappers = [] }) => [...verifiers, ...wrappers].map(({ call }) => call.split('.').at(-1))),
@@ -112,10 +113,10 @@ export function senderVerifiedBy(ref: CallRef): WebhookSender | undefined {
 }
 
 function senderCalled({ unit, call }: CallRef, role: 'verifiers' | 'wrappers'): WebhookSender | undefined {
-  if (!verifierNames.has(calledName(unit, call))) return undefined;
-  const name = `.${calleeName(unit, call)}`;
+  if (!verifierNames.has(unit.callName(call))) return undefined;
+  const name = `.${calleeText(unit, call)}`;
   if (name.startsWith('.jwt')) return undefined;
-  const root = unit.facts.values[rootOf(unit.facts, call.callee)];
+  const root = unit.value(rootOf(unit.facts, call.callee));
   const called = root?.kind === 'import' || root?.kind === 'module' ? [root] : [];
   return webhookSenders.find((sender) =>
     sender[role]?.some(
@@ -145,19 +146,18 @@ function nearbyCalls(program: Program, fn: FunctionValue): readonly CallRef[] {
 
 /** `headers['x-signature']`, `req.get('X-Signature')`, `@Headers('x-signature')`, in lower case. A header that is set is left out. */
 function namesRead(calls: readonly CallRef[]): readonly string[] {
-  const functions = new Map(calls.map(({ unit, call }) => [unit.facts.functions[call.function], unit]));
+  const functions = new Map(calls.map(({ unit, call }) => [unit.function(call.function), unit]));
   return [...functions].flatMap(([fn, unit]) => (fn === undefined ? [] : namesReadIn(fn, unit)));
 }
 
 const namesReadIn = defineLocalQuery((fn: FunctionFacts, unit: FileUnit): readonly string[] => {
-  const { values } = unit.facts;
-  return values
+  return unit.facts.values
     .filter(({ span }) => contains(fn.span, span))
     .flatMap((value) => {
-      if (value.kind === 'member') return (typeof value.property === 'string' ? value.property : textOf(values[value.property])) ?? [];
-      if (value.kind === 'binary') return textOf(values[value.right]) ?? [];
-      const call = value.kind === 'result' ? unit.facts.calls[value.call] : undefined;
-      return textOf(values[call?.arguments.at(-1)?.value ?? -1]) ?? [];
+      if (value.kind === 'member') return (typeof value.property === 'string' ? value.property : textOf(unit.value(value.property))) ?? [];
+      if (value.kind === 'binary') return textOf(unit.value(value.right)) ?? [];
+      const call = value.kind === 'result' ? unit.call(value.call) : undefined;
+      return textOf(unit.argument(call, -1)) ?? [];
     })
     .map((name) => name.toLowerCase());
 });

@@ -9,7 +9,6 @@ import { rootOf } from '../../link/ir/operands.ts';
 import type { FileUnit } from '../../link/ir/unit.ts';
 import type { FunctionValue } from '../../link/values/abstract.ts';
 import type { Program } from '../../link/values/program.ts';
-import { callName, receiverOf } from '../../link/values/words.ts';
 import type { Entry } from './entries.ts';
 import { onlyFunctions } from './handlers.ts';
 
@@ -31,14 +30,14 @@ function wrappedBy(program: Program, { unit, function: id, frame }: FunctionValu
   if (frame === undefined) return [];
   const request = new Mentions(unit, parameterIds(unit, id));
   return callsWithin(unit, id).flatMap((call) => {
-    if (unit.facts.values[rootOf(unit.facts, call.callee)]?.kind !== 'parameter' || !isOnMainPath(unit, call)) return [];
-    const borrowed = ['call', 'apply'].includes(callName(unit, call)) ? receiverOf(unit, call) : undefined;
+    if (unit.value(rootOf(unit.facts, call.callee))?.kind !== 'parameter' || !isOnMainPath(unit, call)) return [];
+    const borrowed = ['call', 'apply'].includes(unit.callName(call)) ? unit.receiverId(call) : undefined;
     const first = call.arguments[borrowed === undefined ? 0 : 1];
     if (first === undefined || !request.in(first.value)) return [];
     const called = onlyFunctions(program.evaluate({ unit, id: borrowed ?? call.callee, frame }));
     // In `(orders) => (request) => orders.find(request.id)` the closure is the handler, and `orders` is its dependency.
-    const isMethodCall = borrowed === undefined && receiverOf(unit, call) !== undefined;
-    return isMethodCall && callName(unit, call) !== 'handler' ? [] : called;
+    const isMethodCall = borrowed === undefined && unit.receiverId(call) !== undefined;
+    return isMethodCall && unit.callName(call) !== 'handler' ? [] : called;
   });
 }
 

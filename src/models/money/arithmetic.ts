@@ -11,9 +11,9 @@ export function arithmeticOf(name: string): 'add' | 'subtract' | 'multiply' | un
 
 /** A synchronous method of a class whose arithmetic returns a new instance, as that of a decimal library does. */
 export function isMoneyMethod(program: Program, { unit, function: id }: FunctionValue): boolean {
-  const fn = unit.facts.functions[id];
+  const fn = unit.function(id);
   if (fn?.kind !== 'method' || fn.async || fn.static === true) return false;
-  return (unit.facts.classes[fn.class ?? -1]?.methods ?? [])
+  return (unit.class(fn.class)?.methods ?? [])
     .filter((method) => arithmeticOf(method.name) !== undefined)
     .flatMap((method) => possibleValuesOf(program.returns({ is: 'function', unit, function: method.function }, undefined)))
     .some((result) => result.is === 'instance' && result.unit === unit && result.class === fn.class && result.creation !== undefined);

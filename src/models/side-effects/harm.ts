@@ -10,7 +10,6 @@ import type { RepeatedWrite } from '../../link/program-facts.ts';
 import type { CallRef } from '../../link/values/abstract.ts';
 import { libraryCalleeOf } from '../../link/values/callee.ts';
 import type { Program } from '../../link/values/program.ts';
-import { receiverOf, wordOf } from '../../link/values/words.ts';
 import { shortName } from './exposure.ts';
 import { functionNames, type ReachedEffect } from './reached.ts';
 import { isHarmlessDuplicate } from './requests/harmless-duplicates.ts';
@@ -73,12 +72,12 @@ function runsForEachElement(program: Program, start: CallRef): boolean {
   return search([start], {
     key: ({ call }) => call,
     matches: ({ unit, call }) =>
-      (arrayCallbackOf(unit, call) !== undefined && !isDeliveredBatch(unit, receiverOf(unit, call))) ||
+      (arrayCallbackOf(unit, call) !== undefined && !isDeliveredBatch(unit, unit.receiverId(call))) ||
       enclosing(unit, call).some(
         ({ region }) => region.kind === 'loop' && region.over !== undefined && !isDeliveredBatch(unit, region.over),
       ),
     next: ({ unit, call }) => {
-      const host = unit.index.passedTo.get(call.function)?.call;
+      const host = unit.passedTo(call.function)?.call;
       const isInline =
         host && (arrayCallbackOf(unit, host) !== undefined || libraryCalleeOf(program, { unit, call: host })?.operation.is === 'limit');
       return host && isInline ? [{ unit, call: host }] : [];
@@ -87,6 +86,6 @@ function runsForEachElement(program: Program, start: CallRef): boolean {
 }
 
 /** `event.Records`, `batch.messages`: each element is a message of its own. */
-function isDeliveredBatch(unit: FileUnit, list: ValueId = -1): boolean {
-  return unit.facts.values[rootOf(unit.facts, list)]?.kind === 'parameter' && ['Records', 'messages'].includes(wordOf(unit, list) ?? '');
+function isDeliveredBatch(unit: FileUnit, list: ValueId | undefined): boolean {
+  return unit.value(rootOf(unit.facts, list))?.kind === 'parameter' && ['Records', 'messages'].includes(unit.identifier(list) ?? '');
 }

@@ -3,12 +3,12 @@
  * still write between the new holder's read and write, and that update is lost.
  */
 import { TOKEN_NAME } from '../../link/heuristics/lock-sections.ts';
-import { directCalls } from '../../link/ir/calls.ts';
+import { isAfter } from '../../link/ir/span.ts';
 import { isWaitedFor } from '../calls/index.ts';
 import { limits } from '../../link/query/limits.ts';
 import type { CallRef, Ref } from '../../link/values/abstract.ts';
 import type { Program } from '../../link/values/program.ts';
-import { variableNamesOf, wordOf } from '../../link/values/words.ts';
+import { variableNamesOf } from '../../link/values/words.ts';
 import { columnTestsOf, type ColumnTest } from './statements/column-tests.ts';
 import { guardOfCondition } from './statements/conditions.ts';
 import type { Certainty } from './holds/connections.ts';
@@ -51,7 +51,7 @@ export function isReadFenced(program: Program, write: SideEffect, knownRead?: Ac
 /** Whether the condition tests a fencing token. An operand read from the same table (`epoch < row.epoch + 1`) is a version instead. */
 export function isTokenTest(program: Program, write: Access, { column, relation, stores, operand }: ColumnTest): boolean {
   if (relation !== 'below' || stores !== 'operand' || operand === undefined) return false;
-  const names = [column, wordOf(operand.unit, operand.id) ?? '', ...variableNamesOf(operand.unit, operand.id)];
+  const names = [column, operand.unit.identifier(operand.id) ?? '', ...variableNamesOf(operand.unit, operand.id)];
   if (!names.some((name) => TOKEN_NAME.test(name))) return false;
   const source = readBehind(program, write, operand);
   return typeof source !== 'object' || !hasSameTable(source.resource, write.resource);
@@ -69,9 +69,10 @@ function readOfData(program: Program, write: Access, token: ColumnTest): Access 
 /** The side effects of the earlier calls in each function on the path, and of wrappers such as `withLock(key, work)`. */
 function effectsBefore(program: Program, path: readonly CallRef[]): ReachedEffects {
   const isLater = (ref: CallRef): boolean =>
-    path.some(({ unit, call }) => unit === ref.unit && call.function === ref.call.function && ref.call.span[0] >= call.span[1]);
+    path.some(({ unit, call }) => unit === ref.unit && call.function === ref.call.function && isAfter(ref.call, call));
   const earlier = path.flatMap((ref) =>
-    directCalls(ref.unit, ref.call.function)
+    ref.unit
+      .callsIn(ref.call.function)
       .filter((call) => mayPrecede(ref.unit, call, ref.call))
       .map((call) => ({ ...ref, call })),
   );

@@ -3,7 +3,7 @@ import { moneyInNames } from '../money/index.ts';
 import type { WriteGuard } from '../../link/program-facts.ts';
 import type { CallRef } from '../../link/values/abstract.ts';
 import type { OperationCallee } from '../../link/values/callee.ts';
-import { calleeName } from '../../link/values/name.ts';
+import { calleeText } from '../../link/values/name.ts';
 import { batchedStatements } from '../../link/values/prepared-statements.ts';
 import type { Program } from '../../link/values/program.ts';
 import { databaseLockAt, type DatabaseLock } from './holds/session-commands.ts';
@@ -92,5 +92,5 @@ export function isReadModifyWrite({ earlierRead }: SideEffect): boolean {
 export function involvesMoney(program: Program, { ref, callee, resource, assignments }: Access): boolean {
   const address = callee.library.category === 'http' ? addressText(program, ref) : '';
   const columns = assignments.filter(({ relative }) => relative).map(({ column }) => column);
-  return moneyInNames(calleeName(ref.unit, ref.call), address, resource.table ?? '', ...columns) !== undefined;
+  return moneyInNames(calleeText(ref.unit, ref.call), address, resource.table ?? '', ...columns) !== undefined;
 }

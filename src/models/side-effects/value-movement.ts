@@ -4,7 +4,7 @@ import type { CallRef } from '../../link/values/abstract.ts';
 import type { OperationCallee } from '../../link/values/callee.ts';
 import { stringOf } from '../../link/values/constant-string.ts';
 import { isDeclaredWrite } from '../../link/values/effect.ts';
-import { calleeName } from '../../link/values/name.ts';
+import { calleeText } from '../../link/values/name.ts';
 import type { Program } from '../../link/values/program.ts';
 import { argumentsAt } from './statements/callback-uses.ts';
 import { incrementsOf } from './statements/increments.ts';
@@ -39,17 +39,17 @@ export function isPayment(program: Program, { ref, callee, operation }: Access):
   const { category } = callee.library;
   if (category === 'http' && operation === 'send' && moneyInUrl(addressText(program, ref)) === 'payment') return true;
   if ((category !== 'vendor' && !isDeclaredWrite(callee)) || operation === 'read') return false;
-  const money = moneyInSdkCall(calleeName(ref.unit, ref.call));
+  const money = moneyInSdkCall(calleeText(ref.unit, ref.call));
   return money === 'payment' || (money === 'intent' && isConfirmed(program, ref));
 }
 
 /** `stripe.refunds.create({ payment_intent })` refunds all that is left, and Stripe rejects a second refund. */
 export function isFullRefund(program: Program, ref: CallRef, { library }: OperationCallee): boolean {
   const [first] = ref.call.arguments;
-  if (library.traits?.refundsRemainder !== true || first === undefined || !calleeName(ref.unit, ref.call).endsWith('refunds.create'))
+  if (library.traits?.refundsRemainder !== true || first === undefined || !calleeText(ref.unit, ref.call).endsWith('refunds.create'))
     return false;
   // An object in a variable could be given an amount elsewhere.
-  if (ref.unit.facts.values[first.value]?.kind !== 'object') return false;
+  if (ref.unit.value(first.value)?.kind !== 'object') return false;
   return program.property(program.evaluate({ ...ref, id: first.value }), 'amount').is === 'undefined';
 }
 

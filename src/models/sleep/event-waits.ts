@@ -9,12 +9,11 @@ import { defineFunctionQuery } from '../../link/query/query.ts';
 import type { CallRef, FunctionValue } from '../../link/values/abstract.ts';
 import { callees } from '../../link/values/callee.ts';
 import type { Program } from '../../link/values/program.ts';
-import { calledName, callOf } from '../../link/values/words.ts';
 import { awaitedIn, chainedPromise, localCallbackAt, passesResolve } from './promises.ts';
 
 /** `page.waitForNavigation()`, `once(server, 'listening')`, or a project function that awaits one of them. */
 export function waitsForEvent(program: Program, unit: FileUnit, id: ValueId): boolean {
-  const call = callOf(unit, rootOf(unit.facts, id, ['awaited']));
+  const call = unit.callOf(rootOf(unit.facts, id, ['awaited']));
   if (call === undefined) return false;
   const promise = chainedPromise({ unit, call });
   if (promise !== undefined) return waitsForEvent(program, unit, promise);
@@ -22,9 +21,9 @@ export function waitsForEvent(program: Program, unit: FileUnit, id: ValueId): bo
   const helpers = targets.filter((callee) => callee.is === 'function');
   if (helpers.length > 0) return helpers.every(({ fn }) => isEventWaitHelper(program, fn));
   if (targets.some((callee) => callee.is === 'builtin' && callee.name === 'Promise')) return isResolvedByListener(program, { unit, call });
-  const name = calledName(unit, call) ?? '';
+  const name = unit.callName(call);
   // The imported `once` returns a promise, whereas the method `emitter.once` does not.
-  const isImportedOnce = name === 'once' && unit.facts.values[call.callee]?.kind === 'import';
+  const isImportedOnce = name === 'once' && unit.callee(call)?.kind === 'import';
   return EVENT_WAIT_FUNCTION.test(name) || isImportedOnce;
 }
 
@@ -46,7 +45,7 @@ function isResolvedByListener(program: Program, promise: CallRef): boolean {
   return (
     executor !== undefined &&
     callsWithin(unit, executor).some(
-      (call) => ADDS_LISTENER.test(calledName(unit, call) ?? '') && passesResolve(program, { unit, call }, LISTENER_POSITION, executor),
+      (call) => ADDS_LISTENER.test(unit.callName(call)) && passesResolve(program, { unit, call }, LISTENER_POSITION, executor),
     )
   );
 }

@@ -1,8 +1,9 @@
 /** Whether an expression looks like exponential backoff. Unlike `shapeOf`, this check works before a retry has been recognised. */
 import type { Value, ValueId } from '../../extract/file-facts.ts';
+import { argumentId } from '../../link/ir/calls.ts';
 import { flowsFrom } from '../../link/dataflow/index.ts';
 import type { FileUnit } from '../../link/ir/unit.ts';
-import { calleeName } from '../../link/values/name.ts';
+import { calleeText } from '../../link/values/name.ts';
 
 /** `100 * 2 ** attempt`, `Math.pow(2, attempt)`, `100 << attempt`, or `delay` after `delay *= 2`. */
 export function isExponential(unit: FileUnit, id: ValueId): boolean {
@@ -14,10 +15,10 @@ export function isExponential(unit: FileUnit, id: ValueId): boolean {
 
 /** `2 ** attempt`, but not the constant `2 ** 10`. */
 function hasVariableExponent(unit: FileUnit, value: Value): boolean {
-  const varies = (id: ValueId | undefined): boolean => id !== undefined && unit.facts.values[id]?.kind !== 'constant';
+  const varies = (id: ValueId | undefined): boolean => id !== undefined && unit.value(id)?.kind !== 'constant';
   if (value.kind === 'binary') return (value.operator === '**' || value.operator === '<<') && varies(value.right);
-  const call = value.kind === 'result' ? unit.facts.calls[value.call] : undefined;
-  return call !== undefined && calleeName(unit, call) === 'Math.pow' && varies(call.arguments[1]?.value);
+  const call = value.kind === 'result' ? unit.call(value.call) : undefined;
+  return call !== undefined && calleeText(unit, call) === 'Math.pow' && varies(argumentId(call, 1));
 }
 
 /** `delay = Math.min(delay * 2, cap)`: the product flows back into one of its own operands. */

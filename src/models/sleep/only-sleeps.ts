@@ -1,15 +1,14 @@
 /** Separates a sleep from work that pauses somewhere inside. */
 import type { CallEvent, ValueId } from '../../extract/file-facts.ts';
 import { sourcesOf } from '../../link/dataflow/index.ts';
-import { callsWithin } from '../../link/ir/calls.ts';
+import { argumentId, callsWithin } from '../../link/ir/calls.ts';
 import { literalAt } from '../../link/ir/literals.ts';
 import type { FileUnit } from '../../link/ir/unit.ts';
 import { defineFunctionQuery } from '../../link/query/query.ts';
 import type { CallRef, FunctionValue } from '../../link/values/abstract.ts';
 import { callees } from '../../link/values/callee.ts';
-import { calleeName } from '../../link/values/name.ts';
+import { calleeText } from '../../link/values/name.ts';
 import type { Program } from '../../link/values/program.ts';
-import { callOf } from '../../link/values/words.ts';
 import { reachOfCall, reachOfFunction } from '../calls/index.ts';
 import { awaitedIn, localCallbackAt, passesResolve } from './promises.ts';
 import { executorWaits, libraryWaits, presumedWaits } from './timers.ts';
@@ -36,10 +35,11 @@ export function isSleep(program: Program, ref: CallRef): boolean {
 /** Whether the executor makes a remote call, or lets something other than a timer or an abort signal settle the promise. */
 function executorStartsWork(program: Program, promise: CallRef): boolean {
   const { unit } = promise;
-  const executor = localCallbackAt(program, promise, 0) ?? -1;
+  const executor = localCallbackAt(program, promise, 0);
   const settlers = callsWithin(unit, executor).filter(
     (call) =>
-      literalAt(unit, call.arguments[0]?.value) !== 'abort' &&
+      executor !== undefined &&
+      literalAt(unit, argumentId(call, 0)) !== 'abort' &&
       call.arguments.some((_, position) => passesResolve(program, { unit, call }, position, executor)),
   );
   return settlers.length > 1 || reachOfCall(program, promise).locality === 'remote';
@@ -50,8 +50,8 @@ const onlySleeps = defineFunctionQuery(
     const { unit } = fn;
     const calls = awaitedIn(program, fn)
       .flatMap((id) => alternativesOf(unit, id))
-      .filter((id) => !['constant', 'undefined'].includes(unit.facts.values[id]?.kind ?? ''))
-      .map((id) => callOf(unit, id))
+      .filter((id) => !['constant', 'undefined'].includes(unit.value(id)?.kind ?? ''))
+      .map((id) => unit.callOf(id))
       .filter((call) => call === undefined || !isSettledPromise(unit, call));
     return (
       calls.length > 0 &&
@@ -68,6 +68,6 @@ function alternativesOf(unit: FileUnit, id: ValueId): readonly ValueId[] {
 
 /** `if (ms <= 0) return Promise.resolve();`, or `Promise.reject(signal.reason)` in a sleep that can be aborted. */
 function isSettledPromise(unit: FileUnit, call: CallEvent): boolean {
-  const name = calleeName(unit, call);
+  const name = calleeText(unit, call);
   return name === 'Promise.reject' || (name === 'Promise.resolve' && call.arguments.length === 0);
 }

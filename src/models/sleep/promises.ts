@@ -19,7 +19,7 @@ export function awaitedIn(program: Program, fn: FunctionValue): readonly ValueId
 
 /** The `promise` of `promise.then(…)`, `promise.catch(…)` or `promise.finally(…)`. */
 export function chainedPromise({ unit, call }: CallRef): ValueId | undefined {
-  const callee = unit.facts.values[call.callee];
+  const callee = unit.callee(call);
   return callee?.kind === 'member' && /^(then|catch|finally)$/.test(String(callee.property)) ? callee.object : undefined;
 }
 
@@ -33,7 +33,7 @@ export function localCallbackAt(program: Program, ref: CallRef, position: number
 /** Whether an argument is the `resolve` of a promise executor, or a callback that uses it: `() => resolve()`, `() => finish(resolve)`. */
 export function passesResolve(program: Program, ref: CallRef, position: number, executor: FunctionId): boolean {
   const isResolve = (id: ValueId | undefined): boolean => {
-    const value = ref.unit.facts.values[id ?? -1];
+    const value = ref.unit.value(id);
     return value?.kind === 'parameter' && value.function === executor && value.index === 0;
   };
   if (isResolve(argumentAt(ref, position)?.id)) return true;

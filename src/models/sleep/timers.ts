@@ -4,14 +4,12 @@ import { unitOfName } from '../../link/heuristics/time-units.ts';
 import { callsWithin, functionsWithin } from '../../link/ir/calls.ts';
 import { functionBody, isInCatch } from '../../link/ir/enclosing.ts';
 import { nodesIn } from '../../link/ir/nodes.ts';
-import { wordIn } from '../../link/ir/word.ts';
 import type { CallRef, Ref } from '../../link/values/abstract.ts';
 import { argumentAt } from '../../link/values/arguments.ts';
 import { callees, type Callee } from '../../link/values/callee.ts';
 import { argumentInFrame } from '../../link/values/frames.ts';
-import { calleeName } from '../../link/values/name.ts';
+import { calleeText } from '../../link/values/name.ts';
 import type { Program } from '../../link/values/program.ts';
-import { calledName, callOf, receiverOf } from '../../link/values/words.ts';
 import { readsClock } from '../clock/index.ts';
 import { isExponential } from './exponential.ts';
 import { localCallbackAt, passesResolve } from './promises.ts';
@@ -79,8 +77,8 @@ function clockPollDuration(program: Program, { unit, call: timer, frame }: CallR
 
 /** `Meteor.setTimeout(callback, ms)` is not in the catalog, but has the standard signature. */
 function isFrameworkTimer({ unit, call }: CallRef): boolean {
-  if (call.arguments.length !== 2 || calledName(unit, call) !== 'setTimeout') return false;
-  return ['member', 'global', 'import'].includes(unit.facts.values[call.callee]?.kind ?? '');
+  if (call.arguments.length !== 2 || unit.callName(call) !== 'setTimeout') return false;
+  return ['member', 'global', 'import'].includes(unit.callee(call)?.kind ?? '');
 }
 
 /** `await sleep(ms)`, where `sleep` is unresolved. */
@@ -89,15 +87,15 @@ export function presumedWaits(program: Program, ref: CallRef): readonly Wait[] {
   if (!hasSleepName(ref) && !receivesBackoff(ref)) return [];
   const argument = argumentAt(ref, 0);
   // `backoff(attempt)` computes the duration itself.
-  const duration = argument && !ATTEMPT_NUMBER.test(wordIn(ref.unit.facts, argument.id) ?? '') ? argument : undefined;
+  const duration = argument && !ATTEMPT_NUMBER.test(ref.unit.identifier(argument.id) ?? '') ? argument : undefined;
   return [{ duration, unit: duration !== undefined && isProbablySeconds(program, duration) ? 's' : 'ms', byName: true }];
 }
 
 /** `sleep(500)` and `timeout(500)` match. `request(url).timeout(500)` sets a deadline and does not. */
 function hasSleepName({ unit, call }: CallRef): boolean {
-  const name = calledName(unit, call) ?? '';
-  const receiver = receiverOf(unit, call);
-  const isPlainFunction = receiver === undefined || unit.facts.values[receiver]?.kind === 'import';
+  const name = unit.callName(call);
+  const receiver = unit.receiverId(call);
+  const isPlainFunction = receiver === undefined || unit.value(receiver)?.kind === 'import';
   return SLEEP_FUNCTION.test(name) || (SLEEP_ALIAS.test(name) && call.arguments.length === 1 && isPlainFunction);
 }
 
@@ -106,8 +104,8 @@ function receivesBackoff({ unit, call }: CallRef): boolean {
   const argument = call.used === 'awaited' && call.arguments.length === 1 ? call.arguments[0] : undefined;
   if (argument === undefined) return false;
   // `traced(sleep(2 ** attempt))` receives a promise, not a duration.
-  const innerCall = callOf(unit, argument.value);
-  if (innerCall !== undefined && !calleeName(unit, innerCall).startsWith('Math.')) return false;
+  const innerCall = unit.callOf(argument.value);
+  if (innerCall !== undefined && !calleeText(unit, innerCall).startsWith('Math.')) return false;
   return isInCatch(unit, call) && isExponential(unit, argument.value);
 }
 
@@ -124,11 +122,11 @@ function isProbablySeconds(program: Program, duration: Ref): boolean {
 
 /** `config.intervalSeconds`, or a parameter that receives it. */
 export function isNamedAsSeconds(program: Program, duration: Ref): boolean {
-  const value = duration.unit.facts.values[duration.id];
+  const value = duration.unit.value(duration.id);
   if (value?.kind === 'default') return isNamedAsSeconds(program, { ...duration, id: value.value });
   const argument = value?.kind === 'parameter' ? argumentInFrame(duration, value) : undefined;
   if (argument !== undefined) return isNamedAsSeconds(program, argument);
-  if (unitOfName(wordIn(duration.unit.facts, duration.id) ?? '') !== 's') return false;
+  if (unitOfName(duration.unit.identifier(duration.id) ?? '') !== 's') return false;
   const resolved = program.evaluate(duration);
   return resolved.is !== 'constant' || (typeof resolved.value === 'number' && resolved.value <= MAX_NAMED_SECONDS);
 }

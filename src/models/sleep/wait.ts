@@ -12,7 +12,6 @@ import { exceeds } from '../../link/query/truncation.ts';
 import type { CallRef, FunctionValue, Ref } from '../../link/values/abstract.ts';
 import { callees, type Callee } from '../../link/values/callee.ts';
 import type { Program } from '../../link/values/program.ts';
-import { callOf } from '../../link/values/words.ts';
 import { awaitedIn, chainedPromise } from './promises.ts';
 import { executorWaits, libraryWaits, presumedWaits, type Wait } from './timers.ts';
 
@@ -44,7 +43,7 @@ export const reachesWait = defineQuery(
     return flowsFromRef(start, {
       edges: ['awaited', 'choice'],
       follow: (value, { unit }) => {
-        const call = value.kind === 'result' ? unit.facts.calls[value.call] : undefined;
+        const call = value.kind === 'result' ? unit.call(value.call) : undefined;
         const targets = call && callees(program, { unit, call }).filter((callee) => callee.is === 'function');
         return targets?.flatMap(({ fn }) => awaitedIn(program, fn).map((id) => ({ unit: fn.unit, id })));
       },
@@ -70,11 +69,11 @@ function collect<T>(search: Search, items: readonly T[], waitsAt: (item: T, inde
 }
 
 function waitsOfValue(program: Program, ref: Ref, search: Search): readonly Wait[] {
-  const value = ref.unit.facts.values[ref.id];
+  const value = ref.unit.value(ref.id);
   if (value === undefined || exceeds(search.depth, 'retryPaths.waitDepth')) return [];
   if (value.kind === 'awaited') return waitsOfValue(program, { ...ref, id: value.value }, deeper(search));
   if (value.kind === 'choice') return collect(search, value.options, (id) => waitsOfValue(program, { ...ref, id }, deeper(search)));
-  const call = callOf(ref.unit, ref.id);
+  const call = ref.unit.callOf(ref.id);
   return call === undefined ? [] : waitsOfCall(program, { ...ref, call }, deeper(search));
 }
 
@@ -99,7 +98,7 @@ function callbackWaits(program: Program, ref: CallRef, search: Search): readonly
 /** `abortable(signal, sleep(ms))`: a function that receives a promise is assumed to await it. */
 function argumentWaits(program: Program, ref: CallRef, search: Search): readonly Wait[] {
   if (ref.call.construct) return [];
-  const callResults = ref.call.arguments.filter(({ value }) => ref.unit.facts.values[value]?.kind === 'result');
+  const callResults = ref.call.arguments.filter(({ value }) => ref.unit.value(value)?.kind === 'result');
   return collect(search, callResults, ({ value }) => waitsOfValue(program, { ...ref, id: value }, deeper(search)));
 }
 
@@ -121,11 +120,11 @@ function waitsOfCallee(program: Program, ref: CallRef, callee: Callee, search: S
 
 /** `Promise.race([sleep(ms), aborted])`, `Promise.all(failed.map(() => sleep(ms)))` */
 function combinatorWaits(program: Program, ref: CallRef, search: Search): readonly Wait[] {
-  const id = argumentAt(ref, 0)?.id ?? -1;
-  const call = callOf(ref.unit, id);
+  const id = argumentAt(ref, 0)?.id;
+  const call = ref.unit.callOf(id);
   const mapped = call && arrayCallbackOf(ref.unit, call);
   if (mapped?.results === 'listed' && call) return onlyWaitsOf(program, { ...ref, call }, mapped.index, search);
-  const promises = ref.unit.facts.values[id];
+  const promises = ref.unit.value(id);
   if (promises?.kind !== 'array') return [];
   return collect(search, promises.elements, ({ value }) => waitsOfValue(program, { ...ref, id: value }, deeper(search)));
 }
@@ -157,7 +156,7 @@ const mayWait = defineFunctionQuery(
 );
 
 function isInCatchOrLoop(fn: FunctionValue, id: ValueId): boolean {
-  const span = fn.unit.facts.values[id]?.span;
+  const span = fn.unit.value(id)?.span;
   return (
     span !== undefined &&
     nodesIn(functionBody(fn.unit, fn.function)).some((node) =>
@@ -169,7 +168,7 @@ function isInCatchOrLoop(fn: FunctionValue, id: ValueId): boolean {
 /** The waits of the inline callbacks that `wrapper` awaits. */
 function wrappedWaits(program: Program, wrapper: FunctionValue, ref: CallRef, search: Search): readonly Wait[] {
   return collect(search, ref.call.arguments, ({ value }, position) =>
-    ref.unit.facts.values[value]?.kind === 'function' && awaitedCallbackPositions(program, wrapper).includes(position)
+    ref.unit.value(value)?.kind === 'function' && awaitedCallbackPositions(program, wrapper).includes(position)
       ? onlyWaitsOf(program, ref, position, search)
       : [],
   );
@@ -177,7 +176,7 @@ function wrappedWaits(program: Program, wrapper: FunctionValue, ref: CallRef, se
 
 /** The waits of the inline callback at this position. A callback that also awaits something else is not a pause. */
 function onlyWaitsOf(program: Program, ref: CallRef, position: number, search: Search): readonly Wait[] {
-  const given = ref.unit.facts.values[ref.call.arguments[position]?.value ?? -1];
+  const given = ref.unit.value(ref.call.arguments[position]?.value);
   if (given?.kind !== 'function') return [];
   const awaited = awaitedIn(program, { is: 'function', unit: ref.unit, function: given.function, frame: ref.frame });
   const waitsPerAwait = awaited.map((id) => waitsOfValue(program, { ...ref, id }, deeper(search)));
@@ -188,7 +187,7 @@ function onlyWaitsOf(program: Program, ref: CallRef, position: number, search: S
 const awaitedCallbackPositions = defineFunctionQuery(
   (program: Program, fn: FunctionValue): readonly number[] => {
     return awaitedIn(program, fn).flatMap((id) => {
-      const callee = fn.unit.facts.values[callOf(fn.unit, id)?.callee ?? -1];
+      const callee = fn.unit.callee(fn.unit.callOf(id));
       return callee?.kind === 'parameter' && callee.function === fn.function ? [callee.index] : [];
     });
   },

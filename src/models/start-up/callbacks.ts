@@ -1,11 +1,11 @@
 /** When a callback runs, relative to the call that receives it. */
 import { startupCallbacks } from '../../catalog/index.ts';
+import { argumentId } from '../../link/ir/calls.ts';
 import { factsOf, type CallEdge } from '../../link/callgraph/callers.ts';
 import { ERROR_FIRST_PARAMETER } from '../../link/heuristics/callbacks.ts';
 import { literalAt } from '../../link/ir/literals.ts';
 import { libraryCallees } from '../../link/values/callee.ts';
 import type { Program } from '../../link/values/program.ts';
-import { callName } from '../../link/values/words.ts';
 import { runsCallbackInline } from '../calls/index.ts';
 
 /** 'same-phase' continues the work of the call. 'once-later' follows a timer or a single event. 'per-event' may run any number of times. */
@@ -13,7 +13,7 @@ type Timing = 'same-phase' | 'once-later' | 'per-event';
 
 export function timingOf(program: Program, edge: CallEdge): Timing {
   if (edge.label !== 'callback') return 'same-phase';
-  const name = callName(edge.unit, edge.call);
+  const name = edge.unit.callName(edge.call);
   if (name === 'then' || isReadyCallback(program, edge) || runsCallbackInline(program, edge)) return 'same-phase';
   return name === 'once' || name === 'setTimeout' ? 'once-later' : 'per-event';
 }
@@ -21,9 +21,9 @@ export function timingOf(program: Program, edge: CallEdge): Timing {
 /** `app.listen(port, callback)`, `connection.once('open', callback)`: it runs once, when a server or a connection is ready. */
 export function isReadyCallback(program: Program, edge: CallEdge): boolean {
   const { unit, call, label, target } = edge;
-  const facts = startupCallbacks.find(({ method }) => method === callName(unit, call));
+  const facts = startupCallbacks.find(({ method }) => method === unit.callName(call));
   if (label !== 'callback' || facts === undefined) return false;
-  if (facts.events !== undefined) return facts.events.includes(String(literalAt(unit, call.arguments[0]?.value)));
+  if (facts.events !== undefined) return facts.events.includes(String(literalAt(unit, argumentId(call, 0))));
   const known = libraryCallees(program, edge);
   // `sql.listen(channel, (message) => …)` is a subscription.
   if (known.length > 0) return known.every(({ operation }) => operation.is !== 'remote-call');

@@ -4,8 +4,8 @@ import { factsOf, type FunctionRef } from '../../link/callgraph/callers.ts';
 
 /** A module body, a framework hook, or the constructor of a decorated class, which a container creates. */
 export function isStartUpRoot(fn: FunctionRef): boolean {
-  const { kind, name = '', class: classId = -1 } = factsOf(fn) ?? {};
-  if (kind === 'constructor') return (fn.unit.facts.classes[classId]?.decorators.length ?? 0) > 0;
+  const { kind, name = '', class: classId } = factsOf(fn) ?? {};
+  if (kind === 'constructor') return (fn.unit.class(classId)?.decorators.length ?? 0) > 0;
   // Next.js calls `register` in its instrumentation file.
   if (name === 'register') return /(?:^|\/)instrumentation\.\w+$/.test(fn.unit.path);
   return kind === 'module' || startupHooks.includes(name);

@@ -5,7 +5,6 @@ import type { FileUnit } from '../../link/ir/unit.ts';
 import { defineQuery } from '../../link/query/query.ts';
 import { constructionsOf } from '../../link/values/constructions.ts';
 import type { Program } from '../../link/values/program.ts';
-import { callName, callOf } from '../../link/values/words.ts';
 
 /** The calls of a function or constructor, and the calls that receive it in its own file or in that of a caller. */
 export function triggersOf(program: Program, fn: FunctionRef): readonly CallEdge[] {
@@ -14,7 +13,7 @@ export function triggersOf(program: Program, fn: FunctionRef): readonly CallEdge
   const target = { ...fn, is: 'function' } as const;
   const isInlineCallback = facts.name === undefined && fn.unit.index.passedTo.has(facts.id);
   const callers = isInlineCallback ? [] : callersOf(program, fn);
-  const constructions = facts.kind === 'constructor' ? constructionsOf(program, fn.unit, facts.class ?? -1) : [];
+  const constructions = facts.kind === 'constructor' ? constructionsOf(program, fn.unit, facts.class) : [];
   const units = new Set([fn, ...callers].map(({ unit }) => unit));
   const callbacks = [...units].flatMap((unit) => callbackEdgesIn(program, unit).get(facts) ?? []);
   return [...callers, ...constructions.map((ref): CallEdge => ({ ...ref, target, label: 'resolved' })), ...callbacks];
@@ -24,7 +23,7 @@ const callbackEdgesIn = defineQuery((program: Program, unit: FileUnit): Readonly
   const edges = new Map<FunctionFacts | undefined, readonly CallEdge[]>();
   for (const call of unit.facts.calls) {
     for (const { value: id } of call.arguments) {
-      const mayBeFunction = FUNCTION_REFERENCES.has(unit.facts.values[id]?.kind ?? '') || callName(unit, callOf(unit, id)) === 'bind';
+      const mayBeFunction = FUNCTION_REFERENCES.has(unit.value(id)?.kind ?? '') || unit.callName(unit.callOf(id)) === 'bind';
       const target = mayBeFunction ? program.evaluate({ unit, id }) : undefined;
       if (target?.is !== 'function') continue;
       edges.set(factsOf(target), [...(edges.get(factsOf(target)) ?? []), { unit, call, target, label: 'callback' }]);

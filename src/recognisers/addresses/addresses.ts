@@ -15,7 +15,7 @@ export function addressesOf(program: Program, unit: FileUnit): readonly AddressL
   if (unit.facts.addressLiterals.length === 0) return [];
   const dialled = remoteCallLiterals(program, unit);
   return unit.facts.addressLiterals.flatMap((id) => {
-    const value = unit.facts.values[id];
+    const value = unit.value(id);
     const address = value === undefined ? undefined : classify(textOf(unit, id));
     if (value === undefined || address === undefined) return [];
     const use = dialled.get(id);
@@ -37,7 +37,7 @@ function isAmbiguousName({ text }: ParsedAddress): boolean {
 }
 
 function textOf(unit: FileUnit, id: ValueId): string {
-  const value = unit.facts.values[id];
+  const value = unit.value(id);
   if (value?.kind === 'constant') return String(value.value);
   return value?.kind === 'template' ? value.quasis.join('') : '';
 }
@@ -82,7 +82,7 @@ function recordLiterals(unit: FileUnit, argument: ValueId, start: Use, found: Ma
       })),
   });
   for (const { id, use } of visited) {
-    const kind = unit.facts.values[id]?.kind;
+    const kind = unit.value(id)?.kind;
     if (kind !== 'constant' && kind !== 'template') continue;
     const known = found.get(id) ?? use;
     found.set(id, {
@@ -99,7 +99,7 @@ interface ValueWithUse {
 }
 
 function nextValues(unit: FileUnit, id: ValueId): readonly ValueWithUse[] {
-  const value = unit.facts.values[id];
+  const value = unit.value(id);
   if (value === undefined) return [];
   switch (value.kind) {
     case 'choice':
@@ -134,7 +134,7 @@ function choiceAlternatives(unit: FileUnit, value: Extract<Value, { kind: 'choic
 
 /** The values of a property of an object literal, or of a field of `this`. */
 function memberValues(unit: FileUnit, object: ValueId, property: string | ValueId): readonly ValueId[] {
-  const value = unit.facts.values[object];
+  const value = unit.value(object);
   if (value?.kind === 'object')
     return value.members.flatMap((member) => (member.kind === 'property' && member.key === property ? [member.value] : []));
   if (value?.kind !== 'this' || value.class === undefined) return [];
@@ -142,7 +142,7 @@ function memberValues(unit: FileUnit, object: ValueId, property: string | ValueI
 }
 
 function fieldValues(unit: FileUnit, owner: number, name: string | ValueId): readonly ValueId[] {
-  const field = unit.facts.classes[owner]?.fields.find((one) => one.name === name);
+  const field = unit.class(owner)?.fields.find((one) => one.name === name);
   if (field === undefined) return [];
   return [...(field.initialiser === undefined ? [] : [field.initialiser]), ...field.writes.map((write) => write.value)];
 }

@@ -1,5 +1,6 @@
 /** Evaluates conditions that test whether the program runs in production. */
 import type { Block, BranchRegion, CallEvent, ValueId } from '../../extract/file-facts.ts';
+import { argumentId } from '../../link/ir/calls.ts';
 import { foldOperands } from '../../link/dataflow/index.ts';
 import { NON_PRODUCTION_FLAG, PRODUCTION_STAGE, STAGE_SETTING_GETTER, STAGE_VARIABLE } from '../../link/heuristics/addresses.ts';
 import { GuardSearch } from '../../link/ir/guards.ts';
@@ -8,8 +9,7 @@ import { isNegation } from '../../link/ir/negation.ts';
 import { nodesIn } from '../../link/ir/nodes.ts';
 import type { FileUnit } from '../../link/ir/unit.ts';
 import { defineLocalQuery } from '../../link/query/query.ts';
-import { calleeName, lastSegment } from '../../link/values/name.ts';
-import { callOf } from '../../link/values/words.ts';
+import { calleeText, lastSegment } from '../../link/values/name.ts';
 
 /** The value of the condition in production. Undefined if the deployment stage does not decide it. */
 export function inProduction(unit: FileUnit, test: ValueId): boolean | undefined {
@@ -44,7 +44,7 @@ function comparisonInProduction(unit: FileUnit, operator: string, left: ValueId,
 function comparedStage(unit: FileUnit, constant: ValueId, variable: ValueId): string | undefined {
   const text = literalAt(unit, constant);
   if (typeof text !== 'string') return undefined;
-  const operand = unit.facts.values[variable];
+  const operand = unit.value(variable);
   if (operand?.kind === 'member') return typeof operand.property === 'string' && STAGE_VARIABLE.test(operand.property) ? text : undefined;
   // `config.get('mode') === 'cluster'` says nothing about the stage.
   const isStage = PRODUCTION_STAGE.test(text) || NON_PRODUCTION_FLAG.test(text);
@@ -53,8 +53,8 @@ function comparedStage(unit: FileUnit, constant: ValueId, variable: ValueId): st
 
 /** The last segment of a setting's key: `env` in `config.get('app.env')`. */
 function settingReadAt(unit: FileUnit, id: ValueId): string | undefined {
-  const call = callOf(unit, id);
-  const key = call && STAGE_SETTING_GETTER.test(calleeName(unit, call)) ? literalAt(unit, call.arguments[0]?.value) : undefined;
+  const call = unit.callOf(id);
+  const key = call && STAGE_SETTING_GETTER.test(calleeText(unit, call)) ? literalAt(unit, argumentId(call, 0)) : undefined;
   return typeof key === 'string' ? lastSegment(key) : undefined;
 }
 
@@ -73,9 +73,9 @@ export function isOutsideProduction(unit: FileUnit, call: CallEvent): boolean {
 const branchesIn = defineLocalQuery((body: Block) => nodesIn(body).filter((node) => node.kind === 'branch'));
 
 /** The branches in outer functions that enclose the call. Its function is created only if those branches are taken. */
-function branchesAround({ facts: { functions } }: FileUnit, call: CallEvent): readonly BranchRegion[] {
+function branchesAround(unit: FileUnit, call: CallEvent): readonly BranchRegion[] {
   const found: BranchRegion[] = [];
-  for (let at = functions[functions[call.function]?.parent ?? -1]; at !== undefined; at = functions[at.parent ?? -1]) {
+  for (let at = unit.function(unit.function(call.function)?.parent); at !== undefined; at = unit.function(at.parent)) {
     found.push(...branchesIn(at.body).filter(({ span }) => span[0] <= call.span[0] && call.span[1] <= span[1]));
   }
   return found;

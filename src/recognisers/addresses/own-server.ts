@@ -1,7 +1,7 @@
 /** Recognises a program's requests to itself: to the host that it listens on, or to its port on the loopback interface. */
 import type { ValueId } from '../../extract/file-facts.ts';
 import { unitsInScope } from '../../link/callgraph/callers.ts';
-import { methodCalls } from '../../link/ir/calls.ts';
+import { methodCalls, argumentIds } from '../../link/ir/calls.ts';
 import type { FileUnit } from '../../link/ir/unit.ts';
 import { defineQuery, programOrFile } from '../../link/query/query.ts';
 import { possibleValuesOf, type Abstract, type CallRef, type Ref } from '../../link/values/abstract.ts';
@@ -28,7 +28,7 @@ export function callsOwnServer(program: Program, ref: CallRef, position: number)
 function hostAndPortOf(program: Program, address: Abstract): HostAndPort | undefined {
   if (address.is !== 'template' && address.is !== 'object') return undefined;
   const { ref } = address;
-  const value = ref.unit.facts.values[ref.id];
+  const value = ref.unit.value(ref.id);
   const at = (id: ValueId | undefined): Ref | undefined => (id === undefined ? undefined : { ...ref, id });
   if (value?.kind === 'template') {
     const host = /^https?:\/\/$/i.test(value.quasis[0] ?? '') ? at(value.parts[0]) : undefined;
@@ -70,12 +70,7 @@ const hostsListenedOn = defineQuery(
   (program: Program, seenFrom: FileUnit): ReadonlySet<string> => {
     return new Set(
       unitsInScope(program, seenFrom).flatMap((unit) => {
-        const hosts = methodCalls(unit, 'listen').flatMap(({ call }) =>
-          listenHostArguments(
-            unit,
-            call.arguments.map(({ value }) => value),
-          ),
-        );
+        const hosts = methodCalls(unit, 'listen').flatMap(({ call }) => listenHostArguments(unit, argumentIds(call)));
         return hosts.flatMap((id) => settingKeyOf(program, unit, id) ?? []);
       }),
     );
@@ -85,7 +80,7 @@ const hostsListenedOn = defineQuery(
 
 /** The host argument of `listen(port, host)` or `listen({ port, host })`. */
 function listenHostArguments(unit: FileUnit, [first, second]: readonly ValueId[]): readonly ValueId[] {
-  const options = first === undefined ? undefined : unit.facts.values[first];
+  const options = unit.value(first);
   if (options?.kind === 'object')
     return options.members.flatMap((one) => (one.kind === 'property' && one.key === 'host' ? [one.value] : []));
   return second === undefined ? [] : [second];
@@ -94,10 +89,10 @@ function listenHostArguments(unit: FileUnit, [first, second]: readonly ValueId[]
 /** A key for an imported setting such as `config.orders.host`, made of the reading package, the imported file and the member path. */
 function settingKeyOf(program: Program, unit: FileUnit, id: ValueId): string | undefined {
   const names: string[] = [];
-  let value = unit.facts.values[id];
+  let value = unit.value(id);
   while (value?.kind === 'member' && typeof value.property === 'string') {
     names.unshift(value.property);
-    value = unit.facts.values[value.object];
+    value = unit.value(value.object);
   }
   if (names.length === 0 || (value?.kind !== 'import' && value?.kind !== 'module')) return undefined;
   const resolution = program.binder.resolve(unit.path, value.specifier);

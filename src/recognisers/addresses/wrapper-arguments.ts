@@ -2,7 +2,7 @@
 import type { FunctionId, Value, ValueId } from '../../extract/file-facts.ts';
 import { sourcesOf } from '../../link/dataflow/index.ts';
 import { POSSIBLE_ADDRESS_OPTION } from '../../link/heuristics/addresses.ts';
-import { callsWithin } from '../../link/ir/calls.ts';
+import { callsWithin, argumentIds } from '../../link/ir/calls.ts';
 import type { FileUnit } from '../../link/ir/unit.ts';
 import { defineQuery } from '../../link/query/query.ts';
 import type { CallRef } from '../../link/values/abstract.ts';
@@ -45,7 +45,7 @@ export function wrapperAddressArguments(program: Program, { unit, call }: CallRe
 }
 
 function argumentValues(unit: FileUnit, id: ValueId, member: string | undefined): readonly ValueId[] {
-  const value = unit.facts.values[id];
+  const value = unit.value(id);
   if (member === undefined) return value?.kind === 'object' ? [] : [id];
   return value?.kind === 'object' ? value.members.flatMap((one) => (one.kind === 'property' && one.key === member ? [one.value] : [])) : [];
 }
@@ -54,14 +54,12 @@ function argumentValues(unit: FileUnit, id: ValueId, member: string | undefined)
 const addressParameters = defineQuery(
   (program: Program, unit: FileUnit, id: FunctionId): readonly AddressParameter[] => {
     const addresses = callsWithin(unit, id).flatMap((call) => {
-      return takesAddress(program, { unit, call })
-        ? call.arguments.map(({ value }) => value)
-        : wrapperAddressArguments(program, { unit, call });
+      return takesAddress(program, { unit, call }) ? argumentIds(call) : wrapperAddressArguments(program, { unit, call });
     });
     const { values } = sourcesOf(unit, addresses, { edges: ['choice', 'default'], follow: hostParts });
     return distinctParameters(values.flatMap((value) => asParameter(unit, id, value) ?? []));
   },
-  { key: (_program, unit, id) => unit.facts.functions[id] ?? unit, initial: [] },
+  { key: (_program, unit, id) => unit.function(id) ?? unit, initial: [] },
 );
 
 /** Without deduplication, mutually recursive functions would grow the list in every round of the fixed-point iteration. */
@@ -84,7 +82,7 @@ function hostParts(value: Value): readonly ValueId[] | undefined {
 }
 
 function asParameter(unit: FileUnit, fn: FunctionId, value: Value): AddressParameter | undefined {
-  const parameter = value.kind === 'member' ? unit.facts.values[value.object] : value;
+  const parameter = value.kind === 'member' ? unit.value(value.object) : value;
   if (parameter?.kind !== 'parameter' || parameter.function !== fn) return undefined;
   if (value.kind !== 'member') return { index: parameter.index };
   return typeof value.property === 'string' ? { index: parameter.index, member: value.property } : undefined;

@@ -12,7 +12,6 @@ import { callees } from '../../link/values/callee.ts';
 import { passedValues } from '../../link/values/passed-values.ts';
 import { calleesByCallers } from '../../models/parameter-callees.ts';
 import type { Program } from '../../link/values/program.ts';
-import { callName } from '../../link/values/words.ts';
 
 export function callsOfFunction({ unit, function: id, frame }: FunctionValue): readonly CallRef[] {
   return callsRunNow(unit, id).map((call) => ({ unit, call, frame }));
@@ -37,7 +36,7 @@ const targetsOf = defineQuery(
     calleesByCallers(program, ref).flatMap((callee) => {
       if (callee.is === 'function') return [callee.fn, ...functionsRunBy(program, ref, callee)];
       if (callee.is === 'operation') return functionsRunBy(program, ref, callee);
-      const callback = ['then', 'finally', 'map', 'forEach'].includes(callName(ref.unit, ref.call)) ? argument(program, ref, 0) : undefined;
+      const callback = ['then', 'finally', 'map', 'forEach'].includes(ref.unit.callName(ref.call)) ? argument(program, ref, 0) : undefined;
       return callback === undefined ? functionsRunBy(program, ref, callee) : onlyFunctions(callback);
     }),
   { initial: [], key: (_program, { unit, frame }) => frame ?? unit, variant: (_program, { call }) => call.id },

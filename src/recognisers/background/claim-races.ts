@@ -19,7 +19,6 @@ import { unseenStore } from '../../models/unresolved-clients.ts';
 import type { CallRef } from '../../link/values/abstract.ts';
 import { embeddedPreparation } from '../../link/values/prepared-statements.ts';
 import type { Program } from '../../link/values/program.ts';
-import { wordOf } from '../../link/values/words.ts';
 import { assignmentTo, pathsTo, statementsAfter, textsOf, type Claim, type TableStatement } from '../tables/index.ts';
 import { lockedAt } from '../locks/index.ts';
 import { driversOf } from './drivers.ts';
@@ -87,7 +86,7 @@ function isExclusive(program: Program, statement: TableStatement, poll: TableSta
   if (heldProtectionOf(program, { site: via, read: poll.effect, write: ref }, lockedAt) !== 'none') return true;
   return pathsTo(program, statement).some(([{ unit, call }]) => {
     const tests = conditionsUpTo(unit, call, call.function).flatMap(({ test }) => test ?? []);
-    const names = [...(call === via.call ? [] : [call.callee]), ...madeOf(unit, tests)].map((id) => wordOf(unit, id) ?? '');
+    const names = [...(call === via.call ? [] : [call.callee]), ...madeOf(unit, tests)].map((id) => unit.identifier(id) ?? '');
     return names.flatMap(tokenise).some((word) => LOCK_OR_LEADER.exec(word)?.index === 0);
   });
 }

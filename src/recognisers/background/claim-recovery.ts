@@ -4,7 +4,6 @@ import { madeOf } from '../../link/dataflow/expression-parts.ts';
 import { REAPER_NAME } from '../../link/heuristics/job-tables.ts';
 import { WHERE_METHOD } from '../../link/heuristics/lock-queries.ts';
 import { argumentIds, callsNamed } from '../../link/ir/calls.ts';
-import { methodName } from '../../link/ir/chain.ts';
 import { isInCatchOrFinally } from '../../link/ir/enclosing.ts';
 import { contains } from '../../link/ir/span.ts';
 import { whereClause } from '../../link/sql/clauses.ts';
@@ -12,7 +11,7 @@ import { definesSchedule, updateConditions } from '../../link/sql/statement-shap
 import type { CallRef } from '../../link/values/abstract.ts';
 import type { Program } from '../../link/values/program.ts';
 import { sqlOf } from '../../link/values/sql-text.ts';
-import { textOf, wordOf } from '../../link/values/words.ts';
+import { textOf } from '../../link/values/words.ts';
 import {
   allStatements,
   assignmentTo,
@@ -93,10 +92,8 @@ function namesState({ state = '' }: Claim, text: string): boolean {
 function hasDetachedFilter(program: Program, claim: Claim): boolean {
   return [claim.statement, claim.poll ?? claim.statement].some(({ ref: { unit } }) => {
     const attached = new Set(statementsIn(program, unit).flatMap(({ effect }) => effect.statement.chain));
-    const filters = unit.facts.calls.filter((call) => WHERE_METHOD.test(methodName(unit, call)) && !attached.has(call));
-    return madeOf(unit, filters.flatMap(argumentIds)).some((id) =>
-      namesState(claim, textOf(unit.facts.values[id]) ?? wordOf(unit, id) ?? ''),
-    );
+    const filters = unit.facts.calls.filter((call) => WHERE_METHOD.test(unit.methodName(call)) && !attached.has(call));
+    return madeOf(unit, filters.flatMap(argumentIds)).some((id) => namesState(claim, textOf(unit.value(id)) ?? unit.identifier(id) ?? ''));
   });
 }
 
@@ -108,9 +105,7 @@ function hasUnresolvedReaper(program: Program, claim: Claim): boolean {
     const prepared = callsNamed(unit, ['prepare']).flatMap((call) => sqlOf(program, { unit, call }) ?? []);
     if (prepared.some((sql) => namesState(claim, whereClause(sql)) && !allStatements(program).some((one) => one.sql === sql))) return true;
     const statements = statementsIn(program, unit);
-    const procedures = statements
-      .filter(({ table }) => table === '')
-      .map(({ ref }) => textOf(ref.unit.facts.values[argumentIds(ref.call)[0] ?? -1]) ?? '');
+    const procedures = statements.filter(({ table }) => table === '').map(({ ref }) => textOf(ref.unit.argument(ref.call, 0)) ?? '');
     const reapers = unit.facts.functions.filter(({ name = '' }) => REAPER_NAME.test(name));
     const isUnresolved = reapers.some(
       ({ span }) => !statements.some(({ ref, via = ref, filter }) => contains(span, via.call.span) && filter.length > 0),

@@ -1,5 +1,6 @@
 /** Finds the updates that mark a waiting row as in progress. */
 import { CLAIM_TIME_COLUMN, CLAIMED_STATE } from '../../link/heuristics/job-tables.ts';
+import { isBefore } from '../../link/ir/span.ts';
 import { STATE_SUFFIX, WORKING_STATE } from '../../link/heuristics/lock-columns.ts';
 import { locate, type FileUnit } from '../../link/ir/unit.ts';
 import type { ClaimSite, Location } from '../../link/program-facts.ts';
@@ -11,7 +12,7 @@ import { conditionalUpdateFor } from '../../models/side-effects/statements/argum
 import { savedEntities } from '../../models/side-effects/statements/assignments.ts';
 import { normaliseColumnName } from '../../models/side-effects/statements/statement.ts';
 import type { CallRef } from '../../link/values/abstract.ts';
-import { calleeName } from '../../link/values/name.ts';
+import { calleeText } from '../../link/values/name.ts';
 import type { Program } from '../../link/values/program.ts';
 import {
   assignmentTo,
@@ -103,11 +104,11 @@ function siteOf(program: Program, claim: Claim): ClaimSite {
   const lease = row && leaseAcquiredBy(program, row);
   // A saved record is claimed from the assignment of its status on.
   const assigned = savedEntities(via)
-    .flatMap((entity) => via.unit.index.memberWrites.get(entity) ?? [])
-    .findLast(({ property, event }) => normaliseColumnName(String(property)) === column && event.span[1] <= via.call.span[0]);
+    .flatMap((entity) => via.unit.writesTo(entity))
+    .findLast(({ property, event }) => normaliseColumnName(String(property)) === column && isBefore(event, via.call));
   return {
     location: locate(via.unit, [(assigned?.event ?? via.call).span[0], via.call.span[1]]),
-    callee: calleeName(via.unit, via.call),
+    callee: calleeText(via.unit, via.call),
     table,
     state,
     polledAt: poll && placeOf(poll.ref),

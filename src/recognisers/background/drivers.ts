@@ -8,7 +8,7 @@ import { enclosing } from '../../link/ir/enclosing.ts';
 import { literalAt, literalProperties } from '../../link/ir/literals.ts';
 import { nodesIn } from '../../link/ir/nodes.ts';
 import { readsWriteTarget } from '../../link/ir/same-value.ts';
-import { contains } from '../../link/ir/span.ts';
+import { isBefore, contains } from '../../link/ir/span.ts';
 import { locate, type FileUnit } from '../../link/ir/unit.ts';
 import type { FunctionFacts } from '../../extract/file-facts.ts';
 import { isWaitedFor, lastOfChain } from '../../models/calls/index.ts';
@@ -57,7 +57,7 @@ function functionsLeadingTo(program: Program, ref: CallRef, accepts: (ref: CallR
   const { visited } = search<FunctionRef>([ref].filter(accepts).map(functionOf), {
     key: factsOf,
     next: (fn) => {
-      const call = fn.unit.index.passedTo.get(fn.function)?.call;
+      const call = fn.unit.passedTo(fn.function)?.call;
       return [...callersOf(program, fn), ...(call === undefined ? [] : [{ unit: fn.unit, call }])].filter(accepts).map(functionOf);
     },
   });
@@ -78,7 +78,7 @@ function unawaitedWork(program: Program, repeater: Repeater): readonly CallRef[]
   const isScheduledFirst = kind === 'timer' && enclosing(repeater.unit, next).length === 0;
   return work.filter((ref) => {
     const { unit, call } = ref;
-    if (isScheduledFirst && unit === repeater.unit && call.function === next.function && next.span[1] <= call.span[0]) return true;
+    if (isScheduledFirst && unit === repeater.unit && call.function === next.function && isBefore(next, call)) return true;
     if (isWaitedFor(ref) || call.arguments.some(({ value }) => literalAt(unit, value) === undefined)) return false;
     const chain = work.filter((one) => one.unit === unit && contains(lastOfChain(unit, call).span, one.call.span));
     return loop !== undefined || !callClosure(program, chain).has(next);
@@ -86,7 +86,7 @@ function unawaitedWork(program: Program, repeater: Repeater): readonly CallRef[]
 }
 
 function isBehindRunningFlag({ unit, call }: CallRef): boolean {
-  const fn = unit.facts.functions[call.function];
+  const fn = unit.function(call.function);
   return fn !== undefined && runningFlagSetAt(fn, unit) <= call.span[0];
 }
 

@@ -14,7 +14,7 @@ import { sideEffectsOfCalls, type ReachedEffect, type ReachedEffects } from '../
 import type { CallRef } from '../../link/values/abstract.ts';
 import { projectCallees } from '../../link/values/callee.ts';
 import type { Program } from '../../link/values/program.ts';
-import { callName, textOf, variableNamesOf, wordOf } from '../../link/values/words.ts';
+import { textOf, variableNamesOf } from '../../link/values/words.ts';
 import { statementsAt } from '../tables/index.ts';
 
 export interface FailureHandler {
@@ -33,7 +33,7 @@ export function failureHandlersIn(program: Program, unit: FileUnit): readonly Fa
   });
   return [...unit.index.callsOf.values()].flatMap((calls) => {
     const onFailure = calls
-      .filter((call) => RECORDS_FAILURE.test(callName(unit, call)) || mentionsRetry)
+      .filter((call) => RECORDS_FAILURE.test(unit.callName(call)) || mentionsRetry)
       .map((call) => ({ ref: { unit, call }, work: failedWorkAt(unit, call) }))
       .filter(({ ref, work }) => work.length > 0 && mayRecordFailure(program, ref));
     const refs = onFailure.map(({ ref }) => ref);
@@ -46,7 +46,7 @@ export function failureHandlersIn(program: Program, unit: FileUnit): readonly Fa
 
 /** A statement counts even if its result is dropped, since a driver such as SQLite's is synchronous. */
 function mayRecordFailure(program: Program, ref: CallRef): boolean {
-  return ref.call.used !== 'dropped' || RECORDS_FAILURE.test(callName(ref.unit, ref.call)) || statementsAt(program, ref).length > 0;
+  return ref.call.used !== 'dropped' || RECORDS_FAILURE.test(ref.unit.callName(ref.call)) || statementsAt(program, ref).length > 0;
 }
 
 /** Includes `row.update(…)` on a record whose model is unresolved, which only the table index recognises. */
@@ -64,13 +64,13 @@ export function effectsReached(program: Program, calls: readonly CallRef[], maxH
 export function failedWorkAt(unit: FileUnit, call: CallEvent): readonly CallEvent[] {
   const region = enclosing(unit, call).find(isCatchClause)?.region;
   if (region?.kind === 'try') return callsInBlock(region.block);
-  const outer = unit.index.passedTo.get(call.function)?.call;
-  if (callName(unit, outer) === 'catch') return callsBehind(unit, outer?.result, { edges: ['receiver'] }).calls.slice(1);
+  const outer = unit.passedTo(call.function)?.call;
+  if (unit.callName(outer) === 'catch') return callsBehind(unit, outer?.result, { edges: ['receiver'] }).calls.slice(1);
   const flags = enclosing(unit, call)
     .flatMap((arm) => guardOfArm(arm) ?? [])
     .flatMap(({ test, wanted }) => atomsOf(unit.facts, test, wanted))
     .filter(({ value, truth }) =>
-      [wordOf(unit, value) ?? '', ...variableNamesOf(unit, value)].some((name) => (truth ? FAILURE_FLAG : SUCCESS_FLAG).test(name)),
+      [unit.identifier(value) ?? '', ...variableNamesOf(unit, value)].some((name) => (truth ? FAILURE_FLAG : SUCCESS_FLAG).test(name)),
     )
     .map(({ value }) => value);
   return callsBehind(unit, flags, { edges: [...ALIAS, 'member'] }).calls;
@@ -90,16 +90,18 @@ export function functionsAbove(program: Program, ref: CallRef, maxDepth: number)
 
 /** Adds the synchronous functions that these call, such as `isExhausted(row)`. */
 export function withHelpers(program: Program, functions: readonly FunctionRef[]): readonly FunctionRef[] {
-  const calls = functions.flatMap(({ unit, function: id }) => (unit.index.callsOf.get(id) ?? []).map((call) => ({ unit, call })));
+  const calls = functions.flatMap(({ unit, function: id }) => unit.callsIn(id).map((call) => ({ unit, call })));
   return [...functions, ...calls.flatMap((ref) => projectCallees(program, ref)).filter((fn) => factsOf(fn)?.async !== true)];
 }
 
 /** Whether one of these calls follows or precedes a sleep on the failure path. All but the first are in helpers of the handler. */
 export function pausesIn(program: Program, path: readonly CallRef[]): boolean {
   return path.some(({ unit, call: { function: id } }, depth) =>
-    (unit.index.callsOf.get(id) ?? []).some(
-      (call) =>
-        call.used === 'awaited' && (depth > 0 || failedWorkAt(unit, call).length > 0) && hasWait(program, { unit, id: call.result }),
-    ),
+    unit
+      .callsIn(id)
+      .some(
+        (call) =>
+          call.used === 'awaited' && (depth > 0 || failedWorkAt(unit, call).length > 0) && hasWait(program, { unit, id: call.result }),
+      ),
   );
 }

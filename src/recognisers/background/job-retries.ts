@@ -8,7 +8,6 @@ import { argumentsAt, passedValue } from '../../models/side-effects/statements/c
 import type { Ref } from '../../link/values/abstract.ts';
 import { fieldIn, fieldsOf } from '../../link/values/fields.ts';
 import type { Program } from '../../link/values/program.ts';
-import { wordOf } from '../../link/values/words.ts';
 import { jobHandlers } from '../retries/index.ts';
 import { functionsAbove, pausesIn, startOf, withHelpers, type FailureHandler } from './failure-handlers.ts';
 import { byFailures, limitsInCode, type Policy } from './retry-policy.ts';
@@ -24,7 +23,7 @@ export function jobRetry(program: Program, { work }: FailureHandler, reached: Re
   const given = argumentsAt(ref);
   const isNamed =
     given.length > 2 ||
-    given.slice(0, 1).some((first) => program.evaluate(first).is === 'constant' || wordOf(first.unit, first.id) === 'name');
+    given.slice(0, 1).some((first) => program.evaluate(first).is === 'constant' || first.unit.identifier(first.id) === 'name');
   const [data, options] = given.slice(isNamed ? 1 : 0);
   const fields = options === undefined ? [] : fieldsOf(program, options);
   const [delay, jobId] = [fieldIn(fields, 'delay')?.ref, fieldIn(fields, 'jobId')?.ref];
@@ -53,9 +52,9 @@ function isSameEachAttempt(jobId: Ref): boolean {
   const { unit, id, frame } = passedValue(jobId);
   return sourcesOf(unit, id, { edges: ['template'] }).ids.every((part) => {
     const ref = passedValue({ unit, id: part, frame });
-    const value = ref.unit.facts.values[ref.id];
+    const value = ref.unit.value(ref.id);
     if (value?.kind !== 'member') return value?.kind === 'constant' || (value?.kind === 'template' && part === id);
-    const mayBeJobId = value.property === 'id' && ref.unit.facts.values[value.object]?.kind === 'parameter';
+    const mayBeJobId = value.property === 'id' && ref.unit.value(value.object)?.kind === 'parameter';
     return !MENTIONS_RETRY.test(String(value.property)) && (part === id || !mayBeJobId);
   });
 }

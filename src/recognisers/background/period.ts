@@ -19,7 +19,7 @@ export function periodOf(program: Program, { kind, periods }: Repeater): number 
 /** The cron expression of a schedule, or the name of a constant such as `CronExpression.EVERY_WEEKDAY`. */
 export function scheduleText(program: Program, { kind, periods: [ref] }: Repeater): string | undefined {
   if (kind !== 'schedule' || ref === undefined) return undefined;
-  const value = ref.unit.facts.values[ref.id];
+  const value = ref.unit.value(ref.id);
   return (
     cronExpression(program, ref) ??
     (value?.kind === 'member' && /^[A-Z\d_]+$/.test(String(value.property)) ? String(value.property) : undefined)
@@ -38,7 +38,7 @@ function cronExpression(program: Program, ref: Ref): string | undefined {
 function cronPeriod(program: Program, ref: Ref): number | undefined {
   const text = cronExpression(program, ref);
   if (text !== undefined) return evenSpacing(text.split(/\s+/));
-  const value = ref.unit.facts.values[ref.id];
+  const value = ref.unit.value(ref.id);
   const [, count = '1', unit = ''] =
     /^EVERY_(?:(\d+)_)?([A-Z]+?)S?(?:_AT_\w+)?$/.exec(value?.kind === 'member' ? String(value.property) : '') ?? [];
   const ms = UNIT_MS[UNITS.indexOf(unit)];

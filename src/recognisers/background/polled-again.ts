@@ -1,7 +1,7 @@
 /** Decides whether a row still matches a poll after a write. */
 import { flowsFromRef } from '../../link/dataflow/index.ts';
+import { returnedIds } from '../../link/ir/exits.ts';
 import { enclosuresOf, functionBody } from '../../link/ir/enclosing.ts';
-import { returnsOf } from '../../link/ir/exits.ts';
 import { guardsOf } from '../../link/ir/guards.ts';
 import { literalProperties } from '../../link/ir/literals.ts';
 import { ALIAS } from '../../link/ir/operands.ts';
@@ -13,7 +13,6 @@ import { normaliseColumnName } from '../../models/side-effects/statements/statem
 import type { CallRef, Ref } from '../../link/values/abstract.ts';
 import { projectCallees } from '../../link/values/callee.ts';
 import type { Program } from '../../link/values/program.ts';
-import { callOf, receiverOf } from '../../link/values/words.ts';
 import { assignedValues, statementsAt, type TableStatement } from '../tables/index.ts';
 
 export interface RowWrite extends TableStatement {
@@ -36,21 +35,20 @@ export function rowWritesOf(program: Program, effects: readonly ReachedEffect[])
 
 /** For `row.save()` and `manager.save(row)`, the table that the row was read from. */
 function tableOfRecord(program: Program, write: CallRef): string {
-  const callAt = (ref: Ref): readonly CallRef[] => [callOf(ref.unit, ref.id) ?? []].flat().map((call) => ({ ...ref, call }));
+  const callAt = (ref: Ref): readonly CallRef[] => [ref.unit.callOf(ref.id) ?? []].flat().map((call) => ({ ...ref, call }));
   const tableAt = (ref: Ref): string => callAt(ref).flatMap((call) => statementsAt(program, call))[0]?.table ?? '';
-  const record =
-    savedEntities(write).findLast((id) => write.unit.facts.values[id]?.kind !== 'object') ?? receiverOf(write.unit, write.call) ?? -1;
+  const record = savedEntities(write).findLast((id) => write.unit.value(id)?.kind !== 'object') ?? write.unit.receiverId(write.call);
   const { match } = flowsFromRef(
     { ...write, id: record },
     {
       edges: [...ALIAS, 'element', 'receiver'],
       matches: (_value, ref) => tableAt(ref) !== '',
       follow: (value, ref) => {
-        const iteration = value.kind === 'parameter' ? ref.unit.index.passedTo.get(value.function)?.call : undefined;
+        const iteration = value.kind === 'parameter' ? ref.unit.passedTo(value.function)?.call : undefined;
         if (iteration !== undefined) return [{ ...ref, id: iteration.result }];
         const returned = callAt(ref)
           .flatMap((call) => projectCallees(program, call))
-          .flatMap(({ unit, function: fn }) => returnsOf(functionBody(unit, fn)).map(({ value: id = -1 }) => ({ unit, id })));
+          .flatMap(({ unit, function: fn }) => returnedIds(functionBody(unit, fn)).map((id) => ({ unit, id })));
         const sources = [...argumentsFor(program, ref), ...returned];
         return sources.length > 0 ? sources : undefined;
       },

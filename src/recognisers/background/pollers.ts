@@ -1,5 +1,6 @@
 /** The repeaters that poll a table or a queue. */
 import type { FunctionFacts, ValueId } from '../../extract/file-facts.ts';
+import { argumentId } from '../../link/ir/calls.ts';
 import { callbackEdgeOf, callersByName, factsOf, functionOf, unitsInScope, type FunctionRef } from '../../link/callgraph/callers.ts';
 import { search } from '../../link/dataflow/index.ts';
 import { STATE_SUFFIX } from '../../link/heuristics/lock-columns.ts';
@@ -19,7 +20,6 @@ import { tableKey } from '../../models/side-effects/statements/table.ts';
 import type { CallRef } from '../../link/values/abstract.ts';
 import { argument } from '../../link/values/arguments.ts';
 import type { Program } from '../../link/values/program.ts';
-import { callName, callOf } from '../../link/values/words.ts';
 import { isCount, isPoll, printableTable, readsBehind, selectsByIdentity, statementsAt, type TableStatement } from '../tables/index.ts';
 import { callsOfRun, isEndless, repeatersIn, type Repeater } from './repeaters.ts';
 
@@ -68,22 +68,22 @@ function isConsumed(program: Program, query: TableStatement, run: readonly Table
 
 /** A read of a Redis list or sorted set from which the run removes items. */
 function isConsumedRange(ref: CallRef, run: readonly CallRef[]): boolean {
-  const keyOf = ({ call }: CallRef): ValueId => call.arguments[0]?.value ?? -1;
-  const isSameKey = (id: ValueId): boolean =>
+  const keyOf = ({ call }: CallRef): ValueId | undefined => argumentId(call, 0);
+  const isSameKey = (id: ValueId | undefined): boolean =>
     sameValue(ref.unit, keyOf(ref), id) || (literalAt(ref.unit, id) ?? NaN) === literalAt(ref.unit, keyOf(ref));
   const removesItem = (other: CallRef): boolean =>
-    other.unit === ref.unit && QUEUE_REMOVE.test(callName(other.unit, other.call)) && isSameKey(keyOf(other));
-  return QUEUE_RANGE.test(callName(ref.unit, ref.call)) && run.some(removesItem);
+    other.unit === ref.unit && QUEUE_REMOVE.test(other.unit.callName(other.call)) && isSameKey(keyOf(other));
+  return QUEUE_RANGE.test(ref.unit.callName(ref.call)) && run.some(removesItem);
 }
 
 function receiveAt(program: Program, ref: CallRef, run: readonly CallRef[]): Poll | undefined {
   const { unit, call } = ref;
-  const command = callName(unit, call) === 'send' ? callOf(unit, call.arguments[0]?.value ?? -1) : undefined;
-  const receives = QUEUE_RECEIVE.test(callName(unit, command ?? call)) || isConsumedRange(ref, run);
+  const command = unit.callName(call) === 'send' ? unit.callOf(argumentId(call, 0)) : undefined;
+  const receives = QUEUE_RECEIVE.test(unit.callName(command ?? call)) || isConsumedRange(ref, run);
   if (!receives || sideEffectsAt(program, ref).length === 0) return undefined;
   const first = argument(program, ref, 0);
   // A stream read begins with a keyword.
-  const name = first?.is === 'constant' && typeof first.value === 'string' && !callName(unit, call).startsWith('x') ? first.value : '';
+  const name = first?.is === 'constant' && typeof first.value === 'string' && !unit.callName(call).startsWith('x') ? first.value : '';
   return { ref, source: 'queue', name, key: name, locksRows: false };
 }
 

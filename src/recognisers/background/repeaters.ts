@@ -2,7 +2,7 @@
 import type { CallEvent, FunctionFacts, LoopRegion, Span } from '../../extract/file-facts.ts';
 import { functionOf } from '../../link/callgraph/callers.ts';
 import { atomsOf } from '../../link/ir/atoms.ts';
-import { callsInBlock, callsNamed, directCalls } from '../../link/ir/calls.ts';
+import { callsInBlock, callsNamed } from '../../link/ir/calls.ts';
 import { enclosing, isInCatch } from '../../link/ir/enclosing.ts';
 import { literalAt } from '../../link/ir/literals.ts';
 import { nodesIn } from '../../link/ir/nodes.ts';
@@ -16,7 +16,6 @@ import type { CallRef, FunctionValue, Ref } from '../../link/values/abstract.ts'
 import { argument } from '../../link/values/arguments.ts';
 import { projectCallees } from '../../link/values/callee.ts';
 import type { Program } from '../../link/values/program.ts';
-import { callName, callOf } from '../../link/values/words.ts';
 import { callClosure, callsOfFunction, functionsIn, withCallbacks } from './call-closure.ts';
 
 /** `call` is the registration, or the first call of a loop. */
@@ -56,7 +55,7 @@ const callbacksOf = (program: Program, ref: CallRef): readonly FunctionValue[] =
 function scheduled(program: Program, unit: FileUnit): readonly Repeater[] {
   return schedulesIn(program, unit).flatMap(({ call, form, handlers: named, span }): readonly Repeater[] => {
     const ref = { unit, call };
-    const name = callName(unit, call);
+    const name = unit.callName(call);
     if (name === 'Timeout') return [];
     const handlers = named.length === 0 ? callbacksOf(program, ref) : named;
     const work = handlers.flatMap(callsOfFunction);
@@ -77,8 +76,8 @@ function timersIn(program: Program, unit: FileUnit): readonly Repeater[] {
 /** A timer whose callback leads back to it. One that only a failure sets is a retry. */
 function rescheduling(program: Program, ref: CallRef): Repeater | undefined {
   const { unit, call } = ref;
-  const passedTo = unit.index.passedTo.get(call.function)?.call;
-  if (isInCatch(unit, call) || (passedTo !== undefined && ['catch', 'Promise'].includes(callName(unit, passedTo)))) return undefined;
+  const passedTo = unit.passedTo(call.function)?.call;
+  if (isInCatch(unit, call) || (passedTo !== undefined && ['catch', 'Promise'].includes(unit.callName(passedTo)))) return undefined;
   const handlers = callbacksOf(program, ref);
   const work = handlers.flatMap(callsOfFunction);
   const repeats = callClosure(program, work, (one) => one.unit === unit && !isInCatch(unit, one.call)).has(call);
@@ -91,7 +90,7 @@ function loopsOf(program: Program, unit: FileUnit, fn: FunctionFacts): readonly 
   const found = outermost.flatMap((loop): readonly Repeater[] => {
     const calls = callsInBlock([...loop.head, ...loop.body]);
     const [call] = calls;
-    const ticks = callOf(unit, loop.over ?? -1);
+    const ticks = unit.callOf(loop.over);
     const periods = ticks === undefined ? pausesAmong(program, unit, calls) : [argumentAt({ unit, call: ticks }, 0)];
     const work = callsRunNow(unit, fn.id).flatMap((one) => (contains(loop.span, one.span) ? { unit, call: one } : []));
     // Without a pause, a loop that has an exit drains a batch. One that has none blocks on its receive.
@@ -105,8 +104,8 @@ function loopsOf(program: Program, unit: FileUnit, fn: FunctionFacts): readonly 
 /** `while (true)`, `while (!stopped)` and `for await (… of setInterval(ms))`, unlike `while (attempt < 5)`. */
 function runsUntilStopped(unit: FileUnit, { test, over, body }: LoopRegion): boolean {
   if (over !== undefined) return callsNamed(unit, ['setInterval']).some(({ result }) => result === over);
-  const isCounted = atomsOf(unit.facts, test ?? -1, true).some(({ value }) => {
-    const atom = unit.facts.values[value];
+  const isCounted = atomsOf(unit.facts, test, true).some(({ value }) => {
+    const atom = unit.value(value);
     return atom?.kind === 'binary' && /^[<>]/.test(atom.operator);
   });
   return !isCounted && nodesIn(body).some(({ kind }) => kind === 'await');
@@ -130,7 +129,7 @@ function sleepingRecursion(program: Program, unit: FileUnit, { id, name = '' }: 
   const call = unit.index.callsNamed.get(name)?.find((one) => one.function === id && one.arguments.length === 0 && !isInCatch(unit, one));
   const self = call && projectCallees(program, { unit, call }).find((fn) => fn.unit === unit && fn.function === id);
   if (call === undefined || self === undefined) return [];
-  const periods = pausesAmong(program, unit, directCalls(unit, id));
+  const periods = pausesAmong(program, unit, unit.callsIn(id));
   return periods.length === 0
     ? []
     : [{ unit, call, kind: 'loop', span: call.span, handlers: [self], work: callsOfFunction(self), periods }];

@@ -11,7 +11,7 @@ import { argumentsFor, configuredNumberOf } from '../../models/configured-number
 import { normaliseColumnName } from '../../models/side-effects/statements/statement.ts';
 import type { CallRef, Ref } from '../../link/values/abstract.ts';
 import type { Program } from '../../link/values/program.ts';
-import { variableNamesOf, wordOf } from '../../link/values/words.ts';
+import { variableNamesOf } from '../../link/values/words.ts';
 import { effectsOfAttempt, libraryIdsOf } from '../retries/index.ts';
 
 export interface Limit {
@@ -55,7 +55,7 @@ export function readsField(program: Program, start: Ref, name: Pick<RegExp, 'tes
     edges: [...ALIAS, 'binary', 'unary', 'argument', 'receiver', 'template'],
     follow: (value, ref) => (value.kind === 'parameter' ? argumentsFor(program, ref) : undefined),
     matches: (value, { unit, id }) =>
-      !COMPUTED_LOCALLY.has(value.kind) && [wordOf(unit, id) ?? '', ...variableNamesOf(unit, id)].some((word) => name.test(word)),
+      !COMPUTED_LOCALLY.has(value.kind) && [unit.identifier(id) ?? '', ...variableNamesOf(unit, id)].some((word) => name.test(word)),
   }).found;
 }
 
@@ -70,7 +70,7 @@ export function limitsInCode(
     if (!readsField(program, { unit, id }, ATTEMPT_COLUMN))
       return /[<>]/.test(value.operator) && readsField(program, { unit, id }, AGE_FIELD) ? [{ by: 'time', at }] : [];
     // `attempts > 0` tells a retry from the first attempt, and `typeof attempts === 'number'` validates it.
-    const bound = unit.facts.values[value.right];
+    const bound = unit.value(value.right);
     if (bound?.kind === 'undefined' || (bound?.kind === 'constant' && !(Number(bound.value) > 1))) return [];
     const test = byFailures(program, { unit, id });
     const first = test(0, 0);
@@ -83,11 +83,9 @@ export function limitsInCode(
 
 /** `row.attempts += 1; if (row.attempts >= 5) …` */
 function isRaisedInPlace(unit: FileUnit, { left, span }: Comparison): boolean {
-  const counter = unit.facts.values[left];
+  const counter = unit.value(left);
   if (counter?.kind !== 'member') return false;
-  return (unit.index.memberWrites.get(counter.object) ?? []).some(
-    ({ property, event }) => property === counter.property && event.span[1] <= span[0],
-  );
+  return unit.writesTo(counter.object).some(({ property, event }) => property === counter.property && event.span[1] <= span[0]);
 }
 
 export function comparisonsInCode(functions: readonly FunctionRef[]): readonly (Ref & { value: Comparison })[] {
@@ -108,12 +106,10 @@ export function describeStoredRetry(program: Program, policy: Policy): RetryCons
   // Of several comparisons, the lower ones may only choose a delay or a log level.
   const counts = limits.filter(({ by }) => by === 'count');
   const limit = counts.toSorted((a, b) => (b.count ?? Number.MAX_VALUE) - (a.count ?? Number.MAX_VALUE))[0] ?? limits[0];
-  const effects = effectsOfAttempt(program, unit, work, unit.facts.functions[call.function]?.span ?? call.span);
+  const effects = effectsOfAttempt(program, unit, work, unit.function(call.function)?.span ?? call.span);
   const runs = effects.runs.filter(({ library }) => !DATABASES.has(library.id));
   // `handlers[row.type](payload)` may run any registered handler.
-  const dispatches = work
-    .map(({ callee }) => unit.facts.values[callee])
-    .some((fn) => fn?.kind === 'member' && typeof fn.property === 'number');
+  const dispatches = work.map(({ callee }) => unit.value(callee)).some((fn) => fn?.kind === 'member' && typeof fn.property === 'number');
   const runsKnown = effects.runsKnown && !dispatches;
   const isResolved = limit?.count !== undefined && typeof period === 'number';
   const shape = shapeOfDelay(delay);

@@ -18,7 +18,6 @@ import { sqlOperand, type Operand } from '../../models/side-effects/statements/f
 import { normaliseColumnName } from '../../models/side-effects/statements/statement.ts';
 import type { CallRef, Ref } from '../../link/values/abstract.ts';
 import type { Program } from '../../link/values/program.ts';
-import { wordOf } from '../../link/values/words.ts';
 import { assignedText, statementsIn, statementsOn, statementsReached, type TableStatement } from '../tables/index.ts';
 import { driversOf } from './drivers.ts';
 import { functionsAbove, pausesIn, withHelpers } from './failure-handlers.ts';
@@ -125,7 +124,7 @@ function mayPostpone(name: string, poll: TableStatement, onFailure: readonly Tab
 
 /** `const claimed = await claim(row); … claimed.attempts >= 5`. The row that was polled still has the old count. */
 function readsRaisedCounter(program: Program, { unit, id }: Ref): boolean {
-  const counters = madeOf(unit, [id]).filter((one) => ATTEMPT_COLUMN.test(wordOf(unit, one) ?? ''));
+  const counters = madeOf(unit, [id]).filter((one) => ATTEMPT_COLUMN.test(unit.identifier(one) ?? ''));
   return callsBehind(unit, counters, { edges: [...ALIAS, 'member', 'element'] })
     .calls.flatMap((call) => statementsReached(program, { unit, call }, 1))
     .some(raisesCounter);
@@ -133,7 +132,7 @@ function readsRaisedCounter(program: Program, { unit, id }: Ref): boolean {
 
 /** A test before the work sees only finished attempts. */
 function isBeforeWork({ unit, call }: CallRef, work: readonly CallEvent[], offset: number): boolean {
-  return offset > (unit.facts.functions[call.function]?.span[0] ?? 0) && work.every(({ span }) => offset < span[0]);
+  return offset > (unit.function(call.function)?.span[0] ?? 0) && work.every(({ span }) => offset < span[0]);
 }
 
 /** `attempts < 5` in a filter, and `CASE WHEN attempts + 1 >= 5`. */

@@ -113,7 +113,7 @@ function resolvesOnErrorStatus(program: Program, { hops, ref, callee: { operatio
   if (operation.is !== 'remote-call' || operation.failureIn?.includes('ok') !== true) return false;
   return [...hops, ref].every(({ unit, call }) => {
     const { ends } = forwardSlice(program, unit, call.result, { edges: ['same'] });
-    return unit.index.passedTo.get(call.function)?.call.used !== 'chained' && ends.every(({ as }) => as === 'return');
+    return unit.passedTo(call.function)?.call.used !== 'chained' && ends.every(({ as }) => as === 'return');
   });
 }
 

@@ -14,7 +14,7 @@ import { alwaysReturns } from '../../link/values/constant-predicate.ts';
 import { isInfinite } from '../../link/values/infinite.ts';
 import { creationOptions, optionAt } from '../../link/values/option-path.ts';
 import type { Program } from '../../link/values/program.ts';
-import { receiverOf, textOf, wordOf } from '../../link/values/words.ts';
+import { textOf } from '../../link/values/words.ts';
 import { boundAround } from '../deadlines/index.ts';
 import { codeLayersIn, StatusEvaluator } from '../retries/index.ts';
 import { actionOutcome, worstOf, type Outcome } from './actions.ts';
@@ -79,7 +79,7 @@ function creationState(program: Program, ref: CallRef, { library, operation }: L
     // The first argument selects the errors that count: `handleWhen(predicate)`.
     const [selector] = policiesIn(program, argument(program, ref, 0));
     const predicate =
-      selector && receiverOf(selector.creation.unit, selector.creation.call) === undefined
+      selector && selector.creation.unit.receiverId(selector.creation.call) === undefined
         ? argument(program, selector.creation, 0)
         : undefined;
     if (alwaysReturns(program, predicate ?? absent, false)) return 'ignoresAll';
@@ -143,7 +143,7 @@ function isRetriedOnEveryError(program: Program, { unit, call }: CallRef, retrie
   const openNames = Object.values((callee.is === 'operation' ? callee.library.breakers : undefined) ?? {}).flatMap(
     (facts) => facts.openNames ?? [],
   );
-  const namesOpenState = unit.facts.values.some((value, id) => openNames.includes(textOf(value) ?? wordOf(unit, id) ?? ''));
+  const namesOpenState = unit.facts.values.some((value, id) => openNames.includes(textOf(value) ?? unit.identifier(id) ?? ''));
   const starts = around.map((layer) => layer.describe()?.location.start.offset);
   return !namesOpenState && retries().some((retry) => retry.retries === 'all' && starts.includes(retry.location.start.offset));
 }

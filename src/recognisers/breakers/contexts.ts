@@ -58,7 +58,7 @@ function missingParameter(program: Program, ref: CallRef, position: number): Par
 function hopsInto(program: Program, { unit, function: id }: ParameterValue): readonly Hop[] {
   const target: FunctionValue = { is: 'function', unit, function: id };
   const facts = factsOf(target);
-  if (facts?.kind === 'constructor') return constructionsOf(program, unit, facts.class ?? -1).map((caller) => ({ caller, target }));
+  if (facts?.kind === 'constructor') return constructionsOf(program, unit, facts.class).map((caller) => ({ caller, target }));
   return callersOf(program, target).map((caller) => ({ caller, target: caller.target }));
 }
 

@@ -33,7 +33,7 @@ export function planInArgument(program: Program, { unit, call }: CallRef, positi
   if (given === undefined) return [changeAt({ kind: 'argument', offset: afterLast, index: position, count }, wanted)];
 
   const ref = { unit, id: given.value };
-  const value = unit.facts.values[given.value];
+  const value = unit.value(given.value);
   if (value?.kind === 'object' && contains(call.span, value.span)) return planInLiteral(program, ref, wanted);
   if (position !== 0 && position !== count - 1) return undefined;
   const which = position === 0 ? 'first' : 'last';

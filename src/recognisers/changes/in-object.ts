@@ -19,7 +19,7 @@ type Property = Extract<ObjectMember, { kind: 'property' }>;
 
 /** Sets options in an object literal, descending into the nested objects that it already has. */
 export function planInLiteral(program: Program, ref: Ref, wanted: readonly WantedOption[]): Plan {
-  const literal = ref.unit.facts.values[ref.id];
+  const literal = ref.unit.value(ref.id);
   if (literal?.kind !== 'object') return undefined;
   const members = membersAsWritten(literal);
   if (members.some(({ kind }) => kind === 'computed' || kind === 'accessor')) return undefined;
@@ -56,7 +56,7 @@ export function changeAt(target: ChangeTarget, options: readonly NewOption[]): O
 function planInProperty(program: Program, parent: Ref, property: Property, wanted: readonly WantedOption[]): Plan {
   const { key, span } = property;
   const ref = { ...parent, id: property.value };
-  const value = ref.unit.facts.values[ref.id];
+  const value = ref.unit.value(ref.id);
   const isInline = value !== undefined && contains(span, value.span);
   const current = program.evaluate(ref);
   const leaf = wanted.find(({ path }) => path === key);

@@ -1,5 +1,6 @@
 /** Loops that await a remote call for each element of a collection. */
 import type { CallEvent, LoopRegion, ValueId } from '../../extract/file-facts.ts';
+import { argumentId } from '../../link/ir/calls.ts';
 import { Mentions } from '../../link/dataflow/index.ts';
 import { BATCH_LIST } from '../../link/heuristics/fanout-lists.ts';
 import { enclosing, isInCatch } from '../../link/ir/enclosing.ts';
@@ -17,7 +18,7 @@ import { firstFeasible } from '../../models/feasible-paths.ts';
 import { isStream, describeOutgoingCall } from '../../models/describe-path.ts';
 import { valueName } from '../../link/values/name.ts';
 import type { Program } from '../../link/values/program.ts';
-import { variableNamesOf, calledName, callOf, receiverOf } from '../../link/values/words.ts';
+import { variableNamesOf } from '../../link/values/words.ts';
 import { Sizes } from '../fanouts/index.ts';
 
 /** Behind more calls than these, an iteration is a whole task and not one round trip that could be batched. */
@@ -42,13 +43,13 @@ export function callLoopsOf(program: Program, unit: FileUnit): readonly CallLoop
 }
 
 /** `items` of `for (const item of items)` and of `for (…; i < items.length; i++)`. */
-function collectionOf({ facts: { values } }: FileUnit, loop: LoopRegion): ValueId | undefined {
+function collectionOf(unit: FileUnit, loop: LoopRegion): ValueId | undefined {
   if (loop.form === 'for-of' || loop.form === 'for-in') return loop.over;
-  const test = values[loop.test ?? -1];
-  const limit = test?.kind === 'binary' ? values[test.right] : undefined;
+  const test = unit.value(loop.test);
+  const limit = test?.kind === 'binary' ? unit.value(test.right) : undefined;
   const stepsByOne = loop.update.some((node) => {
-    const sum = node.kind === 'write' ? values[node.value ?? -1] : undefined;
-    const step = sum?.kind === 'binary' ? values[sum.right] : undefined;
+    const sum = node.kind === 'write' ? unit.value(node.value) : undefined;
+    const step = sum?.kind === 'binary' ? unit.value(sum.right) : undefined;
     return step?.kind === 'constant' && step.value === 1;
   });
   return stepsByOne && limit?.kind === 'member' && limit.property === 'length' ? limit.object : undefined;
@@ -62,7 +63,7 @@ function remoteCallOf(program: Program, unit: FileUnit, awaited: CallEvent): Omi
     !(one.callee.operation.is === 'remote-call' && one.callee.operation.unanswered === true) &&
     ![...one.hops, one.ref].some((step) => isInCatch(step.unit, step.call));
   // The request may start earlier in a chain: `await User.findById(id).lean()`.
-  for (let call: CallEvent | undefined = awaited; call?.span[0] === awaited.span[0]; call = callOf(unit, receiverOf(unit, call) ?? -1)) {
+  for (let call: CallEvent | undefined = awaited; call?.span[0] === awaited.span[0]; call = unit.callOf(unit.receiverId(call))) {
     const candidates = outgoingOfCall(program, { unit, call }, 'any', MAX_DEPTH).filter(isRoundTrip);
     const remote = firstFeasible(program, candidates, 'any', isRoundTrip, (_, step) => isOnCacheMiss(step));
     if (remote === undefined) continue;
@@ -77,10 +78,10 @@ function remoteCallOf(program: Program, unit: FileUnit, awaited: CallEvent): Omi
 
 function patternOf(program: Program, unit: FileUnit, loop: LoopRegion, collection: ValueId): CallLoop['pattern'] {
   const nodes = nodesIn(loop.body);
-  const maker = callOf(unit, collection);
-  const names = [...variableNamesOf(unit, collection), valueName(unit, collection), (maker && calledName(unit, maker)) ?? ''];
+  const maker = unit.callOf(collection);
+  const names = [...variableNamesOf(unit, collection), valueName(unit, collection), unit.callName(maker)];
   // `chunk(items, 1)` may batch nothing.
-  if (names.some((name) => BATCH_LIST.test(name))) return isLiteral(unit, maker?.arguments[1]?.value, 1) ? 'unresolved' : 'batched';
+  if (names.some((name) => BATCH_LIST.test(name))) return isLiteral(unit, argumentId(maker, 1), 1) ? 'unresolved' : 'batched';
   const switches = nodes.filter(({ kind }) => kind === 'switch');
   const exits = exitsOf(loop.body, ['return', 'break']);
   if (exits.some(({ kind, span }) => kind === 'return' || !switches.some((one) => contains(one.span, span)))) return 'stops-early';

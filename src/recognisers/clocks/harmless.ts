@@ -22,7 +22,6 @@ import {
 } from '../../models/clock/index.ts';
 import type { ClockDecision } from '../../link/program-facts.ts';
 import type { Program } from '../../link/values/program.ts';
-import { callName } from '../../link/values/words.ts';
 import { isSameFieldName } from './code/fields.ts';
 import { receivingCall } from './code/receiving-call.ts';
 import { hasMemberAccess, hasWords, valueKind, valueNames } from './code/values.ts';
@@ -96,7 +95,7 @@ function purposeOfCondition(program: Program, unit: FileUnit, condition: QueryCo
   const query = receivingCall(program, unit, condition.container);
   // A query that also stores the compared time, with other data, may be last-write-wins.
   if (query !== undefined && valuesWrittenWithData(program, unit, condition.column, query.span).includes(condition.value)) return 'other';
-  if (ANY_DELETE.test(callName(unit, query))) return 'cleanup';
+  if (ANY_DELETE.test(unit.callName(query))) return 'cleanup';
   // In `at > (since < cutoff ? cutoff : since)`, the cutoff is only one of the possible bounds.
   const mayBeCursor = condition.isLowerBound && hasOtherSource(program, unit, condition.value);
   return purposeOfName(condition.column) ?? (isCutoff(unit, reading) && !mayBeCursor ? 'duration' : 'other');

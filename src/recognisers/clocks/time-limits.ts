@@ -1,5 +1,7 @@
 /** Finds timeouts that are measured between two readings of this process's clock. A wall clock can jump between the two. */
 import type { Node, Value, ValueId } from '../../extract/file-facts.ts';
+import { usesOfValue } from '../../link/ir/uses.ts';
+import { isAmong } from '../../link/ir/missing-ids.ts';
 import { sourcesOf } from '../../link/dataflow/index.ts';
 import { CALENDAR_METHOD, GIVES_UP } from '../../link/heuristics/time-names.ts';
 import { enclosuresOf, functionBody } from '../../link/ir/enclosing.ts';
@@ -12,8 +14,7 @@ import { clockReadingAt, timeInputsOf, type ClockReading } from '../../models/cl
 import type { TimeLimit } from '../../link/program-facts.ts';
 import { sitesAt } from '../../link/query/truncation.ts';
 import type { Program } from '../../link/values/program.ts';
-import { callName } from '../../link/values/words.ts';
-import { hasMemberAccess, NO_VALUE, usesOfValue } from './code/values.ts';
+import { hasMemberAccess } from './code/values.ts';
 import { comparisonsIn, type Comparison } from './comparisons/in-code.ts';
 import { bothArms, derivedTests } from './effects/control-flow.ts';
 
@@ -47,7 +48,7 @@ function purelyLocalReading(program: Program, unit: FileUnit, time: ValueId): Cl
   const { ids } = sourcesOf(unit, time, { edges: [], follow: inputsOf });
   if (ids.some((id) => hasMemberAccess(unit, id, CALENDAR_METHOD) || isIncremented(unit, id))) return undefined;
   const roots = ids.filter((id) => {
-    const value = unit.facts.values[id];
+    const value = unit.value(id);
     return value !== undefined && value.kind !== 'constant' && value.kind !== 'undefined' && inputsOf(value, id).length === 0;
   });
   const readings = roots.map((id) => clockReadingAt(program, unit, id));
@@ -65,7 +66,7 @@ function endedBy(program: Program, unit: FileUnit, comparison: Comparison, now: 
   const tests = derivedTests(program, unit, comparison.value);
   const body = functionBody(unit, comparison.function);
   for (const node of nodesIn(body)) {
-    if (node.kind === 'loop' && tests.has(node.test ?? NO_VALUE) && contains(node.span, now.call.span)) return 'loop';
+    if (node.kind === 'loop' && isAmong(node.test, tests) && contains(node.span, now.call.span)) return 'loop';
     if (node.kind !== 'branch' || !tests.has(node.test)) continue;
     const loopRereadsClock = enclosuresOf(body, node).some(({ region }) => region.kind === 'loop' && contains(region.span, now.call.span));
     if (loopRereadsClock && bothArms(node).some((statement) => isExit(statement) && statement.kind !== 'continue')) return 'loop';
@@ -75,5 +76,5 @@ function endedBy(program: Program, unit: FileUnit, comparison: Comparison, now: 
 }
 
 function failsOperation(unit: FileUnit, node: Node): boolean {
-  return node.kind === 'throw' || (node.kind === 'call' && GIVES_UP.test(callName(unit, node)));
+  return node.kind === 'throw' || (node.kind === 'call' && GIVES_UP.test(unit.callName(node)));
 }

@@ -1,5 +1,6 @@
 /** Reads that decide who leads, holds a lock or belongs to a cluster, and whether a replica may serve them. */
 import { readConsistency, watches, type ConsistencyFacts } from '../../catalog/index.ts';
+import { argumentId } from '../../link/ir/calls.ts';
 import { callbackEdgeOf, callersOf, functionOf } from '../../link/callgraph/callers.ts';
 import { someCall } from '../../link/callgraph/traverse.ts';
 import { derivedFrom, isTested, outcomesOf } from '../../link/dataflow/results.ts';
@@ -11,10 +12,9 @@ import type { CoordinationRead } from '../../link/program-facts.ts';
 import { apiCallsIn, argumentTerms, creationsOf, receiversOf, undecided, usageAt } from '../../models/api-calls.ts';
 import { absent, type Abstract, type CallRef } from '../../link/values/abstract.ts';
 import { argument, optionsArgument } from '../../link/values/arguments.ts';
-import { calleeName } from '../../link/values/name.ts';
+import { calleeText } from '../../link/values/name.ts';
 import { creationOptions, optionAt } from '../../link/values/option-path.ts';
 import type { Program } from '../../link/values/program.ts';
-import { calledName, wordOf } from '../../link/values/words.ts';
 import { setsWatch } from './watches.ts';
 
 /** The reads of coordination state whose result is tested. */
@@ -34,11 +34,11 @@ function decidesCoordination(program: Program, ref: CallRef, { requires }: Consi
   const { unit, call } = ref;
   const terms = argumentTerms(program, ref);
   if (requires !== undefined && !terms.includes(requires)) return false;
-  const words = spacedWords([calleeName(unit, call), ...terms].join(' '));
+  const words = spacedWords([calleeText(unit, call), ...terms].join(' '));
   const isNamed = COORDINATION_KEY.test(words);
   if (BUSINESS_LOCK.test(words) || !(isNamed || AMBIGUOUS_COORDINATION_KEY.test(words))) return false;
   // A command object is read by the calls that send it.
-  const reads = call.construct ? unit.facts.calls.filter((one) => one.arguments[0]?.value === call.result) : [call];
+  const reads = call.construct ? unit.facts.calls.filter((one) => argumentId(one, 0) === call.result) : [call];
   const derived = derivedFrom(
     program,
     unit,
@@ -48,7 +48,7 @@ function decidesCoordination(program: Program, ref: CallRef, { requires }: Consi
   return (
     isNamed ||
     receiversOf(program, ref).some((one) => one.is === 'library' && one.library.category === 'coordination') ||
-    [...derived.ids].some((id) => OWNING_INSTANCE_FIELD.test(wordOf(unit, id) ?? ''))
+    [...derived.ids].some((id) => OWNING_INSTANCE_FIELD.test(unit.identifier(id) ?? ''))
   );
 }
 
@@ -57,7 +57,7 @@ function consistencyOf(program: Program, ref: CallRef, facts: ConsistencyFacts):
   const { unit } = ref;
   const creations = creationsOf(program, ref);
   const chained = (name: string): Abstract => {
-    const call = chainOf(program, unit, ref.call).findLast((link) => calledName(unit, link) === name);
+    const call = chainOf(program, unit, ref.call).findLast((link) => unit.callName(link) === name);
     return (call && argument(program, { unit, call }, 0)) ?? absent;
   };
   const inherited = facts.staleByDefault ? [] : creations.map((creation) => creationOptions(program, creation));
@@ -83,7 +83,7 @@ function mayBeConfirmed(program: Program, ref: CallRef, { confirmedBy }: Consist
   if (watches.some((facts) => facts.ends === 'first-event' && setsWatch(program, ref, facts))) return true;
   const fn = functionOf(ref);
   const matches = (step: CallRef): boolean =>
-    [calledName(step.unit, step.call) ?? '', ...argumentTerms(program, step)].some((term) => confirmedBy.includes(term));
+    [step.unit.callName(step.call), ...argumentTerms(program, step)].some((term) => confirmedBy.includes(term));
   const around = callbackEdgeOf(fn);
   if (around !== undefined && matches(around)) return true;
   const callers = callersOf(program, fn)

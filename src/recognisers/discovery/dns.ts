@@ -1,5 +1,6 @@
 /** DNS lookups, and whether their result is kept for later connections. */
 import { dnsLookups } from '../../catalog/index.ts';
+import { argumentId } from '../../link/ir/calls.ts';
 import type { CallEvent } from '../../extract/file-facts.ts';
 import { sourcesOf } from '../../link/dataflow/index.ts';
 import { derivedFrom, outcomesOf } from '../../link/dataflow/results.ts';
@@ -12,7 +13,7 @@ import { undecided, usageAt } from '../../models/api-calls.ts';
 import type { CallRef } from '../../link/values/abstract.ts';
 import { callees } from '../../link/values/callee.ts';
 import type { Program } from '../../link/values/program.ts';
-import { calledName, callOf, wordOf, namesInChain } from '../../link/values/words.ts';
+import { namesInChain } from '../../link/values/words.ts';
 import { callFrequency } from '../short-lived/index.ts';
 import { isRepeated, runsOnlyAtStartup } from './repetition.ts';
 
@@ -52,15 +53,15 @@ function isSkippedOnceResolved(program: Program, { unit, call }: CallRef): boole
   ];
   return tests
     .map((test) => rootOf(unit.facts, test, ['unary']))
-    .some((id) => ids.has(id) && ['variable', 'member'].includes(unit.facts.values[id]?.kind ?? ''));
+    .some((id) => ids.has(id) && ['variable', 'member'].includes(unit.value(id)?.kind ?? ''));
 }
 
 /** Directly, on a `Resolver`, or through `promisify`. */
 function isLookup(unit: FileUnit, call: CallEvent): boolean {
-  const wrapper = callOf(unit, call.callee);
-  const callee = wrapper?.arguments[0]?.value ?? call.callee;
+  const wrapper = unit.callOf(call.callee);
+  const callee = argumentId(wrapper, 0) ?? call.callee;
   return (
-    dnsLookups.methods.includes(wordOf(unit, callee) ?? '') &&
+    dnsLookups.methods.includes(unit.identifier(callee) ?? '') &&
     sourcesOf(unit, callee, { edges: ['member', 'callee'] }).values.some(
       (value) => 'specifier' in value && dnsLookups.packages.includes(value.specifier),
     )
@@ -68,9 +69,9 @@ function isLookup(unit: FileUnit, call: CallEvent): boolean {
 }
 
 function isOfOwnHost(unit: FileUnit, call: CallEvent): boolean {
-  const name = call.arguments[0]?.value ?? -1;
-  const source = callOf(unit, name);
-  return source === undefined ? namesInChain(unit, name).includes('HOSTNAME') : calledName(unit, source) === 'hostname';
+  const name = argumentId(call, 0);
+  const source = unit.callOf(name);
+  return source === undefined ? namesInChain(unit, name).includes('HOSTNAME') : unit.callName(source) === 'hostname';
 }
 
 /** The clients that get the address, and the calls that get it after start-up. */

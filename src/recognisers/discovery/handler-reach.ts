@@ -7,7 +7,6 @@ import { possibleValuesOf, type Abstract, type CallRef } from '../../link/values
 import { argumentsFrom } from '../../link/values/arguments.ts';
 import { callees } from '../../link/values/callee.ts';
 import type { Program } from '../../link/values/program.ts';
-import { calledName } from '../../link/values/words.ts';
 import { isLog } from '../errors/index.ts';
 
 /** Functions passed by name count as called: `setTimeout(watch, 1000)`. */
@@ -34,7 +33,7 @@ export function handlerReaches(
 
 function mayRunProjectCode(program: Program, ref: CallRef, handler: FunctionRef): boolean {
   const { unit, call } = ref;
-  const name = calledName(unit, call) ?? '';
+  const name = unit.callName(call);
   if (isLog(program, unit, call)) return false;
   return (
     NOTIFIES_LISTENERS.test(name) ||
@@ -42,7 +41,7 @@ function mayRunProjectCode(program: Program, ref: CallRef, handler: FunctionRef)
       if (callee.is === 'builtin') return unit.facts.functions.some((fn) => fn.name === name);
       if (callee.is !== 'parameter') return callee.is === 'unknown';
       // Methods of what the handler receives, such as `data.toString()`, belong to the library.
-      const [outer, inner] = [factsOf(handler)?.span, callee.value.unit.facts.functions[callee.value.function]?.span];
+      const [outer, inner] = [factsOf(handler)?.span, callee.value.unit.function(callee.value.function)?.span];
       return !(callee.value.path.length > 0 && unit === handler.unit && outer && inner && contains(outer, inner));
     })
   );

@@ -11,7 +11,6 @@ import { suspected, undecided, usageAt } from '../../models/api-calls.ts';
 import type { CallRef } from '../../link/values/abstract.ts';
 import { argument } from '../../link/values/arguments.ts';
 import type { Program } from '../../link/values/program.ts';
-import { callName, callOf, wordOf } from '../../link/values/words.ts';
 import { lookupsIn, type Lookup } from './instance-lookups.ts';
 import { buildsUrl, fieldReads, isProbe, routingOf, type Routing } from './routes.ts';
 
@@ -39,7 +38,7 @@ function healthOf(program: Program, lookup: Lookup, { answer, routes }: Routing)
   }
   const isHealthFilter: UseBarrier = (use, { unit }) =>
     use.as === 'callee' &&
-    ['filter', 'find'].includes(callName(unit, use.call)) &&
+    ['filter', 'find'].includes(unit.callName(use.call)) &&
     acceptsOnlyHealthy(program, { unit, call: use.call }, fields);
   if (routingOf(program, lookup.answers, fields, isHealthFilter).routes.length === 0) return 'healthy';
   if (lookup.lists === 'unstated') return undecided('cannot tell whether the registry leaves out failing instances');
@@ -66,17 +65,17 @@ function acceptsOnlyHealthy(program: Program, ref: CallRef, fields: InstanceFiel
   const predicate = argument(program, ref, 0);
   if (predicate?.is !== 'function') return false;
   const { unit } = predicate;
-  const isHealthField = (id: ValueId): boolean => fields.health.includes(wordOf(unit, id) ?? '');
+  const isHealthField = (id: ValueId): boolean => fields.health.includes(unit.identifier(id) ?? '');
   const impliesHealth = (id: ValueId): boolean => {
-    const value = unit.facts.values[id];
+    const value = unit.value(id);
     if (value?.kind === 'choice') return value.operator === '&&' && value.options.some(impliesHealth);
     if (value?.kind === 'binary' && isHealthField(value.left)) {
       const compared = literalAt(unit, value.right);
       return value.operator.startsWith('==') ? compared === fields.healthy : value.operator.startsWith('!=') && compared === fields.failing;
     }
-    const call = callOf(unit, id);
+    const call = unit.callOf(id);
     if (call === undefined) return fields.healthy === true && isHealthField(id);
-    return !isNested && callName(unit, call) === 'every' && acceptsOnlyHealthy(program, { unit, call }, fields, true);
+    return !isNested && unit.callName(call) === 'every' && acceptsOnlyHealthy(program, { unit, call }, fields, true);
   };
   const returned = nodesIn(functionBody(unit, predicate.function)).flatMap((node) => (node.kind === 'return' ? (node.value ?? []) : []));
   return returned.length > 0 && returned.every(impliesHealth);

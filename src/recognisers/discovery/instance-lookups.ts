@@ -4,7 +4,7 @@ import type { ValueId } from '../../extract/file-facts.ts';
 import { callsTo } from '../../link/callgraph/search.ts';
 import { listenerParameters, spreadFrom } from '../../link/dataflow/across-files.ts';
 import { flowsFrom } from '../../link/dataflow/index.ts';
-import { callsNamed } from '../../link/ir/calls.ts';
+import { argumentId, callsNamed } from '../../link/ir/calls.ts';
 import { literalAt, literalProperty } from '../../link/ir/literals.ts';
 import { OPERATOR } from '../../link/ir/operands.ts';
 import type { FileUnit } from '../../link/ir/unit.ts';
@@ -15,7 +15,7 @@ import { absent, unknown, type Abstract, type CallRef, type Ref } from '../../li
 import { argument, optionsIncludingUnresolved } from '../../link/values/arguments.ts';
 import { creationOptions, optionAt } from '../../link/values/option-path.ts';
 import type { Program } from '../../link/values/program.ts';
-import { callName, namesInChain } from '../../link/values/words.ts';
+import { namesInChain } from '../../link/values/words.ts';
 import { isHttpRequest } from './routes.ts';
 
 export interface Lookup {
@@ -55,24 +55,24 @@ function clientLookups(program: Program, unit: FileUnit, facts: InstanceLookupFa
 /** The calls of `nodes`, after `const nodes = promisify(client.catalog.service.nodes)`. */
 function promisifiedCalls(program: Program, unit: FileUnit, facts: InstanceLookupFacts): readonly CallRef[] {
   return callsNamed(unit, ['promisify'])
-    .filter((call) => namesLookup(unit, call.arguments[0]?.value ?? -1, facts))
+    .filter((call) => namesLookup(unit, argumentId(call, 0), facts))
     .flatMap((call) => {
-      const isInvocation = (use: Use, at: Ref): boolean => use.as === 'callee' && callName(at.unit, use.call) !== 'bind';
+      const isInvocation = (use: Use, at: Ref): boolean => use.as === 'callee' && at.unit.callName(use.call) !== 'bind';
       const wrapper = spreadFrom(program, [{ unit, id: call.result }], isInvocation);
-      return unit.facts.calls.filter((one) => wrapper.has(unit, one.callee) && callName(unit, one) !== 'bind');
+      return unit.facts.calls.filter((one) => wrapper.has(unit, one.callee) && unit.callName(one) !== 'bind');
     })
     .map((call) => ({ unit, call }))
     .filter((ref) => packagesOf(program, ref).some((name) => facts.packages.includes(name)));
 }
 
-function namesLookup(unit: FileUnit, callee: ValueId, { methods, under = [] }: InstanceLookupFacts): boolean {
+function namesLookup(unit: FileUnit, callee: ValueId | undefined, { methods, under = [] }: InstanceLookupFacts): boolean {
   const names = namesInChain(unit, callee);
   return methods.some((name) => names.includes(name)) && under.every((name) => names.includes(name));
 }
 
 /** The result, and what an error-first callback receives. A command object is answered where it is sent. */
 function answersOf(program: Program, { unit, call }: CallRef): readonly Ref[] {
-  const requests = call.construct ? unit.facts.calls.filter((one) => one.arguments[0]?.value === call.result) : [call];
+  const requests = call.construct ? unit.facts.calls.filter((one) => argumentId(one, 0) === call.result) : [call];
   return requests.flatMap((one) => [{ unit, id: one.result }, ...listenerParameters(program, { unit, call: one }, -1).slice(1)]);
 }
 
@@ -98,13 +98,13 @@ function listedWith(program: Program, settings: Abstract, { setting, expression,
 /** `watch({ method: client.health.service, options }).on('change', (instances) => …)` */
 function watchedLookup(program: Program, ref: CallRef): Lookup | undefined {
   const { unit, call } = ref;
-  const method = literalProperty(unit, call.arguments[0]?.value ?? -1, lookupWatch.lookup);
-  const facts = instanceLookups.find((one) => namesLookup(unit, method ?? -1, one));
+  const method = literalProperty(unit, argumentId(call, 0), lookupWatch.lookup);
+  const facts = instanceLookups.find((one) => namesLookup(unit, method, one));
   if (facts === undefined) return undefined;
   const watcher = spreadFrom(program, [{ unit, id: call.result }]);
   const answers = [...new Set(watcher.values.map((value) => value.unit))].flatMap((file) =>
     callsNamed(file, ['on', 'addListener'])
-      .filter((on) => watcher.has(file, on.callee) && literalAt(file, on.arguments[0]?.value ?? -1) === lookupWatch.event)
+      .filter((on) => watcher.has(file, on.callee) && literalAt(file, argumentId(on, 0)) === lookupWatch.event)
       .flatMap((on) => listenerParameters(program, { unit: file, call: on }, 1).slice(0, 1)),
   );
   const options = optionAt(program, argument(program, ref, 0) ?? absent, lookupWatch.options);
@@ -151,7 +151,7 @@ function listedOverHttp(program: Program, ref: CallRef, facts: InstanceLookupFac
 
 /** `url + (onlyHealthy ? '?passing' : '')` */
 function isConditional({ unit, call }: CallRef): boolean {
-  return flowsFrom(unit, call.arguments[0]?.value, {
+  return flowsFrom(unit, argumentId(call, 0), {
     edges: OPERATOR,
     matches: (value) => value.kind === 'merge' || (value.kind === 'choice' && value.operator === '?:'),
   }).found;

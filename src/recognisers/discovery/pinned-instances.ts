@@ -18,7 +18,6 @@ import type { DnsLookup } from '../../link/program-facts.ts';
 import { suspected, undecided, usageAt } from '../../models/api-calls.ts';
 import type { CallRef, Ref } from '../../link/values/abstract.ts';
 import type { Program } from '../../link/values/program.ts';
-import { callName, callOf, receiverOf } from '../../link/values/words.ts';
 import { callFrequency } from '../short-lived/index.ts';
 import { lookupsIn, type Lookup } from './instance-lookups.ts';
 import { isInStartupFunction, runsOnInterval, runsOnlyAtStartup } from './repetition.ts';
@@ -66,14 +65,14 @@ function otherSources(program: Program, lookup: Lookup, route: Route, answer: Sp
 /** Both answers reach one variable, field or collection. Passing both to `send(peer)` replaces neither. */
 function sharesStorage(program: Program, answer: Spread, other: Lookup): boolean {
   const outlivesLookup = (unit: FileUnit, owner: number): boolean => {
-    const span = unit.facts.functions[owner]?.span;
+    const span = unit.function(owner)?.span;
     return owner === 0 || (unit === other.ref.unit && span !== undefined && contains(span, other.ref.call.span));
   };
   return routesOf(program, other).answer.values.some(({ unit, id }) => {
     if (!answer.has(unit, id)) return false;
     const root = rootOf(unit.facts, id, ['member']);
     const isFieldOfContainer = root !== id && !answer.has(unit, root);
-    if (isFieldOfContainer || ['this', 'variable'].includes(unit.facts.values[root]?.kind ?? '')) return true;
+    if (isFieldOfContainer || ['this', 'variable'].includes(unit.value(root)?.kind ?? '')) return true;
     return unit.facts.bindings.some((binding) => binding.writes[0]?.value === root && outlivesLookup(unit, binding.function));
   });
 }
@@ -130,8 +129,8 @@ function hasUnrecognisedWatch(program: Program, unit: FileUnit): boolean {
 /** The calls that run the function around this one. The executor of a promise is run by `new Promise`. */
 function callsAbove(program: Program, ref: CallRef): readonly CallRef[] {
   const { unit, call } = ref;
-  const taker = unit.index.passedTo.get(call.function)?.call;
-  return taker !== undefined && callName(unit, taker) === 'Promise' ? [{ unit, call: taker }] : callersOf(program, functionOf(ref));
+  const taker = unit.passedTo(call.function)?.call;
+  return taker !== undefined && unit.callName(taker) === 'Promise' ? [{ unit, call: taker }] : callersOf(program, functionOf(ref));
 }
 
 function callsLeadingTo(program: Program, ref: CallRef): readonly CallRef[] {
@@ -170,19 +169,19 @@ function isAlwaysCached(program: Program, ref: CallRef, answer: Spread): boolean
 
 /** A field, a variable or object of the module, or a `Map` there. A cache from a library may have its own expiry. */
 function readsLastingStore(unit: FileUnit, id: ValueId): boolean {
-  const read = callOf(unit, id);
-  const store = read === undefined ? id : (receiverOf(unit, read) ?? -1);
+  const read = unit.callOf(id);
+  const store = read === undefined ? id : unit.receiverId(read);
   if (read !== undefined && !isMap(unit, store)) return false;
   const rootId = rootOf(unit.facts, store, ['member']);
-  const root = unit.facts.values[rootId];
-  if (root?.kind === 'variable') return unit.facts.bindings[root.binding]?.function === 0;
+  const root = unit.value(rootId);
+  if (root?.kind === 'variable') return unit.binding(root.binding)?.function === 0;
   return root?.kind === 'this' || unit.facts.bindings.some((binding) => binding.function === 0 && binding.writes[0]?.value === rootId);
 }
 
-function isMap(unit: FileUnit, id: ValueId): boolean {
-  const value = unit.facts.values[id];
+function isMap(unit: FileUnit, id: ValueId | undefined): boolean {
+  const value = unit.value(id);
   const field = unit.facts.classes.flatMap(({ fields }) => fields).find(({ name }) => value?.kind === 'member' && name === value.property);
-  return callName(unit, callOf(unit, field?.initialiser ?? field?.writes[0]?.value ?? id)) === 'Map';
+  return unit.callName(unit.callOf(field?.initialiser ?? field?.writes[0]?.value ?? id)) === 'Map';
 }
 
 /** After start-up, something else is written to a variable or field that holds the answer: `peer = undefined`, `delete cache[name]`. */

@@ -35,10 +35,10 @@ import {
 import { absent, type CallRef } from '../../link/values/abstract.ts';
 import { argument, argumentsFrom, optionsIncludingUnresolved } from '../../link/values/arguments.ts';
 import { calleeOf } from '../../link/values/callee.ts';
-import { calleeName } from '../../link/values/name.ts';
+import { calleeText } from '../../link/values/name.ts';
 import { creationOptions, optionAt } from '../../link/values/option-path.ts';
 import type { Program } from '../../link/values/program.ts';
-import { calledName, receiverOf, wordOf, namesInExpression } from '../../link/values/words.ts';
+import { namesInExpression } from '../../link/values/words.ts';
 import { callFrequency } from '../short-lived/index.ts';
 import { handlerReaches } from './handler-reach.ts';
 import { processesRunning } from './processes.ts';
@@ -66,7 +66,7 @@ export function registrationsOf(program: Program, unit: FileUnit): readonly Regi
 export function maintainsRegistration(program: Program, ref: CallRef): boolean {
   const wordsAround = (one: CallRef): string =>
     spacedWords(
-      [nearestFunctionName(one.unit, one.call.function), calleeName(one.unit, one.call), ...argumentTerms(program, one)].join(' '),
+      [nearestFunctionName(one.unit, one.call.function), calleeText(one.unit, one.call), ...argumentTerms(program, one)].join(' '),
     );
   const facts = registries.find((one) => one.generalStore && packagesOf(program, ref).some((name) => one.packages.includes(name)));
   if (facts === undefined || COORDINATION_KEY.test(wordsAround(ref))) return false;
@@ -100,7 +100,7 @@ function describesOwnProcess(program: Program, ref: CallRef): boolean {
 }
 
 function receiverName({ unit, call }: CallRef): string | undefined {
-  return wordOf(unit, receiverOf(unit, call) ?? -1);
+  return unit.identifier(unit.receiverId(call));
 }
 
 /** Undefined: unresolved. */
@@ -111,7 +111,7 @@ function expiresAfterCrash(program: Program, ref: CallRef, facts: RegistryFacts)
   if ('lease' in expiry) {
     const chain = chainOf(program, unit, call);
     if (receiversOf(program, ref).some((one) => one.is === 'library' && one.kind === expiry.lease)) return true;
-    if (chain.some((link) => calledName(unit, link) === expiry.lease)) return true;
+    if (chain.some((link) => unit.callName(link) === expiry.lease)) return true;
     return chain.at(-1)?.used === 'kept' ? undefined : false;
   }
   if ('modes' in expiry) {
@@ -190,13 +190,13 @@ function isInDisabledHook(program: Program, removal: CallRef, units: readonly Fi
 function isNeverCalled(program: Program, removal: CallRef, units: readonly FileUnit[]): boolean {
   const { unit, call } = removal;
   if (program.files === undefined) return false;
-  const taker = unit.index.passedTo.get(call.function)?.call;
-  if (taker !== undefined) return calledName(unit, taker) === 'Promise' && isNeverCalled(program, { unit, call: taker }, units);
+  const taker = unit.passedTo(call.function)?.call;
+  if (taker !== undefined) return unit.callName(taker) === 'Promise' && isNeverCalled(program, { unit, call: taker }, units);
   const id = unit.facts.values.findIndex((value) => value.kind === 'function' && value.function === call.function);
   const names = unit.facts.exports.flatMap((one) => (one.kind === 'value' && one.value === id ? one.name : []));
   if (names.length === 0 || names.includes('default') || usesAt({ unit, id }).length > 0) return false;
   const others = units.filter((other) => other !== unit);
-  const mentionsIt = (other: FileUnit): boolean => other.facts.values.some((_, at) => names.includes(wordOf(other, at) ?? ''));
+  const mentionsIt = (other: FileUnit): boolean => other.facts.values.some((_, at) => names.includes(other.identifier(at) ?? ''));
   const isImported = others.some((other) => importedBy(program, other).includes(unit));
   return isImported && !others.some(mentionsIt) && callersOf(program, functionOf(removal)).length === 0;
 }
@@ -206,7 +206,7 @@ function isOnlyCalledElsewhere(program: Program, removal: CallRef, units: readon
   const callers = callersOf(program, functionOf(removal));
   if (callers.length === 0 || callers.some(({ unit }) => units.includes(unit))) return false;
   const name = functionName(removal.unit, removal.call.function);
-  const mentionsIt = (unit: FileUnit): boolean => unit.facts.values.some((_, id) => wordOf(unit, id) === name);
+  const mentionsIt = (unit: FileUnit): boolean => unit.facts.values.some((_, id) => unit.identifier(id) === name);
   const isListener = removal.unit.index.passedTo.has(removal.call.function) || removal.unit.index.texts.includes('SIGTERM');
   return !isListener && !shutdownHooks.methods.includes(name) && !units.some((unit) => unit !== removal.unit && mentionsIt(unit));
 }
@@ -227,7 +227,7 @@ function isCutOffByExit({ unit, call }: CallRef): boolean {
   const waitsBefore = (exit: CallEvent): boolean =>
     nodes.slice(nodes.indexOf(call), nodes.indexOf(exit)).some(({ kind }) => kind === 'await');
   return callsNamed(unit, ['exit'])
-    .filter((exit) => calleeName(unit, exit) === 'process.exit')
+    .filter((exit) => calleeText(unit, exit) === 'process.exit')
     .some((exit) => dominates(unit, exit, call) || (dominates(unit, call, exit) && !waitsBefore(exit)));
 }
 

@@ -13,7 +13,6 @@ import { limits } from '../../link/query/limits.ts';
 import { isApiCall } from '../../models/api-calls.ts';
 import type { CallRef } from '../../link/values/abstract.ts';
 import type { Program } from '../../link/values/program.ts';
-import { calledName } from '../../link/values/words.ts';
 
 /** Whether every chain of callers starts in a module body, a constructor or a start-up hook, and none repeats. */
 export function runsOnlyAtStartup(program: Program, ref: CallRef): boolean {
@@ -41,7 +40,7 @@ export function isRepeated(program: Program, ref: CallRef): boolean {
     isInLoop(ref) ||
     someCaller(program, functionOf(ref), {
       edges: (fn) => triggersOf(program, fn),
-      matches: (edge) => isInLoop(edge) || calledName(edge.unit, edge.call) === 'setInterval',
+      matches: (edge) => isInLoop(edge) || edge.unit.callName(edge.call) === 'setInterval',
       cycles: 'yes',
       maxFunctions: limits.shortLived.callers,
     }) === 'yes'
@@ -53,7 +52,7 @@ export function runsOnInterval(program: Program, ref: CallRef): boolean {
   return (
     someCaller(program, functionOf(ref), {
       edges: (fn) => triggersOf(program, fn),
-      matches: ({ unit, call }) => calledName(unit, call) === 'setInterval' && !clearsItself(unit, call),
+      matches: ({ unit, call }) => unit.callName(call) === 'setInterval' && !clearsItself(unit, call),
       maxFunctions: limits.shortLived.callers,
     }) === 'yes'
   );
@@ -72,7 +71,7 @@ function isInLoop({ unit, call }: CallRef): boolean {
 function isInLastingLoop({ unit, call }: CallRef): boolean {
   return enclosing(unit, call).some(({ region, block }) => {
     if (region.kind !== 'loop' || region.over !== undefined) return false;
-    const test = unit.facts.values[region.test ?? -1];
+    const test = unit.value(region.test);
     const isCounted = test?.kind === 'binary' && ['<', '<=', '>', '>='].includes(test.operator);
     return !(isCounted && nodesIn(block).some(({ kind }) => kind === 'return' || kind === 'break'));
   });

@@ -11,9 +11,8 @@ import type { Use } from '../../link/ir/uses.ts';
 import { argumentTerms } from '../../models/api-calls.ts';
 import type { CallRef, Ref } from '../../link/values/abstract.ts';
 import { callees, libraryCallees } from '../../link/values/callee.ts';
-import { calleeName } from '../../link/values/name.ts';
+import { calleeText } from '../../link/values/name.ts';
 import type { Program } from '../../link/values/program.ts';
-import { callName } from '../../link/values/words.ts';
 
 export interface Route extends CallRef {
   /** A `client` keeps the address. A `sweep` probes the instance, or calls every instance in turn. */
@@ -39,7 +38,7 @@ export function routingOf(program: Program, answers: readonly Ref[], fields: Ins
 /** The reads of these fields on any part of an answer. */
 export function fieldReads({ values }: Spread, fields: readonly string[]): readonly Ref[] {
   return values.filter(({ unit, id }) => {
-    const value = unit.facts.values[id];
+    const value = unit.value(id);
     return value?.kind === 'member' && typeof value.property === 'string' && fields.includes(value.property);
   });
 }
@@ -52,7 +51,7 @@ export function isProbe(program: Program, ref: CallRef): boolean {
 /** Whether an address from the answer becomes the host of a URL: `http://${instance.Address}`. */
 export function buildsUrl(program: Program, answer: Spread, fields: InstanceFields): boolean {
   return spreadFrom(program, fieldReads(answer, fields.address), isPayload).values.some(({ unit, id }) => {
-    const value = unit.facts.values[id];
+    const value = unit.value(id);
     const start = value?.kind === 'template' ? value.quasis[0] : value?.kind === 'binary' && literalAt(unit, value.left);
     return typeof start === 'string' && /^\w+:\/\/$/.test(start);
   });
@@ -68,10 +67,10 @@ function isPayload(use: Use, { unit, id }: Ref): boolean {
   if (use.as === 'property') return PAYLOAD_OPTION.test(use.key);
   if (use.as !== 'part') return false;
   const endsHost = (text: string): boolean => /[/?]/.test(text.replace(/\/{2,3}/, ''));
-  const whole = unit.facts.values[use.by];
+  const whole = unit.value(use.by);
   if (whole?.kind === 'template') return endsHost(whole.quasis.slice(0, whole.parts.indexOf(id) + 1).join(' '));
   if (whole?.kind !== 'binary' || whole.right !== id) return false;
-  const left = unit.facts.values[whole.left];
+  const left = unit.value(whole.left);
   return endsHost(String(literalAt(unit, left?.kind === 'binary' ? left.right : whole.left)));
 }
 
@@ -84,7 +83,7 @@ function routesAt(program: Program, { unit }: Ref, use: Use): readonly Route[] {
   // `proxy.web(request, response, { target })`. The second argument of `post` and `put` may be a body.
   if (use.as === 'property' && TARGET_URL_OPTION.test(use.key)) {
     return usesAt({ unit, id: use.by })
-      .flatMap((outer) => (outer.as === 'argument' && (outer.index > 1 || callName(unit, outer.call) === 'get') ? outer.call : []))
+      .flatMap((outer) => (outer.as === 'argument' && (outer.index > 1 || unit.callName(outer.call) === 'get') ? outer.call : []))
       .filter((call) => isHttpRequest(program, { unit, call }))
       .map((call) => ({ unit, call, kind: 'request' }));
   }
@@ -102,16 +101,16 @@ function routesAt(program: Program, { unit }: Ref, use: Use): readonly Route[] {
 function connects(program: Program, ref: CallRef): boolean {
   return callees(program, ref).some((callee) => {
     if (callee.is === 'operation') {
-      return callee.operation.is === 'client' || (callee.operation.is === 'value' && ROUTING_CALL.test(calleeName(ref.unit, ref.call)));
+      return callee.operation.is === 'client' || (callee.operation.is === 'value' && ROUTING_CALL.test(calleeText(ref.unit, ref.call)));
     }
-    if (callee.is === 'external') return ROUTING_CALL.test(`${callee.package} ${calleeName(ref.unit, ref.call)}`);
+    if (callee.is === 'external') return ROUTING_CALL.test(`${callee.package} ${calleeText(ref.unit, ref.call)}`);
     return callee.is === 'unknown' && ref.call.construct && argumentTerms(program, ref).includes('credentials');
   });
 }
 
 function isSweep(program: Program, ref: CallRef, answer: Spread): boolean {
   const { unit, call } = ref;
-  const iteration = unit.index.passedTo.get(call.function)?.call;
+  const iteration = unit.passedTo(call.function)?.call;
   const loops = enclosing(unit, call).filter(({ region }) => region.kind === 'loop' && answer.has(unit, region.over));
   const isInLoopOverAnswer = ({ span }: { readonly span: Span }): boolean => loops.some(({ region }) => contains(region.span, span));
   // `for (const one of all) if (one.name === name) return send(one);` selects an instance.
@@ -121,6 +120,6 @@ function isSweep(program: Program, ref: CallRef, answer: Spread): boolean {
   return (
     isProbe(program, ref) ||
     (isInLoopOverAnswer(call) && !stopsAtMatch) ||
-    (['map', 'forEach'].includes(callName(unit, iteration)) && answer.has(unit, iteration?.callee))
+    (['map', 'forEach'].includes(unit.callName(iteration)) && answer.has(unit, iteration?.callee))
   );
 }

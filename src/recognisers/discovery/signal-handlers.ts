@@ -8,9 +8,8 @@ import { apiCallsIn, argumentTerms } from '../../models/api-calls.ts';
 import type { Abstract, CallRef } from '../../link/values/abstract.ts';
 import { argument, argumentsFrom } from '../../link/values/arguments.ts';
 import { calleeOf } from '../../link/values/callee.ts';
-import { calleeName } from '../../link/values/name.ts';
+import { calleeText } from '../../link/values/name.ts';
 import type { Program } from '../../link/values/program.ts';
-import { callName } from '../../link/values/words.ts';
 import { handlerReaches } from './handler-reach.ts';
 
 /** What runs when the service receives the signal. */
@@ -28,14 +27,14 @@ export function signalHandlers(program: Program, units: readonly FileUnit[], sig
 /** The shutdown hooks of an application that is created here, and that nothing enables or closes. */
 export function disabledHooks(program: Program, units: readonly FileUnit[]): readonly Abstract[] {
   const calls = applicationCalls(program, units);
-  const mayRunHooks = (ref: CallRef): boolean => closesApplication(ref) || SHUTDOWN_HELPER.test(calleeName(ref.unit, ref.call));
+  const mayRunHooks = (ref: CallRef): boolean => closesApplication(ref) || SHUTDOWN_HELPER.test(calleeText(ref.unit, ref.call));
   return calls.length === 0 || calls.some(mayRunHooks) || enablesHooks(program, units, 'SIGTERM') ? [] : hooksIn(units);
 }
 
 function listenersIn(program: Program, unit: FileUnit, signal: string): readonly Abstract[] {
   return callsNamed(unit, ['on', 'once', 'addListener'])
     .filter((call) => {
-      if (!calleeName(unit, call).startsWith('process.')) return false;
+      if (!calleeText(unit, call).startsWith('process.')) return false;
       const event = argument(program, { unit, call }, 0);
       return event?.is === 'constant' ? event.value === signal : unit.index.texts.includes(signal);
     })
@@ -65,10 +64,10 @@ function applicationCalls(program: Program, units: readonly FileUnit[]): readonl
     apiCallsIn(program, unit, shutdownHooks.createdBy).map(({ call }) => ({ unit, id: call.result })),
   );
   // What its methods return, such as the HTTP server, is not the application.
-  const { values } = spreadFrom(program, created, (use, { unit }) => use.as === 'callee' && callName(unit, use.call) !== 'then');
+  const { values } = spreadFrom(program, created, (use, { unit }) => use.as === 'callee' && unit.callName(use.call) !== 'then');
   return values.flatMap((at) => usesAt(at).flatMap((use) => ('call' in use ? { unit: at.unit, call: use.call } : [])));
 }
 
 function closesApplication({ unit, call }: CallRef): boolean {
-  return callName(unit, call) === shutdownHooks.closedBy;
+  return unit.callName(call) === shutdownHooks.closedBy;
 }

@@ -11,9 +11,9 @@ import { absent, type Abstract, type CallRef } from '../../link/values/abstract.
 import { argument, argumentsFrom, optionsIncludingUnresolved } from '../../link/values/arguments.ts';
 import { calleeOf } from '../../link/values/callee.ts';
 import { fieldsOf } from '../../link/values/fields.ts';
-import { calleeName } from '../../link/values/name.ts';
+import { calleeText } from '../../link/values/name.ts';
 import type { Program } from '../../link/values/program.ts';
-import { calledName, callName, textOf } from '../../link/values/words.ts';
+import { textOf } from '../../link/values/words.ts';
 import { handlerReaches } from './handler-reach.ts';
 import { isRepeated, runsOnlyAtStartup } from './repetition.ts';
 
@@ -54,7 +54,7 @@ function stateOf(program: Program, ref: CallRef, facts: WatchFacts): State | und
     case 'first-event': {
       const resumed = resumption(program, ref, facts, [argument(program, ref, facts.handler) ?? absent]);
       if (resumed !== undefined) return resumed;
-      if (existenceWatches.includes(calledName(ref.unit, ref.call) ?? '')) return undecided('it may wait for one event only');
+      if (existenceWatches.includes(ref.unit.callName(ref.call))) return undecided('it may wait for one event only');
       return facts.ends === 'close' ? 'endsOnClose' : 'firesOnce';
     }
   }
@@ -63,10 +63,10 @@ function stateOf(program: Program, ref: CallRef, facts: WatchFacts): State | und
 /** Undefined: nothing starts the watch again. */
 function resumption(program: Program, ref: CallRef, facts: WatchFacts, handlers: readonly Abstract[]): State | undefined {
   const answer = handlerReaches(program, handlers, (step) => {
-    const name = calledName(step.unit, step.call);
+    const name = step.unit.callName(step.call);
     if (exitsProcess(step)) return true;
     if ('restartedBy' in facts && name === facts.restartedBy) return true;
-    return name === calledName(ref.unit, ref.call) && setsWatch(program, step, facts) && !watchesAnotherPath(program, ref, step);
+    return name === ref.unit.callName(ref.call) && setsWatch(program, step, facts) && !watchesAnotherPath(program, ref, step);
   });
   if (answer === 'yes') return 'resumed';
   if (answer === 'unresolved') return undecided('the handler of the watch could not be followed');
@@ -82,9 +82,9 @@ function emitterState(program: Program, ref: CallRef, facts: WatchFacts & { ends
   const { unit } = ref;
   const { uses, leavesFile } = watcherUses(program, ref);
   const methods = uses.flatMap((use) => (use.as === 'callee' ? use.call : []));
-  const listeners = methods.filter((call) => ['on', 'once', 'addListener'].includes(calledName(unit, call) ?? ''));
+  const listeners = methods.filter((call) => ['on', 'once', 'addListener'].includes(unit.callName(call)));
   const handlers = listeners
-    .filter((call) => (textOf(unit.facts.values[call.arguments[0]?.value ?? -1]) ?? 'error') === 'error')
+    .filter((call) => (textOf(unit.argument(call, 0)) ?? 'error') === 'error')
     .flatMap((call) => argumentsFrom(program, { unit, call }, 1));
   const escapes = listeners.length === 0 || leavesFile || uses.some(({ as }) => as === 'return' || as === 'argument');
   const resumed = resumption(program, ref, facts, handlers);
@@ -97,11 +97,11 @@ function emitterState(program: Program, ref: CallRef, facts: WatchFacts & { ends
 function watcherUses(program: Program, { unit, call }: CallRef): { readonly uses: readonly Use[]; readonly leavesFile: boolean } {
   const isStore = (use: Use): boolean =>
     use.as === 'argument' &&
-    STORES_WATCHER.includes(callName(unit, use.call)) &&
+    STORES_WATCHER.includes(unit.callName(use.call)) &&
     calleeOf(program, { unit, call: use.call }).is === 'builtin';
   const { uses } = derivedFrom(program, unit, [call.result]);
   if (!uses.some(isStore)) return { uses, leavesFile: false };
-  const dropsWatcher: UseBarrier = (use, at) => use.as === 'callee' && RETURNS_NO_WATCHER.includes(callName(at.unit, use.call));
+  const dropsWatcher: UseBarrier = (use, at) => use.as === 'callee' && RETURNS_NO_WATCHER.includes(at.unit.callName(use.call));
   const { values, truncated, has } = spreadFrom(program, [{ unit, id: call.result }], dropsWatcher);
   const local = values.filter((value) => value.unit === unit);
   const isExported = unit.facts.exports.some((one) => one.kind === 'value' && has(unit, one.value));
@@ -129,7 +129,7 @@ function textsInChain(program: Program, { unit, call }: CallRef): readonly strin
 }
 
 function exitsProcess({ unit, call }: CallRef): boolean {
-  return calleeName(unit, call) === 'process.exit';
+  return calleeText(unit, call) === 'process.exit';
 }
 
 function blockingQueryState(program: Program, ref: CallRef, facts: WatchFacts & { ends: 'response' }): State | undefined {

@@ -18,7 +18,7 @@ export interface ErrorFirstCallback extends CallbackPaths {
 
 export function errorFirstCallbacks(unit: FileUnit): readonly ErrorFirstCallback[] {
   return [...unit.index.passedTo].flatMap(([id, { call, position }]) => {
-    const callback = unit.facts.functions[id];
+    const callback = unit.function(id);
     const isTrailingArgument = position > 0 && position === call.arguments.length - 1;
     // A callback API delivers its result to the callback, so the call's own value is unused.
     if (callback === undefined || !isTrailingArgument || call.used !== 'dropped') return [];
@@ -33,7 +33,7 @@ function splitOnError(unit: FileUnit, { body, parameters, span }: FunctionFacts)
   const error = parameters[0]?.value;
   if (first === undefined) return { failure: [], success: [], span };
   if (first.kind !== 'branch' || first.form !== 'if' || error === undefined) return undefined;
-  const test = unit.facts.values[first.test];
+  const test = unit.value(first.test);
   const [left, right] = test?.kind === 'choice' && test.operator === '||' ? test.options : [];
   const testsError = first.test === error || (left === error && right !== undefined && !mentions(unit, right, new Set([error])));
   const endsCallback = rest.length === 0 || first.then.at(-1)?.kind === 'return';

@@ -20,7 +20,7 @@ export function errorTests(unit: FileUnit, fn: number): readonly ErrorTest[] {
   return nodesIn(functionBody(unit, fn)).flatMap((node) => {
     if (node.kind !== 'branch' || node.form !== 'if') return [];
     const tested = atomsOf(unit.facts, node.test, false).flatMap(({ value: id, truth }) => {
-      const value = unit.facts.values[id];
+      const value = unit.value(id);
       return !truth && value?.kind === 'member' && value.property === 'error' ? { id, result: value.object } : [];
     });
     const sources = sourcesOf(

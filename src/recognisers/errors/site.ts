@@ -7,7 +7,7 @@ import { locate } from '../../link/ir/unit.ts';
 import type { RemoteErrorHandler } from '../../link/program-facts.ts';
 import type { CallRef } from '../../link/values/abstract.ts';
 import { effectOf, libraryRef } from '../../link/values/effect.ts';
-import { calleeName } from '../../link/values/name.ts';
+import { calleeText } from '../../link/values/name.ts';
 import type { Program } from '../../link/values/program.ts';
 import { reachOfCall, type ReachedCall } from '../../models/calls/index.ts';
 import { mayBeIntended } from './exemptions/intended.ts';
@@ -35,7 +35,7 @@ export function sitesOfHandler(
   const shown = failures.calls.toSorted((a, b) => Number(isCacheCall(a)) - Number(isCacheCall(b))).slice(0, CALLS_SHOWN);
   const calls = shown.map(({ ref: { unit, call }, callee }) => ({
     location: locate(unit, call.span),
-    callee: calleeName(unit, call),
+    callee: calleeText(unit, call),
     library: libraryRef(program, callee.library, unit.path),
   }));
   const isSwallowed = outcome.outcome === 'dropped' || outcome.outcome === 'indistinguishable';
@@ -45,7 +45,7 @@ export function sitesOfHandler(
       location: locate(handler.unit, span),
       calls,
       ...outcome,
-      ...(guarded && { guarded: calleeName(handler.unit, guarded) }),
+      ...(guarded && { guarded: calleeText(handler.unit, guarded) }),
       ...(isSwallowed && isInLogger(program, handler) && { inLogger: true }),
     },
   ];

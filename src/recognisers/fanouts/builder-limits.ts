@@ -1,9 +1,9 @@
 /** Limits that a query builder gets outside the chain that runs it. */
 import type { CallEvent } from '../../extract/file-facts.ts';
+import { isBefore } from '../../link/ir/span.ts';
 import { factsOf } from '../../link/callgraph/callers.ts';
 import { search } from '../../link/dataflow/search.ts';
 import { LIMIT_OPTION } from '../../link/heuristics/fanout-queries.ts';
-import { methodOf } from '../../link/ir/chain.ts';
 import { cannotFollow } from '../../link/ir/dominance.ts';
 import type { FileUnit } from '../../link/ir/unit.ts';
 import { usesOf, type Use } from '../../link/ir/uses.ts';
@@ -22,7 +22,7 @@ export function mayBeLimitedElsewhere(program: Program, unit: FileUnit, run: Cal
   const isEarlier = (home: FileUnit, call: CallEvent): boolean =>
     home !== unit ||
     call.function !== run.function ||
-    (!chain.includes(call) && (run.used === 'kept' || (call.span[1] <= run.span[0] && !cannotFollow(unit, call, run))));
+    (!chain.includes(call) && (run.used === 'kept' || (isBefore(call, run) && !cannotFollow(unit, call, run))));
   // An awaited call on the builder runs a separate query, so it is not followed.
   const uses = ({ unit: home, id }: Ref): readonly Use[] =>
     (usesOf(program, home).get(id) ?? []).filter(
@@ -31,7 +31,7 @@ export function mayBeLimitedElsewhere(program: Program, unit: FileUnit, run: Cal
   return search(
     builders.map(({ result }): Ref => ({ unit, id: result })),
     {
-      key: (ref) => ref.unit.facts.values[ref.id],
+      key: (ref) => ref.unit.value(ref.id),
       next: (ref) => uses(ref).flatMap((use) => builderAfter(program, ref.unit, use)),
       matches: (ref) => uses(ref).some((use) => use.as === 'callee' && setsLimit(ref.unit, use.call)),
     },
@@ -39,7 +39,7 @@ export function mayBeLimitedElsewhere(program: Program, unit: FileUnit, run: Cal
 }
 
 function setsLimit(unit: FileUnit, call: CallEvent): boolean {
-  return call.arguments.length > 0 && LIMIT_OPTION.test(methodOf(unit, call) ?? '');
+  return call.arguments.length > 0 && LIMIT_OPTION.test(unit.methodName(call));
 }
 
 function builderAfter(program: Program, unit: FileUnit, use: Use): readonly Ref[] {

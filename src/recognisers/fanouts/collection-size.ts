@@ -1,5 +1,6 @@
 /** Whether the code bounds the number of elements of a collection. */
 import type { CallEvent, FunctionFacts, LoopRegion, Value, ValueId } from '../../extract/file-facts.ts';
+import { argumentIds } from '../../link/ir/calls.ts';
 import { callersByName, isNameTooCommon } from '../../link/callgraph/callers.ts';
 import { EVENT_OR_JOB_REGISTRATION } from '../../link/heuristics/fanout-payloads.ts';
 import { LIMITER_NAME } from '../../link/heuristics/limiters.ts';
@@ -11,7 +12,7 @@ import { callees } from '../../link/values/callee.ts';
 import { preparingCall } from '../../link/values/prepared-statements.ts';
 import type { Program } from '../../link/values/program.ts';
 import { returnsOf } from '../../link/values/result.ts';
-import { variableNamesOf, callOf, wordOf, namesInChain } from '../../link/values/words.ts';
+import { variableNamesOf, namesInChain } from '../../link/values/words.ts';
 import { sizeFromName, sizeFromReadCall } from './size-from-name.ts';
 import { isForEachOrMap, pushesTo, callbackGivingResult, functionLiteralAt } from './list-building.ts';
 import { listConditionOf } from './list-conditions.ts';
@@ -69,7 +70,7 @@ export class Sizes {
 
   /** The size of a value. `path` lists the properties that lead from the value to the collection, such as `['data', 'ids']`. */
   of(place: Place, id: ValueId, path: readonly string[] = []): Size {
-    const value = place.unit.facts.values[id];
+    const value = place.unit.value(id);
     this.steps = this.open.size === 0 ? 0 : this.steps + 1;
     if (value === undefined || this.steps > limits.fanouts.sizeSteps || this.open.size >= limits.fanouts.sizeDepth || this.open.has(value))
       return unknownSize('its data flow is too deep to follow');
@@ -83,9 +84,9 @@ export class Sizes {
 
   ofLoop(place: Place, loop: LoopRegion): Size {
     if (loop.over !== undefined) return this.of(place, loop.over);
-    const test = loop.test === undefined ? undefined : place.unit.facts.values[loop.test];
+    const test = place.unit.value(loop.test);
     if (test?.kind !== 'binary') return unknownSize('the number of iterations could not be resolved');
-    const limit = place.unit.facts.values[test.right];
+    const limit = place.unit.value(test.right);
     if (limit?.kind === 'constant') return bounded("the loop's count");
     if (countsPages(place.unit, test.right)) return everyPage;
     return limit?.kind === 'member' && limit.property === 'length'
@@ -114,7 +115,7 @@ export class Sizes {
       case 'merge':
         return this.ofConcatenation(place, id, value.values) ?? largestOf(value.values.filter((one) => one < id).map(of));
       case 'variable':
-        return largestOf((place.unit.facts.bindings[value.binding]?.writes ?? []).map((write) => of(write.value)));
+        return largestOf((place.unit.binding(value.binding)?.writes ?? []).map((write) => of(write.value)));
       case 'rest':
         return of(value.of);
       case 'member':
@@ -184,26 +185,26 @@ export class Sizes {
   }
 
   private ofPush(place: Place, push: CallEvent, list: ValueId): Size {
-    const made = place.unit.facts.values[list]?.span ?? [0, 0];
+    const made = place.unit.value(list)?.span ?? [0, 0];
     const loops = enclosing(place.unit, push)
       .map(({ region }) => region)
       .filter((region): region is LoopRegion => region.kind === 'loop' && !(region.span[0] <= made[0] && made[1] <= region.span[1]));
     const loop = loops.at(-1);
     const spread = push.arguments.filter((argument) => argument.spread).map((argument) => this.of(place, argument.value));
     if (loop !== undefined) return sizeAfterLoop(place.unit, list, loops, [this.ofLoop(place, loop), ...spread]);
-    const passed = place.unit.index.passedTo.get(push.function);
-    const callee = passed && place.unit.facts.values[passed.call.callee];
+    const passed = place.unit.passedTo(push.function);
+    const callee = passed && place.unit.callee(passed.call);
     return callee?.kind === 'member' && isForEachOrMap(callee.property)
       ? largestOf([this.of(place, callee.object), ...spread])
       : largestOf([bounded('a literal list'), ...spread]);
   }
 
   private ofMember(place: Place, value: Extract<Value, { kind: 'member' }>, id: ValueId, path: readonly string[]): Size {
-    const word = wordOf(place.unit, id);
+    const word = place.unit.identifier(id);
     if (isChunkName(typeof value.property === 'string' ? word : namesInChain(place.unit, value.object).at(-1)))
       return bounded('a slice of a list');
     if (isToolCallList(word ?? '')) return likelyShort("it holds a model's tool calls");
-    const object = place.unit.facts.values[value.object];
+    const object = place.unit.value(value.object);
     if (object?.kind === 'this' || object?.kind === 'import' || object?.kind === 'module' || object?.kind === 'global')
       return this.ofEvaluated(place, id, path);
     return this.of(place, value.object, typeof value.property === 'string' ? [value.property, ...path] : path);
@@ -211,7 +212,7 @@ export class Sizes {
 
   private ofParameter(place: Place, value: Extract<Value, { kind: 'parameter' }>, path: readonly string[]): Size {
     const { unit, entered } = place;
-    const parameter = unit.facts.functions[value.function]?.parameters[value.index];
+    const parameter = unit.function(value.function)?.parameters[value.index];
     if (isChunkName(parameter?.name)) return bounded('a slice of a list');
     if (isDeliveryName(parameter?.name))
       return (unit.index.passedTo.has(value.function) ? likelyShort : unknownSize)('the broker sets the batch size');
@@ -222,27 +223,27 @@ export class Sizes {
         : this.of(entered.from, given.value, path);
     }
     const sent = pathInPayload(unit, value, path);
-    const handler = sent?.length === 0 ? unit.facts.functions[value.function] : undefined;
+    const handler = sent?.length === 0 ? unit.function(value.function) : undefined;
     const validated = handler && sizeByRouteSchema(this.program, handler, unit);
     if (validated !== undefined) return validated;
     if (sent !== undefined)
-      return belongsToRecord(unit.facts.functions[value.function]?.name, sent)
+      return belongsToRecord(unit.function(value.function)?.name, sent)
         ? likelyShort('it holds the references of one record')
         : requestedSize(this.program, unit, sent);
-    const passed = unit.index.passedTo.get(value.function);
+    const passed = unit.passedTo(value.function);
     return passed === undefined ? this.ofCallers(place, value, path) : this.ofCallback(place, passed.call, passed.position);
   }
 
   /** The largest size that a call site passes for the parameter. Without call sites, the parameter counts as unbounded. */
   private ofCallers({ unit }: Place, value: Extract<Value, { kind: 'parameter' }>, path: readonly string[]): Size {
-    const parameter = unit.facts.functions[value.function]?.parameters[value.index]?.name;
+    const parameter = unit.function(value.function)?.parameters[value.index]?.name;
     const names = parameter === undefined ? path : [parameter, ...path];
-    const few = whyLikelyShort(unit.facts.functions[value.function]?.name, names, path);
+    const few = whyLikelyShort(unit.function(value.function)?.name, names, path);
     if (few !== undefined) return isPickedByHand(names) ? unknownSize(few) : likelyShort(few);
     // An array index is not a name, so `[first]` of `posts` is reported as `posts`.
     const name = names.filter((one) => !/^\d+$/.test(one)).at(-1);
     const long = name === undefined ? 'callers can pass a list of any length' : `callers control the length of ${name}`;
-    const open = isAudience(unit.facts.functions[value.function]?.name, name) ? unbounded(long) : perhapsLong(long);
+    const open = isAudience(unit.function(value.function)?.name, name) ? unbounded(long) : perhapsLong(long);
     if (isNameTooCommon(this.program, { unit, function: value.function })) return unknownSize('the function has too many callers to check');
     const callers = callersByName(this.program, unit, value.function);
     if (callers.length === 0) return open;
@@ -257,7 +258,7 @@ export class Sizes {
 
   /** The size of a callback's parameter: a page of a query, the value of a promise, an event, or an element of the receiver. */
   private ofCallback(place: Place, call: CallEvent, position: number): Size {
-    const callee = place.unit.facts.values[call.callee];
+    const callee = place.unit.callee(call);
     const others = call.arguments.filter((_, index) => index !== position).map(({ value }) => value);
     const queried = queriedSize(this.program, place.unit, call, others);
     if (queried?.kind === 'bounded') return queried;
@@ -269,20 +270,20 @@ export class Sizes {
 
   /** The size of an element that is itself a list. It is bounded if it is a chunk or the outer list is bounded, and otherwise unknown. */
   private ofElement(place: Place, collection: ValueId): Size {
-    const value = place.unit.facts.values[collection];
-    const call = value?.kind === 'result' ? place.unit.facts.calls[value.call] : undefined;
-    if (isChunkName(wordOf(place.unit, collection))) return bounded('a slice of a list');
+    const value = place.unit.value(collection);
+    const call = value?.kind === 'result' ? place.unit.call(value.call) : undefined;
+    if (isChunkName(place.unit.identifier(collection))) return bounded('a slice of a list');
     if (call !== undefined && shapeOfCall(place.unit, call).is === 'pieces') return bounded('a slice of a list');
     const source = this.of(place, collection);
     return source.kind === 'bounded' ? source : unknownSize('it is a nested list');
   }
 
   private ofResult(place: Place, callId: number, path: readonly string[]): Size {
-    const call = place.unit.facts.calls[callId];
+    const call = place.unit.call(callId);
     if (call === undefined) return unknownSize('the call could not be resolved');
     if (filtersByOwner(place.unit, call) || keepsTransientState(place.unit, call)) return unknownSize('it is filtered');
     if (
-      [...variableNamesOf(place.unit, call.result), wordOf(place.unit, call.callee)?.replace(/^[a-z]+/, '') ?? ''].some(
+      [...variableNamesOf(place.unit, call.result), place.unit.identifier(call.callee)?.replace(/^[a-z]+/, '') ?? ''].some(
         isAdministratorList,
       ) ||
       keepsAdministrators(place.unit, call)
@@ -313,12 +314,7 @@ export class Sizes {
   }
 
   private ofQueryOrFunction(place: Place, call: CallEvent, path: readonly string[]): Size {
-    const queried = queriedSize(
-      this.program,
-      place.unit,
-      call,
-      call.arguments.map(({ value }) => value),
-    );
+    const queried = queriedSize(this.program, place.unit, call, argumentIds(call));
     if (queried !== undefined && isEvidentlyLong(queried) && isInRow(path)) return unknownSize('it is a nested list');
     if (queried !== undefined && isEvidentlyLong(queried) && isFilterForwarded(place.unit, call))
       return this.ofForwardedFilter(place, queried);
@@ -331,7 +327,7 @@ export class Sizes {
 
   private ofProjectFunction(place: Place, call: CallEvent, path: readonly string[]): Size {
     for (const callee of callees(this.program, { unit: place.unit, call })) {
-      const facts = callee.is === 'function' ? callee.fn.unit.facts.functions[callee.fn.function] : undefined;
+      const facts = callee.is === 'function' ? callee.fn.unit.function(callee.fn.function) : undefined;
       if (callee.is !== 'function' || facts === undefined || facts.generator) continue;
       const entered: EntryCall = { unit: callee.fn.unit, function: callee.fn.function, call, from: place };
       const size = this.ofReturned({ unit: callee.fn.unit, entered }, facts, path);
@@ -342,9 +338,9 @@ export class Sizes {
 
   /** The size of `work()` inside `retrying(work)`: the size that the callback passed at the call site returns. */
   private ofCallbackResult({ unit, entered }: Place, call: CallEvent, path: readonly string[]): Size | undefined {
-    const called = unit.facts.values[call.callee];
+    const called = unit.callee(call);
     if (called?.kind !== 'parameter' || entered?.unit !== unit || entered.function !== called.function) return undefined;
-    const work = functionLiteralAt(entered.from.unit, entered.call.arguments[called.index]?.value ?? -1);
+    const work = functionLiteralAt(entered.from.unit, entered.call.arguments[called.index]?.value);
     return work && this.ofReturned(entered.from, work, path);
   }
 
@@ -376,7 +372,7 @@ export class Sizes {
     const value = this.program.evaluate({ unit: place.unit, id });
     if (value.is === 'environment') return bounded('the environment');
     if (value.is !== 'array')
-      return value.is === 'object' && value.ref.unit.facts.values[value.ref.id]?.kind === 'object'
+      return value.is === 'object' && value.ref.unit.value(value.ref.id)?.kind === 'object'
         ? bounded('a literal list')
         : unknownSize('its source could not be resolved');
     if (value.ref.unit === place.unit && value.ref.id === id) return unresolvedContents;
@@ -391,7 +387,7 @@ const isInRow = (path: readonly string[]): boolean => path.slice(0, -1).some((na
 function isFixedCount(program: Program, ref: Ref): boolean {
   const { unit, id } = ref;
   if (possibleValuesOf(program.evaluate(ref)).every(({ is }) => is === 'constant' || is === 'environment')) return true;
-  const call = callOf(unit, id);
-  if (call === undefined || wordOf(unit, call.callee) !== 'min') return namesInChain(unit, id).some((word) => LIMITER_NAME.test(word));
+  const call = unit.callOf(id);
+  if (call === undefined || unit.callName(call) !== 'min') return namesInChain(unit, id).some((word) => LIMITER_NAME.test(word));
   return call.arguments.some(({ value }) => isFixedCount(program, { ...ref, id: value }));
 }

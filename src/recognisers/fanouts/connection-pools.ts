@@ -4,8 +4,7 @@ import { CONFIGURATION_TABLE } from '../../link/heuristics/fanout-lists.ts';
 import { BATCH_LOADER, CONNECTION_PARAMETER, TRANSACTION_OR_COMMIT } from '../../link/heuristics/fanout-queries.ts';
 import type { FileUnit } from '../../link/ir/unit.ts';
 import type { Outgoing } from '../../models/outgoing.ts';
-import { calleeName } from '../../link/values/name.ts';
-import { callOf, wordOf } from '../../link/values/words.ts';
+import { calleeText } from '../../link/values/name.ts';
 
 /** Whether a list is named like configuration data, which is small: `environments`, `enabledPlugins`. */
 export function isConfigurationList(name: string): boolean {
@@ -14,18 +13,18 @@ export function isConfigurationList(name: string): boolean {
 
 export function takesConnection({ callee, hops, ref }: Outgoing): boolean {
   const path = [...hops, ref];
-  return callee.library.category === 'database' && !path.some(({ unit, call }) => BATCH_LOADER.test(calleeName(unit, call)));
+  return callee.library.category === 'database' && !path.some(({ unit, call }) => BATCH_LOADER.test(calleeText(unit, call)));
 }
 
 /** Whether the call seems to run in a transaction or on a given connection. Queries that share a connection run sequentially. */
 export function hasOneConnection(unit: FileUnit, call: CallEvent): boolean {
-  for (let at = unit.facts.functions[call.function]; at !== undefined && at.kind !== 'module'; at = unit.facts.functions[at.parent ?? -1]) {
-    const host = unit.index.passedTo.get(at.id)?.call;
+  for (let at = unit.function(call.function); at !== undefined && at.kind !== 'module'; at = unit.function(at.parent)) {
+    const host = unit.passedTo(at.id)?.call;
     const opens = [
       ...(host === undefined ? [] : [host]),
-      ...(unit.index.callsOf.get(at.id) ?? []),
-      ...at.decorators.flatMap((one) => callOf(unit, one) ?? []),
-    ].some((one) => TRANSACTION_OR_COMMIT.test(wordOf(unit, one.callee) ?? ''));
+      ...unit.callsIn(at.id),
+      ...at.decorators.flatMap((one) => unit.callOf(one) ?? []),
+    ].some((one) => TRANSACTION_OR_COMMIT.test(unit.callName(one)));
     if (opens || at.parameters.some(({ name }) => CONNECTION_PARAMETER.test(name ?? ''))) return true;
   }
   return false;

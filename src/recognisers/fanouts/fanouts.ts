@@ -10,7 +10,7 @@ import { describeCallPath } from '../../models/describe-path.ts';
 import { firstFeasible } from '../../models/feasible-paths.ts';
 import type { CallRef } from '../../link/values/abstract.ts';
 import { libraryRef } from '../../link/values/effect.ts';
-import { calleeName, valueName } from '../../link/values/name.ts';
+import { calleeText, valueName } from '../../link/values/name.ts';
 import type { Program } from '../../link/values/program.ts';
 import { Sizes } from './collection-size.ts';
 import { hasOneConnection, isConfigurationList, takesConnection } from './connection-pools.ts';
@@ -122,7 +122,7 @@ function describeFanOut(
     ...(list !== undefined && { list }),
     call: {
       location: locate(shown.ref.unit, shown.ref.call.span),
-      callee: calleeName(shown.ref.unit, shown.ref.call),
+      callee: calleeText(shown.ref.unit, shown.ref.call),
       library: libraryRef(program, shown.callee.library, shown.ref.unit.path),
     },
     ...(shown.callee.library.concurrency === undefined ? {} : { underWay: shown.callee.library.concurrency.most }),

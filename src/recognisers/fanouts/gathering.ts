@@ -1,11 +1,12 @@
 /** Calls that wait for a list of promises: `Promise.all` and the other combinators, library helpers, and project wrappers. */
 import type { CallEvent, FunctionFacts, FunctionId, ValueId } from '../../extract/file-facts.ts';
+import { argumentId } from '../../link/ir/calls.ts';
 import { isPromiseClass } from '../../link/ir/promise.ts';
 import type { FileUnit } from '../../link/ir/unit.ts';
 import { defineQuery } from '../../link/query/query.ts';
 import type { CallRef } from '../../link/values/abstract.ts';
 import { callees, type Callee } from '../../link/values/callee.ts';
-import { calleeName } from '../../link/values/name.ts';
+import { calleeText } from '../../link/values/name.ts';
 import type { Program } from '../../link/values/program.ts';
 
 export interface Gathering {
@@ -24,13 +25,13 @@ export function gatheringsIn(program: Program, unit: FileUnit): readonly Gatheri
   return unit.facts.calls.flatMap((call) => {
     const list = combinatorArgument(unit, call);
     const found = list === undefined ? gatheredByHelper(program, unit, call) : { list };
-    return found === undefined ? [] : [{ ref: { unit, call }, what: calleeName(unit, call), ...found }];
+    return found === undefined ? [] : [{ ref: { unit, call }, what: calleeText(unit, call), ...found }];
   });
 }
 
 function combinatorArgument(unit: FileUnit, call: CallEvent): ValueId | undefined {
-  const callee = unit.facts.values[call.callee];
-  const object = callee?.kind === 'member' ? unit.facts.values[callee.object] : undefined;
+  const callee = unit.callee(call);
+  const object = callee?.kind === 'member' ? unit.value(callee.object) : undefined;
   const [first] = call.arguments;
   if (
     callee?.kind !== 'member' ||
@@ -75,37 +76,36 @@ function libraryListParameters(callee: Callee, call: CallEvent): ListParameters 
  * `(items, run) => Promise.all(items.map(run))`.
  */
 function listParametersOf(program: Program, unit: FileUnit, id: FunctionId): ListParameters | undefined {
-  const facts = unit.facts.functions[id];
+  const facts = unit.function(id);
   if (facts === undefined || facts.kind === 'module' || facts.parameters.length === 0) return undefined;
   return gatheredParameters(program, facts, unit);
 }
 
 const gatheredParameters = defineQuery((_program: Program, fn: FunctionFacts, unit: FileUnit): ListParameters | undefined => {
-  const lists = (unit.index.callsOf.get(fn.id) ?? []).flatMap((call) => combinatorArgument(unit, call) ?? []);
+  const lists = unit.callsIn(fn.id).flatMap((call) => combinatorArgument(unit, call) ?? []);
   return lists.map((list) => parametersOf(unit, fn, list)).find((positions) => positions !== undefined);
 });
 
 function parametersOf(unit: FileUnit, facts: FunctionFacts, list: ValueId): ListParameters | undefined {
   const direct = positionOf(unit, facts, list);
   if (direct !== undefined) return { list: direct };
-  const value = unit.facts.values[list];
-  const mapped = value?.kind === 'result' ? unit.facts.calls[value.call] : undefined;
-  const callee = mapped && unit.facts.values[mapped.callee];
+  const value = unit.value(list);
+  const mapped = value?.kind === 'result' ? unit.call(value.call) : undefined;
+  const callee = unit.callee(mapped);
   if (mapped === undefined || callee?.kind !== 'member' || callee.property !== 'map') return undefined;
   const collection = positionOf(unit, facts, callee.object);
-  const each =
-    positionOf(unit, facts, mapped.arguments[0]?.value ?? -1) ?? parameterCalledIn(unit, facts, mapped.arguments[0]?.value ?? -1);
+  const each = positionOf(unit, facts, argumentId(mapped, 0)) ?? parameterCalledIn(unit, facts, argumentId(mapped, 0));
   return collection === undefined || each === undefined ? undefined : { list: collection, each };
 }
 
 /** The index of the outer function's parameter that the callback calls: `run` in `items.map((item) => run(item))`. */
-function parameterCalledIn(unit: FileUnit, facts: FunctionFacts, callback: ValueId): number | undefined {
-  const value = unit.facts.values[callback];
-  const calls = value?.kind === 'function' ? (unit.index.callsOf.get(value.function) ?? []) : [];
+function parameterCalledIn(unit: FileUnit, facts: FunctionFacts, callback: ValueId | undefined): number | undefined {
+  const value = unit.value(callback);
+  const calls = value?.kind === 'function' ? unit.callsIn(value.function) : [];
   return calls.map((call) => positionOf(unit, facts, call.callee)).find((position) => position !== undefined);
 }
 
-function positionOf(unit: FileUnit, facts: FunctionFacts, id: ValueId): number | undefined {
-  const value = unit.facts.values[id];
+function positionOf(unit: FileUnit, facts: FunctionFacts, id: ValueId | undefined): number | undefined {
+  const value = unit.value(id);
   return value?.kind === 'parameter' && value.function === facts.id ? value.index : undefined;
 }

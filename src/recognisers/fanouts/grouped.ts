@@ -9,7 +9,7 @@ import type { FileUnit } from '../../link/ir/unit.ts';
 import { GROUP_BY_COLUMN } from '../../link/sql/row-counts.ts';
 import { sqlText } from '../../link/values/effect.ts';
 import type { Program } from '../../link/values/program.ts';
-import { variableNamesOf, wordOf } from '../../link/values/words.ts';
+import { variableNamesOf } from '../../link/values/words.ts';
 import { boundingStage, earlierCallsInChain } from './query-parts.ts';
 
 /** Matches `{ group: ['currency'] }`, `.groupBy('state')` and `GROUP BY country`. Grouping by an id does not count: ids are many. */
@@ -17,7 +17,7 @@ export function isGrouped(program: Program, unit: FileUnit, call: CallEvent, giv
   const columns = [
     ...given.flatMap((id) => [...groupKeysInOptions(unit, id), ...groupKeysInPipeline(unit, id)]),
     ...[call, ...earlierCallsInChain(unit, call)]
-      .filter((link) => wordOf(unit, link.callee) === 'groupBy')
+      .filter((link) => unit.callName(link) === 'groupBy')
       .flatMap((link) => link.arguments.map(({ value }) => value)),
   ].flatMap((id) => columnNamesIn(unit, id));
   return (columns.length > 0 && columns.every((name) => !isId(name))) || given.some((id) => isGroupedInSql(program, unit, id));
@@ -27,17 +27,14 @@ export function isGrouped(program: Program, unit: FileUnit, call: CallEvent, giv
 export function makesGroups(unit: FileUnit, call: CallEvent, name: string): boolean {
   return name === 'groupBy'
     ? !groupsById(unit, call)
-    : name === 'reduce' &&
-        unit.facts.values[call.arguments[1]?.value ?? -1]?.kind !== 'array' &&
-        !variableNamesOf(unit, call.result).some(isId);
+    : name === 'reduce' && unit.argument(call, 1)?.kind !== 'array' && !variableNamesOf(unit, call.result).some(isId);
 }
 
 /** `groupBy(orders, 'customerId')`, `groupBy(orders, (order) => order.customerId)`. */
 function groupsById(unit: FileUnit, { arguments: given }: CallEvent): boolean {
-  const key = given.at(-1)?.value ?? -1;
-  const value = unit.facts.values[key];
-  const keys =
-    value?.kind === 'function' ? returnsOf(unit.facts.functions[value.function]?.body ?? []).flatMap((one) => one.value ?? []) : [key];
+  const key = given.at(-1)?.value;
+  const value = unit.value(key);
+  const keys = value?.kind === 'function' ? returnsOf(unit.function(value.function)?.body ?? []).flatMap((one) => one.value ?? []) : [key];
   return value === undefined || keys.flatMap((id) => columnNamesIn(unit, id)).some(isId);
 }
 
@@ -49,7 +46,7 @@ export function isNamedAsGroups(name: string): boolean {
 const isId = (name: string) => PRIMARY_OR_FOREIGN_KEY.test(name);
 
 function groupKeysInOptions(unit: FileUnit, id: ValueId): readonly ValueId[] {
-  const options = unit.facts.values[id];
+  const options = unit.value(id);
   return options?.kind === 'object'
     ? options.members.flatMap((member) => (member.kind === 'property' && GROUPING_OPTION.test(member.key) ? member.value : []))
     : [];
@@ -57,14 +54,14 @@ function groupKeysInOptions(unit: FileUnit, id: ValueId): readonly ValueId[] {
 
 /** The keys of the last `$group` stage of a MongoDB pipeline, unless a later stage may add documents. */
 function groupKeysInPipeline(unit: FileUnit, id: ValueId): readonly ValueId[] {
-  const key = literalProperty(unit, boundingStage(unit, id, '$group') ?? -1, '_id');
+  const key = literalProperty(unit, boundingStage(unit, id, '$group'), '_id');
   if (key === undefined) return [];
   const parts = literalProperties(unit, key);
   return parts.length > 0 && parts.length === literalMembers(unit, key).length ? parts.map(({ value }) => value) : [key];
 }
 
 /** The names of the grouping columns. Any other expression counts as `id`, because its number of distinct values is unknown. */
-function columnNamesIn(unit: FileUnit, id: ValueId): readonly string[] {
+function columnNamesIn(unit: FileUnit, id: ValueId | undefined): readonly string[] {
   return sourcesOf(unit, id, { edges: ['array'], matches: ({ kind }) => kind !== 'array' }).values.map((value) => {
     if (value.kind === 'template' && value.parts.length === 0) return value.quasis.join('');
     if (value.kind === 'member' && typeof value.property === 'string') return value.property;
@@ -74,7 +71,7 @@ function columnNamesIn(unit: FileUnit, id: ValueId): readonly string[] {
 }
 
 function isGroupedInSql(program: Program, unit: FileUnit, id: ValueId): boolean {
-  const { kind } = unit.facts.values[id] ?? {};
+  const { kind } = unit.value(id) ?? {};
   const text = kind === 'constant' || kind === 'template' ? sqlText(program.evaluate({ unit, id })) : undefined;
   const column = text === undefined ? null : GROUP_BY_COLUMN.exec(text);
   return column?.[1] !== undefined && !isId(column[1]);

@@ -7,7 +7,6 @@ import { argument } from '../../link/values/arguments.ts';
 import { libraryCallees } from '../../link/values/callee.ts';
 import { isInfinite } from '../../link/values/infinite.ts';
 import type { Program } from '../../link/values/program.ts';
-import { callOf } from '../../link/values/words.ts';
 
 /** `work` is a call on the path to the remote call, and `gathering` is the `Promise.all`. */
 export function isInertLimiter(program: Program, limiter: CallRef, work: CallRef, gathering: CallRef): boolean {
@@ -15,7 +14,7 @@ export function isInertLimiter(program: Program, limiter: CallRef, work: CallRef
   const { unit, call } = limiter;
   // `const reply = fetch(url); limit(() => reply)`
   if (unit === work.unit && dominates(unit, work.call, call)) return true;
-  const origin = callOf(unit, rootOf(unit.facts, call.callee));
+  const origin = unit.callOf(rootOf(unit.facts, call.callee));
   const creation = origin && { unit, call: origin };
   if (creation === undefined || !createsLimiter(program, creation)) return false;
   const isShared =

@@ -7,7 +7,7 @@ import type { FileUnit } from '../../link/ir/unit.ts';
 import { tableReference } from '../../link/sql/clauses.ts';
 import { SELECT_STATEMENT } from '../../link/sql/verbs.ts';
 import type { Program } from '../../link/values/program.ts';
-import { variableNamesOf, textOf, wordOf } from '../../link/values/words.ts';
+import { variableNamesOf, textOf } from '../../link/values/words.ts';
 import { isNarrowed } from './narrowing.ts';
 import { hasKey, tableOf, whereOption } from './query-parts.ts';
 
@@ -20,7 +20,7 @@ export function isAllOfTenant(program: Program, unit: FileUnit, call: CallEvent,
 }
 
 function resultNames(unit: FileUnit, { result }: CallEvent): readonly string[] {
-  const next = unit.facts.values[result + 1];
+  const next = unit.value(result + 1);
   return variableNamesOf(unit, next?.kind === 'awaited' && next.value === result ? result + 1 : result);
 }
 
@@ -38,8 +38,7 @@ export function isAllOfAudience(unit: FileUnit, call: CallEvent, given: readonly
   return (
     !DEVICE_TABLE.test(table) &&
     !given.some((id) => filtersByUniqueKey(unit, id)) &&
-    (FOLLOWER_TABLE.test(table) ||
-      (SUBSCRIPTION_TABLE.test(table) && NOTIFYING_FUNCTION.test(unit.facts.functions[call.function]?.name ?? '')))
+    (FOLLOWER_TABLE.test(table) || (SUBSCRIPTION_TABLE.test(table) && NOTIFYING_FUNCTION.test(unit.function(call.function)?.name ?? '')))
   );
 }
 
@@ -50,13 +49,9 @@ function filtersByUniqueKey(unit: FileUnit, filter: ValueId): boolean {
 
 /** `` db.$queryRaw`SELECT …` `` on a client that is passed in without a type. */
 export function isRawRead(unit: FileUnit, call: CallEvent): boolean {
-  return (
-    call.tagged &&
-    wordOf(unit, call.callee) === '$queryRaw' &&
-    SELECT_STATEMENT.test(textOf(unit.facts.values[call.arguments[0]?.value ?? -1]) ?? '')
-  );
+  return call.tagged && unit.callName(call) === '$queryRaw' && SELECT_STATEMENT.test(textOf(unit.argument(call, 0)) ?? '');
 }
 
 function tableInSql(unit: FileUnit, id: ValueId): string | undefined {
-  return tableReference(textOf(unit.facts.values[id]) ?? '') || undefined;
+  return tableReference(textOf(unit.value(id)) ?? '') || undefined;
 }

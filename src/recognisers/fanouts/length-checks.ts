@@ -19,7 +19,7 @@ export function isLengthChecked(program: Program, gathering: CallRef, lists: rea
   const { unit, call } = gathering;
   let found = false;
   for (const fn of functionsWithin(unit, topLevelFunctionOf(unit, call.function))) {
-    walk(unit.facts.functions[fn]?.body ?? [], (node) => {
+    walk(unit.function(fn)?.body ?? [], (node) => {
       if (node.kind === 'compare' && comparesLengthWithLimit(unit, node, lists) && !isInertCheck(program, gathering, node)) found = true;
     });
   }
@@ -38,8 +38,7 @@ function isInertCheck(program: Program, { unit, call }: CallRef, check: CompareE
 
 function topLevelFunctionOf(unit: FileUnit, id: FunctionId): FunctionId {
   let at = id;
-  for (let parent = unit.facts.functions[at]?.parent; parent !== undefined && parent !== 0; parent = unit.facts.functions[at]?.parent)
-    at = parent;
+  for (let parent = unit.function(at)?.parent; parent !== undefined && parent !== 0; parent = unit.function(at)?.parent) at = parent;
   return at;
 }
 
@@ -64,7 +63,7 @@ function isLengthOf(unit: FileUnit, id: ValueId, lists: readonly ValueId[]): boo
 
 function isSame(unit: FileUnit, a: ValueId, b: ValueId): boolean {
   if (a === b) return true;
-  const [one, other] = [unit.facts.values[a], unit.facts.values[b]];
+  const [one, other] = [unit.value(a), unit.value(b)];
   if (one === undefined || other === undefined) return false;
   return (
     sharesVariable(one, other) ||
@@ -80,12 +79,12 @@ function sharesVariable(one: Value, other: Value): boolean {
 
 /** Whether a value can be an upper limit. Constants below 2, loop counters and other lengths cannot. */
 function isLimit(unit: FileUnit, id: ValueId): boolean {
-  const value = unit.facts.values[id];
+  const value = unit.value(id);
   if (value?.kind === 'constant') return typeof value.value === 'number' && value.value > 1;
   return (
     value !== undefined &&
     value.kind !== 'merge' &&
-    !(value.kind === 'variable' && (unit.facts.bindings[value.binding]?.writes.length ?? 0) > 1) &&
+    !(value.kind === 'variable' && (unit.binding(value.binding)?.writes.length ?? 0) > 1) &&
     !(value.kind === 'member' && value.property === 'length')
   );
 }

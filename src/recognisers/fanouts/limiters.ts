@@ -12,7 +12,7 @@ import { defineQuery } from '../../link/query/query.ts';
 import { hasOutgoing, type Outgoing } from '../../models/outgoing.ts';
 import type { CallRef } from '../../link/values/abstract.ts';
 import { callees, type Callee } from '../../link/values/callee.ts';
-import { calleeName } from '../../link/values/name.ts';
+import { calleeText } from '../../link/values/name.ts';
 import type { Program } from '../../link/values/program.ts';
 import { isInertLimiter } from './inert-limiters.ts';
 
@@ -21,7 +21,7 @@ export function limiterOf(program: Program, { ref, hops }: Outgoing, gathering: 
   for (const { unit, call } of [...hops, ref]) {
     for (const fn of functionsAround(unit, call.function)) {
       const found = limitersIn(program, unit, fn).find((limiter) => !isInertLimiter(program, limiter, { unit, call }, gathering));
-      if (found !== undefined) return calleeName(found.unit, found.call);
+      if (found !== undefined) return calleeText(found.unit, found.call);
     }
   }
   return undefined;
@@ -33,23 +33,23 @@ function functionsAround(unit: FileUnit, id: FunctionId): readonly FunctionId[] 
   for (
     let at: FunctionId | undefined = id;
     at !== undefined;
-    at = unit.index.passedTo.has(at) || callsInPlace(unit, at).length > 0 ? unit.facts.functions[at]?.parent : undefined
+    at = unit.index.passedTo.has(at) || callsInPlace(unit, at).length > 0 ? unit.function(at)?.parent : undefined
   )
     found.push(at);
   return found;
 }
 
 /** The queries below hold for a function in any calling context. */
-const byFunction = (_program: Program, unit: FileUnit, id: FunctionId): object => unit.facts.functions[id] ?? unit;
+const byFunction = (_program: Program, unit: FileUnit, id: FunctionId): object => unit.function(id) ?? unit;
 
 const limitersIn = defineQuery(
   (program: Program, unit: FileUnit, id: FunctionId): readonly CallRef[] => {
-    const facts = unit.facts.functions[id];
+    const facts = unit.function(id);
     if (facts === undefined || facts.kind === 'module') return [];
-    const passed = unit.index.passedTo.get(id);
+    const passed = unit.passedTo(id);
     // A named function may be passed to a limiter here, and be called without one elsewhere.
     const isInPlace = passed !== undefined && contains(passed.call.span, facts.span);
-    const calls = [...(isInPlace ? [passed.call] : []), ...(unit.index.callsOf.get(id) ?? [])];
+    const calls = [...(isInPlace ? [passed.call] : []), ...unit.callsIn(id)];
     const found = calls.filter((call) => callsLimiter(program, unit, call)).map((call) => ({ unit, call }));
     return found.length === 0 && isInPlace ? limitersInWrapper(program, unit, passed.call) : found;
   },
@@ -78,10 +78,10 @@ function callsLimiter(program: Program, unit: FileUnit, call: CallEvent): boolea
 
 /** `this.limiter()`, `semaphore.acquire()`, `limiter.schedule(run)`. */
 function isNamedAsLimiter(unit: FileUnit, call: CallEvent): boolean {
-  const [last = '', before = ''] = calleeName(unit, call).split('.').reverse();
+  const [last = '', before = ''] = calleeText(unit, call).split('.').reverse();
   // `query.limit(20)` limits rows, not concurrency.
   if (before === 'limit()') return false;
-  if (last === 'limit' && before !== '' && !call.arguments.some(({ value }) => unit.facts.values[value]?.kind === 'function')) return false;
+  if (last === 'limit' && before !== '' && !call.arguments.some(({ value }) => unit.value(value)?.kind === 'function')) return false;
   return LIMITER_NAME.test(last) || (LIMITER_METHOD.test(last) && LIMITER_NAME.test(before.replace(/\(\)$/, '')));
 }
 
@@ -96,7 +96,7 @@ function isLimit(program: Program, callee: Callee): boolean {
 /** Whether a function calls both one of its parameters and a function that waits for a free slot. */
 const runsAfterQueueing = defineQuery(
   (program: Program, unit: FileUnit, id: FunctionId): boolean => {
-    const called = (unit.index.callsOf.get(id) ?? []).flatMap((call) => callees(program, { unit, call }));
+    const called = unit.callsIn(id).flatMap((call) => callees(program, { unit, call }));
     return (
       called.some(({ is }) => is === 'parameter') &&
       called.some((one) => one.is === 'function' && waitsForSlot(program, one.fn.unit, one.fn.function))
@@ -116,17 +116,17 @@ const waitsForSlot = defineQuery(
 const enqueueMethods = new Set(['push', 'add', 'unshift', 'enqueue', 'set']);
 
 function isExecutorThatQueues(unit: FileUnit, id: FunctionId): boolean {
-  const passed = unit.index.passedTo.get(id);
-  const callee = passed && unit.facts.values[passed.call.callee];
+  const passed = unit.passedTo(id);
+  const callee = passed && unit.callee(passed.call);
   if (passed?.call.construct !== true || !isPromiseClass(callee)) return false;
-  return (unit.index.callsOf.get(id) ?? []).some((call) => {
-    const stored = unit.facts.values[call.callee];
+  return unit.callsIn(id).some((call) => {
+    const stored = unit.callee(call);
     return stored?.kind === 'member' && typeof stored.property === 'string' && enqueueMethods.has(stored.property);
   });
 }
 
 function waitsInLoop(program: Program, unit: FileUnit, id: FunctionId): boolean {
-  const calls = unit.index.callsOf.get(id) ?? [];
+  const calls = unit.callsIn(id);
   const inLoops = calls.filter((call) => enclosing(unit, call).some(({ region }) => region.kind === 'loop'));
   if (!inLoops.some((call) => isSleep(program, { unit, call }))) return false;
   // A loop that also makes a remote call or runs a callback is a retry loop, not a limiter.

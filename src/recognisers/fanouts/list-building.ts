@@ -1,5 +1,6 @@
 /** Where the elements of a list come from: insertions, and callbacks whose result a wrapper returns. */
 import type { CallEvent, FunctionFacts, ValueId } from '../../extract/file-facts.ts';
+import { argumentId } from '../../link/ir/calls.ts';
 import { ID_FIELD } from '../../link/heuristics/retry-idempotency.ts';
 import { enclosing } from '../../link/ir/enclosing.ts';
 import type { FileUnit } from '../../link/ir/unit.ts';
@@ -7,20 +8,16 @@ import { isInstrumentationCall, isNamedAsWrapper } from '../../models/calls/inde
 import { isUnresolvedCallee } from '../../models/unresolved-clients.ts';
 import { callees } from '../../link/values/callee.ts';
 import type { Program } from '../../link/values/program.ts';
-import { wordOf } from '../../link/values/words.ts';
 
 /** Matches `byId.set(row.id, row)` outside any branch. A condition might select few rows. */
 function setsEveryElementById(unit: FileUnit, call: CallEvent): boolean {
-  return (
-    ID_FIELD.test(wordOf(unit, call.arguments[0]?.value ?? -1) ?? '') &&
-    !enclosing(unit, call).some(({ region }) => region.kind === 'branch')
-  );
+  return ID_FIELD.test(unit.identifier(argumentId(call, 0)) ?? '') && !enclosing(unit, call).some(({ region }) => region.kind === 'branch');
 }
 
 /** The calls that add elements to a list, a set or a map. */
 export function pushesTo(unit: FileUnit, list: ValueId): readonly CallEvent[] {
   return unit.facts.calls.filter((call) => {
-    const callee = unit.facts.values[call.callee];
+    const callee = unit.callee(call);
     return (
       callee?.kind === 'member' &&
       callee.object === list &&
@@ -45,7 +42,7 @@ export function callbackGivingResult(program: Program, unit: FileUnit, call: Cal
   return runs ? work : undefined;
 }
 
-export function functionLiteralAt({ facts }: FileUnit, id: ValueId): FunctionFacts | undefined {
-  const value = facts.values[id];
-  return value?.kind === 'function' ? facts.functions[value.function] : undefined;
+export function functionLiteralAt(unit: FileUnit, id: ValueId | undefined): FunctionFacts | undefined {
+  const value = unit.value(id);
+  return value?.kind === 'function' ? unit.function(value.function) : undefined;
 }

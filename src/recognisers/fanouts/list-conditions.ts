@@ -1,9 +1,10 @@
 /** Query conditions that match a column against a list: `{ id: { in: ids } }`, `inArray(users.id, ids)`. */
 import type { CallEvent, ValueId } from '../../extract/file-facts.ts';
+import { argumentId } from '../../link/ir/calls.ts';
 import { foldOperands } from '../../link/dataflow/index.ts';
 import { IN_LIST_METHOD, IN_LIST_OPERATOR, NON_NARROWING_KEY, PRIMARY_KEY_COLUMN } from '../../link/heuristics/fanout-queries.ts';
 import type { FileUnit } from '../../link/ir/unit.ts';
-import { calledName, callOf, textOf, wordOf } from '../../link/values/words.ts';
+import { textOf } from '../../link/values/words.ts';
 import { earlierCallsInChain } from './query-parts.ts';
 
 export interface ListCondition {
@@ -22,19 +23,20 @@ export function listConditionOf(unit: FileUnit, call: CallEvent): ListCondition 
 
 /** `.whereIn('id', ids)`, `.where('id', 'in', ids)`, `inArray(users.id, ids)`. */
 function comparedWithList(unit: FileUnit, { callee, arguments: [column, second, third] }: CallEvent): ListCondition | undefined {
-  const hasInOperator = third !== undefined && textOf(unit.facts.values[second?.value ?? -1])?.toLowerCase() === 'in';
+  const hasInOperator = third !== undefined && textOf(unit.value(second?.value))?.toLowerCase() === 'in';
   const list = hasInOperator ? third : second;
-  if (column === undefined || list === undefined || !(hasInOperator || IN_LIST_METHOD.test(wordOf(unit, callee) ?? ''))) return undefined;
-  const value = unit.facts.values[column.value];
-  const name = value?.kind === 'constant' ? String(value.value) : (wordOf(unit, column.value) ?? '');
+  if (column === undefined || list === undefined || !(hasInOperator || IN_LIST_METHOD.test(unit.identifier(callee) ?? '')))
+    return undefined;
+  const value = unit.value(column.value);
+  const name = value?.kind === 'constant' ? String(value.value) : (unit.identifier(column.value) ?? '');
   return { list: list.value, byId: PRIMARY_KEY_COLUMN.test(name) };
 }
 
 function listConditionInFilter(unit: FileUnit, filter: ValueId): ListCondition | undefined {
   return foldOperands<ListCondition>(unit, filter, ['argument', 'property'], (value, id, within) => {
-    const call = callOf(unit, id);
+    const call = unit.callOf(id);
     if (call !== undefined) {
-      const conditions = NON_NARROWING_KEY.test(calledName(unit, call) ?? '') ? [] : call.arguments;
+      const conditions = NON_NARROWING_KEY.test(unit.callName(call)) ? [] : call.arguments;
       return comparedWithList(unit, call) ?? firstOf(conditions, (one) => within(one.value));
     }
     return firstOf(value.kind === 'object' ? value.members : [], (member) => {
@@ -48,19 +50,19 @@ function listConditionInFilter(unit: FileUnit, filter: ValueId): ListCondition |
 
 /** `{ whereIn: ['id', ids] }`. */
 function listConditionInPair(unit: FileUnit, id: ValueId): ListCondition | undefined {
-  const pair = unit.facts.values[id];
+  const pair = unit.value(id);
   const [column, list] = pair?.kind === 'array' ? pair.elements : [];
-  return column && list && { list: list.value, byId: PRIMARY_KEY_COLUMN.test(textOf(unit.facts.values[column.value]) ?? '') };
+  return column && list && { list: list.value, byId: PRIMARY_KEY_COLUMN.test(textOf(unit.value(column.value)) ?? '') };
 }
 
 /** `{ in: ids }`, `{ $in: ids }`, `{ [Op.in]: ids }`, `In(ids)`. */
 function inOperatorList(unit: FileUnit, id: ValueId): ValueId | undefined {
-  const value = unit.facts.values[id];
-  const operator = callOf(unit, id);
-  if (operator !== undefined && wordOf(unit, operator.callee) === 'In') return operator.arguments[0]?.value;
+  const value = unit.value(id);
+  const operator = unit.callOf(id);
+  if (operator !== undefined && unit.callName(operator) === 'In') return argumentId(operator, 0);
   if (value?.kind !== 'object') return undefined;
   return firstOf(value.members, (member) => {
-    const name = member.kind === 'property' ? member.key : member.kind === 'computed' ? wordOf(unit, member.key) : undefined;
+    const name = member.kind === 'property' ? member.key : member.kind === 'computed' ? unit.identifier(member.key) : undefined;
     return name !== undefined && IN_LIST_OPERATOR.test(name) && 'value' in member ? member.value : undefined;
   });
 }

@@ -8,7 +8,7 @@ import {
   ROLE_COLUMN,
   WIDE_CONDITION,
 } from '../../link/heuristics/fanout-queries.ts';
-import { callsWithin } from '../../link/ir/calls.ts';
+import { argumentId, callsWithin, argumentIds } from '../../link/ir/calls.ts';
 import { literalAt, literalProperties } from '../../link/ir/literals.ts';
 import { rootOf } from '../../link/ir/operands.ts';
 import type { FileUnit } from '../../link/ir/unit.ts';
@@ -18,7 +18,6 @@ import { comparisonsIn } from '../../link/sql/comparisons.ts';
 import { PLACEHOLDER_WITH_PREFIX, RANGE_OPERATOR, RANGE_PREFIX, READS_SYSTEM_CATALOG } from '../../link/sql/row-counts.ts';
 import { sqlText } from '../../link/values/effect.ts';
 import type { Program } from '../../link/values/program.ts';
-import { receiverOf, wordOf } from '../../link/values/words.ts';
 import { earlierCallsInChain } from './query-parts.ts';
 
 /**
@@ -28,20 +27,18 @@ import { earlierCallsInChain } from './query-parts.ts';
 export function isNarrowed(program: Program, unit: FileUnit, call: CallEvent, given: readonly ValueId[], ignoredColumns?: RegExp): boolean {
   const filter = new FilterNarrowingCheck(program, unit, ignoredColumns);
   // If the whole filter is a parameter, it is judged at the call site instead.
-  const isForwarded = ignoredColumns === undefined && isFilterForwarded(unit, call) && given[0] === call.arguments[0]?.value;
-  const filters = isForwarded || NON_FILTER_OPTION.test(wordOf(unit, call.callee) ?? '') ? [] : given;
+  const isForwarded = ignoredColumns === undefined && isFilterForwarded(unit, call) && given[0] === argumentId(call, 0);
+  const filters = isForwarded || NON_FILTER_OPTION.test(unit.callName(call)) ? [] : given;
   return (
     filter.callNarrows(call, filters, 0) ||
-    earlierCallsInChain(unit, call).some(
-      (link) => TAKES_FILTER.test(wordOf(unit, link.callee) ?? '') && filter.callNarrows(link, valuesOf(link), 0),
-    )
+    earlierCallsInChain(unit, call).some((link) => TAKES_FILTER.test(unit.callName(link)) && filter.callNarrows(link, valuesOf(link), 0))
   );
 }
 
 /** Whether the query's first argument is a parameter, passed on unchanged. */
-export function isFilterForwarded({ facts: { values } }: FileUnit, { arguments: [first] }: CallEvent): boolean {
-  const filter = first && values[first.value];
-  return filter?.kind === 'parameter' || (filter?.kind === 'default' && values[filter.value]?.kind === 'parameter');
+export function isFilterForwarded(unit: FileUnit, { arguments: [first] }: CallEvent): boolean {
+  const filter = first && unit.value(first.value);
+  return filter?.kind === 'parameter' || (filter?.kind === 'default' && unit.value(filter.value)?.kind === 'parameter');
 }
 
 /** A placeholder narrows a statement unless it is part of a range. System catalogs are small: one row per table or connection. */
@@ -62,7 +59,7 @@ function isKeyLiteral(unit: FileUnit, column: string, value: ValueId | undefined
   return column === 'id' && ['number', 'string'].includes(typeof literalAt(unit, value));
 }
 
-const valuesOf = (call: CallEvent): readonly ValueId[] => call.arguments.map(({ value }) => value);
+const valuesOf = (call: CallEvent): readonly ValueId[] => argumentIds(call);
 
 class FilterNarrowingCheck {
   private readonly program: Program;
@@ -79,9 +76,9 @@ class FilterNarrowingCheck {
   }
 
   callNarrows(call: CallEvent, given: readonly ValueId[], depth: number): boolean {
-    if (WIDE_CONDITION.test(wordOf(this.unit, call.callee) ?? '')) return false;
+    if (WIDE_CONDITION.test(this.unit.callName(call))) return false;
     const [first, second] = given.slice(0, 2).map((id) => sqlText(this.program.evaluate({ unit: this.unit, id })));
-    const column = first ?? wordOf(this.unit, given[0] ?? -1) ?? '';
+    const column = first ?? this.unit.identifier(given[0]) ?? '';
     if (first !== undefined && /[\s=<>]/.test(first))
       return (
         testsKeyInSql(first) || (narrowsInSql(first) && (given.length === 1 || given.slice(1).some((id) => this.narrows(id, depth + 1))))
@@ -93,7 +90,7 @@ class FilterNarrowingCheck {
   }
 
   private narrows(id: ValueId, depth: number): boolean {
-    const value = this.unit.facts.values[id];
+    const value = this.unit.value(id);
     if (value === undefined || this.seen.has(id)) return false;
     this.seen.add(id);
     if (depth > limits.fanouts.filter) return true;
@@ -109,10 +106,10 @@ class FilterNarrowingCheck {
       this.builders.add(value.function);
       return callsWithin(this.unit, value.function).some((call) => call.used === 'returned' && this.narrows(call.result, depth + 1));
     }
-    const call = value.kind === 'result' ? this.unit.facts.calls[value.call] : undefined;
+    const call = value.kind === 'result' ? this.unit.call(value.call) : undefined;
     if (call === undefined) return !this.isStaticValue(id);
-    const receiver = receiverOf(this.unit, call);
-    if (WIDE_CONDITION.test(wordOf(this.unit, call.callee) ?? '')) return false;
+    const receiver = this.unit.receiverId(call);
+    if (WIDE_CONDITION.test(this.unit.callName(call))) return false;
     // The result of a call without arguments, such as `currentUser()`, is unknown and so may narrow the query.
     return (
       (receiver === undefined ? call.arguments.length === 0 : this.narrows(receiver, depth + 1)) ||
@@ -122,7 +119,7 @@ class FilterNarrowingCheck {
 
   private memberNarrows(member: ObjectMember, depth: number): boolean {
     if (member.kind === 'accessor') return true;
-    const key = member.kind === 'property' ? member.key : member.kind === 'computed' ? (wordOf(this.unit, member.key) ?? '') : '';
+    const key = member.kind === 'property' ? member.key : member.kind === 'computed' ? (this.unit.identifier(member.key) ?? '') : '';
     if (key === 'include') return this.joinNarrows(member.value, depth);
     if (NON_FILTER_OPTION.test(key) || WIDE_CONDITION.test(key) || this.ignoredColumns?.test(key) === true) return false;
     if (this.isSelectiveCondition(key, member.value)) return true;
@@ -132,7 +129,7 @@ class FilterNarrowingCheck {
 
   /** A filtered join, `include: [{ model: Crate, where: { ship } }]`, may leave only the rows that have a match. */
   private joinNarrows(id: ValueId, depth: number): boolean {
-    const value = this.unit.facts.values[id];
+    const value = this.unit.value(id);
     if (value?.kind === 'array') return value.elements.some((element) => this.joinNarrows(element.value, depth));
     const members = value?.kind === 'object' ? value.members.filter((member) => member.kind === 'property') : [];
     return (
@@ -147,17 +144,17 @@ class FilterNarrowingCheck {
       ROLE_COLUMN.test(key) ||
       (key === 'where' && literalProperties(this.unit, id).some((test) => isKeyLiteral(this.unit, test.key, test.value))) ||
       (this.ignoredColumns !== undefined && KIND_COLUMN.test(key)) ||
-      (FOREIGN_KEY_COLUMN.test(key) && this.unit.facts.values[id]?.kind === 'import')
+      (FOREIGN_KEY_COLUMN.test(key) && this.unit.value(id)?.kind === 'import')
     );
   }
 
   private isFilledLater(list: ValueId): boolean {
-    return (this.unit.index.callsNamed.get('push') ?? []).some((push) => receiverOf(this.unit, push) === list);
+    return (this.unit.index.callsNamed.get('push') ?? []).some((push) => this.unit.receiverId(push) === list);
   }
 
   /** Whether the value is fixed in the source: a literal, an enum member or a column reference. */
   private isStaticValue(id: ValueId): boolean {
-    const value = this.unit.facts.values[rootOf(this.unit.facts, id)];
+    const value = this.unit.value(rootOf(this.unit.facts, id));
     if (value?.kind === 'parameter') return this.builders.has(value.function);
     return (
       /^(constant|undefined|regexp|import|module|global|object)$/.test(value?.kind ?? '') ||

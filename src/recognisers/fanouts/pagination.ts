@@ -1,10 +1,11 @@
 /** Lists that cover every page of a result, however short one page is. */
 import type { LoopRegion, ValueId } from '../../extract/file-facts.ts';
+import { presentIds } from '../../link/ir/missing-ids.ts';
+import { argumentId, argumentIds } from '../../link/ir/calls.ts';
 import { flowsFrom } from '../../link/dataflow/index.ts';
 import { PAGE_COUNT, TOTAL_COUNT } from '../../link/heuristics/fanout-lists.ts';
 import { nodesIn } from '../../link/ir/nodes.ts';
 import type { FileUnit } from '../../link/ir/unit.ts';
-import { calledName, callOf, receiverOf, wordOf } from '../../link/values/words.ts';
 import { largestOf, unbounded, type Size } from './sizes.ts';
 
 /** The size of a list that grows in a loop. `added`: the number of iterations, and what each one appends. */
@@ -32,13 +33,12 @@ export function concatenationInLoop(
   list: ValueId,
   values: readonly ValueId[],
 ): { readonly loops: readonly LoopRegion[]; readonly added: readonly ValueId[] } | undefined {
-  const { facts } = unit;
-  const head = facts.values[list];
-  const binding = head?.kind === 'merge' && values.some((one) => one > list) ? facts.bindings[head.binding] : undefined;
+  const head = unit.value(list);
+  const binding = head?.kind === 'merge' && values.some((one) => one > list) ? unit.binding(head.binding) : undefined;
   for (const { value, span, function: id } of binding?.writes ?? []) {
     const parts = concatenated(unit, value);
     const loops = parts.includes(list)
-      ? nodesIn(facts.functions[id]?.body ?? []).filter(
+      ? nodesIn(unit.function(id)?.body ?? []).filter(
           (node): node is LoopRegion => node.kind === 'loop' && node.span[0] <= span[0] && span[1] <= node.span[1],
         )
       : [];
@@ -48,12 +48,10 @@ export function concatenationInLoop(
 }
 
 function concatenated(unit: FileUnit, id: ValueId): readonly ValueId[] {
-  const value = unit.facts.values[id];
+  const value = unit.value(id);
   if (value?.kind === 'array') return value.elements.filter(({ spread }) => spread).map((element) => element.value);
-  const call = callOf(unit, id);
-  return call !== undefined && wordOf(unit, call.callee) === 'concat'
-    ? [receiverOf(unit, call) ?? -1, ...call.arguments.map((one) => one.value)]
-    : [];
+  const call = unit.callOf(id);
+  return call !== undefined && unit.callName(call) === 'concat' ? presentIds(unit.receiverId(call), ...argumentIds(call)) : [];
 }
 
 /** True for `while (more)` and `for (;;)`, false for `while (page < 5)`. */
@@ -81,16 +79,16 @@ export function countsPages(unit: FileUnit, start: ValueId | undefined): boolean
     edges: ['binary'],
     barrier: (value) => value.kind === 'binary' && value.operator !== '+' && value.operator !== '-',
     matches: ({ kind }, id) => {
-      const call = callOf(unit, id);
-      if (call !== undefined) return calledName(unit, call) === 'ceil' && dividesTotal(unit, call.arguments[0]?.value);
-      return kind !== 'constant' && kind !== 'binary' && PAGE_COUNT.test(wordOf(unit, id) ?? '');
+      const call = unit.callOf(id);
+      if (call !== undefined) return unit.callName(call) === 'ceil' && dividesTotal(unit, argumentId(call, 0));
+      return kind !== 'constant' && kind !== 'binary' && PAGE_COUNT.test(unit.identifier(id) ?? '');
     },
   }).found;
 }
 
 /** Matches `total / pageSize`. Dividing the length of a list in memory counts chunks instead of pages, so it does not match. */
 function dividesTotal(unit: FileUnit, id: ValueId | undefined): boolean {
-  const value = id === undefined ? undefined : unit.facts.values[id];
+  const value = unit.value(id);
   return value?.kind === 'binary' && value.operator === '/' && namesTotal(unit, value.left);
 }
 
@@ -98,13 +96,13 @@ function dividesTotal(unit: FileUnit, id: ValueId | undefined): boolean {
 function namesTotal(unit: FileUnit, start: ValueId): boolean {
   return flowsFrom(unit, start, {
     edges: ['argument', 'default'],
-    matches: ({ kind }, id) => kind !== 'result' && kind !== 'default' && TOTAL_COUNT.test(wordOf(unit, id) ?? ''),
+    matches: ({ kind }, id) => kind !== 'result' && kind !== 'default' && TOTAL_COUNT.test(unit.identifier(id) ?? ''),
   }).found;
 }
 
 /** The `length` property of an object literal such as `{ length: totalPages }`. */
 export function lengthIn(unit: FileUnit, id: ValueId | undefined): ValueId | undefined {
-  const value = id === undefined ? undefined : unit.facts.values[id];
+  const value = unit.value(id);
   const length =
     value?.kind === 'object' ? value.members.find((member) => member.kind === 'property' && member.key === 'length') : undefined;
   return length?.kind === 'property' ? length.value : undefined;

@@ -1,10 +1,11 @@
 /** The parts of a query: its builder chain, filter and table. */
 import type { CallEvent, Value, ValueId } from '../../extract/file-facts.ts';
+import { argumentId } from '../../link/ir/calls.ts';
 import { callsBehind } from '../../link/dataflow/index.ts';
 import { QUERY_SOURCE_METHOD } from '../../link/heuristics/fanout-queries.ts';
 import { arrayElements, literalProperties, literalProperty } from '../../link/ir/literals.ts';
 import type { FileUnit } from '../../link/ir/unit.ts';
-import { receiverOf, textOf, wordOf } from '../../link/values/words.ts';
+import { textOf } from '../../link/values/words.ts';
 
 /** The earlier calls of a chain, nearest first: `.from(users)` and `db.select()` for `db.select().from(users).execute()`. */
 export function earlierCallsInChain(unit: FileUnit, call: CallEvent): readonly CallEvent[] {
@@ -34,7 +35,7 @@ export function hasKey(object: Value, key: RegExp): boolean {
 
 /** The queried table as the code names it: `member` in `db.member.findMany()`, `files` in `db.selectFrom('files').execute()`. */
 export function tableOf(unit: FileUnit, call: CallEvent): string {
-  const naming = [call, ...earlierCallsInChain(unit, call)].find((link) => QUERY_SOURCE_METHOD.test(wordOf(unit, link.callee) ?? ''));
-  const table = naming?.arguments[0]?.value ?? receiverOf(unit, call) ?? -1;
-  return textOf(unit.facts.values[table]) ?? wordOf(unit, table) ?? '';
+  const naming = [call, ...earlierCallsInChain(unit, call)].find((link) => QUERY_SOURCE_METHOD.test(unit.callName(link)));
+  const table = argumentId(naming, 0) ?? unit.receiverId(call);
+  return textOf(unit.value(table)) ?? unit.identifier(table) ?? '';
 }

@@ -1,5 +1,7 @@
 /** How many results a query returns at most. */
 import type { Category } from '../../catalog/schema.ts';
+import { isAmong } from '../../link/ir/missing-ids.ts';
+import { argumentId, argumentIds } from '../../link/ir/calls.ts';
 import type { CallEvent, Value, ValueId } from '../../extract/file-facts.ts';
 import { callsBehind, flowsFrom } from '../../link/dataflow/index.ts';
 import { ACCUMULATING_KEY, GROWING_KEY, PERSONAL_KEY } from '../../link/heuristics/fanout-lists.ts';
@@ -22,7 +24,6 @@ import {
   SINGLE_DOCUMENT_METHOD,
   WHOLE_KEY_COMMAND,
 } from '../../link/heuristics/fanout-queries.ts';
-import { methodOf } from '../../link/ir/chain.ts';
 import type { FileUnit } from '../../link/ir/unit.ts';
 import { limits } from '../../link/query/limits.ts';
 import { LIMIT_CLAUSE_OR_PARAMETER, LIMIT_KEYWORD } from '../../link/sql/row-counts.ts';
@@ -33,7 +34,7 @@ import { callees } from '../../link/values/callee.ts';
 import { effectOf, maxResponseItems, sqlText } from '../../link/values/effect.ts';
 import { preparingCall } from '../../link/values/prepared-statements.ts';
 import type { Program } from '../../link/values/program.ts';
-import { calledName, callOf, receiverOf, textOf, wordOf } from '../../link/values/words.ts';
+import { textOf } from '../../link/values/words.ts';
 import { mayBeLimitedElsewhere } from './builder-limits.ts';
 import { isGrouped } from './grouped.ts';
 import { isAllOfAudience, isAllOfTenant, isGrowingTable, isRawRead } from './large-results.ts';
@@ -74,15 +75,15 @@ export function queriedSize(program: Program, unit: FileUnit, call: CallEvent, g
 function preparedSize(program: Program, unit: FileUnit, call: CallEvent): Size {
   const prepare = preparingCall(program, { unit, call }, 'sql');
   if (prepare === undefined) return unknownSize('the statement could not be resolved');
-  const given = prepare.call.arguments.map(({ value }) => value);
+  const given = argumentIds(prepare.call);
   return limitIn(program, prepare.unit, prepare.call, given) ?? sizeWithoutLimit(program, prepare.unit, prepare.call, given, 'the query');
 }
 
 /** Matches `db.collection('orders').where('open', '==', true).get()`, but not a read of one document or of its subcollection. */
 function readsCollection(unit: FileUnit, call: CallEvent): boolean {
-  const links = earlierCallsInChain(unit, call).map((link) => wordOf(unit, link.callee) ?? '');
+  const links = earlierCallsInChain(unit, call).map((link) => unit.callName(link));
   const isWritten = links.some((link) => DOCUMENT_COLLECTION_METHOD.test(link)) && !links.some((link) => SINGLE_DOCUMENT_METHOD.test(link));
-  return isWritten && wordOf(unit, call.callee) === 'get' && !tableOf(unit, call).includes('/');
+  return isWritten && unit.callName(call) === 'get' && !tableOf(unit, call).includes('/');
 }
 
 /** The size for a call that is not a known remote operation, but whose chain or name shows a query. Otherwise undefined. */
@@ -116,18 +117,18 @@ function isRestrictedSeparately(unit: FileUnit, call: CallEvent): boolean {
   return (
     isLimitedBefore(unit, call) ||
     unit.facts.calls.some(
-      (one) => one.used === 'dropped' && NARROWING_METHOD.test(wordOf(unit, one.callee) ?? '') && links.has(receiverOf(unit, one) ?? -1),
+      (one) => one.used === 'dropped' && NARROWING_METHOD.test(unit.callName(one)) && isAmong(unit.receiverId(one), links),
     )
   );
 }
 
 /** Whether some assignment to the builder's variable sets a limit: `let query = base.limit(max); if (after) query = query.where(…)`. */
 function isLimitedBefore(unit: FileUnit, call: CallEvent): boolean {
-  const builder = unit.facts.values[receiverOf(unit, [call, ...earlierCallsInChain(unit, call)].at(-1) ?? call) ?? -1];
-  const writes = builder?.kind === 'merge' || builder?.kind === 'variable' ? (unit.facts.bindings[builder.binding]?.writes ?? []) : [];
+  const builder = unit.receiver([call, ...earlierCallsInChain(unit, call)].at(-1) ?? call);
+  const writes = builder?.kind === 'merge' || builder?.kind === 'variable' ? (unit.binding(builder.binding)?.writes ?? []) : [];
   return writes
-    .flatMap(({ value }) => callOf(unit, value) ?? [])
-    .some((made) => [made, ...earlierCallsInChain(unit, made)].some((link) => LIMIT_METHOD.test(wordOf(unit, link.callee) ?? '')));
+    .flatMap(({ value }) => unit.callOf(value) ?? [])
+    .some((made) => [made, ...earlierCallsInChain(unit, made)].some((link) => LIMIT_METHOD.test(unit.callName(link))));
 }
 
 /**
@@ -139,16 +140,15 @@ function isBuiltByProjectFunction(program: Program, unit: FileUnit, call: CallEv
     (link) =>
       link.arguments.some(
         ({ value }) =>
-          /^(object|result|merge|variable)$/.test(unit.facts.values[value]?.kind ?? '') || FILTER_VARIABLE.test(wordOf(unit, value) ?? ''),
+          /^(object|result|merge|variable)$/.test(unit.value(value)?.kind ?? '') || FILTER_VARIABLE.test(unit.identifier(value) ?? ''),
       ) && callees(program, { unit, call: link }).some(({ is }) => is === 'function'),
   );
 }
 
 /** The size of a forwarded query, judged by the arguments at this call site. Undefined if they neither limit nor narrow it. */
 export function sizeFromCallerFilter(program: Program, unit: FileUnit, call: CallEvent): Size | undefined {
-  const given = call.arguments.map(({ value }) => value);
-  const isWritten =
-    given.length === 0 || given.some((id) => ['object', 'constant', 'template'].includes(unit.facts.values[id]?.kind ?? ''));
+  const given = argumentIds(call);
+  const isWritten = given.length === 0 || given.some((id) => ['object', 'constant', 'template'].includes(unit.value(id)?.kind ?? ''));
   const isNarrow =
     !isWritten ||
     listConditionOf(unit, call) !== undefined ||
@@ -156,7 +156,7 @@ export function sizeFromCallerFilter(program: Program, unit: FileUnit, call: Cal
       program,
       unit,
       call,
-      given.filter((id) => unit.facts.values[id]?.kind !== 'parameter'),
+      given.filter((id) => unit.value(id)?.kind !== 'parameter'),
     );
   return limitIn(program, unit, call, given) ?? (isNarrow ? unknownSize("the query's arguments could not be resolved") : undefined);
 }
@@ -197,15 +197,15 @@ function filtersByUser(unit: FileUnit, call: CallEvent, given: readonly ValueId[
 function hasUserEquality(unit: FileUnit, condition: ValueId): boolean {
   const { calls } = callsBehind(unit, condition, {
     edges: ['argument'],
-    barrier: (_, id) => wordOf(unit, callOf(unit, id)?.callee ?? -1) !== 'and',
+    barrier: (_, id) => unit.callName(unit.callOf(id)) !== 'and',
   });
-  const compared = calls.flatMap((call) => (calledName(unit, call) === 'eq' ? call.arguments : []));
-  return compared.some(({ value }) => PERSON_COLUMN.test(wordOf(unit, value) ?? ''));
+  const compared = calls.flatMap((call) => (unit.callName(call) === 'eq' ? call.arguments : []));
+  return compared.some(({ value }) => PERSON_COLUMN.test(unit.identifier(value) ?? ''));
 }
 
 /** Matches `userRepository.findAll()` or `accounts.getAllCustomers()` on a growing table, unless the callee is a project function. */
 function isNamedAsReadAll(program: Program, unit: FileUnit, call: CallEvent): boolean {
-  const what = call.arguments.length === 0 ? READ_ALL_METHOD.exec(wordOf(unit, call.callee) ?? '')?.[1] : undefined;
+  const what = call.arguments.length === 0 ? READ_ALL_METHOD.exec(unit.callName(call))?.[1] : undefined;
   return (
     what !== undefined &&
     isGrowingTable(what === '' ? tableOf(unit, call) : what) &&
@@ -215,8 +215,8 @@ function isNamedAsReadAll(program: Program, unit: FileUnit, call: CallEvent): bo
 
 /** Matches `models.Loan.findAll({ where })` or `store.select().from(loans).where(…)` on an unresolved receiver. */
 function isWrittenAsQuery(program: Program, unit: FileUnit, call: CallEvent): boolean {
-  const links = [call, ...earlierCallsInChain(unit, call)].map((link) => wordOf(unit, link.callee) ?? '');
-  const options = unit.facts.values[call.arguments[0]?.value ?? -1];
+  const links = [call, ...earlierCallsInChain(unit, call)].map((link) => unit.callName(link));
+  const options = unit.argument(call, 0);
   const hasFilter = options?.kind === 'object' && options.members.some((member) => member.kind === 'property' && member.key === 'where');
   const isQuery =
     (hasFilter && FIND_MANY_METHOD.test(links[0] ?? '')) ||
@@ -227,7 +227,7 @@ function isWrittenAsQuery(program: Program, unit: FileUnit, call: CallEvent): bo
 /** Matches a library's builder chain that selects rows and has no paging method: `db.select().from(users)`. */
 function isUnpagedSelectChain(program: Program, unit: FileUnit, call: CallEvent): boolean {
   const links = [call, ...earlierCallsInChain(unit, call)];
-  if (links.some((link) => PAGING_METHOD.test(wordOf(unit, link.callee) ?? ''))) return false;
+  if (links.some((link) => PAGING_METHOD.test(unit.callName(link)))) return false;
   return links
     .flatMap((link) => callees(program, { unit, call: link }))
     .some(
@@ -241,17 +241,17 @@ function isUnpagedSelectChain(program: Program, unit: FileUnit, call: CallEvent)
 
 /** Matches `{ where: { userId } }` and `{ where: { id: request.userId } }`. One user seldom has many rows. */
 function hasUserInWhere(unit: FileUnit, id: ValueId): boolean {
-  const options = unit.facts.values[id];
+  const options = unit.value(id);
   const where =
     options?.kind === 'object' ? options.members.find((member) => member.kind === 'property' && member.key === 'where') : undefined;
-  const filter = where?.kind === 'property' ? unit.facts.values[where.value] : undefined;
+  const filter = where?.kind === 'property' ? unit.value(where.value) : undefined;
   return (
     filter?.kind === 'object' &&
     filter.members.some(
       (member) =>
         member.kind === 'property' &&
-        (PERSON_COLUMN.test(member.key) || PERSON_COLUMN.test(wordOf(unit, member.value) ?? '')) &&
-        isPlainValue(unit.facts.values[member.value]),
+        (PERSON_COLUMN.test(member.key) || PERSON_COLUMN.test(unit.identifier(member.value) ?? '')) &&
+        isPlainValue(unit.value(member.value)),
     )
   );
 }
@@ -274,7 +274,7 @@ function limitIn(program: Program, unit: FileUnit, call: CallEvent, given: reado
 /** The argument of the limit method earlier in the chain, as in `.limit(50).execute()`. Without one, all the chain's earlier arguments. */
 function limitOrEarlierArguments(unit: FileUnit, call: CallEvent): { readonly limit?: ValueId; readonly others: readonly ValueId[] } {
   const links = earlierCallsInChain(unit, call);
-  const limit = links.find((link) => link.arguments.length > 0 && LIMIT_OPTION.test(methodOf(unit, link) ?? ''))?.arguments[0];
+  const limit = links.find((link) => link.arguments.length > 0 && LIMIT_OPTION.test(unit.methodName(link)))?.arguments[0];
   if (limit !== undefined) return { limit: limit.value, others: [] };
   return { others: links.flatMap((link) => link.arguments.map(({ value }) => value)) };
 }
@@ -290,7 +290,7 @@ function limitAt(program: Program, unit: FileUnit, id: ValueId, depth = 0): Size
 
 /** Looks for a limit in an options object, in its query-string parameters, and in objects that are spread into it. */
 function limitInOptions(program: Program, { unit, id }: Ref, depth: number): Size | undefined {
-  const options = unit.facts.values[id];
+  const options = unit.value(id);
   const members = options?.kind === 'object' ? options.members : [];
   const limit = members.find((member) => member.kind === 'property' && LIMIT_OPTION.test(member.key));
   if (limit?.kind === 'property') return sizeOfLimit(program, unit, limit.value);
@@ -325,14 +325,14 @@ function wholeKeySize(program: Program, unit: FileUnit, call: CallEvent, name: s
     WHOLE_KEY_COMMAND.test(name) ||
     (RANGE_COMMAND.test(name) && from?.is === 'constant' && Number(from.value) === 0 && to?.is === 'constant' && Number(to.value) === -1);
   if (!isAll) return unknownSize(`it is the result of ${name}`);
-  const text = (key && sqlText(key))?.trim() ?? keySuffix(unit, call.arguments[0]?.value ?? -1);
+  const text = (key && sqlText(key))?.trim() ?? keySuffix(unit, argumentId(call, 0));
   const isLong = key?.is === 'constant' ? GROWING_KEY.test(text) : ACCUMULATING_KEY.test(text) && !PERSONAL_KEY.test(text);
   return isLong ? unbounded(`${name} returns every item`) : unknownSize('it depends on how many items the key holds');
 }
 
 /** The constant end of a concatenated key: `':jobs'` in `'crawl:' + id + ':jobs'`. */
-function keySuffix({ facts: { values } }: FileUnit, id: ValueId): string {
-  const key = values[id];
-  const end = key?.kind === 'binary' && key.operator === '+' ? values[key.right] : undefined;
+function keySuffix(unit: FileUnit, id: ValueId | undefined): string {
+  const key = unit.value(id);
+  const end = key?.kind === 'binary' && key.operator === '+' ? unit.value(key.right) : undefined;
   return end?.kind === 'constant' ? String(end.value) : '';
 }

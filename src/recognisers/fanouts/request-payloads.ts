@@ -16,9 +16,8 @@ import {
 import { callsNamed } from '../../link/ir/calls.ts';
 import type { FileUnit } from '../../link/ir/unit.ts';
 import { defineLocalQuery, defineQuery } from '../../link/query/query.ts';
-import { calleeName } from '../../link/values/name.ts';
+import { calleeText } from '../../link/values/name.ts';
 import type { Program } from '../../link/values/program.ts';
-import { callOf, receiverOf, wordOf } from '../../link/values/words.ts';
 import { earlierCallsInChain } from './query-parts.ts';
 import { bounded, perhapsLong, unbounded, type Size } from './sizes.ts';
 
@@ -28,12 +27,10 @@ export function pathInPayload(
   { function: id, index }: Extract<Value, { kind: 'parameter' }>,
   path: readonly string[],
 ): readonly string[] | undefined {
-  const fn = unit.facts.functions[id];
+  const fn = unit.function(id);
   const parameter = fn?.parameters[index];
   if (fn === undefined || parameter === undefined) return undefined;
-  const decorator = parameter.decorators
-    .flatMap((one) => callOf(unit, one) ?? [])
-    .find((one) => PAYLOAD_DECORATOR.test(wordOf(unit, one.callee) ?? ''));
+  const decorator = parameter.decorators.flatMap((one) => unit.callOf(one) ?? []).find((one) => PAYLOAD_DECORATOR.test(unit.callName(one)));
   if (decorator !== undefined) return decorator.arguments.length > 0 && path.length === 0 ? [parameter.name ?? ''] : path;
   const body = path.findIndex((name) => name !== 'request' && name !== 'req');
   if (path[body] === 'body' && (parameter.name === undefined ? unit.index.passedTo.has(id) : REQUEST_PARAMETER.test(parameter.name)))
@@ -48,8 +45,8 @@ function pathInProcedureInput(
   index: number,
   path: readonly string[],
 ): readonly string[] | undefined {
-  const host = unit.index.passedTo.get(id)?.call;
-  if (host !== undefined && PROCEDURE_INPUT.test(path[0] ?? '') && PROCEDURE_BUILDER.test(wordOf(unit, host.callee) ?? ''))
+  const host = unit.passedTo(id)?.call;
+  if (host !== undefined && PROCEDURE_INPUT.test(path[0] ?? '') && PROCEDURE_BUILDER.test(unit.callName(host)))
     return path.length > 1 ? path.slice(1) : path;
   const isResolver = index === 1 && parameters.length > 2 && RESOLVER_PARENT.test(parameters[0]?.name ?? '');
   return isResolver && path.length > 0 ? path.filter((name) => name !== 'input') : undefined;
@@ -57,7 +54,7 @@ function pathInProcedureInput(
 
 /** `await request.json()`, `c.req.valid('json')`. */
 export function readsPayload(unit: FileUnit, call: CallEvent): boolean {
-  return PAYLOAD_READER.test(wordOf(unit, call.callee) ?? '') && REQUEST_PARAMETER.test(wordOf(unit, receiverOf(unit, call) ?? -1) ?? '');
+  return PAYLOAD_READER.test(unit.callName(call)) && REQUEST_PARAMETER.test(unit.identifier(unit.receiverId(call)) ?? '');
 }
 
 export function requestedSize(program: Program, unit: FileUnit, path: readonly string[]): Size {
@@ -80,10 +77,10 @@ export function mayCapBody(unit: FileUnit): boolean {
  */
 export function sizeDerivedFromBody(unit: FileUnit, id: ValueId, size: Size): Size {
   if (size.kind !== 'unbounded' || size.from !== 'body') return size;
-  const value = unit.facts.values[id];
-  const call = callOf(unit, id);
+  const value = unit.value(id);
+  const call = unit.callOf(id);
   const isOther =
-    call === undefined ? value?.kind === 'member' && typeof value.property !== 'string' : PAYLOAD_TRANSFORM.test(calleeName(unit, call));
+    call === undefined ? value?.kind === 'member' && typeof value.property !== 'string' : PAYLOAD_TRANSFORM.test(calleeText(unit, call));
   return isOther ? perhapsLong(size.why) : size;
 }
 
@@ -118,17 +115,16 @@ function cappedBySchema(unit: FileUnit): readonly string[] {
 function capsIn(unit: FileUnit): readonly CallEvent[] {
   return callsNamed(unit, ['max', 'length', 'maxLength', 'maxItems', 'ArrayMaxSize']).filter(
     (call) =>
-      ARRAY_CAP_VALIDATOR.test(wordOf(unit, call.callee) ?? '') ||
-      earlierCallsInChain(unit, call).some((link) => wordOf(unit, link.callee) === 'array'),
+      ARRAY_CAP_VALIDATOR.test(unit.callName(call)) || earlierCallsInChain(unit, call).some((link) => unit.callName(link) === 'array'),
   );
 }
 
 /** The field names in checks such as `if (body.ids.length > MAX_IDS) throw …`, anywhere in the file. */
-function cappedByCheck({ index, facts }: FileUnit): readonly string[] {
-  return index.comparisons.flatMap(({ event: { operator, left, right } }) => {
-    const [length, maximum] = [facts.values[left], facts.values[right]];
+function cappedByCheck(unit: FileUnit): readonly string[] {
+  return unit.index.comparisons.flatMap(({ event: { operator, left, right } }) => {
+    const [length, maximum] = [unit.value(left), unit.value(right)];
     const list =
-      length?.kind === 'member' && length.property === 'length' && operator.startsWith('>') ? facts.values[length.object] : undefined;
+      length?.kind === 'member' && length.property === 'length' && operator.startsWith('>') ? unit.value(length.object) : undefined;
     const isMaximum = maximum?.kind !== 'constant' || Number(maximum.value) > 1;
     return isMaximum && list?.kind === 'member' && typeof list.property === 'string' ? [list.property] : [];
   });

@@ -10,8 +10,8 @@ import type { Program } from '../../link/values/program.ts';
 
 /** For a limit read from a parameter, `props.limit`, the largest constant that is scheduled under that key. Undefined if none is found. */
 export function scheduledLimit(program: Program, unit: FileUnit, id: ValueId): number | undefined {
-  const limit = unit.facts.values[id];
-  const given = limit?.kind === 'member' ? unit.facts.values[limit.object] : undefined;
+  const limit = unit.value(id);
+  const given = limit?.kind === 'member' ? unit.value(limit.object) : undefined;
   if (limit?.kind !== 'member' || typeof limit.property !== 'string' || given?.kind !== 'parameter') return undefined;
   const name = limit.property;
   const numbers = inheritedMethodCalls(program, unit, given.function).flatMap((call) => numberIn(program, call, name) ?? []);
@@ -55,7 +55,7 @@ function usesClass(program: Program, unit: FileUnit, wanted: Superclass): boolea
 
 function numberIn(program: Program, { unit, call }: CallRef, name: string): number | undefined {
   for (const { value: id } of call.arguments) {
-    const options = unit.facts.values[id];
+    const options = unit.value(id);
     const member = options?.kind === 'object' ? options.members.find((one) => one.kind === 'property' && one.key === name) : undefined;
     const value = member?.kind === 'property' ? program.evaluate({ unit, id: member.value }) : undefined;
     if (value?.is === 'constant' && typeof value.value === 'number') return value.value;

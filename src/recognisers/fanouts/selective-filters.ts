@@ -1,5 +1,6 @@
 /** Filters that leave few rows: those of one owner, of administrators, or in a transient state. */
 import type { CallEvent, FunctionId, ValueId } from '../../extract/file-facts.ts';
+import { argumentId } from '../../link/ir/calls.ts';
 import { flowsFrom } from '../../link/dataflow/index.ts';
 import { STATE_FIELD } from '../../link/heuristics/clock-leases.ts';
 import { ADMINISTRATOR_WORD } from '../../link/heuristics/fanout-lists.ts';
@@ -8,11 +9,11 @@ import { atomsOf } from '../../link/ir/atoms.ts';
 import { rootOf } from '../../link/ir/operands.ts';
 import { returnsOf } from '../../link/ir/exits.ts';
 import type { FileUnit } from '../../link/ir/unit.ts';
-import { callOf, textOf, wordOf } from '../../link/values/words.ts';
+import { textOf } from '../../link/values/words.ts';
 
 /** Whether a `filter` call keeps the elements of one owner: `accounts.filter((account) => account.holder === userId)`. */
 export function filtersByOwner(unit: FileUnit, call: CallEvent): boolean {
-  const predicate = wordOf(unit, call.callee) === 'filter' ? unit.facts.values[call.arguments[0]?.value ?? -1] : undefined;
+  const predicate = unit.callName(call) === 'filter' ? unit.argument(call, 0) : undefined;
   const tests = predicate?.kind === 'function' ? unit.index.comparisons.filter((one) => one.function === predicate.function) : [];
   if (predicate?.kind === 'function' && matchesOneId(unit, predicate.function)) return true;
   return tests.some(
@@ -22,35 +23,32 @@ export function filtersByOwner(unit: FileUnit, call: CallEvent): boolean {
 
 /** `(file) => file.name.startsWith(uploadId)`: the element must contain an id that comes from outside the predicate. */
 function matchesOneId(unit: FileUnit, predicate: FunctionId): boolean {
-  const { facts } = unit;
   const isOfElement = (id: ValueId): boolean => {
-    const root = facts.values[rootOf(facts, id, ['member', 'receiver'])];
+    const root = unit.value(rootOf(unit.facts, id, ['member', 'receiver']));
     return root?.kind === 'parameter' && root.function === predicate;
   };
-  const required = returnsOf(facts.functions[predicate]?.body ?? []).flatMap(({ value }) => atomsOf(facts, value ?? -1, true));
+  const required = returnsOf(unit.function(predicate)?.body ?? []).flatMap(({ value }) => atomsOf(unit.facts, value, true));
   return required.some(({ value, truth }) => {
-    const test = truth && isOfElement(value) ? callOf(unit, value) : undefined;
-    if (test === undefined || !/^(startsWith|endsWith|includes)$/.test(wordOf(unit, test.callee) ?? '')) return false;
-    return flowsFrom(unit, test.arguments[0]?.value, {
+    const test = truth && isOfElement(value) ? unit.callOf(value) : undefined;
+    if (test === undefined || !/^(startsWith|endsWith|includes)$/.test(unit.callName(test))) return false;
+    return flowsFrom(unit, argumentId(test, 0), {
       edges: ['template', 'binary'],
-      matches: (_value, id) => isRuntimeValue(unit, id) && !isOfElement(id) && PRIMARY_OR_FOREIGN_KEY.test(wordOf(unit, id) ?? ''),
+      matches: (_value, id) => isRuntimeValue(unit, id) && !isOfElement(id) && PRIMARY_OR_FOREIGN_KEY.test(unit.identifier(id) ?? ''),
     }).found;
   });
 }
 
 /** False for literals, enum members, imports, and the results of calls and unary operators. */
-function isRuntimeValue({ facts }: FileUnit, id: ValueId): boolean {
-  return !/^(constant|undefined|import|module|object|unary|result)$/.test(facts.values[rootOf(facts, id)]?.kind ?? '');
+function isRuntimeValue(unit: FileUnit, id: ValueId): boolean {
+  return !/^(constant|undefined|import|module|object|unary|result)$/.test(unit.value(rootOf(unit.facts, id))?.kind ?? '');
 }
 
 /** Matches `users.filter((user) => isAdmin(user))`, which leaves few users. */
 export function keepsAdministrators(unit: FileUnit, call: CallEvent): boolean {
-  const predicate = wordOf(unit, call.callee) === 'filter' ? unit.facts.values[call.arguments[0]?.value ?? -1] : undefined;
+  const predicate = unit.callName(call) === 'filter' ? unit.argument(call, 0) : undefined;
   return (
     predicate?.kind === 'function' &&
-    returnsOf(unit.facts.functions[predicate.function]?.body ?? []).some(
-      ({ value }) => value !== undefined && testsForAdministrator(unit, value),
-    )
+    returnsOf(unit.function(predicate.function)?.body ?? []).some(({ value }) => value !== undefined && testsForAdministrator(unit, value))
   );
 }
 
@@ -59,8 +57,8 @@ function testsForAdministrator(unit: FileUnit, test: ValueId): boolean {
     edges: ['choice'],
     barrier: (value) => value.kind === 'choice' && value.operator !== '&&',
     matches: (value, id) => {
-      const named = value.kind === 'binary' && /^===?$/.test(value.operator) ? value.right : (callOf(unit, id)?.callee ?? id);
-      return value.kind !== 'choice' && ADMINISTRATOR_WORD.test(textOf(unit.facts.values[named]) ?? wordOf(unit, named) ?? '');
+      const named = value.kind === 'binary' && /^===?$/.test(value.operator) ? value.right : (unit.callOf(id)?.callee ?? id);
+      return value.kind !== 'choice' && ADMINISTRATOR_WORD.test(textOf(unit.value(named)) ?? unit.identifier(named) ?? '');
     },
   }).found;
 }
@@ -79,17 +77,17 @@ export function queriesTransientState(unit: FileUnit, { span }: CallEvent): bool
 
 /** Whether a `filter` call keeps only a transient state: `rows.filter((row) => row.state === 'rejected')`. */
 export function keepsTransientState(unit: FileUnit, call: CallEvent): boolean {
-  const predicate = wordOf(unit, call.callee) === 'filter' ? unit.facts.values[call.arguments[0]?.value ?? -1] : undefined;
+  const predicate = unit.callName(call) === 'filter' ? unit.argument(call, 0) : undefined;
   const tests = predicate?.kind === 'function' ? unit.index.comparisons.filter((one) => one.function === predicate.function) : [];
   return areTransientStates(
     unit,
     tests.flatMap(({ event: { operator, left, right } }) =>
-      /^===?$/.test(operator) && STATE_FIELD.test(wordOf(unit, left) ?? '') ? [right] : [],
+      /^===?$/.test(operator) && STATE_FIELD.test(unit.identifier(left) ?? '') ? [right] : [],
     ),
   );
 }
 
 function areTransientStates(unit: FileUnit, states: readonly ValueId[]): boolean {
-  const names = states.flatMap((id) => textOf(unit.facts.values[id]) ?? wordOf(unit, id) ?? []);
+  const names = states.flatMap((id) => textOf(unit.value(id)) ?? unit.identifier(id) ?? []);
   return names.length > 0 && !names.some((name) => ACCUMULATING_STATE.test(name));
 }

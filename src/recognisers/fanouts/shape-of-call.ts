@@ -1,8 +1,8 @@
 /** How a call changes the size of a list, judged by the function names of JavaScript and of common utility libraries. */
 import type { CallEvent, ValueId } from '../../extract/file-facts.ts';
+import { argumentIds } from '../../link/ir/calls.ts';
 import { VALIDATION_METHOD } from '../../link/heuristics/fanout-payloads.ts';
 import type { FileUnit } from '../../link/ir/unit.ts';
-import { wordOf } from '../../link/values/words.ts';
 import { makesGroups } from './grouped.ts';
 import { isChunkName } from './list-names.ts';
 import { countsPages, lengthIn } from './pagination.ts';
@@ -91,9 +91,9 @@ const boundingMethods = new Set(['take', 'takeRight', 'takeLast', 'first', 'firs
 const countTakingFunctions = new Set(['Array', 'from', 'times', 'range']);
 
 export function shapeOfCall(unit: FileUnit, call: CallEvent): CallShape {
-  const name = wordOf(unit, call.callee);
+  const name = unit.identifier(call.callee);
   if (name === undefined) return { is: 'other' };
-  const callee = unit.facts.values[call.callee];
+  const callee = unit.callee(call);
   const object = callee?.kind === 'member' ? callee.object : undefined;
   const [first] = call.arguments;
   if (name === 'slice' || name === 'splice') return shapeOfSlice(unit, call, object);
@@ -107,12 +107,12 @@ export function shapeOfCall(unit: FileUnit, call: CallEvent): CallShape {
 }
 
 function shapeFromOperands(unit: FileUnit, call: CallEvent, name: string, object: ValueId | undefined): CallShape {
-  const given = call.arguments.map(({ value }) => value);
+  const given = argumentIds(call);
   const [first] = given;
   if (name === 'concat' && object !== undefined) return { is: 'same', of: [object, ...given] };
   if ((name === 'times' || name === 'range') && first !== undefined)
     return { is: 'unknown', reason: 'the number of repetitions could not be resolved' };
-  if (name === 'from' && first !== undefined && unit.facts.values[first]?.kind === 'object') {
+  if (name === 'from' && first !== undefined && unit.value(first)?.kind === 'object') {
     return { is: 'counted', count: lengthIn(unit, first) };
   }
   if (first !== undefined && hasSizeOfFirstArgument(unit, name, object)) return { is: 'same', of: [first] };
@@ -128,7 +128,7 @@ function hasSizeOfFirstArgument(unit: FileUnit, name: string, object: ValueId | 
 
 /** A slice with an end is bounded. `xs.slice(1)` and `xs.slice(1, xs.length)` count as being as long as `xs`. */
 function shapeOfSlice(unit: FileUnit, call: CallEvent, object: ValueId | undefined): CallShape {
-  const end = unit.facts.values[call.arguments[1]?.value ?? -1];
+  const end = unit.argument(call, 1);
   const reachesEnd = end?.kind === 'member' && end.property === 'length' && end.object === object;
   if (end !== undefined && !reachesEnd) return { is: 'bounded', by: 'a slice' };
   return object === undefined ? { is: 'other' } : { is: 'same', of: [object] };
@@ -136,12 +136,12 @@ function shapeOfSlice(unit: FileUnit, call: CallEvent, object: ValueId | undefin
 
 /** Whether the receiver is taken for a namespace of functions, such as `Object`, `_` or `R`, instead of a list. */
 function isNamespace(unit: FileUnit, id: ValueId): boolean {
-  const value = unit.facts.values[id];
+  const value = unit.value(id);
   return value?.kind === 'global' || value?.kind === 'import' || value?.kind === 'module';
 }
 
 /** Maps a path in a call's result to the path in its input. Only `all` and validators keep it; `safeParse` wraps the input in `data`. */
 export function pathThrough(unit: FileUnit, call: CallEvent, path: readonly string[]): readonly string[] {
-  const name = wordOf(unit, call.callee) ?? '';
+  const name = unit.callName(call);
   return name === 'all' || VALIDATION_METHOD.test(name) ? path.slice(name.startsWith('safe') ? 1 : 0) : [];
 }

@@ -8,7 +8,7 @@ import type { FileUnit } from '../../link/ir/unit.ts';
 import { SELECTS_BY_UNIQUE_COLUMN } from '../../link/sql/row-counts.ts';
 import { sqlText } from '../../link/values/effect.ts';
 import type { Program } from '../../link/values/program.ts';
-import { variableNamesOf, calledName, callOf, wordOf } from '../../link/values/words.ts';
+import { variableNamesOf } from '../../link/values/words.ts';
 import { listConditionOf } from './list-conditions.ts';
 import { isChunkName } from './list-names.ts';
 import { hasKey, earlierCallsInChain, whereOption } from './query-parts.ts';
@@ -22,17 +22,17 @@ const isWholeResult = (path: readonly string[]): boolean => path.every((name) =>
  * call whose name or arguments select few rows keeps the result from counting as large.
  */
 export function sizeFromReadCall(program: Program, unit: FileUnit, call: CallEvent, path: readonly string[], size: Size): Size {
-  const name = snakeCase(wordOf(unit, call.callee) ?? '');
+  const name = snakeCase(unit.callName(call));
   const read = size === unresolvedResult && call.used === 'awaited' && LIST_READ_VERB.test(name) ? unresolvedRead : size;
   if (!isFilteredOrUnresolvedRead(read) && !isLongByName(read)) return size;
-  const isOfPerson = call.arguments.some(({ value }) => snakeCase(wordOf(unit, value) ?? '').startsWith('user_id'));
+  const isOfPerson = call.arguments.some(({ value }) => snakeCase(unit.identifier(value) ?? '').startsWith('user_id'));
   if (isWholeResult(path) && !FEW_PEOPLE_OR_FILES.test(name) && !isOfPerson && !selectsFewRows(program, unit, call)) return read;
   return size.kind === 'unbounded' ? perhapsLong(size.why) : unknownSize('it is the result of an unresolved call');
 }
 
 /** An unlimited query result counts as large if it is named after people or files: `const members = await findByTeam(team)`. */
 export function sizeFromName(unit: FileUnit, id: ValueId, path: readonly string[], size: Size): Size {
-  const word = wordOf(unit, callOf(unit, id)?.callee ?? id) ?? '';
+  const word = unit.identifier(unit.callOf(id)?.callee ?? id) ?? '';
   // Splitting such a list into chunks leaves few chunks.
   if (isLongByName(size) && isChunkName(word)) return perhapsLong(size.why);
   if (!isFilteredOrUnresolvedRead(size) || !isWholeResult(path)) return size;
@@ -56,7 +56,7 @@ function isFilteredOrUnresolvedRead(size: Size): boolean {
 
 /** Whether the filter selects few rows: `{ where: { email } }`, `.where('role', 'owner')`, `WHERE id = $1`, or an `IN` list. */
 function selectsFewRows(program: Program, unit: FileUnit, call: CallEvent): boolean {
-  const filters = [call, ...earlierCallsInChain(unit, call)].filter((link) => !NON_FILTER_METHOD.test(wordOf(unit, link.callee) ?? ''));
+  const filters = [call, ...earlierCallsInChain(unit, call)].filter((link) => !NON_FILTER_METHOD.test(unit.callName(link)));
   return (
     listConditionOf(unit, call) !== undefined ||
     filters.some(({ arguments: [first] }) => first !== undefined && hasSelectiveColumn(program, unit, first.value))
@@ -65,10 +65,10 @@ function selectsFewRows(program: Program, unit: FileUnit, call: CallEvent): bool
 
 function hasSelectiveColumn(program: Program, unit: FileUnit, filter: ValueId): boolean {
   const conditionAt = (id: ValueId) => {
-    const call = callOf(unit, id);
-    return call !== undefined && EQUALITY_BUILDER.test(calledName(unit, call) ?? '') ? call : undefined;
+    const call = unit.callOf(id);
+    return call !== undefined && EQUALITY_BUILDER.test(unit.callName(call)) ? call : undefined;
   };
-  const isColumnOrCondition = (id: ValueId, position: number) => position === 0 || callOf(unit, id) !== undefined;
+  const isColumnOrCondition = (id: ValueId, position: number) => position === 0 || unit.callOf(id) !== undefined;
   return flowsFrom(unit, filter, {
     edges: [],
     follow: (value, id) =>
@@ -78,7 +78,7 @@ function hasSelectiveColumn(program: Program, unit: FileUnit, filter: ValueId): 
     matches: (value, id) => {
       if (value.kind === 'object') return hasKey(value, SELECTIVE_COLUMN);
       if (conditionAt(id) !== undefined) return false;
-      const text = sqlText(program.evaluate({ unit, id })) ?? wordOf(unit, id) ?? '';
+      const text = sqlText(program.evaluate({ unit, id })) ?? unit.identifier(id) ?? '';
       return SELECTIVE_COLUMN.test(text) || SELECTS_BY_UNIQUE_COLUMN.test(text);
     },
   }).found;

@@ -9,7 +9,6 @@ import { firstPresumedCall } from '../../models/presumed.ts';
 import { outgoingOfCall, outgoingOfFunction, type Outgoing, type OutgoingFilter } from '../../models/outgoing.ts';
 import { possibleValuesOf } from '../../link/values/abstract.ts';
 import type { Program } from '../../link/values/program.ts';
-import { calledName } from '../../link/values/words.ts';
 import { promiseChain } from '../errors/index.ts';
 import { isForEachOrMap, functionLiteralAt } from './list-building.ts';
 
@@ -44,7 +43,7 @@ function startedAt(
 ): readonly PerElementCalls[] {
   switch (value.kind) {
     case 'result': {
-      const call = unit.facts.calls[value.call];
+      const call = unit.call(value.call);
       return call === undefined ? [] : startedByCall(program, unit, call, follow);
     }
     case 'array':
@@ -55,12 +54,12 @@ function startedAt(
     case 'merge':
       return [
         ...value.values.filter((one) => one < list).flatMap(follow),
-        ...startedByPushes(program, unit, list, unit.facts.bindings[value.binding]?.writes[0]?.span ?? value.span),
+        ...startedByPushes(program, unit, list, unit.binding(value.binding)?.writes[0]?.span ?? value.span),
       ];
     case 'choice':
       return value.options.flatMap(follow);
     case 'variable':
-      return (unit.facts.bindings[value.binding]?.writes ?? []).flatMap((write) => [
+      return (unit.binding(value.binding)?.writes ?? []).flatMap((write) => [
         ...follow(write.value),
         ...startedByPushes(program, unit, list, write.span),
       ]);
@@ -75,7 +74,7 @@ function startedByCall(
   call: CallEvent,
   follow: (id: ValueId) => readonly PerElementCalls[],
 ): readonly PerElementCalls[] {
-  const callee = unit.facts.values[call.callee];
+  const callee = unit.callee(call);
   const name =
     callee?.kind === 'member' || callee?.kind === 'import' ? (callee.kind === 'member' ? callee.property : callee.name) : undefined;
   if (typeof name !== 'string') return [];
@@ -134,18 +133,18 @@ function startedByPushes(program: Program, unit: FileUnit, list: ValueId, made: 
 function callsOfPromise(unit: FileUnit, promise: ValueId): readonly CallEvent[] {
   return sourcesOf(unit, promise, { edges: ['choice'] }).ids.flatMap((id) => {
     const chain = promiseChain(unit, id);
-    const passed = chain.flatMap((call) => (calledName(unit, call) === 'catch' ? [] : call.arguments));
+    const passed = chain.flatMap((call) => (unit.callName(call) === 'catch' ? [] : call.arguments));
     const callbacks = passed.flatMap(({ value }) => functionLiteralAt(unit, value) ?? []);
     return [...chain, ...callbacks.flatMap((fn) => callsRunNow(unit, fn.id))];
   });
 }
 
 function pushesOf(unit: FileUnit, list: ValueId): readonly CallEvent[] {
-  const wanted = unit.facts.values[list];
+  const wanted = unit.value(list);
   return unit.facts.calls.filter((call) => {
-    const callee = unit.facts.values[call.callee];
+    const callee = unit.callee(call);
     if (callee?.kind !== 'member' || (callee.property !== 'push' && callee.property !== 'add')) return false;
-    const object = unit.facts.values[callee.object];
+    const object = unit.value(callee.object);
     return callee.object === list || (isVariable(wanted) && isVariable(object) && object.binding === wanted.binding);
   });
 }
@@ -162,7 +161,7 @@ function repeatedBy(unit: FileUnit, push: CallEvent, made: Span): PerElementCall
   // The outermost loop over a collection is preferred: an inner loop often iterates over part of an element, whose size is unknown.
   const loop = loops.find(({ over }) => over !== undefined) ?? loops.at(-1);
   if (loop !== undefined) return { loop };
-  const passed = unit.index.passedTo.get(push.function);
-  const callee = passed && unit.facts.values[passed.call.callee];
+  const passed = unit.passedTo(push.function);
+  const callee = passed && unit.callee(passed.call);
   return callee?.kind === 'member' && isForEachOrMap(callee.property) ? { collection: callee.object } : undefined;
 }

@@ -7,9 +7,8 @@ import type { HotspotSite } from '../../link/program-facts.ts';
 import { isUnresolvedCallee } from '../../models/unresolved-clients.ts';
 import type { CallRef } from '../../link/values/abstract.ts';
 import { calleeOf, libraryCallees } from '../../link/values/callee.ts';
-import { calleeName } from '../../link/values/name.ts';
+import { calleeText } from '../../link/values/name.ts';
 import type { Program } from '../../link/values/program.ts';
-import { wordOf } from '../../link/values/words.ts';
 import { anyMatches, argumentNames, keysOf, siteAt } from './site.ts';
 
 /** Clients of packages outside the catalog whose arguments mention no time limit. */
@@ -18,9 +17,9 @@ export function uncataloguedClients(program: Program, unit: FileUnit): readonly 
     const callee = calleeOf(program, { unit, call });
     if (callee.is !== 'external' || !isUnresolvedCallee(callee) || TELEMETRY_PACKAGE.test(callee.package)) return [];
     if (QUERY_CACHE_PACKAGE.test(callee.package)) return [];
-    const name = calleeName(unit, call);
+    const name = calleeText(unit, call);
     if (!call.construct && !CLIENT_FACTORY.test(name.split('.').at(-1) ?? '')) return [];
-    const given = call.arguments.flatMap(({ value }) => [wordOf(unit, value) ?? '', ...keysOf(unit.facts.values[value])]);
+    const given = call.arguments.flatMap(({ value }) => [unit.identifier(value) ?? '', ...keysOf(unit.value(value))]);
     const isClient = !call.construct || CLIENT_TYPE.test(name) || given.some((option) => CONNECTION_OPTION.test(option));
     if (!isClient || anyMatches(TIME_LIMIT_WORDS, argumentNames({ unit, call }))) return [];
     // What is named as a client may use another one only as its cache.

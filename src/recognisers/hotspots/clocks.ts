@@ -17,9 +17,8 @@ import { contains } from '../../link/ir/span.ts';
 import { locate, type FileUnit } from '../../link/ir/unit.ts';
 import { entropyOf, isUnshiftedWallClock, originOf } from '../../models/clock/index.ts';
 import type { HotspotSite } from '../../link/program-facts.ts';
-import { calleeName } from '../../link/values/name.ts';
+import { calleeText } from '../../link/values/name.ts';
 import type { Program } from '../../link/values/program.ts';
-import { calledName, wordOf } from '../../link/values/words.ts';
 import {
   clockOrderedAppends,
   clockPositionsIn,
@@ -49,12 +48,12 @@ export function clockKeys(program: Program, unit: FileUnit): readonly HotspotSit
       .filter(({ key }) => anyMatches(KEY_NAME, [key]) && !anyMatches(DIAGNOSTIC_NAME, [key]) && !toleratesCollision(unit, key, id)),
   );
   const passed = unit.facts.calls
-    .filter((call) => STORE_WRITE_METHOD.test(calledName(unit, call) ?? '') && mayCallStore(program, { unit, call }))
+    .filter((call) => STORE_WRITE_METHOD.test(unit.callName(call)) && mayCallStore(program, { unit, call }))
     .filter(({ arguments: [key] }) => key !== undefined && containsReading(program, unit, key.value))
     .filter((call) => mayWriteToStore(program, { unit, call }))
-    .flatMap((call) => call.arguments.slice(0, 1).map(({ value }) => ({ key: `the key of \`${calleeName(unit, call)}\``, value })));
+    .flatMap((call) => call.arguments.slice(0, 1).map(({ value }) => ({ key: `the key of \`${calleeText(unit, call)}\``, value })));
   return [...named, ...passed, ...declaredItemKeysIn(program, unit)].flatMap(({ key, value }) => {
-    const span = unit.facts.values[value]?.span;
+    const span = unit.value(value)?.span;
     if (span === undefined || !containsReading(program, unit, value) || anyMatches(RANDOM_WORDS, namesIn(unit, [value]))) return [];
     if (entropyOf(program, unit, value) === 'enough') return [];
     return [
@@ -133,8 +132,8 @@ export function clockOrders(program: Program, unit: FileUnit): readonly HotspotS
 function eventTimePairs(program: Program, unit: FileUnit): readonly HotspotSite[] {
   const comparisons = unit.index.comparisons.map(({ event }) => event).filter(({ operator }) => ORDERINGS.has(operator));
   return [...comparisons, ...unit.index.differences].flatMap(({ left, right, span }) => {
-    const name = wordOf(unit, left);
-    if (name === undefined || name !== wordOf(unit, right) || !(COMMON_EVENT_TIME.test(name) || WRITE_STAMP.test(name))) return [];
+    const name = unit.identifier(left);
+    if (name === undefined || name !== unit.identifier(right) || !(COMMON_EVENT_TIME.test(name) || WRITE_STAMP.test(name))) return [];
     return isInEventOrdering(unit, span) && !isLogicalCounter(program, unit, name) ? [siteAt(unit, 'clock-order', name, span)] : [];
   });
 }

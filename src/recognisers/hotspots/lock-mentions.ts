@@ -17,7 +17,7 @@ import { ALIAS, CONTENTS } from '../../link/ir/operands.ts';
 import type { FileUnit } from '../../link/ir/unit.ts';
 import { allAssignments, insertedValues } from '../../link/sql/clauses.ts';
 import type { CallRef } from '../../link/values/abstract.ts';
-import { calleeName } from '../../link/values/name.ts';
+import { calleeText } from '../../link/values/name.ts';
 import { textOf } from '../../link/values/words.ts';
 import { anyMatches, argumentNames, namesIn } from './site.ts';
 
@@ -35,7 +35,7 @@ export function mentionsLockIncidentally(ref: CallRef): boolean {
         : [];
     }),
   );
-  const names = [calleeName(unit, call), ...argumentNames(ref).filter((name) => !incidental.includes(name))];
+  const names = [calleeText(unit, call), ...argumentNames(ref).filter((name) => !incidental.includes(name))];
   return !names.some((name) => LOCK_WORDS.test(spacedWords(name).replace(BUSINESS_PHRASES, ' ')));
 }
 
@@ -58,10 +58,10 @@ export function clearsClaim(ref: CallRef): boolean {
 /** Leaves out the filter of `update(filter, changes)`. In `update(changes, { where, transaction })` the changes come first. */
 function writtenArguments({ unit, call }: CallRef): readonly ValueId[] {
   const ids = argumentIds(call);
-  const [first = -1, second] = ids;
+  const [first, second] = ids;
   const startsWithFilter =
     second !== undefined &&
-    unit.facts.values[first]?.kind === 'object' &&
+    unit.value(first)?.kind === 'object' &&
     ['where', 'transaction'].every((key) => literalProperty(unit, second, key) === undefined);
   return startsWithFilter ? ids.slice(1) : ids;
 }
@@ -81,7 +81,7 @@ interface WrittenColumn {
 }
 
 function columnsSetBy(unit: FileUnit, id: ValueId): readonly WrittenColumn[] {
-  const sql = textOf(unit.facts.values[id]);
+  const sql = textOf(unit.value(id));
   if (sql !== undefined)
     return [...allAssignments(sql), ...insertedValues(sql)].map(({ column, value }) => ({
       column,
@@ -90,6 +90,6 @@ function columnsSetBy(unit: FileUnit, id: ValueId): readonly WrittenColumn[] {
   return literalProperties(unit, id).flatMap(({ key, value }): WrittenColumn[] => {
     if (key === '$unset') return literalProperties(unit, value).map((field) => ({ column: field.key, isEmptied: true }));
     const literal = literalAt(unit, value);
-    return [{ column: key, isEmptied: literal === null || literal === false || unit.facts.values[value]?.kind === 'undefined' }];
+    return [{ column: key, isEmptied: literal === null || literal === false || unit.value(value)?.kind === 'undefined' }];
   });
 }

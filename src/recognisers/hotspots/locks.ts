@@ -11,7 +11,7 @@ import { keyText } from '../../models/side-effects/statements/key-text.ts';
 import { partsOfEffect, sideEffectOf, sideEffectsAt } from '../../models/side-effects/side-effect.ts';
 import type { CallRef, Ref } from '../../link/values/abstract.ts';
 import { libraryCallees } from '../../link/values/callee.ts';
-import { calleeName } from '../../link/values/name.ts';
+import { calleeText } from '../../link/values/name.ts';
 import type { Program } from '../../link/values/program.ts';
 import { maintainsRegistration } from '../discovery/index.ts';
 import { claimsForHolder, lockHelpersIn, mayAcquireLock, mayChangeConnection, sweepsClaims } from '../locks/index.ts';
@@ -31,12 +31,12 @@ export function lockWrites(program: Program, unit: FileUnit): readonly HotspotSi
 function possibleLockWrites(program: Program, unit: FileUnit): readonly HotspotSite[] {
   return unit.facts.calls.flatMap((call) => {
     if (mayAcquireLock(program, { unit, call }) || claimsForHolder(program, { unit, call }))
-      return [siteAt(unit, 'lock-write', calleeName(unit, call), call.span)];
+      return [siteAt(unit, 'lock-write', calleeText(unit, call), call.span)];
     if (!mayCallStore(program, { unit, call })) return [];
-    const callee = calleeName(unit, call);
+    const callee = calleeText(unit, call);
     const names = [callee, ...argumentNames({ unit, call })];
     if (!anyMatches(LOCK_WORDS, names) || !mayWriteToStore(program, { unit, call })) return [];
-    const context = [...names, unit.facts.functions[call.function]?.name ?? ''];
+    const context = [...names, unit.function(call.function)?.name ?? ''];
     if (anyMatches(OTHER_LOCK_WORDS, context) || anyMatches(VERSION_CONDITION, names)) return [];
     if (maintainsRegistration(program, { unit, call }) || storesExpiringData(program, { unit, call }, context)) return [];
     const kind = anyMatches(DELETE_WORDS, context) ? 'lock-delete' : 'lock-write';
@@ -76,7 +76,7 @@ function inserts(program: Program, ref: CallRef): boolean {
 export function sessionLocks(program: Program, unit: FileUnit): readonly HotspotSite[] {
   return unit.facts.calls
     .filter((call) => mayChangeConnection(program, { unit, call }))
-    .map((call) => siteAt(unit, 'session-lock', calleeName(unit, call), call.span));
+    .map((call) => siteAt(unit, 'session-lock', calleeText(unit, call), call.span));
 }
 
 /**

@@ -9,9 +9,8 @@ import type { FileUnit } from '../../link/ir/unit.ts';
 import { entriesIn } from '../../models/entries/entries.ts';
 import { isSleep, pausesLocally } from '../../models/sleep/index.ts';
 import type { HotspotSite, PausePolicy } from '../../link/program-facts.ts';
-import { calleeName } from '../../link/values/name.ts';
+import { calleeText } from '../../link/values/name.ts';
 import type { Program } from '../../link/values/program.ts';
-import { calledName } from '../../link/values/words.ts';
 import { isLog } from '../errors/index.ts';
 import { pausePolicy, unresolvedHelperRetries } from '../retries/index.ts';
 import { anyMatches, argumentNames, declarationSpan, namesIn, siteAt } from './site.ts';
@@ -19,7 +18,7 @@ import { anyMatches, argumentNames, declarationSpan, namesIn, siteAt } from './s
 /** Each is placed at the loop around it, if there is one. */
 export function failurePauses(program: Program, unit: FileUnit): readonly HotspotSite[] {
   const sites = unit.facts.calls.flatMap((call) => {
-    const isTimer = calledName(unit, call) === 'setTimeout' && schedulesWork(unit, call);
+    const isTimer = unit.callName(call) === 'setTimeout' && schedulesWork(unit, call);
     if (!isTimer && call.used !== 'awaited') return [];
     const pauses = call.construct ? pausesLocally : isSleep;
     if (!isTimer && !pauses(program, { unit, call })) return [];
@@ -27,7 +26,7 @@ export function failurePauses(program: Program, unit: FileUnit): readonly Hotspo
       .map(({ region }) => region)
       .findLast((region) => region.kind === 'loop');
     if (!followsFailure(unit, call) && !(loop && endsOnSuccess(loop))) return [];
-    const subject = call.construct ? 'A timer' : calleeName(unit, call);
+    const subject = call.construct ? 'A timer' : calleeText(unit, call);
     const site = siteAt(unit, 'failure-pause', subject, loop?.headSpan ?? call.span, declarationSpan(unit, call));
     const negligible = !isTimer && loop === undefined && onlyDelaysError(program, unit, call);
     return [{ ...site, negligible, policy: pausePolicy(program, { unit, call }, isTimer) }];
@@ -77,22 +76,22 @@ const ENDS_WORK = new Set(['exit', 'kill', 'abort', 'resolve', 'reject']);
 
 /** Not a timer that settles a promise, aborts a call or ends the process. */
 function schedulesWork(unit: FileUnit, timer: CallEvent): boolean {
-  const callback = unit.facts.values[timer.arguments[0]?.value ?? -1];
+  const callback = unit.argument(timer, 0);
   if (callback?.kind !== 'function') return callback?.kind === 'member' || callback?.kind === 'result' || callback?.kind === 'variable';
   const calls = callsWithin(unit, callback.function);
-  const isDeclared = unit.facts.functions[callback.function]?.name !== undefined;
-  return isDeclared || (calls.length > 0 && !calls.some((call) => ENDS_WORK.has(calledName(unit, call) ?? '')));
+  const isDeclared = unit.function(callback.function)?.name !== undefined;
+  return isDeclared || (calls.length > 0 && !calls.some((call) => ENDS_WORK.has(unit.callName(call))));
 }
 
 function followsFailure(unit: FileUnit, call: CallEvent): boolean {
   if (isInCatch(unit, call)) return true;
   const tests = enclosing(unit, call).flatMap(({ region }) => testOfRegion(region) ?? []);
-  const host = unit.index.passedTo.get(call.function)?.call;
+  const host = unit.passedTo(call.function)?.call;
   return anyMatches(FAILURE_WORDS, [
-    unit.facts.functions[call.function]?.name ?? '',
+    unit.function(call.function)?.name ?? '',
     ...namesIn(unit, tests),
     ...argumentNames({ unit, call }),
-    ...(host ? [calledName(unit, host) ?? '', ...argumentNames({ unit, call: host })] : []),
+    ...(host ? [unit.callName(host), ...argumentNames({ unit, call: host })] : []),
   ]);
 }
 

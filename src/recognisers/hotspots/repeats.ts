@@ -8,7 +8,7 @@ import { enclosingFunctionAsAttempt } from '../../models/side-effects/requests/f
 import { sideEffectOf } from '../../models/side-effects/side-effect.ts';
 import { isPayment } from '../../models/side-effects/value-movement.ts';
 import type { CallRef } from '../../link/values/abstract.ts';
-import { calleeName } from '../../link/values/name.ts';
+import { calleeText } from '../../link/values/name.ts';
 import type { Program } from '../../link/values/program.ts';
 import { driversOf } from '../background/index.ts';
 import { isTask, secondRunOf, workersIn } from '../messaging/index.ts';
@@ -39,7 +39,7 @@ export function keylessPayments(program: Program, unit: FileUnit): readonly Hots
     const { outcome, key } = harmOfRepeating(program, effect, enclosingFunctionAsAttempt(ref), []);
     if (outcome !== 'write') return [];
     const site: HotspotSite = {
-      ...siteAt(unit, 'keyless-payment', calleeName(unit, call), call.span),
+      ...siteAt(unit, 'keyless-payment', calleeText(unit, call), call.span),
       ...(isOverHttp && { variant: 'http-payment' }),
     };
     if (key !== 'per-attempt' || !isRetriedWithOneKey(program, ref)) return [site];
@@ -58,7 +58,7 @@ function isRetriedWithOneKey(program: Program, { unit, call }: CallRef): boolean
 /** Activities that are left to a default retry policy with no limit. */
 export function endlessDefaults(program: Program, unit: FileUnit): readonly HotspotSite[] {
   return defaultRedeliveries(program, unit).map((call) => ({
-    ...siteAt(unit, 'endless-default', calleeName(unit, call), call.calleeSpan),
+    ...siteAt(unit, 'endless-default', calleeText(unit, call), call.calleeSpan),
     cause: 'default policy',
   }));
 }

@@ -6,16 +6,15 @@ import { isPaymentVerb } from '../../models/money/index.ts';
 import type { HotspotSite } from '../../link/program-facts.ts';
 import { isUnresolvedCallee } from '../../models/unresolved-clients.ts';
 import { callees } from '../../link/values/callee.ts';
-import { calleeName } from '../../link/values/name.ts';
+import { calleeText } from '../../link/values/name.ts';
 import type { Program } from '../../link/values/program.ts';
-import { callName } from '../../link/values/words.ts';
 import { retriesOf } from '../retries/index.ts';
 import { anyMatches, argumentNames, siteAt } from './site.ts';
 
 /** `await placeOrder(order)` or `await client.post(path, order)`, in a loop with no known side effect to ask about. */
 export function retriedCreations(program: Program, unit: FileUnit): readonly HotspotSite[] {
   return unit.facts.calls.flatMap((call) => {
-    const name = callName(unit, call);
+    const name = unit.callName(call);
     if (call.used !== 'awaited' || !(CREATING_CALL.test(name) || isPaymentVerb(name)) || isInCatch(unit, call)) return [];
     const loop = enclosing(unit, call)
       .map(({ region }) => region)
@@ -24,7 +23,7 @@ export function retriedCreations(program: Program, unit: FileUnit): readonly Hot
     if (anyMatches(DEDUPLICATION_WORDS, argumentNames({ unit, call }))) return [];
     const retry = retriesOf(program, unit).find(({ location }) => location.start.offset === loop.headSpan[0]);
     return retry?.runs.every(({ effect }) => effect !== 'write') === true
-      ? [siteAt(unit, 'retried-post', calleeName(unit, call), loop.headSpan)]
+      ? [siteAt(unit, 'retried-post', calleeText(unit, call), loop.headSpan)]
       : [];
   });
 }

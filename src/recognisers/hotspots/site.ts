@@ -1,5 +1,6 @@
 /** What the hotspot recognisers share. */
 import type { CallEvent, Span, Value, ValueId } from '../../extract/file-facts.ts';
+import { argumentIds } from '../../link/ir/calls.ts';
 import { sourcesOf } from '../../link/dataflow/index.ts';
 import { STORE_WRITE_METHOD } from '../../link/heuristics/hotspots.ts';
 import { spacedWords } from '../../link/heuristics/tokenise.ts';
@@ -12,7 +13,7 @@ import { isUnresolvedCallee } from '../../models/unresolved-clients.ts';
 import type { CallRef } from '../../link/values/abstract.ts';
 import { callees, type OperationCallee } from '../../link/values/callee.ts';
 import type { Program } from '../../link/values/program.ts';
-import { variableNamesOf, calledName, textOf, wordOf } from '../../link/values/words.ts';
+import { variableNamesOf, textOf } from '../../link/values/words.ts';
 
 /** A hotspot at a span of the file. */
 export function siteAt(unit: FileUnit, kind: HotspotSite['kind'], subject: string, span: Span, extent = span): HotspotSite {
@@ -20,9 +21,9 @@ export function siteAt(unit: FileUnit, kind: HotspotSite['kind'], subject: strin
 }
 
 /** The nearest named function around a call, else the outermost anonymous one, else the call. */
-export function declarationSpan({ facts: { functions } }: FileUnit, call: CallEvent): Span {
+export function declarationSpan(unit: FileUnit, call: CallEvent): Span {
   let { span } = call;
-  for (let fn = functions[call.function]; fn?.parent !== undefined; fn = functions[fn.parent]) {
+  for (let fn = unit.function(call.function); fn?.parent !== undefined; fn = unit.function(fn.parent)) {
     span = fn.span;
     if (fn.name !== undefined) break;
   }
@@ -35,8 +36,8 @@ const WRITTEN_IN: Edges = [...ALIAS, ...CONTENTS, ...OPERATOR, 'callee', 'argume
 export function namesIn(unit: FileUnit, start: readonly ValueId[]): readonly string[] {
   const { ids } = sourcesOf(unit, start, { edges: WRITTEN_IN, barrier: ({ kind }) => kind === 'awaited' });
   return ids.flatMap((id) => {
-    const value = unit.facts.values[id];
-    return [wordOf(unit, id), textOf(value), ...variableNamesOf(unit, id), ...keysOf(value)].filter((name) => name !== undefined);
+    const value = unit.value(id);
+    return [unit.identifier(id), textOf(value), ...variableNamesOf(unit, id), ...keysOf(value)].filter((name) => name !== undefined);
   });
 }
 
@@ -47,10 +48,7 @@ export function keysOf(value: Value | undefined): readonly string[] {
 
 /** {@link namesIn} the arguments of a call. */
 export function argumentNames({ unit, call }: CallRef): readonly string[] {
-  return namesIn(
-    unit,
-    call.arguments.map(({ value }) => value),
-  );
+  return namesIn(unit, argumentIds(call));
 }
 
 /** Whether the words of any of the names match. */
@@ -68,7 +66,7 @@ export function mayCallStore(program: Program, ref: CallRef, accepts: (callee: O
   const { unit, call } = ref;
   return callees(program, ref).some((callee) => {
     if (callee.is === 'operation') return callee.operation.is === 'remote-call' && accepts(callee);
-    if (!isUnresolvedCallee(callee) || !STORE_WRITE_METHOD.test(calledName(unit, call) ?? '')) return false;
+    if (!isUnresolvedCallee(callee) || !STORE_WRITE_METHOD.test(unit.callName(call))) return false;
     return call.used === 'returned' || isAwaitedMethod(program, ref);
   });
 }

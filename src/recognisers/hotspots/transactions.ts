@@ -8,9 +8,8 @@ import type { FileUnit } from '../../link/ir/unit.ts';
 import { arrayCallbackOf, awaitsUnresolved } from '../../models/calls/index.ts';
 import type { HotspotSite } from '../../link/program-facts.ts';
 import { isOwnStore, outgoingOfCall } from '../../models/outgoing.ts';
-import { calleeName } from '../../link/values/name.ts';
+import { calleeText } from '../../link/values/name.ts';
 import type { Program } from '../../link/values/program.ts';
-import { callName, receiverOf, wordOf } from '../../link/values/words.ts';
 import { bodiesIn, type Body } from '../transactions/index.ts';
 import { anyMatches, argumentNames, siteAt } from './site.ts';
 
@@ -19,12 +18,12 @@ export function transactionAwaits(program: Program, unit: FileUnit): readonly Ho
   return bodiesIn(program, unit).flatMap((body) =>
     withoutHandle(unit, body).flatMap((call) => {
       const ref = { unit, call };
-      const name = calleeName(unit, call);
+      const name = calleeText(unit, call);
       if (anyMatches(DATABASE_WORDS, [name, ...argumentNames(ref)])) return [];
       if (!awaitsUnresolved(program, ref)) return [];
       const reached = outgoingOfCall(program, ref, 'any');
       if (reached.length > 0 && reached.every(({ callee }) => isOwnStore(callee.library.category))) return [];
-      const negligible = (reached.length === 0 && LOCAL_WORK.test(callName(unit, call))) || onlyRunsCallbacks(program, unit, call, body);
+      const negligible = (reached.length === 0 && LOCAL_WORK.test(unit.callName(call))) || onlyRunsCallbacks(program, unit, call, body);
       return [{ ...siteAt(unit, 'transaction-await', name, call.span), negligible, cause: `${unit.path} ${name}` }];
     }),
   );
@@ -44,13 +43,13 @@ function withoutHandle(unit: FileUnit, body: Body): readonly CallEvent[] {
   // A method that its base class runs in a transaction is placed at one of its own calls, which gives no handle.
   const others = body.calls.includes(body.at) ? body.calls : body.calls.filter((call) => !usesHandle(unit, call, body));
   if (others.length < body.calls.length) return others;
-  return others.filter((call) => SERVICE_CLIENT_NAME.test(wordOf(unit, receiverOf(unit, call) ?? -1) ?? ''));
+  return others.filter((call) => SERVICE_CLIENT_NAME.test(unit.identifier(unit.receiverId(call)) ?? ''));
 }
 
 /** The handle is the callback's parameter, or what the opening call returns or is made on. */
 function usesHandle(unit: FileUnit, call: CallEvent, { at, extent }: Body): boolean {
-  const callback = extent && unit.index.passedTo.get(extent.function)?.call === at ? extent.function : undefined;
-  const handles = [at.result, callback === undefined ? receiverOf(unit, at) : undefined];
+  const callback = extent && unit.passedTo(extent.function)?.call === at ? extent.function : undefined;
+  const handles = [at.result, callback === undefined ? unit.receiverId(at) : undefined];
   return flowsFrom(unit, call.result, {
     edges: [...EXPRESSION, ...CONTENTS],
     // A row that was read through the handle is not the handle.

@@ -1,14 +1,14 @@
 /** Version checks that seem unable to reject a stale write. A trigger or a single writer may still make them safe. */
 import type { FileUnit } from '../../link/ir/unit.ts';
 import type { HotspotSite } from '../../link/program-facts.ts';
-import { calleeName } from '../../link/values/name.ts';
+import { calleeText } from '../../link/values/name.ts';
 import type { Program } from '../../link/values/program.ts';
 import { versionFaultsIn } from '../updates/index.ts';
 import { siteAt } from './site.ts';
 
 export function ineffectiveVersions(program: Program, unit: FileUnit): readonly HotspotSite[] {
   return versionFaultsIn(program, unit).map(({ call, fault }) => ({
-    ...siteAt(unit, 'write-back', calleeName(unit, call), call.span),
+    ...siteAt(unit, 'write-back', calleeText(unit, call), call.span),
     variant: fault,
   }));
 }

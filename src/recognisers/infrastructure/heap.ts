@@ -62,7 +62,7 @@ export class Heap {
   /** `NOT_STATIC` among the items stands for any number of them. */
   itemsOf(value: Abstract): Abstract[] | undefined {
     if (value.is !== 'array' || this.#lists.has(value)) return this.#lists.get(value);
-    const literal = value.ref.unit.facts.values[value.ref.id];
+    const literal = value.ref.unit.value(value.ref.id);
     const items = (literal?.kind === 'array' ? literal.elements : []).flatMap(({ value: id, spread }) => {
       const item = this.#program.evaluate({ ...value.ref, id });
       return spread ? (this.itemsOf(item) ?? [NOT_STATIC]) : [item];
@@ -81,7 +81,7 @@ export class Heap {
   }
 
   #fill(contents: Contents, ref: Ref): void {
-    const literal = ref.unit.facts.values[ref.id];
+    const literal = ref.unit.value(ref.id);
     const evaluate = (id: number): Abstract => this.#program.evaluate({ ...ref, id });
     if (literal?.kind === 'rest') {
       this.spread(contents, evaluate(literal.of));

@@ -1,5 +1,6 @@
 /** Answers the evaluator from what a trace has done so far: arguments, call results, loop elements and written fields. */
 import { posix } from 'node:path';
+import { startsBefore, endsAfter } from '../../link/ir/span.ts';
 import type { Span, Value, ValueId } from '../../extract/file-facts.ts';
 import type { FileUnit } from '../../link/ir/unit.ts';
 import { absent, choose, type Abstract, type Frame, type FunctionValue, type Ref } from '../../link/values/abstract.ts';
@@ -108,7 +109,7 @@ export class State {
       case 'array':
       case 'rest':
         // A literal has one identity, in the scope that contains it.
-        return outer && (value.span[0] < scope.span[0] || value.span[1] > scope.span[1]) ? inOuterScope() : undefined;
+        return outer && (startsBefore(value, scope) || endsAfter(value, scope)) ? inOuterScope() : undefined;
       case 'result':
         return scope.results.get(ref.id) ?? inOuterScope();
       case 'element':

@@ -33,7 +33,7 @@ export function staticValue(program: Program, heap: Heap, value: Abstract, at: S
 /** `` `${prefix}-orders` ``, `prefix + '-orders'`. */
 function partsOfText(program: Program, value: Abstract): readonly Abstract[] | undefined {
   if (value.is !== 'template' && value.is !== 'computed') return undefined;
-  const written = value.ref.unit.facts.values[value.ref.id];
+  const written = value.ref.unit.value(value.ref.id);
   const evaluate = (id: number): Abstract => program.evaluate({ ...value.ref, id });
   if (written?.kind === 'binary' && written.operator === '+') return [written.left, written.right].map(evaluate);
   if (written?.kind !== 'template') return undefined;
@@ -44,14 +44,14 @@ function partsOfText(program: Program, value: Abstract): readonly Abstract[] | u
 }
 
 /** `(args) => { args.timeout ??= '1 minute'; }` in place of options: the fields that it assigns are unknown. */
-function changedBy({ unit: { facts, index }, function: id }: FunctionValue, at: SourceLine): StaticValue {
-  const options = facts.functions[id]?.parameters[0]?.value;
-  const keys = [...index.memberWrites]
-    .filter(([object]) => rootOf(facts, object) === options)
+function changedBy({ unit, function: id }: FunctionValue, at: SourceLine): StaticValue {
+  const options = unit.function(id)?.parameters[0]?.value;
+  const keys = [...unit.index.memberWrites]
+    .filter(([object]) => rootOf(unit.facts, object) === options)
     .flatMap(([, writes]) => writes.map(({ property }) => property));
-  const escapes = index.callsOf.get(id)?.some((call) => call.arguments.some(({ value }) => value === options)) === true;
+  const escapes = unit.index.callsOf.get(id)?.some((call) => call.arguments.some(({ value }) => value === options)) === true;
   // A callback that returns options instead of changing them could set any.
-  const returnsOptions = keys.length === 0 && returnsOf(facts.functions[id]?.body ?? []).some(({ value }) => value !== undefined);
+  const returnsOptions = keys.length === 0 && returnsOf(unit.function(id)?.body ?? []).some(({ value }) => value !== undefined);
   const fields = new Map(keys.map((key): [string, StaticValue] => [String(key), { kind: 'unknown', at }]));
   return { kind: 'object', fields, open: escapes || returnsOptions || keys.some((key) => typeof key === 'number'), at };
 }

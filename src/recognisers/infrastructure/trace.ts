@@ -120,9 +120,9 @@ class Tracer {
       const value = state.evaluate(scope, id);
       return spread ? (state.heap.itemsOf(value) ?? [NOT_STATIC]) : [value];
     });
-    const written = unit.facts.values[call.callee];
+    const written = unit.callee(call);
     if (written?.kind === 'super') {
-      const own = unit.facts.classes[written.class ?? -1];
+      const own = unit.class(written.class);
       if (own && frame.receiver) this.#initialise(unit, own, frame.receiver, args, at);
       return absent;
     }
@@ -166,7 +166,7 @@ class Tracer {
       return heap.instance({ root: callee.root, members: [] });
     }
     for (const callback of args.filter((one) => one.is === 'function')) {
-      const unknowns = callback.unit.facts.functions[callback.function]?.parameters.map(() => NOT_STATIC) ?? [];
+      const unknowns = callback.unit.function(callback.function)?.parameters.map(() => NOT_STATIC) ?? [];
       this.#flow.conditionalIf(true, () => this.#invoke(callback, unknowns));
     }
     if (callee.root === '') return NOT_STATIC;
@@ -181,7 +181,7 @@ class Tracer {
   }
 
   #invoke(fn: FunctionValue, args: readonly Abstract[], result?: number): Abstract {
-    const facts = fn.unit.facts.functions[fn.function];
+    const facts = fn.unit.function(fn.function);
     const depth = this.#active.filter((one) => one.unit === fn.unit && one.function === fn.function).length;
     // Recursion under a condition that is not static would only repeat the conditional calls already recorded.
     if (facts === undefined || (depth > 0 && this.#flow.conditional)) return NOT_STATIC;
@@ -195,7 +195,7 @@ class Tracer {
       if (field) this.#setField(fn.receiver, name, given.is === 'undefined' ? this.#state.evaluate(scope, initialiser) : given);
     }
     this.#active.push(fn);
-    const owner = facts.kind === 'constructor' ? fn.unit.facts.classes[facts.class ?? -1] : undefined;
+    const owner = facts.kind === 'constructor' ? fn.unit.class(facts.class) : undefined;
     if (owner && owner.extends === undefined && fn.receiver) {
       this.#initialise(fn.unit, owner, fn.receiver, [], lineAt(fn.unit, facts.span));
     }
@@ -206,7 +206,7 @@ class Tracer {
 
   #construct(type: Abstract, instance: Abstract, args: readonly Abstract[], at: SourceLine): void {
     const { heap } = this.#state;
-    const facts = type.is === 'class' ? type.unit.facts.classes[type.class] : undefined;
+    const facts = type.is === 'class' ? type.unit.class(type.class) : undefined;
     if (type.is !== 'class' || facts === undefined) {
       heap.instance(this.#record(at, 'new', heap.referenceOf(type) ?? UNRESOLVED, args), instance);
       return;

@@ -28,7 +28,7 @@ export function mayBothRun({ unit, fn }: Host, earlier: Step, later: Step): bool
 /** `const { error } = await first(); if (error) await second()`. */
 function needsErrorOf(unit: FileUnit, call: CallEvent, conditions: readonly Atom[]): boolean {
   const results = conditions.flatMap(({ value: id, truth }) => {
-    const value = unit.facts.values[id];
+    const value = unit.value(id);
     return truth && value?.kind === 'member' && value.property === 'error' ? value.object : [];
   });
   return sourcesOf(unit, results, { edges: [...ALIAS, 'receiver'] }).ids.includes(call.result);
@@ -43,7 +43,7 @@ function needsMissOf(unit: FileUnit, call: CallEvent, conditions: readonly Atom[
 /** `paid` and `!paid`, or `kind === 'card'` and `kind === Kind.Cash`. */
 function contradict(unit: FileUnit, a: Atom, b: Atom): boolean {
   if (a.truth !== b.truth) return isSameSyntax(unit, a.value, b.value);
-  const [x, y] = [unit.facts.values[a.value], unit.facts.values[b.value]];
+  const [x, y] = [unit.value(a.value), unit.value(b.value)];
   if (!a.truth || x?.kind !== 'binary' || y?.kind !== 'binary' || x.operator !== '===' || y.operator !== '===') return false;
   return isSameSyntax(unit, x.left, y.left) && !isSameSyntax(unit, x.right, y.right);
 }

@@ -1,12 +1,12 @@
 /** A read that decides a later insert into its table, or a later write that does not repeat the condition. */
 import { LOCK_TABLE } from '../../link/heuristics/lock-columns.ts';
+import { endsAfter } from '../../link/ir/span.ts';
 import { CONFLICT_METHOD } from '../../link/heuristics/lock-queries.ts';
 import { SURROGATE_KEY } from '../../link/heuristics/schema-files.ts';
 import { tokenise } from '../../link/heuristics/tokenise.ts';
 import { whereClause } from '../../link/sql/clauses.ts';
-import { calleeName } from '../../link/values/name.ts';
+import { calleeText } from '../../link/values/name.ts';
 import type { Program } from '../../link/values/program.ts';
-import { callName } from '../../link/values/words.ts';
 import { isQuantityName } from '../../models/money/index.ts';
 import { canRejectDuplicate } from '../../models/side-effects/duplicate-check.ts';
 import { heldProtectionOf } from '../../models/side-effects/holds/protection.ts';
@@ -73,7 +73,7 @@ function rowsOf(program: Program, host: Host): readonly Row[] {
     if (found === undefined || site === undefined || mayBeLocked(program, host, found.check, write)) return [];
     if (found.strength === 0 && stakesOf(program, write) !== 'money') return [];
     // If the write changes what was checked, a second request also repeats all that follows the check.
-    const repeated = found.strength > 0 ? written.filter((one) => one.site.call.span[1] > site.call.span[1]) : [write];
+    const repeated = found.strength > 0 ? written.filter((one) => endsAfter(one.site.call, site.call)) : [write];
     const stakes = highest(repeated.map((step) => stakesOf(program, step)));
     // Two requests that only set the same flag leave the same result.
     if (found.setsFlag === true && repeated.length === 1 && stakes !== 'money') return [];
@@ -169,7 +169,7 @@ function usedThenDeleted(program: Program, host: Host, checks: readonly Check[],
 function insert(program: Program, checks: readonly Check[], effect: SideEffect, table: string): Found | undefined {
   const { ref, statement } = effect;
   if (
-    statement.chain.some((call) => CONFLICT_METHOD.test(callName(ref.unit, call))) ||
+    statement.chain.some((call) => CONFLICT_METHOD.test(ref.unit.callName(call))) ||
     /\bon (?:conflict|duplicate)\b/i.test(statement.sql ?? '')
   )
     return undefined;
@@ -249,7 +249,7 @@ function mayBeLocked(program: Program, host: Host, { read }: Check, write: Step)
   const { site, effect } = write;
   return (
     databaseLockAt(program, read.ref) !== undefined ||
-    [...host.calls].some((call) => tokenise(calleeName(host.unit, call)).some((word) => LOCK_TABLE.test(word))) ||
+    [...host.calls].some((call) => tokenise(calleeText(host.unit, call)).some((word) => LOCK_TABLE.test(word))) ||
     pathOf(write).some((ref) => sessionHoldsAt(program, ref).some(isLock)) ||
     lockedAt(program, site) !== 'none' ||
     sessionHeldAt(program, site, isLock) !== 'none' ||

@@ -9,12 +9,12 @@ import { awaitsOf } from '../../link/ir/lookups.ts';
 import { ALIAS, OBJECT } from '../../link/ir/operands.ts';
 import { PROMISE_JOINS } from '../../link/ir/promise.ts';
 import type { FileUnit } from '../../link/ir/unit.ts';
-import { usesIn, type Use } from '../../link/ir/uses.ts';
+import { type Use, usesOfValue } from '../../link/ir/uses.ts';
 import { defineLocalQuery, defineQuery } from '../../link/query/query.ts';
 import type { CallRef } from '../../link/values/abstract.ts';
 import { filesMentioning, unitsOf } from '../../link/values/mentions.ts';
 import type { Program } from '../../link/values/program.ts';
-import { receiverOf, callName, callOf, namesInChain, variableNamesOf, wordOf } from '../../link/values/words.ts';
+import { namesInChain, variableNamesOf } from '../../link/values/words.ts';
 import { lastOfChain } from '../../models/calls/index.ts';
 import { connectionOf, runsOn } from '../../models/side-effects/holds/connections.ts';
 import { defineHeld, edgesInto } from '../../models/side-effects/holds/held.ts';
@@ -46,22 +46,22 @@ function mayBeOnlyBuilt(step: Step): boolean {
   const path = pathOf(step);
   if (path.slice(path.indexOf(step.site) + 1).some((ref) => factsOf(functionOf(ref))?.async === true)) return false;
   const { unit, call } = step.site;
-  const usesOf = (id: ValueId): readonly Use[] => usesIn(unit).get(id) ?? [];
+  const usesOf = (id: ValueId): readonly Use[] => usesOfValue(unit, id);
   return !search([lastOfChain(unit, call).result], {
     key: (id) => id,
     matches: (id) =>
       awaitsOf(unit, id).length > 0 ||
-      callOf(unit, id)?.used === 'dropped' ||
-      callName(unit, callOf(unit, id)) === 'then' ||
-      usesOf(id).some((use) => use.as === 'argument' && PROMISE_JOINS.includes(callName(unit, use.call))),
+      unit.callOf(id)?.used === 'dropped' ||
+      unit.callName(unit.callOf(id)) === 'then' ||
+      usesOf(id).some((use) => use.as === 'argument' && PROMISE_JOINS.includes(unit.callName(use.call))),
     next: (id) => usesOf(id).flatMap((use) => holderOf(unit, use) ?? []),
   }).found;
 }
 
 /** The value that has the statement after this use. */
 function holderOf(unit: FileUnit, use: Use): ValueId | undefined {
-  if (use.as === 'argument') return callName(unit, use.call) === 'push' ? receiverOf(unit, use.call) : undefined;
-  if (use.as === 'return') return unit.index.passedTo.get(use.function)?.call.result;
+  if (use.as === 'argument') return unit.callName(use.call) === 'push' ? unit.receiverId(use.call) : undefined;
+  if (use.as === 'return') return unit.passedTo(use.function)?.call.result;
   return use.as === 'same' || use.as === 'element' || use.as === 'spread' ? use.by : undefined;
 }
 
@@ -92,14 +92,14 @@ function mayRunIn(program: Program, step: Step, hold: SessionHold): boolean {
 /** What a call is made on and with, including the members of object literals. */
 function valuesGivenTo({ unit, call }: CallRef): readonly ValueId[] {
   const chain = sourcesOf(unit, call.callee, { edges: [...ALIAS, 'member', 'callee'] }).ids;
-  const given = [call, ...chain.flatMap((id) => callOf(unit, id) ?? [])].flatMap(argumentIds);
+  const given = [call, ...chain.flatMap((id) => unit.callOf(id) ?? [])].flatMap(argumentIds);
   return [...chain, ...sourcesOf(unit, given, { edges: [...ALIAS, ...OBJECT] }).ids];
 }
 
 /** Whether the call is given something that is named like a transaction, or the statement's connection cannot be traced. */
 function mayUseHandle(program: Program, { site, effect }: Step): boolean {
   if (unitsWithTransactions(program).length === 0) return false;
-  const names = valuesGivenTo(site).flatMap((id) => [wordOf(site.unit, id) ?? '', ...variableNamesOf(site.unit, id)]);
+  const names = valuesGivenTo(site).flatMap((id) => [site.unit.identifier(id) ?? '', ...variableNamesOf(site.unit, id)]);
   // A field has a string as its id. It holds a transaction only if a caller opened one, which the callers show.
   const isUntraced = (): boolean =>
     connectionOf(program, effect.ref).some(({ kind, id }) => kind === 'unresolved' && typeof id !== 'string');
@@ -108,7 +108,7 @@ function mayUseHandle(program: Program, { site, effect }: Step): boolean {
 
 const sendsBatch = defineLocalQuery((fn: FunctionFacts, unit: FileUnit): boolean =>
   callsWithin(unit, fn.id).some(
-    (call) => BATCH_METHODS.includes(callName(unit, call)) && call.arguments.length > 0 && functionArguments(unit, call).length === 0,
+    (call) => BATCH_METHODS.includes(unit.callName(call)) && call.arguments.length > 0 && functionArguments(unit, call).length === 0,
   ),
 );
 
@@ -119,10 +119,10 @@ function isNamedForTransaction(program: Program, host: Host, site: CallRef): boo
 
 function namedWrappers(ref: CallRef): readonly string[] {
   const { unit, call } = ref;
-  const fn = unit.facts.functions[call.function];
-  const decorators = [...(fn?.decorators ?? []), ...(unit.facts.classes[fn?.class ?? -1]?.decorators ?? [])];
+  const fn = unit.function(call.function);
+  const decorators = [...(fn?.decorators ?? []), ...(unit.class(fn?.class)?.decorators ?? [])];
   const runner = callbackEdgeOf(functionOf(ref))?.call;
-  const calls = [...decorators.flatMap((id) => callOf(unit, id) ?? []), ...(runner ? [runner] : [])];
+  const calls = [...decorators.flatMap((id) => unit.callOf(id) ?? []), ...(runner ? [runner] : [])];
   const givenNames = (one: CallEvent): readonly string[] => [one.callee, ...argumentIds(one)].map((id) => lastName(unit, id));
   return [...decorators.map((id) => lastName(unit, id)), ...calls.flatMap(givenNames)].filter((name) => TRANSACTION_CONTROL.test(name));
 }
@@ -134,7 +134,7 @@ const mayBeHeldAt = defineHeld<unknown>((program, ref) => [...transactionsAt(pro
 const unitsWithTransactions = defineQuery((program: Program): readonly FileUnit[] =>
   unitsOf(program, filesMentioning(program, /transaction|\bbegin\b|\btx\(/i)).filter((unit) =>
     unit.facts.calls.some(
-      (call) => TRANSACTION_CONTROL.test(callName(unit, call)) || transactionControlOf(program, { unit, call }) !== undefined,
+      (call) => TRANSACTION_CONTROL.test(unit.callName(call)) || transactionControlOf(program, { unit, call }) !== undefined,
     ),
   ),
 );

@@ -6,7 +6,6 @@ import { callsWithin } from '../../link/ir/calls.ts';
 import { contains } from '../../link/ir/span.ts';
 import type { FileUnit } from '../../link/ir/unit.ts';
 import type { Program } from '../../link/values/program.ts';
-import { callName } from '../../link/values/words.ts';
 import { isWaitedFor, lastOfChain } from '../../models/calls/index.ts';
 import { pathOf, runsOnFailure } from '../../models/side-effects/idempotency/effect-order.ts';
 import { productOf } from '../../models/side-effects/requests/purpose.ts';
@@ -69,7 +68,7 @@ function delaysRequest(step: Step, next: CallEvent | undefined): boolean {
 function callsOfNext(unit: FileUnit, fn: FunctionFacts, isMounted: boolean): readonly CallEvent[] {
   const last = fn.parameters.at(-1);
   if (last === undefined || fn.parameters.length < 2 || fn.parameters.length > 3) return [];
-  if (fn.name === 'intercept') return callsWithin(unit, fn.id).filter((call) => callName(unit, call) === 'handle');
+  if (fn.name === 'intercept') return callsWithin(unit, fn.id).filter((call) => unit.callName(call) === 'handle');
   const takesRequest = last.name === 'next' && ['req', 'request', 'ctx', 'context', 'c'].includes(fn.parameters[0]?.name ?? '');
   return isMounted || takesRequest
     ? callsWithin(unit, fn.id).filter((call) => call.callee === last.value && call.arguments.length === 0)

@@ -4,7 +4,7 @@ import type { CallEvent, ValueId } from '../../extract/file-facts.ts';
 import { flowsFrom } from '../../link/dataflow/index.ts';
 import { DISPOSABLE_PATH } from '../../link/heuristics/process-state.ts';
 import { snakeCase } from '../../link/heuristics/tokenise.ts';
-import { argumentIds, callsNamed, callsWithin } from '../../link/ir/calls.ts';
+import { argumentIds, callsNamed, callsWithin, argumentId } from '../../link/ir/calls.ts';
 import { conditionsUpTo } from '../../link/ir/guards.ts';
 import { literalProperty } from '../../link/ir/literals.ts';
 import { ALIAS, EXPRESSION } from '../../link/ir/operands.ts';
@@ -14,7 +14,7 @@ import { possibleValuesOf, type Abstract } from '../../link/values/abstract.ts';
 import { callees } from '../../link/values/callee.ts';
 import { optionAt } from '../../link/values/option-path.ts';
 import type { Program } from '../../link/values/program.ts';
-import { callName, variableNamesOf, wordOf } from '../../link/values/words.ts';
+import { variableNamesOf } from '../../link/values/words.ts';
 import { runsWhenDeployed } from './deployed.ts';
 import { quoted } from './names.ts';
 import type { Row } from './row.ts';
@@ -49,27 +49,27 @@ function mayBeFallback(program: Program, unit: FileUnit, call: CallEvent): boole
 }
 
 /** The package and export that an expression names. */
-function exportAt(unit: FileUnit, start: ValueId): readonly [string, string] | undefined {
+function exportAt(unit: FileUnit, start: ValueId | undefined): readonly [string, string] | undefined {
   const path: string[] = [];
-  for (let value = unit.facts.values[start]; value !== undefined;) {
+  for (let value = unit.value(start); value !== undefined;) {
     if (value.kind === 'import' || value.kind === 'module') {
       const names = [...(value.kind === 'import' ? [value.name] : []), ...path].filter((name) => name !== '*' && name !== 'default');
       return [value.specifier, names.join('.') || 'default'];
     }
     if (value.kind === 'member') path.unshift(String(value.property));
-    value = unit.facts.values[value.kind === 'member' ? value.object : value.kind === 'awaited' ? value.value : -1];
+    value = unit.value(value.kind === 'member' ? value.object : value.kind === 'awaited' ? value.value : undefined);
   }
   return undefined;
 }
 
 /** `rateLimit({ max: 5 })` or `app.register(rateLimit, { max: 5 })`. */
 function packageStore(program: Program, unit: FileUnit, call: CallEvent): Row | undefined {
-  const [created = -1, options] = callName(unit, call) === 'register' ? argumentIds(call) : [call.callee, ...argumentIds(call)];
+  const [created, options] = unit.callName(call) === 'register' ? argumentIds(call) : [call.callee, ...argumentIds(call)];
   const [name = '', member = ''] = exportAt(unit, created) ?? [];
   const location = at({ unit, call });
   const row = { kind: 'process-state', location, also: [], parts: [{ location, label: 'the local store' }], stakes: 'data' } as const;
   if (name === diskUploads.package) {
-    const folder = literalProperty(unit, options ?? -1, diskUploads.folderOptions.get(member) ?? '');
+    const folder = literalProperty(unit, options, diskUploads.folderOptions.get(member) ?? '');
     if (folder === undefined || isDisposable(program, unit, folder)) return undefined;
     return {
       ...row,
@@ -112,15 +112,16 @@ function isUnsetBelow(program: Program, value: Abstract, path: string): boolean 
 
 /** A file that a request or job writes, unless it is temporary or the function removes a file. */
 function fileWrite(program: Program, unit: FileUnit, call: CallEvent, code: ServedCode): Row | undefined {
-  const name = callName(unit, call);
-  const path = call.arguments[fileSystem.writes.get(name) ?? -1]?.value;
+  const name = unit.callName(call);
+  const position = fileSystem.writes.get(name);
+  const path = position === undefined ? undefined : argumentId(call, position);
   const writer = { unit, function: call.function };
   const isOfFileSystem = callees(program, { unit, call }).some((one) => one.is === 'external' && fileSystem.packages.includes(one.package));
   if (path === undefined || !isOfFileSystem || !code.isReached(writer) || isDisposable(program, unit, path)) return undefined;
   const host = code.hostOf(writer);
   if (
     DISPOSABLE_PATH.test(snakeCase(host.ownName)) ||
-    callsWithin(unit, host.fn.id).some((one) => fileSystem.removals.includes(callName(unit, one)))
+    callsWithin(unit, host.fn.id).some((one) => fileSystem.removals.includes(unit.callName(one)))
   )
     return undefined;
   return {
@@ -142,7 +143,7 @@ function isDisposable(program: Program, unit: FileUnit, path: ValueId): boolean 
     matches: (value, id) => {
       const known = program.evaluate({ unit, id });
       const texts = [
-        wordOf(unit, id) ?? '',
+        unit.identifier(id) ?? '',
         ...variableNamesOf(unit, id),
         ...(value.kind === 'template' ? value.quasis : []),
         known.is === 'constant' ? String(known.value) : '',

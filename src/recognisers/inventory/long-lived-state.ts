@@ -5,7 +5,6 @@ import type { FileUnit } from '../../link/ir/unit.ts';
 import { defineLocalQuery, defineQuery } from '../../link/query/query.ts';
 import { constructionsOf } from '../../link/values/constructions.ts';
 import type { Program } from '../../link/values/program.ts';
-import { callOf } from '../../link/values/words.ts';
 import type { ServedCode } from './served-code.ts';
 
 export interface State {
@@ -28,7 +27,7 @@ const bindingsByValue = defineLocalQuery((unit: FileUnit): ReadonlyMap<ValueId, 
 });
 
 export function stateOfBinding(unit: FileUnit, id: BindingId | undefined): State | undefined {
-  const binding = unit.facts.bindings[id ?? -1];
+  const binding = unit.binding(id);
   if (binding === undefined || !['const', 'let', 'var'].includes(binding.kind)) return undefined;
   const { name, writes, captured } = binding;
   const declared = writes.find((write) => write.function === binding.function) ?? writes[0];
@@ -38,8 +37,8 @@ export function stateOfBinding(unit: FileUnit, id: BindingId | undefined): State
 }
 
 export function stateOfField(unit: FileUnit, object: ValueId, name: string | ValueId): State | undefined {
-  const self = unit.facts.values[object];
-  const owner = unit.facts.classes[(self?.kind === 'this' || self?.kind === 'class' ? self.class : undefined) ?? -1];
+  const self = unit.value(object);
+  const owner = unit.class(self?.kind === 'this' || self?.kind === 'class' ? self.class : undefined);
   const field = owner?.fields.find((one) => one.name === name);
   if (owner === undefined || field === undefined || field.parameter !== undefined || field.decorators.length > 0) return undefined;
   return {
@@ -56,7 +55,7 @@ export function stateOfField(unit: FileUnit, object: ValueId, name: string | Val
 /** The state that the value is, or is a member of. */
 export function stateOf(program: Program, unit: FileUnit, start: ValueId): State | undefined {
   const holding = (home: FileUnit, held: ValueId): State | undefined => stateOfBinding(home, bindingsByValue(home).get(held));
-  for (let id = start, value = unit.facts.values[id]; value !== undefined; value = unit.facts.values[id]) {
+  for (let id = start, value = unit.value(id); value !== undefined; value = unit.value(id)) {
     if (value.kind === 'variable' || value.kind === 'merge') return stateOfBinding(unit, value.binding);
     if (value.kind === 'import') {
       const found = program.evaluate({ unit, id });
@@ -79,17 +78,17 @@ export function isLongLived(program: Program, { unit, scope }: State, code: Serv
 
 const isSingleton = defineQuery(
   (program: Program, unit: FileUnit, id: number, code: ServedCode): boolean => {
-    const { decorators = [], fields = [] } = unit.facts.classes[id] ?? {};
+    const { decorators = [], fields = [] } = unit.class(id) ?? {};
     const made = constructionsOf(program, unit, id);
     // A container makes a decorated class once, unless it is given a scope. An entity has decorated fields that its methods assign.
     if (made.length === 0) {
       const isScoped = decorators.some((one) =>
-        callOf(unit, one)?.arguments.some(({ value }) => literalProperty(unit, value, 'scope') !== undefined),
+        unit.callOf(one)?.arguments.some(({ value }) => literalProperty(unit, value, 'scope') !== undefined),
       );
       return decorators.length > 0 && !isScoped && !fields.some((one) => one.decorators.length > 0 && one.writes.length > 0);
     }
     return made.some(({ unit: home, call }) =>
-      home.facts.functions[call.function]?.static === true
+      home.function(call.function)?.static === true
         ? fields.some((one) => one.static && one.name.toLowerCase().endsWith('instance'))
         : code.isOnlyStartUp({ unit: home, function: call.function }),
     );

@@ -3,15 +3,14 @@ import type { FunctionFacts, ValueId } from '../../extract/file-facts.ts';
 import { factsOf, unitsMentioning } from '../../link/callgraph/callers.ts';
 import { ROUTER_NAME } from '../../link/heuristics/inventory.ts';
 import { MIDDLEWARE_REGISTRATION } from '../../link/heuristics/webhooks.ts';
-import { argumentIds, callsNamed } from '../../link/ir/calls.ts';
+import { argumentId, argumentIds, callsNamed } from '../../link/ir/calls.ts';
 import { arrayElements, literalProperty } from '../../link/ir/literals.ts';
 import { rootOf } from '../../link/ir/operands.ts';
 import type { FileUnit } from '../../link/ir/unit.ts';
 import { defineQuery } from '../../link/query/query.ts';
-import { calleeName } from '../../link/values/name.ts';
+import { calleeText } from '../../link/values/name.ts';
 import type { Program } from '../../link/values/program.ts';
 import { stringOf } from '../../link/values/constant-string.ts';
-import { callName, callOf, wordOf } from '../../link/values/words.ts';
 import type { Entry } from '../../models/entries/entries.ts';
 import { middlewareOf } from '../../models/entries/middleware.ts';
 import type { ServedCode } from './served-code.ts';
@@ -40,7 +39,7 @@ export const mountsOf = defineQuery((program: Program, code: ServedCode): Readon
   const entries = code.entries.filter(([, { by }]) => by === 'request');
   for (const [unit, entry] of entries) {
     const isShared = MIDDLEWARE_REGISTRATION.test(entry.method ?? '');
-    const isOnRouter = entry.call !== undefined && ROUTER_NAME.test(calleeName(unit, entry.call));
+    const isOnRouter = entry.call !== undefined && ROUTER_NAME.test(calleeText(unit, entry.call));
     const isGlobal = isShared && entry.paths.every((path) => ['', '/', '*', '/*'].includes(path)) && !isOnRouter;
     const mount = { routes: 1, isGlobal, isHook: addsHookBefore(program, unit, entry) };
     for (const fn of entry.handlers) add(factsOf(fn), mount);
@@ -57,7 +56,7 @@ export const mountsOf = defineQuery((program: Program, code: ServedCode): Readon
 });
 
 function addsHookBefore(program: Program, unit: FileUnit, { method, call }: Entry): boolean {
-  return method === 'addHook' && FASTIFY_HOOKS_BEFORE.includes(stringOf(program, { unit, id: call?.arguments[0]?.value ?? -1 }) ?? '');
+  return method === 'addHook' && FASTIFY_HOOKS_BEFORE.includes(stringOf(program, { unit, id: argumentId(call, 0) }) ?? '');
 }
 
 /** `app.get(path, { preHandler: [verify] }, handler)` */
@@ -74,36 +73,37 @@ function isHookOption(program: Program, unit: FileUnit, { call }: Entry, fn: Fun
 /** `{ provide: APP_GUARD, useClass: Guard }` and `app.useGlobalGuards(new Guard())`. */
 function globalNestHooks(program: Program, unit: FileUnit): readonly (FunctionFacts | undefined)[] {
   const provided = unit.index.objects
-    .filter(({ id }) => NEST_GLOBAL_TOKENS.includes(wordOf(unit, literalProperty(unit, id, 'provide') ?? -1) ?? ''))
+    .filter(({ id }) => NEST_GLOBAL_TOKENS.includes(unit.identifier(literalProperty(unit, id, 'provide')) ?? ''))
     .flatMap(({ id }) => literalProperty(unit, id, 'useClass') ?? literalProperty(unit, id, 'useExisting') ?? []);
   const passed = callsNamed(unit, NEST_GLOBAL_CALLS)
     .flatMap(argumentIds)
-    .flatMap((id) => callOf(unit, id)?.callee ?? []);
+    .flatMap((id) => unit.callOf(id)?.callee ?? []);
   return [...provided, ...passed].flatMap((id) => {
     const value = program.evaluate({ unit, id });
     if (value.is !== 'class') return [];
-    const { classes, functions } = value.unit.facts;
-    return (classes[value.class]?.methods ?? []).filter(({ name }) => NEST_HOOKS.includes(name)).map((one) => functions[one.function]);
+    return (value.unit.class(value.class)?.methods ?? [])
+      .filter(({ name }) => NEST_HOOKS.includes(name))
+      .map((one) => value.unit.function(one.function));
   });
 }
 
 /** NestJS guards and interceptors run on some routes, and so does Passport. The middleware file of Next.js is global. */
 export function frameworkHookOf(unit: FileUnit, fn: FunctionFacts): 'global' | 'routes' | 'authentication' | undefined {
-  const { name = '', class: id = -1, parent } = fn;
-  const receiver = unit.index.passedTo.get(fn.id)?.call;
-  if (receiver && (callName(unit, receiver) === 'deserializeUser' || isTokenStrategy(unit, receiver.callee))) return 'authentication';
-  const owner = unit.facts.classes[id];
+  const { name = '', class: id, parent } = fn;
+  const receiver = unit.passedTo(fn.id)?.call;
+  if (receiver && (unit.callName(receiver) === 'deserializeUser' || isTokenStrategy(unit, receiver.callee))) return 'authentication';
+  const owner = unit.class(id);
   if (owner === undefined) {
     const isEntryFile = [`/${name}.ts`, `/${name}.js`].some((file) => `/${unit.path}`.endsWith(file));
     return parent === 0 && ['middleware', 'proxy'].includes(name) && isEntryFile && importsNext(unit) ? 'global' : undefined;
   }
-  const base = callOf(unit, owner.extends ?? -1);
-  if (name === 'validate' && isTokenStrategy(unit, base?.arguments[0]?.value)) return 'authentication';
+  const base = unit.callOf(owner.extends);
+  if (name === 'validate' && isTokenStrategy(unit, argumentId(base, 0))) return 'authentication';
   return NEST_HOOKS.includes(name) && owner.decorators.length > 0 ? 'routes' : undefined;
 }
 
-function isTokenStrategy({ facts }: FileUnit, id: ValueId = -1): boolean {
-  const root = facts.values[rootOf(facts, id)];
+function isTokenStrategy(unit: FileUnit, id: ValueId | undefined): boolean {
+  const root = unit.value(rootOf(unit.facts, id));
   return (root?.kind === 'import' || root?.kind === 'module') && PASSPORT_TOKEN_PACKAGES.includes(root.specifier);
 }
 

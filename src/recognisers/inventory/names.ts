@@ -1,12 +1,12 @@
 /** The names that rows show for functions and remote calls. */
 import { withoutTokens } from '../../base/route-tokens.ts';
+import { usesOfValue } from '../../link/ir/uses.ts';
 import type { FunctionFacts } from '../../extract/file-facts.ts';
 import { enclosingClassName } from '../../link/ir/class-around.ts';
 import { nearestFunctionName } from '../../link/ir/functions.ts';
 import { contains } from '../../link/ir/span.ts';
 import type { FileUnit } from '../../link/ir/unit.ts';
-import { usesIn } from '../../link/ir/uses.ts';
-import { calleeName } from '../../link/values/name.ts';
+import { calleeText } from '../../link/values/name.ts';
 import type { Program } from '../../link/values/program.ts';
 import { variableNamesOf } from '../../link/values/words.ts';
 import type { Entry } from '../../models/entries/entries.ts';
@@ -41,12 +41,12 @@ export function functionShown(unit: FileUnit, fn: FunctionFacts, entry: Entry | 
   if (own !== undefined && isInPlace && entry.call === undefined && fn.class === undefined) return route ?? asCode(own);
   const owner = fn.class === undefined ? '' : enclosingClassName(unit, fn.id);
   if (own !== undefined) return asCode(owner === '' ? own : `${owner}.${own}`);
-  const receiver = unit.index.passedTo.get(fn.id)?.call;
+  const receiver = unit.passedTo(fn.id)?.call;
   const [assigned] = receiver ? variableNamesOf(unit, receiver.result) : [];
   if (assigned === undefined && route !== undefined) return route;
   // `{ submit: procedure.mutation(async () => …) }`
-  const [key] = (usesIn(unit).get(receiver?.result ?? -1) ?? []).flatMap((use) => (use.as === 'property' ? use.key : []));
-  const near = assigned ?? key ?? nearestFunctionName(unit, fn.id) ?? (receiver && calleeName(unit, receiver));
+  const [key] = usesOfValue(unit, receiver?.result).flatMap((use) => (use.as === 'property' ? use.key : []));
+  const near = assigned ?? key ?? nearestFunctionName(unit, fn.id) ?? (receiver && calleeText(unit, receiver));
   return near === undefined || isModuleItself(near) ? unit.path.split('/').slice(-2).join('/') : asCode(near);
 }
 
@@ -54,7 +54,7 @@ const isModuleItself = (name: string | undefined): boolean => name === 'default'
 
 /** A remote call by the name that the function calls, as `sendReceipt` says more than `fetch`. */
 export function serviceShown({ effect, site }: Step): string {
-  return site.call === effect.ref.call ? asCode(shortName(effect).replace(' ', '.')) : asCode(calleeName(site.unit, site.call));
+  return site.call === effect.ref.call ? asCode(shortName(effect).replace(' ', '.')) : asCode(calleeText(site.unit, site.call));
 }
 
 /** Drops `this.`, and any member that is a string rather than an identifier. */

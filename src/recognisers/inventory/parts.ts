@@ -1,5 +1,4 @@
 /** Labels the calls through which a function reaches a side effect. */
-import { callName } from '../../link/values/words.ts';
 import { pathOf } from '../../models/side-effects/idempotency/effect-order.ts';
 import { quoted } from './names.ts';
 import type { Part } from './row.ts';
@@ -11,7 +10,7 @@ export function partsOf(step: Step, label: string): readonly Part[] {
   return path.map((ref, index) => {
     const caller = path[index - 1];
     if (caller === undefined) return { location: at(ref), label };
-    const helper = callName(caller.unit, caller.call);
+    const helper = caller.unit.callName(caller.call);
     // A member that is no identifier is a string, which may be a secret.
     return { location: at(ref), label: `${label}, in ${/^[\p{ID_Continue}$#]+$/u.test(helper) ? quoted(helper) : 'a helper'}` };
   });

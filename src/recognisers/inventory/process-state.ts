@@ -4,16 +4,14 @@ import type { CallEvent, FunctionId, ValueId, WriteEvent } from '../../extract/f
 import { sourcesOf } from '../../link/dataflow/index.ts';
 import { COORDINATING_STATE, PENDING_STATE, REBUILT_STATE } from '../../link/heuristics/process-state.ts';
 import { snakeCase } from '../../link/heuristics/tokenise.ts';
-import { methodName } from '../../link/ir/chain.ts';
 import { literalAt } from '../../link/ir/literals.ts';
 import { nodesIn } from '../../link/ir/nodes.ts';
 import { ALIAS } from '../../link/ir/operands.ts';
 import { locate, type FileUnit } from '../../link/ir/unit.ts';
 import { possibleValuesOf } from '../../link/values/abstract.ts';
 import { callees } from '../../link/values/callee.ts';
-import { calleeName } from '../../link/values/name.ts';
+import { calleeText } from '../../link/values/name.ts';
 import type { Program } from '../../link/values/program.ts';
-import { callName, callOf, receiverOf } from '../../link/values/words.ts';
 import { moneyInNames } from '../../models/money/index.ts';
 import { runsWhenDeployed } from './deployed.ts';
 import { isLongLived, stateOf, stateOfBinding, stateOfField, type State } from './long-lived-state.ts';
@@ -61,9 +59,10 @@ export function processStateIn(program: Program, unit: FileUnit, code: ServedCod
 }
 
 function accessByCall(program: Program, unit: FileUnit, node: CallEvent): Omit<Access, 'function'> | undefined {
-  const method = methodName(unit, node);
+  const method = unit.methodName(node);
   const is = ADDS.includes(method) ? 'add' : TAKES.includes(method) ? 'take' : LOOKS_UP.includes(method) ? 'look-up' : undefined;
-  const state = is && stateOf(program, unit, receiverOf(unit, node) ?? -1);
+  const receiver = unit.receiverId(node);
+  const state = is === undefined || receiver === undefined ? undefined : stateOf(program, unit, receiver);
   if (is === undefined || state === undefined) return undefined;
   if (callees(program, { unit, call: node }).some((one) => one.is === 'function' || one.is === 'operation')) return undefined;
   const stored = node.arguments[method === 'set' ? 1 : 0]?.value;
@@ -76,15 +75,15 @@ function accessByWrite(program: Program, unit: FileUnit, node: WriteEvent): Omit
   const whole = target.kind === 'binding' ? stateOfBinding(unit, target.binding) : stateOfField(unit, target.object, target.property);
   if (whole !== undefined || target.kind === 'binding') return whole && { is: 'assign', state: whole, node, stored };
   const state = stateOf(program, unit, target.object);
-  const isKeyed = typeof target.property !== 'string' || unit.facts.values[target.object]?.kind === 'member';
+  const isKeyed = typeof target.property !== 'string' || unit.value(target.object)?.kind === 'member';
   return state && isKeyed
     ? { is: isSum(unit, stored) && typeof target.property !== 'string' ? 'count' : 'add', state, node, stored }
     : undefined;
 }
 
 /** `count + 1`, which is also the value of `count++`. */
-function isSum(unit: FileUnit, id: ValueId = -1): boolean {
-  const value = unit.facts.values[id];
+function isSum(unit: FileUnit, id: ValueId | undefined): boolean {
+  const value = unit.value(id);
   return value?.kind === 'binary' && value.operator === '+' && literalAt(unit, value.right) === 1;
 }
 
@@ -165,32 +164,32 @@ function roleOf(program: Program, unit: FileUnit, state: State, uses: readonly A
 }
 
 /** `done.add(id)`, `done[id] = true` or `last.set(id, Date.now())`: the key is all that is stored. */
-function isMark(unit: FileUnit, { node, stored = -1 }: Access): boolean {
-  const call = callOf(unit, stored);
-  if (node.kind === 'call' && methodName(unit, node) !== 'set') return methodName(unit, node) === 'add';
-  return literalAt(unit, stored) === true || (call !== undefined && calleeName(unit, call) === 'Date.now');
+function isMark(unit: FileUnit, { node, stored }: Access): boolean {
+  const call = unit.callOf(stored);
+  if (node.kind === 'call' && unit.methodName(node) !== 'set') return unit.methodName(node) === 'add';
+  return literalAt(unit, stored) === true || (call !== undefined && calleeText(unit, call) === 'Date.now');
 }
 
 /** `busy = true` in a function that sets it to `false` again. */
 function raisedWhileRunning(unit: FileUnit, uses: readonly Access[]): readonly Access[] {
   const setTo = (value: boolean): readonly Access[] =>
-    uses.filter(({ is, stored = -1 }) => is === 'assign' && literalAt(unit, stored) === value);
+    uses.filter(({ is, stored }) => is === 'assign' && literalAt(unit, stored) === value);
   const lowered = new Map(setTo(false).map((use) => [use.function, use.node.span[0]]));
-  return setTo(true).filter((use) => (lowered.get(use.function) ?? -1) > use.node.span[0]);
+  return setTo(true).filter((use) => (lowered.get(use.function) ?? 0) > use.node.span[0]);
 }
 
 /** A literal, `new Map()`, or a cache of a known package. */
 function holdsCollection(program: Program, { unit, values }: State): boolean {
   return sourcesOf(unit, values, { edges: ALIAS }).ids.some((id) => {
-    const call = callOf(unit, id);
-    if (call === undefined) return ['array', 'object'].includes(unit.facts.values[id]?.kind ?? '');
+    const call = unit.callOf(id);
+    if (call === undefined) return ['array', 'object'].includes(unit.value(id)?.kind ?? '');
     return callees(program, { unit, call }).some((one) =>
-      one.is === 'external' ? memoryPackages.has(one.package) : call.construct && ['Map', 'Set', 'Array'].includes(callName(unit, call)),
+      one.is === 'external' ? memoryPackages.has(one.package) : call.construct && ['Map', 'Set', 'Array'].includes(unit.callName(call)),
     );
   });
 }
 
-function isCodeOrClient(program: Program, unit: FileUnit, id: ValueId = -1): boolean {
+function isCodeOrClient(program: Program, unit: FileUnit, id: ValueId | undefined): boolean {
   return possibleValuesOf(program.evaluate({ unit, id })).some(({ is }) =>
     ['library', 'external', 'function', 'class', 'namespace'].includes(is),
   );

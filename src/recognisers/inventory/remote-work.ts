@@ -1,7 +1,7 @@
 /** What a call waits for, and words for it. */
 import { isInCatchOrFinally } from '../../link/ir/enclosing.ts';
 import type { CallRef } from '../../link/values/abstract.ts';
-import { calleeName } from '../../link/values/name.ts';
+import { calleeText } from '../../link/values/name.ts';
 import type { Program } from '../../link/values/program.ts';
 import { isOnCacheMiss } from '../../models/cache-misses.ts';
 import { isLeftRunning, isWaitedFor } from '../../models/calls/index.ts';
@@ -37,7 +37,7 @@ export function isUncaught(program: Program, step: Step): boolean {
 }
 
 export function calleeShown({ unit, call }: CallRef): string {
-  const name = quoted(calleeName(unit, call).replace(/^this\./, ''));
+  const name = quoted(calleeText(unit, call).replace(/^this\./, ''));
   return name === '`…`' ? 'an unnamed function' : name;
 }
 

@@ -2,7 +2,6 @@
 import type { CallEvent, FunctionFacts, FunctionId } from '../../extract/file-facts.ts';
 import { factsOf, functionOf, type FunctionRef } from '../../link/callgraph/callers.ts';
 import { search } from '../../link/dataflow/index.ts';
-import { directCalls } from '../../link/ir/calls.ts';
 import { functionAndParents } from '../../link/ir/functions.ts';
 import type { FileUnit } from '../../link/ir/unit.ts';
 import { defineLocalQuery, defineQuery } from '../../link/query/query.ts';
@@ -72,11 +71,9 @@ export function servedCode(program: Program, units: readonly FileUnit[], contain
   const isLive = ({ unit, call }: CallRef): boolean => runsWhenDeployed(program, unit, call);
   const next = ({ unit, function: id }: FunctionRef): readonly FunctionRef[] => [
     ...(unit.index.childrenOf.get(id) ?? [])
-      .filter((child) => runsWhenDeployed(program, unit, unit.facts.functions[child] as FunctionFacts))
+      .filter((child) => runsWhenDeployed(program, unit, unit.function(child) as FunctionFacts))
       .map((child) => ({ unit, function: child })),
-    ...contained(unit, () =>
-      directCalls(unit, id).flatMap((call) => (isLive({ unit, call }) ? projectCallees(program, { unit, call }) : [])),
-    ),
+    ...contained(unit, () => unit.callsIn(id).flatMap((call) => (isLive({ unit, call }) ? projectCallees(program, { unit, call }) : []))),
   ];
   const reached = new Set(search<FunctionRef>(handlers, { key: factsOf, next }).visited.map(factsOf));
   const isReached = (fn: FunctionRef): boolean => reached.has(factsOf(fn));
@@ -98,15 +95,15 @@ export function servedCode(program: Program, units: readonly FileUnit[], contain
 
   function serves(fn: FunctionRef): boolean {
     if (isReached(fn)) return true;
-    const call = { ...fn.unit.facts.calls[0], function: fn.function } as CallEvent;
+    const call = { ...fn.unit.call(0), function: fn.function } as CallEvent;
     return !isOnlyStartUp(fn) && mayRun(program, { unit: fn.unit, call });
   }
 
   function hostId(unit: FileUnit, id: FunctionId): FunctionId {
     const host = functionAndParents(unit, id).find((fn) => {
-      const parent = unit.facts.functions[fn.parent ?? 0];
+      const parent = unit.function(fn.parent ?? 0);
       if (parent === undefined || parent.id === 0 || isHandler.has(fn) || !unit.index.passedTo.has(fn.id)) return true;
-      const [first] = directCalls(unit, fn.id);
+      const [first] = unit.callsIn(fn.id);
       return first !== undefined && !runNowBy(parent, unit).has(first);
     });
     return host?.id ?? id;
@@ -114,7 +111,7 @@ export function servedCode(program: Program, units: readonly FileUnit[], contain
 
   const hosts = new Map<FunctionFacts, Host>();
   function hostOf({ unit, function: inner }: FunctionRef): Host {
-    const fn = unit.facts.functions[hostId(unit, inner)] as FunctionFacts;
+    const fn = unit.function(hostId(unit, inner)) as FunctionFacts;
     let host = hosts.get(fn);
     if (host === undefined) {
       const calls = new Set(callsRunNow(unit, fn.id).filter((call) => hostId(unit, call.function) === fn.id && isLive({ unit, call })));

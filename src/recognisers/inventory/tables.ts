@@ -1,9 +1,9 @@
 /** The table that a step accesses. */
 import { MODEL_SUFFIX } from '../../link/heuristics/lock-columns.ts';
+import { argumentId } from '../../link/ir/calls.ts';
 import { callees } from '../../link/values/callee.ts';
 import { stringOf } from '../../link/values/constant-string.ts';
 import type { Program } from '../../link/values/program.ts';
-import { callName, receiverOf } from '../../link/values/words.ts';
 import type { Access } from '../../models/side-effects/statements/operation.ts';
 import { isPostgrestQuery } from '../../models/side-effects/statements/postgrest.ts';
 import { isRowStore, receiverName } from '../../models/side-effects/statements/store.ts';
@@ -18,13 +18,13 @@ export function tableShown(program: Program, access: Access): string | undefined
   const read = access.operation === 'read' ? undefined : readOfRecord(program, access);
   if (read !== undefined) return tableShown(program, read);
   // A client that is known only by its calls has no table of its own.
-  const collection = statement.chain.find((call) => callName(ref.unit, call) === 'collection')?.arguments[0];
+  const collection = statement.chain.find((call) => ref.unit.callName(call) === 'collection')?.arguments[0];
   if (collection !== undefined) return stringOf(program, { ...ref, id: collection.value });
   // `Order.query().where(…).first()` starts at its model.
   const [head = ref.call] = statement.chain.toSorted((a, b) => a.span[1] - b.span[1]);
   // `Object.assign(new Order(), …).save()` and `source.getRepository(entity).save()` do not.
   const isBuiltin = callees(program, { ...ref, call: head }).some(({ is }) => is === 'builtin');
-  if (isBuiltin || callName(ref.unit, head) === 'getRepository') return undefined;
+  if (isBuiltin || ref.unit.callName(head) === 'getRepository') return undefined;
   const name = receiverName({ ...ref, call: head.construct ? ref.call : head }) ?? '';
   // `Order` and `orderRepository` name a table. `db`, `manager` and `Model` do not.
   const stem = name.replace(MODEL_SUFFIX, '');
@@ -33,7 +33,7 @@ export function tableShown(program: Program, access: Access): string | undefined
 
 /** The read that loaded the record on which a method is called, or that is passed to it. */
 export function readOfRecord(program: Program, { ref: { unit, call, frame }, callee }: Access): Access | undefined {
-  const records = [receiverOf(unit, call) ?? [], callee.name === 'save' ? (call.arguments.at(-1)?.value ?? []) : []].flat();
+  const records = [unit.receiverId(call) ?? [], callee.name === 'save' ? (argumentId(call, -1) ?? []) : []].flat();
   return records
     .flatMap((id) => originsOf(program, { unit, id, frame }, ['id']))
     .find(({ path }) => path.at(-1) === 'id' && path.length <= 2)?.read;

@@ -10,7 +10,6 @@ import type { CallRef } from '../../link/values/abstract.ts';
 import { libraryCalleeOf, projectCallees } from '../../link/values/callee.ts';
 import { valueName } from '../../link/values/name.ts';
 import type { Program } from '../../link/values/program.ts';
-import { callName } from '../../link/values/words.ts';
 import { isInBackground, isLeftRunning, isWaitedFor, lastOfChain } from '../../models/calls/index.ts';
 import { isOwnStore } from '../../models/outgoing.ts';
 import { respondsInCallback } from '../../models/responses.ts';
@@ -30,7 +29,7 @@ export const unawaitedWorkIn: RowFinder = (program, unit, code) =>
     if (call.function === 0 || call.construct) return [];
     const runner = detachingRunner(ref);
     if ((runner === undefined && isWaitedFor(ref)) || isInCatchOrFinally(ref)) return [];
-    if (['catch', 'finally', 'setInterval'].includes(callName(unit, unit.index.passedTo.get(call.function)?.call))) return [];
+    if (['catch', 'finally', 'setInterval'].includes(unit.callName(unit.passedTo(call.function)?.call))) return [];
     if (!code.isReached(functionOf(ref)) || (!isWaitedFor(ref) && mayContinue(program, ref))) return [];
     const host = code.hostOf(functionOf(runner ?? ref));
     const [target] = projectCallees(program, ref).map(factsOf);
@@ -39,7 +38,7 @@ export const unawaitedWorkIn: RowFinder = (program, unit, code) =>
     const step = workBehind(program, ref).find((one) => matters(program, one));
     if (step === undefined) return [];
     const isBare = call.used !== 'chained' && !isInBackground(unit, call) && isUncaught(program, step);
-    const where = runner ? ` in ${quoted(callName(unit, runner.call))}` : '';
+    const where = runner ? ` in ${quoted(unit.callName(runner.call))}` : '';
     return {
       kind: 'unawaited-work',
       text: `${quoted(host.name)} does not wait for ${calleeShown(ref)}${where}, which ${workShown(program, step)}${isBare ? '; no catch seen' : ''}.`,
@@ -70,9 +69,9 @@ function matters(program: Program, step: Step): boolean {
 /** `forEach` in `orders.forEach(async (order) => { await send(order); })`. */
 function detachingRunner(ref: CallRef): CallRef | undefined {
   const { unit, call } = ref;
-  const runner = unit.index.passedTo.get(call.function)?.call;
-  if (runner === undefined || !DETACHING.includes(callName(unit, runner))) return undefined;
-  const isReturned = lastOfChain(unit, call).used === 'returned' && callName(unit, runner) === 'forEach' && runner.used === 'dropped';
+  const runner = unit.passedTo(call.function)?.call;
+  if (runner === undefined || !DETACHING.includes(unit.callName(runner))) return undefined;
+  const isReturned = lastOfChain(unit, call).used === 'returned' && unit.callName(runner) === 'forEach' && runner.used === 'dropped';
   return isReturned || isLeftRunning(ref, runner.function) ? { unit, call: runner } : undefined;
 }
 
@@ -81,9 +80,9 @@ function mayContinue(program: Program, ref: CallRef): boolean {
   const { unit, call } = ref;
   if (hasCallback(ref)) return true;
   if (call.arguments.some(({ value }) => RESPONSE_PARAMETER.test(valueName(unit, value)))) return true;
-  const methods = chainOf(program, unit, call).map((one) => callName(unit, one));
+  const methods = chainOf(program, unit, call).map((one) => unit.callName(one));
   const isContinued = methods.some((name) => ['then', 'subscribe', 'pipe', 'on', 'end'].includes(name));
-  if (isContinued && (unit.facts.functions[call.function]?.async !== true || respondsInCallback(unit, call, call.function))) return true;
+  if (isContinued && (unit.function(call.function)?.async !== true || respondsInCallback(unit, call, call.function))) return true;
   const library = libraryCalleeOf(program, ref)?.library;
   if (library === undefined) return false;
   const isSent = methods.some((name) => ['then', 'catch', 'exec', 'execute', 'save'].includes(name));

@@ -6,10 +6,9 @@ import { READING_FUNCTION } from '../../link/heuristics/retry-safe-operations.ts
 import { enclosing, isCatchClause, isInCatch } from '../../link/ir/enclosing.ts';
 import { guardsUpTo } from '../../link/ir/guards.ts';
 import { EXPRESSION } from '../../link/ir/operands.ts';
-import { contains } from '../../link/ir/span.ts';
+import { endsAfter, contains } from '../../link/ir/span.ts';
 import type { FileUnit } from '../../link/ir/unit.ts';
 import type { Program } from '../../link/values/program.ts';
-import { callName } from '../../link/values/words.ts';
 import { pathOf } from '../../models/side-effects/idempotency/effect-order.ts';
 import { functionNames } from '../../models/side-effects/reached.ts';
 import { isNonIdempotent } from '../../models/side-effects/requests/non-idempotent.ts';
@@ -53,7 +52,7 @@ function isLookup(program: Program, step: Step): boolean {
   const { site, effect } = step;
   return (
     effect.operation === 'send' &&
-    READING_FUNCTION.test(callName(site.unit, site.call)) &&
+    READING_FUNCTION.test(site.unit.callName(site.call)) &&
     !isNonIdempotent(program, effect.ref, effect.callee, functionNames(step))
   );
 }
@@ -68,13 +67,13 @@ function isCompensation(program: Program, step: Step): boolean {
   if (stakes === 'incidental' || stakes === 'notification') return false;
   const { unit, call } = step.site;
   const isRow = step.effect.callee.library.category === 'database' || isPostgrestQuery(step.effect.callee);
-  return isRow || isPayment(program, step.effect) || COMPENSATING_CALL.test(callName(unit, call));
+  return isRow || isPayment(program, step.effect) || COMPENSATING_CALL.test(unit.callName(call));
 }
 
 function rowsOf(program: Program, host: Host, request: Step, candidates: readonly Step[]): readonly Row[] {
   const later = candidates.filter(
     ({ site, effect }) =>
-      site.call.span[1] > request.site.call.span[1] &&
+      endsAfter(site.call, request.site.call) &&
       effect.ref.call !== request.effect.ref.call &&
       (!isStoreWrite(request) || isPayment(program, effect)),
   );
@@ -142,7 +141,7 @@ function runsOnlyOnFailure(
   }
   const errors = [
     ...enclosing(unit, call).flatMap((one) => (isCatchClause(one) && one.region.kind === 'try' ? one.region.catch?.parameter : undefined)),
-    handler.callbackSpan && unit.facts.functions[call.function]?.parameters[0]?.value,
+    handler.callbackSpan && unit.function(call.function)?.parameters[0]?.value,
   ];
   return (
     isCertain || !guards.some(({ test }) => flowsFrom(unit, test, { edges: EXPRESSION, matches: (_, id) => errors.includes(id) }).found)

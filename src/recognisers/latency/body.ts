@@ -2,7 +2,7 @@
 import type { Block, CallEvent, CallId, FunctionId, LoopRegion, Node } from '../../extract/file-facts.ts';
 import { factsOf } from '../../link/callgraph/callers.ts';
 import { callsBehind } from '../../link/dataflow/index.ts';
-import { methodCalls } from '../../link/ir/calls.ts';
+import { methodCalls, argumentIds } from '../../link/ir/calls.ts';
 import { alwaysLeaves } from '../../link/ir/exits.ts';
 import { nodesIn } from '../../link/ir/nodes.ts';
 import type { FileUnit } from '../../link/ir/unit.ts';
@@ -78,7 +78,7 @@ export function partTime(program: Program, unit: FileUnit, id: FunctionId, span:
     side: callsTimedAsOperands(program, unit, id),
     span,
   };
-  return blockTime(part, block ?? unit.facts.functions[id]?.body ?? []);
+  return blockTime(part, block ?? unit.function(id)?.body ?? []);
 }
 
 interface BodyContext {
@@ -189,12 +189,12 @@ function retriedCallsTime(part: BodyContext, layer: CodeLayer): Time {
 /** The calls whose results feed `Promise.all`, a race, a timeout wrapper or a concurrent stream operator. They are timed there. */
 function callsTimedAsOperands(program: Program, unit: FileUnit, id: FunctionId): ReadonlySet<CallId> {
   const found = new Set<CallId>();
-  for (const call of unit.index.callsOf.get(id) ?? []) {
+  for (const call of unit.callsIn(id)) {
     const bounded = boundedOperands(program, unit, call).map(({ operand }) => operand);
     const joined = callees(program, { unit, call }).some(
       (callee) => callee.is === 'builtin' && /^Promise\.(all|allSettled|any|race)$/.test(callee.name),
     )
-      ? call.arguments.map(({ value }) => value)
+      ? argumentIds(call)
       : [];
     const inputs = [...bounded, ...joined, ...concurrentInputs(unit, call)];
     if (inputs.length === 0) continue;
@@ -214,7 +214,7 @@ type FrameContext = Pick<Ref, 'unit' | 'frame'>;
 
 function iterationsOf(program: Program, at: FrameContext, region: LoopRegion): number | undefined {
   if (region.over !== undefined) return region.form === 'for-of' ? fixedArrayLength({ ...at, id: region.over }) : undefined;
-  const test = at.unit.facts.values[region.test ?? -1];
+  const test = at.unit.value(region.test);
   if (region.form !== 'for' || test?.kind !== 'binary') return undefined;
   // A default value is not a constant limit, because callers may pass another.
   const limit = { ...at, id: test.right };
@@ -228,7 +228,7 @@ function iterationsOf(program: Program, at: FrameContext, region: LoopRegion): n
 
 /** The length of a non-empty array literal that is never appended to or passed to a call. Undefined for any other value. */
 function fixedArrayLength({ unit, id }: Ref): number | undefined {
-  const list = unit.facts.values[id];
+  const list = unit.value(id);
   if (list?.kind !== 'array' || list.elements.length === 0 || list.elements.some(({ spread }) => spread)) return undefined;
   const grows = ['push', 'unshift', 'splice'].some((name) => methodCalls(unit, name).some(({ object }) => object === id));
   return grows || unit.facts.calls.some((call) => call.arguments.some(({ value }) => value === id)) ? undefined : list.elements.length;

@@ -55,11 +55,11 @@ function helperTimerMs(program: Program, ref: CallRef, fn: FunctionValue): numbe
 
 /** The timeout in `Promise.race([work, after(5000)])`, where `after` starts the timer. */
 function raceTimerMs(program: Program, { unit, call, frame }: CallRef): number | undefined {
-  const list = call.arguments[0] && unit.facts.values[call.arguments[0].value];
+  const list = call.arguments[0] && unit.value(call.arguments[0].value);
   if (list?.kind !== 'array') return undefined;
   const found = list.elements.flatMap(({ value }) => {
-    const raced = unit.facts.values[value];
-    const made = raced?.kind === 'result' ? unit.facts.calls[raced.call] : undefined;
+    const raced = unit.value(value);
+    const made = raced?.kind === 'result' ? unit.call(raced.call) : undefined;
     if (made === undefined) return [];
     const ref: CallRef = { unit, call: made, frame };
     return callees(program, ref).flatMap((callee) =>

@@ -1,19 +1,18 @@
 /** Computes the worst-case wait for a call. */
 import type { CallEvent, FunctionId, ValueId } from '../../extract/file-facts.ts';
 import { functionEntered, withoutContext } from '../../link/callgraph/summary.ts';
-import { hasCallback } from '../../link/ir/calls.ts';
+import { argumentId, hasCallback } from '../../link/ir/calls.ts';
 import type { FileUnit } from '../../link/ir/unit.ts';
 import { functionsRunBy, registersCallback, isTreatedAsPromise, hasUnresolvedCallee, isAwaitedMethod } from '../../models/calls/index.ts';
 import { isSleep, waitsOf } from '../../models/sleep/index.ts';
 import { limits } from '../../link/query/limits.ts';
 import { isBuiltinMethodName } from '../../link/values/builtin-methods.ts';
 import { entriesIn } from '../../models/entries/entries.ts';
-import type { Abstract, CallRef, Frame, FunctionValue, ParameterValue, Ref } from '../../link/values/abstract.ts';
+import type { Abstract, CallRef, Frame, FunctionValue, ParameterValue, Ref, MaybeRef } from '../../link/values/abstract.ts';
 import { argument } from '../../link/values/arguments.ts';
 import { callees, type Callee } from '../../link/values/callee.ts';
-import { calleeName } from '../../link/values/name.ts';
+import { calleeText } from '../../link/values/name.ts';
 import type { Program } from '../../link/values/program.ts';
-import { calledName } from '../../link/values/words.ts';
 import { boundedOperands, executorOf, type RemoteCallee } from '../deadlines/index.ts';
 import { inProcessLayersIn, type CodeLayer } from '../retries/index.ts';
 import { boundMs, calleeTimeoutMs } from './bound.ts';
@@ -77,8 +76,8 @@ export function layerTime(layer: CodeLayer, time: Time): Time {
 /** Whether the signal is created anew in each attempt. False only if an enclosing function creates it outside the retried code. */
 function isSignalPerAttempt({ unit, region, call, retriedCalls: tried, functions }: CodeLayer, made: CallEvent): boolean {
   const own = call?.function ?? tried[0]?.function;
-  if (own === undefined || unit.facts.calls[made.id] !== made || !isWithin(unit, own, made.function)) return true;
-  const spans = [region?.span, ...functions.map((fn) => (fn.unit === unit ? unit.facts.functions[fn.function]?.span : undefined))];
+  if (own === undefined || unit.call(made.id) !== made || !isWithin(unit, own, made.function)) return true;
+  const spans = [region?.span, ...functions.map((fn) => (fn.unit === unit ? unit.function(fn.function)?.span : undefined))];
   return (
     (region === undefined && functions.length === 0) ||
     spans.some((span) => span !== undefined && made.span[0] >= span[0] && made.span[1] <= span[1])
@@ -86,7 +85,7 @@ function isSignalPerAttempt({ unit, region, call, retriedCalls: tried, functions
 }
 
 function isWithin(unit: FileUnit, id: FunctionId, outer: FunctionId): boolean {
-  for (let at: FunctionId | undefined = id; at !== undefined; at = unit.facts.functions[at]?.parent) if (at === outer) return true;
+  for (let at: FunctionId | undefined = id; at !== undefined; at = unit.function(at)?.parent) if (at === outer) return true;
   return false;
 }
 
@@ -121,7 +120,7 @@ function unresolvedMethodTime(timing: Timing, ref: CallRef): Time {
 }
 
 function unresolvedCallTime({ unit, call }: CallRef): Time {
-  return unknownTime(`${calleeName(unit, call)} could not be resolved`);
+  return unknownTime(`${calleeText(unit, call)} could not be resolved`);
 }
 
 /**
@@ -146,7 +145,7 @@ function functionTime(timing: Timing, ref: CallRef, fn: FunctionValue): Time {
 /** Estimates the number of call paths at this depth: the product of the counts of awaited or returned calls in each frame. */
 function estimatedPathCount(frame: Frame | undefined): number {
   if (frame === undefined) return 1;
-  const calls = frame.unit.index.callsOf.get(frame.function) ?? [];
+  const calls = frame.unit.callsIn(frame.function);
   return estimatedPathCount(frame.caller) * Math.max(1, calls.filter(({ used }) => used === 'awaited' || used === 'returned').length);
 }
 
@@ -156,7 +155,7 @@ function estimatedPathCount(frame: Frame | undefined): number {
  */
 function isFrameworkParameter(program: Program, { unit, function: id, index }: ParameterValue): boolean {
   return (
-    unit.facts.functions[id]?.parameters[index]?.name === 'next' ||
+    unit.function(id)?.parameters[index]?.name === 'next' ||
     entriesIn(program, unit).some(({ handlers }) => handlers.some((one) => one.unit === unit && one.function === id))
   );
 }
@@ -200,21 +199,21 @@ function inlineCallbacksTime(timing: Timing, { unit, call }: CallRef, counted: r
   if (registersCallback(unit, call)) return noTime;
   const time = call.arguments
     .map(({ value }) => {
-      const given = unit.facts.values[value];
+      const given = unit.value(value);
       return given?.kind === 'function' && !counted.some((one) => one.unit === unit && one.function === given.function)
         ? timing.body({ is: 'function', unit, function: given.function })
         : noTime;
     })
     .reduce(inSequence, noTime);
-  return time.requests > 0 && /^(?:map|flatMap)$/.test(calledName(unit, call) ?? '') ? { ...time, more: true } : time;
+  return time.requests > 0 && /^(?:map|flatMap)$/.test(unit.callName(call)) ? { ...time, more: true } : time;
 }
 
 function builtinTime(timing: Timing, ref: CallRef, name: string): Time {
   if (name === 'Promise' && ref.call.construct) return promiseTime(timing.program, ref);
   if (!/^Promise\.(all|allSettled|any|race)$/.test(name)) return inlineCallbacksTime(timing, ref);
-  const id = ref.call.arguments[0]?.value ?? -1;
-  const list = ref.unit.facts.values[id];
-  const timeOf = (operand: ValueId): Time => operandTime(timing, { ...at(ref), id: operand }, 0);
+  const id = argumentId(ref.call, 0);
+  const list = ref.unit.value(id);
+  const timeOf = (operand: ValueId | undefined): Time => operandTime(timing, { ...at(ref), id: operand }, 0);
   return name === 'Promise.race' && list?.kind === 'array' ? raceTime(list.elements.map(({ value }) => timeOf(value))) : timeOf(id);
 }
 
@@ -223,17 +222,17 @@ function at({ unit, frame }: CallRef): Pick<Ref, 'unit' | 'frame'> {
 }
 
 /** The time that awaiting a value takes, from the calls that produce it. */
-export function operandTime(timing: Timing, ref: Ref, depth: number): Time {
+export function operandTime(timing: Timing, ref: MaybeRef, depth: number): Time {
   const { unit, frame } = ref;
-  const value = unit.facts.values[ref.id];
+  const value = unit.value(ref.id);
   if (value === undefined) return noTime;
   if (depth > limits.latency.awaitedValue) return unknownTime('the awaited work is nested too deeply');
   const into = (part: ValueId) => operandTime(timing, { ...ref, id: part }, depth + 1);
   switch (value.kind) {
     case 'result': {
-      const call = unit.facts.calls[value.call];
+      const call = unit.call(value.call);
       if (call === undefined) return noTime;
-      const callee = unit.facts.values[call.callee];
+      const callee = unit.callee(call);
       const before = callee?.kind === 'member' ? into(callee.object) : noTime;
       const time = inSequence(before, callTime(timing, { unit, call, frame }));
       const isUnseen = time.formula === '' && call.used === 'kept' && hasUnresolvedCallee(timing.program, { unit, call, frame });
@@ -265,7 +264,7 @@ function delayTime(given: Abstract | undefined, unit: 'ms' | 's'): Time {
 
 /** `new Promise((resolve) => setTimeout(resolve, ms))` is a sleep. Any other manually constructed promise takes an unknown time. */
 function promiseTime(program: Program, { unit, call, frame }: CallRef): Time {
-  const isOnlyTimer = unit.index.callsOf.get(executorOf(program, unit, call) ?? -1)?.length === 1;
+  const isOnlyTimer = unit.callsIn(executorOf(program, unit, call)).length === 1;
   const [wait] = isOnlyTimer && isSleep(program, { unit, call, frame }) ? waitsOf(program, { unit, id: call.result, frame }) : [];
   return wait?.duration === undefined
     ? unknownTime('it waits for a manually settled promise')

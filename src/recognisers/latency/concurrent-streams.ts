@@ -1,25 +1,25 @@
 import { concurrentStreams, streams } from '../../catalog/index.ts';
+import { argumentId } from '../../link/ir/calls.ts';
 import type { CallEvent, ValueId } from '../../extract/file-facts.ts';
 import type { FileUnit } from '../../link/ir/unit.ts';
-import { calledName, callOf, receiverOf } from '../../link/values/words.ts';
 
 /** The observables that `zip(a, b)`, `forkJoin({ a, b })` and the like run concurrently; empty for any other call. */
 export function concurrentInputs(unit: FileUnit, call: CallEvent): readonly ValueId[] {
-  if (!concurrentStreams.has(calledName(unit, call) ?? '')) return [];
-  const source = unit.facts.values[receiverOf(unit, call) ?? call.callee];
+  if (!concurrentStreams.has(unit.callName(call))) return [];
+  const source = unit.value(unit.receiverId(call) ?? call.callee);
   if ((source?.kind !== 'import' && source?.kind !== 'module') || !streams.package.test(source.specifier)) return [];
   const inputs = call.arguments.flatMap(({ value: id }) => {
-    const value = unit.facts.values[id];
+    const value = unit.value(id);
     if (value?.kind === 'array') return value.elements.map((element) => element.value);
     return value?.kind === 'object' ? value.members.flatMap((member) => ('value' in member ? [member.value] : [])) : [id];
   });
   // `merge(a, b, 1)` limits the concurrency.
-  if (inputs.some((id) => unit.facts.values[id]?.kind === 'constant')) return [];
+  if (inputs.some((id) => unit.value(id)?.kind === 'constant')) return [];
   return inputs.map((id) => promiseBehind(unit, id));
 }
 
 /** Unwraps `from(load())` to `load()`. */
 function promiseBehind(unit: FileUnit, id: ValueId): ValueId {
-  const call = callOf(unit, id);
-  return call !== undefined && calledName(unit, call) === 'from' ? (call.arguments[0]?.value ?? id) : id;
+  const call = unit.callOf(id);
+  return call !== undefined && unit.callName(call) === 'from' ? (argumentId(call, 0) ?? id) : id;
 }

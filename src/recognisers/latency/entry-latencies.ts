@@ -9,7 +9,7 @@ import { outgoingOf, type Outgoing } from '../../models/outgoing.ts';
 import { respondsInCallback, isUnawaitedAfterResponse } from '../../models/responses.ts';
 import type { FunctionValue } from '../../link/values/abstract.ts';
 import { libraryRef } from '../../link/values/effect.ts';
-import { calleeName } from '../../link/values/name.ts';
+import { calleeText } from '../../link/values/name.ts';
 import type { Program } from '../../link/values/program.ts';
 import { bodyTime, partTime } from './body.ts';
 import { boundOfEntry } from './serving/answer-bounds.ts';
@@ -68,7 +68,7 @@ function latencyOf(program: Program, unit: FileUnit, entry: Entry): EntryLatency
       .filter(({ hops, ref }) => ![...hops, ref].some(({ unit: file, call }) => isUnawaitedAfterResponse(file, call)))
       .map(({ ref, callee }) => ({
         location: locate(ref.unit, ref.call.span),
-        callee: calleeName(ref.unit, ref.call),
+        callee: calleeText(ref.unit, ref.call),
         library: libraryRef(program, callee.library, ref.unit.path, ref.call.callee),
       })),
     related: notesOf(time),

@@ -1,10 +1,10 @@
 /** Finds timeouts that enclose a call or retry with its own time budget. It is an inversion if the inner budget is the longer one. */
 import type { CallEvent } from '../../extract/file-facts.ts';
+import { usesOfValue } from '../../link/ir/uses.ts';
 import { allUnits, factsOf } from '../../link/callgraph/callers.ts';
 import { isFileLocal } from '../../link/callgraph/file-local.ts';
 import { callsTo } from '../../link/callgraph/search.ts';
 import { locate, type FileUnit } from '../../link/ir/unit.ts';
-import { usesIn } from '../../link/ir/uses.ts';
 import type { TimeoutBound } from '../../link/program-facts.ts';
 import { defineQuery } from '../../link/query/query.ts';
 import { sitesAt, traced, Truncated } from '../../link/query/truncation.ts';
@@ -13,7 +13,7 @@ import { entriesIn, type Entry } from '../../models/entries/entries.ts';
 import { nameOfEntry } from '../../models/entries/name-of-entry.ts';
 import type { CallRef, FunctionValue } from '../../link/values/abstract.ts';
 import { callees } from '../../link/values/callee.ts';
-import { calleeName } from '../../link/values/name.ts';
+import { calleeText } from '../../link/values/name.ts';
 import type { Program } from '../../link/values/program.ts';
 import { boundedOperands, type RemoteCallee } from '../deadlines/index.ts';
 import { mayHoldLayer } from '../retries/index.ts';
@@ -87,7 +87,7 @@ function isTimedByCaller(program: Program, fn: FunctionValue): boolean {
   const mayBeRemote = (call: CallEvent): boolean =>
     dependsOnCaller(unit, call.callee) || callees(program, { unit, call }).some((callee) => callee.is === 'operation');
   // A closure may wait for a call of the function around it.
-  const isClosure = unit.facts.functions[factsOf(fn)?.parent ?? -1]?.kind !== 'module';
+  const isClosure = unit.function(factsOf(fn)?.parent)?.kind !== 'module';
   return (
     unit.index.callsOf.get(fn.function)?.some((call) => isClosure || mayBeRemote(call)) === true &&
     [false, true].some((atOnce) => bodyTime(program, fn, atOnce).byCaller === true)
@@ -98,9 +98,9 @@ function isTimedByCaller(program: Program, fn: FunctionValue): boolean {
 function isOnlyRunByLibrary(program: Program, fn: FunctionValue): boolean {
   const { unit } = fn;
   const isLibraryCall = (call: CallEvent): boolean =>
-    (unit.facts.functions[call.function]?.kind === 'module' || !dependsOnCaller(unit, call.callee)) &&
+    (unit.function(call.function)?.kind === 'module' || !dependsOnCaller(unit, call.callee)) &&
     callees(program, { unit, call }).every(({ is }) => is === 'operation' || is === 'external');
-  const uses = usesIn(unit).get(factsOf(fn)?.value ?? -1) ?? [];
+  const uses = usesOfValue(unit, factsOf(fn)?.value);
   return isFileLocal(unit, fn.function) && uses.every((use) => use.as === 'argument' && isLibraryCall(use.call));
 }
 
@@ -143,7 +143,7 @@ function boundAt(program: Program, ref: CallRef): TimeoutBound | undefined {
   if (bounds.length === 0) return undefined;
   const location = locate(ref.unit, ref.call.span);
   const ms = bounds.map((bound) => boundMs(program, ref, bound)).find((one) => one !== undefined);
-  const name = calleeName(ref.unit, ref.call);
+  const name = calleeText(ref.unit, ref.call);
   if (ms === undefined)
     return { location, outer: { location, what: name, ms: 0 }, unknown: 'the outer timeout could not be resolved', related: [] };
   const outer = { location, what: name, ms };

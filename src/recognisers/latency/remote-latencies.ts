@@ -85,10 +85,10 @@ function wrapperCallLatencies(program: Program, ref: CallRef): readonly RemoteLa
 
 /** Whether the retry is between this caller and the remote call, or encloses this caller. Retries around other callers do not count. */
 function isOnPath(program: Program, layer: CodeLayer, from: CallRef, remote: CallRef): boolean {
-  const [start = -1] = (layer.call ?? layer.retriedCalls[0])?.span ?? [];
+  const [start] = (layer.call ?? layer.retriedCalls[0])?.span ?? [];
   for (let frame: Frame | undefined = remote.frame; frame !== undefined; frame = frame.caller) {
-    const [begin, end] = frame.unit.facts.functions[frame.function]?.span ?? [0, 0];
-    if (frame.unit === layer.unit && begin <= start && start < end) return true;
+    const [begin, end] = frame.unit.function(frame.function)?.span ?? [0, 0];
+    if (frame.unit === layer.unit && start !== undefined && begin <= start && start < end) return true;
   }
   return requestsOfLayer(program, layer).some(({ ref, hops }) => ref.call === remote.call && hops.some(({ call }) => call === from.call));
 }

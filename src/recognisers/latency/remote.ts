@@ -6,7 +6,7 @@ import type { Deadline } from '../../link/program-facts.ts';
 import { possibleValuesOf, type CallRef } from '../../link/values/abstract.ts';
 import { argumentsFrom } from '../../link/values/arguments.ts';
 import { effectOf } from '../../link/values/effect.ts';
-import { calleeName } from '../../link/values/name.ts';
+import { calleeText } from '../../link/values/name.ts';
 import { optionAt } from '../../link/values/option-path.ts';
 import type { Program } from '../../link/values/program.ts';
 import {
@@ -64,7 +64,7 @@ function withAttempts(program: Program, ref: CallRef, callee: RemoteCallee, once
     attempts: count,
     delays: configuredDelayTimes(config),
     location: locate(ref.unit, ref.call.span),
-    what: calleeName(ref.unit, ref.call),
+    what: calleeText(ref.unit, ref.call),
   });
 }
 
@@ -107,7 +107,7 @@ export function isStreamOrBlocking({ stream, blocking }: RemoteCallOperation): b
 }
 
 function timeOf(program: Program, ref: CallRef, deadline: Deadline, own: boolean): Time {
-  const name = calleeName(ref.unit, ref.call);
+  const name = calleeText(ref.unit, ref.call);
   switch (deadline.kind) {
     case 'set': {
       const { ms } = deadline;

@@ -1,7 +1,7 @@
 /** The strings that name routes, queues and events. */
 import { dispatchers } from '../../catalog/index.ts';
 import type { CallEvent, ValueId } from '../../extract/file-facts.ts';
-import { argumentIds, callsNamed } from '../../link/ir/calls.ts';
+import { argumentId, argumentIds, callsNamed } from '../../link/ir/calls.ts';
 import type { FileUnit } from '../../link/ir/unit.ts';
 import { literalAt } from '../../link/ir/literals.ts';
 import type { BrokerSite, KnownLiteral } from '../../link/program-facts.ts';
@@ -49,7 +49,7 @@ const firstArgument = (call: CallEvent): readonly ValueId[] => argumentIds(call)
 /** Both names in `new Queue('mail').add('welcome', data)`. A job's name is followed by its data. */
 function queueOrJob(program: Program, ref: CallRef): readonly WrittenString[] {
   const { unit, call } = ref;
-  const found = typeof literalAt(unit, call.arguments[0]?.value) === 'string' ? libraryCall(program, ref) : undefined;
+  const found = typeof literalAt(unit, argumentId(call, 0)) === 'string' ? libraryCall(program, ref) : undefined;
   if (found === undefined) return [];
   const slots = brokersOf(found).flatMap(({ publish }) => publish?.topic ?? []);
   if (!slots.some(({ onClient, argument, option }) => onClient === true && argument === 0 && option === undefined)) return [];

@@ -3,7 +3,7 @@ import { queryTexts } from '../../catalog/index.ts';
 import type { Value, ValueId } from '../../extract/file-facts.ts';
 import { sourcesOf } from '../../link/dataflow/index.ts';
 import { COMPARISON_METHOD, FILTER_METHOD, SQL_SENDER } from '../../link/heuristics/lock-queries.ts';
-import { argumentIds } from '../../link/ir/calls.ts';
+import { argumentId, argumentIds } from '../../link/ir/calls.ts';
 import { chainOf } from '../../link/ir/chain.ts';
 import { arrayElements, literalProperties, literalProperty } from '../../link/ir/literals.ts';
 import { callsOnReceiver } from '../../link/ir/lookups.ts';
@@ -14,9 +14,8 @@ import { regionsOf } from '../../link/sql/regions.ts';
 import { isSqlStatement } from '../../link/sql/statement-start.ts';
 import type { CallRef } from '../../link/values/abstract.ts';
 import { libraryCallees } from '../../link/values/callee.ts';
-import { calleeName } from '../../link/values/name.ts';
+import { calleeText } from '../../link/values/name.ts';
 import type { Program } from '../../link/values/program.ts';
-import { callName, callOf, receiverOf } from '../../link/values/words.ts';
 import { isPostgrestQuery } from '../../models/side-effects/statements/postgrest.ts';
 import { asName, stringsAt, writtenString } from './strings.ts';
 
@@ -34,14 +33,14 @@ export function queryLiteralsIn(program: Program, unit: FileUnit): readonly Know
 
 function inCall(program: Program, ref: CallRef): readonly KnownLiteral[] {
   const { unit, call } = ref;
-  const first = call.arguments[0]?.value;
+  const first = argumentId(call, 0);
   if (first === undefined || call.construct) return [];
   const query = literalProperty(unit, first, 'text') ?? literalProperty(unit, first, 'sql') ?? first;
   const strings = stringsAt(unit, [query], ['binary', 'array']);
   if (strings.length === 0) return [];
-  const method = callName(unit, call);
+  const method = unit.callName(call);
   const isStatement = (call.tagged || SQL_SENDER.test(method)) && isSqlStatement(strings.map(({ text }) => text).join(' '));
-  const isRaw = queryTexts.raw.includes(method) || (call.tagged && queryTexts.raw.includes(calleeName(unit, call)));
+  const isRaw = queryTexts.raw.includes(method) || (call.tagged && queryTexts.raw.includes(calleeText(unit, call)));
   // The interpolations of a tagged template are values.
   if (isStatement || isRaw || takesSql(program, ref)) return piecesOf(unit, query, 'sql').slice(0, call.tagged ? 1 : undefined);
   if (!queryTexts.builders.includes(method) && !takesName(program, ref)) return [];
@@ -61,7 +60,7 @@ function takesName(program: Program, ref: CallRef): boolean {
   const { unit, call } = ref;
   const callees = libraryCallees(program, ref);
   if (callees.some(({ operation }) => operation.is === 'client')) return false;
-  const method = callName(unit, call);
+  const method = unit.callName(call);
   const hasColumn = call.arguments.length > 1 && (FILTER_METHOD.test(method) || COMPARISON_METHOD.test(method));
   if (hasColumn) return chainOf(program, unit, call).some((link) => libraryCallees(program, { unit, call: link }).some(isPostgrestQuery));
   if (queryTexts.onClient.includes(method)) {
@@ -88,16 +87,16 @@ function joinedBy(unit: FileUnit, value: Value): readonly ValueId[] | undefined 
     const quoted = value.quasis.findIndex(endsOpen);
     return value.parts.slice(0, quoted === -1 ? undefined : quoted);
   }
-  const call = value.kind === 'result' ? unit.facts.calls[value.call] : undefined;
-  const list = call && callName(unit, call) === 'join' ? receiverOf(unit, call) : undefined;
+  const call = value.kind === 'result' ? unit.call(value.call) : undefined;
+  const list = call && unit.callName(call) === 'join' ? unit.receiverId(call) : undefined;
   if (list === undefined) return undefined;
-  const pushes = callsOnReceiver(unit, list).filter((one) => callName(unit, one) === 'push');
+  const pushes = callsOnReceiver(unit, list).filter((one) => unit.callName(one) === 'push');
   return [...(arrayElements(unit, list) ?? []), ...pushes.flatMap(argumentIds)];
 }
 
 /** The quoted keys of `{ '#v': 'version' }` and `{ ':seen': seen }`. */
 function placeholdersOf(unit: FileUnit, id: ValueId): readonly KnownLiteral[] {
-  return literalProperties(unit, callOf(unit, id)?.arguments[0]?.value ?? id)
+  return literalProperties(unit, unit.callOf(id)?.arguments[0]?.value ?? id)
     .filter(({ key }) => /^[#:]/.test(key))
     .map(({ key, span: [start] }) => ({ span: [start, start + key.length + 2], role: 'name' }));
 }

@@ -75,11 +75,11 @@ function isDependency({ callee: { operation, library } }: Outgoing): boolean {
 function callsInCallbackArrays(unit: FileUnit, id: FunctionId): readonly CallEvent[] {
   return callsRunNow(unit, id).flatMap((call) =>
     call.arguments.flatMap(({ value }) => {
-      const list = unit.facts.values[value];
+      const list = unit.value(value);
       return list?.kind !== 'array'
         ? []
         : list.elements.flatMap((element) => {
-            const one = unit.facts.values[element.value];
+            const one = unit.value(element.value);
             return one?.kind === 'function' ? callsRunNow(unit, one.function) : [];
           });
     }),
@@ -88,7 +88,7 @@ function callsInCallbackArrays(unit: FileUnit, id: FunctionId): readonly CallEve
 
 /** Whether the call runs only after a failure, or depends on a parameter of the handler: `if (request.query.deep) await db.ping()`. */
 function dependsOnRequestOrFailure(unit: FileUnit, call: CallEvent, root: FunctionId): boolean {
-  const parameters = unit.facts.functions[root]?.parameters.map(({ value }) => value) ?? [];
+  const parameters = unit.function(root)?.parameters.map(({ value }) => value) ?? [];
   const mentions = new Mentions(unit, parameters, undefined);
   return conditionsUpTo(unit, call, root).some(({ kind, test }) => kind === 'failure' || (test !== undefined && mentions.in(test)));
 }
@@ -100,7 +100,6 @@ function isResolvedCall(program: Program, ref: CallRef, root: FunctionId): boole
   const isOwnMethod = found.every((callee) => callee.is === 'parameter' && callee.value.function === root && callee.value.path.length <= 1);
   if (!isOwnMethod && awaitsUnresolved(program, ref)) return false;
   if (found.every((callee) => callee.is === 'operation' || (callee.is === 'parameter' && callee.value.function === root))) return true;
-  const isUnresolvedImport =
-    ref.unit.facts.values[ref.call.callee]?.kind === 'import' && found.some(({ is }) => is === 'builtin' || is === 'unknown');
+  const isUnresolvedImport = ref.unit.callee(ref.call)?.kind === 'import' && found.some(({ is }) => is === 'builtin' || is === 'unknown');
   return !isUnresolvedImport && reachOfCall(program, ref).complete;
 }

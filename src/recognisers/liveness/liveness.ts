@@ -11,9 +11,8 @@ import type { FunctionValue } from '../../link/values/abstract.ts';
 import { argument } from '../../link/values/arguments.ts';
 import { libraryCalleeOf } from '../../link/values/callee.ts';
 import { libraryRef } from '../../link/values/effect.ts';
-import { calleeName, lastSegment } from '../../link/values/name.ts';
+import { calleeText, lastSegment } from '../../link/values/name.ts';
 import type { Program } from '../../link/values/program.ts';
-import { calledName } from '../../link/values/words.ts';
 import { hasUnreadPrefix, routesOf, UNRESOLVED_PATH } from '../routes/index.ts';
 import { handlerDependencies, type HandlerDependencies, type Dependency } from './dependencies.ts';
 import { nearestProbes } from './probes.ts';
@@ -76,8 +75,8 @@ function evidenceFromNames(
   hasReadiness: boolean,
 ): LivenessEvidence | undefined {
   const classId = classAround(at, id);
-  const className = classId === undefined ? undefined : at.facts.classes[classId]?.name;
-  const name = at.facts.functions[id]?.name ?? '';
+  const className = classId === undefined ? undefined : at.class(classId)?.name;
+  const name = at.function(id)?.name ?? '';
   if (BARE_LIVENESS_PATH.test(path))
     return hasReadiness || [unit.path, at.path, className ?? ''].some(namesHealth) ? { by: 'path' } : undefined;
   return namesLiveness(name) ? { by: 'handler', name } : undefined;
@@ -103,7 +102,7 @@ function probeOf(program: Program, unit: FileUnit, entry: Entry, path: string): 
   const exact = probes.find((one) => (routes.length === 0 ? one.path === path : served.includes(one.path.replace(/\/$/, ''))));
   const router = ref && libraryCalleeOf(program, ref)?.on?.creation;
   // Express's `Router()` usually gets its prefix from its importer, so even an equal path proves nothing.
-  const isBareRouter = router !== undefined && !router.call.construct && calledName(router.unit, router.call) === 'Router';
+  const isBareRouter = router !== undefined && !router.call.construct && router.unit.callName(router.call) === 'Router';
   const needsImporters = program.files === undefined && isRootUnknown && (exact === undefined || isBareRouter);
   return exact !== undefined || needsImporters
     ? { file: (exact ?? probes[0]).file, isExact: exact !== undefined, needsImporters }
@@ -130,9 +129,9 @@ function siteOf(
   if (first === undefined) return { ...base, location: route, checks: unknown ?? { kind: 'nothing' }, related: [] };
   const { at, found } = first;
   const elsewhere = at.unit !== unit;
-  const callee = calleeName(at.unit, at.call);
+  const callee = calleeText(at.unit, at.call);
   const reached = {
-    callee: calleeName(found.ref.unit, found.ref.call),
+    callee: calleeText(found.ref.unit, found.ref.call),
     library: libraryRef(program, found.callee.library, found.ref.unit.path, found.ref.call.callee),
   };
   const calls = elsewhere ? describeCallPath(found) : describeCallPath(found).slice(1);
@@ -150,5 +149,5 @@ function siteOf(
 }
 
 function furtherDependencyNote({ at }: Dependency): LivenessCheck['related'][number] {
-  return { location: locate(at.unit, at.call.span), message: `also calls ${calleeName(at.unit, at.call)}` };
+  return { location: locate(at.unit, at.call.span), message: `also calls ${calleeText(at.unit, at.call)}` };
 }

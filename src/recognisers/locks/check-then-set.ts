@@ -6,11 +6,12 @@
  *     try { … } finally { await cache.del(key); }     // clear
  */
 import type { CallEvent, FunctionId } from '../../extract/file-facts.ts';
+import { isBefore, startsAfter } from '../../link/ir/span.ts';
 import { forwardSlice, Mentions } from '../../link/dataflow/index.ts';
 import { EXPIRE_CALL } from '../../link/heuristics/lock-expiry.ts';
 import { CHECK_STEP, CLEAR_STEP, SET_STEP } from '../../link/heuristics/lock-helpers.ts';
 import { hasLockingWord } from '../../link/heuristics/lock-names.ts';
-import { callsIncludingCallbacks, directCalls } from '../../link/ir/calls.ts';
+import { argumentId, callsIncludingCallbacks } from '../../link/ir/calls.ts';
 import { enclosing, functionBody, isInFinally } from '../../link/ir/enclosing.ts';
 import { isExit } from '../../link/ir/exits.ts';
 import { nodesIn } from '../../link/ir/nodes.ts';
@@ -25,15 +26,14 @@ import { argument } from '../../link/values/arguments.ts';
 import { libraryCallees, type OperationCallee } from '../../link/values/callee.ts';
 import { effectOf, libraryRef } from '../../link/values/effect.ts';
 import type { Program } from '../../link/values/program.ts';
-import { callName, receiverOf } from '../../link/values/words.ts';
 import { comparisonsIn } from '../clocks/index.ts';
 import { isLog } from '../errors/index.ts';
 import type { Primitive } from './model/acquisition.ts';
 import { isLockKey, isMarkerKey, isUnconditionalRelease } from './model/keys.ts';
-import { awaitingFunction, endsBefore, startsAfter } from './model/position.ts';
+import { awaitingFunction } from './model/position.ts';
 import { resultValues } from './model/results.ts';
 import { describeCall, UNRESOLVED_TTL, type Ttl } from './model/site-fields.ts';
-import { firstArgumentId, hasSameReceiver } from './model/syntax.ts';
+import { hasSameReceiver } from './model/syntax.ts';
 import { setsWithoutExpiry, writeAsPrimitive } from './primitives/named-writes.ts';
 import { durationUntil } from './section/duration.ts';
 import { newVisit } from './section/visit-state.ts';
@@ -53,12 +53,12 @@ interface Steps {
 export function twoStepLocks(program: Program, unit: FileUnit): readonly TwoStepLock[] {
   const locks = new Map<CallEvent, TwoStepLock>();
   for (const clear of unit.facts.calls.filter((call) => isStep(unit, call, CLEAR_STEP))) {
-    const calls = directCalls(unit, holderOfClear(unit, clear));
+    const calls = unit.callsIn(holderOfClear(unit, clear));
     program.effort.step(calls.length);
-    const onKey = calls.filter((call) => endsBefore(call, clear) && usesSameStoreAndKey(unit, call, clear));
+    const onKey = calls.filter((call) => isBefore(call, clear) && usesSameStoreAndKey(unit, call, clear));
     const set = onKey.findLast((call) => isStep(unit, call, SET_STEP));
     if (set === undefined || locks.has(set)) continue;
-    const check = onKey.find((call) => endsBefore(call, set) && isStep(unit, call, CHECK_STEP) && guardsSet(program, unit, call, set));
+    const check = onKey.find((call) => isBefore(call, set) && isStep(unit, call, CHECK_STEP) && guardsSet(program, unit, call, set));
     const lock = check && twoStepSite(program, { unit, check, set, clear });
     if (lock !== undefined) locks.set(set, lock);
   }
@@ -66,19 +66,19 @@ export function twoStepLocks(program: Program, unit: FileUnit): readonly TwoStep
 }
 
 function isStep(unit: FileUnit, call: CallEvent, name: RegExp): boolean {
-  return call.arguments.length > 0 && name.test(callName(unit, call));
+  return call.arguments.length > 0 && name.test(unit.callName(call));
 }
 
 /** The function of the call or, for `await work().finally(() => cache.del(key))`, the function around that. */
 function holderOfClear(unit: FileUnit, { function: id }: CallEvent): FunctionId {
-  const outerCall = unit.index.passedTo.get(id)?.call;
-  return outerCall !== undefined && callName(unit, outerCall) === 'finally' ? awaitingFunction(unit, id) : id;
+  const outerCall = unit.passedTo(id)?.call;
+  return outerCall !== undefined && unit.callName(outerCall) === 'finally' ? awaitingFunction(unit, id) : id;
 }
 
 /** The calls have the same receiver or none, and the arguments of `clear` are the first arguments of the other. */
 function usesSameStoreAndKey(unit: FileUnit, call: CallEvent, clear: CallEvent): boolean {
-  const isSameStore = hasSameReceiver(unit, call, clear) || [call, clear].every((step) => receiverOf(unit, step) === undefined);
-  return isSameStore && clear.arguments.every(({ value }, index) => isSameSyntax(unit, value, call.arguments[index]?.value ?? -1));
+  const isSameStore = hasSameReceiver(unit, call, clear) || [call, clear].every((step) => unit.receiverId(step) === undefined);
+  return isSameStore && clear.arguments.every(({ value }, index) => isSameSyntax(unit, value, call.arguments[index]?.value));
 }
 
 /** Whether the result of the check only decides to proceed, wait or leave. A cache would use the value itself. */
@@ -97,7 +97,7 @@ function guardsSet(program: Program, unit: FileUnit, check: CallEvent, set: Call
 
 /** `set(key, true)` and `set(key, Date.now())` store neither data nor an owner. */
 function storesFlag(program: Program, unit: FileUnit, set: CallEvent): boolean {
-  const id = set.arguments[1]?.value;
+  const id = argumentId(set, 1);
   return id !== undefined && (program.evaluate({ unit, id }).is === 'constant' || originOf(program, unit, id)?.is === 'clock');
 }
 
@@ -107,14 +107,14 @@ function twoStepSite(program: Program, steps: Steps): TwoStepLock | undefined {
   const primitive = primitiveOfSteps(program, steps);
   if (primitive === undefined || acquisitionAt(program, ref) !== undefined || !isMeantAsLock(steps)) return undefined;
   const ttl = sendsExpiry(program, ref) ? ttlSentBy(program, ref) : undefined;
-  const section = callsIncludingCallbacks(unit, set.function).filter((call) => endsBefore(set, call) && startsAfter(clear, call));
+  const section = callsIncludingCallbacks(unit, set.function).filter((call) => isBefore(set, call) && startsAfter(clear, call));
   const visit = newVisit(program, { primitive });
   visitCalls(visit, { unit, root: set.function, from: set.span[1], frame: undefined }, section);
   const mayClearNextHolder =
     ttl !== undefined &&
     storesFlag(program, unit, set) &&
     isUnconditionalRelease(unit, set, clear) &&
-    !isMarkerKey({ unit, id: firstArgumentId(set) });
+    !isMarkerKey({ unit, id: argumentId(set, 0) });
   return {
     ...describeCall(ref),
     library: {
@@ -137,7 +137,7 @@ function ttlOfBareSet(program: Program, { unit, check, set }: Steps): Ttl | unde
   if (calls.length === 0 || !calls.every(({ ref, callee }) => setsWithoutExpiry(program, ref, callee))) return undefined;
   const expiries = unit.facts.calls.filter((call) => isStep(unit, call, EXPIRE_CALL) && hasSameReceiver(unit, call, set));
   const own = expiries.filter((call) => call.function === set.function);
-  if (own.some((call) => isSameSyntax(unit, firstArgumentId(call), firstArgumentId(set)))) return { kind: 'none', later: true };
+  if (own.some((call) => isSameSyntax(unit, argumentId(call, 0), argumentId(set, 0)))) return { kind: 'none', later: true };
   // The value may be a time, whose age the check or its helper tests.
   const stored = new Mentions(unit, [check.result]);
   const testsAge = comparisonsIn(unit).some(({ equality, value }) => !equality && stored.in(value));
@@ -154,7 +154,7 @@ function primitiveOfSteps(program: Program, { unit, check, set, clear }: Steps):
     const otherSteps = cacheCommandBehind(program, unit, check, 'read') && cacheCommandBehind(program, unit, clear, 'write');
     return otherSteps && { ref, library: command.library, operation: command.operation, facts: lockFacts, receiver: undefined };
   }
-  if (!isLockKey({ unit, id: firstArgumentId(set) }) || !sendsExpiry(program, ref)) return undefined;
+  if (!isLockKey({ unit, id: argumentId(set, 0) }) || !sendsExpiry(program, ref)) return undefined;
   const reachStore = [check, set].every((call) => storeAccessOf(program, { unit, call }) !== undefined);
   return reachStore ? writeAsPrimitive(program, ref, [clear]) : undefined;
 }
@@ -171,7 +171,7 @@ function cacheCommandBehind(program: Program, unit: FileUnit, call: CallEvent, a
 function isMeantAsLock({ unit, check, set, clear }: Steps): boolean {
   return (
     isInFinally(unit, clear) ||
-    hasLockingWord(callName(unit, set)) ||
-    [firstArgumentId(set), ...resultValues(unit, check)].some((id) => isLockKey({ unit, id }))
+    hasLockingWord(unit.callName(set)) ||
+    [argumentId(set, 0), ...resultValues(unit, check)].some((id) => isLockKey({ unit, id }))
   );
 }

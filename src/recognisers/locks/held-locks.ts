@@ -4,10 +4,9 @@ import { callbackEdgeOf, functionOf } from '../../link/callgraph/callers.ts';
 import { EXCLUSION_NAME, RELEASE_NAME } from '../../link/heuristics/lost-updates.ts';
 import { tokenise } from '../../link/heuristics/tokenise.ts';
 import { ROW_LOCK_METHOD } from '../../link/heuristics/transactions.ts';
-import { directCalls, functionArguments, hasCallback, isUsedAsPromise } from '../../link/ir/calls.ts';
-import { methodName } from '../../link/ir/chain.ts';
+import { functionArguments, hasCallback, isUsedAsPromise } from '../../link/ir/calls.ts';
 import { enclosing, isInFinally } from '../../link/ir/enclosing.ts';
-import { contains } from '../../link/ir/span.ts';
+import { startsBefore, isAfter, contains } from '../../link/ir/span.ts';
 import type { FileUnit } from '../../link/ir/unit.ts';
 import { lastOfChain } from '../../models/calls/index.ts';
 import { defineQuery } from '../../link/query/query.ts';
@@ -29,9 +28,9 @@ import type { HeldLock } from '../../models/side-effects/holds/protection.ts';
 import { databaseCallee, databaseLockAt, statementText } from '../../models/side-effects/holds/session-commands.ts';
 import { sideEffectOf } from '../../models/side-effects/side-effect.ts';
 import type { CallRef } from '../../link/values/abstract.ts';
-import { calleeName } from '../../link/values/name.ts';
+import { calleeText } from '../../link/values/name.ts';
 import type { Program } from '../../link/values/program.ts';
-import { callName, previousCallInChain } from '../../link/values/words.ts';
+import { previousCallInChain } from '../../link/values/words.ts';
 import { isUsedAsLock } from './lock-usage.ts';
 import type { Acquisition, Primitive } from './model/acquisition.ts';
 import { keyInputs } from './model/key-inputs.ts';
@@ -43,7 +42,7 @@ export const lockedAt = defineHeld((program, ref): readonly HeldLock[] => {
   const { unit, call } = ref;
   const runner = callbackEdgeOf(functionOf(ref));
   const around = [...(runner ? [runner] : []), ...decoratorsAround(ref)];
-  const earlier = possibleLocksAmong(program, directCalls(unit, call.function), unit).filter((one) => mayPrecede(unit, one, call));
+  const earlier = possibleLocksAmong(program, unit.callsIn(call.function), unit).filter((one) => mayPrecede(unit, one, call));
   return [...around.flatMap((at) => lockAround(program, at)), ...earlier.flatMap((one) => lockBefore(program, { unit, call: one }, call))];
 }, outlivesCaller);
 
@@ -63,7 +62,7 @@ const lockTakenBy = defineQuery(
 );
 
 function wordsOfCallee({ unit, call }: CallRef): string {
-  return tokenise(calleeName(unit, call)).join(' ');
+  return tokenise(calleeText(unit, call)).join(' ');
 }
 
 /** `mutex.runExclusive(…)` may exclude only this process, and an unresolved `withLock(…)` may do anything. */
@@ -90,19 +89,19 @@ function wrapperWaitsForLock(program: Program, at: CallRef, { primitive }: Acqui
       const { unit, call } = use.ref;
       if (primitive.callback !== undefined) return knownCallPath(use.ref).some((one) => one.call === primitive.ref.call);
       const isBeforeRequest =
-        unit === primitive.ref.unit && call.function === primitive.ref.call.function && call.span[0] < primitive.ref.call.span[0];
+        unit === primitive.ref.unit && call.function === primitive.ref.call.function && startsBefore(call, primitive.ref.call);
       return !isBeforeRequest && refusalStops(program, primitive.ref, refusalOf(program, primitive), use.ref);
     });
 }
 
 function lockBefore(program: Program, at: CallRef, later: CallEvent): readonly HeldLock[] {
   const { unit, call } = at;
-  const isBetween = (one: CallEvent): boolean => one.span[0] >= call.span[1] && mayPrecede(unit, one, later);
+  const isBetween = (one: CallEvent): boolean => isAfter(one, call) && mayPrecede(unit, one, later);
   const acquisition = lockTakenBy(program, at);
   if (acquisition === undefined) {
     const isRelease = (one: CallEvent): boolean => isBetween(one) && RELEASE_NAME.test(wordsOfCallee({ unit, call: one }));
     return lockByName(at).filter(
-      () => !hasCallback(at) && !locksForTransaction(program, at) && !directCalls(unit, call.function).some(isRelease),
+      () => !hasCallback(at) && !locksForTransaction(program, at) && !unit.callsIn(call.function).some(isRelease),
     );
   }
   if (acquisition.callback !== undefined || acquisition.primitive.facts.scope === 'transaction') return [];
@@ -113,9 +112,9 @@ function lockBefore(program: Program, at: CallRef, later: CallEvent): readonly H
 
 /** `query.setLock(mode)`, or a helper `lockCard(client, id)` that selects `FOR UPDATE`. */
 function locksForTransaction(program: Program, ref: CallRef): boolean {
-  if (ROW_LOCK_METHOD.test(methodName(ref.unit, ref.call)) && previousCallInChain(ref.unit, ref.call) !== undefined) return true;
+  if (ROW_LOCK_METHOD.test(ref.unit.methodName(ref.call)) && previousCallInChain(ref.unit, ref.call) !== undefined) return true;
   return enteredFunctions(program, ref).some(({ unit, function: id, frame }) =>
-    directCalls(unit, id).some((call) => databaseLockAt(program, { unit, call, frame }) !== undefined),
+    unit.callsIn(id).some((call) => databaseLockAt(program, { unit, call, frame }) !== undefined),
   );
 }
 
@@ -128,7 +127,7 @@ function isGranted(program: Program, { unit, call }: CallRef, { primitive }: Acq
 
 function refusalOf(program: Program, { ref, library, row }: Primitive): MissValue {
   const callee = databaseCallee(program, ref);
-  if (callee === undefined) return library.category === 'cache' || callName(ref.unit, ref.call).startsWith('try') ? NOTHING : REJECTED;
+  if (callee === undefined) return library.category === 'cache' || ref.unit.callName(ref.call).startsWith('try') ? NOTHING : REJECTED;
   return row === undefined ? refusalOfSql(statementText(program, ref)) : sideEffectOf(program, ref, callee).resultOnMiss;
 }
 

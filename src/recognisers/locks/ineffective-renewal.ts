@@ -3,10 +3,10 @@ import type { CallEvent, FunctionId } from '../../extract/file-facts.ts';
 import { someCall } from '../../link/callgraph/traverse.ts';
 import { EXPIRE_COMMAND } from '../../link/heuristics/lock-expiry.ts';
 import { isDeleteName, isReleaseName } from '../../link/heuristics/lock-releases.ts';
-import { callsWithin, directCalls, functionArguments } from '../../link/ir/calls.ts';
+import { callsWithin, functionArguments, argumentId } from '../../link/ir/calls.ts';
 import { enclosing, functionBody, isInCatchOrFinally } from '../../link/ir/enclosing.ts';
 import { nodesIn } from '../../link/ir/nodes.ts';
-import { contains } from '../../link/ir/span.ts';
+import { contains, isBefore } from '../../link/ir/span.ts';
 import { locate, type FileUnit } from '../../link/ir/unit.ts';
 import type { Related } from '../../link/program-facts.ts';
 import { areDisjointKeys, keyText } from '../../models/side-effects/statements/key-text.ts';
@@ -14,13 +14,11 @@ import type { CallRef, Frame } from '../../link/values/abstract.ts';
 import { argument } from '../../link/values/arguments.ts';
 import { libraryCallees } from '../../link/values/callee.ts';
 import type { Program } from '../../link/values/program.ts';
-import { callName } from '../../link/values/words.ts';
 import { isLog } from '../errors/index.ts';
 import type { Acquisition, Primitive } from './model/acquisition.ts';
 import { keyOfLock } from './model/keys.ts';
-import { callsAfter, endsBefore } from './model/position.ts';
+import { callsAfter } from './model/position.ts';
 import type { Ttl } from './model/site-fields.ts';
-import { firstArgumentId } from './model/syntax.ts';
 import { isSlowerThanTtl } from './model/timers.ts';
 import { renewsItself } from './primitives/ttl.ts';
 import { isLibraryRenewal, isRenewalByHolder } from './section/renewal.ts';
@@ -44,7 +42,7 @@ export function ineffectiveRenewal(program: Program, ref: CallRef, acquisition: 
     ...wrappersOf(acquisition),
   ];
   const faulty = holders.flatMap(({ unit, function: id, frame, onlyAcquires }) =>
-    directCalls(unit, id).flatMap((call) => {
+    unit.callsIn(id).flatMap((call) => {
       const renewal = { unit, call, frame };
       if (!isRenewal(program, renewal, primitive)) return [];
       if (restartsNewLease(program, renewal, primitive, ttl.ms))
@@ -76,12 +74,12 @@ function isRenewal(program: Program, ref: CallRef, primitive: Primitive): boolea
 
 /** `await work(); await lock.extend(5000);`, with nothing but the release after it. */
 function followsAllWork({ unit, call }: CallRef): boolean {
-  const mayRunWork = callName(unit, call) !== 'setInterval' && functionArguments(unit, call).length > 0;
+  const mayRunWork = unit.callName(call) !== 'setInterval' && functionArguments(unit, call).length > 0;
   if (mayRunWork || isInsideLoop({ unit, call })) return false;
   const isCleanup = (later: CallEvent): boolean =>
-    isInCatchOrFinally({ unit, call: later }) || isReleaseName(callName(unit, later)) || isDeleteName(callName(unit, later));
+    isInCatchOrFinally({ unit, call: later }) || isReleaseName(unit.callName(later)) || isDeleteName(unit.callName(later));
   const block = enclosing(unit, call).at(-1)?.block ?? functionBody(unit, call.function);
-  return block.some((node) => node.kind === 'await' && endsBefore(node, call)) && callsAfter(unit, call).every(isCleanup);
+  return block.some((node) => node.kind === 'await' && isBefore(node, call)) && callsAfter(unit, call).every(isCleanup);
 }
 
 /** `lock.extend(5000)` as the first call after `acquire([key], 5000)`. */
@@ -98,13 +96,15 @@ function isInsideLoop({ unit, call }: CallRef): boolean {
 
 /** No `await` lies between `setInterval` and its `clearInterval`, as in `try { return work(); } finally { clearInterval(timer); }`. */
 function isClearedAtOnce({ unit, call: timer }: CallRef): boolean {
-  const clear = directCalls(unit, timer.function).find(
-    (call) => callName(unit, call) === 'clearInterval' && firstArgumentId(call) === timer.result && isUnconditionalAfter(unit, timer, call),
-  );
+  const clear = unit
+    .callsIn(timer.function)
+    .find(
+      (call) => unit.callName(call) === 'clearInterval' && argumentId(call, 0) === timer.result && isUnconditionalAfter(unit, timer, call),
+    );
   if (clear === undefined) return false;
   // A loop may be a `for await`.
   const waits = nodesIn(functionBody(unit, timer.function)).filter(({ kind }) => ['await', 'yield', 'loop'].includes(kind));
-  return !waits.some((wait) => endsBefore(timer, wait) && endsBefore(wait, clear));
+  return !waits.some((wait) => isBefore(timer, wait) && isBefore(wait, clear));
 }
 
 function isUnconditionalAfter(unit: FileUnit, first: CallEvent, later: CallEvent): boolean {
@@ -117,15 +117,15 @@ function faultOfTimer(program: Program, timer: CallRef, primitive: Primitive, tt
   const { unit, call, frame } = timer;
   if (isSlowerThanTtl(program, timer, ttlMs)) return 'the lock expires before this timer first runs';
   if (isClearedAtOnce(timer)) return 'this timer is cleared before the work is awaited';
-  const [callback] = callName(unit, call) === 'setInterval' ? functionArguments(unit, call) : [];
+  const [callback] = unit.callName(call) === 'setInterval' ? functionArguments(unit, call) : [];
   if (callback === undefined) return undefined;
   const key = keyOfLock(program, primitive);
   const expiresOtherKey = (inner: CallEvent): boolean =>
     key !== undefined &&
-    EXPIRE_COMMAND.test(callName(unit, inner)) &&
+    EXPIRE_COMMAND.test(unit.callName(inner)) &&
     libraryCallees(program, { unit, call: inner }).some(({ library }) => library === primitive.library) &&
-    areDisjointKeys(key, keyText(program, { unit, id: firstArgumentId(inner), frame }));
+    areDisjointKeys(key, keyText(program, { unit, id: argumentId(inner, 0), frame }));
   const cannotRenew = (inner: CallEvent): boolean =>
-    callName(unit, inner) === 'catch' || isLog(program, unit, inner) || expiresOtherKey(inner);
+    unit.callName(inner) === 'catch' || isLog(program, unit, inner) || expiresOtherKey(inner);
   return callsWithin(unit, callback).every(cannotRenew) ? "this timer does not renew the lock's key" : undefined;
 }

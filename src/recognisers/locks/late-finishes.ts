@@ -5,7 +5,7 @@ import type { LateFinish, Location, LockAcquisition, NamedCall } from '../../lin
 import { defineQuery } from '../../link/query/query.ts';
 import { withLimitsAttributedTo } from '../../link/query/truncation.ts';
 import type { CallRef } from '../../link/values/abstract.ts';
-import { calleeName } from '../../link/values/name.ts';
+import { calleeText } from '../../link/values/name.ts';
 import type { Program } from '../../link/values/program.ts';
 import { isPoll, pathsTo, printableTable, statementsIn, testsAge, type TableStatement } from '../tables/index.ts';
 import { usesOutcome } from './model/results.ts';
@@ -89,7 +89,7 @@ function locksTakenBy(program: Program, claim: TableStatement): readonly LockAcq
 }
 
 function named(ref: CallRef): NamedCall {
-  return { location: placeOf(ref), callee: calleeName(ref.unit, ref.call) };
+  return { location: placeOf(ref), callee: calleeText(ref.unit, ref.call) };
 }
 
 function placeOf({ unit, call }: CallRef): Location {

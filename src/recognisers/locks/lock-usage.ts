@@ -10,7 +10,6 @@ import { isInFinally } from '../../link/ir/enclosing.ts';
 import { guardsUpTo } from '../../link/ir/guards.ts';
 import { possibleValuesOf, type CallRef } from '../../link/values/abstract.ts';
 import type { Program } from '../../link/values/program.ts';
-import { callName } from '../../link/values/words.ts';
 import { electsLeader } from './leadership/election.ts';
 import type { Acquisition, Primitive } from './model/acquisition.ts';
 import { isUnconditionalRelease, keyOfLock } from './model/keys.ts';
@@ -52,7 +51,7 @@ function isUsedAsLockHere(program: Program, ref: CallRef, acquisition: Acquisiti
 
 /** `this.lock.acquire()` in one method, and `this.lock.release()` in another. */
 function isReceiverReleasedInFile({ unit, call: acquire }: CallRef): boolean {
-  return unit.facts.calls.some((call) => isReleaseName(callName(unit, call)) && hasSameReceiver(unit, acquire, call));
+  return unit.facts.calls.some((call) => isReleaseName(unit.callName(call)) && hasSameReceiver(unit, acquire, call));
 }
 
 /** A cache's `set(key, value, mode)` that sends NX only under `if (mode === 'NX')`. Only a caller can make that a lock. */

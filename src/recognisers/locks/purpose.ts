@@ -3,13 +3,12 @@ import type { CallEvent } from '../../extract/file-facts.ts';
 import { forwardSlice } from '../../link/dataflow/index.ts';
 import { mentionsDoneMarker, mentionsInProgress, mentionsLock, TIME_WINDOW_KEY } from '../../link/heuristics/lock-names.ts';
 import { snakeCase } from '../../link/heuristics/tokenise.ts';
-import { argumentIds, directCalls } from '../../link/ir/calls.ts';
+import { argumentIds } from '../../link/ir/calls.ts';
 import { literalAt } from '../../link/ir/literals.ts';
 import type { LockAcquisition } from '../../link/program-facts.ts';
 import { keyText } from '../../models/side-effects/statements/key-text.ts';
 import type { CallRef } from '../../link/values/abstract.ts';
 import type { Program } from '../../link/values/program.ts';
-import { callName } from '../../link/values/words.ts';
 import { electsLeader } from './leadership/election.ts';
 import type { Acquisition, Primitive } from './model/acquisition.ts';
 import { RELEASED_ON_CANCELLATION, type Ttl } from './model/site-fields.ts';
@@ -52,7 +51,7 @@ function isMeantToStay(program: Program, ref: CallRef, acquisition: Acquisition,
   const usesLockApi = primitive.operation.is === 'lock' || primitive.unresolvedHelper !== undefined;
   if (usesLockApi && keepsHandle(program, ref)) return false;
   const keyWords = primitive.key === undefined ? '' : keyText(program, primitive.key).words;
-  const names = `${keyWords} ${callName(ref.unit, ref.call)}`;
+  const names = `${keyWords} ${ref.unit.callName(ref.call)}`;
   // `digest:daily`, `sent:42`
   if (TIME_WINDOW_KEY.test(snakeCase(names)) || mentionsDoneMarker(names)) return true;
   const looksLikeLock = usesLockApi || primitive.row !== undefined || mentionsLock(names) || mentionsInProgress(names);
@@ -63,10 +62,10 @@ const TOO_MANY_REQUESTS = 429;
 
 /** A rate limit answers 429, or reads how long its key has left. */
 function tellsWhenToReturn(ref: CallRef, { ref: write }: Primitive): boolean {
-  const callsAfter = ({ unit, call }: CallRef): readonly CallEvent[] => directCalls(unit, call.function).filter(({ id }) => id > call.id);
+  const callsAfter = ({ unit, call }: CallRef): readonly CallEvent[] => unit.callsIn(call.function).filter(({ id }) => id > call.id);
   return (
     callsAfter(ref).some((call) => argumentIds(call).some((id) => literalAt(ref.unit, id) === TOO_MANY_REQUESTS)) ||
-    callsAfter(write).some((call) => ['ttl', 'pttl'].includes(callName(write.unit, call).toLowerCase()))
+    callsAfter(write).some((call) => ['ttl', 'pttl'].includes(write.unit.callName(call).toLowerCase()))
   );
 }
 

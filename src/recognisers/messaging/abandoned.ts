@@ -1,5 +1,6 @@
 /** Whether a call may still be running when the response is sent. */
 import type { CallEvent, FunctionFacts } from '../../extract/file-facts.ts';
+import { startsAfter } from '../../link/ir/span.ts';
 import { someCall } from '../../link/callgraph/traverse.ts';
 import { Mentions } from '../../link/dataflow/mentions.ts';
 import { HANDLER_PARAMETERS } from '../../link/heuristics/callbacks.ts';
@@ -17,14 +18,13 @@ import { usesOf } from '../../link/ir/uses.ts';
 import { isInBackground, settlesAwaitedPromise } from '../../models/calls/index.ts';
 import type { CallRef } from '../../link/values/abstract.ts';
 import type { Program } from '../../link/values/program.ts';
-import { calledName, receiverOf } from '../../link/values/words.ts';
 import { methodChain } from './promise-use.ts';
 
 /** A linear test by syntax. If it is false, neither {@link isAbandoned} nor {@link followsResponse} holds in any function of the file. */
 export function mayLeaveWork(program: Program, unit: FileUnit): boolean {
   const { calls } = unit.facts;
   if (!calls.some((call) => functionsAround({ unit, call }).length > 0)) return false;
-  const nameOf = (call: CallEvent): string => calledName(unit, call) ?? '';
+  const nameOf = (call: CallEvent): string => unit.callName(call);
   const unawaited = calls.filter(
     (call) => call.used !== 'awaited' && call.used !== 'returned' && (!call.construct || FORWARDS_PROMISE.test(nameOf(call))),
   );
@@ -42,7 +42,7 @@ export function isAbandoned(program: Program, ref: CallRef): boolean {
   for (const call of calls) {
     const outcome = abandonedOrPassedTo(program, { unit: ref.unit, call });
     if (typeof outcome === 'boolean') return outcome;
-    if (FORWARDS_PROMISE.test(calledName(ref.unit, outcome) ?? '')) calls.add(outcome);
+    if (FORWARDS_PROMISE.test(ref.unit.callName(outcome))) calls.add(outcome);
   }
   // Other code takes the promise, or a function returns it to itself: `return value.map(trim)` inside `trim`.
   return false;
@@ -57,9 +57,9 @@ function abandonedOrPassedTo(program: Program, ref: CallRef): boolean | CallEven
     const outer = siblingsOf(ref).findLast(({ anchors }) => anchors.open <= last.span[0] && last.span[1] <= anchors.afterLast);
     return outer ?? (isUnread(program, unit, last) && !leadsToAnswer(ref));
   }
-  const host = unit.index.passedTo.get(last.function)?.call;
+  const host = unit.passedTo(last.function)?.call;
   if (host === undefined) return false;
-  return DETACHES_CALLBACK.test(calledName(unit, host) ?? '') ? !leadsToAnswer({ unit, call: host }) : host;
+  return DETACHES_CALLBACK.test(unit.callName(host)) ? !leadsToAnswer({ unit, call: host }) : host;
 }
 
 /** `this.pending = send()` may be read anywhere, and reads in JSX are not recorded. */
@@ -77,60 +77,55 @@ function leadsToAnswer(ref: CallRef): boolean {
   if (answers.length === 0) return false;
   const ids = answers.map(({ value }) => value);
   const mentions = new Mentions(unit, ids, undefined);
-  const given = methodChain(ref).flatMap((link) => (calledName(unit, link) === 'catch' ? [] : link.arguments.map(({ value }) => value)));
-  return [call.callee, ...given].some((id) => ids.includes(id) || (unit.facts.values[id]?.kind === 'function' && mentions.in(id)));
+  const given = methodChain(ref).flatMap((link) => (unit.callName(link) === 'catch' ? [] : link.arguments.map(({ value }) => value)));
+  return [call.callee, ...given].some((id) => ids.includes(id) || (unit.value(id)?.kind === 'function' && mentions.in(id)));
 }
 
 /** `res.status(200).json(body); await send();`. */
 export function followsResponse(ref: CallRef): boolean {
   const { unit, call } = ref;
-  const [request, response] = unit.facts.functions[call.function]?.parameters ?? [];
+  const [request, response] = unit.function(call.function)?.parameters ?? [];
   if (response === undefined || !HANDLER_PARAMETERS.test([request?.name, response.name].join()) || isInBackground(unit, call)) return false;
   return siblingsOf(ref)
-    .filter((one) => receiverOf(unit, one) === response.value)
+    .filter((one) => unit.receiverId(one) === response.value)
     .flatMap((one) => methodChain({ unit, call: one }))
-    .some((one) => ENDS_RESPONSE.test(calledName(unit, one) ?? '') && dominates(unit, one, call));
+    .some((one) => ENDS_RESPONSE.test(unit.callName(one)) && dominates(unit, one, call));
 }
 
 /** `batch.set(row); await batch.commit();`. */
 export function isDrainedLater(ref: CallRef): boolean {
   const { unit, call } = ref;
-  const receiver = receiverOf(unit, call);
+  const receiver = unit.receiverId(call);
   return (
     receiver !== undefined &&
     callsAround(ref).some(
       (later) =>
-        later.span[0] > call.span[0] &&
+        startsAfter(later, call) &&
         later.used !== 'dropped' &&
-        receiverOf(unit, later) === receiver &&
-        DRAINS_CLIENT.test(calledName(unit, later) ?? ''),
+        unit.receiverId(later) === receiver &&
+        DRAINS_CLIENT.test(unit.callName(later)),
     )
   );
 }
 
 /** A function stays alive for as long as it streams its response, which it may open itself or in a helper. */
 export function isBesideStream(program: Program, ref: CallRef): boolean {
-  const matches = ({ unit, call }: CallRef): boolean => OPENS_RESPONSE_STREAM.test(calledName(unit, call) ?? '');
+  const matches = ({ unit, call }: CallRef): boolean => OPENS_RESPONSE_STREAM.test(unit.callName(call));
   const outermost = functionsAround(ref).at(-1)?.id ?? ref.call.function;
   return someCall(program, { unit: ref.unit, function: outermost }, { matches, maxDepth: 1 }) === 'yes';
 }
 
 function siblingsOf({ unit, call }: CallRef): readonly CallEvent[] {
-  return unit.index.callsOf.get(call.function) ?? [];
+  return unit.callsIn(call.function);
 }
 
 function callsAround(ref: CallRef): readonly CallEvent[] {
-  return functionsAround(ref).flatMap(({ id }) => ref.unit.index.callsOf.get(id) ?? []);
+  return functionsAround(ref).flatMap(({ id }) => ref.unit.callsIn(id));
 }
 
 /** Innermost first, without the module. */
-export function functionsAround({
-  unit: {
-    facts: { functions },
-  },
-  call,
-}: CallRef): readonly FunctionFacts[] {
+export function functionsAround({ unit, call }: CallRef): readonly FunctionFacts[] {
   const found: FunctionFacts[] = [];
-  for (let at = functions[call.function]; at?.parent !== undefined; at = functions[at.parent]) found.push(at);
+  for (let at = unit.function(call.function); at?.parent !== undefined; at = unit.function(at.parent)) found.push(at);
   return found;
 }

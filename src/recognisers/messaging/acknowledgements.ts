@@ -8,7 +8,6 @@ import type { Acknowledgement } from '../../link/program-facts.ts';
 import { withLimitsAttributedTo, sitesAt } from '../../link/query/truncation.ts';
 import { libraryCalleeOf } from '../../link/values/callee.ts';
 import type { Program } from '../../link/values/program.ts';
-import { calledName, receiverOf } from '../../link/values/words.ts';
 import { brokersOf } from '../../models/broker-calls.ts';
 import { consumersIn, genericOf, type Consumer } from './consumers.ts';
 import { discardedMessagesIn } from './discarded.ts';
@@ -78,10 +77,10 @@ export function ackCallsIn(program: Program, unit: FileUnit): ReadonlyMap<CallEv
   for (const { handler, site, facts, registration } of consumersIn(program, unit)) {
     const { ackMethods } = facts;
     if (handler?.unit !== unit || (site.ackMode !== 'manual' && ackMethods === undefined)) continue;
-    const message = unit.facts.functions[handler.function]?.parameters[0]?.value ?? -1;
+    const message = unit.function(handler.function)?.parameters[0]?.value;
     for (const call of callsWithin(unit, handler.function)) {
-      const name = calledName(unit, call) ?? '';
-      if (ackMethods?.includes(name) ?? (name === 'ack' && receiverOf(unit, call) === message))
+      const name = unit.callName(call);
+      if (ackMethods?.includes(name) ?? (name === 'ack' && message !== undefined && unit.receiverId(call) === message))
         acks.set(call, { broker: site.broker, facts, stopsOn: stoppingErrors(program, registration) });
     }
   }
@@ -109,7 +108,7 @@ function automaticTiming(program: Program, unit: FileUnit, consumer: Consumer): 
   if (first === undefined) return unresolved('no side effect of the handler could be resolved');
   if (ackMode === 'on-delivery') return { timing: { kind: 'on-delivery', setting: facts.manualSetting ?? '' }, related: [noteOn(first)] };
 
-  const { parameters = [] } = handler.unit.facts.functions[handler.function] ?? {};
+  const { parameters = [] } = handler.unit.function(handler.function) ?? {};
   if (facts.outcomeBy === 'callback' && parameters.length > 1) return unresolved('the handler reports its outcome through a callback');
   const timed = onReturnTiming(program, unit, consumer, handler);
   if (timed.location === undefined || timed.location.path === unit.path) return timed;

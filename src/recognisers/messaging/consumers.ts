@@ -19,7 +19,7 @@ import {
 import type { CallRef, FunctionValue } from '../../link/values/abstract.ts';
 import { calleeOf } from '../../link/values/callee.ts';
 import { libraryRef } from '../../link/values/effect.ts';
-import { calleeName } from '../../link/values/name.ts';
+import { calleeText } from '../../link/values/name.ts';
 import type { Program } from '../../link/values/program.ts';
 import { consumesFrom, libraryCall } from '../../models/broker-calls.ts';
 import { servesAtMostOnce } from '../../models/entries/nest-servers.ts';
@@ -127,7 +127,7 @@ export function consumerAt(program: Program, ref: CallRef): Consumer | undefined
   const site: ConsumerSite = {
     location: locate(ref.unit, ref.call.calleeSpan),
     registeredAt: locate(ref.unit, ref.call.span),
-    callee: calleeName(ref.unit, ref.call),
+    callee: calleeText(ref.unit, ref.call),
     broker: broker.name,
     library: libraryRef(program, found.callee.library, ref.unit.path),
     topics: subscribedTopics(program, ref, facts),
@@ -147,7 +147,7 @@ function handlerOf(program: Program, { ref, callee: { operation } }: ReachedCall
 }
 
 function handlerLocation(fn: FunctionValue | undefined): Pick<ConsumerSite, 'handler'> {
-  const span = fn?.unit.facts.functions[fn.function]?.span;
+  const span = fn?.unit.function(fn.function)?.span;
   return fn === undefined || span === undefined ? {} : { handler: locate(fn.unit, span) };
 }
 
@@ -204,7 +204,7 @@ function throughWrapper(program: Program, ref: CallRef): readonly Consumer[] {
           ...consumer.site,
           ...handlerLocation(consumer.handler && delegateOf(program, consumer.handler, callee.fn)),
           location: locate(ref.unit, ref.call.span),
-          callee: calleeName(ref.unit, ref.call),
+          callee: calleeText(ref.unit, ref.call),
           path: [{ location: generic.location, message: `calls ${generic.callee}` }],
         },
       }));
@@ -223,7 +223,7 @@ function delegateOf(
     const owner = classAround(callee.fn.unit, callee.fn.function);
     const isOfReceiver = receiver?.is === 'instance' && receiver.unit === callee.fn.unit && receiver.class === owner;
     const isOfWrapper = callee.fn.unit === unit && owner === classAround(unit, id);
-    if ((isOfReceiver && !isOfWrapper) || unit.facts.values[call.callee]?.kind === 'parameter') return callee.fn;
+    if ((isOfReceiver && !isOfWrapper) || unit.callee(call)?.kind === 'parameter') return callee.fn;
   }
   return undefined;
 }

@@ -7,7 +7,7 @@ import { locate, type FileUnit } from '../../link/ir/unit.ts';
 import type { Acknowledgement } from '../../link/program-facts.ts';
 import { sitesAt } from '../../link/query/truncation.ts';
 import type { CallRef, FunctionValue } from '../../link/values/abstract.ts';
-import { calleeName } from '../../link/values/name.ts';
+import { calleeText } from '../../link/values/name.ts';
 import type { Program } from '../../link/values/program.ts';
 import { followFailure } from '../errors/index.ts';
 import { nacksIn } from '../retries/index.ts';
@@ -30,7 +30,7 @@ export function discardedMessagesIn(program: Program, unit: FileUnit): readonly 
     const work = failingWork(consumer?.handler) ?? enclosing.map(failingWork).find((one) => one !== undefined);
     if (work === undefined || mayHaveDeadLetters(program, unit, consumer)) return [];
     if (consumer?.registration !== undefined && isTransient(program, consumer.registration, consumer.facts)) return [];
-    const reason = `${calleeName(unit, call)} discards the message when ${calleeName(work.unit, work.call)} fails, and no dead-letter exchange was found`;
+    const reason = `${calleeText(unit, call)} discards the message when ${calleeText(work.unit, work.call)} fails, and no dead-letter exchange was found`;
     const timing = { kind: 'unknown', reason, suspected: true } as const;
     return [{ location: locate(unit, call.span), broker: 'RabbitMQ', timing, discards: true, related: [noteOn(work)] }];
   });
@@ -47,7 +47,7 @@ function mayHaveDeadLetters(program: Program, unit: FileUnit, consumer: Consumer
   return unitsInScope(program, unit).some((file) =>
     file.index.objects
       .filter(({ members }) => members.some((member) => member.kind === 'property' && DEAD_LETTER_KEYS.has(member.key)))
-      .flatMap(({ id }) => file.facts.values[id] ?? [])
+      .flatMap(({ id }) => file.value(id) ?? [])
       .some(({ span }) => !file.facts.calls.some((call) => contains(call.span, span) && declaresOther({ unit: file, call }))),
   );
 }

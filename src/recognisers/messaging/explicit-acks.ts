@@ -7,11 +7,10 @@ import { functionBody, isInCatch } from '../../link/ir/enclosing.ts';
 import { conditionsUpTo } from '../../link/ir/guards.ts';
 import { awaitsOf } from '../../link/ir/lookups.ts';
 import { nodesIn } from '../../link/ir/nodes.ts';
-import { contains } from '../../link/ir/span.ts';
+import { endsBefore, contains } from '../../link/ir/span.ts';
 import { awaitsUnresolved } from '../../models/calls/index.ts';
 import type { CallRef } from '../../link/values/abstract.ts';
 import type { Program } from '../../link/values/program.ts';
-import { callName } from '../../link/values/words.ts';
 import { followFailure } from '../errors/index.ts';
 import { consumersIn } from './consumers.ts';
 import { outcomeAtAck, type ExplicitAck } from './failure-outcome.ts';
@@ -66,7 +65,7 @@ function afterOwnWork(program: Program, ack: ExplicitAck): Timed | undefined {
 
 /** `const saving = save(); ack(); await saving;` */
 function isAwaitedOnlyAfter({ unit, call }: CallRef, ack: CallEvent): boolean {
-  const awaits = nodesIn(functionBody(unit, ack.function)).filter((node) => node.kind === 'await' && node.span[1] >= call.span[1]);
+  const awaits = nodesIn(functionBody(unit, ack.function)).filter((node) => node.kind === 'await' && !endsBefore(node, call));
   return call.used === 'kept' && awaitsOf(unit, call.result).length > 0 && awaits.every(({ span }) => span[1] >= ack.span[1]);
 }
 
@@ -75,7 +74,7 @@ function inCallback(program: Program, ack: ExplicitAck): Timed | undefined {
   const { unit } = ack;
   const [host] = enclosingCallbackCalls(unit, ack.call, 0);
   if (host === undefined) return undefined;
-  const name = callName(unit, host);
+  const name = unit.callName(host);
   if (['setTimeout', 'setImmediate', 'forEach'].includes(name)) return atCaller(program, ack, { unit, call: host }) ?? mayFollowFailure;
   if (!PROMISE_CHAIN_METHOD.test(name)) return afterWork;
   const work = workIn(program, functionOf({ unit, call: host })).filter(({ call }) => contains(host.calleeSpan, call.span));
@@ -95,6 +94,6 @@ function atCaller(program: Program, ack: ExplicitAck, { unit, call }: CallRef): 
   const timed = afterOwnWork(program, { ...ack, unit, call, all: [...ack.all, call] });
   const isConditional = conditionsUpTo(ack.unit, ack.call, ack.call.function).length > 0;
   // `saved.forEach((message) => ack(message))` may leave out the failed messages.
-  const isSelective = isConditional || callName(unit, call) === 'forEach';
+  const isSelective = isConditional || unit.callName(call) === 'forEach';
   return timed !== undefined && isLoss(timed) && isSelective ? mayFollowFailure : timed;
 }

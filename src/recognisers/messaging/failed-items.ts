@@ -2,7 +2,6 @@ import { LISTS_FAILED_MESSAGES, PROCESSES_PARTIAL_BATCH } from '../../link/heuri
 import { contains } from '../../link/ir/span.ts';
 import { possibleValuesOf, type Abstract, type FunctionValue } from '../../link/values/abstract.ts';
 import type { Program } from '../../link/values/program.ts';
-import { calledName } from '../../link/values/words.ts';
 
 /** `return { batchItemFailures }`, `return processPartialResponse(…)`, in the handler or in a function whose result it returns. */
 export function returnsFailedItems(program: Program, handler: FunctionValue): boolean {
@@ -10,18 +9,20 @@ export function returnsFailedItems(program: Program, handler: FunctionValue): bo
 }
 
 function listsFailures(result: Abstract): boolean {
-  if (result.is === 'unknown' && result.made) return PROCESSES_PARTIAL_BATCH.test(calledName(result.made.unit, result.made.call) ?? '');
+  if (result.is === 'unknown' && result.made) return PROCESSES_PARTIAL_BATCH.test(result.made.unit.callName(result.made.call));
   if (result.is !== 'object') return false;
-  const { values } = result.ref.unit.facts;
-  const literal = values[result.ref.id];
+  const literal = result.ref.unit.value(result.ref.id);
   return (
     literal?.kind === 'object' &&
     literal.members.some((member) => {
       if (member.kind !== 'property' || !LISTS_FAILED_MESSAGES.test(member.key)) return false;
       // `{ batchItemFailures: [] }` reports nothing, unless `response.batchItemFailures` is filled later.
-      const list = values[member.value];
+      const list = result.ref.unit.value(member.value);
       const isEmpty = list?.kind === 'array' && list.elements.length === 0 && contains(member.span, list.span);
-      return !isEmpty || values.some((one) => one.kind === 'member' && (one.property === member.key || one.object === member.value));
+      return (
+        !isEmpty ||
+        result.ref.unit.facts.values.some((one) => one.kind === 'member' && (one.property === member.key || one.object === member.value))
+      );
     })
   );
 }

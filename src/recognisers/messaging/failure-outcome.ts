@@ -16,9 +16,8 @@ import { SESSION_CONTROL } from '../../link/sql/verbs.ts';
 import { outgoingOfCall, type Outgoing } from '../../models/outgoing.ts';
 import { sideEffectOf } from '../../models/side-effects/side-effect.ts';
 import type { CallRef, FunctionValue } from '../../link/values/abstract.ts';
-import { calleeName } from '../../link/values/name.ts';
+import { calleeText } from '../../link/values/name.ts';
 import type { Program } from '../../link/values/program.ts';
-import { callName, wordOf } from '../../link/values/words.ts';
 import type { FailureFlow, FailureStep } from '../errors/index.ts';
 import { libraryCall } from '../../models/broker-calls.ts';
 import { returnsFailedItems } from './failed-items.ts';
@@ -79,7 +78,7 @@ export function isDiscardedBy(program: Program, flow: FailureFlow, call: CallEve
 export function dependsOnDelivery({ unit, call }: CallRef): boolean {
   const branches = nodesIn(functionBody(unit, call.function)).flatMap((node) => (node.kind === 'branch' ? [node.test] : []));
   const tests = [...branches, ...call.arguments.slice(1).map(({ value }) => value)];
-  return flowsFrom(unit, tests, { edges: EXPRESSION, matches: (_, id) => COUNTS_DELIVERIES.test(wordOf(unit, id) ?? '') }).found;
+  return flowsFrom(unit, tests, { edges: EXPRESSION, matches: (_, id) => COUNTS_DELIVERIES.test(unit.identifier(id) ?? '') }).found;
 }
 
 function reactionsIn(program: Program, { steps }: FailureFlow, acks: readonly CallEvent[]): ReadonlySet<Reaction> {
@@ -94,8 +93,8 @@ function reactionOf(program: Program, { unit, frame, node, isFollowed }: Failure
 }
 
 function reactionOfCall(program: Program, ref: CallRef): Reaction {
-  const name = callName(ref.unit, ref.call);
-  if (ONLY_FORMATS.test(calleeName(ref.unit, ref.call)) || REPORTS_ERROR.test(name)) return 'none';
+  const name = ref.unit.callName(ref.call);
+  if (ONLY_FORMATS.test(calleeText(ref.unit, ref.call)) || REPORTS_ERROR.test(name)) return 'none';
   const operation = libraryCall(program, ref)?.callee.operation;
   if (KEEPS_MESSAGE.test(name) || (operation?.is === 'ack' && operation.settles !== 'done')) return 'rejects';
   if (operation?.is === 'unlock' || (operation?.is === 'transaction' && operation.ends === 'rollback')) return 'none';

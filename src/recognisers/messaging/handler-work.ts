@@ -1,10 +1,11 @@
 /** The work of a message handler, and whether the handler waits for it. */
 import type { CallEvent } from '../../extract/file-facts.ts';
+import { isBefore } from '../../link/ir/span.ts';
 import { factsOf } from '../../link/callgraph/callers.ts';
 import { Mentions } from '../../link/dataflow/mentions.ts';
 import { REPORTS_PROGRESS } from '../../link/heuristics/job-failures.ts';
 import { WAITS_WITHOUT_WORK } from '../../link/heuristics/side-effects.ts';
-import { enclosingCallbackCalls, isUsedAsPromise } from '../../link/ir/calls.ts';
+import { argumentId, enclosingCallbackCalls, isUsedAsPromise } from '../../link/ir/calls.ts';
 import { cannotFollow } from '../../link/ir/dominance.ts';
 import { enclosing, isInCatch } from '../../link/ir/enclosing.ts';
 import { alwaysLeaves } from '../../link/ir/exits.ts';
@@ -16,16 +17,15 @@ import { outgoingOfCall, type Outgoing } from '../../models/outgoing.ts';
 import { sideEffectOf } from '../../models/side-effects/side-effect.ts';
 import type { CallRef, FunctionValue } from '../../link/values/abstract.ts';
 import { calleeOf } from '../../link/values/callee.ts';
-import { calleeName } from '../../link/values/name.ts';
+import { calleeText } from '../../link/values/name.ts';
 import type { Program } from '../../link/values/program.ts';
-import { calledName, callOf } from '../../link/values/words.ts';
 import { followFailure, isLog } from '../errors/index.ts';
 import { publishesTo } from '../../models/broker-calls.ts';
 import { isDiscarded } from './promise-use.ts';
 
 /** Calls with a remote side effect, and awaited calls of other code that is given the message. */
 export function workIn(program: Program, { unit, function: id, frame }: FunctionValue): readonly CallRef[] {
-  const message = new Mentions(unit, unit.facts.functions[id]?.parameters.map(({ value }) => value) ?? [], undefined);
+  const message = new Mentions(unit, unit.function(id)?.parameters.map(({ value }) => value) ?? [], undefined);
   return callsRunNow(unit, id)
     .map((call) => ({ unit, call, frame }))
     .filter((ref) => {
@@ -41,7 +41,7 @@ export function workIn(program: Program, { unit, function: id, frame }: Function
 export function mayBeUnresolvedWork(program: Program, ref: CallRef): boolean {
   const { unit, call } = ref;
   if (call.used !== 'awaited' || isLog(program, unit, call) || calleeOf(program, ref).is === 'operation') return false;
-  return !isSleep(program, ref) && !WAITS_WITHOUT_WORK.test(calleeName(unit, call)) && !REPORTS_PROGRESS.test(calledName(unit, call) ?? '');
+  return !isSleep(program, ref) && !WAITS_WITHOUT_WORK.test(calleeText(unit, call)) && !REPORTS_PROGRESS.test(unit.callName(call));
 }
 
 export function hasSideEffect(program: Program, { ref, callee }: Outgoing): boolean {
@@ -56,11 +56,11 @@ export function hasSideEffect(program: Program, { ref, callee }: Outgoing): bool
 
 /** Whether one run of the function can make both calls, in this order. A callback counts where it is passed. */
 export function precedes(unit: FileUnit, first: CallEvent, second: CallEvent): boolean {
-  if (first.span[1] > second.span[0]) return false;
+  if (!isBefore(first, second)) return false;
   const [before, after] = [hostIn(unit, first, second), hostIn(unit, second, first)];
   if (before.function !== after.function) return true;
   const jumpsPast = enclosing(unit, before).some(({ region, block }) => {
-    return region.kind !== 'switch' && region.kind !== 'loop' && region.span[1] <= after.span[0] && block.some(alwaysLeaves);
+    return region.kind !== 'switch' && region.kind !== 'loop' && isBefore(region, after) && block.some(alwaysLeaves);
   });
   return !jumpsPast && !cannotFollow(unit, before, after);
 }
@@ -94,22 +94,22 @@ function isNeverAwaited(program: Program, ref: CallRef, handler: FunctionValue):
 
 /** What is awaited may be the real work, and what is left running a side task. */
 export function awaitsAnything({ unit, function: id }: FunctionValue): boolean {
-  return nodesIn(unit.facts.functions[id]?.body ?? []).some(
-    (node) => node.kind === 'await' && !isArrayIteration(unit, callOf(unit, node.value)) && !joinsNothing(unit, callOf(unit, node.value)),
+  return nodesIn(unit.function(id)?.body ?? []).some(
+    (node) => node.kind === 'await' && !isArrayIteration(unit, unit.callOf(node.value)) && !joinsNothing(unit, unit.callOf(node.value)),
   );
 }
 
 /** `Promise.all(ids.map((id) => { save(id); }))`: the callback neither returns nor awaits anything. */
 function joinsNothing(unit: FileUnit, call: CallEvent | undefined): boolean {
-  if (call === undefined || !['Promise.all', 'Promise.allSettled'].includes(calleeName(unit, call))) return false;
-  const iteration = callOf(unit, call.arguments[0]?.value ?? -1);
-  const callback = unit.facts.values[iteration?.arguments[0]?.value ?? -1];
+  if (call === undefined || !['Promise.all', 'Promise.allSettled'].includes(calleeText(unit, call))) return false;
+  const iteration = unit.callOf(argumentId(call, 0));
+  const callback = unit.argument(iteration, 0);
   if (!isArrayIteration(unit, iteration) || callback?.kind !== 'function') return false;
-  const nodes = nodesIn(unit.facts.functions[callback.function]?.body ?? []);
+  const nodes = nodesIn(unit.function(callback.function)?.body ?? []);
   return !nodes.some((node) => node.kind === 'await' || (node.kind === 'return' && node.value !== undefined));
 }
 
 /** `await ids.map(save)` and `await ids.forEach(save)` wait for nothing. */
 function isArrayIteration(unit: FileUnit, call: CallEvent | undefined): boolean {
-  return call?.arguments.length === 1 && ['map', 'forEach'].includes(calledName(unit, call) ?? '');
+  return call?.arguments.length === 1 && ['map', 'forEach'].includes(unit.callName(call));
 }

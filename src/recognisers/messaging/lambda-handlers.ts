@@ -4,7 +4,6 @@ import { callersOf } from '../../link/callgraph/callers.ts';
 import type { FileUnit } from '../../link/ir/unit.ts';
 import type { FunctionValue } from '../../link/values/abstract.ts';
 import type { Program } from '../../link/values/program.ts';
-import { wordOf } from '../../link/values/words.ts';
 
 export interface QueueHandler {
   readonly name: string;
@@ -19,7 +18,7 @@ export function lambdaQueueHandlers(program: Program, unit: FileUnit): readonly 
     program,
     unit,
     (name) => types.has(name),
-    (event) => readsRecordBodies(unit.facts.values, event),
+    (event) => readsRecordBodies(unit, event),
   );
 }
 
@@ -28,7 +27,7 @@ export function lambdaStreamHandlers(program: Program, unit: FileUnit): readonly
   const readsRecords = (event: ValueId): boolean =>
     unit.facts.values.some((value) => value.kind === 'member' && value.property === 'Records' && value.object === event);
   const readsPayload = (payload: string | undefined): boolean =>
-    unit.facts.values.some((value) => value.kind === 'member' && value.property === payload && isRecord(unit.facts.values[value.object]));
+    unit.facts.values.some((value) => value.kind === 'member' && value.property === payload && isRecord(unit.value(value.object)));
   return lambdaStreams.flatMap(({ name: stream, types, payload }) => {
     const handlers = batchHandlers(
       program,
@@ -51,11 +50,12 @@ function batchHandlers(
   isBatchType: (name: string) => boolean,
   readsBatch: (event: ValueId) => boolean,
 ): readonly QueueHandler[] {
-  const { bindings, exports, functions } = unit.facts;
-  const isQueueType = (type: TypeFacts | undefined): boolean => type?.references.some((id) => isBatchType(wordOf(unit, id) ?? '')) === true;
+  const { bindings, exports } = unit.facts;
+  const isQueueType = (type: TypeFacts | undefined): boolean =>
+    type?.references.some((id) => isBatchType(unit.identifier(id) ?? '')) === true;
 
   return (unit.index.childrenOf.get(0) ?? []).flatMap((id) => {
-    const facts = functions[id];
+    const facts = unit.function(id);
     const event = facts?.parameters[0];
     if (facts === undefined || event === undefined || facts.class !== undefined) return [];
     const binding = bindings.find((one) => one.function === 0 && one.writes[0]?.value === facts.value);
@@ -69,11 +69,11 @@ function batchHandlers(
   });
 }
 
-function readsRecordBodies(values: readonly Value[], event: ValueId): boolean {
-  return values.some((value) => {
-    const record = value.kind === 'member' && value.property === 'body' ? values[value.object] : undefined;
+function readsRecordBodies(unit: FileUnit, event: ValueId): boolean {
+  return unit.facts.values.some((value) => {
+    const record = value.kind === 'member' && value.property === 'body' ? unit.value(value.object) : undefined;
     if (record?.kind !== 'element' && record?.kind !== 'member') return false;
-    const records = values[record.kind === 'element' ? record.of : record.object];
+    const records = unit.value(record.kind === 'element' ? record.of : record.object);
     return records?.kind === 'member' && records.property === 'Records' && records.object === event;
   });
 }

@@ -1,5 +1,6 @@
 /** Whether a handler that acknowledges by returning can return although its work has failed. */
 import type { ValueId } from '../../extract/file-facts.ts';
+import { endsBefore } from '../../link/ir/span.ts';
 import { versionSatisfies } from '../../link/bind/index.ts';
 import { factsOf } from '../../link/callgraph/callers.ts';
 import { endsInReturnOrThrow, returnsOf } from '../../link/ir/exits.ts';
@@ -47,7 +48,7 @@ function byReturnValue(program: Program, consumer: Consumer, handler: FunctionVa
     registration,
   } = consumer;
   const results = resultsAfterFailure(program, handler);
-  const returnsValue = results.some((value) => value !== undefined && handler.unit.facts.values[value]?.kind !== 'undefined');
+  const returnsValue = results.some((value) => value !== undefined && handler.unit.value(value)?.kind !== 'undefined');
   const reported = unresolved('the handler reports its outcome through its return value');
   if (voidKeepsMessage === undefined || registration === undefined) return returnsValue ? reported : loss;
   const always = valueAt(program, registration, voidKeepsMessage.unless);
@@ -71,7 +72,7 @@ function resultsAfterFailure(program: Program, handler: FunctionValue): readonly
   const flow = followFailure(program, [work], handler.function);
   // If the handler itself catches nothing, a helper has hidden the failure, and the handler continues as on success.
   const reached = returnsOf(body).filter((exit) =>
-    flow.rejects ? exit.span[1] >= work.call.span[1] : flow.steps.some(({ node }) => node === exit),
+    flow.rejects ? !endsBefore(exit, work.call) : flow.steps.some(({ node }) => node === exit),
   );
   const alwaysReturns =
     endsInReturnOrThrow(body) ||

@@ -1,18 +1,17 @@
 /** The writes that a workflow function repeats on every resume: `await mail(); await step.sleep('pause', '1h');`. */
 import type { CallEvent } from '../../extract/file-facts.ts';
 import { sourcesOf } from '../../link/dataflow/index.ts';
-import { callsWithin, directCalls } from '../../link/ir/calls.ts';
+import { callsWithin } from '../../link/ir/calls.ts';
 import { cannotFollow } from '../../link/ir/dominance.ts';
 import { enclosing } from '../../link/ir/enclosing.ts';
 import { conditionsKnownAt } from '../../link/ir/guards.ts';
 import { EXPRESSION } from '../../link/ir/operands.ts';
-import { contains } from '../../link/ir/span.ts';
+import { endsBefore, contains } from '../../link/ir/span.ts';
 import type { RepeatedEffect } from '../../link/program-facts.ts';
 import { handlerAsAttempt } from '../../models/side-effects/requests/fresh-values.ts';
 import type { CallRef } from '../../link/values/abstract.ts';
 import { callees } from '../../link/values/callee.ts';
 import type { Program } from '../../link/values/program.ts';
-import { callOf } from '../../link/values/words.ts';
 import { effectsInHandler } from '../retries/index.ts';
 import type { ResumedFunction } from './workflow-tasks.ts';
 
@@ -25,7 +24,7 @@ interface ResumedWork {
 
 export function workBeforeSteps(program: Program, resumed: ResumedFunction): readonly ResumedWork[] {
   const { fn, isStep } = resumed;
-  const calls = directCalls(fn.unit, fn.function).map((call) => ({ unit: fn.unit, call, frame: fn.frame }));
+  const calls = fn.unit.callsIn(fn.function).map((call) => ({ unit: fn.unit, call, frame: fn.frame }));
   const steps = calls.filter((ref) => leadsToStep(program, ref, resumed)).map(({ call }) => call);
   const attempt = { ...handlerAsAttempt(fn), isReplayed: isStep };
   return calls.flatMap((ref) => {
@@ -49,14 +48,12 @@ function leadsToStep(program: Program, ref: CallRef, { fn, isStep }: ResumedFunc
 /** In a loop, the step of the next iteration follows too. */
 function mayFollow({ unit, call }: CallRef, step: CallEvent): boolean {
   if (cannotFollow(unit, call, step)) return false;
-  return (
-    call.span[1] < step.span[1] || enclosing(unit, call).some(({ region }) => region.kind === 'loop' && contains(region.span, step.span))
-  );
+  return endsBefore(call, step) || enclosing(unit, call).some(({ region }) => region.kind === 'loop' && contains(region.span, step.span));
 }
 
 /** A lookup outside a step may see the first write. The result of a step is replayed, so it cannot. */
 function dependsOnLookup({ unit, call }: CallRef, steps: readonly CallEvent[]): boolean {
   const tests = conditionsKnownAt(unit, call).map(({ value }) => value);
-  const sources = sourcesOf(unit, tests, { edges: EXPRESSION }).ids.flatMap((id) => callOf(unit, id) ?? []);
+  const sources = sourcesOf(unit, tests, { edges: EXPRESSION }).ids.flatMap((id) => unit.callOf(id) ?? []);
   return sources.some((source) => source.used === 'awaited' && !steps.includes(source));
 }

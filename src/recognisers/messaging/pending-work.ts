@@ -1,15 +1,15 @@
 /** Acknowledgements that follow some work, but also cover work that is still pending. */
 import type { CallEvent, Value, ValueId } from '../../extract/file-facts.ts';
+import { argumentIds } from '../../link/ir/calls.ts';
 import { flowsFrom } from '../../link/dataflow/index.ts';
 import { END_OF_BATCH, ENDS_TRANSACTION, ITERATES_CALLBACK } from '../../link/heuristics/job-failures.ts';
 import { enclosing, isInCatch, isInFinally } from '../../link/ir/enclosing.ts';
 import { CONTENTS, EXPRESSION } from '../../link/ir/operands.ts';
-import { contains } from '../../link/ir/span.ts';
+import { isAfter, contains } from '../../link/ir/span.ts';
 import { locate } from '../../link/ir/unit.ts';
 import { outgoingOfCall } from '../../models/outgoing.ts';
 import type { CallRef } from '../../link/values/abstract.ts';
 import type { Program } from '../../link/values/program.ts';
-import { callName, wordOf } from '../../link/values/words.ts';
 import { bodiesIn } from '../transactions/index.ts';
 import { libraryCall } from '../../models/broker-calls.ts';
 import type { ExplicitAck } from './failure-outcome.ts';
@@ -23,7 +23,7 @@ export function beforeCommit(program: Program, ack: ExplicitAck, earlierWork: re
   const body = bodiesIn(program, unit).find(({ calls, opening }) => calls.includes(call) && opening.unused !== true);
   const work = earlierWork.findLast((ref) => body?.calls.includes(ref.call) === true);
   if (body === undefined || work === undefined) return undefined;
-  if (body.calls.some((other) => ENDS_TRANSACTION.test(callName(unit, other)) && precedes(unit, other, call))) return undefined;
+  if (body.calls.some((other) => ENDS_TRANSACTION.test(unit.callName(other)) && precedes(unit, other, call))) return undefined;
 
   // A job queue that is stored in the database can complete the job in the same transaction.
   const mayJoinTransaction =
@@ -41,15 +41,15 @@ export function beforeRestOfBatch(ack: ExplicitAck, earlierWork: readonly CallRe
   const { unit, call } = ack;
   const work = earlierWork.at(-1);
   if (!ack.isCumulative || work === undefined) return undefined;
-  const host = unit.index.passedTo.get(call.function)?.call;
-  const isInIterator = host !== undefined && ITERATES_CALLBACK.test(callName(unit, host));
+  const host = unit.passedTo(call.function)?.call;
+  const isInIterator = host !== undefined && ITERATES_CALLBACK.test(unit.callName(host));
   const isInLoop = enclosing(unit, call).some(({ region }) => region.kind === 'loop' && contains(region.span, work.call.span));
   if (!isInLoop && !isInIterator) return undefined;
 
-  const items = isInIterator ? (unit.facts.functions[call.function]?.parameters ?? []).map(({ value }) => value) : [];
+  const items = isInIterator ? (unit.function(call.function)?.parameters ?? []).map(({ value }) => value) : [];
   const mayVary = (value: Value, id: ValueId): boolean =>
     items.includes(id) || ['element', 'merge', 'variable', 'awaited'].includes(value.kind);
-  if (!argumentsDependOn(ack, (_, id) => END_OF_BATCH.test(wordOf(unit, id) ?? '')) || argumentsDependOn(ack, mayVary)) return undefined;
+  if (!argumentsDependOn(ack, (_, id) => END_OF_BATCH.test(unit.identifier(id) ?? '')) || argumentsDependOn(ack, mayVary)) return undefined;
   // A retry loop does the same work in each iteration.
   if (!argumentsDependOn(work, (value, id) => value.kind !== 'awaited' && mayVary(value, id))) return undefined;
   if (isConditionalAfter(work, call)) return unresolved('the offset may cover messages that are not yet processed');
@@ -57,13 +57,11 @@ export function beforeRestOfBatch(ack: ExplicitAck, earlierWork: readonly CallRe
 }
 
 function argumentsDependOn({ unit, call }: CallRef, matches: (value: Value, id: ValueId) => boolean): boolean {
-  const values = call.arguments.map(({ value }) => value);
+  const values = argumentIds(call);
   return flowsFrom(unit, values, { edges: [...EXPRESSION, ...CONTENTS], matches }).found;
 }
 
 /** `if (isDuplicate) ack()`, `if (isLast) commit()`: the condition may show that nothing is pending. */
 function isConditionalAfter({ unit, call }: CallRef, ack: CallEvent): boolean {
-  return enclosing(unit, ack).some(
-    ({ region }) => (region.kind === 'branch' || region.kind === 'switch') && region.span[0] >= call.span[1],
-  );
+  return enclosing(unit, ack).some(({ region }) => (region.kind === 'branch' || region.kind === 'switch') && isAfter(region, call));
 }

@@ -27,7 +27,7 @@ export function triggeredTasksIn(program: Program, unit: FileUnit): readonly Wor
 function optionOf(program: Program, { unit, call }: CallRef, { options }: TriggerFacts): Abstract {
   const chain = [call, ...callsBehind(unit, [call.callee], { edges: ['member', 'callee'] }).calls];
   const values = chain
-    .flatMap(({ arguments: [first] }) => (first === undefined || unit.facts.values[first.value]?.kind === 'template' ? [] : [first.value]))
+    .flatMap(({ arguments: [first] }) => (first === undefined || unit.value(first.value)?.kind === 'template' ? [] : [first.value]))
     .map((id) => program.evaluate({ unit, id }))
     .filter(({ is }) => is !== 'constant' && is !== 'function')
     .flatMap((given) => options.map((path) => optionAt(program, given, path)));

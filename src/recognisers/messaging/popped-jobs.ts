@@ -2,7 +2,7 @@
 import { spreadFrom, usesAt } from '../../link/dataflow/across-files.ts';
 import { QUEUED_WORK, READS_ELEMENTS, REMOVES_ELEMENT } from '../../link/heuristics/job-failures.ts';
 import { POP_COMMAND } from '../../link/heuristics/retry-safe-operations.ts';
-import { callsNamed } from '../../link/ir/calls.ts';
+import { argumentId, callsNamed } from '../../link/ir/calls.ts';
 import { isInCatch } from '../../link/ir/enclosing.ts';
 import { functionName } from '../../link/ir/functions.ts';
 import { locate, type FileUnit } from '../../link/ir/unit.ts';
@@ -12,9 +12,8 @@ import { outgoingOfCall } from '../../models/outgoing.ts';
 import { keyText } from '../../models/side-effects/statements/key-text.ts';
 import type { CallRef } from '../../link/values/abstract.ts';
 import { calleeOf, libraryCallees } from '../../link/values/callee.ts';
-import { calleeName } from '../../link/values/name.ts';
+import { calleeText } from '../../link/values/name.ts';
 import type { Program } from '../../link/values/program.ts';
-import { calledName } from '../../link/values/words.ts';
 import { hasSideEffect, mayBeUnresolvedWork, precedes } from './handler-work.ts';
 import { noteOn } from './timing.ts';
 
@@ -24,7 +23,7 @@ export function poppedJobsIn(program: Program, unit: FileUnit): readonly Acknowl
     if (!popsJob(program, { unit, call })) return [];
     const work = withLimitsAttributedTo(unit, call.span, () => workAfter(program, { unit, call }));
     if (work === undefined) return [];
-    const reason = `${calleeName(unit, call)} removes a job from Redis before ${calleeName(work.unit, work.call)} runs`;
+    const reason = `${calleeText(unit, call)} removes a job from Redis before ${calleeText(work.unit, work.call)} runs`;
     return [
       { location: locate(unit, call.span), broker: 'Redis', timing: { kind: 'unknown', reason, suspected: true }, related: [noteOn(work)] },
     ];
@@ -35,15 +34,15 @@ export function poppedJobsIn(program: Program, unit: FileUnit): readonly Acknowl
 function popsJob(program: Program, ref: CallRef): boolean {
   const { unit, call } = ref;
   const command = libraryCallees(program, ref).find(({ library }) => library.category === 'cache');
-  const id = call.arguments[0]?.value;
+  const id = argumentId(call, 0);
   if (command === undefined || id === undefined) return false;
   return command.name.startsWith('b') || QUEUED_WORK.test(`${keyText(program, { unit, id }).words} ${functionName(unit, call.function)}`);
 }
 
 /** `LREM` and `ZREM` are given the job. They are a pop if a read of the queue and none of the work precedes them. */
 function workAfter(program: Program, { unit, call }: CallRef): CallRef | undefined {
-  if (!REMOVES_ELEMENT.test(calledName(unit, call) ?? '')) return workOnResult(program, { unit, call })[0];
-  const job = call.arguments.at(-1)?.value ?? -1;
+  if (!REMOVES_ELEMENT.test(unit.callName(call))) return workOnResult(program, { unit, call })[0];
+  const job = argumentId(call, -1);
   const names = [...unit.index.callsNamed.keys()].filter((name) => READS_ELEMENTS.test(name));
   const read = callsNamed(unit, names).find(
     (other) => other.function === call.function && spreadFrom(program, [{ unit, id: other.result }]).has(unit, job),

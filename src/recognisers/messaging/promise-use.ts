@@ -2,7 +2,7 @@
 import type { CallEvent, FunctionFacts } from '../../extract/file-facts.ts';
 import { PROMISE_CHAIN_METHOD } from '../../link/heuristics/callbacks.ts';
 import { DETACHES_CALLBACK } from '../../link/heuristics/serverless.ts';
-import { methodCalls } from '../../link/ir/calls.ts';
+import { argumentId, methodCalls } from '../../link/ir/calls.ts';
 import { functionLiteral } from '../../link/ir/literals.ts';
 import type { NoWait } from '../../link/program-facts.ts';
 import { usesOf } from '../../link/ir/uses.ts';
@@ -11,7 +11,6 @@ import { isResultUsed } from '../../models/side-effects/results/result-use.ts';
 import type { CallRef } from '../../link/values/abstract.ts';
 import { calleeOf } from '../../link/values/callee.ts';
 import type { Program } from '../../link/values/program.ts';
-import { calledName } from '../../link/values/words.ts';
 import { followFailure, type FailureHandler } from '../errors/index.ts';
 
 /** The call, followed by the `.then`, `.catch` and the like that are chained to it. */
@@ -25,7 +24,7 @@ export function methodChain({ unit, call }: CallRef, continues: (name: string) =
   for (const link of chain) {
     const next = link.used === 'chained' || link.used === 'kept' ? firstMethodCallOnResult(unit, link) : undefined;
     // A promise in a variable may be awaited elsewhere.
-    if (next?.span[0] === link.span[0] && continues(calledName(unit, next) ?? '')) chain.push(next);
+    if (next?.span[0] === link.span[0] && continues(unit.callName(next))) chain.push(next);
   }
   return chain;
 }
@@ -35,17 +34,17 @@ export function isDiscarded(ref: CallRef): boolean {
   const { unit } = ref;
   const last = promiseChain(ref).at(-1) ?? ref.call;
   if (last.used === 'dropped') return !settlesAwaitedPromise(unit, last);
-  const host = unit.index.passedTo.get(last.function)?.call;
-  return last.used !== 'kept' && host !== undefined && calledName(unit, host) === 'forEach' && host.used === 'dropped';
+  const host = unit.passedTo(last.function)?.call;
+  return last.used !== 'kept' && host !== undefined && unit.callName(host) === 'forEach' && host.used === 'dropped';
 }
 
 const NEVER_ASYNC: ReadonlySet<FunctionFacts['kind'] | undefined> = new Set(['constructor', 'getter', 'setter', 'static-block', 'field']);
 
 /** Why an `await` at the call would not make its caller wait, if the code shows a reason. */
 export function whyNoWait({ unit, call }: CallRef): NoWait | undefined {
-  if (NEVER_ASYNC.has(unit.facts.functions[call.function]?.kind)) return 'synchronous';
-  const host = unit.index.passedTo.get(call.function)?.call;
-  const name = (host && calledName(unit, host)) ?? '';
+  if (NEVER_ASYNC.has(unit.function(call.function)?.kind)) return 'synchronous';
+  const host = unit.passedTo(call.function)?.call;
+  const name = unit.callName(host);
   if (name === 'forEach') return 'forEach';
   return DETACHES_CALLBACK.test(name) ? 'timer' : undefined;
 }
@@ -58,7 +57,7 @@ export function isUnobserved(program: Program, ref: CallRef): boolean {
   if (handlers.length > 0) return handlers.some((handler) => handler.isPerItem === true && isSettledUnread(program, handler));
   if (isComplete && !isAwaited && !isInBackground(unit, last)) return true;
   if (last.used === 'kept') return !usesOf(program, unit).has(last.result);
-  const host = last.used === 'returned' ? unit.index.passedTo.get(last.function)?.call : undefined;
+  const host = last.used === 'returned' ? unit.passedTo(last.function)?.call : undefined;
   if (host?.used !== 'dropped') return false;
   const callee = calleeOf(program, { unit, call: host });
   return callee.is !== 'operation' || callee.operation.is !== 'handler';
@@ -73,7 +72,7 @@ function isSettledUnread(program: Program, { unit, span }: FailureHandler): bool
 export function ignoresError(ref: CallRef): boolean {
   const { unit, call } = ref;
   return promiseChain(ref).some((link) => {
-    const callback = functionLiteral(unit, link.arguments.at(-1)?.value);
-    return link === call ? callback?.parameters.length === 0 : calledName(unit, link) === 'catch' && callback?.body.length === 0;
+    const callback = functionLiteral(unit, argumentId(link, -1));
+    return link === call ? callback?.parameters.length === 0 : unit.callName(link) === 'catch' && callback?.body.length === 0;
   });
 }

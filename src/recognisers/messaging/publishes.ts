@@ -17,7 +17,7 @@ import type { CallRef } from '../../link/values/abstract.ts';
 import { argument } from '../../link/values/arguments.ts';
 import { callees } from '../../link/values/callee.ts';
 import { libraryRef } from '../../link/values/effect.ts';
-import { calleeName } from '../../link/values/name.ts';
+import { calleeText } from '../../link/values/name.ts';
 import type { Program } from '../../link/values/program.ts';
 import { followFailure } from '../errors/index.ts';
 import { libraryCall, publishesTo, topicsAt } from '../../models/broker-calls.ts';
@@ -68,7 +68,7 @@ function publishAt(program: Program, ref: CallRef): Publish | undefined {
 
 export function mayReturnPromise(program: Program, ref: CallRef): boolean {
   return callees(program, ref).some((callee) => {
-    const facts = callee.is === 'function' ? callee.fn.unit.facts.functions[callee.fn.function] : undefined;
+    const facts = callee.is === 'function' ? callee.fn.unit.function(callee.fn.function) : undefined;
     return facts !== undefined && (facts.async || returnsOf(facts.body).some(({ value }) => value !== undefined));
   });
 }
@@ -84,7 +84,7 @@ function siteOf(program: Program, publish: Publish): PublishSite {
   const { result, unobserved } = outcomeOf(program, publish);
   return {
     location: locate(unit, call.span),
-    callee: calleeName(unit, call),
+    callee: calleeText(unit, call),
     broker: broker.name,
     library: libraryRef(program, outgoing.callee.library, outgoing.ref.unit.path),
     topics,
@@ -129,7 +129,7 @@ function resultOf(program: Program, { ref, outgoing, broker: { publish } }: Publ
 export function hasCallback(program: Program, ref: CallRef): boolean {
   const last = argument(program, ref, -1);
   if (last?.is !== 'parameter') return last?.is === 'function';
-  return CALLBACK_PARAMETER.test(last.unit.facts.functions[last.function]?.parameters[last.index]?.name ?? '');
+  return CALLBACK_PARAMETER.test(last.unit.function(last.function)?.parameters[last.index]?.name ?? '');
 }
 
 /** Caught and not rethrown, at the call or around the calls that run it as a callback. */

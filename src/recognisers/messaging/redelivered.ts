@@ -8,9 +8,8 @@ import { handlerArguments } from '../../models/entries/handlers.ts';
 import { handlerAsAttempt, type Attempt } from '../../models/side-effects/requests/fresh-values.ts';
 import type { FunctionValue } from '../../link/values/abstract.ts';
 import { argumentsFrom } from '../../link/values/arguments.ts';
-import { calleeName } from '../../link/values/name.ts';
+import { calleeText } from '../../link/values/name.ts';
 import type { Program } from '../../link/values/program.ts';
-import { calledName } from '../../link/values/words.ts';
 import { effectBeforeFailure, REDELIVERY_ON_THROW, type RedeliveryTriggers } from '../retries/index.ts';
 import { libraryCall } from '../../models/broker-calls.ts';
 import { genericOf, type Consumer } from './consumers.ts';
@@ -54,7 +53,7 @@ function tasks(program: Program, unit: FileUnit, all: readonly WorkflowTask[]): 
 function repeatedOnResume(program: Program, unit: FileUnit, resumed: ResumedFunction): readonly RetryConstruct[] {
   const { unit: declaredIn } = resumed.fn;
   return workBeforeSteps(program, resumed).map(({ call, step, writes }) => {
-    const site = { unit, span: declaredIn === unit ? call.span : resumed.span, what: calleeName(declaredIn, step) };
+    const site = { unit, span: declaredIn === unit ? call.span : resumed.span, what: calleeText(declaredIn, step) };
     const cause = { location: locate(declaredIn, step.calleeSpan), message: 'the function starts again to continue from here' };
     const registration = { location: locate(unit, resumed.span), message: 'the function is registered here' };
     return { ...redelivery(site, writes, [cause, registration]), outsideStep: true };
@@ -120,13 +119,13 @@ function givingBack(program: Program, { kinds }: LibraryFacts): RedeliveryTrigge
   const names = members.flatMap(([name, member]) => ('is' in member && member.is === 'ack' && member.settles === 'again' ? [name] : []));
   return {
     uncaught: names.length === 0,
-    givesBack: ({ unit, call }) => names.includes(calledName(unit, call) ?? '') && requeues(program, unit, call),
+    givesBack: ({ unit, call }) => names.includes(unit.callName(call)) && requeues(program, unit, call),
   };
 }
 
 /** `nack(message, all, requeue)`, `reject(message, requeue)`: unless it is told otherwise. */
 function requeues(program: Program, unit: FileUnit, call: CallEvent): boolean {
-  return argumentsFrom(program, { unit, call }, calledName(unit, call) === 'nack' ? 2 : 1).every(
+  return argumentsFrom(program, { unit, call }, unit.callName(call) === 'nack' ? 2 : 1).every(
     (given) => given.is === 'constant' && given.value === true,
   );
 }

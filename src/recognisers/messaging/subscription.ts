@@ -1,20 +1,19 @@
 /** The settings of one subscription: topics, acknowledgement mode, redelivery and dead letters. */
 import type { ConsumeFacts } from '../../catalog/index.ts';
 import { callsTo } from '../../link/callgraph/search.ts';
-import { callsNamed, methodCalls } from '../../link/ir/calls.ts';
+import { argumentId, callsNamed, methodCalls } from '../../link/ir/calls.ts';
 import { sameValue } from '../../link/ir/same-value.ts';
 import { locate } from '../../link/ir/unit.ts';
 import type { ConsumerSite, Topic } from '../../link/program-facts.ts';
 import { absent, possibleValuesOf, unknown, type Abstract, type CallRef, type LibraryValue } from '../../link/values/abstract.ts';
 import { argument } from '../../link/values/arguments.ts';
 import type { Program } from '../../link/values/program.ts';
-import { calledName, receiverOf } from '../../link/values/words.ts';
 import { mentions } from '../../link/dataflow/mentions.ts';
 import { libraryCall, topicsAt, valueAt } from '../../models/broker-calls.ts';
 
 /** The topics that a registration receives. */
 export function subscribedTopics(program: Program, ref: CallRef, { topic, subscribedBy }: ConsumeFacts): readonly Topic[] {
-  const client = receiverOf(ref.unit, ref.call);
+  const client = ref.unit.receiverId(ref.call);
   if (subscribedBy === undefined || client === undefined) return topicsAt(program, ref, topic);
   return methodCalls(ref.unit, subscribedBy)
     .filter(({ object }) => sameValue(ref.unit, object, client))
@@ -62,7 +61,7 @@ function builderSetting(program: Program, ref: CallRef, method: string): Abstrac
   const chain = builderChain(builder);
   const separate = [ref, ...chain].flatMap((at) => callsNamed(at.unit, [method]).map((call) => ({ ...at, call })));
   const setter =
-    chain.find(({ unit, call }) => calledName(unit, call) === method) ??
+    chain.find(({ unit, call }) => unit.callName(call) === method) ??
     separate.find((one) => builderChain(libraryCall(program, one)?.callee.on).at(-1)?.call === chain.at(-1)?.call);
   return (setter && argument(program, setter, 0)) ?? absent;
 }
@@ -90,7 +89,7 @@ export function isTransient(program: Program, ref: CallRef, { topic, transient }
 
 function declaredWith(program: Program, ref: CallRef, option: string): CallRef | undefined {
   const { unit } = ref;
-  const queue = ref.call.arguments[0]?.value ?? -1;
+  const queue = argumentId(ref.call, 0);
   const [topic] = topicsAt(program, ref, [{ argument: 0 }]);
   return callsTo(program, unit, 'operation')
     .map((call) => ({ ...ref, call }))
@@ -100,10 +99,10 @@ function declaredWith(program: Program, ref: CallRef, option: string): CallRef |
       const isSet = value.is === 'constant' ? value.value !== false : ['template', 'computed', 'environment'].includes(value.is);
       if (!isSet) return false;
       return (
-        sameValue(unit, call.arguments[0]?.value ?? -1, queue) ||
+        sameValue(unit, argumentId(call, 0), queue) ||
         topicsAt(program, other, [{ argument: 0 }]).some(({ name }) => name === topic?.name) ||
-        mentions(unit, queue, new Set([call.result])) ||
-        unit.index.passedTo.get(ref.call.function)?.call === call
+        (queue !== undefined && mentions(unit, queue, new Set([call.result]))) ||
+        unit.passedTo(ref.call.function)?.call === call
       );
     });
 }

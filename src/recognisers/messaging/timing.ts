@@ -2,7 +2,7 @@
 import { locate } from '../../link/ir/unit.ts';
 import type { Acknowledgement, Related } from '../../link/program-facts.ts';
 import type { CallRef } from '../../link/values/abstract.ts';
-import { calleeName } from '../../link/values/name.ts';
+import { calleeText } from '../../link/values/name.ts';
 
 export type Timed = Pick<Acknowledgement, 'timing'> & Partial<Pick<Acknowledgement, 'location' | 'related'>>;
 
@@ -12,11 +12,11 @@ export const exempt = (reason: string): Timed => ({ timing: { kind: 'exempt', re
 export const awaitsOtherWork = unresolved('the side effects that were found are not awaited, but something else is');
 
 export function lost(kind: 'before-work' | 'not-awaited' | 'swallowed', work: CallRef): Timed {
-  return { timing: { kind, work: calleeName(work.unit, work.call) }, related: [noteOn(work)] };
+  return { timing: { kind, work: calleeText(work.unit, work.call) }, related: [noteOn(work)] };
 }
 
 export function noteOn({ unit, call }: CallRef): Related {
-  return { location: locate(unit, call.span), message: `the message is lost if ${calleeName(unit, call)} fails` };
+  return { location: locate(unit, call.span), message: `the message is lost if ${calleeText(unit, call)} fails` };
 }
 
 /** Whether the timing can lose a message. */

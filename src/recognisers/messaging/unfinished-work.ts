@@ -14,9 +14,8 @@ import { sideEffectsOfCalls } from '../../models/side-effects/reached.ts';
 import { isWrite, type SideEffect } from '../../models/side-effects/side-effect.ts';
 import type { CallRef } from '../../link/values/abstract.ts';
 import { callees } from '../../link/values/callee.ts';
-import { calleeName } from '../../link/values/name.ts';
+import { calleeText } from '../../link/values/name.ts';
 import type { Program } from '../../link/values/program.ts';
-import { calledName, callOf, receiverOf } from '../../link/values/words.ts';
 import { followsResponse, functionsAround, isAbandoned, isBesideStream, isDrainedLater, mayLeaveWork } from './abandoned.ts';
 import { publishesTo } from '../../models/broker-calls.ts';
 import { methodChain, whyNoWait } from './promise-use.ts';
@@ -51,7 +50,7 @@ function siteAt(program: Program, ref: CallRef): UnfinishedWork | undefined {
       ...work,
       ...(isBesideStream(program, ref) && { doubt: 'streaming' }),
       location: locate(unit, call.span),
-      callee: calleeName(unit, call),
+      callee: calleeText(unit, call),
       platform: entry.delivery.title,
       entry: entry.location,
       // A helper in another file may also serve entries that lack the framework's own call.
@@ -147,7 +146,7 @@ function doubtAbout(program: Program, effect: SideEffect): UnfinishedWork['doubt
   if (settlesAwaitedPromise(unit, call) || call.used === 'awaited') return undefined;
   const publish = publishesTo(program, effect)?.publish;
   const isSynchronous = publish?.synchronous?.includes(callee.name) === true && sendingCall(ref, publish) === undefined;
-  const builder = callOf(unit, receiverOf(unit, call) ?? -1);
+  const builder = unit.callOf(unit.receiverId(call));
   const isBuilding =
     call.used === 'dropped' &&
     callee.library.traits?.hasMutableBuilders === true &&
@@ -162,7 +161,7 @@ function writesToBinding(ref: CallRef, { delivery: { bindings } }: ServerlessEnt
   const { unit, call } = ref;
   return (
     bindings !== undefined &&
-    calleeName(unit, call).split('.').at(-3) === bindings.holder &&
-    methodChain(ref).some((link) => bindings.writes.test(calledName(unit, link) ?? ''))
+    calleeText(unit, call).split('.').at(-3) === bindings.holder &&
+    methodChain(ref).some((link) => bindings.writes.test(unit.callName(link)))
   );
 }

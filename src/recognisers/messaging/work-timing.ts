@@ -13,7 +13,6 @@ import { outgoingOfCall } from '../../models/outgoing.ts';
 import type { CallRef, FunctionValue } from '../../link/values/abstract.ts';
 import { calleeOf } from '../../link/values/callee.ts';
 import type { Program } from '../../link/values/program.ts';
-import { callName, wordOf } from '../../link/values/words.ts';
 import { followFailure, type FailureFlow, type FailureHandler } from '../errors/index.ts';
 import type { FailureOutcome } from './failure-outcome.ts';
 import { awaitsAnything, isLeftUnfinished, precedes, workIn } from './handler-work.ts';
@@ -55,7 +54,7 @@ function selectsByType(unit: FileUnit, region: Node): boolean {
   if (region.kind !== 'branch') return region.kind === 'switch';
   return (
     region.subject !== undefined ||
-    equalitiesOf(unit.facts, region.test).some(({ subject }) => MESSAGE_TYPE.test(wordOf(unit, subject) ?? ''))
+    equalitiesOf(unit.facts, region.test).some(({ subject }) => MESSAGE_TYPE.test(unit.identifier(subject) ?? ''))
   );
 }
 
@@ -106,8 +105,8 @@ function timingOfCall(program: Program, fn: FunctionValue, ref: CallRef, isOneOf
 function isPerItem(fn: FunctionValue, { unit, call }: CallRef, handler?: FailureHandler): boolean {
   const hosts = enclosingCallbackCalls(unit, call, fn.function);
   const loops = [call, ...hosts].flatMap((one) => enclosing(unit, one)).flatMap(({ region }) => (region.kind === 'loop' ? [region] : []));
-  const mapsByName = callName(unit, call) === 'map' ? [call] : [];
-  const iterations = [...loops, ...mapsByName, ...hosts.filter((host) => ITERATES_CALLBACK.test(callName(unit, host)))];
+  const mapsByName = unit.callName(call) === 'map' ? [call] : [];
+  const iterations = [...loops, ...mapsByName, ...hosts.filter((host) => ITERATES_CALLBACK.test(unit.callName(host)))];
   if (handler?.unit !== unit || handler.isPerItem === true) return iterations.length > 0;
   const isInFunction = contains(factsOf(fn)?.span ?? handler.span, handler.span);
   return iterations.some(({ span }) => !isInFunction || contains(span, handler.span));

@@ -6,7 +6,6 @@ import type { FileUnit } from '../../link/ir/unit.ts';
 import type { FunctionValue } from '../../link/values/abstract.ts';
 import { instanceOf } from '../../link/values/instances.ts';
 import type { Program } from '../../link/values/program.ts';
-import { callOf, wordOf } from '../../link/values/words.ts';
 import type { QueueHandler } from './lambda-handlers.ts';
 
 /** `export default { async queue(batch) {} }`, or that method of a class. The parameter's type or its `messages` confirms it. */
@@ -14,9 +13,9 @@ export function workerQueueHandlers(program: Program, unit: FileUnit): readonly 
   const exported = unit.facts.exports.find((one) => one.kind === 'value' && one.name === 'default');
   if (exported?.kind !== 'value') return [];
   // `export default withTracing(options, { queue })`.
-  const candidates = callOf(unit, exported.value)?.arguments.map(({ value }) => value) ?? [exported.value];
+  const candidates = unit.callOf(exported.value)?.arguments.map(({ value }) => value) ?? [exported.value];
   return candidates.flatMap((id) => {
-    const value = unit.facts.values[id];
+    const value = unit.value(id);
     if (value?.kind !== 'object' && value?.kind !== 'class') return [];
     const worker = value.kind === 'class' ? instanceOf(program, unit, value.class) : program.evaluate({ unit, id });
     const fn = program.property(worker, workerQueue.method);
@@ -43,7 +42,7 @@ export function workerRetries(program: Program, unit: FileUnit): 'on' | 'off' | 
 function takesBatch(fn: FunctionValue): boolean {
   const batch = factsOf(fn)?.parameters[0];
   return (
-    batch?.type?.references.some((id) => wordOf(fn.unit, id) === workerQueue.type) === true ||
+    batch?.type?.references.some((id) => fn.unit.identifier(id) === workerQueue.type) === true ||
     fn.unit.facts.values.some(
       (value) => value.kind === 'member' && value.object === batch?.value && value.property === workerQueue.messages,
     )

@@ -9,7 +9,7 @@ import { defineQuery } from '../../link/query/query.ts';
 import { handlerArguments } from '../../models/entries/handlers.ts';
 import { absent, type Abstract, type CallRef, type FunctionValue } from '../../link/values/abstract.ts';
 import { argument } from '../../link/values/arguments.ts';
-import { calleeName } from '../../link/values/name.ts';
+import { calleeText } from '../../link/values/name.ts';
 import { optionAt } from '../../link/values/option-path.ts';
 import type { Program } from '../../link/values/program.ts';
 import { defaultRedeliveries, proxiedActivities } from '../retries/index.ts';
@@ -59,7 +59,7 @@ export const workflowTasksIn = defineQuery(
         if (operation.runsTyped !== true) return [];
         const hasRetrySite = !defaultRedeliveries(program, unit).includes(call);
         const activities = proxiedActivities(program, ref).map(({ fn, name, span = call.calleeSpan }): WorkflowTask => {
-          const work = { name: factsOf(fn)?.name ?? calleeName(unit, call), span, fn };
+          const work = { name: factsOf(fn)?.name ?? calleeText(unit, call), span, fn };
           return { ...taskOf(program, ref, engine, work), hasRetrySite, activity: name };
         });
         return asSteps(activities);
@@ -68,7 +68,7 @@ export const workflowTasksIn = defineQuery(
       const scheduled = operation.entry === 'cron' || engine.schedules.some((slot) => valueAt(program, ref, slot).is === 'constant');
       const resumed = fn && resumedFunction(fn, engine, call.calleeSpan);
       const toTask = (work: Work): WorkflowTask => ({ ...taskOf(program, ref, engine, work), scheduled, resumed });
-      const whole = { name: calleeName(unit, call), span: call.calleeSpan };
+      const whole = { name: calleeText(unit, call), span: call.calleeSpan };
       const steps = fn === undefined ? [] : stepsOf(program, fn, library.terms?.['retried-step']?.names ?? []);
       if (steps.length === 0) return [toTask({ ...whole, fn })];
       return asSteps(steps.map((step) => toTask(fn?.unit === unit ? step : { ...step, ...whole })));
@@ -89,7 +89,7 @@ const allWorkflowTasks = defineQuery((program: Program): readonly WorkflowTask[]
 
 function resumedFunction(fn: FunctionValue, { stepTools }: WorkflowFacts, span: Span): ResumedFunction | undefined {
   if (stepTools === undefined) return undefined;
-  return { fn, span, isStep: ({ unit, call }) => calleeName(unit, call).split('.').slice(0, -1).includes(stepTools) };
+  return { fn, span, isStep: ({ unit, call }) => calleeText(unit, call).split('.').slice(0, -1).includes(stepTools) };
 }
 
 /** A task without retry options of its own takes those of the nearest configuration file. */
@@ -106,11 +106,11 @@ function attemptsOf(program: Program, ref: CallRef, { attempts, defaultInConfig:
 
 function stepsOf(program: Program, { unit, function: id }: FunctionValue, names: readonly string[]): readonly Work[] {
   return callsWithin(unit, id)
-    .filter((call) => names.some((name) => calleeName(unit, call).endsWith(name)))
+    .filter((call) => names.some((name) => calleeText(unit, call).endsWith(name)))
     .map((call) => {
       const work = argument(program, { unit, call }, 1);
-      const span = unit.facts.values[call.callee]?.span ?? call.span;
-      return { name: calleeName(unit, call), span, fn: work?.is === 'function' ? work : undefined };
+      const span = unit.callee(call)?.span ?? call.span;
+      return { name: calleeText(unit, call), span, fn: work?.is === 'function' ? work : undefined };
     });
 }
 

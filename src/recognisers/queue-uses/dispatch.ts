@@ -8,7 +8,6 @@ import { limits } from '../../link/query/limits.ts';
 import type { CallRef, FunctionValue } from '../../link/values/abstract.ts';
 import { callees } from '../../link/values/callee.ts';
 import type { Program } from '../../link/values/program.ts';
-import { calledName } from '../../link/values/words.ts';
 
 /** A function that is passed to the code around the handler counts too: each caller supplies another. */
 export function dispatchIn(program: Program, handler: FunctionValue): CallRef | undefined {
@@ -28,22 +27,21 @@ function isDispatch(program: Program, ref: CallRef, handler: FunctionValue): boo
   if (call.construct || call.used === 'kept' || call.arguments.length === 0) return false;
   const targets = callees(program, ref);
   if (targets.some(({ is }) => is === 'operation' || is === 'external')) return false;
-  const functions = targets.flatMap((one) => (one.is === 'function' ? (one.fn.unit.facts.functions[one.fn.function] ?? []) : []));
+  const functions = targets.flatMap((one) => (one.is === 'function' ? (one.fn.unit.function(one.fn.function) ?? []) : []));
   if (functions.length === targets.length && (functions.length === 1 || !functions.some(({ async }) => async))) return false;
   const isOwnCall = unit === handler.unit && call.function === handler.function;
   if (isOwnCall && targets.some((one) => one.is === 'parameter' && one.value.function !== handler.function)) return true;
-  const isWaitedFor = call.used === 'awaited' || (call.used === 'returned' && (isOwnCall || unit.facts.functions[call.function]?.async));
+  const isWaitedFor = call.used === 'awaited' || (call.used === 'returned' && (isOwnCall || unit.function(call.function)?.async));
   if (isWaitedFor !== true) return false;
-  const callee = unit.facts.values[call.callee];
+  const callee = unit.callee(call);
   const starts = callee?.kind === 'member' ? [call.callee, callee.object] : [call.callee];
   return flowsFrom(unit, starts, { edges: ALIAS.filter((edge) => edge !== 'awaited'), matches: (value) => isLookup(unit, value) }).found;
 }
 
 function isLookup(unit: FileUnit, value: Value): boolean {
-  const { values, calls } = unit.facts;
-  if (value.kind === 'member') return typeof value.property !== 'string' && values[value.property]?.kind !== 'constant';
-  const call = value.kind === 'result' ? calls[value.call] : undefined;
-  const key = values[call?.arguments[0]?.value ?? -1];
+  if (value.kind === 'member') return typeof value.property !== 'string' && unit.value(value.property)?.kind !== 'constant';
+  const call = value.kind === 'result' ? unit.call(value.call) : undefined;
+  const key = unit.argument(call, 0);
   const isByKey = key !== undefined && key.kind !== 'constant' && key.kind !== 'import';
-  return call !== undefined && isByKey && ['get', 'find'].includes(calledName(unit, call) ?? '');
+  return call !== undefined && isByKey && ['get', 'find'].includes(unit.callName(call));
 }

@@ -12,7 +12,6 @@ import { functionsByPath, handlerArguments } from '../../models/entries/handlers
 import { productOfModule } from '../../models/products.ts';
 import type { CallRef } from '../../link/values/abstract.ts';
 import type { Program } from '../../link/values/program.ts';
-import { calledName } from '../../link/values/words.ts';
 import { consumerAt } from '../messaging/index.ts';
 import { dispatchIn } from './dispatch.ts';
 
@@ -65,7 +64,7 @@ function callersInLoops(program: Program, { unit, call }: CallRef): readonly Cal
 
 /** A `while` loop around a registration reconnects one worker. */
 function isForEachElement({ unit, call }: CallRef): boolean {
-  const iterator = unit.index.passedTo.get(call.function)?.call;
-  if (iterator !== undefined && ITERATING_METHOD.test(calledName(unit, iterator) ?? '')) return true;
+  const iterator = unit.passedTo(call.function)?.call;
+  if (iterator !== undefined && ITERATING_METHOD.test(unit.callName(iterator))) return true;
   return enclosing(unit, call).some(({ region }) => region.kind === 'loop' && region.over !== undefined);
 }

@@ -15,10 +15,9 @@ import { passedValue, argumentsAt } from '../../models/side-effects/statements/c
 import { namesTableOf, recordKeysOf, tableNameOf } from '../../models/side-effects/statements/selectors.ts';
 import { normaliseColumnName } from '../../models/side-effects/statements/statement.ts';
 import { isFullRefund, valueMovedBy, type MovedValue } from '../../models/side-effects/value-movement.ts';
-import type { CallRef, Ref } from '../../link/values/abstract.ts';
+import { type CallRef, type Ref, isPresent } from '../../link/values/abstract.ts';
 import { fieldsOf } from '../../link/values/fields.ts';
 import type { Program } from '../../link/values/program.ts';
-import { callName, receiverOf, wordOf } from '../../link/values/words.ts';
 import { isSameRecord, originsOf, updatesOf, writesAt, type FieldWrite } from '../updates/index.ts';
 import { fieldOfKey, isCheckedField, type Check } from './checks.ts';
 
@@ -100,7 +99,7 @@ export function statusWritesAt(program: Program, check: Check, site: CallRef, ef
 
 function storedStatus(program: Program, { value, path }: FieldWrite): string | undefined {
   if (path === undefined) return statusText(program, value);
-  const [only, other] = (value.unit.index.memberWrites.get(value.id) ?? []).filter(({ property }) => property === path[0]);
+  const [only, other] = value.unit.writesTo(value.id).filter(({ property }) => property === path[0]);
   const id = other === undefined ? only?.event.value : undefined;
   return id === undefined ? undefined : statusText(program, { ...value, id });
 }
@@ -110,7 +109,7 @@ function statusText(program: Program, ref: Ref): string | undefined {
   const value = program.evaluate(ref);
   if (value.is === 'constant') return String(value.value).toLowerCase();
   const { unit, id } = passedValue(ref);
-  const name = wordOf(unit, id) ?? '';
+  const name = unit.identifier(id) ?? '';
   return /^[A-Z]/.test(name) ? name.toLowerCase() : undefined;
 }
 
@@ -139,10 +138,10 @@ export function approachesLimit(program: Program, check: Check, { effect }: Reac
   );
   if (!approaches) return false;
   // `product.decrement('stock')`.
-  const entity = { ...ref, id: receiverOf(ref.unit, ref.call) ?? -1 };
+  const entity = { ...ref, id: ref.unit.receiverId(ref.call) };
   return (
     isCheckedRecord(program, check, write) ||
-    (effect.statement.condition.length === 0 && isCheckedRecord(program, check, { ...write, entity }))
+    (effect.statement.condition.length === 0 && isPresent(entity) && isCheckedRecord(program, check, { ...write, entity }))
   );
 }
 
@@ -180,8 +179,8 @@ function isOfListItem(key: Ref): boolean {
   return flowsFrom(unit, id, {
     edges: ['member'],
     matches: (value) => {
-      const runner = value.kind === 'parameter' ? unit.index.passedTo.get(value.function) : undefined;
-      return runner === undefined ? value.kind === 'element' : ITERATING_METHOD.test(callName(unit, runner.call));
+      const runner = value.kind === 'parameter' ? unit.passedTo(value.function) : undefined;
+      return runner === undefined ? value.kind === 'element' : ITERATING_METHOD.test(unit.callName(runner.call));
     },
   }).found;
 }

@@ -1,7 +1,7 @@
 /** What stops the second of two runs that both passed a check. */
 import { WHERE_METHOD } from '../../link/heuristics/lock-queries.ts';
+import { endsBefore } from '../../link/ir/span.ts';
 import { DEDUPLICATING_COLUMN } from '../../link/heuristics/races.ts';
-import { methodName } from '../../link/ir/chain.ts';
 import { functionBody } from '../../link/ir/enclosing.ts';
 import { nodesIn } from '../../link/ir/nodes.ts';
 import { mentions, sourcesOf } from '../../link/dataflow/index.ts';
@@ -121,7 +121,7 @@ function hasOpaqueFilter(program: Program, { ref, statement: { chain, condition,
   if (condition.some(({ name }) => name.startsWith('$'))) return true;
   const filters = chain.flatMap((call) => {
     const given = argumentsAt({ ...ref, call });
-    if (WHERE_METHOD.test(methodName(ref.unit, call))) return given.slice(0, 1);
+    if (WHERE_METHOD.test(ref.unit.methodName(call))) return given.slice(0, 1);
     return given.flatMap((argument) => fieldIn(fieldsOf(program, argument), 'where')?.ref ?? []);
   });
   return filters.some(({ unit, id }) =>
@@ -146,7 +146,7 @@ function testsNewValue({ check, movement }: Race): boolean {
   return pathOf(movement).some(({ unit, call }) => {
     const result = new Set([lastOfChain(unit, call).result]);
     return nodesIn(functionBody(unit, call.function)).some((node) => {
-      if (node.kind !== 'branch' || node.form !== 'if' || node.span[1] < call.span[1] || !mentions(unit, node.test, result)) return false;
+      if (node.kind !== 'branch' || node.form !== 'if' || endsBefore(node, call) || !mentions(unit, node.test, result)) return false;
       return isCounter || namesInExpression(unit, node.test).some((word) => isCheckedField(check, word));
     });
   });

@@ -18,7 +18,7 @@ import type { CallRef, FunctionValue, Ref } from '../../link/values/abstract.ts'
 import { callees } from '../../link/values/callee.ts';
 import type { Program } from '../../link/values/program.ts';
 import { refKeys } from '../../link/values/ref-keys.ts';
-import { callName, callOf, receiverOf, textOf, wordOf } from '../../link/values/words.ts';
+import { textOf } from '../../link/values/words.ts';
 
 export interface Test {
   readonly ref: Ref;
@@ -43,7 +43,7 @@ export function requirementsOf(program: Program, test: Test): readonly Requireme
     key: ({ ref }) => keyOf(ref),
     maxNodes: 'updates.testParts',
     next: (one) => {
-      if (one.truth && one.ref.unit.facts.values[one.ref.id]?.kind === 'awaited' && mentionsStatus(one.ref))
+      if (one.truth && one.ref.unit.value(one.ref.id)?.kind === 'awaited' && mentionsStatus(one.ref))
         found.push({ kind: 'found', subject: one.ref });
       const parts = partsOf(program, one);
       if (parts.length === 0) found.push(...limitsIn(program, one), ...statusesIn(one));
@@ -69,11 +69,12 @@ export function functionsCalledBy(program: Program, ref: CallRef): readonly Func
 }
 
 function partsOf(program: Program, { ref, truth }: Test): readonly Test[] {
-  const { facts } = ref.unit;
-  const value = facts.values[ref.id];
-  if (isNegation(value)) return atomsOf(facts, ref.id, truth).map((atom) => ({ ref: { ...ref, id: atom.value }, truth: atom.truth }));
-  const call = value?.kind === 'result' ? facts.calls[value.call] : undefined;
-  if (call === undefined) return value === undefined ? [] : operands(facts, value, ALIAS).map((id) => ({ ref: { ...ref, id }, truth }));
+  const value = ref.unit.value(ref.id);
+  if (isNegation(value))
+    return atomsOf(ref.unit.facts, ref.id, truth).map((atom) => ({ ref: { ...ref, id: atom.value }, truth: atom.truth }));
+  const call = value?.kind === 'result' ? ref.unit.call(value.call) : undefined;
+  if (call === undefined)
+    return value === undefined ? [] : operands(ref.unit.facts, value, ALIAS).map((id) => ({ ref: { ...ref, id }, truth }));
   return functionsCalledBy(program, { ...ref, call }).flatMap(({ unit, function: fn, frame }) =>
     returnsOf(functionBody(unit, fn)).flatMap(({ value: id }) => (id === undefined ? [] : { ref: { unit, id, frame }, truth })),
   );
@@ -83,14 +84,14 @@ function partsOf(program: Program, { ref, truth }: Test): readonly Test[] {
 function operationAt(ref: Ref): { readonly operator: string; readonly left: Ref; readonly right: Ref } | undefined {
   const { unit } = ref;
   const at = (id: ValueId): Ref => passedValue({ ...ref, id });
-  const value = unit.facts.values[ref.id];
+  const value = unit.value(ref.id);
   if (value?.kind === 'binary') return { operator: value.operator, left: at(value.left), right: at(value.right) };
-  const call = callOf(unit, ref.id);
+  const call = unit.callOf(ref.id);
   if (call === undefined) return undefined;
-  const operator = callName(unit, call);
+  const operator = unit.callName(call);
   const given = argumentIds(call);
   const isStatic = given.length === 2 && (arithmeticOf(operator) !== undefined || IS_LESS.test(operator) || IS_GREATER.test(operator));
-  const [left, right] = isStatic ? given : [receiverOf(unit, call), ...given];
+  const [left, right] = isStatic ? given : [unit.receiverId(call), ...given];
   return left !== undefined && right !== undefined ? { operator, left: at(left), right: at(right) } : undefined;
 }
 
@@ -100,7 +101,7 @@ function namesIn({ unit, id }: Ref): readonly string[] {
     if (value.kind === 'template') return withoutSqlComments(value).quasis;
     return value.kind === 'constant' && typeof value.value === 'string' ? withoutCommentsIfSql(value.value) : [];
   });
-  return [...ids.flatMap((one) => wordOf(unit, one) ?? []), ...keyTexts];
+  return [...ids.flatMap((one) => unit.identifier(one) ?? []), ...keyTexts];
 }
 
 /** `capacity - taken >= wanted` sets a minimum for `capacity`, and a maximum for `taken`. */
@@ -108,7 +109,7 @@ function limitsIn(program: Program, { ref, truth }: Test): readonly Requirement[
   const comparison = operationAt(ref);
   if (comparison === undefined) return [];
   const { operator, left, right } = comparison;
-  const limit = right.unit.facts.values[right.id];
+  const limit = right.unit.value(right.id);
   const excludesZero = EQUALITY.get(operator) === !truth && limit?.kind === 'constant' && limit.value === 0;
   if (!excludesZero && !IS_LESS.test(operator) && !IS_GREATER.test(operator)) return [];
   const names = [left, right].flatMap(namesIn);
@@ -159,14 +160,14 @@ function termsOf(program: Program, { subject, isMinimum }: Term): readonly Term[
 /** `x` in `x / 100`, `Math.round(x)`, `x.toNumber()` and `x.value`, or what a helper returns. */
 function unwrapped(program: Program, ref: Ref): readonly Ref[] {
   const { unit } = ref;
-  const value = unit.facts.values[ref.id];
+  const value = unit.value(ref.id);
   if (value?.kind === 'member') return value.property === 'value' ? [{ ...ref, id: value.object }] : [];
   if (value?.kind === 'binary')
     return ['*', '/'].includes(value.operator) && Number(literalAt(unit, value.right)) > 0 ? [{ ...ref, id: value.left }] : [];
-  const call = callOf(unit, ref.id);
+  const call = unit.callOf(ref.id);
   if (call === undefined) return [];
-  if (!KEEPS_AMOUNT.test(callName(unit, call))) return partsOf(program, { ref, truth: true }).map((part) => part.ref);
-  return [receiverOf(unit, call) ?? [], argumentIds(call)].flat().map((id) => ({ ...ref, id }));
+  if (!KEEPS_AMOUNT.test(unit.callName(call))) return partsOf(program, { ref, truth: true }).map((part) => part.ref);
+  return [unit.receiverId(call) ?? [], argumentIds(call)].flat().map((id) => ({ ...ref, id }));
 }
 
 const EQUALITY = new Map([

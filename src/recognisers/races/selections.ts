@@ -1,8 +1,8 @@
 /** Reads whose filter is the check: `for (const hold of await findMany({ where: { status: 'held' } }))`. */
 import type { CallEvent, ValueId } from '../../extract/file-facts.ts';
+import { endsAfter } from '../../link/ir/span.ts';
 import { sourcesOf } from '../../link/dataflow/index.ts';
 import { madeOf } from '../../link/dataflow/expression-parts.ts';
-import { directCalls } from '../../link/ir/calls.ts';
 import { cannotFollow } from '../../link/ir/dominance.ts';
 import { enclosing, functionBody } from '../../link/ir/enclosing.ts';
 import { nodesIn } from '../../link/ir/nodes.ts';
@@ -15,7 +15,7 @@ import { checksInFilter, type Check, type Scope } from './checks.ts';
 import { mentionsStatus } from './requirements.ts';
 
 export function selectionsIn(program: Program, { unit, function: id, frame }: Scope): readonly Check[] {
-  const calls = directCalls(unit, id);
+  const calls = unit.callsIn(id);
   const lists = nodesIn(functionBody(unit, id)).flatMap((node) => (node.kind === 'loop' ? (node.over ?? []) : []));
   const iterated = sourcesOf(unit, lists, { edges: ALIAS }).ids;
   // The last awaited call has no write after it.
@@ -28,7 +28,7 @@ export function selectionsIn(program: Program, { unit, function: id, frame }: Sc
       .flatMap(({ read }) => checksInFilter(program, subject, read));
     if (checks.length === 0) return [];
     const guarded = calls.filter(
-      (later) => later.span[1] > call.span[1] && !cannotFollow(unit, call, later) && usesRows(unit, later, call.result),
+      (later) => endsAfter(later, call) && !cannotFollow(unit, call, later) && usesRows(unit, later, call.result),
     );
     return checks.map((check) => ({ ...check, guarded }));
   });

@@ -20,11 +20,11 @@ import { isPostgrestQuery } from '../../models/side-effects/statements/postgrest
 import { absent, isDisablingValue, possibleValuesOf, type Abstract, type CallRef } from '../../link/values/abstract.ts';
 import { argument, argumentsFrom } from '../../link/values/arguments.ts';
 import { callees } from '../../link/values/callee.ts';
-import { calleeName } from '../../link/values/name.ts';
+import { calleeText } from '../../link/values/name.ts';
 import { isInfinite } from '../../link/values/infinite.ts';
 import type { Program } from '../../link/values/program.ts';
 import { sqlOf } from '../../link/values/sql-text.ts';
-import { calledName, textOf } from '../../link/values/words.ts';
+import { textOf } from '../../link/values/words.ts';
 import { isRemote, type RemoteCallee } from '../deadlines/index.ts';
 import { mayBeLimitedElsewhere, Sizes } from '../fanouts/index.ts';
 import { callFrequency } from '../short-lived/index.ts';
@@ -41,7 +41,7 @@ export function bulkReadsOf(program: Program, unit: FileUnit): readonly BulkRead
       .filter((one) => one.is === 'operation')
       .find(isRemote);
     if (callee === undefined || seen.has(call) || callee.operation.stream === true) return [];
-    const chain = requestChain(program, ref).filter((link) => !['then', 'catch', 'finally'].includes(calledName(unit, link) ?? ''));
+    const chain = requestChain(program, ref).filter((link) => !['then', 'catch', 'finally'].includes(unit.callName(link)));
     for (const link of chain) seen.add(link);
     // `insert().values(…).execute()` ends like a query.
     if (sideEffectsAt(program, ref).some(({ statement }) => statement.verb !== 'other' || statement.written.length > 0)) return [];
@@ -75,9 +75,9 @@ function selectsRows(sql: string): boolean {
 }
 
 function limitOf(program: Program, ref: CallRef, chain: readonly CallEvent[]): BulkRead['state'] | undefined {
-  const methods = chain.map((link) => calledName(ref.unit, link) ?? '');
+  const methods = chain.map((link) => ref.unit.callName(link));
   // Such a call collects every page, so its limit is only the page size.
-  if (PAGING_METHOD.test(calledName(ref.unit, ref.call) ?? '')) return undefined;
+  if (PAGING_METHOD.test(ref.unit.callName(ref.call))) return undefined;
   if (methods.some((name) => PAGING_METHOD.test(name) || PARTIAL_READ_METHOD.test(name) || LIMIT_OPTION.test(name))) return 'limited';
   const terms = argumentTerms(program, ref);
   if ([...methods, ...terms].some((term) => AGGREGATE_CALL.test(term))) return 'limited';
@@ -93,7 +93,7 @@ function limitOf(program: Program, ref: CallRef, chain: readonly CallEvent[]): B
 /** Matches `take: all ? undefined : 100`, and `.limit(0)` or `.batchSize(100)`, which return every document in MongoDB. */
 function ineffectiveLimit(program: Program, ref: CallRef, chain: readonly CallEvent[]): BulkRead['state'] | undefined {
   const { unit } = ref;
-  const methods = chain.map((call) => ({ name: calledName(unit, call) ?? '', value: argument(program, { unit, call }, 0) ?? absent }));
+  const methods = chain.map((call) => ({ name: unit.callName(call), value: argument(program, { unit, call }, 0) ?? absent }));
   if (methods.some(({ name }) => PARTIAL_READ_METHOD.test(name) || PAGING_METHOD.test(name))) return undefined;
   const options = ref.call.arguments
     .flatMap(({ value }) => literalProperties(unit, value))
@@ -126,10 +126,10 @@ function queryState(program: Program, ref: CallRef, chain: readonly CallEvent[])
   if (size.kind !== 'unbounded') return size.kind === 'bounded' ? 'limited' : undefined;
   if (size.page) return 'limited';
   if (size.unseen ?? size.named) return size.from === 'query' ? FILTERED : undefined;
-  const terms = [...chain.map((link) => calledName(unit, link) ?? ''), ...argumentTerms(program, ref)];
+  const terms = [...chain.map((link) => unit.callName(link)), ...argumentTerms(program, ref)];
   if (SELECTS_FROM_LIST.test(sql) || terms.some((term) => NARROWING_TERM.test(term))) return FILTERED;
   if (SELECTS_FROM_FUNCTION.test(sql)) return undecided('the SQL function that it reads may set a limit');
-  const table = tableReference(sql) || calleeName(unit, call);
+  const table = tableReference(sql) || calleeText(unit, call);
   return REFERENCE_TABLE.test(spacedWords(table)) ? undecided('it has no limit, but such tables are usually short') : 'unlimited';
 }
 
@@ -139,7 +139,7 @@ function disabledBodyLimits(program: Program, unit: FileUnit): readonly BulkRead
     const options = members.filter((member) => member.kind === 'property');
     const limit = options.find(({ key }) => sizeOptions.has(key));
     if (limit === undefined) return [];
-    if (options.some(({ key, value }) => key === streamOption.name && textOf(unit.facts.values[value]) === streamOption.value)) return [];
+    if (options.some(({ key, value }) => key === streamOption.name && textOf(unit.value(value)) === streamOption.value)) return [];
     const value = program.evaluate({ unit, id: limit.value });
     const isOff = isInfinite(value) || (value.is === 'constant' && value.value === -1);
     return isOff ? [{ location: locate(unit, limit.span), what: limit.key, state: 'bodyLimitOff' }] : [];

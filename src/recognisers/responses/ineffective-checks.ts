@@ -14,7 +14,7 @@ const EDGES = ['same', 'operand', 'part'] as const;
 
 /** The value `read`, such as `response.ok`, goes nowhere except to logs and to `if` statements that ignore a server error. */
 export function isIneffectiveCheck(program: Program, unit: FileUnit, read: ValueId): boolean {
-  const member = unit.facts.values[read];
+  const member = unit.value(read);
   const { ids, uses } = forwardSlice(program, unit, read, { edges: EDGES });
   if (member?.kind !== 'member' || hasUnlistedUse(unit, ids)) return false;
   return uses.every((use) => {

@@ -1,5 +1,6 @@
 /** Results of calls that resolve when they fail, and whether their status or error is read. */
 import { responses } from '../../catalog/index.ts';
+import { isAmong } from '../../link/ir/missing-ids.ts';
 import type { ValueId } from '../../extract/file-facts.ts';
 import { factsOf } from '../../link/callgraph/callers.ts';
 import { operationsIn, type OperationCallee } from '../../link/callgraph/search.ts';
@@ -17,11 +18,10 @@ import { argument, optionsArgument } from '../../link/values/arguments.ts';
 import { calleeOf } from '../../link/values/callee.ts';
 import { alwaysReturns } from '../../link/values/constant-predicate.ts';
 import { fieldsOf } from '../../link/values/fields.ts';
-import { calleeName } from '../../link/values/name.ts';
+import { calleeText } from '../../link/values/name.ts';
 import { creationOptions, optionAt } from '../../link/values/option-path.ts';
 import type { Program } from '../../link/values/program.ts';
 import { knownPrefix } from '../../link/values/text-prefix.ts';
-import { calledName } from '../../link/values/words.ts';
 import { isLog } from '../errors/index.ts';
 import { isIneffectiveCheck } from './ineffective-checks.ts';
 
@@ -70,8 +70,8 @@ function failureReportOf(program: Program, ref: CallRef, callee: OperationCallee
 /** `from('orders').update(row).eq('id', id)` gives its result at the end of the builder chain. */
 function stateOfQuery(program: Program, { unit, call }: CallRef, report: FailureReport): ResponseUse['state'] {
   const chain = chainOf(program, unit, call);
-  if (chain.some((link) => responses.rejectingOptions.includes(calledName(unit, link) ?? ''))) return 'checked';
-  const last = chain.findLast((link) => !KEEPS_RESPONSE.has(calledName(unit, link) ?? '')) ?? call;
+  if (chain.some((link) => responses.rejectingOptions.includes(unit.callName(link)))) return 'checked';
+  const last = chain.findLast((link) => !KEEPS_RESPONSE.has(unit.callName(link))) ?? call;
   const state = stateOf(program, { unit, call: last }, report);
   if (state !== 'unchecked') return state;
   return last.used === 'awaited' ? 'errorIgnored' : undecided('the result is not awaited here');
@@ -121,7 +121,7 @@ function aliasesOf(program: Program, { unit, id }: Ref): Derived {
     follow: (use) => {
       if (use.as === 'object') return KEEPS_RESPONSE.has(use.property) ? [use.by] : [];
       if (use.as !== 'callee') return undefined;
-      return calledName(unit, use.call) === 'then' ? callbackParameters(program, unit, use.call, 0) : [use.call.result];
+      return unit.callName(use.call) === 'then' ? callbackParameters(program, unit, use.call, 0) : [use.call.result];
     },
   });
 }
@@ -135,7 +135,7 @@ function receivingParameter(program: Program, unit: FileUnit, use: Use): Ref | u
 }
 
 function escapes(program: Program, unit: FileUnit, { ids, uses }: Derived): boolean {
-  const isStored = [...unit.index.memberWrites.values()].flat().some(({ event }) => ids.has(event.value ?? -1));
+  const isStored = [...unit.index.memberWrites.values()].flat().some(({ event }) => isAmong(event.value, ids));
   return (
     isStored ||
     uses.some((use) =>
@@ -162,8 +162,8 @@ function isValidated(unit: FileUnit, body: Derived): boolean {
     isTested(unit, body) ||
     body.uses.some((use) => {
       if (use.as === 'object') return BODY_STATUS_FIELD.test(String(use.property));
-      if (use.as !== 'argument' || calleeName(unit, use.call) === 'JSON.parse') return false;
-      return VALIDATES_BODY.test(calledName(unit, use.call) ?? '');
+      if (use.as !== 'argument' || calleeText(unit, use.call) === 'JSON.parse') return false;
+      return VALIDATES_BODY.test(unit.callName(use.call));
     })
   );
 }

@@ -10,7 +10,6 @@ import { argumentAt } from '../../link/values/arguments.ts';
 import { projectCallees } from '../../link/values/callee.ts';
 import { argumentInFrame } from '../../link/values/frames.ts';
 import type { Program } from '../../link/values/program.ts';
-import { callOf } from '../../link/values/words.ts';
 import { calleeReturnValues } from './conditions/expressions.ts';
 import { withIndirectGrowth } from './delays/indirect-growth.ts';
 import { grows, mayShrink, worstShape, type Shape } from './delays/shape.ts';
@@ -51,11 +50,11 @@ function delayPolicy(program: Program, found: readonly (Ref | undefined)[], iter
 
 /** Looks at the argument of a sleep helper, and at what a function such as `backoff(attempt)` returns. */
 function hasExponent(program: Program, duration: Ref): boolean {
-  const value = duration.unit.facts.values[duration.id];
+  const value = duration.unit.value(duration.id);
   const argument = value?.kind === 'parameter' ? argumentInFrame(duration, value) : undefined;
   if (argument !== undefined) return hasExponent(program, argument);
   if (isExponential(duration.unit, duration.id)) return true;
-  const call = callOf(duration.unit, duration.id);
+  const call = duration.unit.callOf(duration.id);
   const helpers = call === undefined ? [] : projectCallees(program, { ...duration, call });
   const returned = helpers.flatMap((fn) => calleeReturnValues(program, fn).map((id) => ({ unit: fn.unit, id })));
   return returned.length > 0 && returned.every(({ unit, id }) => isExponential(unit, id));

@@ -13,7 +13,7 @@ import { hasWait } from '../../models/sleep/index.ts';
 import type { RetryConstruct } from '../../link/program-facts.ts';
 import { withLimitsAttributedTo } from '../../link/query/truncation.ts';
 import type { Program } from '../../link/values/program.ts';
-import { calledName, namesInExpression } from '../../link/values/words.ts';
+import { namesInExpression } from '../../link/values/words.ts';
 import { findRetriedCalls, sourceCallsOf } from './attempts/retried-calls.ts';
 import { callIgnoringAwait } from './conditions/call-results.ts';
 import { testsOf, type Path } from './conditions/path.ts';
@@ -83,7 +83,7 @@ function retryOnFailurePath(program: Program, loop: Loop, paths: LoopPaths, requ
     return undefined;
 
   const retry = describeLoop(program, { loop, paths: { ...paths, failurePaths }, retriedCalls: [request] });
-  const isEndless = region.test === undefined || unit.facts.values[region.test]?.kind === 'constant';
+  const isEndless = region.test === undefined || unit.value(region.test)?.kind === 'constant';
   const runsUntilStopped = retry.attempts.kind === 'finite' ? retry.attempts.by === 'signal' : isEndless;
   // A loop that ends by itself and has no regular delay is processing a batch, so it is not periodic.
   return runsUntilStopped || paths.successPaths.every(({ waits }) => waits.length > 0) ? retry : undefined;
@@ -92,7 +92,7 @@ function retryOnFailurePath(program: Program, loop: Loop, paths: LoopPaths, requ
 /** Matches `async function follow() { try { await poll(); } catch { log(); } return follow(); }`. */
 function retryInRecursivePoll(program: Program, unit: FileUnit, poll: WalkedCycle): RetryConstruct | undefined {
   const { cycle } = poll;
-  const fn = unit.facts.functions[cycle.start];
+  const fn = unit.function(cycle.start);
   const request = fn && firstRequest(program, unit, fn.body, fn.span);
   if (fn === undefined || request === undefined) return undefined;
   const failurePaths = failuresWithoutRegularDelay(program, unit, poll, request);
@@ -111,7 +111,7 @@ function retryInRecursivePoll(program: Program, unit: FileUnit, poll: WalkedCycl
 function drainsList(unit: FileUnit, body: readonly Node[], failurePaths: readonly Path[]): boolean {
   const testsSize = (path: Path): boolean =>
     testsOf(path).some(({ value }) => namesInExpression(unit, value).some((word) => word === 'length' || word === 'size'));
-  return failurePaths.every(testsSize) || callsInBlock(body).some((call) => CONSUMING_METHODS.has(calledName(unit, call)));
+  return failurePaths.every(testsSize) || callsInBlock(body).some((call) => CONSUMING_METHODS.has(unit.callName(call)));
 }
 
 /** The paths that handle any failure of the request, and skip the delay that follows a success. */

@@ -97,7 +97,7 @@ function isRescheduledFromStart(program: Program, unit: FileUnit, { form, locati
   const { offset } = location.start;
   const containsRetry = ({ span }: { readonly span: Span }): boolean => span[0] <= offset && offset < span[1];
   return unit.facts.functions.filter(containsRetry).some(({ id }) => {
-    const timer = unit.index.passedTo.get(id)?.call;
+    const timer = unit.passedTo(id)?.call;
     if (timer === undefined || !containsRetry(timer) || !isWithin({ unit, call: timer }, unit, id)) return false;
     const callers = callersOf(program, { is: 'function', unit, function: id }).filter(({ call }) => call !== timer);
     return (
@@ -114,9 +114,9 @@ function runsWhereWritten(unit: FileUnit, { form, location }: RetryConstruct): b
 
 /** Follows the triggers up to a start-up root. If they decide nothing, a name like `bootstrap` counts as start-up. */
 function phaseOfFunction(program: Program, unit: FileUnit, id: FunctionId, seen: Map<string, Phase>): Phase {
-  const fn = unit.facts.functions[id];
+  const fn = unit.function(id);
   if (fn === undefined) return 'unknown';
-  const parent = unit.facts.functions[fn.parent ?? -1];
+  const parent = unit.function(fn.parent);
   if (fn.kind === 'module') return 'start';
   // An anonymous function is part of its parent, and does not count towards the limit.
   if (parent !== undefined && fn.name === undefined) {
@@ -173,7 +173,7 @@ function loopsUntilReady(unit: FileUnit, { test }: LoopRegion): boolean {
   return (
     test !== undefined &&
     atomsOf(unit.facts, test, true).some(({ value, truth }) => {
-      const flag = asPropertyRead(unit, value)?.property ?? unit.facts.bindings[variableReadBy(unit, value) ?? -1]?.name;
+      const flag = asPropertyRead(unit, value)?.property ?? unit.binding(variableReadBy(unit, value))?.name;
       return !truth && flag !== undefined && !SHUTDOWN_FLAG.test(flag);
     })
   );

@@ -10,15 +10,13 @@ import type { FileUnit } from '../../link/ir/unit.ts';
 import { defineQuery } from '../../link/query/query.ts';
 import type { CallRef } from '../../link/values/abstract.ts';
 import type { Program } from '../../link/values/program.ts';
-import { callName } from '../../link/values/words.ts';
 
 /** The package, for `express()`, `Hapi.server(…)` or `new grpc.Server()`. */
 export function serverFrameworkOf(unit: FileUnit, call: CallEvent): string | undefined {
-  const { facts } = unit;
-  const root = facts.values[rootOf(facts, call.callee)];
+  const root = unit.value(rootOf(unit.facts, call.callee));
   if (root?.kind !== 'import' && root?.kind !== 'module') return undefined;
   const imported = root.kind === 'import' && root.name !== '*' ? root.name : 'default';
-  const name = root === facts.values[call.callee] ? imported : callName(unit, call);
+  const name = root === unit.callee(call) ? imported : unit.callName(call);
   return serverFactories.get(root.specifier)?.includes(name) === true ? root.specifier : undefined;
 }
 

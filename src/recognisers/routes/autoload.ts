@@ -5,13 +5,13 @@ import type { ValueId } from '../../extract/file-facts.ts';
 import { argumentIds, methodCalls } from '../../link/ir/calls.ts';
 import { literalProperty } from '../../link/ir/literals.ts';
 import { operands, rootOf } from '../../link/ir/operands.ts';
-import { append, type FileUnit } from '../../link/ir/unit.ts';
+import { append } from '../../link/ir/group-by.ts';
+import type { FileUnit } from '../../link/ir/unit.ts';
 import { defineQuery } from '../../link/query/query.ts';
 import { exceeds } from '../../link/query/truncation.ts';
 import { absent, type Abstract, type CallRef } from '../../link/values/abstract.ts';
 import { webFrameworksOf } from '../../link/values/frameworks.ts';
 import type { Program } from '../../link/values/program.ts';
-import { receiverOf } from '../../link/values/words.ts';
 import { productionUnits } from './applications.ts';
 import { mountedIn, type Mount, type MountKey } from './mounts.ts';
 import { joinPaths, textsOf, UNRESOLVED_PATH, valueAt, writtenOption } from './path-texts.ts';
@@ -45,7 +45,7 @@ export const autoloadMountsOf = defineQuery((program: Program, library: LibraryF
     const hasFilter = valueAt(program, loaded.by, { argument: 1, option: 'matchFilter' }).is !== 'undefined';
     if (hasFilter && all.some(({ path, folders }) => path === loaded.path && folders.length < loaded.folders.length)) continue;
     const { unit, call } = loaded.by;
-    const parent = program.evaluate({ unit, id: receiverOf(unit, call) ?? -1 });
+    const parent = program.evaluate({ unit, id: unit.receiverId(call) });
     const prefixes = prefixesOfFile(program, loaded);
     for (const one of mountedIn(program, library, { is: 'namespace', path: loaded.path }))
       append(found, one.key, { prefixes, ...one, parent });
@@ -57,8 +57,8 @@ const loadedBy = defineQuery((program: Program, unit: FileUnit): readonly Loaded
   const loaders = webFrameworksOf(program.catalog).flatMap(({ routing }) => routing?.plugins?.autoloaders ?? []);
   if (!unit.facts.imports.some(({ specifier }) => loaders.includes(specifier))) return [];
   return methodCalls(unit, 'register').flatMap(({ call }) => {
-    const [plugin = -1, options = -1] = argumentIds(call);
-    const imported = unit.facts.values[rootOf(unit.facts, plugin, ['member', 'awaited'])];
+    const [plugin, options] = argumentIds(call);
+    const imported = unit.value(rootOf(unit.facts, plugin, ['member', 'awaited']));
     const dir = literalProperty(unit, options, 'dir');
     const isLoader = (imported?.kind === 'import' || imported?.kind === 'module') && loaders.includes(imported.specifier);
     return isLoader && dir !== undefined ? filesIn(program, { unit, call }, dir) : [];
@@ -89,7 +89,7 @@ function isHooks({ path }: Loaded): boolean {
 
 /** `routes` for `join(__dirname, 'routes')`, `${import.meta.dirname}/routes` and `new URL('routes', import.meta.url)`. */
 function stringsIn(unit: FileUnit, id: ValueId, depth: number): readonly string[] {
-  const value = unit.facts.values[id];
+  const value = unit.value(id);
   if (value === undefined || exceeds(depth, 'topology.routeNesting')) return [];
   if (value.kind === 'constant') return typeof value.value === 'string' ? [value.value] : [];
   const inner = operands(unit.facts, value, ['argument', 'binary', 'template', 'member']).flatMap((one) => stringsIn(unit, one, depth + 1));

@@ -7,7 +7,6 @@ import type { FileUnit } from '../../link/ir/unit.ts';
 import type { CallRef } from '../../link/values/abstract.ts';
 import { libraryCalleeOf, projectCallees } from '../../link/values/callee.ts';
 import type { Program } from '../../link/values/program.ts';
-import { callOf } from '../../link/values/words.ts';
 import { applicationCalls } from './applications.ts';
 import { isExcludedFromPrefix, modulePathsOf, versionPrefixesOf } from './nest.ts';
 import { joinPaths, textsAt, UNRESOLVED_PATH } from './path-texts.ts';
@@ -26,7 +25,7 @@ interface ControllerDecorator extends CallRef {
 }
 
 export function controllerPathsOf(program: Program, { library, unit, handler, method, paths }: DecoratedRoute): readonly string[] {
-  const owner = unit.facts.classes[handler.class ?? -1];
+  const owner = unit.class(handler.class);
   const decorator = owner && controllerDecoratorOf(program, unit, owner);
   const prefixes = decorator === undefined ? [UNRESOLVED_PATH] : (textsAt(program, decorator, decorator.places) ?? ['']);
   const versions = versionPrefixesOf(program, unit, handler, decorator);
@@ -44,7 +43,7 @@ export function controllerPathsOf(program: Program, { library, unit, handler, me
 
 /** `@Controller('orders')`, also inside a decorator of the project's own. */
 function controllerDecoratorOf(program: Program, unit: FileUnit, { decorators }: ClassFacts): ControllerDecorator | undefined {
-  const direct = decorators.flatMap((id) => callOf(unit, id) ?? []).map((call) => ({ unit, call }));
+  const direct = decorators.flatMap((id) => unit.callOf(id) ?? []).map((call) => ({ unit, call }));
   const wrapped = direct.flatMap((ref) =>
     projectCallees(program, ref).flatMap((fn) =>
       callsWithin(fn.unit, fn.function).map((call) => ({ unit: fn.unit, call, frame: program.frame(fn, ref) })),

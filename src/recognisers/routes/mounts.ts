@@ -2,10 +2,11 @@
 import type { LibraryFacts } from '../../catalog/schema.ts';
 import type { CallEvent, FunctionFacts, Value } from '../../extract/file-facts.ts';
 import { factsOf } from '../../link/callgraph/callers.ts';
-import { argumentIds, directCalls } from '../../link/ir/calls.ts';
+import { argumentId, argumentIds } from '../../link/ir/calls.ts';
 import { parameterIds } from '../../link/ir/functions.ts';
 import { rootOf } from '../../link/ir/operands.ts';
-import { append, type FileUnit } from '../../link/ir/unit.ts';
+import { append } from '../../link/ir/group-by.ts';
+import type { FileUnit } from '../../link/ir/unit.ts';
 import { defineQuery, programOrFile } from '../../link/query/query.ts';
 import { exceeds } from '../../link/query/truncation.ts';
 import { possibleValuesOf, type Abstract, type FunctionValue, type LibraryValue } from '../../link/values/abstract.ts';
@@ -14,7 +15,6 @@ import { libraryCalleeOf } from '../../link/values/callee.ts';
 import { isRouter, originOf } from '../../link/values/frameworks.ts';
 import { moduleExportsValue } from '../../link/values/modules.ts';
 import type { Program } from '../../link/values/program.ts';
-import { receiverOf } from '../../link/values/words.ts';
 import { callsInScope } from './applications.ts';
 import { textsAt, textsOf, valueAt, writtenOption } from './path-texts.ts';
 import { elementsOf, passedFor, registrationsOf, valueIn } from './registrations.ts';
@@ -48,7 +48,7 @@ export const mountsOf = defineQuery((program: Program, library: LibraryFacts, ho
   for (const [method, places] of Object.entries(library.routing?.mounts ?? {})) {
     for (const registration of callsInScope(program, home, method).flatMap((ref) => registrationsOf(program, ref))) {
       const { unit, call } = registration;
-      const receiver = receiverOf(unit, call);
+      const receiver = unit.receiverId(call);
       const mounted = argumentIds(call).flatMap((id) => mountedIn(program, library, valueIn(program, registration, id)));
       if (receiver === undefined || mounted.length === 0) continue;
       const parent = valueIn(program, registration, receiver);
@@ -95,7 +95,7 @@ export function mountedIn(program: Program, library: LibraryFacts, given: Abstra
       case 'object': {
         const own = prefix === undefined ? undefined : writtenOption(program, value, prefix);
         const prefixes = own === undefined || own.is === 'undefined' ? {} : { prefixes: textsOf(program, own) };
-        const literal = [value.ref.unit.facts.values[value.ref.id] ?? []].flat();
+        const literal = [value.ref.unit.value(value.ref.id) ?? []].flat();
         return [...literal.map((key) => ({ key })), ...plugins().map((one) => ({ ...one, ...prefixes }))];
       }
       case 'library': {
@@ -114,9 +114,11 @@ export function mountedIn(program: Program, library: LibraryFacts, given: Abstra
 function wrappedPlugins(program: Program, { unit, function: id, frame }: FunctionValue): readonly Abstract[] {
   if (frame === undefined) return [];
   const [app] = parameterIds(unit, id);
-  return directCalls(unit, id)
+  if (app === undefined) return [];
+  return unit
+    .callsIn(id)
     .filter(({ callee }) => program.evaluate({ unit, id: callee }).is === 'parameter')
-    .filter((call) => rootOf(unit.facts, argumentIds(call)[0] ?? -1, ['receiver']) === app)
+    .filter((call) => rootOf(unit.facts, argumentId(call, 0), ['receiver']) === app)
     .map(({ callee }) => program.evaluate({ unit, id: callee, frame }))
     .filter(({ is }) => is === 'function');
 }

@@ -10,9 +10,8 @@ import { routePaths } from '../../models/entries/route-paths.ts';
 import { possibleValuesOf, type CallRef } from '../../link/values/abstract.ts';
 import { libraryCalleeOf } from '../../link/values/callee.ts';
 import { chainOfRouter } from '../../link/values/frameworks.ts';
-import { calleeName } from '../../link/values/name.ts';
+import { calleeText } from '../../link/values/name.ts';
 import type { Program } from '../../link/values/program.ts';
-import { callName, receiverOf } from '../../link/values/words.ts';
 import { controllerPathsOf } from './controllers.ts';
 import { joinPaths, textsAt, textsOf, UNRESOLVED_PATH, valueAt } from './path-texts.ts';
 import { prefixesOfReceiver, prefixesOfMounted } from './prefixes.ts';
@@ -53,7 +52,7 @@ export function routesWithoutHandler(program: Program, unit: FileUnit): readonly
     const isRoute = typeof operation.runs === 'object' ? first.is === 'object' : call.arguments.length > 1 || first.is !== 'constant';
     if (!isRoute || own.includes(UNRESOLVED_PATH)) return [];
     return [
-      { by: 'request', what: calleeName(unit, call), span: call.span, call, paths: routePaths(program, ref, operation), handlers: [] },
+      { by: 'request', what: calleeText(unit, call), span: call.span, call, paths: routePaths(program, ref, operation), handlers: [] },
     ];
   });
 }
@@ -63,10 +62,10 @@ function ofCall(program: Program, ref: CallRef): readonly Route[] {
   const { library, operation } = libraryCalleeOf(program, ref) ?? {};
   if (library === undefined || operation?.is !== 'handler' || operation.route === undefined) return [];
   const { route } = operation;
-  const called = callName(unit, call);
+  const called = unit.callName(call);
   if (route.is === 'procedure') return procedurePathsOf(program, library, call).map((path) => ({ name: `${called} ${path}` }));
   if (route.is === 'field') return fieldNames(program, ref).map((field) => ({ name: `${called} ${field}` }));
-  const handler = unit.facts.functions[decoratedFunctions(ref)[0]?.function ?? -1];
+  const handler = unit.function(decoratedFunctions(ref)[0]?.function);
   if (handler === undefined) return registrationsOf(program, ref).flatMap((one) => ofRegistration(program, library, one, route));
   const [method = ''] = methodsOf([called]);
   return httpRoutes(
@@ -77,7 +76,7 @@ function ofCall(program: Program, ref: CallRef): readonly Route[] {
 
 function ofRegistration(program: Program, library: LibraryFacts, registration: Registration, route: HttpRoute): readonly Route[] {
   const { unit, call } = registration;
-  const methods = route.method === undefined ? [callName(unit, call)] : textsOf(program, valueAt(program, registration, route.method));
+  const methods = route.method === undefined ? [unit.callName(call)] : textsOf(program, valueAt(program, registration, route.method));
   const prefixes = prefixesOfReceiver(program, library, registration);
   const paths = ownPaths(program, registration, route.path);
   return httpRoutes(methods, joinPaths(prefixes, route.convertsBraces ? paths.map((path) => path.replaceAll(/\{(\w+)\}/g, ':$1')) : paths));
@@ -90,7 +89,7 @@ function ownPaths(program: Program, registration: Registration, places: HttpRout
     one.call.arguments.length > 1 || places.some(({ option }) => option !== undefined) ? textsAt(program, one, places) : undefined;
   const own = pathsOf(registration);
   if (own !== undefined) return own;
-  const [router] = possibleValuesOf(valueIn(program, registration, receiverOf(unit, call) ?? -1));
+  const [router] = possibleValuesOf(valueIn(program, registration, unit.receiverId(call)));
   const earlier = (router?.is === 'library' ? chainOfRouter(router) : []).flatMap(({ creation }) => creation ?? []);
   const routes = earlier.filter((ref) => libraryCalleeOf(program, ref)?.operation.is === 'handler');
   return routes.map(pathsOf).findLast((paths) => paths !== undefined) ?? [''];
@@ -98,7 +97,7 @@ function ownPaths(program: Program, registration: Registration, places: HttpRout
 
 function ofObject(program: Program, { library, ref }: NonNullable<Entry['object']>): readonly Route[] {
   const route = program.evaluate(ref);
-  const literal = ref.unit.facts.values[ref.id];
+  const literal = ref.unit.value(ref.id);
   const path = library.routing?.objects?.path.map((name) => program.property(route, name)).find(({ is }) => is !== 'undefined');
   const prefixes = (literal && prefixesOfMounted(program, library, ref.unit, literal)) ?? [UNRESOLVED_PATH];
   return httpRoutes(textsOf(program, program.property(route, 'method')), joinPaths(prefixes, path ? textsOf(program, path) : ['']));

@@ -1,12 +1,12 @@
 /** What NestJS adds to the path of a controller, as in `RoutePathFactory` of @nestjs/core 12. */
 import type { ClassFacts, FunctionFacts } from '../../extract/file-facts.ts';
-import { append, type FileUnit } from '../../link/ir/unit.ts';
+import { append } from '../../link/ir/group-by.ts';
+import type { FileUnit } from '../../link/ir/unit.ts';
 import { defineQuery } from '../../link/query/query.ts';
 import { exceeds } from '../../link/query/truncation.ts';
 import { absent, type Abstract, type CallRef } from '../../link/values/abstract.ts';
-import { calleeName } from '../../link/values/name.ts';
+import { calleeText } from '../../link/values/name.ts';
 import type { Program } from '../../link/values/program.ts';
-import { callName, callOf } from '../../link/values/words.ts';
 import { applicationCalls, callsInProgram } from './applications.ts';
 import { joinPaths, textsOf, UNRESOLVED_PATH, valueAt } from './path-texts.ts';
 import { elementsOf } from './registrations.ts';
@@ -40,7 +40,7 @@ export function versionPrefixesOf(
 /** Whether `exclude` of `setGlobalPrefix` has the route. Undefined if the list cannot be resolved. */
 export function isExcludedFromPrefix(program: Program, setter: CallRef, method: string, path: string): boolean | undefined {
   const list =
-    callName(setter.unit, setter.call) === 'setGlobalPrefix' ? valueAt(program, setter, { argument: 1, option: 'exclude' }) : absent;
+    setter.unit.callName(setter.call) === 'setGlobalPrefix' ? valueAt(program, setter, { argument: 1, option: 'exclude' }) : absent;
   if (list.is !== 'array') return list.is === 'undefined' ? false : undefined;
   const patterns = elementsOf(program, list).flatMap((entry) => {
     if (entry.is !== 'object') return textsOf(program, entry);
@@ -76,20 +76,20 @@ const modulePaths = defineQuery((program: Program): ReadonlyMap<ClassFacts | und
     }
   }
   for (const ref of callsInProgram(program, 'register')) {
-    if (calleeName(ref.unit, ref.call) === 'RouterModule.register') visit(valueAt(program, ref, { argument: 0 }), [''], 0);
+    if (calleeText(ref.unit, ref.call) === 'RouterModule.register') visit(valueAt(program, ref, { argument: 0 }), [''], 0);
   }
   return found;
 });
 
 function controllersOf(program: Program, module: Abstract): readonly ClassFacts[] {
-  const facts = module.is === 'class' ? module.unit.facts.classes[module.class] : undefined;
+  const facts = module.is === 'class' ? module.unit.class(module.class) : undefined;
   const decorator = module.is === 'class' && facts !== undefined ? decoratorNamed(module.unit, facts, 'Module') : undefined;
   const listed = decorator === undefined ? [] : elementsOf(program, valueAt(program, decorator, { argument: 0, option: 'controllers' }));
-  return listed.flatMap((one) => (one.is === 'class' ? (one.unit.facts.classes[one.class] ?? []) : []));
+  return listed.flatMap((one) => (one.is === 'class' ? (one.unit.class(one.class) ?? []) : []));
 }
 
 function decoratorNamed(unit: FileUnit, { decorators }: ClassFacts | FunctionFacts, name: string): CallRef | undefined {
-  const call = decorators.map((id) => callOf(unit, id)).find((one) => callName(unit, one) === name);
+  const call = decorators.map((id) => unit.callOf(id)).find((one) => unit.callName(one) === name);
   return call && { unit, call };
 }
 

@@ -5,7 +5,6 @@ import { exceeds, upToLimit } from '../../link/query/truncation.ts';
 import { absent, possibleValuesOf, type Abstract, type Ref } from '../../link/values/abstract.ts';
 import { optionAt } from '../../link/values/option-path.ts';
 import type { Program } from '../../link/values/program.ts';
-import { callName, callOf } from '../../link/values/words.ts';
 import { elementsOf, passedFor, valueIn, type Registration } from './registrations.ts';
 
 /** Stands for a part of a path that could not be resolved. */
@@ -40,8 +39,8 @@ function textsInPlace(program: Program, registration: Registration, place: Argum
   if (possibleValuesOf(value).some((one) => isNoText(program, one))) return undefined;
   const texts = place.option === undefined ? textsOfExpression(program, registration, id, 0) : textsOf(program, value);
   // Beside a handler, what an unresolved call returns is middleware, unless it reads a setting.
-  const maker = value.is === 'unknown' && value.made !== undefined ? value.made : { unit, call: callOf(unit, id) };
-  const isMiddleware = maker.call !== undefined && !callName(maker.unit, maker.call).startsWith('get');
+  const maker = value.is === 'unknown' && value.made !== undefined ? value.made : { unit, call: unit.callOf(id) };
+  const isMiddleware = maker.call !== undefined && !maker.unit.callName(maker.call).startsWith('get');
   const isBesideHandler = place.option === undefined && call.arguments.length > 1;
   return isBesideHandler && isMiddleware && texts.every((text) => text === UNRESOLVED_PATH) ? undefined : texts;
 }
@@ -100,7 +99,7 @@ function textsOfExpression(program: Program, registration: Registration, id: Val
 }
 
 function concatenation({ unit, id }: Ref, ofPart: (id: ValueId) => readonly string[]): readonly string[] | undefined {
-  const value = unit.facts.values[id];
+  const value = unit.value(id);
   if (value?.kind === 'binary' && value.operator === '+') return combine([ofPart(value.left), ofPart(value.right)], '');
   if (value?.kind !== 'template') return undefined;
   const { quasis, parts } = value;

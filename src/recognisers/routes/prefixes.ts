@@ -12,7 +12,6 @@ import { callPathOf } from '../../link/values/frames.ts';
 import { chainOfRouter, originOf } from '../../link/values/frameworks.ts';
 import { lineage } from '../../link/values/inheritance.ts';
 import type { Program } from '../../link/values/program.ts';
-import { receiverOf } from '../../link/values/words.ts';
 import { serverFrameworkOf } from './applications.ts';
 import { autoloadMountsOf } from './autoload.ts';
 import { mountsOf, prefixSettersOf, type Mount, type MountKey } from './mounts.ts';
@@ -37,9 +36,9 @@ export function prefixesOfMounted(program: Program, library: LibraryFacts, home:
 /** The prefixes of the routes that a call registers on its receiver. */
 export function prefixesOfReceiver(program: Program, library: LibraryFacts, registration: Registration): readonly string[] {
   const { unit, call } = registration;
-  const id = receiverOf(unit, call) ?? -1;
-  const written = unit.facts.values[rootOf(unit.facts, id, ['receiver'])];
-  const plugin = written?.kind === 'parameter' && written.index === 0 ? unit.facts.functions[written.function] : undefined;
+  const id = unit.receiverId(call);
+  const written = unit.value(rootOf(unit.facts, id, ['receiver']));
+  const plugin = written?.kind === 'parameter' && written.index === 0 ? unit.function(written.function) : undefined;
   const mounts = plugin && library.routing?.plugins ? allMounts(program, library, unit, plugin) : [];
   return mounts.some(({ isWrapped }) => isWrapped)
     ? through(program, library, mounts)
@@ -49,7 +48,7 @@ export function prefixesOfReceiver(program: Program, library: LibraryFacts, regi
 /** Whether a mount above this route has a prefix that could not be read, as in `app.use(process.env.BASE, router)`. */
 export function hasUnreadPrefix(program: Program, route: CallRef): boolean {
   const library = libraryCalleeOf(program, route)?.library;
-  const receiver = receiverOf(route.unit, route.call);
+  const receiver = route.unit.receiverId(route.call);
   if (library === undefined || receiver === undefined) return false;
   const mountsAbove = (child: Abstract): readonly Mount[] =>
     possibleValuesOf(child).flatMap((value) => {

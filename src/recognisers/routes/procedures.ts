@@ -3,7 +3,7 @@ import type { LibraryFacts } from '../../catalog/schema.ts';
 import type { CallEvent } from '../../extract/file-facts.ts';
 import { operationsIn } from '../../link/callgraph/search.ts';
 import { search } from '../../link/dataflow/index.ts';
-import { append } from '../../link/ir/unit.ts';
+import { append } from '../../link/ir/group-by.ts';
 import { defineQuery } from '../../link/query/query.ts';
 import { exceeds } from '../../link/query/truncation.ts';
 import { membersOf } from '../../models/entries/public-members.ts';

@@ -10,10 +10,9 @@ import { membersOf } from '../../models/entries/public-members.ts';
 import { choose, possibleValuesOf, type Abstract, type CallRef, type ParameterValue, type Ref } from '../../link/values/abstract.ts';
 import { argument } from '../../link/values/arguments.ts';
 import { constructionsOf } from '../../link/values/constructions.ts';
-import { calleeName } from '../../link/values/name.ts';
+import { calleeText } from '../../link/values/name.ts';
 import { passedValues } from '../../link/values/passed-values.ts';
 import type { Program } from '../../link/values/program.ts';
-import { callName, callOf, receiverOf } from '../../link/values/words.ts';
 
 /** One execution of a call. In a loop, `element` is the loop variable with its value. */
 export interface Registration extends CallRef {
@@ -27,9 +26,7 @@ export function registrationsOf(program: Program, { unit, call }: CallRef): read
   }).ids;
   const id = variables.find((one) => collectionOf(unit, one) !== undefined);
   const collection = id === undefined ? undefined : collectionOf(unit, id);
-  const parameter = variables
-    .map((one) => unit.facts.values[one === id ? (collection ?? -1) : one])
-    .find((one) => one?.kind === 'parameter');
+  const parameter = variables.map((one) => unit.value(one === id ? collection : one)).find((one) => one?.kind === 'parameter');
   const helper = parameter?.kind === 'parameter' ? ({ is: 'function', unit, function: parameter.function } as const) : undefined;
   const frames = helper === undefined ? [] : callsOf(program, helper).map((caller) => program.frame(helper, caller));
   return (frames.length > 0 ? frames : [undefined]).flatMap((frame): readonly Registration[] => {
@@ -40,23 +37,28 @@ export function registrationsOf(program: Program, { unit, call }: CallRef): read
 }
 
 /** Evaluates an expression of the registration's file. `a.concat(b)` gives a choice of its parts. */
-export function valueIn(program: Program, registration: Registration, id: ValueId): Abstract {
+export function valueIn(program: Program, registration: Registration, id: ValueId | undefined): Abstract {
   const { unit, frame, element } = registration;
-  const call = callOf(unit, id);
-  const list = call && callName(unit, call) === 'concat' ? receiverOf(unit, call) : undefined;
+  const call = unit.callOf(id);
+  const list = call && unit.callName(call) === 'concat' ? unit.receiverId(call) : undefined;
   if (call && list !== undefined) return choose([list, ...argumentIds(call)].map((part) => valueIn(program, registration, part)));
   return (element && fromElement(program, unit, id, element)) ?? program.evaluate({ unit, id, frame });
 }
 
 /** `entry.path`, `entry.router.routes()`. Undefined for an expression that does not start at the loop variable. */
-function fromElement(program: Program, unit: FileUnit, id: ValueId, element: NonNullable<Registration['element']>): Abstract | undefined {
+function fromElement(
+  program: Program,
+  unit: FileUnit,
+  id: ValueId | undefined,
+  element: NonNullable<Registration['element']>,
+): Abstract | undefined {
   if (id === element.id) return element.value;
-  const value = unit.facts.values[id];
+  const value = unit.value(id);
   if (value?.kind === 'member' && typeof value.property === 'string') {
     const object = fromElement(program, unit, value.object, element);
     return object && program.property(object, value.property);
   }
-  const call = callOf(unit, id);
+  const call = unit.callOf(id);
   const callee = call && fromElement(program, unit, call.callee, element);
   if (callee?.is === 'operation') return callee.on;
   return callee?.is === 'function' && call !== undefined ? program.returns(callee, { unit, call }) : undefined;
@@ -64,20 +66,20 @@ function fromElement(program: Program, unit: FileUnit, id: ValueId, element: Non
 
 /** The collection, if the value is the variable of `for…of` or the first parameter of an array callback. */
 function collectionOf(unit: FileUnit, id: ValueId): ValueId | undefined {
-  const value = unit.facts.values[id];
+  const value = unit.value(id);
   if (value?.kind === 'element') return value.key ? undefined : value.of;
-  const call = value?.kind === 'parameter' && value.index === 0 ? unit.index.passedTo.get(value.function)?.call : undefined;
-  return call && arrayCallbackOf(unit, call) && receiverOf(unit, call);
+  const call = value?.kind === 'parameter' && value.index === 0 ? unit.passedTo(value.function)?.call : undefined;
+  return call && arrayCallbackOf(unit, call) && unit.receiverId(call);
 }
 
 function iteratedIn(program: Program, ref: Ref): readonly Abstract[] {
-  const written = ref.unit.facts.values[ref.id];
+  const written = ref.unit.value(ref.id);
   if (written?.kind === 'parameter' && written.rest) {
     const passed = ref.frame?.arguments.slice(written.index) ?? [];
     return passed.flatMap(({ ref: given, spread }) => (spread ? iteratedIn(program, given) : [program.evaluate(given)]));
   }
-  const call = callOf(ref.unit, ref.id);
-  const name = call && calleeName(ref.unit, call);
+  const call = ref.unit.callOf(ref.id);
+  const name = call && calleeText(ref.unit, call);
   if (call === undefined || (name !== 'Object.values' && name !== 'Object.entries')) return elementsOf(program, program.evaluate(ref));
   const object = argument(program, { ...ref, call }, 0);
   return (object === undefined ? [] : membersOf(program, object)).map(([key, value]) =>
@@ -94,7 +96,7 @@ export function elementsOf(program: Program, list: Abstract, depth = 0): readonl
   if (exceeds(depth, 'topology.routeNesting')) return [];
   return possibleValuesOf(list).flatMap((one) => {
     if (one.is === 'parameter') return passedFor(program, one).flatMap((passed) => elementsOf(program, passed, depth + 1));
-    const written = one.is === 'array' ? one.ref.unit.facts.values[one.ref.id] : undefined;
+    const written = one.is === 'array' ? one.ref.unit.value(one.ref.id) : undefined;
     if (one.is !== 'array' || written?.kind !== 'array') return [];
     return written.elements.flatMap(({ value: id, spread }) => {
       const value = program.evaluate({ ...one.ref, id });
@@ -112,5 +114,5 @@ export function passedFor(program: Program, parameter: ParameterValue): readonly
 
 function callsOf(program: Program, fn: FunctionRef): readonly CallRef[] {
   const facts = factsOf(fn);
-  return facts?.kind === 'constructor' ? constructionsOf(program, fn.unit, facts.class ?? -1) : callersOf(program, fn);
+  return facts?.kind === 'constructor' ? constructionsOf(program, fn.unit, facts.class) : callersOf(program, fn);
 }

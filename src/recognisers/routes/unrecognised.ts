@@ -11,7 +11,7 @@ import { libraryCalleeOf } from '../../link/values/callee.ts';
 import { isRouter } from '../../link/values/frameworks.ts';
 import type { Program } from '../../link/values/program.ts';
 import { passesHandler, ROUTE_METHODS, routeShapedCalls } from '../../link/values/router-parameters.ts';
-import { callName, callOf, textOf } from '../../link/values/words.ts';
+import { textOf } from '../../link/values/words.ts';
 import { routesWithoutHandler } from './names.ts';
 import { registrationsOf } from './registrations.ts';
 
@@ -30,23 +30,23 @@ export function unrecognisedRoutesIn(program: Program, unit: FileUnit): readonly
 /** AdonisJS: `Route.get('orders', 'OrdersController.index')`, `router.get('orders', [OrdersController, 'index'])`. */
 function controllerActions(unit: FileUnit): readonly CallEvent[] {
   return callsNamed(unit, ROUTE_METHODS).filter((call) => {
-    const [path = -1, action = -1] = argumentIds(call);
-    const [controller = -1, method = -1] = arrayElements(unit, action) ?? [];
-    const text = (id: number): string | undefined => textOf(unit.facts.values[id]);
+    const [path, action] = argumentIds(call);
+    const [controller, method] = arrayElements(unit, action) ?? [];
+    const text = (id: number | undefined): string | undefined => textOf(unit.value(id));
     const isPair = call.used !== 'awaited' && text(controller) === undefined && text(method) !== undefined;
     return text(path) !== undefined && (isPair || CONTROLLER_ACTION.test(text(action) ?? ''));
   });
 }
 
 function routeDecorators(unit: FileUnit): readonly CallEvent[] {
-  const calls = unit.facts.functions.flatMap(({ decorators }) => decorators).flatMap((id) => callOf(unit, id) ?? []);
-  return calls.filter((call) => ROUTE_DECORATOR.test(callName(unit, call)));
+  const calls = unit.facts.functions.flatMap(({ decorators }) => decorators).flatMap((id) => unit.callOf(id) ?? []);
+  return calls.filter((call) => ROUTE_DECORATOR.test(unit.callName(call)));
 }
 
 /** `router[method](path, handler)`. */
 function computedMethods(program: Program, unit: FileUnit): readonly CallEvent[] {
   return callsNamed(unit, ['']).filter(({ callee, arguments: { length } }) => {
-    const member = unit.facts.values[callee];
+    const member = unit.value(callee);
     return length > 1 && member?.kind === 'member' && isRouter(program.evaluate({ unit, id: member.object }));
   });
 }

@@ -14,7 +14,7 @@ import { absent, possibleValuesOf, type CallRef } from '../../link/values/abstra
 import { argument } from '../../link/values/arguments.ts';
 import { libraryCalleeOf } from '../../link/values/callee.ts';
 import { isInfinite } from '../../link/values/infinite.ts';
-import { calleeName } from '../../link/values/name.ts';
+import { calleeText } from '../../link/values/name.ts';
 import type { Program } from '../../link/values/program.ts';
 import { isNullish } from '../../link/values/value-types.ts';
 
@@ -27,7 +27,7 @@ export function bulkheadsOf(program: Program, unit: FileUnit): readonly Safeguar
     // A task that does not wait for its call frees the slot at once.
     const holdsSlot = task?.is === 'function' && outgoingOfFunction(program, task, 'any').some(({ waited }) => waited);
     if (!holdsSlot || !isShared(program, creation)) return [];
-    return [{ kind: 'bulkhead', location: locate(unit, call.span), what: calleeName(unit, call) }];
+    return [{ kind: 'bulkhead', location: locate(unit, call.span), what: calleeText(unit, call) }];
   });
 }
 

@@ -38,14 +38,14 @@ export function counterAt(program: Program, ref: Ref, user: FileUnit): Counter |
 
 function variableAt(ref: Ref): Counter | undefined {
   const id = variableReadBy(ref.unit, ref.id);
-  const binding = ref.unit.facts.bindings[id ?? -1];
+  const binding = ref.unit.binding(id);
   if (binding?.captured !== true) return undefined;
   const writes = writesIn(ref.unit).filter(({ event: { target } }) => target.kind === 'binding' && target.binding === id);
   return { name: binding.name, writes, createdBy: creatorOf(ref, binding.function) };
 }
 
 function fieldAt(program: Program, ref: Ref, user: FileUnit): Counter | undefined {
-  const value = ref.unit.facts.values[ref.id];
+  const value = ref.unit.value(ref.id);
   if (value?.kind !== 'member' || typeof value.property !== 'string') return undefined;
   const name = value.property;
   const writes = [...new Set([ref.unit, user])]
@@ -58,19 +58,19 @@ function fieldAt(program: Program, ref: Ref, user: FileUnit): Counter | undefine
   return owner.is === 'object' ? { name, writes, createdBy: creatorOf(owner.ref, functionAround(owner.ref)) } : undefined;
 }
 
-function functionAround({ unit: { facts }, id }: Ref): FunctionId {
-  const span = facts.values[id]?.span;
-  return facts.functions.findLast((fn) => span !== undefined && contains(fn.span, span))?.id ?? 0;
+function functionAround({ unit, id }: Ref): FunctionId {
+  const span = unit.value(id)?.span;
+  return unit.facts.functions.findLast((fn) => span !== undefined && contains(fn.span, span))?.id ?? 0;
 }
 
 /** A factory that the module calls, as in `const budget = createBudget()`, counts as the module. */
 function creatorOf({ unit, frame }: Pick<Ref, 'unit' | 'frame'>, id: FunctionId): Counter['createdBy'] {
-  return id === 0 || frameOf(frame, unit, id)?.call?.function === 0 ? 'module' : unit.facts.functions[id];
+  return id === 0 || frameOf(frame, unit, id)?.call?.function === 0 ? 'module' : unit.function(id);
 }
 
 /** `down` for `n--` and `n -= cost`, `up` for `n++` and `n += cost`. */
 export function directionOf({ unit, event }: Write): 'up' | 'down' | undefined {
-  const value = unit.facts.values[event.value ?? -1];
+  const value = unit.value(event.value);
   if (value?.kind !== 'binary' || literalAt(unit, value.right) === 0) return undefined;
   const isStep = event.operator !== '=' || readsWriteTarget(unit, value.left, event);
   if (!isStep) return undefined;

@@ -8,13 +8,13 @@
 import type { CallEvent, Span, ValueId } from '../../extract/file-facts.ts';
 import { flowsFrom } from '../../link/dataflow/index.ts';
 import { CAUSAL_CLOCK_NAME } from '../../link/heuristics/safeguards.ts';
-import { argumentIds, methodCalls } from '../../link/ir/calls.ts';
+import { argumentId, argumentIds, methodCalls } from '../../link/ir/calls.ts';
 import { enclosingClassName } from '../../link/ir/class-around.ts';
 import { isLiteral } from '../../link/ir/literals.ts';
 import { EXPRESSION } from '../../link/ir/operands.ts';
 import { locate, type FileUnit } from '../../link/ir/unit.ts';
 import type { Safeguard } from '../../link/program-facts.ts';
-import { variableNamesOf, wordOf } from '../../link/values/words.ts';
+import { variableNamesOf } from '../../link/values/words.ts';
 import { writesIn } from './counters.ts';
 
 /** `name = value`, `name[key] = value` or `name.set(key, value)`. */
@@ -25,7 +25,7 @@ interface Update {
 }
 
 export function logicalClocksOf(unit: FileUnit): readonly Safeguard[] {
-  const maxima = methodCalls(unit, 'max').filter(({ object }) => wordOf(unit, object) === 'Math');
+  const maxima = methodCalls(unit, 'max').filter(({ object }) => unit.identifier(object) === 'Math');
   if (maxima.length === 0) return [];
   const updates = updatesIn(unit);
   return maxima.flatMap(({ call }) => {
@@ -40,12 +40,12 @@ export function logicalClocksOf(unit: FileUnit): readonly Safeguard[] {
 
 function updatesIn(unit: FileUnit): readonly Update[] {
   const assignments = writesIn(unit).map(({ event: { target, value, span } }) => {
-    if (target.kind === 'binding') return { name: unit.facts.bindings[target.binding]?.name, value, span };
+    if (target.kind === 'binding') return { name: unit.binding(target.binding)?.name, value, span };
     return { name: typeof target.property === 'string' ? target.property : nameOf(unit, target.object), value, span };
   });
   const entries = methodCalls(unit, 'set').map(({ call, object }) => ({
     name: nameOf(unit, object),
-    value: argumentIds(call)[1],
+    value: argumentId(call, 1),
     span: call.span,
   }));
   return [...assignments, ...entries].flatMap(({ name, value, span }) =>
@@ -54,12 +54,12 @@ function updatesIn(unit: FileUnit): readonly Update[] {
 }
 
 function nameOf(unit: FileUnit, id: ValueId): string | undefined {
-  return wordOf(unit, id) ?? variableNamesOf(unit, id)[0];
+  return unit.identifier(id) ?? variableNamesOf(unit, id)[0];
 }
 
 /** `x` of `x + 1`. */
 function incremented(unit: FileUnit, id: ValueId): ValueId | undefined {
-  const value = unit.facts.values[id];
+  const value = unit.value(id);
   return value?.kind === 'binary' && value.operator === '+' && isLiteral(unit, value.right, 1) ? value.left : undefined;
 }
 

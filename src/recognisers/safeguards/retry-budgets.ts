@@ -22,9 +22,9 @@ import type { RetryConstruct, Safeguard } from '../../link/program-facts.ts';
 import { possibleValuesOf } from '../../link/values/abstract.ts';
 import { projectCallees } from '../../link/values/callee.ts';
 import { isInfinite } from '../../link/values/infinite.ts';
-import { calleeName } from '../../link/values/name.ts';
+import { calleeText } from '../../link/values/name.ts';
 import type { Program } from '../../link/values/program.ts';
-import { awaitedCall, callName, callOf } from '../../link/values/words.ts';
+import { awaitedCall } from '../../link/values/words.ts';
 import { counterAt, directionOf, type Counter, type Write } from './counters.ts';
 import { callAt, gatesOf, predicateGate, spanOf, type Gate } from './retry-gates.ts';
 
@@ -91,7 +91,7 @@ function allOf(budgets: readonly (Budget | undefined)[]): Budget | undefined {
 }
 
 function budgetOfCondition(search: Search, gate: Gate, atom: Atom): Budget | undefined {
-  const condition = gate.unit.facts.values[atom.value];
+  const condition = gate.unit.value(atom.value);
   // A true `a || b` needs a budget on both sides.
   if (condition?.kind === 'choice') {
     return budgetOfGate(search, { ...gate, paths: condition.options.map((value) => [{ value, truth: atom.truth }]) });
@@ -102,11 +102,11 @@ function budgetOfCondition(search: Search, gate: Gate, atom: Atom): Budget | und
 /** `budget.tryTake()`. */
 function budgetInCallee(search: Search, { unit, frame }: Gate, { value, truth }: Atom): Budget | undefined {
   const { program, results } = search;
-  const call = awaitedCall(unit, value) ?? callOf(unit, value);
+  const call = awaitedCall(unit, value) ?? unit.callOf(value);
   if (call === undefined) return undefined;
   const ref = { unit, call, frame };
   const targets = projectCallees(program, ref);
-  const what = calleeName(unit, call);
+  const what = calleeText(unit, call);
   if (targets.length === 0) return BUDGET_NAME.test(what) ? { what, doubt: 'its code was not found' } : undefined;
   return allOf(
     targets.map((fn) => {
@@ -136,11 +136,11 @@ function budgetInComparison(search: Search, gate: Gate, atom: Atom): Budget | un
 
 /** The direction in which the operand must move to make the comparison fail: down for `tokens` in `tokens > 0`. */
 function directionToLimit({ program }: Search, { unit, frame }: Gate, { value, truth }: Atom, operand: ValueId): 'up' | 'down' | undefined {
-  const test = unit.facts.values[value];
+  const test = unit.value(value);
   if (test?.kind !== 'binary' || !['<', '<=', '>', '>='].includes(test.operator)) return undefined;
   const isUnlimited = [operand, test.right].some((id) => possibleValuesOf(program.evaluate({ unit, frame, id })).some(isInfinite));
   // `--tokens`, `retries / requests`
-  const left = unit.facts.values[test.left];
+  const left = unit.value(test.left);
   const growsWithOperand =
     test.left === operand || (left?.kind === 'binary' && ['+', '-', '/'].includes(left.operator) && left.left === operand);
   if (isUnlimited || !growsWithOperand) return undefined;
@@ -177,7 +177,7 @@ function runsOnEveryPath(program: Program, gate: Gate, write: Write): boolean {
 function mayResetPerRequest(write: Write): boolean {
   const { unit, event, function: id } = write;
   const isInitial = id === 0 || factsOf(write)?.kind === 'constructor' || factsOf(write)?.kind === 'field';
-  const isInTimer = callName(unit, unit.index.passedTo.get(id)?.call) === 'setInterval';
+  const isInTimer = unit.callName(unit.passedTo(id)?.call) === 'setInterval';
   if (isInitial || isInTimer || directionOf(write) !== undefined) return false;
   return !flowsFrom(unit, event.value ?? [], { edges: EXPRESSION, matches: (_, source) => readsWriteTarget(unit, source, event) }).found;
 }

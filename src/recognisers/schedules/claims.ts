@@ -17,7 +17,6 @@ import { isUnresolvedCallee } from '../../models/unresolved-clients.ts';
 import type { CallRef } from '../../link/values/abstract.ts';
 import { projectCallees, type Callee } from '../../link/values/callee.ts';
 import type { Program } from '../../link/values/program.ts';
-import { callName } from '../../link/values/words.ts';
 import { primitiveAt } from '../locks/index.ts';
 import { differsPerReplica, insertsOwnKey } from './per-process-work.ts';
 
@@ -92,7 +91,7 @@ function directClaims(program: Program, ref: CallRef, callee: Callee): readonly 
   }
   if (primitive === undefined || primitive.callback !== undefined) return [];
   // Lock libraries differ in whether `acquire` throws or returns nothing.
-  const mayThrow = primitive.library.category === 'lock' && !callName(ref.unit, ref.call).startsWith('try');
+  const mayThrow = primitive.library.category === 'lock' && !ref.unit.callName(ref.call).startsWith('try');
   return (mayThrow ? [REJECTED, NOTHING] : [NOTHING]).map((miss) => ({ path: [ref], miss }));
 }
 

@@ -4,7 +4,7 @@ import { callsBehind, sourcesOf } from '../../link/dataflow/index.ts';
 import { isReleaseName } from '../../link/heuristics/lock-releases.ts';
 import { SINGLE_RUNNER_WORDS, INSTANCE_SETTING, LEADER_TEST } from '../../link/heuristics/schedules.ts';
 import { spacedWords } from '../../link/heuristics/tokenise.ts';
-import { argumentIds, callsWithin, directCalls, enclosingCallbackCalls, hasCallback } from '../../link/ir/calls.ts';
+import { argumentIds, callsWithin, enclosingCallbackCalls, hasCallback } from '../../link/ir/calls.ts';
 import { dominates } from '../../link/ir/dominance.ts';
 import { enclosing } from '../../link/ir/enclosing.ts';
 import { parameterIds } from '../../link/ir/functions.ts';
@@ -16,9 +16,8 @@ import { mayPrecede } from '../../models/side-effects/holds/hold-order.ts';
 import { claimMissStops, type Claim } from '../../models/side-effects/results/miss.ts';
 import type { CallRef } from '../../link/values/abstract.ts';
 import { calleeOf, projectCallees } from '../../link/values/callee.ts';
-import { calleeName } from '../../link/values/name.ts';
+import { calleeText } from '../../link/values/name.ts';
 import type { Program } from '../../link/values/program.ts';
-import { callName, callOf } from '../../link/values/words.ts';
 import { primitiveAt, releasesDirectly } from '../locks/index.ts';
 import { claimsOfCall, locksOwnKey, traits } from './claims.ts';
 import { DATA, dataOf, guardsAt, localSources, namesOf, testsAt } from './inputs.ts';
@@ -54,12 +53,14 @@ function isReleasedBefore(program: Program, { path }: Claim, { unit, call }: Cal
   if (first === undefined || lock === undefined) return false;
   const work = [call, ...enclosingCallbackCalls(unit, call, 0)];
   const releasesAfter = (step: CallRef): readonly CallEvent[] =>
-    directCalls(step.unit, step.call.function).filter(
-      (other) =>
-        mayPrecede(step.unit, step.call, other) &&
-        ((lock.ref.unit === step.unit && releasesDirectly(program, other, lock)) ||
-          (isReleaseName(callName(step.unit, other)) && projectCallees(program, { unit: step.unit, call: other }).length > 0)),
-    );
+    step.unit
+      .callsIn(step.call.function)
+      .filter(
+        (other) =>
+          mayPrecede(step.unit, step.call, other) &&
+          ((lock.ref.unit === step.unit && releasesDirectly(program, other, lock)) ||
+            (isReleaseName(step.unit.callName(other)) && projectCallees(program, { unit: step.unit, call: other }).length > 0)),
+      );
   if (releasesAfter(first).some((other) => work.some((later) => mayPrecede(unit, other, later)))) return true;
   // An earlier helper may also take the lock, and free it before it returns.
   return !work.includes(first.call) && path.slice(1).some((step) => releasesAfter(step).some((other) => isUnconditional(step, other)));
@@ -112,7 +113,7 @@ export const possibleExclusion = defineQuery((program: Program, { unit, call }: 
   const ref = { unit, call };
   const mayExclude = (other: CallRef): boolean => !isIgnoredClaim(program, other, ref);
   const earlier = earlierCalls(ref).filter(mayExclude);
-  const named = [ref, ...earlier].map((one) => calleeName(unit, one.call)).find((name) => SINGLE_RUNNER_WORDS.test(spacedWords(name)));
+  const named = [ref, ...earlier].map((one) => calleeText(unit, one.call)).find((name) => SINGLE_RUNNER_WORDS.test(spacedWords(name)));
   if (named !== undefined) return `${named} may take a lock`;
   if (dependsOnSetting(ref)) return 'a setting decides whether it runs';
   const deciding = decidingCalls(ref)
@@ -142,20 +143,20 @@ export function dependsOnSetting(ref: CallRef): boolean {
 
 function provesLeader(program: Program, unit: FileUnit, condition: ValueId, isTrue: boolean): boolean {
   const [test, wanted] = withoutNegation(unit.facts, condition, isTrue);
-  const value = unit.facts.values[test];
+  const value = unit.value(test);
   if (value?.kind === 'choice') {
     return value.operator === (wanted ? '&&' : '||') && value.options.some((one) => provesLeader(program, unit, one, wanted));
   }
   if (isAlwaysTruthy(program, unit, test)) return false;
-  const ids = sourcesOf(unit, test, { edges: ['awaited'] }).ids.map((id) => callOf(unit, id)?.callee ?? id);
+  const ids = sourcesOf(unit, test, { edges: ['awaited'] }).ids.map((id) => unit.callOf(id)?.callee ?? id);
   return wanted && value?.kind !== 'constant' && namesOf(unit, ids).some((name) => LEADER_TEST.test(name));
 }
 
 /** A function that is not called, or a promise that is not awaited. */
 function isAlwaysTruthy(program: Program, unit: FileUnit, id: ValueId): boolean {
-  const call = unit.facts.values[id]?.kind === 'result' ? callOf(unit, id) : undefined;
+  const call = unit.value(id)?.kind === 'result' ? unit.callOf(id) : undefined;
   if (call === undefined) return program.evaluate({ unit, id }).is === 'function';
-  return projectCallees(program, { unit, call }).some((fn) => fn.unit.facts.functions[fn.function]?.async === true);
+  return projectCallees(program, { unit, call }).some((fn) => fn.unit.function(fn.function)?.async === true);
 }
 
 function decidingCalls(ref: CallRef): readonly CallRef[] {
@@ -164,6 +165,6 @@ function decidingCalls(ref: CallRef): readonly CallRef[] {
 }
 
 function earlierCalls(ref: CallRef): readonly CallRef[] {
-  const calls = ref.unit.index.callsOf.get(ref.call.function) ?? [];
+  const calls = ref.unit.callsIn(ref.call.function);
   return calls.filter(({ used, span }) => used === 'awaited' && span[1] <= ref.call.span[0]).map((call) => ({ ...ref, call }));
 }

@@ -1,5 +1,6 @@
 /** The values that decide whether a call runs, and with what. */
 import type { CallEvent, ValueId } from '../../extract/file-facts.ts';
+import { argumentIds } from '../../link/ir/calls.ts';
 import { sourcesOf } from '../../link/dataflow/index.ts';
 import { spacedWords } from '../../link/heuristics/tokenise.ts';
 import { functionBody } from '../../link/ir/enclosing.ts';
@@ -7,7 +8,7 @@ import { conditionsUpTo, guardsOf, type Guard } from '../../link/ir/guards.ts';
 import { CONTENTS, EXPRESSION, type Edges } from '../../link/ir/operands.ts';
 import type { FileUnit } from '../../link/ir/unit.ts';
 import type { CallRef } from '../../link/values/abstract.ts';
-import { variableNamesOf, receiverOf, wordOf } from '../../link/values/words.ts';
+import { variableNamesOf } from '../../link/values/words.ts';
 
 export const DATA: Edges = [...EXPRESSION, ...CONTENTS, 'element', 'rest'];
 
@@ -15,7 +16,7 @@ export const DATA: Edges = [...EXPRESSION, ...CONTENTS, 'element', 'rest'];
 export function withEnclosingCalls(ref: CallRef, registration: CallEvent): readonly CallRef[] {
   const calls = new Set([ref.call]);
   for (const call of calls) {
-    const outer = ref.unit.index.passedTo.get(call.function)?.call;
+    const outer = ref.unit.passedTo(call.function)?.call;
     if (outer !== undefined && outer !== registration) calls.add(outer);
   }
   return [...calls].map((call) => ({ ...ref, call }));
@@ -31,8 +32,8 @@ export function testsAt(ref: CallRef): readonly ValueId[] {
 
 /** The arguments, and the list of `due.map(…)`. */
 export function dataOf({ unit, call }: CallRef): readonly ValueId[] {
-  const given = call.arguments.map(({ value }) => value);
-  const list = ['map', 'flatMap', 'forEach'].includes(wordOf(unit, call.callee) ?? '') ? receiverOf(unit, call) : undefined;
+  const given = argumentIds(call);
+  const list = ['map', 'flatMap', 'forEach'].includes(unit.callName(call)) ? unit.receiverId(call) : undefined;
   return list === undefined ? given : [list, ...given];
 }
 
@@ -42,5 +43,5 @@ export function localSources(unit: FileUnit, start: readonly ValueId[]): readonl
 }
 
 export function namesOf(unit: FileUnit, ids: readonly ValueId[]): readonly string[] {
-  return ids.flatMap((id) => [wordOf(unit, id) ?? '', ...variableNamesOf(unit, id)]).map(spacedWords);
+  return ids.flatMap((id) => [unit.identifier(id) ?? '', ...variableNamesOf(unit, id)]).map(spacedWords);
 }

@@ -3,8 +3,7 @@ import type { ValueId } from '../../extract/file-facts.ts';
 import { search } from '../../link/dataflow/index.ts';
 import { PER_PROCESS_WORK, PROCESS_IDENTITY, UNREPEATABLE_VALUE } from '../../link/heuristics/schedules.ts';
 import { spacedWords } from '../../link/heuristics/tokenise.ts';
-import { methodCalls } from '../../link/ir/calls.ts';
-import { methodName } from '../../link/ir/chain.ts';
+import { argumentId, methodCalls } from '../../link/ir/calls.ts';
 import { callsOnReceiver } from '../../link/ir/lookups.ts';
 import { operands } from '../../link/ir/operands.ts';
 import { isSameSyntax } from '../../link/ir/same.ts';
@@ -16,10 +15,9 @@ import { passedValue } from '../../models/side-effects/statements/callback-uses.
 import type { CallRef, Ref } from '../../link/values/abstract.ts';
 import { projectCallees } from '../../link/values/callee.ts';
 import { fieldsOf } from '../../link/values/fields.ts';
-import { calleeName } from '../../link/values/name.ts';
+import { calleeText } from '../../link/values/name.ts';
 import type { Program } from '../../link/values/program.ts';
 import { refKeys } from '../../link/values/ref-keys.ts';
-import { callName, callOf, receiverOf, wordOf } from '../../link/values/words.ts';
 import { primitiveAt } from '../locks/index.ts';
 import { dataOf, localSources, namesOf } from './inputs.ts';
 
@@ -31,14 +29,14 @@ export function usesOwnState(ref: CallRef): boolean {
 
 /** `sendHeartbeat()`, `db.metric.create(…)`. */
 export function isNamedPerProcess({ unit, call }: CallRef): boolean {
-  return [calleeName(unit, call), unit.facts.functions[call.function]?.name ?? ''].some((name) => PER_PROCESS_WORK.test(spacedWords(name)));
+  return [calleeText(unit, call), unit.function(call.function)?.name ?? ''].some((name) => PER_PROCESS_WORK.test(spacedWords(name)));
 }
 
 /** A collection that code outside the function fills. */
 function isBuffer({ unit, call: { function: reader } }: CallRef, id: ValueId): boolean {
-  let outer = unit.facts.functions[reader];
+  let outer = unit.function(reader);
   while (outer !== undefined && unit.index.passedTo.has(outer.id)) {
-    const parent = unit.facts.functions[outer.parent ?? -1];
+    const parent = unit.function(outer.parent);
     if (parent?.async !== true || parent.kind === 'module') break;
     outer = parent;
   }
@@ -47,7 +45,7 @@ function isBuffer({ unit, call: { function: reader } }: CallRef, id: ValueId): b
     .flatMap((name) => methodCalls(unit, name))
     .some(({ call, object }) => {
       if (call.used === 'awaited' || (start <= call.span[0] && call.span[1] <= end)) return false;
-      const kind = unit.facts.values[object]?.kind;
+      const kind = unit.value(object)?.kind;
       return object === id || ((kind === 'member' || kind === 'variable') && isSameSyntax(unit, object, id));
     });
 }
@@ -57,20 +55,20 @@ export function differsPerReplica(program: Program, key: Ref | undefined): boole
   const parts = search(key === undefined ? [] : [key], {
     key: refKeys(),
     next: (ref) => {
-      const value = ref.unit.facts.values[ref.id];
+      const value = ref.unit.value(ref.id);
       if (value === undefined || (value.kind === 'binary' && value.operator !== '+')) return [];
-      const isWholeDate = value.kind === 'result' && wordOf(ref.unit, callOf(ref.unit, ref.id)?.callee ?? -1) === 'toISOString';
+      const isWholeDate = value.kind === 'result' && ref.unit.callName(ref.unit.callOf(ref.id)) === 'toISOString';
       const ids = operands(ref.unit.facts, value, isWholeDate ? ['receiver'] : ['template', 'binary', 'array']);
       return [passedValue(ref), ...valuesBehind(program, ref), ...ids.map((id) => ({ ...ref, id }))];
     },
   }).visited;
   return parts.some(({ unit, id }) => {
-    const call = callOf(unit, id);
-    const name = wordOf(unit, call?.callee ?? id) ?? '';
+    const call = unit.callOf(id);
+    const name = unit.identifier(call?.callee ?? id) ?? '';
     if (PROCESS_IDENTITY.test(spacedWords(name))) return true;
     if (call === undefined || call.arguments.length > 0 || projectCallees(program, { unit, call }).length > 0) return false;
     // `today.setHours(0, 0, 0, 0)` rounds a date in place.
-    const isRounded = callsOnReceiver(unit, id).some((later) => methodName(unit, later).startsWith('set'));
+    const isRounded = callsOnReceiver(unit, id).some((later) => unit.methodName(later).startsWith('set'));
     return (UNREPEATABLE_VALUE.test(spacedWords(name)) || readingTakenBy(program, { unit, call })?.shifted === false) && !isRounded;
   });
 }
@@ -78,21 +76,21 @@ export function differsPerReplica(program: Program, key: Ref | undefined): boole
 /** What a class field or an object's property is set to, and the parts of `[job, host].join(':')` or `String(pid)`. */
 function valuesBehind(program: Program, ref: Ref): readonly Ref[] {
   const { unit, id } = ref;
-  const call = callOf(unit, id);
+  const call = unit.callOf(id);
   if (call !== undefined) {
     const wrapped = readingTakenBy(program, { unit, call })?.wraps;
     if (wrapped !== undefined) return [{ unit: wrapped.reading.unit, id: wrapped.returned }];
-    const name = callName(unit, call);
-    const source = name === 'join' ? receiverOf(unit, call) : call.arguments[0]?.value;
+    const name = unit.callName(call);
+    const source = name === 'join' ? unit.receiverId(call) : argumentId(call, 0);
     return source !== undefined && ['join', 'String'].includes(name) ? [{ ...ref, id: source }] : [];
   }
-  const value = unit.facts.values[id];
+  const value = unit.value(id);
   if (value?.kind === 'choice') return value.options.map((option) => ({ ...ref, id: option }));
   if (value?.kind !== 'member') return [];
-  const object = unit.facts.values[value.object];
+  const object = unit.value(value.object);
   if (object?.kind !== 'this')
     return fieldsOf(program, { ...ref, id: value.object }).flatMap((field) => (field.key === value.property ? field.ref : []));
-  const field = unit.facts.classes[object.class ?? -1]?.fields.find(({ name }) => name === value.property);
+  const field = unit.class(object.class)?.fields.find(({ name }) => name === value.property);
   if (field === undefined) return [];
   return [field.initialiser ?? [], field.writes.map((write) => write.value)].flat().map((written) => ({ unit, id: written }));
 }
@@ -102,7 +100,7 @@ const INSERT_OPTIONS = ['transaction', 'session', 'target'];
 /** `create({ data: { job: 'digest', at: new Date() } })`: every field that varies is different for each replica. */
 function insertsOwnFields(program: Program, { ref, statement }: SideEffect): boolean {
   const partsOf = (one: Ref): readonly Ref[] => {
-    const value = one.unit.facts.values[one.id];
+    const value = one.unit.value(one.id);
     if (value?.kind === 'array') return value.elements.map((element) => ({ ...one, id: element.value }));
     return fieldsOf(program, one).flatMap((field) => (INSERT_OPTIONS.includes(field.key) ? [] : field.ref));
   };

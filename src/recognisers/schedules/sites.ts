@@ -15,7 +15,7 @@ import { enclosingFunctionAsAttempt } from '../../models/side-effects/requests/f
 import { addressText } from '../../models/side-effects/requests/safe-posts.ts';
 import type { Abstract, CallRef } from '../../link/values/abstract.ts';
 import { optionsArgument } from '../../link/values/arguments.ts';
-import { calleeName } from '../../link/values/name.ts';
+import { calleeText } from '../../link/values/name.ts';
 import type { Program } from '../../link/values/program.ts';
 import { isClaim } from './claims.ts';
 import { isExclusive, possibleExclusion, runsCallbackExclusively } from './exclusion.ts';
@@ -104,7 +104,7 @@ function duplicateOf(program: Program, { effect, hops }: ReachedEffect, { call }
   const { outcome, adds } = harmOfRepeating(program, effect, enclosingFunctionAsAttempt(ref), functionNames({ effect, hops }));
   if (outcome === 'read' || outcome === 'idempotent' || outcome === 'versioned' || isClaim(program, effect)) return undefined;
   const path = [...hops, ref].flatMap((hop) => withEnclosingCalls(hop, call));
-  const callee = calleeName(ref.unit, ref.call);
+  const callee = calleeText(ref.unit, ref.call);
   const address = effect.callee.library.category === 'http' ? addressText(program, ref) : (effect.resource.table ?? '');
   if (PER_PROCESS_WORK.test(spacedWords(address)) || path.some((hop) => isNamedPerProcess(hop) || usesOwnState(hop))) {
     return { kind: 'unknown', reason: `${callee} appears to concern only this process` };
@@ -132,7 +132,7 @@ function duplicateOf(program: Program, { effect, hops }: ReachedEffect, { call }
 /** `queue.add(name, data, { jobId })`. */
 function hasDeduplicationOption(ref: CallRef): boolean {
   return localSources(ref.unit, dataOf(ref).slice(-1)).some((id) => {
-    const value = ref.unit.facts.values[id];
+    const value = ref.unit.value(id);
     return (
       value?.kind === 'object' && value.members.some((one) => one.kind === 'property' && DEDUPLICATION_OPTION.test(spacedWords(one.key)))
     );

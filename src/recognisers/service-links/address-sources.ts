@@ -1,5 +1,6 @@
 /** Follows an address back through wrappers, fields and configuration objects, and collects the names and literals on each path. */
 import type { CallEvent, Value, ValueId } from '../../extract/file-facts.ts';
+import { argumentId, argumentIds } from '../../link/ir/calls.ts';
 import { callersOf } from '../../link/callgraph/callers.ts';
 import { search } from '../../link/dataflow/index.ts';
 import type { AddressSource } from '../../link/facts/service-links.ts';
@@ -14,10 +15,10 @@ import { limits } from '../../link/query/limits.ts';
 import { possibleValuesOf, type Abstract, type CallRef, type Ref } from '../../link/values/abstract.ts';
 import { callees } from '../../link/values/callee.ts';
 import { injectedFieldAt } from '../../link/values/injected-field.ts';
-import { calleeName } from '../../link/values/name.ts';
+import { calleeText } from '../../link/values/name.ts';
 import type { Program } from '../../link/values/program.ts';
 import { refKeys } from '../../link/values/ref-keys.ts';
-import { variableNamesOf, calledName, receiverOf, textOf, wordOf, namesInChain } from '../../link/values/words.ts';
+import { variableNamesOf, textOf, namesInChain } from '../../link/values/words.ts';
 import { isDataOrigin } from './data-origin.ts';
 import { constructorCalls, memberValues } from './injection.ts';
 
@@ -76,7 +77,7 @@ export function addressSources(
 
 /** Whether every source of an address is data, and none a setting. */
 export function comesFromData(program: Program, ref: Ref): boolean {
-  const span = ref.unit.facts.values[ref.id]?.span;
+  const span = ref.unit.value(ref.id)?.span;
   const sources = span === undefined ? [] : addressSources(program, locate(ref.unit, span), [ref]);
   return sources.length > 0 && sources.every(({ isData, names }) => isData === true && names.length === 0);
 }
@@ -109,7 +110,7 @@ function stepsFrom(program: Program, step: Step): readonly Step[] {
     path,
     trail,
   } = step;
-  const value = unit.facts.values[id];
+  const value = unit.value(id);
   if (value === undefined) return [];
   if (path.length === 0 && value.kind !== 'constant') trail.names.push(...settingNames(step.ref));
   if (value.kind === 'member') return fromMember(program, step, value);
@@ -119,7 +120,7 @@ function stepsFrom(program: Program, step: Step): readonly Step[] {
   if (value.kind === 'element') return to(step, value.of, [EACH, ...path]);
   if (value.kind === 'array') return value.elements.flatMap((one) => to(step, one.value, one.spread ? path : path.slice(1), split(trail)));
   if (value.kind === 'choice' && value.operator === '?:') return value.options.flatMap((one) => to(step, one, path, split(trail)));
-  const call = value.kind === 'result' ? unit.facts.calls[value.call] : undefined;
+  const call = value.kind === 'result' ? unit.call(value.call) : undefined;
   if (call !== undefined) return fromCall(program, step, call);
   const aliases = operands(unit.facts, value, [...ALIAS, 'rest']);
   return aliases.length > 0 ? aliases.flatMap((one) => to(step, one)) : fromEvaluated(program, step, program.evaluate(step.ref));
@@ -127,8 +128,8 @@ function stepsFrom(program: Program, step: Step): readonly Step[] {
 
 /** `AUTH_URL`, `this.authServerUrl`, `config.auth.url`. */
 function settingNames({ unit, id }: Ref): readonly string[] {
-  const own = wordOf(unit, id) ?? '';
-  const value = unit.facts.values[id];
+  const own = unit.identifier(id) ?? '';
+  const value = unit.value(id);
   const holders = value?.kind === 'member' && own !== '' && !VARIABLE_NAME.test(own) ? namesInChain(unit, value.object) : [];
   return [
     ...variableNamesOf(unit, id),
@@ -176,7 +177,7 @@ function fromMember(program: Program, step: Step, { object, property }: ValueOf<
   const key = program.evaluate({ ...ref, id: property });
   if (key.is === 'constant') return to(step, object, [String(key.value), ...path]);
   // `urls[name]` in a helper leads only to the services that its callers name.
-  const written = ref.unit.facts.values[property];
+  const written = ref.unit.value(property);
   if (written?.kind !== 'parameter' || ref.unit.index.passedTo.has(written.function)) return to(step, object, [EACH, ...path]);
   const fn = { is: 'function', unit: ref.unit, function: written.function } as const;
   return (ref.frame === undefined ? callersOf(program, fn) : []).map((caller) => ({
@@ -222,7 +223,7 @@ function fromText(step: Step): readonly Step[] {
 }
 
 function piecesOf(ref: Ref): readonly (string | ValueId)[] {
-  const value = ref.unit.facts.values[ref.id];
+  const value = ref.unit.value(ref.id);
   if (value?.kind === 'binary') return value.operator === '+' ? [value.left, value.right].flatMap((id) => piecesOf({ ...ref, id })) : [];
   if (value?.kind !== 'template') return [textOf(value) ?? ref.id];
   return value.quasis.flatMap((text, index) => [text, value.parts[index] ?? '']).filter((piece) => piece !== '');
@@ -237,11 +238,11 @@ function fromParameter(program: Program, step: Step, parameter: ValueOf<'paramet
   let { frame } = step.ref;
   while (frame !== undefined && (frame.unit !== unit || frame.function !== parameter.function)) frame = frame.parent;
   if (frame?.call !== undefined) return frame.arguments.slice(parameter.index, parameter.index + 1).map(({ ref }) => ({ ...step, ref }));
-  const host = unit.index.passedTo.get(parameter.function)?.call;
-  if (host !== undefined && parameter.index === 0 && ['forEach', 'map', 'flatMap'].includes(calledName(unit, host) ?? '')) {
-    return to(step, receiverOf(unit, host), [EACH, ...path]);
+  const host = unit.passedTo(parameter.function)?.call;
+  if (host !== undefined && parameter.index === 0 && ['forEach', 'map', 'flatMap'].includes(unit.callName(host))) {
+    return to(step, unit.receiverId(host), [EACH, ...path]);
   }
-  const facts = unit.facts.functions[parameter.function];
+  const facts = unit.function(parameter.function);
   const callers =
     facts?.kind === 'constructor' && facts.class !== undefined
       ? constructorCalls(program, unit, facts.class)
@@ -263,21 +264,21 @@ function fromCall(program: Program, step: Step, call: CallEvent): readonly Step[
     path,
     trail,
   } = step;
-  const name = calledName(unit, call) ?? '';
-  const [first, second] = call.arguments.map(({ value }) => value);
+  const name = unit.callName(call);
+  const [first, second] = argumentIds(call);
   if (name === 'URL') return to(step, second ?? first, []);
   if (name === 'values') return to(step, first);
   if (name === 'entries') return path[1] === '1' ? to(step, first, [EACH, ...path.slice(2)]) : [];
-  if (name === 'find' && !isDataOrigin(program, step.ref, path)) return to(step, receiverOf(unit, call), [EACH, ...path]);
-  if (KEEPS_ADDRESS.includes(name)) return to(step, receiverOf(unit, call));
-  const keys = keyName(program, step, call).filter((key) => VARIABLE_NAME.test(key) || ADDRESS_SETTING_GETTER.test(calleeName(unit, call)));
+  if (name === 'find' && !isDataOrigin(program, step.ref, path)) return to(step, unit.receiverId(call), [EACH, ...path]);
+  if (KEEPS_ADDRESS.includes(name)) return to(step, unit.receiverId(call));
+  const keys = keyName(program, step, call).filter((key) => VARIABLE_NAME.test(key) || ADDRESS_SETTING_GETTER.test(calleeText(unit, call)));
   trail.names.push(...keys);
   const ref = { unit, call, frame };
   const returned = callees(program, ref)
     .filter((callee) => callee.is === 'function')
     .flatMap(({ fn }) => {
       const inner = { ...step, ref: { ...step.ref, unit: fn.unit, frame: program.frame(fn, ref) } };
-      const body = inner.ref.frame && fn.unit.facts.functions[fn.function]?.body;
+      const body = inner.ref.frame && fn.unit.function(fn.function)?.body;
       return returnsOf(body ?? []).flatMap(({ value }) => to(inner, value));
     });
   if (keys.length > 0) return [...returned, ...to(step, second)];
@@ -287,9 +288,9 @@ function fromCall(program: Program, step: Step, call: CallEvent): readonly Step[
 
 /** The key of `config.get('auth.url')`, `container.get(TYPES.AuthUrl)` or `@inject(AUTH_URL)`, with the members read from the result. */
 function keyName(program: Program, { ref, path }: Step, call: CallEvent): readonly string[] {
-  const id = call.arguments[0]?.value;
+  const id = argumentId(call, 0);
   if (id === undefined) return [];
   const key = program.evaluate({ ...ref, id });
-  const name = key.is === 'constant' ? String(key.value) : wordOf(ref.unit, id);
+  const name = key.is === 'constant' ? String(key.value) : ref.unit.identifier(id);
   return name !== undefined && /^[a-z][\w.:-]*$/i.test(name) ? [[name, ...path].join('.')] : [];
 }

@@ -8,7 +8,7 @@ import { possibleValuesOf, type Abstract, type CallRef, type Frame, type Functio
 import { argument } from '../../link/values/arguments.ts';
 import { callees } from '../../link/values/callee.ts';
 import type { Program } from '../../link/values/program.ts';
-import { callOf, textOf, wordOf } from '../../link/values/words.ts';
+import { textOf } from '../../link/values/words.ts';
 
 /** `'created'`, `{ cmd: 'sum' }`, `Subjects.Created` of an installed package, `config.get('TOPIC_NAME')`, or a list of them. */
 export function namesAt(program: Program, ref: Ref | 'spread' | undefined): readonly string[] {
@@ -17,20 +17,20 @@ export function namesAt(program: Program, ref: Ref | 'spread' | undefined): read
   const names = possibleValuesOf(value.is === 'element' ? program.evaluate(value.of) : value).flatMap((one) => namesOf(program, one));
   if (names.length > 0) return names;
   // `new Worker(queue.name)` with `new Queue('mail')`.
-  const written = ref.unit.facts.values[ref.id];
+  const written = ref.unit.value(ref.id);
   if (written?.kind === 'member' && written.property === 'name') {
     return possibleValuesOf(program.evaluate({ ...ref, id: written.object })).flatMap((owner) => {
       const given = owner.is === 'library' && owner.creation !== undefined ? argument(program, owner.creation, 0) : undefined;
       return given === undefined ? [] : scalarName(given);
     });
   }
-  const key = textOf(ref.unit.facts.values[callOf(ref.unit, ref.id)?.arguments[0]?.value ?? -1]) ?? wordOf(ref.unit, ref.id) ?? '';
+  const key = textOf(ref.unit.value(ref.unit.callOf(ref.id)?.arguments[0]?.value)) ?? ref.unit.identifier(ref.id) ?? '';
   return VARIABLE_NAME.test(key) && value.is !== 'parameter' ? [`$${key}`] : [];
 }
 
 function namesOf(program: Program, value: Abstract): readonly string[] {
   if (value.is !== 'object' && value.is !== 'array') return scalarName(value);
-  const written = value.ref.unit.facts.values[value.ref.id];
+  const written = value.ref.unit.value(value.ref.id);
   const at = (id: number): readonly string[] => scalarName(program.evaluate({ ...value.ref, id }));
   if (written?.kind === 'array') return written.elements.flatMap((element) => at(element.value));
   const members = written?.kind === 'object' ? written.members : [];
@@ -87,6 +87,6 @@ function enter(program: Program, wrapper: FunctionValue, caller: CallRef): Frame
 
 /** The function around a call. A callback reads the parameters of the function that it is written in. */
 export function wrapperOf({ unit, call }: CallRef): FunctionValue {
-  const host = unit.index.passedTo.get(call.function)?.call;
+  const host = unit.passedTo(call.function)?.call;
   return host !== undefined && host.function < call.function ? wrapperOf({ unit, call: host }) : functionOf({ unit, call });
 }

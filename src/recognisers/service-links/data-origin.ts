@@ -5,19 +5,17 @@ import { spacedWords } from '../../link/heuristics/tokenise.ts';
 import type { Ref } from '../../link/values/abstract.ts';
 import { callees } from '../../link/values/callee.ts';
 import type { Program } from '../../link/values/program.ts';
-import { calledName } from '../../link/values/words.ts';
 
 /** Whether a value that cannot be followed further is data: the `req` of `req.body.config.url`, or `await tenants.findOne()`. */
 export function isDataOrigin(program: Program, ref: Ref, path: readonly string[]): boolean {
-  const { values, calls } = ref.unit.facts;
-  const value = values[ref.id];
+  const value = ref.unit.value(ref.id);
   if (value?.kind === 'parameter') return !holdsSettings(ref, value, path);
-  const call = value?.kind === 'result' ? calls[value.call] : undefined;
+  const call = value?.kind === 'result' ? ref.unit.call(value.call) : undefined;
   return call !== undefined && readsData(program, ref, call);
 }
 
 function holdsSettings({ unit }: Ref, value: Extract<Value, { kind: 'parameter' }>, path: readonly string[]): boolean {
-  const fn = unit.facts.functions[value.function];
+  const fn = unit.function(value.function);
   // Without a visible construction, a container supplies the argument.
   if (fn?.kind === 'constructor') return true;
   const parameter = fn?.parameters[value.index];
@@ -33,5 +31,5 @@ function readsData(program: Program, { unit, frame }: Ref, call: CallEvent): boo
   const isRemote = callees(program, { unit, call, frame }).some(
     (callee) => callee.is === 'operation' && callee.operation.is === 'remote-call' && callee.library.category !== 'cloud',
   );
-  return isRemote || DATA_READ.test(calledName(unit, call) ?? '');
+  return isRemote || DATA_READ.test(unit.callName(call));
 }

@@ -15,7 +15,7 @@ export function constructorCalls(program: Program, home: FileUnit, id: ClassId):
       if (parent === undefined || constructor === undefined) return [];
       const base = classAt(program, unit, parent);
       const calls = base.is === 'class' && base.unit === home && base.class === id ? unit.index.callsOf.get(constructor) : undefined;
-      return (calls ?? []).filter(({ callee }) => unit.facts.values[callee]?.kind === 'super').map((call) => ({ unit, call }));
+      return (calls ?? []).filter(({ callee }) => unit.value(callee)?.kind === 'super').map((call) => ({ unit, call }));
     }),
   );
   return [...constructionsOf(program, home, id), ...inherited];
@@ -23,9 +23,9 @@ export function constructorCalls(program: Program, home: FileUnit, id: ClassId):
 
 /** What the getter of this name returns, or the field starts with. */
 export function memberValues(unit: FileUnit, id: ClassId, member: string): readonly Ref[] {
-  const owner = unit.facts.classes[id];
+  const owner = unit.class(id);
   const getter = owner?.methods.find(({ name, kind }) => name === member && kind === 'getter');
-  const returned = returnsOf(unit.facts.functions[getter?.function ?? -1]?.body ?? []).map(({ value }) => value);
+  const returned = returnsOf(unit.function(getter?.function)?.body ?? []).map(({ value }) => value);
   return [...returned, owner?.fields.find(({ name }) => name === member)?.initialiser].flatMap((value) =>
     value === undefined ? [] : [{ unit, id: value }],
   );

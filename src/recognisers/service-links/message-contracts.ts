@@ -9,7 +9,6 @@ import { argument, argumentRef } from '../../link/values/arguments.ts';
 import { callees } from '../../link/values/callee.ts';
 import { injectedFieldAt } from '../../link/values/injected-field.ts';
 import type { Program } from '../../link/values/program.ts';
-import { calledName, receiverOf, wordOf } from '../../link/values/words.ts';
 import { memberRef } from '../retries/index.ts';
 import { namesAt, throughWrappers, type ContractTerms } from './contract-names.ts';
 import { queueClassContractsIn } from './queue-classes.ts';
@@ -86,7 +85,7 @@ function termsOf(program: Program, ref: CallRef, { kind, side, ...slots }: Messa
 
 /** `ORDERS_SERVICE` and `ordersClient` of `@Inject(ORDERS_SERVICE) ordersClient`. */
 function clientNames(program: Program, { unit, call }: CallRef): readonly string[] {
-  const injected = injectedFieldAt({ unit, id: receiverOf(unit, call) ?? -1 });
+  const injected = injectedFieldAt({ unit, id: unit.receiverId(call) });
   if (injected === undefined) return [];
   return [...injected.decorators.flatMap((one) => namesAt(program, argumentRef({ unit, call: one }, 0))), injected.field.name];
 }
@@ -94,8 +93,8 @@ function clientNames(program: Program, { unit, call }: CallRef): readonly string
 /** `this.mail.add(…)` with `@InjectQueue('mail') mail`. */
 function injectedQueues(program: Program, unit: FileUnit): readonly Contract[] {
   return callsNamed(unit, ['add', 'addBulk']).flatMap((call) =>
-    (injectedFieldAt({ unit, id: receiverOf(unit, call) ?? -1 })?.decorators ?? [])
-      .filter((decorator) => calledName(unit, decorator) === 'InjectQueue')
+    (injectedFieldAt({ unit, id: unit.receiverId(call) })?.decorators ?? [])
+      .filter((decorator) => unit.callName(decorator) === 'InjectQueue')
       .flatMap((decorator) => namesAt(program, argumentRef({ unit, call: decorator }, 0)))
       .map((name): Contract => ({ kind: 'queue', side: 'sends', name, location: locate(unit, call.span), callers: [] })),
   );
@@ -104,7 +103,7 @@ function injectedQueues(program: Program, unit: FileUnit): readonly Contract[] {
 /** `class Created extends Publisher { subject = Subjects.Created }`, whose base class is often in an installed package. */
 function eventClasses(program: Program, unit: FileUnit): readonly Contract[] {
   return unit.facts.classes.flatMap(({ extends: parent, fields, nameSpan }) => {
-    const base = wordOf(unit, parent ?? -1) ?? '';
+    const base = unit.identifier(parent) ?? '';
     const id = fields.find(({ name }) => TOPIC_FIELD.test(name))?.initialiser;
     if (id === undefined || !(PUBLISHER_CLASS.test(base) || LISTENER_CLASS.test(base))) return [];
     const side = PUBLISHER_CLASS.test(base) ? 'sends' : 'receives';

@@ -32,7 +32,7 @@ export function queueClassContractsIn(program: Program, unit: FileUnit): readonl
 }
 
 function classOf({ unit, call }: CallRef): ClassFacts | undefined {
-  return unit.facts.classes[classAround(unit, call.function) ?? -1];
+  return unit.class(classAround(unit, call.function));
 }
 
 /** The queues that the class around a publish creates for its callers. */

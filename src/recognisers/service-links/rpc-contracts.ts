@@ -3,11 +3,11 @@ import type { CallEvent, Span, ValueId } from '../../extract/file-facts.ts';
 import { operationsIn } from '../../link/callgraph/search.ts';
 import type { Contract } from '../../link/facts/service-links.ts';
 import { GRPC_CREDENTIALS, GRPC_DECORATOR, GRPC_PACKAGE, TRPC_ADAPTER, TRPC_CLIENT } from '../../link/heuristics/service-links.ts';
-import { callsNamed } from '../../link/ir/calls.ts';
+import { argumentId, callsNamed } from '../../link/ir/calls.ts';
 import { locate, type FileUnit } from '../../link/ir/unit.ts';
 import { argument } from '../../link/values/arguments.ts';
 import type { Program } from '../../link/values/program.ts';
-import { calledName, callOf, wordOf, namesInChain } from '../../link/values/words.ts';
+import { namesInChain } from '../../link/values/words.ts';
 import { clientOf } from '../deadlines/index.ts';
 
 export function rpcContractsIn(program: Program, unit: FileUnit): readonly Contract[] {
@@ -23,9 +23,9 @@ function importsGrpc({ facts }: FileUnit): boolean {
 }
 
 /** `Orders` of `proto.shop.Orders.service`. */
-function definitionName(unit: FileUnit, id: ValueId = -1): string | undefined {
-  const value = unit.facts.values[id];
-  const name = wordOf(unit, value?.kind === 'member' && value.property === 'service' ? value.object : id);
+function definitionName(unit: FileUnit, id: ValueId | undefined): string | undefined {
+  const value = unit.value(id);
+  const name = unit.identifier(value?.kind === 'member' && value.property === 'service' ? value.object : id);
   return value?.kind === 'parameter' ? undefined : name;
 }
 
@@ -33,21 +33,21 @@ function definitionName(unit: FileUnit, id: ValueId = -1): string | undefined {
 function grpcServers(unit: FileUnit): readonly Contract[] {
   return callsNamed(unit, importsGrpc(unit) ? ['addService', 'service', 'add'] : ['addService'])
     .filter((call) => call.arguments.length > 1)
-    .flatMap((call) => grpc('receives', definitionName(unit, call.arguments[0]?.value), unit, call.span));
+    .flatMap((call) => grpc('receives', definitionName(unit, argumentId(call, 0)), unit, call.span));
 }
 
 function firstText(program: Program, unit: FileUnit, call: CallEvent): string | undefined {
   const value = argument(program, { unit, call }, 0);
-  return value?.is === 'constant' ? String(value.value) : definitionName(unit, call.arguments[0]?.value);
+  return value?.is === 'constant' ? String(value.value) : definitionName(unit, argumentId(call, 0));
 }
 
 /** `@GrpcMethod('Orders')`, which defaults to the name of its class, and ts-proto's `@OrdersControllerMethods()`. */
 function grpcControllers(program: Program, unit: FileUnit): readonly Contract[] {
   return unit.facts.classes.flatMap(({ name: className, decorators, methods }) =>
-    [...decorators, ...methods.flatMap((method) => unit.facts.functions[method.function]?.decorators ?? [])]
-      .flatMap((id) => callOf(unit, id) ?? [])
+    [...decorators, ...methods.flatMap((method) => unit.function(method.function)?.decorators ?? [])]
+      .flatMap((id) => unit.callOf(id) ?? [])
       .flatMap((call) => {
-        const name = calledName(unit, call) ?? '';
+        const name = unit.callName(call);
         if (name.endsWith('ControllerMethods')) return grpc('receives', name, unit, call.span);
         return GRPC_DECORATOR.test(name) ? grpc('receives', firstText(program, unit, call) ?? className, unit, call.span) : [];
       }),
@@ -65,7 +65,7 @@ function grpcClients(program: Program, unit: FileUnit): readonly Contract[] {
 
 /** `new OrdersClient(address, credentials)`, `createClient(Orders, transport)`, Nest's `client.getService('Orders')`. */
 function stubName(program: Program, unit: FileUnit, call: CallEvent): string | undefined {
-  const name = calledName(unit, call) ?? '';
+  const name = unit.callName(call);
   const [first, second] = call.arguments;
   if (name === 'getService') {
     return unit.facts.imports.some(({ specifier }) => specifier === '@nestjs/microservices') ? firstText(program, unit, call) : undefined;
@@ -86,7 +86,7 @@ function trpcContracts(program: Program, unit: FileUnit): readonly Contract[] {
     unit,
     [...unit.index.callsNamed.keys()].filter((name) => TRPC_CLIENT.test(name)),
   ).flatMap((call): Contract[] => {
-    const type = unit.facts.values[call.typeArguments[0]?.references[0] ?? -1];
+    const type = unit.value(call.typeArguments[0]?.references[0]);
     if (type?.kind !== 'import') return [];
     const target = program.binder.resolve(unit.path, type.specifier);
     const definedIn = target.kind === 'file' ? target.path : undefined;

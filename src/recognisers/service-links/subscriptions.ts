@@ -6,7 +6,6 @@ import type { CallRef } from '../../link/values/abstract.ts';
 import { argument, argumentRef } from '../../link/values/arguments.ts';
 import { callees } from '../../link/values/callee.ts';
 import type { Program } from '../../link/values/program.ts';
-import { calledName } from '../../link/values/words.ts';
 import { memberRef } from '../retries/index.ts';
 import { namesAt, readingsOf, type ContractTerms } from './contract-names.ts';
 
@@ -52,5 +51,5 @@ function pubSubEnds(program: Program, ref: CallRef): Ends {
   if (callee === undefined || callee.library.traits?.subscribesToTopics !== true) return undefined;
   const read = (call: CallRef | undefined, position: number): readonly string[] => namesAt(program, call && argumentRef(call, position));
   if (callee.on?.kind === 'topic') return { topics: read(callee.on.creation, 0), targets: read(ref, 0) };
-  return calledName(ref.unit, ref.call) === 'createSubscription' ? { topics: read(ref, 0), targets: read(ref, 1) } : undefined;
+  return ref.unit.callName(ref.call) === 'createSubscription' ? { topics: read(ref, 0), targets: read(ref, 1) } : undefined;
 }

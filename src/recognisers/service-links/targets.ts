@@ -4,14 +4,13 @@ import type { ValueId } from '../../extract/file-facts.ts';
 import { operationsIn } from '../../link/callgraph/search.ts';
 import type { AddressSource } from '../../link/facts/service-links.ts';
 import { API_CLIENT_FACTORY, HTTP_REQUEST, PROXY_PACKAGE, SUBGRAPH_LIST } from '../../link/heuristics/service-links.ts';
-import { callsNamed } from '../../link/ir/calls.ts';
+import { argumentId, callsNamed } from '../../link/ir/calls.ts';
 import { rootOf } from '../../link/ir/operands.ts';
 import { locate, type FileUnit } from '../../link/ir/unit.ts';
 import type { CallRef, Ref } from '../../link/values/abstract.ts';
 import { callees } from '../../link/values/callee.ts';
-import { calleeName } from '../../link/values/name.ts';
+import { calleeText } from '../../link/values/name.ts';
 import type { Program } from '../../link/values/program.ts';
-import { calledName, wordOf } from '../../link/values/words.ts';
 import { clientOf } from '../deadlines/index.ts';
 import { addressSources, EACH } from './address-sources.ts';
 
@@ -61,11 +60,11 @@ function clients(program: Program, unit: FileUnit): readonly AddressSource[] {
 function proxies(program: Program, unit: FileUnit): readonly AddressSource[] {
   if (!unit.facts.imports.some(({ specifier }) => PROXY_PACKAGE.test(specifier))) return [];
   const isProxy = (id: ValueId | undefined): boolean => {
-    const root = id === undefined ? undefined : unit.facts.values[rootOf(unit.facts, id)];
+    const root = id === undefined ? undefined : unit.value(rootOf(unit.facts, id));
     return root !== undefined && 'specifier' in root && PROXY_PACKAGE.test(root.specifier);
   };
   return unit.facts.calls
-    .filter((call) => isProxy(call.callee) || isProxy(call.arguments[0]?.value))
+    .filter((call) => isProxy(call.callee) || isProxy(argumentId(call, 0)))
     .flatMap((call) => [
       ...[0, 1].flatMap((position) => ofArguments(program, { unit, call }, [position])),
       ...ofArguments(program, { unit, call }, [0], ['routes', EACH]),
@@ -86,17 +85,19 @@ function subgraphs(program: Program, unit: FileUnit): readonly AddressSource[] {
 /** `class Orders extends RESTDataSource { baseURL = url }`. */
 function dataSources(program: Program, unit: FileUnit): readonly AddressSource[] {
   return unit.facts.classes
-    .filter((one) => wordOf(unit, one.extends ?? -1) === 'RESTDataSource')
+    .filter((one) => unit.identifier(one.extends) === 'RESTDataSource')
     .flatMap(({ fields }) => fields.filter(({ name }) => name === 'baseURL'))
-    .flatMap(({ initialiser, writes, span }) =>
-      addressSources(program, locate(unit, span), [{ unit, id: initialiser ?? writes[0]?.value ?? -1 }]),
-    );
+    .flatMap(({ initialiser, writes, span }) => {
+      const id = initialiser ?? writes[0]?.value;
+      const location = locate(unit, span);
+      return id === undefined ? [{ location, callers: [], names: [], texts: [] }] : addressSources(program, location, [{ unit, id }]);
+    });
 }
 
 /** `new OrdersClient(url)` of a generated or unknown package, and `this.http.get(url)` on a client without a type. */
 function uncatalogued(program: Program, unit: FileUnit): readonly AddressSource[] {
   return unit.facts.calls
-    .filter((call) => API_CLIENT_FACTORY.test(calledName(unit, call) ?? '') || HTTP_REQUEST.test(calleeName(unit, call)))
+    .filter((call) => API_CLIENT_FACTORY.test(unit.callName(call)) || HTTP_REQUEST.test(calleeText(unit, call)))
     .filter((call) => callees(program, { unit, call }).every(({ is }) => is === 'external' || is === 'unknown' || is === 'parameter'))
     .flatMap((call) => ofArguments(program, { unit, call }, [0]));
 }

@@ -32,7 +32,7 @@ export function callFrequency(program: Program, { unit, call }: CallRef, by?: En
     maxFunctions: limits.shortLived.callers,
   });
   for (const fn of functions) {
-    const facts = fn.unit.facts.functions[fn.function];
+    const facts = fn.unit.function(fn.function);
     const entry = facts && entriesByHandler(program, fn.unit).get(facts);
     if (entry !== undefined && (by === undefined || entry.by === by)) return entry;
   }
@@ -58,7 +58,7 @@ export function runsOnEveryEntry(program: Program, ref: CallRef): boolean {
     maxFunctions: limits.shortLived.callers,
   });
   return functions.some((fn) => {
-    const facts = fn.unit.facts.functions[fn.function];
+    const facts = fn.unit.function(fn.function);
     return facts !== undefined && entriesByHandler(program, fn.unit).has(facts);
   });
 }
@@ -71,7 +71,7 @@ function mayBeImported(program: Program, unit: FileUnit): boolean {
 /** The function and its enclosing functions, without the top level of the module. */
 function functionAndAncestors(unit: FileUnit, id: number): readonly FunctionValue[] {
   const found: FunctionValue[] = [];
-  for (let at: number | undefined = id; at !== undefined && at !== 0; at = unit.facts.functions[at]?.parent)
+  for (let at: number | undefined = id; at !== undefined && at !== 0; at = unit.function(at)?.parent)
     found.push({ is: 'function', unit, function: at });
   return found;
 }
@@ -87,7 +87,7 @@ const entriesByHandler = defineQuery(
       for (const entry of entriesIn(program, unit).filter((one) => !isOperationalRoute(one))) {
         const what = entry.label ?? [entry.what, entry.paths[0]].filter((part) => part !== undefined).join(' ');
         for (const handler of entry.handlers) {
-          const facts = handler.unit.facts.functions[handler.function];
+          const facts = handler.unit.function(handler.function);
           if (facts !== undefined) found.set(facts, { kind: 'entry', by: entry.by, what, location: locate(unit, entry.span) });
         }
       }
@@ -112,7 +112,7 @@ function isLazyInitialisation({ unit, call }: CallRef): boolean {
   const fields = [...unit.index.memberWrites.values()].flat().filter(({ event }) => isResult(event));
   const holdsResult = (value: Value): boolean => {
     if (value.kind === 'member') return fields.some(({ property }) => property === value.property);
-    const binding = value.kind === 'variable' ? unit.facts.bindings[value.binding] : undefined;
+    const binding = value.kind === 'variable' ? unit.binding(value.binding) : undefined;
     return binding !== undefined && binding.function !== call.function && binding.writes.some(isResult);
   };
   return flowsFrom(unit, tests, { edges: EXPRESSION, matches: holdsResult }).found;

@@ -9,7 +9,6 @@ import { rootOf } from '../../link/ir/operands.ts';
 import type { FileUnit } from '../../link/ir/unit.ts';
 import type { CallRef } from '../../link/values/abstract.ts';
 import type { Program } from '../../link/values/program.ts';
-import { calledName, wordOf } from '../../link/values/words.ts';
 
 /** `closed`: the call is skipped while the connection is open. `tested`: a condition reads the state, but its outcome is unknown. */
 export type ConnectionGuard = 'closed' | 'tested';
@@ -30,8 +29,8 @@ function closesAfterwards({ unit, call }: CallRef): boolean {
   return callsWithin(unit, call.function).some(
     (one) =>
       one.span[0] > call.span[1] &&
-      CONNECTION_CLOSE.test(calledName(unit, one) ?? '') &&
-      unit.facts.values[rootOf(unit.facts, one.callee)]?.kind !== 'parameter',
+      CONNECTION_CLOSE.test(unit.callName(one)) &&
+      unit.value(rootOf(unit.facts, one.callee))?.kind !== 'parameter',
   );
 }
 
@@ -43,10 +42,10 @@ function guardAt({ unit, call }: CallRef): ConnectionGuard | undefined {
 /** Evaluates the test for an open connection, whose state is 1 or true. */
 function guardOf(unit: FileUnit, { value: id, truth }: Atom): ConnectionGuard | undefined {
   if (isConnectionState(unit, id)) return truth ? undefined : 'closed';
-  const test = unit.facts.values[id];
+  const test = unit.value(id);
   if (test?.kind === 'choice') return test.options.some((value) => guardOf(unit, { value, truth }) !== undefined) ? 'tested' : undefined;
   if (test?.kind !== 'binary' || !(isConnectionState(unit, test.left) || isConnectionState(unit, test.right))) return undefined;
-  const other = unit.facts.values[test.right];
+  const other = unit.value(test.right);
   const whenOpen =
     other?.kind === 'constant' && typeof other.value !== 'string' ? compareWithOpenState(test.operator, Number(other.value)) : undefined;
   if (whenOpen === undefined) return 'tested';
@@ -54,10 +53,10 @@ function guardOf(unit: FileUnit, { value: id, truth }: Atom): ConnectionGuard | 
 }
 
 function isConnectionState(unit: FileUnit, id: ValueId): boolean {
-  const value = unit.facts.values[id];
-  if (value?.kind === 'variable') return CONNECTION_STATE.test(unit.facts.bindings[value.binding]?.name ?? '');
-  const named = value?.kind === 'result' ? unit.facts.calls[value.call]?.callee : id;
-  return value?.kind !== 'constant' && CONNECTION_STATE.test(wordOf(unit, named ?? -1) ?? '');
+  const value = unit.value(id);
+  if (value?.kind === 'variable') return CONNECTION_STATE.test(unit.binding(value.binding)?.name ?? '');
+  const named = value?.kind === 'result' ? unit.call(value.call)?.callee : id;
+  return value?.kind !== 'constant' && CONNECTION_STATE.test(unit.identifier(named) ?? '');
 }
 
 /** Evaluates `1 <operator> other`. Undefined if the operator is not a comparison. */

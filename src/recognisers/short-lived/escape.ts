@@ -9,7 +9,6 @@ import type { ShortLivedGuard } from '../../link/program-facts.ts';
 import type { CallRef } from '../../link/values/abstract.ts';
 import { callees } from '../../link/values/callee.ts';
 import type { Program } from '../../link/values/program.ts';
-import { callOf, receiverOf } from '../../link/values/words.ts';
 import { runsOnEveryEntry } from './call-frequency.ts';
 
 export type Escape =
@@ -45,7 +44,7 @@ function isRedisWatch(program: Program, ref: CallRef): boolean {
 }
 
 function isNamed(unit: FileUnit, { callee }: CallEvent, names: RegExp): boolean {
-  const value = unit.facts.values[callee];
+  const value = unit.value(callee);
   return value?.kind === 'member' && typeof value.property === 'string' && names.test(value.property);
 }
 
@@ -152,7 +151,7 @@ class EscapeAnalysis {
   private followArgument(call: CallEvent): readonly ValueId[] {
     const [callee] = callees(this.program, { unit: this.unit, call });
     if (callee?.is === 'operation' && callee.operation.is === 'value' && callee.operation.combines === true) return [call.result];
-    const collection = callOf(this.unit, receiverOf(this.unit, call) ?? -1);
+    const collection = this.unit.callOf(this.unit.receiverId(call));
     const isLocalCollection = collection?.construct === true && collection.function === this.creation.function;
     this.escape ??=
       callee?.is === 'builtin' && !isLocalCollection && STORING_METHOD.test(callee.name)

@@ -1,5 +1,6 @@
 /** Breakers, limiters and connections that a function creates each time it runs. */
 import type { Category } from '../../catalog/schema.ts';
+import { argumentIds } from '../../link/ir/calls.ts';
 import type { CallEvent } from '../../extract/file-facts.ts';
 import { callersOf, functionOf } from '../../link/callgraph/callers.ts';
 import { callsTo } from '../../link/callgraph/search.ts';
@@ -13,7 +14,7 @@ import { sitesAt } from '../../link/query/truncation.ts';
 import type { CallRef } from '../../link/values/abstract.ts';
 import { callees, meetsCatalogCondition, type OperationCallee } from '../../link/values/callee.ts';
 import { libraryRef } from '../../link/values/effect.ts';
-import { calleeName } from '../../link/values/name.ts';
+import { calleeText } from '../../link/values/name.ts';
 import { creationOptions, optionAt } from '../../link/values/option-path.ts';
 import type { Program } from '../../link/values/program.ts';
 import { callFrequency } from './call-frequency.ts';
@@ -35,7 +36,7 @@ const RUN_ONCE_KINDS: ReadonlySet<string | undefined> = new Set(['module', 'cons
 
 /** False at the top level of a module and in constructors, field initialisers and static blocks. Callers are not examined. */
 function mayRunRepeatedly(unit: FileUnit, call: CallEvent): boolean {
-  return !RUN_ONCE_KINDS.has(unit.facts.functions[call.function]?.kind);
+  return !RUN_ONCE_KINDS.has(unit.function(call.function)?.kind);
 }
 
 const LIMITER_CATEGORIES = new Set<Category>(['limiter', 'breaker']);
@@ -56,7 +57,7 @@ function siteOf(program: Program, ref: CallRef, callee: OperationCallee, sort: R
   );
   return {
     location: locate(ref.unit, ref.call.span),
-    what: calleeName(ref.unit, ref.call),
+    what: calleeText(ref.unit, ref.call),
     library: libraryRef(program, callee.library, ref.unit.path, ref.call.callee),
     sort,
     isSingleConnection: callee.operation.returns === 'connection' && 'pool' in callee.library.kinds,
@@ -164,14 +165,10 @@ function droppedByCallers(program: Program, ref: CallRef): ShortLivedGuard['rela
 
 /** Whether the arguments depend on a parameter or on the instance: a tenant's database, a connection that a user tests. */
 function dependsOnCaller({ unit, call }: CallRef): boolean {
-  return flowsFrom(
-    unit,
-    call.arguments.map(({ value }) => value),
-    {
-      edges: [...EXPRESSION, ...CONTENTS, 'rest'],
-      matches: ({ kind }) => CALLER_DEPENDENT_KINDS.has(kind),
-    },
-  ).found;
+  return flowsFrom(unit, argumentIds(call), {
+    edges: [...EXPRESSION, ...CONTENTS, 'rest'],
+    matches: ({ kind }) => CALLER_DEPENDENT_KINDS.has(kind),
+  }).found;
 }
 
 const CALLER_DEPENDENT_KINDS = new Set(['parameter', 'this', 'super', 'element', 'caught', 'awaited']);

@@ -1,15 +1,15 @@
 /** The code around a write: the reads that its rows come from, and the writes that follow it. */
 import { callersOf, functionOf } from '../../link/callgraph/callers.ts';
+import { usesOfValue } from '../../link/ir/uses.ts';
 import { search } from '../../link/dataflow/index.ts';
 import { madeOf } from '../../link/dataflow/expression-parts.ts';
 import { argumentIds, callsIncludingCallbacks } from '../../link/ir/calls.ts';
 import { chainOf } from '../../link/ir/chain.ts';
-import { usesIn } from '../../link/ir/uses.ts';
 import { limits } from '../../link/query/limits.ts';
 import { defineQuery } from '../../link/query/query.ts';
 import type { CallRef } from '../../link/values/abstract.ts';
 import type { Program } from '../../link/values/program.ts';
-import { callOf, textOf, wordOf } from '../../link/values/words.ts';
+import { textOf } from '../../link/values/words.ts';
 import { statementsAt, statementsReached, type TableStatement } from './table-index.ts';
 
 /** A call and those that it leads to, outermost first. */
@@ -42,7 +42,7 @@ export function pathsTo(program: Program, { ref, via }: TableStatement): readonl
     key: ({ path }) => path[0].call,
     next: ({ path, depth }) => {
       const [{ unit, call }] = path;
-      const uses = usesIn(unit).get(unit.facts.functions[call.function]?.value ?? -1) ?? [];
+      const uses = usesOfValue(unit, unit.function(call.function)?.value);
       const runners = uses.flatMap((use) => (use.as === 'argument' && use.call.function !== 0 ? { unit, call: use.call } : []));
       const callers = depth < limits.claims.callerDepth ? callersOf(program, functionOf(path[0])) : [];
       return [...runners, ...callers].map((one) => ({ path: [one, ...path], depth: 'label' in one ? depth + 1 : depth }));
@@ -54,9 +54,9 @@ export function pathsTo(program: Program, { ref, via }: TableStatement): readonl
 export const readsBehind = defineQuery((program: Program, write: TableStatement): readonly TableStatement[] => {
   const calls = pathsTo(program, write).flatMap(([{ unit, call }]) => {
     const inputs = chainOf(program, unit, call).flatMap((one) => [one.callee, ...argumentIds(one)]);
-    const data = inputs.filter((id) => unit.facts.values[id]?.kind !== 'function');
+    const data = inputs.filter((id) => unit.value(id)?.kind !== 'function');
     return madeOf(unit, data)
-      .flatMap((id) => callOf(unit, id) ?? [])
+      .flatMap((id) => unit.callOf(id) ?? [])
       .filter((one) => one !== call)
       .map((one) => ({ unit, call: one }));
   });
@@ -81,5 +81,5 @@ export function statementsFrom(program: Program, calls: readonly CallRef[]): rea
 /** The SQL, strings and names in the arguments of a statement. They include the tests that its filter lacks. */
 export function textsOf({ ref: { unit }, sql = '', effect }: TableStatement): readonly string[] {
   const inputs = madeOf(unit, effect.statement.chain.flatMap(argumentIds));
-  return [sql, ...inputs.map((id) => textOf(unit.facts.values[id]) ?? wordOf(unit, id) ?? '')];
+  return [sql, ...inputs.map((id) => textOf(unit.value(id)) ?? unit.identifier(id) ?? '')];
 }

@@ -8,7 +8,6 @@ import {
   POLLED_STATE,
 } from '../../link/heuristics/job-tables.ts';
 import { STATE_SUFFIX } from '../../link/heuristics/lock-columns.ts';
-import { methodName } from '../../link/ir/chain.ts';
 import { refersToRows } from '../../link/sql/expressions.ts';
 import { hasSubqueryOrJoin, selectsCount } from '../../link/sql/statement-shape.ts';
 import { argumentsAfterEntity } from '../../models/side-effects/statements/arguments.ts';
@@ -17,7 +16,6 @@ import type { FilterTest } from '../../models/side-effects/statements/filter.ts'
 import { normaliseColumnName } from '../../models/side-effects/statements/statement.ts';
 import { fieldsOf } from '../../link/values/fields.ts';
 import type { Program } from '../../link/values/program.ts';
-import { wordOf } from '../../link/values/words.ts';
 import type { TableStatement } from './table-index.ts';
 
 /** It selects rows by a waiting status, an empty completion time or a due time, and not by an id or a user. */
@@ -49,14 +47,14 @@ export function selectsByIdentity({ filter, sql = '', effect }: TableStatement):
 /** TypeORM's `repository.update(job.id, values)` and `manager.delete(Job, id)`. */
 function isPassedId({ ref, callee }: TableStatement['effect']): boolean {
   const [first] = ['update', 'delete'].includes(callee.name) ? argumentsAfterEntity(ref, callee) : [];
-  return first !== undefined && IDENTITY_COLUMN.test(normaliseColumnName(wordOf(first.unit, first.id) ?? ''));
+  return first !== undefined && IDENTITY_COLUMN.test(normaliseColumnName(first.unit.identifier(first.id) ?? ''));
 }
 
 export function isCount(program: Program, { ref, sql, effect, operation }: TableStatement): boolean {
   if (operation !== 'read') return false;
   if (sql !== undefined) return selectsCount(sql);
   return effect.statement.chain.some((call) => {
-    const method = methodName(ref.unit, call);
+    const method = ref.unit.methodName(call);
     const selected = method === 'select' ? argumentsAt({ ...ref, call }).flatMap((one) => fieldsOf(program, one)) : [];
     return COUNTING_METHOD.test(method) || selected.some(({ key }) => key === 'count');
   });

@@ -5,7 +5,6 @@ import { CLAIMED_STATE, POLLED_STATE, RECORD_METHOD } from '../../link/heuristic
 import { MODEL_SUFFIX, STATE_SUFFIX } from '../../link/heuristics/lock-columns.ts';
 import { SQL_SENDER } from '../../link/heuristics/lock-queries.ts';
 import { argumentIds, isUsedAsPromise } from '../../link/ir/calls.ts';
-import { methodName } from '../../link/ir/chain.ts';
 import { OBJECT } from '../../link/ir/operands.ts';
 import type { FileUnit } from '../../link/ir/unit.ts';
 import { limits } from '../../link/query/limits.ts';
@@ -30,7 +29,7 @@ import type { CallRef } from '../../link/values/abstract.ts';
 import { callees } from '../../link/values/callee.ts';
 import type { Program } from '../../link/values/program.ts';
 import { sqlOf } from '../../link/values/sql-text.ts';
-import { callName, textOf, variableNamesOf, wordOf } from '../../link/values/words.ts';
+import { textOf, variableNamesOf } from '../../link/values/words.ts';
 
 export interface TableStatement extends Pick<SideEffect, 'ref' | 'operation' | 'filter' | 'assignments'> {
   /** The call that passes the status to a helper: `setStatus(id, 'running')`. */
@@ -79,7 +78,7 @@ export function statementsAt(program: Program, ref: CallRef): readonly TableStat
 
 /** `row.save()`, `row.update({ status })` or `row.destroy()` on a record whose model is unresolved. */
 function recordWriteAt(program: Program, ref: CallRef): SideEffect | undefined {
-  const name = methodName(ref.unit, ref.call);
+  const name = ref.unit.methodName(ref.call);
   if (!RECORD_METHOD.test(name) || !isUsedAsPromise(ref.call) || !callees(program, ref).every(isUnresolvedCallee)) return undefined;
   const effect = asStoreAccess(program, ref, name);
   return effect.operation === 'delete' || effect.assignments.length > 0 ? effect : undefined;
@@ -87,7 +86,7 @@ function recordWriteAt(program: Program, ref: CallRef): SideEffect | undefined {
 
 /** SQL for an embedded database, or for a helper whose driver is unresolved. */
 function uncataloguedSqlAt(program: Program, ref: CallRef): SideEffect | undefined {
-  const name = callName(ref.unit, ref.call);
+  const name = ref.unit.callName(ref.call);
   const sendsSql = (SQL_SENDER.test(name) || name === 'iterate') && DATA_STATEMENT.test(sqlOf(program, ref) ?? '');
   return sendsSql ? asStoreAccess(program, ref, 'query') : undefined;
 }
@@ -139,10 +138,10 @@ export function enumMembers(program: Program, column: string, operands: readonly
     .map((operand) => {
       if (typeof operand === 'string') return undefined;
       const { unit, id } = passedValue(operand);
-      const value = unit.facts.values[id];
-      const owner = value?.kind === 'member' ? [wordOf(unit, value.object) ?? '', ...variableNamesOf(unit, value.object)] : [];
+      const value = unit.value(id);
+      const owner = value?.kind === 'member' ? [unit.identifier(value.object) ?? '', ...variableNamesOf(unit, value.object)] : [];
       const isMember = owner.some((name) => /^[A-Z]|stat(?:e|us)/.test(name));
-      return isMember ? wordOf(unit, id) : undefined;
+      return isMember ? unit.identifier(id) : undefined;
     });
   return names.length === 0 || names.includes(undefined) ? undefined : names;
 }
@@ -167,7 +166,7 @@ function inFunction(program: Program, effect: SideEffect, sql: string): TableSta
 function statementsOfHelper(program: Program, via: CallRef): readonly TableStatement[] {
   const { unit, call } = via;
   const passesState = sourcesOf(unit, argumentIds(call), { edges: [...OBJECT, 'array'] }).ids.some((id) => {
-    const word = textOf(unit.facts.values[id]) ?? wordOf(unit, id) ?? '';
+    const word = textOf(unit.value(id)) ?? unit.identifier(id) ?? '';
     return CLAIMED_STATE.test(word) || POLLED_STATE.test(word);
   });
   if (!passesState) return [];

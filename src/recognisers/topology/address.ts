@@ -12,7 +12,7 @@ import { frameOf } from '../../link/values/frames.ts';
 import { injectedFieldAt } from '../../link/values/injected-field.ts';
 import { optionAt } from '../../link/values/option-path.ts';
 import type { Program } from '../../link/values/program.ts';
-import { variableNamesOf, calledName, callOf, receiverOf, wordOf } from '../../link/values/words.ts';
+import { variableNamesOf } from '../../link/values/words.ts';
 import { memberRef } from '../retries/index.ts';
 import { comesFromData } from '../service-links/index.ts';
 import type { Address, PeerCall } from './facts.ts';
@@ -104,10 +104,10 @@ function addressAt(program: Program, ref: Ref, depth: number): Address {
   const overridable = value.is === 'choice' && address[0]?.kind !== 'variable' ? variableWithDefault(program, ref, depth + 1) : undefined;
   if (overridable !== undefined) return overridable;
   if (address !== UNRESOLVED) return address;
-  const call = callOf(ref.unit, ref.id);
+  const call = ref.unit.callOf(ref.id);
   if (call !== undefined) return resultAddress(program, { unit: ref.unit, call, frame: ref.frame }, depth + 1);
   // A validated copy of the environment keeps the names: `env.ORDERS_URL`.
-  const name = wordOf(ref.unit, ref.id) ?? '';
+  const name = ref.unit.identifier(ref.id) ?? '';
   if (VARIABLE_NAME.test(name)) return [{ kind: 'variable', name }];
   const stored = storedAddress(program, ref, depth + 1);
   if (isNamed(stored)) return stored;
@@ -117,7 +117,7 @@ function addressAt(program: Program, ref: Ref, depth: number): Address {
 
 /** `config.get('ORDERS_URL') ?? 'http://localhost'`, of which the evaluator knows only the default. */
 function variableWithDefault(program: Program, ref: Ref, depth: number): Address | undefined {
-  const written = ref.unit.facts.values[ref.id];
+  const written = ref.unit.value(ref.id);
   const address =
     written?.kind === 'choice' && ['??', '||'].includes(written.operator)
       ? chosen(written.options.map((id) => addressAt(program, { ...ref, id }, depth)))
@@ -127,14 +127,14 @@ function variableWithDefault(program: Program, ref: Ref, depth: number): Address
 
 /** A field or constant that was set elsewhere: `this.base = config.get('ORDERS_URL')`, or an argument of the constructor. */
 function storedAddress(program: Program, ref: Ref, depth: number): Address {
-  const written = ref.unit.facts.values[ref.id];
+  const written = ref.unit.value(ref.id);
   if (written?.kind === 'parameter') {
     const given = frameOf(ref.frame, ref.unit, written.function)?.arguments[written.index]?.ref;
     if (given !== undefined) return addressAt(program, given, depth);
   }
   const value = program.evaluate(ref);
   const field = injectedFieldAt(ref)?.field;
-  if (value.is === 'parameter' && (field !== undefined || value.unit.facts.functions[value.function]?.kind === 'constructor')) {
+  if (value.is === 'parameter' && (field !== undefined || value.unit.function(value.function)?.kind === 'constructor')) {
     return passedAddress(program, value, depth);
   }
   if (written?.kind !== 'member') return UNRESOLVED;
@@ -165,7 +165,7 @@ function passedAddress(program: Program, { unit, function: id, index, path }: Pa
 /** `orders.url` of `this.config.orders.url`. */
 function configurationKey({ unit, id }: Ref): string | undefined {
   const keys: string[] = [];
-  for (let at = unit.facts.values[id]; at?.kind === 'member' && typeof at.property === 'string'; at = unit.facts.values[at.object]) {
+  for (let at = unit.value(id); at?.kind === 'member' && typeof at.property === 'string'; at = unit.value(at.object)) {
     keys.unshift(at.property);
     if (isConfiguration(unit, at.object)) return keys.join('.');
   }
@@ -173,9 +173,9 @@ function configurationKey({ unit, id }: Ref): string | undefined {
 }
 
 function isConfiguration(unit: FileUnit, id: ValueId): boolean {
-  const value = unit.facts.values[id];
+  const value = unit.value(id);
   const module = value?.kind === 'import' && ['default', '*'].includes(value.name) ? value.specifier.replace(/\.[cm]?[jt]s$/, '') : '';
-  return [module, wordOf(unit, id), ...variableNamesOf(unit, id)].some((name = '') => CONFIGURATION.test(name));
+  return [module, unit.identifier(id), ...variableNamesOf(unit, id)].some((name = '') => CONFIGURATION.test(name));
 }
 
 function setting(key = ''): Address {
@@ -185,12 +185,12 @@ function setting(key = ''): Address {
 /** `new URL(path, base)`, `url.toString()` and `config.get('ORDERS_URL')`. */
 function resultAddress(program: Program, ref: CallRef, depth: number): Address {
   const { unit, call, frame } = ref;
-  const name = calledName(unit, call);
+  const name = unit.callName(call);
   if (name === 'URL') {
     const own = argumentAddress(program, ref, 0, depth);
     return call.arguments.length < 2 ? own : [...argumentAddress(program, ref, 1, depth), { kind: 'text', text: '/' }, ...own];
   }
-  const receiver = receiverOf(unit, call);
+  const receiver = unit.receiverId(call);
   if (receiver !== undefined && (name === 'toString' || name === 'split' || name === 'trim'))
     return addressAt(program, { unit, id: receiver, frame }, depth);
   const key = argument(program, ref, 0);
@@ -198,7 +198,7 @@ function resultAddress(program: Program, ref: CallRef, depth: number): Address {
     return replaced(addressAt(program, { unit, id: receiver, frame }, depth), key);
   if (key?.is !== 'constant' || typeof key.value !== 'string') return UNRESOLVED;
   if (VARIABLE_NAME.test(key.value)) return [{ kind: 'variable', name: key.value }];
-  return receiver !== undefined && SETTING_READER.test(name ?? '') && isConfiguration(unit, receiver) ? setting(key.value) : UNRESOLVED;
+  return receiver !== undefined && SETTING_READER.test(name) && isConfiguration(unit, receiver) ? setting(key.value) : UNRESOLVED;
 }
 
 /** A literal address up to the replaced text, if that lies after the host. */
@@ -214,7 +214,7 @@ function addressOf(program: Program, value: Abstract, depth: number): Address {
   if (value.is === 'choice') return chosen(possibleValuesOf(value).map((one) => addressOf(program, one, depth + 1)));
   if (value.is !== 'template' && value.is !== 'computed' && value.is !== 'array') return UNRESOLVED;
   const at = (id: number | undefined): Address => (id === undefined ? [] : addressAt(program, { ...value.ref, id }, depth));
-  const written = value.ref.unit.facts.values[value.ref.id];
+  const written = value.ref.unit.value(value.ref.id);
   if (written?.kind === 'template') return written.quasis.flatMap((quasi, index) => [...text(quasi), ...at(written.parts[index])]);
   if (written?.kind === 'binary' && written.operator === '+') return [...at(written.left), ...at(written.right)];
   return written?.kind === 'array' ? at(written.elements[0]?.value) : UNRESOLVED;

@@ -1,5 +1,6 @@
 /** The remote calls on a Worker's bindings, found by following each binding forward from where it is read. */
 import { workerBindings, type WorkerBindingFacts } from '../../catalog/index.ts';
+import { fieldParameter } from '../../link/ir/functions.ts';
 import type { CallEvent, Span, ValueId } from '../../extract/file-facts.ts';
 import { callersOf, factsOf } from '../../link/callgraph/callers.ts';
 import { functionEntered } from '../../link/callgraph/summary.ts';
@@ -10,7 +11,7 @@ import { usesOf, type Use } from '../../link/ir/uses.ts';
 import { effectOfStatement } from '../../link/sql/effect.ts';
 import type { CallRef } from '../../link/values/abstract.ts';
 import { callees } from '../../link/values/callee.ts';
-import { calleeName } from '../../link/values/name.ts';
+import { calleeText } from '../../link/values/name.ts';
 import type { Program } from '../../link/values/program.ts';
 import { sqlOf } from '../../link/values/sql-text.ts';
 import { UNRESOLVED } from './address.ts';
@@ -58,10 +59,10 @@ export function bindingCallsFrom(program: Program, reads: readonly BindingRead[]
       if (listed === undefined) return [];
       const [sql] = kind === 'd1' ? [...holder.builders, { unit, call }].flatMap((ref) => sqlOf(program, ref) ?? []) : [];
       const effect = sql === undefined ? listed : effectOfStatement(sql);
-      return [{ anchor: call, call: { ...at(unit, call.span), role: 'call', callee: calleeName(unit, call), effect } }];
+      return [{ anchor: call, call: { ...at(unit, call.span), role: 'call', callee: calleeText(unit, call), effect } }];
     }),
   );
-  return [...firstReads.map(({ unit, id }) => ({ call: at(unit, unit.facts.values[id]?.span ?? [0, 0]) })), ...calls];
+  return [...firstReads.map(({ unit, id }) => ({ call: at(unit, unit.value(id)?.span ?? [0, 0]) })), ...calls];
 }
 
 /** A binding as the client of its resource. */
@@ -127,18 +128,18 @@ function afterUse(program: Program, holder: Holder, use: Use): readonly Holder[]
 
 /** `this.db = env.DB` and `constructor(private db)` lead to every `this.db` of the class. */
 function throughFields(holder: Holder): readonly Holder[] {
-  const { classes, functions, values } = holder.unit.facts;
+  const { classes } = holder.unit.facts;
   return classes.flatMap((owner) =>
     owner.fields
       .filter(
-        ({ initialiser, parameter, writes }) =>
-          initialiser === holder.id ||
-          writes.some(({ value }) => value === holder.id) ||
-          functions[owner.constructor_ ?? -1]?.parameters[parameter ?? -1]?.value === holder.id,
+        (field) =>
+          field.initialiser === holder.id ||
+          field.writes.some(({ value }) => value === holder.id) ||
+          fieldParameter(holder.unit, owner, field)?.value === holder.id,
       )
       .flatMap(({ name }) =>
-        values.flatMap((value, id) => {
-          const object = value.kind === 'member' && value.property === name ? values[value.object] : undefined;
+        holder.unit.facts.values.flatMap((value, id) => {
+          const object = value.kind === 'member' && value.property === name ? holder.unit.value(value.object) : undefined;
           return object?.kind === 'this' && object.class === owner.id ? [{ ...holder, id, stack: [] }] : [];
         }),
       ),

@@ -61,7 +61,7 @@ export function functionsReached(program: Program, roots: readonly FunctionValue
   return new Set(
     reached
       .filter((fn) => fn.function !== 0)
-      .map((fn) => fn.unit.facts.functions[fn.function]?.span)
+      .map((fn) => fn.unit.function(fn.function)?.span)
       .filter((span) => span !== undefined),
   );
 }

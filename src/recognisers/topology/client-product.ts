@@ -8,7 +8,6 @@ import { packagesInArguments } from '../../link/values/argument-origins.ts';
 import { optionsIncludingUnresolved } from '../../link/values/arguments.ts';
 import { libraryRef } from '../../link/values/effect.ts';
 import type { Program } from '../../link/values/program.ts';
-import { calledName } from '../../link/values/words.ts';
 import { clientLayers } from '../locks/index.ts';
 import { memberRef } from '../retries/index.ts';
 import { optionObjects } from './address.ts';
@@ -22,7 +21,7 @@ export function clientProduct(
 ): Product | undefined {
   if (library.category === 'mail' && creation && sendsThroughSes(program, creation)) return productNamed('AWS SES');
   if (library.product !== undefined) return productNamed(library.product);
-  const name = (creation && calledName(creation.unit, creation.call)) ?? '';
+  const name = (creation && creation.unit.callName(creation.call)) ?? '';
   const imported = productOfModule(module ?? '');
   if (library.traits?.namesAwsService === true) return imported ?? awsProduct(/^[A-Z]/.test(name) ? name.replace(/Client$/, '') : '');
   if (library.traits?.wrapsStore === true) return creation && (storeOfDriver(program, creation) ?? wrappedStore(program, creation, name));

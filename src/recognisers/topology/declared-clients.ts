@@ -6,10 +6,9 @@ import { locate, type FileUnit } from '../../link/ir/unit.ts';
 import type { Location } from '../../link/program-facts.ts';
 import { impliedDatabase } from '../../models/databases.ts';
 import { importedFrom, productOfModule } from '../../models/products.ts';
-import { calleeName } from '../../link/values/name.ts';
+import { calleeText } from '../../link/values/name.ts';
 import type { Program } from '../../link/values/program.ts';
 import { bareSpecifier } from '../../link/values/url-imports.ts';
-import { calledName } from '../../link/values/words.ts';
 import { clientAddress } from './address.ts';
 import { configuredDatabase } from './client-product.ts';
 import type { PeerCall } from './facts.ts';
@@ -33,7 +32,7 @@ export function declaredClientsIn(program: Program, unit: FileUnit, traced: Read
     const imported = importedFrom(unit, call.callee);
     const module = imported === undefined ? '' : bareSpecifier(program, unit, imported);
     const listed = modules.includes(module) && !traced.has(call) ? productOfModule(module) : undefined;
-    if (listed === undefined || !createsClient(calledName(unit, call) ?? 'default', module, listed)) return [];
+    if (listed === undefined || !createsClient(unit.callName(call) || 'default', module, listed)) return [];
     const isOrm = listed.oneOf !== undefined && listed.kind === 'database';
     const traits: Traits = dialects.prismaPackages.some((name) => module.startsWith(name)) ? { hasPrismaSchema: true } : {};
     const product = isOrm ? (configuredDatabase(program, { unit, call }) ?? impliedDatabase(program, unit, { traits })) : listed;
@@ -41,7 +40,7 @@ export function declaredClientsIn(program: Program, unit: FileUnit, traced: Read
     return [
       {
         ...clientAt(locate(unit, call.span)),
-        callee: calleeName(unit, call),
+        callee: calleeText(unit, call),
         library: { id: module, title: module, module },
         category: CATEGORIES[product.kind],
         address: clientAddress(program, { unit, call }, undefined),

@@ -13,7 +13,7 @@ const deadCodeIn = defineLocalQuery((unit: FileUnit): readonly Span[] => deadCod
 /** Whether the call is in a function of this file that is used only by code that never runs in production. */
 export function isInDevelopmentHelper(program: Program, unit: FileUnit, call: CallEvent): boolean {
   const dead = deadCodeIn(unit);
-  const helper = unit.facts.functions[call.function]?.value;
+  const helper = unit.function(call.function)?.value;
   if (dead.length === 0 || helper === undefined) return false;
   const { ids, ends } = forwardSlice(program, unit, helper, { edges: ['same'] });
   return (

@@ -24,7 +24,7 @@ import type { CallRef, FunctionValue } from '../../link/values/abstract.ts';
 import { argument } from '../../link/values/arguments.ts';
 import { callees, libraryCalleeOf } from '../../link/values/callee.ts';
 import type { Program } from '../../link/values/program.ts';
-import { calledName, previousCallInChain } from '../../link/values/words.ts';
+import { previousCallInChain } from '../../link/values/words.ts';
 import { latencyOfEntry } from '../latency/index.ts';
 import { handlerDependencies } from '../liveness/index.ts';
 import { routesOf } from '../routes/index.ts';
@@ -66,7 +66,7 @@ export function reachOfEntry(
     otherNames,
     handlerName: handlerName(entry),
     handlersAt: (by === 'request' ? handlers.slice(-1) : handlers).flatMap((handler) => {
-      const span = handler.unit.facts.functions[handler.function]?.nameSpan;
+      const span = handler.unit.function(handler.function)?.nameSpan;
       return span ? locate(handler.unit, span) : [];
     }),
     mainCall: mainCallOf(program, entry, anchored),
@@ -119,7 +119,7 @@ function displayName(unit: FileUnit, entry: Entry): string {
 
 function nameSpanOf(unit: FileUnit, call: CallEvent): Span {
   const [, end] = call.calleeSpan;
-  return [end - (calledName(unit, call)?.length ?? 0), end];
+  return [end - unit.callName(call).length, end];
 }
 
 /** A handler of a web framework that is no route. */
@@ -150,19 +150,19 @@ function isHealthPath(path: string): boolean {
 /** `@Get() health() { … }`, `app.get('/', healthCheck)`. */
 function isHealthHandler({ paths, handlers }: Entry): boolean {
   const handler = handlers.at(-1);
-  return paths.some((path) => !/[:{[]/.test(path)) && HEALTH_HANDLER.test(handler?.unit.facts.functions[handler.function]?.name ?? '');
+  return paths.some((path) => !/[:{[]/.test(path)) && HEALTH_HANDLER.test(handler?.unit.function(handler.function)?.name ?? '');
 }
 
 function statusOf(program: Program, handler: FunctionValue | undefined): EntryReach['status'] {
   if (handler === undefined) return 'unknown';
   const { unit } = handler;
-  const nodes = nodesIn(unit.facts.functions[handler.function]?.body ?? []);
+  const nodes = nodesIn(unit.function(handler.function)?.body ?? []);
   const calls = callsWithin(unit, handler.function).map((call) => ({ unit, call }));
   const branches = nodes.some((node) => {
     if (node.kind === 'branch') return node.form === 'if' || node.form === '?:';
     if (node.kind !== 'write') return node.kind === 'throw' || node.kind === 'switch';
     const isStatus = node.target.kind === 'member' && STATUS_PROPERTY.test(String(node.target.property));
-    return isStatus && unit.facts.values[node.value ?? -1]?.kind !== 'constant';
+    return isStatus && unit.value(node.value)?.kind !== 'constant';
   });
   if (branches || calls.some((ref) => computesStatus(program, ref))) return 'conditional';
   return nodes.every(({ kind }) => kind !== 'await') && calls.every((ref) => cannotFail(program, ref)) ? 'constant' : 'unknown';
@@ -170,7 +170,7 @@ function statusOf(program: Program, handler: FunctionValue | undefined): EntryRe
 
 /** `response.status(ready ? 200 : 503)`, `context.json(body, status)`, `new Response(body, { status })`. */
 function computesStatus(program: Program, ref: CallRef): boolean {
-  const name = calledName(ref.unit, ref.call) ?? '';
+  const name = ref.unit.callName(ref.call);
   const position = TAKES_STATUS_FIRST.test(name) ? 0 : TAKES_STATUS_SECOND.test(name) ? 1 : undefined;
   const given = position === undefined ? undefined : argument(program, ref, position);
   const status = given?.is === 'object' ? program.property(given, 'status') : given;
@@ -179,7 +179,7 @@ function computesStatus(program: Program, ref: CallRef): boolean {
 
 /** It writes the response, logs, or uses a global of the language. */
 function cannotFail(program: Program, ref: CallRef): boolean {
-  if (BUILDS_RESPONSE.test(calledName(ref.unit, ref.call) ?? '')) return true;
+  if (BUILDS_RESPONSE.test(ref.unit.callName(ref.call))) return true;
   return callees(program, ref).every((callee) => {
     if (callee.is === 'operation') return callee.library.category === 'logging' || isClockOperation(callee);
     return callee.is === 'builtin' && !callee.name.startsWith('.');
@@ -188,7 +188,7 @@ function cannotFail(program: Program, ref: CallRef): boolean {
 
 /** The unprotected read-modify-writes in the handler's own body. */
 function lostUpdatesIn(program: Program, { unit, function: id }: FunctionValue): readonly LostUpdate[] {
-  const span = unit.facts.functions[id]?.span ?? [0, 0];
+  const span = unit.function(id)?.span ?? [0, 0];
   return updatesOf(program, unit)
     .filter(({ protection, doubt, compared }) => compared === undefined && protection === 'none' && doubt === undefined)
     .filter(({ location: { start, end } }) => contains(span, [start.offset, end.offset]))

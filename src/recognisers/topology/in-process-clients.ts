@@ -4,7 +4,6 @@ import { isApiCall } from '../../models/api-calls.ts';
 import type { CallRef } from '../../link/values/abstract.ts';
 import type { OperationCallee } from '../../link/values/callee.ts';
 import type { Program } from '../../link/values/program.ts';
-import { callOf } from '../../link/values/words.ts';
 import { adoptedValue, clientOf } from '../deadlines/index.ts';
 
 /** Whether the call creates such a client, or is made on one. */
@@ -14,10 +13,10 @@ export function isInProcess(program: Program, ref: CallRef, { library: { inProce
   if (client?.operation.is !== 'client' || client.operation.adopts === undefined) return false;
   const links = adoptedValue(program, client.creation, client.operation.adopts);
   if (links?.is !== 'array') return false;
-  const written = links.ref.unit.facts.values[links.ref.id];
+  const written = links.ref.unit.value(links.ref.id);
   const last = written?.kind === 'array' ? written.elements.at(-1) : undefined;
   if (last === undefined) return false;
-  const made = callOf(links.ref.unit, last.value);
+  const made = links.ref.unit.callOf(last.value);
   if (made !== undefined && isApiCall(program, { ...links.ref, call: made }, inProcess)) return true;
   const link = program.evaluate({ ...links.ref, id: last.value });
   return link.is === 'function' && callsWithin(link.unit, link.function).some((call) => isApiCall(program, { ...link, call }, inProcess));

@@ -8,7 +8,7 @@ import { handlerArguments } from '../../models/entries/handlers.ts';
 import { functionsPassed, subclassOf, withReceiver, type IndirectRegistration } from '../../models/entries/indirect-registrations.ts';
 import type { FunctionValue } from '../../link/values/abstract.ts';
 import { libraryCalleeOf } from '../../link/values/callee.ts';
-import { calleeName } from '../../link/values/name.ts';
+import { calleeText } from '../../link/values/name.ts';
 import type { Program } from '../../link/values/program.ts';
 import { latencyOfEntry } from '../latency/index.ts';
 import { genericOf, type Consumer } from '../messaging/index.ts';
@@ -36,7 +36,7 @@ export function indirectEntry(program: Program, use: Use, reachOf: ReachOf): Ent
 
   const subclass = subclassOf(ref);
   const call = 'callee' in by ? by : undefined;
-  const user = subclass?.name ?? (call ? calleeName(use.unit, call) : `on ${worker?.site.broker ?? ''}`);
+  const user = subclass?.name ?? (call ? calleeText(use.unit, call) : `on ${worker?.site.broker ?? ''}`);
   const only = supplied.length === 1 && (topics !== '' || subclass !== undefined) ? supplied[0] : undefined;
   const unit = only?.unit ?? use.unit;
   const entry: WorkerEntry = {

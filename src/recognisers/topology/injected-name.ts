@@ -2,16 +2,15 @@
 import type { Ref } from '../../link/values/abstract.ts';
 import { injectedFieldAt } from '../../link/values/injected-field.ts';
 import type { Program } from '../../link/values/program.ts';
-import { calledName, wordOf } from '../../link/values/words.ts';
 
 /** `ORDERS` for `this.orders`, declared as `@Inject(ORDERS) private orders`. */
 export function injectedName(program: Program, { unit, id }: Ref): string | undefined {
-  const token = injectedFieldAt({ unit, id })?.decorators.find((call) => calledName(unit, call)?.toLowerCase() === 'inject')?.arguments[0];
+  const token = injectedFieldAt({ unit, id })?.decorators.find((call) => unit.callName(call).toLowerCase() === 'inject')?.arguments[0];
   return token && tokenName(program, { unit, id: token.value });
 }
 
 /** The text of a token, or else its identifier. */
 export function tokenName(program: Program, ref: Ref): string | undefined {
   const value = program.evaluate(ref);
-  return value.is === 'constant' ? String(value.value) : wordOf(ref.unit, ref.id);
+  return value.is === 'constant' ? String(value.value) : ref.unit.identifier(ref.id);
 }

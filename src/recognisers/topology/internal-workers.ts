@@ -4,7 +4,6 @@ import { callsWithin } from '../../link/ir/calls.ts';
 import type { FileUnit } from '../../link/ir/unit.ts';
 import { exportedEntries } from '../../models/entries/file-routes.ts';
 import type { Program } from '../../link/values/program.ts';
-import { calledName } from '../../link/values/words.ts';
 import { pollersIn, repeatersIn, startOf } from '../background/index.ts';
 import { workflowTasksIn } from '../messaging/index.ts';
 import { unroutedHandlersIn, verifyingFunctions } from '../webhooks/index.ts';
@@ -41,8 +40,10 @@ function workflowsIn(program: Program, unit: FileUnit, reachOf: ReachOf): readon
   return unit.facts.exports
     .flatMap((one) => (one.kind === 'value' ? exportedEntries(program, unit, one.name, 'job') : []))
     .flatMap((workflow): readonly EntryReach[] => {
-      const called = new Set(workflow.handlers.flatMap((fn) => callsWithin(unit, fn.function)).map((call) => calledName(unit, call)));
-      const handlers = tasks.flatMap(({ handler, activity }) => (handler && called.has(activity) ? [handler] : []));
+      const called = new Set(workflow.handlers.flatMap((fn) => callsWithin(unit, fn.function)).map((call) => unit.callName(call)));
+      const handlers = tasks.flatMap(({ handler, activity }) =>
+        handler && activity !== undefined && called.has(activity) ? [handler] : [],
+      );
       if (handlers.length === 0) return [];
       const entry = reachOf(unit, { ...workflow, handlers });
       const work = record(() => {

@@ -7,7 +7,6 @@ import { absent, type Abstract, type CallRef } from '../../link/values/abstract.
 import { argument } from '../../link/values/arguments.ts';
 import { callees } from '../../link/values/callee.ts';
 import type { Program } from '../../link/values/program.ts';
-import { wordOf } from '../../link/values/words.ts';
 import type { Shutdown } from './facts.ts';
 import { functionsAmong, isTimer, numberOf, OPAQUE, stepsOf, timerMs } from './shutdown-steps.ts';
 
@@ -81,12 +80,12 @@ function isOtherVersion(program: Program, { path }: FileUnit, { from }: SignalHa
 function signalsIn(program: Program, value: Abstract): readonly string[] | undefined {
   if (value.is === 'undefined') return [];
   if (value.is === 'constant') return [String(value.value).toUpperCase()];
-  const array = value.is === 'array' ? value.ref.unit.facts.values[value.ref.id] : undefined;
+  const array = value.is === 'array' ? value.ref.unit.value(value.ref.id) : undefined;
   if (value.is !== 'array' || array?.kind !== 'array') return undefined;
   const names = array.elements.map(({ value: id, spread }) => {
     const element = program.evaluate({ ...value.ref, id });
     if (element.is === 'constant') return String(element.value).toUpperCase();
-    return spread || element.is === 'environment' ? '' : (wordOf(value.ref.unit, id) ?? '');
+    return spread || element.is === 'environment' ? '' : (value.ref.unit.identifier(id) ?? '');
   });
   return names.every((name) => name.startsWith('SIG') && !name.startsWith('SIGNAL')) ? names : undefined;
 }

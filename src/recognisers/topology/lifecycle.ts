@@ -11,9 +11,8 @@ import { locate, type FileUnit } from '../../link/ir/unit.ts';
 import { possibleValuesOf, type CallRef, type FunctionValue } from '../../link/values/abstract.ts';
 import { argument, argumentsFrom } from '../../link/values/arguments.ts';
 import { callees } from '../../link/values/callee.ts';
-import { calleeName } from '../../link/values/name.ts';
+import { calleeText } from '../../link/values/name.ts';
 import type { Program } from '../../link/values/program.ts';
-import { calledName, callOf, receiverOf, wordOf } from '../../link/values/words.ts';
 import { unrecognisedRoutesIn } from '../routes/index.ts';
 import type { Lifecycle, Shutdown } from './facts.ts';
 import { libraryShutdowns } from './library-shutdown.ts';
@@ -43,12 +42,12 @@ export function lifecycleIn(program: Program, unit: FileUnit): Lifecycle {
 function opensPort(program: Program, ref: CallRef): boolean {
   if (ref.call.arguments.length === 0) return false;
   // Every function has a `bind`, so the name of its receiver is not enough.
-  return calledName(ref.unit, ref.call) === 'bind' ? isOnGrpcServer(program, ref) : isOnServer(program, ref);
+  return ref.unit.callName(ref.call) === 'bind' ? isOnGrpcServer(program, ref) : isOnServer(program, ref);
 }
 
 function signalHandler(program: Program, ref: CallRef): Shutdown | undefined {
   const { unit, call } = ref;
-  if (!calleeName(unit, call).startsWith('process.')) return undefined;
+  if (!calleeText(unit, call).startsWith('process.')) return undefined;
   const event = argument(program, ref, 0);
   // A loop over a list of signals has the list in its file.
   const signals = (event?.is === 'constant' ? [String(event.value)] : unit.index.texts).filter((text) => /^SIG[A-Z\d]+$/.test(text));
@@ -83,30 +82,30 @@ function signalHandler(program: Program, ref: CallRef): Shutdown | undefined {
 }
 
 function closesServer(program: Program, ref: CallRef): boolean {
-  return CLOSE_METHOD.test(calledName(ref.unit, ref.call) ?? '') && isOnServer(program, ref);
+  return CLOSE_METHOD.test(ref.unit.callName(ref.call)) && isOnServer(program, ref);
 }
 
 function isOnServer(program: Program, ref: CallRef): boolean {
   const { unit, call, frame } = ref;
-  const id = receiverOf(unit, call);
+  const id = unit.receiverId(call);
   if (id === undefined || callees(program, ref).some(({ is }) => is === 'function')) return false;
-  const made = callOf(unit, id);
-  if (made !== undefined && CREATES_SERVER.test(calledName(unit, made) ?? '')) return true;
+  const made = unit.callOf(id);
+  if (made !== undefined && CREATES_SERVER.test(unit.callName(made))) return true;
   // `server.build().listen(port)`.
-  if (made !== undefined && calledName(unit, call) === 'listen' && SERVER_METHOD_CALL.test(calleeName(unit, made))) return true;
+  if (made !== undefined && unit.callName(call) === 'listen' && SERVER_METHOD_CALL.test(calleeText(unit, made))) return true;
   const isFramework = possibleValuesOf(program.evaluate({ unit, id, frame })).some(
     (one) => one.is === 'library' && one.library.category === 'framework',
   );
-  return isFramework || isOnGrpcServer(program, ref) || SERVER_METHOD_CALL.test(calleeName(unit, call));
+  return isFramework || isOnGrpcServer(program, ref) || SERVER_METHOD_CALL.test(calleeText(unit, call));
 }
 
 /** Closing a connection or a producer does not wait for the messages in progress. */
 function closesConsumer(program: Program, { unit, call, frame }: CallRef): boolean {
-  const id = receiverOf(unit, call);
-  const name = calledName(unit, call) ?? '';
+  const id = unit.receiverId(call);
+  const name = unit.callName(call);
   if (id === undefined || !CLOSE_METHOD.test(name)) return false;
   const values = possibleValuesOf(program.evaluate({ unit, id, frame })).filter((one) => one.is === 'library');
-  const words = [calleeName(unit, call), wordOf(unit, id) ?? '', ...values.map(({ kind }) => kind)];
+  const words = [calleeText(unit, call), unit.identifier(id) ?? '', ...values.map(({ kind }) => kind)];
   const takesHandlers = values.some(({ library, kind }) => {
     const members = Object.values(library.kinds[kind]?.members ?? {}).flat();
     return library.category === 'queue' && members.some((member) => 'is' in member && member.is === 'handler');
@@ -122,7 +121,7 @@ function exitsAtOnce(program: Program, handler: FunctionValue): boolean {
 /** The unconditional calls before the first `await`. */
 function immediateCalls(unit: FileUnit, id: FunctionId): readonly CallEvent[] {
   const calls: CallEvent[] = [];
-  for (const node of nodesIn(unit.facts.functions[id]?.body ?? [])) {
+  for (const node of nodesIn(unit.function(id)?.body ?? [])) {
     if (node.kind === 'await') break;
     if (node.kind === 'call' && enclosing(unit, node).length === 0) calls.push(node);
   }
@@ -151,7 +150,7 @@ function exitsBeforeClosed(
   const between = later.slice(0, later.indexOf(exit));
   const waitsForOther = between.some((step) => isTimer(program, step) || (step.call.used === 'awaited' && !isKnownWork(program, step)));
   const waitsForVariable = nodesIn(functionBody(exit.unit, exit.call.function)).some(
-    (node) => node.kind === 'await' && callOf(exit.unit, node.value)?.used !== 'awaited',
+    (node) => node.kind === 'await' && exit.unit.callOf(node.value)?.used !== 'awaited',
   );
   // `if (server) { server.close(done); return; } process.exit(0)`
   const mayReturn = enclosing(close.unit, close.call).some(({ block }) => block.some(({ kind }) => kind === 'return'));
@@ -160,11 +159,11 @@ function exitsBeforeClosed(
 }
 
 function isOnNodeServer(program: Program, { unit, call, frame }: CallRef): boolean {
-  const id = receiverOf(unit, call);
-  if (id === undefined || calledName(unit, call) !== 'close') return false;
-  const made = callOf(unit, id);
+  const id = unit.receiverId(call);
+  if (id === undefined || unit.callName(call) !== 'close') return false;
+  const made = unit.callOf(id);
   return (
-    (made !== undefined && calledName(unit, made) === 'listen') ||
+    (made !== undefined && unit.callName(made) === 'listen') ||
     possibleValuesOf(program.evaluate({ unit, id, frame })).some(
       (one) => one.is === 'library' && one.kind === 'server' && nodeServerLibraries.has(one.library.id),
     )
@@ -174,13 +173,13 @@ function isOnNodeServer(program: Program, { unit, call, frame }: CallRef): boole
 /** `once(server, 'close')`, `server.on('close', resolve)`. */
 function listensForClose(program: Program, ref: CallRef): boolean {
   return (
-    ['on', 'once'].includes(calledName(ref.unit, ref.call) ?? '') &&
+    ['on', 'once'].includes(ref.unit.callName(ref.call)) &&
     argumentsFrom(program, ref, 0).some((value) => value.is === 'constant' && value.value === 'close')
   );
 }
 
 /** A method of a catalogued client, which does not wait for the server's requests. */
 function isKnownWork(program: Program, { unit, call, frame }: CallRef): boolean {
-  const id = receiverOf(unit, call);
+  const id = unit.receiverId(call);
   return id !== undefined && possibleValuesOf(program.evaluate({ unit, id, frame })).some(({ is }) => is === 'library');
 }

@@ -1,6 +1,6 @@
 /** Names the work of a handler whose own name says nothing. */
 import type { CallEvent } from '../../extract/file-facts.ts';
-import { calleeName } from '../../link/values/name.ts';
+import { calleeText } from '../../link/values/name.ts';
 import type { Program } from '../../link/values/program.ts';
 import { callsRunNow } from '../../models/calls/index.ts';
 import { handlerName } from '../../models/entries/name-of-entry.ts';
@@ -29,5 +29,5 @@ export function mainCallOf(
     return weight + targets.length > 0 ? { call, weight } : [];
   });
   const [main] = weighed.sort((a, b) => b.weight - a.weight);
-  return main && (main.weight > 0 || weighed.length === 1) ? calleeName(unit, main.call) : undefined;
+  return main && (main.weight > 0 || weighed.length === 1) ? calleeText(unit, main.call) : undefined;
 }

@@ -4,7 +4,8 @@ import type { FunctionFacts, Span } from '../../extract/file-facts.ts';
 import { callersOf, factsOf, functionOf, type FunctionRef } from '../../link/callgraph/callers.ts';
 import { search } from '../../link/dataflow/index.ts';
 import { contains } from '../../link/ir/span.ts';
-import { append, type FileUnit } from '../../link/ir/unit.ts';
+import { append } from '../../link/ir/group-by.ts';
+import type { FileUnit } from '../../link/ir/unit.ts';
 import { defineLocalQuery } from '../../link/query/query.ts';
 import { containingObjectOf } from '../../link/values/annotations.ts';
 import type { Program } from '../../link/values/program.ts';
@@ -29,9 +30,9 @@ export function mayRunTest(program: Program, { files, entries, unserved, owns }:
     return answers.get(facts) ?? served.has(facts.span);
   }
 
-  function isUnservedHandler({ path, facts }: FileUnit, { decorators }: FunctionFacts): boolean {
-    const starts = decorators.map((id) => facts.values[id]?.span[0]);
-    return unserved.some(({ location }) => location.path === path && starts.includes(location.start.offset));
+  function isUnservedHandler(unit: FileUnit, { decorators }: FunctionFacts): boolean {
+    const starts = decorators.map((id) => unit.value(id)?.span[0]);
+    return unserved.some(({ location }) => location.path === unit.path && starts.includes(location.start.offset));
   }
 
   function usersOf(fn: FunctionRef): readonly FunctionRef[] {
@@ -57,15 +58,15 @@ function escapes(unit: FileUnit, fn: FunctionFacts): boolean {
   const { calls, exports, values } = unit.facts;
   const holder = containingObjectOf(unit, fn.value)?.object;
   const isClosure = fn.parent !== 0 && fn.class === undefined && holder === undefined;
-  const isWrittenInCall = (unit.index.callsOf.get(fn.parent ?? 0) ?? []).some(({ span }) => contains(span, fn.span));
+  const isWrittenInCall = unit.callsIn(fn.parent ?? 0).some(({ span }) => contains(span, fn.span));
   const isPassed = calls.some((call) => call.arguments.some(({ value }) => value === fn.value || value === holder));
   const isListed = values.some((one) => one.kind === 'array' && one.elements.some(({ value }) => value === fn.value));
   return isClosure || isListed || isWrittenInCall || isPassed || exports.some((one) => one.kind === 'module' && one.value === fn.value);
 }
 
 /** A framework or a base class may call it, as with `onModuleInit` and `_transform`. */
-function mayBeHook({ facts }: FileUnit, fn: FunctionFacts): boolean {
-  const owner = facts.classes[fn.class ?? -1];
+function mayBeHook(unit: FileUnit, fn: FunctionFacts): boolean {
+  const owner = unit.class(fn.class);
   return owner !== undefined && (owner.extends !== undefined || owner.decorators.length + owner.implements.length > 0);
 }
 

@@ -3,7 +3,7 @@ import { SERVER_START_CALL } from '../../link/heuristics/entry-points.ts';
 import { callsNamed } from '../../link/ir/calls.ts';
 import { locate, type FileUnit } from '../../link/ir/unit.ts';
 import { entriesIn } from '../../models/entries/entries.ts';
-import { calleeName } from '../../link/values/name.ts';
+import { calleeText } from '../../link/values/name.ts';
 import type { Program } from '../../link/values/program.ts';
 import { deliveryOf } from './entry-delivery.ts';
 import type { ModuleOutline } from './facts.ts';
@@ -18,8 +18,8 @@ export const NO_OUTLINE: ModuleOutline = { imports: [], hasExports: true, entrie
 export function outlineOf(program: Program, unit: FileUnit): ModuleOutline {
   // `history.listen(() => …)` subscribes, and opens no port.
   const start =
-    callsNamed(unit, STARTS).find((call) => unit.facts.values[call.arguments[0]?.value ?? -1]?.kind !== 'function') ??
-    callsNamed(unit, ['serve', 'start', 'run']).find((call) => SERVER_START_CALL.test(calleeName(unit, call)));
+    callsNamed(unit, STARTS).find((call) => unit.argument(call, 0)?.kind !== 'function') ??
+    callsNamed(unit, ['serve', 'start', 'run']).find((call) => SERVER_START_CALL.test(calleeText(unit, call)));
   return {
     imports: importedBy(program, unit).map(({ path }) => path),
     hasExports: unit.facts.exports.some(({ kind }) => kind !== 'type'),

@@ -7,7 +7,6 @@ import type { CallRef } from '../../link/values/abstract.ts';
 import { argument } from '../../link/values/arguments.ts';
 import { optionAt } from '../../link/values/option-path.ts';
 import type { Program } from '../../link/values/program.ts';
-import { calledName, receiverOf } from '../../link/values/words.ts';
 import { memberRef } from '../retries/index.ts';
 import { addressIn, tlsIn } from './address.ts';
 import { clientAt } from './declared-clients.ts';
@@ -44,7 +43,7 @@ export function servesDirectly(program: Program, unit: FileUnit): boolean {
 
 /** What identifies the client of `this.orders.send(…)`: its construction, or the token that it is injected by. */
 export function proxyOf(program: Program, { unit, call }: CallRef, creation: CallRef | undefined): Partial<PeerCall> {
-  const receiver = receiverOf(unit, call);
+  const receiver = unit.receiverId(call);
   const token = receiver === undefined ? undefined : injectedName(program, { unit, id: receiver });
   return { client: creation && locate(creation.unit, creation.call.span), transport: { side: 'client', token } };
 }
@@ -66,7 +65,7 @@ function setupsIn(program: Program, unit: FileUnit): readonly Setup[] {
 
 /** `ClientsModule.register([…])`, `ClientProxyFactory.create(options)`, `@Client(options)` and `new ClientKafka(options)`. */
 function clientsOf(program: Program, ref: CallRef): readonly Setup[] {
-  const name = calledName(ref.unit, ref.call) ?? '';
+  const name = ref.unit.callName(ref.call);
   const options = argument(program, ref, 0);
   if (options === undefined) return [];
   const setup = { options, span: ref.call.span, side: 'client' } as const;
@@ -75,7 +74,7 @@ function clientsOf(program: Program, ref: CallRef): readonly Setup[] {
   if (!name.startsWith('register')) return [];
   const list = options.is === 'array' ? options : optionAt(program, options, 'clients');
   if (list.is !== 'array') return [];
-  const written = list.ref.unit.facts.values[list.ref.id];
+  const written = list.ref.unit.value(list.ref.id);
   return (written?.kind === 'array' ? written.elements : [])
     .filter(({ spread }) => !spread)
     .map(({ value: id, span }) => ({

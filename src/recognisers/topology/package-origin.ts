@@ -3,6 +3,7 @@
  * the path of an unknown result, and the types and base classes of uncatalogued packages.
  */
 import type { ClassFacts, TypeFacts, Value, ValueId } from '../../extract/file-facts.ts';
+import { fieldParameter } from '../../link/ir/functions.ts';
 import { callersOf } from '../../link/callgraph/callers.ts';
 import { search } from '../../link/dataflow/index.ts';
 import { isDistinctiveMethod } from '../../link/heuristics/package-uses.ts';
@@ -47,7 +48,7 @@ const importsBehind = defineQuery(
 );
 
 function asksCallers({ unit, of, path }: Access): boolean {
-  return typeof of !== 'string' && unit.facts.values[of]?.kind === 'parameter' && isDistinctiveMethod(path.at(-1) ?? '');
+  return typeof of !== 'string' && unit.value(of)?.kind === 'parameter' && isDistinctiveMethod(path.at(-1) ?? '');
 }
 
 function accessesBehind(start: Access, next: (at: Access) => readonly Access[]): readonly Access[] {
@@ -58,7 +59,7 @@ function sourcesOfAccess(program: Program, at: Access): readonly Access[] {
   program.effort.step();
   if (at.path.length > LONGEST_PATH) return [];
   if (typeof at.of === 'string') return throughModule(program, at, at.of);
-  return [...throughValue(program, at, at.unit.facts.values[at.of]), ...throughType(at, annotationsIn(at.unit).get(at.of))];
+  return [...throughValue(program, at, at.unit.value(at.of)), ...throughType(at, annotationsIn(at.unit).get(at.of))];
 }
 
 function originAt(program: Program, { unit, of, path }: Access): PackageOrigin | undefined {
@@ -69,7 +70,6 @@ function originAt(program: Program, { unit, of, path }: Access): PackageOrigin |
 
 function throughValue(program: Program, at: Access, value: Value | undefined): readonly Access[] {
   const { unit, path } = at;
-  const { facts } = unit;
   const [first, ...rest] = path;
   if (value === undefined) return [];
   switch (value.kind) {
@@ -80,22 +80,22 @@ function throughValue(program: Program, at: Access, value: Value | undefined): r
     case 'member':
       return typeof value.property === 'string' ? [{ unit, of: value.object, path: [value.property, ...path] }] : [];
     case 'result':
-      return operands(facts, value, ['callee']).map((of) => ({ unit, of, path: [RESULT, ...path] }));
+      return operands(unit.facts, value, ['callee']).map((of) => ({ unit, of, path: [RESULT, ...path] }));
     case 'object':
       return value.members.flatMap((one) => (one.kind === 'property' && one.key === first ? { unit, of: one.value, path: rest } : []));
     case 'function': {
-      const fn = first === RESULT ? facts.functions[value.function] : undefined;
+      const fn = first === RESULT ? unit.function(value.function) : undefined;
       return (fn ? returnsOf(program, fn) : []).flatMap(({ value: of }) => (of === undefined ? [] : { unit, of, path: rest }));
     }
     case 'class':
-      return throughClass(at, facts.classes[value.class]);
+      return throughClass(at, unit.class(value.class));
     case 'this':
     case 'super':
-      return throughClass({ ...at, path: [RESULT, ...path] }, facts.classes[value.class ?? -1]);
+      return throughClass({ ...at, path: [RESULT, ...path] }, unit.class(value.class));
     case 'parameter':
       return throughParameter(program, at, value);
     default:
-      return operands(facts, value, ALIAS).map((of) => ({ unit, of, path }));
+      return operands(unit.facts, value, ALIAS).map((of) => ({ unit, of, path }));
   }
 }
 
@@ -112,13 +112,12 @@ function throughType(at: Access, type: TypeFacts | undefined): readonly Access[]
 function throughClass(at: Access, facts: ClassFacts | undefined): readonly Access[] {
   const [name, ...path] = at.path[0] === RESULT ? at.path.slice(1) : at.path;
   if (facts === undefined || name === undefined) return [];
-  const { functions } = at.unit.facts;
   const field = facts.fields.find((one) => one.name === name);
   const method = facts.methods.find((one) => one.name === name);
   if (field === undefined && method === undefined) return facts.extends === undefined ? [] : [{ ...at, of: facts.extends }];
   const values = [
-    functions[method?.function ?? -1]?.value,
-    functions[facts.constructor_ ?? -1]?.parameters[field?.parameter ?? -1]?.value,
+    at.unit.function(method?.function)?.value,
+    fieldParameter(at.unit, facts, field)?.value,
     field?.initialiser,
     ...(field?.writes ?? []).map(({ value }) => value),
   ];
@@ -129,9 +128,9 @@ function throughClass(at: Access, facts: ClassFacts | undefined): readonly Acces
 /** Its type. For a distinctive method also the arguments of callers, and the call that takes its function as a callback. */
 function throughParameter(program: Program, at: Access, { function: fn, index }: Extract<Value, { kind: 'parameter' }>): readonly Access[] {
   const { unit, path } = at;
-  const typed = throughType(at, unit.facts.functions[fn]?.parameters[index]?.type);
+  const typed = throughType(at, unit.function(fn)?.parameters[index]?.type);
   if (!asksCallers(at)) return typed;
-  const taker = unit.index.passedTo.get(fn)?.call;
+  const taker = unit.passedTo(fn)?.call;
   if (taker !== undefined && path.length === 1) return [...typed, { unit, of: taker.result, path }];
   const passed = callersOf(program, { unit, function: fn }).flatMap(({ unit: caller, call }) =>
     call.arguments.slice(index, index + 1).map(({ value }) => ({ unit: caller, of: value, path })),

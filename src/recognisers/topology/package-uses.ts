@@ -1,5 +1,7 @@
 /** How a file uses packages that the catalog does not describe. */
 import { isBuiltin } from 'node:module';
+import { argumentIds } from '../../link/ir/calls.ts';
+import { presentIds } from '../../link/ir/missing-ids.ts';
 import { localPackages, memoryPackages, processPackages, promptPackages } from '../../catalog/index.ts';
 import type { CallEvent, Span, ValueId } from '../../extract/file-facts.ts';
 import { callsBehind } from '../../link/dataflow/index.ts';
@@ -17,7 +19,7 @@ import { calleeOf } from '../../link/values/callee.ts';
 import { effectOf } from '../../link/values/effect.ts';
 import { valueName } from '../../link/values/name.ts';
 import type { Program } from '../../link/values/program.ts';
-import { callName, callOf, receiverOf, textOf } from '../../link/values/words.ts';
+import { textOf } from '../../link/values/words.ts';
 import { presumedRemote } from '../../models/presumed.ts';
 import { isNonIdempotent } from '../../models/side-effects/requests/non-idempotent.ts';
 import { presumeRemoteWrite, remoteByName } from '../../models/unresolved-clients.ts';
@@ -54,11 +56,11 @@ export const packageUsesIn = defineQuery((program: Program, unit: FileUnit): rea
 );
 
 function candidatesIn(unit: FileUnit): readonly Candidate[] {
-  const { calls, classes, functions, values } = unit.facts;
+  const { calls, classes, functions } = unit.facts;
   const decorators = new Set([...classes, ...functions].flatMap((one) => one.decorators));
   return [
     ...calls
-      .filter((call) => !isStandardMethod(callName(unit, call)))
+      .filter((call) => !isStandardMethod(unit.callName(call)))
       .map((call): Candidate => ({
         id: call.callee,
         span: call.span,
@@ -66,8 +68,8 @@ function candidatesIn(unit: FileUnit): readonly Candidate[] {
         ...(decorators.has(call.result) && { form: 'decorator' }),
       })),
     ...[...decorators]
-      .filter((id) => callOf(unit, id) === undefined)
-      .map((id): Candidate => ({ id, span: values[id]?.span ?? [0, 0], form: 'decorator' })),
+      .filter((id) => unit.callOf(id) === undefined)
+      .map((id): Candidate => ({ id, span: unit.value(id)?.span ?? [0, 0], form: 'decorator' })),
     ...classes.flatMap(({ extends: id, nameSpan, fields, methods }): Candidate[] =>
       id === undefined ? [] : [{ id, span: nameSpan, form: 'base', members: [...fields, ...methods].map(({ name }) => name) }],
     ),
@@ -93,9 +95,9 @@ function useOf(program: Program, unit: FileUnit, candidate: Candidate, origin: P
     owners: names.length === 1 ? names : names.slice(0, -1),
     form,
     isWaited,
-    mayBeSync: call?.used === 'returned' && unit.facts.functions[call.function]?.async !== true,
+    mayBeSync: call?.used === 'returned' && unit.function(call.function)?.async !== true,
     argumentCount: given.length,
-    callback: callback?.unit.facts.functions[callback.function]?.parameters.map((one) => one.name ?? ''),
+    callback: callback?.unit.function(callback.function)?.parameters.map((one) => one.name ?? ''),
     keys: [...members, ...options.map(({ option }) => option)],
     text: kindOfText(given[0]),
   };
@@ -133,7 +135,7 @@ function presumedEffect(program: Program, ref: CallRef): PackageUse['effect'] {
 /** Options and names count only for an export of the package: a method of an instance takes data, such as `{ url }` in a message. */
 function isGivenConnection(program: Program, unit: FileUnit, call: CallEvent, isExport: boolean): boolean {
   const isSetting = (name: string): boolean => CONNECTION_SETTING.test(spacedWords(name));
-  const setsUp = isExport || callName(unit, call).startsWith('connect');
+  const setsUp = isExport || unit.callName(call).startsWith('connect');
   return call.arguments.some(({ value: id }) => {
     const given = program.evaluate({ unit, id });
     if (kindOfText(given) === 'url') return true;
@@ -152,24 +154,24 @@ function isGivenConnection(program: Program, unit: FileUnit, call: CallEvent, is
 
 /** The calls whose results are returned or awaited, also through a variable, `then` or `Promise.all`. */
 const waitedCallsIn = defineLocalQuery((unit: FileUnit): ReadonlySet<CallEvent> => {
-  const { calls, values } = unit.facts;
+  const { calls } = unit.facts;
   const promises = calls.flatMap((call) => {
-    const receiver = receiverOf(unit, call) ?? -1;
-    if (isPromiseClass(values[receiver])) return call.arguments.map(({ value }) => value);
-    if (PROMISE_METHOD.test(callName(unit, call))) return [receiver];
+    const receiver = unit.receiverId(call);
+    if (isPromiseClass(unit.value(receiver))) return argumentIds(call);
+    if (PROMISE_METHOD.test(unit.callName(call))) return presentIds(receiver);
     return call.used === 'awaited' || call.used === 'returned' ? [call.result] : [];
   });
-  const awaited = values.flatMap((value) => (value.kind === 'awaited' ? value.value : []));
+  const awaited = unit.facts.values.flatMap((value) => (value.kind === 'awaited' ? value.value : []));
   return new Set(callsBehind(unit, [...promises, ...awaited], { edges: [...ALIAS, 'array'] }).calls.filter(({ construct }) => !construct));
 });
 
 function keysOf(value: Abstract): readonly string[] {
-  const literal = value.is === 'object' ? value.ref.unit.facts.values[value.ref.id] : undefined;
+  const literal = value.is === 'object' ? value.ref.unit.value(value.ref.id) : undefined;
   return literal?.kind === 'object' ? literal.members.flatMap((member) => (member.kind === 'property' ? member.key : [])) : [];
 }
 
 function kindOfText(value: Abstract | undefined): UseWords['text'] {
-  const text = value?.is === 'template' ? textOf(value.ref.unit.facts.values[value.ref.id]) : value?.is === 'constant' && value.value;
+  const text = value?.is === 'template' ? textOf(value.ref.unit.value(value.ref.id)) : value?.is === 'constant' && value.value;
   if (typeof text !== 'string') return value?.is === 'environment' ? 'other' : undefined;
   if (isSqlStatement(text)) return 'sql';
   return /^https?:\/\//.test(text) ? 'url' : /^\??\//.test(text) ? 'path' : 'other';

@@ -6,7 +6,7 @@ import type { Entry } from '../../models/entries/entries.ts';
 import { functionsOf } from '../../models/entries/handlers.ts';
 import { workerHandlers } from '../../models/entries/serverless.ts';
 import type { Program } from '../../link/values/program.ts';
-import { receiverOf, textOf } from '../../link/values/words.ts';
+import { textOf } from '../../link/values/words.ts';
 
 const TRIGGERS = new Map<string, Entry['by']>([
   ['scheduled', 'cron'],
@@ -37,11 +37,10 @@ export function workerEntriesIn(program: Program, unit: FileUnit): readonly Entr
 
 /** `addEventListener('fetch', (event) => event.respondWith(handle(event.request)))`. */
 function eventListeners(program: Program, unit: FileUnit): readonly Entry[] {
-  const { values } = unit.facts;
   return callsNamed(unit, ['addEventListener']).flatMap((call): readonly Entry[] => {
     const [event, listener] = call.arguments;
-    const what = textOf(values[event?.value ?? -1]) ?? '';
-    if (listener === undefined || !GLOBAL_EVENTS.includes(what) || values[receiverOf(unit, call) ?? call.callee]?.kind !== 'global')
+    const what = textOf(unit.value(event?.value)) ?? '';
+    if (listener === undefined || !GLOBAL_EVENTS.includes(what) || unit.value(unit.receiverId(call) ?? call.callee)?.kind !== 'global')
       return [];
     const handlers = functionsOf(program, { unit, id: listener.value }, 0);
     return handlers.length === 0 ? [] : [{ what, by: TRIGGERS.get(what) ?? 'request', paths: [], span: call.span, handlers }];
@@ -50,18 +49,20 @@ function eventListeners(program: Program, unit: FileUnit): readonly Entry[] {
 
 /** A method that the class calls itself counts as a helper. */
 function classEntries(unit: FileUnit): readonly Entry[] {
-  const { classes, functions, values } = unit.facts;
+  const { classes } = unit.facts;
   return classes.flatMap((owner) => {
-    const base = values[owner.extends ?? -1];
+    const base = unit.value(owner.extends);
     if (base?.kind !== 'import' || base.specifier !== workerClassesModule) return [];
-    const helpers = values.flatMap((value) => (value.kind === 'member' && values[value.object]?.kind === 'this' ? [value.property] : []));
+    const helpers = unit.facts.values.flatMap((value) =>
+      value.kind === 'member' && unit.value(value.object)?.kind === 'this' ? [value.property] : [],
+    );
     return owner.methods
       .filter(({ name }) => !helpers.includes(name))
       .map(({ name, function: id }): Entry => ({
         what: `${owner.name ?? base.name}.${name}`,
         by: TRIGGERS.get(name) ?? 'request',
         paths: [],
-        span: functions[id]?.nameSpan ?? owner.nameSpan,
+        span: unit.function(id)?.nameSpan ?? owner.nameSpan,
         handlers: [{ is: 'function', unit, function: id }],
       }));
   });

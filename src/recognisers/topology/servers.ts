@@ -6,7 +6,7 @@ import { callsNamed } from '../../link/ir/calls.ts';
 import { locate, type FileUnit } from '../../link/ir/unit.ts';
 import { possibleValuesOf, type CallRef } from '../../link/values/abstract.ts';
 import type { Program } from '../../link/values/program.ts';
-import { callName, namesInChain, receiverOf } from '../../link/values/words.ts';
+import { namesInChain } from '../../link/values/words.ts';
 import { serverFrameworkOf } from '../routes/index.ts';
 import type { CreatedServer } from './facts.ts';
 
@@ -23,7 +23,7 @@ export function serversCreatedIn(unit: FileUnit): readonly CreatedServer[] {
 }
 
 export function isOnGrpcServer(program: Program, { unit, call, frame }: CallRef): boolean {
-  const id = receiverOf(unit, call);
+  const id = unit.receiverId(call);
   const receivers = id === undefined ? [] : possibleValuesOf(program.evaluate({ unit, id, frame }));
   return receivers.some((one) => one.is === 'library' && one.library.category === 'rpc' && one.kind === 'server');
 }
@@ -31,7 +31,7 @@ export function isOnGrpcServer(program: Program, { unit, call, frame }: CallRef)
 /** `server.addService(health.service, …)`, `server.add(HealthDefinition, …)`. */
 export function addsHealthService(unit: FileUnit, call: CallEvent): boolean {
   const [definition, implementation] = call.arguments;
-  if (definition === undefined || implementation === undefined || !SERVICE_REGISTRATIONS.includes(callName(unit, call))) return false;
+  if (definition === undefined || implementation === undefined || !SERVICE_REGISTRATIONS.includes(unit.callName(call))) return false;
   return namesInChain(unit, definition.value).some((name) => GRPC_HEALTH_SERVICE.test(name));
 }
 

@@ -5,9 +5,8 @@ import { callsWithin } from '../../link/ir/calls.ts';
 import { possibleValuesOf, type Abstract, type CallRef, type FunctionValue } from '../../link/values/abstract.ts';
 import { argumentsFrom } from '../../link/values/arguments.ts';
 import { callees } from '../../link/values/callee.ts';
-import { calleeName } from '../../link/values/name.ts';
+import { calleeText } from '../../link/values/name.ts';
 import type { Program } from '../../link/values/program.ts';
-import { calledName, receiverOf } from '../../link/values/words.ts';
 import type { Shutdown } from './facts.ts';
 
 export const OPAQUE: Omit<Shutdown, 'location'> = {
@@ -31,8 +30,8 @@ export function stepsOf(
   seen = new Set<FunctionFacts | undefined>(),
 ): readonly CallRef[] {
   return functions.flatMap(({ unit, function: id, frame }) => {
-    if (seen.has(unit.facts.functions[id])) return [];
-    seen.add(unit.facts.functions[id]);
+    if (seen.has(unit.function(id))) return [];
+    seen.add(unit.function(id));
     return [...callsWithin(unit, id)]
       .sort((a, b) => a.id - b.id)
       .flatMap((call) => {
@@ -46,14 +45,14 @@ export function stepsOf(
 }
 
 export function isExit({ unit, call }: CallRef): boolean {
-  return calleeName(unit, call) === 'process.exit';
+  return calleeText(unit, call) === 'process.exit';
 }
 
 /** Project code, a global, logging, or a method of a catalogued client: none of them hides the closing of a server. */
 export function isFollowed(program: Program, ref: CallRef): boolean {
   const { unit, call, frame } = ref;
-  if (INERT_SHUTDOWN_CALL.test(calledName(unit, call) ?? '')) return true;
-  const id = receiverOf(unit, call);
+  if (INERT_SHUTDOWN_CALL.test(unit.callName(call))) return true;
+  const id = unit.receiverId(call);
   if (id !== undefined && possibleValuesOf(program.evaluate({ unit, id, frame })).some(({ is }) => is === 'library')) return true;
   return callees(program, ref).every((one) =>
     one.is === 'builtin' ? !one.name.startsWith('.') : ['function', 'class', 'operation'].includes(one.is),
@@ -67,7 +66,7 @@ export function numberOf(value: Abstract): number | undefined {
 /** `setTimeout(…)`, or the delay function of a library. */
 export function isTimer(program: Program, ref: CallRef): boolean {
   return (
-    calledName(ref.unit, ref.call) === 'setTimeout' ||
+    ref.unit.callName(ref.call) === 'setTimeout' ||
     callees(program, ref).some((one) => one.is === 'operation' && one.operation.is === 'delay')
   );
 }

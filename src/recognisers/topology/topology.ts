@@ -92,7 +92,7 @@ export function topologyOf(
   }
 
   function ofFunction(handler: FunctionValue, what: string, by: Entry['by']): EntryReach {
-    const span = handler.unit.facts.functions[handler.function]?.nameSpan ?? [0, 0];
+    const span = handler.unit.function(handler.function)?.nameSpan ?? [0, 0];
     return reachOf(handler.unit, { by, what, paths: [], span, handlers: [handler] });
   }
 

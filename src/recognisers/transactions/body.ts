@@ -1,5 +1,6 @@
 /** The calls that are made while a transaction is open. */
 import type { TransactionOperation } from '../../catalog/schema.ts';
+import { isAfter, isBefore } from '../../link/ir/span.ts';
 import type { Block, CallEvent, FunctionId, ValueId } from '../../extract/file-facts.ts';
 import { callsTo } from '../../link/callgraph/search.ts';
 import { TRACING_CLIENT, TRANSACTION_RUNNER, WORK_PARAMETER } from '../../link/heuristics/transactions.ts';
@@ -9,9 +10,8 @@ import type { FileUnit } from '../../link/ir/unit.ts';
 import { callsRunNow } from '../../models/calls/index.ts';
 import { defineQuery } from '../../link/query/query.ts';
 import type { CallRef, Ref } from '../../link/values/abstract.ts';
-import { calleeName } from '../../link/values/name.ts';
+import { calleeText } from '../../link/values/name.ts';
 import type { Program } from '../../link/values/program.ts';
-import { calledName, callOf, receiverOf } from '../../link/values/words.ts';
 import { callbackOf, transactionControlsIn, isUnresolvedCall, transactionAt } from '../../models/transaction-controls.ts';
 import type { Extent } from './exemptions.ts';
 
@@ -49,7 +49,7 @@ function callbackBodies(program: Program, unit: FileUnit): readonly Body[] {
     const ref: CallRef = { unit, call };
     const operation = transactionAt(program, ref);
     if (operation === undefined || operation.ends !== undefined) return [];
-    const opening = { ref, what: calleeName(unit, call) };
+    const opening = { ref, what: calleeText(unit, call) };
     if (operation.runs === 'decorated') return decoratedBodies(unit, opening);
     const runs = callbackOf(program, ref, operation);
     return runs === undefined
@@ -59,15 +59,15 @@ function callbackBodies(program: Program, unit: FileUnit): readonly Body[] {
 }
 
 export function isNamedRunner({ unit, call }: CallRef): boolean {
-  const before = calledName(unit, call) === 'execute' ? builderOf(unit, call) : call;
-  const name = (before && calledName(unit, before)) ?? '';
-  return !call.construct && TRANSACTION_RUNNER.test(name) && !TRACING_CLIENT.test(calleeName(unit, call));
+  const before = unit.callName(call) === 'execute' ? builderOf(unit, call) : call;
+  const name = unit.callName(before);
+  return !call.construct && TRANSACTION_RUNNER.test(name) && !TRACING_CLIENT.test(calleeText(unit, call));
 }
 
 /** `db.transaction()` of `db.transaction().setIsolationLevel(level).execute(work)`. */
 function builderOf(unit: FileUnit, call: CallEvent): CallEvent | undefined {
-  const before = callOf(unit, receiverOf(unit, call) ?? -1);
-  return before !== undefined && calledName(unit, before)?.startsWith('set') === true ? builderOf(unit, before) : before;
+  const before = unit.callOf(unit.receiverId(call));
+  return before !== undefined && unit.callName(before).startsWith('set') ? builderOf(unit, before) : before;
 }
 
 /** Matches `this.db.transaction(async (tx) => …)` on an unresolved receiver, by the method's name and its callback argument. */
@@ -80,15 +80,15 @@ function namedBodies(program: Program, unit: FileUnit): readonly Body[] {
 export function namedBody(program: Program, ref: CallRef): readonly Body[] {
   const { unit, call } = ref;
   const runs =
-    call.arguments.find(({ value }) => unit.facts.values[value]?.kind === 'function') ??
+    call.arguments.find(({ value }) => unit.value(value)?.kind === 'function') ??
     call.arguments.find(({ value }) => isCallbackParameter(unit, value));
-  return runs === undefined ? [] : [bodyOf(program, { ref, what: calleeName(unit, call) }, ref, { unit, id: runs.value })];
+  return runs === undefined ? [] : [bodyOf(program, { ref, what: calleeText(unit, call) }, ref, { unit, id: runs.value })];
 }
 
 /** Whether an argument is a forwarded callback and not an options object, judged by its type or name: `(work) => db.transaction(work)`. */
-function isCallbackParameter({ facts }: FileUnit, id: ValueId): boolean {
-  const value = facts.values[id];
-  const parameter = value?.kind === 'parameter' ? facts.functions[value.function]?.parameters[value.index] : undefined;
+function isCallbackParameter(unit: FileUnit, id: ValueId): boolean {
+  const value = unit.value(id);
+  const parameter = value?.kind === 'parameter' ? unit.function(value.function)?.parameters[value.index] : undefined;
   return parameter?.type?.returns !== undefined || WORK_PARAMETER.test(parameter?.name ?? '');
 }
 
@@ -104,18 +104,13 @@ function decoratedBodies(unit: FileUnit, opening: Opening): readonly Body[] {
  */
 function ignoresHandle(program: Program, runs: Ref, { handle, joined }: TransactionOperation): boolean {
   const value = program.evaluate(runs);
-  return (
-    handle !== undefined &&
-    joined !== true &&
-    value.is === 'function' &&
-    value.unit.facts.functions[value.function]?.parameters.length === 0
-  );
+  return handle !== undefined && joined !== true && value.is === 'function' && value.unit.function(value.function)?.parameters.length === 0;
 }
 
 /** The body of a transaction that runs the callback `runs`. */
 export function bodyOf(program: Program, opening: Opening, { call, unit }: CallRef, runs: Ref): Body {
   const value = program.evaluate(runs);
-  const isHere = value.is === 'function' && value.unit === unit && unit.facts.values[runs.id]?.kind === 'function';
+  const isHere = value.is === 'function' && value.unit === unit && unit.value(runs.id)?.kind === 'function';
   return isHere
     ? { opening, at: call, ...codeOf(unit, workOf(unit, value.function)) }
     : { opening, at: call, calls: [], externalWork: runs };
@@ -123,14 +118,14 @@ export function bodyOf(program: Program, opening: Opening, { call, unit }: CallR
 
 /** In `withTransaction(() => place(session))`, the body is `place` if that is a nested function. Otherwise it is the callback. */
 function workOf(unit: FileUnit, id: FunctionId): FunctionId {
-  const [only, ...more] = unit.index.callsOf.get(id) ?? [];
-  const called = only !== undefined && more.length === 0 && only.used !== 'dropped' ? unit.facts.values[only.callee] : undefined;
-  const work = called?.kind === 'function' ? unit.facts.functions[called.function] : undefined;
-  return work?.parent === undefined || unit.facts.functions[work.parent]?.kind === 'module' ? id : work.id;
+  const [only, ...more] = unit.callsIn(id);
+  const called = only !== undefined && more.length === 0 && only.used !== 'dropped' ? unit.callee(only) : undefined;
+  const work = called?.kind === 'function' ? unit.function(called.function) : undefined;
+  return work?.parent === undefined || unit.function(work.parent)?.kind === 'module' ? id : work.id;
 }
 
 export function codeOf(unit: FileUnit, id: FunctionId): Pick<Body, 'calls' | 'extent'> {
-  return { calls: callsRunNow(unit, id), extent: { function: id, span: unit.facts.functions[id]?.span ?? [0, 0] } };
+  return { calls: callsRunNow(unit, id), extent: { function: id, span: unit.function(id)?.span ?? [0, 0] } };
 }
 
 /** `client.query('BEGIN')` … `client.query('COMMIT')`, `unit.begin()` … `unit.commit()`. */
@@ -148,21 +143,19 @@ function controlledBodies(program: Program, unit: FileUnit): readonly Body[] {
  */
 function bodyUntilEnd(unit: FileUnit, opening: Opening, ends: readonly CallEvent[]): readonly Body[] {
   const { call } = opening.ref;
-  const localEnds = ends.filter(
-    (end) => end.span[0] >= call.span[1] && (end.function === call.function || isChainedIn(unit, end, call.function)),
-  );
+  const localEnds = ends.filter((end) => isAfter(end, call) && (end.function === call.function || isChainedIn(unit, end, call.function)));
   const last = Math.max(...localEnds.map((end) => end.span[0]));
   if (localEnds.length === 0) return [];
   const inside = callsRunNow(unit, call.function).filter(
-    (one) => one.span[0] >= call.span[1] && one.span[1] <= last && !localEnds.includes(one) && !isAfterEnd(unit, one, call, localEnds),
+    (one) => isAfter(one, call) && one.span[1] <= last && !localEnds.includes(one) && !isAfterEnd(unit, one, call, localEnds),
   );
   return [{ opening, at: call, calls: inside, extent: { function: call.function, span: [call.span[1], endOf(unit, call, localEnds)] } }];
 }
 
 /** Whether the transaction ends in a `then` callback of the function: `work(client).then(() => client.query('COMMIT'))`. */
 function isChainedIn(unit: FileUnit, end: CallEvent, id: FunctionId): boolean {
-  const host = unit.index.passedTo.get(end.function)?.call;
-  return host?.function === id && calledName(unit, host) === 'then';
+  const host = unit.passedTo(end.function)?.call;
+  return host?.function === id && unit.callName(host) === 'then';
 }
 
 /**
@@ -183,7 +176,7 @@ function isAfterEnd(unit: FileUnit, call: CallEvent, opening: CallEvent, ends: r
   const passed = [call, opening].map((one) => new Set(blocksAround(unit, one)));
   return ends.some(
     (end) =>
-      end.span[1] <= call.span[0] &&
+      isBefore(end, call) &&
       (passed.some((around) => blocksAround(unit, end).every((block) => around.has(block))) || mayHaveEnded(unit, end, call)),
   );
 }
@@ -191,7 +184,7 @@ function isAfterEnd(unit: FileUnit, call: CallEvent, opening: CallEvent, ends: r
 /** After `if (!outer) await tx.commit();`, it is unknown whether the transaction is still open. */
 function mayHaveEnded(unit: FileUnit, end: CallEvent, call: CallEvent): boolean {
   const { region, block } = enclosing(unit, end).at(-1) ?? {};
-  if (region?.kind !== 'branch' || region.span[1] > call.span[0] || isExit(block?.at(-1))) return false;
+  if (region?.kind !== 'branch' || !isBefore(region, call) || isExit(block?.at(-1))) return false;
   const around = blocksAround(unit, call);
   return blocksAround(unit, end).every((one) => one === block || around.includes(one));
 }

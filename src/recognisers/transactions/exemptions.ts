@@ -11,7 +11,6 @@ import { callees } from '../../link/values/callee.ts';
 import { effectOf } from '../../link/values/effect.ts';
 import type { Program } from '../../link/values/program.ts';
 import { sqlOf } from '../../link/values/sql-text.ts';
-import { receiverOf } from '../../link/values/words.ts';
 
 /** The offset up to which the transaction holds only an advisory lock or a job claim; undefined if it starts with neither. */
 export function holdsOnlyLockUntil(program: Program, unit: FileUnit, calls: readonly CallEvent[]): number | undefined {
@@ -45,10 +44,10 @@ export function isAwaitedInside(unit: FileUnit, call: CallEvent, { function: roo
   const promise = new Mentions(unit, [call.result]);
   const lists = callsNamed(unit, ['push', 'unshift', 'add', 'set'])
     .filter((one) => one.arguments.some(({ value }) => promise.in(value)))
-    .flatMap((one) => receiverOf(unit, one) ?? []);
+    .flatMap((one) => unit.receiverId(one) ?? []);
   const holders = new Mentions(unit, [call.result, ...lists.flatMap((list) => readingsOf(unit, list))]);
   return functionsWithin(unit, root)
-    .flatMap((id) => nodesIn(unit.facts.functions[id]?.body ?? []))
+    .flatMap((id) => nodesIn(unit.function(id)?.body ?? []))
     .some(
       (node) =>
         (node.kind === 'await' || node.kind === 'return' || node.kind === 'yield') &&

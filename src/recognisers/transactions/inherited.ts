@@ -1,5 +1,6 @@
 /** Methods that a base class runs in a transaction: `run() { return db.transaction(() => this.perform()); }`. */
 import type { CallEvent, ClassFacts, MethodFacts } from '../../extract/file-facts.ts';
+import { isBefore } from '../../link/ir/span.ts';
 import { callsWithin, methodCalls } from '../../link/ir/calls.ts';
 import { classAround } from '../../link/ir/class-around.ts';
 import { enclosing } from '../../link/ir/enclosing.ts';
@@ -9,7 +10,6 @@ import type { InstanceValue } from '../../link/values/abstract.ts';
 import { instanceOf } from '../../link/values/instances.ts';
 import { lineage } from '../../link/values/inheritance.ts';
 import type { Program } from '../../link/values/program.ts';
-import { calledName } from '../../link/values/words.ts';
 import { codeOf, type Body, type Opening } from './body.ts';
 
 type BodiesIn = (program: Program, unit: FileUnit) => readonly Body[];
@@ -23,7 +23,7 @@ export function inheritedBodies(program: Program, unit: FileUnit, bodiesIn: Bodi
       const ancestry = [...lineage(program, instanceOf(program, unit, subclass.id))];
       return subclass.methods.flatMap((method) => {
         const opening = method.static ? undefined : openingInSuperclass(program, ancestry, method, bodiesIn);
-        const [at] = unit.index.callsOf.get(method.function) ?? [];
+        const [at] = unit.callsIn(method.function);
         return opening === undefined || at === undefined ? [] : [{ opening, at, ...codeOf(unit, method.function) }];
       });
     });
@@ -57,17 +57,17 @@ function openingInSuperclass(
 
 /** Matches `if (atomic) await begin(); await this.perform();`, where it is unknown which subclasses get a transaction. */
 function opensConditionally(unit: FileUnit, opens: CallEvent, call: CallEvent): boolean {
-  return enclosing(unit, opens).some(({ region }) => region.kind === 'branch' && region.span[1] <= call.span[0]);
+  return enclosing(unit, opens).some(({ region }) => region.kind === 'branch' && isBefore(region, call));
 }
 
 function callsOnThis({ unit, class: id }: InstanceValue, name: string): readonly CallEvent[] {
   return methodCalls(unit, name)
-    .filter(({ call, object }) => unit.facts.values[object]?.kind === 'this' && classAround(unit, call.function) === id)
+    .filter(({ call, object }) => unit.value(object)?.kind === 'this' && classAround(unit, call.function) === id)
     .map(({ call }) => call);
 }
 
 /** Whether the class overrides the method without calling a method of the same name, such as `super.run()`. */
 function replacesMethod([{ unit }, { methods }]: Ancestor, name: string): boolean {
   const override = methods.find((one) => one.name === name);
-  return override !== undefined && !callsWithin(unit, override.function).some((call) => calledName(unit, call) === name);
+  return override !== undefined && !callsWithin(unit, override.function).some((call) => unit.callName(call) === name);
 }

@@ -13,7 +13,6 @@ import { callees, projectCallees, type Callee } from '../../link/values/callee.t
 import type { Program } from '../../link/values/program.ts';
 import { isRuledOut } from '../../link/values/branch-reachability.ts';
 import { sqlOf } from '../../link/values/sql-text.ts';
-import { calledName, callOf } from '../../link/values/words.ts';
 import { bodyOf, isNamedRunner, namedBody, openedIn, type Body, type Opening } from './body.ts';
 import { isUnresolvedCall } from '../../models/transaction-controls.ts';
 import { inheritedBodies } from './inherited.ts';
@@ -30,7 +29,7 @@ export interface TransactionalParameter {
 
 /** The parameters that a function calls inside a transaction in which it makes no remote calls itself. */
 export function transactionalParameters(program: Program, fn: FunctionValue): readonly TransactionalParameter[] {
-  const facts = fn.unit.facts.functions[fn.function];
+  const facts = fn.unit.function(fn.function);
   if (facts === undefined || facts.parameters.length === 0) return [];
   return transactionalParametersOf(program, facts, fn.unit);
 }
@@ -86,7 +85,7 @@ export function parametersCalled(program: Program, ref: CallRef): readonly Param
  * a context and run its callback at once.
  */
 function parametersRunIndirectly(program: Program, ref: CallRef): readonly ParameterValue[] {
-  const keepsContext = (calledName(ref.unit, ref.call) ?? '').startsWith('run') && isUnresolvedCall(program, ref);
+  const keepsContext = ref.unit.callName(ref.call).startsWith('run') && isUnresolvedCall(program, ref);
   const given = keepsContext
     ? ref.call.arguments.flatMap(({ value, spread }) => (spread ? [] : [program.evaluate({ unit: ref.unit, id: value })]))
     : callees(program, ref).flatMap((callee) => argumentsRun(program, ref, callee));
@@ -139,7 +138,7 @@ function isTransactionByName(program: Program, ref: CallRef, { unit, function: i
         within.includes(call) && parametersCalled(program, { unit, call }).some((one) => one.function === id && one.path.length === 0),
     ),
   );
-  return !isSeen && within.some((call) => TRANSACTION_CONTROL.test(calledName(unit, call) ?? ''));
+  return !isSeen && within.some((call) => TRANSACTION_CONTROL.test(unit.callName(call)));
 }
 
 /** False if the function opens the transaction conditionally, `if (options.atomic) …`, and this call's arguments rule that out. */
@@ -161,8 +160,8 @@ function withoutCallOrApply(path: readonly string[]): readonly string[] {
 }
 
 /** `work` of `inTransaction({ work: async (tx) => …, isolation })`. */
-function memberAt({ facts }: FileUnit, id: ValueId, [name, ...more]: readonly string[]): ValueId | undefined {
-  const value = facts.values[id];
+function memberAt(unit: FileUnit, id: ValueId, [name, ...more]: readonly string[]): ValueId | undefined {
+  const value = unit.value(id);
   if (name === undefined) return id;
   const member =
     value?.kind === 'object' && more.length === 0 ? value.members.find((one) => one.kind === 'property' && one.key === name) : undefined;
@@ -172,7 +171,7 @@ function memberAt({ facts }: FileUnit, id: ValueId, [name, ...more]: readonly st
 /** In `router.post('/x', transaction(), async (ctx) => …)`, the handlers after the middleware run inside the transaction. */
 function middlewareBodies(program: Program, ref: CallRef): readonly Body[] {
   const given = ref.call.arguments;
-  if (given.length < 2 || !given.slice(1).some(({ value }) => ref.unit.facts.values[value]?.kind === 'function')) return [];
+  if (given.length < 2 || !given.slice(1).some(({ value }) => ref.unit.value(value)?.kind === 'function')) return [];
   for (const [position, { value }] of given.slice(0, -1).entries()) {
     const opening = middlewareOpening(program, { unit: ref.unit, id: value });
     if (opening !== undefined)
@@ -182,7 +181,7 @@ function middlewareBodies(program: Program, ref: CallRef): readonly Body[] {
 }
 
 function middlewareOpening(program: Program, given: Ref): Opening | undefined {
-  const kind = given.unit.facts.values[given.id]?.kind;
+  const kind = given.unit.value(given.id)?.kind;
   if (kind === 'constant' || kind === 'template' || kind === 'function' || kind === 'object') return undefined;
   for (const value of possibleValuesOf(program.evaluate(given))) {
     const held =
@@ -198,7 +197,7 @@ function middlewareOpening(program: Program, given: Ref): Opening | undefined {
 function projectDecoratorBodies(program: Program, unit: FileUnit): readonly Body[] {
   return unit.facts.functions.flatMap((fn) =>
     fn.decorators.flatMap((id) => {
-      const at = callOf(unit, id);
+      const at = unit.callOf(id);
       const opening = at && decoratorOpening(program, { unit, id }, at);
       return opening === undefined || at === undefined ? [] : [bodyOf(program, opening, { unit, call: at }, { unit, id: fn.value })];
     }),
@@ -218,7 +217,7 @@ function interceptorIn(program: Program, ref: CallRef, depth: number): Opening |
   for (const { value: id } of ref.call.arguments) {
     const value = program.evaluate({ unit: ref.unit, id });
     if (value.is !== 'class') continue;
-    const intercept = value.unit.facts.classes[value.class]?.methods.find(({ name }) => name === 'intercept');
+    const intercept = value.unit.class(value.class)?.methods.find(({ name }) => name === 'intercept');
     const held =
       intercept &&
       transactionalParameters(program, { is: 'function', unit: value.unit, function: intercept.function }).find(
@@ -228,7 +227,7 @@ function interceptorIn(program: Program, ref: CallRef, depth: number): Opening |
   }
   for (const callee of callees(program, ref)) {
     if (callee.is !== 'function' || exceeds(depth + 1, 'transactions.decorators')) continue;
-    for (const call of callee.fn.unit.index.callsOf.get(callee.fn.function) ?? []) {
+    for (const call of callee.fn.unit.callsIn(callee.fn.function)) {
       const found = interceptorIn(program, { unit: callee.fn.unit, call }, depth + 1);
       if (found !== undefined) return found;
     }

@@ -171,7 +171,7 @@ function isPassedHandle(program: Program, { unit, call }: CallRef): boolean {
       (one) => one.is === 'library' && one.creation !== undefined && opensTransaction(program, one.creation),
     );
   return call.arguments.some(({ value }) => {
-    const written = unit.facts.values[value];
+    const written = unit.value(value);
     return (
       isHandle(value) ||
       (written?.kind === 'object' && written.members.some((member) => member.kind === 'property' && isHandle(member.value)))

@@ -7,12 +7,13 @@ import { endsInReturnOrThrow } from '../../link/ir/exits.ts';
 import type { Guard } from '../../link/ir/guards.ts';
 import { nodesIn } from '../../link/ir/nodes.ts';
 import { EXPRESSION, operands } from '../../link/ir/operands.ts';
-import { locate, type FileUnit, type ObjectLiteral } from '../../link/ir/unit.ts';
+import { locate, type FileUnit } from '../../link/ir/unit.ts';
+import type { ObjectLiteral } from '../../link/ir/file-index.ts';
 import { usesOf } from '../../link/ir/uses.ts';
 import type { TransportSite } from '../../link/program-facts.ts';
 import { valueName } from '../../link/values/name.ts';
 import type { Program } from '../../link/values/program.ts';
-import { calledName, stringsIn, textOf, namesInExpression } from '../../link/values/words.ts';
+import { stringsIn, textOf, namesInExpression } from '../../link/values/words.ts';
 import { hostScope, inProduction } from '../addresses/index.ts';
 import { onlyInspectsCertificate } from './inspection.ts';
 
@@ -22,7 +23,7 @@ const contains = (outer: Span | undefined, inner: Span): boolean => outer !== un
 export function unverifiedIn(program: Program, unit: FileUnit): readonly TransportSite[] {
   const sites: TransportSite[] = [];
   const record = (key: string | ValueId, id: ValueId | undefined, span: Span, options?: ObjectLiteral): void => {
-    const value = unit.facts.values[id ?? -1];
+    const value = unit.value(id);
     if (value === undefined || typeof key !== 'string') return;
     if (value.kind !== 'constant') {
       const isDynamic = value.kind !== 'undefined' && value.kind !== 'object' && transport.verifyOptions.has(key);
@@ -58,7 +59,7 @@ function isForClient(program: Program, unit: FileUnit, options: ValueId): boolea
     edges: ['same', 'spread', 'property'],
     matches: (use) => {
       if (use.as === 'property') return transport.clientPlaces.has(use.key);
-      return use.as === 'argument' && transport.clientPlaces.has(calledName(unit, use.call) ?? '');
+      return use.as === 'argument' && transport.clientPlaces.has(unit.callName(use.call));
     },
   }).found;
 }
@@ -91,30 +92,30 @@ function conditionAt(unit: FileUnit, span: Span): Extract<TransportSite, { kind:
   for (const { test, wanted } of guardsAt(unit, span)) {
     if (inProduction(unit, test) === !wanted || (wanted && NON_PRODUCTION_FLAG.test(valueName(unit, test).split('.').at(-1) ?? '')))
       return 'development';
-    const value = unit.facts.values[test];
+    const value = unit.value(test);
     const parts = [test, ...(value === undefined ? [] : operands(unit.facts, value, EXPRESSION))];
-    const words = parts.flatMap((id) => [...namesInExpression(unit, id), textOf(unit.facts.values[id]) ?? '']);
+    const words = parts.flatMap((id) => [...namesInExpression(unit, id), textOf(unit.value(id)) ?? '']);
     if (words.some((word) => INSECURE_OPT_IN.test(word))) return 'opt-in';
   }
-  const around = unit.index.objects.filter(({ id }) => contains(unit.facts.values[id]?.span, span));
+  const around = unit.index.objects.filter(({ id }) => contains(unit.value(id)?.span, span));
   const isLocal = around
     .flatMap(({ members }) => members)
     .some((member) => {
-      const host = member.kind === 'property' && HOST_OPTION.test(member.key) ? textOf(unit.facts.values[member.value]) : undefined;
+      const host = member.kind === 'property' && HOST_OPTION.test(member.key) ? textOf(unit.value(member.value)) : undefined;
       return host !== undefined && hostScope(host) === 'local';
     });
   return isLocal ? 'local' : 'always';
 }
 
 /** The conditions under which an expression is evaluated. A literal is no event of the body, so spans decide. */
-function guardsAt({ facts: { values, functions } }: FileUnit, span: Span): readonly Guard[] {
-  const choices = values.flatMap((value): readonly Guard[] => {
+function guardsAt(unit: FileUnit, span: Span): readonly Guard[] {
+  const choices = unit.facts.values.flatMap((value): readonly Guard[] => {
     if (value.kind !== 'choice' || !contains(value.span, span)) return [];
     const [left] = value.options;
-    if (value.test !== undefined) return [{ test: value.test, wanted: contains(values[left]?.span, span) }];
+    if (value.test !== undefined) return [{ test: value.test, wanted: contains(unit.value(left)?.span, span) }];
     return value.operator === '&&' ? [{ test: left, wanted: true }] : [];
   });
-  const nodes = functions.filter((fn) => fn.id === 0 || contains(fn.span, span)).flatMap(({ body }) => nodesIn(body));
+  const nodes = unit.facts.functions.filter((fn) => fn.id === 0 || contains(fn.span, span)).flatMap(({ body }) => nodesIn(body));
   const branches = nodes.flatMap((node): readonly Guard[] => {
     if (node.kind !== 'branch' || node.form !== 'if') return [];
     if (contains(node.span, span)) return [{ test: node.test, wanted: !node.else.some((one) => contains(one.span, span)) }];

@@ -2,15 +2,16 @@
 import { transport } from '../../catalog/index.ts';
 import type { CallEvent, ValueId } from '../../extract/file-facts.ts';
 import { forwardSlice } from '../../link/dataflow/index.ts';
-import { argumentIds, callsWithin, functionArguments } from '../../link/ir/calls.ts';
+import { argumentId, argumentIds, callsWithin, functionArguments } from '../../link/ir/calls.ts';
 import { parameterIds } from '../../link/ir/functions.ts';
 import { defineLookup } from '../../link/ir/lookups.ts';
 import { nodesIn } from '../../link/ir/nodes.ts';
-import type { FileUnit, ObjectLiteral } from '../../link/ir/unit.ts';
-import { usesIn, type Use } from '../../link/ir/uses.ts';
+import type { FileUnit } from '../../link/ir/unit.ts';
+import type { ObjectLiteral } from '../../link/ir/file-index.ts';
+import { type Use, usesOfValue } from '../../link/ir/uses.ts';
 import { exportNamed } from '../../link/values/imported-name.ts';
 import type { Program } from '../../link/values/program.ts';
-import { callName, receiverOf, textOf } from '../../link/values/words.ts';
+import { textOf } from '../../link/values/words.ts';
 
 const { inspection } = transport;
 
@@ -29,15 +30,15 @@ function connectsWithoutData(unit: FileUnit, call: CallEvent, { id, members }: O
   const exportOf = (module: string): string | undefined =>
     exportNamed(unit, call.callee, module) ?? exportNamed(unit, call.callee, `node:${module}`);
   if (exportOf('tls') === 'connect') return true;
-  if (!['request', 'get'].includes(exportOf('https') ?? '') || argumentIds(call)[0] !== id || unit.index.memberWrites.has(id)) return false;
+  if (!['request', 'get'].includes(exportOf('https') ?? '') || argumentId(call, 0) !== id || unit.index.memberWrites.has(id)) return false;
   return members.every(
-    (one) => one.kind === 'property' && (inspection.requestOptions.has(one.key) || textOf(unit.facts.values[one.value]) === '/'),
+    (one) => one.kind === 'property' && (inspection.requestOptions.has(one.key) || textOf(unit.value(one.value)) === '/'),
   );
 }
 
 function isOnlyInspected(program: Program, unit: FileUnit, connect: CallEvent): boolean {
   // A named listener from elsewhere could use the response.
-  const last = unit.facts.values[argumentIds(connect).at(-1) ?? -1];
+  const last = unit.value(argumentIds(connect).at(-1));
   if (last?.kind !== 'function' && last?.kind !== 'object') return false;
   const responses = functionArguments(unit, connect).flatMap((callback) => parameterIds(unit, callback));
   const { ids, ends } = forwardSlice(program, unit, [connect.result, ...responses], {
@@ -57,21 +58,21 @@ function isOnlyInspected(program: Program, unit: FileUnit, connect: CallEvent): 
 function sameConnection(unit: FileUnit, use: Use): readonly ValueId[] | undefined {
   if (use.as !== 'object') return undefined;
   if (inspection.socket.has(String(use.property))) return [use.by];
-  const uses = usesIn(unit).get(use.by) ?? [];
+  const uses = usesOfValue(unit, use.by);
   const results = uses.flatMap((one) => (one.as === 'callee' && transfersNothing(unit, one.call) ? one.call.result : []));
   return results.length === uses.length ? results : undefined;
 }
 
 function transfersNothing(unit: FileUnit, call: CallEvent): boolean {
-  const name = callName(unit, call);
-  const first = unit.facts.values[argumentIds(call)[0] ?? -1];
+  const name = unit.callName(call);
+  const first = unit.argument(call, 0);
   if (name === 'on' || name === 'once') return inspection.events.has(textOf(first) ?? '');
   return name === 'end' ? first === undefined || first.kind === 'function' : inspection.controls.has(name);
 }
 
 /** In a listener, `this` is the socket. */
 function transfersThroughThis(unit: FileUnit, call: CallEvent): boolean {
-  const receiver = unit.facts.values[receiverOf(unit, call) ?? -1];
+  const receiver = unit.receiver(call);
   return receiver?.kind === 'this' && receiver.class === undefined && !transfersNothing(unit, call);
 }
 

@@ -2,7 +2,7 @@
 import { transport } from '../../catalog/index.ts';
 import type { ValueId } from '../../extract/file-facts.ts';
 import { CONNECTION_URL_OPTION, PAYLOAD_OPTION } from '../../link/heuristics/addresses.ts';
-import { callsNamed } from '../../link/ir/calls.ts';
+import { argumentId, callsNamed } from '../../link/ir/calls.ts';
 import { locate, type FileUnit } from '../../link/ir/unit.ts';
 import type { TransportSite } from '../../link/program-facts.ts';
 import { defineLocalQuery } from '../../link/query/query.ts';
@@ -26,7 +26,7 @@ function urlsIn(program: Program, unit: FileUnit): readonly TransportSite[] {
   const dialled = remoteCallLiterals(program, unit);
   return unit.facts.addressLiterals.flatMap((id): readonly TransportSite[] => {
     const use = dialled.get(id);
-    const value = unit.facts.values[id];
+    const value = unit.value(id);
     if (use === undefined || use.isPayload || use.development || (value?.kind !== 'constant' && value?.kind !== 'template')) return [];
     if (payloadsIn(unit).has(id)) return [];
     const [, scheme = '', host = ''] =
@@ -44,9 +44,7 @@ function urlsIn(program: Program, unit: FileUnit): readonly TransportSite[] {
 
 /** `connect('mqtt://…', { cert, key })`. For a URL that is no direct argument of a library, any object of the file counts. */
 function mayHaveOptions(program: Program, unit: FileUnit, address: ValueId, keys: readonly string[]): boolean {
-  const calls = unit.facts.calls.filter(
-    (call) => call.arguments[0]?.value === address && calleeOf(program, { unit, call }).is === 'operation',
-  );
+  const calls = unit.facts.calls.filter((call) => argumentId(call, 0) === address && calleeOf(program, { unit, call }).is === 'operation');
   if (calls.length === 0) return keys.every((key) => propertyKeysIn(unit).has(key));
   return calls.some((call) => {
     const options = argument(program, { unit, call }, 1);
@@ -76,7 +74,7 @@ const payloadsIn = defineLocalQuery(({ facts, index }: FileUnit): ReadonlySet<Va
 function insecureChannelsIn(program: Program, unit: FileUnit): readonly TransportSite[] {
   return callsNamed(unit, [transport.insecureCredentials]).flatMap((call): readonly TransportSite[] => {
     if (calleeOf(program, { unit, call }).is !== 'operation' || isOutsideProduction(unit, call)) return [];
-    const client = unit.facts.calls.find((one) => one.arguments[1]?.value === call.result);
+    const client = unit.facts.calls.find((one) => argumentId(one, 1) === call.result);
     const address = client && argument(program, { unit, call: client }, 0);
     const [, host = ''] = (address?.is === 'constant' ? /^(?:dns:\/*)?([\w.-]+)(?::\d+)?$/.exec(String(address.value)) : null) ?? [];
     const scope = host === '' ? 'unresolved' : hostScope(host);

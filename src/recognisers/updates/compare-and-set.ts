@@ -2,7 +2,7 @@
 import type { VersionedKeyFacts } from '../../catalog/index.ts';
 import type { ValueId } from '../../extract/file-facts.ts';
 import { forwardSlice } from '../../link/dataflow/index.ts';
-import { chainOf, methodName } from '../../link/ir/chain.ts';
+import { chainOf } from '../../link/ir/chain.ts';
 import type { FileUnit } from '../../link/ir/unit.ts';
 import { isWaitedFor, lastOfChain } from '../../models/calls/index.ts';
 import { endsInCallback } from '../../models/continuation.ts';
@@ -74,8 +74,8 @@ function inTransaction(program: Program, site: CallRef, write: Access, form: For
   const branch = forwardSlice(program, unit, builder.result, { edges: ['same'] }).ends.find((use) => use.as === 'argument')?.call;
   if (branch === undefined && (builder.used === 'returned' || builder.used === 'dropped')) return undefined;
   const { key } = keyAndValueOf(program, write);
-  if (branch === undefined || key === undefined || methodName(unit, branch) !== 'then') return UNRESOLVED;
-  const tests = chainOf(program, unit, branch).filter((call) => form.tests.includes(methodName(unit, call)));
+  if (branch === undefined || key === undefined || unit.methodName(branch) !== 'then') return UNRESOLVED;
+  const tests = chainOf(program, unit, branch).filter((call) => form.tests.includes(unit.methodName(call)));
   const versions = tests.flatMap((call) => {
     const operands = argumentsOf({ ...write.ref, call });
     const [tested, target = '', relation] = operands.map((operand) => keyText(program, operand).exact);
@@ -88,7 +88,7 @@ function inTransaction(program: Program, site: CallRef, write: Access, form: For
 function callbackUses(program: Program, write: CallRef, index: number): boolean {
   const callback = argument(program, write, -1);
   if (callback?.is !== 'function') return callback?.is === 'parameter';
-  const parameter = callback.unit.facts.functions[callback.function]?.parameters[index];
+  const parameter = callback.unit.function(callback.function)?.parameters[index];
   return parameter !== undefined && isUsed(program, callback.unit, parameter.value);
 }
 

@@ -1,5 +1,6 @@
 /** Finds get, compare, set: a write that runs only if its value is above or below the one that was read. */
 import type { CompareEvent, FunctionId, ValueId } from '../../extract/file-facts.ts';
+import { argumentId } from '../../link/ir/calls.ts';
 import { flowsFrom, search, sourcesOf } from '../../link/dataflow/index.ts';
 import { CONVERSION } from '../../link/heuristics/lost-updates.ts';
 import { guardsUpTo } from '../../link/ir/guards.ts';
@@ -12,7 +13,7 @@ import { normaliseColumnName } from '../../models/side-effects/statements/statem
 import type { CallRef, Ref } from '../../link/values/abstract.ts';
 import type { Program } from '../../link/values/program.ts';
 import { refKeys } from '../../link/values/ref-keys.ts';
-import { callName, callOf, receiverOf, variableNamesOf, wordOf } from '../../link/values/words.ts';
+import { variableNamesOf } from '../../link/values/words.ts';
 import { originsOf, type Origin } from './origins.ts';
 import type { FieldWrite } from './writes.ts';
 
@@ -56,7 +57,7 @@ function sidesOf(
   ].filter(
     ({ stored, incoming }) =>
       // A constant is a limit, and a call such as `Date.now()` tests an expiry.
-      !['constant', 'result'].includes(unit.facts.values[incoming]?.kind ?? '') &&
+      !['constant', 'result'].includes(unit.value(incoming)?.kind ?? '') &&
       flowsFrom(unit, stored, { edges: EXPRESSION, matches: ({ kind }) => kind === 'awaited' }).found,
   );
 }
@@ -70,7 +71,7 @@ export function comparedOrigins(program: Program, site: CallRef, write: FieldWri
     return originsOf(program, { unit, id: stored }).flatMap((origin) => {
       const field = origin.path.at(-1) ?? write.field;
       const isReplaced = keys.some((key) => normaliseColumnName(key ?? '') === normaliseColumnName(field ?? ''));
-      const compared = field ?? wordOf(unit, incoming) ?? variableNamesOf(unit, incoming)[0] ?? 'value';
+      const compared = field ?? unit.identifier(incoming) ?? variableNamesOf(unit, incoming)[0] ?? 'value';
       return origin.change === 'none' && isReplaced ? { ...origin, compared } : [];
     });
   });
@@ -80,12 +81,12 @@ export function comparedOrigins(program: Program, site: CallRef, write: FieldWri
 function keysOf(id: ValueId, { ref: { unit, id: part }, key }: Part): readonly Part['key'][] {
   const isPart = (other: ValueId): boolean => other === part || isSameSyntax(unit, other, part);
   if (isPart(id)) return [key];
-  const value = unit.facts.values[id];
+  const value = unit.value(id);
   return value?.kind === 'member' && isPart(value.object) ? [String(value.property)] : [];
 }
 
 function partsOf({ value, field, path }: FieldWrite): readonly Part[] {
-  const assigned = (value.unit.index.memberWrites.get(value.id) ?? []).filter(({ property }) => property === path?.[0]);
+  const assigned = value.unit.writesTo(value.id).filter(({ property }) => property === path?.[0]);
   const ids = path === undefined ? [value.id] : assigned.flatMap(({ event }) => event.value ?? []);
   const keyOf = refKeys();
   return search<Part>(
@@ -95,7 +96,7 @@ function partsOf({ value, field, path }: FieldWrite): readonly Part[] {
 }
 
 function innerParts({ ref, key }: Part): readonly Part[] {
-  const value = ref.unit.facts.values[ref.id];
+  const value = ref.unit.value(ref.id);
   if (value === undefined) return [];
   if (value.kind === 'parameter') return [{ ref: passedValue(ref), key }];
   if (value.kind === 'object') {
@@ -111,8 +112,7 @@ function innerParts({ ref, key }: Part): readonly Part[] {
 
 /** `next` in `JSON.stringify(next)` and `new Date(next).getTime()`. */
 function unconverted(unit: FileUnit, id: ValueId): ValueId {
-  const call = callOf(unit, id);
-  const input =
-    call !== undefined && CONVERSION.test(callName(unit, call)) ? (call.arguments[0]?.value ?? receiverOf(unit, call)) : undefined;
+  const call = unit.callOf(id);
+  const input = call !== undefined && CONVERSION.test(unit.callName(call)) ? (argumentId(call, 0) ?? unit.receiverId(call)) : undefined;
   return input === undefined ? id : unconverted(unit, input);
 }

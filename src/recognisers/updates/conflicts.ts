@@ -1,8 +1,7 @@
 /** Whether the code notices that a conditional write met a conflict. */
 import type { ValueId } from '../../extract/file-facts.ts';
+import { endsBefore } from '../../link/ir/span.ts';
 import { forwardSlice, mentions } from '../../link/dataflow/index.ts';
-import { directCalls } from '../../link/ir/calls.ts';
-import { methodName } from '../../link/ir/chain.ts';
 import { functionBody } from '../../link/ir/enclosing.ts';
 import { nodesIn } from '../../link/ir/nodes.ts';
 import { lastOfChain } from '../../models/calls/index.ts';
@@ -31,7 +30,7 @@ export function noticesConflict(program: Program, site: CallRef, effect: SideEff
   const last = lastOfChain(effect.ref.unit, effect.ref.call);
   const result = last.used === 'returned' ? { ...site, call: lastOfChain(site.unit, site.call) } : { ...effect.ref, call: last };
   // A wrapper or a `then` callback may turn the driver's result into a boolean.
-  const isDriverResult = truthOf(miss) !== undefined && result.call === last && methodName(result.unit, last) !== 'then';
+  const isDriverResult = truthOf(miss) !== undefined && result.call === last && result.unit.methodName(last) !== 'then';
   if (!isResultUsed(program, result) || isOnlyLogged(program, result)) return false;
   return (
     revealsMiss(program, result, result.call.result, isDriverResult ? miss : NOTHING) &&
@@ -66,10 +65,10 @@ function revealsMiss(program: Program, ref: CallRef, id: ValueId, value: MissVal
   if (ends.length === 0) return id === ref.call.result;
   return ends.some((use) => {
     if (use.as !== 'object') {
-      const testsTruth = use.as === 'test' || (use.as === 'operand' && ref.unit.facts.values[use.by]?.kind === 'unary');
+      const testsTruth = use.as === 'test' || (use.as === 'operand' && ref.unit.value(use.by)?.kind === 'unary');
       return !testsTruth || truthOf(value) !== true;
     }
-    const index = typeof use.property === 'string' ? undefined : ref.unit.facts.values[use.property];
+    const index = typeof use.property === 'string' ? undefined : ref.unit.value(use.property);
     if (index !== undefined && index.kind !== 'constant') return true;
     const key = String(index?.value ?? use.property);
     const member = memberOf(value, key);
@@ -81,7 +80,8 @@ function revealsMiss(program: Program, ref: CallRef, id: ValueId, value: MissVal
 
 /** After a conflict, `exec()` throws in node-redis and gives null in ioredis. */
 export function usesResultOfExec(program: Program, { unit, call }: CallRef): boolean {
-  return directCalls(unit, call.function)
-    .filter((one) => methodName(unit, one) === 'exec' && one.span[1] >= call.span[1])
+  return unit
+    .callsIn(call.function)
+    .filter((one) => unit.methodName(one) === 'exec' && !endsBefore(one, call))
     .some((exec) => isResultUsed(program, { unit, call: exec }));
 }

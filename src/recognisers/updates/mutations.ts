@@ -1,13 +1,12 @@
 /** Changes that are made to an object in place. */
 import type { ValueId } from '../../extract/file-facts.ts';
+import { argumentId } from '../../link/ir/calls.ts';
 import { sourcesOf } from '../../link/dataflow/index.ts';
 import { MUTATING_METHOD } from '../../link/heuristics/lost-updates.ts';
-import { methodOf } from '../../link/ir/chain.ts';
 import { isSameSyntax } from '../../link/ir/same.ts';
 import type { FileUnit } from '../../link/ir/unit.ts';
 import { defineLocalQuery } from '../../link/query/query.ts';
 import type { Ref } from '../../link/values/abstract.ts';
-import { receiverOf } from '../../link/values/words.ts';
 
 /** Whether a value or one of its members is changed: `cart.total = 1`, `cart.items.push(item)`, `Object.assign(cart, patch)`. */
 export function isMutated({ unit, id }: Ref): boolean {
@@ -16,9 +15,9 @@ export function isMutated({ unit, id }: Ref): boolean {
 
 const mutatedValues = defineLocalQuery((unit: FileUnit): readonly ValueId[] => {
   const receivers = unit.facts.calls.flatMap((call) => {
-    const method = methodOf(unit, call) ?? '';
-    if (method === 'assign') return call.arguments[0]?.value ?? [];
-    return MUTATING_METHOD.test(method) ? (receiverOf(unit, call) ?? []) : [];
+    const method = unit.methodName(call);
+    if (method === 'assign') return argumentId(call, 0) ?? [];
+    return MUTATING_METHOD.test(method) ? (unit.receiverId(call) ?? []) : [];
   });
   return sourcesOf(unit, [...unit.index.memberWrites.keys(), ...receivers], { edges: ['member', 'element'] }).ids;
 });

@@ -15,7 +15,6 @@ import { provedIf } from '../../models/side-effects/holds/transaction-protection
 import { isVersionedEntity } from '../../models/side-effects/statements/versions.ts';
 import type { CallRef } from '../../link/values/abstract.ts';
 import type { Program } from '../../link/values/program.ts';
-import { calledName, callOf } from '../../link/values/words.ts';
 import { lockedAt } from '../locks/index.ts';
 import { comparesAndSets } from './compare-and-set.ts';
 import { provesConflictNoticed, usesResultOfExec } from './conflicts.ts';
@@ -76,12 +75,12 @@ const ARRAY_BUILDERS = new Set(['filter', 'concat', 'map', 'slice', 'from', 'uni
 /** `doc.owners = doc.owners.filter(…); doc.save()`. Mongoose checks its version key for arrays, unless the schema turns that off. */
 function savesDocumentArray(read: Access, { effect, value: { unit, id }, path }: FieldWrite): boolean {
   if (read.callee.library.traits?.savesArrayChanges !== true || (effect !== undefined && effect.callee.name !== 'save')) return false;
-  const writes = (unit.index.memberWrites.get(id) ?? []).filter(({ property }) => property === path?.[0]);
+  const writes = unit.writesTo(id).filter(({ property }) => property === path?.[0]);
   return flowsFrom(unit, [id, ...writes.flatMap(({ event }) => event.value ?? [])], {
     edges: ALIAS,
     matches: (value, at) => {
-      const call = callOf(unit, at);
-      return value.kind === 'array' || (call !== undefined && ARRAY_BUILDERS.has(calledName(unit, call) ?? ''));
+      const call = unit.callOf(at);
+      return value.kind === 'array' || (call !== undefined && ARRAY_BUILDERS.has(unit.callName(call)));
     },
   }).found;
 }

@@ -5,15 +5,14 @@ import { rootOf } from '../../link/ir/operands.ts';
 import type { Ref } from '../../link/values/abstract.ts';
 import type { Program } from '../../link/values/program.ts';
 import { returnsOf } from '../../link/values/result.ts';
-import { callName, callOf } from '../../link/values/words.ts';
 
 /** `card` for `await db.transaction(async (tx) => { …; return card; })`. Empty for any other value. */
 export function transactionResults(program: Program, ref: Ref): readonly Ref[] {
   const { unit } = ref;
-  const call = callOf(unit, rootOf(unit.facts, ref.id, ['awaited']));
-  if (call === undefined || !TRANSACTION_RUNNER.test(callName(unit, call))) return [];
+  const call = unit.callOf(rootOf(unit.facts, ref.id, ['awaited']));
+  if (call === undefined || !TRANSACTION_RUNNER.test(unit.callName(call))) return [];
   return functionArguments(unit, call)
-    .flatMap((id) => unit.facts.functions[id] ?? [])
+    .flatMap((id) => unit.function(id) ?? [])
     .flatMap((callback) => returnsOf(program, callback))
     .flatMap(({ value: id }) => (id === undefined ? [] : { ...ref, id }));
 }

@@ -92,8 +92,6 @@ function versionsComparedBefore(program: Program, effect: SideEffect): readonly 
 }
 
 function isParameterPlusOne({ unit, id }: Ref): boolean {
-  const sum = unit.facts.values[id];
-  return (
-    sum?.kind === 'binary' && sum.operator === '+' && literalAt(unit, sum.right) === 1 && unit.facts.values[sum.left]?.kind === 'parameter'
-  );
+  const sum = unit.value(id);
+  return sum?.kind === 'binary' && sum.operator === '+' && literalAt(unit, sum.right) === 1 && unit.value(sum.left)?.kind === 'parameter';
 }

@@ -1,13 +1,12 @@
 /** The key and the value in a read or write of etcd, ZooKeeper or Consul. */
 import type { VersionedKeyFacts } from '../../catalog/index.ts';
 import { callsWithin, functionArguments } from '../../link/ir/calls.ts';
-import { chainOf, methodOf } from '../../link/ir/chain.ts';
+import { chainOf } from '../../link/ir/chain.ts';
 import type { Access } from '../../models/side-effects/statements/operation.ts';
 import type { CallRef, Ref } from '../../link/values/abstract.ts';
 import { libraryCallees, type OperationCallee } from '../../link/values/callee.ts';
 import { fieldIn, fieldsOf } from '../../link/values/fields.ts';
 import type { Program } from '../../link/values/program.ts';
-import { calledName } from '../../link/values/words.ts';
 
 /** Undefined unless the operation reads or writes one key. */
 export function keyFactsOf({ library, on, name }: OperationCallee): VersionedKeyFacts | undefined {
@@ -24,7 +23,7 @@ export function keyAndValueOf(program: Program, { ref, callee }: Access): { key:
   const { fields: names, valueMethod } = keyFactsOf(callee) ?? {};
   const [key, value] = argumentsOf(ref);
   if (valueMethod !== undefined) {
-    const call = chainOf(program, ref.unit, ref.call).find((one) => methodOf(ref.unit, one) === valueMethod);
+    const call = chainOf(program, ref.unit, ref.call).find((one) => ref.unit.methodName(one) === valueMethod);
     return { key, value: call && argumentsOf({ ...ref, call })[0] };
   }
   const fields = key === undefined ? [] : fieldsOf(program, key);
@@ -35,7 +34,7 @@ export function keyAndValueOf(program: Program, { ref, callee }: Access): { key:
 /** The calls in the executor of a `new Promise(…)` that reads or writes a key. Empty for any other call. */
 export function promisedKeyCalls(program: Program, ref: CallRef): readonly CallRef[] {
   const { unit, call } = ref;
-  if (!call.construct || calledName(unit, call) !== 'Promise') return [];
+  if (!call.construct || unit.callName(call) !== 'Promise') return [];
   const calls = functionArguments(unit, call).flatMap((executor) => callsWithin(unit, executor).map((inner) => ({ ...ref, call: inner })));
   return calls.some((inner) => libraryCallees(program, inner).some((callee) => keyFactsOf(callee) !== undefined)) ? calls : [];
 }
@@ -43,7 +42,7 @@ export function promisedKeyCalls(program: Program, ref: CallRef): readonly CallR
 /** `data` in `new Promise((resolve) => zk.getData(path, (error, data) => resolve(data)))`. */
 export function promisedKeyValues(program: Program, ref: CallRef): readonly Ref[] {
   const isResolve = ({ unit, call }: CallRef): boolean => {
-    const callee = unit.facts.values[call.callee];
+    const callee = unit.callee(call);
     return callee?.kind === 'parameter' && callee.index === 0 && functionArguments(unit, ref.call).includes(callee.function);
   };
   return promisedKeyCalls(program, ref).filter(isResolve).flatMap(argumentsOf);

@@ -12,7 +12,6 @@ import { contains } from '../../link/ir/span.ts';
 import type { FileUnit } from '../../link/ir/unit.ts';
 import { defineQuery } from '../../link/query/query.ts';
 import type { Program } from '../../link/values/program.ts';
-import { calledName } from '../../link/values/words.ts';
 import { entriesIn, type Entry } from '../../models/entries/entries.ts';
 import { middlewareOf } from '../../models/entries/middleware.ts';
 import { handlerName, ownName } from '../../models/entries/name-of-entry.ts';
@@ -41,12 +40,12 @@ export function deliveriesIn(program: Program, unit: FileUnit): readonly Webhook
 export const verifyingFunctions = defineQuery((program: Program, unit: FileUnit): readonly WebhookEntry[] => {
   return (hasWebhookHint(unit) ? unit.facts.calls : []).flatMap((call): readonly WebhookEntry[] => {
     const delivery = senderVerifiedBy({ unit, call });
-    const fn = unit.facts.functions[call.function];
+    const fn = unit.function(call.function);
     if (delivery === undefined || delivery.redeliveredIf !== undefined || fn?.parent === undefined) return [];
     const routed = webhooksIn(program, unit)
       .flatMap(({ handlers }) => handlers)
       .filter((handler) => handler.unit === unit);
-    if (routed.some((handler) => contains(unit.facts.functions[handler.function]?.span ?? [0, 0], call.span))) return [];
+    if (routed.some((handler) => contains(unit.function(handler.function)?.span ?? [0, 0], call.span))) return [];
     return [{ span: fn.span, handlers: [{ is: 'function', unit, function: fn.id }], middleware: [], delivery }];
   });
 });
@@ -61,7 +60,7 @@ function namedRoutes(program: Program, unit: FileUnit): readonly WebhookEntry[] 
 
 /** A Firebase function has no path. It is served under the name of its export. */
 function addressesOf(unit: FileUnit, { paths, call }: Entry): readonly string[] {
-  const name = paths.length === 0 && call !== undefined && calledName(unit, call) === 'onRequest' ? ownName(unit, call) : undefined;
+  const name = paths.length === 0 && call !== undefined && unit.callName(call) === 'onRequest' ? ownName(unit, call) : undefined;
   return name === undefined ? paths : [name];
 }
 

@@ -1,13 +1,13 @@
 /** What a handler tests before it moves a value. */
 import { sourcesOf } from '../../link/dataflow/index.ts';
 import { DEDUPLICATION_NAME, REQUEST_READER } from '../../link/heuristics/webhooks.ts';
-import { contains } from '../../link/ir/span.ts';
+import { isBefore, contains } from '../../link/ir/span.ts';
 import { defineLocalQuery, defineQuery } from '../../link/query/query.ts';
 import type { CallRef } from '../../link/values/abstract.ts';
 import { fieldsOf } from '../../link/values/fields.ts';
-import { calleeName } from '../../link/values/name.ts';
+import { calleeText } from '../../link/values/name.ts';
 import type { Program } from '../../link/values/program.ts';
-import { calledName, textOf } from '../../link/values/words.ts';
+import { textOf } from '../../link/values/words.ts';
 import { senderVerifiedBy } from '../../models/entries/webhooks.ts';
 import { isQuantityName } from '../../models/money/index.ts';
 import { lookupStops } from '../../models/side-effects/duplicate-check.ts';
@@ -76,7 +76,7 @@ function testedNames(program: Program, read: Step, write: Step): readonly string
         ).values,
     ),
     ...helpers.flatMap(({ unit, call }) =>
-      unit.facts.values.filter(({ span }) => contains(unit.facts.functions[call.function]?.span ?? call.span, span)),
+      unit.facts.values.filter(({ span }) => contains(unit.function(call.function)?.span ?? call.span, span)),
     ),
   ];
   return [
@@ -92,10 +92,10 @@ function testedNames(program: Program, read: Step, write: Step): readonly string
 export function followsUnreadCheck(program: Program, write: Step, steps: readonly Step[]): boolean {
   const stored = storedCalls(steps);
   const isUnread = (ref: CallRef): boolean => !stored.has(ref.call) && senderVerifiedBy(ref) === undefined;
-  const isNamed = ({ unit, call }: CallRef): boolean => DEDUPLICATION_NAME.test(calleeName(unit, call));
+  const isNamed = ({ unit, call }: CallRef): boolean => DEDUPLICATION_NAME.test(calleeText(unit, call));
   const isOpaque = (ref: CallRef): boolean => {
     const { unit, call } = ref;
-    if (call.used !== 'awaited' || REQUEST_READER.test(calledName(unit, call) ?? '')) return false;
+    if (call.used !== 'awaited' || REQUEST_READER.test(unit.callName(call))) return false;
     const { effects, complete } = sideEffectsOfCalls(program, [ref]);
     return !complete && effects.length === 0;
   };
@@ -103,9 +103,7 @@ export function followsUnreadCheck(program: Program, write: Step, steps: readonl
     const deciding = decidingCalls(hop)
       .map((call) => ({ ...hop, call }))
       .filter(isUnread);
-    const awaited = (hop.unit.index.callsOf.get(hop.call.function) ?? []).filter(
-      (call) => call.used === 'awaited' && call.span[1] <= hop.call.span[0],
-    );
+    const awaited = hop.unit.callsIn(hop.call.function).filter((call) => call.used === 'awaited' && isBefore(call, hop.call));
     return (
       deciding.some((ref) => isNamed(ref) || isOpaque(ref)) ||
       awaited.some((call) => isUnread({ ...hop, call }) && isNamed({ ...hop, call }))

@@ -17,9 +17,8 @@ import { isNoise } from '../../models/side-effects/harm.ts';
 import { isWrite } from '../../models/side-effects/side-effect.ts';
 import type { CallRef } from '../../link/values/abstract.ts';
 import { fieldIn, fieldsOf } from '../../link/values/fields.ts';
-import { calleeName } from '../../link/values/name.ts';
+import { calleeText } from '../../link/values/name.ts';
 import type { Program } from '../../link/values/program.ts';
-import { calledName, wordOf } from '../../link/values/words.ts';
 import { followFailure, isLog, type FailureHandler, type FailureStep } from '../errors/index.ts';
 import { verifyingFunctions } from './deliveries.ts';
 import { unawaitedWorkOf } from './unawaited-work.ts';
@@ -84,7 +83,7 @@ function failuresOf(program: Program, unit: FileUnit, entry: WebhookEntry): read
 function unresolvedFailures(program: Program, unit: FileUnit, { handlers, delivery }: WebhookEntry): readonly WebhookSite[] {
   const handler = handlers.at(-1);
   if (handler?.unit !== unit || delivery.redelivery !== 'automatic') return [];
-  const calls = unit.index.callsOf.get(handler.function) ?? [];
+  const calls = unit.callsIn(handler.function);
   const verified = calls.filter((call) => senderVerifiedBy({ unit, call }) !== undefined);
   const event = new Mentions(
     unit,
@@ -102,7 +101,7 @@ function unresolvedFailures(program: Program, unit: FileUnit, { handlers, delive
     {
       location: locate(unit, catcher.span),
       sender: delivery.title,
-      callee: calleeName(unit, call),
+      callee: calleeText(unit, call),
       outcome: { kind: 'unsafe' },
       ...evidence,
     },
@@ -148,12 +147,12 @@ const STRING_TESTS = new Set(['includes', 'startsWith', 'endsWith', 'test', 'mat
 function onlyAnswers({ unit, node, isFollowed }: FailureStep): boolean {
   if (isFollowed) return true;
   if (node.kind !== 'call') return node.kind !== 'write' || node.target.kind !== 'member';
-  const name = calledName(unit, node) ?? '';
+  const name = unit.callName(node);
   // `error.message.includes('duplicate')` only chooses what to log.
   return (
     STRING_TESTS.has(name) ||
     [RESPONSE_CALL, ERROR_DESCRIPTION, LOG_METHOD].some((pattern) => pattern.test(name)) ||
-    ONLY_FORMATS.test(calleeName(unit, node))
+    ONLY_FORMATS.test(calleeText(unit, node))
   );
 }
 
@@ -162,23 +161,23 @@ function mayFail(program: Program, unit: FileUnit, node: Node): boolean {
   if (node.kind === 'call') return !answersSuccess(program, unit, node);
   if (node.kind !== 'return' || node.value === undefined) return false;
   const status = fieldIn(fieldsOf(program, { unit, id: node.value }), 'statusCode')?.ref;
-  return status === undefined ? unit.facts.values[node.value]?.kind === 'caught' : !isSuccess(program, status.unit, status.id);
+  return status === undefined ? unit.value(node.value)?.kind === 'caught' : !isSuccess(program, status.unit, status.id);
 }
 
 /** `res.status(200)`, `c.json(body, 200)`, `new Response(body, { status: 200 })`, or no status at all. */
 function answersSuccess(program: Program, unit: FileUnit, call: CallEvent): boolean {
-  const name = calledName(unit, call) ?? '';
+  const name = unit.callName(call);
   if (!RESPONSE_CALL.test(name)) return true;
   // Fastify turns `reply.send(error)` into a 500.
-  if (unit.facts.values[call.arguments[0]?.value ?? -1]?.kind === 'caught') return false;
+  if (unit.argument(call, 0)?.kind === 'caught') return false;
   const id = call.arguments[TAKES_STATUS_FIRST.test(name) ? 0 : 1]?.value;
   if (id === undefined) return true;
-  if (unit.facts.values[id]?.kind !== 'object') return isSuccess(program, unit, id);
+  if (unit.value(id)?.kind !== 'object') return isSuccess(program, unit, id);
   const status = fieldIn(fieldsOf(program, { unit, id }), 'status')?.ref;
   return status === undefined || isSuccess(program, status.unit, status.id);
 }
 
 function isSuccess(program: Program, unit: FileUnit, id: ValueId): boolean {
   const status = program.evaluate({ unit, id });
-  return status.is === 'constant' ? Math.floor(Number(status.value) / 100) === 2 : SUCCESS_STATUS.test(wordOf(unit, id) ?? '');
+  return status.is === 'constant' ? Math.floor(Number(status.value) / 100) === 2 : SUCCESS_STATUS.test(unit.identifier(id) ?? '');
 }

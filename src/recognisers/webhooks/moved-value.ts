@@ -5,7 +5,7 @@ import { tokenise } from '../../link/heuristics/tokenise.ts';
 import { ALIAS, OPERATOR } from '../../link/ir/operands.ts';
 import type { Ref } from '../../link/values/abstract.ts';
 import type { Program } from '../../link/values/program.ts';
-import { calledName, callOf, variableNamesOf, wordOf } from '../../link/values/words.ts';
+import { variableNamesOf } from '../../link/values/words.ts';
 import { arithmeticOf, isPaymentTable, isStatistic, moneyInNames, valueHeldIn, valueMovedByInsert } from '../../models/money/index.ts';
 import { isNoise } from '../../models/side-effects/harm.ts';
 import { columnsOfNewRow } from '../../models/side-effects/idempotency/rejected-insert.ts';
@@ -40,7 +40,7 @@ export function valueMovedAt(program: Program, step: Step, isCallback: boolean):
     effect.assignments.some(
       (one) =>
         one.column === column &&
-        one.values.some(({ unit, id }) => [wordOf(unit, id), ...variableNamesOf(unit, id)].some((name) => isAmount(name))),
+        one.values.some(({ unit, id }) => [unit.identifier(id), ...variableNamesOf(unit, id)].some((name) => isAmount(name))),
     );
   const holdsValue = ({ column }: { readonly column: string }): boolean =>
     (valueHeldIn(column, table) !== undefined || column === 'amount' || getsAmount(column)) && !isStatistic(column);
@@ -80,8 +80,8 @@ function sumWithStored(program: Program, start: Ref, column: string): 'add' | 's
     edges: [...ALIAS, ...OPERATOR, 'receiver', 'argument'],
     follow: (value, ref) => (value.kind === 'parameter' ? [passedValue(ref)] : undefined),
     matches: (value, ref) => {
-      const call = callOf(ref.unit, ref.id);
-      const sum = arithmeticOf(value.kind === 'binary' ? value.operator : ((call && calledName(ref.unit, call)) ?? ''));
+      const call = ref.unit.callOf(ref.id);
+      const sum = arithmeticOf(value.kind === 'binary' ? value.operator : ref.unit.callName(call));
       if (sum === undefined || sum === 'multiply') return false;
       // The sum of a column over other rows is the same each time.
       if (originsOf(program, ref).some(({ path }) => !path.includes('_sum') && path.some((name) => normaliseColumnName(name) === field)))

@@ -148,5 +148,5 @@ function callsAddingProcedure({
     ref: { unit, call },
   },
 }: Step): boolean {
-  return callee.name === 'rpc' && ADDING_PROCEDURE.test(textOf(unit.facts.values[call.arguments[0]?.value ?? -1]) ?? '');
+  return callee.name === 'rpc' && ADDING_PROCEDURE.test(textOf(unit.argument(call, 0)) ?? '');
 }

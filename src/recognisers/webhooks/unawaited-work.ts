@@ -10,7 +10,7 @@ import { isNoise } from '../../models/side-effects/harm.ts';
 import { runsOnFailure } from '../../models/side-effects/idempotency/effect-order.ts';
 import { isWrite } from '../../models/side-effects/side-effect.ts';
 import type { CallRef, FunctionValue } from '../../link/values/abstract.ts';
-import { calleeName, valueName } from '../../link/values/name.ts';
+import { calleeText, valueName } from '../../link/values/name.ts';
 import type { Program } from '../../link/values/program.ts';
 import { verifyingFunctions } from './deliveries.ts';
 import { deferredWorkOf, isClaim, isInStore, isQueued, runsBefore, spanIn, workOf, type Step } from './work.ts';
@@ -37,7 +37,7 @@ export function unawaitedWorkOf(program: Program, unit: FileUnit, entry: Webhook
     if (ref === undefined || stored.some((other) => runsBefore(other, step) || runsBefore(step, other))) continue;
     // A function that verifies the event is judged in its own file.
     if (ref.unit !== unit && verifyingFunctions(program, ref.unit).length > 0) continue;
-    const callee = calleeName(ref.unit, ref.call);
+    const callee = calleeText(ref.unit, ref.call);
     const location = locate(unit, ref.unit === unit ? ref.call.span : spanIn(unit, entry, step));
     const reason = `This webhook (${sender}) is answered without waiting for ${callee}`;
     return [{ location, sender, callee, outcome: { kind: 'suspect', reason }, related: [] }];

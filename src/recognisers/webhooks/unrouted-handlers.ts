@@ -3,7 +3,6 @@ import type { WebhookSender } from '../../catalog/index.ts';
 import { factsOf, functionOf, unitsInScope } from '../../link/callgraph/callers.ts';
 import { callsTo } from '../../link/callgraph/search.ts';
 import { someCall } from '../../link/callgraph/traverse.ts';
-import { directCalls } from '../../link/ir/calls.ts';
 import type { FileUnit } from '../../link/ir/unit.ts';
 import { limits } from '../../link/query/limits.ts';
 import { defineQuery } from '../../link/query/query.ts';
@@ -36,7 +35,7 @@ function senderVerifiedThrough(program: Program, ref: CallRef): WebhookSender | 
       sender = senderVerifiedBy(inner);
       return sender !== undefined;
     },
-    calls: directCalls,
+    calls: (unit, fn) => unit.callsIn(fn),
     follows: ({ unit }) => hasWebhookHint(unit),
     maxDepth: limits.summaries.webhookVerification,
   });

@@ -7,8 +7,9 @@ import { cannotFollow } from '../../link/ir/dominance.ts';
 import { enclosing } from '../../link/ir/enclosing.ts';
 import { conditionsKnownAt } from '../../link/ir/guards.ts';
 import { isSameSyntax } from '../../link/ir/same.ts';
-import { contains } from '../../link/ir/span.ts';
-import { append, type FileUnit } from '../../link/ir/unit.ts';
+import { startsBefore, contains } from '../../link/ir/span.ts';
+import { append } from '../../link/ir/group-by.ts';
+import type { FileUnit } from '../../link/ir/unit.ts';
 import { callsRunNow } from '../../models/calls/index.ts';
 import { limits } from '../../link/query/limits.ts';
 import { defineLocalQuery, defineQuery } from '../../link/query/query.ts';
@@ -18,9 +19,8 @@ import { functionsEntered, sideEffectsOfCalls, sideEffectsOfFunction, type Reach
 import { isSameTable } from '../../models/side-effects/statements/table.ts';
 import type { CallRef, FunctionValue } from '../../link/values/abstract.ts';
 import { calleeOf } from '../../link/values/callee.ts';
-import { calleeName } from '../../link/values/name.ts';
+import { calleeText } from '../../link/values/name.ts';
 import type { Program } from '../../link/values/program.ts';
-import { calledName } from '../../link/values/words.ts';
 
 export interface Step extends ReachedEffect {
   /** The calls from the handler down to the remote call itself. */
@@ -69,7 +69,7 @@ function followsVerification(program: Program, entry: WebhookEntry, { path }: St
       verifyingCalls(program, entry, ref.unit).some(
         (call) =>
           call !== ref.call &&
-          contains(ref.unit.facts.functions[call.function]?.span ?? [0, 0], ref.call.span) &&
+          contains(ref.unit.function(call.function)?.span ?? [0, 0], ref.call.span) &&
           canPrecede({ unit: ref.unit, call }, ref),
       ),
     )
@@ -91,7 +91,7 @@ const verifyingCalls = defineQuery(
 function stepOf(reached: ReachedEffect, handler: FunctionValue, stage: number): Step {
   const { ref } = reached.effect;
   const attempt = handlerAsAttempt(handler, functionsEntered(reached));
-  return { ...reached, stage, path: [...reached.hops, ref], name: calleeName(ref.unit, ref.call), attempt };
+  return { ...reached, stage, path: [...reached.hops, ref], name: calleeText(ref.unit, ref.call), attempt };
 }
 
 /** Whether every side effect is listed. `return response.end()` is unresolved, but stores nothing. */
@@ -99,7 +99,7 @@ export const listsAllWrites = defineQuery((program: Program, { middleware, handl
   const calls = [...middleware, ...handlers].flatMap(({ unit, function: id, frame }) =>
     callsRunNow(unit, id).map((call) => ({ unit, call, frame })),
   );
-  const isResponse = ({ unit, call }: CallRef): boolean => call.used === 'returned' && RESPONSE_CALL.test(calledName(unit, call) ?? '');
+  const isResponse = ({ unit, call }: CallRef): boolean => call.used === 'returned' && RESPONSE_CALL.test(unit.callName(call));
   return sideEffectsOfCalls(
     program,
     calls.filter((ref) => !isResponse(ref)),
@@ -115,7 +115,7 @@ export function runsBefore(first: Step, later: Step): boolean {
 }
 
 function canPrecede(a: CallRef, b: CallRef): boolean {
-  if (a.call.span[0] >= b.call.span[0]) return false;
+  if (!startsBefore(a.call, b.call)) return false;
   const otherArm = enclosing(a.unit, a.call).some(
     ({ region, block }) =>
       region.kind === 'switch' && enclosing(b.unit, b.call).some((other) => other.region === region && other.block !== block),
@@ -128,9 +128,9 @@ function handleOtherEvents(a: CallRef, b: CallRef): boolean {
   const { unit } = a;
   const equalities = ({ call }: CallRef): readonly (readonly [ValueId, unknown])[] =>
     conditionsKnownAt(unit, call).flatMap(({ value, truth }) => {
-      const test = unit.facts.values[value];
+      const test = unit.value(value);
       if (!truth || test?.kind !== 'binary' || !test.operator.startsWith('==')) return [];
-      const constant = unit.facts.values[test.right];
+      const constant = unit.value(test.right);
       return constant?.kind === 'constant' ? [[test.left, constant.value] as const] : [];
     });
   return (
@@ -148,7 +148,7 @@ export const isClaim = ({ effect }: Step): boolean => effect.callee.library.cate
 
 /** A vendor's SDK counts where it queries a table. */
 export function isInStore({ effect: { callee, ref, statement } }: Step): boolean {
-  const isQuery = statement.chain.some((call) => ['from', 'rpc', 'collection'].includes(calledName(ref.unit, call) ?? ''));
+  const isQuery = statement.chain.some((call) => ['from', 'rpc', 'collection'].includes(ref.unit.callName(call)));
   return isQuery || !['vendor', 'http', 'mail'].includes(callee.library.category);
 }
 

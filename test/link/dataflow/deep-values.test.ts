@@ -11,7 +11,6 @@ import type { CallRef, Ref } from '../../../src/link/values/abstract.ts';
 import { calleeOf } from '../../../src/link/values/callee.ts';
 import { fieldsOf } from '../../../src/link/values/fields.ts';
 import type { Program } from '../../../src/link/values/program.ts';
-import { calledName } from '../../../src/link/values/words.ts';
 import { programOf } from '../../support/program.ts';
 
 const nested = (open: string, inner: string, close: string): string => open.repeat(20) + inner + close.repeat(20);
@@ -20,7 +19,7 @@ const nested = (open: string, inner: string, close: string): string => open.repe
 function executed(text: string): CallRef & Ref & { readonly program: Program } {
   const program = programOf({ 'a.ts': text });
   const unit = program.unit('a.ts');
-  const call = unit?.facts.calls.find((one) => calledName(unit, one) === 'execute');
+  const call = unit?.facts.calls.find((one) => unit.callName(one) === 'execute');
   assert(unit && call?.arguments[0]);
   return { program, unit, call, id: call.arguments[0].value };
 }

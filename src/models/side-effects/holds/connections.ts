@@ -4,7 +4,7 @@ import { callbackEdgeOf, callersOf } from '../../../link/callgraph/callers.ts';
 import { search } from '../../../link/dataflow/index.ts';
 import { CONNECTION_FACTORY, CONNECTION_METHOD, RAW_QUERY_METHOD } from '../../../link/heuristics/transactions.ts';
 import { callsIncludingCallbacks } from '../../../link/ir/calls.ts';
-import { chainOf, methodName } from '../../../link/ir/chain.ts';
+import { chainOf } from '../../../link/ir/chain.ts';
 import { functionBody } from '../../../link/ir/enclosing.ts';
 import { returnsOf } from '../../../link/ir/exits.ts';
 import { ALIAS, operands } from '../../../link/ir/operands.ts';
@@ -16,7 +16,7 @@ import { frameOf } from '../../../link/values/frames.ts';
 import { valueName } from '../../../link/values/name.ts';
 import { poolingOf } from '../../../link/values/pooling.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { callName, callOf, previousCallInChain, receiverOf, wordOf } from '../../../link/values/words.ts';
+import { previousCallInChain } from '../../../link/values/words.ts';
 import { transactionAt } from '../../transaction-controls.ts';
 import { optionsOf } from '../statements/arguments.ts';
 import { argumentsAt, enteredFunctions, finalUses, memberPathKeys, type MemberPath } from '../statements/callback-uses.ts';
@@ -74,7 +74,7 @@ function statementsSentBy(program: Program, start: CallRef): readonly CallRef[] 
     next: (ref) =>
       enteredFunctions(program, ref)
         .flatMap(({ unit, function: id, frame }) => callsIncludingCallbacks(unit, id).map((call) => ({ unit, call, frame })))
-        .filter((inner) => RAW_QUERY_METHOD.test(callName(inner.unit, inner.call))),
+        .filter((inner) => RAW_QUERY_METHOD.test(inner.unit.callName(inner.call))),
   });
   return visited.filter((ref) => projectCallees(program, ref).length === 0);
 }
@@ -84,32 +84,32 @@ function handlesOf(program: Program, ref: CallRef, options: readonly string[]): 
   const { unit, call, frame } = ref;
   const passed = chainOf(program, unit, call).flatMap((one) => {
     const given = argumentsAt({ unit, call: one, frame });
-    const method = methodName(unit, one);
+    const method = unit.methodName(one);
     if (CONNECTION_METHOD.test(method) || (method === 'execute' && previousCallInChain(unit, one)?.tagged === true)) return given;
     if (method === 'createQueryBuilder') return given.filter((argument) => isQueryRunner(program.evaluate(argument)));
     return optionsOf(program, { ...ref, call: one }).flatMap((field) => (options.includes(field.key) ? field.ref : []));
   });
-  const handles = passed.length > 0 ? passed : [{ unit, id: receiverOf(unit, call) ?? call.callee, frame }];
+  const handles = passed.length > 0 ? passed : [{ unit, id: unit.receiverId(call) ?? call.callee, frame }];
   return handles.map((handle) => ({ ref: handle, path: [] }));
 }
 
 function stepBack(program: Program, step: MemberPath): readonly Step[] {
   const { ref, path } = step;
   const { unit, frame } = ref;
-  const value = unit.facts.values[ref.id];
+  const value = unit.value(ref.id);
   if (value === undefined || value.kind === 'undefined' || value.kind === 'constant') return [];
   if (value.kind === 'parameter') return fromParameter(program, step, value);
   if (value.kind === 'import' || value.kind === 'module' || value.kind === 'class')
     return [{ id: `${unit.path} ${valueName(unit, ref.id)}`, kind: 'shared' }];
   if (value.kind === 'member') {
-    if (unit.facts.values[value.object]?.kind === 'this') return [fieldSource(program, ref)];
+    if (unit.value(value.object)?.kind === 'this') return [fieldSource(program, ref)];
     return [{ ref: { ...ref, id: value.object }, path: [String(value.property), ...path] }];
   }
-  const binding = value.kind === 'variable' ? unit.facts.bindings[value.binding] : undefined;
+  const binding = value.kind === 'variable' ? unit.binding(value.binding) : undefined;
   if (binding?.function === 0) return [{ id: binding, kind: 'shared' }];
   const field = value.kind === 'object' ? fieldIn(fieldsOf(program, ref), path[0] ?? '') : undefined;
   if (field !== undefined) return [{ ref: field.ref, path: path.slice(1) }];
-  const call = callOf(unit, ref.id);
+  const call = unit.callOf(ref.id);
   if (call !== undefined) return fromCall(program, { unit, call, frame }, path);
   const aliases = operands(unit.facts, value, ALIAS);
   // In `tx ?? db`, a caller that omits `tx` gives the default client.
@@ -119,7 +119,7 @@ function stepBack(program: Program, step: MemberPath): readonly Step[] {
 
 /** `this.db` is shared if it is a pool, was created once, or is injected by a framework. Any other object may wrap one transaction. */
 function fieldSource(program: Program, ref: Ref): Source {
-  const name = wordOf(ref.unit, ref.id) ?? '';
+  const name = ref.unit.identifier(ref.id) ?? '';
   const client = program.evaluate(ref);
   const isInjected = ref.unit.facts.classes.some(
     ({ decorators, fields }) => decorators.length > 0 && fields.some((field) => field.name === name && field.parameter !== undefined),
@@ -130,7 +130,7 @@ function fieldSource(program: Program, ref: Ref): Source {
 }
 
 function isLongLived({ unit, call }: CallRef): boolean {
-  return LONG_LIVED.has(unit.facts.functions[call.function]?.kind);
+  return LONG_LIVED.has(unit.function(call.function)?.kind);
 }
 
 function isQueryRunner(value: Abstract): boolean {
@@ -150,7 +150,7 @@ function fromCall(program: Program, ref: CallRef, path: readonly string[]): read
     ),
   );
   if (returned.length > 0) return returned;
-  const name = callName(unit, call);
+  const name = unit.callName(call);
   if (call.construct || CONNECTION_FACTORY.test(name) || transactionAt(program, ref) !== undefined) return connectionOpenedBy(ref);
   // The store of an `AsyncLocalStorage` differs for each request.
   if (name === 'getStore') return [{ id: call, kind: 'unresolved' }];

@@ -5,14 +5,13 @@ import { cannotFollow } from '../../../link/ir/dominance.ts';
 import { enclosing } from '../../../link/ir/enclosing.ts';
 import { isExit } from '../../../link/ir/exits.ts';
 import { functionAndParents } from '../../../link/ir/functions.ts';
-import { contains } from '../../../link/ir/span.ts';
+import { isBefore, contains } from '../../../link/ir/span.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
 import { registersCallback, isWaitedFor } from '../../calls/index.ts';
 import { SKIPS_LOCKED_ROWS } from '../../../link/sql/claims.ts';
 import { REFUSABLE_LOCK } from '../../../link/sql/isolation.ts';
 import type { CallRef } from '../../../link/values/abstract.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { callOf } from '../../../link/values/words.ts';
 import { EMPTY, NOTHING, REJECTED, type MissValue } from '../results/miss-values.ts';
 import { claimMissStops } from '../results/miss.ts';
 
@@ -26,10 +25,7 @@ export interface Hold {
 
 export function mayPrecede(unit: FileUnit, first: CallEvent, later: CallEvent): boolean {
   return (
-    first.function === later.function &&
-    first.span[1] <= later.span[0] &&
-    !cannotFollow(unit, first, later) &&
-    !endsIteration(unit, first, later)
+    first.function === later.function && isBefore(first, later) && !cannotFollow(unit, first, later) && !endsIteration(unit, first, later)
   );
 }
 
@@ -74,9 +70,7 @@ export function outlivesCaller(ref: CallRef): boolean {
 }
 
 export function decoratorsAround({ unit, call }: CallRef): readonly CallRef[] {
-  return (unit.facts.functions[call.function]?.decorators ?? [])
-    .flatMap((id) => callOf(unit, id) ?? [])
-    .map((one) => ({ unit, call: one }));
+  return (unit.function(call.function)?.decorators ?? []).flatMap((id) => unit.callOf(id) ?? []).map((one) => ({ unit, call: one }));
 }
 
 /** The call, the calls that its callbacks are passed to, and the same for each caller that its frame records. */
@@ -85,7 +79,7 @@ export function knownCallPath(ref: CallRef): readonly CallRef[] {
   const own = [call, ...enclosingCallbackCalls(unit, call, frame?.function ?? 0)].map((one) => ({ unit, call: one, frame }));
   const from = frame?.call;
   const units = [frame?.caller?.unit, frame?.arguments[0]?.ref.unit, unit];
-  const callerUnit = from && units.find((one) => one?.facts.calls[from.id] === from);
+  const callerUnit = from && units.find((one) => one?.call(from.id) === from);
   return from === undefined || callerUnit === undefined
     ? own
     : [...own, ...knownCallPath({ unit: callerUnit, call: from, frame: frame?.caller })];
@@ -96,6 +90,6 @@ export function isTakenAfter({ at: { unit, call } }: Hold, read: CallRef): boole
   const path = [read.call];
   for (let frame = read.frame; frame?.call !== undefined; frame = frame.caller) path.push(frame.call);
   const isEarlier = (one: CallEvent): boolean =>
-    one.span[1] <= call.span[0] && functionAndParents(unit, call.function).some(({ id }) => id === one.function);
-  return path.some((one) => unit.facts.calls[one.id] === one && (isEarlier(one) || enclosingCallbackCalls(unit, one, 0).some(isEarlier)));
+    isBefore(one, call) && functionAndParents(unit, call.function).some(({ id }) => id === one.function);
+  return path.some((one) => unit.call(one.id) === one && (isEarlier(one) || enclosingCallbackCalls(unit, one, 0).some(isEarlier)));
 }

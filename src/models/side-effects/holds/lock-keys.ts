@@ -9,7 +9,6 @@ import type { Ref } from '../../../link/values/abstract.ts';
 import { fieldIn, fieldsOf } from '../../../link/values/fields.ts';
 import { frameOf } from '../../../link/values/frames.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { callName, callOf } from '../../../link/values/words.ts';
 import { argumentsAt, memberPathKeys, type MemberPath } from '../statements/callback-uses.ts';
 
 /**
@@ -63,7 +62,7 @@ function inputsOf(program: Program, values: readonly Ref[], followsCallers: bool
       key: memberPathKeys(),
       next: (step) => {
         const { ref, path } = step;
-        const value = ref.unit.facts.values[ref.id];
+        const value = ref.unit.value(ref.id);
         if (value === undefined || FIXED_KINDS.has(value.kind)) return [];
         const parts = partsOf(program, step, value);
         if (parts !== undefined) return parts;
@@ -83,7 +82,7 @@ function inputsOf(program: Program, values: readonly Ref[], followsCallers: bool
 }
 
 function isJoin({ ref: { unit, id } }: MemberPath): boolean {
-  return callName(unit, callOf(unit, id)) === 'join';
+  return unit.callName(unit.callOf(id)) === 'join';
 }
 
 /** What a value is built from. Undefined for an input: an unbound parameter, a loaded value, or a generated one such as `randomUUID()`. */
@@ -98,10 +97,10 @@ function partsOf(program: Program, { ref, path }: MemberPath, value: Value): rea
   }
   const field = value.kind === 'object' ? fieldIn(fieldsOf(program, ref), path[0] ?? '') : undefined;
   if (field !== undefined) return [{ ref: field.ref, path: path.slice(1) }];
-  const call = callOf(unit, ref.id);
+  const call = unit.callOf(ref.id);
   if (call === undefined) return along([...ALIAS, ...OPERATOR, ...OBJECT, 'array', 'element', 'rest'], value.kind === 'array' ? [] : path);
   if (program.evaluate(ref).is === 'constant') return [];
-  const root = unit.facts.values[rootOf(unit.facts, call.callee)];
+  const root = unit.value(rootOf(unit.facts, call.callee));
   const isGenerated = call.arguments.length === 0 && root !== undefined && FIXED_KINDS.has(root.kind);
   return call.used === 'awaited' || isGenerated ? undefined : along(['receiver', 'argument']);
 }

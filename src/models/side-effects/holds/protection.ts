@@ -5,7 +5,6 @@ import { CONNECTION_FACTORY } from '../../../link/heuristics/transactions.ts';
 import type { Ref } from '../../../link/values/abstract.ts';
 import { fieldIn } from '../../../link/values/fields.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { receiverOf } from '../../../link/values/words.ts';
 import { optionsOf } from '../statements/arguments.ts';
 import { assignmentsOf } from '../statements/assignments.ts';
 import { argumentsAt } from '../statements/callback-uses.ts';
@@ -61,7 +60,7 @@ export function isProtectedByTransaction(program: Program, write: Access): Certa
 /** `loan.save({ session })` stores no argument. Its data comes from the reads behind the document and the fields that were assigned. */
 function readsOfSavedDocument(program: Program, write: Access): readonly Access[] {
   const { ref, callee, statement } = write;
-  const id = receiverOf(ref.unit, ref.call);
+  const id = ref.unit.receiverId(ref.call);
   if (id === undefined || callee.name !== 'save' || fieldIn(optionsOf(program, ref), 'session') === undefined) return [];
   const assigned = assignmentsOf(program, ref, { ...statement, written: [] }).flatMap(({ values }) => values);
   return [{ ...ref, id }, ...assigned]

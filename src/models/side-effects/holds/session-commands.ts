@@ -10,7 +10,7 @@ import {
 } from '../../../link/heuristics/transactions.ts';
 import { CLIENT_READ_METHOD } from '../../../link/heuristics/unresolved-clients.ts';
 import { hasCallback } from '../../../link/ir/calls.ts';
-import { chainOf, methodName } from '../../../link/ir/chain.ts';
+import { chainOf } from '../../../link/ir/chain.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
 import { defineQuery, programOrFile } from '../../../link/query/query.ts';
 import { TRANSACTION_ADVISORY_LOCK } from '../../../link/sql/housekeeping.ts';
@@ -20,7 +20,6 @@ import { libraryCallees, projectCallees, type OperationCallee } from '../../../l
 import { fieldsOf } from '../../../link/values/fields.ts';
 import type { Program } from '../../../link/values/program.ts';
 import { sqlOf, sqlParts } from '../../../link/values/sql-text.ts';
-import { callName } from '../../../link/values/words.ts';
 import { transactionControlOf, transactionAt } from '../../transaction-controls.ts';
 import { optionsOf } from '../statements/arguments.ts';
 import { argumentsAt } from '../statements/callback-uses.ts';
@@ -57,7 +56,7 @@ export function sessionCommandAt(program: Program, ref: CallRef): SessionCommand
   if (control === 'begin')
     return isBatch(program, ref) ? undefined : { kind: 'transaction', level: levelInSql(sql) ?? levelOfTransaction(program, ref) };
   if (levelInSql(sql) !== undefined) return { kind: 'level' };
-  const method = methodName(unit, call).toLowerCase();
+  const method = unit.methodName(call).toLowerCase();
   if (method === 'watch' || method === 'unwatch') return { kind: method };
   if (method === 'exec' && isInMulti(program, ref)) return { kind: 'unwatch' };
   if (sql === '' && databaseCallee(program, ref) === undefined) return lockOfUnresolvedQuery(program, ref);
@@ -70,8 +69,8 @@ export function sessionCommandAt(program: Program, ref: CallRef): SessionCommand
 /** `query.setLock('pessimistic_write').getOne()` on a repository whose base class is unresolved. */
 function lockOfUnresolvedQuery(program: Program, ref: CallRef): DatabaseLock | undefined {
   const { unit, call } = ref;
-  if (!CLIENT_READ_METHOD.test(methodName(unit, call))) return undefined;
-  const asksForLock = chainOf(program, unit, call).some((link) => ROW_LOCK_METHOD.test(methodName(unit, link)));
+  if (!CLIENT_READ_METHOD.test(unit.methodName(call))) return undefined;
+  const asksForLock = chainOf(program, unit, call).some((link) => ROW_LOCK_METHOD.test(unit.methodName(link)));
   const lock = asksForLock ? databaseLockAt(program, ref) : undefined;
   return lock?.isExclusive === true ? lock : undefined;
 }
@@ -83,7 +82,7 @@ function isBatch(program: Program, ref: CallRef): boolean {
 }
 
 export function isInMulti(program: Program, { unit, call }: CallRef): boolean {
-  return chainOf(program, unit, call).some((one) => methodName(unit, one).toLowerCase() === 'multi');
+  return chainOf(program, unit, call).some((one) => unit.methodName(one).toLowerCase() === 'multi');
 }
 
 export function databaseCallee(program: Program, ref: CallRef): OperationCallee | undefined {
@@ -96,7 +95,7 @@ export function databaseCallee(program: Program, ref: CallRef): OperationCallee 
 export function statementText(program: Program, ref: CallRef): string {
   const { unit, call } = ref;
   const sendsSql =
-    RAW_QUERY_METHOD.test(callName(unit, call)) || (call.tagged && call.used === 'awaited') || databaseCallee(program, ref) !== undefined;
+    RAW_QUERY_METHOD.test(unit.callName(call)) || (call.tagged && call.used === 'awaited') || databaseCallee(program, ref) !== undefined;
   return sendsSql ? (sqlOf(program, ref) ?? sqlParts(program, ref)?.text ?? '') : '';
 }
 
@@ -111,7 +110,7 @@ export function databaseLockAt(program: Program, ref: CallRef): DatabaseLock | u
 }
 
 function lockModes(program: Program, ref: CallRef): readonly string[] {
-  const method = methodName(ref.unit, ref.call);
+  const method = ref.unit.methodName(ref.call);
   const given = argumentsAt(ref);
   if (ROW_LOCK_METHOD.test(method)) return [given[0] === undefined || EXCLUSIVE_MODE.test(method) ? method : optionText(program, given[0])];
   return optionsOf(program, ref)
@@ -123,7 +122,7 @@ function lockModes(program: Program, ref: CallRef): readonly string[] {
 /** The transaction in which a library, or an unresolved function that is named for it, runs a callback or a decorated method. */
 export function transactionRunBy(program: Program, ref: CallRef): TransactionStart | undefined {
   const operation = transactionAt(program, ref);
-  if (operation === undefined && !TRANSACTION_RUNNER.test(callName(ref.unit, ref.call))) return undefined;
+  if (operation === undefined && !TRANSACTION_RUNNER.test(ref.unit.callName(ref.call))) return undefined;
   const setting = libraryCallees(program, ref)[0]?.library.implicitTransactionSwitch;
   const isImplicit =
     operation?.runs === 'decorated' || (operation?.joined === true && (setting === undefined || isSwitchedOn(program, ref.unit, setting)));

@@ -2,7 +2,6 @@
 import { callbackEdgeOf, factsOf, functionOf, type FunctionRef } from '../../../link/callgraph/callers.ts';
 import { defineSummary } from '../../../link/callgraph/summary.ts';
 import { TRANSACTION_BEGIN } from '../../../link/heuristics/transactions.ts';
-import { directCalls } from '../../../link/ir/calls.ts';
 import { isInCatch } from '../../../link/ir/enclosing.ts';
 import { isWaitedFor } from '../../calls/index.ts';
 import { limits } from '../../../link/query/limits.ts';
@@ -10,7 +9,6 @@ import { defineCallQuery, defineFunctionQuery, defineQuery } from '../../../link
 import { REFUSABLE_LOCK } from '../../../link/sql/isolation.ts';
 import type { CallRef, FunctionValue } from '../../../link/values/abstract.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { callName } from '../../../link/values/words.ts';
 import { transactionAt } from '../../transaction-controls.ts';
 import type { MissValue } from '../results/miss-values.ts';
 import { callbackUses, enteredFunctions, waitsForCallback } from '../statements/callback-uses.ts';
@@ -109,14 +107,14 @@ export function connectionOfHold(program: Program, { kind, ref }: SessionHold): 
   const operation = transactionAt(program, ref);
   if (operation?.runs === 'decorated') return connectionOpenedBy(ref);
   const hasOwnHandle =
-    operation === undefined ? !TRANSACTION_BEGIN.test(callName(ref.unit, ref.call)) : (operation.handle ?? operation.returns) !== undefined;
+    operation === undefined ? !TRANSACTION_BEGIN.test(ref.unit.callName(ref.call)) : (operation.handle ?? operation.returns) !== undefined;
   return [...connectionOpenedBy(ref), ...own.filter((source) => !hasOwnHandle || source.kind === 'dedicated')];
 }
 
 /** The commands of a function in order, with those of its helpers. */
 const commandsOf: (program: Program, fn: FunctionValue, depth: number) => readonly SessionHold[] = defineFunctionQuery(
   (program: Program, { unit, function: id, frame }: FunctionValue, depth: number): readonly SessionHold[] =>
-    directCalls(unit, id).flatMap((call) => {
+    unit.callsIn(id).flatMap((call) => {
       const at = { unit, call, frame };
       const command = sessionCommandAt(program, at);
       if (command === undefined) return commandsOfHelper(program, at, depth);
@@ -137,7 +135,7 @@ function commandsOfHelper(program: Program, at: CallRef, depth: number): readonl
 
 /** Whether a call leads to any command but a plain write. */
 const controlsSession = defineSummary<boolean>({
-  edges: { calls: directCalls },
+  edges: { calls: (unit, fn) => unit.callsIn(fn) },
   empty: false,
   join: (parts) => parts.includes(true),
   isFinal: (found) => found,

@@ -42,7 +42,7 @@ function targetOf(program: Program, access: Access): readonly StatementColumn[] 
     const inserted = insertedColumns(program, access);
     return inserted.length === 1 ? inserted : inserted.filter(({ name }) => PER_OPERATION_KEY.test(name));
   }
-  const url = ref.unit.facts.values[ref.call.arguments[0]?.value ?? -1];
+  const url = ref.unit.argument(ref.call, 0);
   if (url?.kind !== 'template' || (httpMethodOf(program, ref, callee) ?? callee.name).toUpperCase() !== 'PUT') return [];
   return url.parts.filter((_, index) => url.quasis[index]?.endsWith('/')).map((id) => asId({ ...ref, id }));
 }

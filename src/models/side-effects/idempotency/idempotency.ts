@@ -14,7 +14,7 @@ import {
   SHARED_HEADERS,
   TRACING_HEADER,
 } from '../../../link/heuristics/retry-idempotency.ts';
-import { chainOf, methodOf } from '../../../link/ir/chain.ts';
+import { chainOf } from '../../../link/ir/chain.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
 import { reachOfCall } from '../../calls/index.ts';
 import type { RepeatedEffect } from '../../../link/program-facts.ts';
@@ -28,11 +28,11 @@ import { argument, argumentRef, optionsArgument } from '../../../link/values/arg
 import type { OperationCallee } from '../../../link/values/callee.ts';
 import { hasAutomaticIdempotencyKey, isDeclaredWrite, sqlText } from '../../../link/values/effect.ts';
 import { assignedBefore } from '../../../link/values/last-write.ts';
-import { calleeName, valueName } from '../../../link/values/name.ts';
+import { calleeText, valueName } from '../../../link/values/name.ts';
 import { optionAt } from '../../../link/values/option-path.ts';
 import { preparingCall } from '../../../link/values/prepared-statements.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { awaitedCall, callOf, namesInChain } from '../../../link/values/words.ts';
+import { awaitedCall, namesInChain } from '../../../link/values/words.ts';
 import { boundSql } from '../../bound-sql.ts';
 import { bodiesOf, memberRef, memberSent, partsOf, spreadsOf } from '../requests/payload.ts';
 import { addsAmount } from '../requests/additive-writes.ts';
@@ -224,11 +224,11 @@ function queryKey(program: Program, ref: CallRef, attempt: Attempt): Key | undef
       arguments: [first],
     },
   } = ref;
-  const address = first && unit.facts.values[first.value];
+  const address = first && unit.value(first.value);
   if (address?.kind !== 'template') return undefined;
   return address.parts
     .map((part) => {
-      const made = callOf(unit, part);
+      const made = unit.callOf(part);
       const [query] = made === undefined ? [] : (chainOf(program, unit, made)[0]?.arguments ?? []);
       const found = query && memberRef(program, program.evaluate({ ...ref, id: query.value }), (key) => IDEMPOTENCY_HEADER.test(key));
       return reusedKey(program, found, attempt);
@@ -241,7 +241,7 @@ export function mayHaveUnknownMembers(program: Program, value: Abstract, depth =
   return possibleValuesOf(value).some((one) => {
     if (one.is === 'merged') return one.parts.some((part) => mayHaveUnknownMembers(program, part, depth));
     if (one.is !== 'object') return one.is !== 'undefined' && one.is !== 'constant' && one.is !== 'function' && one.is !== 'library';
-    const literal = one.ref.unit.facts.values[one.ref.id];
+    const literal = one.ref.unit.value(one.ref.id);
     if (literal?.kind !== 'object') return true;
     return literal.members.some(
       (member) =>
@@ -254,7 +254,7 @@ export function mayHaveUnknownMembers(program: Program, value: Abstract, depth =
 function isSpreadOpen(program: Program, ref: Ref, depth: number): boolean {
   if (depth > limits.retries.spreads) return true;
   if (namesInChain(ref.unit, ref.id).some((word) => SHARED_HEADERS.test(word))) return false;
-  const value = ref.unit.facts.values[ref.id];
+  const value = ref.unit.value(ref.id);
   const [, right] = value?.kind === 'choice' && value.operator === '&&' ? value.options : [];
   return mayHaveUnknownMembers(program, program.evaluate({ ...ref, id: right ?? ref.id }), depth);
 }
@@ -270,7 +270,7 @@ function bodyKey(program: Program, ref: CallRef, callee: OperationCallee, attemp
 
 /** `await findOrder(id)` or `(await findOrders(id))[0]`. A whole row has its id, on which the receiver may deduplicate. */
 function isStoredRow(program: Program, ref: Ref): boolean {
-  const value = ref.unit.facts.values[ref.id];
+  const value = ref.unit.value(ref.id);
   const call = awaitedCall(ref.unit, value?.kind === 'member' && value.property === '0' ? value.object : ref.id);
   if (call === undefined || program.evaluate(ref).is === 'object') return false;
   const { calls } = reachOfCall(program, { ...ref, call });
@@ -295,7 +295,7 @@ export function passesIdempotencyField(program: Program, from: CallRef): boolean
 
 /** The arguments of `.values(…)` in the call's chain: `insertInto('files').values({ id }).execute()`. */
 function valuesBefore(program: Program, { unit, call }: CallRef): CallEvent['arguments'] {
-  return chainOf(program, unit, call).flatMap((one) => (one !== call && methodOf(unit, one) === 'values' ? one.arguments : []));
+  return chainOf(program, unit, call).flatMap((one) => (one !== call && unit.methodName(one) === 'values' ? one.arguments : []));
 }
 
 /** Whether the call sends a body with unresolved contents, which may include an id: `{ body: bytes }`. */
@@ -329,8 +329,8 @@ const spelling = new Set(['JSON.stringify', 'new URLSearchParams']);
 
 function isOpaque(program: Program, ref: Ref): boolean {
   const isUnresolved = (value: Value, id: ValueId): boolean => {
-    const call = value.kind === 'result' ? ref.unit.facts.calls[value.call] : undefined;
-    if (call === undefined || !spelling.has(calleeName(ref.unit, call))) {
+    const call = value.kind === 'result' ? ref.unit.call(value.call) : undefined;
+    if (call === undefined || !spelling.has(calleeText(ref.unit, call))) {
       return possibleValuesOf(program.evaluate({ ...ref, id })).some(({ is }) => !legible.has(is));
     }
     // Each element of a mapped list may have its own id.
@@ -355,14 +355,9 @@ function isMapped(program: Program, ref: Ref, depth = 0): boolean {
 }
 
 /** Whether the value is a member of an awaited result: `const { text } = await request.json()`. */
-function isFieldOfAnswer({
-  unit: {
-    facts: { values },
-  },
-  id,
-}: Ref): boolean {
-  const value = values[id];
-  return value?.kind === 'member' && values[value.object]?.kind === 'awaited';
+function isFieldOfAnswer({ unit, id }: Ref): boolean {
+  const value = unit.value(id);
+  return value?.kind === 'member' && unit.value(value.object)?.kind === 'awaited';
 }
 
 const isKeyName = (name: unknown): boolean => typeof name === 'string' && EXPLICIT_KEY_HEADER.test(name);
@@ -377,13 +372,13 @@ function assignsKeyHeader({ unit, frame }: CallRef): boolean {
   return [...units].some((one) => setsKey(one));
 }
 
-const setsKey = defineLocalQuery(({ facts, index }: FileUnit): boolean => {
+const setsKey = defineLocalQuery((unit: FileUnit): boolean => {
   return (
-    [...index.memberWrites.values()].flat().some(({ property }) => isKeyName(property)) ||
+    [...unit.index.memberWrites.values()].flat().some(({ property }) => isKeyName(property)) ||
     ['set', 'append', 'setHeader', 'header']
-      .flatMap((name) => index.callsNamed.get(name) ?? [])
+      .flatMap((name) => unit.index.callsNamed.get(name) ?? [])
       .some(({ arguments: [first] }) => {
-        const name = facts.values[first?.value ?? -1];
+        const name = unit.value(first?.value);
         return name?.kind === 'constant' && isKeyName(name.value);
       })
   );

@@ -48,7 +48,7 @@ function isSameForWholeProcess(program: Program, key: Ref): boolean {
   return flowsFromRef(key, {
     edges: [],
     follow: passedArgument,
-    matches: (value, ref) => value.kind === 'result' && ref.unit.facts.calls[value.call]?.function === 0 && isGenerated(program, ref),
+    matches: (value, ref) => value.kind === 'result' && ref.unit.call(value.call)?.function === 0 && isGenerated(program, ref),
   }).found;
 }
 
@@ -58,7 +58,7 @@ export function identifiesOnlyPayer(key: Ref): boolean {
 }
 
 function isMadeOfPayerIds({ unit, id }: Ref): boolean {
-  const isVariable = (part: number): boolean => !['constant', 'template', 'binary'].includes(unit.facts.values[part]?.kind ?? '');
+  const isVariable = (part: number): boolean => !['constant', 'template', 'binary'].includes(unit.value(part)?.kind ?? '');
   const parts = sourcesOf(unit, [id], { edges: OPERATOR }).ids.filter(isVariable);
   return parts.length > 0 && parts.every((part) => PAYER_ID.test(valueName(unit, part)));
 }

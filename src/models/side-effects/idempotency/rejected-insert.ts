@@ -5,7 +5,6 @@ import { defineQuery } from '../../../link/query/query.ts';
 import { schemaName, type UniqueKey } from '../../../link/sql/migrations.ts';
 import { fieldsOf } from '../../../link/values/fields.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { callOf, receiverOf } from '../../../link/values/words.ts';
 import { isSameColumn, possibleKeysOf } from '../../table-keys.ts';
 import { mayBeGenerated } from '../../unique-keys.ts';
 import type { Certainty } from '../holds/connections.ts';
@@ -56,10 +55,10 @@ export function columnsOfNewRow(program: Program, insert: SideEffect): readonly 
   const { ref, callee, assignments } = insert;
   // An upsert also inserts the fields of its filter.
   if (callee.name !== 'save') return [...insertedColumns(program, insert), ...namedKeyColumns(program, insert)];
-  const receiver = receiverOf(ref.unit, ref.call);
+  const receiver = ref.unit.receiverId(ref.call);
   const entities = [...argumentsAt(ref), ...(receiver === undefined ? [] : [{ ...ref, id: receiver }])].map((one) => passedValue(one));
   const fields = entities.flatMap((entity) => {
-    const call = callOf(entity.unit, entity.id);
+    const call = entity.unit.callOf(entity.id);
     return call === undefined ? [] : argumentsAt({ ...entity, call }).flatMap((given) => fieldsOf(program, given));
   });
   return [

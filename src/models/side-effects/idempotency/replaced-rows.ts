@@ -55,5 +55,5 @@ function mayBeEqual({ name, value: tested }: StatementColumn, { name: column, va
   if (normaliseColumnName(name) !== normaliseColumnName(column)) return false;
   // Expressions in different functions cannot be compared, nor can an operator such as `{ in: ids }`.
   if (tested === undefined || tested.unit !== inserted?.unit || tested.frame !== inserted.frame) return true;
-  return tested.unit.facts.values[tested.id]?.kind === 'object' || isSameSyntax(tested.unit, tested.id, inserted.id);
+  return tested.unit.value(tested.id)?.kind === 'object' || isSameSyntax(tested.unit, tested.id, inserted.id);
 }

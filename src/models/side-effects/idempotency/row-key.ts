@@ -2,14 +2,12 @@
 import { sourcesOf } from '../../../link/dataflow/index.ts';
 import { UPSERT_METHOD } from '../../../link/heuristics/lock-queries.ts';
 import { argumentIds, callsWithin } from '../../../link/ir/calls.ts';
-import { methodName } from '../../../link/ir/chain.ts';
 import { insertedValues } from '../../../link/sql/clauses.ts';
 import { conflictColumnsIn } from '../../../link/sql/repeated-writes.ts';
 import type { CallRef, Ref } from '../../../link/values/abstract.ts';
 import { stringOf } from '../../../link/values/constant-string.ts';
 import { fieldIn, fieldsOf } from '../../../link/values/fields.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { wordOf } from '../../../link/values/words.ts';
 import { boundSql } from '../../bound-sql.ts';
 import { memberSent } from '../requests/payload.ts';
 import { argumentsAfterEntity } from '../statements/arguments.ts';
@@ -56,22 +54,22 @@ function insertsIfNoMatch(program: Program, { ref, callee }: Access): boolean {
 /** `onConflict(['a', 'b'])`, `onConflictDoNothing({ target: orders.key })`, `onConflict((oc) => oc.column('key').doNothing())`, and the `onConflict` option of `upsert`. */
 function conflictTargetOf(program: Program, ref: CallRef): readonly string[] {
   const { unit, call } = ref;
-  if (methodName(unit, call) === 'upsert') {
+  if (unit.methodName(call) === 'upsert') {
     const option = memberSent(program, ref, (key) => key === 'onConflict');
     return stringOf(program, option)?.match(/\w+/g) ?? [];
   }
-  const [first] = methodName(unit, call).startsWith('onConflict') ? argumentIds(call) : [];
+  const [first] = unit.methodName(call).startsWith('onConflict') ? argumentIds(call) : [];
   if (first === undefined) return [];
-  const callback = unit.facts.values[first];
+  const callback = unit.value(first);
   const lists =
     callback?.kind === 'function'
       ? callsWithin(unit, callback.function)
-          .filter((inner) => ['column', 'columns'].includes(methodName(unit, inner)))
+          .filter((inner) => ['column', 'columns'].includes(unit.methodName(inner)))
           .flatMap((inner) => argumentIds(inner).map((id): Ref => ({ ...ref, id })))
       : [fieldIn(fieldsOf(program, { ...ref, id: first }), 'target')?.ref ?? { ...ref, id: first }];
   return lists.flatMap((list) =>
     sourcesOf(list.unit, list.id, { edges: ['array'] }).ids.flatMap(
-      (id) => stringOf(program, { ...list, id }) ?? wordOf(list.unit, id) ?? [],
+      (id) => stringOf(program, { ...list, id }) ?? list.unit.identifier(id) ?? [],
     ),
   );
 }
@@ -85,9 +83,9 @@ export function acceptsDuplicate(program: Program, { ref, callee, operation, sta
   if (statement.verb !== 'insert' || statement.condition.length > 0) return false;
   if (statement.sql !== undefined) return operation === 'overwrite';
   const inCallbacks = statement.chain
-    .flatMap((call) => argumentIds(call).map((id) => unit.facts.values[id]))
+    .flatMap((call) => argumentIds(call).map((id) => unit.value(id)))
     .flatMap((value) => (value?.kind === 'function' ? callsWithin(unit, value.function) : []));
-  const methods = [...statement.chain, ...inCallbacks].map((call) => methodName(unit, call));
+  const methods = [...statement.chain, ...inCallbacks].map((call) => unit.methodName(call));
   return !methods.includes('where') && methods.some((method) => UPSERT_METHOD.test(method) || method === 'doUpdateSet');
 }
 

@@ -9,7 +9,7 @@ import { argument, argumentRef } from '../../../link/values/arguments.ts';
 import type { OperationCallee } from '../../../link/values/callee.ts';
 import { sqlText } from '../../../link/values/effect.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { calledName, namesInExpression } from '../../../link/values/words.ts';
+import { namesInExpression } from '../../../link/values/words.ts';
 import { argumentsOfProducingCall, bodiesOf, memberRef, memberSent, partsOf, propertiesAt } from './payload.ts';
 import { addressText } from './safe-posts.ts';
 
@@ -22,7 +22,7 @@ export function addsAmount(program: Program, ref: CallRef, callee: OperationCall
 function addsToRow(program: Program, ref: CallRef): boolean {
   const [filter, change] = [argument(program, ref, 0), argument(program, ref, 1)];
   if (filter === undefined || change === undefined || !isIdAlone(program, filter)) return false;
-  const step = INCREMENT_METHOD.test(calledName(ref.unit, ref.call) ?? '') ? argumentRef(ref, 2) : undefined;
+  const step = INCREMENT_METHOD.test(ref.unit.callName(ref.call)) ? argumentRef(ref, 2) : undefined;
   if (typeof step === 'object') return isAmount(program, step);
   const added = memberRef(program, change, (key) => key === '$inc');
   return added !== undefined && partsOf(program.evaluate(added)).some((one) => isAmount(program, one));
@@ -41,7 +41,7 @@ export function addsVariableStep(program: Program, ref: CallRef): boolean {
 
 /** Whether the filter tests only the id. Any other test might reject the repeated write. */
 function isIdAlone(program: Program, filter: Abstract): boolean {
-  const literal = filter.is === 'object' ? filter.ref.unit.facts.values[filter.ref.id] : undefined;
+  const literal = filter.is === 'object' ? filter.ref.unit.value(filter.ref.id) : undefined;
   return (
     literal?.kind === 'object' && literal.members.length === 1 && memberRef(program, filter, (key) => ID_FIELD.test(key)) !== undefined
   );

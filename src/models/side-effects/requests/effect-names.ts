@@ -18,7 +18,7 @@ import {
 import { tokenise } from '../../../link/heuristics/tokenise.ts';
 import { isPaymentVerb, moneyInNames } from '../../money/index.ts';
 import type { CallRef } from '../../../link/values/abstract.ts';
-import { calleeName } from '../../../link/values/name.ts';
+import { calleeText } from '../../../link/values/name.ts';
 
 const creating = new Set(['create', 'insert', 'append']);
 const ordering = new Set(['bill', 'purchase', 'buy', 'order', 'book', 'reserve', 'mint']);
@@ -123,7 +123,7 @@ export const namesRepeatableWrite = (name: string): boolean => harmless.some((pa
 
 /** Whether the name of an SDK call suggests that it is safe to repeat. `command` names the command object that it sends, if any. */
 export function isRepeatableSdkCall({ unit, call }: CallRef, command: string | undefined): boolean {
-  const parts = command === undefined ? calleeName(unit, call).split('.').slice(-3) : [command];
+  const parts = command === undefined ? calleeText(unit, call).split('.').slice(-3) : [command];
   const [method, made] = [parts.at(-1), parts.length > 2 ? parts.at(-2) : undefined];
   const words = tokenise(`${made ?? ''} ${method ?? ''}`).join(' ');
   return harmless.some((pattern) => pattern.test(words)) || (method === 'create' && namesEphemeralResource(made ?? ''));

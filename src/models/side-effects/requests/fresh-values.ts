@@ -4,7 +4,6 @@ import { factsOf } from '../../../link/callgraph/callers.ts';
 import { someAnswer, type Answer } from '../../../link/callgraph/traverse.ts';
 import { flowsFrom, flowsFromRef, sourcesOf } from '../../../link/dataflow/index.ts';
 import { PER_DELIVERY_FIELD, ATTEMPT_PARAMETER, RANDOM_ID_FUNCTION, JOB_PAYLOAD } from '../../../link/heuristics/retry-idempotency.ts';
-import { directCalls } from '../../../link/ir/calls.ts';
 import { enclosing } from '../../../link/ir/enclosing.ts';
 import { ALIAS, EXPRESSION, OBJECT, operands, OPERATOR, type Edges } from '../../../link/ir/operands.ts';
 import { contains } from '../../../link/ir/span.ts';
@@ -16,7 +15,6 @@ import { callees, type Callee } from '../../../link/values/callee.ts';
 import { frameOf } from '../../../link/values/frames.ts';
 import type { Program } from '../../../link/values/program.ts';
 import { returnsOf } from '../../../link/values/result.ts';
-import { wordOf } from '../../../link/values/words.ts';
 import { memberRef } from './payload.ts';
 
 /** The code that a retry runs again. A random value or timestamp that is created in it differs between attempts. */
@@ -43,7 +41,7 @@ export interface Attempt {
 
 /** Treats the whole function that contains the call as one attempt, as if its caller retried it. It does not look for a retry. */
 export function enclosingFunctionAsAttempt({ unit, call }: CallRef): Attempt {
-  return { unit, span: unit.facts.functions[call.function]?.span ?? call.span, functions: new Set(), by: 'caller' };
+  return { unit, span: unit.function(call.function)?.span ?? call.span, functions: new Set(), by: 'caller' };
 }
 
 /** Treats one run of a handler as an attempt. `others` are further functions that each attempt runs. */
@@ -64,8 +62,7 @@ export function isRandomPerAttempt(program: Program, ref: Ref, attempt: Attempt)
 
 /** Whether the value differs between attempts. 'truncated' also stands for a value that differs only on some paths. */
 export function freshness(program: Program, ref: Ref, attempt: Attempt, depth = 0): Answer {
-  const { facts } = ref.unit;
-  const value = facts.values[ref.id];
+  const value = ref.unit.value(ref.id);
   if (value === undefined || value.kind === 'constant') return 'no';
   if (exceeds(depth, 'retries.freshValue')) return 'truncated';
   const ofOperand = (id: ValueId) => freshness(program, { ...ref, id }, attempt, depth + 1);
@@ -77,7 +74,7 @@ export function freshness(program: Program, ref: Ref, attempt: Attempt, depth = 
       if (value.operator === '?:') return onAllPaths(value.options.map(ofOperand));
       if (isUnset(left)) return ofOperand(right);
       // `key ??= randomUUID()` keeps the first value.
-      const isKept = ['merge', 'variable'].includes(facts.values[left]?.kind ?? '');
+      const isKept = ['merge', 'variable'].includes(ref.unit.value(left)?.kind ?? '');
       return isKept ? 'no' : onAllPaths([ofOperand(left), ofOperand(right)]);
     }
     case 'default':
@@ -102,7 +99,7 @@ export function freshness(program: Program, ref: Ref, attempt: Attempt, depth = 
       return isOfResult ? 'no' : ofOperand(value.object);
     }
     case 'result': {
-      const call = facts.calls[value.call];
+      const call = ref.unit.call(value.call);
       if (call === undefined || !runsInAttempt(ref.unit, call, attempt)) return 'no';
       return someAnswer(callees(program, { ...ref, call }), (callee) => {
         if (givesFreshValue(callee, call)) return attempt.ignoresClock === true && readsTime(callee) ? 'no' : 'yes';
@@ -114,7 +111,7 @@ export function freshness(program: Program, ref: Ref, attempt: Attempt, depth = 
       });
     }
     default:
-      return someAnswer(operands(facts, value, ['template', 'binary', 'unary', 'awaited']), ofOperand);
+      return someAnswer(operands(ref.unit.facts, value, ['template', 'binary', 'unary', 'awaited']), ofOperand);
   }
 }
 
@@ -135,7 +132,7 @@ function freshnessOfVariable(
   attempt: Attempt,
   ofOperand: (id: ValueId) => Answer,
 ): Answer {
-  const writes = unit.facts.bindings[variable.binding]?.writes ?? [];
+  const writes = unit.binding(variable.binding)?.writes ?? [];
   const repeated = writes.filter((write) => runsInAttempt(unit, write, attempt));
   const isItself = (value: Value): boolean => 'binding' in value && value.binding === variable.binding;
   const readsItself = (id: ValueId, edges: Edges): boolean => flowsFrom(unit, id, { edges, matches: isItself }).found;
@@ -149,18 +146,19 @@ function freshnessOfVariable(
 
 /** The counter of `for (let attempt = 0; …)`, as a callback in the loop reads it. */
 function isDeclaredByRetryLoop(variable: Extract<Value, { kind: 'merge' | 'variable' }>, { unit, span }: Attempt): boolean {
-  const owner = unit.facts.bindings[variable.binding]?.function;
+  const owner = unit.binding(variable.binding)?.function;
   if (owner === undefined || !contains(span, variable.span)) return false;
-  return directCalls(unit, owner)
+  return unit
+    .callsIn(owner)
     .flatMap((call) => enclosing(unit, call))
     .some(({ region }) => region.kind === 'loop' && region.span[0] === span[0] && contains(region.headSpan, variable.span));
 }
 
 /** `key` in `function pay(attempt, key = randomUUID())`, if the function retries with `pay(attempt + 1)`. */
 function isOmittedByRecursion(unit: FileUnit, id: ValueId, attempt: Attempt): boolean {
-  const parameter = unit.facts.values[id];
+  const parameter = unit.value(id);
   if (parameter?.kind !== 'parameter' || unit !== attempt.unit) return false;
-  const fn = unit.facts.functions[parameter.function];
+  const fn = unit.function(parameter.function);
   if (fn?.span[0] !== attempt.span[0]) return false;
   return (unit.index.callsNamed.get(fn.name ?? '') ?? []).some(
     (call) => contains(fn.span, call.span) && call.arguments.length <= parameter.index,
@@ -169,7 +167,7 @@ function isOmittedByRecursion(unit: FileUnit, id: ValueId, attempt: Attempt): bo
 
 /** The attempt number that a retried callback or a recursive retry is passed. A job is the same in each attempt. */
 function isAttemptParameter(unit: FileUnit, { function: id, index }: Extract<Value, { kind: 'parameter' }>, attempt: Attempt): boolean {
-  const fn = unit.facts.functions[id];
+  const fn = unit.function(id);
   const name = fn?.parameters[index]?.name ?? '';
   if (attempt.root === `${unit.path}#${id}`) return ATTEMPT_PARAMETER.test(name);
   return unit === attempt.unit && fn?.span[0] === attempt.span[0] && PER_DELIVERY_FIELD.test(name);
@@ -177,14 +175,14 @@ function isAttemptParameter(unit: FileUnit, { function: id, index }: Extract<Val
 
 /** `job.attemptsMade` and `ctx.attempt` on a parameter of the retried code, but not `job.data.attempt`. */
 function describesAttempt(start: Ref, attempt: Attempt): boolean {
-  if (!PER_DELIVERY_FIELD.test(wordOf(start.unit, start.id) ?? '')) return false;
+  if (!PER_DELIVERY_FIELD.test(start.unit.identifier(start.id) ?? '')) return false;
   return flowsFromRef(start, {
     edges: ['member', 'element', 'default'],
-    follow: (value, ref) => (JOB_PAYLOAD.test(wordOf(ref.unit, ref.id) ?? '') ? [] : passedArgument(value, ref)),
+    follow: (value, ref) => (JOB_PAYLOAD.test(ref.unit.identifier(ref.id) ?? '') ? [] : passedArgument(value, ref)),
     matches: (value, ref) =>
       value.kind === 'parameter' &&
       passedArgument(value, ref) === undefined &&
-      !JOB_PAYLOAD.test(wordOf(ref.unit, ref.id) ?? '') &&
+      !JOB_PAYLOAD.test(ref.unit.identifier(ref.id) ?? '') &&
       attempt.functions.has(`${ref.unit.path}#${value.function}`),
   }).found;
 }
@@ -202,7 +200,7 @@ function freshnessOfReturns(program: Program, ref: CallRef, fn: FunctionValue, a
 
 export function runsInAttempt(unit: FileUnit, code: Pick<CallEvent, 'span' | 'function'>, attempt: Attempt): boolean {
   if (unit === attempt.unit && contains(attempt.span, code.span)) return true;
-  for (let id: number | undefined = code.function; id !== undefined && id !== 0; id = unit.facts.functions[id]?.parent) {
+  for (let id: number | undefined = code.function; id !== undefined && id !== 0; id = unit.function(id)?.parent) {
     if (attempt.functions.has(`${unit.path}#${id}`)) return true;
   }
   return false;
@@ -216,7 +214,7 @@ export function isGenerated(program: Program, start: Ref): boolean {
     edges: ['template', 'binary', 'awaited'],
     follow: passedArgument,
     matches: (value, ref) => {
-      const call = value.kind === 'result' ? ref.unit.facts.calls[value.call] : undefined;
+      const call = value.kind === 'result' ? ref.unit.call(value.call) : undefined;
       return call !== undefined && callees(program, { ...ref, call }).some((callee) => givesFreshValue(callee, call));
     },
   }).found;

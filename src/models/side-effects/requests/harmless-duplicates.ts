@@ -9,9 +9,8 @@ import {
 import { tokenise } from '../../../link/heuristics/tokenise.ts';
 import type { CallRef } from '../../../link/values/abstract.ts';
 import { argument } from '../../../link/values/arguments.ts';
-import { calleeName } from '../../../link/values/name.ts';
+import { calleeText } from '../../../link/values/name.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { calledName } from '../../../link/values/words.ts';
 import { namesCreation, isCostly } from './effect-names.ts';
 import { firstNameShowingPurpose, identifiersInUrl } from './non-idempotent.ts';
 import { addressText } from './safe-posts.ts';
@@ -21,7 +20,7 @@ import { addressText } from './safe-posts.ts';
  * `names` are those of the functions between the retry and the call, innermost first.
  */
 export function isHarmlessDuplicate(program: Program, ref: CallRef, names: readonly (string | undefined)[]): boolean {
-  const callee = calleeName(ref.unit, ref.call);
+  const callee = calleeText(ref.unit, ref.call);
   const purpose = firstNameShowingPurpose(names) ?? '';
   const words = [callee, purpose, addressText(program, ref), ...identifiersInUrl(ref)].flatMap(tokenise);
   if (words.some(isCostly)) return false;
@@ -33,16 +32,16 @@ export function isHarmlessDuplicate(program: Program, ref: CallRef, names: reado
 }
 
 /** Whether the call is named like a counter command: `redis.hincrby(usage, day, tokens)`. */
-export const isCounter = ({ unit, call }: CallRef): boolean => COUNTER_COMMAND.test(calledName(unit, call) ?? '');
+export const isCounter = ({ unit, call }: CallRef): boolean => COUNTER_COMMAND.test(unit.callName(call));
 
 /** Whether the call changes a counter by one, as for a statistic or a sequence number. Any other step may be an amount that matters. */
 export function countsByOne(program: Program, ref: CallRef): boolean {
   if (!isCounter(ref)) return false;
-  const name = calledName(ref.unit, ref.call) ?? '';
+  const name = ref.unit.callName(ref.call);
   if (!COUNTER_WITH_STEP.test(name)) return true;
   const step = argument(program, ref, /^h/i.test(name) ? 2 : 1);
   return step?.is === 'constant' && step.value === 1;
 }
 
 /** Whether the call pops an element (`lpop`, `zpopmin`). It adds nothing, and no two callers get the same element. */
-export const isPopCommand = ({ unit, call }: CallRef): boolean => POP_COMMAND.test(calledName(unit, call) ?? '');
+export const isPopCommand = ({ unit, call }: CallRef): boolean => POP_COMMAND.test(unit.callName(call));

@@ -1,6 +1,6 @@
 /** The contents of a `Headers` instance when a request is sent. */
 import type { CallEvent } from '../../../extract/file-facts.ts';
-import { methodName } from '../../../link/ir/chain.ts';
+import { isBefore } from '../../../link/ir/span.ts';
 import { dominates } from '../../../link/ir/dominance.ts';
 import { enclosing } from '../../../link/ir/enclosing.ts';
 import { functionAndParents } from '../../../link/ir/functions.ts';
@@ -10,9 +10,8 @@ import type { CallRef, Ref } from '../../../link/values/abstract.ts';
 import { argument } from '../../../link/values/arguments.ts';
 import { callPathOf } from '../../../link/values/frames.ts';
 import { assignedBefore } from '../../../link/values/last-write.ts';
-import { calleeName } from '../../../link/values/name.ts';
+import { calleeText } from '../../../link/values/name.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { callOf } from '../../../link/values/words.ts';
 import { memberRef } from './payload.ts';
 
 const MUTATORS: ReadonlySet<string> = new Set(['set', 'append', 'delete']);
@@ -20,15 +19,15 @@ const MUTATORS: ReadonlySet<string> = new Set(['set', 'append', 'delete']);
 /** A header from `new Headers({ … })`, or from a single `set` or `append` that always precedes the request. */
 export function headerOfInstance(program: Program, request: CallRef, headers: Ref, wanted: (name: string) => boolean): Ref | undefined {
   const { unit } = headers;
-  const creation = callOf(unit, headers.id);
-  if (creation === undefined || calleeName(unit, creation) !== 'new Headers') return undefined;
+  const creation = unit.callOf(headers.id);
+  if (creation === undefined || calleeText(unit, creation) !== 'new Headers') return undefined;
   const [change, ...others] = callsOnReceiver(unit, headers.id).filter((call) => {
-    const name = MUTATORS.has(methodName(unit, call)) ? argument(program, { ...headers, call }, 0) : undefined;
+    const name = MUTATORS.has(unit.methodName(call)) ? argument(program, { ...headers, call }, 0) : undefined;
     return name?.is === 'constant' && wanted(String(name.value));
   });
   if (change === undefined) return initialHeader(program, { ...headers, call: creation }, wanted);
   // A repeated `append` extends the value.
-  if (others.length > 0 || (methodName(unit, change) === 'append' && !isInSameBlock(unit, creation, change))) return undefined;
+  if (others.length > 0 || (unit.methodName(change) === 'append' && !isInSameBlock(unit, creation, change))) return undefined;
   const value = change.arguments[1];
   const isAlwaysSet = callPathOf(request).some((step) => step.unit === unit && alwaysPrecedes(unit, change, step.call));
   return value !== undefined && isAlwaysSet ? { ...headers, id: value.value } : undefined;
@@ -50,5 +49,5 @@ function isInSameBlock(unit: FileUnit, first: CallEvent, second: CallEvent): boo
 function alwaysPrecedes(unit: FileUnit, first: CallEvent, later: CallEvent): boolean {
   if (first.function === later.function) return dominates(unit, first, later);
   const isNested = functionAndParents(unit, later.function).some(({ id }) => id === first.function);
-  return isNested && first.span[1] <= later.span[0] && enclosing(unit, first).length === 0;
+  return isNested && isBefore(first, later) && enclosing(unit, first).length === 0;
 }

@@ -3,6 +3,7 @@
  * it too. Nor is an SDK method whose name merely does not look like a read.
  */
 import type { Effect } from '../../../catalog/schema.ts';
+import { argumentId } from '../../../link/ir/calls.ts';
 import { CREATE_BY_NAME_METHOD, NAME_FIELD, OAUTH_CALLEE, READING_FUNCTION } from '../../../link/heuristics/retry-safe-operations.ts';
 import {
   ADMIN_PREFIX,
@@ -17,7 +18,7 @@ import { moneyInNames, moneyInUrl } from '../../money/index.ts';
 import type { CallRef } from '../../../link/values/abstract.ts';
 import type { OperationCallee } from '../../../link/values/callee.ts';
 import { commandName, isDeclaredWrite } from '../../../link/values/effect.ts';
-import { calleeName } from '../../../link/values/name.ts';
+import { calleeText } from '../../../link/values/name.ts';
 import type { Program } from '../../../link/values/program.ts';
 import { namesInExpression } from '../../../link/values/words.ts';
 import {
@@ -55,7 +56,7 @@ export function isPaymentOrMessage(program: Program, ref: CallRef, { library, op
   if (operation.delivers !== undefined || ['mail', 'broker', 'queue'].includes(library.category)) return true;
   if (library.category === 'http' && moneyInUrl(addressText(program, ref)) === 'payment') return true;
   const resource = library.category === 'http' ? lastUrlSegment(addressText(program, ref)) : commandOf(program, ref, operation.effect);
-  const labels = [resource ?? '', ...calleeName(ref.unit, ref.call).split('.').slice(-2), firstNameShowingPurpose(names) ?? ''];
+  const labels = [resource ?? '', ...calleeText(ref.unit, ref.call).split('.').slice(-2), firstNameShowingPurpose(names) ?? ''];
   return labels.some(namesMessage) || moneyInNames(...labels) === 'payment';
 }
 
@@ -85,8 +86,8 @@ function isNonIdempotentMethod({ unit, call }: CallRef, method: string, names: N
   // A generic request method does not show its purpose, so the names of the callers decide.
   if (GENERIC_REQUEST_METHOD.test(method)) return namesSideEffect(firstNameShowingPurpose(names) ?? '');
   // In `embeddings.create`, the created resource is named before the verb.
-  const made = method === 'create' ? (calleeName(unit, call).split('.').at(-2) ?? '') : '';
-  return isNonIdempotentSdkCall(method) && !namesEphemeralResource(made) && !OAUTH_CALLEE.test(calleeName(unit, call));
+  const made = method === 'create' ? (calleeText(unit, call).split('.').at(-2) ?? '') : '';
+  return isNonIdempotentSdkCall(method) && !namesEphemeralResource(made) && !OAUTH_CALLEE.test(calleeText(unit, call));
 }
 
 function isNonIdempotentRequest(program: Program, ref: CallRef, names: Names): boolean {
@@ -125,8 +126,8 @@ export function isGenericSenderName(name: string): boolean {
 
 /** The identifiers in the call's first argument, which is taken to be the URL. */
 export function identifiersInUrl({ unit, call, frame }: CallRef): readonly string[] {
-  const id = call.arguments[0]?.value;
-  const value = unit.facts.values[id ?? -1];
+  const id = argumentId(call, 0);
+  const value = unit.value(id);
   if (id === undefined) return [];
   // A wrapper's parameter stands for what its caller wrote.
   const passed = value?.kind === 'parameter' ? argumentInFrame({ unit, id, frame }, value) : undefined;

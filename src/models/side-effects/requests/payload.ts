@@ -37,7 +37,7 @@ function* candidatesIn(program: Program, value: Abstract, wanted: (key: string) 
   for (const one of possibleValuesOf(value)) {
     if (one.is === 'merged') for (const part of one.parts) yield* candidatesIn(program, part, wanted);
     if (one.is !== 'object') continue;
-    const literal = one.ref.unit.facts.values[one.ref.id];
+    const literal = one.ref.unit.value(one.ref.id);
     if (literal?.kind !== 'object') continue;
     for (const member of [...membersAsWritten(literal)].reverse()) {
       const isCandidate =
@@ -65,23 +65,22 @@ export function bodiesOf(program: Program, argument: Ref): readonly Abstract[] {
 
 /** The arguments of the call that produces the value, if a call does. */
 export function argumentsOfProducingCall(ref: Ref): readonly Ref[] {
-  const { facts } = ref.unit;
-  const value = facts.values[ref.id];
-  return value === undefined ? [] : operands(facts, value, ['argument']).map((id) => ({ ...ref, id }));
+  const value = ref.unit.value(ref.id);
+  return value === undefined ? [] : operands(ref.unit.facts, value, ['argument']).map((id) => ({ ...ref, id }));
 }
 
 /** The named properties of the object literal that the value evaluates to. */
 export function propertiesAt(program: Program, ref: Ref): readonly { readonly key: string; readonly ref: Ref }[] {
   const object = program.evaluate(ref);
   if (object.is !== 'object') return [];
-  const literal = object.ref.unit.facts.values[object.ref.id];
+  const literal = object.ref.unit.value(object.ref.id);
   const properties = literal?.kind === 'object' ? literal.members.filter((member) => member.kind === 'property') : [];
   return properties.map(({ key, value }) => ({ key, ref: { ...object.ref, id: value } }));
 }
 
 export function partsOf(value: Abstract): readonly Ref[] {
   if (value.is !== 'object' && value.is !== 'array') return [];
-  const literal = value.ref.unit.facts.values[value.ref.id];
+  const literal = value.ref.unit.value(value.ref.id);
   if (literal?.kind === 'array') return literal.elements.map((element) => ({ ...value.ref, id: element.value }));
   if (literal?.kind !== 'object') return [];
   return literal.members.flatMap((member) =>
@@ -92,7 +91,6 @@ export function partsOf(value: Abstract): readonly Ref[] {
 /** What is spread into an object literal. */
 export function spreadsOf(value: Abstract): readonly Ref[] {
   if (value.is !== 'object') return [];
-  const { facts } = value.ref.unit;
-  const literal = facts.values[value.ref.id];
-  return literal === undefined ? [] : operands(facts, literal, ['spread']).map((id) => ({ ...value.ref, id }));
+  const literal = value.ref.unit.value(value.ref.id);
+  return literal === undefined ? [] : operands(value.ref.unit.facts, literal, ['spread']).map((id) => ({ ...value.ref, id }));
 }

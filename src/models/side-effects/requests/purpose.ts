@@ -8,7 +8,7 @@ import type { ExposedCall } from '../../../link/program-facts.ts';
 import type { CallRef } from '../../../link/values/abstract.ts';
 import type { OperationCallee } from '../../../link/values/callee.ts';
 import { effectOf, libraryRef } from '../../../link/values/effect.ts';
-import { calleeName } from '../../../link/values/name.ts';
+import { calleeText } from '../../../link/values/name.ts';
 import type { Program } from '../../../link/values/program.ts';
 import { productAtHost, productOfModule } from '../../products.ts';
 import { identifiersInUrl } from './non-idempotent.ts';
@@ -24,7 +24,7 @@ export function purposeOf(program: Program, ref: CallRef, callee: OperationCalle
   if (role !== undefined) return role;
   if (category === 'mail') return 'mail';
   const words = [
-    calleeName(ref.unit, ref.call),
+    calleeText(ref.unit, ref.call),
     nearestFunctionName(ref.unit, ref.call.function) ?? '',
     resource?.table ?? '',
     ...(category === 'http' ? [address, ...identifiersInUrl(ref)] : [resource?.key?.words ?? '']),

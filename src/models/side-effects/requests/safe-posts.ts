@@ -22,11 +22,10 @@ export function addressText(program: Program, ref: CallRef): string {
 
 /** The first argument of the request. For `new URL('/search', host)`, it is the first argument of the constructor. */
 function addressOf(program: Program, ref: CallRef): Abstract | undefined {
-  const { values, calls } = ref.unit.facts;
   const [first] = ref.call.arguments;
-  const value = first && values[first.value];
-  const made = value?.kind === 'result' ? calls[value.call] : undefined;
-  const callee = made && values[made.callee];
+  const value = first && ref.unit.value(first.value);
+  const made = value?.kind === 'result' ? ref.unit.call(value.call) : undefined;
+  const callee = made && ref.unit.callee(made);
   const isAddress = made?.construct === true && callee?.kind === 'global' && callee.name === 'URL';
   return argument(program, isAddress ? { ...ref, call: made } : ref, 0);
 }
@@ -35,7 +34,7 @@ function addressOf(program: Program, ref: CallRef): Abstract | undefined {
 function textOf(program: Program, value: Abstract, depth: number): string {
   if (value.is === 'constant') return String(value.value);
   if ((value.is !== 'template' && value.is !== 'computed') || exceeds(depth, 'retries.requestName')) return '';
-  const written = value.ref.unit.facts.values[value.ref.id];
+  const written = value.ref.unit.value(value.ref.id);
   const part = (id: ValueId | undefined) =>
     id === undefined ? '' : textOf(program, program.evaluate({ ...value.ref, id }), depth + 1) || 'x';
   if (written?.kind === 'binary') return part(written.left) + part(written.right);

@@ -8,7 +8,6 @@ import { EXPRESSION, operands } from '../../../link/ir/operands.ts';
 import { contains } from '../../../link/ir/span.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
 import { limits } from '../../../link/query/limits.ts';
-import { wordOf } from '../../../link/values/words.ts';
 import {
   bigintLiteral,
   compare,
@@ -44,7 +43,7 @@ export function evaluatorAt(scope: MissScope, assigned: Assigned): Evaluate {
   const memo = new Map<ValueId, MissValue>();
   let depth = 0;
   const evaluate = (id: ValueId): MissValue => {
-    const value = scope.unit.facts.values[id];
+    const value = scope.unit.value(id);
     const known = scope.known.get(id) ?? memo.get(id);
     if (known !== undefined || value === undefined) return known ?? UNRELATED;
     if (depth > limits.summaries.missExpressionDepth) return UNKNOWN;
@@ -87,7 +86,7 @@ function evaluateValue(scope: MissScope, assigned: Assigned, value: Value, evalu
     }
     case 'binary': {
       const [left, right] = [evaluate(value.left), evaluate(value.right)];
-      const name = right.is === 'constant' ? String(right.value) : (wordOf(unit, value.right) ?? '');
+      const name = right.is === 'constant' ? String(right.value) : (unit.identifier(value.right) ?? '');
       // `error.code === '23505'`
       if (left === UNKNOWN && DUPLICATE_KEY_ERROR.test(name) && name !== 'duplicate') return constant(!value.operator.startsWith('!'));
       return compare(value.operator, left, right);
@@ -107,7 +106,7 @@ function evaluateValue(scope: MissScope, assigned: Assigned, value: Value, evalu
 
 /** The value of a variable that the path has not assigned. */
 export function initialValue({ unit, claim }: MissScope, id: BindingId, evaluate: Evaluate): MissValue {
-  const binding = unit.facts.bindings[id];
+  const binding = unit.binding(id);
   const [first] = binding?.writes ?? [];
   if (binding === undefined || first === undefined) return UNRELATED;
   // `await db.transaction(async (tx) => { won = … })`

@@ -2,7 +2,6 @@
 import { cacheMisses, postgrestMisses, rejectedMisses, type MissFact } from '../../../catalog/index.ts';
 import { versionSatisfies } from '../../../link/bind/index.ts';
 import { RETURNS_ROW_OR_COUNT, THROWS_ON_MISS } from '../../../link/heuristics/misses.ts';
-import { methodName } from '../../../link/ir/chain.ts';
 import { TRIES_LOCK } from '../../../link/sql/claims.ts';
 import { DATA_STATEMENT } from '../../../link/sql/statement-start.ts';
 import { UPDATES_ON_CONFLICT } from '../../../link/sql/verbs.ts';
@@ -11,7 +10,6 @@ import { argument } from '../../../link/values/arguments.ts';
 import { libraryCallees, projectCallees } from '../../../link/values/callee.ts';
 import { fieldIn, fieldsOf } from '../../../link/values/fields.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { callName } from '../../../link/values/words.ts';
 import { unseenStore } from '../../unresolved-clients.ts';
 import { argumentsAt } from '../statements/callback-uses.ts';
 import { databaseOf, optionText, originsOf } from '../statements/client.ts';
@@ -35,7 +33,7 @@ export function resultOfMiss(program: Program, access: Access): MissValue {
     case 'database':
       return isPresumedToThrow(program, access) || savesWithVersion(program, access) ? REJECTED : resultOfStatement(program, access);
     default:
-      return callName(ref.unit, ref.call) === 'fetch' ? PRECONDITION_FAILED : REJECTED;
+      return ref.unit.callName(ref.call) === 'fetch' ? PRECONDITION_FAILED : REJECTED;
   }
 }
 
@@ -63,7 +61,7 @@ function resultOfStatement(program: Program, access: Access): MissValue {
 }
 
 function methodsOf({ ref, callee, statement }: Access): readonly string[] {
-  return [callee.name, ...statement.chain.map((call) => methodName(ref.unit, call))];
+  return [callee.name, ...statement.chain.map((call) => ref.unit.methodName(call))];
 }
 
 /** The result of a project's query helper, or of a client whose driver is unresolved. Undefined for a known driver. */

@@ -1,6 +1,5 @@
 /** Tells the arguments of an ORM call apart: the entity, the options and the rest. */
 import type { ArgumentFacts } from '../../../catalog/index.ts';
-import { methodName } from '../../../link/ir/chain.ts';
 import type { MethodChange } from '../../../link/facts/races.ts';
 import type { CallRef, Ref } from '../../../link/values/abstract.ts';
 import { libraryCallees, type OperationCallee } from '../../../link/values/callee.ts';
@@ -40,7 +39,7 @@ export function maySelectFirst({ ref, callee, statement: { chain, condition } }:
   const namesId = condition.some(
     ({ name, operator, optional }) => name === 'id' && optional !== true && (operator === 'where' || operator === 'eq'),
   );
-  return !namesId && !chain.some((call) => methodName(ref.unit, call) === 'whereUnique');
+  return !namesId && !chain.some((call) => ref.unit.methodName(call) === 'whereUnique');
 }
 
 /** The method to use instead, if a test that is added to the filter of this write would not stop a second writer. */

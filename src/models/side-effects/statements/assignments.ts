@@ -1,5 +1,7 @@
 /** The values that a write stores. */
 import type { CallEvent, Value, ValueId } from '../../../extract/file-facts.ts';
+import { argumentIds } from '../../../link/ir/calls.ts';
+import { isBefore } from '../../../link/ir/span.ts';
 import { ADDITIVE_OPERATOR } from '../../../link/heuristics/call-effects.ts';
 import { SAVE_METHOD } from '../../../link/heuristics/lock-queries.ts';
 import { isSameSyntax } from '../../../link/ir/same.ts';
@@ -8,7 +10,7 @@ import { withoutComments } from '../../../link/sql/comments.ts';
 import type { CallRef, Ref } from '../../../link/values/abstract.ts';
 import { fieldsOf } from '../../../link/values/fields.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { calledName, callOf, receiverOf, textOf } from '../../../link/values/words.ts';
+import { textOf } from '../../../link/values/words.ts';
 import { BOUND_VALUE, boundSql, type BoundSql } from '../../bound-sql.ts';
 import { argumentsAt, passedValue, returnedBy } from './callback-uses.ts';
 import { normaliseColumnName, type Statement } from './statement.ts';
@@ -66,21 +68,21 @@ function isRelative(program: Program, ref: Ref, column: string): boolean {
   if (builderSumOf(program, ref, column) !== undefined) return true;
   const call = sqlFragmentCall(ref);
   if (call === undefined) return returnsSumOf(ref, column);
-  const name = calledName(ref.unit, call) ?? '';
+  const name = ref.unit.callName(call);
   if (!call.tagged && !/^(?:raw|literal|sql)$/.test(name)) return name === 'increment';
-  return addsInSql(ref.unit.facts.values[call.arguments[0]?.value ?? -1]);
+  return addsInSql(ref.unit.argument(call, 0));
 }
 
 /** The call that gives this value. For `` fns.raw`…`.returns(type) `` it is the tagged template. */
 export function sqlFragmentCall({ unit, id }: Ref): CallEvent | undefined {
-  const call = callOf(unit, id);
-  const receiver = call && calledName(unit, call) === 'returns' ? callOf(unit, receiverOf(unit, call) ?? -1) : undefined;
+  const call = unit.callOf(id);
+  const receiver = call && unit.callName(call) === 'returns' ? unit.callOf(unit.receiverId(call)) : undefined;
   return receiver?.tagged === true ? receiver : call;
 }
 
 /** Kysely's `eb('stock', '-', amount)`, or a callback that returns it. */
 export function builderSumOf(program: Program, ref: Ref, column: string): { subtracts: boolean; amount: Ref | undefined } | undefined {
-  const call = callOf(ref.unit, returnedBy(ref) ?? ref.id);
+  const call = ref.unit.callOf(returnedBy(ref) ?? ref.id);
   const [left, operator, amount] = call?.arguments.length === 3 ? argumentsAt({ ...ref, call }) : [];
   const sign = constantOf(program, operator);
   const isSum = (sign === '+' || sign === '-') && String(constantOf(program, left)).split('.').at(-1) === column;
@@ -89,7 +91,7 @@ export function builderSumOf(program: Program, ref: Ref, column: string): { subt
 
 /** Whether a callback returns an SQL sum that names the column. `NOW() + :delay` does not depend on the stored value. */
 function returnsSumOf(ref: Ref, column: string): boolean {
-  const text = ref.unit.facts.values[returnedBy(ref) ?? -1];
+  const text = ref.unit.value(returnedBy(ref));
   const sql = withoutComments(textOf(text) ?? '');
   return addsInSql(text) && normaliseColumnName(sql).includes(normaliseColumnName(column));
 }
@@ -105,8 +107,9 @@ function entityAssignments(program: Program, ref: CallRef): readonly Assignment[
   return savedEntities(ref)
     .flatMap((saved) => mentionsOf(ref, saved))
     .flatMap((entity) =>
-      (unit.index.memberWrites.get(entity) ?? [])
-        .filter(({ event }) => event.span[1] <= call.span[0])
+      unit
+        .writesTo(entity)
+        .filter(({ event }) => isBefore(event, call))
         .map(({ property, event: { operator, value } }): Assignment => {
           const id = operator === '=' ? value : entity;
           const values = id === undefined ? [] : [{ unit, id, frame }];
@@ -117,7 +120,7 @@ function entityAssignments(program: Program, ref: CallRef): readonly Assignment[
 
 /** Each mention of `order.user` is a value of its own. Lists those whose fields the function of the call assigns. */
 function mentionsOf({ unit, call }: CallRef, entity: ValueId): readonly ValueId[] {
-  if (unit.facts.values[entity]?.kind !== 'member') return [entity];
+  if (unit.value(entity)?.kind !== 'member') return [entity];
   return [...unit.index.memberWrites]
     .filter(([id, writes]) => id === entity || (writes[0]?.function === call.function && isSameSyntax(unit, id, entity)))
     .map(([id]) => id);
@@ -125,6 +128,6 @@ function mentionsOf({ unit, call }: CallRef, entity: ValueId): readonly ValueId[
 
 /** `order` in `order.save()` and `repository.save(order)`. */
 export function savedEntities({ unit, call }: CallRef): readonly ValueId[] {
-  if (!SAVE_METHOD.test(calledName(unit, call) ?? '')) return [];
-  return [receiverOf(unit, call), ...call.arguments.map(({ value }) => value)].filter((id) => id !== undefined);
+  if (!SAVE_METHOD.test(unit.callName(call))) return [];
+  return [unit.receiverId(call), ...argumentIds(call)].filter((id) => id !== undefined);
 }

@@ -1,5 +1,6 @@
 /** Follows arguments into project functions, and parameters back to their callers. */
 import type { ValueId } from '../../../extract/file-facts.ts';
+import { startsBefore } from '../../../link/ir/span.ts';
 import { factsOf, type FunctionRef } from '../../../link/callgraph/callers.ts';
 import { search } from '../../../link/dataflow/index.ts';
 import { callsIncludingCallbacks } from '../../../link/ir/calls.ts';
@@ -76,19 +77,19 @@ export function memberPathKeys(): (step: MemberPath) => string {
 export function waitsForCallback({ ref }: CallbackUse): boolean {
   const { unit, call } = ref;
   const cleansUpEarly =
-    call.used === 'returned' && enclosingTries(unit, call).some((region) => region.finally !== undefined && region.span[0] < call.span[0]);
+    call.used === 'returned' && enclosingTries(unit, call).some((region) => region.finally !== undefined && startsBefore(region, call));
   return isWaitedFor(ref) && !cleansUpEarly;
 }
 
 /** For a parameter, the argument that the callers pass down. */
 export function passedValue(ref: Ref): Ref {
-  const value = ref.unit.facts.values[ref.id];
+  const value = ref.unit.value(ref.id);
   const passed = value?.kind === 'parameter' ? frameOf(ref.frame, ref.unit, value.function)?.arguments[value.index] : undefined;
   return passed === undefined || passed.spread ? ref : passedValue(passed.ref);
 }
 
 /** What a function literal returns, such as the text in TypeORM's `{ stock: () => 'stock - 1' }`. */
 export function returnedBy({ unit, id }: Ref): ValueId | undefined {
-  const value = unit.facts.values[id];
+  const value = unit.value(id);
   return value?.kind === 'function' ? returnsOf(functionBody(unit, value.function))[0]?.value : undefined;
 }

@@ -7,7 +7,6 @@ import type { PlainEffect } from '../../../link/program-facts.ts';
 import type { CallRef } from '../../../link/values/abstract.ts';
 import type { Callee, OperationCallee } from '../../../link/values/callee.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { calledName } from '../../../link/values/words.ts';
 import { presumedCallees } from '../../presumed.ts';
 import { isUnresolvedCallee, remoteByName, unseenStore } from '../../unresolved-clients.ts';
 import type { Access } from './operation.ts';
@@ -33,7 +32,7 @@ export function operationByVerb(
   { blocking = false } = {},
 ): OperationCallee | undefined {
   if (ref.call.construct || !isUnresolvedCallee(callee) || !(blocking || isTreatedAsPromise(program, ref, false))) return undefined;
-  const name = calledName(ref.unit, ref.call) ?? '';
+  const name = ref.unit.callName(ref.call);
   const request = remoteByName(ref, callee);
   const isRequest = request !== undefined && request.library !== unseenStore;
   // A `create` request is skipped, since the remote service may deduplicate it.

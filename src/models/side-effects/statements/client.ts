@@ -3,7 +3,6 @@ import { dialects, type Product } from '../../../catalog/index.ts';
 import type { CallRef, LibraryValue, Ref } from '../../../link/values/abstract.ts';
 import { fieldsOf, type Field } from '../../../link/values/fields.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { callName, wordOf } from '../../../link/values/words.ts';
 import { databasesAt, impliedDatabase, onlyDatabase } from '../../databases.ts';
 import { importedFrom, productOfModule } from '../../products.ts';
 import { argumentsOfProducingCall } from '../requests/payload.ts';
@@ -15,8 +14,8 @@ export function optionText(program: Program, ref: Ref): string {
   const value = program.evaluate(ref);
   if (value.is === 'constant') return String(value.value);
   if (value.is === 'external') return value.path.at(-1) ?? '';
-  const written = [ref, ...argumentsOfProducingCall(ref)].find(({ unit, id }) => unit.facts.values[id]?.kind === 'member');
-  return (written && wordOf(written.unit, written.id)) ?? '';
+  const written = [ref, ...argumentsOfProducingCall(ref)].find(({ unit, id }) => unit.value(id)?.kind === 'member');
+  return (written && written.unit.identifier(written.id)) ?? '';
 }
 
 function creationsOf(client: LibraryValue | undefined): readonly CallRef[] {
@@ -44,6 +43,6 @@ export function databaseOf(program: Program, { ref, callee: { library, on } }: A
 export function originsOf({ ref, callee: { on } }: Access): readonly string[] {
   const creations = creationsOf(on);
   const modules = creations.flatMap(({ unit, call }) => importedFrom(unit, call.callee) ?? []);
-  const methods = creations.map(({ unit, call }) => callName(unit, call));
+  const methods = creations.map(({ unit, call }) => unit.callName(call));
   return [...methods, ...(modules.length > 0 ? modules : ref.unit.facts.imports.map(({ specifier }) => specifier))];
 }

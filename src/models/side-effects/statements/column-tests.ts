@@ -84,8 +84,8 @@ function isSameOperand(program: Program, a: Operand, b: Operand): boolean {
 
 /** `const seen = row.version; row.version += 1;` leaves two different values with the same syntax. */
 function isReassigned({ unit, id }: Ref): boolean {
-  const value = unit.facts.values[id];
-  return value?.kind === 'member' && (unit.index.memberWrites.get(value.object) ?? []).some(({ property }) => property === value.property);
+  const value = unit.value(id);
+  return value?.kind === 'member' && unit.writesTo(value.object).some(({ property }) => property === value.property);
 }
 
 function textOf(program: Program, operand: Operand): string | undefined {

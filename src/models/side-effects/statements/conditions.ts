@@ -5,7 +5,6 @@ import type { WriteGuard } from '../../../link/program-facts.ts';
 import { whereClause } from '../../../link/sql/clauses.ts';
 import type { CallRef } from '../../../link/values/abstract.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { wordOf } from '../../../link/values/words.ts';
 import { unseenStore } from '../../unresolved-clients.ts';
 import type { Assignment } from './assignments.ts';
 import { columnTestsOf, type ColumnTest } from './column-tests.ts';
@@ -117,7 +116,7 @@ function differsPerHolder(program: Program, ref: CallRef, { column, relative, co
   if (relative || constant !== undefined) return relative;
   if (namesHolder(normaliseColumnName(column))) return true;
   return values.some(
-    (value) => TOKEN_NAME.test(wordOf(value.unit, value.id) ?? '') || differsPerAttempt(program, value, enclosingFunctionAsAttempt(ref)),
+    (value) => TOKEN_NAME.test(value.unit.identifier(value.id) ?? '') || differsPerAttempt(program, value, enclosingFunctionAsAttempt(ref)),
   );
 }
 

@@ -8,7 +8,6 @@ import { tokensOf } from '../../../link/sql/tokens.ts';
 import type { CallRef, Ref } from '../../../link/values/abstract.ts';
 import type { Field } from '../../../link/values/fields.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { callName } from '../../../link/values/words.ts';
 import type { Access } from './operation.ts';
 import { alternativeFilters } from './postgrest.ts';
 import { comparedIn, conditionFields, conditionIn, fieldsOfEach, normaliseColumnName, type StatementColumn } from './statement.ts';
@@ -62,7 +61,7 @@ function inText(program: Program, { unit, call }: CallRef): readonly Disjunction
 function inChain(program: Program, calls: readonly CallRef[]): Disjunction {
   const alternatives: string[][] = [[]];
   for (const ref of calls) {
-    if (callName(ref.unit, ref.call).startsWith('orWhere')) alternatives.push([]);
+    if (ref.unit.callName(ref.call).startsWith('orWhere')) alternatives.push([]);
     alternatives.at(-1)?.push(...namesOf(conditionIn(program, ref)));
   }
   return alternatives;
@@ -71,7 +70,7 @@ function inChain(program: Program, calls: readonly CallRef[]): Disjunction {
 /** `or(eq(cards.id, id), eq(cards.version, version))`. */
 function inExpressions(ref: CallRef): readonly Disjunction[] {
   return callsBehind(ref.unit, argumentIds(ref.call), { edges: ['argument'] })
-    .calls.filter((call) => callName(ref.unit, call) === 'or')
+    .calls.filter((call) => ref.unit.callName(call) === 'or')
     .map((call) => argumentIds(call).map((id) => namesOf(comparedIn(ref, id))));
 }
 
@@ -79,7 +78,7 @@ function inExpressions(ref: CallRef): readonly Disjunction[] {
 function inObject(program: Program, argument: Ref): readonly Disjunction[] {
   const { visited } = search<Field>(fieldsOfEach(program, argument), {
     next: ({ key, ref }) => (key === 'where' || LOGICAL_OPERATOR.test(key) ? fieldsOfEach(program, ref) : []),
-    key: ({ ref }) => ref.unit.facts.values[ref.id],
+    key: ({ ref }) => ref.unit.value(ref.id),
   });
   return visited
     .filter(({ key }) => key === 'OR' || key === '$or')

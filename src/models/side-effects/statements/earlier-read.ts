@@ -1,5 +1,6 @@
 /** Finds the read that a written value comes from: a read-modify-write. */
 import type { FunctionId, Value } from '../../../extract/file-facts.ts';
+import { isBefore } from '../../../link/ir/span.ts';
 import { flowsFromRef } from '../../../link/dataflow/index.ts';
 import { TTL_COMMAND } from '../../../link/heuristics/lock-sections.ts';
 import { tokenise } from '../../../link/heuristics/tokenise.ts';
@@ -11,7 +12,6 @@ import { callees } from '../../../link/values/callee.ts';
 import { frameOf } from '../../../link/values/frames.ts';
 import type { Program } from '../../../link/values/program.ts';
 import { returnsOf } from '../../../link/values/result.ts';
-import { wordOf } from '../../../link/values/words.ts';
 import { continuationOf } from '../../continuation.ts';
 import { unseenStore } from '../../unresolved-clients.ts';
 import { effectCallees, operationByVerb } from './callees.ts';
@@ -38,7 +38,7 @@ function writtenValues({ ref, assignments, statement }: Access): readonly Ref[] 
 /** `row.highest` in `if (bid <= row.highest) throw …; await update({ highest: bid })`. */
 function comparedValues({ ref: { unit, call, frame }, assignments }: Access): readonly Ref[] {
   return unit.index.comparisons
-    .filter(({ function: id, event }) => id === call.function && /^[<>]/.test(event.operator) && event.span[1] <= call.span[0])
+    .filter(({ function: id, event }) => id === call.function && /^[<>]/.test(event.operator) && isBefore(event, call))
     .flatMap(
       ({ event: { left, right } }) =>
         [
@@ -48,7 +48,7 @@ function comparedValues({ ref: { unit, call, frame }, assignments }: Access): re
     )
     .filter(([stored, fresh]) =>
       assignments.some(
-        ({ column, values }) => wordOf(unit, stored) === column && values.some((value) => value.unit === unit && value.id === fresh),
+        ({ column, values }) => unit.identifier(stored) === column && values.some((value) => value.unit === unit && value.id === fresh),
       ),
     )
     .map(([id]) => ({ unit, id, frame }));
@@ -105,13 +105,13 @@ export function sharesResource(read: Access, write: Access): boolean {
 export function callsProducing(program: Program, value: Value, ref: Ref): readonly CallRef[] {
   if (value.kind !== 'parameter') return [producingCall(value, ref) ?? []].flat();
   const { unit } = ref;
-  const call = unit.index.passedTo.get(value.function)?.call;
+  const call = unit.passedTo(value.function)?.call;
   if (value.index === 0 || call === undefined || continuationOf(unit, call)?.id !== value.function) return [];
   return [{ unit, call }, ...reachOfCall(program, { unit, call }).calls.map((one) => one.ref)];
 }
 
 function producingCall(value: Value, { unit, frame }: Ref): CallRef | undefined {
-  const call = value.kind === 'result' ? unit.facts.calls[value.call] : undefined;
+  const call = value.kind === 'result' ? unit.call(value.call) : undefined;
   return call && { unit, call, frame };
 }
 
@@ -119,14 +119,14 @@ function producingCall(value: Value, { unit, frame }: Ref): CallRef | undefined 
 function* resultSources(program: Program, ref: CallRef): Iterable<Ref> {
   const { unit, call } = ref;
   for (const { fn } of callees(program, ref).filter((callee) => callee.is === 'function')) {
-    const facts = fn.unit.facts.functions[fn.function];
+    const facts = fn.unit.function(fn.function);
     const frame = program.frame(fn, ref);
     if (facts === undefined || frame === undefined) continue;
     for (const { value } of returnsOf(program, facts)) {
       if (value !== undefined) yield { unit: fn.unit, id: value, frame };
     }
   }
-  const method = unit.facts.values[call.callee];
+  const method = unit.callee(call);
   if (method?.kind === 'member') yield { unit, id: method.object, frame: ref.frame };
   for (const { value } of call.arguments) yield { unit, id: value, frame: ref.frame };
 }
@@ -135,7 +135,7 @@ function* resultSources(program: Program, ref: CallRef): Iterable<Ref> {
 export function parameterSources(ref: Ref, fn: FunctionId, index: number): readonly Ref[] {
   const argument = frameOf(ref.frame, ref.unit, fn)?.arguments[index];
   if (argument !== undefined && !argument.spread) return [argument.ref];
-  const passed = ref.unit.index.passedTo.get(fn);
-  const method = passed && ref.unit.facts.values[passed.call.callee];
+  const passed = ref.unit.passedTo(fn);
+  const method = passed && ref.unit.callee(passed.call);
   return method?.kind === 'member' ? [{ ...ref, id: method.object }] : [];
 }

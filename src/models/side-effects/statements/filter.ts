@@ -1,7 +1,6 @@
 /** The filter of a statement as columns, operators and values, in the same form for every client. */
 import { madeOf } from '../../../link/dataflow/expression-parts.ts';
-import { argumentIds } from '../../../link/ir/calls.ts';
-import { methodOf } from '../../../link/ir/chain.ts';
+import { argumentId } from '../../../link/ir/calls.ts';
 import { arrayElements } from '../../../link/ir/literals.ts';
 import { firstTable, insertedValues, recheckedNames, whereClause } from '../../../link/sql/clauses.ts';
 import { comparisonsIn } from '../../../link/sql/comparisons.ts';
@@ -9,7 +8,6 @@ import { negatesTest, nullTestsIn } from '../../../link/sql/null-tests.ts';
 import { possibleValuesOf, type Ref } from '../../../link/values/abstract.ts';
 import { fieldIn, fieldsOf, type Field } from '../../../link/values/fields.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { callName, callOf, wordOf } from '../../../link/values/words.ts';
 import { boundSql, type BoundSql } from '../../bound-sql.ts';
 import { argumentFactsOf, argumentsAfterEntity, maySelectFirst } from './arguments.ts';
 import { argumentsAt, passedValue } from './callback-uses.ts';
@@ -115,7 +113,7 @@ function underSymbols(program: Program, { ref }: Access): readonly StatementColu
   const roots = argumentsAt(ref).flatMap((one) => fieldIn(fieldsOf(program, one), 'where')?.ref ?? []);
   return roots.map(passedValue).flatMap((root) => {
     const groups = madeOf(root.unit, [root.id])
-      .filter((id) => root.unit.facts.values[id]?.kind === 'object')
+      .filter((id) => root.unit.value(id)?.kind === 'object')
       .flatMap((id) => computedFields({ ...root, id }))
       .filter(({ key }) => key === 'or' || key === 'and');
     const isOptional = groups.some(({ key }) => key === 'or');
@@ -162,7 +160,7 @@ function namedParameter(program: Program, { ref, statement }: Access, placeholde
   if (name === undefined) return undefined;
   const given = statement.chain.flatMap((call): readonly Field[] => {
     const [first, second] = argumentsAt({ ...ref, call });
-    const method = methodOf(ref.unit, call);
+    const method = ref.unit.methodName(call);
     const key = method === 'setParameter' && first !== undefined ? program.evaluate(first) : undefined;
     if (key?.is === 'constant' && second !== undefined) return [{ key: String(key.value), ref: second }];
     const parameters = method === 'setParameters' ? first : second;
@@ -174,16 +172,16 @@ function namedParameter(program: Program, { ref, statement }: Access, placeholde
 /** `{ lt: token }`, `{ [Op.lt]: token }`, `LessThan(token)`, `IsNull()`. */
 function operatorsIn(program: Program, ref: Ref): readonly Field[] {
   const { unit } = ref;
-  const call = callOf(unit, ref.id);
-  if (call !== undefined) return [{ key: callName(unit, call), ref: { ...ref, id: argumentIds(call)[0] ?? ref.id } }];
+  const call = unit.callOf(ref.id);
+  if (call !== undefined) return [{ key: unit.callName(call), ref: { ...ref, id: argumentId(call, 0) ?? ref.id } }];
   return [...fieldsOf(program, ref), ...computedFields(ref)];
 }
 
 function computedFields(ref: Ref): readonly Field[] {
   const { unit } = ref;
-  const object = unit.facts.values[ref.id];
+  const object = unit.value(ref.id);
   const computed = object?.kind === 'object' ? object.members.filter((member) => member.kind === 'computed') : [];
-  return computed.map(({ key, value: id }) => ({ key: wordOf(unit, key) ?? '', ref: { ...ref, id } }));
+  return computed.map(({ key, value: id }) => ({ key: unit.identifier(key) ?? '', ref: { ...ref, id } }));
 }
 
 const SPELLINGS: readonly (readonly [Comparison['operator'], RegExp])[] = [

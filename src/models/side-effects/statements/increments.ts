@@ -1,5 +1,4 @@
 /** The columns that a write raises or lowers in the store. */
-import { methodName } from '../../../link/ir/chain.ts';
 import { setClauses } from '../../../link/sql/clauses.ts';
 import { withoutComments } from '../../../link/sql/comments.ts';
 import type { CallRef, Ref } from '../../../link/values/abstract.ts';
@@ -32,7 +31,7 @@ export function incrementsOf(program: Program, { ref, statement, assignments }: 
 
 /** `decrement({ id }, 'stock', n)`, `decrement('stock', { by: n })`, `increment({ stock: -n }, { where })`. */
 function methodIncrements(program: Program, ref: CallRef): readonly Increment[] {
-  const method = methodName(ref.unit, ref.call);
+  const method = ref.unit.methodName(ref.call);
   if (method !== 'increment' && method !== 'decrement') return [];
   const by = (column: string, amount: Ref | undefined): Increment => ({
     column,
@@ -60,13 +59,13 @@ function decreases(program: Program, { column, values: [value] }: Assignment, sq
   const [operator] = fieldsOf(program, value);
   if (operator !== undefined) return (operator.key === 'decrement') !== isNegative(program, operator.ref);
   const operand = sqlFragmentCall(value)?.arguments[0]?.value ?? returnedBy(value) ?? value.id;
-  const text = textOf(value.unit.facts.values[operand]);
+  const text = textOf(value.unit.value(operand));
   return text === undefined ? isNegative(program, { ...value, id: operand }) : withoutComments(text).includes('-');
 }
 
 export function isNegative(program: Program, amount: Ref | undefined): boolean {
   if (amount === undefined) return false;
   const { unit, id } = passedValue(amount);
-  const [written, evaluated] = [unit.facts.values[id], program.evaluate(amount)];
+  const [written, evaluated] = [unit.value(id), program.evaluate(amount)];
   return evaluated.is === 'constant' ? Number(evaluated.value) < 0 : written?.kind === 'unary' && written.operator === '-';
 }

@@ -10,7 +10,6 @@ import type { OperationCallee } from '../../../link/values/callee.ts';
 import { sqlText } from '../../../link/values/effect.ts';
 import { fieldIn, fieldsOf, type Field } from '../../../link/values/fields.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { calledName, callOf, wordOf } from '../../../link/values/words.ts';
 import { keyText } from './key-text.ts';
 import type { StatementColumn, Verb } from './statement.ts';
 
@@ -62,7 +61,7 @@ function requestOf(program: Program, ref: CallRef, callee: OperationCallee): Req
   const sent = items && sentBy(program, ref, callee);
   const given = sent && argumentRef(sent, 0);
   if (items === undefined || sent === undefined || given === undefined || given === 'spread') return undefined;
-  return { program, items, action: calledName(sent.unit, sent.call) ?? '', fields: fieldsOf(program, given) };
+  return { program, items, action: sent.unit.callName(sent.call), fields: fieldsOf(program, given) };
 }
 
 function parseRequest(request: Request): ItemRequest | undefined {
@@ -75,7 +74,7 @@ function parseRequest(request: Request): ItemRequest | undefined {
   return {
     action,
     verb: DELETE_ITEM_COMMAND.test(action) ? 'delete' : item.length > 0 && condition.includes(items.absent) ? 'insert' : 'other',
-    table: name.is === 'constant' ? String(name.value) : (wordOf(table.unit, table.id) ?? '').replace(TABLE_SUFFIX, ''),
+    table: name.is === 'constant' ? String(name.value) : (table.unit.identifier(table.id) ?? '').replace(TABLE_SUFFIX, ''),
     keys: [...key, ...item]
       .slice(0, 2)
       .map((field) => keyText(program, field.ref).pattern)
@@ -122,8 +121,8 @@ function untyped({ program, items }: Request, ref: Ref): Ref {
 function plainObject({ items, fields }: Request, name: string): Ref | undefined {
   const ref = fieldIn(fields, name)?.ref;
   if (ref === undefined) return undefined;
-  const call = callOf(ref.unit, ref.id);
-  const encoded = call !== undefined && calledName(ref.unit, call) === items.encoder ? call.arguments[0] : undefined;
+  const call = ref.unit.callOf(ref.id);
+  const encoded = call !== undefined && ref.unit.callName(call) === items.encoder ? call.arguments[0] : undefined;
   return encoded === undefined ? ref : { ...ref, id: encoded.value };
 }
 

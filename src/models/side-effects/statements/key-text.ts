@@ -1,12 +1,12 @@
 /** Reconstructs the text of a store key, such as `app:lock:` plus an id, through the functions that build it and pass it on. */
 import type { Value, ValueId } from '../../../extract/file-facts.ts';
 import { limits } from '../../../link/query/limits.ts';
-import type { CallRef, Ref } from '../../../link/values/abstract.ts';
+import { type CallRef, type Ref, type MaybeRef, isPresent } from '../../../link/values/abstract.ts';
 import { callees } from '../../../link/values/callee.ts';
 import { frameOf, frameOfCall } from '../../../link/values/frames.ts';
 import type { Program } from '../../../link/values/program.ts';
 import { returnsOf } from '../../../link/values/result.ts';
-import { variableNamesOf, calledName, receiverOf, textOf, wordOf } from '../../../link/values/words.ts';
+import { variableNamesOf, textOf } from '../../../link/values/words.ts';
 
 /** Three renderings of a key, for comparing keys and for matching words in them. */
 export interface KeyText {
@@ -21,10 +21,10 @@ export interface KeyText {
 }
 
 /** Reconstructs the key that the expression evaluates to, as far as it can be resolved. */
-export function keyText(program: Program, ref: Ref, depth = 0): KeyText {
-  const value = ref.unit.facts.values[ref.id];
-  const found = value === undefined || depth > limits.locks.keyText ? undefined : read(program, ref, value, depth + 1);
-  const names = [wordOf(ref.unit, ref.id) ?? '', ...variableNamesOf(ref.unit, ref.id)].join(' ');
+export function keyText(program: Program, ref: MaybeRef, depth = 0): KeyText {
+  const value = ref.unit.value(ref.id);
+  const found = !isPresent(ref) || value === undefined || depth > limits.locks.keyText ? undefined : read(program, ref, value, depth + 1);
+  const names = [ref.unit.identifier(ref.id) ?? '', ...variableNamesOf(ref.unit, ref.id)].join(' ');
   const text = found ?? unread(program, ref, depth + 1);
   return { ...text, words: `${text.words} ${names}` };
 }
@@ -49,10 +49,10 @@ const open = (name: string, words = ''): KeyText => ({ exact: `\0${name}\0`, pat
  * A placeholder for an unresolved expression. It includes the enclosing function's arguments, so different arguments give different
  * keys.
  */
-function unread(program: Program, { unit, id, frame }: Ref, depth: number): KeyText {
-  const [start = 0, end = 0] = frame?.unit === unit ? (unit.facts.functions[frame.function]?.span ?? []) : [];
-  const at = unit.facts.values[id]?.span[0] ?? -1;
-  const given = at >= start && at < end ? (frame?.arguments ?? []) : [];
+function unread(program: Program, { unit, id, frame }: MaybeRef, depth: number): KeyText {
+  const [start = 0, end = 0] = frame?.unit === unit ? (unit.function(frame.function)?.span ?? []) : [];
+  const at = unit.value(id)?.span[0];
+  const given = at !== undefined && at >= start && at < end ? (frame?.arguments ?? []) : [];
   const told =
     depth > limits.locks.keyText && given.length > 0
       ? [String(given[0]?.ref.id)]
@@ -84,7 +84,7 @@ function read(program: Program, ref: Ref, value: Value, depth: number): KeyText 
         ? (constantAt(program, ref) ?? open([into(value.left).exact, into(value.right).exact].join(value.operator)))
         : joined([into(value.left), into(value.right)]);
     case 'result': {
-      const call = ref.unit.facts.calls[value.call];
+      const call = ref.unit.call(value.call);
       return call && made(program, { unit: ref.unit, call, frame: ref.frame }, depth);
     }
     default:
@@ -94,7 +94,7 @@ function read(program: Program, ref: Ref, value: Value, depth: number): KeyText 
 
 /** Whether the expression is arithmetic rather than string concatenation: `(count - 1) % 1024`, `shard + 1`. */
 function isSum({ unit }: Ref, { operator, left, right }: Extract<Value, { kind: 'binary' }>): boolean {
-  const [from, added] = [left, right].map((id) => unit.facts.values[id]);
+  const [from, added] = [left, right].map((id) => unit.value(id));
   return operator !== '+' || (added?.kind === 'constant' && typeof added.value === 'number' && textOf(from) === undefined);
 }
 
@@ -122,7 +122,7 @@ function named(value: Value, into: (id: ValueId) => KeyText): KeyText | undefine
 
 /** Follows a value one step back: to the argument of a parameter, the value of a property, or the only element of an array. */
 function givenFor(ref: Ref, depth: number): Ref | undefined {
-  const value = depth > limits.locks.keyText ? undefined : ref.unit.facts.values[ref.id];
+  const value = depth > limits.locks.keyText ? undefined : ref.unit.value(ref.id);
   switch (value?.kind) {
     case 'parameter':
       return argumentFor(ref, value);
@@ -148,7 +148,7 @@ function onlyOf(ref: Ref, { elements: [only, ...others] }: Extract<Value, { kind
 }
 
 function propertyOf(object: Ref, name: string | ValueId, depth: number): Ref | undefined {
-  const value = object.unit.facts.values[object.id];
+  const value = object.unit.value(object.id);
   if (value?.kind !== 'object') {
     const given = givenFor(object, depth + 1);
     return given && propertyOf(given, name, depth + 1);
@@ -161,9 +161,9 @@ function propertyOf(object: Ref, name: string | ValueId, depth: number): Ref | u
 function made(program: Program, ref: CallRef, depth: number): KeyText {
   const { unit, call, frame } = ref;
   const into = (id: ValueId) => keyText(program, { unit, id, frame }, depth);
-  const name = calledName(unit, call) ?? '';
-  const on = receiverOf(unit, call);
-  const list = name === 'join' ? unit.facts.values[on ?? -1] : undefined;
+  const name = unit.callName(call);
+  const on = unit.receiverId(call);
+  const list = name === 'join' ? unit.value(on) : undefined;
   const answer = list?.kind === 'array' ? undefined : answerOf(program, ref);
   if (answer !== undefined) return keyText(program, answer, depth);
   const given = call.arguments.map(({ value }) => into(value));
@@ -178,7 +178,7 @@ function answerOf(program: Program, ref: CallRef): Ref | undefined {
   const [callee, ...others] = callees(program, ref);
   if (callee?.is !== 'function' || others.length > 0) return undefined;
   const { unit, function: id } = callee.fn;
-  const facts = unit.facts.functions[id];
+  const facts = unit.function(id);
   const [only, ...more] = facts === undefined ? [] : returnsOf(program, facts);
   const frame = frameOfCall(program, callee.fn, ref);
   return only?.value === undefined || more.length > 0 || frame === undefined ? undefined : { unit, id: only.value, frame };

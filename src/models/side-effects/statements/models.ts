@@ -1,23 +1,23 @@
 /** Finds the class or schema of the model that a call is made on, and the calls that configure it. */
 import { methodCalls } from '../../../link/ir/calls.ts';
+import { fieldParameter } from '../../../link/ir/functions.ts';
 import { classAround } from '../../../link/ir/class-around.ts';
 import { rootOf } from '../../../link/ir/operands.ts';
 import { possibleValuesOf, type Abstract, type CallRef, type LibraryValue } from '../../../link/values/abstract.ts';
 import { argumentRef } from '../../../link/values/arguments.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { callOf, receiverOf, wordOf } from '../../../link/values/words.ts';
 
 export type ModelClass = Extract<Abstract, { is: 'class' }>;
 
 /** `Card` for `Card.findOne()`, and for `this.cards.findOne()` if that is a `Repository<Card>` or has `@InjectModel(Card.name)`. */
 export function modelClassOf(program: Program, { unit, call, frame }: CallRef): ModelClass | undefined {
-  const receiver = receiverOf(unit, call);
+  const receiver = unit.receiverId(call);
   if (receiver === undefined) return undefined;
-  const owner = unit.facts.classes[classAround(unit, call.function) ?? -1];
-  const field = owner?.fields.find(({ name }) => name === wordOf(unit, receiver));
-  const parameter = unit.facts.functions[owner?.constructor_ ?? -1]?.parameters[field?.parameter ?? -1];
+  const owner = unit.class(classAround(unit, call.function));
+  const field = owner?.fields.find(({ name }) => name === unit.identifier(receiver));
+  const parameter = fieldParameter(unit, owner, field);
   const tokens = (parameter?.decorators ?? [])
-    .flatMap((id) => callOf(unit, id)?.arguments ?? [])
+    .flatMap((id) => unit.callOf(id)?.arguments ?? [])
     .map(({ value }) => rootOf(unit.facts, value));
   return [...tokens, ...(field?.type?.arguments[0]?.references ?? []), receiver]
     .map((id) => program.evaluate({ unit, id, frame }))
@@ -26,7 +26,7 @@ export function modelClassOf(program: Program, { unit, call, frame }: CallRef): 
 
 /** The decorators of the class, and `Card.init(columns, options)`. */
 export function definitionsOf(program: Program, { unit, class: model }: ModelClass): readonly CallRef[] {
-  const decorators = (unit.facts.classes[model]?.decorators ?? []).flatMap((id) => callOf(unit, id) ?? []);
+  const decorators = (unit.class(model)?.decorators ?? []).flatMap((id) => unit.callOf(id) ?? []);
   const inits = methodCalls(unit, 'init').filter(({ object: id }) => {
     const receiver = program.evaluate({ unit, id });
     return receiver.is === 'class' && receiver.unit === unit && receiver.class === model;
@@ -36,7 +36,7 @@ export function definitionsOf(program: Program, { unit, class: model }: ModelCla
 
 /** Whether the call is made on the schema that `schema` creates. */
 export function isOnSchema(program: Program, ref: CallRef, schema: CallRef): boolean {
-  const callee = ref.unit.facts.values[ref.call.callee];
+  const callee = ref.unit.callee(ref.call);
   return (
     callee?.kind === 'member' &&
     possibleValuesOf(program.evaluate({ unit: ref.unit, id: callee.object })).some(

@@ -4,17 +4,15 @@ import { DELETE_METHOD, SCHEMA_METHOD, UPSERT_METHOD } from '../../../link/heuri
 import { COMPUTING_METHOD } from '../../../link/heuristics/retry-safe-operations.ts';
 import { INCREMENT_METHOD } from '../../../link/heuristics/retry-writes.ts';
 import { ADD_IF_ABSENT_METHOD, OVERWRITE_METHOD, PUBLISH_COMMAND, SAVE_ENTITY_METHOD } from '../../../link/heuristics/side-effects.ts';
-import { methodOf } from '../../../link/ir/chain.ts';
 import type { PlainEffect, SideEffectOperation } from '../../../link/program-facts.ts';
 import { effectOfStatement } from '../../../link/sql/effect.ts';
 import { ignoresSkippedInsert } from '../../../link/sql/repeated-writes.ts';
 import { UPDATES_ON_CONFLICT } from '../../../link/sql/verbs.ts';
-import type { CallRef } from '../../../link/values/abstract.ts';
+import { type CallRef, isPresent } from '../../../link/values/abstract.ts';
 import type { OperationCallee } from '../../../link/values/callee.ts';
 import { commandClass, effectOf, httpMethodOf } from '../../../link/values/effect.ts';
 import { fieldsOf } from '../../../link/values/fields.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { calledName, callOf, receiverOf } from '../../../link/values/words.ts';
 import { addsByExpression } from '../requests/additive-writes.ts';
 import { assignmentsOf, type Assignment } from './assignments.ts';
 import { enclosingFunctionAsAttempt, differsPerAttempt } from '../requests/fresh-values.ts';
@@ -59,7 +57,7 @@ function effectOfPart({ action, verb }: ItemRequest): PlainEffect {
 
 function cataloguedEffect(program: Program, ref: CallRef, callee: OperationCallee, { sql }: Statement): PlainEffect {
   // `invoices.createPreview(order)` stores nothing.
-  if (callee.library.category === 'vendor' && COMPUTING_METHOD.test(calledName(ref.unit, ref.call) ?? '')) return 'read';
+  if (callee.library.category === 'vendor' && COMPUTING_METHOD.test(ref.unit.callName(ref.call))) return 'read';
   const effect = effectOf(program, ref, callee);
   return effect === 'unknown' && sql !== undefined ? effectOfStatement(sql) : effect;
 }
@@ -118,7 +116,7 @@ function operationName(program: Program, { ref, callee, statement: { item } }: P
 /** `{ $setOnInsert: row }`, `{ $addToSet: { tags } }`, `upsert({ where, create, update: {} })`. */
 function keepsStoredValues(program: Program, { ref, callee, statement: { written } }: Parsed): boolean {
   const update = callee.name === 'upsert' ? memberSent(program, ref, (key) => key === 'update') : undefined;
-  const literal = update?.unit.facts.values[update.id];
+  const literal = update?.unit.value(update.id);
   if (literal?.kind === 'object' && literal.members.length === 0) return true;
   return (
     written.length > 0 &&
@@ -138,7 +136,7 @@ function createsRelatedRow(program: Program, assignments: readonly Assignment[])
 }
 
 function isUpsert({ ref, statement: { sql = '', chain } }: Parsed): boolean {
-  return UPDATES_ON_CONFLICT.test(sql) || chain.some((call) => UPSERT_METHOD.test(methodOf(ref.unit, call) ?? ''));
+  return UPDATES_ON_CONFLICT.test(sql) || chain.some((call) => UPSERT_METHOD.test(ref.unit.methodName(call)));
 }
 
 /**
@@ -146,17 +144,19 @@ function isUpsert({ ref, statement: { sql = '', chain } }: Parsed): boolean {
  * Undefined for an entity that was loaded or has a known id.
  */
 function classifyNewEntity(program: Program, ref: CallRef): Classified | undefined {
-  const { unit, id: entity, frame } = passedValue(argumentsAt(ref).at(-1) ?? { ...ref, id: receiverOf(ref.unit, ref.call) ?? -1 });
-  const creation = callOf(unit, entity);
-  if (creation === undefined || !(creation.construct || calledName(unit, creation) === 'create')) return undefined;
+  const saved = argumentsAt(ref).at(-1) ?? { ...ref, id: ref.unit.receiverId(ref.call) };
+  if (!isPresent(saved)) return undefined;
+  const { unit, id: entity, frame } = passedValue(saved);
+  const creation = unit.callOf(entity);
+  if (creation === undefined || !(creation.construct || unit.callName(creation) === 'create')) return undefined;
   const isId = (key: unknown): boolean => key === 'id' || key === '_id';
   const id = creation.arguments.flatMap(({ value }) => fieldsOf(program, { unit, id: value, frame })).find(({ key }) => isId(key));
   if (id !== undefined) return differsPerAttempt(program, id.ref, enclosingFunctionAsAttempt(ref)) ? ['insert', 'write'] : undefined;
-  if ((unit.index.memberWrites.get(entity) ?? []).some(({ property }) => isId(property))) return undefined;
+  if (unit.writesTo(entity).some(({ property }) => isId(property))) return undefined;
   const isLiteral = creation.arguments.every(({ value }) => {
     if (program.evaluate({ unit, id: value, frame }).is === 'class') return true;
     const passed = passedValue({ unit, id: value, frame });
-    const fields = passed.unit.facts.values[passed.id];
+    const fields = passed.unit.value(passed.id);
     return fields?.kind === 'object' && fields.members.every((member) => member.kind === 'property');
   });
   return isLiteral ? ['insert', 'write'] : ['unknown', 'unknown'];

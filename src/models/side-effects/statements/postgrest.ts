@@ -1,5 +1,4 @@
 /** Queries through PostgREST, such as Supabase's `from('orders').update(…).eq('id', id)`. */
-import { methodOf } from '../../../link/ir/chain.ts';
 import type { CallRef } from '../../../link/values/abstract.ts';
 import { argument } from '../../../link/values/arguments.ts';
 import type { OperationCallee } from '../../../link/values/callee.ts';
@@ -12,7 +11,7 @@ export function isPostgrestQuery({ library, on }: OperationCallee): boolean {
 
 /** The tests in `.or('status.eq.paid,status.is.null')`. Empty for any other call. */
 export function alternativeFilters(program: Program, ref: CallRef): readonly { readonly name: string; readonly operator: string }[] {
-  const filter = methodOf(ref.unit, ref.call) === 'or' ? argument(program, ref, 0) : undefined;
+  const filter = ref.unit.methodName(ref.call) === 'or' ? argument(program, ref, 0) : undefined;
   const text = (filter && sqlText(filter)) ?? '';
   return [...text.matchAll(/(?:^|[,(])\s*(\w+)\.(\w+)\./g)].map(([, name = '', operator = '']) => ({ name, operator }));
 }

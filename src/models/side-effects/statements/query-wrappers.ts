@@ -13,7 +13,6 @@ import type { CallRef, FunctionValue } from '../../../link/values/abstract.ts';
 import { callees, type Callee, type OperationCallee } from '../../../link/values/callee.ts';
 import type { Program } from '../../../link/values/program.ts';
 import { textAt } from '../../../link/values/sql-text.ts';
-import { calledName } from '../../../link/values/words.ts';
 
 /**
  * Treats a call that passes SQL to a query helper as the database operation itself. One helper sends many statements, so only its call
@@ -31,7 +30,7 @@ export function queryHelperOperation(program: Program, ref: CallRef): OperationC
   const library =
     found.map((callee) => (callee.is === 'function' ? databaseBehind(program, callee.fn) : undefined)).find((one) => one !== undefined) ??
     (call.used === 'awaited' &&
-    SQL_SENDER.test(calledName(unit, call) ?? '') &&
+    SQL_SENDER.test(unit.callName(call)) &&
     found.every((callee) => isUnresolvedCallee(callee) || callee.is === 'function')
       ? unseenStore
       : undefined);
@@ -39,13 +38,13 @@ export function queryHelperOperation(program: Program, ref: CallRef): OperationC
 }
 
 function isText(unit: FileUnit, id: number): boolean {
-  const value = unit.facts.values[id];
+  const value = unit.value(id);
   if (value?.kind === 'choice') return value.options.every((option) => startsStatement(unit, option));
   return /^(constant|template|import)$/.test(value?.kind ?? '') || startsStatement(unit, id);
 }
 
 function databaseBehind(program: Program, { unit, function: id }: FunctionValue): OperationCallee['library'] | undefined {
-  const facts = unit.facts.functions[id];
+  const facts = unit.function(id);
   if (facts === undefined || callsIncludingCallbacks(unit, id).length > limits.locks.queryWrapperCalls) return undefined;
   return databaseCalledBy(program, facts, unit);
 }

@@ -16,7 +16,7 @@ import {
 import { ADDITIVE_OPERATOR, MERGING_OPERATOR } from '../../../link/heuristics/call-effects.ts';
 import { INCREMENT_METHOD } from '../../../link/heuristics/retry-writes.ts';
 import { callsIncludingCallbacks } from '../../../link/ir/calls.ts';
-import { chainOf, methodOf } from '../../../link/ir/chain.ts';
+import { chainOf } from '../../../link/ir/chain.ts';
 import { arrayElements } from '../../../link/ir/literals.ts';
 import { isSameSyntax } from '../../../link/ir/same.ts';
 import { parseSql } from '../../../link/sql/clauses.ts';
@@ -28,7 +28,6 @@ import { stringOf } from '../../../link/values/constant-string.ts';
 import { fieldIn, fieldsOf, type Field } from '../../../link/values/fields.ts';
 import type { Program } from '../../../link/values/program.ts';
 import { sqlOf } from '../../../link/values/sql-text.ts';
-import { calledName } from '../../../link/values/words.ts';
 import { appliesTest, argumentFactsOf, argumentsAfterEntity } from './arguments.ts';
 import { argumentsAt, passedValue, returnedBy } from './callback-uses.ts';
 import { fieldComparisons } from './field-comparisons.ts';
@@ -127,7 +126,7 @@ function verbOf(program: Program, ref: CallRef, callee: OperationCallee, sql: st
 function builtAs(program: Program, { unit, call }: CallRef): string {
   return (
     chainOf(program, unit, call)
-      .map((one) => methodOf(unit, one) ?? '')
+      .map((one) => unit.methodName(one))
       .find((method) => BUILDER_VERB.test(method)) ?? ''
   );
 }
@@ -224,7 +223,7 @@ function flatFields(program: Program, fields: readonly Field[]): readonly Statem
   const { visited } = search(fields, {
     next: (field) => (isOperator(field) ? fieldsOfEach(program, field.ref) : []),
     // Only operators can form a cycle.
-    key: (field) => (isOperator(field) ? field.ref.unit.facts.values[field.ref.id] : field),
+    key: (field) => (isOperator(field) ? field.ref.unit.value(field.ref.id) : field),
   });
   const negation = negationAmong(visited.map(({ key }) => key));
   return visited.filter((field) => !isOperator(field)).map((field) => ({ ...asNamed(field), ...negation }));
@@ -238,8 +237,8 @@ function negationAmong(operators: readonly string[]): Pick<StatementColumn, 'neg
 
 /** `.where({ id })`, `.where('state', 'open')`, `.whereNull('lockedAt')`, `.where(and(eq(t.id, id), isNull(t.lockedAt)))`. */
 export function conditionIn(program: Program, ref: CallRef): readonly StatementColumn[] {
-  const method = methodOf(ref.unit, ref.call);
-  if (method === undefined) return [];
+  const method = ref.unit.methodName(ref.call);
+  if (method === '') return [];
   if (method === 'or') return alternativeFilters(program, ref);
   const comparesColumn = COMPARISON_METHOD.test(method) && ref.call.arguments.length > 1;
   if (!comparesColumn && !FILTER_METHOD.test(method)) return [];
@@ -263,7 +262,7 @@ export function conditionIn(program: Program, ref: CallRef): readonly StatementC
 function conditionInCallback(program: Program, callback: FunctionValue): readonly StatementColumn[] {
   const { unit, function: id, frame } = callback;
   const calls = callsIncludingCallbacks(unit, id).map((call) => ({ unit, call, frame }));
-  const names = calls.map(({ call }) => calledName(unit, call) ?? '');
+  const names = calls.map(({ call }) => unit.callName(call));
   // A subquery tests the columns of another table.
   if (names.some((name) => TABLE_METHOD.test(name))) return [];
   const byName = calls.flatMap((ref, index): readonly StatementColumn[] => {
@@ -282,7 +281,7 @@ function conditionInCallback(program: Program, callback: FunctionValue): readonl
 
 /** The `<` of `.where('fence', '<', token)` or `.where('fence < :token')`. */
 function operatorOf({ unit, call }: CallRef, text: string, name: string): string | undefined {
-  const middle = call.arguments.length === 3 ? unit.facts.values[call.arguments[1]?.value ?? -1] : undefined;
+  const middle = call.arguments.length === 3 ? unit.argument(call, 1) : undefined;
   return middle?.kind === 'constant' ? String(middle.value) : comparisonsIn(text).find(({ column }) => column === name)?.operator;
 }
 
@@ -296,9 +295,8 @@ function columnsIn(text: string): readonly string[] {
 
 /** Columns in calls of an expression builder: `eq(jobs.state, 'open')`. */
 export function comparedIn(ref: Omit<Ref, 'id'>, id: ValueId): readonly StatementColumn[] {
-  const { values, calls } = ref.unit.facts;
   const columnOf = (call: CallEvent | undefined) => {
-    const first = values[call?.arguments[0]?.value ?? -1];
+    const first = ref.unit.argument(call, 0);
     return first?.kind === 'member' && typeof first.property === 'string' ? first.property : undefined;
   };
   const nested = callsBehind(ref.unit, id, {
@@ -308,26 +306,26 @@ export function comparedIn(ref: Omit<Ref, 'id'>, id: ValueId): readonly Statemen
       if (value.kind !== 'choice' || value.operator === '?:') return undefined;
       const [left, right] = value.options;
       const operands = sourcesOf(ref.unit, left, { edges: ['choice'] }).values.filter(({ kind }) => kind !== 'choice');
-      const areComparisons = operands.every((one) => one.kind === 'result' && columnOf(calls[one.call]) !== undefined);
+      const areComparisons = operands.every((one) => one.kind === 'result' && columnOf(ref.unit.call(one.call)) !== undefined);
       return areComparisons ? [value.operator === '&&' ? right : left] : [];
     },
-    barrier: (value) => value.kind === 'result' && columnOf(calls[value.call]) !== undefined,
+    barrier: (value) => value.kind === 'result' && columnOf(ref.unit.call(value.call)) !== undefined,
   });
-  const negation = negationAmong(nested.calls.map((call) => calledName(ref.unit, call) ?? ''));
+  const negation = negationAmong(nested.calls.map((call) => ref.unit.callName(call)));
   return nested.calls.flatMap((call) => {
     const name = columnOf(call);
     const compared = call.arguments[1];
     return name === undefined
       ? []
-      : [{ ...negation, name, operator: calledName(ref.unit, call), ...(compared && { value: at(ref, compared.value) }) }];
+      : [{ ...negation, name, operator: ref.unit.callName(call) || undefined, ...(compared && { value: at(ref, compared.value) }) }];
   });
 }
 
 /** A query builder's `.update('stock', left)`, `.decrement('stock', quantity)` and `.decrement({ stock: quantity })`. */
 function writtenByName(program: Program, ref: CallRef): readonly StatementColumn[] {
-  const method = methodOf(ref.unit, ref.call) ?? '';
+  const method = ref.unit.methodName(ref.call);
   const [first, second] = ref.call.arguments;
-  const column = ref.unit.facts.values[first?.value ?? -1];
+  const column = ref.unit.value(first?.value);
   const byName = column?.kind === 'constant' ? [{ name: String(column.value), ...(second && { value: at(ref, second.value) }) }] : [];
   if (!INCREMENT_METHOD.test(method)) return (method === 'update' || method === 'set') && second !== undefined ? byName : [];
   const byObject = first !== undefined && second === undefined ? fieldsOf(program, at(ref, first.value)).map(asNamed) : [];
@@ -335,10 +333,10 @@ function writtenByName(program: Program, ref: CallRef): readonly StatementColumn
 }
 
 function writtenIn(program: Program, ref: CallRef): readonly StatementColumn[] {
-  const method = methodOf(ref.unit, ref.call);
+  const method = ref.unit.methodName(ref.call);
   const [first] = ref.call.arguments;
-  if (INCREMENT_METHOD.test(method ?? '') || (method === 'set' && ref.call.arguments.length === 2)) return writtenByName(program, ref);
-  return method !== undefined && VALUES_METHOD.test(method) && first !== undefined
+  if (INCREMENT_METHOD.test(method) || (method === 'set' && ref.call.arguments.length === 2)) return writtenByName(program, ref);
+  return method !== '' && VALUES_METHOD.test(method) && first !== undefined
     ? operated(program, fieldsOf(program, at(ref, returnedBy(at(ref, first.value)) ?? first.value)))
     : [];
 }

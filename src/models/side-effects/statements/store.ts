@@ -2,7 +2,7 @@
 import type { CallRef, Ref } from '../../../link/values/abstract.ts';
 import type { OperationCallee } from '../../../link/values/callee.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { receiverOf, namesInChain } from '../../../link/values/words.ts';
+import { namesInChain } from '../../../link/values/words.ts';
 import { itemRequest } from './item.ts';
 import { keyText, type KeyText } from './key-text.ts';
 import { memberSent } from '../requests/payload.ts';
@@ -46,7 +46,7 @@ export function isRowStore(program: Program, ref: CallRef, callee: OperationCall
 
 /** `orders` in `this.orders.save(order)`. */
 export function receiverName({ unit, call }: CallRef): string | undefined {
-  return namesInChain(unit, receiverOf(unit, call) ?? -1).at(-1);
+  return namesInChain(unit, unit.receiverId(call)).at(-1);
 }
 
 /** Whether two resources have the same library, and their tables are not known to differ. Keys are not compared. */

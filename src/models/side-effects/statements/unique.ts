@@ -4,7 +4,6 @@ import { flowsTo, forwardSlice } from '../../../link/dataflow/index.ts';
 import { CONFLICT_METHOD } from '../../../link/heuristics/lock-queries.ts';
 import { DUPLICATE_KEY_ERROR } from '../../../link/heuristics/lock-sections.ts';
 import { argumentIds, callsWithin, enclosingCallbackCalls } from '../../../link/ir/calls.ts';
-import { methodOf } from '../../../link/ir/chain.ts';
 import { enclosing } from '../../../link/ir/enclosing.ts';
 import { operands } from '../../../link/ir/operands.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
@@ -16,7 +15,6 @@ import { argumentRef } from '../../../link/values/arguments.ts';
 import { fieldIn, fieldsOf } from '../../../link/values/fields.ts';
 import { stringOf } from '../../../link/values/constant-string.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { receiverOf, calledName } from '../../../link/values/words.ts';
 import { continuationOf } from '../../continuation.ts';
 import { isOnSchema, schemaOf } from './models.ts';
 import type { Statement } from './statement.ts';
@@ -33,7 +31,7 @@ export function isDeduplicatedInsert(program: Program, ref: CallRef, on: Library
 
 /** `ON CONFLICT DO NOTHING`, `.onConflict('id').ignore()`, `skipDuplicates: true`, `onConflict: 'skip'`: a duplicate is no error. */
 export function skipsDuplicates(program: Program, ref: CallRef, { chain, sql = '' }: Statement): boolean {
-  if (chain.some((one) => CONFLICT_METHOD.test(methodOf(ref.unit, one) ?? '') || addsOnlyNew(ref.unit, one))) return true;
+  if (chain.some((one) => CONFLICT_METHOD.test(ref.unit.methodName(one)) || addsOnlyNew(ref.unit, one))) return true;
   if (HANDLES_CONFLICT.test(sql) || CONDITIONAL_INSERT.test(sql)) return true;
   return ref.call.arguments
     .flatMap(({ value: id }) => fieldsOf(program, { ...ref, id }))
@@ -47,12 +45,11 @@ export function skipsDuplicates(program: Program, ref: CallRef, { chain, sql = '
 /** Whether a common table expression handles conflicts: `.with('added', (query) => query.insertInto(…).onConflict(…))`. */
 function addsOnlyNew(unit: FileUnit, one: CallEvent): boolean {
   return (
-    methodOf(unit, one) === 'with' &&
+    unit.methodName(one) === 'with' &&
     one.arguments.some(({ value }) => {
-      const written = unit.facts.values[value];
+      const written = unit.value(value);
       return (
-        written?.kind === 'function' &&
-        callsWithin(unit, written.function).some((inner) => CONFLICT_METHOD.test(methodOf(unit, inner) ?? ''))
+        written?.kind === 'function' && callsWithin(unit, written.function).some((inner) => CONFLICT_METHOD.test(unit.methodName(inner)))
       );
     })
   );
@@ -80,17 +77,14 @@ function handlersOf(unit: FileUnit, call: CallEvent): readonly Span[] {
 }
 
 function namesDuplicate(unit: FileUnit, [start, end]: Span): boolean {
-  if (
-    unit.facts.calls.some((call) => call.span[0] >= start && call.span[1] <= end && DUPLICATE_KEY_ERROR.test(calledName(unit, call) ?? ''))
-  )
+  if (unit.facts.calls.some((call) => call.span[0] >= start && call.span[1] <= end && DUPLICATE_KEY_ERROR.test(unit.callName(call))))
     return true;
-  const { values } = unit.facts;
   // In `error instanceof UniqueConstraintError`, the imported class has the span of its import.
-  return values.some(
+  return unit.facts.values.some(
     (value) =>
       value.span[0] >= start &&
       value.span[1] <= end &&
-      (isDuplicateKeyError(value) || (value.kind === 'binary' && isDuplicateKeyError(values[value.right]))),
+      (isDuplicateKeyError(value) || (value.kind === 'binary' && isDuplicateKeyError(unit.value(value.right)))),
   );
 }
 
@@ -111,12 +105,10 @@ function testsReturnedError(program: Program, { unit, call }: CallRef, { chain }
 
 /** `code === '23505'`, `message.includes('duplicate key')`, `/duplicate/.test(message)`, `isUniqueViolation(error)`. */
 function testsForDuplicate(unit: FileUnit, use: Use): boolean {
-  const { values } = unit.facts;
-  if (use.as === 'callee') return argumentIds(use.call).some((id) => isDuplicateKeyError(values[id]));
-  if (use.as === 'argument')
-    return DUPLICATE_KEY_ERROR.test(calledName(unit, use.call) ?? '') || isDuplicateKeyError(values[receiverOf(unit, use.call) ?? -1]);
-  const comparison = use.as === 'operand' ? values[use.by] : undefined;
-  return comparison !== undefined && operands(unit.facts, comparison, ['binary']).some((id) => isDuplicateKeyError(values[id]));
+  if (use.as === 'callee') return argumentIds(use.call).some((id) => isDuplicateKeyError(unit.value(id)));
+  if (use.as === 'argument') return DUPLICATE_KEY_ERROR.test(unit.callName(use.call)) || isDuplicateKeyError(unit.receiver(use.call));
+  const comparison = use.as === 'operand' ? unit.value(use.by) : undefined;
+  return comparison !== undefined && operands(unit.facts, comparison, ['binary']).some((id) => isDuplicateKeyError(unit.value(id)));
 }
 
 // ------------------------------------------------------------------------------------------------ unique indexes of a schema
@@ -133,7 +125,7 @@ export function hasUniqueIndex(program: Program, on: LibraryValue | undefined): 
     return true;
   return schema.unit.facts.calls.some(
     (call) =>
-      methodOf(schema.unit, call) === 'index' &&
+      schema.unit.methodName(call) === 'index' &&
       isOnSchema(program, { unit: schema.unit, call }, schema) &&
       isTrue(program, optionOf(program, { unit: schema.unit, call }, 1, 'unique')),
   );
@@ -152,7 +144,7 @@ export function declaresNoneUnique(program: Program, on: LibraryValue | undefine
       key === 'unique' ? !isConstant(program, option, false) : key === 'index' && program.evaluate(option).is !== 'constant',
     );
   const mayAddKey = (call: CallEvent): boolean =>
-    (methodOf(schema.unit, call) !== 'index' || call.arguments.length > 1) && isOnSchema(program, { unit: schema.unit, call }, schema);
+    (schema.unit.methodName(call) !== 'index' || call.arguments.length > 1) && isOnSchema(program, { unit: schema.unit, call }, schema);
   return !names.some((name) => mayBeUnique(fieldIn(fields, name)?.ref)) && !schema.unit.facts.calls.some(mayAddKey);
 }
 

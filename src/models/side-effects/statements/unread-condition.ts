@@ -1,7 +1,6 @@
 /** Whether a statement may test more than its readers see. */
 import { search } from '../../../link/dataflow/index.ts';
 import { FILTER_METHOD, LOGICAL_OPERATOR } from '../../../link/heuristics/lock-queries.ts';
-import { methodName } from '../../../link/ir/chain.ts';
 import { arrayElements, literalMembers } from '../../../link/ir/literals.ts';
 import { callsOnReceiver } from '../../../link/ir/lookups.ts';
 import { hasInterpolatedCondition } from '../../../link/sql/unread-parts.ts';
@@ -10,7 +9,6 @@ import { projectCallees } from '../../../link/values/callee.ts';
 import { fieldIn, fieldsOf } from '../../../link/values/fields.ts';
 import type { Program } from '../../../link/values/program.ts';
 import { refKeys } from '../../../link/values/ref-keys.ts';
-import { callName, callOf, receiverOf, wordOf } from '../../../link/values/words.ts';
 import { argumentFactsOf, argumentsAfterEntity } from './arguments.ts';
 import { argumentsAt, passedValue } from './callback-uses.ts';
 import type { Access } from './operation.ts';
@@ -30,15 +28,15 @@ export function hasUnreadCondition(program: Program, access: Access): boolean {
 }
 
 function isFilterCall({ unit, call }: CallRef): boolean {
-  return FILTER_METHOD.test(methodName(unit, call));
+  return FILTER_METHOD.test(unit.methodName(call));
 }
 
 /** `if (owner) query = query.where({ owner })`, and the same without the assignment. */
 function isFilteredElsewhere({ ref: { unit }, callee, statement: { chain } }: Access): boolean {
-  const start = unit.facts.values[(chain[0] && receiverOf(unit, chain[0])) ?? -1];
-  const assigned = start?.kind === 'merge' ? (unit.facts.bindings[start.binding]?.writes ?? []) : [];
+  const start = unit.value(chain[0] && unit.receiverId(chain[0]));
+  const assigned = start?.kind === 'merge' ? (unit.binding(start.binding)?.writes ?? []) : [];
   const others = [
-    ...assigned.flatMap(({ value }) => callOf(unit, value) ?? []),
+    ...assigned.flatMap(({ value }) => unit.callOf(value) ?? []),
     ...chain.flatMap(({ result }) => callsOnReceiver(unit, result)).filter(({ used }) => used === 'dropped'),
   ];
   return callee.library.category === 'database' && others.some((call) => !chain.includes(call) && isFilterCall({ unit, call }));
@@ -60,7 +58,7 @@ function filterArguments(program: Program, { ref, callee, statement }: Access): 
   const given = update > 0 ? argumentsAt(ref).slice(update - 1, update) : argumentsAfterEntity(ref, callee).slice(0, isFirst ? 1 : 0);
   const hasFilterCall = statement.chain.some((call) => isFilterCall({ ...ref, call }));
   // `delete(jobs).where(…)` takes a table, and `update(job.id, values)` a key.
-  return hasFilterCall ? [] : given.filter(({ unit, id }) => !/^_?id$|Id$/.test(wordOf(unit, id) ?? ''));
+  return hasFilterCall ? [] : given.filter(({ unit, id }) => !/^_?id$|Id$/.test(unit.identifier(id) ?? ''));
 }
 
 /** The filters that a filter is made of. `undefined` stands for one that is not read. */
@@ -77,17 +75,17 @@ function isUnreadFilter(program: Program, filter: Ref): boolean {
 
 function partsOf(program: Program, ref: Ref): Parts {
   const { unit } = ref;
-  const written = unit.facts.values[ref.id];
+  const written = unit.value(ref.id);
   // JavaScript reduces `eq(…) && eq(…)` to one of the two.
   if (written?.kind === 'choice' && written.operator !== '?:' && comparedIn(ref, ref.id).length > 0)
     return written.options.map((id) => ({ ...ref, id }));
-  const call = callOf(unit, ref.id);
+  const call = unit.callOf(ref.id);
   if (call !== undefined && projectCallees(program, { ...ref, call }).length === 0) {
     if (call.arguments.some(({ spread }) => spread)) return [undefined];
-    if (LOGICAL_OPERATOR.test(callName(unit, call))) return argumentsAt({ ...ref, call });
+    if (LOGICAL_OPERATOR.test(unit.callName(call))) return argumentsAt({ ...ref, call });
     // `eq(jobs.id, id)`
     const isOfPackage = ['external', 'operation', 'library'].includes(program.evaluate({ ...ref, id: call.callee }).is);
-    if (isOfPackage && unit.facts.values[call.arguments[0]?.value ?? -1]?.kind === 'member') return [];
+    if (isOfPackage && unit.argument(call, 0)?.kind === 'member') return [];
   }
   return possibleValuesOf(program.evaluate(ref)).flatMap((value) => partsOfValue(program, value));
 }
@@ -99,11 +97,11 @@ function partsOfValue(program: Program, value: Abstract): Parts {
   const { unit, id } = value.ref;
   const at = (part: number): Ref => ({ ...value.ref, id: part });
   if (value.is === 'array') return callsOnReceiver(unit, id).length > 0 ? [undefined] : (arrayElements(unit, id)?.map(at) ?? [undefined]);
-  if (unit.facts.values[id]?.kind !== 'object') return [undefined];
+  if (unit.value(id)?.kind !== 'object') return [undefined];
   return literalMembers(unit, id).flatMap((member): Parts => {
     if (member.kind === 'accessor') return [undefined];
     if (member.kind === 'spread') return [at(member.value)];
-    if (LOGICAL_OPERATOR.test(member.kind === 'property' ? member.key : (wordOf(unit, member.key) ?? ''))) return [at(member.value)];
+    if (LOGICAL_OPERATOR.test(member.kind === 'property' ? member.key : (unit.identifier(member.key) ?? ''))) return [at(member.value)];
     return member.kind === 'property' || program.evaluate(at(member.key)).is === 'constant' ? [] : [undefined];
   });
 }

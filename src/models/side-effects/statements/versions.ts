@@ -9,7 +9,6 @@ import { possibleValuesOf, type Abstract, type CallRef, type LibraryValue, type 
 import { fieldsOf, type Field } from '../../../link/values/fields.ts';
 import { stringOf } from '../../../link/values/constant-string.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { callName, callOf, receiverOf } from '../../../link/values/words.ts';
 import { bodiesOf, spreadsOf } from '../requests/payload.ts';
 import { argumentFactsOf } from './arguments.ts';
 import { argumentsAt } from './callback-uses.ts';
@@ -25,7 +24,7 @@ export function savesWithVersion(program: Program, save: Call): boolean {
   if (!methods.includes(save.callee.name)) return false;
   const { unit, call } = save.ref;
   const isRequested = methodCalls(unit, requestedBy).some(
-    (request) => request.object === receiverOf(unit, call) && dominates(unit, request.call, call),
+    (request) => request.object === unit.receiverId(call) && dominates(unit, request.call, call),
   );
   return testsVersions(program, save, isRequested);
 }
@@ -55,7 +54,7 @@ function coversField(program: Program, setting: Abstract, field: string): boolea
   const isExclusion = setting.is === 'object';
   const list = isExclusion ? program.property(setting, 'exclude') : setting;
   if (list.is !== 'array') return false;
-  const literal = list.ref.unit.facts.values[list.ref.id];
+  const literal = list.ref.unit.value(list.ref.id);
   const paths = literal?.kind === 'array' ? literal.elements.map(({ value: id }) => stringOf(program, { ...list.ref, id })) : [];
   const isListed = paths.some((path) => path?.split('.').map(normaliseColumnName).includes(normaliseColumnName(field)));
   return isListed !== isExclusion;
@@ -89,12 +88,12 @@ export function raisesVersion(program: Program, access: Access, column: string):
   if (callee.library.traits?.raisesVersion !== true || statement.sql !== undefined) return 'no';
   if (operation !== 'overwrite' && operation !== 'increment') return 'no';
   const model = classOf(program, [...statement.chain.map((call) => ({ ...ref, call })), ...creationsOf(access)]);
-  const facts = model?.unit.facts.classes[model.class];
+  const facts = model?.unit.class(model.class);
   const field = facts?.fields.find(({ name }) => normaliseColumnName(name) === column);
   if (model === undefined || field === undefined || field.decorators.length === 0) return column.endsWith('version') ? 'maybe' : 'no';
   const isVersion = field.decorators
-    .flatMap((id) => callOf(model.unit, id) ?? [])
-    .some((decorator) => program.catalog.terms('raised-by-update').has(callName(model.unit, decorator)));
+    .flatMap((id) => model.unit.callOf(id) ?? [])
+    .some((decorator) => program.catalog.terms('raised-by-update').has(model.unit.callName(decorator)));
   if (!isVersion) return 'no';
   // `update(filter, { ...card })` stores the version that was read instead.
   return hasUnresolvedData(program, access) ? 'maybe' : 'yes';
@@ -118,7 +117,7 @@ function classOf(program: Program, calls: readonly CallRef[]): ModelClass | unde
 
 /** `Card` for `card.save()`, where `card` is an instance of that class. */
 function classOfRecord(program: Program, { unit, call, frame }: CallRef): ModelClass | undefined {
-  const id = receiverOf(unit, call);
+  const id = unit.receiverId(call);
   const record =
     id === undefined ? undefined : possibleValuesOf(program.evaluate({ unit, id, frame })).find((one) => one.is === 'instance');
   return record && { is: 'class', unit: record.unit, class: record.class };

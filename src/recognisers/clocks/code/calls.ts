@@ -1,5 +1,6 @@
 /** Small questions about one call: its arguments and what it resolves to. */
 import type { CallEvent, FunctionId, ValueId } from '../../../extract/file-facts.ts';
+import { usesOfValue } from '../../../link/ir/uses.ts';
 import { callersByName, type FunctionRef } from '../../../link/callgraph/callers.ts';
 import { argumentIds } from '../../../link/ir/calls.ts';
 import { chainOf } from '../../../link/ir/chain.ts';
@@ -8,16 +9,9 @@ import type { FileUnit } from '../../../link/ir/unit.ts';
 import type { Ref } from '../../../link/values/abstract.ts';
 import { callees, projectCallees } from '../../../link/values/callee.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { callName, callOf } from '../../../link/values/words.ts';
-import { NO_VALUE, usesOfValue } from './values.ts';
-
-/** The argument at `index`, or `NO_VALUE` if there is none. The index -1 is the last argument. */
-export function argumentId(call: CallEvent | undefined, index: number): ValueId {
-  return call?.arguments.at(index)?.value ?? NO_VALUE;
-}
 
 /** The calls that take the value as an argument. */
-export function callsTaking(unit: FileUnit, id = NO_VALUE): readonly CallEvent[] {
+export function callsTaking(unit: FileUnit, id: ValueId | undefined): readonly CallEvent[] {
   return usesOfValue(unit, id).flatMap((use) => (use.as === 'argument' ? [use.call] : []));
 }
 
@@ -28,8 +22,8 @@ export function invocationsOf(unit: FileUnit, id: ValueId): readonly CallEvent[]
 
 /** Returns `[row, index]` for `rows.map((row, index) => …)`. */
 export function callbackParameters(unit: FileUnit, call: CallEvent): readonly ValueId[] {
-  const callback = unit.facts.values[argumentId(call, 0)];
-  return callback?.kind === 'function' ? (unit.facts.functions[callback.function]?.parameters.map(({ value }) => value) ?? []) : [];
+  const callback = unit.argument(call, 0);
+  return callback?.kind === 'function' ? (unit.function(callback.function)?.parameters.map(({ value }) => value) ?? []) : [];
 }
 
 /**
@@ -37,9 +31,9 @@ export function callbackParameters(unit: FileUnit, call: CallEvent): readonly Va
  * Any other call ends the flow. For a value that is not a call it returns undefined, so that the flow's edges apply.
  */
 export function throughWrapper(unit: FileUnit, id: ValueId, wrapper: RegExp): readonly ValueId[] | undefined {
-  const call = callOf(unit, id);
+  const call = unit.callOf(id);
   if (call === undefined) return undefined;
-  return wrapper.test(callName(unit, call)) ? argumentIds(call).slice(0, 1) : [];
+  return wrapper.test(unit.callName(call)) ? argumentIds(call).slice(0, 1) : [];
 }
 
 /** Whether the callee's body is unavailable: it belongs to a library or is unresolved. */
@@ -50,7 +44,7 @@ export function hasNoProjectCallee(program: Program, unit: FileUnit, call: CallE
 /** The parameters that receive the argument at `index`, one for each project function that the call may invoke. */
 export function receivingParameters(program: Program, unit: FileUnit, call: CallEvent, index: number): readonly (Ref & FunctionRef)[] {
   return projectCallees(program, { unit, call }).flatMap((callee) => {
-    const parameter = callee.unit.facts.functions[callee.function]?.parameters[index];
+    const parameter = callee.unit.function(callee.function)?.parameters[index];
     return parameter === undefined ? [] : [{ unit: callee.unit, id: parameter.value, function: callee.function }];
   });
 }

@@ -1,14 +1,14 @@
 /** Which call receives a value that may be nested in its arguments: `findMany` for `filter` in `findMany({ where: { OR: [filter] } })`. */
 import type { CallEvent, ValueId } from '../../../extract/file-facts.ts';
+import { usesOfValue } from '../../../link/ir/uses.ts';
 import { search } from '../../../link/dataflow/index.ts';
 import { LOGICAL_COMBINATOR } from '../../../link/heuristics/clock-storage.ts';
 import { argumentIds } from '../../../link/ir/calls.ts';
 import { literalProperties } from '../../../link/ir/literals.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { callName } from '../../../link/values/words.ts';
 import { callsTaking, resultsInCallers } from './calls.ts';
-import { usesOfValue, valueKind } from './values.ts';
+import { valueKind } from './values.ts';
 
 interface ArgumentContext {
   readonly call: CallEvent;
@@ -41,7 +41,7 @@ export function argumentContextOf(program: Program, unit: FileUnit, id: ValueId,
 }
 
 function combinatorsTaking(unit: FileUnit, id: ValueId): readonly CallEvent[] {
-  return callsTaking(unit, id).filter((call) => LOGICAL_COMBINATOR.test(callName(unit, call)));
+  return callsTaking(unit, id).filter((call) => LOGICAL_COMBINATOR.test(unit.callName(call)));
 }
 
 /** The values that directly contain the value, or are aliases of it. */

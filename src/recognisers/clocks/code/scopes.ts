@@ -17,7 +17,7 @@ export function owningFunctionAt(unit: FileUnit, span: Span): FunctionFacts | un
     if (contains(fn.span, span) && (scope === undefined || contains(scope.span, fn.span))) scope = fn;
   }
   while (scope !== undefined && belongsToParentScope(unit, scope)) {
-    const parent = unit.facts.functions[scope.parent ?? -1];
+    const parent = unit.function(scope.parent);
     if (parent === undefined || parent.kind === 'module' || parent.span[1] - parent.span[0] >= MAX_SCOPE_LENGTH) break;
     scope = parent;
   }

@@ -1,45 +1,42 @@
 /** Small questions about one value of a file: its names, its uses and its position. */
 import type { Span, Value, ValueId } from '../../../extract/file-facts.ts';
+import { usesOfValue } from '../../../link/ir/uses.ts';
 import { spacedWords } from '../../../link/heuristics/tokenise.ts';
 import { literalAt } from '../../../link/ir/literals.ts';
 import { isSameSyntax } from '../../../link/ir/same.ts';
 import { contains } from '../../../link/ir/span.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
-import { usesIn, type Use } from '../../../link/ir/uses.ts';
-import { variableNamesOf, textOf, wordOf, namesInChain } from '../../../link/values/words.ts';
-
-/** The id of a missing value, such as an omitted argument. Every lookup of it finds nothing. */
-export const NO_VALUE: ValueId = -1;
+import { variableNamesOf, textOf, namesInChain } from '../../../link/values/words.ts';
 
 export const WHOLE_FILE: Span = [0, Number.POSITIVE_INFINITY];
 
 /** The value of a literal, converted to a string. */
-export function literalText(unit: FileUnit, id = NO_VALUE): string | undefined {
+export function literalText(unit: FileUnit, id: ValueId | undefined): string | undefined {
   const literal = literalAt(unit, id);
   return literal === undefined ? undefined : String(literal);
 }
 
 /** The text of a string or template literal, with `?` for each interpolation. */
-export function stringAt(unit: FileUnit, id = NO_VALUE): string | undefined {
-  return textOf(unit.facts.values[id]);
+export function stringAt(unit: FileUnit, id: ValueId | undefined): string | undefined {
+  return textOf(unit.value(id));
 }
 
-export function valueKind(unit: FileUnit, id = NO_VALUE): Value['kind'] | undefined {
-  return unit.facts.values[id]?.kind;
+export function valueKind(unit: FileUnit, id: ValueId | undefined): Value['kind'] | undefined {
+  return unit.value(id)?.kind;
 }
 
 /** Returns `lockedAt` for `job.lockedAt`, and undefined for a value that is not a property access. */
-export function accessedProperty(unit: FileUnit, id: ValueId): string | undefined {
-  return valueKind(unit, id) === 'member' ? wordOf(unit, id) : undefined;
+export function accessedProperty(unit: FileUnit, id: ValueId | undefined): string | undefined {
+  return valueKind(unit, id) === 'member' ? unit.identifier(id) : undefined;
 }
 
 /** Returns `updatedAt` and `since` for the value in `const since = row.updatedAt`. */
 export function valueNames(unit: FileUnit, id: ValueId): readonly string[] {
-  return [wordOf(unit, id) ?? [], variableNamesOf(unit, id)].flat();
+  return [unit.identifier(id) ?? [], variableNamesOf(unit, id)].flat();
 }
 
 /** The variable that holds the value, or else the last name in its access path. */
-export function nearestName(unit: FileUnit, id: ValueId): string {
+export function nearestName(unit: FileUnit, id: ValueId | undefined): string {
   return namesInChain(unit, id).at(-1) ?? '';
 }
 
@@ -48,17 +45,13 @@ export function hasWords(pattern: RegExp, ...names: readonly string[]): boolean 
   return names.some((name) => pattern.test(spacedWords(name)));
 }
 
-export function usesOfValue(unit: FileUnit, id = NO_VALUE): readonly Use[] {
-  return usesIn(unit).get(id) ?? [];
-}
-
 /** Whether the code accesses a matching member of the value, such as `setDate` in `cutoff.setDate(1)`. */
 export function hasMemberAccess(unit: FileUnit, id: ValueId, member: RegExp): boolean {
   return usesOfValue(unit, id).some((use) => use.as === 'object' && member.test(String(use.property)));
 }
 
 export function isValueWithin(unit: FileUnit, id: ValueId, span: Span): boolean {
-  const value = unit.facts.values[id];
+  const value = unit.value(id);
   return value !== undefined && contains(span, value.span);
 }
 
@@ -71,9 +64,9 @@ export function findValues(unit: FileUnit, matches: (value: Value, id: ValueId) 
 }
 
 /** Whether two expressions are written alike. Unlike `isSameSyntax`, it also accepts two reads of `rows[key]`. */
-export function isSameExpression(unit: FileUnit, a: ValueId, b: ValueId): boolean {
+export function isSameExpression(unit: FileUnit, a: ValueId, b: ValueId | undefined): boolean {
   return isSameSyntax(unit, a, b, (leftId, rightId) => {
-    const [left, right] = [unit.facts.values[leftId], unit.facts.values[rightId]];
+    const [left, right] = [unit.value(leftId), unit.value(rightId)];
     return left?.kind === 'member' && right?.kind === 'member' && left.property === right.property && left.object === right.object;
   });
 }

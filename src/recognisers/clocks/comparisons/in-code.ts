@@ -7,11 +7,9 @@ import {
   DURATION_UNIT,
   TIME_COMPARATOR,
 } from '../../../link/heuristics/time-names.ts';
-import { argumentIds, callsNamed } from '../../../link/ir/calls.ts';
+import { argumentId, argumentIds, callsNamed } from '../../../link/ir/calls.ts';
 import { literalAt } from '../../../link/ir/literals.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
-import { callName, callOf, receiverOf } from '../../../link/values/words.ts';
-import { argumentId } from '../code/calls.ts';
 import { valueKind } from '../code/values.ts';
 
 export interface OperandPair {
@@ -66,9 +64,9 @@ export function bothOrders({ left, right }: OperandPair): readonly (readonly [Va
 function comparedOperands(unit: FileUnit, sides: OperandPair): ComparisonOperands {
   for (const [side, limit] of bothOrders(sides)) {
     const measured = withoutDurationUnit(unit, side);
-    const call = callOf(unit, measured);
-    if (call !== undefined && callName(unit, call) === 'diffNow') {
-      return { left: receiverOf(unit, call) ?? side, right: call.result, limit, implicitNow: call };
+    const call = unit.callOf(measured);
+    if (call !== undefined && unit.callName(call) === 'diffNow') {
+      return { left: unit.receiverId(call) ?? side, right: call.result, limit, implicitNow: call };
     }
     const compared = call && comparatorOperands(unit, call);
     if (compared !== undefined) return compared;
@@ -85,34 +83,34 @@ function pairOf([left, right]: readonly (ValueId | undefined)[]): OperandPair | 
 
 /** Matches `compareAsc(a, b)` and `a.localeCompare(b)`. */
 export function comparatorOperands(unit: FileUnit, call: CallEvent): OperandPair | undefined {
-  const name = callName(unit, call);
+  const name = unit.callName(call);
   if (!TIME_COMPARATOR.test(name)) return undefined;
-  return pairOf(name === 'localeCompare' ? [receiverOf(unit, call), ...argumentIds(call)] : argumentIds(call));
+  return pairOf(name === 'localeCompare' ? [unit.receiverId(call), ...argumentIds(call)] : argumentIds(call));
 }
 
 /** Returns `a.diff(b)` for `a.diff(b).as('seconds')` and for `a.diff(b).seconds`. */
 function withoutDurationUnit(unit: FileUnit, id: ValueId): ValueId {
-  const access = unit.facts.values[callOf(unit, id)?.callee ?? id];
+  const access = unit.value(unit.callOf(id)?.callee ?? id);
   if (access?.kind !== 'member' || !DURATION_UNIT.test(String(access.property))) return id;
-  return DIFFERENCE_METHOD.test(callName(unit, callOf(unit, access.object))) ? access.object : id;
+  return DIFFERENCE_METHOD.test(unit.callName(unit.callOf(access.object))) ? access.object : id;
 }
 
 /** Matches `a - b`, `Math.floor((a - b) / 1000)`, `differenceInMinutes(a, b)` and `a.diff(b, 'minute')`. */
-function differenceOperands(unit: FileUnit, id: ValueId): OperandPair | undefined {
-  const value = unit.facts.values[withoutDefault(unit, id)];
+function differenceOperands(unit: FileUnit, id: ValueId | undefined): OperandPair | undefined {
+  const value = unit.value(withoutDefault(unit, id));
   if (value?.kind === 'binary' && value.operator === '-') return { left: value.left, right: value.right };
   if (value?.kind === 'binary' && value.operator === '/') return differenceOperands(unit, value.left);
-  const call = callOf(unit, id);
+  const call = unit.callOf(id);
   if (call === undefined) return undefined;
-  const name = callName(unit, call);
+  const name = unit.callName(call);
   if (/^(floor|round|ceil|trunc|abs)$/.test(name)) return differenceOperands(unit, argumentId(call, 0));
   if (DIFFERENCE_FUNCTION.test(name)) return pairOf(argumentIds(call));
-  return name === 'diff' ? pairOf([receiverOf(unit, call), ...argumentIds(call)]) : undefined;
+  return name === 'diff' ? pairOf([unit.receiverId(call), ...argumentIds(call)]) : undefined;
 }
 
 /** Returns `now - at` for `at ? now - at : Infinity`. */
-function withoutDefault(unit: FileUnit, id: ValueId): ValueId {
-  const value = unit.facts.values[id];
+function withoutDefault(unit: FileUnit, id: ValueId | undefined): ValueId | undefined {
+  const value = unit.value(id);
   if (value?.kind !== 'choice' || value.operator !== '?:') return id;
   return value.options.find((option) => valueKind(unit, option) === 'binary') ?? id;
 }
@@ -120,8 +118,8 @@ function withoutDefault(unit: FileUnit, id: ValueId): ValueId {
 /** Matches `isBefore(a, b)` and `a.isAfter(b)`. With one operand, as in `isPast(a)` or `a.isAfter()`, the other is the current time. */
 function comparisonByCall(unit: FileUnit, call: CallEvent): Comparison | undefined {
   const args = argumentIds(call);
-  const operandCount = COMPARES_WITH_NOW.test(callName(unit, call)) ? 1 : 2;
-  const [left, right] = args.length < operandCount ? [receiverOf(unit, call), ...args] : args;
+  const operandCount = COMPARES_WITH_NOW.test(unit.callName(call)) ? 1 : 2;
+  const [left, right] = args.length < operandCount ? [unit.receiverId(call), ...args] : args;
   if (left === undefined) return undefined;
   const comparison = { span: call.span, function: call.function, value: call.result, equality: false, left };
   return right === undefined ? { ...comparison, right: call.result, implicitNow: call } : { ...comparison, right };

@@ -1,12 +1,10 @@
 /** Finds the range conditions in the filters of ORMs and document stores, such as `{ updatedAt: { $gt: since } }`. */
 import type { CallEvent, ObjectMember, Span, ValueId } from '../../../extract/file-facts.ts';
 import { COMPARISON_FUNCTION, COMPARISON_KEY, COMPARISON_SUFFIX } from '../../../link/heuristics/clock-storage.ts';
-import { argumentIds, callsNamed } from '../../../link/ir/calls.ts';
+import { argumentId, argumentIds, callsNamed } from '../../../link/ir/calls.ts';
 import { arrayElements, literalProperty } from '../../../link/ir/literals.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
 import { lastSegment } from '../../../link/values/name.ts';
-import { callName, callOf } from '../../../link/values/words.ts';
-import { argumentId } from '../code/calls.ts';
 import { assignedFieldsIn, literalFieldsIn, type FieldWrite } from '../code/fields.ts';
 import { accessedProperty, literalText } from '../code/values.ts';
 
@@ -67,15 +65,16 @@ function suffixConditions({ key, value, span, container }: FieldWrite): readonly
 /** Matches Drizzle's `lt(jobs.lockedAt, value)`. */
 function functionConditions(unit: FileUnit, call: CallEvent): readonly QueryCondition[] {
   const column = accessedProperty(unit, argumentId(call, 0));
-  if (column === undefined || call.arguments.length < 2) return [];
+  const value = argumentId(call, 1);
+  if (column === undefined || value === undefined) return [];
   return [
     {
       span: call.span,
       container: call.result,
       column,
-      value: argumentId(call, 1),
-      isLowerBound: callName(unit, call).startsWith('g'),
-      isStrict: isStrictOperator(callName(unit, call)),
+      value,
+      isLowerBound: unit.callName(call).startsWith('g'),
+      isStrict: isStrictOperator(unit.callName(call)),
     },
   ];
 }
@@ -87,16 +86,15 @@ function assignedConditions(unit: FileUnit, { key, value, span, container }: Fie
 
 /** The bounds in the filter of one column: `{ $gt: value }`, `{ [Op.gt]: value }` or `MoreThan(value)`. */
 function rangeBounds(unit: FileUnit, id: ValueId): readonly RangeBound[] {
-  const filter = unit.facts.values[id];
+  const filter = unit.value(id);
   if (filter?.kind === 'object') return filter.members.flatMap((member) => boundsOfMember(unit, member));
-  const call = callOf(unit, id);
-  if (call === undefined || call.arguments.length === 0) return [];
-  const name = callName(unit, call);
+  const call = unit.callOf(id);
+  const value = argumentId(call, 0);
+  if (call === undefined || value === undefined) return [];
+  const name = unit.callName(call);
   if (name === 'Or' || name === 'Not') return combinedBounds(unit, name, argumentIds(call));
   const direction = COMPARISON_FUNCTION.exec(name)?.[1];
-  return direction === undefined
-    ? []
-    : [{ value: argumentId(call, 0), isLowerBound: direction.toLowerCase() !== 'less', isStrict: isStrictOperator(name) }];
+  return direction === undefined ? [] : [{ value, isLowerBound: direction.toLowerCase() !== 'less', isStrict: isStrictOperator(name) }];
 }
 
 function boundsOfMember(unit: FileUnit, member: ObjectMember): readonly RangeBound[] {

@@ -1,13 +1,12 @@
 /** Collects the range conditions of a file's queries, in every notation, and finds the query that each belongs to. */
 import type { CallEvent } from '../../../extract/file-facts.ts';
 import { WHERE_METHOD } from '../../../link/heuristics/lock-queries.ts';
-import { callsNamed } from '../../../link/ir/calls.ts';
+import { argumentId, callsNamed } from '../../../link/ir/calls.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
 import { defineQuery } from '../../../link/query/query.ts';
 import { lastSegment } from '../../../link/values/name.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { callName, callOf, previousCallInChain, receiverOf } from '../../../link/values/words.ts';
-import { argumentId } from '../code/calls.ts';
+import { previousCallInChain } from '../../../link/values/words.ts';
 import { receivingCall } from '../code/receiving-call.ts';
 import { stringAt } from '../code/values.ts';
 import { filterConditionsIn, isStrictOperator, type QueryCondition } from './in-filters.ts';
@@ -29,12 +28,12 @@ export const queryConditionsIn = defineQuery(
 /** Matches `.where('at', '<', value)`, `.lt('at', value)` and `.where('at').lt(value)`. */
 export function builderConditionsIn(unit: FileUnit): readonly QueryCondition[] {
   // Kysely passes its expression builder to a callback, under any name: `where((is) => is('at', '<', value))`.
-  const built = unit.facts.calls.filter((call) => call.arguments.length === 3 && unit.facts.values[call.callee]?.kind === 'parameter');
+  const built = unit.facts.calls.filter((call) => call.arguments.length === 3 && unit.callee(call)?.kind === 'parameter');
   return [...new Set([...callsNamed(unit, BUILDER_METHODS), ...built])].flatMap((call): readonly QueryCondition[] => {
     const namesColumn = call.arguments.length === 2 || call.arguments.length === 3;
     const column = stringAt(unit, argumentId(namesColumn ? call : previousCallInChain(unit, call), 0));
-    const operator = call.arguments.length === 3 ? (stringAt(unit, argumentId(call, 1)) ?? '') : callName(unit, call);
-    const value = call.arguments.at(-1)?.value;
+    const operator = call.arguments.length === 3 ? (stringAt(unit, argumentId(call, 1)) ?? '') : unit.callName(call);
+    const value = argumentId(call, -1);
     if (column === undefined || value === undefined || !RANGE_OPERATOR.test(operator)) return [];
     return [
       {
@@ -51,8 +50,8 @@ export function builderConditionsIn(unit: FileUnit): readonly QueryCondition[] {
 
 /** The calls that make up the condition's query: all three in `db('jobs').where('at', '<', now).update(values)`. */
 export function queryCallsOf(program: Program, unit: FileUnit, condition: QueryCondition): readonly CallEvent[] {
-  const direct = callOf(unit, condition.container);
-  const isBuilder = direct !== undefined && BUILDER_METHODS.includes(callName(unit, direct)) && receiverOf(unit, direct) !== undefined;
+  const direct = unit.callOf(condition.container);
+  const isBuilder = direct !== undefined && BUILDER_METHODS.includes(unit.callName(direct)) && unit.receiverId(direct) !== undefined;
   const call = isBuilder ? direct : receivingCall(program, unit, condition.container, { throughReturns: true });
   return call === undefined ? [] : builderChain(unit, call);
 }
@@ -61,9 +60,9 @@ export function queryCallsOf(program: Program, unit: FileUnit, condition: QueryC
 function builderChain(unit: FileUnit, call: CallEvent): readonly CallEvent[] {
   const calls = new Set([call]);
   for (const inner of calls) {
-    const outer = unit.index.passedTo.get(inner.function)?.call;
-    if (outer !== undefined && WHERE_METHOD.test(callName(unit, outer))) calls.add(outer);
+    const outer = unit.passedTo(inner.function)?.call;
+    if (outer !== undefined && WHERE_METHOD.test(unit.callName(outer))) calls.add(outer);
   }
   // All calls of one chain start at the same offset.
-  return [...calls].flatMap((one) => (unit.index.callsOf.get(one.function) ?? []).filter(({ span }) => span[0] === one.span[0]));
+  return [...calls].flatMap((one) => unit.callsIn(one.function).filter(({ span }) => span[0] === one.span[0]));
 }

@@ -2,7 +2,7 @@
 import type { FunctionId, Value, ValueId } from '../../../extract/file-facts.ts';
 import { isTimeColumn } from '../../../link/heuristics/time-names.ts';
 import { pushesTo, statementAround } from '../../../link/ir/built-text.ts';
-import { argumentIds, callsNamed } from '../../../link/ir/calls.ts';
+import { argumentId, argumentIds, callsNamed } from '../../../link/ir/calls.ts';
 import { arrayElements, literalProperties, literalProperty } from '../../../link/ir/literals.ts';
 import { withoutSqlComments } from '../../../link/ir/templates.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
@@ -11,11 +11,11 @@ import { placeholderIndexAt } from '../../../link/sql/placeholders.ts';
 import { COLUMN_COMPARISONS, HAS_COMPARISON } from '../../../link/sql/time-conditions.ts';
 import { sqlText } from '../../../link/values/effect.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { stringsIn, textOf, wordOf } from '../../../link/values/words.ts';
-import { argumentId, statementParameters } from '../code/calls.ts';
+import { stringsIn, textOf } from '../../../link/values/words.ts';
+import { statementParameters } from '../code/calls.ts';
 import { literalFieldsIn, type Property } from '../code/fields.ts';
 import { receivingCall } from '../code/receiving-call.ts';
-import { NO_VALUE, stringAt, valueKind } from '../code/values.ts';
+import { stringAt, valueKind } from '../code/values.ts';
 import type { QueryCondition } from './in-filters.ts';
 
 export function stringConditionsIn(program: Program, unit: FileUnit): readonly QueryCondition[] {
@@ -35,7 +35,7 @@ function conditionsOfString(program: Program, unit: FileUnit, query: Value, quer
     // The operator is either a sign, as in `at > $1`, or a word, as in `at.gt.`, whose initial is captured.
     const [comparison, name, sign, operatorInitial, placeholder = ''] = match;
     const aliased = text[match.index - 1] === '#' ? resolveAlias(unit, `#${name ?? ''}`) : undefined;
-    const column = aliased ?? name ?? wordOf(unit, interpolationAt(query, match.index) ?? NO_VALUE) ?? '';
+    const column = aliased ?? name ?? unit.identifier(interpolationAt(query, match.index)) ?? '';
     if (!isTimeColumn(column)) return [];
     const offset = match.index + comparison.length - placeholder.length;
     const parameter = interpolationAt(query, offset) ?? boundValue(program, unit, queryId, placeholder, offset);
@@ -101,6 +101,7 @@ function listedValues(unit: FileUnit, list: ValueId): readonly ValueId[] {
 function bindingCalls(program: Program, unit: FileUnit, fn: FunctionId | undefined): readonly Property[] {
   return callsNamed(unit, [...program.catalog.terms('binds-parameter').keys()]).flatMap((call) => {
     const key = stringAt(unit, argumentId(call, 0));
-    return call.function === fn && key !== undefined && call.arguments.length > 1 ? [{ key, value: argumentId(call, -1) }] : [];
+    const value = call.arguments.length > 1 ? argumentId(call, -1) : undefined;
+    return call.function === fn && key !== undefined && value !== undefined ? [{ key, value }] : [];
   });
 }

@@ -2,15 +2,14 @@
 import type { ValueId } from '../../../extract/file-facts.ts';
 import { sourcesOf } from '../../../link/dataflow/index.ts';
 import { ORDER_OPTION } from '../../../link/heuristics/clock-storage.ts';
-import { argumentIds, callsNamed } from '../../../link/ir/calls.ts';
+import { argumentId, argumentIds, callsNamed } from '../../../link/ir/calls.ts';
 import { arrayElements, literalProperties } from '../../../link/ir/literals.ts';
 import { CONTENTS } from '../../../link/ir/operands.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
 import { defineLocalQuery } from '../../../link/query/query.ts';
 import { isOrderDescending, orderColumn } from '../../../link/sql/newer-wins.ts';
 import { lastSegment } from '../../../link/values/name.ts';
-import { callName, callOf, stringsIn, wordOf } from '../../../link/values/words.ts';
-import { argumentId } from '../code/calls.ts';
+import { stringsIn } from '../../../link/values/words.ts';
 import { literalFieldsIn } from '../code/fields.ts';
 import { literalText, stringAt } from '../code/values.ts';
 
@@ -37,15 +36,15 @@ export const sortOrdersIn = defineLocalQuery((unit: FileUnit): readonly SortOrde
 ]);
 
 /** Returns `at` for `'at DESC'`, `{ at: 'asc' }`, `[['at', 'ASC']]` and `asc(events.at)`. */
-function firstSortColumn(unit: FileUnit, order: ValueId): string {
-  const nested = arrayElements(unit, order)?.[0] ?? callOf(unit, order)?.arguments[0]?.value;
+function firstSortColumn(unit: FileUnit, order: ValueId | undefined): string {
+  const nested = arrayElements(unit, order)?.[0] ?? unit.callOf(order)?.arguments[0]?.value;
   if (nested !== undefined) return firstSortColumn(unit, nested);
-  return lastSegment(literalProperties(unit, order)[0]?.key ?? stringAt(unit, order)?.split(' ')[0] ?? wordOf(unit, order) ?? '');
+  return lastSegment(literalProperties(unit, order)[0]?.key ?? stringAt(unit, order)?.split(' ')[0] ?? unit.identifier(order) ?? '');
 }
 
 /** Matches `'desc'`, `desc(at)`, `'-at'`, `{ at: -1 }` and `{ ascending: false }`. */
 function saysDescending(unit: FileUnit, order: readonly ValueId[]): boolean {
   return sourcesOf(unit, order, { edges: CONTENTS }).ids.some((id) =>
-    /\bdesc(?:ending)?\b|^-|^false$/i.test(literalText(unit, id) ?? callName(unit, callOf(unit, id))),
+    /\bdesc(?:ending)?\b|^-|^false$/i.test(literalText(unit, id) ?? unit.callName(unit.callOf(id))),
   );
 }

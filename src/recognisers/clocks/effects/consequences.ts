@@ -1,5 +1,6 @@
 /** Whether a comparison has consequences: it may control a write or an early exit, or only choose a message. */
 import type { Block, BranchRegion, CallEvent, Node } from '../../../extract/file-facts.ts';
+import { isAmong } from '../../../link/ir/missing-ids.ts';
 import { someCaller, type Answer } from '../../../link/callgraph/traverse.ts';
 import { forwardSlice } from '../../../link/dataflow/index.ts';
 import { CACHE_OR_STORE_WRITE } from '../../../link/heuristics/clock-storage.ts';
@@ -13,9 +14,7 @@ import { reachOfCall, type Reach } from '../../../models/calls/index.ts';
 import { limits } from '../../../link/query/limits.ts';
 import { effectOf } from '../../../link/values/effect.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { callName } from '../../../link/values/words.ts';
 import { isLog } from '../../errors/index.ts';
-import { NO_VALUE } from '../code/values.ts';
 import { bothArms, branchesOn, conditionUses, type BooleanResult } from './control-flow.ts';
 
 /** Whether the condition controls an early exit or a write in its own function. */
@@ -44,7 +43,7 @@ export function controlsWriteHereOrInCallers(program: Program, unit: FileUnit, c
  * A reload counts too, since it replaces the data in use: `if (condition) return cached; return db.load(id);`.
  */
 function controlsWrite(program: Program, unit: FileUnit, condition: BooleanResult): boolean {
-  const calls = unit.index.callsOf.get(condition.function) ?? [];
+  const calls = unit.callsIn(condition.function);
   return branchesOn(program, unit, condition).some((branch) => {
     const inArms = nodesIn(bothArms(branch)).filter((node) => node.kind === 'call');
     const afterExit = branch.then.some(isExit) ? calls.filter(({ span }) => span[0] >= branch.span[1]) : [];
@@ -56,7 +55,7 @@ function controlsWrite(program: Program, unit: FileUnit, condition: BooleanResul
 }
 
 function writesCacheOrDatabase(program: Program, unit: FileUnit, call: CallEvent): boolean {
-  if (call.used === 'awaited' && CACHE_OR_STORE_WRITE.test(callName(unit, call))) return true;
+  if (call.used === 'awaited' && CACHE_OR_STORE_WRITE.test(unit.callName(call))) return true;
   return storeCallsReached(program, unit, call).some(({ ref, callee }) => effectOf(program, ref, callee) !== 'read');
 }
 
@@ -70,7 +69,7 @@ export function onlySelectsMessage(program: Program, unit: FileUnit, condition: 
   if (finalUses.some((use) => use.as !== 'test' || use.function !== condition.function)) return false;
   const body = nodesIn(functionBody(unit, condition.function));
   // A loop's test decides how often the loop runs, which is more than a message.
-  if (body.some((node) => node.kind === 'loop' && tests.has(node.test ?? NO_VALUE))) return false;
+  if (body.some((node) => node.kind === 'loop' && isAmong(node.test, tests))) return false;
   const branches = branchesOn(program, unit, condition);
   return (
     branches.some(({ form }) => form === 'if') &&

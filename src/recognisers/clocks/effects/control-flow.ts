@@ -1,5 +1,6 @@
 /** Which code runs, or is skipped, depending on the result of a comparison. */
 import type { Block, BranchRegion, CallEvent, FunctionId, Node, ValueId } from '../../../extract/file-facts.ts';
+import { isAfter } from '../../../link/ir/span.ts';
 import { forwardSlice } from '../../../link/dataflow/index.ts';
 import { functionBody } from '../../../link/ir/enclosing.ts';
 import { exitsOf } from '../../../link/ir/exits.ts';
@@ -46,7 +47,7 @@ export function controlledNodes(program: Program, unit: FileUnit, condition: Boo
   const [earlyExit] = exitsOf(branches.filter(({ form }) => form === 'if').flatMap(bothArms), ['return', 'throw']);
   return stepsIn(functionBody(unit, condition.function)).flatMap(({ node, passed: guards }) => {
     if (node === undefined) return [];
-    const followsExit = earlyExit !== undefined && node.span[0] >= earlyExit.span[1];
+    const followsExit = earlyExit !== undefined && isAfter(node, earlyExit);
     return followsExit || guards.some(({ value }) => tests.has(value)) ? [node, ...awaitedCallbackCalls(unit, node)] : [];
   });
 }
@@ -55,7 +56,7 @@ export function controlledNodes(program: Program, unit: FileUnit, condition: Boo
 function awaitedCallbackCalls(unit: FileUnit, node: Node): readonly CallEvent[] {
   if (node.kind !== 'call' || (node.used !== 'awaited' && node.used !== 'returned') || registersCallback(unit, node)) return [];
   return node.arguments.flatMap(({ value }) => {
-    const callback = unit.facts.values[value];
+    const callback = unit.value(value);
     return callback?.kind === 'function' ? callsRunNow(unit, callback.function) : [];
   });
 }

@@ -1,5 +1,6 @@
 /** Which data a statement passes on, and where a record or a list goes afterwards. */
 import type { CallEvent, Node, ObjectMember, ValueId } from '../../../extract/file-facts.ts';
+import { usesOfValue } from '../../../link/ir/uses.ts';
 import { flowsFrom, forwardSlice, search } from '../../../link/dataflow/index.ts';
 import { CONDITION_KEY, VALUE_PRESERVING_CALL } from '../../../link/heuristics/clock-storage.ts';
 import { argumentIds } from '../../../link/ir/calls.ts';
@@ -8,9 +9,8 @@ import type { FileUnit } from '../../../link/ir/unit.ts';
 import { conversionOf } from '../../../models/clock/index.ts';
 import type { Ref } from '../../../link/values/abstract.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { callName, callOf } from '../../../link/values/words.ts';
 import { callbackParameters, resultsInCallers } from '../code/calls.ts';
-import { isSameExpression, usesOfValue } from '../code/values.ts';
+import { isSameExpression } from '../code/values.ts';
 
 /** The arguments of a call, or the value that is assigned or returned. */
 export function payloadOf(node: Node): readonly ValueId[] {
@@ -26,9 +26,9 @@ export function payloadContains(unit: FileUnit, payload: readonly ValueId[], par
       edges: [...ALIAS, ...CONTENTS, 'template'],
       follow: (value, id) => {
         if (value.kind === 'object') return value.members.flatMap(dataOfMember);
-        const call = callOf(unit, id);
+        const call = unit.callOf(id);
         if (call === undefined) return undefined;
-        const wrapsArguments = call.construct || VALUE_PRESERVING_CALL.test(callName(unit, call));
+        const wrapsArguments = call.construct || VALUE_PRESERVING_CALL.test(unit.callName(call));
         return conversionOf(unit, call)?.inputs ?? (wrapsArguments ? argumentIds(call) : []);
       },
       matches: (_value, id) => isSameExpression(unit, id, part),
@@ -47,7 +47,7 @@ export function listConsumers(program: Program, unit: FileUnit, list: ValueId): 
     edges: ['same', 'element', 'spread', 'property', 'object', 'part'],
     follow: (use) => {
       if (use.as === 'object' && use.property === 'length') return [];
-      if (use.as === 'argument') return VALUE_PRESERVING_CALL.test(callName(unit, use.call)) ? [use.call.result] : [];
+      if (use.as === 'argument') return VALUE_PRESERVING_CALL.test(unit.callName(use.call)) ? [use.call.result] : [];
       return use.as === 'callee' ? [use.call.result, ...callbackParameters(unit, use.call)] : undefined;
     },
   });
@@ -57,7 +57,7 @@ export function listConsumers(program: Program, unit: FileUnit, list: ValueId): 
 /** The values, their aliases, and the results of the calls that return them. */
 export function withAliasesInCallers(program: Program, values: readonly Ref[]): readonly Ref[] {
   return search(values, {
-    key: ({ unit, id }) => unit.facts.values[id],
+    key: ({ unit, id }) => unit.value(id),
     next: ({ unit, id }) =>
       usesOfValue(unit, id).flatMap((use) => {
         if (use.as === 'return') return resultsInCallers(program, unit, use.function);

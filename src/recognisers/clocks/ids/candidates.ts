@@ -1,5 +1,6 @@
 /** Follows a clock reading forwards into the strings that are built from it, such as `'order-' + Date.now()`. Each may be used as an id. */
 import type { CallEvent, FunctionId, ValueId } from '../../../extract/file-facts.ts';
+import { presentIds } from '../../../link/ir/missing-ids.ts';
 import { callersByName } from '../../../link/callgraph/callers.ts';
 import { flowsFrom, search } from '../../../link/dataflow/index.ts';
 import {
@@ -11,17 +12,16 @@ import {
   isIdentifier,
   TEXT_EDIT,
 } from '../../../link/heuristics/clock-ids.ts';
-import { argumentIds, callsNamed } from '../../../link/ir/calls.ts';
+import { argumentId, argumentIds, callsNamed } from '../../../link/ir/calls.ts';
 import { arrayElements, literalAt } from '../../../link/ir/literals.ts';
 import { operands } from '../../../link/ir/operands.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
-import type { Use } from '../../../link/ir/uses.ts';
+import { type Use, usesOfValue } from '../../../link/ir/uses.ts';
 import { entropyOf, keepsTime, maxEntropy, MS_PER_SECOND, type ClockReading, type Entropy } from '../../../models/clock/index.ts';
 import { possibleValuesOf, type CallRef, type Ref } from '../../../link/values/abstract.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { callName, receiverOf } from '../../../link/values/words.ts';
-import { argumentId, receivingParameters } from '../code/calls.ts';
-import { nearestName, NO_VALUE, stringAt, usesOfValue, valueKind } from '../code/values.ts';
+import { receivingParameters } from '../code/calls.ts';
+import { nearestName, stringAt, valueKind } from '../code/values.ts';
 import { addsNoUniqueness } from './uniqueness.ts';
 
 /** A value that contains the reading. */
@@ -62,7 +62,7 @@ export function firstCandidate(program: Program, { unit, call, wraps }: ClockRea
 
 /** A function that returns the plain time is a clock, unless it is named like `newOrderId`. */
 function returnsId({ unit, isComposite }: IdCandidate, fn: FunctionId): boolean {
-  return isComposite || ID_GENERATOR.test(unit.facts.functions[fn]?.name ?? '');
+  return isComposite || ID_GENERATOR.test(unit.function(fn)?.name ?? '');
 }
 
 /** The values that are built directly from the candidate. */
@@ -117,13 +117,13 @@ export function isFallbackForId(unit: FileUnit, time: ValueId, choice: ValueId):
 }
 
 function choiceOperands(unit: FileUnit, id: ValueId): readonly ValueId[] {
-  const value = unit.facts.values[id];
+  const value = unit.value(id);
   return value === undefined ? [] : operands(unit.facts, value, ['choice', 'default', 'fallback']);
 }
 
 /** Matches `Date.now() / 1000`. Any other divisor gives a time bucket, which is meant to be shared. */
 function convertsToSeconds(unit: FileUnit, id: ValueId): boolean {
-  const value = unit.facts.values[id];
+  const value = unit.value(id);
   return value?.kind === 'binary' && value.operator === '/' && literalAt(unit, value.right) === MS_PER_SECOND;
 }
 
@@ -134,23 +134,23 @@ function throughFormattingMethod(candidate: IdCandidate, method: ValueId, name: 
 
 /** Matches `.format('YYYY-MM-DD')` and `.toISOString().slice(0, 10)`. A day, an hour or a minute is meant to be shared. */
 function truncatesToBucket({ unit, isIsoString = false }: IdCandidate, call: CallEvent): boolean {
-  if (DATE_FORMATTER.test(callName(unit, call))) return !formatHasSeconds(unit, argumentId(call, 0));
+  if (DATE_FORMATTER.test(unit.callName(call))) return !formatHasSeconds(unit, argumentId(call, 0));
   const [start, end] = argumentIds(call).map((id) => literalAt(unit, id));
   return isIsoString && start === 0 && typeof end === 'number' && end > 0 && end <= ISO_MINUTE_LENGTH;
 }
 
 /** Matches `'HHmmss'`, and `'x'` for a Unix time. */
-function formatHasSeconds(unit: FileUnit, format: ValueId): boolean {
+function formatHasSeconds(unit: FileUnit, format: ValueId | undefined): boolean {
   return /ss|^x$/i.test(stringAt(unit, format) ?? '');
 }
 
 /** Follows `String(x)`, `format(x, 'HHmmss')`, `parts.push(x)`, `path.join(folder, x)`, `hash(x)` and calls of project functions. */
 function followIdArgument(program: Program, candidate: IdCandidate, call: CallEvent): readonly IdCandidate[] {
   const { unit } = candidate;
-  const name = callName(unit, call);
+  const name = unit.callName(call);
   const formatsTime = name === 'format' && argumentId(call, 0) === candidate.id && formatHasSeconds(unit, argumentId(call, 1));
   if (formatsTime || keepsTime(name) || TEXT_EDIT.test(name)) return [{ ...candidate, id: call.result }];
-  if (name === 'push') return throughArrayJoin(program, candidate, receiverOf(unit, call) ?? NO_VALUE);
+  if (name === 'push') return presentIds(unit.receiverId(call)).flatMap((list) => throughArrayJoin(program, candidate, list));
   if (name === 'join') return [joinedWith(program, candidate, argumentIds(call), call.result)];
   if (HASH_FUNCTION.test(name) && call.arguments.length === 1)
     return [{ ...candidate, id: call.result, isComposite: true, isHashed: true }];
@@ -181,7 +181,7 @@ function throughArrayJoin(program: Program, candidate: IdCandidate, array: Value
   const { unit } = candidate;
   const elements = arrayElements(unit, array);
   if (elements === undefined) return [];
-  const callsOnArray = (names: string[]): CallEvent[] => callsNamed(unit, names).filter((call) => receiverOf(unit, call) === array);
+  const callsOnArray = (names: string[]): CallEvent[] => callsNamed(unit, names).filter((call) => unit.receiverId(call) === array);
   const parts = [...elements, ...callsOnArray(['push', 'unshift']).flatMap(argumentIds)];
   return callsOnArray(['join']).map((call) => joinedWith(program, candidate, parts, call.result));
 }
@@ -189,7 +189,7 @@ function throughArrayJoin(program: Program, candidate: IdCandidate, array: Value
 /** Follows a template or `prefix + candidate`, but not the sum `Date.now() + delay`. */
 function throughConcatenation(program: Program, candidate: IdCandidate, result: ValueId): readonly IdCandidate[] {
   const { unit } = candidate;
-  const value = unit.facts.values[result];
+  const value = unit.value(result);
   if (value === undefined) return [];
   const parts = operands(unit.facts, value, ['template', 'binary']).filter((part) => part !== candidate.id);
   const isString = value.kind === 'template' || candidate.isComposite || parts.some((part) => looksLikeString(program, unit, part));

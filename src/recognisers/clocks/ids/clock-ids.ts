@@ -35,7 +35,7 @@ function firstUseAsId(program: Program, reading: ClockReading): ClockDecision | 
   if (start === undefined) return undefined;
   const { match, truncated } = search([start], {
     order: 'breadth-first',
-    key: (candidate) => candidate.unit.facts.values[candidate.id],
+    key: (candidate) => candidate.unit.value(candidate.id),
     // A candidate with a `key` is an object that holds the string, not the string itself.
     matches: (candidate) => candidate.key === undefined && idRoleOf(program, candidate) !== undefined,
     // A string with a unique part matters only as a deduplication key, so it is not followed into other files.
@@ -55,7 +55,7 @@ function firstUseAsId(program: Program, reading: ClockReading): ClockDecision | 
 
 /** The code that the user has to change: the whole identifier if it contains the clock call, and otherwise usually that call. */
 function reportedSpan(unit: FileUnit, clockCall: CallEvent, identifier: IdCandidate): Span {
-  const spanInFile = (ref: Ref | undefined): Span | undefined => (ref?.unit === unit ? unit.facts.values[ref.id]?.span : undefined);
+  const spanInFile = (ref: Ref | undefined): Span | undefined => (ref?.unit === unit ? unit.value(ref.id)?.span : undefined);
   const whole = spanInFile(identifier);
   if (whole !== undefined && contains(whole, clockCall.span)) return whole;
   // `const now = new Date()` usually has other uses too, so the first string that is built from it is reported.

@@ -7,7 +7,6 @@ import { stepsIn } from '../../../link/ir/guards.ts';
 import { nodesIn } from '../../../link/ir/nodes.ts';
 import { EXPRESSION } from '../../../link/ir/operands.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
-import { wordOf } from '../../../link/values/words.ts';
 import { literalText } from '../code/values.ts';
 
 /** Matches `for (;;) { try { return await insert(key(Date.now())); } catch (error) { if (error.code !== '23505') throw error; } }`. */
@@ -32,7 +31,7 @@ function repeatsOnDuplicate(unit: FileUnit, attempt: TryRegion): boolean {
   return repeats
     .flatMap(({ passed: guards }) => guards)
     .some((guard) => {
-      const test = unit.facts.values[guard.value];
+      const test = unit.value(guard.value);
       const isInequality = test?.kind === 'binary' && test.operator.startsWith('!');
       const errorMatches = isInequality ? !guard.truth : guard.truth;
       return errorMatches && mentionsDuplicateKey(unit, guard.value);
@@ -41,6 +40,6 @@ function repeatsOnDuplicate(unit: FileUnit, attempt: TryRegion): boolean {
 
 function mentionsDuplicateKey(unit: FileUnit, test: ValueId): boolean {
   return sourcesOf(unit, test, { edges: EXPRESSION }).ids.some((id) =>
-    UNIQUENESS_MENTION.test(literalText(unit, id) ?? wordOf(unit, id) ?? ''),
+    UNIQUENESS_MENTION.test(literalText(unit, id) ?? unit.identifier(id) ?? ''),
   );
 }

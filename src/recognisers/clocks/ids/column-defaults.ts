@@ -1,12 +1,12 @@
 /** Whether a function supplies the default value of an identifying column in an ORM schema. */
 import type { CallEvent, FunctionId, ValueId } from '../../../extract/file-facts.ts';
+import { usesOfValue } from '../../../link/ir/uses.ts';
 import { isIdentifier, UNIQUE_COLUMN_OPTION } from '../../../link/heuristics/clock-ids.ts';
 import { chainOf } from '../../../link/ir/chain.ts';
 import { literalAt, literalProperties, literalProperty } from '../../../link/ir/literals.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { callName, namesInChain } from '../../../link/values/words.ts';
-import { usesOfValue } from '../code/values.ts';
+import { namesInChain } from '../../../link/values/words.ts';
 import type { IdCandidate } from './candidates.ts';
 
 interface Column {
@@ -18,9 +18,9 @@ interface Column {
 /** The id or unique column whose default is `fn`, which returns the candidate. A plain time in a unique column is not an id. */
 export function idColumnWithDefault(program: Program, { unit, isComposite }: IdCandidate, fn: FunctionId): string | undefined {
   const defaultNames = program.catalog.terms('column-default');
-  const columns = usesOfValue(unit, unit.facts.functions[fn]?.value).flatMap((use) => {
+  const columns = usesOfValue(unit, unit.function(fn)?.value).flatMap((use) => {
     if (use.as === 'property' && defaultNames.has(use.key)) return columnsOfOptions(unit, use.by);
-    return use.as === 'argument' && defaultNames.has(callName(unit, use.call)) ? columnsOfBuilder(program, unit, use.call) : [];
+    return use.as === 'argument' && defaultNames.has(unit.callName(use.call)) ? columnsOfBuilder(program, unit, use.call) : [];
   });
   const isUnique = ({ modifiers }: Column): boolean => modifiers.some((modifier) => UNIQUE_COLUMN_OPTION.test(modifier));
   return columns.find((column) => isIdentifier(column.name) || (isComposite && isUnique(column)))?.name;

@@ -12,9 +12,7 @@ import { stringOf } from '../../../link/values/constant-string.ts';
 import { filesMentioning, unitsOf } from '../../../link/values/mentions.ts';
 import { memberOf } from '../../../link/values/plain-data.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { callOf, wordOf } from '../../../link/values/words.ts';
 import { literalFieldsIn, type Property } from '../code/fields.ts';
-import { NO_VALUE } from '../code/values.ts';
 
 /**
  * Matches `sk` in `put({ TableName, Item: { pk, sk } })`, unless another part of the key is random.
@@ -41,8 +39,8 @@ function withoutType(unit: FileUnit, value: ValueId): ValueId {
 /** The key attributes of the items that the file puts, by a template or by any file's `Key: { … }`, unless one of them is random. */
 export function declaredItemKeysIn(program: Program, unit: FileUnit): readonly Property[] {
   return literalFieldsIn(unit).flatMap(({ key, value, container }) => {
-    const table = ITEM_OPTION.test(key) ? tableOf(unit, container) : NO_VALUE;
-    if (table === NO_VALUE) return [];
+    const table = ITEM_OPTION.test(key) ? tableOf(unit, container) : undefined;
+    if (table === undefined) return [];
     const item = literalProperties(unit, withoutMarshalling(unit, value));
     const declared = [
       ...keysInTemplates(program, unit.path, stringOf(program, { unit, id: table })),
@@ -78,22 +76,22 @@ const keysUsedIn = defineQuery((program: Program, unit: FileUnit): ReadonlyMap<s
 });
 
 /** The table's name, or else that of the setting that holds it. */
-function nameOfTable(program: Program, unit: FileUnit, id: ValueId): string | undefined {
-  return id === NO_VALUE ? undefined : (stringOf(program, { unit, id }) ?? wordOf(unit, id));
+function nameOfTable(program: Program, unit: FileUnit, id: ValueId | undefined): string | undefined {
+  return id === undefined ? undefined : (stringOf(program, { unit, id }) ?? unit.identifier(id));
 }
 
-function keyAttributesOf(unit: FileUnit, table: ValueId): readonly string[] {
+function keyAttributesOf(unit: FileUnit, table: ValueId | undefined): readonly string[] {
   return literalFieldsIn(unit)
     .filter(({ key, container }) => ITEM_KEY_OPTION.test(key) && isSameSyntax(unit, tableOf(unit, container), table))
     .flatMap(({ value }) => literalProperties(unit, withoutMarshalling(unit, value)))
     .map(({ key }) => key);
 }
 
-function tableOf(unit: FileUnit, request: ValueId): ValueId {
-  return literalProperties(unit, request).find(({ key }) => TABLE_OPTION.test(key))?.value ?? NO_VALUE;
+function tableOf(unit: FileUnit, request: ValueId): ValueId | undefined {
+  return literalProperties(unit, request).find(({ key }) => TABLE_OPTION.test(key))?.value;
 }
 
 /** Returns `item` for `marshall(item)`. */
 function withoutMarshalling(unit: FileUnit, id: ValueId): ValueId {
-  return callOf(unit, id)?.arguments[0]?.value ?? id;
+  return unit.callOf(id)?.arguments[0]?.value ?? id;
 }

@@ -10,15 +10,13 @@ import {
 } from '../../../link/heuristics/clock-ids.ts';
 import { literalProperty } from '../../../link/ir/literals.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
-import type { Use } from '../../../link/ir/uses.ts';
+import { type Use, usesOfValue } from '../../../link/ir/uses.ts';
 import type { ClockDecision } from '../../../link/program-facts.ts';
 import { projectCallees } from '../../../link/values/callee.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { callName } from '../../../link/values/words.ts';
 import { callsLibrary, receivingParameters, sendsCacheCommand } from '../code/calls.ts';
 import { assignedFieldsIn } from '../code/fields.ts';
 import { argumentContextOf, receivingCall } from '../code/receiving-call.ts';
-import { usesOfValue } from '../code/values.ts';
 import { isAssignmentPersisted } from '../storage/entities.ts';
 import { mappedArrays, sinksOf, type Sink } from '../storage/sinks.ts';
 import { sqlFieldsIn } from '../storage/sql-parameters.ts';
@@ -97,7 +95,7 @@ function isNestedIdInHttpBody(program: Program, key: string, { unit, call, keys 
 
 /** False for a lookup or deletion, and for a value in a filter or a header. */
 function storesValue({ unit, call, keys }: Sink): boolean {
-  return !LOOKUP_OR_REMOVAL.test(callName(unit, call)) && !keys.some((key) => ['where', 'filter', 'headers'].includes(key));
+  return !LOOKUP_OR_REMOVAL.test(unit.callName(call)) && !keys.some((key) => ['where', 'filter', 'headers'].includes(key));
 }
 
 /** Matches `await charge({ idempotencyKey: value })`, on any client and in headers too. A synchronous call may only be logging it. */
@@ -113,9 +111,7 @@ function isIdempotencyKey(program: Program, unit: FileUnit, key: string, object:
 }
 
 function isAsyncCall(program: Program, unit: FileUnit, call: CallEvent): boolean {
-  return (
-    call.used === 'awaited' || projectCallees(program, { unit, call }).some((fn) => fn.unit.facts.functions[fn.function]?.async === true)
-  );
+  return call.used === 'awaited' || projectCallees(program, { unit, call }).some((fn) => fn.unit.function(fn.function)?.async === true);
 }
 
 /** Matches `query('INSERT INTO orders (id) VALUES ($1)', [value])`. */
@@ -133,8 +129,8 @@ function isKeyArgument(program: Program, unit: FileUnit, call: CallEvent, index:
 
 /** Matches the call of `done` in `multerS3({ key: (request, file, done) => done(null, value) })`. */
 function isKeyCallback(program: Program, unit: FileUnit, call: CallEvent): boolean {
-  const done = unit.facts.values[call.callee];
-  const keyFunction = done?.kind === 'parameter' ? unit.facts.functions[done.function] : undefined;
+  const done = unit.callee(call);
+  const keyFunction = done?.kind === 'parameter' ? unit.function(done.function) : undefined;
   return usesOfValue(unit, keyFunction?.value).some(
     (use) => use.as === 'property' && isIdentifier(use.key) && receivingCall(program, unit, use.by) !== undefined,
   );

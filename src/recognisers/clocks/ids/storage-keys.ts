@@ -1,5 +1,6 @@
 /** Whether a value is the key of an object, a document or a Redis member. A second write with the same key replaces the first. */
 import type { CallEvent, ValueId } from '../../../extract/file-facts.ts';
+import { argumentId } from '../../../link/ir/calls.ts';
 import {
   DOCUMENT_PUT,
   DOCUMENT_REFERENCE,
@@ -17,8 +18,8 @@ import { literalProperty } from '../../../link/ir/literals.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
 import type { Use } from '../../../link/ir/uses.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { callName, namesInChain } from '../../../link/values/words.ts';
-import { argumentId, hasNoProjectCallee } from '../code/calls.ts';
+import { namesInChain } from '../../../link/values/words.ts';
+import { hasNoProjectCallee } from '../code/calls.ts';
 import { receivingCall } from '../code/receiving-call.ts';
 import { hasMemberAccess } from '../code/values.ts';
 import { isPlatformStorePut } from '../storage/remote-calls.ts';
@@ -44,7 +45,7 @@ function isObjectKey(program: Program, unit: FileUnit, use: Use): boolean {
 
 /** Excludes `bucket.file(key).delete()`, and project functions, which may add to the key and are followed instead. */
 function isUpload(program: Program, unit: FileUnit, call: CallEvent): boolean {
-  const name = callName(unit, call);
+  const name = unit.callName(call);
   if (!UPLOAD_METHOD.test(name) && !program.catalog.terms('names-object').has(name)) return false;
   const isOnObjectStore = namesInChain(unit, call.callee).some((word) => OBJECT_STORE.test(word) || UPLOADER.test(word));
   return isOnObjectStore && !hasMemberAccess(unit, call.result, OBJECT_LOOKUP) && hasNoProjectCallee(program, unit, call);
@@ -53,20 +54,18 @@ function isUpload(program: Program, unit: FileUnit, call: CallEvent): boolean {
 /** A request for a presigned upload has no `Body`, so a `ContentType` or the name of the command counts too. */
 function isPutObjectRequest(program: Program, unit: FileUnit, request: ValueId): boolean {
   const has = (key: string): boolean => literalProperty(unit, request, key) !== undefined;
-  return has('Bucket') && (has('Body') || has('ContentType') || PUT_COMMAND.test(callName(unit, receivingCall(program, unit, request))));
+  return has('Bucket') && (has('Body') || has('ContentType') || PUT_COMMAND.test(unit.callName(receivingCall(program, unit, request))));
 }
 
 /** Matches `await db.put({ _id: key })`, `await kv.set(key, value)` and `orders.doc(key).set(order)`. */
 function isDocumentKey(program: Program, unit: FileUnit, use: Use): boolean {
   if (use.as === 'argument') return use.index === 0 && writesByKey(unit, use.call) && hasNoProjectCallee(program, unit, use.call);
   const call = use.as === 'property' && use.key === '_id' ? receivingCall(program, unit, use.by) : undefined;
-  return (
-    call !== undefined && call.used !== 'dropped' && DOCUMENT_PUT.test(callName(unit, call)) && hasNoProjectCallee(program, unit, call)
-  );
+  return call !== undefined && call.used !== 'dropped' && DOCUMENT_PUT.test(unit.callName(call)) && hasNoProjectCallee(program, unit, call);
 }
 
 function writesByKey(unit: FileUnit, call: CallEvent): boolean {
-  const name = callName(unit, call);
+  const name = unit.callName(call);
   if (DOCUMENT_REFERENCE.test(name)) return hasMemberAccess(unit, call.result, DOCUMENT_WRITE);
   if (isPlatformStorePut(unit, call)) return true;
   return (
@@ -76,11 +75,11 @@ function writesByKey(unit: FileUnit, call: CallEvent): boolean {
 
 /** Matches `zAdd(set, { score, value: key })`, `zadd(set, score, key)` and `hset(hash, key, value)`. */
 function isRedisMember(program: Program, { unit, isComposite }: IdCandidate, use: Use): boolean {
-  const addsMember = (call: CallEvent | undefined): boolean => program.catalog.terms('adds-member').has(callName(unit, call));
+  const addsMember = (call: CallEvent | undefined): boolean => program.catalog.terms('adds-member').has(unit.callName(call));
   if (use.as === 'property') return use.key === 'value' && addsMember(receivingCall(program, unit, use.by));
   if (use.as !== 'argument') return false;
   if (addsMember(use.call)) return use.index > 1 && use.index === use.call.arguments.length - 1;
-  if (use.index !== 1 || !program.catalog.terms('sets-field').has(callName(unit, use.call))) return false;
+  if (use.index !== 1 || !program.catalog.terms('sets-field').has(unit.callName(use.call))) return false;
   // Plain times in the hash of one entity, `hset(deviceId, Date.now(), value)`, are that entity's history.
   return isComposite || addsNoUniqueness(program, unit, argumentId(use.call, 0));
 }

@@ -7,15 +7,14 @@ import type { FileUnit } from '../../../link/ir/unit.ts';
 import { isFromClock } from '../../../models/clock/index.ts';
 import { exceeds } from '../../../link/query/truncation.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { callName, callOf, receiverOf } from '../../../link/values/words.ts';
 import { nearestName } from '../code/values.ts';
 
 /** Whether concurrent callers are likely to have the same value: the time again, a constant, or a category such as `prefix`. */
-export function addsNoUniqueness(program: Program, unit: FileUnit, id: ValueId, callerDepth = 0): boolean {
+export function addsNoUniqueness(program: Program, unit: FileUnit, id: ValueId | undefined, callerDepth = 0): boolean {
   if (isFromClock(program, unit, id) || isConstantChoice(program, unit, id) || CATEGORY.test(nearestName(unit, id))) return true;
   const inputs = formattingInputs(unit, id);
   if (inputs.length > 0) return inputs.every((input) => addsNoUniqueness(program, unit, input, callerDepth));
-  const value = unit.facts.values[id];
+  const value = unit.value(id);
   if (exceeds(callerDepth + 1, 'clocks.argumentCallers') || value?.kind !== 'parameter') return false;
   const callers = callersByName(program, unit, value.function);
   return (
@@ -28,19 +27,19 @@ export function addsNoUniqueness(program: Program, unit: FileUnit, id: ValueId, 
 }
 
 /** Matches `'order'` and `isRefund ? 'refund' : 'order'`. */
-function isConstantChoice(program: Program, unit: FileUnit, id: ValueId): boolean {
-  const value = unit.facts.values[id];
+function isConstantChoice(program: Program, unit: FileUnit, id: ValueId | undefined): boolean {
+  const value = unit.value(id);
   return (value?.kind === 'choice' ? value.options : [id]).every((option) => program.evaluate({ unit, id: option }).is === 'constant');
 }
 
 /** The inputs of an expression that only formats them: `a + b`, `encodeURIComponent(a)`, `today.getFullYear()`. */
-function formattingInputs(unit: FileUnit, id: ValueId): readonly ValueId[] {
-  const value = unit.facts.values[id];
+function formattingInputs(unit: FileUnit, id: ValueId | undefined): readonly ValueId[] {
+  const value = unit.value(id);
   if (value?.kind === 'binary' && value.operator === '+') return [value.left, value.right];
-  const call = callOf(unit, id);
+  const call = unit.callOf(id);
   if (call === undefined) return [];
-  const name = callName(unit, call);
+  const name = unit.callName(call);
   if (name === 'encodeURIComponent' || name === 'String') return argumentIds(call);
-  const receiver = receiverOf(unit, call);
+  const receiver = unit.receiverId(call);
   return receiver !== undefined && /^(get(UTC)?(FullYear|Month|Date|Hours)|padStart|toString)$/.test(name) ? [receiver] : [];
 }

@@ -15,7 +15,7 @@ import { decisionAt } from '../times/decision.ts';
 
 export function checkThenWrite(program: Program, unit: FileUnit, comparison: Comparison): ClockDecision | undefined {
   if (!testsOrder(comparison)) return undefined;
-  const after: Span = [comparison.span[1], unit.facts.functions[comparison.function]?.span[1] ?? 0];
+  const after: Span = [comparison.span[1], unit.function(comparison.function)?.span[1] ?? 0];
   for (const [stored, incoming] of bothOrders(comparison)) {
     const subject = overwrittenColumn(program, unit, stored, incoming, after);
     if (subject !== undefined && conditionUses(program, unit, comparison.value).includes('test')) {
@@ -40,7 +40,7 @@ function overwrittenColumn(program: Program, unit: FileUnit, stored: ValueId, in
 
 /** Matches a parameter, `change.at` and `change.at ?? Date.now()`. A time that is computed here, such as midnight, starts a period. */
 function isSuppliedTime(program: Program, unit: FileUnit, id: ValueId): boolean {
-  const value = unit.facts.values[id];
+  const value = unit.value(id);
   const field = fieldReadAt(program, unit, value?.kind === 'choice' && value.operator !== '?:' ? value.options[0] : id);
   // A bare `created` is the event time of a payment provider, which has one clock.
   return value?.kind === 'parameter' || (field !== undefined && field.name !== 'created');

@@ -7,7 +7,7 @@ import { sourcesOf } from '../../../link/dataflow/index.ts';
 import { isWriteTime, SCRIPT_COMPARISON, SCRIPT_OVERWRITE } from '../../../link/heuristics/clock-conflicts.ts';
 import { isIdentifier } from '../../../link/heuristics/clock-ids.ts';
 import { STORE_WRITE } from '../../../link/heuristics/clock-storage.ts';
-import { argumentIds, callsNamed } from '../../../link/ir/calls.ts';
+import { argumentId, argumentIds, callsNamed } from '../../../link/ir/calls.ts';
 import { literalProperties } from '../../../link/ir/literals.ts';
 import { CONTENTS } from '../../../link/ir/operands.ts';
 import { withoutSqlComments } from '../../../link/ir/templates.ts';
@@ -18,8 +18,8 @@ import { growingColumns } from '../../../link/sql/newer-wins.ts';
 import { placeholderIndexAt } from '../../../link/sql/placeholders.ts';
 import { USING_TIMESTAMP } from '../../../link/sql/time-conditions.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { callName, callOf, stringsIn } from '../../../link/values/words.ts';
-import { argumentId, statementParameters } from '../code/calls.ts';
+import { stringsIn } from '../../../link/values/words.ts';
+import { statementParameters } from '../code/calls.ts';
 import { isSameFieldName, literalFieldsIn } from '../code/fields.ts';
 import { receivingCall } from '../code/receiving-call.ts';
 import { isSameExpression, stringAt } from '../code/values.ts';
@@ -96,7 +96,7 @@ function inUpsertBuilders(unit: FileUnit): readonly ConditionalWrite[] {
     .filter((call) => call.arguments.length === 3)
     .flatMap((call) => {
       const sql = argumentIds(call)
-        .map((id) => stringAt(unit, id) ?? stringAt(unit, argumentId(callOf(unit, id), 0)) ?? '?')
+        .map((id) => stringAt(unit, id) ?? stringAt(unit, argumentId(unit.callOf(id), 0)) ?? '?')
         .join(' ');
       return growingColumns(sql).map(({ column }): ConditionalWrite => ({ span: [call.anchors.open, call.span[1]], column }));
     });
@@ -121,7 +121,7 @@ function guardsDocumentWrite(program: Program, unit: FileUnit, condition: QueryC
   const time = comparedTimeAt(program, unit, condition.value);
   if (time?.reading !== undefined) return writesNewReading(program, unit, condition);
   if (time?.record === undefined || !isSameFieldName(time.name, condition.column)) return false;
-  const writes = queryCallsOf(program, unit, condition).filter((call) => STORE_WRITE.test(callName(unit, call)));
+  const writes = queryCallsOf(program, unit, condition).filter((call) => STORE_WRITE.test(unit.callName(call)));
   return payloadContains(unit, writes.flatMap(argumentIds), time.record);
 }
 

@@ -9,7 +9,6 @@ import { literalProperties } from '../../../link/ir/literals.ts';
 import { ALIAS } from '../../../link/ir/operands.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { callName, callOf } from '../../../link/values/words.ts';
 import { isLog } from '../../errors/index.ts';
 import { isSameFieldName, literalFieldsIn } from '../code/fields.ts';
 import { owningFunctionAt } from '../code/scopes.ts';
@@ -43,8 +42,8 @@ export function containersOf(unit: FileUnit, time: ComparedTime): readonly Value
   return sourcesOf(unit, time.base, {
     edges: [...ALIAS, 'member', 'receiver', 'element'],
     follow: (_value, id) => {
-      const call = callOf(unit, id);
-      return call !== undefined && callName(unit, call) === 'parse' ? argumentIds(call) : undefined;
+      const call = unit.callOf(id);
+      return call !== undefined && unit.callName(call) === 'parse' ? argumentIds(call) : undefined;
     },
     barrier: ({ kind }) => kind === 'variable' || kind === 'merge' || kind === 'awaited',
   }).ids;
@@ -83,13 +82,13 @@ export function comesFromPeer({ program, unit, incoming, comparison }: Conflict)
 
 /** Matches the function in `bus.subscribe(topic, (message) => …)`. */
 export function isSubscriber(unit: FileUnit, fn: FunctionId): boolean {
-  const call = unit.index.passedTo.get(fn)?.call;
-  return call !== undefined && call.arguments.length > 1 && SUBSCRIPTION.test(callName(unit, call));
+  const call = unit.passedTo(fn)?.call;
+  return call !== undefined && call.arguments.length > 1 && SUBSCRIPTION.test(unit.callName(call));
 }
 
 /** Whether the function or its class is named after conflict resolution: `resolveConflict`, `LWWRegister`. */
 export function isConflictResolver(unit: FileUnit, fn: FunctionId): boolean {
-  const span = unit.facts.functions[fn]?.span;
+  const span = unit.function(fn)?.span;
   const scope = span && owningFunctionAt(unit, span);
   return hasWords(CONFLICT_RESOLUTION, scope?.name ?? '', enclosingClassName(unit, fn));
 }

@@ -1,5 +1,6 @@
 /** Finds last-write-wins in code: a comparison of two write times decides which data is kept. Any clock may have produced the times. */
 import type { CallEvent, Node, ValueId } from '../../../extract/file-facts.ts';
+import { isAmong } from '../../../link/ir/missing-ids.ts';
 import { sourcesOf } from '../../../link/dataflow/index.ts';
 import { DEADLINE, isWriteTime, OTHER_COPY } from '../../../link/heuristics/clock-conflicts.ts';
 import { RANGE_BOUND } from '../../../link/heuristics/clock-ordering.ts';
@@ -10,9 +11,8 @@ import { rootOf } from '../../../link/ir/operands.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
 import type { ClockDecision } from '../../../link/program-facts.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { callName, callOf } from '../../../link/values/words.ts';
 import { withoutOwnConversion } from '../../../models/clock/index.ts';
-import { findValues, hasWords, isSameExpression, NO_VALUE, valueNames } from '../code/values.ts';
+import { findValues, hasWords, isSameExpression, valueNames } from '../code/values.ts';
 import { bothOrders, type Comparison } from '../comparisons/in-code.ts';
 import { controlledNodes, derivedTests } from '../effects/control-flow.ts';
 import { payloadContains, payloadOf } from '../effects/payloads.ts';
@@ -93,7 +93,7 @@ function testsDeadline(
   const [stored, now] = left.reading === undefined ? [left, right] : [right, left];
   if (now.reading === undefined || isWriteTime(stored.name)) return false;
   if (hasWords(DEADLINE, stored.name)) return true;
-  const test = unit.facts.values[comparison.value];
+  const test = unit.value(comparison.value);
   if (test?.kind !== 'binary') return false;
   const isAheadIf = test.operator.startsWith('>') === (stored === left);
   const writes = controlled.filter((node) => node.kind === 'call').filter((call) => looksLikeMutation(unit, call));
@@ -107,7 +107,7 @@ function testsDeadline(
 /** Matches `copies.find((copy) => copy.ts === Math.max(...times))`. It is certain only in a conflict resolver. */
 function equalsNewestTime(program: Program, unit: FileUnit, comparison: Comparison): ClockDecision | undefined {
   for (const [candidate, maximum] of bothOrders(comparison)) {
-    const time = callName(unit, callOf(unit, maximum)) === 'max' ? comparedTimeAt(program, unit, candidate) : undefined;
+    const time = unit.callName(unit.callOf(maximum)) === 'max' ? comparedTimeAt(program, unit, candidate) : undefined;
     if (time?.isWriteTime !== true) continue;
     return isConflictResolver(unit, comparison.function)
       ? decisionAt(unit, comparison.span, { decides: 'last-write-wins', subject: time.name })
@@ -119,7 +119,7 @@ function equalsNewestTime(program: Program, unit: FileUnit, comparison: Comparis
 /** Matches a reducer: `if (msg.ts <= state.ts) return state; return { value: msg.value, ts: msg.ts };`. */
 function returnsNextState(conflict: Conflict): Evidence {
   const returned = valuesReturnedOnConflict(conflict);
-  const returnsOldState = returned.includes(conflict.stored.record ?? NO_VALUE);
+  const returnsOldState = isAmong(conflict.stored.record, returned);
   if (!returnsOldState || !replacementRecords(conflict).some((id) => returned.includes(id))) return 'none';
   return comesFromPeer(conflict) ? 'certain' : 'possible';
 }
@@ -129,15 +129,15 @@ function selectsRecord(conflict: Conflict): Evidence {
   const { program, unit, incoming, stored, comparison } = conflict;
   if (!comparesSameField(conflict)) return 'none';
   const tests = derivedTests(program, unit, comparison.value);
-  const ternaries = findValues(unit, (value) => value.kind === 'choice' && tests.has(value.test ?? NO_VALUE));
+  const ternaries = findValues(unit, (value) => value.kind === 'choice' && isAmong(value.test, tests));
   const selected = sourcesOf(unit, [...ternaries, ...valuesReturnedOnConflict(conflict)], { edges: ['choice'] }).ids.flatMap((id) => {
     // Selecting `local.body` counts as selecting `local`. Selecting `local.at` only computes a maximum.
-    const value = unit.facts.values[id];
+    const value = unit.value(id);
     const isDataField = value?.kind === 'member' && value.property !== incoming.name && value.property !== stored.name;
     return isDataField ? [id, value.object] : [id];
   });
   if (![incoming, stored].every(({ record }) => payloadContains(unit, selected, record))) return 'none';
-  const writes = (unit.index.callsOf.get(comparison.function) ?? []).filter((call) => looksLikeMutation(unit, call));
+  const writes = unit.callsIn(comparison.function).filter((call) => looksLikeMutation(unit, call));
   const storesWinner = ternaries.some((winner) => payloadContains(unit, writes.flatMap(argumentIds), winner));
   return storesWinner || isConflictResolver(unit, comparison.function) || isNamedAsRemote(unit, incoming) ? 'certain' : 'possible';
 }

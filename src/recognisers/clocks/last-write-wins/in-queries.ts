@@ -9,7 +9,6 @@ import type { FileUnit } from '../../../link/ir/unit.ts';
 import { fieldReadAt, isUnshiftedWallClock, originOf, readingHereOrInCallers } from '../../../models/clock/index.ts';
 import type { ClockDecision } from '../../../link/program-facts.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { callName } from '../../../link/values/words.ts';
 import { callsTaking } from '../code/calls.ts';
 import { isSameFieldName, valuesWrittenTo } from '../code/fields.ts';
 import { owningFunctionAt, someFile } from '../code/scopes.ts';
@@ -54,9 +53,7 @@ function testsOwnStamp(program: Program, unit: FileUnit, { column, value }: Quer
 
 /** Matches `updateMany({ changedAt: { $lt: at } }, …)`. Without another condition it is a sweep, not a write to one record. */
 function updatesAllOlderRows(unit: FileUnit, filter: ValueId): boolean {
-  return (
-    literalProperties(unit, filter).length === 1 && callsTaking(unit, filter).some((call) => callName(unit, call).startsWith('update'))
-  );
+  return literalProperties(unit, filter).length === 1 && callsTaking(unit, filter).some((call) => unit.callName(call).startsWith('update'));
 }
 
 /** With both bounds, `{ gt: from, lt: to }`, the query selects a time window. */

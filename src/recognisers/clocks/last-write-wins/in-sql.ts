@@ -2,7 +2,7 @@
 import type { CallEvent, ValueId } from '../../../extract/file-facts.ts';
 import { operationsIn } from '../../../link/callgraph/search.ts';
 import { TIMESTAMP } from '../../../link/heuristics/time-names.ts';
-import { argumentIds, callsNamed } from '../../../link/ir/calls.ts';
+import { argumentId, argumentIds, callsNamed } from '../../../link/ir/calls.ts';
 import { arrayElements } from '../../../link/ir/literals.ts';
 import { operands } from '../../../link/ir/operands.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
@@ -13,7 +13,6 @@ import { storesEveryChange } from '../../../link/sql/newer-wins.ts';
 import { placeholderIndexAt } from '../../../link/sql/placeholders.ts';
 import { updateIfOlder, UPSERT_IF_NEWER, USING_TIMESTAMP } from '../../../link/sql/time-conditions.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { argumentId } from '../code/calls.ts';
 import { statementText } from '../storage/sql-parameters.ts';
 import { decisionAt } from '../times/decision.ts';
 
@@ -53,6 +52,6 @@ function comparedParameter(unit: FileUnit, call: CallEvent, sql: string): ValueI
 /** The elements of the call's array arguments and the properties of its object arguments. */
 function allParameters(unit: FileUnit, call: CallEvent): readonly ValueId[] {
   return argumentIds(call)
-    .flatMap((id) => unit.facts.values[id] ?? [])
+    .flatMap((id) => unit.value(id) ?? [])
     .flatMap((list) => operands(unit.facts, list, ['array', 'property']));
 }

@@ -1,11 +1,10 @@
 /** Whether a comparison of two write times decides if a message replaces state that the process keeps in memory. */
-import type { Node } from '../../../extract/file-facts.ts';
+import type { Node, ValueId } from '../../../extract/file-facts.ts';
+import { argumentId } from '../../../link/ir/calls.ts';
 import { KEY_SET } from '../../../link/heuristics/clock-storage.ts';
 import { contains } from '../../../link/ir/span.ts';
-import { callName, receiverOf } from '../../../link/values/words.ts';
-import { argumentId } from '../code/calls.ts';
 import { owningFunctionAt } from '../code/scopes.ts';
-import { isSameExpression, NO_VALUE, valueKind } from '../code/values.ts';
+import { isSameExpression, valueKind } from '../code/values.ts';
 import { payloadContains, payloadOf } from '../effects/payloads.ts';
 import {
   comesFromPeer,
@@ -29,15 +28,15 @@ export function guardsMemoryWrite(conflict: Conflict): Evidence {
 function updatesStoredSide({ unit, stored }: Conflict, node: Node): boolean {
   if (node.kind !== 'call' && node.kind !== 'write') return false;
   const containers = containersOf(unit, stored);
-  const isContainer = (id = NO_VALUE): boolean => containers.some((container) => isSameExpression(unit, container, id));
+  const isContainer = (id: ValueId | undefined): boolean => containers.some((container) => isSameExpression(unit, container, id));
   if (node.kind === 'call') {
-    const name = callName(unit, node);
-    return name === 'assign' ? isContainer(argumentId(node, 0)) : KEY_SET.test(name) && isContainer(receiverOf(unit, node));
+    const name = unit.callName(node);
+    return name === 'assign' ? isContainer(argumentId(node, 0)) : KEY_SET.test(name) && isContainer(unit.receiverId(node));
   }
   const { target } = node;
   if (target.kind === 'member') return isContainer(target.object);
   return containers.some((id) => {
-    const value = unit.facts.values[id];
+    const value = unit.value(id);
     return (value?.kind === 'variable' || value?.kind === 'merge') && value.binding === target.binding;
   });
 }
@@ -45,28 +44,28 @@ function updatesStoredSide({ unit, stored }: Conflict, node: Node): boolean {
 /** Whether the update stores the whole incoming record, or stores its time while other data is stored or applied too. */
 function acceptsIncomingData(conflict: Conflict, update: Node): boolean {
   const { unit, incoming } = conflict;
-  const newValue = payloadOf(update).at(-1) ?? NO_VALUE;
+  const newValue = payloadOf(update).at(-1);
+  if (newValue === undefined) return false;
   if (payloadContains(unit, [newValue], incoming.record)) return true;
   if (!payloadContains(unit, [newValue], incoming.base)) return false;
-  const literal = unit.facts.values[newValue];
+  const literal = unit.value(newValue);
   return (literal?.kind === 'object' && literal.members.length > 1) || controlsOtherEffects(conflict, update);
 }
 
 /** Whether the stored time lives outside the handler. A local variable only finds the newest element of one list. */
 function stateOutlivesCall({ unit, stored, comparison }: Conflict): boolean {
-  const { functions, bindings, values } = unit.facts;
-  const handler = isSubscriber(unit, comparison.function) ? functions[comparison.function] : owningFunctionAt(unit, comparison.span);
+  const handler = isSubscriber(unit, comparison.function) ? unit.function(comparison.function) : owningFunctionAt(unit, comparison.span);
   return (
     handler !== undefined &&
     containersOf(unit, stored).some((id) => {
-      const container = values[id];
+      const container = unit.value(id);
       if (container === undefined || container.kind === 'constant') return false;
       if (container.kind === 'this' || container.kind === 'import') return true;
       // The caller keeps an object that it passes, but a time that it passes is a copy.
       if (container.kind === 'parameter' && container.function === handler.id) return id !== stored.base;
       // Further along the access path, a capitalised global is a built-in such as `Object`.
       if (container.kind === 'global') return id === stored.base || id === stored.record || /^[a-z]/.test(container.name);
-      const declaredIn = container.kind === 'variable' ? functions[bindings[container.binding]?.function ?? -1]?.span : container.span;
+      const declaredIn = container.kind === 'variable' ? unit.function(unit.binding(container.binding)?.function)?.span : container.span;
       return declaredIn !== undefined && !contains(handler.span, declaredIn);
     })
   );
@@ -78,7 +77,7 @@ function isPollingCursor({ unit, incoming, stored, comparison }: Conflict): bool
     stored.record === undefined ? valueKind(unit, stored.base) === 'variable' : valueKind(unit, stored.record) === 'this';
   if (!isSingleSlot) return false;
   return (
-    callName(unit, unit.index.passedTo.get(comparison.function)?.call) === 'forEach' ||
+    unit.callName(unit.passedTo(comparison.function)?.call) === 'forEach' ||
     containersOf(unit, incoming).some((id) => ['awaited', 'element'].includes(valueKind(unit, id) ?? ''))
   );
 }

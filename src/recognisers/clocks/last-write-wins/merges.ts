@@ -1,5 +1,7 @@
 /** Finds merges in which a field that the program sets from its clock selects one of two records, and the winner becomes the state. */
 import type { CallEvent, Node, ValueId } from '../../../extract/file-facts.ts';
+import { isAmong } from '../../../link/ir/missing-ids.ts';
+import { argumentId } from '../../../link/ir/calls.ts';
 import { KEY_SET } from '../../../link/heuristics/clock-storage.ts';
 import { CREATION_TIME } from '../../../link/heuristics/time-names.ts';
 import { isSameSyntax } from '../../../link/ir/same.ts';
@@ -8,10 +10,9 @@ import type { FileUnit } from '../../../link/ir/unit.ts';
 import type { ClockDecision } from '../../../link/program-facts.ts';
 import type { Ref } from '../../../link/values/abstract.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { callName, receiverOf } from '../../../link/values/words.ts';
-import { argumentId, callsTaking, resultsInCallers } from '../code/calls.ts';
+import { callsTaking, resultsInCallers } from '../code/calls.ts';
 import { owningFunctionAt } from '../code/scopes.ts';
-import { findValues, NO_VALUE } from '../code/values.ts';
+import { findValues } from '../code/values.ts';
 import { testsOrder, type Comparison } from '../comparisons/in-code.ts';
 import { controlledNodes, derivedTests } from '../effects/control-flow.ts';
 import { withAliasesInCallers } from '../effects/payloads.ts';
@@ -40,14 +41,11 @@ export function mergeByClockField(program: Program, unit: FileUnit, comparison: 
 }
 
 function winnerBecomesState(program: Program, unit: FileUnit, comparison: Comparison, records: readonly ValueId[]): boolean {
-  const isRecord = (id = NO_VALUE): boolean => records.some((record) => isSameSyntax(unit, record, id));
+  const isRecord = (id: ValueId | undefined): boolean => records.some((record) => isSameSyntax(unit, record, id));
   const tests = derivedTests(program, unit, comparison.value);
   const controlled = controlledNodes(program, unit, comparison);
 
-  const ternaries = findValues(
-    unit,
-    (value) => value.kind === 'choice' && tests.has(value.test ?? NO_VALUE) && value.options.every(isRecord),
-  );
+  const ternaries = findValues(unit, (value) => value.kind === 'choice' && isAmong(value.test, tests) && value.options.every(isRecord));
   const returnsRecord = controlled.some((node) => node.kind === 'return' && isRecord(node.value));
   const returned = returnsRecord ? resultsInCallers(program, unit, comparison.function) : [];
   const winners = withAliasesInCallers(program, [...ternaries.map((id) => ({ unit, id })), ...returned]);
@@ -68,12 +66,12 @@ function isKeptInMemory({ unit, id }: Ref): boolean {
 }
 
 function setsLongLivedMap(unit: FileUnit, call: CallEvent): boolean {
-  return KEY_SET.test(callName(unit, call)) && isLongLived(unit, receiverOf(unit, call) ?? NO_VALUE, call);
+  return KEY_SET.test(unit.callName(call)) && isLongLived(unit, unit.receiverId(call), call);
 }
 
 /** A container that the writing function creates itself, with `{}` or `new Map()`, only collects that function's result. */
-function isLongLived(unit: FileUnit, containerId: ValueId, write: Node): boolean {
-  const container = unit.facts.values[containerId];
+function isLongLived(unit: FileUnit, containerId: ValueId | undefined, write: Node): boolean {
+  const container = unit.value(containerId);
   const scope = owningFunctionAt(unit, write.span);
   if (container === undefined || scope === undefined) return false;
   const isCreatedHere = (container.kind === 'object' || container.kind === 'result') && contains(scope.span, container.span);

@@ -16,7 +16,6 @@ import { limits } from '../../../link/query/limits.ts';
 import { MODIFIES_ROWS } from '../../../link/sql/time-conditions.ts';
 import type { Program } from '../../../link/values/program.ts';
 import { sqlOf } from '../../../link/values/sql-text.ts';
-import { callName } from '../../../link/values/words.ts';
 import { callsTaking } from '../code/calls.ts';
 import { isSameFieldName } from '../code/fields.ts';
 import { hasMemberAccess, hasWords, isSameExpression, valueKind } from '../code/values.ts';
@@ -59,7 +58,7 @@ export function guardsStoreWrite(conflict: Conflict): Evidence {
 function restampsStoredTime({ program, unit, incoming, stored, comparison }: Conflict): boolean {
   if (incoming.reading !== undefined || !stored.isWriteTime || spacedWords(incoming.name).endsWith(spacedWords(stored.name))) return false;
   if (containersOf(unit, incoming).some((id) => containersOf(unit, stored).includes(id))) return false;
-  const rest: Span = [comparison.span[1], unit.facts.functions[comparison.function]?.span[1] ?? 0];
+  const rest: Span = [comparison.span[1], unit.function(comparison.function)?.span[1] ?? 0];
   return valuesWrittenWithData(program, unit, stored.name, rest).some((id) => isUnshiftedWallClock(originOf(program, unit, id)));
 }
 
@@ -106,13 +105,13 @@ function assignsTimeWithData({ unit, incoming, stored, controlled }: Conflict): 
 /** Returns `tx.save(row)` for `db.transaction((tx) => tx.save(row))`. */
 function callsInCallbacks(unit: FileUnit, call: CallEvent): readonly CallEvent[] {
   return argumentIds(call).flatMap((id) => {
-    const callback = unit.facts.values[id];
-    return callback?.kind === 'function' ? (unit.index.callsOf.get(callback.function) ?? []) : [];
+    const callback = unit.value(id);
+    return callback?.kind === 'function' ? unit.callsIn(callback.function) : [];
   });
 }
 
 function storesData(program: Program, unit: FileUnit, call: CallEvent): boolean {
-  const name = callName(unit, call);
+  const name = unit.callName(call);
   if (KEY_OR_ROW_DELETE.test(name)) return false;
   if (looksLikeMutation(unit, call) || MODIFIES_ROWS.test(sqlOf(program, { unit, call }) ?? '')) return true;
   if (!STORE_WRITE.test(name)) return false;
@@ -125,7 +124,7 @@ function storesData(program: Program, unit: FileUnit, call: CallEvent): boolean 
 export function guardsWriteAsPredicate(conflict: Conflict): Evidence {
   const { program, unit, incoming, stored, comparison, controlled } = conflict;
   const parameterId = rootOf(unit.facts, incoming.base);
-  const parameter = unit.facts.values[parameterId];
+  const parameter = unit.value(parameterId);
   if (parameter?.kind !== 'parameter' || parameter.function !== comparison.function) return 'none';
   const returnsFlag = controlled.some((node) => node.kind === 'return' && valueKind(unit, node.value) === 'constant');
   if (!returnsFlag && !conditionUses(program, unit, comparison.value).includes('return')) return 'none';
@@ -141,8 +140,8 @@ export function guardsWriteAsPredicate(conflict: Conflict): Evidence {
 }
 
 function filtersAppliedChanges({ program, unit, comparison }: Conflict): boolean {
-  return callsTaking(unit, unit.facts.functions[comparison.function]?.value)
-    .filter((call) => callName(unit, call) === 'filter')
+  return callsTaking(unit, unit.function(comparison.function)?.value)
+    .filter((call) => unit.callName(call) === 'filter')
     .flatMap(({ result }) => listConsumers(program, unit, result))
     .some((call) => appliesChange(program, unit, call));
 }
@@ -157,5 +156,5 @@ function guardsWriteInCaller({ program, unit, comparison }: Conflict, changeInde
 }
 
 function appliesChange(program: Program, unit: FileUnit, call: CallEvent): boolean {
-  return storesData(program, unit, call) || hasWords(APPLIES_CHANGE, callName(unit, call));
+  return storesData(program, unit, call) || hasWords(APPLIES_CHANGE, unit.callName(call));
 }

@@ -1,5 +1,6 @@
 /** Whether an operand of a comparison is a write time: the time at which a record was written or a message was sent. */
 import type { ValueId } from '../../../extract/file-facts.ts';
+import { argumentId } from '../../../link/ir/calls.ts';
 import { flowsFrom } from '../../../link/dataflow/index.ts';
 import { isWriteTime, LOGICAL_CLOCK } from '../../../link/heuristics/clock-conflicts.ts';
 import { literalAt } from '../../../link/ir/literals.ts';
@@ -7,10 +8,9 @@ import { ALIAS } from '../../../link/ir/operands.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
 import { derivationOf, isUnshiftedWallClock, originOf, type ClockReading } from '../../../models/clock/index.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { awaitedCall, variableNamesOf, wordOf } from '../../../link/values/words.ts';
-import { argumentId } from '../code/calls.ts';
+import { awaitedCall, variableNamesOf } from '../../../link/values/words.ts';
 import { valuesWrittenTo } from '../code/fields.ts';
-import { hasWords, NO_VALUE, stringAt, valueKind } from '../code/values.ts';
+import { hasWords, stringAt, valueKind } from '../code/values.ts';
 import { toleratesSkew } from '../storage/timestamp-fields.ts';
 
 export interface ComparedTime {
@@ -25,19 +25,20 @@ export interface ComparedTime {
 }
 
 /** Describes an operand. Returns undefined for a constant, and for a cutoff such as `now - maxAge`. */
-export function comparedTimeAt(program: Program, unit: FileUnit, id = NO_VALUE): ComparedTime | undefined {
+export function comparedTimeAt(program: Program, unit: FileUnit, id: ValueId | undefined): ComparedTime | undefined {
+  if (id === undefined) return undefined;
   const origin = originOf(program, unit, id);
   if (origin?.shifted === true) return undefined;
-  const expression = unit.facts.values[id];
+  const expression = unit.value(id);
   const withoutUnaryPlus = expression?.kind === 'unary' && expression.operator === '+' ? expression.operand : id;
   const steps = derivationOf(unit, [withoutUnaryPlus]);
   const hasUnknownArithmetic = origin === undefined && steps.some((step) => valueKind(unit, step) === 'binary');
   // The base is the outermost step that has a name, or else the innermost one that is not a constant.
-  const base = steps.find((step) => wordOf(unit, step) !== undefined) ?? steps.findLast((step) => !isConstant(unit, step));
+  const base = steps.find((step) => unit.identifier(step) !== undefined) ?? steps.findLast((step) => !isConstant(unit, step));
   if (base === undefined || hasUnknownArithmetic) return undefined;
 
-  const value = unit.facts.values[base];
-  const name = wordOf(unit, base) ?? nameInCacheKey(unit, base) ?? steps.flatMap((step) => variableNamesOf(unit, step))[0] ?? '';
+  const value = unit.value(base);
+  const name = unit.identifier(base) ?? nameInCacheKey(unit, base) ?? steps.flatMap((step) => variableNamesOf(unit, step))[0] ?? '';
   const record = value?.kind === 'member' && typeof value.property === 'string' ? value.object : undefined;
   const reading = origin?.is === 'clock' && !origin.saved && record === undefined ? origin : undefined;
   return { base, name, record, reading, isWriteTime: reading !== undefined || holdsWriteTime(program, unit, name) };
@@ -73,7 +74,7 @@ function isLogicalClock(unit: FileUnit, start: ValueId): boolean {
     edges: [...ALIAS, 'callee', 'member'],
     matches: (value, id) => {
       const isIncrement = value.kind === 'binary' && value.operator === '+' && literalAt(unit, value.right) === 1;
-      return isIncrement || hasWords(LOGICAL_CLOCK, wordOf(unit, id) ?? '');
+      return isIncrement || hasWords(LOGICAL_CLOCK, unit.identifier(id) ?? '');
     },
   }).found;
 }

@@ -7,7 +7,7 @@ import { sourcesOf } from '../../../link/dataflow/index.ts';
 import { OPTIONS_OR_ENVIRONMENT } from '../../../link/heuristics/clock-leases.ts';
 import { COLUMN_CLAUSE, GET_OR_PARSE } from '../../../link/heuristics/clock-storage.ts';
 import { CLOCK_SKEW, isTime, isTimeColumn, NOW_OR_CUTOFF } from '../../../link/heuristics/time-names.ts';
-import { callsNamed } from '../../../link/ir/calls.ts';
+import { argumentId, callsNamed } from '../../../link/ir/calls.ts';
 import { literalProperty } from '../../../link/ir/literals.ts';
 import { isSameSyntax } from '../../../link/ir/same.ts';
 import { contains } from '../../../link/ir/span.ts';
@@ -28,8 +28,8 @@ import {
 } from '../../../models/clock/index.ts';
 import { TABLE_NAMES } from '../../../link/sql/time-conditions.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { awaitedCall, variableNamesOf, callOf, textOf, wordOf, namesInChain, namesInExpression } from '../../../link/values/words.ts';
-import { argumentId, throughWrapper } from '../code/calls.ts';
+import { awaitedCall, variableNamesOf, textOf, namesInChain, namesInExpression } from '../../../link/values/words.ts';
+import { throughWrapper } from '../code/calls.ts';
 import { owningFunctionAt } from '../code/scopes.ts';
 import { literalText, valueKind, valueNames } from '../code/values.ts';
 import type { Comparison } from '../comparisons/in-code.ts';
@@ -96,7 +96,7 @@ export function ageCheckInCode(program: Program, unit: FileUnit, comparison: Com
 }
 
 function isNamedNow(unit: FileUnit, id: ValueId): boolean {
-  return baseTimesOf(unit, id).some((base) => NOW_OR_CUTOFF.test(wordOf(unit, base) ?? ''));
+  return baseTimesOf(unit, id).some((base) => NOW_OR_CUTOFF.test(unit.identifier(base) ?? ''));
 }
 
 /** A stored time is a field (`job.lockedAt`), a fetched value (`await redis.get(key)`), or a parameter that is not a clock reading. */
@@ -158,7 +158,7 @@ export function ageCheckInQuery(program: Program, unit: FileUnit, condition: Que
   const scope = mayBeNow ? owningFunctionAt(unit, span) : undefined;
   if (scope === undefined) return undefined;
   const queryCalls = queryCallsOf(program, unit, condition);
-  const filterSpan = unit.facts.values[condition.container]?.span ?? span;
+  const filterSpan = unit.value(condition.container)?.span ?? span;
   return {
     program,
     unit,
@@ -178,7 +178,7 @@ export function ageCheckInQuery(program: Program, unit: FileUnit, condition: Que
 /** Finds `locks` in `{ 'locks.expiresAt': … }`, in `'UPDATE locks …'` and in `lt(locks.expiresAt, now)`. */
 function tableNamesInCondition(unit: FileUnit, condition: QueryCondition): readonly string[] {
   const inSql = [...(condition.text ?? '').matchAll(TABLE_NAMES)].map(([, name = '']) => name);
-  return [condition.pathPrefix ?? '', ...inSql, ...namesInChain(unit, argumentId(callOf(unit, condition.container), 0))];
+  return [condition.pathPrefix ?? '', ...inSql, ...namesInChain(unit, argumentId(unit.callOf(condition.container), 0))];
 }
 
 /** Finds `locks` in `db.locks.find(…)`, `collection('locks')`, `update(locks)` and `put({ TableName: 'locks' })`. */
@@ -187,5 +187,5 @@ function tableNamesInCall(unit: FileUnit, call: CallEvent): readonly string[] {
   if (COLUMN_CLAUSE.test(calleeNames.at(-1) ?? '')) return calleeNames;
   const argument = argumentId(call, 0);
   const table = literalText(unit, literalProperty(unit, argument, 'TableName') ?? argument) ?? '';
-  return [...calleeNames, /^[\w.-]+$/.test(table) ? table : (wordOf(unit, argument) ?? '')];
+  return [...calleeNames, /^[\w.-]+$/.test(table) ? table : (unit.identifier(argument) ?? '')];
 }

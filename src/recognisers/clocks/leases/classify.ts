@@ -33,7 +33,6 @@ import { enclosingClassName } from '../../../link/ir/class-around.ts';
 import { contains } from '../../../link/ir/span.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
 import { originOf } from '../../../models/clock/index.ts';
-import { callName } from '../../../link/values/words.ts';
 import { hasWords } from '../code/values.ts';
 import { columnWritesIn, writesColumn } from '../storage/column-writes.ts';
 import type { AgeCheck } from './age-checks.ts';
@@ -115,7 +114,7 @@ function isAccountLockout(check: AgeCheck): boolean {
   const { program, unit, column, rowNames, queryCalls = [] } = check;
   const columnWords = spacedWords(column);
   // An update that both tests and sets `lockedAt` acquires a lock, even on a user's row.
-  const testsAndSets = queryCalls.some((call) => ROW_UPDATE.test(callName(unit, call)) && writesColumn(program, unit, column, call.span));
+  const testsAndSets = queryCalls.some((call) => ROW_UPDATE.test(unit.callName(call)) && writesColumn(program, unit, column, call.span));
   if ((testsAndSets && columnWords !== ' locked until ') || hasWords(WORK_LOCK_COLUMN, column)) return false;
   if (rowNames.some(isPersonName)) return true;
   const folderAndFile = unit.path.split('/').slice(-2);

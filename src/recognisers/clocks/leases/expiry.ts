@@ -5,7 +5,7 @@ import { callsTo } from '../../../link/callgraph/search.ts';
 import { LOCKING } from '../../../link/heuristics/clock-leases.ts';
 import { CONDITIONAL_WRITE, ROW_COUNT } from '../../../link/heuristics/clock-storage.ts';
 import { ORM_MANAGED_TIME } from '../../../link/heuristics/time-names.ts';
-import { argumentIds } from '../../../link/ir/calls.ts';
+import { argumentId, argumentIds } from '../../../link/ir/calls.ts';
 import { literalProperties } from '../../../link/ir/literals.ts';
 import { contains } from '../../../link/ir/span.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
@@ -16,8 +16,6 @@ import { MODIFIES_ROWS } from '../../../link/sql/time-conditions.ts';
 import { projectCallees } from '../../../link/values/callee.ts';
 import { mayBeOneWayClaim } from '../../../models/side-effects/statements/one-way-claim.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { callName } from '../../../link/values/words.ts';
-import { argumentId } from '../code/calls.ts';
 import { owningFunctionAt } from '../code/scopes.ts';
 import { hasWords, valueKind } from '../code/values.ts';
 import { comparisonsIn, type Comparison } from '../comparisons/in-code.ts';
@@ -64,7 +62,7 @@ export function leaseExpiryInQuery(program: Program, unit: FileUnit, condition: 
   if (check === undefined || !isLeaseCheck(check) || selectsOwnClaims(unit, condition)) return undefined;
   const { column, scope, queryCalls = [] } = check;
   // Counting leases takes none of them over.
-  if (queryCalls.some((call) => ROW_COUNT.test(callName(unit, call)))) return undefined;
+  if (queryCalls.some((call) => ROW_COUNT.test(unit.callName(call)))) return undefined;
   const selectsExpired = !condition.isLowerBound;
   if (isConditionOfWrite(program, unit, condition)) {
     const cannotTakeOver = (call: CallEvent): boolean => onlyInserts(unit, call) || mayBeOneWayClaim(program, { unit, call });
@@ -96,7 +94,7 @@ function leaseDecision(check: AgeCheck): ClockDecision | undefined {
 function isConditionOfWrite(program: Program, unit: FileUnit, condition: QueryCondition): boolean {
   return (
     MODIFIES_ROWS.test(condition.text ?? '') ||
-    queryCallsOf(program, unit, condition).some((call) => CONDITIONAL_WRITE.test(callName(unit, call)))
+    queryCallsOf(program, unit, condition).some((call) => CONDITIONAL_WRITE.test(unit.callName(call)))
   );
 }
 

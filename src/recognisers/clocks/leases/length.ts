@@ -1,16 +1,15 @@
 /** How long a lease lasts. The longer it is, the more clock skew it takes to lose it early. */
 import type { CallEvent, ValueId } from '../../../extract/file-facts.ts';
+import type { MaybeRef } from '../../../link/values/abstract.ts';
+import { argumentId } from '../../../link/ir/calls.ts';
 import { framesBinding } from '../../../link/callgraph/caller-frames.ts';
 import { sourcesOf } from '../../../link/dataflow/index.ts';
 import { literalProperties } from '../../../link/ir/literals.ts';
 import { ALIAS, OPERATOR } from '../../../link/ir/operands.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
 import { conversionOf, derivationOf, isFromClock, resolutionMs } from '../../../models/clock/index.ts';
-import type { Ref } from '../../../link/values/abstract.ts';
 import { msPerUnit, shortestAmount } from '../../../link/values/duration-amounts.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { callName, callOf } from '../../../link/values/words.ts';
-import { argumentId } from '../code/calls.ts';
 import { valuesWrittenTo } from '../code/fields.ts';
 import { stringAt, valueKind } from '../code/values.ts';
 import type { AgeCheck } from './age-checks.ts';
@@ -29,18 +28,19 @@ export function leaseLengthMs({ program, unit, sides, column }: AgeCheck): numbe
 
 /** How far the outermost operation shifts a time. Undefined if it is not a shift. */
 function offsetMs(program: Program, unit: FileUnit, id: ValueId): number | undefined {
-  const value = unit.facts.values[id];
+  const value = unit.value(id);
   if (value?.kind === 'binary' && ['+', '-'].includes(value.operator)) {
     return amountInCallers(program, unit, value.right) * resolutionMs(program, unit, [value.left]);
   }
-  const call = callOf(unit, id);
+  const call = unit.callOf(id);
   return call !== undefined && conversionOf(unit, call)?.shifts === true ? libraryOffsetMs(program, unit, call) : undefined;
 }
 
 /** Reads `addMinutes(now, 5)`, `now.add(5, 'minutes')` and `now.plus({ minutes: 5 })`. */
 function libraryOffsetMs(program: Program, unit: FileUnit, call: CallEvent): number {
-  const toMs = (amount: ValueId, timeUnit: string): number => amountInCallers(program, unit, amount) * (msPerUnit(timeUnit) ?? 0);
-  const [, verb, unitInName = ''] = /^(add|subtract|sub|plus|minus)([A-Z]\w*)?$/.exec(callName(unit, call)) ?? [];
+  const toMs = (amount: ValueId | undefined, timeUnit: string): number =>
+    amountInCallers(program, unit, amount) * (msPerUnit(timeUnit) ?? 0);
+  const [, verb, unitInName = ''] = /^(add|subtract|sub|plus|minus)([A-Z]\w*)?$/.exec(unit.callName(call)) ?? [];
   if (verb === undefined) return 0;
   const last = argumentId(call, -1);
   if (unitInName !== '') return toMs(last, unitInName.toLowerCase());
@@ -49,7 +49,7 @@ function libraryOffsetMs(program: Program, unit: FileUnit, call: CallEvent): num
 }
 
 /** The smallest value of `ttl` or `options.ttl ?? DEFAULT_TTL` over all callers. */
-function amountInCallers(program: Program, unit: FileUnit, id: ValueId): number {
+function amountInCallers(program: Program, unit: FileUnit, id: ValueId | undefined): number {
   const sources = sourcesOf(unit, id, { edges: [...ALIAS, ...OPERATOR, 'member'] }).ids;
   const parameter = sources.find((source) => valueKind(unit, source) === 'parameter');
   const frames = parameter === undefined ? [undefined] : framesBinding(program, { unit, id: parameter });
@@ -57,8 +57,8 @@ function amountInCallers(program: Program, unit: FileUnit, id: ValueId): number 
 }
 
 /** Each factor may have alternatives: `(process.env.TTL ?? 90) * 1000`. */
-function smallestProduct(program: Program, ref: Ref): number {
-  const value = ref.unit.facts.values[ref.id];
+function smallestProduct(program: Program, ref: MaybeRef): number {
+  const value = ref.unit.value(ref.id);
   if (value?.kind !== 'binary' || value.operator !== '*') return shortestAmount(program.evaluate(ref)) ?? 0;
   return smallestProduct(program, { ...ref, id: value.left }) * smallestProduct(program, { ...ref, id: value.right });
 }

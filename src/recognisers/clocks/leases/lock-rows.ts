@@ -1,5 +1,6 @@
 /** Whether a value represents a lock, judging by the call that produced it. */
 import type { CallEvent, ValueId } from '../../../extract/file-facts.ts';
+import { argumentId } from '../../../link/ir/calls.ts';
 import { callsBehind } from '../../../link/dataflow/index.ts';
 import { LOCK_TABLE } from '../../../link/heuristics/lock-columns.ts';
 import { ALIAS, rootOf } from '../../../link/ir/operands.ts';
@@ -8,8 +9,7 @@ import { FROM_LOCK_TABLE } from '../../../link/sql/time-conditions.ts';
 import { argumentsFrom } from '../../../link/values/arguments.ts';
 import { sqlText } from '../../../link/values/effect.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { callOf, wordOf } from '../../../link/values/words.ts';
-import { argumentId, callsLibrary, callsTaking } from '../code/calls.ts';
+import { callsLibrary, callsTaking } from '../code/calls.ts';
 import { literalText } from '../code/values.ts';
 
 /** Matches the result of `await redlock.acquire(…)`. The store decides who holds that lock; the handle's expiry is only an estimate. */
@@ -20,10 +20,10 @@ export function isLibraryLockHandle(program: Program, unit: FileUnit, id: ValueI
 /** Whether the row was read from a table of locks, as a query's result or in its callback: `findOne(filter, (error, row) => …)`. */
 export function isFromLockTable(program: Program, unit: FileUnit, row: ValueId): boolean {
   const root = rootOf(unit.facts, row, ['member', 'awaited', 'element']);
-  const query = callOf(unit, root);
+  const query = unit.callOf(root);
   if (query !== undefined) return queriesLockTable(program, unit, query);
-  const value = unit.facts.values[root];
-  const callback = value?.kind === 'parameter' ? unit.facts.functions[value.function] : undefined;
+  const value = unit.value(root);
+  const callback = value?.kind === 'parameter' ? unit.function(value.function) : undefined;
   return callsTaking(unit, callback?.value).some((call) => queriesLockTable(program, unit, call));
 }
 
@@ -32,6 +32,6 @@ function queriesLockTable(program: Program, unit: FileUnit, call: CallEvent): bo
   if (argumentsFrom(program, { unit, call }, 0).some((argument) => FROM_LOCK_TABLE.test(sqlText(argument) ?? ''))) return true;
   return callsBehind(unit, call.callee, { edges: ['member', 'callee'] }).calls.some((earlierCall) => {
     const table = argumentId(earlierCall, 0);
-    return LOCK_TABLE.test(literalText(unit, table) ?? wordOf(unit, table) ?? '');
+    return LOCK_TABLE.test(literalText(unit, table) ?? unit.identifier(table) ?? '');
   });
 }

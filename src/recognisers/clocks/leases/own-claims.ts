@@ -2,7 +2,6 @@
 import type { ValueId } from '../../../extract/file-facts.ts';
 import { literalProperties } from '../../../link/ir/literals.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
-import { callName, callOf } from '../../../link/values/words.ts';
 import { literalFieldsIn } from '../code/fields.ts';
 import type { QueryCondition } from '../comparisons/in-filters.ts';
 
@@ -10,7 +9,7 @@ import type { QueryCondition } from '../comparisons/in-filters.ts';
 export function selectsOwnClaims(unit: FileUnit, { container: filter, column }: QueryCondition): boolean {
   const hostColumns = (object: ValueId): readonly string[] =>
     literalProperties(unit, object)
-      .filter(({ value }) => callName(unit, callOf(unit, value)) === 'hostname')
+      .filter(({ value }) => unit.callName(unit.callOf(value)) === 'hostname')
       .map(({ key }) => key);
   return hostColumns(filter).some((host) =>
     literalFieldsIn(unit).some(({ key, container }) => key === column && container !== filter && hostColumns(container).includes(host)),

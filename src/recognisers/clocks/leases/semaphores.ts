@@ -6,7 +6,6 @@ import { clockReadingAt } from '../../../models/clock/index.ts';
 import type { ClockDecision } from '../../../link/program-facts.ts';
 import { scriptAt } from '../../../models/scripts.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { callName } from '../../../link/values/words.ts';
 import { owningFunctionAt } from '../code/scopes.ts';
 import { decisionAt } from '../times/decision.ts';
 import { isLockImplementation } from './classify.ts';
@@ -23,7 +22,7 @@ export function holderEvictionsIn(program: Program, unit: FileUnit): readonly Cl
   return callsNamed(unit, ['zremrangebyscore', 'zRemRangeByScore', 'eval']).flatMap((call) => {
     const scope = owningFunctionAt(unit, call.span);
     if (scope === undefined || !isLockImplementation(unit, scope)) return [];
-    if (callName(unit, call) === 'eval' && !scriptUsesCallerTime(program, unit, call)) return [];
+    if (unit.callName(call) === 'eval' && !scriptUsesCallerTime(program, unit, call)) return [];
     const reading = argumentIds(call)
       .map((id) => clockReadingAt(program, unit, id))
       .find((candidate) => candidate?.clock === 'wall');

@@ -35,7 +35,6 @@ import { isFromClock } from '../../../models/clock/index.ts';
 import { assignments, whereClause } from '../../../link/sql/clauses.ts';
 import { PARAMETER_OR_NOW } from '../../../link/sql/time-conditions.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { callName, wordOf } from '../../../link/values/words.ts';
 import { literalFieldsIn } from '../code/fields.ts';
 import { owningFunctionAt } from '../code/scopes.ts';
 import { accessedProperty, findValues, hasWords, isValueWithin, stringAt, WHOLE_FILE } from '../code/values.ts';
@@ -125,7 +124,7 @@ function reassignsRunningJob(check: AgeCheck): boolean {
   if (nextStates.length === 0 && statesWrittenByCallers(check).some(allowsAnotherRun)) return true;
   // With no change of state, rewriting the checked time counts as taking the job.
   if (nextStates.length === 0 && writes.some(({ key }) => key === column)) return true;
-  return callsWithin(unit, scope.id).some((call) => REQUEUE.test(callName(unit, call)));
+  return callsWithin(unit, scope.id).some((call) => REQUEUE.test(unit.callName(call)));
 }
 
 function allowsAnotherRun(state: string): boolean {
@@ -147,7 +146,7 @@ function statesWritten(program: Program, unit: FileUnit, span: Span): readonly s
     .filter(({ key }) => STATE_FIELD.test(key))
     .map(({ value: id }) => {
       const state = program.evaluate({ unit, id });
-      return state.is === 'constant' && typeof state.value === 'string' ? state.value : (wordOf(unit, id) ?? '');
+      return state.is === 'constant' && typeof state.value === 'string' ? state.value : (unit.identifier(id) ?? '');
     });
 }
 
@@ -168,7 +167,7 @@ function stateSetBySql(unit: FileUnit, statement: ValueId): string | undefined {
 /** A query only cleans up if it deletes the old rows, or if its file never writes the checked column. */
 function isCleanupQuery({ program, unit, column, queryCalls }: AgeCheck): boolean {
   if (queryCalls === undefined) return false;
-  return queryCalls.some((call) => ROW_DELETE.test(callName(unit, call))) || !writesColumn(program, unit, column);
+  return queryCalls.some((call) => ROW_DELETE.test(unit.callName(call))) || !writesColumn(program, unit, column);
 }
 
 /** Whether the function sets the checked column to a new time. */

@@ -1,5 +1,6 @@
 /** Finds the appends that store a clock reading, or a sender's time, in an event log, and the queries that sort the log by it. */
 import type { CallEvent, ValueId } from '../../../extract/file-facts.ts';
+import { presentIds } from '../../../link/ir/missing-ids.ts';
 import { allUnits } from '../../../link/callgraph/callers.ts';
 import { sourcesOf } from '../../../link/dataflow/index.ts';
 import { APPEND, AUDIT_LOG, DECIDING_LOG, EVENT_LOG, REPLAYED_LOG, SENDER_TIME } from '../../../link/heuristics/clock-conflicts.ts';
@@ -13,13 +14,13 @@ import { derivationOf, fieldReadAt, isUnshiftedWallClock, matchesHereOrInCallers
 import { defineQuery } from '../../../link/query/query.ts';
 import { firstTable } from '../../../link/sql/clauses.ts';
 import { boundColumns, placeholderIndexAt } from '../../../link/sql/placeholders.ts';
-import type { Ref } from '../../../link/values/abstract.ts';
+import { type Ref, type MaybeRef, isPresent } from '../../../link/values/abstract.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { callName, callOf, previousCallInChain, receiverOf, stringsIn } from '../../../link/values/words.ts';
+import { previousCallInChain, stringsIn } from '../../../link/values/words.ts';
 import { statementParameters } from '../code/calls.ts';
 import { receivingCall } from '../code/receiving-call.ts';
 import { someFile } from '../code/scopes.ts';
-import { accessedProperty, hasWords, NO_VALUE, stringAt, valueNames } from '../code/values.ts';
+import { accessedProperty, hasWords, stringAt, valueNames } from '../code/values.ts';
 import { sortOrdersIn, type SortOrder } from '../comparisons/sort-orders.ts';
 import { isReceivedPayload } from '../storage/record-sources.ts';
 import { toleratesSkew } from '../storage/timestamp-fields.ts';
@@ -70,21 +71,23 @@ export function senderOrderedAppends(program: Program, unit: FileUnit): readonly
   });
 }
 
-function isSendersTime(program: Program, unit: FileUnit, id = NO_VALUE): boolean {
-  return derivationOf(unit, [id]).some(
+function isSendersTime(program: Program, unit: FileUnit, id: ValueId | undefined): boolean {
+  return derivationOf(unit, presentIds(id)).some(
     (time) => hasWords(SENDER_TIME, accessedProperty(unit, time) ?? '') && isReceivedPayload(program, { unit, id: time }),
   );
 }
 
 /** Matches `Date.now()`, and `event.at` after `const event = { at: Date.now() }`. */
-function isCurrentTime(program: Program, unit: FileUnit, id = NO_VALUE): boolean {
+function isCurrentTime(program: Program, unit: FileUnit, id: ValueId | undefined): boolean {
+  if (id === undefined) return false;
   const field = fieldReadAt(program, unit, id);
   const initialValue = field?.shifted === false ? literalProperty(unit, field.record, field.name) : undefined;
   return isUnshiftedWallClock(originOf(program, unit, initialValue ?? id));
 }
 
 /** Callers are searched only for a log's column that is named like a time. */
-function storesTime(program: Program, { tables, column }: TimestampedInsert, value: Ref, test: typeof isCurrentTime): boolean {
+function storesTime(program: Program, { tables, column }: TimestampedInsert, value: MaybeRef, test: typeof isCurrentTime): boolean {
+  if (!isPresent(value)) return false;
   const matches = ({ unit, id }: Ref): boolean => test(program, unit, id);
   return isTimeColumn(column) && logColumnIds(tables, column).length > 0 ? matchesHereOrInCallers(program, value, matches) : matches(value);
 }
@@ -110,7 +113,7 @@ function sqlInserts(program: Program, unit: FileUnit, isTime = isCurrentTime): r
     const parameters = statementParameters(program, unit, call);
     return boundColumns(sql)
       .filter(({ column, at: offset }) =>
-        storesTime(program, { call, column, tables }, { unit, id: parameters[placeholderIndexAt(sql, offset)] ?? NO_VALUE }, isTime),
+        storesTime(program, { call, column, tables }, { unit, id: parameters[placeholderIndexAt(sql, offset)] }, isTime),
       )
       .map(({ column }) => ({ call, column, tables }));
   });
@@ -119,7 +122,7 @@ function sqlInserts(program: Program, unit: FileUnit, isTime = isCurrentTime): r
 /** Matches `db.event.create({ data: { at: new Date() } })` and `db('events').insert({ at })`. */
 function ormInserts(program: Program, unit: FileUnit, isTime = isCurrentTime): readonly TimestampedInsert[] {
   return unit.facts.calls
-    .filter((call) => APPEND.test(callName(unit, call)))
+    .filter((call) => APPEND.test(unit.callName(call)))
     .flatMap((call) =>
       insertedValues(unit, call)
         .flatMap((id) => literalProperties(unit, id))
@@ -142,7 +145,7 @@ function namesAndStrings(unit: FileUnit, ids: readonly ValueId[]): readonly stri
 
 /** Returns `db` and `events` for `db('events').insert(…)`. */
 function receiverNames(unit: FileUnit, call: CallEvent): readonly string[] {
-  return namesAndStrings(unit, sourcesOf(unit, receiverOf(unit, call), { edges: ['member', 'callee', 'argument'] }).ids);
+  return namesAndStrings(unit, sourcesOf(unit, unit.receiverId(call), { edges: ['member', 'callee', 'argument'] }).ids);
 }
 
 /** Matches `zadd('events', Date.now(), entry)` and `zAdd(key, { score: Date.now(), value })`. */
@@ -178,7 +181,7 @@ const logSortsIn = defineQuery(
   (program: Program, unit: FileUnit): readonly LogSort[] =>
     sortOrdersIn(unit).flatMap((sort) => {
       const sql = stringAt(unit, sort.container);
-      const call = callOf(unit, sort.container) ?? receivingCall(program, unit, sort.container);
+      const call = unit.callOf(sort.container) ?? receivingCall(program, unit, sort.container);
       const tables = sql === undefined && call !== undefined ? receiverNames(unit, call) : [firstTable(sql ?? '') ?? ''];
       const columnIds = logColumnIds(tables, sort.column);
       return columnIds.length === 0 ? [] : [{ ...sort, call, columnIds }];

@@ -1,5 +1,6 @@
 /** Comparisons of two timestamps that do not order the events of different processes. */
 import type { Node, ValueId } from '../../../extract/file-facts.ts';
+import { argumentId } from '../../../link/ir/calls.ts';
 import { REQUESTED_POSITION } from '../../../link/heuristics/clock-ordering.ts';
 import { CREATION_TIME } from '../../../link/heuristics/time-names.ts';
 import { functionBody } from '../../../link/ir/enclosing.ts';
@@ -9,14 +10,13 @@ import type { FileUnit } from '../../../link/ir/unit.ts';
 import type { FieldRead } from '../../../models/clock/index.ts';
 import type { Program } from '../../../link/values/program.ts';
 import { previousCallInChain } from '../../../link/values/words.ts';
-import { argumentId } from '../code/calls.ts';
-import { nearestName, NO_VALUE, valueKind } from '../code/values.ts';
+import { nearestName, valueKind } from '../code/values.ts';
 import type { Comparison } from '../comparisons/in-code.ts';
 import { isEverSetFromClock, isSetByDatabase } from '../storage/timestamp-fields.ts';
 
 /** Matches `if (row.at < first.at) first.at = row.at` and `a.at > b.at ? a.at : b.at`, which only compute a minimum or maximum. */
 export function computesMinOrMax(unit: FileUnit, comparison: Comparison): boolean {
-  const isOperand = (id = NO_VALUE): boolean => [comparison.left, comparison.right].some((side) => isSameSyntax(unit, side, id));
+  const isOperand = (id: ValueId | undefined): boolean => [comparison.left, comparison.right].some((side) => isSameSyntax(unit, side, id));
   return (
     unit.facts.values.some((value) => value.kind === 'choice' && value.test === comparison.value && isOperand(value.options[0])) ||
     soleStatementsUnder(unit, comparison).some((node) => node.kind === 'write' && isOperand(node.value))

@@ -1,16 +1,16 @@
 /** Whether a list is folded into stored state such that later elements overwrite earlier ones. The result then depends on the order. */
 import type { ValueId } from '../../../extract/file-facts.ts';
+import { usesOfValue } from '../../../link/ir/uses.ts';
+import { isAmong, presentIds } from '../../../link/ir/missing-ids.ts';
 import { flowsFrom, forwardSlice } from '../../../link/dataflow/index.ts';
-import { argumentIds, callsNamed } from '../../../link/ir/calls.ts';
+import { argumentId, argumentIds, callsNamed } from '../../../link/ir/calls.ts';
 import { functionBody } from '../../../link/ir/enclosing.ts';
 import { returnsOf } from '../../../link/ir/exits.ts';
 import { ALIAS, OBJECT } from '../../../link/ir/operands.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
-import type { Ref } from '../../../link/values/abstract.ts';
+import type { Ref, MaybeRef } from '../../../link/values/abstract.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { callName, callOf, receiverOf } from '../../../link/values/words.ts';
-import { argumentId } from '../code/calls.ts';
-import { NO_VALUE, usesOfValue, valueKind } from '../code/values.ts';
+import { valueKind } from '../code/values.ts';
 import { payloadOf, withAliasesInCallers } from '../effects/payloads.ts';
 import { overwritesStoredData } from '../storage/sinks.ts';
 
@@ -22,7 +22,7 @@ const ADDS_NO_ELEMENT: ReadonlySet<string> = new Set(['sort', 'toSorted', 'filte
  */
 export function isFoldedIntoState(program: Program, { unit, id: list }: Ref): boolean {
   const reduced = callsNamed(unit, ['reduce'])
-    .filter((call) => receiverOf(unit, call) === list && isOverwritingReducer(program, { unit, id: argumentId(call, 0) }))
+    .filter((call) => unit.receiverId(call) === list && isOverwritingReducer(program, { unit, id: argumentId(call, 0) }))
     .map(({ result }) => result);
   // The element is the variable of a loop over the list: `for (const event of list)`.
   const looped = usesOfValue(unit, list).flatMap((use) =>
@@ -33,15 +33,15 @@ export function isFoldedIntoState(program: Program, { unit, id: list }: Ref): bo
 }
 
 /** Whether a function `(state, element) => …` copies part of the element into the state that it returns. */
-function isOverwritingReducer(program: Program, ref: Ref): boolean {
+function isOverwritingReducer(program: Program, ref: MaybeRef): boolean {
   const reducer = program.evaluate(ref);
   if (reducer.is !== 'function') return false;
   const { unit } = reducer;
   return flowsFrom(unit, returnsOf(functionBody(unit, reducer.function)).flatMap(payloadOf), {
     edges: [...ALIAS, ...OBJECT, 'member'],
     follow: (_value, id) => {
-      const call = callOf(unit, id);
-      return call !== undefined && callName(unit, call) === 'assign' ? argumentIds(call) : undefined;
+      const call = unit.callOf(id);
+      return call !== undefined && unit.callName(call) === 'assign' ? argumentIds(call) : undefined;
     },
     matches: (value) => value.kind === 'parameter' && value.function === reducer.function && value.index === 1,
   }).found;
@@ -49,16 +49,16 @@ function isOverwritingReducer(program: Program, ref: Ref): boolean {
 
 /** Matches `key` in `for (const [key, value] of Object.entries(all).sort(…))`. Each key occurs once, so no entry overwrites another. */
 function isKeyOfEntry(unit: FileUnit, key: string | ValueId, element: ValueId): boolean {
-  const read = typeof key === 'string' ? undefined : unit.facts.values[key];
+  const read = typeof key === 'string' ? undefined : unit.value(key);
   if (read?.kind !== 'member' || read.object !== element || read.property !== '0') return false;
   return flowsFrom(unit, element, {
     edges: ['element'],
     follow: (value, id) => {
       if (value.kind === 'array') return value.elements.length === 1 ? value.elements.map((one) => one.value) : [];
-      const call = callOf(unit, id);
-      return call !== undefined && ADDS_NO_ELEMENT.has(callName(unit, call)) ? [receiverOf(unit, call) ?? NO_VALUE] : undefined;
+      const call = unit.callOf(id);
+      return call !== undefined && ADDS_NO_ELEMENT.has(unit.callName(call)) ? presentIds(unit.receiverId(call)) : undefined;
     },
-    matches: (_value, id) => callName(unit, callOf(unit, id)) === 'entries',
+    matches: (_value, id) => unit.callName(unit.callOf(id)) === 'entries',
   }).found;
 }
 
@@ -73,12 +73,12 @@ function statesOverwrittenBy(program: Program, unit: FileUnit, element: ValueId)
   });
   const assigned = [...unit.index.memberWrites]
     .filter(([, writes]) =>
-      writes.some(({ event, property }) => elementData.has(event.value ?? NO_VALUE) && !isKeyOfEntry(unit, property, element)),
+      writes.some(({ event, property }) => isAmong(event.value, elementData) && !isKeyOfEntry(unit, property, element)),
     )
     .map(([object]) => object);
   const merged = uses.flatMap((use) => {
     if (use.as === 'same') return [use.by];
-    return use.as === 'argument' && callName(unit, use.call) === 'assign' ? [argumentId(use.call, 0)] : [];
+    return use.as === 'argument' && unit.callName(use.call) === 'assign' ? presentIds(argumentId(use.call, 0)) : [];
   });
   // Values are numbered in evaluation order, so a smaller id means that the state existed before the iteration.
   return [...assigned, ...merged].filter((state) => state < element);

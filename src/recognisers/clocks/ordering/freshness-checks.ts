@@ -3,6 +3,7 @@
  * Unlike `in-code.ts`, it also accepts times in variables and parameters, and predicates such as `isNewer(a, b)`.
  */
 import type { ValueId } from '../../../extract/file-facts.ts';
+import { isAmong } from '../../../link/ir/missing-ids.ts';
 import type { Answer } from '../../../link/callgraph/traverse.ts';
 import { FRESHNESS_CHECK, MACHINE_TIME, RANGE_BOUND } from '../../../link/heuristics/clock-ordering.ts';
 import { isChangeTime, isEventTime } from '../../../link/heuristics/time-names.ts';
@@ -12,9 +13,9 @@ import { baseTimesOf, callerArguments, isFieldRead, originOf, timeParameterOf } 
 import type { ClockDecision } from '../../../link/program-facts.ts';
 import { limits } from '../../../link/query/limits.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { variableNamesOf, wordOf } from '../../../link/values/words.ts';
+import { variableNamesOf } from '../../../link/values/words.ts';
 import { owningFunctionAt } from '../code/scopes.ts';
-import { hasWords, NO_VALUE, valueKind, valueNames } from '../code/values.ts';
+import { hasWords, valueKind, valueNames } from '../code/values.ts';
 import { testsOrder, type Comparison } from '../comparisons/in-code.ts';
 import { controlsExitOrWrite } from '../effects/consequences.ts';
 import { conditionUses } from '../effects/control-flow.ts';
@@ -66,7 +67,9 @@ function eventTimeAt(program: Program, unit: FileUnit, id: ValueId): EventTime |
     return name === undefined || hasWords(RANGE_BOUND, name) ? undefined : { name };
   }
   if (!isFieldRead(origin) || origin.shifted || !isEventTime(origin.name) || valueKind(unit, origin.record) === 'this') return undefined;
-  return hasWords(RANGE_BOUND, origin.name, wordOf(unit, origin.record) ?? '') ? undefined : { name: origin.name, record: origin.record };
+  return hasWords(RANGE_BOUND, origin.name, unit.identifier(origin.record) ?? '')
+    ? undefined
+    : { name: origin.name, record: origin.record };
 }
 
 function eventTimeName(unit: FileUnit, id: ValueId): string | undefined {
@@ -78,7 +81,7 @@ function eventTimeName(unit: FileUnit, id: ValueId): string | undefined {
 /** In `function isNewer(a, b)` the parameter names reveal nothing, so the name is taken from a caller's argument. */
 function eventTimeFromCallers(program: Program, unit: FileUnit, id: ValueId): EventTime | undefined {
   if (originOf(program, unit, id) !== undefined) return undefined;
-  const functionName = unit.facts.functions[timeParameterOf(unit, id)?.function ?? -1]?.name ?? '';
+  const functionName = unit.function(timeParameterOf(unit, id)?.function)?.name ?? '';
   if (!hasWords(FRESHNESS_CHECK, functionName) || eventTimeName(unit, id) !== undefined) return undefined;
   const [passed] = callerArguments(program, unit, id).flatMap((argument) => eventTimeAt(program, argument.unit, argument.id) ?? []);
   return passed && { name: passed.name };
@@ -102,8 +105,8 @@ function leadsToWrite(program: Program, unit: FileUnit, comparison: Comparison, 
   const areMachineTimes = times.every(({ name }) => isChangeTime(name) || MACHINE_TIME.test(name));
   if (!areMachineTimes || !controlsExitOrWrite(program, unit, comparison)) return 'no';
   // The enclosing function counts too, because the comparison may be in a hook that is passed to the write.
-  const inner = unit.facts.functions[comparison.function];
-  const writes = [inner, unit.facts.functions[inner?.parent ?? -1]].some(
+  const inner = unit.function(comparison.function);
+  const writes = [inner, unit.function(inner?.parent)].some(
     (fn) => fn !== undefined && fn.kind !== 'module' && changesExternalState(program, { unit, function: fn.id }),
   );
   return writes ? 'yes' : 'no';
@@ -113,7 +116,6 @@ function leadsToWrite(program: Program, unit: FileUnit, comparison: Comparison, 
 function isResultUsed(program: Program, unit: FileUnit, comparison: Comparison, times: readonly EventTime[]): boolean {
   if (conditionUses(program, unit, comparison.value).includes('return') || controlsExitOrWrite(program, unit, comparison)) return true;
   return unit.facts.values.some(
-    (value) =>
-      value.kind === 'choice' && value.test === comparison.value && times.every(({ record = NO_VALUE }) => value.options.includes(record)),
+    (value) => value.kind === 'choice' && value.test === comparison.value && times.every(({ record }) => isAmong(record, value.options)),
   );
 }

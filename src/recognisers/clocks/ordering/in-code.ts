@@ -1,14 +1,13 @@
 /** Finds code that orders two records by their timestamps and acts on the result. Different machines may have set the two times. */
 import type { FunctionId } from '../../../extract/file-facts.ts';
+import { usesOfValue } from '../../../link/ir/uses.ts';
 import { OVERWRITE } from '../../../link/heuristics/clock-storage.ts';
 import { CREATION_TIME } from '../../../link/heuristics/time-names.ts';
 import { isSameSyntax } from '../../../link/ir/same.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
 import type { ClockDecision } from '../../../link/program-facts.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { callName } from '../../../link/values/words.ts';
 import { callsTaking } from '../code/calls.ts';
-import { usesOfValue } from '../code/values.ts';
 import { testsOrder, type Comparison } from '../comparisons/in-code.ts';
 import { controlsExitOrWrite } from '../effects/consequences.ts';
 import { conditionUses } from '../effects/control-flow.ts';
@@ -47,10 +46,10 @@ function consequenceOf(program: Program, unit: FileUnit, comparison: Comparison,
   const uses = conditionUses(program, unit, comparison.value);
   if (!uses.includes('test')) return uses.includes('return') && searchesEventLog(program, unit, fn, fields) ? 'order' : undefined;
   if (!controlsExitOrWrite(program, unit, comparison)) return undefined;
-  const writes = reachesRemoteWrite(program, unit, fn) || (unit.index.callsOf.get(fn) ?? []).some((call) => looksLikeSave(unit, call));
+  const writes = reachesRemoteWrite(program, unit, fn) || unit.callsIn(fn).some((call) => looksLikeSave(unit, call));
   if (!writes) return undefined;
   const storesRecord = fields.some((field) =>
-    sinksOf(program, unit, field.record).some(({ call }) => call.function === fn && OVERWRITE.test(callName(unit, call))),
+    sinksOf(program, unit, field.record).some(({ call }) => call.function === fn && OVERWRITE.test(unit.callName(call))),
   );
   return storesRecord || picksVersion(program, unit, comparison) ? 'last-write-wins' : 'order';
 }
@@ -59,8 +58,8 @@ function consequenceOf(program: Program, unit: FileUnit, comparison: Comparison,
 function searchesEventLog(program: Program, unit: FileUnit, predicate: FunctionId, [left, right]: FieldPair): boolean {
   // Different kinds of row, and rows that people create, are usually further apart than any clock skew.
   if (left.name !== right.name || CREATION_TIME.test(left.name)) return false;
-  const [call] = callsTaking(unit, unit.facts.functions[predicate]?.value);
-  if (call === undefined || !/^(filter|some|every|find|findLast|findIndex)$/.test(callName(unit, call))) return false;
+  const [call] = callsTaking(unit, unit.function(predicate)?.value);
+  if (call === undefined || !/^(filter|some|every|find|findLast|findIndex)$/.test(unit.callName(call))) return false;
   const lengths = usesOfValue(unit, call.result).flatMap((use) => (use.as === 'object' && use.property === 'length' ? [use.by] : []));
   return [call.result, ...lengths].some((id) => conditionUses(program, unit, id).includes('test'));
 }

@@ -9,10 +9,9 @@ import type { FileUnit } from '../../../link/ir/unit.ts';
 import { callerArguments, readingHereOrInCallers } from '../../../models/clock/index.ts';
 import type { ClockDecision } from '../../../link/program-facts.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { callName } from '../../../link/values/words.ts';
 import { literalFieldsIn } from '../code/fields.ts';
 import { argumentContextOf } from '../code/receiving-call.ts';
-import { hasMemberAccess, nearestName, NO_VALUE, valueKind } from '../code/values.ts';
+import { hasMemberAccess, nearestName, valueKind } from '../code/values.ts';
 import type { QueryCondition } from '../comparisons/in-filters.ts';
 import { writesColumn } from '../storage/column-writes.ts';
 import { timestampAt } from '../storage/compared-fields.ts';
@@ -30,7 +29,7 @@ export function recordOrderInQuery(program: Program, unit: FileUnit, condition: 
   // A column such as `validFrom` may default to the current time without recording an event.
   if (!isEventTime(column) || !isTimestampField(program, unit, column)) return undefined;
   const query = argumentContextOf(program, unit, condition.container);
-  if (query === undefined || !FILTERED_QUERY.test(callName(unit, query.call))) return undefined;
+  if (query === undefined || !FILTERED_QUERY.test(unit.callName(query.call))) return undefined;
   const isListing = LIST_OPTIONS.some((key) => query.keys.has(key)) || hasMemberAccess(unit, query.call.result, PAGINATION_METHOD);
   if (isListing || isTimeWindow(unit, condition) || marksAsRead(unit, query.call)) return undefined;
   if (!comparesWithOtherRecord(program, unit, condition) || isSetExternally(program, unit, column)) return undefined;
@@ -40,7 +39,7 @@ export function recordOrderInQuery(program: Program, unit: FileUnit, condition: 
 
 /** Matches `{ createdAt: { gt: from, lt: to } }`. */
 function isTimeWindow(unit: FileUnit, condition: QueryCondition): boolean {
-  const operators = unit.facts.values[literalFieldsIn(unit).find(({ span }) => span === condition.span)?.value ?? NO_VALUE];
+  const operators = unit.value(literalFieldsIn(unit).find(({ span }) => span === condition.span)?.value);
   return operators?.kind === 'object' && operators.members.length > 1;
 }
 

@@ -1,14 +1,15 @@
 /** Recognises a comparison of a time that an API returns with the stored copy of an earlier one. Both may come from one clock. */
 import { flowsFromRef } from '../../../link/dataflow/index.ts';
+import { presentIds } from '../../../link/ir/missing-ids.ts';
 import { ALIAS } from '../../../link/ir/operands.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
 import type { Ref } from '../../../link/values/abstract.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { awaitedCall, callName, callOf, receiverOf } from '../../../link/values/words.ts';
+import { awaitedCall } from '../../../link/values/words.ts';
 import { reachOfCall } from '../../../models/calls/index.ts';
 import { callerArguments, fieldReadAt, type FieldRead } from '../../../models/clock/index.ts';
 import { valuesWrittenTo } from '../code/fields.ts';
-import { isSameExpression, NO_VALUE, valueKind } from '../code/values.ts';
+import { isSameExpression, valueKind } from '../code/values.ts';
 import { bothOrders, type Comparison } from '../comparisons/in-code.ts';
 import { isLocalData } from '../storage/record-sources.ts';
 import { isEverSetFromClock } from '../storage/timestamp-fields.ts';
@@ -39,8 +40,9 @@ function isApiResponse(program: Program, record: Ref): boolean {
   return flowsFromRef(record, {
     edges: [...ALIAS, 'member', 'element'],
     follow: (value, { unit, id }) => {
-      const call = callOf(unit, id);
-      if (call !== undefined && callName(unit, call) === 'json') return [{ unit, id: receiverOf(unit, call) ?? NO_VALUE }];
+      const call = unit.callOf(id);
+      if (call !== undefined && unit.callName(call) === 'json')
+        return presentIds(unit.receiverId(call)).map((response) => ({ unit, id: response }));
       const passed = value.kind === 'parameter' ? callerArguments(program, unit, id) : [];
       return passed.length === 1 ? passed : undefined;
     },

@@ -1,19 +1,18 @@
 /** Follows a list that is sorted by time to code that depends on its order, such as `sorted[0].status === 'paid'`. */
 import type { CallEvent, ValueId } from '../../../extract/file-facts.ts';
+import { argumentId } from '../../../link/ir/calls.ts';
 import { flowsTo, search, type FlowResult } from '../../../link/dataflow/index.ts';
 import { STATE_FIELD } from '../../../link/heuristics/clock-leases.ts';
 import { DISCRIMINATOR_FIELD, PREDICATE } from '../../../link/heuristics/clock-ordering.ts';
 import { UPDATE_OR_UPSERT } from '../../../link/heuristics/clock-storage.ts';
 import { literalAt } from '../../../link/ir/literals.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
-import type { Use } from '../../../link/ir/uses.ts';
+import { type Use, usesOfValue } from '../../../link/ir/uses.ts';
 import { limits } from '../../../link/query/limits.ts';
 import type { Ref } from '../../../link/values/abstract.ts';
 import { projectCallees } from '../../../link/values/callee.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { callName, wordOf } from '../../../link/values/words.ts';
-import { argumentId, invocationsOf, resultsInCallers } from '../code/calls.ts';
-import { usesOfValue } from '../code/values.ts';
+import { invocationsOf, resultsInCallers } from '../code/calls.ts';
 import { sinksOf } from '../storage/sinks.ts';
 import { isOnlySetFromClock } from '../storage/timestamp-fields.ts';
 import { isFoldedIntoState } from './folds.ts';
@@ -21,7 +20,7 @@ import { isFoldedIntoState } from './folds.ts';
 /** Searches for a place where the first or last element determines a state, or where the list is folded into stored state. */
 export function findOrderDependence(program: Program, sorted: Ref, field: string): FlowResult<Ref> {
   return search([sorted], {
-    key: ({ unit, id }) => unit.facts.values[id],
+    key: ({ unit, id }) => unit.value(id),
     matches: (list) =>
       determinesState(program, list.unit, endElementsOf(list)) ||
       (isFoldedIntoState(program, list) && isOnlySetFromClock(program, sorted.unit, field)),
@@ -40,12 +39,14 @@ export function endElementsOf({ unit, id }: Ref): readonly ValueId[] {
 
 function isEndIndex(unit: FileUnit, property: string | ValueId): boolean {
   if (typeof property === 'string') return property === '0';
-  const index = unit.facts.values[property];
-  return index?.kind === 'binary' && index.operator === '-' && wordOf(unit, index.left) === 'length' && literalAt(unit, index.right) === 1;
+  const index = unit.value(property);
+  return (
+    index?.kind === 'binary' && index.operator === '-' && unit.identifier(index.left) === 'length' && literalAt(unit, index.right) === 1
+  );
 }
 
 function returnsEndElement(unit: FileUnit, call: CallEvent): boolean {
-  const name = callName(unit, call);
+  const name = unit.callName(call);
   const index = literalAt(unit, argumentId(call, 0));
   return name === 'pop' || name === 'shift' || (name === 'at' && (index === 0 || index === -1));
 }
@@ -72,7 +73,7 @@ function determinesState(program: Program, unit: FileUnit, elements: readonly Va
   return flowsTo(program, unit, elements, {
     edges: ['same'],
     matches: (use) => {
-      if (use.as === 'argument') return PREDICATE.test(callName(unit, use.call));
+      if (use.as === 'argument') return PREDICATE.test(unit.callName(use.call));
       if (use.as !== 'object' || !DISCRIMINATOR_FIELD.test(String(use.property))) return false;
       return usesOfValue(unit, use.by).some((fieldUse) => isTestedOrStored(program, unit, fieldUse));
     },
@@ -81,5 +82,5 @@ function determinesState(program: Program, unit: FileUnit, elements: readonly Va
 
 function isTestedOrStored(program: Program, unit: FileUnit, use: Use): boolean {
   if (use.as !== 'property') return use.as === 'operand' || use.as === 'test';
-  return STATE_FIELD.test(use.key) && sinksOf(program, unit, use.by).some((sink) => UPDATE_OR_UPSERT.test(callName(sink.unit, sink.call)));
+  return STATE_FIELD.test(use.key) && sinksOf(program, unit, use.by).some((sink) => UPDATE_OR_UPSERT.test(sink.unit.callName(sink.call)));
 }

@@ -13,17 +13,15 @@ import {
   REPLAY,
 } from '../../../link/heuristics/clock-conflicts.ts';
 import { CREATION_TIME, LAST_USE_TIME } from '../../../link/heuristics/time-names.ts';
-import { callsNamed } from '../../../link/ir/calls.ts';
+import { argumentId, callsNamed } from '../../../link/ir/calls.ts';
 import { functionBody } from '../../../link/ir/enclosing.ts';
 import { returnsOf } from '../../../link/ir/exits.ts';
 import { arrayElements, literalProperties } from '../../../link/ir/literals.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
 import type { ClockDecision } from '../../../link/program-facts.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { callName, callOf, receiverOf, wordOf } from '../../../link/values/words.ts';
-import { argumentId } from '../code/calls.ts';
 import { someFile } from '../code/scopes.ts';
-import { accessedProperty, hasMemberAccess, hasWords, NO_VALUE, stringAt, valueNames } from '../code/values.ts';
+import { accessedProperty, hasMemberAccess, hasWords, stringAt, valueNames } from '../code/values.ts';
 import { comparatorOperands, type OperandPair } from '../comparisons/in-code.ts';
 import { listConsumers, withAliasesInCallers } from '../effects/payloads.ts';
 import { isConflictResolver } from '../last-write-wins/conflict.ts';
@@ -42,7 +40,7 @@ export function sortCallsIn(unit: FileUnit): readonly CallEvent[] {
 
 export function sortsIn(program: Program, unit: FileUnit): readonly ClockDecision[] {
   return sortCallsIn(unit).flatMap((sort) => {
-    const field = callName(unit, sort).endsWith('By') ? fieldOfSortKey(program, unit, sort) : fieldOfComparator(program, unit, sort);
+    const field = unit.callName(sort).endsWith('By') ? fieldOfSortKey(program, unit, sort) : fieldOfComparator(program, unit, sort);
     return field === undefined ? [] : [decisionAt(unit, sort.span, { ...classifySort(program, unit, sort, field), subject: field })];
   });
 }
@@ -81,25 +79,25 @@ function isAppliedInOrder(program: Program, unit: FileUnit, lists: readonly Valu
 /** Matches a sort of `[...local, ...remote]`, `local.concat(remote)` or `logs.flat()`. */
 function sortsMergedLists(unit: FileUnit, sort: CallEvent): boolean {
   const input = inputOf(unit, sort);
-  const value = unit.facts.values[input];
+  const value = unit.value(input);
   if (value?.kind === 'array') return value.elements.filter(({ spread }) => spread).length > 1;
-  return ['concat', 'flat', 'flatMap'].includes(callName(unit, callOf(unit, input)));
+  return ['concat', 'flat', 'flatMap'].includes(unit.callName(unit.callOf(input)));
 }
 
-function inputOf(unit: FileUnit, sort: CallEvent): ValueId {
-  return callName(unit, sort).endsWith('By') ? argumentId(sort, 0) : (receiverOf(unit, sort) ?? NO_VALUE);
+function inputOf(unit: FileUnit, sort: CallEvent): ValueId | undefined {
+  return unit.callName(sort).endsWith('By') ? argumentId(sort, 0) : unit.receiverId(sort);
 }
 
 /** The statement `list.sort(…);` sorts in place. */
 function outputOf(unit: FileUnit, sort: CallEvent): ValueId {
-  return sort.used === 'dropped' ? (receiverOf(unit, sort) ?? sort.result) : sort.result;
+  return sort.used === 'dropped' ? (unit.receiverId(sort) ?? sort.result) : sort.result;
 }
 
 /** Whether anything suggests more than a listing: the sort merges logs, orders events, picks one element or feeds a write. */
 export function mayDecideOutcome(program: Program, unit: FileUnit, sort: CallEvent): boolean {
-  const functionName = unit.facts.functions[sort.function]?.name ?? '';
+  const functionName = unit.function(sort.function)?.name ?? '';
   if (ordersEvents(unit, sort)) return true;
-  if (callName(unit, sort) === 'maxBy' || isConflictResolver(unit, sort.function) || hasWords(ORDER_DEPENDENT_FUNCTION, functionName))
+  if (unit.callName(sort) === 'maxBy' || isConflictResolver(unit, sort.function) || hasWords(ORDER_DEPENDENT_FUNCTION, functionName))
     return true;
   const list = outputOf(unit, sort);
   const inputs = sourcesOf(unit, inputOf(unit, sort), { edges: ['array', 'awaited', 'member', 'callee'] }).ids;
@@ -108,9 +106,9 @@ export function mayDecideOutcome(program: Program, unit: FileUnit, sort: CallEve
   if (sortsMergedLists(unit, sort) && (isAscending || hasWords(EVENT_LOG, ...names))) return true;
   if ((isAscending && isOrderedLog(names)) || endElementsOf({ unit, id: list }).length > 0) return true;
   const dependsOnOrder = (call: CallEvent): boolean =>
-    ORDER_DEPENDENT_CALL.test(callName(unit, call)) ||
+    ORDER_DEPENDENT_CALL.test(unit.callName(call)) ||
     looksLikeMutation(unit, call) ||
-    (isAscending && call.used === 'awaited' && !PRESENTATION.test(callName(unit, call)));
+    (isAscending && call.used === 'awaited' && !PRESENTATION.test(unit.callName(call)));
   const consumers = listConsumers(program, unit, list).filter(({ span }) => span[1] > sort.span[1]);
   return consumers.some(dependsOnOrder) || isAppliedInOrder(program, unit, [list]);
 }
@@ -125,13 +123,13 @@ export function ordersEvents(unit: FileUnit, sort: CallEvent): boolean {
 
 /** Matches `orderEvents()` and `mergeLogs()`. */
 export function isOrderingFunction(unit: FileUnit, id: FunctionId): boolean {
-  const name = unit.facts.functions[id]?.name ?? '';
+  const name = unit.function(id)?.name ?? '';
   return hasWords(ORDERING_FUNCTION, name) && !hasWords(AUDIT_LOG, name) && !hasWords(/ display /, name);
 }
 
 /** Matches `(a, b) => b.at - a.at`. */
 function isNewestFirst(unit: FileUnit, sort: CallEvent): boolean {
-  const result = unit.facts.values[callbackReturnValue(unit, argumentId(sort, 0))];
+  const result = unit.value(callbackReturnValue(unit, argumentId(sort, 0)));
   if (result?.kind !== 'binary' || result.operator !== '-') return false;
   return flowsFrom(unit, result.left, {
     edges: ['member', 'callee', 'argument', 'choice', 'unary'],
@@ -154,21 +152,21 @@ function classifySort(program: Program, unit: FileUnit, sort: CallEvent, field: 
   const ordersChanges = replaysMergedLogs || isReplayed(unit, sort, consumers) || picksConflictWinner(unit, sort, list);
   if (ordersChanges && holdsWriteTime(program, unit, field) && !isSetByDatabase(program, unit, field)) return { decides: 'order' };
   if (toleratesSkew(field)) return { decides: 'none', harmless: 'schedule' };
-  const isDisplayed = consumers.some((call) => PRESENTATION.test(callName(unit, call)));
+  const isDisplayed = consumers.some((call) => PRESENTATION.test(unit.callName(call)));
   const isWritten = consumers.some((call) => looksLikeMutation(unit, call));
   return { decides: 'none', harmless: isDisplayed && !isWritten ? 'display' : 'other' };
 }
 
 /** Matches `for (const event of sorted) apply(event)`, `sorted.reduce(applyEvent, initial)`, and any use in `replayEvents()`. */
 function isReplayed(unit: FileUnit, sort: CallEvent, consumers: readonly CallEvent[]): boolean {
-  if (consumers.length > 0 && hasWords(REPLAY, unit.facts.functions[sort.function]?.name ?? '')) return true;
+  if (consumers.length > 0 && hasWords(REPLAY, unit.function(sort.function)?.name ?? '')) return true;
   return appliesChanges(unit, consumers);
 }
 
 function appliesChanges(unit: FileUnit, consumers: readonly CallEvent[]): boolean {
   return consumers.some((call) => {
-    const name = callName(unit, call);
-    const handler = name === 'reduce' || name === 'forEach' ? wordOf(unit, argumentId(call, 0)) : name;
+    const name = unit.callName(call);
+    const handler = name === 'reduce' || name === 'forEach' ? unit.identifier(argumentId(call, 0)) : name;
     return hasWords(APPLIES_CHANGE, handler ?? '');
   });
 }
@@ -176,9 +174,7 @@ function appliesChanges(unit: FileUnit, consumers: readonly CallEvent[]): boolea
 /** Matches `versions.sort(byTime)[0]` and `maxBy(versions, 'ts')` in a conflict resolver. */
 function picksConflictWinner(unit: FileUnit, sort: CallEvent, list: ValueId): boolean {
   if (!isConflictResolver(unit, sort.function)) return false;
-  return (
-    callName(unit, sort) === 'maxBy' || endElementsOf({ unit, id: list }).length > 0 || hasMemberAccess(unit, list, /^(at|pop|shift)$/)
-  );
+  return unit.callName(sort) === 'maxBy' || endElementsOf({ unit, id: list }).length > 0 || hasMemberAccess(unit, list, /^(at|pop|shift)$/);
 }
 
 /** Returns `ts` for `sortBy(list, 'ts')`, `orderBy(list, ['ts', 'id'])` and `maxBy(list, (item) => item.ts)`. */
@@ -199,17 +195,17 @@ function fieldOfComparator(program: Program, unit: FileUnit, sort: CallEvent): s
 }
 
 /** Matches `a - b`, `a.localeCompare(b)` and `a < b ? -1 : 1`, each also before `|| tieBreak`. */
-function firstCriterion(unit: FileUnit, result: ValueId): OperandPair | undefined {
-  let value = unit.facts.values[result];
-  while (value?.kind === 'choice') value = unit.facts.values[value.test ?? value.options[0]];
+function firstCriterion(unit: FileUnit, result: ValueId | undefined): OperandPair | undefined {
+  let value = unit.value(result);
+  while (value?.kind === 'choice') value = unit.value(value.test ?? value.options[0]);
   if (value?.kind === 'binary') return /^[-<>]=?$/.test(value.operator) ? value : undefined;
-  const call = value?.kind === 'result' ? unit.facts.calls[value.call] : undefined;
+  const call = value?.kind === 'result' ? unit.call(value.call) : undefined;
   return call && comparatorOperands(unit, call);
 }
 
 /** The result of a callback with a single `return`. With several, the timestamp usually only breaks ties. */
-function callbackReturnValue(unit: FileUnit, id: ValueId): ValueId {
-  const callback = unit.facts.values[id];
+function callbackReturnValue(unit: FileUnit, id: ValueId | undefined): ValueId | undefined {
+  const callback = unit.value(id);
   const returns = callback?.kind === 'function' ? returnsOf(functionBody(unit, callback.function)) : [];
-  return returns.length === 1 ? (returns[0]?.value ?? NO_VALUE) : NO_VALUE;
+  return returns.length === 1 ? returns[0]?.value : undefined;
 }

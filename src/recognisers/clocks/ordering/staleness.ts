@@ -21,7 +21,7 @@ import {
 import type { ClockDecision } from '../../../link/program-facts.ts';
 import { DELETE_STATEMENT } from '../../../link/sql/verbs.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { awaitedCall, variableNamesOf, callName, wordOf } from '../../../link/values/words.ts';
+import { awaitedCall, variableNamesOf } from '../../../link/values/words.ts';
 import { throughWrapper } from '../code/calls.ts';
 import { owningFunctionAt } from '../code/scopes.ts';
 import { hasMemberAccess, hasWords, valueKind, valueNames } from '../code/values.ts';
@@ -62,7 +62,7 @@ function storedChangeName(program: Program, unit: FileUnit, id: ValueId): string
     return isRecordField && TIMESTAMP.test(origin.name) ? origin.name : undefined;
   }
   const parameters = baseTimesOf(unit, id).filter((base) => valueKind(unit, base) === 'parameter');
-  const parameterName = parameters.flatMap((parameter) => wordOf(unit, parameter) ?? []).find(isChangeTime);
+  const parameterName = parameters.flatMap((parameter) => unit.identifier(parameter) ?? []).find(isChangeTime);
   if (parameterName !== undefined) return parameterName;
   const variable = variableNamesOf(unit, id).find((name) => MUTATION_TIME.test(name) && !END_OF_VALIDITY.test(name) && !hasLockWord(name));
   return variable !== undefined && isFetchedValue(unit, id) ? variable : undefined;
@@ -84,7 +84,7 @@ export function changedSinceLoad(program: Program, unit: FileUnit, comparison: C
     const reading = clockReadingAt(program, unit, loadedAt);
     // The load happened in an earlier call, so its reading must have been saved in a variable or a field.
     if (reading?.saved !== true || !isUnshiftedWallClock(reading)) continue;
-    if (!baseTimesOf(unit, loadedAt).some((base) => hasWords(LOAD_TIME, wordOf(unit, base) ?? ''))) continue;
+    if (!baseTimesOf(unit, loadedAt).some((base) => hasWords(LOAD_TIME, unit.identifier(base) ?? ''))) continue;
     const subject = remoteChangeName(program, unit, changedAt);
     if (subject === undefined) continue;
     const isActedOn = conditionUses(program, unit, comparison.value).length > 0 && !onlySelectsMessage(program, unit, comparison);
@@ -111,7 +111,7 @@ export function deleteOlderThanStart(program: Program, unit: FileUnit, condition
   if (reading === undefined || reading.saved || !isUnshiftedWallClock(reading)) return undefined;
   const deletes =
     DELETE_STATEMENT.test(condition.text ?? '') ||
-    queryCallsOf(program, unit, condition).some((call) => ROW_DELETE.test(callName(unit, call)));
+    queryCallsOf(program, unit, condition).some((call) => ROW_DELETE.test(unit.callName(call)));
   // After `cutoff.setDate(cutoff.getDate() - 30)`, the query is a cleanup by age.
   if (!deletes || hasMemberAccess(unit, reading.call.result, DATE_MUTATOR)) return undefined;
   // The job is whatever the code awaits between the reading and the delete.

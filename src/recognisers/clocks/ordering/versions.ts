@@ -11,7 +11,7 @@ import {
   SEQUENCE_NUMBER,
 } from '../../../link/heuristics/clock-ordering.ts';
 import { DOCUMENT_UPDATE } from '../../../link/heuristics/clock-storage.ts';
-import { argumentIds } from '../../../link/ir/calls.ts';
+import { argumentId, argumentIds } from '../../../link/ir/calls.ts';
 import { literalMembers, literalProperties } from '../../../link/ir/literals.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
 import { clockReadingAt, derivationOf, fieldReadAt, type ClockReading } from '../../../models/clock/index.ts';
@@ -22,9 +22,9 @@ import { presumedCallees } from '../../../models/presumed.ts';
 import { isCustomCommand } from '../../../models/scripts.ts';
 import type { CallRef } from '../../../link/values/abstract.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { callName, callOf, namesInChain, wordOf, namesInExpression } from '../../../link/values/words.ts';
+import { namesInChain, namesInExpression } from '../../../link/values/words.ts';
 import { isLog } from '../../errors/index.ts';
-import { argumentId, hasNoProjectCallee, sendsCacheCommand } from '../code/calls.ts';
+import { hasNoProjectCallee, sendsCacheCommand } from '../code/calls.ts';
 import { assignedFieldsIn, literalFieldsIn, valuesByField, type FieldWrite } from '../code/fields.ts';
 import { receivingCall } from '../code/receiving-call.ts';
 import { someFile } from '../code/scopes.ts';
@@ -51,7 +51,7 @@ export function clockVersionsIn(program: Program, unit: FileUnit): readonly Cloc
     else if (earlier.inMessage && !inMessage) byCall.set(reading.call, decisionAtReading(reading, 'version', earlier.subject));
   };
   for (const field of [...literalFieldsIn(unit), ...sqlFieldsIn(program, unit)].filter(({ key }) => isVersion(key))) {
-    const call = callOf(unit, field.value);
+    const call = unit.callOf(field.value);
     const hybrid = call && hybridClock(program, unit, call, field.key);
     if (call !== undefined && hybrid !== undefined) byCall.set(call, hybrid);
     const reading = versionReading(program, unit, field);
@@ -64,10 +64,10 @@ export function clockVersionsIn(program: Program, unit: FileUnit): readonly Cloc
 
 /** `Math.max(now, previous + 1)` is a hybrid logical clock and is safe. Without the increment, two versions can be equal. */
 function hybridClock(program: Program, unit: FileUnit, call: CallEvent, subject: string): ClockDecision | undefined {
-  if (callName(unit, call) !== 'max') return undefined;
+  if (unit.callName(call) !== 'max') return undefined;
   const [reading] = argumentIds(call).flatMap((id) => clockReadingAt(program, unit, id) ?? []);
   const previous = argumentIds(call).filter((id) => clockReadingAt(program, unit, id)?.call !== reading?.call);
-  const steps = derivationOf(unit, previous).map((id) => unit.facts.values[id]);
+  const steps = derivationOf(unit, previous).map((id) => unit.value(id));
   const increments = steps.some((step) => step?.kind === 'binary' && step.operator === '+');
   return reading && decisionAt(unit, call.span, { decides: 'none', harmless: increments ? 'hybrid' : 'other', subject }, reading);
 }
@@ -90,7 +90,7 @@ function isSharedVersion(program: Program, unit: FileUnit, { key, container }: F
   if (isCacheBuster(program, unit, key)) return false;
   if (leavesProcess(program, unit, container)) return true;
   if (PLAIN_SEQUENCE.test(key) && isSentAsMessage(program, unit, container)) return true;
-  return call?.used === 'awaited' && DOCUMENT_UPDATE.test(callName(unit, call)) && hasNoProjectCallee(program, unit, call);
+  return call?.used === 'awaited' && DOCUMENT_UPDATE.test(unit.callName(call)) && hasNoProjectCallee(program, unit, call);
 }
 
 /** Matches `{ type, payload }`, `const event = { … }`, `events.push({ … })` and an object in `createEvent()`. */
@@ -100,7 +100,7 @@ function isEvent(unit: FileUnit, object: ValueId, receiver: CallEvent | undefine
     ...valueNames(unit, object),
     ...(receiver === undefined ? [] : namesInChain(unit, receiver.callee)),
     ...literalMembers(unit, object).flatMap((member) => (member.kind === 'spread' ? valueNames(unit, member.value) : [])),
-    reading.unit.facts.functions[reading.call.function]?.name ?? '',
+    reading.unit.function(reading.call.function)?.name ?? '',
   ];
   return names.some((name) => hasWords(EVENT_NOUN, name));
 }
@@ -113,7 +113,7 @@ function assignsEventSequence(unit: FileUnit, { key, container }: FieldWrite): b
 /** Matches `producer.send({ value: JSON.stringify(message) })` on an unresolved client. */
 function isSentAsMessage(program: Program, unit: FileUnit, message: ValueId): boolean {
   return listConsumers(program, unit, message).some(
-    (call) => MESSAGE_SEND.test(callName(unit, call)) && hasNoProjectCallee(program, unit, call),
+    (call) => MESSAGE_SEND.test(unit.callName(call)) && hasNoProjectCallee(program, unit, call),
   );
 }
 
@@ -125,7 +125,7 @@ function isOnlyInMessages(program: Program, unit: FileUnit, object: ValueId): bo
 
 function sendsMessage(program: Program, sink: CallRef): boolean {
   const operations = presumedCallees(program, sink).filter((callee) => callee.is === 'operation');
-  if (operations.length === 0) return MESSAGE_SEND.test(callName(sink.unit, sink.call));
+  if (operations.length === 0) return MESSAGE_SEND.test(sink.unit.callName(sink.call));
   return operations.some((callee) => publishesTo(program, { ref: sink, callee }) !== undefined);
 }
 
@@ -135,7 +135,7 @@ function isCacheBuster(program: Program, unit: FileUnit, name: string): boolean 
 }
 
 function fileOrdersBy(unit: FileUnit, name: string): boolean {
-  return relationalOperandsIn(unit).some((id) => wordOf(unit, id) === name);
+  return relationalOperandsIn(unit).some((id) => unit.identifier(id) === name);
 }
 
 const anyFileOrdersBy = defineQuery((program: Program, name: string): boolean => someFile(program, (unit) => fileOrdersBy(unit, name)), {
@@ -172,7 +172,7 @@ function versionsSentToCache(program: Program, unit: FileUnit): readonly StoredV
 
 /** Matches `cache.set('catalog:version', version)` in a file that never compares versions with `<` or `>`. */
 function isInvalidationToken(unit: FileUnit, call: CallEvent, version: ValueId): boolean {
-  if (callName(unit, call) !== 'set' || argumentId(call, 1) !== version) return false;
+  if (unit.callName(call) !== 'set' || argumentId(call, 1) !== version) return false;
   return !relationalOperandsIn(unit).some((id) => namesInExpression(unit, id).some(isVersion));
 }
 

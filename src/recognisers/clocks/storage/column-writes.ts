@@ -1,5 +1,6 @@
 /** Which columns a range of code writes: in the values of an ORM call, by assignment to a row, or in a SQL `SET` clause. */
 import type { CallEvent, Span, ValueId } from '../../../extract/file-facts.ts';
+import { argumentId } from '../../../link/ir/calls.ts';
 import { flowsTo } from '../../../link/dataflow/index.ts';
 import {
   CONDITION_KEY,
@@ -14,8 +15,7 @@ import type { FileUnit } from '../../../link/ir/unit.ts';
 import { assignments, type ColumnValue } from '../../../link/sql/clauses.ts';
 import { lastSegment } from '../../../link/values/name.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { callName, textOf } from '../../../link/values/words.ts';
-import { argumentId } from '../code/calls.ts';
+import { textOf } from '../../../link/values/words.ts';
 import { assignedFieldsIn, isSameFieldName, type Property } from '../code/fields.ts';
 import { isValueWithin, WHOLE_FILE } from '../code/values.ts';
 
@@ -46,7 +46,7 @@ export function columnWritesIn(program: Program, unit: FileUnit, span: Span): re
     );
   const assigned = assignedFieldsIn(unit)
     .filter((assignment) => contains(span, assignment.span))
-    .map(({ key, value, container }) => ({ key, value, withOtherData: (unit.index.memberWrites.get(container) ?? []).length > 1 }));
+    .map(({ key, value, container }) => ({ key, value, withOtherData: unit.writesTo(container).length > 1 }));
   return [...inLiterals, ...assigned];
 }
 
@@ -69,7 +69,7 @@ function holdsWrittenValues(program: Program, unit: FileUnit, literal: ValueId):
 
 /** The values come second in `update(filter, values)`, but first in `update(values)` and `update(values, { where })`. */
 function isValuesArgument(unit: FileUnit, call: CallEvent, index: number): boolean {
-  const name = callName(unit, call);
+  const name = unit.callName(call);
   const takesValues = name === 'values' || (STORE_WRITE.test(name) && !KEY_OR_ROW_DELETE.test(name));
   if (!takesValues) return false;
   const secondArgument = literalProperties(unit, argumentId(call, 1));

@@ -1,5 +1,7 @@
 /** Where a record comes from: this machine, a database, or a message from another process. */
 import type { BindingId, CallEvent, Value, ValueId } from '../../../extract/file-facts.ts';
+import { presentIds } from '../../../link/ir/missing-ids.ts';
+import { argumentId } from '../../../link/ir/calls.ts';
 import { flowsFrom, flowsFromRef } from '../../../link/dataflow/index.ts';
 import { REQUEST_BODY } from '../../../link/heuristics/clock-ids.ts';
 import { DESERIALISER, LOCAL_FILE_READ, ORDER_OPTION, SINGLE_ROW_QUERY } from '../../../link/heuristics/clock-storage.ts';
@@ -11,9 +13,9 @@ import { reachOfFunction, reachOfCall, type Reach } from '../../../models/calls/
 import { callerArguments, type FieldRead } from '../../../models/clock/index.ts';
 import type { Ref } from '../../../link/values/abstract.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { awaitedCall, callName, callOf, receiverOf, namesInExpression } from '../../../link/values/words.ts';
-import { argumentId, throughWrapper } from '../code/calls.ts';
-import { accessedProperty, NO_VALUE, valueKind } from '../code/values.ts';
+import { awaitedCall, namesInExpression } from '../../../link/values/words.ts';
+import { throughWrapper } from '../code/calls.ts';
+import { accessedProperty, valueKind } from '../code/values.ts';
 
 /** Whether the value comes from this process's memory or a local file: `this.locks.get(id)`. Only one clock is then involved. */
 export function isLocalData(unit: FileUnit, start: ValueId): boolean {
@@ -29,14 +31,14 @@ function isLocalSource(unit: FileUnit, value: Value, id: ValueId): boolean {
   if (value.kind === 'awaited') return namesInExpression(unit, value.value).some((word) => LOCAL_FILE_READ.test(word));
   if (value.kind === 'variable') return !holdsFetchedRow(unit, value.binding);
   if (value.kind === 'this' || value.kind === 'object') return true;
-  const call = callOf(unit, id);
-  return call !== undefined && (call.construct || callName(unit, call).endsWith('Sync'));
+  const call = unit.callOf(id);
+  return call !== undefined && (call.construct || unit.callName(call).endsWith('Sync'));
 }
 
 /** Matches a function's variable that one callback sets, `row = await locks.findOne(…)`, and another reads. */
 function holdsFetchedRow(unit: FileUnit, id: BindingId): boolean {
-  const binding = unit.facts.bindings[id];
-  if (binding === undefined || unit.facts.functions[binding.function]?.kind === 'module') return false;
+  const binding = unit.binding(id);
+  if (binding === undefined || unit.function(binding.function)?.kind === 'module') return false;
   return binding.writes.some(({ value }) => valueKind(unit, value) === 'awaited' && !isLocalData(unit, value));
 }
 
@@ -44,31 +46,31 @@ function holdsFetchedRow(unit: FileUnit, id: BindingId): boolean {
 function underlyingData(unit: FileUnit, value: Value, id: ValueId): readonly ValueId[] | undefined {
   if (value.kind === 'choice') return [value.options[0]];
   if (value.kind === 'parameter' && value.index === 0) {
-    const call = unit.index.passedTo.get(value.function)?.call;
-    const iterates = call !== undefined && /^(forEach|filter|find|some|every)$/.test(callName(unit, call));
-    return iterates ? [receiverOf(unit, call) ?? NO_VALUE] : [];
+    const call = unit.passedTo(value.function)?.call;
+    const iterates = call !== undefined && /^(forEach|filter|find|some|every)$/.test(unit.callName(call));
+    return iterates ? presentIds(unit.receiverId(call)) : [];
   }
   const wrapped = throughWrapper(unit, id, /^(parse|entries|values|from)$/);
   return wrapped?.length === 1 ? wrapped : undefined;
 }
 
 /** Whether the field is the `updatedAt` of a row just read from a database. Comparing two of those cannot reject an incoming write. */
-export function isUpdateTimeOfDatabaseRow(program: Program, unit: FileUnit, field: string, record = NO_VALUE): boolean {
+export function isUpdateTimeOfDatabaseRow(program: Program, unit: FileUnit, field: string, record: ValueId | undefined): boolean {
   const call = ORM_MANAGED_TIME.test(field) ? fetchingCall(unit, record) : undefined;
   if (call === undefined) return false;
   const { calls } = remoteCallsOfFetch(program, unit, call);
   // An unresolved `findOne(…)` counts. A response from another service does not, because it may carry a newer state.
-  if (calls.length === 0) return SINGLE_ROW_QUERY.test(callName(unit, call));
+  if (calls.length === 0) return SINGLE_ROW_QUERY.test(unit.callName(call));
   return calls.every(({ callee }) => callee.library.category === 'database');
 }
 
 /** The awaited call that returned the record, or the list that contains it. */
-function fetchingCall(unit: FileUnit, record: ValueId): CallEvent | undefined {
+function fetchingCall(unit: FileUnit, record: ValueId | undefined): CallEvent | undefined {
   const { match } = flowsFrom(unit, record, {
     edges: ['member', 'element', 'receiver'],
     follow: (value) => {
-      const iteration = value.kind === 'parameter' ? unit.index.passedTo.get(value.function)?.call : undefined;
-      return iteration && [receiverOf(unit, iteration) ?? NO_VALUE];
+      const iteration = value.kind === 'parameter' ? unit.passedTo(value.function)?.call : undefined;
+      return iteration && presentIds(unit.receiverId(iteration));
     },
     matches: (value) => value.kind === 'awaited',
   });
@@ -77,7 +79,7 @@ function fetchingCall(unit: FileUnit, record: ValueId): CallEvent | undefined {
 
 /** For `Promise.all(ids.map(load))`, these are the remote calls of `load`. */
 function remoteCallsOfFetch(program: Program, unit: FileUnit, call: CallEvent): Reach {
-  const callback = callName(unit, call) === 'all' ? callOf(unit, argumentId(call, 0))?.arguments[0] : undefined;
+  const callback = unit.callName(call) === 'all' ? unit.callOf(argumentId(call, 0))?.arguments[0] : undefined;
   const loader = callback && program.evaluate({ unit, id: callback.value });
   return loader?.is === 'function' ? reachOfFunction(program, loader) : reachOfCall(program, { unit, call });
 }
@@ -90,9 +92,9 @@ export function isSortKeyOfFetch(unit: FileUnit, field: FieldRead): boolean {
 
 /** Matches `item` in `for (const item of items)` and in `items.filter((item) => …)`. */
 export function isListElement(unit: FileUnit, id: ValueId): boolean {
-  const root = unit.facts.values[rootOf(unit.facts, id)];
+  const root = unit.value(rootOf(unit.facts, id));
   if (root?.kind !== 'parameter') return root?.kind === 'element';
-  return ['filter', 'some', 'find'].includes(callName(unit, unit.index.passedTo.get(root.function)?.call));
+  return ['filter', 'some', 'find'].includes(unit.callName(unit.passedTo(root.function)?.call));
 }
 
 /** Whether the record arrived from another process, here or in a caller: `JSON.parse(message)`, `request.body`. */
@@ -101,7 +103,7 @@ export function isReceivedPayload(program: Program, record: Ref): boolean {
     edges: [...ALIAS, 'member', 'element'],
     follow: (value, { unit, id }) => (value.kind === 'parameter' ? callerArguments(program, unit, id) : undefined),
     matches: (_value, { unit, id }) => {
-      const isPayload = REQUEST_BODY.test(accessedProperty(unit, id) ?? '') || DESERIALISER.test(callName(unit, callOf(unit, id)));
+      const isPayload = REQUEST_BODY.test(accessedProperty(unit, id) ?? '') || DESERIALISER.test(unit.callName(unit.callOf(id)));
       return isPayload && !isLocalData(unit, id);
     },
     maxDepth: 'clocks.payloadDepth',

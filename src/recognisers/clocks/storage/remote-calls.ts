@@ -14,9 +14,8 @@ import type { CallRef } from '../../../link/values/abstract.ts';
 import type { Callee } from '../../../link/values/callee.ts';
 import { effectOf } from '../../../link/values/effect.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { callName, receiverOf, wordOf } from '../../../link/values/words.ts';
 import { owningFunctionAt } from '../code/scopes.ts';
-import { NO_VALUE, valueKind } from '../code/values.ts';
+import { valueKind } from '../code/values.ts';
 
 const UNCATALOGUED: readonly Callee['is'][] = ['unknown', 'parameter', 'builtin', 'external'];
 
@@ -25,7 +24,7 @@ export function sendsArguments(program: Program, unit: FileUnit, call: CallEvent
   const targets = presumedCallees(program, { unit, call });
   if (targets.some(isRemoteOperation)) return true;
   if (!targets.every((callee) => UNCATALOGUED.includes(callee.is))) return false;
-  const name = callName(unit, call);
+  const name = unit.callName(call);
   return SENDER.test(name) || program.catalog.terms('sends').has(name) || looksLikeSave(unit, call) || isPlatformStorePut(unit, call);
 }
 
@@ -40,20 +39,20 @@ function isRemoteOperation(callee: Callee): boolean {
 
 /** Matches `await env.DRAFTS.put(key, value)`, a write to a store that the platform provides. */
 export function isPlatformStorePut(unit: FileUnit, call: CallEvent): boolean {
-  if (call.used !== 'awaited' || callName(unit, call) !== 'put') return false;
-  const store = unit.facts.values[receiverOf(unit, call) ?? NO_VALUE];
-  return store?.kind === 'member' && wordOf(unit, store.object) === 'env';
+  if (call.used !== 'awaited' || unit.callName(call) !== 'put') return false;
+  const store = unit.receiver(call);
+  return store?.kind === 'member' && unit.identifier(store.object) === 'env';
 }
 
 /** Matches `await orders.create(order)` and `return orders.save(order)`. A `create` that is only returned may be a factory. */
 export function looksLikeSave(unit: FileUnit, call: CallEvent): boolean {
-  const name = callName(unit, call);
+  const name = unit.callName(call);
   return call.used === 'awaited' ? SAVE_OR_CREATE.test(name) : call.used === 'returned' && SAVE.test(name);
 }
 
 /** Matches any change to a store: `rows.deleteMany(…)`, `await jobs.markDone(id)`, `return jobs.update({ … })`. */
 export function looksLikeMutation(unit: FileUnit, call: CallEvent): boolean {
-  const name = callName(unit, call);
+  const name = unit.callName(call);
   if (DATABASE_ONLY_WRITE.test(name)) return true;
   if (!STORE_WRITE.test(name)) return false;
   if (call.used === 'returned') return argumentIds(call).some((id) => valueKind(unit, id) === 'object');

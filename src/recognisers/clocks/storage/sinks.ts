@@ -3,12 +3,10 @@ import type { CallEvent, FunctionId, ValueId } from '../../../extract/file-facts
 import { search } from '../../../link/dataflow/index.ts';
 import { CONDITION_KEY, OVERWRITE, VALUE_PRESERVING_CALL } from '../../../link/heuristics/clock-storage.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
-import type { Use } from '../../../link/ir/uses.ts';
+import { type Use, usesOfValue } from '../../../link/ir/uses.ts';
 import type { CallRef, Ref } from '../../../link/values/abstract.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { callName, receiverOf } from '../../../link/values/words.ts';
 import { callbackParameters, invocationsOf, hasNoProjectCallee, receivingParameters } from '../code/calls.ts';
-import { NO_VALUE, usesOfValue } from '../code/values.ts';
 import { looksLikeSave, sendsArguments } from './remote-calls.ts';
 
 /** A call that sends the value to another process. */
@@ -29,7 +27,7 @@ export function sinksOf(program: Program, unit: FileUnit, id: ValueId): readonly
   const sinks: Sink[] = [];
   search<Carrier>([{ unit, id, keys: [] }], {
     order: 'breadth-first',
-    key: (carrier) => carrier.unit.facts.values[carrier.id],
+    key: (carrier) => carrier.unit.value(carrier.id),
     next: (carrier) =>
       usesOfValue(carrier.unit, carrier.id).flatMap((use) => {
         const call = use.as === 'argument' ? sendingCall(program, carrier.unit, use.call) : undefined;
@@ -49,7 +47,7 @@ export function leavesProcess(program: Program, unit: FileUnit, id: ValueId): bo
 /** Whether the value replaces data in a remote store, as in `update({ data: value })`. A use in the query's filter does not count. */
 export function overwritesStoredData(program: Program, { unit, id }: Ref): boolean {
   return sinksOf(program, unit, id).some(
-    (sink) => OVERWRITE.test(callName(sink.unit, sink.call)) && !sink.keys.some((key) => CONDITION_KEY.test(key)),
+    (sink) => OVERWRITE.test(sink.unit.callName(sink.call)) && !sink.keys.some((key) => CONDITION_KEY.test(key)),
   );
 }
 
@@ -57,7 +55,7 @@ export function overwritesStoredData(program: Program, { unit, id }: Ref): boole
 function sendingCall(program: Program, unit: FileUnit, call: CallEvent): CallEvent | undefined {
   if (sendsArguments(program, unit, call)) return call;
   if (!call.construct) return undefined;
-  return unit.index.callsNamed.get('save')?.find((save) => receiverOf(unit, save) === call.result && looksLikeSave(unit, save));
+  return unit.index.callsNamed.get('save')?.find((save) => unit.receiverId(save) === call.result && looksLikeSave(unit, save));
 }
 
 function nextCarriers(program: Program, carrier: Carrier, use: Use): readonly Carrier[] {
@@ -93,14 +91,15 @@ function throughMember(carrier: Carrier, member: ValueId, property: string | Val
 /** Follows an argument into the callee, into the array that it is pushed on to, and into a result that wraps it. */
 function throughArgument(program: Program, carrier: Carrier, call: CallEvent, index: number): readonly Carrier[] {
   const { unit, keys } = carrier;
-  const name = callName(unit, call);
+  const name = unit.callName(call);
   const next = receivingParameters(program, unit, call, index).map((parameter): Carrier => ({
     unit: parameter.unit,
     id: parameter.id,
     keys,
     entry: { unit, call, callee: parameter.function },
   }));
-  if (name === 'push') next.push(...withOwners({ ...carrier, id: receiverOf(unit, call) ?? NO_VALUE }));
+  const list = unit.receiverId(call);
+  if (name === 'push' && list !== undefined) next.push(...withOwners({ ...carrier, id: list }));
   // In some ORMs, `repository.create(fields)` only builds an entity, which is saved later.
   const buildsEntity = name === 'create' && hasNoProjectCallee(program, unit, call);
   if (call.construct || buildsEntity || VALUE_PRESERVING_CALL.test(name)) next.push({ ...carrier, id: call.result });
@@ -110,7 +109,7 @@ function throughArgument(program: Program, carrier: Carrier, call: CallEvent, in
 /** After `state.rows.push(value)`, the value is in `state.rows`, in `state`, and in the caller's argument if `state` is a parameter. */
 function withOwners(carrier: Carrier): readonly Carrier[] {
   const { unit, id, keys, entry } = carrier;
-  const value = unit.facts.values[id];
+  const value = unit.value(id);
   if (value?.kind === 'member' && typeof value.property === 'string') {
     return [carrier, ...withOwners({ ...carrier, id: value.object, keys: [...keys, value.property] })];
   }
@@ -121,6 +120,6 @@ function withOwners(carrier: Carrier): readonly Carrier[] {
 
 /** If the use is the return value of a callback, `rows.map((row) => value)`, returns the resulting array. */
 export function mappedArrays(unit: FileUnit, use: Use): readonly ValueId[] {
-  const call = use.as === 'return' ? unit.index.passedTo.get(use.function)?.call : undefined;
-  return call !== undefined && ['map', 'flatMap'].includes(callName(unit, call)) ? [call.result] : [];
+  const call = use.as === 'return' ? unit.passedTo(use.function)?.call : undefined;
+  return call !== undefined && ['map', 'flatMap'].includes(unit.callName(call)) ? [call.result] : [];
 }

@@ -1,5 +1,6 @@
 /** Which values a call binds to the placeholders of its SQL statement. */
 import type { CallEvent, ValueId } from '../../../extract/file-facts.ts';
+import { argumentId } from '../../../link/ir/calls.ts';
 import { operationsIn } from '../../../link/callgraph/search.ts';
 import { templateOf } from '../../../link/values/assembled-sql.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
@@ -9,7 +10,6 @@ import { boundColumns, placeholderIndexAt } from '../../../link/sql/placeholders
 import { argumentsFrom } from '../../../link/values/arguments.ts';
 import { sqlText } from '../../../link/values/effect.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { argumentId } from '../code/calls.ts';
 import type { FieldWrite } from '../code/fields.ts';
 
 /** The SQL in the call's first argument, if it can be resolved. */
@@ -29,6 +29,7 @@ export const sqlFieldsIn = defineQuery(
 function fieldsOfStatement(program: Program, unit: FileUnit, call: CallEvent): readonly FieldWrite[] {
   const text = statementText(program, unit, call);
   const container = argumentId(call, call.tagged ? 0 : 1);
+  if (container === undefined) return [];
   const parameters = positionalValues(program, unit, call, container);
   if (text === undefined || parameters.length === 0) return [];
   return boundColumns(text).flatMap(({ column, at: offset }) => {
@@ -39,8 +40,8 @@ function fieldsOfStatement(program: Program, unit: FileUnit, call: CallEvent): r
 }
 
 /** The interpolations of a tagged template, or the elements of an array. A spread makes the positions unknown. */
-function positionalValues(program: Program, unit: FileUnit, call: CallEvent, id: ValueId): readonly (ValueId | undefined)[] {
-  const container = unit.facts.values[id];
+function positionalValues(program: Program, unit: FileUnit, call: CallEvent, id: ValueId | undefined): readonly (ValueId | undefined)[] {
+  const container = unit.value(id);
   if (call.tagged)
     return (templateOf(program.evaluate({ unit, id }))?.parts ?? []).map((part) => (part.unit === unit ? part.id : undefined));
   if (container?.kind !== 'array' || container.elements.some(({ spread }) => spread)) return [];

@@ -26,7 +26,7 @@ export function isStampedOnlyInOtherTables(program: Program, unit: FileUnit, { n
 
 /** The table of `row` after `row = await find()`, and in `for (const row of await findAll())`. */
 function tableOfRow(program: Program, unit: FileUnit, row: ValueId): Store | undefined {
-  const value = unit.facts.values[row];
+  const value = unit.value(row);
   const call = awaitedCall(unit, value?.kind === 'element' ? value.of : row);
   return call && tableAt(program, { unit, call });
 }

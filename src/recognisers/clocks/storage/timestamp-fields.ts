@@ -82,7 +82,7 @@ type FieldSource = 'clock' | 'other';
 /** Classifies the file's writes. It skips copies (`at: row.at`), query operators (`at: { gt }`), blanks and sort orders (`at: -1`). */
 function fieldSources(program: Program, unit: FileUnit, field: string): readonly FieldSource[] {
   return valuesWrittenTo(unit, field).flatMap((id) => {
-    const value = unit.facts.values[id];
+    const value = unit.value(id);
     if (value?.kind === 'object' || value?.kind === 'undefined') return [];
     if (value?.kind === 'constant') return typeof value.value === 'number' && Math.abs(value.value) > 1 ? 'other' : [];
     const origin = originOf(program, unit, id);

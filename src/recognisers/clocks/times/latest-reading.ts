@@ -1,8 +1,9 @@
 /** Which wall-clock reading to report when a stored value, such as a watermark, may come from several. */
 import type { Value, ValueId } from '../../../extract/file-facts.ts';
+import { presentIds } from '../../../link/ir/missing-ids.ts';
 import { search } from '../../../link/dataflow/index.ts';
 import { LATEST_SEEN } from '../../../link/heuristics/clock-watermarks.ts';
-import { callsNamed } from '../../../link/ir/calls.ts';
+import { argumentId, callsNamed } from '../../../link/ir/calls.ts';
 import { literalProperty } from '../../../link/ir/literals.ts';
 import { operands } from '../../../link/ir/operands.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
@@ -15,9 +16,7 @@ import {
   type ClockReading,
 } from '../../../models/clock/index.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { callOf } from '../../../link/values/words.ts';
-import { argumentId } from '../code/calls.ts';
-import { nearestName, NO_VALUE } from '../code/values.ts';
+import { nearestName } from '../code/values.ts';
 import { isLargeShift } from './offsets.ts';
 
 /**
@@ -44,25 +43,26 @@ export function latestReading(program: Program, unit: FileUnit, start: ValueId):
 export function latestReadingInFile(program: Program, unit: FileUnit, id: ValueId, seen = new Set<ValueId>()): ClockReading | undefined {
   if (originOf(program, unit, id) !== undefined) return latestReading(program, unit, id);
   const parameter = timeParameterOf(unit, id);
-  const functionName = parameter && unit.facts.functions[parameter.function]?.name;
+  const functionName = parameter && unit.function(parameter.function)?.name;
   if (parameter === undefined || functionName === undefined || seen.has(id)) return undefined;
   if (derivationOf(unit, [id]).some((step) => isLargeShift(program, unit, step))) return undefined;
   seen.add(id);
   return callsNamed(unit, [functionName])
-    .map((call) => latestReadingInFile(program, unit, argumentId(call, parameter.index), seen))
+    .flatMap((call) => argumentId(call, parameter.index) ?? [])
+    .map((passed) => latestReadingInFile(program, unit, passed, seen))
     .findLast((reading) => reading !== undefined);
 }
 
 /** One step backwards from a time towards the clock calls behind it. */
 function inputsOf(unit: FileUnit, id: ValueId): readonly ValueId[] {
-  const value = unit.facts.values[id];
+  const value = unit.value(id);
   if (value === undefined || usesClockOnlyInitially(unit, value)) return [];
   if (value.kind === 'variable' || value.kind === 'awaited') return operands(unit.facts, value, ['variable', 'awaited']);
   // `range.to`, after `const range = { from, to: new Date() }`.
-  if (value.kind === 'member') return [literalProperty(unit, value.object, String(value.property)) ?? NO_VALUE];
+  if (value.kind === 'member') return presentIds(literalProperty(unit, value.object, String(value.property)));
   const inputs = timeInputsOf(unit, id);
   // A call that is not a listed conversion is assumed to wrap its first argument.
-  return inputs.length === 0 && value.kind === 'result' ? [argumentId(callOf(unit, id), 0)] : inputs;
+  return inputs.length === 0 && value.kind === 'result' ? presentIds(argumentId(unit.callOf(id), 0)) : inputs;
 }
 
 /** Matches `newest ?? new Date()`. Once a row has been seen, the value comes from the rows and not from the clock. */

@@ -6,7 +6,7 @@ import { literalProperties } from '../../../link/ir/literals.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
 import { conversionOf, derivationOf, ownConversionAt } from '../../../models/clock/index.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { callName, callOf, namesInExpression } from '../../../link/values/words.ts';
+import { namesInExpression } from '../../../link/values/words.ts';
 import { hasWords, literalText, valueKind } from '../code/values.ts';
 
 const SECOND_MS = 1000;
@@ -21,13 +21,13 @@ export function isSetBack(program: Program, unit: FileUnit, id: ValueId): boolea
     const known = program.evaluate({ unit, id: amount });
     return known.is === 'constant' && NO_MARGIN.includes(known.value);
   };
-  const value = unit.facts.values[id];
+  const value = unit.value(id);
   if (value?.kind === 'binary') return value.operator === '-' && !isNoMargin(value.right) && !isFailedMargin(program, unit, id);
-  const call = callOf(unit, id);
+  const call = unit.callOf(id);
   if (call === undefined || conversionOf(unit, call)?.shifts !== true) return false;
   const amounts = argumentIds(call);
   const options = amounts.flatMap((amount) => literalProperties(unit, amount));
-  const words = [callName(unit, call), ...amounts.map((amount) => literalText(unit, amount)), ...options.map(({ key }) => key)].join(' ');
+  const words = [unit.callName(call), ...amounts.map((amount) => literalText(unit, amount)), ...options.map(({ key }) => key)].join(' ');
   const isTick = /second|\bm?s\b/i.test(words) && [...amounts, ...options.map((option) => option.value)].some(isNoMargin);
   return /^(?:sub|minus|startOf)| -\d/.test(words) && !isTick;
 }
@@ -39,9 +39,9 @@ export function subtractsMargin(program: Program, unit: FileUnit, id: ValueId): 
 
 /** A shift that cannot cover a late commit: back by less than a second, or forwards. One millisecond only decides about equal times. */
 export function isFailedMargin(program: Program, unit: FileUnit, id: ValueId): boolean {
-  const value = unit.facts.values[id];
+  const value = unit.value(id);
   // Without `getTime()` the unit is unknown, and 300 may be five minutes.
-  if (value?.kind !== 'binary' || callName(unit, callOf(unit, value.left)) !== 'getTime') return false;
+  if (value?.kind !== 'binary' || unit.callName(unit.callOf(value.left)) !== 'getTime') return false;
   const amount = program.evaluate({ unit, id: value.right });
   if (amount.is !== 'constant' || typeof amount.value !== 'number' || amount.value <= 1) return false;
   return value.operator === '-' ? amount.value < SECOND_MS : value.operator === '+' && amount.value > SECOND_MS;
@@ -50,13 +50,13 @@ export function isFailedMargin(program: Program, unit: FileUnit, id: ValueId): b
 /** Whether the outermost operation gives a time a margin, or makes it a future time: `now + ttl`. A change of unit does neither. */
 export function isLargeShift(program: Program, unit: FileUnit, id: ValueId): boolean {
   if (subtractsMargin(program, unit, id)) return true;
-  const value = unit.facts.values[id];
+  const value = unit.value(id);
   if (value?.kind === 'binary') return !['-', '*', '/'].includes(value.operator);
-  const call = callOf(unit, id);
+  const call = unit.callOf(id);
   const conversion = call && conversionOf(unit, call);
   if (call === undefined || conversion?.shifts !== true) return false;
   const amounts = argumentIds(call).filter((argument) => argument !== conversion.inputs[0]);
-  return hasWords(LONG_TIME_UNIT, callName(unit, call)) || amounts.some((amount) => isHourOrMore(program, unit, amount));
+  return hasWords(LONG_TIME_UNIT, unit.callName(call)) || amounts.some((amount) => isHourOrMore(program, unit, amount));
 }
 
 /** Matches `86_400_000`, `'days'`, `{ hours: 2 }`, `n * 60 * 60 * 1000` and `retentionDays`. */
@@ -71,7 +71,7 @@ function isHourOrMore(program: Program, unit: FileUnit, id: ValueId): boolean {
 
 /** The product of the known factors: 60,000 for `minutes * 60 * 1000`. An unknown factor counts as 1. */
 function constantFactor(program: Program, unit: FileUnit, id: ValueId): number {
-  const value = unit.facts.values[id];
+  const value = unit.value(id);
   if (value?.kind === 'binary' && value.operator === '*') {
     return constantFactor(program, unit, value.left) * constantFactor(program, unit, value.right);
   }
@@ -82,7 +82,7 @@ function constantFactor(program: Program, unit: FileUnit, id: ValueId): number {
 /** The amounts that are added to or subtracted from the times: `ttl` in `new Date(now - ttl)`. */
 export function offsetsOf(unit: FileUnit, times: readonly ValueId[]): readonly ValueId[] {
   return derivationOf(unit, times).flatMap((id) => {
-    const value = unit.facts.values[id];
+    const value = unit.value(id);
     return value?.kind === 'binary' && ['+', '-'].includes(value.operator) ? [value.right] : [];
   });
 }

@@ -1,17 +1,16 @@
 /** Where the lower bound of a query comes from, through conversions, fields, getters and callers. */
 import { search, sourcesOf } from '../../../link/dataflow/index.ts';
+import { returnedIds } from '../../../link/ir/exits.ts';
 import { DATE_MUTATOR } from '../../../link/heuristics/time-names.ts';
 import { functionBody } from '../../../link/ir/enclosing.ts';
-import { returnsOf } from '../../../link/ir/exits.ts';
 import { literalProperty } from '../../../link/ir/literals.ts';
 import { ALIAS, operands } from '../../../link/ir/operands.ts';
 import { baseTimesOf, callerArguments, derivationOf, isFromClock, timeInputsOf } from '../../../models/clock/index.ts';
 import type { Ref } from '../../../link/values/abstract.ts';
 import { projectCallees } from '../../../link/values/callee.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { callOf } from '../../../link/values/words.ts';
 import { valuesWrittenTo } from '../code/fields.ts';
-import { accessedProperty, hasMemberAccess, NO_VALUE, valueKind } from '../code/values.ts';
+import { accessedProperty, hasMemberAccess, valueKind } from '../code/values.ts';
 import { subtractsMargin } from '../times/offsets.ts';
 import { isWatermarkName } from './reads.ts';
 
@@ -37,7 +36,7 @@ function isClockOnly(program: Program, { unit, id }: Ref): boolean {
 }
 
 function isAlternative({ unit, id }: Ref): boolean {
-  const value = unit.facts.values[id];
+  const value = unit.value(id);
   return value !== undefined && operands(unit.facts, value, ['choice', 'merge', 'default', 'fallback']).length > 0;
 }
 
@@ -52,7 +51,7 @@ function hasMargin(program: Program, { unit, id }: Ref): boolean {
 }
 
 function inputsOf(program: Program, { unit, id }: Ref): readonly Ref[] {
-  const value = unit.facts.values[id];
+  const value = unit.value(id);
   if (value === undefined) return [];
   const local = [...timeInputsOf(unit, id), ...operands(unit.facts, value, ['variable', 'awaited'])];
   if (local.length > 0) return local.map((input) => ({ unit, id: input }));
@@ -64,9 +63,9 @@ function inputsOf(program: Program, { unit, id }: Ref): readonly Ref[] {
         .map((input) => ({ unit: object.unit, id: input })),
     );
   }
-  const call = callOf(unit, id);
+  const call = unit.callOf(id);
   if (call === undefined) return callerArguments(program, unit, id);
   return projectCallees(program, { unit, call }).flatMap((callee) =>
-    returnsOf(functionBody(callee.unit, callee.function)).map((exit) => ({ unit: callee.unit, id: exit.value ?? NO_VALUE })),
+    returnedIds(functionBody(callee.unit, callee.function)).map((returned) => ({ unit: callee.unit, id: returned })),
   );
 }

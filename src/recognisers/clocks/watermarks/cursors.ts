@@ -27,7 +27,7 @@ import { LIMIT_KEYWORD } from '../../../link/sql/row-counts.ts';
 import { COMPUTES_TOTAL, ID_TIE_BREAK, MODIFIES_ROWS, SELECTS_AGGREGATE, SUBTRACTS_INTERVAL } from '../../../link/sql/time-conditions.ts';
 import type { Ref } from '../../../link/values/abstract.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { callName, callOf, stringsIn, namesInExpression } from '../../../link/values/words.ts';
+import { stringsIn, namesInExpression } from '../../../link/values/words.ts';
 import { isSameFieldName, literalFieldsIn, valuesWrittenTo } from '../code/fields.ts';
 import { someFile } from '../code/scopes.ts';
 import { accessedProperty, findValues, hasWords, isValueWithin, valueKind, valueNames } from '../code/values.ts';
@@ -76,7 +76,7 @@ function readsNewerRows(program: Program, unit: FileUnit, condition: QueryCondit
   const { isLowerBound, column, text = '' } = condition;
   if (!isLowerBound || !(isEventTime(column) || isChangeTime(column)) || toleratesSkew(column)) return false;
   if (MODIFIES_ROWS.test(text) || SELECTS_AGGREGATE.test(text) || watermarkInQuery(program, unit, condition) !== undefined) return false;
-  return !queryCallsOf(program, unit, condition).some((call) => RETURNS_NO_FEED.test(callName(unit, call)));
+  return !queryCallsOf(program, unit, condition).some((call) => RETURNS_NO_FEED.test(unit.callName(call)));
 }
 
 /** The lower bound of a query, with the values, names and functions that it passes through. */
@@ -181,12 +181,12 @@ function staysBehind(program: Program, unit: FileUnit, span: Span, column: strin
 /** The function that builds a query, which includes callbacks such as `where((builder) => …)`. */
 function queryFunctionAt(unit: FileUnit, span: Span): FunctionFacts | undefined {
   return unit.facts.functions
-    .filter((fn) => contains(fn.span, span) && !FILTER_CALLBACK.test(fn.name ?? callName(unit, unit.index.passedTo.get(fn.id)?.call)))
+    .filter((fn) => contains(fn.span, span) && !FILTER_CALLBACK.test(fn.name ?? unit.callName(unit.passedTo(fn.id)?.call)))
     .sort((a, b) => b.span[0] - a.span[0] || a.span[1] - b.span[1])[0];
 }
 
 function functionOf({ unit, id }: Ref): readonly { unit: FileUnit; span: Span; name: string }[] {
-  const value = unit.facts.values[id];
+  const value = unit.value(id);
   const fn = value && queryFunctionAt(unit, value.span);
   return fn === undefined || fn.kind === 'module' ? [] : [{ unit, span: fn.span, name: fn.name ?? '' }];
 }
@@ -198,9 +198,9 @@ function hasText(unit: FileUnit, span: Span, pattern: Pick<RegExp, 'test'>): boo
 /** Matches `rows.at(-1).column`, `rows[rows.length - 1].column`, and `cursor = row.column`. */
 function readsLastRow(unit: FileUnit, span: Span, column: string): boolean {
   const isLast = (id: number): boolean => {
-    const row = unit.facts.values[id];
+    const row = unit.value(id);
     if (row?.kind === 'member' && typeof row.property !== 'string') return valueKind(unit, row.property) === 'binary';
-    return LAST_ROW.test(callName(unit, callOf(unit, id)));
+    return LAST_ROW.test(unit.callName(unit.callOf(id)));
   };
   const reads = findValues(unit, (value, id) => {
     if (value.kind !== 'member' || !contains(span, value.span) || !isSameFieldName(String(value.property), column)) return false;

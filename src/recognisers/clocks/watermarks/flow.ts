@@ -5,14 +5,12 @@
 import type { CallEvent, ValueId } from '../../../extract/file-facts.ts';
 import { search } from '../../../link/dataflow/index.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
-import type { Use } from '../../../link/ir/uses.ts';
+import { type Use, usesOfValue } from '../../../link/ir/uses.ts';
 import { conversionOf, isClockOperation, timeInputsOf } from '../../../models/clock/index.ts';
 import type { Ref } from '../../../link/values/abstract.ts';
 import { callees } from '../../../link/values/callee.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { callName } from '../../../link/values/words.ts';
 import { invocationsOf, receivingParameters, resultsInCallers } from '../code/calls.ts';
-import { usesOfValue } from '../code/values.ts';
 import { isLargeShift } from '../times/offsets.ts';
 import { isBoundOfListFilter, isLowerBoundOfRequest } from './lower-bounds.ts';
 
@@ -90,7 +88,7 @@ function convertedBy(program: Program, time: Ref, call: CallEvent): readonly Ref
   const { unit } = time;
   const keepsTime =
     conversionOf(unit, call) === undefined
-      ? callName(unit, call) === 'max' || callees(program, { unit, call }).some(isClockOperation)
+      ? unit.callName(call) === 'max' || callees(program, { unit, call }).some(isClockOperation)
       : staysClose(program, time, call.result);
   return keepsTime ? [{ unit, id: call.result }] : [];
 }

@@ -3,23 +3,23 @@
  * A row whose timestamp comes from a slower clock falls behind such a watermark and is never fetched.
  */
 import type { ValueId } from '../../../extract/file-facts.ts';
+import { usesOfValue } from '../../../link/ir/uses.ts';
 import { PERSISTING_CALL } from '../../../link/heuristics/clock-storage.ts';
 import { CHECKPOINT_ROW, GENERIC_TIME_FIELD } from '../../../link/heuristics/clock-watermarks.ts';
 import { callsWithin } from '../../../link/ir/calls.ts';
 import { literalProperties } from '../../../link/ir/literals.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
-import { usesIn } from '../../../link/ir/uses.ts';
 import { isFromClock, readingsIn, type ClockReading } from '../../../models/clock/index.ts';
 import type { ClockDecision } from '../../../link/program-facts.ts';
 import type { Ref } from '../../../link/values/abstract.ts';
 import { lastSegment } from '../../../link/values/name.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { callName, namesInChain } from '../../../link/values/words.ts';
+import { namesInChain } from '../../../link/values/words.ts';
 import { receivingParameters } from '../code/calls.ts';
 import { assignedFieldsIn, literalFieldsIn, type Property } from '../code/fields.ts';
 import { receivingCall } from '../code/receiving-call.ts';
 import { owningFunctionAt } from '../code/scopes.ts';
-import { isValueWithin, NO_VALUE, valueKind } from '../code/values.ts';
+import { isValueWithin, valueKind } from '../code/values.ts';
 import { leavesProcess } from '../storage/sinks.ts';
 import { sqlFieldsIn } from '../storage/sql-parameters.ts';
 import { decisionAtReading } from '../times/decision.ts';
@@ -96,10 +96,10 @@ function readerOf(program: Program, unit: FileUnit, { field, reading, inMemory =
 }
 
 function isOnlyTestedOrKept(unit: FileUnit, id: ValueId, field: string): boolean {
-  return (usesIn(unit).get(id) ?? []).every((use) => {
+  return usesOfValue(unit, id).every((use) => {
     if (use.as === 'property') return use.key === field;
-    if (use.as === 'same') return unit.facts.values[use.by]?.kind === 'choice' && isOnlyTestedOrKept(unit, use.by, field);
-    const user = use.as === 'operand' ? unit.facts.values[use.by] : undefined;
+    if (use.as === 'same') return unit.value(use.by)?.kind === 'choice' && isOnlyTestedOrKept(unit, use.by, field);
+    const user = use.as === 'operand' ? unit.value(use.by) : undefined;
     return use.as === 'test' || user?.kind === 'choice' || (user?.kind === 'unary' && user.operator === '!');
   });
 }
@@ -130,13 +130,13 @@ function inObjectLiterals(program: Program, unit: FileUnit): readonly Candidate[
 /** The names in the callee that receives a literal, provided that the literal contains a clock reading. */
 function destinationNames(program: Program, unit: FileUnit, literal: ValueId): readonly string[] {
   if (!literalProperties(unit, literal).some(({ value }) => isFromClock(program, unit, value))) return [];
-  return namesInChain(unit, receivingCall(program, unit, literal)?.callee ?? NO_VALUE);
+  return namesInChain(unit, receivingCall(program, unit, literal)?.callee);
 }
 
 /** A literal that goes to no call counts too: it is usually returned, and the framework or the client then keeps it. */
 function mayBePersisted(program: Program, unit: FileUnit, literal: ValueId): boolean {
   const call = receivingCall(program, unit, literal);
-  return call === undefined || PERSISTING_CALL.test(callName(unit, call)) || leavesProcess(program, unit, literal);
+  return call === undefined || PERSISTING_CALL.test(unit.callName(call)) || leavesProcess(program, unit, literal);
 }
 
 /** Matches `query('UPDATE sync_state SET since = $1', [new Date()])`. */

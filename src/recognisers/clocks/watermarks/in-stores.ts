@@ -4,13 +4,12 @@ import { flowsTo } from '../../../link/dataflow/index.ts';
 import { HASH_SET, KEY_SET } from '../../../link/heuristics/clock-storage.ts';
 import { CURSOR_SETTER, GETTER_PREFIX } from '../../../link/heuristics/clock-watermarks.ts';
 import { GET_OR_HGET } from '../../../link/heuristics/lock-stores.ts';
-import { argumentIds } from '../../../link/ir/calls.ts';
+import { argumentId, argumentIds } from '../../../link/ir/calls.ts';
 import { sameKey } from '../../../link/ir/same.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
 import type { ClockDecision } from '../../../link/program-facts.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { callName, wordOf } from '../../../link/values/words.ts';
-import { argumentId, sendsCacheCommand } from '../code/calls.ts';
+import { sendsCacheCommand } from '../code/calls.ts';
 import { literalText, valueKind } from '../code/values.ts';
 import { decisionAtReading } from '../times/decision.ts';
 import { latestReadingInFile } from '../times/latest-reading.ts';
@@ -43,20 +42,20 @@ export function storedWatermarksIn(program: Program, unit: FileUnit): readonly C
 
 /** Matches `redis.set(KEY, value)` and `redis.hset(hash, KEY, value)`, which `get` or `hget` reads back. */
 function keyValueWrite(program: Program, unit: FileUnit, call: CallEvent): CursorWrite | undefined {
-  const name = callName(unit, call);
+  const name = unit.callName(call);
   if (!KEY_SET.test(name) || !CURSOR_SETTER.test(name)) return undefined;
   const [key, value] = argumentIds(call).slice(HASH_SET.test(name) ? 1 : 0);
   if (key === undefined || value === undefined || !isRemoteStoreCall(program, unit, call)) return undefined;
   return {
     value,
-    subject: wordOf(unit, key) ?? 'the stored cursor',
+    subject: unit.identifier(key) ?? 'the stored cursor',
     identity: literalText(unit, key) ?? String(key),
     findReads: () => unit.facts.calls.filter((read) => readsKey(program, unit, read, key)).map(({ result }) => result),
   };
 }
 
 function readsKey(program: Program, unit: FileUnit, call: CallEvent, key: ValueId): boolean {
-  const name = callName(unit, call);
+  const name = unit.callName(call);
   // The key is first in `get(key)`, and second in `hget(hash, key)`.
   const argument = call.arguments[name === 'get' ? 0 : 1];
   return GET_OR_HGET.test(name) && argument !== undefined && sameKey(unit, argument.value, key) && isRemoteStoreCall(program, unit, call);
@@ -69,8 +68,9 @@ function isRemoteStoreCall(program: Program, unit: FileUnit, call: CallEvent): b
 
 /** Matches `saveLastSync('orders', value)`, which `getLastSync('orders')` reads back but `getLastSync('users')` does not. */
 function setterWrite(unit: FileUnit, call: CallEvent): CursorWrite | undefined {
-  const subject = CURSOR_SETTER.exec(callName(unit, call))?.[1];
-  if (subject === undefined) return undefined;
+  const subject = CURSOR_SETTER.exec(unit.callName(call))?.[1];
+  const value = argumentId(call, -1);
+  if (subject === undefined || value === undefined) return undefined;
   const keys = argumentIds(call)
     .slice(0, -1)
     .map((id) => literalText(unit, id));
@@ -81,10 +81,10 @@ function setterWrite(unit: FileUnit, call: CallEvent): CursorWrite | undefined {
       return key === undefined || readKey === undefined || key === readKey;
     });
   return {
-    value: argumentId(call, -1),
+    value,
     subject,
     identity: [subject, ...keys].join('\0'),
-    findReads: () => unit.facts.calls.filter((read) => isGetter(callName(unit, read)) && mayHaveSameKeys(read)).map(({ result }) => result),
+    findReads: () => unit.facts.calls.filter((read) => isGetter(unit.callName(read)) && mayHaveSameKeys(read)).map(({ result }) => result),
   };
 }
 

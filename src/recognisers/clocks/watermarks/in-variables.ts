@@ -1,12 +1,13 @@
 /** Finds watermarks that a poller sets from the local clock and keeps in a variable between runs. */
 import type { ValueId } from '../../../extract/file-facts.ts';
+import { usesOfValue } from '../../../link/ir/uses.ts';
 import { TIMESTAMP } from '../../../link/heuristics/time-names.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
 import { clockReadingAt, isFieldRead, isFromClock, originOf } from '../../../models/clock/index.ts';
 import type { ClockDecision } from '../../../link/program-facts.ts';
 import type { Program } from '../../../link/values/program.ts';
 import { receivingCall } from '../code/receiving-call.ts';
-import { findValues, usesOfValue, valueKind } from '../code/values.ts';
+import { findValues, valueKind } from '../code/values.ts';
 import type { QueryCondition } from '../comparisons/in-filters.ts';
 import { sendsArguments } from '../storage/remote-calls.ts';
 import { decisionAt, decisionAtReading } from '../times/decision.ts';
@@ -27,7 +28,7 @@ export function watermarkInQuery(program: Program, unit: FileUnit, condition: Qu
 
 /** Matches the argument in `while (true) { await rowsAfter(since); since = new Date(); }`. */
 function isFromPreviousIteration(program: Program, unit: FileUnit, id: ValueId): boolean {
-  const value = unit.facts.values[id];
+  const value = unit.value(id);
   // Values are numbered in evaluation order, so an input with a greater id comes from later in the loop.
   const loopInputs = value?.kind === 'merge' ? value.values.filter((input) => input > id) : [];
   return loopInputs.some((input) => valueKind(unit, input) === 'result' && latestReading(program, unit, input) !== undefined);

@@ -1,5 +1,6 @@
 /** Whether a time is used to request only newer items: in a query, in the parameters of an API call, or in a filter over a list. */
 import type { CallEvent, ValueId } from '../../../extract/file-facts.ts';
+import { argumentId } from '../../../link/ir/calls.ts';
 import {
   INCREMENTAL_READER,
   LOWER_BOUND,
@@ -12,15 +13,15 @@ import { isChangeTime, isEventTime } from '../../../link/heuristics/time-names.t
 import { arrayElements, literalAt } from '../../../link/ir/literals.ts';
 import { withoutSqlComments } from '../../../link/ir/templates.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
-import type { Use } from '../../../link/ir/uses.ts';
+import { type Use, usesOfValue } from '../../../link/ir/uses.ts';
 import { fieldReadAt, isFromClock } from '../../../models/clock/index.ts';
 import { LOWER_BOUND_AT_END, SCHEDULED_STATE } from '../../../link/sql/time-conditions.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { callName, wordOf, namesInChain } from '../../../link/values/words.ts';
-import { argumentId, hasNoProjectCallee } from '../code/calls.ts';
+import { namesInChain } from '../../../link/values/words.ts';
+import { hasNoProjectCallee } from '../code/calls.ts';
 import { assignedFieldsIn } from '../code/fields.ts';
 import { receivingCall } from '../code/receiving-call.ts';
-import { hasWords, literalText, usesOfValue, valueKind } from '../code/values.ts';
+import { hasWords, literalText, valueKind } from '../code/values.ts';
 import { RELATIONAL_OPERATORS } from '../comparisons/in-code.ts';
 import { queryConditionsIn } from '../comparisons/in-queries.ts';
 import { isListElement } from '../storage/record-sources.ts';
@@ -57,7 +58,7 @@ function isSentAsSince(program: Program, unit: FileUnit, time: ValueId, use: Use
 function isSinceOption(program: Program, unit: FileUnit, key: string, options: ValueId): boolean {
   if (key !== 'from' && !hasWords(LOWER_BOUND, key)) return false;
   const call = receivingCall(program, unit, options, { throughReturns: true });
-  const name = callName(unit, call);
+  const name = unit.callName(call);
   // Reports and emails have a `from` too, so that key needs a call that is named like a read.
   if (call === undefined || (key === 'from' && !READER.test(name))) return false;
   return name === 'URLSearchParams' || (call.used !== 'dropped' && !WRITER_OR_REPORTER.test(name));
@@ -66,7 +67,7 @@ function isSinceOption(program: Program, unit: FileUnit, key: string, options: V
 /** Matches `url.searchParams.set('since', time)`. */
 function setsSinceParameter(unit: FileUnit, call: CallEvent): boolean {
   return (
-    ['set', 'append'].includes(callName(unit, call)) &&
+    ['set', 'append'].includes(unit.callName(call)) &&
     namesInChain(unit, call.callee).some((word) => QUERY_PARAMETERS.test(word)) &&
     hasWords(LOWER_BOUND, literalText(unit, argumentId(call, 0)) ?? '')
   );
@@ -74,7 +75,7 @@ function setsSinceParameter(unit: FileUnit, call: CallEvent): boolean {
 
 /** Matches `await shop.listOrders(time)` and `await feed.changesSince(time)`. A project function is followed instead. */
 function isIncrementalFetch(program: Program, unit: FileUnit, call: CallEvent): boolean {
-  return call.used === 'awaited' && INCREMENTAL_READER.test(callName(unit, call)) && hasNoProjectCallee(program, unit, call);
+  return call.used === 'awaited' && INCREMENTAL_READER.test(unit.callName(call)) && hasNoProjectCallee(program, unit, call);
 }
 
 /** Matches `'/events?since=' + time`, `'after:' + time` and `'… WHERE updated_at > ' + time`, also as templates. */
@@ -87,7 +88,7 @@ function isInterpolatedAsSince(program: Program, unit: FileUnit, time: ValueId, 
 }
 
 function textBefore(unit: FileUnit, part: ValueId, string: ValueId): string | undefined {
-  const value = unit.facts.values[string];
+  const value = unit.value(string);
   if (value?.kind === 'template') {
     const { quasis, parts } = withoutSqlComments(value);
     return quasis[parts.indexOf(part)];
@@ -105,7 +106,7 @@ function isImapSinceTerm(unit: FileUnit, array: ValueId): boolean {
 function isAssignedAsSince(unit: FileUnit, time: ValueId): boolean {
   return assignedFieldsIn(unit).some(
     ({ key, value, container }) =>
-      value === time && hasWords(LOWER_BOUND, key) && key !== wordOf(unit, time) && valueKind(unit, container) !== 'this',
+      value === time && hasWords(LOWER_BOUND, key) && key !== unit.identifier(time) && valueKind(unit, container) !== 'this',
   );
 }
 

@@ -9,7 +9,6 @@ import { contains } from '../../../link/ir/span.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
 import type { Ref } from '../../../link/values/abstract.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { callName } from '../../../link/values/words.ts';
 import { clockReadingAt, derivationOf, originOf } from '../../../models/clock/index.ts';
 import { isLog } from '../../errors/index.ts';
 import { literalFieldsIn } from '../code/fields.ts';
@@ -40,7 +39,7 @@ export function returnedMargins(program: Program, unit: FileUnit, span: Span, bo
 
 /** Matches `saveCursor(newest - OVERLAP)` and `redis.set(key, newest - OVERLAP)`, which may store the next run's cursor. */
 export function storesEarlierTime(program: Program, unit: FileUnit, span: Span): boolean {
-  const setters = unit.facts.calls.filter((call) => contains(span, call.span) && CURSOR_SETTER.test(callName(unit, call)));
+  const setters = unit.facts.calls.filter((call) => contains(span, call.span) && CURSOR_SETTER.test(unit.callName(call)));
   return derivationOf(unit, setters.flatMap(argumentIds)).some((id) => isEarlier(program, unit, id) && holdsTime(program, unit, id));
 }
 

@@ -9,17 +9,15 @@ import {
   SYNC_TOKEN_PARAMETER,
   WATERMARK,
 } from '../../../link/heuristics/clock-watermarks.ts';
-import { callsNamed } from '../../../link/ir/calls.ts';
+import { argumentId, callsNamed } from '../../../link/ir/calls.ts';
 import { contains } from '../../../link/ir/span.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
 import type { ClockDecision } from '../../../link/program-facts.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { receiverOf, wordOf, callName } from '../../../link/values/words.ts';
-import { argumentId } from '../code/calls.ts';
 import { literalFieldsIn, type FieldWrite } from '../code/fields.ts';
 import { receivingCall } from '../code/receiving-call.ts';
 import { owningFunctionAt } from '../code/scopes.ts';
-import { NO_VALUE, stringAt, accessedProperty, findValues } from '../code/values.ts';
+import { stringAt, accessedProperty, findValues } from '../code/values.ts';
 import { isLocalData } from '../storage/record-sources.ts';
 import { decisionAtReading } from '../times/decision.ts';
 import { latestReading } from '../times/latest-reading.ts';
@@ -40,7 +38,7 @@ export function syncTokensIn(program: Program, unit: FileUnit): readonly ClockDe
 /** Matches `res.json(literal)`, and a literal that goes to no call and so is presumably returned. */
 export function mayBeResponse(program: Program, unit: FileUnit, literal: ValueId): boolean {
   const call = receivingCall(program, unit, literal);
-  return call === undefined || RESPONDER.test(callName(unit, call));
+  return call === undefined || RESPONDER.test(unit.callName(call));
 }
 
 /** The values in the same handler that may be the token of an earlier response. */
@@ -53,7 +51,7 @@ function tokensInRequest(program: Program, unit: FileUnit, token: FieldWrite): r
   );
   const parameters = handler.parameters.filter(({ name }) => isRequestNameFor(token.key, name));
   const searchParams = callsNamed(unit, ['get'])
-    .filter((call) => contains(handler.span, call.span) && wordOf(unit, receiverOf(unit, call) ?? NO_VALUE) === 'searchParams')
+    .filter((call) => contains(handler.span, call.span) && unit.identifier(unit.receiverId(call)) === 'searchParams')
     .filter((call) => isRequestNameFor(token.key, stringAt(unit, argumentId(call, 0))));
   return [...fields, ...searchParams.map(({ result }) => result), ...parameters.map(({ value }) => value)];
 }

@@ -8,7 +8,6 @@ import { READ_RECEIPT } from '../../../link/heuristics/time-names.ts';
 import { argumentIds } from '../../../link/ir/calls.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { callName, wordOf } from '../../../link/values/words.ts';
 import { entropyOf } from '../../../models/clock/index.ts';
 import { isLog } from '../../errors/index.ts';
 import { sendsCacheCommand } from '../code/calls.ts';
@@ -59,7 +58,7 @@ export function clockPositionsIn(program: Program, unit: FileUnit): readonly Clo
 function clockWriteOf(program: Program, unit: FileUnit, { key, value, span }: NamedValue): ClockWrite | undefined {
   const role = roleOf(key);
   const reading = role && writtenReading(program, { unit, id: value });
-  const written = unit.facts.values[value];
+  const written = unit.value(value);
   if (role === undefined || reading === undefined || written === undefined || usesClockOnlyInitially(unit, written)) return undefined;
   // A version with a random part, or in place of a missing id, is a label.
   const isLabel =
@@ -74,12 +73,12 @@ function roleOf(name: string): ClockWrite['role'] | undefined {
 
 /** Names each argument of a setter by the key before it, as in `hset(hash, 'version', now)`, and the last also as in `saveCursor(now)`. */
 function setterArguments(unit: FileUnit, call: CallEvent): readonly (NamedValue & { readonly call: CallEvent })[] {
-  const setter = CURSOR_SETTER.exec(callName(unit, call));
+  const setter = CURSOR_SETTER.exec(unit.callName(call));
   if (setter === null) return [];
   const values = argumentIds(call);
   return values.flatMap((value, index) => {
     const previous = values[index - 1];
-    const key = previous === undefined ? undefined : (stringAt(unit, previous) ?? wordOf(unit, previous));
+    const key = previous === undefined ? undefined : (stringAt(unit, previous) ?? unit.identifier(previous));
     const names = [key, index === values.length - 1 ? setter[1] : undefined];
     return names.filter((name) => name !== undefined).map((name) => ({ key: name, value, span: call.span, call }));
   });
@@ -92,13 +91,13 @@ function isStoredOrSent(program: Program, unit: FileUnit, object: ValueId, role:
     edges: ['same', 'element', 'spread', 'property'],
     follow: (use) => {
       if (use.as === 'property' && CONDITION_KEY.test(use.key)) return [];
-      return use.as === 'argument' && VALUE_PRESERVING_CALL.test(callName(unit, use.call)) ? [use.call.result] : undefined;
+      return use.as === 'argument' && VALUE_PRESERVING_CALL.test(unit.callName(use.call)) ? [use.call.result] : undefined;
     },
   });
   return uses.some((use) => {
     if (use.as !== 'argument') return use.as === 'return' && role === 'version';
     if (isLog(program, unit, use.call)) return false;
-    const name = callName(unit, use.call);
+    const name = unit.callName(use.call);
     if (name === 'stringify') return false;
     return role === 'version' ? isWaitedFor(use.call) || RESPONDER.test(name) : isWaitedFor(use.call) && PERSISTING_CALL.test(name);
   });

@@ -4,16 +4,15 @@ import type { Meaning } from '../../../catalog/schema.ts';
 import { sourcesOf } from '../../../link/dataflow/index.ts';
 import { SCORE_FLAG, SCRIPTED_WINDOW } from '../../../link/heuristics/clock-ordering.ts';
 import { EXPIRY, SCHEDULE } from '../../../link/heuristics/time-names.ts';
-import { argumentIds, callsNamed } from '../../../link/ir/calls.ts';
+import { argumentId, argumentIds, callsNamed } from '../../../link/ir/calls.ts';
 import { arrayElements } from '../../../link/ir/literals.ts';
 import { ALIAS } from '../../../link/ir/operands.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
 import { defineQuery } from '../../../link/query/query.ts';
 import type { CallRef } from '../../../link/values/abstract.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { callName, callOf, stringsIn } from '../../../link/values/words.ts';
+import { stringsIn } from '../../../link/values/words.ts';
 import { readingHereOrInCallers } from '../../../models/clock/index.ts';
-import { argumentId } from '../code/calls.ts';
 import { literalFieldsIn } from '../code/fields.ts';
 import { someFile } from '../code/scopes.ts';
 import { accessedProperty, isValueWithin, stringAt, valueNames } from '../code/values.ts';
@@ -24,12 +23,12 @@ import { writtenReading } from './written-reading.ts';
 export function clockScoresIn(program: Program, unit: FileUnit): readonly ClockWrite[] {
   return commandsIn(program, unit, 'adds-member').flatMap((call): readonly ClockWrite[] => {
     // The calls of a wrapper that is named after the command are judged themselves.
-    if (isCommand(program, unit.facts.functions[call.function]?.name ?? '', 'adds-member')) return [];
+    if (isCommand(program, unit.function(call.function)?.name ?? '', 'adds-member')) return [];
     const [reading] = scoresOf(unit, call)
       .filter((id) => !valueNames(unit, id).some((name) => EXPIRY.test(name) || SCHEDULE.test(name)))
       .flatMap((id) => writtenReading(program, { unit, id }) ?? []);
     if (reading === undefined || isWindow(program, { unit, call })) return [];
-    return [{ role: 'score', subject: callName(unit, call), span: call.span, reading }];
+    return [{ role: 'score', subject: unit.callName(call), span: call.span, reading }];
   });
 }
 
@@ -55,8 +54,8 @@ function scoresOf(unit: FileUnit, call: CallEvent): readonly ValueId[] {
     .filter((id) => !SCORE_FLAG.test(stringAt(unit, id) ?? ''));
   const positional = entries.filter((_id, index) => index % 2 === 0);
   const spans = sourcesOf(unit, entries, { edges: [...ALIAS, 'array'] }).ids.flatMap((id) => {
-    const value = unit.facts.values[id];
-    return value?.kind === 'object' || callName(unit, callOf(unit, id)) === 'map' ? [value?.span ?? call.span] : [];
+    const value = unit.value(id);
+    return value?.kind === 'object' || unit.callName(unit.callOf(id)) === 'map' ? [value?.span ?? call.span] : [];
   });
   const named = literalFieldsIn(unit).filter(
     ({ key, container }) => key === 'score' && spans.some((span) => isValueWithin(unit, container, span)),
@@ -95,8 +94,8 @@ function keyOf(program: Program, { unit, call }: CallRef): string | undefined {
   const parts = sourcesOf(unit, argumentId(call, 0), { edges: ['binary', 'template'] }).ids.map((id) => {
     const known = program.evaluate({ unit, id });
     if (known.is === 'constant') return String(known.value);
-    const builder = callOf(unit, id);
-    if (builder !== undefined) return callName(unit, builder);
+    const builder = unit.callOf(id);
+    if (builder !== undefined) return unit.callName(builder);
     return stringAt(unit, id) ?? (id === argumentId(call, 0) ? accessedProperty(unit, id) : undefined);
   });
   const key = parts.join('').replaceAll('?', '');

@@ -1,15 +1,14 @@
 /** Which reading of the wall clock a written value holds. */
 import type { ValueId } from '../../../extract/file-facts.ts';
+import { returnedIds } from '../../../link/ir/exits.ts';
 import { search } from '../../../link/dataflow/index.ts';
 import { DATE_MUTATOR } from '../../../link/heuristics/time-names.ts';
-import { returnsOf } from '../../../link/ir/exits.ts';
 import { literalAt, literalProperty } from '../../../link/ir/literals.ts';
 import { ALIAS, operands } from '../../../link/ir/operands.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
 import type { Ref } from '../../../link/values/abstract.ts';
 import { projectCallees } from '../../../link/values/callee.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { callOf } from '../../../link/values/words.ts';
 import { callerArguments, clockReadingAt, conversionOf, isUnshiftedWallClock, type ClockReading } from '../../../models/clock/index.ts';
 import { hasMemberAccess, stringAt } from '../code/values.ts';
 
@@ -20,7 +19,7 @@ import { hasMemberAccess, stringAt } from '../code/values.ts';
 export function writtenReading(program: Program, start: Ref): ClockReading | undefined {
   const { visited } = search([start], {
     order: 'breadth-first',
-    key: ({ unit, id }) => unit.facts.values[id],
+    key: ({ unit, id }) => unit.value(id),
     next: (ref) => inputsOf(program, ref),
     maxNodes: 'clocks.sinkValues',
   });
@@ -36,23 +35,23 @@ function inputsOf(program: Program, { unit, id }: Ref): readonly Ref[] {
   const local = inputsInFile(unit, id);
   if (local.length > 0) return local.map((input) => ({ unit, id: input }));
   if (clockReadingAt(program, unit, id) !== undefined) return [];
-  const call = callOf(unit, id);
-  if (call === undefined) return unit.facts.values[id]?.kind === 'binary' ? [] : callerArguments(program, unit, id);
+  const call = unit.callOf(id);
+  if (call === undefined) return unit.value(id)?.kind === 'binary' ? [] : callerArguments(program, unit, id);
   // The parameters of a helper would lead to its other callers, so only a call without arguments is entered.
   if (call.arguments.length > 0) return [];
   return projectCallees(program, { unit, call }).flatMap((callee) => {
-    const fn = callee.unit.facts.functions[callee.function];
-    return fn === undefined ? [] : returnsOf(fn.body).map(({ value = -1 }) => ({ unit: callee.unit, id: value }));
+    const fn = callee.unit.function(callee.function);
+    return fn === undefined ? [] : returnedIds(fn.body).map((value) => ({ unit: callee.unit, id: value }));
   });
 }
 
 /** The operands that give the value its order. */
 function inputsInFile(unit: FileUnit, id: ValueId): readonly ValueId[] {
-  const value = unit.facts.values[id];
+  const value = unit.value(id);
   if (value === undefined) return [];
   switch (value.kind) {
     case 'result': {
-      const call = callOf(unit, id);
+      const call = unit.callOf(id);
       const conversion = call && conversionOf(unit, call);
       return conversion?.shifts === false ? conversion.inputs : [];
     }

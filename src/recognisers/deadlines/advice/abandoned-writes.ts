@@ -3,6 +3,7 @@
  * reads of a created id, which give a more specific warning, are followed within one file.
  */
 import type { CallEvent, FunctionId, LoopRegion, Span, TryRegion } from '../../../extract/file-facts.ts';
+import { argumentIds } from '../../../link/ir/calls.ts';
 import { callbackEdgeOf, callersInFile, functionOf } from '../../../link/callgraph/callers.ts';
 import { flowsFrom, flowsTo, search } from '../../../link/dataflow/index.ts';
 import { CREATED_ID } from '../../../link/heuristics/long-calls.ts';
@@ -18,7 +19,6 @@ import type { CallRef } from '../../../link/values/abstract.ts';
 import { callees, libraryCalleeOf } from '../../../link/values/callee.ts';
 import { callPathOf } from '../../../link/values/frames.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { calledName, callOf } from '../../../link/values/words.ts';
 import { hazardAt, hazardOfCall, type Hazard } from '../model/hazard.ts';
 import { compensationOf } from './compensation.ts';
 import { hasStableKey, isIdempotent, possibleWrites } from './request-effects.ts';
@@ -48,7 +48,7 @@ export function repeatedCode(program: Program, { unit, call: request }: CallRef)
   search([request], {
     matches: (call) => {
       const isRerun = isRetriedFunction(program, unit, call.function) || recursesOnFailure(program, { unit, call });
-      repeated = isRerun ? unit.facts.functions[call.function]?.span : repeatingLoop(program, { unit, call })?.span;
+      repeated = isRerun ? unit.function(call.function)?.span : repeatingLoop(program, { unit, call })?.span;
       return repeated !== undefined;
     },
     next: (call) => {
@@ -61,12 +61,12 @@ export function repeatedCode(program: Program, { unit, call: request }: CallRef)
 
 /** `pRetry(send)`, `withRetry(() => …)`, `@Retryable()`. */
 function isRetriedFunction(program: Program, unit: FileUnit, id: FunctionId): boolean {
-  const decorators = (unit.facts.functions[id]?.decorators ?? []).map((decorator) => callOf(unit, decorator));
-  return [unit.index.passedTo.get(id)?.call, ...decorators]
+  const decorators = (unit.function(id)?.decorators ?? []).map((decorator) => unit.callOf(decorator));
+  return [unit.passedTo(id)?.call, ...decorators]
     .filter((call) => call !== undefined)
     .some(
       (call) =>
-        RETRY_HELPER_NAME.test(calledName(unit, call) ?? '') ||
+        RETRY_HELPER_NAME.test(unit.callName(call)) ||
         callees(program, { unit, call }).some((callee) => callee.is === 'operation' && callee.operation.is === 'retry'),
     );
 }
@@ -108,20 +108,16 @@ function hasCatchCallback(program: Program, { unit, call }: CallRef): boolean {
 
 /** `for (const user of users) post(url, user)`, or `post(url, users[i])` while `i < users.length`. */
 function sendsEachItem({ unit, call }: CallRef, { over, test }: LoopRegion): boolean {
-  return flowsFrom(
-    unit,
-    call.arguments.map(({ value }) => value),
-    {
-      edges: [...ALIAS, ...OPERATOR, ...OBJECT, 'member', 'argument', 'receiver'],
-      matches: (sent, id) =>
-        test === undefined
-          ? sent.kind === 'element' && sent.of === over
-          : flowsFrom(unit, test, {
-              edges: [...ALIAS, ...OPERATOR],
-              matches: (bound) => bound.kind === 'member' && bound.property === 'length' && bound.object === id,
-            }).found,
-    },
-  ).found;
+  return flowsFrom(unit, argumentIds(call), {
+    edges: [...ALIAS, ...OPERATOR, ...OBJECT, 'member', 'argument', 'receiver'],
+    matches: (sent, id) =>
+      test === undefined
+        ? sent.kind === 'element' && sent.of === over
+        : flowsFrom(unit, test, {
+            edges: [...ALIAS, ...OPERATOR],
+            matches: (bound) => bound.kind === 'member' && bound.property === 'length' && bound.object === id,
+          }).found,
+  }).found;
 }
 
 /** Whether the code reads an id from the response, as in `response.data.server.id`. Returns are followed to callers in the same file. */
@@ -140,5 +136,5 @@ function readsId(program: Program, { unit, call }: CallRef): boolean {
 }
 
 function isUnwrapping(unit: FileUnit, call: CallEvent): boolean {
-  return ['parse', 'firstValueFrom', 'lastValueFrom'].includes(calledName(unit, call) ?? '');
+  return ['parse', 'firstValueFrom', 'lastValueFrom'].includes(unit.callName(call));
 }

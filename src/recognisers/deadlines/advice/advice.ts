@@ -15,20 +15,19 @@ import type { ValueId } from '../../../extract/file-facts.ts';
 import { search } from '../../../link/dataflow/index.ts';
 import { BINARY_BODY } from '../../../link/heuristics/long-calls.ts';
 import { spacedWords } from '../../../link/heuristics/tokenise.ts';
-import { methodName } from '../../../link/ir/chain.ts';
 import { callsOnReceiver } from '../../../link/ir/lookups.ts';
 import { operands } from '../../../link/ir/operands.ts';
 import { withoutSqlComments } from '../../../link/ir/templates.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
 import type { Remedy } from '../../../link/program-facts.ts';
 import { OPENS_TRANSACTION } from '../../../link/sql/sessions.ts';
-import { callOf, textOf, wordOf } from '../../../link/values/words.ts';
+import { textOf } from '../../../link/values/words.ts';
 import { lookUpOption } from '../../../models/written-options.ts';
 import { possibleValuesOf, type CallRef, type Ref } from '../../../link/values/abstract.ts';
 import { argument } from '../../../link/values/arguments.ts';
 import { callees, meetsCatalogCondition, libraryCalleeOf, type OperationCallee } from '../../../link/values/callee.ts';
 import { effectOf, sqlText } from '../../../link/values/effect.ts';
-import { calleeName } from '../../../link/values/name.ts';
+import { calleeText } from '../../../link/values/name.ts';
 import type { Program } from '../../../link/values/program.ts';
 import { refKeys } from '../../../link/values/ref-keys.ts';
 import { lendsConnections, returnsSingleConnection } from '../clients/held-connections.ts';
@@ -141,10 +140,11 @@ export function constantParts(program: Program, text: Ref): readonly string[] {
       possibleValuesOf(program.evaluate(ref)).flatMap((value) => {
         if (value.is === 'constant') constants.push(sqlText(value) ?? String(value.value));
         if (value.is !== 'template' && value.is !== 'computed') return [];
-        const { facts } = value.ref.unit;
-        const expression = facts.values[value.ref.id];
+        const expression = value.ref.unit.value(value.ref.id);
         if (expression?.kind === 'template') constants.push(...withoutSqlComments(expression).quasis);
-        return expression === undefined ? [] : operands(facts, expression, ['template', 'binary']).map((id) => ({ ...value.ref, id }));
+        return expression === undefined
+          ? []
+          : operands(value.ref.unit.facts, expression, ['template', 'binary']).map((id) => ({ ...value.ref, id }));
       }),
   });
   return constants;
@@ -152,18 +152,17 @@ export function constantParts(program: Program, text: Ref): readonly string[] {
 
 /** `new FormData()`, `fs.createReadStream(path)`, or a parameter of such a type. */
 function isFileBody({ unit, id }: Ref): boolean {
-  const { values, calls, functions } = unit.facts;
-  const value = values[id];
-  if (value?.kind === 'parameter') return uploads.names.has(functions[value.function]?.parameters[value.index]?.type?.text ?? '');
-  const creation = value?.kind === 'result' ? calls[value.call] : undefined;
-  return creation !== undefined && uploads.names.has(calleeName(unit, creation).split(/[ .]/).at(-1) ?? '') && !isFormOfTexts(unit, id);
+  const value = unit.value(id);
+  if (value?.kind === 'parameter') return uploads.names.has(unit.function(value.function)?.parameters[value.index]?.type?.text ?? '');
+  const creation = value?.kind === 'result' ? unit.call(value.call) : undefined;
+  return creation !== undefined && uploads.names.has(calleeText(unit, creation).split(/[ .]/).at(-1) ?? '') && !isFormOfTexts(unit, id);
 }
 
 /** A form whose fields are all added here, with no file among them. */
 function isFormOfTexts(unit: FileUnit, form: ValueId): boolean {
-  const fields = callsOnReceiver(unit, form).filter((call) => ['append', 'set'].includes(methodName(unit, call)));
+  const fields = callsOnReceiver(unit, form).filter((call) => ['append', 'set'].includes(unit.methodName(call)));
   const mayBeFile = (id: ValueId): boolean => {
-    const name = textOf(unit.facts.values[id]) ?? wordOf(unit, callOf(unit, id)?.callee ?? id);
+    const name = textOf(unit.value(id)) ?? unit.identifier(unit.callOf(id)?.callee ?? id);
     return BINARY_BODY.test(spacedWords(name ?? ''));
   };
   // A third argument is the name of a file.

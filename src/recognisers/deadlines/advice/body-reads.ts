@@ -1,20 +1,19 @@
 /** A signal stays armed until the body is read. Finds the reads, within one file, that it would cut or that would hide its error. */
 import type { CallEvent, Node, Span, ValueId } from '../../../extract/file-facts.ts';
+import { argumentId } from '../../../link/ir/calls.ts';
 import { callbackEdgeOf, callersInFile } from '../../../link/callgraph/callers.ts';
 import { search } from '../../../link/dataflow/index.ts';
-import { methodName } from '../../../link/ir/chain.ts';
 import { enclosing, enclosingTries, enclosuresOf, functionBody } from '../../../link/ir/enclosing.ts';
 import { alwaysLeaves, exitsOf } from '../../../link/ir/exits.ts';
 import { functionLiteral } from '../../../link/ir/literals.ts';
 import { callsOnReceiver } from '../../../link/ir/lookups.ts';
 import { nodesIn } from '../../../link/ir/nodes.ts';
 import { isPromiseClass } from '../../../link/ir/promise.ts';
-import { contains } from '../../../link/ir/span.ts';
+import { endsAfter, contains } from '../../../link/ir/span.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
-import { usesIn, type Use } from '../../../link/ir/uses.ts';
+import { type Use, usesOfValue } from '../../../link/ir/uses.ts';
 import type { CallRef } from '../../../link/values/abstract.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { callOf, receiverOf } from '../../../link/values/words.ts';
 import { hazardAt, type Hazard } from '../model/hazard.ts';
 import { callbackResponses } from './streamed-responses.ts';
 
@@ -23,13 +22,13 @@ const BODY_READERS: readonly string[] = ['json', 'text', 'arrayBuffer', 'blob', 
 /** The call resolves at the headers, as `fetch` does. */
 export function bodyHazardsOf(program: Program, { unit, call }: CallRef): readonly Hazard[] {
   const { visited: replies } = search([call.result], {
-    next: (id) => (usesIn(unit).get(id) ?? []).flatMap((use) => holdersAfter(program, unit, use)),
+    next: (id) => usesOfValue(unit, id).flatMap((use) => holdersAfter(program, unit, use)),
   });
   const reads = replies.flatMap((id) => callsOnReceiver(unit, id)).filter((read) => readsBody(unit, read));
   let wait: Span | undefined;
   let fallback: Span | undefined;
   for (const read of reads.filter((one) => !describesFailure(unit, one))) {
-    const arrival = replies.map((id) => callOf(unit, id)).findLast((one) => one?.function === read.function && one.span[1] <= read.span[1]);
+    const arrival = replies.map((id) => unit.callOf(id)).findLast((one) => one?.function === read.function && !endsAfter(one, read));
     wait ??= arrival && waitBefore(unit, read, arrival.span, replies);
     fallback ??= fallbackOf(unit, read, arrival);
   }
@@ -41,23 +40,23 @@ function holdersAfter(program: Program, unit: FileUnit, use: Use): readonly Valu
   if (use.as === 'same' || use.as === 'element') return [use.by];
   if (use.as === 'object') return use.property === 'then' || /^\d+$/.test(String(use.property)) ? [use.by] : [];
   if (use.as === 'callee') return [...callbackResponses(unit, use.call)];
-  if (use.as === 'argument') return isPromiseClass(unit.facts.values[receiverOf(unit, use.call) ?? -1]) ? [use.call.result] : [];
+  if (use.as === 'argument') return isPromiseClass(unit.receiver(use.call)) ? [use.call.result] : [];
   if (use.as !== 'return') return [];
   const fn = { unit, function: use.function };
   return [callbackEdgeOf(fn), ...callersInFile(program, fn)].flatMap((edge) => edge?.call.result ?? []);
 }
 
 function readsBody(unit: FileUnit, call: CallEvent | undefined): boolean {
-  return call?.arguments.length === 0 && BODY_READERS.includes(methodName(unit, call));
+  return call?.arguments.length === 0 && BODY_READERS.includes(unit.methodName(call));
 }
 
 /** A read under `if (!reply.ok)`, or in a branch that throws. The call has failed with or without its body. */
 function describesFailure(unit: FileUnit, read: CallEvent): boolean {
   return enclosing(unit, read).some(({ region, block }) => {
     if (region.kind !== 'branch') return false;
-    const test = unit.facts.values[region.test];
+    const test = unit.value(region.test);
     const isNegated = test?.kind === 'unary' && test.operator === '!';
-    const flag = isNegated ? unit.facts.values[test.operand] : test;
+    const flag = isNegated ? unit.value(test.operand) : test;
     return (
       block.some(({ kind }) => kind === 'throw') ||
       (flag?.kind === 'member' && flag.property === 'ok' && isNegated === (block === region.then))
@@ -77,16 +76,16 @@ function waitBefore(unit: FileUnit, read: CallEvent, arrival: Span, replies: rea
     );
   return nodesIn(body).find((node) => {
     if (node.kind !== 'await' || node.span[0] < arrival[1] || node.span[1] > end || contains(node.span, read.span)) return false;
-    return !replies.includes(node.value) && !readsBody(unit, callOf(unit, node.value)) && leadsToRead(node);
+    return !replies.includes(node.value) && !readsBody(unit, unit.callOf(node.value)) && leadsToRead(node);
   })?.span;
 }
 
 /** `reply.json().catch(() => ({}))`, or a `catch` that covers the read but not the request, and never throws. */
 function fallbackOf(unit: FileUnit, read: CallEvent, arrival: CallEvent | undefined): Span | undefined {
-  const chained = callsOnReceiver(unit, read.result).find((next) => methodName(unit, next) === 'catch');
+  const chained = callsOnReceiver(unit, read.result).find((next) => unit.methodName(next) === 'catch');
   // In `(await fetch(url)).json().catch(…)`, the handler spans the request but guards only the read.
   const ofRequest = arrival ? enclosingTries(unit, arrival).filter(({ span }) => span[0] < read.span[0]) : [];
   const clause = enclosingTries(unit, read).findLast((region) => region.catch && !ofRequest.includes(region))?.catch;
-  const handler = chained ? functionLiteral(unit, chained.arguments[0]?.value ?? -1) : clause;
+  const handler = chained ? functionLiteral(unit, argumentId(chained, 0)) : clause;
   return handler && exitsOf(handler.body, ['throw']).length === 0 ? handler.span : undefined;
 }

@@ -74,7 +74,7 @@ const clientsPassedTo = defineQuery(
 
 /** The members of an object or array, or the results of a function such as `createClient: () => redis`. */
 function contentsOf({ unit, id }: Ref): readonly Ref[] {
-  const value = unit.facts.values[id];
+  const value = unit.value(id);
   const returned = returnsOf(functionLiteral(unit, id)?.body ?? []).flatMap((exit) => exit.value ?? []);
   return [...returned, ...(value === undefined ? [] : operands(unit.facts, value, CONTENTS))].map((inner) => ({ unit, id: inner }));
 }
@@ -88,7 +88,7 @@ function creationsOf(value: Abstract): readonly CallEvent[] {
 /** Undefined for a call of the project's own code, and for a request, whose arguments are data. */
 function packageKindOf(program: Program, { unit, call }: CallRef): PackageKind | undefined {
   const id = rootOf(unit.facts, call.callee, ['member', 'callee', 'awaited']);
-  const kind = unit.facts.values[id]?.kind;
+  const kind = unit.value(id)?.kind;
   const imported = kind === 'import' || kind === 'module' ? program.evaluate({ unit, id }).is : undefined;
   const [callee] = callees(program, { unit, call });
   if (imported === 'external' || callee?.is === 'external') return 'unknown';

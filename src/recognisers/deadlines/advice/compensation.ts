@@ -5,8 +5,7 @@ import { limits } from '../../../link/query/limits.ts';
 import { sideEffectsOfCalls } from '../../../models/side-effects/reached.ts';
 import type { CallRef } from '../../../link/values/abstract.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { callName } from '../../../link/values/words.ts';
-import { calleeName } from '../../../link/values/name.ts';
+import { calleeText } from '../../../link/values/name.ts';
 import { followFailure, type FailureFlow } from '../../errors/index.ts';
 import { hazardAt, type Hazard } from '../model/hazard.ts';
 
@@ -39,9 +38,9 @@ function writeInReaction(program: Program, { steps, handlers, isComplete }: Fail
   // An unresolved call that is not awaited, such as `wallet.refund(id)`, can be recognised as a write only by its name.
   const write = reactions.find(
     (reaction) =>
-      COMPENSATING_CALL.test(callName(reaction.unit, reaction.call)) ||
+      COMPENSATING_CALL.test(reaction.unit.callName(reaction.call)) ||
       sideEffectsOfCalls(program, [reaction]).effects.some(({ effect }) => effect.operation !== 'read' && effect.ref.call !== request.call),
   );
-  if (write !== undefined) return hazardAt('no-compensation', write.unit, write.call.span, `\`${calleeName(write.unit, write.call)}\``);
+  if (write !== undefined) return hazardAt('no-compensation', write.unit, write.call.span, `\`${calleeText(write.unit, write.call)}\``);
   return (!isComplete && handlers.length > 0) || !sideEffectsOfCalls(program, reactions).complete ? UNRESOLVED : undefined;
 }

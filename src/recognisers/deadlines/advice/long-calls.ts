@@ -1,5 +1,6 @@
 /** Recognises calls that take long when they are healthy: transfers, streams, long polls, remote jobs and bulk statements. */
 import { slowEndpoints } from '../../../catalog/index.ts';
+import { argumentIds } from '../../../link/ir/calls.ts';
 import type { Category, Precondition } from '../../../catalog/schema.ts';
 import { functionOf } from '../../../link/callgraph/callers.ts';
 import { someCaller } from '../../../link/callgraph/traverse.ts';
@@ -66,7 +67,7 @@ type Violations = Partial<Record<Precondition, boolean>>;
 function requestViolations(traits: RequestTraits, { unit, call }: CallRef, isLibraryCall: boolean): Violations {
   const { callee, caller, texts, urlNames, options, reads } = traits;
   const names = [callee, caller, urlNames, ...texts.map(spacedWords)];
-  const owner = unit.facts.classes[unit.facts.functions[call.function]?.class ?? -1]?.name ?? '';
+  const owner = unit.class(unit.function(call.function)?.class)?.name ?? '';
   const scopes = [caller, spacedWords(owner), spacedWords(unit.path.split('/').slice(-2).join(' '))];
   // `fetch(job.endpoint)`: the endpoint is user-defined, so the job may run for any length of time.
   const callsJob = traits.hasDynamicUrl && (JOB_VALUE.test(urlNames) || (isLibraryCall && anyMatch(JOB_RUNNER, scopes)));
@@ -111,12 +112,8 @@ function anyMatch(pattern: RegExp, texts: readonly string[]): boolean {
 
 /** `(path, init) => fetch(base + path, { ...init })` */
 function forwardsArguments({ unit, call }: CallRef): boolean {
-  return flowsFrom(
-    unit,
-    call.arguments.map(({ value }) => value),
-    {
-      edges: [...ALIAS, ...OPERATOR, ...OBJECT, 'rest', 'member'],
-      matches: ({ kind }) => kind === 'parameter',
-    },
-  ).found;
+  return flowsFrom(unit, argumentIds(call), {
+    edges: [...ALIAS, ...OPERATOR, ...OBJECT, 'rest', 'member'],
+    matches: ({ kind }) => kind === 'parameter',
+  }).found;
 }

@@ -64,7 +64,7 @@ function peerOf(program: Program, unit: FileUnit, call: CallEvent): string | und
   // An `x` stands for an unresolved part.
   const host = /^https?:\/\/([\w-]+(?:[.:][\w-]+)+)(?:[/?]|$)/.exec(addressText(program, { unit, call }))?.[1];
   if (host !== undefined && !/\bx\b/.test(host)) return host;
-  const url = unit.facts.values[call.arguments[0]?.value ?? -1];
+  const url = unit.argument(call, 0);
   const base = url?.kind === 'template' && url.quasis[0] === '' && url.quasis[1]?.startsWith('/') === true ? url.parts[0] : undefined;
   if (base === undefined || program.evaluate({ unit, id: base }).is === 'parameter') return undefined;
   const name = namesInExpression(unit, base).join('.');

@@ -9,8 +9,8 @@ import {
   SIGNAL_WORD,
   TIMEOUT_PARAMETER,
 } from '../../../link/heuristics/deadline-names.ts';
-import { append, type FileUnit } from '../../../link/ir/unit.ts';
-import { wordIn } from '../../../link/ir/word.ts';
+import { append } from '../../../link/ir/group-by.ts';
+import type { FileUnit } from '../../../link/ir/unit.ts';
 import { defineLocalQuery } from '../../../link/query/query.ts';
 import { exportNamed } from '../../../link/values/imported-name.ts';
 import type { Program } from '../../../link/values/program.ts';
@@ -35,7 +35,7 @@ export function receivedDeadlines(program: Program, unit: FileUnit, fn: Function
   if (fn.kind === 'module' || fn.kind === 'constructor' || fn.kind === 'getter' || fn.kind === 'setter') return [];
   return fn.parameters.flatMap((parameter, index) => {
     const { name, type, value, initialiser, rest } = parameter;
-    const span = unit.facts.values[value]?.span;
+    const span = unit.value(value)?.span;
     if (rest || span === undefined || name?.startsWith('_') === true) return [];
     const declared = annotatedMembers(program, unit, parameter);
     const inferred = inferredMembers(unit, parameter).filter(({ member }) => !declared.some((other) => other.member === member));
@@ -101,7 +101,7 @@ function isSignalType(unit: FileUnit, { references, array }: TypeFacts): boolean
   return (
     !array &&
     references.some((id) => {
-      const named = unit.facts.values[id];
+      const named = unit.value(id);
       return named?.kind === 'global' && named.name === 'AbortSignal';
     })
   );
@@ -155,16 +155,16 @@ interface ParameterReads {
   readonly signals: ReadonlySet<ValueId>;
 }
 
-const parameterReads = defineLocalQuery(({ facts }: FileUnit): ParameterReads => {
+const parameterReads = defineLocalQuery((unit: FileUnit): ParameterReads => {
   const reads = new Map<ValueId, MemberRead[]>();
   const signals = new Set<ValueId>();
-  facts.values.forEach((value, id) => {
+  unit.facts.values.forEach((value, id) => {
     if (value.kind !== 'member' || typeof value.property !== 'string') return;
     const { object, property: member } = value;
     // An HTTP request has `aborted` too.
-    const isChecked = member === 'aborted' && SIGNAL_WORD.test(wordIn(facts, object) ?? '');
+    const isChecked = member === 'aborted' && SIGNAL_WORD.test(unit.identifier(object) ?? '');
     if (isChecked || member === 'throwIfAborted') signals.add(object);
-    if (facts.values[object]?.kind === 'parameter') append(reads, object, { id, member });
+    if (unit.value(object)?.kind === 'parameter') append(reads, object, { id, member });
   });
   return { reads, signals };
 });

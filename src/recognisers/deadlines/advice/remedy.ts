@@ -34,7 +34,8 @@ export function remedyFor(program: Program, facts: DeadlineFacts, ref: CallRef, 
 /** `axios.post(url, data, config)` takes two objects, so the advice says which is the config. */
 function withConfigPosition(program: Program, ref: CallRef, operation: Operation, { fix, suggest }: Advice): string {
   if (operation.is !== 'remote-call' || !fix.endsWith(' in the config')) return fix;
-  const ordinal = ['first', 'second', 'third'][optionsPosition(program, ref, operation, suggest?.argument) ?? -1];
+  const position = optionsPosition(program, ref, operation, suggest?.argument);
+  const ordinal = position === undefined ? undefined : ['first', 'second', 'third'][position];
   return ordinal === undefined ? fix : `${fix}, the ${ordinal} argument of this call`;
 }
 
@@ -70,7 +71,7 @@ function planTimeout(program: Program, ref: CallRef, operation: Operation, sugge
 
 /** A function that receives a timeout or a signal should pass that on; a fixed value would hide that it does not. */
 function displacesCallersDeadline(program: Program, { unit, call }: CallRef, form: Suggestion['value']): boolean {
-  const enclosing = unit.facts.functions[call.function];
+  const enclosing = unit.function(call.function);
   const received = enclosing === undefined ? [] : receivedDeadlines(program, unit, enclosing);
   return received.some(({ kind }) => kind === 'time' || form === 'abort-signal');
 }

@@ -1,5 +1,6 @@
 /** Collects the evidence from which `long-calls.ts` guesses what a request does: its names, URL, options, body and use of the response. */
 import { uploads, urlOptions } from '../../../catalog/index.ts';
+import { argumentId } from '../../../link/ir/calls.ts';
 import type { ValueId } from '../../../extract/file-facts.ts';
 import { flowsFrom, forwardSlice, lastAliasOf } from '../../../link/dataflow/index.ts';
 import { BINARY_BODY, STREAM_READER } from '../../../link/heuristics/long-calls.ts';
@@ -10,9 +11,9 @@ import type { FileUnit } from '../../../link/ir/unit.ts';
 import { limits } from '../../../link/query/limits.ts';
 import { possibleValuesOf, type CallRef, type Ref } from '../../../link/values/abstract.ts';
 import { libraryCalleeOf } from '../../../link/values/callee.ts';
-import { calleeName } from '../../../link/values/name.ts';
+import { calleeText } from '../../../link/values/name.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { callOf, wordOf, namesInChain } from '../../../link/values/words.ts';
+import { namesInChain } from '../../../link/values/words.ts';
 import { constantParts } from './advice.ts';
 import { callbackResponses, isStreamed } from './streamed-responses.ts';
 
@@ -49,7 +50,7 @@ export function traitsOf(program: Program, ref: CallRef): RequestTraits {
   const urls = [...args.slice(0, 1), ...optionsNamed([...urlOptions, 'path', 'text'])];
   const texts = urls.flatMap((url) => constantParts(program, url)).filter((text) => text !== '');
   return {
-    callee: spacedWords(calleeName(unit, call)),
+    callee: spacedWords(calleeText(unit, call)),
     caller: spacedWords(nearestFunctionName(unit, call.function) ?? ''),
     texts,
     urlNames: spacedWords(urls.flatMap((url) => namesInChain(url.unit, url.id)).join(' ')),
@@ -66,11 +67,11 @@ export function traitsOf(program: Program, ref: CallRef): RequestTraits {
 /** The properties of an object and of the objects in it, also through `JSON.stringify(…)`. */
 function flattenProperties(program: Program, ref: Ref, prefix = '', depth = 0): readonly Option[] {
   if (depth >= limits.deadlines.spreadDepth) return [];
-  const call = callOf(ref.unit, ref.id);
-  const serialised = call && wordOf(ref.unit, call.callee) === 'stringify' ? call.arguments[0]?.value : undefined;
+  const call = ref.unit.callOf(ref.id);
+  const serialised = call && ref.unit.callName(call) === 'stringify' ? argumentId(call, 0) : undefined;
   return possibleValuesOf(program.evaluate({ ...ref, id: serialised ?? ref.id })).flatMap((object) => {
     if (object.is !== 'object') return [];
-    const literal = object.ref.unit.facts.values[object.ref.id];
+    const literal = object.ref.unit.value(object.ref.id);
     return (literal?.kind === 'object' ? literal.members : []).flatMap((member): readonly Option[] => {
       if (member.kind !== 'property' && member.kind !== 'spread') return [];
       const value = { ...object.ref, id: member.value };
@@ -98,11 +99,10 @@ function isBinary({ unit, id }: Ref): boolean {
 }
 
 function nameAndTypeNames(unit: FileUnit, id: ValueId): readonly string[] {
-  const { values, functions, calls } = unit.facts;
-  const value = values[id];
-  const types = value?.kind === 'parameter' ? functions[value.function]?.parameters[value.index]?.type?.text.split('|') : undefined;
-  const creation = value?.kind === 'result' ? calls[value.call] : undefined;
-  return [...namesInChain(unit, id).slice(-1), ...(types ?? []), ...(creation ? [calleeName(unit, creation)] : [])];
+  const value = unit.value(id);
+  const types = value?.kind === 'parameter' ? unit.function(value.function)?.parameters[value.index]?.type?.text.split('|') : undefined;
+  const creation = value?.kind === 'result' ? unit.call(value.call) : undefined;
+  return [...namesInChain(unit, id).slice(-1), ...(types ?? []), ...(creation ? [calleeText(unit, creation)] : [])];
 }
 
 /** `response.arrayBuffer()`, `file.pipe(request)`, `return response.body`. */
@@ -117,7 +117,7 @@ function responseUse(program: Program, ref: CallRef): Pick<RequestTraits, 'reads
     },
   });
   const reads = uses.flatMap((use) => (use.as === 'object' ? [String(use.property)] : []));
-  const passedTo = uses.flatMap((use) => (use.as === 'argument' ? (wordOf(unit, use.call.callee) ?? []) : []));
+  const passedTo = uses.flatMap((use) => (use.as === 'argument' ? (unit.identifier(use.call.callee) ?? []) : []));
   const operation = libraryCalleeOf(program, ref)?.operation;
   const request = operation?.is === 'remote-call' ? operation : undefined;
   // The body of a fetch response is a stream; other clients have already parsed theirs.

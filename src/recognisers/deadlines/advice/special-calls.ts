@@ -1,5 +1,6 @@
 /** Recognises calls for which the usual timeout may be unsafe: payments, transfers and slow calls. */
 import { advisedMs } from '../../../catalog/index.ts';
+import { argumentId } from '../../../link/ir/calls.ts';
 import type { DeadlineFacts, Precondition } from '../../../catalog/schema.ts';
 import { isAmountField, moneyInUrl } from '../../../models/money/index.ts';
 import type { SpecialCall } from '../../../link/program-facts.ts';
@@ -83,7 +84,7 @@ function mentionsPayment({ options, texts }: RequestTraits): boolean {
 /** Whether a helper with several callers sends a write to a path that they choose and that is unresolved. It may be a payment. */
 export function sendsUnknownWrite(program: Program, ref: CallRef): boolean {
   const callee = callees(program, ref).find(isRemote);
-  const url = ref.call.arguments[0]?.value;
+  const url = argumentId(ref.call, 0);
   if (callee?.library.category !== 'http' || url === undefined || !isRuntimeData({ unit: ref.unit, id: url })) return false;
   if (callersOf(program, functionOf(ref)).length < 2) return false;
   // An `x` stands for an unresolved part.

@@ -1,6 +1,5 @@
 /** Recognises responses that are consumed as a stream. A timeout for the whole request would cut off a long, healthy transfer. */
 import type { CallEvent, ValueId } from '../../../extract/file-facts.ts';
-import { methodOf } from '../../../link/ir/chain.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
 import { defineLocalQuery } from '../../../link/query/query.ts';
 import { isResponseOf } from '../clients/proxied-requests.ts';
@@ -11,14 +10,14 @@ const STREAM_METHODS = new Set(['pipe', 'pipeTo', 'pipeThrough', 'getReader']);
 export function isStreamed(unit: FileUnit, call: CallEvent): boolean {
   const responses = callbackResponses(unit, call);
   const isStream = (id: ValueId): boolean => {
-    const value = unit.facts.values[id];
+    const value = unit.value(id);
     return responses.has(id) || (value?.kind === 'member' && value.property === 'body' && isResponseOf(unit, value.object, call));
   };
   const { iterated, calls } = streamConsumersIn(unit);
   return (
     iterated.some(isStream) ||
     calls.some((consumer) => {
-      const callee = unit.facts.values[consumer.callee];
+      const callee = unit.callee(consumer);
       if (callee?.kind === 'member' && isStream(callee.object)) return readsReceiverAsStream(unit, consumer);
       return takesStreams(unit, consumer) && consumer.arguments.some(({ value }) => isStream(value));
     })
@@ -35,8 +34,8 @@ const streamConsumersIn = defineLocalQuery((unit: FileUnit): { iterated: readonl
 export function callbackResponses(unit: FileUnit, call: CallEvent): ReadonlySet<ValueId> {
   return new Set(
     call.arguments.flatMap(({ value }) => {
-      const callback = unit.facts.values[value];
-      const response = callback?.kind === 'function' ? unit.facts.functions[callback.function]?.parameters[0]?.value : undefined;
+      const callback = unit.value(value);
+      const response = callback?.kind === 'function' ? unit.function(callback.function)?.parameters[0]?.value : undefined;
       return response === undefined ? [] : [response];
     }),
   );
@@ -44,15 +43,15 @@ export function callbackResponses(unit: FileUnit, call: CallEvent): ReadonlySet<
 
 /** `x.pipe(…)` or `x.on('data', this.onChunk)`. An inline `data` listener does not count, as it usually just buffers the body. */
 function readsReceiverAsStream(unit: FileUnit, call: CallEvent): boolean {
-  const method = methodOf(unit, call) ?? '';
+  const method = unit.methodName(call);
   if (method !== 'on') return STREAM_METHODS.has(method);
-  const [event, listener] = call.arguments.map(({ value }) => unit.facts.values[value]);
+  const [event, listener] = call.arguments.map(({ value }) => unit.value(value));
   return event?.kind === 'constant' && event.value === 'data' && listener !== undefined && listener.kind !== 'function';
 }
 
 /** `pipeline(…)` or `Readable.fromWeb(…)`, also when imported under an alias. */
 function takesStreams(unit: FileUnit, call: CallEvent): boolean {
-  const callee = unit.facts.values[call.callee];
-  const name = callee?.kind === 'import' ? callee.name : methodOf(unit, call);
+  const callee = unit.callee(call);
+  const name = callee?.kind === 'import' ? callee.name : unit.methodName(call);
   return name === 'pipeline' || name === 'fromWeb';
 }

@@ -38,7 +38,7 @@ export function remedyForCaller(caller: WrapperCall, wrapped: WrappedCall, advic
 /** Whether a wrapper may send its request again after a failure: in a loop, by recursion, through a helper or by a second call. */
 export function retriesRequest(program: Program, wrapped: readonly WrappedCall[]): boolean {
   const isRetried = ({ unit, call, parameter, inner }: Forwarded): boolean => {
-    const wrapper = unit.facts.functions[parameter?.function ?? call.function];
+    const wrapper = unit.function(parameter?.function ?? call.function);
     const repeated = repeatedCode(program, { unit, call });
     // A retry around the wrapper evaluates the caller's arguments again.
     if (wrapper !== undefined && repeated !== undefined && contains(wrapper.span, repeated)) return true;
@@ -60,6 +60,6 @@ function wordingForCaller({ name: wrapper, passesSignal }: WrapperCall, { facts,
     const isLibraryOption = facts.options.some(({ path }) => path === option);
     return isLibraryOption ? `${fix}, through ${position}` : `pass ${valueFor(option)} as \`${option}\` in ${position}`;
   }
-  const { name, type } = parameter.unit.facts.functions[parameter.function]?.parameters[parameter.index] ?? {};
+  const { name, type } = parameter.unit.function(parameter.function)?.parameters[parameter.index] ?? {};
   return `pass ${valueFor(name, type?.text)} as ${name === undefined ? '' : `\`${name}\`, `}${position}`;
 }

@@ -36,10 +36,10 @@ export function nonServerSpansIn(unit: FileUnit): readonly Span[] {
 }
 
 /** `export function clientLoader() { … }` in React Router. */
-function clientLoaders({ facts }: FileUnit): readonly Span[] {
-  return facts.exports.flatMap((entry) => {
-    const value = entry.kind === 'value' && webFrameworks.clientLoader.test(entry.name) ? facts.values[entry.value] : undefined;
-    const span = value?.kind === 'function' ? facts.functions[value.function]?.span : undefined;
+function clientLoaders(unit: FileUnit): readonly Span[] {
+  return unit.facts.exports.flatMap((entry) => {
+    const value = entry.kind === 'value' && webFrameworks.clientLoader.test(entry.name) ? unit.value(entry.value) : undefined;
+    const span = value?.kind === 'function' ? unit.function(value.function)?.span : undefined;
     return span === undefined ? [] : [span];
   });
 }
@@ -52,16 +52,16 @@ function hasUiComponents({ facts }: FileUnit): boolean {
 function isClientComponent(unit: FileUnit, fn: FunctionFacts): boolean {
   if (fn.kind === 'method' && webFrameworks.mountedMethod.test(fn.name ?? '')) return true;
   if (fn.kind === 'module' || fn.async) return false;
-  return (unit.index.callsOf.get(fn.id) ?? []).some(({ callee, construct }) => !construct && isHook(unit, callee));
+  return unit.callsIn(fn.id).some(({ callee, construct }) => !construct && isHook(unit, callee));
 }
 
 /** `useState`, `React.useState`, or a local `useOrders`. */
-function isHook({ facts }: FileUnit, id: ValueId): boolean {
-  const callee = facts.values[id];
+function isHook(unit: FileUnit, id: ValueId): boolean {
+  const callee = unit.value(id);
   if (callee?.kind === 'import') return COMPONENT_HOOK.test(callee.name);
-  if (callee?.kind === 'function') return COMPONENT_HOOK.test(facts.functions[callee.function]?.name ?? '');
+  if (callee?.kind === 'function') return COMPONENT_HOOK.test(unit.function(callee.function)?.name ?? '');
   if (callee?.kind !== 'member' || !COMPONENT_HOOK.test(String(callee.property))) return false;
-  const object = facts.values[callee.object];
+  const object = unit.value(callee.object);
   return object?.kind === 'import' && webFrameworks.componentLibrary.test(object.specifier);
 }
 
@@ -82,21 +82,22 @@ function outermost(spans: readonly Span[]): readonly Span[] {
 
 /** The functions that would throw on a server, because they always reach a call such as `localStorage.getItem(…)`. */
 function functionsNeedingDom(unit: FileUnit): readonly Span[] {
-  const { values, functions } = unit.facts;
   const calls = unit.facts.calls.filter((call) => isUnconditional(unit, call));
-  const needingDom = new Set(calls.filter(({ callee }) => isDomGlobal(values[rootOf(unit.facts, callee)])).map((call) => call.function));
+  const needingDom = new Set(
+    calls.filter(({ callee }) => isDomGlobal(unit.value(rootOf(unit.facts, callee)))).map((call) => call.function),
+  );
   for (const id of needingDom) if (testsForDom(unit, id)) needingDom.delete(id);
   // Adds their callers until nothing changes.
   for (let previousSize = 0; needingDom.size > previousSize;) {
     previousSize = needingDom.size;
     for (const call of calls) {
-      const callee = values[call.callee];
+      const callee = unit.callee(call);
       if (callee?.kind === 'function' && needingDom.has(callee.function)) needingDom.add(call.function);
     }
   }
   // Whole files are classified in src/contexts.
   return [...needingDom]
-    .flatMap((id) => functions[id] ?? [])
+    .flatMap((id) => unit.function(id) ?? [])
     .filter(({ kind }) => kind !== 'module')
     .map(({ span }) => span);
 }
@@ -108,10 +109,12 @@ function isUnconditional(unit: FileUnit, call: CallEvent): boolean {
 
 /** `if (typeof window === 'undefined') return`: the function is written for both browser and server. */
 function testsForDom(unit: FileUnit, id: FunctionId): boolean {
-  const { values } = unit.facts;
-  return values.some(
+  return unit.facts.values.some(
     (value) =>
-      value.kind === 'unary' && value.operator === 'typeof' && isSpanInFunction(unit, id, value.span) && isDomGlobal(values[value.operand]),
+      value.kind === 'unary' &&
+      value.operator === 'typeof' &&
+      isSpanInFunction(unit, id, value.span) &&
+      isDomGlobal(unit.value(value.operand)),
   );
 }
 

@@ -72,7 +72,7 @@ function usesBrowserCookies(program: Program, ref: CallRef, positions: OptionPos
 function setsCookieHeader(program: Program, options: Abstract): boolean {
   const headers = program.property(options, 'headers');
   return possibleValuesOf(headers).some((object) => {
-    const literal = object.is === 'object' ? object.ref.unit.facts.values[object.ref.id] : undefined;
+    const literal = object.is === 'object' ? object.ref.unit.value(object.ref.id) : undefined;
     return (
       literal?.kind === 'object' && membersAsWritten(literal).some((member) => member.kind === 'property' && /^cookie$/i.test(member.key))
     );

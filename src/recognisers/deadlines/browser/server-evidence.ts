@@ -49,7 +49,7 @@ export function isReachedByHandler(program: Program, ref: CallRef, createsClient
 /** The functions around a call. With JSX, only the innermost: a handler that renders a page does not run its event listeners. */
 function enclosingFunctions({ unit, call }: CallRef): readonly FunctionRef[] {
   const found: FunctionRef[] = [];
-  for (let id: number | undefined = call.function; id !== undefined && id !== 0; id = unit.facts.functions[id]?.parent) {
+  for (let id: number | undefined = call.function; id !== undefined && id !== 0; id = unit.function(id)?.parent) {
     found.push({ is: 'function', unit, function: id });
   }
   return unit.facts.jsx ? found.slice(0, 1) : found;

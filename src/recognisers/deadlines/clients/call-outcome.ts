@@ -1,6 +1,5 @@
 /** Decides which timeout applies to one remote call. */
 import type { DeadlineFacts } from '../../../catalog/schema.ts';
-import { methodOf } from '../../../link/ir/chain.ts';
 import { chainedCalls } from '../../../link/ir/chained-calls.ts';
 import { absent, choose, possibleValuesOf, type Abstract, type CallRef } from '../../../link/values/abstract.ts';
 import { argument, optionsIncludingUnresolved } from '../../../link/values/arguments.ts';
@@ -105,7 +104,7 @@ function chainedSetterOutcomes(program: Program, ref: CallRef, callee: RemoteCal
   if (setters.length === 0) return [];
   // In `await knex('users').where({ id }).timeout(5000)`, the setter is itself the remote call.
   return [ref.call, ...chainedCalls(ref.unit, ref.call)].flatMap((chained) => {
-    const setter = setters.find(({ member }) => member === methodOf(ref.unit, chained));
+    const setter = setters.find(({ member }) => member === ref.unit.methodName(chained));
     if (setter === undefined || (setter.needsDestroy === true && !destroysOnTimeout(program, ref))) return [];
     const value = argument(program, { unit: ref.unit, call: chained, frame: ref.frame }, setter.argument) ?? absent;
     // An empty `option` means that the setter takes a whole options object.

@@ -65,7 +65,7 @@ function hasUnassignedOptions(program: Program, { creation, operation }: Client)
     creation.frame === undefined &&
     creation.call.arguments.some(({ value: id }, index) => {
       if (positions !== 'any' && !positions.includes(index)) return false;
-      return creation.unit.facts.values[id]?.kind === 'member' && program.evaluate({ unit: creation.unit, id }).is === 'undefined';
+      return creation.unit.value(id)?.kind === 'member' && program.evaluate({ unit: creation.unit, id }).is === 'undefined';
     })
   );
 }

@@ -66,6 +66,6 @@ function testedRoles(unit: FileUnit, test: ValueId, roleParameter: ValueId | und
 }
 
 function roleLiteral(unit: FileUnit, id: ValueId | undefined): Roles {
-  const value = id === undefined ? undefined : unit.facts.values[id];
+  const value = unit.value(id);
   return value?.kind === 'constant' && typeof value.value === 'string' ? [value.value] : [];
 }

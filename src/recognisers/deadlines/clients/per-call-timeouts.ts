@@ -77,7 +77,7 @@ export function hasOwnTransport(program: Program, { creation, facts }: Client): 
 function spreadSources(program: Program, options: Abstract): readonly Abstract[] {
   if (options.is !== 'object') return [];
   const { unit, id } = options.ref;
-  const literal = unit.facts.values[id];
+  const literal = unit.value(id);
   return literal?.kind === 'object'
     ? literal.members.flatMap((member) => (member.kind === 'spread' ? [program.evaluate({ unit, id: member.value })] : []))
     : [];

@@ -1,7 +1,7 @@
 /** Recognises requests that a proxy streams through. The original client decides how long they take, and a timeout would cut them off. */
 import type { CallEvent, Value, ValueId } from '../../../extract/file-facts.ts';
 import { flowsFrom } from '../../../link/dataflow/index.ts';
-import { methodCalls } from '../../../link/ir/calls.ts';
+import { argumentId, methodCalls } from '../../../link/ir/calls.ts';
 import { literalProperties } from '../../../link/ir/literals.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
 import { defineLocalQuery } from '../../../link/query/query.ts';
@@ -14,9 +14,7 @@ export function isProxiedRequest(unit: FileUnit, call: CallEvent): boolean {
 
 /** `incoming.pipe(http.request(…))`, where `incoming` is a parameter. */
 function isPipedInto(unit: FileUnit, { result }: CallEvent): boolean {
-  return methodCalls(unit, 'pipe').some(
-    ({ call, object }) => call.arguments[0]?.value === result && unit.facts.values[object]?.kind === 'parameter',
-  );
+  return methodCalls(unit, 'pipe').some(({ call, object }) => argumentId(call, 0) === result && unit.value(object)?.kind === 'parameter');
 }
 
 /**
@@ -24,10 +22,10 @@ function isPipedInto(unit: FileUnit, { result }: CallEvent): boolean {
  * because its body has already been read.
  */
 function isIncomingRequest(unit: FileUnit, id: ValueId): boolean {
-  const value = unit.facts.values[id];
+  const value = unit.value(id);
   if (value?.kind !== 'parameter') return false;
-  const type = unit.facts.functions[value.function]?.parameters[value.index]?.type;
-  if (type !== undefined) return type.references.some((reference) => isFetchRequestType(unit.facts.values[reference]));
+  const type = unit.function(value.function)?.parameters[value.index]?.type;
+  if (type !== undefined) return type.references.some((reference) => isFetchRequestType(unit.value(reference)));
   return headerOwnersIn(unit).has(id);
 }
 
@@ -37,10 +35,10 @@ function isFetchRequestType(value: Value | undefined): boolean {
 
 /** Every `x` of an `x.headers.get`. */
 const headerOwnersIn = defineLocalQuery(
-  ({ facts: { values } }: FileUnit): ReadonlySet<ValueId> =>
+  (unit: FileUnit): ReadonlySet<ValueId> =>
     new Set(
-      values.flatMap((value) => {
-        const headers = value.kind === 'member' && value.property === 'get' ? values[value.object] : undefined;
+      unit.facts.values.flatMap((value) => {
+        const headers = value.kind === 'member' && value.property === 'get' ? unit.value(value.object) : undefined;
         return headers?.kind === 'member' && headers.property === 'headers' ? [headers.object] : [];
       }),
     ),
@@ -49,7 +47,7 @@ const headerOwnersIn = defineLocalQuery(
 /** `{ body: request.body }` */
 function forwardsBody(unit: FileUnit, options: ValueId): boolean {
   return literalProperties(unit, options).some(({ key, value }) => {
-    const body = unit.facts.values[value];
+    const body = unit.value(value);
     return key === 'body' && body?.kind === 'member' && body.property === 'body' && isIncomingRequest(unit, body.object);
   });
 }
@@ -57,9 +55,9 @@ function forwardsBody(unit: FileUnit, options: ValueId): boolean {
 /** Every `x` of a `new Response(x.body)`. */
 const forwardedResponsesIn = defineLocalQuery((unit: FileUnit): readonly ValueId[] =>
   unit.facts.calls.flatMap(({ construct, callee, arguments: [first] }) => {
-    const constructed = construct ? unit.facts.values[callee] : undefined;
+    const constructed = construct ? unit.value(callee) : undefined;
     const body =
-      constructed?.kind === 'global' && constructed.name === 'Response' && first !== undefined ? unit.facts.values[first.value] : undefined;
+      constructed?.kind === 'global' && constructed.name === 'Response' && first !== undefined ? unit.value(first.value) : undefined;
     return body?.kind === 'member' && body.property === 'body' ? [body.object] : [];
   }),
 );

@@ -1,5 +1,6 @@
 /** Decides which clients can be the receiver of a call that the evaluator traced to none. */
 import type { ValueId } from '../../../extract/file-facts.ts';
+import { isAmong } from '../../../link/ir/missing-ids.ts';
 import { callersOf, unitsMentioning } from '../../../link/callgraph/callers.ts';
 import { forwardSlice } from '../../../link/dataflow/index.ts';
 import { callsIncludingCallbacks } from '../../../link/ir/calls.ts';
@@ -10,15 +11,15 @@ import { absent, possibleValuesOf, type Abstract, type CallRef } from '../../../
 import { argument } from '../../../link/values/arguments.ts';
 import { callees } from '../../../link/values/callee.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { receiverOf, variableNamesOf } from '../../../link/values/words.ts';
+import { variableNamesOf } from '../../../link/values/words.ts';
 import { isAssignedToMember } from '../model/syntax.ts';
 import { clientOf, type Client } from '../model/client.ts';
 
 /** The clients that are passed for `client` in `(client: AxiosInstance) => client.get(url)`. Empty unless all of them are known. */
 export function passedReceivers(program: Program, { unit, call }: CallRef): readonly Client[] {
-  const receiver = unit.facts.values[receiverOf(unit, call) ?? -1];
+  const receiver = unit.receiver(call);
   if (receiver?.kind !== 'parameter') return [];
-  const taker = unit.index.passedTo.get(receiver.function);
+  const taker = unit.passedTo(receiver.function);
   const passed =
     taker === undefined
       ? callersOf(program, { unit, function: receiver.function }).map((caller) => argument(program, caller, receiver.index) ?? absent)
@@ -32,7 +33,7 @@ function passedToCallback(program: Program, taker: CallRef, position: number, in
   return callees(program, taker).flatMap((callee) => {
     if (callee.is !== 'function') return [absent];
     const { unit, function: id } = callee.fn;
-    const callback = unit.facts.functions[id]?.parameters[position]?.value;
+    const callback = unit.function(id)?.parameters[position]?.value;
     const frame = program.frame(callee.fn, taker);
     return callsIncludingCallbacks(unit, id)
       .filter((call) => call.callee === callback)
@@ -68,7 +69,7 @@ function exportsIfOnlyCalled(program: Program, unit: FileUnit, starts: readonly 
   const { ids, ends } = forwardSlice(program, unit, starts, { edges: ['same', 'object'] });
   const { classes, exports } = unit.facts;
   const isStored =
-    classes.some(({ fields }) => fields.some(({ initialiser }) => ids.has(initialiser ?? -1))) ||
+    classes.some(({ fields }) => fields.some(({ initialiser }) => isAmong(initialiser, ids))) ||
     [...ids].some((id) => isAssignedToMember(unit, id));
   if (isStored || !ends.every((use) => handsNothingOut(program, unit, use))) return undefined;
   return exports.flatMap((entry) => ('value' in entry && ids.has(entry.value) ? ('name' in entry ? entry.name : 'default') : []));

@@ -5,7 +5,8 @@ import { callersOf, unitsInScope } from '../../../link/callgraph/callers.ts';
 import { callsTo, operationsIn } from '../../../link/callgraph/search.ts';
 import { returnsOf } from '../../../link/ir/exits.ts';
 import { contains } from '../../../link/ir/span.ts';
-import { append, type FileUnit } from '../../../link/ir/unit.ts';
+import { append } from '../../../link/ir/group-by.ts';
+import type { FileUnit } from '../../../link/ir/unit.ts';
 import { defineQuery, programOrFile } from '../../../link/query/query.ts';
 import { LISTEN_OR_UNLISTEN } from '../../../link/sql/sessions.ts';
 import { operationsByCallers } from '../../../models/parameter-callees.ts';
@@ -15,7 +16,6 @@ import { callees, type OperationCallee } from '../../../link/values/callee.ts';
 import { sqlText } from '../../../link/values/effect.ts';
 import { creationOptions, optionAt } from '../../../link/values/option-path.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { receiverOf } from '../../../link/values/words.ts';
 import { deadlineFacts, isRemote, type RemoteCallee } from '../model/callees.ts';
 import { clientCreatedAt, clientOf, transportClientOf, type Client } from '../model/client.ts';
 import { adoptedClients, adoptedValue } from './adoption.ts';
@@ -125,7 +125,7 @@ function untypedParameterUses(program: Program, ref: CallRef): readonly UseEntry
 function typedParameterUses(program: Program, ref: CallRef, { operation }: OperationCallee): readonly UseEntry[] {
   // A use that sends nothing may take the client as an argument: `getSignedUrl(client, command)`.
   const clientPosition = operation.is === 'value' && typeof operation.local === 'object' ? operation.local.argument : undefined;
-  const client = clientPosition === undefined ? receiverOf(ref.unit, ref.call) : ref.call.arguments[clientPosition]?.value;
+  const client = clientPosition === undefined ? ref.unit.receiverId(ref.call) : ref.call.arguments[clientPosition]?.value;
   const perCaller = operation.is === 'remote-call' || clientPosition !== undefined ? inEachCallerFrame(program, ref, client) : [];
   const uses = perCaller.flatMap((call) =>
     callees(program, call).flatMap((callee) => (callee.is === 'operation' ? directUses(program, call, callee) : [])),
@@ -137,7 +137,7 @@ function typedParameterUses(program: Program, ref: CallRef, { operation }: Opera
 /** If the value `id` is a parameter with a library type, returns the call once for each caller, with that caller's arguments. */
 function inEachCallerFrame(program: Program, ref: CallRef, id: ValueId | undefined): readonly CallRef[] {
   const { unit } = ref;
-  const value = unit.facts.values[id ?? -1];
+  const value = unit.value(id);
   // Requests on an untyped parameter may be missed, and a local use would then seem to be the only use.
   if (id === undefined || value?.kind !== 'parameter' || program.evaluate({ unit, id }).is !== 'library') return [];
   const fn = { is: 'function', unit, function: value.function } as const;
@@ -215,7 +215,7 @@ function adapterTimeout(program: Program, { unit, call: request }: CallRef): Par
     const { operation } = callee;
     if (operation.through === undefined) continue;
     const adapter = optionAt(program, creationOptions(program, { unit, call }), operation.through.option);
-    const span = adapter.is === 'object' && adapter.ref.unit === unit ? unit.facts.values[adapter.ref.id]?.span : undefined;
+    const span = adapter.is === 'object' && adapter.ref.unit === unit ? unit.value(adapter.ref.id)?.span : undefined;
     const client = span !== undefined && contains(span, request.span) ? clientCreatedAt({ unit, call }, callee) : undefined;
     // Other code may also call an adapter that is declared outside the construction.
     if (client !== undefined && hasTimeout(program, client))
@@ -247,6 +247,6 @@ function instanceKeyOf({ call, frame }: CallRef): string {
 }
 
 /** True for `() => new Redis(url)`, and false for a factory that caches its client. */
-function returnsFreshClient({ unit: { facts }, function: id }: Frame, creation: CallEvent): boolean {
-  return creation.function === id && returnsOf(facts.functions[id]?.body ?? []).every(({ value }) => value === creation.result);
+function returnsFreshClient({ unit, function: id }: Frame, creation: CallEvent): boolean {
+  return creation.function === id && returnsOf(unit.function(id)?.body ?? []).every(({ value }) => value === creation.result);
 }

@@ -3,6 +3,7 @@
  * timeout would interrupt the worker's blocking reads.
  */
 import type { Operation } from '../../../catalog/schema.ts';
+import { argumentIds } from '../../../link/ir/calls.ts';
 import { callersOf, factsOf, functionOf, type CallEdge, type FunctionRef } from '../../../link/callgraph/callers.ts';
 import { someCaller } from '../../../link/callgraph/traverse.ts';
 import { flowsFrom } from '../../../link/dataflow/index.ts';
@@ -63,12 +64,8 @@ function constructorEdges(program: Program, fn: FunctionRef): readonly CallEdge[
 }
 
 function forwardsParameter({ unit, call }: CallRef): boolean {
-  return flowsFrom(
-    unit,
-    call.arguments.map(({ value }) => value),
-    {
-      edges: [...EXPRESSION, ...CONTENTS, 'rest'],
-      matches: ({ kind }) => kind === 'parameter',
-    },
-  ).found;
+  return flowsFrom(unit, argumentIds(call), {
+    edges: [...EXPRESSION, ...CONTENTS, 'rest'],
+    matches: ({ kind }) => kind === 'parameter',
+  }).found;
 }

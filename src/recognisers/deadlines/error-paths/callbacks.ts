@@ -19,7 +19,7 @@ export function stepsOfCallback(program: Program, carrier: ErrorCarrier): readon
   const { unit, id, kind } = carrier;
   const settled = stepsOfPromiseSettler(carrier, id);
   if (settled !== undefined) return settled;
-  const written = unit.facts.values[id];
+  const written = unit.value(id);
   if (written?.kind === 'parameter') {
     return callersOf(program, { unit, function: written.function }).map((caller) => {
       const passed = caller.call.arguments[written.index];
@@ -63,7 +63,7 @@ function nodesOnError(unit: FileUnit, fn: FunctionFacts, block: Block): { readon
 
 /** The result of a condition when an error-first callback gets an error: its first parameter is set, and the others are undefined. */
 function truthOnError(unit: FileUnit, fn: FunctionFacts, id: ValueId): boolean | undefined {
-  const value = unit.facts.values[id];
+  const value = unit.value(id);
   const negated = (operand: ValueId): boolean | undefined => {
     const truth = truthOnError(unit, fn, operand);
     return truth === undefined ? undefined : !truth;

@@ -13,7 +13,6 @@ import { defineQuery, programOrFile } from '../../../link/query/query.ts';
 import type { CallRef } from '../../../link/values/abstract.ts';
 import { callees, type Callee } from '../../../link/values/callee.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { receiverOf } from '../../../link/values/words.ts';
 import { mayBeStartUpRoot } from '../../../models/start-up/index.ts';
 import { hazardAt, type Hazard } from '../model/hazard.ts';
 import { isUnreferencedExport, usesOfFunction, type Host } from './function-uses.ts';
@@ -63,7 +62,7 @@ function keyInFile({ id, helper }: Caller): string {
 
 function stepsOfCall(program: Program, ref: CallRef, helper?: FunctionFacts): readonly Step[] {
   const { unit, call } = ref;
-  const fn = unit.facts.functions[call.function];
+  const fn = unit.function(call.function);
   if (enclosing(unit, call).some(({ region }) => region.kind === 'loop' && mayBeEndless(unit, region)))
     return [hazardAt('no-background-work', unit, call.span)];
   if (fn === undefined || fn.kind === 'field' || fn.kind === 'static-block' || mayBeStartUpRoot(functionOf(ref)))
@@ -122,7 +121,7 @@ const unresolvedCallsNamed = defineQuery(
   (program: Program, seenFrom: FileUnit, name: string): readonly CallRef[] =>
     unitsCalling(program, seenFrom, name)
       .flatMap((unit) => (unit.index.callsNamed.get(name) ?? []).map((call) => ({ unit, call })))
-      .filter((ref) => receiverOf(ref.unit, ref.call) !== undefined && callees(program, ref).some(isUnresolved)),
+      .filter((ref) => ref.unit.receiverId(ref.call) !== undefined && callees(program, ref).some(isUnresolved)),
   { key: programOrFile, variant: (_program, _unit, name) => name },
 );
 

@@ -6,14 +6,12 @@ import { exitsOf } from '../../../link/ir/exits.ts';
 import { literalAt } from '../../../link/ir/literals.ts';
 import { nodesIn } from '../../../link/ir/nodes.ts';
 import { rootOf } from '../../../link/ir/operands.ts';
-import { contains } from '../../../link/ir/span.ts';
+import { endsAfter, contains } from '../../../link/ir/span.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
 import { getOrCreate } from '../../../link/query/get-or-create.ts';
 import { defineQuery } from '../../../link/query/query.ts';
-import { calleeName, valueName } from '../../../link/values/name.ts';
+import { calleeText, valueName } from '../../../link/values/name.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { receiverOf } from '../../../link/values/words.ts';
-import { methodName } from '../../../link/ir/chain.ts';
 import { hazardAt, type Hazard } from '../model/hazard.ts';
 
 /**
@@ -33,7 +31,7 @@ export function skippedCleanupAt(program: Program, unit: FileUnit, fn: FunctionF
       (around) => tries.some((region) => region === around.region) && (isFinallyBlock(around) || isCatchClause(around)),
     );
   const isBefore = (node: Node | undefined): boolean => node !== undefined && node.span[1] <= failing.span[0];
-  const isLater = (node: Node | undefined): boolean => node !== undefined && node.span[1] > failing.span[1];
+  const isLater = (node: Node | undefined): boolean => node !== undefined && endsAfter(node, failing);
   const pending = targets.find(({ nodes, firstSet, lastReset }) => {
     program.effort.step();
     const isPending = isBefore(firstSet) || isLater(lastReset) || (isBefore(nodes[0]) && isLater(nodes.at(-1)));
@@ -57,9 +55,9 @@ export function skippedCleanup(unit: FileUnit, fn: FunctionFacts, skipped: reado
 }
 
 function skipOf(unit: FileUnit, fn: FunctionFacts, node: Node): Hazard {
-  const name = node.kind === 'call' ? `\`${calleeName(unit, node)}\`` : `the update of \`${changeAt(unit, fn, node)?.target ?? ''}\``;
+  const name = node.kind === 'call' ? `\`${calleeText(unit, node)}\`` : `the update of \`${changeAt(unit, fn, node)?.target ?? ''}\``;
   // A later `cache.set(…)` may record the success, and then must not run on failure.
-  const mayRecordSuccess = node.kind === 'call' && ['add', 'set'].includes(methodName(unit, node));
+  const mayRecordSuccess = node.kind === 'call' && ['add', 'set'].includes(unit.methodName(node));
   return {
     ...hazardAt('no-skipped-cleanup', unit, node.span, name),
     ...(mayRecordSuccess && { unmet: 'no-skipped-entry', isGuess: true }),
@@ -97,14 +95,14 @@ function changeAt(unit: FileUnit, fn: FunctionFacts, node: Node): Change | undef
   if (node.kind === 'write') {
     const target = outerTarget(unit, fn, node);
     const value = literalAt(unit, node.value);
-    const resets = ['delete', '--', '-='].includes(node.operator) || unit.facts.values[node.value ?? -1]?.kind === 'undefined';
+    const resets = ['delete', '--', '-='].includes(node.operator) || unit.value(node.value)?.kind === 'undefined';
     if (target === undefined) return undefined;
     return { target, does: resets || value === false || value === null ? 'reset' : value === true ? 'set' : 'write' };
   }
   if (node.kind !== 'call') return undefined;
-  const callee = calleeName(unit, node);
+  const callee = calleeText(unit, node);
   const name = callee.slice(callee.lastIndexOf('.') + 1);
-  const receiver = receiverOf(unit, node);
+  const receiver = unit.receiverId(node);
   if (isReleaseName(name)) return { target: `${callee}()`, does: 'reset' };
   // `active.add(id)` and `active.delete(id)` set and reset an entry.
   if (receiver === undefined || !['add', 'set', 'delete', 'del'].includes(name) || !isOuter(unit, fn, receiver)) return undefined;
@@ -113,7 +111,7 @@ function changeAt(unit: FileUnit, fn: FunctionFacts, node: Node): Change | undef
 
 function outerTarget(unit: FileUnit, fn: FunctionFacts, { target }: WriteEvent): string | undefined {
   if (target.kind === 'binding') {
-    const binding = unit.facts.bindings[target.binding];
+    const binding = unit.binding(target.binding);
     return binding?.function === fn.id ? undefined : binding?.name;
   }
   const property = typeof target.property === 'string' ? `.${target.property}` : '[]';
@@ -121,9 +119,9 @@ function outerTarget(unit: FileUnit, fn: FunctionFacts, { target }: WriteEvent):
 }
 
 /** Whether the object outlives the function's call. A parameter, such as the request, is taken not to. */
-function isOuter({ facts }: FileUnit, fn: FunctionFacts, id: ValueId): boolean {
-  const root = facts.values[rootOf(facts, id)];
-  if (root?.kind === 'variable') return facts.bindings[root.binding]?.function !== fn.id;
+function isOuter(unit: FileUnit, fn: FunctionFacts, id: ValueId): boolean {
+  const root = unit.value(rootOf(unit.facts, id));
+  if (root?.kind === 'variable') return unit.binding(root.binding)?.function !== fn.id;
   if (root === undefined || root.kind === 'parameter') return false;
   return root.kind === 'this' || root.kind === 'import' || root.kind === 'global' || !contains(fn.span, root.span);
 }

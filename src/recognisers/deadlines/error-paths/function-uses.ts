@@ -3,10 +3,11 @@ import type { ClassFacts, FunctionFacts, ValueId } from '../../../extract/file-f
 import { callersByName, callersOf, defineUnitSearch, factsOf, unitsInScope } from '../../../link/callgraph/callers.ts';
 import { isFileLocal } from '../../../link/callgraph/file-local.ts';
 import { forwardSlice, search } from '../../../link/dataflow/index.ts';
-import { methodOf } from '../../../link/ir/chain.ts';
 import { functionLiteral, literalProperties } from '../../../link/ir/literals.ts';
-import { append, type FileUnit, type MemberWrite } from '../../../link/ir/unit.ts';
-import { usesIn, type Use } from '../../../link/ir/uses.ts';
+import { append } from '../../../link/ir/group-by.ts';
+import type { FileUnit } from '../../../link/ir/unit.ts';
+import type { MemberWrite } from '../../../link/ir/file-index.ts';
+import { type Use, usesOfValue } from '../../../link/ir/uses.ts';
 import { groupBy } from '../../../link/ir/group-by.ts';
 import { defineLocalQuery, defineQuery, programOrFile } from '../../../link/query/query.ts';
 import { possibleValuesOf, type CallRef, type FunctionValue, type Ref } from '../../../link/values/abstract.ts';
@@ -64,14 +65,14 @@ function sliceOf(program: Program, { unit, id }: Ref): ReturnType<typeof forward
     edges: ['same'],
     follow: (use) => {
       if (use.as === 'object') return isBorrowed(use.property) ? [use.by] : [];
-      return use.as === 'callee' && methodOf(unit, use.call) === 'bind' ? [use.call.result] : undefined;
+      return use.as === 'callee' && unit.methodName(use.call) === 'bind' ? [use.call.result] : undefined;
     },
   });
 }
 
 function isEscape(unit: FileUnit, use: Use, names: readonly string[]): boolean {
   if (use.as !== 'property') return use.as === 'return' || use.as === 'element';
-  return !names.includes(use.key) || (usesIn(unit).get(use.by) ?? []).some(({ as }) => as === 'argument' || as === 'element');
+  return !names.includes(use.key) || usesOfValue(unit, use.by).some(({ as }) => as === 'argument' || as === 'element');
 }
 
 /** `this.tick = load`. */
@@ -86,10 +87,10 @@ const assignedToMembers = defineLocalQuery(({ index }: FileUnit): ReadonlyMap<Va
 
 /** Whether a function that has no use is an export, or a method of an exported class, that no file refers to. */
 export function isUnreferencedExport(program: Program, unit: FileUnit, fn: FunctionFacts): boolean {
-  const owner = unit.facts.classes[fn.class ?? -1];
+  const owner = unit.class(fn.class);
   if (exportNames(unit, (owner ?? fn).value).length === 0 || modulesUsedWhole(program, unit).has(unit.path)) return false;
   if (owner === undefined) return true;
-  const isUsedInFile = (usesIn(unit).get(owner.value) ?? []).some(({ as }) => as !== 'property');
+  const isUsedInFile = usesOfValue(unit, owner.value).some(({ as }) => as !== 'property');
   return !isUsedInFile && referencesTo(program, unit, owner).length === 0;
 }
 
@@ -146,7 +147,7 @@ const referencesNamed = defineQuery(
 );
 
 function mayPassOn({ unit, id }: Ref): boolean {
-  const uses = usesIn(unit).get(id) ?? [];
+  const uses = usesOfValue(unit, id);
   return assignedToMembers(unit).has(id) || uses.some((use) => (use.as === 'object' ? isBorrowed(use.property) : use.as !== 'callee'));
 }
 
@@ -158,7 +159,7 @@ function declarationsAt(program: Program, ref: Ref): readonly (Declaration | und
   const found = program.evaluate(ref);
   return possibleValuesOf(found.is === 'namespace' ? (moduleExportsValue(program, found.path) ?? found) : found).map((value) => {
     if (value.is === 'function') return factsOf(value);
-    return value.is === 'class' ? value.unit.facts.classes[value.class] : undefined;
+    return value.is === 'class' ? value.unit.class(value.class) : undefined;
   });
 }
 

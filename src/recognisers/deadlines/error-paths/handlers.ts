@@ -1,12 +1,13 @@
 /** What a `catch` or another handler does with the error. */
 import type { FunctionFacts, Node, ValueId } from '../../../extract/file-facts.ts';
+import { argumentId } from '../../../link/ir/calls.ts';
 import { flowsTo, forwardSlice } from '../../../link/dataflow/index.ts';
 import { CALLBACK_PARAMETER } from '../../../link/heuristics/callbacks.ts';
 import { enclosuresOf, isTryBlock } from '../../../link/ir/enclosing.ts';
 import { nodesIn } from '../../../link/ir/nodes.ts';
 import { isPromiseClass } from '../../../link/ir/promise.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
-import { calleeName, valueName } from '../../../link/values/name.ts';
+import { calleeText, valueName } from '../../../link/values/name.ts';
 import type { Program } from '../../../link/values/program.ts';
 import { hazardAt } from '../model/hazard.ts';
 import { skippedCleanupAt } from './cleanup.ts';
@@ -37,7 +38,7 @@ export function stepsOfException(program: Program, frame: Frame, node: Node): re
 export function stepsOfHandler(program: Program, frame: Frame, nodes: readonly Node[], error: ValueId | undefined): readonly Step[] {
   const { scope, fn } = frame;
   const { unit } = scope;
-  if (selectsByType(program, unit, error)) return [hazardAt('no-error-filter', unit, unit.facts.values[error ?? -1]?.span, 'a timeout')];
+  if (selectsByType(program, unit, error)) return [hazardAt('no-error-filter', unit, unit.value(error)?.span, 'a timeout')];
   // Throws in the same `try` block go to the same place.
   const throws = new Map(
     nodes.filter(({ kind }) => kind === 'throw').map((node) => [enclosuresOf(fn.body, node).findLast(isTryBlock)?.region, node]),
@@ -45,10 +46,10 @@ export function stepsOfHandler(program: Program, frame: Frame, nodes: readonly N
   const passedOn = nodes
     .filter((node) => node.kind === 'call')
     .flatMap((call): readonly Step[] => {
-      const name = calleeName(unit, call);
+      const name = calleeText(unit, call);
       if (name === 'process.exit' || name === 'process.kill') return [hazardAt('no-exit', unit, call.span, `\`${name}\``)];
       if (name === 'Promise.reject') return [{ ...scope, kind: 'promise', id: call.result }];
-      const callsBack = CALLBACK_PARAMETER.test(name) && error !== undefined && call.arguments[0]?.value === error;
+      const callsBack = CALLBACK_PARAMETER.test(name) && error !== undefined && argumentId(call, 0) === error;
       return stepsOfPromiseSettler(scope, call.callee) ?? (callsBack ? [{ ...scope, kind: 'callback', id: call.callee }] : []);
     });
   const caught: readonly Step[] = error === undefined ? [] : [{ unit, kind: 'caught', id: error }];
@@ -57,11 +58,11 @@ export function stepsOfHandler(program: Program, frame: Frame, nodes: readonly N
 
 /** The promise of `new Promise((resolve, reject) => …)`, if the value is one of those two parameters. */
 export function stepsOfPromiseSettler(scope: Scope, id: ValueId): readonly Step[] | undefined {
-  const { facts, index } = scope.unit;
-  const value = facts.values[id];
+  const { index } = scope.unit;
+  const value = scope.unit.value(id);
   if (value?.kind !== 'parameter') return undefined;
   const host = index.passedTo.get(value.function)?.call;
-  if (host === undefined || !isPromiseClass(facts.values[host.callee])) return undefined;
+  if (host === undefined || !isPromiseClass(scope.unit.callee(host))) return undefined;
   return [{ ...scope, kind: 'promise', id: host.result, isRecovered: value.index === 0 }];
 }
 
@@ -75,7 +76,7 @@ function selectsByType(program: Program, unit: FileUnit, error: ValueId | undefi
     if (use.as === 'argument') return isTested(use.call.result);
     if (use.as === 'object') return TYPE_PROPERTIES.has(use.property) && isTested(use.by);
     if (use.as !== 'operand') return false;
-    const test = unit.facts.values[use.by];
+    const test = unit.value(use.by);
     return test?.kind === 'binary' && test.operator === 'instanceof' && valueName(unit, test.right) !== 'Error';
   });
 }

@@ -8,7 +8,6 @@ import { isPromiseClass } from '../../../link/ir/promise.ts';
 import type { CallRef, FunctionValue } from '../../../link/values/abstract.ts';
 import { libraryCalleeOf, projectCallees } from '../../../link/values/callee.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { calledName } from '../../../link/values/words.ts';
 import type { Host } from './function-uses.ts';
 
 /**
@@ -17,9 +16,9 @@ import type { Host } from './function-uses.ts';
  */
 export function timingAt(program: Program, ref: CallRef): 'later' | 'ignored' | 'waited' | 'unknown' {
   const { unit, call } = ref;
-  const name = calledName(unit, call) ?? '';
+  const name = unit.callName(call);
   if (DEFERS_CALLBACK.test(name)) return 'later';
-  if (name === 'forEach' || isPromiseClass(unit.facts.values[call.callee])) return 'ignored';
+  if (name === 'forEach' || isPromiseClass(unit.callee(call))) return 'ignored';
   const operation = libraryCalleeOf(program, { unit, call })?.operation.is;
   if (operation === 'handler') return 'unknown';
   const isWaited = call.used === 'awaited' || call.used === 'returned' || PROMISE_CHAIN_METHOD.test(name) || name === 'map';
@@ -29,15 +28,15 @@ export function timingAt(program: Program, ref: CallRef): 'later' | 'ignored' | 
 /** `return trace(handler)` or `new Worker(handler)`, where nothing shows that the result is a promise. */
 export function mayReturnWrapper(program: Program, { unit, call }: CallRef): boolean {
   if (call.construct) return true;
-  if (call.used !== 'returned' || PROMISE_CHAIN_METHOD.test(calledName(unit, call) ?? '')) return false;
+  if (call.used !== 'returned' || PROMISE_CHAIN_METHOD.test(unit.callName(call))) return false;
   const isRetry = libraryCalleeOf(program, { unit, call })?.operation.is === 'retry';
   return !isRetry && !projectCallees(program, { unit, call }).some((fn) => factsOf(fn)?.async === true);
 }
 
 export function memoises({ unit, call }: CallRef): boolean {
-  const root = unit.facts.values[rootOf(unit.facts, call.callee)];
+  const root = unit.value(rootOf(unit.facts, call.callee));
   if (root?.kind !== 'import' && root?.kind !== 'module') return false;
-  return isMemoiser(root.specifier, calledName(unit, call) ?? '') || isMemoiser(root.specifier, 'default');
+  return isMemoiser(root.specifier, unit.callName(call)) || isMemoiser(root.specifier, 'default');
 }
 
 /** The parameter that takes the argument, for each project function that the call may invoke. Undefined where none has it alone. */

@@ -1,7 +1,6 @@
 /** Follows the error that a new timeout adds to a request, and finds where it could end the process or fail later calls. */
 import { errorEventLibraries, errorEventPackages } from '../../../catalog/index.ts';
 import { forwardSlice, lastAliasOf, search } from '../../../link/dataflow/index.ts';
-import { methodName } from '../../../link/ir/chain.ts';
 import { callsOnReceiver } from '../../../link/ir/lookups.ts';
 import { limits } from '../../../link/query/limits.ts';
 import { defineQuery } from '../../../link/query/query.ts';
@@ -66,7 +65,7 @@ function firstSteps(program: Program, ref: CallRef): readonly ErrorCarrier[] {
   // The timeout may also fire while the body is read.
   const bodyReads = [...forwardSlice(program, unit, lastAliasOf(program, unit, call.result), { edges: ['same'] }).ids]
     .flatMap((id) => callsOnReceiver(unit, id))
-    .filter((read) => ['json', 'text'].includes(methodName(unit, read)));
+    .filter((read) => ['json', 'text'].includes(unit.methodName(read)));
   return [call, ...bodyReads].map(({ result, construct }) => ({ unit, kind: 'promise', id: result, mayBeWrapper: construct }));
 }
 
@@ -88,7 +87,7 @@ const nextSteps = defineQuery(
     const { unit, id, kind, isRecovered = false, mayBeWrapper = false } = carrier;
     return STEPS[kind](program, carrier).flatMap((step): readonly (ErrorCarrier | Hazard)[] => {
       if (typeof step !== 'string' && !('unmet' in step)) return [step];
-      const hazard = typeof step === 'string' ? hazardAt(step, unit, unit.facts.values[id]?.span) : step;
+      const hazard = typeof step === 'string' ? hazardAt(step, unit, unit.value(id)?.span) : step;
       if (hazard.unmet === 'no-stored-promise') return [mayBeWrapper ? UNRESOLVED : hazard];
       if (isRecovered) return [];
       return [hazard.unmet === UNRESOLVED.unmet ? UNRESOLVED : hazard];

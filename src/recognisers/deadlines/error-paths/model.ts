@@ -33,7 +33,7 @@ export type Step = ErrorCarrier | Hazard | 'handled-error' | 'heard-error' | 'kn
 
 /** The step for a function whose promise rejects. At the top level, that ends the process. */
 export function rejectionOf(scope: Scope, id: FunctionId): readonly Step[] {
-  const fn = scope.unit.facts.functions[id];
+  const fn = scope.unit.function(id);
   if (fn === undefined || fn.kind === 'module') return ['handled-error'];
   return scope.isInHelper === true ? [] : [{ ...scope, kind: 'function', id: fn.value, ...(fn.async && { mayBeWrapper: false }) }];
 }

@@ -18,9 +18,7 @@ export function stepsOfCaughtError(program: Program, { unit, id }: ErrorCarrier)
   const { ids, ends } = forwardSlice(program, unit, responses, { edges: ['same'], barrier: (use) => suppliesFallback(unit, use) });
   const reads = ends.flatMap((use) => (use.as === 'object' && !isOptional(unit, use.by) ? [use.by] : []));
   const guarded = reads.length === 0 ? [] : guardedSpans(unit, ids, reads);
-  const unguarded = reads
-    .map((read) => unit.facts.values[read]?.span)
-    .find((read) => read && !guarded.some((span) => contains(span, read)));
+  const unguarded = reads.map((read) => unit.value(read)?.span).find((read) => read && !guarded.some((span) => contains(span, read)));
   if (unguarded !== undefined) return [hazardAt('guarded-response', unit, unguarded)];
   return uses
     .flatMap((use) => (use.as === 'argument' ? parametersAt(program, { unit, ...use }) : []))
@@ -28,13 +26,13 @@ export function stepsOfCaughtError(program: Program, { unit, id }: ErrorCarrier)
 }
 
 /** `error.response ?? {}`, `{ response = {} }`. */
-function suppliesFallback({ facts }: FileUnit, use: { readonly as: string; readonly by?: ValueId }): boolean {
-  const value = facts.values[use.by ?? -1];
+function suppliesFallback(unit: FileUnit, use: { readonly as: string; readonly by?: ValueId }): boolean {
+  const value = unit.value(use.by);
   return value?.kind === 'default' || (value?.kind === 'choice' && (value.operator === '??' || value.operator === '||'));
 }
 
-function isOptional({ facts }: FileUnit, id: ValueId): boolean {
-  const value = facts.values[id];
+function isOptional(unit: FileUnit, id: ValueId): boolean {
+  const value = unit.value(id);
   return value?.kind === 'member' && value.optional;
 }
 

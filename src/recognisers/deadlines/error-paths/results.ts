@@ -1,9 +1,9 @@
 /** What the code does with a promise that rejects, or with a request that emits an error. */
 import type { AwaitEvent, CallEvent, FunctionFacts, Span, ValueId } from '../../../extract/file-facts.ts';
+import { argumentId } from '../../../link/ir/calls.ts';
 import { factsOf } from '../../../link/callgraph/callers.ts';
 import { forwardSlice } from '../../../link/dataflow/index.ts';
 import { ADDS_LISTENER } from '../../../link/heuristics/callbacks.ts';
-import { methodName } from '../../../link/ir/chain.ts';
 import { functionLiteral, literalAt } from '../../../link/ir/literals.ts';
 import { callsOnReceiver } from '../../../link/ir/lookups.ts';
 import { nodesIn } from '../../../link/ir/nodes.ts';
@@ -12,7 +12,6 @@ import type { FileUnit } from '../../../link/ir/unit.ts';
 import type { Use } from '../../../link/ir/uses.ts';
 import { defineLocalQuery } from '../../../link/query/query.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { callOf, receiverOf } from '../../../link/values/words.ts';
 import { hazardAt, type Hazard } from '../model/hazard.ts';
 import { skippedCleanup } from './cleanup.ts';
 import { stepsOfArgument } from './functions.ts';
@@ -25,14 +24,14 @@ export function stepsOfResult(program: Program, carrier: ErrorCarrier): readonly
   const { unit, kind } = carrier;
   const { ids, uses, ends } = forwardSlice(program, unit, carrier.id, {
     edges: ['same', 'element', 'spread', 'object'],
-    barrier: (use) => use.as === 'same' && unit.facts.values[use.by]?.kind === 'awaited',
+    barrier: (use) => use.as === 'same' && unit.value(use.by)?.kind === 'awaited',
     follow: (use) => aliasesAt(carrier, use),
   });
   const listeners = uses.flatMap((use) => (use.as === 'callee' ? errorListenerOf(unit, use.call) : []));
   if (listeners.length > 0) return listeners;
   if (kind === 'emitter') return [ends.some(({ as }) => as === 'return' || as === 'argument') ? 'known-error-path' : 'heard-error'];
   const stored = [...ids].find((id) => storedValues(unit).has(id));
-  if (stored !== undefined) return [hazardAt('no-stored-promise', unit, storedValues(unit).get(stored) ?? unit.facts.values[stored]?.span)];
+  if (stored !== undefined) return [hazardAt('no-stored-promise', unit, storedValues(unit).get(stored) ?? unit.value(stored)?.span)];
   const consumers = ends.map((use) => stepsOfUse(program, carrier, use)).filter((steps) => steps !== undefined);
   const awaits = [...ids].flatMap((id) => awaitsByValue(unit).get(id) ?? []);
   if (carrier.isRecovered === true) return [...consumers.flat(), ...awaits.flatMap(({ fn }) => rejectionOf(carrier, fn.id))];
@@ -46,18 +45,18 @@ export function stepsOfResult(program: Program, carrier: ErrorCarrier): readonly
 /** The values to which a use passes the failure: the result of `.where(…)` or `Promise.all(…)`, or the array in `array.push(promise)`. */
 function aliasesAt({ unit, kind }: ErrorCarrier, use: Use): readonly ValueId[] | undefined {
   if (use.as !== 'callee' && use.as !== 'argument') return undefined;
-  const method = methodName(unit, use.call);
+  const method = unit.methodName(use.call);
   // `pipe` returns its destination, and does not forward errors.
   if (use.as === 'callee') return PROMISE_METHODS.includes(method) || (kind === 'emitter' && method === 'pipe') ? [] : [use.call.result];
-  const receiver = receiverOf(unit, use.call);
+  const receiver = unit.receiverId(use.call);
   if (receiver === undefined) return [];
   if (method === 'push') return [receiver];
-  return isPromiseClass(unit.facts.values[receiver]) && method !== 'allSettled' ? [use.call.result] : [];
+  return isPromiseClass(unit.value(receiver)) && method !== 'allSettled' ? [use.call.result] : [];
 }
 
 function errorListenerOf(unit: FileUnit, call: CallEvent): readonly Step[] {
   const [event, listener] = call.arguments;
-  const isOnError = ADDS_LISTENER.test(methodName(unit, call)) && literalAt(unit, event?.value) === 'error';
+  const isOnError = ADDS_LISTENER.test(unit.methodName(call)) && literalAt(unit, event?.value) === 'error';
   return isOnError && listener ? [{ unit, kind: 'listener', id: listener.value }] : [];
 }
 
@@ -69,7 +68,7 @@ function stepsOfUse(program: Program, carrier: ErrorCarrier, use: Use): readonly
   if (use.as !== 'argument') return undefined;
   const { unit } = carrier;
   const { call, index } = use;
-  const method = methodName(unit, call);
+  const method = unit.methodName(call);
   if (method === 'allSettled') return [{ ...carrier, id: call.result, isRecovered: true }];
   if (method === 'set') return [hazardAt('no-stored-promise', unit, call.span)];
   return stepsOfArgument(program, carrier, { unit, call, index }, call.used !== 'dropped');
@@ -79,7 +78,7 @@ function stepsOfUse(program: Program, carrier: ErrorCarrier, use: Use): readonly
 function stepsOfChain(program: Program, carrier: ErrorCarrier, call: CallEvent): readonly Step[] {
   const { unit } = carrier;
   const chained: ErrorCarrier = { ...carrier, id: call.result };
-  const id = call.arguments[methodName(unit, call) === 'catch' ? 0 : 1]?.value;
+  const id = call.arguments[unit.methodName(call) === 'catch' ? 0 : 1]?.value;
   if (carrier.isRecovered === true) return [chained];
   const cleanup = skippedCleanupInThen(unit, call);
   if (cleanup !== undefined) return [cleanup];
@@ -94,7 +93,7 @@ function stepsOfChain(program: Program, carrier: ErrorCarrier, call: CallEvent):
 
 /** `load().then(() => { running = false; })`, unless a later callback of the chain resets the variable too. */
 function skippedCleanupInThen(unit: FileUnit, call: CallEvent): Hazard | undefined {
-  const fn = methodName(unit, call) === 'then' ? functionLiteral(unit, call.arguments[0]?.value ?? -1) : undefined;
+  const fn = unit.methodName(call) === 'then' ? functionLiteral(unit, argumentId(call, 0)) : undefined;
   if (fn === undefined) return undefined;
   const others = [...call.arguments.slice(1), ...callsOnReceiver(unit, call.result).flatMap((next) => next.arguments)];
   const onError = others.flatMap(({ value }) => nodesIn(functionLiteral(unit, value)?.body ?? []));
@@ -108,7 +107,7 @@ interface Await {
 
 /** Whether the promise may reject unhandled during another `await`: `const user = load(); await other(); await user;`. */
 function isAwaitedLate({ unit, id }: ErrorCarrier, awaits: readonly Await[]): boolean {
-  const call = callOf(unit, id);
+  const call = unit.callOf(id);
   if (call === undefined || call.used === 'awaited') return false;
   return awaits.every(({ fn, node }) =>
     nodesIn(fn.body).some(({ kind, span }) => kind === 'await' && span[0] >= call.span[1] && span[1] <= node.span[0]),
@@ -126,14 +125,14 @@ const awaitsByValue = defineLocalQuery((unit: FileUnit): ReadonlyMap<ValueId, re
 });
 
 /** The values that outlive a call: those in a property, a field, an export, an outer variable or a shared module variable. Each with its assignment. */
-const storedValues = defineLocalQuery(({ facts, index }: FileUnit): ReadonlyMap<ValueId | undefined, Span | undefined> => {
-  const variables = facts.bindings.flatMap(({ writes, captured, function: owner }) =>
-    writes.filter((write) => write.function !== owner || (captured && facts.functions[owner]?.kind === 'module')),
+const storedValues = defineLocalQuery((unit: FileUnit): ReadonlyMap<ValueId | undefined, Span | undefined> => {
+  const variables = unit.facts.bindings.flatMap(({ writes, captured, function: owner }) =>
+    writes.filter((write) => write.function !== owner || (captured && unit.function(owner)?.kind === 'module')),
   );
-  const assignments = [...variables, ...[...index.memberWrites.values()].flat().map(({ event }) => event)];
+  const assignments = [...variables, ...[...unit.index.memberWrites.values()].flat().map(({ event }) => event)];
   const declared = [
-    ...facts.classes.flatMap(({ fields }) => fields.map(({ initialiser }) => initialiser)),
-    ...facts.exports.map((exported) => ('value' in exported ? exported.value : undefined)),
+    ...unit.facts.classes.flatMap(({ fields }) => fields.map(({ initialiser }) => initialiser)),
+    ...unit.facts.exports.map((exported) => ('value' in exported ? exported.value : undefined)),
   ];
   return new Map([...declared.map((id) => [id, undefined] as const), ...assignments.map(({ value, span }) => [value, span] as const)]);
 });

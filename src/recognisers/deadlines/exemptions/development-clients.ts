@@ -37,7 +37,7 @@ const LOCAL_ADDRESS = /^(?:[a-z][a-z+]{0,20}:\/\/)?(?:localhost|127\.0\.0\.1|\[:
 function localityOf(program: Program, { unit, call, frame }: CallRef): 'local' | 'local-by-default' | 'remote' {
   if (isInDevelopmentBranch(unit, call)) return 'local';
   const settings = call.arguments.flatMap(({ value: id }) =>
-    unit.facts.values[id]?.kind === 'object' ? literalProperties(unit, id).map(({ value }) => value) : [id],
+    unit.value(id)?.kind === 'object' ? literalProperties(unit, id).map(({ value }) => value) : [id],
   );
   if (settings.some((id) => namesEmulator(unit, id))) return 'local';
   const isLocal = (address: Abstract): boolean => LOCAL_ADDRESS.test(knownPrefix(program, address));
@@ -55,16 +55,16 @@ function isInDevelopmentBranch(unit: FileUnit, call: CallEvent): boolean {
 
 /** `STAGE === 'DEV'` or `process.env.LOCALSTACK_HOST` when `truth` is true; `STAGE !== 'DEV'` when it is false. */
 function impliesDevelopment(unit: FileUnit, test: ValueId, truth: boolean): boolean {
-  const { values, bindings } = unit.facts;
   const equality = truth ? /^===?$/ : /^!==?$/;
   return flowsFrom(unit, test, {
     edges: truth ? ['choice', 'variable'] : ['variable'],
     // `isLocal || other` can hold in production, and so can a reassigned variable.
     barrier: (value) =>
-      (value.kind === 'choice' && value.operator !== '&&') || (value.kind === 'variable' && bindings[value.binding]?.writes.length !== 1),
+      (value.kind === 'choice' && value.operator !== '&&') ||
+      (value.kind === 'variable' && unit.binding(value.binding)?.writes.length !== 1),
     matches: (value, id) => {
       if (value.kind === 'binary')
-        return equality.test(value.operator) && (isDevelopmentStage(values[value.left]) || isDevelopmentStage(values[value.right]));
+        return equality.test(value.operator) && (isDevelopmentStage(unit.value(value.left)) || isDevelopmentStage(unit.value(value.right)));
       return truth && value.kind === 'member' && namesEmulator(unit, id);
     },
   }).found;
@@ -75,8 +75,8 @@ function isDevelopmentStage(value: Value | undefined): boolean {
 }
 
 /** `this.emulatorHost`, `emulatorHost`. */
-function namesEmulator({ facts }: FileUnit, id: ValueId): boolean {
-  const value = facts.values[id];
+function namesEmulator(unit: FileUnit, id: ValueId): boolean {
+  const value = unit.value(id);
   if (value?.kind === 'member') return typeof value.property === 'string' && EMULATOR_NAME.test(value.property);
-  return value?.kind === 'variable' && EMULATOR_NAME.test(facts.bindings[value.binding]?.name ?? '');
+  return value?.kind === 'variable' && EMULATOR_NAME.test(unit.binding(value.binding)?.name ?? '');
 }

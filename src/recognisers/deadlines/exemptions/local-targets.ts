@@ -5,7 +5,6 @@ import { argument, argumentRef } from '../../../link/values/arguments.ts';
 import { optionAt } from '../../../link/values/option-path.ts';
 import type { Program } from '../../../link/values/program.ts';
 import { knownPrefix } from '../../../link/values/text-prefix.ts';
-import { callOf } from '../../../link/values/words.ts';
 import type { RemoteCallee } from '../model/callees.ts';
 
 const LOOPBACK = /^https?:\/\/(localhost|127\.\d{1,3}\.\d{1,3}\.\d{1,3}|\[::1\])([:/]|$)/i;
@@ -30,12 +29,11 @@ export function targetsLoopback(program: Program, ref: CallRef, { operation, lib
 export function readsBundledFile(ref: CallRef, operation: RemoteCallOperation): boolean {
   const url = operation.url === undefined ? undefined : argumentRef(ref, operation.url);
   if (url === undefined || url === 'spread') return false;
-  const { values } = url.unit.facts;
-  const creation = callOf(url.unit, url.id);
-  const callee = creation && values[creation.callee];
+  const creation = url.unit.callOf(url.id);
+  const callee = creation && url.unit.callee(creation);
   if (creation?.construct !== true || callee?.kind !== 'global' || callee.name !== 'URL') return false;
-  const [path, base] = creation.arguments.map(({ value }) => values[value]);
+  const [path, base] = creation.arguments.map(({ value }) => url.unit.value(value));
   const isRelative = path?.kind === 'constant' && typeof path.value === 'string' && !ABSOLUTE_URL.test(path.value);
-  const baseObject = base?.kind === 'member' && base.property === 'url' ? values[base.object] : undefined;
+  const baseObject = base?.kind === 'member' && base.property === 'url' ? url.unit.value(base.object) : undefined;
   return isRelative && baseObject?.kind === 'unknown' && baseObject.what === 'import.meta';
 }

@@ -3,9 +3,8 @@ import type { CallEvent, CallId, ValueId } from '../../../extract/file-facts.ts'
 import { callbackEdgeOf, callersOf, functionOf, type CallEdge, type FunctionRef } from '../../../link/callgraph/callers.ts';
 import { everyCaller } from '../../../link/callgraph/traverse.ts';
 import { RACED_TIMER, TIMEOUT_WRAPPER } from '../../../link/heuristics/deadline-names.ts';
-import { callsNamed } from '../../../link/ir/calls.ts';
+import { callsNamed, argumentIds } from '../../../link/ir/calls.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
-import { wordIn } from '../../../link/ir/word.ts';
 import { registersCallback, isWaitedFor } from '../../../models/calls/index.ts';
 import type { Deadline } from '../../../link/program-facts.ts';
 import { limits } from '../../../link/query/limits.ts';
@@ -13,7 +12,6 @@ import { defineQuery } from '../../../link/query/query.ts';
 import type { CallRef } from '../../../link/values/abstract.ts';
 import { callees } from '../../../link/values/callee.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { callOf } from '../../../link/values/words.ts';
 import { callsAwaitedBy } from '../timers/awaited-calls.ts';
 import { boundAround, isPartlyBounded } from '../timers/bounds.ts';
 import { isPassedAsArgument } from '../wrappers/judged-at-callers.ts';
@@ -39,7 +37,7 @@ export function isRacedByCallers(program: Program, ref: CallRef): boolean {
 
 /** The callers of a function. Empty if it may also run through an unknown path, so that `everyCaller` does not succeed. */
 function allEdgesInto(program: Program, fn: FunctionRef): readonly CallEdge[] {
-  const facts = fn.unit.facts.functions[fn.function];
+  const facts = fn.unit.function(fn.function);
   if (facts === undefined) return [];
   const callback = callbackEdgeOf(fn);
   if (callback !== undefined) return callback.call.function === facts.parent ? [callback] : [];
@@ -74,23 +72,23 @@ function passedToNamedHelpers(program: Program, unit: FileUnit): readonly ValueI
     unit,
     [...unit.index.callsNamed.keys()].filter((name) => TIMEOUT_WRAPPER.test(name)),
   );
-  return named.filter((call) => hasUnresolvedCallee(program, unit, call)).flatMap((call) => call.arguments.map(({ value }) => value));
+  return named.filter((call) => hasUnresolvedCallee(program, unit, call)).flatMap((call) => argumentIds(call));
 }
 
 /** `Promise.race([fetch(url), timeoutAfter(5000)])`, `Promise.race([fetch(url), budget.expired])`. */
 function racedWithNamedTimers(program: Program, unit: FileUnit): readonly ValueId[] {
   return callsNamed(unit, ['race']).flatMap(({ arguments: [list] }) => {
-    const array = list && unit.facts.values[list.value];
+    const array = list && unit.value(list.value);
     const operands = array?.kind === 'array' ? array.elements.map(({ value }) => value) : [];
     return operands.some((operand) => isNamedLikeTimer(program, unit, operand)) ? operands : [];
   });
 }
 
 function isNamedLikeTimer(program: Program, unit: FileUnit, id: ValueId): boolean {
-  const value = unit.facts.values[id];
-  const call = callOf(unit, id);
-  if (call !== undefined) return RACED_TIMER.test(wordIn(unit.facts, call.callee) ?? '') && hasUnresolvedCallee(program, unit, call);
-  const word = wordIn(unit.facts, id) ?? '';
+  const value = unit.value(id);
+  const call = unit.callOf(id);
+  if (call !== undefined) return RACED_TIMER.test(unit.callName(call)) && hasUnresolvedCallee(program, unit, call);
+  const word = unit.identifier(id) ?? '';
   // `deferred.promise` may be settled by a timer elsewhere.
   return RACED_TIMER.test(word) || (value?.kind === 'member' && word === 'promise');
 }

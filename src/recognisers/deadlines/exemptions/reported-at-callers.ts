@@ -19,7 +19,7 @@ import { wrappedCallsAt } from '../wrappers/wrapped-calls.ts';
  * caller that reaches the call must lack a timeout. Also, one of them must be server code, or all must make browser-only requests.
  */
 export function isReportedAtCallers(program: Program, { unit, call }: CallRef, callee: RemoteCallee): boolean {
-  const fn = unit.facts.functions[call.function];
+  const fn = unit.function(call.function);
   if (fn === undefined || forwardedCalls(program, unit, fn.id).length === 0 || isPassedAsArgument(unit, fn)) return false;
   const reaching = callersOf(program, { unit, function: fn.id })
     .map((caller) => ({ caller, frame: frameOfCall(program, caller.target, caller) }))

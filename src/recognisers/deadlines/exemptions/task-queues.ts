@@ -1,7 +1,6 @@
 /** Recognises tasks that run in a queue with a per-task timeout: `new PQueue({ timeout })`. */
 import { operationsIn } from '../../../link/callgraph/search.ts';
 import { methodCalls } from '../../../link/ir/calls.ts';
-import { methodOf } from '../../../link/ir/chain.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
 import type { CallRef, FunctionValue } from '../../../link/values/abstract.ts';
 import { callees } from '../../../link/values/callee.ts';
@@ -27,7 +26,7 @@ function enqueuesParameter(program: Program, { unit, function: id }: FunctionVal
 
 /** An unresolved receiver, as in `queues.get(host).add(task)`, may be any queue that the file creates. */
 function addsToTimedQueue(program: Program, ref: CallRef): boolean {
-  if (methodOf(ref.unit, ref.call) !== 'add') return false;
+  if (ref.unit.methodName(ref.call) !== 'add') return false;
   const timedQueues = timedQueuesIn(program, ref.unit);
   return callees(program, ref).some((callee) => {
     if (callee.is !== 'operation') return callee.is !== 'function' && timedQueues.length > 0;

@@ -4,7 +4,6 @@ import type { CallEvent } from '../../../extract/file-facts.ts';
 import { callbackEdgeOf, callersOf, functionOf } from '../../../link/callgraph/callers.ts';
 import { everyCaller } from '../../../link/callgraph/traverse.ts';
 import { COMPLETION_CALLBACK } from '../../../link/heuristics/deadline-names.ts';
-import { methodOf } from '../../../link/ir/chain.ts';
 import { callsOnReceiver } from '../../../link/ir/lookups.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
 import { isOutcomeConsumed, isWaitedFor } from '../../../models/calls/index.ts';
@@ -15,7 +14,6 @@ import type { CallRef } from '../../../link/values/abstract.ts';
 import { argument } from '../../../link/values/arguments.ts';
 import type { OperationCallee } from '../../../link/values/callee.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { calledName, wordOf } from '../../../link/values/words.ts';
 import { isLog } from '../../errors/index.ts';
 import type { RemoteCallee } from '../model/callees.ts';
 import { argumentSyntax, callsInCallback } from '../model/syntax.ts';
@@ -26,7 +24,7 @@ export function isUnawaitedRequest(program: Program, { unit, call }: CallRef, { 
   const isFetchLike = operation.failureIn?.includes('ok') === true;
   const isPromise = call.used === 'chained' || (call.used === 'dropped' && isFetchLike);
   // A script cannot exit until its top-level requests end.
-  const isTopLevel = unit.facts.functions[call.function]?.kind === 'module';
+  const isTopLevel = unit.function(call.function)?.kind === 'module';
   return isPromise && !isTopLevel && !hasContinuation(program, unit, call) && !isOutcomeConsumed({ unit, call });
 }
 
@@ -41,7 +39,7 @@ function isNeverAwaited(program: Program, ref: CallRef): boolean {
   if (isDetached(program, ref)) return true;
   const answer = everyCaller(program, functionOf(ref), {
     edges: (fn) => [...callersOf(program, fn), callbackEdgeOf(fn)].filter((edge) => edge !== undefined),
-    matches: (edge) => (edge.label === 'callback' ? TIMERS.has(calledName(edge.unit, edge.call) ?? '') : isDetached(program, edge)),
+    matches: (edge) => (edge.label === 'callback' ? TIMERS.has(edge.unit.callName(edge.call)) : isDetached(program, edge)),
     // Any other receiver of a callback, such as a router, may wait for it.
     barrier: ({ label }) => label === 'callback',
     maxDepth: limits.summaries.unawaitedDepth,
@@ -51,7 +49,7 @@ function isNeverAwaited(program: Program, ref: CallRef): boolean {
 
 /** Whether the call runs in the background with nothing waiting for it. A top-level call such as `main()` does not count. */
 function isDetached(program: Program, { unit, call }: CallRef): boolean {
-  const isTopLevel = unit.facts.functions[call.function]?.kind === 'module';
+  const isTopLevel = unit.function(call.function)?.kind === 'module';
   return !isTopLevel && !isWaitedFor({ unit, call }) && !endsInCallback(unit, call) && !hasContinuation(program, unit, call);
 }
 
@@ -62,7 +60,7 @@ export function mayLackCallback(program: Program, ref: CallRef, { operation: { w
   // `when` selects the overload that takes a callback, and `facts.options` lists the library's timeout options.
   const isCallbackOnly = when !== undefined && 'callback' in when && facts.options.length === 0;
   if (!isCallbackOnly || call.used !== 'dropped' || last === undefined) return false;
-  return argument(program, ref, -1)?.is !== 'function' && !COMPLETION_CALLBACK.test(wordOf(unit, last.value) ?? '');
+  return argument(program, ref, -1)?.is !== 'function' && !COMPLETION_CALLBACK.test(unit.identifier(last.value) ?? '');
 }
 
 /** `.then(save)`, `.end(callback)`, `.pipe(file)` or `.on('response', …)` waits for the response. Logging and error listeners do not count. */
@@ -70,7 +68,7 @@ function hasContinuation(program: Program, unit: FileUnit, call: CallEvent): boo
   return callsOnReceiver(unit, call.result)
     .filter((next) => next.function === call.function)
     .some((next) => {
-      const method = methodOf(unit, next);
+      const method = unit.methodName(next);
       if (method === 'then') return !callbackOnlyLogs(program, unit, next);
       if (method === 'end') return endsInCallback(unit, next) && !callbackOnlyLogs(program, unit, next);
       if (method === 'catch' || method === 'finally') return false;

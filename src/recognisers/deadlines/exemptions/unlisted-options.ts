@@ -56,7 +56,7 @@ function isSetOnResult(program: Program, { unit, call }: CallRef): boolean {
   const isOnClient = (id: ValueId): boolean => {
     if (possibleValuesOf(program.evaluate({ unit, id })).some((value) => value.is === 'library' && value.creation?.call === call))
       return true;
-    const expression = unit.facts.values[id];
+    const expression = unit.value(id);
     return expression?.kind === 'member' && isOnClient(expression.object);
   };
   return (

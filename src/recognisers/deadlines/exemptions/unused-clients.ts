@@ -8,7 +8,7 @@ import { forwardSlice } from '../../../link/dataflow/index.ts';
 import { CONNECTION_LIFECYCLE_METHOD } from '../../../link/heuristics/deadline-exemptions.ts';
 import { methodCalls } from '../../../link/ir/calls.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
-import { usesIn } from '../../../link/ir/uses.ts';
+import { usesIn, usesOfValue } from '../../../link/ir/uses.ts';
 import { defineQuery, programOrFile } from '../../../link/query/query.ts';
 import { possibleValuesOf, type Abstract, type CallRef, type LibraryValue } from '../../../link/values/abstract.ts';
 import { argument } from '../../../link/values/arguments.ts';
@@ -77,7 +77,7 @@ function mockedIn(program: Program, unit: FileUnit, units: readonly FileUnit[]):
 
 /** `client.once('ready', () => client.disconnect())`: a local constant on which only lifecycle methods are called. */
 function isOnlyConnectivityCheck({ unit, call }: CallRef): boolean {
-  const uses = usesIn(unit).get(call.result) ?? [];
+  const uses = usesOfValue(unit, call.result);
   const { bindings } = unit.facts;
   const isConstant = bindings.some(({ kind, writes }) => kind === 'const' && writes.some(({ value }) => value === call.result));
   return (
@@ -86,7 +86,7 @@ function isOnlyConnectivityCheck({ unit, call }: CallRef): boolean {
     uses.length > 0 &&
     uses.every((use) => {
       if (use.as !== 'object' || typeof use.property !== 'string' || !CONNECTION_LIFECYCLE_METHOD.test(use.property)) return false;
-      return (usesIn(unit).get(use.by) ?? []).every((methodUse) => methodUse.as === 'callee' && methodUse.call.used === 'dropped');
+      return usesOfValue(unit, use.by).every((methodUse) => methodUse.as === 'callee' && methodUse.call.used === 'dropped');
     })
   );
 }

@@ -1,5 +1,6 @@
 /** Recognises watchdogs: timers that end a hanging call by exiting the process or by closing its connection. */
 import type { CallEvent, FunctionId } from '../../../extract/file-facts.ts';
+import { isBefore, startsBefore } from '../../../link/ir/span.ts';
 import { callersOf, functionOf, unitsMentioning, type CallEdge, type FunctionRef } from '../../../link/callgraph/callers.ts';
 import { everyCaller } from '../../../link/callgraph/traverse.ts';
 import { DISCONNECT_METHOD } from '../../../link/heuristics/deadline-exemptions.ts';
@@ -13,7 +14,6 @@ import { limits } from '../../../link/query/limits.ts';
 import { defineQuery, programOrFile } from '../../../link/query/query.ts';
 import type { CallRef } from '../../../link/values/abstract.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { calledName } from '../../../link/values/words.ts';
 import { callsInCallback } from '../model/syntax.ts';
 import { boundAround } from '../timers/bounds.ts';
 import { clearsTimer } from '../timers/cleared-timers.ts';
@@ -39,9 +39,8 @@ export function hasPingWatchdog(program: Program, { unit, call }: CallRef): bool
     .filter((timer) => nearbyCalls.includes(timer))
     .some((timer) => {
       const calls = callsInCallback(unit, timer);
-      const isRacedPing = (inner: CallEvent): boolean =>
-        calledName(unit, inner) === 'ping' && boundAround(program, unit, inner) !== undefined;
-      return calls.some(isRacedPing) && calls.some((inner) => DISCONNECT_METHOD.test(calledName(unit, inner) ?? ''));
+      const isRacedPing = (inner: CallEvent): boolean => unit.callName(inner) === 'ping' && boundAround(program, unit, inner) !== undefined;
+      return calls.some(isRacedPing) && calls.some((inner) => DISCONNECT_METHOD.test(unit.callName(inner)));
     });
 }
 
@@ -63,7 +62,7 @@ function nearestCallers(program: Program, { unit, function: start }: FunctionRef
 
 /** The call that runs a nested function immediately. Undefined for a handler that runs later: `new Worker('mails', async () => …)`. */
 function immediateInvoker(unit: FileUnit, id: FunctionId): CallEvent | undefined {
-  const passed = unit.index.passedTo.get(id)?.call;
+  const passed = unit.passedTo(id)?.call;
   if (passed === undefined) return callsInPlace(unit, id)[0];
   return passed.construct || registersCallback(unit, passed) ? undefined : passed;
 }
@@ -84,25 +83,25 @@ function outermostInvoker(unit: FileUnit, outer: FunctionId, call: CallEvent): C
 /** Whether a watchdog in an enclosing function always starts before the call, and is not cleared in between. */
 function runsWhileWatchdogIsActive(program: Program, unit: FileUnit, call: CallEvent): boolean {
   return watchdogsIn(program, unit).some((timer) => {
-    if (timer.span[1] > call.span[0] || !callsWithin(unit, timer.function).includes(call)) return false;
+    if (!isBefore(timer, call) || !callsWithin(unit, timer.function).includes(call)) return false;
     const invoker = outermostInvoker(unit, timer.function, call);
     if (invoker === undefined || !dominates(unit, timer, invoker)) return false;
     return !callsWithin(unit, timer.function).some(
-      (other) => other.span[0] < call.span[0] && other.span[0] > timer.span[1] && clearsTimer(unit, other, timer),
+      (other) => startsBefore(other, call) && other.span[0] > timer.span[1] && clearsTimer(unit, other, timer),
     );
   });
 }
 
 const watchdogsIn = defineQuery((_program: Program, unit: FileUnit): readonly CallEvent[] => {
   return callsNamed(unit, ['setTimeout']).filter((call) => {
-    const callee = unit.facts.values[call.callee];
+    const callee = unit.callee(call);
     return callee?.kind === 'global' && callsInCallback(unit, call).some((inner) => isProcessExit(unit, inner));
   });
 });
 
 function isProcessExit(unit: FileUnit, { callee: id }: CallEvent): boolean {
-  const callee = unit.facts.values[id];
-  const object = callee?.kind === 'member' && callee.property === 'exit' ? unit.facts.values[callee.object] : undefined;
+  const callee = unit.value(id);
+  const object = callee?.kind === 'member' && callee.property === 'exit' ? unit.value(callee.object) : undefined;
   return (
     (object?.kind === 'global' && object.name === 'process') || (object?.kind === 'import' && /^(node:)?process$/.test(object.specifier))
   );

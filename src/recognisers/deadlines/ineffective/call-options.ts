@@ -23,8 +23,8 @@ export function wrongCallOptions(program: Program, factory: CallOptionsFactory, 
 /** `deadline: 5000`, or `deadline: Date.now() + 5000` outside any function. */
 function expiredDeadline(program: Program, deadline: Abstract): WrongValue | undefined {
   if (deadline.is !== 'computed' || !addsToClock(program, deadline.ref)) return durationAsTimestamp(deadline);
-  const { values, functions } = deadline.ref.unit.facts;
-  const span = values[deadline.ref.id]?.span;
+  const { functions } = deadline.ref.unit.facts;
+  const span = deadline.ref.unit.value(deadline.ref.id)?.span;
   const isInFunction = span === undefined || functions.some((fn) => fn.parent !== undefined && contains(fn.span, span));
   return isInFunction
     ? undefined

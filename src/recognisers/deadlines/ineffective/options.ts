@@ -10,7 +10,7 @@ import { possibleValuesOf, type Abstract, type CallRef } from '../../../link/val
 import { argumentRef, optionsIncludingUnresolved } from '../../../link/values/arguments.ts';
 import type { OperationCallee } from '../../../link/values/callee.ts';
 import { libraryRef } from '../../../link/values/effect.ts';
-import { calleeName } from '../../../link/values/name.ts';
+import { calleeText } from '../../../link/values/name.ts';
 import { creationOptions } from '../../../link/values/option-path.ts';
 import type { Program } from '../../../link/values/program.ts';
 import type { Plan } from '../../changes/index.ts';
@@ -95,7 +95,7 @@ function timeoutInBody(program: Program, ref: CallRef, operation: Operation, fac
   if (operation.is !== 'remote-call' || operation.body === undefined) return [];
   const body = argumentRef(ref, operation.body);
   if (body === undefined || body === 'spread') return [];
-  const literal = body.unit.facts.values[body.id];
+  const literal = body.unit.value(body.id);
   if (literal?.kind !== 'object') return [];
   const keys = literalProperties(body.unit, body.id).map(({ key }) => key);
   const hasConfigArgument = ref.call.arguments.length > operation.body + 1;
@@ -125,7 +125,7 @@ function toIneffectiveOption(
   return {
     location: locate(ref.unit, span ?? ref.call.span),
     option: mistake.option,
-    callee: calleeName(ref.unit, ref.call),
+    callee: calleeText(ref.unit, ref.call),
     library: libraryRef(program, callee.library, ref.unit.path, ref.call.callee),
     why: mistake.why,
     does: mistake.does,
@@ -165,7 +165,7 @@ function literalsIn(program: Program, value: Abstract, ref: CallRef, depth = 0):
   const parts = value.is === 'merged' ? value.parts : possibleValuesOf(value);
   return parts.flatMap((part) => {
     if (part.is !== 'object' || part.ref.unit !== ref.unit || depth > limits.deadlines.spreadDepth) return [];
-    const literal = part.ref.unit.facts.values[part.ref.id];
+    const literal = part.ref.unit.value(part.ref.id);
     if (literal?.kind !== 'object') return [];
     const spread = literal.members.flatMap((member) =>
       member.kind === 'spread' ? [program.evaluate({ ...part.ref, id: member.value })] : [],

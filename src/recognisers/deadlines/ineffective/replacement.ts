@@ -39,7 +39,7 @@ export function planMove(program: Program, property: IneffectiveProperty, operat
 /** Rewrites a number literal that is in the wrong unit. */
 export function planConversion(property: IneffectiveProperty, converted: number): Plan {
   const { row, span, passed } = property;
-  const value = passed.call.unit.facts.values[valueIdOf(property) ?? -1];
+  const value = passed.call.unit.value(valueIdOf(property));
   if (!isInline(property) || value?.kind !== 'constant' || !contains(span, value.span)) return undefined;
   return [changeAt({ kind: 'property', span }, [{ path: keyOf(row), value: { kind: 'literal', value: converted } }])];
 }

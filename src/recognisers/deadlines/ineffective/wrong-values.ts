@@ -75,7 +75,7 @@ function timestampAsDuration(program: Program, value: Abstract): WrongValue | un
 
 /** `Date.now() + 5000`. */
 export function addsToClock(program: Program, { unit, id }: Ref): boolean {
-  const value = unit.facts.values[id];
+  const value = unit.value(id);
   if (value?.kind !== 'binary' || value.operator !== '+') return false;
   return [value.left, value.right].some(
     (side) => currentTimeCall(program, unit, side) !== undefined && resolutionMs(program, unit, [side]) === 1,

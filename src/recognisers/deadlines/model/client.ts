@@ -5,7 +5,7 @@ import { possibleValuesOf, type CallRef, type LibraryValue } from '../../../link
 import { callees, type OperationCallee } from '../../../link/values/callee.ts';
 import { creationOptions, optionAt } from '../../../link/values/option-path.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { variableNamesOf, callOf } from '../../../link/values/words.ts';
+import { variableNamesOf } from '../../../link/values/words.ts';
 import { deadlineFacts } from './callees.ts';
 
 /** A library client whose construction is in the analysed code. */
@@ -91,6 +91,6 @@ function derivedClientFacts(library: LibraryFacts, operation: ValueOperation): D
 
 /** Whether a derived client is used without being stored, as in `got.extend(options).get(url)`. Only the request is then checked. */
 function isInMethodChain({ unit, call }: CallRef): boolean {
-  const hasMethodCall = callOf(unit, call.result) !== undefined && callsOnReceiver(unit, call.result).length > 0;
+  const hasMethodCall = unit.callOf(call.result) !== undefined && callsOnReceiver(unit, call.result).length > 0;
   return hasMethodCall && variableNamesOf(unit, call.result).length === 0;
 }

@@ -4,7 +4,7 @@ import { locate } from '../../../link/ir/unit.ts';
 import type { DeadlineSite, Related } from '../../../link/program-facts.ts';
 import type { CallRef } from '../../../link/values/abstract.ts';
 import { libraryRef } from '../../../link/values/effect.ts';
-import { calleeName } from '../../../link/values/name.ts';
+import { calleeText } from '../../../link/values/name.ts';
 import type { Program } from '../../../link/values/program.ts';
 
 const MAX_RELATED_CALLS = 3;
@@ -21,7 +21,7 @@ export function describeLibraryCall(
 ): Pick<DeadlineSite, 'location' | 'callee' | 'library' | 'packageDirectory'> {
   return {
     location: locate(ref.unit, ref.call.span),
-    callee: calleeName(ref.unit, ref.call),
+    callee: calleeText(ref.unit, ref.call),
     library: libraryRef(program, library, libraryCall.unit.path, libraryCall.call.callee),
     packageDirectory: program.binder.packageOf(ref.unit.path),
   };

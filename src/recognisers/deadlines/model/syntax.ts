@@ -6,7 +6,7 @@ import type { FileUnit } from '../../../link/ir/unit.ts';
 
 /** The expression that is passed at `index`, without evaluating it. */
 export function argumentSyntax(unit: FileUnit, call: CallEvent, index: number): Value | undefined {
-  return unit.facts.values[call.arguments[index]?.value ?? -1];
+  return unit.value(call.arguments[index]?.value);
 }
 
 /** The calls inside the callback of `f(() => { … })`. */
@@ -17,7 +17,7 @@ export function callsInCallback(unit: FileUnit, call: CallEvent): readonly CallE
 
 /** Whether the span is inside the function's source text. */
 export function isSpanInFunction(unit: FileUnit, id: FunctionId, span: Span): boolean {
-  const fn = unit.facts.functions[id];
+  const fn = unit.function(id);
   return fn !== undefined && contains(fn.span, span);
 }
 

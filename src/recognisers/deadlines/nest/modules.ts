@@ -42,7 +42,7 @@ export const clientModulesIn = defineQuery(
 function importsInMetadata(program: Program, unit: FileUnit, metadata: readonly ObjectMember[]): readonly ModuleImport[] {
   const byService = new Map<string, ModuleImport | undefined>();
   for (const member of metadata) {
-    const array = member.kind === 'property' ? unit.facts.values[member.value] : undefined;
+    const array = member.kind === 'property' ? unit.value(member.value) : undefined;
     if (array?.kind !== 'array') continue;
     for (const { value, span } of array.elements) {
       const element = program.evaluate({ unit, id: value });

@@ -32,7 +32,7 @@ export function metadataList(program: Program, unit: FileUnit, metadata: readonl
 /** Evaluates the elements of a list and expands its spreads: `[Service, ...USE_CASES]`. */
 function flattenList(program: Program, ref: Ref, depth = 0): readonly Abstract[] {
   const list = program.evaluate(ref);
-  const array = list.is === 'array' ? list.ref.unit.facts.values[list.ref.id] : undefined;
+  const array = list.is === 'array' ? list.ref.unit.value(list.ref.id) : undefined;
   if (list.is !== 'array' || array?.kind !== 'array' || depth > limits.deadlines.spreadDepth) return [list];
   return array.elements.flatMap(({ value, spread }) => {
     const element = { ...list.ref, id: value };
@@ -57,8 +57,8 @@ function customProviderClasses(program: Program, entry: Abstract): readonly Abst
 
 /** `@UseGuards(TokenGuard)` on a class or one of its methods. */
 function classesInDecorators(program: Program, { unit, class: id }: ClassValue): readonly Abstract[] {
-  const { decorators = [], methods = [] } = unit.facts.classes[id] ?? {};
-  const all = new Set([...decorators, ...methods.flatMap((method) => unit.facts.functions[method.function]?.decorators ?? [])]);
+  const { decorators = [], methods = [] } = unit.class(id) ?? {};
+  const all = new Set([...decorators, ...methods.flatMap((method) => unit.function(method.function)?.decorators ?? [])]);
   return classArguments(
     program,
     unit,
@@ -75,7 +75,7 @@ function classArguments(program: Program, unit: FileUnit, calls: readonly CallEv
 
 /** A superclass in the project may use the client on behalf of its subclass. A superclass from a package does not. */
 function withSuperclasses(program: Program, provider: Abstract, depth = 0): readonly Abstract[] {
-  const parent = provider.is === 'class' ? provider.unit.facts.classes[provider.class]?.extends : undefined;
+  const parent = provider.is === 'class' ? provider.unit.class(provider.class)?.extends : undefined;
   if (provider.is !== 'class' || parent === undefined) return [provider];
   const superclass = program.evaluate({ unit: provider.unit, id: parent });
   if (superclass.is === 'external' || superclass.is === 'library') return [provider];

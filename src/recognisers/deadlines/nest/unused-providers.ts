@@ -2,7 +2,7 @@
 import type { ClassFacts } from '../../../extract/file-facts.ts';
 import { allUnits } from '../../../link/callgraph/callers.ts';
 import { PROVIDER_HOOK } from '../../../link/heuristics/framework-hooks.ts';
-import { methodCalls } from '../../../link/ir/calls.ts';
+import { argumentId, methodCalls } from '../../../link/ir/calls.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
 import { defineQuery } from '../../../link/query/query.ts';
 import type { Abstract } from '../../../link/values/abstract.ts';
@@ -30,7 +30,7 @@ export function isUnusedProvider(
 }
 
 function classFactsOf({ unit, class: id }: ClassValue): ClassFacts | undefined {
-  return unit.facts.classes[id];
+  return unit.class(id);
 }
 
 function isSameClass(value: Abstract, other: ClassValue): boolean {
@@ -40,10 +40,12 @@ function isSameClass(value: Abstract, other: ClassValue): boolean {
 /** The class has no lifecycle hook, no decorated method such as `@Cron`, no superclass, and no call in its constructor. */
 function runsOnlyWhenCalled(provider: ClassValue): boolean {
   const facts = classFactsOf(provider);
-  const { functions, calls } = provider.unit.facts;
+  const { calls } = provider.unit.facts;
   // One decorator is taken to be `@Injectable()`. A second one, or an interface, may make the framework call the class.
   if (facts === undefined || facts.extends !== undefined || facts.implements.length > 0 || facts.decorators.length > 1) return false;
-  const runsByItself = facts.methods.some(({ name, function: id }) => PROVIDER_HOOK.test(name) || functions[id]?.decorators.length !== 0);
+  const runsByItself = facts.methods.some(
+    ({ name, function: id }) => PROVIDER_HOOK.test(name) || provider.unit.function(id)?.decorators.length !== 0,
+  );
   return !runsByItself && !calls.some((call) => call.function === facts.constructor_ && !call.construct);
 }
 
@@ -64,9 +66,9 @@ const classesLookedUp = defineQuery(
 );
 
 function classesLookedUpIn(program: Program, unit: FileUnit): readonly ClassValue[] {
-  const tokens = ['get', 'resolve'].flatMap((name) => methodCalls(unit, name)).flatMap(({ call }) => call.arguments[0]?.value ?? []);
+  const tokens = ['get', 'resolve'].flatMap((name) => methodCalls(unit, name)).flatMap(({ call }) => argumentId(call, 0) ?? []);
   return tokens
-    .filter((id) => unit.facts.values[id]?.kind === 'import')
+    .filter((id) => unit.value(id)?.kind === 'import')
     .map((id) => program.evaluate({ unit, id }))
     .filter((value) => value.is === 'class');
 }

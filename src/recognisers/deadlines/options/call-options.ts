@@ -39,7 +39,7 @@ export function returnedDeadline(program: Program, invocation: Invocation): Abst
 function deadlinesIn(program: Program, invocation: Invocation, options: ValueId): readonly Abstract[] {
   const { unit, frame } = invocation.fn;
   const { deadline } = invocation.factory;
-  const literal = unit.facts.values[options];
+  const literal = unit.value(options);
   const hasSpread = literal?.kind === 'object' && (literal.written ?? literal.members).some(({ kind }) => kind === 'spread');
   // `options.deadline = …` and `...(isStream ? {} : limit)` may apply to some calls only.
   if (hasSpread || unit.index.memberWrites.has(options)) return [unknown('the options are built in several steps')];

@@ -6,7 +6,6 @@ import { EXPRESSION, OBJECT } from '../../../link/ir/operands.ts';
 import { sameValue } from '../../../link/ir/same-value.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
 import type { CallRef } from '../../../link/values/abstract.ts';
-import { callOf } from '../../../link/values/words.ts';
 import type { Outcome } from '../model/outcome.ts';
 
 /** Turns a `partial` outcome into `unknown` if the timeout is optional by design. */
@@ -20,18 +19,18 @@ export function unknownIfConfigurable({ unit, call }: CallRef, outcome: Outcome)
 
 /** Whether the signal is the result of a call: `{ signal: limit(5000) }`. Such a helper is assumed to omit it only on purpose. */
 function hasSignalFromHelper(unit: FileUnit, options: ValueId): boolean {
-  return literalProperties(unit, options).some(({ key, value }) => key === 'signal' && callOf(unit, value) !== undefined);
+  return literalProperties(unit, options).some(({ key, value }) => key === 'signal' && unit.callOf(value) !== undefined);
 }
 
 type Choice = Extract<Value, { kind: 'choice' }>;
 
 /** The spreads and property values of an object literal that have the form `a ? b : c` or `a && b`. */
-function conditionalMembers({ facts: { values } }: FileUnit, id: ValueId): readonly Choice[] {
-  const object = values[id];
+function conditionalMembers(unit: FileUnit, id: ValueId): readonly Choice[] {
+  const object = unit.value(id);
   return object?.kind !== 'object'
     ? []
     : object.members.flatMap((member) => {
-        const value = member.kind === 'spread' || member.kind === 'property' ? values[member.value] : undefined;
+        const value = member.kind === 'spread' || member.kind === 'property' ? unit.value(member.value) : undefined;
         return value?.kind === 'choice' && value.operator !== '||' && value.operator !== '??' ? [value] : [];
       });
 }
@@ -50,9 +49,9 @@ function usesTestedValue(unit: FileUnit, { test, options: [first, second] }: Cho
 }
 
 /** `timeout` of `timeout > 0`, of `timeout !== undefined` and of `timeout` alone. */
-function testedOperands({ facts: { values } }: FileUnit, id: ValueId): readonly ValueId[] {
-  const value = values[id];
+function testedOperands(unit: FileUnit, id: ValueId): readonly ValueId[] {
+  const value = unit.value(id);
   return value?.kind === 'binary'
-    ? [value.left, value.right].filter((side) => values[side]?.kind !== 'constant' && values[side]?.kind !== 'undefined')
+    ? [value.left, value.right].filter((side) => unit.value(side)?.kind !== 'constant' && unit.value(side)?.kind !== 'undefined')
     : [id];
 }

@@ -8,13 +8,13 @@ import type { ValueId } from '../../../extract/file-facts.ts';
 import { unitsInScope, unitsMentioning } from '../../../link/callgraph/callers.ts';
 import { operationsPerClient, type FoundCall } from '../../../link/callgraph/search.ts';
 import { literalProperty } from '../../../link/ir/literals.ts';
-import { type FileUnit, type MemberWrite } from '../../../link/ir/unit.ts';
+import type { FileUnit } from '../../../link/ir/unit.ts';
+import type { MemberWrite } from '../../../link/ir/file-index.ts';
 import { defineLocalQuery, defineQuery, programOrFile } from '../../../link/query/query.ts';
 import { absent, possibleValuesOf, unknown, type Abstract, type CallRef, type LibraryValue } from '../../../link/values/abstract.ts';
 import { argument } from '../../../link/values/arguments.ts';
 import { packageAsValue } from '../../../link/values/modules.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { receiverOf } from '../../../link/values/words.ts';
 import { runsOnNode } from '../model/node-runtime.ts';
 import { absentOutcome, strongest, type Outcome } from '../model/outcome.ts';
 import { globalDispatcherOutcome } from './dispatchers.ts';
@@ -64,8 +64,9 @@ export function unknownIfIntercepted(
 function valuesSetByInterceptor(program: Program, interceptor: Abstract, option: string): readonly Abstract[] {
   if (interceptor.is !== 'function') return [];
   const { unit, frame } = interceptor;
-  const config = unit.facts.functions[interceptor.function]?.parameters[0]?.value;
-  const assigned = (unit.index.memberWrites.get(config ?? -1) ?? [])
+  const config = unit.function(interceptor.function)?.parameters[0]?.value;
+  const assigned = unit
+    .writesTo(config)
     .filter(({ property }) => property === option)
     .map(({ event }) => (event.value === undefined ? absent : program.evaluate({ unit, frame, id: event.value })));
   const returned = possibleValuesOf(program.returns(interceptor, undefined))
@@ -157,7 +158,7 @@ export function assignedDefaults(program: Program, target: LibraryValue, path: s
 
 /** A method of the target, such as `axios.create`, reads the defaults when it is called. */
 function copiesDefaults(program: Program, target: LibraryValue, { unit, call }: CallRef): boolean {
-  const receiver = call === target.creation?.call ? undefined : receiverOf(unit, call);
+  const receiver = call === target.creation?.call ? undefined : unit.receiverId(call);
   return receiver !== undefined && isMemberPath(program, unit, receiver, [], target);
 }
 
@@ -190,7 +191,7 @@ const writesNamed = defineQuery(
 
 /** Whether `object` is `target` followed by these keys, as `client.defaults` is for `['defaults']`. */
 function isMemberPath(program: Program, unit: FileUnit, object: ValueId, keys: readonly string[], target: LibraryValue): boolean {
-  const expression = unit.facts.values[object];
+  const expression = unit.value(object);
   const key = keys.at(-1);
   if (key !== undefined)
     return (
@@ -271,7 +272,7 @@ function belongsToClient(receiver: LibraryValue | undefined, target: LibraryValu
 function interceptorOutcome(program: Program, interceptor: Abstract, facts: DeadlineFacts, call: CallRef, target: LibraryValue): Outcome {
   if (interceptor.is !== 'function')
     return interceptor.is === 'undefined' ? absentOutcome : { kind: 'unknown', reason: 'an interceptor may set a timeout' };
-  const parameter = interceptor.unit.facts.functions[interceptor.function]?.parameters[0]?.value;
+  const parameter = interceptor.unit.function(interceptor.function)?.parameters[0]?.value;
   const configs: Abstract[] = [program.returns(interceptor, undefined)];
   if (parameter !== undefined && interceptor.unit.index.memberWrites.has(parameter))
     configs.push({ is: 'object', ref: { unit: interceptor.unit, id: parameter } });
@@ -279,7 +280,7 @@ function interceptorOutcome(program: Program, interceptor: Abstract, facts: Dead
   const outcomes = configs.flatMap((options) =>
     places.map((place) => optionsOutcome(program, facts, { place, options, call, library: target.library })),
   );
-  const writes = interceptor.unit.index.memberWrites.get(parameter ?? -1) ?? [];
+  const writes = interceptor.unit.writesTo(parameter);
   const assignsTimeout = writes.some(({ property }) => facts.options.some(({ path, form }) => path === property && form === 'duration'));
   return (
     outcomes.find((outcome) => outcome.kind === 'set') ??

@@ -99,7 +99,7 @@ function isCalled(program: Program, setter: CallRef): Answer {
 function isUsedByImporter(program: Program, unit: FileUnit, name: string | undefined): boolean {
   return loadersOf(program, unit).some((loader) =>
     [...usesIn(loader).keys()].some((id) => {
-      const value = loader.facts.values[id]?.kind === 'import' ? program.evaluate({ unit: loader, id }) : undefined;
+      const value = loader.value(id)?.kind === 'import' ? program.evaluate({ unit: loader, id }) : undefined;
       return value?.is === 'function' && value.unit === unit && factsOf(value)?.name === name;
     }),
   );

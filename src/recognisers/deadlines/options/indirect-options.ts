@@ -19,7 +19,7 @@ export function isTimeoutAddedToOptions(program: Program, { unit, call }: CallRe
     .filter(({ coverage, form }) => coverage !== 'connect' && (form === 'duration' || form === 'abort-signal'))
     .map(({ path }) => path);
   return call.arguments.some(({ value: id }) => {
-    const object = unit.facts.values[id];
+    const object = unit.value(id);
     if (object?.kind === 'member') return isAssignedBeforeCall({ unit, call }, object, timeoutKeys);
     const isDeclaredOutsideCall = object?.kind === 'object' && !contains(call.span, object.span);
     if (!isDeclaredOutsideCall) return false;
@@ -36,9 +36,9 @@ function isAssignedBeforeCall(
   passed: Extract<Value, { kind: 'member' }>,
   timeoutKeys: readonly string[],
 ): boolean {
-  const [start = 0] = unit.facts.functions[call.function]?.span ?? [];
+  const [start = 0] = unit.function(call.function)?.span ?? [];
   return [...unit.index.memberWrites].some(([id, writes]) => {
-    const object = unit.facts.values[id];
+    const object = unit.value(id);
     const isSameMember = object?.kind === 'member' && object.object === passed.object && object.property === passed.property;
     return (
       isSameMember &&
@@ -75,20 +75,18 @@ function helperAddsTimeout(program: Program, unit: FileUnit, call: CallEvent, id
 }
 
 function assignsToParameter({ unit, function: id }: FunctionValue, position: number, timeoutKeys: readonly string[]): boolean {
-  const parameter = unit.facts.functions[id]?.parameters[position]?.value;
-  return (unit.index.memberWrites.get(parameter ?? -1) ?? []).some(
-    ({ property }) => typeof property === 'string' && timeoutKeys.includes(property),
-  );
+  const parameter = unit.function(id)?.parameters[position]?.value;
+  return unit.writesTo(parameter).some(({ property }) => typeof property === 'string' && timeoutKeys.includes(property));
 }
 
 /** `client.GET = withTimeout(client.GET, 5000)`: every method that is called on the client has been replaced. */
 export function areMethodsReplaced({ unit, call }: CallRef, uses: readonly { readonly ref: CallRef }[]): boolean {
-  const replaced = new Set((unit.index.memberWrites.get(call.result) ?? []).map(({ property }) => property));
+  const replaced = new Set(unit.writesTo(call.result).map(({ property }) => property));
   return (
     replaced.size > 0 &&
     uses.length > 0 &&
     uses.every(({ ref }) => {
-      const callee = ref.unit.facts.values[ref.call.callee];
+      const callee = ref.unit.callee(ref.call);
       return callee?.kind === 'member' && typeof callee.property === 'string' && replaced.has(callee.property);
     })
   );

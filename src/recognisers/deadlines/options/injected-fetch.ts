@@ -3,7 +3,6 @@ import { responses } from '../../../catalog/index.ts';
 import type { DeadlineOption } from '../../../catalog/schema.ts';
 import { sourcesOf } from '../../../link/dataflow/index.ts';
 import { callsWithin } from '../../../link/ir/calls.ts';
-import { methodName } from '../../../link/ir/chain.ts';
 import { functionBody } from '../../../link/ir/enclosing.ts';
 import { nodesIn } from '../../../link/ir/nodes.ts';
 import { ALIAS } from '../../../link/ir/operands.ts';
@@ -12,7 +11,6 @@ import { optionsIncludingUnresolved } from '../../../link/values/arguments.ts';
 import { calleeOf } from '../../../link/values/callee.ts';
 import { optionAt } from '../../../link/values/option-path.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { callOf } from '../../../link/values/words.ts';
 import { deadlineFacts, isRemote, type RemoteCallee } from '../model/callees.ts';
 import { absentOutcome, combineAlternativeOutcomes, type Outcome } from '../model/outcome.ts';
 import { narrowIfClearedBeforeBody, unknownIfClearedEarly } from '../timers/cleared-timers.ts';
@@ -39,9 +37,9 @@ export function injectedFetchOutcome(program: Program, fn: FunctionValue, { path
 /** `response.clone().arrayBuffer()` ends with the timeout of the request that gave the response. */
 function readsResponse(program: Program, ref: CallRef): boolean {
   const { unit, call } = ref;
-  if (!responses.bodyMembers.has(methodName(unit, call))) return false;
+  if (!responses.bodyMembers.has(unit.methodName(call))) return false;
   return sourcesOf(unit, [call.callee], { edges: [...ALIAS, 'member', 'receiver'] })
-    .ids.flatMap((id) => callOf(unit, id) ?? [])
+    .ids.flatMap((id) => unit.callOf(id) ?? [])
     .some((source) => isRemote(calleeOf(program, { ...ref, call: source })));
 }
 

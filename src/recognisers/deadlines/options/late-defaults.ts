@@ -1,16 +1,18 @@
 /** Decides whether a default is assigned after a call has copied the defaults: `const api = axios.create(); axios.defaults.timeout = ms`. */
 import type { CallEvent, FunctionId } from '../../../extract/file-facts.ts';
+import { isAfter } from '../../../link/ir/span.ts';
 import { callbackEdgeOf, callersOf } from '../../../link/callgraph/callers.ts';
 import { runsBefore, type LoadPoint } from '../../../link/callgraph/load-order.ts';
 import { functionBody } from '../../../link/ir/enclosing.ts';
-import type { FileUnit, MemberWrite } from '../../../link/ir/unit.ts';
+import type { FileUnit } from '../../../link/ir/unit.ts';
+import type { MemberWrite } from '../../../link/ir/file-index.ts';
 import type { CallRef } from '../../../link/values/abstract.ts';
 import type { Program } from '../../../link/values/program.ts';
 
 /** Whether `write` runs after the call `ref`. Returns `sometimes` if the order depends on the entry module or on the caller. */
 export function isAssignedAfter(program: Program, unit: FileUnit, write: MemberWrite, ref: CallRef): 'yes' | 'no' | 'sometimes' {
   const { event } = write;
-  if (unit === ref.unit && functionBody(unit, ref.call.function).includes(event)) return event.span[0] < ref.call.span[1] ? 'no' : 'yes';
+  if (unit === ref.unit && functionBody(unit, ref.call.function).includes(event)) return !isAfter(event, ref.call) ? 'no' : 'yes';
   const late = startUpPointsOf(program, ref).flatMap((read) => {
     const orders = earliestPointsOf(program, unit, write).map((written) => runsBefore(program, read, written));
     // One assignment that always comes first is enough.
@@ -23,7 +25,7 @@ export function isAssignedAfter(program: Program, unit: FileUnit, write: MemberW
 /** The call itself at the top level, or the top-level calls of the synchronous factory around it. */
 function startUpPointsOf(program: Program, { unit, call }: CallRef): readonly LoadPoint[] {
   if (isTopLevel(unit, call.function)) return [pointOf(unit, call)];
-  if (unit.facts.functions[call.function]?.async === true) return [];
+  if (unit.function(call.function)?.async === true) return [];
   return callersOf(program, { unit, function: call.function })
     .filter((caller) => isTopLevel(caller.unit, caller.call.function))
     .map((caller) => pointOf(caller.unit, caller.call));
@@ -45,6 +47,6 @@ function pointOf(unit: FileUnit, { span }: CallEvent): LoadPoint {
   return { unit, offset: span[1] };
 }
 
-function isTopLevel({ facts }: FileUnit, id: FunctionId): boolean {
-  return facts.functions[id]?.kind === 'module';
+function isTopLevel(unit: FileUnit, id: FunctionId): boolean {
+  return unit.function(id)?.kind === 'module';
 }

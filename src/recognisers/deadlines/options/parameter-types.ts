@@ -7,7 +7,7 @@ import { typedValue } from '../../../link/values/typed.ts';
 
 /** True for `init.signal` in `function request(init: { method: string })`, because the type has no member `signal`. */
 export function isExcludedByType(program: Program, { unit, function: id, index, path }: ParameterValue): boolean {
-  let shape: Shape | undefined = shapeOfType(program, unit, unit.facts.functions[id]?.parameters[index]?.type);
+  let shape: Shape | undefined = shapeOfType(program, unit, unit.function(id)?.parameters[index]?.type);
   for (const key of path) {
     if (shape === undefined) return false;
     const member = shape.members.find(({ name }) => name === key);

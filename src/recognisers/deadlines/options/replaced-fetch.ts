@@ -2,7 +2,7 @@
 import { fetchProviders } from '../../../catalog/index.ts';
 import type { ValueId } from '../../../extract/file-facts.ts';
 import { unitsMentioning } from '../../../link/callgraph/callers.ts';
-import { argumentIds, callsWithin } from '../../../link/ir/calls.ts';
+import { argumentId, argumentIds, callsWithin } from '../../../link/ir/calls.ts';
 import { literalProperty } from '../../../link/ir/literals.ts';
 import { rootOf } from '../../../link/ir/operands.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
@@ -10,7 +10,6 @@ import { defineQuery, programOrFile } from '../../../link/query/query.ts';
 import type { CallRef } from '../../../link/values/abstract.ts';
 import { filesMentioning, unitsOf } from '../../../link/values/mentions.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { callOf } from '../../../link/values/words.ts';
 import type { RemoteCallee } from '../model/callees.ts';
 import type { Outcome } from '../model/outcome.ts';
 import { isLoaded } from './dispatchers.ts';
@@ -22,7 +21,7 @@ export function replacedFetchOutcome(program: Program, { unit, call }: CallRef, 
   if (on?.global === 'fetch' && filesReplacingFetch(program, unit).some((file) => isLoaded(program, file, unit) !== 'no'))
     return { kind: 'unknown', reason: 'the project replaces the global fetch with one that sets a signal' };
   if (library.id !== fetchProviders.library) return undefined;
-  const model = callOf(unit, literalProperty(unit, argumentIds(call)[0] ?? -1, fetchProviders.option) ?? -1);
+  const model = unit.callOf(literalProperty(unit, argumentId(call, 0), fetchProviders.option));
   const usesDefaultProvider = model !== undefined && isFromProviderPackage(unit, model.callee);
   return !usesDefaultProvider && hasProviderWithSignal(program, unit)
     ? { kind: 'unknown', reason: 'its provider may have a fetch that sets a signal' }
@@ -38,7 +37,7 @@ const filesReplacingFetch = defineQuery(
       const paths = filesMentioning(program, name).filter((path) => withFetch.has(path));
       return (program.files === undefined ? [from] : unitsOf(program, paths)).filter((unit) =>
         [...unit.index.memberWrites].some(([id, writes]) => {
-          const object = unit.facts.values[id];
+          const object = unit.value(id);
           const isGlobal = object?.kind === 'global' && object.name === name;
           return isGlobal && writes.some(({ property, event }) => property === 'fetch' && setsSignal(program, unit, event.value));
         }),
@@ -54,13 +53,13 @@ const hasProviderWithSignal = defineQuery(
     unitsMentioning(program, from, 'fetch').some((unit) =>
       unit.facts.calls
         .filter(({ callee }) => isFromProviderPackage(unit, callee))
-        .some((call) => setsSignal(program, unit, literalProperty(unit, argumentIds(call)[0] ?? -1, 'fetch'))),
+        .some((call) => setsSignal(program, unit, literalProperty(unit, argumentId(call, 0), 'fetch'))),
     ),
   { key: programOrFile },
 );
 
-function isFromProviderPackage({ facts }: FileUnit, callee: ValueId): boolean {
-  const root = facts.values[rootOf(facts, callee)];
+function isFromProviderPackage(unit: FileUnit, callee: ValueId): boolean {
+  const root = unit.value(rootOf(unit.facts, callee));
   return (root?.kind === 'import' || root?.kind === 'module') && root.specifier.startsWith(fetchProviders.scope);
 }
 

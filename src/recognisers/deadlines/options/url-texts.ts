@@ -1,5 +1,6 @@
 /** Finds the texts that a client's connection URL may have, in the code and in the repository's environment files. */
 import type { ValueId } from '../../../extract/file-facts.ts';
+import { argumentId } from '../../../link/ir/calls.ts';
 import { VARIABLE_GETTER, VARIABLE_HOLDER, VARIABLE_NAME } from '../../../link/heuristics/environment-files.ts';
 import { defineQuery } from '../../../link/query/query.ts';
 import { environmentValues, HOLE } from '../../../models/environment-values.ts';
@@ -7,7 +8,7 @@ import { prismaSchemasOf } from '../../../models/schema-files.ts';
 import { possibleValuesOf, type Abstract, type CallRef, type Ref } from '../../../link/values/abstract.ts';
 import { creationOptions, optionAt } from '../../../link/values/option-path.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { calledName, textOf, wordOf } from '../../../link/values/words.ts';
+import { textOf } from '../../../link/values/words.ts';
 
 export interface UrlText {
   /** The URL, which may contain credentials. `HOLE` marks each unresolved part. */
@@ -37,8 +38,8 @@ function variableOf(value: Abstract): string | undefined {
   if (value.is !== 'unknown' || value.made === undefined) return undefined;
   // `made` is the unresolved call that the value comes from.
   const { unit, call } = value.made;
-  const name = textOf(unit.facts.values[call.arguments[0]?.value ?? -1]) ?? '';
-  return VARIABLE_GETTER.test(calledName(unit, call) ?? '') && VARIABLE_NAME.test(name) ? name : undefined;
+  const name = textOf(unit.argument(call, 0)) ?? '';
+  return VARIABLE_GETTER.test(unit.callName(call)) && VARIABLE_NAME.test(name) ? name : undefined;
 }
 
 /** The URLs that the environment files assign to the variable. Skips empty values and placeholders such as `<your database URL>`. */
@@ -50,7 +51,7 @@ function variableTexts(program: Program, { unit }: CallRef, name: string | undef
 
 /** `${process.env.DATABASE_URL}?sslmode=require`, `postgres://${host}/shop`. */
 function templateTexts(program: Program, creation: CallRef, ref: Ref): readonly UrlText[] {
-  const template = ref.unit.facts.values[ref.id];
+  const template = ref.unit.value(ref.id);
   if (template?.kind !== 'template') return UNRESOLVED;
   const parts = template.parts.map((id) => program.evaluate({ ...ref, id }));
   const filled = parts.map((part) => (part.is === 'constant' ? String(part.value) : HOLE));
@@ -65,12 +66,12 @@ function templateTexts(program: Program, creation: CallRef, ref: Ref): readonly 
 /** `new Pool({ connectionString: env.DATABASE_URL })`, where a validation library makes `env` from the environment. */
 export function validatedVariable({ unit, call }: CallRef, option: string | undefined): Abstract | undefined {
   const variableAt = (id: ValueId | undefined): Abstract | undefined => {
-    const value = unit.facts.values[id ?? -1];
+    const value = unit.value(id);
     if (value?.kind !== 'member' || typeof value.property !== 'string' || !VARIABLE_NAME.test(value.property)) return undefined;
-    return VARIABLE_HOLDER.test(wordOf(unit, value.object) ?? '') ? { is: 'environment', name: value.property } : undefined;
+    return VARIABLE_HOLDER.test(unit.identifier(value.object) ?? '') ? { is: 'environment', name: value.property } : undefined;
   };
-  const first = call.arguments[0]?.value;
-  const options = unit.facts.values[first ?? -1];
+  const first = argumentId(call, 0);
+  const options = unit.value(first);
   if (options?.kind !== 'object') return variableAt(first);
   return variableAt(options.members.filter((member) => member.kind === 'property').findLast(({ key }) => key === option)?.value);
 }

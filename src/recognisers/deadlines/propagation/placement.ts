@@ -2,7 +2,7 @@
 import type { CallEvent, ValueId } from '../../../extract/file-facts.ts';
 import { flowsFrom, type Mentions } from '../../../link/dataflow/index.ts';
 import { DEADLINE_INSTANT, TIMEOUT_PARAMETER } from '../../../link/heuristics/deadline-names.ts';
-import { argumentIds, directCalls } from '../../../link/ir/calls.ts';
+import { argumentIds } from '../../../link/ir/calls.ts';
 import { cannotFollow } from '../../../link/ir/dominance.ts';
 import { literalProperties } from '../../../link/ir/literals.ts';
 import { OBJECT } from '../../../link/ir/operands.ts';
@@ -40,7 +40,7 @@ export function isDeadlinePassedAsOption(
 
 /** False for an object literal in which only other properties are derived from the deadline. */
 function maySupply(unit: FileUnit, id: ValueId, path: string, mentions: Mentions): boolean {
-  const value = unit.facts.values[id];
+  const value = unit.value(id);
   if (value?.kind !== 'object' || unit.index.memberWrites.has(id)) return true;
   const [option] = path.split('.');
   // In `{ ...options, signal: other }`, the property replaces the one that was spread.
@@ -52,9 +52,9 @@ function maySupply(unit: FileUnit, id: ValueId, path: string, mentions: Mentions
 
 /** Whether the signal is in an object argument: `post(url, { term, signal })`. Needs a typed parameter, as `signal` could be plain data. */
 export function isSignalInLiteral({ unit, call }: CallRef, { kind, member, values }: ReceivedDeadline): boolean {
-  const parameter = unit.facts.values[values[0] ?? -1];
+  const parameter = unit.value(values[0]);
   if (kind !== 'signal' || parameter?.kind !== 'parameter') return false;
-  if (unit.facts.functions[parameter.function]?.parameters[parameter.index]?.type === undefined) return false;
+  if (unit.function(parameter.function)?.parameters[parameter.index]?.type === undefined) return false;
   const reads = member === undefined ? values : values.slice(1);
   return flowsFrom(unit, argumentIds(call), {
     edges: OBJECT,
@@ -68,13 +68,15 @@ export function reusesRemainingTime({ unit, call }: CallRef, received: ReceivedD
   const timeout = timeoutOption(unit, call);
   return (
     timeout !== undefined &&
-    directCalls(unit, call.function).some(
-      (earlier) =>
-        earlier.used === 'awaited' &&
-        earlier.span[1] < call.span[0] &&
-        timeoutOption(unit, earlier) === timeout &&
-        !cannotFollow(unit, earlier, call),
-    )
+    unit
+      .callsIn(call.function)
+      .some(
+        (earlier) =>
+          earlier.used === 'awaited' &&
+          earlier.span[1] < call.span[0] &&
+          timeoutOption(unit, earlier) === timeout &&
+          !cannotFollow(unit, earlier, call),
+      )
   );
 }
 

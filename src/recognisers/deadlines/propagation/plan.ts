@@ -79,12 +79,12 @@ function planForLibrary(program: Program, ref: CallRef, callee: RemoteCallee, re
 
 /** Changes `load(id)` to `load(id, signal)`, if `load` accepts the same kind of deadline. */
 function planForProjectFunction(program: Program, ref: CallRef, { fn }: FunctionCallee, received: ReceivedDeadline, code: string): Plan {
-  const facts = fn.unit.facts.functions[fn.function];
+  const facts = fn.unit.function(fn.function);
   const accepted =
     facts && receivedDeadlines(program, fn.unit, facts).find(({ kind, hasDefault }) => kind === received.kind && !hasDefault);
   if (accepted === undefined || (accepted.kind === 'time' && !isTimeoutInMs(accepted.name))) return undefined;
   // A new options object would displace the parameter's default, which may hold other options.
-  const fallback = fn.unit.facts.values[facts?.parameters[accepted.parameter]?.initialiser ?? -1];
+  const fallback = fn.unit.value(facts?.parameters[accepted.parameter]?.initialiser);
   const hasDefaults = fallback !== undefined && !(fallback.kind === 'object' && fallback.members.length === 0);
   if (hasDefaults && accepted.parameter >= ref.call.arguments.length) return undefined;
   return planInArgument(program, ref, accepted.parameter, [optionWithCode(accepted.member ?? '', code)]);

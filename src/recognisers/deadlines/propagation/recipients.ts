@@ -90,7 +90,7 @@ const acceptedDeadlines = defineQuery((program: Program, facts: FunctionFacts, u
 
 /** The matching parameter of a project function that waits for a remote call. */
 function parameterSlot(program: Program, ref: CallRef, { fn }: FunctionCallee, received: ReceivedDeadline): Slot {
-  const facts = fn.unit.facts.functions[fn.function];
+  const facts = fn.unit.function(fn.function);
   if (facts === undefined || ref.call.arguments.some(({ spread }) => spread)) return undefined;
   const accepted = acceptedDeadlines(program, facts, fn.unit).find(
     ({ kind, member, hasDefault }) => kind === received.kind && !hasDefault && (kind === 'signal' || member === undefined),

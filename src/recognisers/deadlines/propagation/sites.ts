@@ -3,7 +3,6 @@ import type { CallEvent, FunctionFacts } from '../../../extract/file-facts.ts';
 import { Mentions } from '../../../link/dataflow/mentions.ts';
 import { TIMEOUT_PARAMETER } from '../../../link/heuristics/deadline-names.ts';
 import { callsWithin } from '../../../link/ir/calls.ts';
-import { methodOf } from '../../../link/ir/chain.ts';
 import { returnsOf } from '../../../link/ir/exits.ts';
 import { literalProperties } from '../../../link/ir/literals.ts';
 import { locate, type FileUnit } from '../../../link/ir/unit.ts';
@@ -13,7 +12,7 @@ import type { DeadlineHandOff } from '../../../link/program-facts.ts';
 import { sitesAt } from '../../../link/query/truncation.ts';
 import { hasOutgoing } from '../../../models/outgoing.ts';
 import { callees } from '../../../link/values/callee.ts';
-import { calleeName } from '../../../link/values/name.ts';
+import { calleeText } from '../../../link/values/name.ts';
 import type { Program } from '../../../link/values/program.ts';
 import { allOrNone } from '../../changes/index.ts';
 import { mayBeInstant, receivedDeadlines, type ReceivedDeadline } from '../advice/received-deadlines.ts';
@@ -48,11 +47,11 @@ function propagationSites(program: Program, unit: FileUnit, fn: FunctionFacts, r
   const option = isReported ? optionFor(program, { unit, call: first.call }, received.kind) : undefined;
   const otherCalls = missing
     .slice(1, 1 + MAX_OTHER_CALLS)
-    .map(({ call }) => ({ location: locate(unit, call.span), message: `${calleeName(unit, call)} does not receive it either` }));
+    .map(({ call }) => ({ location: locate(unit, call.span), message: `${calleeText(unit, call)} does not receive it either` }));
   return [
     {
       location: locate(unit, first.call.span),
-      callee: calleeName(unit, first.call),
+      callee: calleeText(unit, first.call),
       given: received.name,
       kind: received.kind,
       ...(received.kind === 'time' && mayBeInstant(received) && { isInstant: true }),
@@ -89,8 +88,8 @@ const INSPECTING_CALLS = new Set([
 /** `signal.addEventListener('abort', …)`, `setTimeout(cancel, timeout)`: the function may enforce the deadline itself. */
 function isUsedOtherwise(program: Program, unit: FileUnit, fn: FunctionFacts, received: ReceivedDeadline, mentions: Mentions): boolean {
   return callsWithin(unit, fn.id).some((call) => {
-    const callee = unit.facts.values[call.callee];
-    const name = callee?.kind === 'global' ? callee.name : methodOf(unit, call);
+    const callee = unit.callee(call);
+    const name = callee?.kind === 'global' ? callee.name : unit.methodName(call);
     const isReceiver = callee?.kind === 'member' && mentions.in(callee.object);
     const isArgument = call.arguments.some(({ value }) => mentions.in(value));
     // `context.getRemainingTimeInMillis()` only reads the deadline.
@@ -102,7 +101,7 @@ function isUsedOtherwise(program: Program, unit: FileUnit, fn: FunctionFacts, re
 
 /** `return { token, timeout }`: the timeout is data for the caller, and not a limit on this function. */
 function isReturnedAsTimeout(unit: FileUnit, { body }: FunctionFacts, mentions: Mentions): boolean {
-  const returned = returnsOf(body).flatMap(({ value }) => literalProperties(unit, value ?? -1));
+  const returned = returnsOf(body).flatMap(({ value }) => literalProperties(unit, value));
   return returned.some(({ key, value }) => TIMEOUT_PARAMETER.test(key) && mentions.in(value));
 }
 

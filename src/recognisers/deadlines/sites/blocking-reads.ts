@@ -8,7 +8,7 @@ import type { DeadlineSite } from '../../../link/program-facts.ts';
 import { absent, possibleValuesOf, type Abstract, type CallRef } from '../../../link/values/abstract.ts';
 import { argument, argumentsFrom, optionsArgument } from '../../../link/values/arguments.ts';
 import { callees, projectCallees } from '../../../link/values/callee.ts';
-import { calleeName } from '../../../link/values/name.ts';
+import { calleeText } from '../../../link/values/name.ts';
 import { creationOptions, optionAt } from '../../../link/values/option-path.ts';
 import type { Program } from '../../../link/values/program.ts';
 import { callOutcome } from '../clients/call-outcome.ts';
@@ -41,7 +41,7 @@ export function withBlockingRead(program: Program, site: DeadlineSite, uses: rea
     .sort((a, b) => (b.waitMs ?? Number.MAX_VALUE) - (a.waitMs ?? Number.MAX_VALUE));
   if (read === undefined) return site;
   const { ref, waitMs, isCut } = read;
-  const callee = calleeName(ref.unit, ref.call);
+  const callee = calleeText(ref.unit, ref.call);
   return {
     ...site,
     blockingRead: { callee, location: locate(ref.unit, ref.call.span), needs: blockingLimit(waitMs), isCut },

@@ -1,14 +1,14 @@
 /** Tells apart clients whose creation is not in the analysed code. */
 import { NAMED_CONNECTION } from '../../../link/heuristics/deadline-names.ts';
 import type { CallRef } from '../../../link/values/abstract.ts';
-import { calleeName } from '../../../link/values/name.ts';
+import { calleeText } from '../../../link/values/name.ts';
 
 /**
  * `billing` for the HTTP call `this.billing.get(…)`, and `ordersDb` for `ordersDb.users.find(…)`. Other receivers give an empty
  * name: `db`, `tx` and the models of a store are usually one client.
  */
 export function clientNameAt({ unit, call }: CallRef, family: string): string {
-  const names = calleeName(unit, call).split('.');
+  const names = calleeText(unit, call).split('.');
   const receivers = names.slice(0, -1).filter((name) => name !== 'this');
   const name =
     family === 'http' || family === 'payment' ? (receivers.at(-1) ?? names.at(-1)) : receivers.find((one) => NAMED_CONNECTION.test(one));

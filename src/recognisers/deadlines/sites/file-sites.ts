@@ -7,7 +7,6 @@ import type { DeadlineSite, ImplicitRetry, IneffectiveOption } from '../../../li
 import type { CallRef } from '../../../link/values/abstract.ts';
 import { callees, type Callee, type OperationCallee } from '../../../link/values/callee.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { callOf } from '../../../link/values/words.ts';
 import { withNeighbouringDurations } from '../advice/neighbouring-duration.ts';
 import { withWrittenDuration } from '../advice/written-duration.ts';
 import { ineffectiveOptionsAt } from '../ineffective/options.ts';
@@ -38,7 +37,7 @@ export function deadlinesOf(program: Program, unit: FileUnit, retryAt: RetryLook
     const ref: CallRef = { unit, call };
     const candidates = callees(program, ref);
     const callee = calleeToJudge(candidates);
-    const runsProjectConstructor = candidates.some(({ is }) => is === 'class') || unit.facts.values[call.callee]?.kind === 'super';
+    const runsProjectConstructor = candidates.some(({ is }) => is === 'class') || unit.callee(call)?.kind === 'super';
     if (runsProjectConstructor) deadlines.push(...constructorSites(program, ref, resendingOf));
     if (call.construct || candidates.some(({ is }) => is === 'parameter')) {
       deadlines.push(...commonCauseSites(program, ref, resendingOf));
@@ -124,7 +123,7 @@ function mergeAlternativeClients(unit: FileUnit, sites: ReadonlyMap<CallEvent, D
   for (const value of unit.facts.values) {
     if (value.kind !== 'choice') continue;
     const withoutTimeout = value.options.flatMap((option) => {
-      const call = callOf(unit, option);
+      const call = unit.callOf(option);
       const site = call && merged.get(call);
       return call !== undefined && site !== undefined && isClientWithoutTimeout(site) ? [{ call, site }] : [];
     });

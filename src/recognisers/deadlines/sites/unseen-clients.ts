@@ -15,10 +15,9 @@ import { isUnresolvedCallee, presumedPaymentOperation } from '../../../models/un
 import { possibleValuesOf, type CallRef } from '../../../link/values/abstract.ts';
 import { argument } from '../../../link/values/arguments.ts';
 import { callees, type Callee } from '../../../link/values/callee.ts';
-import { calleeName } from '../../../link/values/name.ts';
+import { calleeText } from '../../../link/values/name.ts';
 import type { Program } from '../../../link/values/program.ts';
 import { knownPrefix } from '../../../link/values/text-prefix.ts';
-import { calledName, callOf, receiverOf, wordOf } from '../../../link/values/words.ts';
 import { isRemote } from '../model/callees.ts';
 import { isInjectedWithoutModule } from '../nest/modules.ts';
 import { boundAround } from '../timers/bounds.ts';
@@ -50,7 +49,7 @@ const firstCallsIn = defineQuery((program: Program, unit: FileUnit): ReadonlyMap
     if (client === undefined) continue;
     const { family, module, isImported } = client;
     const key = JSON.stringify([program.binder.packageOf(unit.path), family, isImported && module, clientNameAt({ unit, call }, family)]);
-    if (!sites.has(key)) sites.set(key, { location: locate(unit, call.span), callee: calleeName(unit, call), module });
+    if (!sites.has(key)) sites.set(key, { location: locate(unit, call.span), callee: calleeText(unit, call), module });
   }
   return sites;
 });
@@ -109,11 +108,11 @@ function familyOf({ category, id }: LibraryFacts): string {
 /** `http.get(url)`, `client.post('https://…')`, `await api.get('/users')`, and not the route `api.get('/users', handler)`. */
 function isHttpRequest(program: Program, ref: CallRef): boolean {
   const { unit, call } = ref;
-  const address = HTTP_REQUEST_METHOD.test(calledName(unit, call) ?? '') ? argument(program, ref, 0) : undefined;
+  const address = HTTP_REQUEST_METHOD.test(unit.callName(call)) ? argument(program, ref, 0) : undefined;
   if (address === undefined || argument(program, ref, -1)?.is === 'function') return false;
   const start = knownPrefix(program, address);
   if (/^https?:\/\//.test(start) || (start.startsWith('/') && call.used === 'awaited')) return true;
-  return HTTP_CLIENT_NAME.test(wordOf(unit, receiverOf(unit, call) ?? call.callee) ?? '');
+  return HTTP_CLIENT_NAME.test(unit.identifier(unit.receiverId(call) ?? call.callee) ?? '');
 }
 
 /** Every prefix of `db.collection('users').find`. */
@@ -121,7 +120,7 @@ function receiverChain(unit: FileUnit, call: CallEvent): readonly ValueId[] {
   return sourcesOf(unit, call.callee, {
     edges: ['awaited'],
     follow: (value, id) => {
-      const inner = value.kind === 'member' ? value.object : callOf(unit, id)?.callee;
+      const inner = value.kind === 'member' ? value.object : unit.callOf(id)?.callee;
       return inner === undefined ? undefined : [inner];
     },
   }).ids;
@@ -129,15 +128,17 @@ function receiverChain(unit: FileUnit, call: CallEvent): readonly ValueId[] {
 
 /** Whether the call looks like a client construction: `new Unknown()` or `createClient()`. Such a client gets a hotspot there instead. */
 function createsClient({ unit, call }: CallRef): boolean {
-  return call.construct || CLIENT_FACTORY.test(calledName(unit, call) ?? '');
+  return call.construct || CLIENT_FACTORY.test(unit.callName(call));
 }
 
 /** Whether an argument or option is named like a time limit: `api.get(url, { timeout })` or `api.get(url, signal)`. */
 function namesTimeLimit(unit: FileUnit, call: CallEvent): boolean {
   return call.arguments.some(({ value: id }) => {
-    const value = unit.facts.values[id];
+    const value = unit.value(id);
     const names =
-      value?.kind === 'object' ? value.members.map((member) => (member.kind === 'property' ? member.key : '')) : [wordOf(unit, id) ?? ''];
+      value?.kind === 'object'
+        ? value.members.map((member) => (member.kind === 'property' ? member.key : ''))
+        : [unit.identifier(id) ?? ''];
     return names.some((name) => TIME_LIMIT_WORDS.test(name.toLowerCase()));
   });
 }
@@ -151,7 +152,7 @@ const programCreatesFamily = defineQuery((program: Program, family: string): boo
   // An HTTP agent is given to requests, and is not called itself.
   return [...likely, ...allUnits(program)].some((unit) =>
     operationsIn(program, unit, 'client').some(
-      ({ call, callee }) => familyOf(callee.library) === family && !calleeName(unit, call).endsWith('Agent'),
+      ({ call, callee }) => familyOf(callee.library) === family && !calleeText(unit, call).endsWith('Agent'),
     ),
   );
 });

@@ -3,7 +3,7 @@ import type { Deadline, DeadlineSite } from '../../../link/program-facts.ts';
 import type { CallRef } from '../../../link/values/abstract.ts';
 import type { Callee } from '../../../link/values/callee.ts';
 import { effectOf } from '../../../link/values/effect.ts';
-import { calleeName } from '../../../link/values/name.ts';
+import { calleeText } from '../../../link/values/name.ts';
 import type { Program } from '../../../link/values/program.ts';
 import { adviceAt, withoutEdit } from '../advice/advice.ts';
 import { callTimingAt } from '../advice/call-timing.ts';
@@ -74,7 +74,7 @@ function siteOfFirstWrapped(
   const deadline = unknownIfIntentionalWait(caller, toDeadline(outcome, facts));
   if (deadline.kind === 'none' && hasCommonCause(program, caller.unit, wrapped)) return [];
   const isRetried = isRemote(callee) && retriesRequest(program, all);
-  const name = calleeName(caller.unit, caller.call);
+  const name = calleeText(caller.unit, caller.call);
   const remedy = remedyForCaller({ name, isRetried, passesSignal: outcome.kind === 'no-timer' }, wrapped, adviceAt(program, facts, inner));
   const uses = deadline.kind === 'none' && !isRemote(callee) ? usesOfInstance(program, caller.unit, inner) : [];
   const site: DeadlineSite = {

@@ -3,10 +3,8 @@ import type { CallEvent, FunctionId, Value, ValueId } from '../../../extract/fil
 import { operationsIn } from '../../../link/callgraph/search.ts';
 import { TIMER_CALL } from '../../../link/heuristics/deadline-names.ts';
 import { callsWithin, methodCalls } from '../../../link/ir/calls.ts';
-import { methodOf } from '../../../link/ir/chain.ts';
 import { enclosing } from '../../../link/ir/enclosing.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
-import { wordIn } from '../../../link/ir/word.ts';
 import { possibleValuesOf, type Abstract, type CallRef, type Frame } from '../../../link/values/abstract.ts';
 import { argument } from '../../../link/values/arguments.ts';
 import { callees, type Callee } from '../../../link/values/callee.ts';
@@ -92,7 +90,7 @@ function callbackAborts(program: Program, controller: CallRef, unit: FileUnit, c
 }
 
 function isAbortCall(program: Program, controller: CallRef, { unit, call, frame }: CallRef): boolean {
-  const callee = unit.facts.values[call.callee];
+  const callee = unit.callee(call);
   if (callee?.kind !== 'member' || callee.property !== 'abort') return false;
   const receivers = possibleValuesOf(program.evaluate({ unit, id: callee.object, frame }));
   return receivers.some((receiver) => receiver.is === 'library' && receiver.creation?.call === controller.call);
@@ -112,10 +110,7 @@ export function mayBeAbortedByTimer(program: Program, controller: CallRef): bool
   if (!isAbortedInCallback) return false;
   const nearbyCalls = callsWithin(unit, creation.function);
   const callsDelay = operationsIn(program, unit, 'delay').some(({ call }) => nearbyCalls.includes(call));
-  return (
-    callsDelay ||
-    nearbyCalls.some((call) => TIMER_CALL.test(wordIn(unit.facts, call.callee) ?? '') || isTimerPromise(program, unit, call.result))
-  );
+  return callsDelay || nearbyCalls.some((call) => TIMER_CALL.test(unit.callName(call)) || isTimerPromise(program, unit, call.result));
 }
 
 /** Whether the controller escapes to code that might abort it after a delay. Aborts in local event handlers are only cancellation. */
@@ -133,20 +128,22 @@ function controllerEscapes(controller: CallRef): boolean {
     unit,
     call: { result },
   } = controller;
-  const { functions, values } = unit.facts;
+  const { functions } = unit.facts;
   const isReturned = functions.some(({ body }) => body.some((node) => node.kind === 'return' && node.value === result));
   const isStored =
-    isAssignedToMember(unit, result) || fieldHolding(unit, result) !== undefined || values.some((value) => isObjectWith(value, result));
+    isAssignedToMember(unit, result) ||
+    fieldHolding(unit, result) !== undefined ||
+    unit.facts.values.some((value) => isObjectWith(value, result));
   // A reassigned variable is not followed, so `current.abort()` may abort this controller.
-  const mayBeInVariable = methodCalls(unit, 'abort').some(({ object }) => values[object]?.kind === 'variable');
+  const mayBeInVariable = methodCalls(unit, 'abort').some(({ object }) => unit.value(object)?.kind === 'variable');
   return isReturned || isStored || mayBeInVariable || callsReceiving(controller).length > 0;
 }
 
-function isInExportedFunction({ unit: { facts }, call }: CallRef): boolean {
-  const fn = facts.functions[call.function]?.value;
+function isInExportedFunction({ unit, call }: CallRef): boolean {
+  const fn = unit.function(call.function)?.value;
   return (
     fn !== undefined &&
-    facts.exports.some((entry) => 'value' in entry && (entry.value === fn || isObjectWith(facts.values[entry.value], fn)))
+    unit.facts.exports.some((entry) => 'value' in entry && (entry.value === fn || isObjectWith(unit.value(entry.value), fn)))
   );
 }
 
@@ -168,10 +165,10 @@ const LISTENER_METHODS = new Set([
 
 /** `request.on('close', () => controller.abort())`, or the check for a past event: `if (signal.aborted) controller.abort()`. */
 function isInEventHandler(unit: FileUnit, call: CallEvent): boolean {
-  const passed = unit.index.passedTo.get(call.function);
-  if (passed !== undefined && LISTENER_METHODS.has(methodOf(unit, passed.call) ?? '')) return true;
+  const passed = unit.passedTo(call.function);
+  if (passed !== undefined && LISTENER_METHODS.has(unit.methodName(passed.call))) return true;
   return enclosing(unit, call).some(({ region }) => {
-    const test = region.kind === 'branch' ? unit.facts.values[region.test] : undefined;
+    const test = region.kind === 'branch' ? unit.value(region.test) : undefined;
     return test?.kind === 'member' && test.property === 'aborted';
   });
 }

@@ -10,7 +10,6 @@ import { absent, possibleValuesOf, type CallRef, type FunctionValue } from '../.
 import { argument } from '../../../link/values/arguments.ts';
 import { calleeOf } from '../../../link/values/callee.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { callOf } from '../../../link/values/words.ts';
 import { executorOf } from './timer-promises.ts';
 
 /** For `Promise.all([fetch(a), load().then(parse)])`, this includes `fetch(a)` and `load()`. The search stays in the file. */
@@ -18,14 +17,14 @@ export function callsAwaitedBy(program: Program, unit: FileUnit, operand: ValueI
   const { values } = sourcesOf(unit, operand, {
     edges: ['awaited', 'choice', 'merge', 'array'],
     follow: (value, id) => {
-      const call = callOf(unit, id);
+      const call = unit.callOf(id);
       if (call !== undefined) return [...awaitedCallee(unit, call), ...pendingArguments(unit, call)];
       return value.kind === 'object' ? functionProperties(unit, id) : undefined;
     },
   });
   return values.flatMap((value) => {
     if (value.kind === 'function') return callsWithin(unit, value.function).map(({ id }) => id);
-    const call = value.kind === 'result' ? unit.facts.calls[value.call] : undefined;
+    const call = value.kind === 'result' ? unit.call(value.call) : undefined;
     if (call === undefined) return [];
     const inner = functionsRunBy(program, { unit, call }).flatMap((fn) => callsWithin(unit, fn));
     return [call, ...inner].map(({ id }) => id);
@@ -33,11 +32,11 @@ export function callsAwaitedBy(program: Program, unit: FileUnit, operand: ValueI
 }
 
 /** The function that is called, or the promise that the call is chained on. */
-function awaitedCallee({ facts: { values } }: FileUnit, call: CallEvent): readonly ValueId[] {
-  const callee = values[call.callee];
+function awaitedCallee(unit: FileUnit, call: CallEvent): readonly ValueId[] {
+  const callee = unit.callee(call);
   if (callee?.kind === 'function') return [call.callee];
   // `service.read()` waits for that method, and for no other method of the object.
-  return callee?.kind === 'member' && values[callee.object]?.kind !== 'object' ? [callee.object] : [];
+  return callee?.kind === 'member' && unit.value(callee.object)?.kind !== 'object' ? [callee.object] : [];
 }
 
 /** The local functions that a call runs: a closure, a promise executor, or the task in `Effect.tryPromise(() => fetch(url))`. */
@@ -64,7 +63,7 @@ function isClosure(fn: FunctionValue): boolean {
 export function functionProperties(unit: FileUnit, id: ValueId): readonly ValueId[] {
   return literalProperties(unit, id)
     .map(({ value }) => value)
-    .filter((value) => unit.facts.values[value]?.kind === 'function');
+    .filter((value) => unit.value(value)?.kind === 'function');
 }
 
 const PENDING_KINDS: ReadonlySet<Value['kind'] | undefined> = new Set(['result', 'array']);
@@ -76,9 +75,9 @@ function pendingArguments(unit: FileUnit, call: CallEvent): readonly ValueId[] {
   return call.arguments
     .map(({ value }) => value)
     .filter((id) => {
-      const value = unit.facts.values[id];
+      const value = unit.value(id);
       if (value?.kind !== 'function') return PENDING_KINDS.has(value?.kind);
       // `passedTo` holds the last call that receives the function. If that is another call, the function also runs outside this one.
-      return unit.index.passedTo.get(value.function)?.call === call;
+      return unit.passedTo(value.function)?.call === call;
     });
 }

@@ -4,12 +4,12 @@ import { factsOf } from '../../../link/callgraph/callers.ts';
 import { sourcesOf } from '../../../link/dataflow/index.ts';
 import { callsWithin, methodCalls } from '../../../link/ir/calls.ts';
 import { isPromiseClass } from '../../../link/ir/promise.ts';
-import { append, locate, type FileUnit } from '../../../link/ir/unit.ts';
+import { append } from '../../../link/ir/group-by.ts';
+import { locate, type FileUnit } from '../../../link/ir/unit.ts';
 import { defineQuery } from '../../../link/query/query.ts';
 import type { CallRef, FunctionValue } from '../../../link/values/abstract.ts';
 import { calleeOf, callees, type Callee } from '../../../link/values/callee.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { callOf } from '../../../link/values/words.ts';
 import type { FunctionCallee } from '../model/callees.ts';
 import type { Outcome } from '../model/outcome.ts';
 import { callsAwaitedBy, functionProperties } from './awaited-calls.ts';
@@ -77,7 +77,7 @@ const AWAITABLE_KINDS: ReadonlySet<Value['kind'] | undefined> = new Set([
 /** The promises or task functions to which this call applies a timeout. */
 export function boundedOperands(program: Program, unit: FileUnit, call: CallEvent): readonly BoundOperand[] {
   const hasAwaitableArgument = call.arguments.some(
-    ({ value }) => AWAITABLE_KINDS.has(unit.facts.values[value]?.kind) || functionProperties(unit, value).length > 0,
+    ({ value }) => AWAITABLE_KINDS.has(unit.value(value)?.kind) || functionProperties(unit, value).length > 0,
   );
   if (!hasAwaitableArgument) return [];
   const callee = calleeOf(program, { unit, call });
@@ -101,16 +101,16 @@ function onlyResolvedFunction(candidates: readonly Callee[]): FunctionCallee | u
 
 function isRace(unit: FileUnit, call: CallEvent, callee: Callee): boolean {
   if (callee.is === 'builtin') return callee.name === 'Promise.race';
-  const value = unit.facts.values[call.callee];
+  const value = unit.callee(call);
   if (value?.kind !== 'member' || value.property !== 'race') return false;
-  const object = unit.facts.values[value.object];
+  const object = unit.value(value.object);
   return isPromiseClass(object);
 }
 
 /** `Promise.race([fetch(url), timer])`, including operands that are added with `push`. */
 function racedOperands(program: Program, unit: FileUnit, call: CallEvent): readonly BoundOperand[] {
   const [list] = call.arguments;
-  const array = list && unit.facts.values[list.value];
+  const array = list && unit.value(list.value);
   if (list === undefined || array?.kind !== 'array') return [];
   const pushed = methodCalls(unit, 'push')
     .filter(({ object }) => object === list.value)
@@ -130,10 +130,10 @@ function racedOperands(program: Program, unit: FileUnit, call: CallEvent): reado
 
 /** `source.pipe(timeout(2000))`: an RxJS operator bounds the source. */
 function boundByPipe(program: Program, unit: FileUnit, call: CallEvent): readonly BoundOperand[] {
-  const callee = unit.facts.values[call.callee];
+  const callee = unit.callee(call);
   if (callee?.kind !== 'member' || callee.property !== 'pipe') return [];
   return call.arguments.flatMap(({ value }) => {
-    const operator = callOf(unit, value);
+    const operator = unit.callOf(value);
     const outcome = operator && operatorOutcome(program, { unit, call: operator });
     return outcome === undefined ? [] : [{ operand: callee.object, outcome }];
   });
@@ -158,7 +158,7 @@ function boundByHelper(program: Program, unit: FileUnit, call: CallEvent, fn: Fu
 
 /** The positions of the parameters to which a function applies a timeout. */
 function boundedParameters(program: Program, fn: FunctionValue): readonly number[] {
-  const facts = fn.unit.facts.functions[fn.function];
+  const facts = fn.unit.function(fn.function);
   return facts === undefined || facts.parameters.length === 0 ? [] : racedParameters(program, facts, fn);
 }
 
@@ -178,7 +178,7 @@ function parametersRacedInExecutor(program: Program, fn: FunctionValue, call: Ca
   const executor = executorOf(program, fn.unit, call);
   if (executor === undefined || !startsTimer(program, fn.unit, executor)) return [];
   return callsWithin(fn.unit, executor).flatMap((inner) => {
-    const callee = fn.unit.facts.values[inner.callee];
+    const callee = fn.unit.callee(inner);
     return callee?.kind === 'member' && (callee.property === 'then' || callee.property === 'catch')
       ? parametersAwaitedBy(fn.unit, fn.function, callee.object)
       : [];
@@ -190,11 +190,10 @@ function parametersAwaitedBy(unit: FileUnit, fn: FunctionId, promise: ValueId): 
   const { values } = sourcesOf(unit, promise, {
     edges: ['awaited', 'default', 'choice'],
     follow: (_value, id) => {
-      const call = callOf(unit, id);
+      const call = unit.callOf(id);
       if (call === undefined) return undefined;
-      const callee = unit.facts.values[call.callee];
-      const isPromiseResolve =
-        callee?.kind === 'member' && callee.property === 'resolve' && isPromiseClass(unit.facts.values[callee.object]);
+      const callee = unit.callee(call);
+      const isPromiseResolve = callee?.kind === 'member' && callee.property === 'resolve' && isPromiseClass(unit.value(callee.object));
       if (isPromiseResolve) return call.arguments.slice(0, 1).map(({ value }) => value);
       return [callee?.kind === 'member' ? callee.object : call.callee];
     },

@@ -1,8 +1,9 @@
 /** Checks whether `clearTimeout` cancels the timer of an abort signal before the request has finished. */
 import type { CallEvent, ValueId, FunctionId } from '../../../extract/file-facts.ts';
+import { isAmong } from '../../../link/ir/missing-ids.ts';
+import { startsBefore } from '../../../link/ir/span.ts';
 import { flowsFrom } from '../../../link/dataflow/index.ts';
 import { callsWithin } from '../../../link/ir/calls.ts';
-import { methodOf } from '../../../link/ir/chain.ts';
 import { dominates } from '../../../link/ir/dominance.ts';
 import { enclosing, functionBody } from '../../../link/ir/enclosing.ts';
 import { isExit } from '../../../link/ir/exits.ts';
@@ -12,7 +13,6 @@ import type { FileUnit } from '../../../link/ir/unit.ts';
 import type { CallRef } from '../../../link/values/abstract.ts';
 import { projectCallees } from '../../../link/values/callee.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { receiverOf } from '../../../link/values/words.ts';
 import type { Outcome } from '../model/outcome.ts';
 
 const BODY_READERS = new Set(['json', 'text', 'arrayBuffer', 'blob', 'formData', 'bytes']);
@@ -27,10 +27,10 @@ export function narrowIfClearedBeforeBody(program: Program, outcome: Outcome): O
 export function unknownIfClearedEarly({ unit, call }: CallRef, outcome: Outcome): Outcome {
   if (outcome.kind !== 'set' || outcome.timer?.unit !== unit || outcome.timer.call.function !== call.function) return outcome;
   const timer = outcome.timer.call;
-  const callsAfterTimer = (unit.index.callsOf.get(call.function) ?? []).filter(({ span }) => span[0] > timer.span[1]);
+  const callsAfterTimer = unit.callsIn(call.function).filter(({ span }) => span[0] > timer.span[1]);
   const isCleared = callsAfterTimer.some((laterCall) => {
     if (!clearsTimer(unit, laterCall, timer)) return false;
-    const precedesRequest = laterCall.span[0] < call.span[0];
+    const precedesRequest = startsBefore(laterCall, call);
     if (precedesRequest) return dominates(unit, laterCall, call);
     const awaitsBeforeClearing = unit.facts.values.some(
       ({ kind, span }) => kind === 'awaited' && span[1] >= call.span[1] && span[0] < laterCall.span[0],
@@ -43,7 +43,7 @@ export function unknownIfClearedEarly({ unit, call }: CallRef, outcome: Outcome)
 function isClearedBeforeBody(program: Program, unit: FileUnit, timer: CallEvent): boolean {
   const calls = callsWithin(unit, timer.function);
   const clears = calls.filter((call) => clearsTimer(unit, call, timer));
-  const readsBody = (call: CallEvent): boolean => BODY_READERS.has(methodOf(unit, call) ?? '');
+  const readsBody = (call: CallEvent): boolean => BODY_READERS.has(unit.methodName(call));
   // A `clearTimeout` in a branch that exits without reading the body, as after a 404, does not affect the other paths.
   const leavesEarly = (clear: CallEvent): boolean => {
     const { region, block = [] } = enclosing(unit, clear).at(-1) ?? {};
@@ -57,14 +57,12 @@ function isClearedBeforeBody(program: Program, unit: FileUnit, timer: CallEvent)
 
 function readsBodyOfParameter(unit: FileUnit, id: FunctionId): boolean {
   const parameters = parameterIds(unit, id);
-  return callsWithin(unit, id).some(
-    (call) => BODY_READERS.has(methodOf(unit, call) ?? '') && parameters.includes(receiverOf(unit, call) ?? -1),
-  );
+  return callsWithin(unit, id).some((call) => BODY_READERS.has(unit.methodName(call)) && isAmong(unit.receiverId(call), parameters));
 }
 
 /** Whether `call` is `clearTimeout(handle)` with the handle that `timer` returned. */
 export function clearsTimer(unit: FileUnit, call: CallEvent, timer: CallEvent): boolean {
-  const callee = unit.facts.values[call.callee];
+  const callee = unit.callee(call);
   const [handle] = call.arguments;
   return callee?.kind === 'global' && callee.name === 'clearTimeout' && handle !== undefined && holdsTimer(unit, handle.value, timer);
 }
@@ -73,7 +71,7 @@ export function clearsTimer(unit: FileUnit, call: CallEvent, timer: CallEvent): 
 function holdsTimer(unit: FileUnit, handle: ValueId, timer: CallEvent): boolean {
   return flowsFrom(unit, handle, {
     edges: ['variable'],
-    follow: (value) => (value.kind === 'merge' ? unit.facts.bindings[value.binding]?.writes.map((write) => write.value) : undefined),
+    follow: (value) => (value.kind === 'merge' ? unit.binding(value.binding)?.writes.map((write) => write.value) : undefined),
     matches: (_value, id) => id === timer.result,
   }).found;
 }

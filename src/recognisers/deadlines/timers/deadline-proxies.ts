@@ -13,7 +13,6 @@ import { possibleValuesOf, type CallRef, type FunctionValue, type LibraryValue }
 import { projectCallees } from '../../../link/values/callee.ts';
 import type { Program } from '../../../link/values/program.ts';
 import { trapOf } from '../../../link/values/proxies.ts';
-import { receiverOf } from '../../../link/values/words.ts';
 import { absentOutcome, combineAlternativeOutcomes, strongest, type Outcome } from '../model/outcome.ts';
 import { callsAwaitedBy } from './awaited-calls.ts';
 import { boundAround, boundedOperands, optionalBoundAround } from './bounds.ts';
@@ -40,14 +39,14 @@ export function proxyOutcome(program: Program, ref: CallRef, receiver: LibraryVa
 
 /** Whether the method belongs to a member of the proxy, as in `proxy.customers.create()`. Also true for a call without a receiver. */
 function isNestedMethod(program: Program, { unit, call, frame }: CallRef): boolean {
-  const id = receiverOf(unit, call);
+  const id = unit.receiverId(call);
   return id === undefined || possibleValuesOf(program.evaluate({ unit, id, frame })).some(({ is }) => is === 'operation');
 }
 
 /** The trap makes another proxy, itself or by calling the function that made this one. */
 function wrapsResults(program: Program, proxy: CallRef, { unit, function: trap }: FunctionValue): boolean {
   return callsWithin(unit, trap).some((call) => {
-    const callee = unit.facts.values[call.callee];
+    const callee = unit.callee(call);
     if (callee?.kind === 'global') return callee.name === 'Proxy';
     return projectCallees(program, { unit, call }).some((fn) => fn.unit === proxy.unit && fn.function === proxy.call.function);
   });
@@ -69,7 +68,7 @@ const trapOutcome = defineQuery(
 
 /** The bound around the original method, if the result waits for the race and not only for that method. */
 function resultOutcome(program: Program, unit: FileUnit, result: ValueId): Outcome {
-  const awaited = callsAwaitedBy(program, unit, result).flatMap((id) => unit.facts.calls[id] ?? []);
+  const awaited = callsAwaitedBy(program, unit, result).flatMap((id) => unit.call(id) ?? []);
   const isRace = awaited.some(
     (call) => boundedOperands(program, unit, call).length > 0 || [...boundByExecutorTimer(program, unit, call)].length > 0,
   );
@@ -78,8 +77,8 @@ function resultOutcome(program: Program, unit: FileUnit, result: ValueId): Outco
 }
 
 /** `target[name](…)`, `method.apply(…)`, `method.call(…)`, `Reflect.apply(…)` or `method.bind(target)(…)`. */
-function callsDynamicMethod({ facts }: FileUnit, call: CallEvent): boolean {
-  const callee = facts.values[call.callee];
+function callsDynamicMethod(unit: FileUnit, call: CallEvent): boolean {
+  const callee = unit.callee(call);
   if (callee?.kind !== 'member') return callee?.kind === 'result' || call.arguments.some(({ spread }) => spread);
   return typeof callee.property === 'number' || callee.property === 'apply' || callee.property === 'call';
 }
@@ -90,7 +89,7 @@ function relevantResults({ unit, function: id }: FunctionValue): readonly ValueI
   const isPlain = (test: ValueId, truth: boolean, result: ValueId): boolean =>
     atomsOf(unit.facts, test, truth).some((atom) => showsPlainValue(unit, atom, result));
   const alternatives = (result: ValueId): readonly ValueId[] => {
-    const value = unit.facts.values[result];
+    const value = unit.value(result);
     if (value?.kind !== 'choice') return [result];
     return value.options
       .filter((option, index) => value.test === undefined || !isPlain(value.test, index === 0, option))
@@ -104,12 +103,11 @@ function relevantResults({ unit, function: id }: FunctionValue): readonly ValueI
 
 /** Whether the condition rules out a method or promise: `typeof x === 'function'`, `x instanceof Promise`, `x.then` or `x` is false. */
 function showsPlainValue(unit: FileUnit, { value: id, truth }: Atom, result: ValueId): boolean {
-  const { facts } = unit;
-  const test = facts.values[id];
+  const test = unit.value(id);
   if (test?.kind === 'choice') {
-    return test.options.every((option) => atomsOf(facts, option, truth).some((atom) => showsPlainValue(unit, atom, result)));
+    return test.options.every((option) => atomsOf(unit.facts, option, truth).some((atom) => showsPlainValue(unit, atom, result)));
   }
   if (test?.kind !== 'binary') return !truth && (id === result || (test?.kind === 'member' && test.property === 'then'));
-  if (test.operator === 'instanceof') return !truth && isPromiseClass(facts.values[test.right]);
+  if (test.operator === 'instanceof') return !truth && isPromiseClass(unit.value(test.right));
   return literalAt(unit, test.right) === 'function' && test.operator.startsWith('!') === truth;
 }

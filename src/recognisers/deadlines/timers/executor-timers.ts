@@ -3,11 +3,11 @@
  * `new Promise((resolve, reject) => { setTimeout(() => reject(error), ms); fetch(url).then(resolve, reject); })`.
  */
 import type { CallEvent, CallId, FunctionId } from '../../../extract/file-facts.ts';
-import { callsWithin } from '../../../link/ir/calls.ts';
+import { isAmong } from '../../../link/ir/missing-ids.ts';
+import { argumentId, callsWithin } from '../../../link/ir/calls.ts';
 import { contains } from '../../../link/ir/span.ts';
 import { locate, type FileUnit } from '../../../link/ir/unit.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { callOf } from '../../../link/values/words.ts';
 import type { Outcome } from '../model/outcome.ts';
 import { argumentSyntax } from '../model/syntax.ts';
 import { constantDelay, executorOf, timerCalls } from './timer-promises.ts';
@@ -34,32 +34,29 @@ export function boundByExecutorTimer(program: Program, unit: FileUnit, call: Cal
 
 /** Whether the timer settles the promise or destroys the request. */
 function timerEndsWait(unit: FileUnit, executor: FunctionId, timer: CallEvent): boolean {
-  const resolveAndReject = new Set(unit.facts.functions[executor]?.parameters.map(({ value }) => value));
-  if (resolveAndReject.has(timer.arguments[0]?.value ?? -1)) return true;
+  const resolveAndReject = new Set(unit.function(executor)?.parameters.map(({ value }) => value));
+  if (isAmong(argumentId(timer, 0), resolveAndReject)) return true;
   const callback = argumentSyntax(unit, timer, 0);
-  const directCalls = callback?.kind === 'function' ? (unit.index.callsOf.get(callback.function) ?? []) : [];
+  const directCalls = callback?.kind === 'function' ? unit.callsIn(callback.function) : [];
   const calls = [...directCalls, ...directCalls.flatMap((call) => rejectionsInHelper(unit, executor, call))];
   if (calls.some((call) => destroysRequest(unit, executor, call))) return true;
   const settling = calls.filter(({ callee }) => resolveAndReject.has(callee));
   // `setTimeout(() => resolve(fetch(url)), ms)` delays a request instead of ending one. `reject(new Error())` is fine.
-  const startsCall = settling.some((call) => call.arguments.some(({ value }) => callOf(unit, value)?.construct === false));
+  const startsCall = settling.some((call) => call.arguments.some(({ value }) => unit.callOf(value)?.construct === false));
   return settling.length > 0 && !startsCall;
 }
 
 /** For `setTimeout(() => fail(error), ms)`, the `reject` calls in `fail`, which must be a synchronous helper inside the executor. */
 function rejectionsInHelper(unit: FileUnit, executor: FunctionId, { callee: id }: CallEvent): readonly CallEvent[] {
-  const callee = unit.facts.values[id];
-  const reject = unit.facts.functions[executor]?.parameters[1]?.value;
-  const calls =
-    callee?.kind === 'function' && unit.facts.functions[callee.function]?.parent === executor
-      ? (unit.index.callsOf.get(callee.function) ?? [])
-      : [];
+  const callee = unit.value(id);
+  const reject = unit.function(executor)?.parameters[1]?.value;
+  const calls = callee?.kind === 'function' && unit.function(callee.function)?.parent === executor ? unit.callsIn(callee.function) : [];
   return calls.some(({ used }) => used === 'awaited' || used === 'chained') ? [] : calls.filter((call) => call.callee === reject);
 }
 
 /** `const request = https.get(url, done); setTimeout(() => request.destroy(late), ms)`. */
-function destroysRequest({ facts: { calls, values } }: FileUnit, executor: FunctionId, { callee: id }: CallEvent): boolean {
-  const callee = values[id];
-  const object = callee?.kind === 'member' && callee.property === 'destroy' ? values[callee.object] : undefined;
-  return object?.kind === 'result' && calls[object.call]?.function === executor;
+function destroysRequest(unit: FileUnit, executor: FunctionId, { callee: id }: CallEvent): boolean {
+  const callee = unit.value(id);
+  const object = callee?.kind === 'member' && callee.property === 'destroy' ? unit.value(callee.object) : undefined;
+  return object?.kind === 'result' && unit.call(object.call)?.function === executor;
 }

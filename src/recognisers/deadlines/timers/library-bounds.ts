@@ -93,10 +93,10 @@ function boundByBreaker(program: Program, unit: FileUnit, call: CallEvent, { on:
 /** The positions of the arguments that a function calls: `(task) => task()` or `(...args) => args[0]()`. */
 function calledParameterIndexes({ unit, function: id }: FunctionValue): readonly number[] {
   return callsWithin(unit, id).flatMap((call) => {
-    const callee = unit.facts.values[call.callee];
+    const callee = unit.callee(call);
     if (callee?.kind === 'parameter') return callee.function === id && !callee.rest ? [callee.index] : [];
     if (callee?.kind !== 'member' || typeof callee.property !== 'string') return [];
-    const list = unit.facts.values[callee.object];
+    const list = unit.value(callee.object);
     const offset = Number(callee.property);
     const isRestParameter = list?.kind === 'parameter' && list.function === id && list.rest;
     return isRestParameter && Number.isInteger(offset) ? [list.index + offset] : [];

@@ -1,9 +1,8 @@
 /** Recognises timers and races that are present, but do not run while the request is awaited. */
 import type { CallEvent, ValueId } from '../../../extract/file-facts.ts';
-import { directCalls } from '../../../link/ir/calls.ts';
 import { enclosing, functionBody } from '../../../link/ir/enclosing.ts';
 import { awaitsOf } from '../../../link/ir/lookups.ts';
-import { contains } from '../../../link/ir/span.ts';
+import { isBefore, contains } from '../../../link/ir/span.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
 import type { CallRef } from '../../../link/values/abstract.ts';
 import type { Outcome } from '../model/outcome.ts';
@@ -22,18 +21,18 @@ export function unlessMistimed({ unit, call }: CallRef, outcome: Outcome): Outco
 
 /** `const signal = AbortSignal.timeout(ms)` at the top level, but not `await run(AbortSignal.timeout(ms))`. */
 export function isSharedByModule({ unit, call: timer }: CallRef): boolean {
-  if (unit.facts.functions[timer.function]?.kind !== 'module') return false;
-  return !directCalls(unit, timer.function).some((call) => call !== timer && call.used !== 'kept' && contains(call.span, timer.span));
+  if (unit.function(timer.function)?.kind !== 'module') return false;
+  return !unit.callsIn(timer.function).some((call) => call !== timer && call.used !== 'kept' && contains(call.span, timer.span));
 }
 
 function isAwaitedBefore(unit: FileUnit, request: CallEvent, timer: CallEvent): boolean {
   const isInLoop = enclosing(unit, request).some(({ region }) => region.kind === 'loop');
-  return request.used === 'awaited' && request.span[1] <= timer.span[0] && !isInLoop;
+  return request.used === 'awaited' && isBefore(request, timer) && !isInLoop;
 }
 
 /** Whether the operand is awaited outside the race: before it, as in `race([await reply, timer])`, or after a race that is discarded. */
 export function isAwaitedOutsideRace(unit: FileUnit, race: CallEvent, operand: ValueId): boolean {
-  if (unit.facts.values[operand]?.kind === 'awaited') return true;
+  if (unit.value(operand)?.kind === 'awaited') return true;
   if (awaitsOf(unit, operand).length === 0) return false;
   const blocks = [functionBody(unit, race.function), ...enclosing(unit, race).map(({ block }) => block)];
   const waits = blocks.flat().filter((node) => node.kind === 'await' && node.value === operand);

@@ -1,5 +1,6 @@
 /** Recognises a race that some paths skip: `ms ? await Promise.race([pending, timer]) : await pending`. */
 import type { CallEvent, ValueId } from '../../../extract/file-facts.ts';
+import { isBefore } from '../../../link/ir/span.ts';
 import { callersOf } from '../../../link/callgraph/callers.ts';
 import { sourcesOf } from '../../../link/dataflow/index.ts';
 import { enclosing, functionBody } from '../../../link/ir/enclosing.ts';
@@ -10,14 +11,14 @@ import type { Program } from '../../../link/values/program.ts';
 
 /** Whether the operand is also awaited or returned before the race, or outside a branch that the race is in. */
 export function isOptionalRace({ unit, call: race }: CallRef, operand: ValueId): boolean {
-  if (unit.facts.values[operand]?.kind !== 'result') return false;
+  if (unit.value(operand)?.kind !== 'result') return false;
   const arm = enclosing(unit, race).findLast(({ region }) => region.kind === 'branch' || region.kind === 'switch');
   const inArm = arm && new Set(nodesIn(arm.block));
   return nodesIn(functionBody(unit, race.function)).some(
     (node) =>
       (node.kind === 'await' || node.kind === 'return') &&
       node.value !== undefined &&
-      (node.span[1] <= race.span[0] || inArm?.has(node) === false) &&
+      (isBefore(node, race) || inArm?.has(node) === false) &&
       sourcesOf(unit, node.value, { edges: ['choice', 'merge'] }).ids.includes(operand),
   );
 }
@@ -26,7 +27,7 @@ export function isOptionalRace({ unit, call: race }: CallRef, operand: ValueId):
 export function isSkippedByCaller(program: Program, { unit, call: race }: CallRef): boolean {
   const omits = ({ arguments: given }: CallEvent, index: number): boolean => given.length <= index && !given.some(({ spread }) => spread);
   return conditionsKnownAt(unit, race).some(({ value, truth }) => {
-    const tested = unit.facts.values[value];
+    const tested = unit.value(value);
     if (!truth || tested?.kind !== 'parameter') return false;
     const callers = callersOf(program, { unit, function: tested.function });
     return callers.some(({ label, call }) => label !== 'callback' && omits(call, tested.index));

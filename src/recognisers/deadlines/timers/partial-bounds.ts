@@ -36,7 +36,7 @@ export function withoutPartialBounds(program: Program, unit: FileUnit, candidate
 
 /** The outermost function around the call that does not contain the bounding call, and whose calls all have a candidate bound. */
 function boundedFunction(unit: FileUnit, id: CallId, { appliedBy }: Bound, candidates: BoundsByCall): FunctionFacts | undefined {
-  const call = unit.facts.calls[id];
+  const call = unit.call(id);
   if (call === undefined || contains(appliedBy.span, call.span)) return undefined;
   return functionAndParents(unit, call.function).findLast(
     (fn) => !contains(fn.span, appliedBy.span) && callsWithin(unit, fn.id).every((inner) => candidates.has(inner.id)),

@@ -106,7 +106,7 @@ export function timeoutCallOf(program: Program, signal: Abstract): CallRef | und
 function signalsInArray(program: Program, value: Abstract): readonly Abstract[] {
   if (value.is === 'choice') return value.options.flatMap((option) => signalsInArray(program, option));
   if (value.is !== 'array') return [value];
-  const array = value.ref.unit.facts.values[value.ref.id];
+  const array = value.ref.unit.value(value.ref.id);
   if (array?.kind !== 'array') return [value];
   const signals = array.elements.map((element) => program.evaluate({ ...value.ref, id: element.value }));
   const grows = ['push', 'unshift'].some((name) => methodCalls(value.ref.unit, name).some(({ object }) => object === value.ref.id));

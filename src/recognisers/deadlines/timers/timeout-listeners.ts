@@ -3,13 +3,11 @@ import type { CallEvent, FunctionId, Value, ValueId } from '../../../extract/fil
 import { someCall } from '../../../link/callgraph/traverse.ts';
 import { flowsFrom } from '../../../link/dataflow/index.ts';
 import { callsWithin, methodCalls } from '../../../link/ir/calls.ts';
-import { methodOf } from '../../../link/ir/chain.ts';
 import { operands } from '../../../link/ir/operands.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
 import type { CallRef, FunctionValue } from '../../../link/values/abstract.ts';
 import { argument } from '../../../link/values/arguments.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { calledName, receiverOf } from '../../../link/values/words.ts';
 import { executorOf } from './timer-promises.ts';
 
 const ABORTING_METHODS = new Set(['destroy', 'abort']);
@@ -25,7 +23,7 @@ export function destroysOnTimeout(program: Program, ref: CallRef): boolean {
 }
 
 /** Whether `object` is the request, a variable or field that holds it, or a chain on it such as `request.on('error', …)`. */
-function refersToRequest(unit: FileUnit, object: ValueId, { result }: CallEvent): boolean {
+function refersToRequest(unit: FileUnit, object: ValueId | undefined, { result }: CallEvent): boolean {
   return flowsFrom(unit, object, {
     edges: ['receiver'],
     matches: (value, id) =>
@@ -33,10 +31,10 @@ function refersToRequest(unit: FileUnit, object: ValueId, { result }: CallEvent)
   }).found;
 }
 
-function isFieldHolding({ facts }: FileUnit, value: Value, held: ValueId): boolean {
+function isFieldHolding(unit: FileUnit, value: Value, held: ValueId): boolean {
   if (value.kind !== 'member') return false;
-  const owner = facts.values[value.object];
-  const fields = owner?.kind === 'this' ? facts.classes[owner.class ?? -1]?.fields : undefined;
+  const owner = unit.value(value.object);
+  const fields = owner?.kind === 'this' ? unit.class(owner.class)?.fields : undefined;
   return fields?.find(({ name }) => name === value.property)?.writes.some((write) => write.value === held) === true;
 }
 
@@ -45,7 +43,7 @@ function registersClosingListener(program: Program, request: CallRef, registrati
   const { unit } = request;
   const ref = { unit, call: registration };
   const event = argument(program, ref, 0);
-  const isSetter = methodOf(unit, registration) === 'setTimeout';
+  const isSetter = unit.methodName(registration) === 'setTimeout';
   if (!isSetter && !(event?.is === 'constant' && event.value === 'timeout')) return false;
   const listener = argument(program, ref, 1);
   if (listener === undefined) return false;
@@ -53,12 +51,12 @@ function registersClosingListener(program: Program, request: CallRef, registrati
   return (
     closesThroughHelper(program, request, listener) ||
     callsWithin(listener.unit, listener.function).some((call) => {
-      const called = listener.unit.facts.values[call.callee];
+      const called = listener.unit.callee(call);
       // A parameter of a promise executor is `resolve` or `reject`.
       if (called?.kind === 'parameter') return isExecutor(program, listener.unit, called.function);
-      const method = methodOf(listener.unit, call) ?? '';
+      const method = listener.unit.methodName(call);
       // `request.end()` finishes sending, and goes on waiting for the response.
-      const onlyEndsBody = method === 'end' && listener.unit === unit && refersToRequest(unit, receiverOf(unit, call) ?? -1, request.call);
+      const onlyEndsBody = method === 'end' && listener.unit === unit && refersToRequest(unit, unit.receiverId(call), request.call);
       return CLOSING_METHODS.has(method) && !onlyEndsBody;
     })
   );
@@ -68,18 +66,18 @@ function registersClosingListener(program: Program, request: CallRef, registrati
 function closesThroughHelper(program: Program, request: CallRef, listener: FunctionValue): boolean {
   const requestParameters = new Set<Value | undefined>();
   const holdsRequest = (unit: FileUnit, id: ValueId): boolean =>
-    requestParameters.has(unit.facts.values[id]) || (unit === request.unit && refersToRequest(unit, id, request.call));
+    requestParameters.has(unit.value(id)) || (unit === request.unit && refersToRequest(unit, id, request.call));
 
   return (
     someCall(program, listener, {
       matches: ({ unit, call }) => {
-        const receiver = receiverOf(unit, call);
-        return receiver !== undefined && ABORTING_METHODS.has(calledName(unit, call) ?? '') && holdsRequest(unit, receiver);
+        const receiver = unit.receiverId(call);
+        return receiver !== undefined && ABORTING_METHODS.has(unit.callName(call)) && holdsRequest(unit, receiver);
       },
       follows: ({ unit: helperUnit, function: id }, { unit, call }) => {
         const position = call.arguments.findIndex(({ value }) => holdsRequest(unit, value));
-        const parameter = helperUnit.facts.functions[id]?.parameters[position];
-        if (parameter !== undefined) requestParameters.add(helperUnit.facts.values[parameter.value]);
+        const parameter = helperUnit.function(id)?.parameters[position];
+        if (parameter !== undefined) requestParameters.add(helperUnit.value(parameter.value));
         return parameter !== undefined || helperUnit === request.unit;
       },
     }) === 'yes'
@@ -87,6 +85,6 @@ function closesThroughHelper(program: Program, request: CallRef, listener: Funct
 }
 
 function isExecutor(program: Program, unit: FileUnit, id: FunctionId): boolean {
-  const construction = unit.index.passedTo.get(id)?.call;
+  const construction = unit.passedTo(id)?.call;
   return construction !== undefined && executorOf(program, unit, construction) === id;
 }

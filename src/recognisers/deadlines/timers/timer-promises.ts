@@ -1,7 +1,7 @@
 /** Recognises promises that settle after a delay. Racing a call against such a promise gives it a timeout. */
 import type { CallEvent, FunctionFacts, FunctionId, ValueId } from '../../../extract/file-facts.ts';
 import { flowsFrom } from '../../../link/dataflow/index.ts';
-import { callsWithin } from '../../../link/ir/calls.ts';
+import { argumentId, callsWithin } from '../../../link/ir/calls.ts';
 import { functionLiteral } from '../../../link/ir/literals.ts';
 import { isPromiseClass } from '../../../link/ir/promise.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
@@ -12,7 +12,6 @@ import { argument } from '../../../link/values/arguments.ts';
 import { callees } from '../../../link/values/callee.ts';
 import type { Program } from '../../../link/values/program.ts';
 import { returnsOf } from '../../../link/values/result.ts';
-import { callOf } from '../../../link/values/words.ts';
 import { isLog } from '../../errors/index.ts';
 import { isAssignedToMember } from '../model/syntax.ts';
 import { isClearedAtOnce } from './cleared-timers.ts';
@@ -22,11 +21,11 @@ export function isTimerPromise(program: Program, unit: FileUnit, operand: ValueI
   return flowsFrom(unit, operand, {
     edges: ['choice'],
     follow: (_value, id) => {
-      const callee = unit.facts.values[callOf(unit, id)?.callee ?? -1];
+      const callee = unit.callee(unit.callOf(id));
       return callee?.kind === 'member' && (callee.property === 'then' || callee.property === 'promise') ? [callee.object] : undefined;
     },
     matches: (_value, id) => {
-      const call = callOf(unit, id);
+      const call = unit.callOf(id);
       return call !== undefined && isTimerCall(program, unit, call);
     },
   }).found;
@@ -44,20 +43,20 @@ function isTimerCall(program: Program, unit: FileUnit, call: CallEvent): boolean
 
 /** False for `new Promise(() => setTimeout(warn, ms))`, which uses neither `resolve` nor `reject`. */
 function maySettle(unit: FileUnit, executor: FunctionId): boolean {
-  const parameters = unit.facts.functions[executor]?.parameters ?? [];
+  const parameters = unit.function(executor)?.parameters ?? [];
   return parameters.some(({ value }) => usesIn(unit).has(value) || isAssignedToMember(unit, value));
 }
 
 /** Whether a project function returns a timer promise, or acts as one: `async () => { await sleep(ms); throw new Error(); }`. */
 export function isTimerFunction(program: Program, fn: FunctionValue): boolean {
-  const facts = fn.unit.facts.functions[fn.function];
+  const facts = fn.unit.function(fn.function);
   return facts !== undefined && waitsForTimer(program, facts, fn);
 }
 
 const waitsForTimer = defineQuery(
   (program: Program, facts: FunctionFacts, fn: FunctionValue): boolean => {
     if (returnsOf(program, facts).some(({ value }) => value !== undefined && isTimerPromise(program, fn.unit, value))) return true;
-    const calls = fn.unit.index.callsOf.get(fn.function) ?? [];
+    const calls = fn.unit.callsIn(fn.function);
     const settlesAfterDelay = facts.body.some((node) => node.kind === 'throw') || onlySleeps(fn, calls);
     return facts.async && settlesAfterDelay && calls.some((call) => call.used === 'awaited' && isTimerCall(program, fn.unit, call));
   },
@@ -67,13 +66,13 @@ const waitsForTimer = defineQuery(
 /** `await sleep(ms); return 'late'`: the function awaits only its first call, and returns no other pending operation. */
 function onlySleeps({ unit }: FunctionValue, calls: readonly CallEvent[]): boolean {
   const mayReturnPromise = ({ used, callee, construct }: CallEvent): boolean =>
-    used === 'returned' && !construct && unit.facts.values[callee]?.kind !== 'parameter';
+    used === 'returned' && !construct && unit.value(callee)?.kind !== 'parameter';
   return calls.filter(({ used }) => used === 'awaited').length === 1 && calls[0]?.used === 'awaited' && !calls.some(mayReturnPromise);
 }
 
 /** The function that is passed to `new Promise(…)`. */
 export function executorOf(program: Program, unit: FileUnit, call: CallEvent): FunctionId | undefined {
-  const callee = unit.facts.values[call.callee];
+  const callee = unit.callee(call);
   if (!call.construct || !isPromiseClass(callee)) return undefined;
   const executor = argument(program, { unit, call }, 0);
   return executor?.is === 'function' && executor.unit === unit ? executor.function : undefined;
@@ -92,13 +91,13 @@ export function timerCalls(program: Program, unit: FileUnit, executor: FunctionI
 
 /** `setTimeout(() => log.warn('slow'), ms)` */
 function onlyWarns(program: Program, unit: FileUnit, timer: CallEvent): boolean {
-  const body = functionLiteral(unit, timer.arguments[0]?.value)?.body;
+  const body = functionLiteral(unit, argumentId(timer, 0))?.body;
   return body?.every((node) => node.kind === 'return' || (node.kind === 'call' && isLog(program, unit, node))) === true;
 }
 
 /** The constant delay of `new Promise((_, reject) => setTimeout(reject, 5000))`. */
 export function timerDuration(program: Program, unit: FileUnit, promise: ValueId): { ms?: number } {
-  const call = callOf(unit, promise);
+  const call = unit.callOf(promise);
   const executor = call && executorOf(program, unit, call);
   const [timer] = executor === undefined ? [] : timerCalls(program, unit, executor);
   return timer === undefined ? {} : constantDelay(program, { unit, call: timer });

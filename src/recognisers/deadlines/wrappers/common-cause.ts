@@ -5,7 +5,8 @@
 import type { CallEvent, ClassId, FunctionId } from '../../../extract/file-facts.ts';
 import { filePosition } from '../../../link/callgraph/callers.ts';
 import { functionAndParents } from '../../../link/ir/functions.ts';
-import { append, type FileUnit } from '../../../link/ir/unit.ts';
+import { append } from '../../../link/ir/group-by.ts';
+import type { FileUnit } from '../../../link/ir/unit.ts';
 import { defineLocalQuery, defineQuery } from '../../../link/query/query.ts';
 import type { CallRef, FunctionValue } from '../../../link/values/abstract.ts';
 import { constructionsOf } from '../../../link/values/constructions.ts';

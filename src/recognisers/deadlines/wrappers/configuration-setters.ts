@@ -43,10 +43,10 @@ function isParameterInScope(unit: FileUnit, scope: FunctionId, parameter: Parame
 
 /** Whether the parameter belongs to a top-level function that reassigns a module variable. */
 function isSetterParameter({ unit, function: setter }: ParameterValue): boolean {
-  const { functions, bindings, values } = unit.facts;
-  const scope = functions[functions[setter]?.parent ?? -1];
+  const { bindings } = unit.facts;
+  const scope = unit.function(unit.function(setter)?.parent);
   if (scope?.kind !== 'module') return false;
   const reassigned = bindings.filter((binding) => binding.function === scope.id && binding.writes.length > 1);
-  const assigned = reassigned.flatMap(({ writes }) => writes).flatMap(({ value }) => values[value] ?? []);
+  const assigned = reassigned.flatMap(({ writes }) => writes).flatMap(({ value }) => unit.value(value) ?? []);
   return assigned.some((value) => (value.kind === 'parameter' ? value.function === setter : isSpanInFunction(unit, setter, value.span)));
 }

@@ -1,5 +1,6 @@
 /** Treats a constructor as a wrapper if it creates a client from its arguments: `constructor(config) { this.pool = new Pool(config); }`. */
 import type { CallEvent, Value, ValueId } from '../../../extract/file-facts.ts';
+import { argumentId } from '../../../link/ir/calls.ts';
 import { sourcesOf } from '../../../link/dataflow/index.ts';
 import { guardsUpTo } from '../../../link/ir/guards.ts';
 import { sameValue } from '../../../link/ir/same-value.ts';
@@ -21,8 +22,8 @@ export const constructionsIn = defineLocalQuery((unit: FileUnit): readonly CallE
 });
 
 /** `new C()` or `super()`. */
-export function isConstruction({ facts }: FileUnit, { construct, callee }: CallEvent): boolean {
-  return construct || facts.values[callee]?.kind === 'super';
+export function isConstruction(unit: FileUnit, { construct, callee }: CallEvent): boolean {
+  return construct || unit.value(callee)?.kind === 'super';
 }
 
 /** The clients that this construction's constructor creates from its arguments. */
@@ -65,7 +66,7 @@ export function isGuardedByOptions({ unit, call }: CallRef): boolean {
   const truthyValues = guardsUpTo(unit, call, call.function).flatMap(({ test, wanted: mustHold }) =>
     mustHold ? conjunctsOf(unit, test) : [],
   );
-  const options = call.arguments.at(-1)?.value;
+  const options = argumentId(call, -1);
   return options !== undefined && truthyValues.some((value) => sameValue(unit, value, options));
 }
 

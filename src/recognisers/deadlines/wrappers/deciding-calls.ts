@@ -13,7 +13,7 @@ import {
   type CallEdge,
   type FunctionRef,
 } from '../../../link/callgraph/callers.ts';
-import { append } from '../../../link/ir/unit.ts';
+import { append } from '../../../link/ir/group-by.ts';
 import { defineLocalQuery, defineQuery } from '../../../link/query/query.ts';
 import type { CallRef } from '../../../link/values/abstract.ts';
 import type { Program } from '../../../link/values/program.ts';
@@ -26,7 +26,7 @@ export function decidingCalls(program: Program, root: CallRef): readonly CallRef
   if (parameter === undefined) return [];
   const wrappers = new Map<FunctionFacts | undefined, FunctionRef>();
   const enqueue = ({ unit, function: id }: Omit<FunctionRef, 'is'>): void => {
-    wrappers.set(unit.facts.functions[id], { unit, function: id });
+    wrappers.set(unit.function(id), { unit, function: id });
   };
   enqueue(parameter);
   const found: CallRef[] = [];

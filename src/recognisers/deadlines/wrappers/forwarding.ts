@@ -34,7 +34,7 @@ export interface Forwarded {
 
 /** The forwarded calls of a function. Empty unless it is a wrapper. */
 export function forwardedCalls(program: Program, unit: FileUnit, id: FunctionId): readonly Forwarded[] {
-  const facts = unit.facts.functions[id];
+  const facts = unit.function(id);
   return facts === undefined || facts.parameters.length === 0 ? [] : forwardedIn(program, facts, unit);
 }
 

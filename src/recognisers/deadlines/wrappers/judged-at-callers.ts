@@ -1,9 +1,9 @@
 /** Decides when a call inside a wrapper needs no finding of its own, because the wrapper's callers are checked or set a timeout. */
 import type { FunctionFacts } from '../../../extract/file-facts.ts';
+import { usesOfValue } from '../../../link/ir/uses.ts';
 import { callersOf, functionOf } from '../../../link/callgraph/callers.ts';
 import { functionAndParents } from '../../../link/ir/functions.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
-import { usesIn } from '../../../link/ir/uses.ts';
 import type { DeadlineSite } from '../../../link/program-facts.ts';
 import type { CallRef, FunctionValue } from '../../../link/values/abstract.ts';
 import { callees } from '../../../link/values/callee.ts';
@@ -32,7 +32,7 @@ function areAllCallersSites(program: Program, { unit, call }: CallRef): boolean 
 
 /** `urls.map(load)`: the function also runs through a call that is not among its known callers. */
 export function isPassedAsArgument(unit: FileUnit, { value }: FunctionFacts): boolean {
-  return (usesIn(unit).get(value) ?? []).some(({ as }) => as === 'argument');
+  return usesOfValue(unit, value).some(({ as }) => as === 'argument');
 }
 
 /** A caller is a site only if it resolves to one function, and only for the first request that this function wraps. */

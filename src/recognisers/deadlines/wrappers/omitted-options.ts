@@ -58,7 +58,7 @@ function callersDecide(program: Program, creation: CallRef, parameter: Parameter
 /** The callers' arguments are unresolved, but the repository never mentions the timeout option, so they cannot contain it. */
 function noCallerMentionsTimeout(program: Program, client: Client, parameter: ParameterValue): boolean {
   // A class counts as used even without callers, because a dependency injection container may construct it.
-  const isInClass = parameter.unit.facts.functions[parameter.function]?.class !== undefined;
+  const isInClass = parameter.unit.function(parameter.function)?.class !== undefined;
   if (!isInClass && !hasProjectCallers(program, client.creation.unit, parameter)) return false;
   return !isOmittedBySomeCaller(program, client.creation) && clientOutcome(program, client, { ignoresCallers: true }).kind === 'absent';
 }

@@ -21,9 +21,8 @@ import { CONNECTION_PROBE } from '../../../link/sql/housekeeping.ts';
 import type { CallRef } from '../../../link/values/abstract.ts';
 import { argument } from '../../../link/values/arguments.ts';
 import { sqlText } from '../../../link/values/effect.ts';
-import { calleeName, valueName } from '../../../link/values/name.ts';
+import { calleeText, valueName } from '../../../link/values/name.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { calledName, callOf } from '../../../link/values/words.ts';
 import type { Handler } from '../handler.ts';
 import { isCacheCall, shortCalleeName } from '../propagation/calls.ts';
 import { failuresOfCall } from '../propagation/failures.ts';
@@ -46,20 +45,18 @@ export function guardsAuxiliaryCalls(program: Program, handler: Handler): boolea
 function hasAuxiliaryName(unit: FileUnit, call: CallEvent): boolean {
   const [first] = call.arguments;
   const argumentName = first === undefined ? '' : valueName(unit, first.value);
-  return AUXILIARY_CALL.test(calleeName(unit, call)) || (ENDPOINT_VARIABLE.test(argumentName) && AUXILIARY_CALL.test(argumentName));
+  return AUXILIARY_CALL.test(calleeText(unit, call)) || (ENDPOINT_VARIABLE.test(argumentName) && AUXILIARY_CALL.test(argumentName));
 }
 
 /** `void purgeReceipts(days).catch(() => {})`: nothing waits for it, and its next run catches up. */
 function isUnawaitedChore({ unit, isCallback, results }: Handler, call: CallEvent): boolean {
-  return (
-    isCallback && [...results].every((id) => callOf(unit, id)?.used === 'dropped') && BACKGROUND_CHORE.test(calledName(unit, call) ?? '')
-  );
+  return isCallback && [...results].every((id) => unit.callOf(id)?.used === 'dropped') && BACKGROUND_CHORE.test(unit.callName(call));
 }
 
 /** `try { await storage.deleteFile(key); } catch {}` leaves at most an orphaned file. */
 function removesFile({ unit, error }: Handler, call: CallEvent): boolean {
   const bindsNoError = error === undefined;
-  return bindsNoError && FILE_REMOVAL.test(calleeName(unit, call));
+  return bindsNoError && FILE_REMOVAL.test(calleeText(unit, call));
 }
 
 /** `db.query('SELECT 1')`: the next statement would show the same outage. */
@@ -105,7 +102,7 @@ export function isBookkeeping({ unit, isCallback, guardedCalls, success }: Handl
     calls.every(
       (call) =>
         AUDIT_METHOD.test(shortCalleeName(unit, call)) ||
-        [AUDIT_LOG_STORE, LONE_EXPIRY_CALL].some((pattern) => pattern.test(calleeName(unit, call))),
+        [AUDIT_LOG_STORE, LONE_EXPIRY_CALL].some((pattern) => pattern.test(calleeText(unit, call))),
     )
   );
 }

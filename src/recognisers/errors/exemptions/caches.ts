@@ -16,9 +16,8 @@ import {
 } from '../../../link/heuristics/error-caches.ts';
 import { reachOfFunction, type ReachedCall } from '../../../models/calls/index.ts';
 import type { CallRef } from '../../../link/values/abstract.ts';
-import { calleeName, valueName } from '../../../link/values/name.ts';
+import { calleeText, valueName } from '../../../link/values/name.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { calledName, receiverOf } from '../../../link/values/words.ts';
 import type { Handler } from '../handler.ts';
 import { isCacheCall } from '../propagation/calls.ts';
 
@@ -32,7 +31,7 @@ const isWriteOrBatch = (call: ReachedCall): boolean => isWrite(call) || CACHE_BA
  */
 export function fillsCache(handler: Handler, fallible: readonly CallEvent[]): boolean {
   const { unit, remoteCalls } = handler;
-  const calleeNames = fallible.map((call) => calleeName(unit, call));
+  const calleeNames = fallible.map((call) => calleeText(unit, call));
   const names = [descriptiveName(handler), ...calleeNames, ...fallible.flatMap((call) => keyNames({ unit, call }))];
   const isNamedCache = names.some((name) => CACHE_MENTION.test(name)) && !names.some((name) => CACHE_INVALIDATION.test(name));
   if (!isNamedCache || !remoteCalls.every(isCacheCall)) return false;
@@ -65,8 +64,8 @@ function descriptiveName({ unit, fn: { name = '' } }: Handler): string {
 /** `cacheKey` of `redis.get(cacheKey)`. For `batch.exec()`, the commands in the batch and their keys. */
 function keyNames({ unit, call }: CallRef): readonly string[] {
   const keyOf = (command: CallEvent): readonly string[] => command.arguments.slice(0, 1).map(({ value }) => valueName(unit, value));
-  const batch = call.arguments.length === 0 ? receiverOf(unit, call) : undefined;
+  const batch = call.arguments.length === 0 ? unit.receiverId(call) : undefined;
   if (batch === undefined) return keyOf(call);
-  const commands = (unit.index.callsOf.get(call.function) ?? []).filter((command) => receiverOf(unit, command) === batch);
-  return commands.flatMap((command) => [calledName(unit, command) ?? '', ...keyOf(command)]);
+  const commands = unit.callsIn(call.function).filter((command) => unit.receiverId(command) === batch);
+  return commands.flatMap((command) => [unit.callName(command), ...keyOf(command)]);
 }

@@ -3,15 +3,13 @@ import type { BindingId, CallEvent, Value, ValueId } from '../../../extract/file
 import { flowsFrom, mentions } from '../../../link/dataflow/index.ts';
 import { ADDRESSING_NAME, LABEL_FIELD, LABEL_LOOKUP } from '../../../link/heuristics/error-best-effort.ts';
 import { ADDRESS_PARAMETER, RESPONSE_METHOD } from '../../../link/heuristics/error-handling.ts';
-import { callsInBlock, methodCalls } from '../../../link/ir/calls.ts';
-import { methodName } from '../../../link/ir/chain.ts';
+import { argumentId, callsInBlock, methodCalls } from '../../../link/ir/calls.ts';
 import { returnsOf } from '../../../link/ir/exits.ts';
 import { nodesIn } from '../../../link/ir/nodes.ts';
 import { rootOf } from '../../../link/ir/operands.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
 import type { ReachedCall } from '../../../models/calls/index.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { calledName, callOf, wordOf } from '../../../link/values/words.ts';
 import type { Handler } from '../handler.ts';
 import { alternativesOf } from '../outcome/fallbacks.ts';
 import { mayBeMissing } from '../outcome/lookups.ts';
@@ -25,7 +23,7 @@ export function loadsOnlyLabel({ unit, fn, success, guardedCalls }: Handler): bo
   const results = nodesIn(success)
     .flatMap((node) => (node.kind === 'return' || node.kind === 'write' ? (node.value ?? []) : []))
     .flatMap((id) => alternativesOf(unit, id))
-    .map((id) => unit.facts.values[id])
+    .map((id) => unit.value(id))
     .filter((value) => value?.kind !== 'constant' && value?.kind !== 'undefined');
   return results.length > 0 && results.every((value) => value?.kind === 'member' && LABEL_FIELD.test(String(value.property)));
 }
@@ -34,19 +32,19 @@ export function loadsOnlyLabel({ unit, fn, success, guardedCalls }: Handler): bo
 export function enrichesParameter({ unit, success, isCallback }: Handler): boolean {
   const write = success.find((node) => node.kind === 'write');
   if (isCallback || write === undefined || write !== success.at(-1)) return false;
-  return write.target.kind === 'binding' && unit.facts.bindings[write.target.binding]?.kind === 'parameter';
+  return write.target.kind === 'binding' && unit.binding(write.target.binding)?.kind === 'parameter';
 }
 
 /** `ids.map((id) => load(id).catch(() => null))`, `Promise.all([load().catch(() => []), other()])`: the rest of the data is still used. */
 export function isOneOfSeveralResults({ unit, fn, results, isCallback }: Handler, fallback: string): boolean {
   // An object, number or string is not a gap in the data but a wrong entry.
   if (/^[{\d"]/.test(fallback)) return false;
-  const outer = unit.index.passedTo.get(fn.id)?.call;
-  if (outer && ['map', 'flatMap'].includes(methodName(unit, outer))) return true;
+  const outer = unit.passedTo(fn.id)?.call;
+  if (outer && ['map', 'flatMap'].includes(unit.methodName(outer))) return true;
   return (
     isCallback &&
     [...methodCalls(unit, 'all'), ...methodCalls(unit, 'allSettled')].some(({ call }) => {
-      const list = unit.facts.values[call.arguments[0]?.value ?? -1];
+      const list = unit.argument(call, 0);
       return list?.kind === 'array' && list.elements.some(({ value }) => results.has(value));
     })
   );
@@ -69,7 +67,7 @@ function actsOnEmptyDefault(program: Program, handler: Handler): boolean {
       : [],
   );
   if (write === undefined || others.length > 0 || isPartOfOutput(handler, write.binding)) return false;
-  const defaults = unit.facts.bindings[write.binding]?.writes.filter(({ value }) => value !== write.value) ?? [];
+  const defaults = unit.binding(write.binding)?.writes.filter(({ value }) => value !== write.value) ?? [];
   const [text] = defaults.length === 0 ? ['undefined'] : defaults.flatMap(({ value }) => plainValueText(program, unit, value) ?? []);
   // The default must look like a real result: it is empty, or the read itself may find nothing.
   return text !== undefined && (isZeroOrEmpty(text) || (text !== 'true' && mayBeMissing(unit, write.value)));
@@ -79,7 +77,7 @@ function actsOnEmptyDefault(program: Program, handler: Handler): boolean {
 function isPartOfOutput({ unit, fn }: Handler, binding: BindingId): boolean {
   const reads = new Set(unit.facts.values.flatMap((value, id) => (value.kind === 'merge' && value.binding === binding ? [id] : [])));
   const sent = callsInBlock(fn.body)
-    .filter((call) => RESPONSE_METHOD.test(methodName(unit, call)))
+    .filter((call) => RESPONSE_METHOD.test(unit.methodName(call)))
     .flatMap((call) => call.arguments);
   return [...returnsOf(fn.body), ...sent].some(({ value }) => value !== undefined && !reads.has(value) && mentions(unit, value, reads));
 }
@@ -88,18 +86,18 @@ function isPartOfOutput({ unit, fn }: Handler, binding: BindingId): boolean {
 export function requestsArbitrarySite(handler: Handler, { ref, callee }: ReachedCall): boolean {
   if (!isInHandlerFunction(handler, ref) || callee.library.category !== 'http') return false;
   const { unit } = handler;
-  const constructsUrl = (call: CallEvent | undefined): boolean => call?.construct === true && calledName(unit, call) === 'URL';
-  return flowsFrom(unit, ref.call.arguments[0]?.value, {
+  const constructsUrl = (call: CallEvent | undefined): boolean => call?.construct === true && unit.callName(call) === 'URL';
+  return flowsFrom(unit, argumentId(ref.call, 0), {
     edges: ['argument'],
-    barrier: (_, id) => !constructsUrl(callOf(unit, id)),
+    barrier: (_, id) => !constructsUrl(unit.callOf(id)),
     matches: (value, id) => isAddressParameter(unit, value, id),
   }).found;
 }
 
 /** `url` or `https://${domain}/robots.txt`, but not `https://${region}.acme.dev`. */
 function isAddressParameter(unit: FileUnit, value: Value, id: ValueId): boolean {
-  if (value.kind !== 'template') return value.kind === 'parameter' && ADDRESS_PARAMETER.test(wordOf(unit, id) ?? '');
+  if (value.kind !== 'template') return value.kind === 'parameter' && ADDRESS_PARAMETER.test(unit.identifier(id) ?? '');
   const [before = '', after = ''] = value.quasis;
   const fillsWholeHost = /^https?:\/\/$/.test(before) && /^($|[/:?#])/.test(after);
-  return fillsWholeHost && unit.facts.values[rootOf(unit.facts, value.parts[0] ?? -1)]?.kind === 'parameter';
+  return fillsWholeHost && unit.value(rootOf(unit.facts, value.parts[0]))?.kind === 'parameter';
 }

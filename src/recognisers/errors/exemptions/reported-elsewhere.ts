@@ -13,9 +13,8 @@ import type { ReachedCall } from '../../../models/calls/index.ts';
 import type { CallRef } from '../../../link/values/abstract.ts';
 import { argument } from '../../../link/values/arguments.ts';
 import { effectOf } from '../../../link/values/effect.ts';
-import { calleeName } from '../../../link/values/name.ts';
+import { calleeText } from '../../../link/values/name.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { callOf } from '../../../link/values/words.ts';
 import type { Handler } from '../handler.ts';
 import { responseStatus } from '../outcome/classify.ts';
 import { isNamedAsLookup } from '../outcome/lookups.ts';
@@ -43,8 +42,8 @@ export function isLoggedByInterceptor(program: Program, { callee }: ReachedCall)
   if (callee.on?.creation === undefined) return false;
   const { unit, call: creation } = callee.on.creation;
   return methodCalls(unit, 'use').some(({ call, object }) => {
-    const hooks = unit.facts.values[object];
-    const interceptors = hooks?.kind === 'member' && hooks.property === 'response' ? unit.facts.values[hooks.object] : undefined;
+    const hooks = unit.value(object);
+    const interceptors = hooks?.kind === 'member' && hooks.property === 'response' ? unit.value(hooks.object) : undefined;
     const client = interceptors?.kind === 'member' ? program.evaluate({ unit, id: interceptors.object }) : undefined;
     const onError = client?.is === 'library' && client.creation?.call === creation ? argument(program, { unit, call }, 1) : undefined;
     return (
@@ -74,8 +73,8 @@ function isAction(program: Program, { fn, remoteCalls }: Handler): boolean {
 
 /** A 5xx status or `throw new Error(…)`. An error of another class, such as `Unauthorized`, blames the outage on something else. */
 function failsUnspecifically(program: Program, unit: FileUnit, node: Node): boolean {
-  const error = node.kind === 'throw' ? callOf(unit, node.value) : undefined;
-  return error === undefined ? sendsServerError(program, unit, node) : calleeName(unit, error) === 'new Error';
+  const error = node.kind === 'throw' ? unit.callOf(node.value) : undefined;
+  return error === undefined ? sendsServerError(program, unit, node) : calleeText(unit, error) === 'new Error';
 }
 
 /** Without resolved callers, method calls of the same name in this file: `Orders.exists()` for `Orders.exists = function () {…}`. */
@@ -106,7 +105,7 @@ function testsForAbsence(unit: FileUnit, test: ValueId, results: ReadonlySet<Val
     matches: (value) => {
       if (isNegation(value)) return mentions(unit, value.operand, results);
       const sides = value.kind === 'binary' && ['==', '==='].includes(value.operator) ? [value.left, value.right] : [];
-      return sides.some((id) => mentions(unit, id, results)) && sides.some((id) => isNullishOrZero(unit.facts.values[id]));
+      return sides.some((id) => mentions(unit, id, results)) && sides.some((id) => isNullishOrZero(unit.value(id)));
     },
   }).found;
 }
@@ -131,11 +130,10 @@ function sendsServerError(program: Program, unit: FileUnit, node: Node): boolean
 
 /** The call's result, and its variable in `const [found, other] = await Promise.all([exists(id), load()])`. */
 function valuesHoldingResult(unit: FileUnit, { result }: CallEvent): ReadonlySet<ValueId> {
-  const { values } = unit.facts;
-  const destructured = values.flatMap((element, id) => {
+  const destructured = unit.facts.values.flatMap((element, id) => {
     if (element.kind !== 'member') return [];
-    const tuple = values[element.object];
-    const list = tuple?.kind === 'awaited' ? values[callOf(unit, tuple.value)?.arguments[0]?.value ?? -1] : undefined;
+    const tuple = unit.value(element.object);
+    const list = tuple?.kind === 'awaited' ? unit.value(unit.callOf(tuple.value)?.arguments[0]?.value) : undefined;
     return list?.kind === 'array' && list.elements[Number(element.property)]?.value === result ? [id] : [];
   });
   return new Set([result, ...destructured]);

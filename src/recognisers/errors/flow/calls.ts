@@ -3,8 +3,7 @@ import type { CallEvent, FunctionFacts } from '../../../extract/file-facts.ts';
 import { factsOf } from '../../../link/callgraph/callers.ts';
 import { LOG_METHOD } from '../../../link/heuristics/error-handling.ts';
 import { LIST_METHOD } from '../../../link/heuristics/job-failures.ts';
-import { argumentIds } from '../../../link/ir/calls.ts';
-import { methodName } from '../../../link/ir/chain.ts';
+import { argumentId, argumentIds } from '../../../link/ir/calls.ts';
 import { functionAndParents } from '../../../link/ir/functions.ts';
 import { functionLiteral } from '../../../link/ir/literals.ts';
 import { isPromiseClass } from '../../../link/ir/promise.ts';
@@ -17,7 +16,6 @@ import type { FunctionValue } from '../../../link/values/abstract.ts';
 import { argument } from '../../../link/values/arguments.ts';
 import { calleeOf } from '../../../link/values/callee.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { callOf, receiverOf, wordOf } from '../../../link/values/words.ts';
 import { isCaughtByWrapper } from '../propagation/catch-wrappers.ts';
 import { isNoop } from '../propagation/promise-chains.ts';
 import { isPartOfLogging } from './logging.ts';
@@ -65,19 +63,19 @@ export function createWalker(program: Program, scope: Scope, depth: number): Fai
 
 function visitCall(visit: Visit): Exits {
   const { program, walker, unit, call } = visit;
-  const receiver = walker.state.carriedBy(receiverOf(unit, call));
+  const receiver = walker.state.carriedBy(unit.receiverId(call));
   const given = argumentIds(call).map((id) => walker.state.carriedBy(id));
   if (!walker.mode.isReaction && [receiver, ...given].every((value) => value === undefined)) {
     walker.record(call);
     // `messages.forEach((message) => { if (failed.includes(message.id)) … })` may capture the failure.
-    if (LIST_METHOD.test(methodName(unit, call))) runCapturingCallbacks(visit);
+    if (LIST_METHOD.test(unit.methodName(call))) runCapturingCallbacks(visit);
     return ['next'];
   }
   if (receiver?.is !== 'promise' && isPartOfLogging(program, unit, call)) {
     // In `new Observable((subscriber) => …)`, `subscriber.error(error)` is only named like a log call.
-    const target = unit.facts.values[receiverOf(unit, call) ?? -1];
-    const isSink = target?.kind === 'parameter' && unit.index.passedTo.get(target.function)?.call.construct === true;
-    if (isSink && methodName(unit, call) === 'error') walker.isComplete = false;
+    const target = unit.receiver(call);
+    const isSink = target?.kind === 'parameter' && unit.passedTo(target.function)?.call.construct === true;
+    if (isSink && unit.methodName(call) === 'error') walker.isComplete = false;
     walker.isLogged = true;
     if (call.used === 'returned') walker.state.set(call.result, UNDEFINED);
     return ['next'];
@@ -103,7 +101,7 @@ function runCapturingCallbacks(visit: Visit): void {
 /** `.then`, `.catch` and `.finally`. Any other method, such as `.exec()`, passes the promise on. */
 function chained(visit: Visit, promise: Completion): Known {
   const { walker, unit, call } = visit;
-  const method = methodName(unit, call);
+  const method = unit.methodName(call);
   if (method === 'finally') for (const callback of inlineCallbacks(visit)) walker.enter(callback, [], false);
   if (method !== 'then' && method !== 'catch') return promiseOf(promise);
 
@@ -127,13 +125,13 @@ function addHandler({ walker, call: { anchors } }: Visit, details: Partial<Failu
 
 function runCallback(visit: Visit, position: number, value: Known): Completion {
   const { program, walker, unit, call } = visit;
-  const id = call.arguments[position]?.value ?? -1;
+  const id = call.arguments[position]?.value;
   const inline = inlineCallbacks(visit).find((callback) => callback.value === id);
   if (inline !== undefined) return walker.enter(inline, [value], value === walker.error || walker.mode.isReaction);
   const named = argument(program, { ...walker.scope, call }, position);
   const flow = named?.is === 'function' ? enterHelper(visit, named, [value]) : undefined;
   if (flow !== undefined) return flow;
-  const onlyLogs = unit.facts.values[id]?.kind === 'member' && LOG_METHOD.test(wordOf(unit, id) ?? '');
+  const onlyLogs = unit.value(id)?.kind === 'member' && LOG_METHOD.test(unit.identifier(id) ?? '');
   walker.isLogged ||= onlyLogs;
   if (onlyLogs || isNoop(unit, id)) return completionOf(UNDEFINED);
   walker.isComplete = false;
@@ -143,13 +141,13 @@ function runCallback(visit: Visit, position: number, value: Known): Completion {
 /** The static methods of `Promise`. */
 function combined(visit: Visit, [given]: Arguments): Known | undefined {
   const { walker, unit, call } = visit;
-  if (!isPromiseClass(unit.facts.values[receiverOf(unit, call) ?? -1])) return undefined;
-  const method = methodName(unit, call);
+  if (!isPromiseClass(unit.receiver(call))) return undefined;
+  const method = unit.methodName(call);
   if (method === 'reject') {
     walker.recordRethrow(call);
     return REJECTED;
   }
-  if (method === 'resolve') return promiseOf(completionOf(walker.state.valueOf(call.arguments[0]?.value ?? -1)));
+  if (method === 'resolve') return promiseOf(completionOf(walker.state.valueOf(argumentId(call, 0))));
   if (given?.is !== 'list') return isPending(given) ? given : UNKNOWN;
   const { rejects, result } = completionOf(given.element);
   if (method === 'all') return promiseOf({ rejects, result: result && { is: 'list', element: result } });
@@ -168,21 +166,21 @@ function combined(visit: Visit, [given]: Arguments): Known | undefined {
 /** `failed.push(id)` on a list that this function, or one around it, has created. */
 function collected({ walker, unit, call, depth }: Visit, [given]: Arguments): Known | undefined {
   const id = listExtendedBy(unit, call);
-  const list = unit.facts.values[id ?? -1];
+  const list = unit.value(id);
   if (list?.kind !== 'array') return undefined;
   const owners = functionAndParents(unit, call.function).filter((fn) => (depth === 0 ? fn.id !== 0 : fn.id === call.function));
   if (!owners.some(({ span }) => contains(span, list.span))) return undefined;
   const [first] = call.arguments;
   // Pushing something unrelated onto a list that already carries the failure changes nothing.
   if (given === undefined && !walker.mode.isReaction) return UNKNOWN;
-  const value = walker.state.valueOf(first?.value ?? -1);
+  const value = walker.state.valueOf(first?.value);
   walker.state.set(id, first?.spread === true ? value : { is: 'list', element: value });
   return UNKNOWN;
 }
 
 /** `results.filter(({ status }) => status === 'rejected')`, and the same with `some`, `every` or `find`. */
 function selected(visit: Visit, list: Known | undefined): Known | undefined {
-  const method = methodName(visit.unit, visit.call);
+  const method = visit.unit.methodName(visit.call);
   if (list?.is === 'empty-list') return ['map', 'flatMap', 'filter', 'forEach'].includes(method) ? list : undefined;
   const [predicate] = inlineCallbacks(visit);
   if (list?.is !== 'list' || predicate === undefined || !['filter', 'find', 'some', 'every'].includes(method)) return undefined;
@@ -205,8 +203,8 @@ function react(visit: Visit, receiver: Known | undefined, given: Arguments): Exi
   const callee = calleeOf(program, ref);
   const helper = callee.is === 'function' ? { ...callee.fn, frame: program.frame(callee.fn, ref) } : undefined;
   const flow = helper && enterHelper(visit, helper, given);
-  const readsList = receiver !== undefined && call.used !== 'awaited' && LIST_METHOD.test(methodName(unit, call));
-  const hasNamedCallback = argumentIds(call).length > inlineCallbacks(visit).length && methodName(unit, call) === 'forEach';
+  const readsList = receiver !== undefined && call.used !== 'awaited' && LIST_METHOD.test(unit.methodName(call));
+  const hasNamedCallback = argumentIds(call).length > inlineCallbacks(visit).length && unit.methodName(call) === 'forEach';
   walker.record(call, { isReaction: true, isFollowed: flow !== undefined || (readsList && !hasNamedCallback) });
 
   const throwing = inlineCallbacks(visit).filter(
@@ -214,7 +212,7 @@ function react(visit: Visit, receiver: Known | undefined, given: Arguments): Exi
   );
   if (throwing.length > 0 && !registersCallback(unit, call)) return walker.exitsFor({ rejects: true, result: UNKNOWN });
   if (helper === undefined || flow === undefined) {
-    if (walker.mode.isReaction && LIST_METHOD.test(methodName(unit, call))) walker.state.set(call.result, UNKNOWN);
+    if (walker.mode.isReaction && LIST_METHOD.test(unit.methodName(call))) walker.state.set(call.result, UNKNOWN);
     return ['next'];
   }
   const isAsync = factsOf(helper)?.async === true;
@@ -227,7 +225,7 @@ function wrapped(visit: Visit, pending: Known): Known {
   const { program, walker, unit, call } = visit;
   if (call.used === 'dropped' || pending.is === 'list') walker.isComplete = false;
   const catches = argumentIds(call).some((id) => {
-    const inner = callOf(unit, id);
+    const inner = unit.callOf(id);
     return inner !== undefined && isCaughtByWrapper(program, { unit, call: inner });
   });
   if (!catches) return pending;

@@ -1,13 +1,13 @@
 /** Follows the failure of a call outwards: through its function, the calls that run that function as a callback, and its callers. */
 import type { Block, CallEvent, FunctionId, ValueId } from '../../../extract/file-facts.ts';
+import { usesOfValue } from '../../../link/ir/uses.ts';
+import { isAmong } from '../../../link/ir/missing-ids.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
 import { factsOf } from '../../../link/callgraph/callers.ts';
 import { TRANSACTION_METHOD } from '../../../link/heuristics/callbacks.ts';
 import { callsInPlace } from '../../../link/ir/called-in-place.ts';
 import { argumentIds, callsWithin } from '../../../link/ir/calls.ts';
-import { methodName } from '../../../link/ir/chain.ts';
 import { isPromiseClass } from '../../../link/ir/promise.ts';
-import { usesIn } from '../../../link/ir/uses.ts';
 import { reachOfCall, registersCallback } from '../../../models/calls/index.ts';
 import { limits } from '../../../link/query/limits.ts';
 import { defineQuery } from '../../../link/query/query.ts';
@@ -15,7 +15,6 @@ import type { CallRef, FunctionValue } from '../../../link/values/abstract.ts';
 import { argument } from '../../../link/values/arguments.ts';
 import { calleeOf, callees } from '../../../link/values/callee.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { receiverOf } from '../../../link/values/words.ts';
 import { createWalker } from './calls.ts';
 import {
   ANY_ERROR,
@@ -130,8 +129,8 @@ const flowInFunction = defineQuery(
 
 /** The call that runs a nested function. One that registers a handler does not. */
 function hostOf(program: Program, { unit, frame }: CallRef, id: FunctionId): CallEvent | undefined {
-  const call = callsInPlace(unit, id)[0] ?? unit.index.passedTo.get(id)?.call;
-  if (call === undefined || unit.facts.functions[id]?.parent === 0 || registersCallback(unit, call)) return undefined;
+  const call = callsInPlace(unit, id)[0] ?? unit.passedTo(id)?.call;
+  if (call === undefined || unit.function(id)?.parent === 0 || registersCallback(unit, call)) return undefined;
   const callee = calleeOf(program, { unit, call, frame });
   return callee.is === 'operation' && callee.operation.is === 'handler' ? undefined : call;
 }
@@ -148,9 +147,9 @@ function leaveCallback(program: Program, walker: FailureWalker, finished: Finish
   const { host, callback, completion } = finished;
   const { unit } = walker.scope;
   const ref = { ...walker.scope, call: host };
-  if (isPromiseClass(unit.facts.values[host.callee])) {
+  if (isPromiseClass(unit.callee(host))) {
     // An executor is assumed to reject if it uses its `reject` parameter at all.
-    const rejects = usesIn(unit).has(unit.facts.functions[callback]?.parameters[1]?.value ?? -1);
+    const rejects = usesOfValue(unit, unit.function(callback)?.parameters[1]?.value).length > 0;
     walker.isAwaited = true;
     walker.isComplete &&= rejects;
     return rejects ? REJECTED : promiseOf(completionOf(UNKNOWN));
@@ -162,7 +161,7 @@ function leaveCallback(program: Program, walker: FailureWalker, finished: Finish
     return promiseOf(flow);
   }
   // `tasks.push(() => save())` and `queue.add(() => save())` run the callback elsewhere.
-  const method = methodName(unit, host);
+  const method = unit.methodName(host);
   const runsItself =
     ['forEach', 'map', 'then'].includes(method) || TRANSACTION_METHOD.test(method) || callsInPlace(unit, callback).includes(host);
   if (host.used === 'dropped' && !runsItself) walker.isComplete = false;
@@ -181,10 +180,10 @@ function flowInWrapper(program: Program, ref: CallRef, finished: FinishedCallbac
   const callee = calleeOf(program, ref);
   if (callee.is !== 'function' || depth >= limits.errors.failureHelpers) return undefined;
   const { unit, function: id } = callee.fn;
-  const position = argumentIds(ref.call).indexOf(ref.unit.facts.functions[callback]?.value ?? -1);
-  const parameter = factsOf(callee.fn)?.parameters[position]?.value ?? -1;
+  const position = argumentIds(ref.call).findIndex((passed) => passed === ref.unit.function(callback)?.value);
+  const parameter = factsOf(callee.fn)?.parameters[position]?.value;
   const calls = callsWithin(unit, id);
-  const call = calls.findLast((one) => one.callee === parameter) ?? calls.find((one) => argumentIds(one).includes(parameter));
+  const call = calls.findLast((one) => one.callee === parameter) ?? calls.find((one) => isAmong(parameter, argumentIds(one)));
   const flow =
     call &&
     flowInFunction(program, { unit, call, frame: program.frame(callee.fn, ref) }, { value: promiseOf(completion), error }, id, depth + 1);
@@ -193,10 +192,10 @@ function flowInWrapper(program: Program, ref: CallRef, finished: FinishedCallbac
 
 /** `map` collects the promises of its callback and `forEach` drops them. Any other host is assumed to settle like its callback. */
 function resultOfHost({ unit, call }: CallRef, completion: Completion): Known {
-  const receiver = unit.facts.values[receiverOf(unit, call) ?? -1];
+  const receiver = unit.receiver(call);
   // `Bluebird.map(ids, save)` and `async.forEach(ids, save)` take the list as an argument, and wait.
   const isArrayMethod = call.arguments.length === 1 || (receiver?.kind === 'global' && receiver.name === 'Array');
-  const method = isArrayMethod ? methodName(unit, call) : '';
+  const method = isArrayMethod ? unit.methodName(call) : '';
   if (method === 'forEach') return UNDEFINED;
   return ['map', 'flatMap', 'from'].includes(method) ? { is: 'list', element: promiseOf(completion) } : promiseOf(completion);
 }

@@ -2,7 +2,6 @@
 import type { BindingId, Block, CallEvent, Span, Value, ValueId } from '../../../extract/file-facts.ts';
 import { flowsFrom } from '../../../link/dataflow/index.ts';
 import { ADDS_ELEMENT, EXPECTED_ERROR_CODE, OUTAGE_ERROR_CLASS } from '../../../link/heuristics/job-failures.ts';
-import { methodName } from '../../../link/ir/chain.ts';
 import { arrayElements, literalProperties } from '../../../link/ir/literals.ts';
 import { isNegation } from '../../../link/ir/negation.ts';
 import { nodesIn } from '../../../link/ir/nodes.ts';
@@ -11,7 +10,6 @@ import { contains } from '../../../link/ir/span.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
 import { limits } from '../../../link/query/limits.ts';
 import { isImportedBaseError } from '../../../models/base-errors.ts';
-import { receiverOf, wordOf } from '../../../link/values/words.ts';
 import { completionOf, EMPTY_LIST, ERROR, fieldOf, isPending, join, UNDEFINED, UNKNOWN, type Known } from './model.ts';
 
 const DEPENDS: Edges = [...EXPRESSION, ...CONTENTS, 'element', 'rest'];
@@ -53,19 +51,19 @@ export class FailureState {
   /** Records that the failure has changed a member of a local object. */
   touch(id: ValueId): void {
     const root = rootOf(this.#unit.facts, id);
-    if (this.#unit.facts.values[root]?.kind === 'object') this.set(root, UNKNOWN);
+    if (this.#unit.value(root)?.kind === 'object') this.set(root, UNKNOWN);
   }
 
   #forget(id: ValueId | undefined): void {
     if (id === undefined) return;
     const root = rootOf(this.#unit.facts, id);
-    const kind = this.#unit.facts.values[root]?.kind;
+    const kind = this.#unit.value(root)?.kind;
     const value = arrayElements(this.#unit, root)?.length === 0 ? EMPTY_LIST : UNKNOWN;
     if ((kind === 'object' || kind === 'array' || kind === 'result') && !this.#values.has(root)) this.set(root, value);
   }
 
   #initial(binding: BindingId, statement: Span): Known {
-    const others = this.#unit.facts.bindings[binding]?.writes.filter(({ span }) => !contains(statement, span)) ?? [];
+    const others = this.#unit.binding(binding)?.writes.filter(({ span }) => !contains(statement, span)) ?? [];
     const initial = join(others.map(({ value }) => this.valueOf(value))) ?? UNDEFINED;
     // A counter of successes may have been raised for earlier items.
     return initial.is === 'constant' && typeof initial.value !== 'number' ? initial : UNKNOWN;
@@ -90,9 +88,9 @@ export class FailureState {
     return id !== undefined && this.dependsOnFailure(id) ? this.valueOf(id) : undefined;
   }
 
-  valueOf(id: ValueId, depth = 0): Known {
-    const value = this.#unit.facts.values[id];
-    if (value === undefined || depth > limits.errors.expressionDepth) return UNKNOWN;
+  valueOf(id: ValueId | undefined, depth = 0): Known {
+    const value = this.#unit.value(id);
+    if (id === undefined || value === undefined || depth > limits.errors.expressionDepth) return UNKNOWN;
     return this.#recorded(value, id) ?? this.#compute(value, id, (operand) => this.valueOf(operand, depth + 1));
   }
 
@@ -130,7 +128,7 @@ export class FailureState {
     const unit = this.#unit;
     const reassigned = new Set(unit.index.memberWrites.get(id)?.map(({ property }) => property));
     const isRelevant = (value: ValueId): boolean =>
-      this.dependsOnFailure(value) || unit.facts.values[value]?.kind === 'constant' || (arrayElements(unit, value)?.length ?? 0) > 0;
+      this.dependsOnFailure(value) || unit.value(value)?.kind === 'constant' || (arrayElements(unit, value)?.length ?? 0) > 0;
     const properties = literalProperties(unit, id).filter(({ value }) => isRelevant(value));
     return { is: 'object', fields: properties.map(({ key, value }) => [key, reassigned.has(key) ? UNKNOWN : evaluate(value)]) };
   }
@@ -139,12 +137,12 @@ export class FailureState {
   #compare({ operator, left, right }: Extract<Value, { kind: 'binary' }>, evaluate: Evaluate): boolean | undefined {
     const [subject, other] = [evaluate(left), evaluate(right)];
     if (operator === 'instanceof') {
-      const name = wordOf(this.#unit, right) ?? '';
+      const name = this.#unit.identifier(right) ?? '';
       const mayBeOutage = OUTAGE_ERROR_CLASS.test(name) || isImportedBaseError(this.#unit, right);
       return subject.is === 'error' && !mayBeOutage ? name === 'Error' : undefined;
     }
     if (other.is !== 'constant') return undefined;
-    const member = this.#unit.facts.values[left];
+    const member = this.#unit.value(left);
     const isNonZeroLength = member?.kind === 'member' && member.property === 'length' && evaluate(member.object).is === 'list';
     if (operator === '>' && subject.is === 'constant') return Number(subject.value) > Number(other.value);
     if (operator === '>') return isNonZeroLength && other.value === 0 ? true : undefined;
@@ -162,7 +160,7 @@ export class FailureState {
 
 /** `failed` of `failed.push(id)`. */
 export function listExtendedBy(unit: FileUnit, call: CallEvent): ValueId | undefined {
-  return call.used !== 'awaited' && ADDS_ELEMENT.test(methodName(unit, call)) ? receiverOf(unit, call) : undefined;
+  return call.used !== 'awaited' && ADDS_ELEMENT.test(unit.methodName(call)) ? unit.receiverId(call) : undefined;
 }
 
 export function truthOf(value: Known): boolean | undefined {

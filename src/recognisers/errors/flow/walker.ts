@@ -199,10 +199,10 @@ export class FailureWalker {
   #write(node: WriteEvent): void {
     const { target } = node;
     if (!this.mode.isReaction && !this.state.dependsOnFailure(node.value)) return;
-    const value = this.state.valueOf(node.value ?? -1);
+    const value = this.state.valueOf(node.value);
     if (target.kind === 'binding') this.state.assign(target.binding, this.mode.isCertain || isPending(value) ? value : UNKNOWN);
     else this.state.touch(target.object);
-    const isLocal = target.kind === 'binding' && this.scope.unit.facts.bindings[target.binding]?.captured === false;
+    const isLocal = target.kind === 'binding' && this.scope.unit.binding(target.binding)?.captured === false;
     if (isPending(value) && !isLocal) this.isComplete = false;
     this.record(node, { isReaction: true, isFollowed: isLocal });
   }
@@ -223,7 +223,7 @@ export class FailureWalker {
   #switch({ subject, cases }: SwitchRegion): Exits {
     const tested = this.state.carriedBy(subject);
     const isMatch = (label: Known): boolean => tested?.is === 'constant' && label.is === 'constant' && label.value === tested.value;
-    const selected = cases.findIndex(({ test }) => isMatch(this.state.valueOf(test ?? -1)));
+    const selected = cases.findIndex(({ test }) => isMatch(this.state.valueOf(test)));
     const bodies = cases.map(({ body }) => body);
     const unmatched = cases.some(({ test }) => test === undefined) ? [] : [[]];
     const taken = selected === -1 ? [...bodies.filter((body) => body.length > 0), ...unmatched] : [bodies.slice(selected).flat()];

@@ -6,7 +6,6 @@ import type { CallEvent, ValueId } from '../../../extract/file-facts.ts';
 import { factsOf } from '../../../link/callgraph/callers.ts';
 import { FAILURE_LIST, SIGNALS_FAILURE } from '../../../link/heuristics/error-handling.ts';
 import { callsInBlock } from '../../../link/ir/calls.ts';
-import { methodName } from '../../../link/ir/chain.ts';
 import { containsThrow, returnsOf } from '../../../link/ir/exits.ts';
 import { nodesIn } from '../../../link/ir/nodes.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
@@ -15,7 +14,7 @@ import { argument } from '../../../link/values/arguments.ts';
 import { calleeOf } from '../../../link/values/callee.ts';
 import { effectOf } from '../../../link/values/effect.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { calledName, namesInChain } from '../../../link/values/words.ts';
+import { namesInChain } from '../../../link/values/words.ts';
 import type { Handler, Outcome } from '../handler.ts';
 import { isFollowedByThrow } from '../propagation/escaping.ts';
 import { containsLog, hasFailedState, isLog, usesError } from '../propagation/reporting.ts';
@@ -49,19 +48,19 @@ export function classifyHandler(program: Program, handler: Handler): Outcome {
   const returned = returnsOf(block).flatMap(({ value }) => value ?? []);
   const isSignalled = status !== undefined || calls.some((call) => signalsFailure(program, unit, call));
   if (isSignalled || returned.some((id) => hasFailedState(unit, id))) return { outcome: 'passed-on' };
-  const returnsObject = returned.some((id) => unit.facts.values[id]?.kind === 'object');
+  const returnsObject = returned.some((id) => unit.value(id)?.kind === 'object');
   return { outcome: returnsObject && outcomeOfReturns(program, handler).outcome === 'distinguishable' ? 'distinguishable' : 'unknown' };
 }
 
 /** The status of `res.status(404)`, `res.sendStatus(404)` or `reply.code(404)`. */
 export function responseStatus(program: Program, ref: CallRef): number | undefined {
-  const value = ['status', 'sendStatus', 'code'].includes(methodName(ref.unit, ref.call)) ? argument(program, ref, 0) : undefined;
+  const value = ['status', 'sendStatus', 'code'].includes(ref.unit.methodName(ref.call)) ? argument(program, ref, 0) : undefined;
   return value?.is === 'constant' && typeof value.value === 'number' ? value.value : undefined;
 }
 
 /** `reject()`, `done(new Error(…))`, `failed.push(id)`, a remote write, or a project function that logs or always throws. */
 function signalsFailure(program: Program, unit: FileUnit, call: CallEvent): boolean {
-  if (SIGNALS_FAILURE.test(calledName(unit, call) ?? '') || call.arguments.some(({ value }) => hasFailedState(unit, value))) return true;
+  if (SIGNALS_FAILURE.test(unit.callName(call)) || call.arguments.some(({ value }) => hasFailedState(unit, value))) return true;
   const callee = calleeOf(program, { unit, call });
   if (namesInChain(unit, call.callee).some((word) => FAILURE_LIST.test(word))) return true;
   if (callee.is === 'operation') return callee.operation.is === 'remote-call' && effectOf(program, { unit, call }, callee) !== 'read';

@@ -23,7 +23,6 @@ import { argument } from '../../../link/values/arguments.ts';
 import { callees } from '../../../link/values/callee.ts';
 import { commandClass, sqlText } from '../../../link/values/effect.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { calledName } from '../../../link/values/words.ts';
 import type { Handler } from '../handler.ts';
 import { isCacheCall, isInHandlerFunction, shortCalleeName } from '../propagation/calls.ts';
 import { checkedCallsAfter, isInsideAnotherHandler } from './position.ts';
@@ -95,8 +94,8 @@ function returnsUnreadFailure(program: Program, handler: Handler): boolean {
 
 /** An anonymous `.then` callback takes the name of the function around it. */
 function nameThroughThen(unit: FileUnit, { id, name, parent }: FunctionFacts): string {
-  const receiver = unit.index.passedTo.get(id)?.call;
-  const outer = receiver && calledName(unit, receiver) === 'then' ? unit.facts.functions[parent ?? -1] : undefined;
+  const receiver = unit.passedTo(id)?.call;
+  const outer = receiver && unit.callName(receiver) === 'then' ? unit.function(parent) : undefined;
   return name ?? (outer ? nameThroughThen(unit, outer) : '');
 }
 
@@ -106,7 +105,7 @@ function nameThroughThen(unit: FileUnit, { id, name, parent }: FunctionFacts): s
  */
 export function isSilentRollback(program: Program, unit: FileUnit, call: CallEvent): boolean {
   if (!ROLLBACK_METHOD.test(shortCalleeName(unit, call))) return false;
-  const outer = unit.index.passedTo.get(call.function)?.call;
+  const outer = unit.passedTo(call.function)?.call;
   return (
     !outer || !callees(program, { unit, call: outer }).some((callee) => callee.is === 'operation' && callee.operation.is === 'transaction')
   );

@@ -3,7 +3,6 @@ import type { ValueId } from '../../../extract/file-facts.ts';
 import { DECORATIVE_CONTENT } from '../../../link/heuristics/error-best-effort.ts';
 import { CACHE_FILE, CACHE_FUNCTION } from '../../../link/heuristics/error-caches.ts';
 import { PROBE_FUNCTION, THROWING_LOOKUP } from '../../../link/heuristics/error-handling.ts';
-import { methodName } from '../../../link/ir/chain.ts';
 import { functionBody } from '../../../link/ir/enclosing.ts';
 import { containsThrow, returnsOf } from '../../../link/ir/exits.ts';
 import { functionLiteral } from '../../../link/ir/literals.ts';
@@ -15,7 +14,6 @@ import type { CallRef, FunctionValue } from '../../../link/values/abstract.ts';
 import { callees } from '../../../link/values/callee.ts';
 import { effectOf } from '../../../link/values/effect.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { callOf } from '../../../link/values/words.ts';
 import type { Handler, Outcome } from '../handler.ts';
 import { isInHandlerFunction } from '../propagation/calls.ts';
 import { argumentsFromCallers } from '../propagation/catch-wrappers.ts';
@@ -57,7 +55,7 @@ function fallbackText(program: Program, handler: Handler, value: ValueId | undef
 
 /** `[]` of `safely(() => store.list(), [])`, where the handler returns its parameter. */
 function fallbackFromCallers(program: Program, handler: Handler, parameter: ValueId): string | undefined {
-  if (handler.unit.facts.values[parameter]?.kind !== 'parameter') return undefined;
+  if (handler.unit.value(parameter)?.kind !== 'parameter') return undefined;
   return argumentsFromCallers(program, handler.unit, handler.fn, parameter)
     .filter(({ caller }) => mayFailForCaller(program, handler, caller))
     .map(({ caller, value }) => plainValueText(program, caller.unit, value))
@@ -94,9 +92,9 @@ function isNullARealResult(program: Program, handler: Handler): boolean {
   return isNamedAsLookup(fn) && !returnsList && handler.remoteCalls.every((call) => throwsIfNotFound(program, call));
 }
 
-function isList({ unit, value = -1 }: Returned): boolean {
-  const call = callOf(unit, value);
-  return call === undefined ? unit.facts.values[value]?.kind === 'array' : ['map', 'flatMap', 'filter'].includes(methodName(unit, call));
+function isList({ unit, value }: Returned): boolean {
+  const call = unit.callOf(value);
+  return call === undefined ? unit.value(value)?.kind === 'array' : ['map', 'flatMap', 'filter'].includes(unit.methodName(call));
 }
 
 /** `findOneOrFail`, or a service client that throws on a 404. `fetch` resolves on one, so the code around it must throw. */
@@ -114,7 +112,7 @@ function isFalseARealResult(program: Program, handler: Handler): boolean {
   return (
     isNamedAsPredicate(fn) ||
     successResults(program, handler).some(({ unit, value }) => {
-      const test = unit.facts.values[value ?? -1];
+      const test = unit.value(value);
       return (test?.kind === 'binary' && /^([<>]=?|!==?)$/.test(test.operator)) || isNegation(test);
     })
   );
@@ -123,7 +121,7 @@ function isFalseARealResult(program: Program, handler: Handler): boolean {
 /** What the function returns outside the handler. For `return load()`, also what `load` returns. */
 function successResults(program: Program, { unit, fn, success, block }: Handler): readonly Returned[] {
   const direct = [...returnsOf(success), ...returnsOf(fn.body, /* except */ block)].map(({ value }) => ({ unit, value }));
-  const returnedCalls = direct.flatMap(({ value }) => callOf(unit, rootOf(unit.facts, value ?? -1, ['awaited'])) ?? []);
+  const returnedCalls = direct.flatMap(({ value }) => unit.callOf(rootOf(unit.facts, value, ['awaited'])) ?? []);
   const targets = returnedCalls.flatMap((call) => callees(program, { unit, call }));
   return [...direct, ...targets.flatMap((callee) => (callee.is === 'function' ? resultsOfFunction(callee.fn) : []))];
 }
@@ -136,6 +134,6 @@ function resultsOfFunction({ unit, function: id }: FunctionValue): readonly Retu
 
 /** Both sides of `a ? b : c` or `b ?? c`; otherwise the value itself. */
 export function alternativesOf(unit: FileUnit, id: ValueId): readonly ValueId[] {
-  const value = unit.facts.values[id];
+  const value = unit.value(id);
   return value?.kind === 'choice' ? value.options : [id];
 }

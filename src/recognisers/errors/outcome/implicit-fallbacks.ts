@@ -2,13 +2,11 @@
 import type { CallEvent, Node, ValueId, WriteEvent } from '../../../extract/file-facts.ts';
 import { foldOperands } from '../../../link/dataflow/index.ts';
 import { RESOLVE_PARAMETER } from '../../../link/heuristics/error-handling.ts';
-import { callsInBlock, methodCalls } from '../../../link/ir/calls.ts';
-import { methodName } from '../../../link/ir/chain.ts';
+import { argumentId, callsInBlock, methodCalls } from '../../../link/ir/calls.ts';
 import { returnsOf } from '../../../link/ir/exits.ts';
 import { nodesIn } from '../../../link/ir/nodes.ts';
 import { EXPRESSION, OBJECT, operands } from '../../../link/ir/operands.ts';
 import { blockContains, contains } from '../../../link/ir/span.ts';
-import { receiverOf } from '../../../link/values/words.ts';
 import type { Handler } from '../handler.ts';
 import { loopAround } from './loops.ts';
 import { nodesAfter } from './position.ts';
@@ -23,7 +21,7 @@ export function storedFallback(handler: Handler): ValueId | undefined {
   // `() => resolve([])` returns the call's result. Any other returned value is the real fallback.
   const actionResult = action.kind === 'call' ? action.result : undefined;
   if (returnsOf(handler.block).some(({ value }) => value !== undefined && value !== actionResult)) return undefined;
-  if (action.kind === 'call') return replacesResultInCall(handler, action) ? action.arguments.at(-1)?.value : undefined;
+  if (action.kind === 'call') return replacesResultInCall(handler, action) ? argumentId(action, -1) : undefined;
   const storesResult = (node: Node): boolean => node.kind === 'write' && hasSameTarget(node, action) && isRemoteResult(handler, node.value);
   return nodesIn(handler.success).some(storesResult) ? action.value : undefined;
 }
@@ -31,17 +29,16 @@ export function storedFallback(handler: Handler): ValueId | undefined {
 /** `resolve(…)`, or `counts.push(…)` where the success path pushes its result to the same list. */
 function replacesResultInCall(handler: Handler, call: CallEvent): boolean {
   const { unit } = handler;
-  const callee = unit.facts.values[call.callee];
-  if (callee?.kind === 'parameter')
-    return RESOLVE_PARAMETER.test(unit.facts.functions[callee.function]?.parameters[callee.index]?.name ?? '');
-  const method = methodName(unit, call);
+  const callee = unit.callee(call);
+  if (callee?.kind === 'parameter') return RESOLVE_PARAMETER.test(unit.function(callee.function)?.parameters[callee.index]?.name ?? '');
+  const method = unit.methodName(call);
   return (
     ADDING_METHODS.includes(method) &&
     callsInBlock(handler.success).some(
       (other) =>
-        methodName(unit, other) === method &&
-        receiverOf(unit, other) === receiverOf(unit, call) &&
-        isRemoteResult(handler, other.arguments.at(-1)?.value),
+        unit.methodName(other) === method &&
+        unit.receiverId(other) === unit.receiverId(call) &&
+        isRemoteResult(handler, argumentId(other, -1)),
     )
   );
 }
@@ -55,7 +52,7 @@ function isRemoteResult({ unit, isCallback }: Handler, id: ValueId | undefined):
     foldOperands<boolean>(unit, id, edges, (value, _, isFromAwait) => {
       if (value.kind === 'awaited') return true;
       const parts = operands(unit.facts, value, edges)
-        .filter((part) => unit.facts.values[part]?.kind !== 'constant')
+        .filter((part) => unit.value(part)?.kind !== 'constant')
         .map(isFromAwait);
       return parts.includes(true) && (value.kind !== 'binary' || !parts.includes(false));
     }) ?? false
@@ -70,19 +67,17 @@ function hasSameTarget({ target: a }: WriteEvent, { target: b }: WriteEvent): bo
 /** `try { res.json(await load()); } catch { res.json([]); }` */
 export function sentFallback({ unit, block, success }: Handler): ValueId | undefined {
   const sendsResponse = (call: CallEvent): boolean =>
-    call.arguments.length === 1 &&
-    ['json', 'send'].includes(methodName(unit, call)) &&
-    unit.facts.values[receiverOf(unit, call) ?? -1]?.kind === 'parameter';
+    call.arguments.length === 1 && ['json', 'send'].includes(unit.methodName(call)) && unit.receiver(call)?.kind === 'parameter';
   const [action, ...others] = nodesIn(block).filter(({ kind }) => kind !== 'return');
   if (action?.kind !== 'call' || others.length > 0) return undefined;
-  return sendsResponse(action) && callsInBlock(success).some(sendsResponse) ? action.arguments[0]?.value : undefined;
+  return sendsResponse(action) && callsInBlock(success).some(sendsResponse) ? argumentId(action, 0) : undefined;
 }
 
 /** `[]` of `let rows = []; try { rows = await load(); } catch {} return rows;`, and of the same with `rows.push(…)`. */
 export function defaultReplacedOnlyInTry(handler: Handler): ValueId | undefined {
   const returned = valueReturnedAfter(handler);
   if (returned === undefined) return undefined;
-  const variable = handler.unit.facts.values[returned];
+  const variable = handler.unit.value(returned);
   // A reassigned variable is a `merge` of its values. Any other value counts only as a collection that the `try` block fills.
   if (variable?.kind !== 'merge')
     return insertionsInto(handler, returned).some(({ span }) => blockContains(handler.success, span)) ? returned : undefined;
@@ -93,8 +88,8 @@ export function defaultReplacedOnlyInTry(handler: Handler): ValueId | undefined 
 /** The initialiser of a variable that the `try` block assigns and the function returns. Other code may assign it too. */
 export function initialiserOfReturnedVariable(handler: Handler): ValueId | undefined {
   const { unit, results } = handler;
-  const variable = unit.facts.values[valueReturnedAfter(handler) ?? -1];
-  const [initial, ...later] = variable?.kind === 'merge' ? (unit.facts.bindings[variable.binding]?.writes ?? []) : [];
+  const variable = unit.value(valueReturnedAfter(handler));
+  const [initial, ...later] = variable?.kind === 'merge' ? (unit.binding(variable.binding)?.writes ?? []) : [];
   return initial && !results.has(initial.value) && later.some(({ value }) => results.has(value)) ? initial.value : undefined;
 }
 

@@ -2,7 +2,7 @@
 import { ONLY_FORMATS } from '../../../link/heuristics/job-failures.ts';
 import { containsThrow } from '../../../link/ir/exits.ts';
 import { contains } from '../../../link/ir/span.ts';
-import { calleeName } from '../../../link/values/name.ts';
+import { calleeText } from '../../../link/values/name.ts';
 import type { Program } from '../../../link/values/program.ts';
 import { followFailure } from '../flow/follow.ts';
 import type { FailureFlow, FailureStep } from '../flow/model.ts';
@@ -32,5 +32,5 @@ function flowEndingIn(program: Program, { unit, fn, block: [first], guardedCalls
 
 function hasEffect({ unit, node, isReaction, isFollowed }: FailureStep): boolean {
   if (!isReaction || isFollowed) return false;
-  return node.kind === 'call' ? !ONLY_FORMATS.test(calleeName(unit, node)) : node.kind !== 'return';
+  return node.kind === 'call' ? !ONLY_FORMATS.test(calleeText(unit, node)) : node.kind !== 'return';
 }

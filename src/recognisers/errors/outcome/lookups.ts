@@ -14,8 +14,7 @@ import {
 } from '../../../link/heuristics/error-handling.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
 import type { CallRef } from '../../../link/values/abstract.ts';
-import { calleeName } from '../../../link/values/name.ts';
-import { callOf } from '../../../link/values/words.ts';
+import { calleeText } from '../../../link/values/name.ts';
 import { shortCalleeName } from '../propagation/calls.ts';
 
 /** `isMember(id)`, `hasOrders()`. A function that checks and then acts, or that checks a peer's availability, is none. */
@@ -33,7 +32,7 @@ export function isNamedAsLookup({ name = '', parameters }: FunctionFacts): boole
 
 /** `findOne(…)`, `findUniqueOrThrow(…)` */
 export function mayFindNoRow({ unit, call }: CallRef): boolean {
-  return mayBeMissing(unit, call.result) || THROWING_LOOKUP.test(calleeName(unit, call));
+  return mayBeMissing(unit, call.result) || THROWING_LOOKUP.test(calleeText(unit, call));
 }
 
 /** Whether a value may be nullish on success: `row ?? null`, `rows[0]`, `(await findOne(id))?.name`. */
@@ -46,7 +45,7 @@ export function mayBeMissing(unit: FileUnit, start: ValueId | undefined): boolea
     matches: (value, id) => {
       if (value.kind === 'constant') return value.value === null;
       if (value.kind === 'member') return typeof value.property === 'string' && /^\d+$/.test(value.property);
-      const call = callOf(unit, id);
+      const call = unit.callOf(id);
       return call !== undefined && NULLABLE_LOOKUP.test(shortCalleeName(unit, call));
     },
   }).found;

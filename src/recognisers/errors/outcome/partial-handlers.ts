@@ -1,13 +1,12 @@
 /** Recognises a handler that acts on one kind of error and ignores all others, outages included. */
 import type { CallEvent, Node, Value, ValueId } from '../../../extract/file-facts.ts';
+import { argumentIds } from '../../../link/ir/calls.ts';
 import { flowsFrom, foldOperands } from '../../../link/dataflow/index.ts';
 import { GENERIC_ERROR_CLASS, GENERIC_ERROR_FIELD } from '../../../link/heuristics/error-handling.ts';
-import { methodName } from '../../../link/ir/chain.ts';
 import { nodesIn } from '../../../link/ir/nodes.ts';
 import { EXPRESSION } from '../../../link/ir/operands.ts';
 import { isBaseError } from '../../../models/base-errors.ts';
 import { valueName } from '../../../link/values/name.ts';
-import { callOf, receiverOf } from '../../../link/values/words.ts';
 import type { Handler } from '../handler.ts';
 
 const POSITIVE_OPERATORS = ['===', '==', 'instanceof', 'in'];
@@ -47,7 +46,7 @@ function selectsOneKind(handler: Handler, condition: ValueId): boolean {
         // `error.response` excludes an outage, while every error has a `message`.
         return typeof value.property === 'string' && !GENERIC_ERROR_FIELD.test(value.property) && isCaughtError(handler, value.object);
       }
-      const call = callOf(unit, id);
+      const call = unit.callOf(id);
       return call !== undefined && inspectsMessage(handler, call);
     }) ?? false
   );
@@ -55,13 +54,13 @@ function selectsOneKind(handler: Handler, condition: ValueId): boolean {
 
 /** `error.message.includes('violates foreign key')`, `/not found/.test(error.message)` */
 function inspectsMessage(handler: Handler, call: CallEvent): boolean {
-  if (!TEXT_METHODS.includes(methodName(handler.unit, call))) return false;
-  return [receiverOf(handler.unit, call), ...call.arguments.map(({ value }) => value)].some((id) => readsError(handler, id));
+  if (!TEXT_METHODS.includes(handler.unit.methodName(call))) return false;
+  return [handler.unit.receiverId(call), ...argumentIds(call)].some((id) => readsError(handler, id));
 }
 
 /** `error instanceof Error`, `'message' in error`, `error instanceof Stopped === false` */
 function matchesMostErrors({ unit, remoteCalls }: Handler, test: Extract<Value, { kind: 'binary' }>): boolean {
-  const [left, right] = [unit.facts.values[test.left], unit.facts.values[test.right]];
+  const [left, right] = [unit.value(test.left), unit.value(test.right)];
   if (right?.kind === 'constant' && right.value === false) return true;
   if (test.operator === 'in') return left?.kind === 'constant' && GENERIC_ERROR_FIELD.test(String(left.value));
   if (test.operator !== 'instanceof') return false;
@@ -75,5 +74,5 @@ function readsError(handler: Handler, expression: ValueId | undefined): boolean 
 }
 
 function isCaughtError({ unit, error }: Handler, id: ValueId): boolean {
-  return id === error || unit.facts.values[id]?.kind === 'caught';
+  return id === error || unit.value(id)?.kind === 'caught';
 }

@@ -1,10 +1,10 @@
 /** Recognises fallbacks that carry no sign of a failure, such as `[]`, `0` or `null`, and gives the text that a message prints for them. */
 import type { CallEvent, ValueId } from '../../../extract/file-facts.ts';
+import { argumentId } from '../../../link/ir/calls.ts';
 import { OUTCOME_FIELD, PAGING_FLAG } from '../../../link/heuristics/error-handling.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
-import { calleeName } from '../../../link/values/name.ts';
+import { calleeText } from '../../../link/values/name.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { callOf } from '../../../link/values/words.ts';
 import { isRxjsImport } from '../propagation/rxjs.ts';
 
 /** A value that a function returns. It is undefined for a bare `return`. */
@@ -35,9 +35,9 @@ export function buildsPlainValue(program: Program, unit: FileUnit, { construct, 
 
 /** The argument of `Promise.resolve([])`, or of RxJS's `of([])`. */
 function resolvedValue(unit: FileUnit, id: ValueId): ValueId | undefined {
-  const call = callOf(unit, id);
-  const wraps = call !== undefined && (calleeName(unit, call) === 'Promise.resolve' || isRxjsImport(unit, call.callee, 'giving'));
-  return wraps ? call.arguments[0]?.value : undefined;
+  const call = unit.callOf(id);
+  const wraps = call !== undefined && (calleeText(unit, call) === 'Promise.resolve' || isRxjsImport(unit, call.callee, 'giving'));
+  return wraps ? argumentId(call, 0) : undefined;
 }
 
 function plainLiteralText(program: Program, unit: FileUnit, id: ValueId): string | undefined {
@@ -47,11 +47,11 @@ function plainLiteralText(program: Program, unit: FileUnit, id: ValueId): string
     const isMessage = typeof value.value === 'string' && value.value !== '' && value.value !== '0';
     return isMessage ? undefined : JSON.stringify(value.value);
   }
-  const literal = unit.facts.values[id];
+  const literal = unit.value(id);
   if (literal?.kind === 'array') return literal.elements.length === 0 ? '[]' : undefined;
   if (literal?.kind === 'object') return literal.members.length === 0 ? '{}' : undefined;
-  const call = callOf(unit, id);
-  const constructed = call?.construct === true && call.arguments.length === 0 ? unit.facts.values[call.callee] : undefined;
+  const call = unit.callOf(id);
+  const constructed = call?.construct === true && call.arguments.length === 0 ? unit.callee(call) : undefined;
   return constructed?.kind === 'global' && ['Map', 'Set'].includes(constructed.name) ? `an empty ${constructed.name}` : undefined;
 }
 
@@ -80,7 +80,7 @@ export function emptyObjectText(program: Program, fallback: Returned, successRes
 
 /** The properties of a non-empty object literal without spreads. */
 function propertiesOf({ unit, value }: Returned): ReadonlyMap<string, ValueId> | undefined {
-  const object = unit.facts.values[value ?? -1];
+  const object = unit.value(value);
   if (object?.kind !== 'object' || object.members.length === 0) return undefined;
   const properties = object.members.flatMap((member) => (member.kind === 'property' ? [[member.key, member.value] as const] : []));
   return properties.length === object.members.length ? new Map(properties) : undefined;

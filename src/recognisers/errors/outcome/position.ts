@@ -40,7 +40,7 @@ export function isInsideAnotherHandler(handler: Handler): boolean {
   // The handler's function may itself be a callback there: `catch { ids.map((id) => undo(id).catch(() => {})); }`.
   const holdsFunction = (region: TryRegion): boolean =>
     (region.catch !== undefined && contains(region.catch.span, fn.span)) || blockContains(region.finally ?? [], fn.span);
-  for (let { parent } = fn; parent !== undefined; parent = unit.facts.functions[parent]?.parent) {
+  for (let { parent } = fn; parent !== undefined; parent = unit.function(parent)?.parent) {
     if (tryStatements(functionBody(unit, parent)).some(holdsFunction)) return true;
   }
   return false;

@@ -1,11 +1,11 @@
 /** Recognises fallbacks that nothing reads. Even `{ ok: false }` then hides the failure. */
 import { callersOf } from '../../../link/callgraph/callers.ts';
+import { isAmong } from '../../../link/ir/missing-ids.ts';
 import { forwardSlice } from '../../../link/dataflow/index.ts';
 import type { ReachedCall } from '../../../models/calls/index.ts';
 import type { CallRef } from '../../../link/values/abstract.ts';
 import { effectOf } from '../../../link/values/effect.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { callOf } from '../../../link/values/words.ts';
 import type { Handler, Outcome } from '../handler.ts';
 import { loadsDecoration } from './fallbacks.ts';
 import { mayFindNoRow } from './lookups.ts';
@@ -24,7 +24,7 @@ export function isIgnoredByAllCallers(program: Program, handler: Handler): boole
 
 /** Whether a `.catch` callback's value only serves to discard the error: `await remove(key).catch(() => null);`. */
 export function isFallbackAPlaceholder(program: Program, { unit, results, remoteCalls }: Handler, { outcome, gives }: Outcome): boolean {
-  const catchCalls = [...results].flatMap((id) => callOf(unit, id) ?? []);
+  const catchCalls = [...results].flatMap((id) => unit.callOf(id) ?? []);
   const isUnread = catchCalls.some((call) => isResultUnused(program, { unit, call }));
   const isEmptyValue = isNullishText(gives) || (outcome === 'indistinguishable' && gives !== 'false');
   if (isUnread) return isEmptyValue;
@@ -36,14 +36,14 @@ export function isFallbackAPlaceholder(program: Program, { unit, results, remote
 
 function isResultUnused(program: Program, { unit, call: { used, result } }: CallRef): boolean {
   if (used !== 'awaited') return used === 'dropped';
-  const { values, bindings } = unit.facts;
+  const { bindings } = unit.facts;
   // Follows the promise through its `await` only. Any other use reads the result.
   const { ids, ends: uses } = forwardSlice(program, unit, result, {
     edges: ['same'],
-    barrier: (use) => use.as === 'same' && values[use.by]?.kind !== 'awaited',
+    barrier: (use) => use.as === 'same' && unit.value(use.by)?.kind !== 'awaited',
   });
   if (uses.length > 0) return false;
   // The slice omits the condition of `(await isReady()) ? 200 : 503`, and may omit reads of a variable.
-  const isCondition = values.some((value) => value.kind === 'choice' && ids.has(value.test ?? -1));
+  const isCondition = unit.facts.values.some((value) => value.kind === 'choice' && isAmong(value.test, ids));
   return !isCondition && !bindings.some(({ writes }) => writes.some(({ value }) => ids.has(value)));
 }

@@ -1,7 +1,7 @@
 /** Decides which callbacks make a call fail when they fail: that of `retry(load)` does, that of `setTimeout(load)` does not. */
 import type { CallEvent, FunctionFacts, FunctionId, ValueId } from '../../../extract/file-facts.ts';
 import { factsOf } from '../../../link/callgraph/callers.ts';
-import { methodCalls } from '../../../link/ir/calls.ts';
+import { argumentId, methodCalls } from '../../../link/ir/calls.ts';
 import { functionBody } from '../../../link/ir/enclosing.ts';
 import { functionLiteral } from '../../../link/ir/literals.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
@@ -17,7 +17,6 @@ import { defineQuery } from '../../../link/query/query.ts';
 import type { CallRef, FunctionValue } from '../../../link/values/abstract.ts';
 import { callees, type Callee } from '../../../link/values/callee.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { calledName, receiverOf } from '../../../link/values/words.ts';
 import { escapingFrom } from './escaping.ts';
 
 /** Callbacks written in the call: `retry(() => client.get(path))`. */
@@ -41,14 +40,14 @@ export function propagatingReferences(program: Program, ref: CallRef, callee: Ca
     return ref.call.arguments.length === 0 ? [] : functionsPassedByName(program, ref, callee, cacheVariant, escapingCalls);
   }
   // Other methods are left out: `ids.map(load)` does not reject, and `bus.emit(…)` may catch the errors of its listeners.
-  const isThenOrPlainCall = calledName(ref.unit, ref.call) === 'then' || receiverOf(ref.unit, ref.call) === undefined;
+  const isThenOrPlainCall = ref.unit.callName(ref.call) === 'then' || ref.unit.receiverId(ref.call) === undefined;
   return isThenOrPlainCall ? functionsRunBy(program, ref, callee) : (calleesOfCallOrApply(program, ref) ?? []);
 }
 
 /** `login().then(() => load())`, `tracer.trace('load', () => load())`, `cache.getOrSet(key, () => load())` */
 function isAwaitedWrapper(ref: CallRef, callee: Callee, index: number): boolean {
   const isUnresolved = ['external', 'unknown', 'parameter', 'builtin'].includes(callee.is);
-  const isThen = index === 0 && calledName(ref.unit, ref.call) === 'then';
+  const isThen = index === 0 && ref.unit.callName(ref.call) === 'then';
   const runsCallback = isInstrumentationCall(ref) || isThen || (isUnresolved && isAwaitedOrChained(ref.call) && isNamedAsWrapper(ref));
   // A project function is judged by its body instead, in `failsWithArgument`.
   return callee.is !== 'function' && runsCallback && isWaitedFor(ref);
@@ -56,7 +55,7 @@ function isAwaitedWrapper(ref: CallRef, callee: Callee, index: number): boolean 
 
 /** The `map` call of `await Promise.all(ids.map((id) => load(id)))`. */
 function isInAwaitedAll(unit: FileUnit, { result }: CallEvent): boolean {
-  return methodCalls(unit, 'all').some(({ call }) => call.arguments[0]?.value === result && isAwaitedOrChained(call));
+  return methodCalls(unit, 'all').some(({ call }) => argumentId(call, 0) === result && isAwaitedOrChained(call));
 }
 
 function isAwaitedOrChained({ used }: CallEvent): boolean {

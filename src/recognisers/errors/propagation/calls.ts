@@ -6,13 +6,13 @@ import type { FileUnit } from '../../../link/ir/unit.ts';
 import type { ReachedCall } from '../../../models/calls/index.ts';
 import type { CallRef } from '../../../link/values/abstract.ts';
 import { argument } from '../../../link/values/arguments.ts';
-import { calleeName } from '../../../link/values/name.ts';
+import { calleeText } from '../../../link/values/name.ts';
 import type { Program } from '../../../link/values/program.ts';
 import type { Handler } from '../handler.ts';
 
 /** `get` of both `cache.get(key)` and `get(key)`, as written at the call. */
 export function shortCalleeName(unit: FileUnit, call: CallEvent): string {
-  return calleeName(unit, call).split('.').at(-1) ?? '';
+  return calleeText(unit, call).split('.').at(-1) ?? '';
 }
 
 /** The call of the same function that takes this call's result: `outer` of `outer(inner())`. */
@@ -36,7 +36,7 @@ export interface DeclaredFunction {
 /** The values of a key in the call's literal arguments: `false` for `ordered` in `insertMany(rows, { ordered: false })`. */
 export function literalOptions(unit: FileUnit, call: CallEvent, key: string): readonly Value[] {
   const members = call.arguments.flatMap(({ value }) => literalMembers(unit, value));
-  return members.flatMap((member) => (member.kind === 'property' && member.key === key ? (unit.facts.values[member.value] ?? []) : []));
+  return members.flatMap((member) => (member.kind === 'property' && member.key === key ? (unit.value(member.value) ?? []) : []));
 }
 
 /** Whether the call is written in the function that contains the handler. */

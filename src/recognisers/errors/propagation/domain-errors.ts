@@ -6,9 +6,8 @@ import { nodesIn } from '../../../link/ir/nodes.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
 import type { CallRef } from '../../../link/values/abstract.ts';
 import { callees } from '../../../link/values/callee.ts';
-import { calleeName } from '../../../link/values/name.ts';
+import { calleeText } from '../../../link/values/name.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { callOf } from '../../../link/values/words.ts';
 import { literalOptions } from './calls.ts';
 
 /** Whether one of the values that the block throws is such an error. One thrown in a `catch` only wraps another, and does not count. */
@@ -16,22 +15,20 @@ export function throwsDomainError(program: Program, unit: FileUnit, block: Block
   if (thrown.length === 0) return false;
   const handlers = nodesIn(block).flatMap((node) => (node.kind === 'try' ? (node.catch?.body ?? []) : []));
   const wrapping = new Set(exitsOf(handlers, ['throw']).map(({ value }) => value));
-  const constructions = thrown.filter((id) => !wrapping.has(id)).flatMap((id) => callOf(unit, id) ?? []);
+  const constructions = thrown.filter((id) => !wrapping.has(id)).flatMap((id) => unit.callOf(id) ?? []);
   return constructions.some((call) => hasRefusalCode(unit, call) || hasRefusalClass(program, { unit, call }));
 }
 
 /** `new SeatTaken()` or `Forbidden()`, declared in the project. */
 function hasRefusalClass(program: Program, ref: CallRef): boolean {
-  const name = calleeName(ref.unit, ref.call).replace(/^new /, '');
+  const name = calleeText(ref.unit, ref.call).replace(/^new /, '');
   return REFUSAL_ERROR_CLASS.test(name) && callees(program, ref).some(({ is }) => is === 'class' || is === 'function');
 }
 
 /** `new TRPCError({ code: 'UNAUTHORIZED' })`, or `error.status = 403; throw error;` */
 function hasRefusalCode(unit: FileUnit, call: CallEvent): boolean {
-  const writes = unit.index.memberWrites.get(call.result) ?? [];
-  const assigned = writes
-    .filter(({ property }) => ERROR_CODE_FIELD.test(String(property)))
-    .map(({ event }) => unit.facts.values[event.value ?? -1]);
+  const writes = unit.writesTo(call.result);
+  const assigned = writes.filter(({ property }) => ERROR_CODE_FIELD.test(String(property))).map(({ event }) => unit.value(event.value));
   return [...assigned, ...literalOptions(unit, call, 'code')].some(
     (code) => code?.kind === 'constant' && REFUSAL_CODE.test(String(code.value)),
   );

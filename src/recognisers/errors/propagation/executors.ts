@@ -1,7 +1,7 @@
 /** Finds the code whose failure rejects a `new Promise((resolve, reject) => …)`. */
 import type { Block, CallEvent, ValueId } from '../../../extract/file-facts.ts';
 import { Mentions } from '../../../link/dataflow/index.ts';
-import { callsInBlock, callsWithin, functionsWithin } from '../../../link/ir/calls.ts';
+import { argumentId, callsInBlock, callsWithin, functionsWithin } from '../../../link/ir/calls.ts';
 import { functionBody } from '../../../link/ir/enclosing.ts';
 import { functionLiteral } from '../../../link/ir/literals.ts';
 import { nodesIn } from '../../../link/ir/nodes.ts';
@@ -10,7 +10,6 @@ import { settlesAwaitedPromise } from '../../../models/calls/index.ts';
 import type { CallRef } from '../../../link/values/abstract.ts';
 import { callees } from '../../../link/values/callee.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { calledName, receiverOf } from '../../../link/values/words.ts';
 import { uncaughtLinks } from './promise-chains.ts';
 import { containsLog } from './reporting.ts';
 
@@ -22,14 +21,14 @@ interface RejectionSources {
 }
 
 export function rejectionSources(program: Program, { unit, call: construction }: CallRef): RejectionSources {
-  const executor = functionLiteral(unit, construction.arguments[0]?.value);
+  const executor = functionLiteral(unit, argumentId(construction, 0));
   const reject = executor?.parameters[1]?.value;
   if (executor === undefined || reject === undefined) return { calls: [], tryBlocks: [] };
 
   // Only library calls count: a project function may handle the error before it calls back.
-  const withCallback = (unit.index.callsOf.get(executor.id) ?? []).filter(
-    (call) => settlesAwaitedPromise(unit, call) && callees(program, { unit, call }).every(({ is }) => is === 'operation'),
-  );
+  const withCallback = unit
+    .callsIn(executor.id)
+    .filter((call) => settlesAwaitedPromise(unit, call) && callees(program, { unit, call }).every(({ is }) => is === 'operation'));
 
   const usesOfReject = new Mentions(unit, [reject]);
   const rejectsWithoutLog = (block: Block = []): boolean =>
@@ -37,7 +36,8 @@ export function rejectionSources(program: Program, { unit, call: construction }:
   const chained = callsWithin(unit, executor.id).flatMap((call) => {
     const onError = rejectionArgument(unit, call);
     const forwards = onError === reject || rejectsWithoutLog(functionLiteral(unit, onError)?.body);
-    return forwards ? uncaughtLinks(program, unit, receiverOf(unit, call) ?? -1) : [];
+    const promise = unit.receiverId(call);
+    return forwards && promise !== undefined ? uncaughtLinks(program, unit, promise) : [];
   });
   const nodes = functionsWithin(unit, executor.id).flatMap((id) => nodesIn(functionBody(unit, id)));
   const tryBlocks = nodes.flatMap((node) => (node.kind === 'try' && rejectsWithoutLog(node.catch?.body) ? [node.block] : []));
@@ -46,7 +46,7 @@ export function rejectionSources(program: Program, { unit, call: construction }:
 
 /** `onError` of `.catch(onError)` and `.then(onSuccess, onError)`. */
 function rejectionArgument(unit: FileUnit, call: CallEvent): ValueId | undefined {
-  const name = calledName(unit, call);
-  if (name === 'catch') return call.arguments[0]?.value;
-  return name === 'then' ? call.arguments[1]?.value : undefined;
+  const name = unit.callName(call);
+  if (name === 'catch') return argumentId(call, 0);
+  return name === 'then' ? argumentId(call, 1) : undefined;
 }

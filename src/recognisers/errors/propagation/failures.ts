@@ -14,7 +14,6 @@ import { remoteByName } from '../../../models/unresolved-clients.ts';
 import type { CallRef, FunctionValue } from '../../../link/values/abstract.ts';
 import type { Callee } from '../../../link/values/callee.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { calledName, callOf } from '../../../link/values/words.ts';
 import { propagatingLiterals, propagatingReferences } from './callbacks.ts';
 import type { DeclaredFunction } from './calls.ts';
 import { callbacksFromCallers, isCaughtByWrapper } from './catch-wrappers.ts';
@@ -66,10 +65,10 @@ export function failuresOfTry(program: Program, unit: FileUnit, fn: FunctionFact
 function callsSettledInTry(unit: FileUnit, { calls, awaited }: Escaping): readonly CallEvent[] {
   // `return send()` and `send().then(count);` reject after the block has ended.
   const returned = new Set(calls.filter(({ used }) => used === 'returned').flatMap(({ result }) => promiseChain(unit, result)));
-  const unawaited = calls.filter((call) => call.used === 'dropped' && PROMISE_METHODS.includes(calledName(unit, call) ?? ''));
+  const unawaited = calls.filter((call) => call.used === 'dropped' && PROMISE_METHODS.includes(unit.callName(call)));
   const isUnawaited = (call: CallEvent): boolean => call.used !== 'awaited' && unawaited.some(({ span }) => contains(span, call.span));
   // `const pending = send(); try { await pending; }` rejects inside it.
-  const startedEarlier = awaited.flatMap((id) => callOf(unit, id) ?? []).filter((call) => call.used === 'kept' && !calls.includes(call));
+  const startedEarlier = awaited.flatMap((id) => unit.callOf(id) ?? []).filter((call) => call.used === 'kept' && !calls.includes(call));
   return [...calls.filter((call) => !returned.has(call) && !isUnawaited(call)), ...startedEarlier];
 }
 
@@ -122,7 +121,7 @@ function failuresOfCallee(program: Program, ref: CallRef, callee: Callee, lookup
   if (callee.is === 'operation') return canFailRemotely(callee.operation) ? { ...NO_FAILURES, calls: [{ ref, callee }] } : NO_FAILURES;
   if (callee.is === 'function') return failuresOfClosure(program, callee.fn, lookup);
   if (callee.is === 'class') {
-    const constructor = callee.value.unit.facts.classes[callee.value.class]?.constructor_;
+    const constructor = callee.value.unit.class(callee.value.class)?.constructor_;
     return constructor === undefined ? NO_FAILURES : failuresOfFunction(program, callee.value.unit, constructor, lookup);
   }
   // The callee is unresolved. How its client is injected or constructed may still show that it is remote.

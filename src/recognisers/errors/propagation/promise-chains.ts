@@ -2,12 +2,11 @@
 import type { CallEvent, ValueId } from '../../../extract/file-facts.ts';
 import { callsBehind } from '../../../link/dataflow/index.ts';
 import { NOOP_FUNCTION } from '../../../link/heuristics/error-handling.ts';
-import { callsInBlock, methodCalls } from '../../../link/ir/calls.ts';
+import { argumentId, callsInBlock, methodCalls } from '../../../link/ir/calls.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
 import { defineQuery } from '../../../link/query/query.ts';
 import type { CallRef } from '../../../link/values/abstract.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { calledName, wordOf } from '../../../link/values/words.ts';
 import { handlerRethrows } from '../flow/follow.ts';
 import { isRxjsImport } from './rxjs.ts';
 import { functionArgument } from './calls.ts';
@@ -24,7 +23,7 @@ export function promiseChain(unit: FileUnit, promise: ValueId): readonly CallEve
 export function uncaughtLinks(program: Program, unit: FileUnit, promise: ValueId): readonly CallEvent[] {
   const chain = promiseChain(unit, promise);
   const end = chain.findIndex(
-    (call) => calledName(unit, call) === 'catch' && neverThrows(program, { unit, call }) && !mayRejectAgain(program, { unit, call }),
+    (call) => unit.callName(call) === 'catch' && neverThrows(program, { unit, call }) && !mayRejectAgain(program, { unit, call }),
   );
   return end === -1 ? chain : chain.slice(0, end);
 }
@@ -40,7 +39,7 @@ export const caughtCalls = defineQuery(
 
 /** `.catch((error) => { log(error); throw error; })` */
 export function logsAndRethrows(program: Program, ref: CallRef): boolean {
-  const catches = calledName(ref.unit, ref.call) === 'catch' || isRxjsImport(ref.unit, ref.call.callee, 'catching');
+  const catches = ref.unit.callName(ref.call) === 'catch' || isRxjsImport(ref.unit, ref.call.callee, 'catching');
   const callback = catches ? functionArgument(program, ref, 0) : undefined;
   if (callback === undefined) return false;
   const { body, parameters } = callback.facts;
@@ -52,20 +51,20 @@ export function logsAndRethrows(program: Program, ref: CallRef): boolean {
 
 /** `_.noop`, from any package. */
 export function isNoop(unit: FileUnit, id: ValueId | undefined): boolean {
-  return id !== undefined && NOOP_FUNCTION.test(wordOf(unit, id) ?? '');
+  return id !== undefined && NOOP_FUNCTION.test(unit.identifier(id) ?? '');
 }
 
 function neverThrows(program: Program, catchCall: CallRef): boolean {
   const callback = functionArgument(program, catchCall, 0);
   return callback
     ? !handlerRethrows(program, callback.facts.body, callback.unit, callback.facts.parameters[0]?.value)
-    : isNoop(catchCall.unit, catchCall.call.arguments[0]?.value);
+    : isNoop(catchCall.unit, argumentId(catchCall.call, 0));
 }
 
 /** Another call may fail in turn: `.catch(() => loadFromReplica())`. */
 function mayRejectAgain(program: Program, catchCall: CallRef): boolean {
   const callback = functionArgument(program, catchCall, 0);
   if (callback === undefined) return false;
-  const calls = callback.unit.index.callsOf.get(callback.facts.id) ?? [];
+  const calls = callback.unit.callsIn(callback.facts.id);
   return calls.some((call) => (call.used === 'returned' || call.used === 'awaited') && !isLog(program, callback.unit, call));
 }

@@ -5,7 +5,6 @@ import { someCall } from '../../../link/callgraph/traverse.ts';
 import { flowsFrom, mentions } from '../../../link/dataflow/index.ts';
 import { FAILURE_STATE, LOG_METHOD } from '../../../link/heuristics/error-handling.ts';
 import { callsInBlock } from '../../../link/ir/calls.ts';
-import { methodName } from '../../../link/ir/chain.ts';
 import { contains } from '../../../link/ir/span.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
 import { possibleValuesOf, type CallRef } from '../../../link/values/abstract.ts';
@@ -18,7 +17,7 @@ import type { Program } from '../../../link/values/program.ts';
 export function isLog(program: Program, unit: FileUnit, call: CallEvent): boolean {
   return (
     callees(program, { unit, call }).some((callee) => callee.is === 'operation' && callee.library.category === 'logging') ||
-    LOG_METHOD.test(methodName(unit, call))
+    LOG_METHOD.test(unit.methodName(call))
   );
 }
 

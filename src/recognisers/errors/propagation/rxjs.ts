@@ -15,7 +15,7 @@ export function catchErrorCalls(unit: FileUnit): readonly { readonly call: CallE
 }
 
 /** The catalog's roles are `catching` for `catchError`, `giving` for `of`, `failing` for `throwError`, and `empty` for `EMPTY`. */
-export function isRxjsImport({ facts }: FileUnit, id: ValueId, role: 'catching' | 'giving' | 'failing' | 'empty'): boolean {
-  const value = facts.values[id];
+export function isRxjsImport(unit: FileUnit, id: ValueId, role: 'catching' | 'giving' | 'failing' | 'empty'): boolean {
+  const value = unit.value(id);
   return value?.kind === 'import' && value.name === streams[role] && streams.package.test(value.specifier);
 }

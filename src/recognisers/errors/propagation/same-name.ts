@@ -2,14 +2,12 @@
 import { DATA_ACCESS_SUFFIX } from '../../../link/heuristics/error-handling.ts';
 import { isTestOrMockPath } from '../../../link/heuristics/unresolved-clients.ts';
 import { methodCalls } from '../../../link/ir/calls.ts';
-import { methodName } from '../../../link/ir/chain.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
 import { limits } from '../../../link/query/limits.ts';
 import { defineLocalQuery, defineQuery } from '../../../link/query/query.ts';
 import type { CallRef } from '../../../link/values/abstract.ts';
 import type { Callee } from '../../../link/values/callee.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { receiverOf, wordOf } from '../../../link/values/words.ts';
 import type { DeclaredFunction } from './calls.ts';
 
 /** A name of several words, such as `getMembers`. A bare `get` identifies nothing. */
@@ -17,7 +15,7 @@ const COMPOUND_NAME = /[a-z]{2}[A-Z]\w*$/;
 
 /** Empty if only a part of the program is analysed, because unread files may use the name too. */
 export function functionsWithSameName(program: Program, { unit, call }: CallRef, unresolved: Callee): readonly DeclaredFunction[] {
-  const name = methodName(unit, call);
+  const name = unit.methodName(call);
   const belongsToPackage = unresolved.is === 'external';
   const isUnawaited = call.used === 'kept' || call.used === 'dropped';
   if (belongsToPackage || isUnawaited || !COMPOUND_NAME.test(name)) return [];
@@ -27,9 +25,9 @@ export function functionsWithSameName(program: Program, { unit, call }: CallRef,
 
 /** Whether the receiver is named after the candidate's file, class or parent function: `UserModel.load()` and `models/user.ts`. */
 export function receiverNamesOwner(ref: CallRef, { unit, facts }: DeclaredFunction): boolean {
-  const receiver = stem(wordOf(ref.unit, receiverOf(ref.unit, ref.call) ?? -1));
+  const receiver = stem(ref.unit.identifier(ref.unit.receiverId(ref.call)));
   const fileName = unit.path.split('/').at(-1)?.split('.')[0];
-  const owners = [fileName, unit.facts.functions[facts.parent ?? -1]?.name, unit.facts.classes[facts.class ?? -1]?.name];
+  const owners = [fileName, unit.function(facts.parent)?.name, unit.class(facts.class)?.name];
   return receiver.length > 2 && owners.some((owner) => stem(owner) === receiver);
 }
 

@@ -8,7 +8,7 @@ import type { Entry } from '../../../models/entries/entries.ts';
 import type { CallRef } from '../../../link/values/abstract.ts';
 import { argument, optionsArgument } from '../../../link/values/arguments.ts';
 import { calleeOf, type Callee } from '../../../link/values/callee.ts';
-import { calleeName } from '../../../link/values/name.ts';
+import { calleeText } from '../../../link/values/name.ts';
 import { optionAt } from '../../../link/values/option-path.ts';
 import type { Program } from '../../../link/values/program.ts';
 import { durationOutcome } from '../../deadlines/index.ts';
@@ -32,8 +32,8 @@ function requestBounds(program: Program, unit: FileUnit, { by, timeout, span }: 
 
 /** A timeout that is passed as route middleware: `app.get('/stock', timeout('5s'), handler)`. */
 function boundInArgument(program: Program, unit: FileUnit, id: number): AnswerBound | undefined {
-  const value = unit.facts.values[id];
-  const call = value?.kind === 'result' ? unit.facts.calls[value.call] : undefined;
+  const value = unit.value(id);
+  const call = value?.kind === 'result' ? unit.call(value.call) : undefined;
   return call && boundSetBy(program, { unit, call });
 }
 
@@ -58,7 +58,7 @@ function boundSetBy(program: Program, ref: CallRef): AnswerBound | undefined {
   );
   return times.length === 0
     ? undefined
-    : { ms: Math.min(...times), what: calleeName(ref.unit, ref.call), location: locate(ref.unit, ref.call.span) };
+    : { ms: Math.min(...times), what: calleeText(ref.unit, ref.call), location: locate(ref.unit, ref.call.span) };
 }
 
 function millisecondsOf(

@@ -25,7 +25,7 @@ function limitOfHandler(program: Program, unit: FileUnit, { start, end }: Locati
   const limits = unit.facts.exports.flatMap((entry) => {
     if (entry.kind !== 'value') return [];
     const handler = program.evaluate({ unit, id: entry.value });
-    const span = handler.is === 'function' && handler.unit === unit ? factsOf(handler)?.span : unit.facts.values[entry.value]?.span;
+    const span = handler.is === 'function' && handler.unit === unit ? factsOf(handler)?.span : unit.value(entry.value)?.span;
     return span && contains(span, [start.offset, end.offset]) ? [hostBound(program, unit, { what: entry.name })?.ms ?? Infinity] : [];
   });
   return limits.length === 0 || limits.includes(Infinity) ? undefined : Math.max(...limits);

@@ -26,7 +26,7 @@ function nextRouteBound(program: Program, unit: FileUnit): AnswerBound | undefin
   const whole = program.evaluate({ unit, id: setting.value });
   const value = setting.name === 'config' ? program.property(whole, 'maxDuration') : whole;
   if (value.is !== 'constant' || typeof value.value !== 'number' || value.value <= 0) return undefined;
-  return { ms: value.value * 1000, what: 'maxDuration', location: locate(unit, unit.facts.values[setting.value]?.span ?? [0, 0]) };
+  return { ms: value.value * 1000, what: 'maxDuration', location: locate(unit, unit.value(setting.value)?.span ?? [0, 0]) };
 }
 
 /** The longest timeout among the deployments of a handler. Undefined if any of them is unknown. */

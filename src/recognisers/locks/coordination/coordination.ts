@@ -13,7 +13,7 @@ import { arePathsTruncated, feasiblePath } from '../../../models/feasible-paths.
 import { outgoingOfCall, type Outgoing } from '../../../models/outgoing.ts';
 import type { CallRef, FunctionValue } from '../../../link/values/abstract.ts';
 import { libraryRef } from '../../../link/values/effect.ts';
-import { calleeName } from '../../../link/values/name.ts';
+import { calleeText } from '../../../link/values/name.ts';
 import type { Program } from '../../../link/values/program.ts';
 import { locationKey } from '../model/site-fields.ts';
 import { locksOf } from '../sites.ts';
@@ -91,7 +91,7 @@ function siteOfPath(program: Program, unit: FileUnit, entryPath: EntryPath): Coo
     entry: { what: [entry.what, ...entry.paths.slice(0, 1)].join(' '), by: entry.by },
     operation: {
       kind: callee.library.category === 'coordination' && callee.operation.is === 'remote-call' ? 'service' : 'lock',
-      callee: calleeName(ref.unit, ref.call),
+      callee: calleeText(ref.unit, ref.call),
       library: libraryRef(program, callee.library, ref.unit.path, ref.call.callee),
       mayWrite: callee.operation.is === 'remote-call' && callee.operation.effect !== 'read',
     },

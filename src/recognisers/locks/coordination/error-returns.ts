@@ -10,7 +10,6 @@ import { isLiteral, literalProperties } from '../../../link/ir/literals.ts';
 import { nodesIn } from '../../../link/ir/nodes.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { callOf } from '../../../link/values/words.ts';
 import { isErrorClass } from '../../retries/index.ts';
 
 /** Whether the condition is an earlier region in which every `return` reports a failure. */
@@ -55,7 +54,7 @@ function isTestedError(unit: FileUnit, test: ValueId | undefined, id: ValueId): 
 }
 
 function isErrorValue(program: Program, unit: FileUnit, id: ValueId): boolean {
-  const call = callOf(unit, id);
+  const call = unit.callOf(id);
   if (call === undefined) return isErrorBody(unit, id);
   return (call.construct && isErrorClass(program, unit, call.callee)) || sendsErrorResponse(program, unit, call);
 }
@@ -76,7 +75,7 @@ function isErrorStatus(program: Program, unit: FileUnit, id: ValueId): boolean {
 /** `{ error: … }`, `{ errors: [error] }`, `{ success: false }`, `{ status: 'ERROR' }`. */
 function isErrorBody(unit: FileUnit, body: ValueId): boolean {
   return literalProperties(unit, body).some(({ key, value: id }) => {
-    const value = unit.facts.values[id];
+    const value = unit.value(id);
     if (key === 'status') return value?.kind === 'constant' && typeof value.value === 'string' && FAILURE_STATUS.test(value.value);
     if (key === 'success' || key === 'ok') return isLiteral(unit, id, false);
     if (key === 'errors') return value?.kind === 'array' && value.elements.length > 0;

@@ -64,10 +64,9 @@ function validatesRequest({ unit, function: handler }: FunctionValue, { kind, te
 
 /** Whether the test depends on a call, to a cache for example. Methods of the request, such as `request.header()`, do not count. */
 function dependsOnLookup(unit: FileUnit, test: ValueId): boolean {
-  const { facts } = unit;
-  const isOnParameter = (call: CallEvent | undefined): boolean => facts.values[rootOf(facts, call?.callee ?? -1)]?.kind === 'parameter';
+  const isOnParameter = (call: CallEvent | undefined): boolean => unit.value(rootOf(unit.facts, call?.callee))?.kind === 'parameter';
   return flowsFrom(unit, test, {
     edges: ['unary', 'binary', 'choice', 'member'],
-    matches: (value) => value.kind === 'awaited' || (value.kind === 'result' && !isOnParameter(facts.calls[value.call])),
+    matches: (value) => value.kind === 'awaited' || (value.kind === 'result' && !isOnParameter(unit.call(value.call))),
   }).found;
 }

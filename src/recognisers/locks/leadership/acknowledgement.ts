@@ -1,8 +1,9 @@
 /** Which requests must have succeeded for a statement to run? A deadline may be extended only after a renewal has. */
 import type { CallEvent, FunctionId, Node } from '../../../extract/file-facts.ts';
+import { endsAfter } from '../../../link/ir/span.ts';
 import { search } from '../../../link/dataflow/index.ts';
 import { atomsOf } from '../../../link/ir/atoms.ts';
-import { callsWithin, directCalls, functionArguments } from '../../../link/ir/calls.ts';
+import { callsWithin, functionArguments } from '../../../link/ir/calls.ts';
 import { enclosing, enclosuresOf, functionBody } from '../../../link/ir/enclosing.ts';
 import { isExit, returnsOf } from '../../../link/ir/exits.ts';
 import { parameterIds } from '../../../link/ir/functions.ts';
@@ -11,7 +12,7 @@ import type { FileUnit } from '../../../link/ir/unit.ts';
 import type { CallRef } from '../../../link/values/abstract.ts';
 import { projectCallees } from '../../../link/values/callee.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { callName, previousCallInChain } from '../../../link/values/words.ts';
+import { previousCallInChain } from '../../../link/values/words.ts';
 
 export interface Statement {
   readonly unit: FileUnit;
@@ -21,13 +22,13 @@ export interface Statement {
 
 /** The calls that are awaited on every path to the statement, and the call whose success callback contains it. */
 export function succeededBefore(statement: Statement): readonly CallEvent[] {
-  const awaited = directCalls(statement.unit, statement.function).filter((call) => isAwaitedBefore(statement, call));
+  const awaited = statement.unit.callsIn(statement.function).filter((call) => isAwaitedBefore(statement, call));
   const withCallback = requestOfCallback(statement);
   return withCallback === undefined ? awaited : [...awaited, withCallback];
 }
 
 function isAwaitedBefore({ unit, function: id, node }: Statement, call: CallEvent): boolean {
-  if (call.used !== 'awaited' || call.span[1] > node.span[1] || call === node) return false;
+  if (call.used !== 'awaited' || endsAfter(call, node) || call === node) return false;
   const around = enclosuresOf(functionBody(unit, id), node);
   return enclosing(unit, call).every(({ region, block }, level) => {
     if (around[level]?.region === region) return around[level].block === block;
@@ -38,9 +39,9 @@ function isAwaitedBefore({ unit, function: id, node }: Statement, call: CallEven
 
 /** `renew().then(() => …)`, or `renew((error) => { if (!error) … })`. */
 function requestOfCallback({ unit, function: id, node }: Statement): CallEvent | undefined {
-  const passed = unit.index.passedTo.get(id);
+  const passed = unit.passedTo(id);
   if (passed === undefined) return undefined;
-  if (callName(unit, passed.call) === 'then') return passed.position === 0 ? previousCallInChain(unit, passed.call) : undefined;
+  if (unit.callName(passed.call) === 'then') return passed.position === 0 ? previousCallInChain(unit, passed.call) : undefined;
   const [error] = parameterIds(unit, id);
   const tests = stepsIn(functionBody(unit, id)).find((step) => step.node === node)?.passed ?? [];
   const atoms = tests.flatMap(({ value, truth }) => atomsOf(unit.facts, value, truth));
@@ -61,14 +62,15 @@ function requestsOfHelper(program: Program, ref: CallRef): readonly CallRef[] {
   if (fn === undefined || others.length > 0) return [];
   const { unit } = fn;
   const firstExit = returnsOf(functionBody(unit, fn.function))[0]?.span[1] ?? Infinity;
-  return directCalls(unit, fn.function)
+  return unit
+    .callsIn(fn.function)
     .filter((call) => ['awaited', 'returned'].includes(call.used) && enclosing(unit, call).length === 0 && call.span[1] <= firstExit)
     .map((call) => ({ unit, call, frame: program.frame(fn, ref) }));
 }
 
 /** `new Promise((resolve, reject) => renew((error) => (error ? reject(error) : resolve())))`. */
 function requestsOfPromise({ unit, call, frame }: CallRef): readonly CallRef[] {
-  const [executor] = call.construct && callName(unit, call) === 'Promise' ? functionArguments(unit, call) : [];
+  const [executor] = call.construct && unit.callName(call) === 'Promise' ? functionArguments(unit, call) : [];
   if (executor === undefined) return [];
   const [resolve] = parameterIds(unit, executor);
   const usesResolve = (one: CallEvent): boolean => one.callee === resolve || one.arguments.some(({ value }) => value === resolve);

@@ -4,7 +4,7 @@ import { callersOf, factsOf, functionOf, type FunctionRef } from '../../../link/
 import { everyCaller } from '../../../link/callgraph/traverse.ts';
 import { flowsFrom } from '../../../link/dataflow/index.ts';
 import { atomsOf, type Atom } from '../../../link/ir/atoms.ts';
-import { argumentIds, directCalls } from '../../../link/ir/calls.ts';
+import { argumentIds } from '../../../link/ir/calls.ts';
 import { dominates } from '../../../link/ir/dominance.ts';
 import { enclosing, functionBody } from '../../../link/ir/enclosing.ts';
 import { conditionsKnownAt, stepsIn } from '../../../link/ir/guards.ts';
@@ -21,9 +21,8 @@ import { sideEffectOf, type SideEffect } from '../../../models/side-effects/side
 import { isUnresolvedCallee } from '../../../models/unresolved-clients.ts';
 import type { CallRef } from '../../../link/values/abstract.ts';
 import { callees, projectCallees } from '../../../link/values/callee.ts';
-import { calleeName } from '../../../link/values/name.ts';
+import { calleeText } from '../../../link/values/name.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { callOf } from '../../../link/values/words.ts';
 import { valuesWrittenTo } from '../../clocks/index.ts';
 import type { Reading } from './time-sums.ts';
 
@@ -59,7 +58,7 @@ export function checkActions(election: Election, tests: readonly DeadlineTest[])
   if (actions.length === 0) return { kind: 'unknown', reason: 'no action was found that checks the deadline' };
   const unchecked = actions.find((ref) => !isChecked({ program, tests }, ref));
   if (unchecked === undefined) return { kind: 'checked', isFenced: actions.every((ref) => isFenced(election, ref)) };
-  return { kind: 'unknown', reason: `the deadline is not checked right before ${calleeName(unchecked.unit, unchecked.call)}` };
+  return { kind: 'unknown', reason: `the deadline is not checked right before ${calleeText(unchecked.unit, unchecked.call)}` };
 }
 
 function writesOf({ program, isUpkeep }: Election, ref: CallRef): readonly SideEffect[] {
@@ -105,9 +104,9 @@ function followsTest(scope: Scope, ref: CallRef): boolean {
     region.kind === 'loop' && region.form !== 'do' && region.test !== undefined ? [{ value: region.test, truth: true }] : [],
   );
   const tested = testsAmong(scope, functionOf(ref), [...conditionsKnownAt(unit, call), ...loopTests], 0);
-  const asserted = directCalls(unit, call.function).filter(
-    (one) => dominates(unit, one, call) && throwsAfterDeadline(scope, { unit, call: one }),
-  );
+  const asserted = unit
+    .callsIn(call.function)
+    .filter((one) => dominates(unit, one, call) && throwsAfterDeadline(scope, { unit, call: one }));
   return [...tested, ...asserted.map(({ span }) => span)].some((test) => !mayWaitBefore(ref, test));
 }
 
@@ -129,7 +128,7 @@ function testsAmong(scope: Scope, fn: FunctionRef, conditions: readonly Atom[], 
     .flatMap(({ value, truth }) => {
       const test = scope.tests.find((one) => one.unit === unit && one.value === value);
       if (test !== undefined) return test.resultBeforeDeadline === truth ? ownSpan(test.now.call) : [];
-      const call = callOf(unit, value);
+      const call = unit.callOf(value);
       const predicates = call === undefined ? [] : projectCallees(scope.program, { unit, call });
       const isTest = predicates.length > 0 && predicates.every((one) => returnsOnlyBeforeDeadline(scope, one, truth, depth + 1));
       return call !== undefined && isTest ? ownSpan(call) : [];

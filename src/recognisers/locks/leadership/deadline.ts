@@ -8,6 +8,7 @@
  *     if (performance.now() < deadline) await act();
  */
 import type { CallEvent, CompareEvent, ValueId, WriteEvent } from '../../../extract/file-facts.ts';
+import { isBefore } from '../../../link/ir/span.ts';
 import { callersOf } from '../../../link/callgraph/callers.ts';
 import { argumentIds } from '../../../link/ir/calls.ts';
 import { functionAndParents } from '../../../link/ir/functions.ts';
@@ -17,7 +18,7 @@ import type { LeaderLease } from '../../../link/program-facts.ts';
 import type { CallRef, Frame } from '../../../link/values/abstract.ts';
 import { projectCallees } from '../../../link/values/callee.ts';
 import { isNullish } from '../../../link/values/value-types.ts';
-import { callName, callOf, previousCallInChain } from '../../../link/values/words.ts';
+import { previousCallInChain } from '../../../link/values/words.ts';
 import { dependsOnRequest, succeededBefore, type Statement } from './acknowledgement.ts';
 import { checkActions, type DeadlineTest, type Election } from './checked-actions.ts';
 import { callsAmong, codeOf, reachableNodes } from './leader-code.ts';
@@ -92,7 +93,7 @@ function deadlineTestedBy(timing: LeaseTiming, unit: FileUnit, { operator, left,
 }
 
 function isPartOfUpkeep({ program, isUpkeep }: LeaseTiming, at: Statement): boolean {
-  const receiving = at.unit.index.passedTo.get(at.function)?.call;
+  const receiving = at.unit.passedTo(at.function)?.call;
   const block = receiving === undefined ? [] : [receiving, ...[previousCallInChain(at.unit, receiving) ?? []].flat()];
   return callsAmong(reachableNodes(program, [codeOf(at), { unit: at.unit, block }])).some(isUpkeep);
 }
@@ -110,8 +111,8 @@ function extensionsOf(timing: LeaseTiming, unit: FileUnit, stored: string): read
 /** `deadline = Math.max(deadline, next)` assigns either. */
 function candidatesOfMax(unit: FileUnit, id: ValueId | undefined): readonly ValueId[] {
   if (id === undefined) return [];
-  const call = callOf(unit, id);
-  return call !== undefined && callName(unit, call) === 'max' ? argumentIds(call) : [id];
+  const call = unit.callOf(id);
+  return call !== undefined && unit.callName(call) === 'max' ? argumentIds(call) : [id];
 }
 
 function extensionsBy(timing: LeaseTiming, at: Statement, id: ValueId): readonly Extension[] {
@@ -156,8 +157,8 @@ function flawOfExtension(timing: LeaseTiming, { stored, end }: Deadline, { at, v
 }
 
 function runsBefore(first: CallEvent, { unit, call }: CallRef): boolean {
-  const isInScope = unit.facts.calls[first.id] === first && functionAndParents(unit, call.function).some(({ id }) => id === first.function);
-  return isInScope && first.span[1] <= call.span[0];
+  const isInScope = unit.call(first.id) === first && functionAndParents(unit, call.function).some(({ id }) => id === first.function);
+  return isInScope && isBefore(first, call);
 }
 
 /** Some margin must remain, and it may consist only of constants and a share of the TTL. */

@@ -3,6 +3,7 @@
  * process works. `this.lock = await acquire()` is no election: it only stores the handle for a later release.
  */
 import type { CallEvent, FunctionId, Node, ValueId } from '../../../extract/file-facts.ts';
+import { endsBefore } from '../../../link/ir/span.ts';
 import { comesFrom, flowsFrom } from '../../../link/dataflow/index.ts';
 import {
   ELECT_VERB,
@@ -25,7 +26,6 @@ import type { FileUnit } from '../../../link/ir/unit.ts';
 import { limits } from '../../../link/query/limits.ts';
 import type { CallRef, Ref } from '../../../link/values/abstract.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { callName } from '../../../link/values/words.ts';
 import type { Primitive } from '../model/acquisition.ts';
 import { resultValues } from '../model/results.ts';
 import { runsPeriodically } from './periodic.ts';
@@ -47,7 +47,7 @@ export function electsLeader(program: Program, ref: CallRef, { facts, key }: Pri
     const isLeaderCheck = LEADER_CHECK_VERB.test(name) && mentionsLeader(name) && !LEADER_WRAPPER.test(name);
     return facts.scope === 'lease' && (isLeaderCheck || isLeaderKey(program, key)) && keepsLock(ref);
   }
-  const methodClass = unit.facts.classes[unit.facts.functions[call.function]?.class ?? -1]?.name ?? '';
+  const methodClass = unit.class(unit.function(call.function)?.class)?.name ?? '';
   const names = [name, methodClass, ...flags.map((flag) => flag.name)];
   if (names.some((text) => mentionsLeader(text) || ELECT_VERB.test(text)) || isLeaderKey(program, key)) return true;
   // Without such a name, a timer must refresh the flag. A lock class keeps its `held` flag for its callers, and elects nobody.
@@ -57,8 +57,8 @@ export function electsLeader(program: Program, ref: CallRef, { facts, key }: Pri
 
 /** Whether the call takes no section as a callback, and its function has no call that is named like a release. */
 function keepsLock({ unit, call }: CallRef): boolean {
-  const takesCallback = argumentIds(call).some((id) => unit.facts.values[id]?.kind === 'function');
-  return !takesCallback && !callsWithin(unit, call.function).some((other) => STEP_DOWN_CALL.test(callName(unit, other)));
+  const takesCallback = argumentIds(call).some((id) => unit.value(id)?.kind === 'function');
+  return !takesCallback && !callsWithin(unit, call.function).some((other) => STEP_DOWN_CALL.test(unit.callName(other)));
 }
 
 /** `'scheduler:leader'`. */
@@ -66,7 +66,7 @@ function isLeaderKey(program: Program, key: Ref | undefined): boolean {
   if (key === undefined) return false;
   const value = program.evaluate(key);
   if (value.is === 'constant') return mentionsLeader(String(value.value));
-  const expression = key.unit.facts.values[key.id];
+  const expression = key.unit.value(key.id);
   return expression?.kind === 'template' && expression.quasis.some(mentionsLeader);
 }
 
@@ -74,7 +74,7 @@ function outcomeFlags(unit: FileUnit, acquire: CallEvent): readonly OutcomeFlag[
   const results = resultValues(unit, acquire);
   return nodesIn(functionBody(unit, acquire.function)).flatMap((node) => {
     if (node.kind !== 'write' || node.operator !== '=' || node.value === undefined) return [];
-    const followsClosely = node.span[1] >= acquire.span[1] && node.span[0] <= acquire.span[0] + limits.locks.leaderFlagDistance;
+    const followsClosely = !endsBefore(node, acquire) && node.span[0] <= acquire.span[0] + limits.locks.leaderFlagDistance;
     const name = nonLocalTarget(unit, node, acquire.function);
     if (name === undefined || !followsClosely) return [];
     const isComputed = isResultAsBoolean(unit, node.value, results);
@@ -89,12 +89,12 @@ export function setsLeaderFlag(unit: FileUnit, id: FunctionId): boolean {
 }
 
 /** The name that an assignment in function `id` writes, if it is a field of `this` or an outer variable. */
-function nonLocalTarget({ facts }: FileUnit, { target }: Extract<Node, { kind: 'write' }>, id: FunctionId): string | undefined {
+function nonLocalTarget(unit: FileUnit, { target }: Extract<Node, { kind: 'write' }>, id: FunctionId): string | undefined {
   if (target.kind === 'binding') {
-    const binding = facts.bindings[target.binding];
+    const binding = unit.binding(target.binding);
     return binding?.function === id ? undefined : binding?.name;
   }
-  return facts.values[target.object]?.kind === 'this' && typeof target.property === 'string' ? target.property : undefined;
+  return unit.value(target.object)?.kind === 'this' && typeof target.property === 'string' ? target.property : undefined;
 }
 
 /** `!!reply`, `reply === 'OK'`, `Boolean(reply)`. */

@@ -9,7 +9,6 @@ import { callersOf, functionOf, unitsInScope } from '../../../link/callgraph/cal
 import type { FileUnit } from '../../../link/ir/unit.ts';
 import type { LeaderLease } from '../../../link/program-facts.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { callName } from '../../../link/values/words.ts';
 import { describeCall } from '../model/site-fields.ts';
 import { leaseWritesIn, namesElection, type LeaseWrite } from '../stores/kubernetes-writes.ts';
 import { deadlineOf } from './deadline.ts';
@@ -76,6 +75,6 @@ function localDeadline({ program, acquisition, updates, ttlMs }: KubernetesElect
     // Clients write `leaseTransitions` themselves, so nothing proves that it grows.
     tokens: [],
     isRenewal: ({ call }) => renewals.some((write) => write.call === call),
-    isUpkeep: ({ unit, call }) => callName(unit, call).includes('NamespacedLease'),
+    isUpkeep: ({ unit, call }) => unit.callName(call).includes('NamespacedLease'),
   });
 }

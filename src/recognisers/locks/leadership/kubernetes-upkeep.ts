@@ -13,7 +13,6 @@ import type { FileUnit } from '../../../link/ir/unit.ts';
 import type { LeaderLease } from '../../../link/program-facts.ts';
 import type { CallRef } from '../../../link/values/abstract.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { callName } from '../../../link/values/words.ts';
 import { isSlowerThanTtl } from '../model/timers.ts';
 import { leaseWritesIn, type LeaseWrite } from '../stores/kubernetes-writes.ts';
 import { assignedName, callbacksOf, withoutLogs } from './leader-code.ts';
@@ -66,7 +65,7 @@ function ignoresHolder(unit: FileUnit): boolean {
 
 /** `try { await migrate(); } finally { await api.deleteNamespacedLease(…); }` is a lock, which may end within its duration. */
 function coversOneTask({ unit }: CallRef): boolean {
-  return unit.facts.calls.some((call) => isInFinally(unit, call) && STEP_DOWN_CALL.test(callName(unit, call)));
+  return unit.facts.calls.some((call) => isInFinally(unit, call) && STEP_DOWN_CALL.test(unit.callName(call)));
 }
 
 function isInLoop({ unit, call }: CallRef): boolean {

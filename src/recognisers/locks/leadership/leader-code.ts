@@ -13,7 +13,6 @@ import { possibleValuesOf, type CallRef } from '../../../link/values/abstract.ts
 import { argumentsFrom } from '../../../link/values/arguments.ts';
 import { projectCallees } from '../../../link/values/callee.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { callName, wordOf } from '../../../link/values/words.ts';
 import { isLog } from '../../errors/index.ts';
 
 export interface Code {
@@ -48,7 +47,7 @@ export function reachableNodes(program: Program, starts: readonly Code[]): reado
       const own = withoutLogs(program, code);
       nodes.push(...own);
       return callsAmong(own).flatMap((ref) => {
-        const callbacks = LISTENER_METHODS.includes(callName(ref.unit, ref.call)) ? [] : callbacksOf(program, ref);
+        const callbacks = LISTENER_METHODS.includes(ref.unit.callName(ref.call)) ? [] : callbacksOf(program, ref);
         return [...projectCallees(program, ref), ...callbacks].map(codeOf);
       });
     },
@@ -69,13 +68,13 @@ export function callsAmong(nodes: readonly NodeRef[]): readonly CallRef[] {
 
 /** `isLeader` for `isLeader = …` and for `this.isLeader = …`. Empty for a computed member. */
 export function assignedName(unit: FileUnit, { target }: WriteEvent): string {
-  if (target.kind === 'binding') return unit.facts.bindings[target.binding]?.name ?? '';
+  if (target.kind === 'binding') return unit.binding(target.binding)?.name ?? '';
   return typeof target.property === 'string' ? target.property : '';
 }
 
 /** The variables, fields and functions that an expression names. */
 export function namesRead(unit: FileUnit, id: ValueId | undefined): readonly string[] {
-  return sourcesOf(unit, id, { edges: EXPRESSION }).ids.flatMap((source) => wordOf(unit, source) ?? []);
+  return sourcesOf(unit, id, { edges: EXPRESSION }).ids.flatMap((source) => unit.identifier(source) ?? []);
 }
 
 /** The names that a node tests, or returns for its caller to test. */

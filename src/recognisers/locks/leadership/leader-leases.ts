@@ -18,7 +18,6 @@ import { keyText, type KeyText } from '../../../models/side-effects/statements/k
 import type { CallRef } from '../../../link/values/abstract.ts';
 import { fieldsOf } from '../../../link/values/fields.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { callName } from '../../../link/values/words.ts';
 import { hasLiteralText } from '../model/keys.ts';
 import { hasLeaseMode } from '../model/lease-modes.ts';
 import { describeCall } from '../model/site-fields.ts';
@@ -57,15 +56,14 @@ function leasesIn(program: Program, unit: FileUnit, facts: LeaseFacts): readonly
 
 /** The calls that pass one of these constants of the library. */
 function callsWithMode(unit: FileUnit, lease: LeaseFacts, modes: readonly string[]): readonly CallEvent[] {
-  const { facts } = unit;
   const isMode = (id: ValueId): boolean => {
-    const value = facts.values[id];
+    const value = unit.value(id);
     if (value?.kind !== 'member' || !modes.includes(String(value.property))) return false;
-    const root = facts.values[rootOf(facts, id)];
+    const root = unit.value(rootOf(unit.facts, id));
     const packages = catalog.flatMap((library) => (library.leases?.includes(lease) === true ? library.packages : []));
     return (root?.kind === 'import' || root?.kind === 'module') && packages.some((name) => root.specifier.startsWith(name));
   };
-  return modes.length === 0 ? [] : facts.calls.filter((call) => call.arguments.some(({ value }) => isMode(value)));
+  return modes.length === 0 ? [] : unit.facts.calls.filter((call) => call.arguments.some(({ value }) => isMode(value)));
 }
 
 /** ZooKeeper's recipe ranks sequential nodes, often in another function than the one that creates them. */
@@ -97,7 +95,7 @@ function isLockAroundWork(program: Program, { ref, facts }: ServiceLease, librar
   const isUnlock = (call: CallEvent): boolean =>
     call.function === ref.call.function && leaseOperation(program, { unit, call }, facts)?.operation.is === 'unlock';
   const isRenewalLoop = (call: CallEvent): boolean =>
-    callName(unit, call) === facts.renewal?.member && enclosing(unit, call).some(({ region }) => region.kind === 'loop');
+    unit.callName(call) === facts.renewal?.member && enclosing(unit, call).some(({ region }) => region.kind === 'loop');
   const isGivenUp = libraryCalls.some((call) => isInFinally(unit, call) || (facts.kind === 'lock' && isUnlock(call)));
   return isGivenUp && !libraryCalls.some(isRenewalLoop);
 }
@@ -116,12 +114,12 @@ function isElectedInHelper(program: Program, { ref, facts }: ServiceLease, libra
   if (facts.modes !== undefined) {
     const nodes = reachableNodes(program, [{ unit, block: [creation] }]);
     // A member that registers and then creates a second node to campaign is elected through that one.
-    if (callsAmong(nodes).some((other) => other.call !== creation && callName(other.unit, other.call) === facts.member)) return false;
+    if (callsAmong(nodes).some((other) => other.call !== creation && other.unit.callName(other.call) === facts.member)) return false;
     return nodes.some((at) => at.node.kind === 'write' && LEADER_FLAG.test(assignedName(at.unit, at.node)));
   }
   const isOperation = (call: CallEvent): boolean => leaseOperation(program, { unit, call }, facts) !== undefined;
   const keysOf = (call: CallEvent): readonly KeyText[] =>
-    call !== creation && facts.attaches === callName(unit, call) && isOperation(call) ? keysWritten(program, { unit, call }, facts) : [];
+    call !== creation && facts.attaches === unit.callName(call) && isOperation(call) ? keysWritten(program, { unit, call }, facts) : [];
   const isOnlyLease = callsNamed(unit, [facts.member]).filter(isOperation).length === 1;
   if (!isOnlyLease || libraryCalls.some((call) => keysOf(call).length > 0)) return false;
   return unit.facts.calls.some((call) =>

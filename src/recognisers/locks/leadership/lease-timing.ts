@@ -6,7 +6,6 @@ import type { CallRef, Ref } from '../../../link/values/abstract.ts';
 import { parseDuration } from '../../../link/values/duration-text.ts';
 import { fieldsOf } from '../../../link/values/fields.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { callName, callOf, receiverOf, wordOf } from '../../../link/values/words.ts';
 import { valuesWrittenTo } from '../../clocks/index.ts';
 import { argumentRefs } from '../model/syntax.ts';
 import type { LeaseTiming } from './deadline.ts';
@@ -32,10 +31,10 @@ function isUpkeep(program: Program, lease: ServiceLease, ref: CallRef): boolean 
   const callee = leaseOperation(program, ref, facts);
   if (callee?.operation.is === 'remote-call' && callee.name === facts.stores) {
     // `lease.put(key)` and `client.put(key).lease(id)` claim the leader's key.
-    return callee.on?.creation?.call === lease.ref.call || chain.some((link) => callName(unit, link) === facts.member);
+    return callee.on?.creation?.call === lease.ref.call || chain.some((link) => unit.callName(link) === facts.member);
   }
   const isOfLibrary = chain.some((link) => leaseOperation(program, { ...ref, call: link }, facts) !== undefined);
-  return isOfLibrary || (receiverOf(unit, call) !== undefined && targetsEmitter(program, lease, ref) === 'yes');
+  return isOfLibrary || (unit.receiverId(call) !== undefined && targetsEmitter(program, lease, ref) === 'yes');
 }
 
 function isRenewal(program: Program, lease: ServiceLease, ref: CallRef): boolean {
@@ -54,8 +53,8 @@ function isRenewal(program: Program, lease: ServiceLease, ref: CallRef): boolean
 /** `(await lease.keepaliveOnce()).TTL`, `client.getSessionTimeout()`. */
 function readsGrantedTtl(program: Program, lease: ServiceLease, ref: Ref): boolean {
   const { unit, id } = ref;
-  const call = callOf(unit, id);
-  if (wordOf(unit, call?.callee ?? id) !== lease.facts.ttl?.granted) return false;
+  const call = unit.callOf(id);
+  if (unit.identifier(call?.callee ?? id) !== lease.facts.ttl?.granted) return false;
   if (call !== undefined) return targetsEmitter(program, lease, { unit, call }) === 'yes';
   return comesFromReply(ref, (request) => isRenewal(program, lease, request));
 }
@@ -66,11 +65,11 @@ function comesFromReply(start: Ref, matches: (request: CallRef) => boolean): boo
     edges: [...ALIAS, 'member', 'property'],
     follow: (value, { unit, frame }) => {
       if (value.kind === 'parameter' && frame?.function === value.function) return [frame.arguments[value.index]?.ref ?? []].flat();
-      const isField = value.kind === 'member' && unit.facts.values[value.object]?.kind === 'this';
+      const isField = value.kind === 'member' && unit.value(value.object)?.kind === 'this';
       return isField ? valuesWrittenTo(unit, String(value.property)).map((id) => ({ unit, id })) : undefined;
     },
     matches: (value, { unit, id }) => {
-      const call = value.kind === 'parameter' ? unit.index.passedTo.get(value.function)?.call : callOf(unit, id);
+      const call = value.kind === 'parameter' ? unit.passedTo(value.function)?.call : unit.callOf(id);
       return call !== undefined && matches({ unit, call });
     },
   }).found;
@@ -84,7 +83,7 @@ function requestedTtlOf(program: Program, { ref, facts }: ServiceLease): Sum | u
   if (form === 'seconds-argument') return fromSeconds(first);
   const option = fieldsOf(program, first).find(({ key }) => key === facts.renewal?.option)?.ref;
   if (option === undefined) return undefined;
-  const written = option.unit.facts.values[option.id];
+  const written = option.unit.value(option.id);
   const [seconds] = written?.kind === 'template' && written.quasis.join('?') === '?s' ? written.parts : [];
   if (seconds !== undefined) return fromSeconds({ ...option, id: seconds });
   const text = program.evaluate(option);

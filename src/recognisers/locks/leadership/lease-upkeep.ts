@@ -1,7 +1,7 @@
 /** Does a leader renew its lease, and does it react when the lease is lost? If not, two processes end up acting as the leader. */
 import type { Block, CallEvent } from '../../../extract/file-facts.ts';
 import { callsNamed } from '../../../link/ir/calls.ts';
-import { chainOf, methodOf } from '../../../link/ir/chain.ts';
+import { chainOf } from '../../../link/ir/chain.ts';
 import { enclosing, enclosingTries, functionBody } from '../../../link/ir/enclosing.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
 import type { LeaderLease } from '../../../link/program-facts.ts';
@@ -9,7 +9,6 @@ import { absent, type Abstract, type CallRef } from '../../../link/values/abstra
 import { argument, argumentsFrom } from '../../../link/values/arguments.ts';
 import type { Program } from '../../../link/values/program.ts';
 import { isNullish } from '../../../link/values/value-types.ts';
-import { callName } from '../../../link/values/words.ts';
 import { isLog } from '../../errors/index.ts';
 import { isSlowerThanTtl } from '../model/timers.ts';
 import { callbacksOf, callsAmong, codeOf, LISTENER_METHODS, reachableNodes, withoutLogs, type Code } from './leader-code.ts';
@@ -52,7 +51,7 @@ function mayRenewInTime(program: Program, { ref: creation, facts }: ServiceLease
   // Consul has `{ ttl: '15s' }`, and etcd has `lease(15)`.
   const ttl = facts.renewal?.when === 'set' ? option : argument(program, creation, 0);
   const seconds = ttl?.is === 'constant' ? /^(\d+)s?$/.exec(String(ttl.value))?.[1] : undefined;
-  const timer = unit.index.passedTo.get(call.function)?.call;
+  const timer = unit.passedTo(call.function)?.call;
   return timer === undefined || seconds === undefined || !isSlowerThanTtl(program, { unit, call: timer }, Number(seconds) * 1000);
 }
 
@@ -95,7 +94,7 @@ function reactionOfListener(program: Program, lease: ServiceLease, ref: CallRef)
 
 /** `renew().catch(handler)`, `renew(id, callback)`, or `try { await renew(); } catch { … }`. */
 function reactionToFailedRenewal(program: Program, { unit, call }: CallRef): Reaction {
-  const catchCall = chainOf(program, unit, call).find((link) => methodOf(unit, link) === 'catch');
+  const catchCall = chainOf(program, unit, call).find((link) => unit.methodName(link) === 'catch');
   if (catchCall !== undefined) return reactionOfHandler(program, argument(program, { unit, call: catchCall }, 0));
   const callback = argumentsFrom(program, { unit, call }, 0).find(({ is }) => is === 'function');
   if (callback !== undefined) return reactionOfHandler(program, callback);
@@ -106,7 +105,7 @@ function reactionToFailedRenewal(program: Program, { unit, call }: CallRef): Rea
   const maySkipCode =
     inner.length > 0 ||
     outermost.block.some((node) => {
-      if (node.kind === 'return') return unit.facts.values[node.value ?? -1]?.kind === 'constant';
+      if (node.kind === 'return') return unit.value(node.value)?.kind === 'constant';
       return node.kind === 'call' ? node !== call && !isLog(program, unit, node) : node.kind !== 'await';
     });
   return reaction === 'ignores' && maySkipCode ? 'unknown' : reaction;
@@ -139,7 +138,7 @@ function mayPoll(program: Program, lease: ServiceLease, stopsNothing: ReadonlySe
   return unit.facts.calls.some((call) => {
     const ref = { unit, call };
     const callee = leaseOperation(program, ref, facts);
-    if (facts.probes.includes(callName(unit, call))) return callee !== undefined || targetsEmitter(program, lease, ref) !== 'no';
+    if (facts.probes.includes(unit.callName(call))) return callee !== undefined || targetsEmitter(program, lease, ref) !== 'no';
     if (callee === undefined || callee.name === facts.renewal?.member) return false;
     const isOtherLease = callee.name === facts.member && call !== lease.ref.call;
     return !isOtherLease && !stopsNothing.has(call) && runsRepeatedly(program, ref);

@@ -5,7 +5,6 @@ import { someCaller } from '../../../link/callgraph/traverse.ts';
 import { SCHEDULE_DECORATOR } from '../../../link/heuristics/lock-leadership.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { callOf } from '../../../link/values/words.ts';
 
 export function runsPeriodically(program: Program, unit: FileUnit, id: FunctionId): boolean {
   return (
@@ -26,13 +25,13 @@ export function runsPeriodically(program: Program, unit: FileUnit, id: FunctionI
 
 /** `@Interval(5000) campaign() {}`. */
 function hasScheduleDecorator(unit: FileUnit, id: FunctionId): boolean {
-  return (unit.facts.functions[id]?.decorators ?? []).some((expression) => {
-    const decorator = unit.facts.values[callOf(unit, expression)?.callee ?? expression];
+  return (unit.function(id)?.decorators ?? []).some((expression) => {
+    const decorator = unit.value(unit.callOf(expression)?.callee ?? expression);
     return decorator?.kind === 'import' && SCHEDULE_DECORATOR.test(decorator.name);
   });
 }
 
 function isGlobalTimerCall(unit: FileUnit, call: CallEvent): boolean {
-  const callee = unit.facts.values[call.callee];
+  const callee = unit.callee(call);
   return callee?.kind === 'global' && (callee.name === 'setInterval' || callee.name === 'setTimeout');
 }

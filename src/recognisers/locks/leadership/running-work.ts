@@ -5,8 +5,9 @@
  *     campaign.on('error', () => setTimeout(campaignAgain, 5000));
  */
 import type { FunctionRef } from '../../../link/callgraph/callers.ts';
+import { startsBefore } from '../../../link/ir/span.ts';
 import { LEADER_FLAG, mentionsLeader, START_WORK_METHOD, STOP_WORK_CALL } from '../../../link/heuristics/lock-leadership.ts';
-import { directCalls, functionsWithin } from '../../../link/ir/calls.ts';
+import { functionsWithin } from '../../../link/ir/calls.ts';
 import { enclosuresOf, functionBody } from '../../../link/ir/enclosing.ts';
 import { guardsOf } from '../../../link/ir/guards.ts';
 import { isLiteral } from '../../../link/ir/literals.ts';
@@ -16,9 +17,8 @@ import { isUnresolvedCallee } from '../../../models/unresolved-clients.ts';
 import type { CallRef } from '../../../link/values/abstract.ts';
 import { callees, libraryCallees, projectCallees } from '../../../link/values/callee.ts';
 import { fieldsOf } from '../../../link/values/fields.ts';
-import { calleeName } from '../../../link/values/name.ts';
+import { calleeText } from '../../../link/values/name.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { callName } from '../../../link/values/words.ts';
 import { argumentRefs } from '../model/syntax.ts';
 import {
   assignedName,
@@ -62,7 +62,7 @@ export function workLeftRunning(program: Program, lease: ServiceLease, onLoss: r
   const changed = onLoss.filter(({ node }) => !flags.some((flag) => flag.node === node)).flatMap(nameWritten);
   if (mayStopOnChange(lease.ref.unit, changed)) return undefined;
   const running = starts.find((ref) => !mayNoticeChange(program, ref, changed));
-  if (running !== undefined) return `the work of \`${calleeName(running.unit, running.call)}\` keeps running`;
+  if (running !== undefined) return `the work of \`${calleeText(running.unit, running.call)}\` keeps running`;
 
   const tested = namesTestedOutside(lease.ref.unit, onLoss);
   const controlsWork = (name: string): boolean => tested.has(name) || LEADER_FLAG.test(name);
@@ -72,7 +72,7 @@ export function workLeftRunning(program: Program, lease: ServiceLease, onLoss: r
 
   // Handlers that assign nothing and call nothing cannot stop even work whose code is unknown.
   const other = lease.facts.elected === undefined ? undefined : callsAmong(onElection).find((ref) => mayStartWork(program, lease, ref));
-  return other === undefined || changed.length > 0 ? undefined : `nothing undoes ${calleeName(other.unit, other.call)}`;
+  return other === undefined || changed.length > 0 ? undefined : `nothing undoes ${calleeText(other.unit, other.call)}`;
 }
 
 function mayStopWork(program: Program, lease: ServiceLease, onLoss: readonly NodeRef[], starts: readonly CallRef[]): boolean {
@@ -87,13 +87,13 @@ function mayStopWork(program: Program, lease: ServiceLease, onLoss: readonly Nod
 function mayStopOnChange(unit: FileUnit, changed: readonly string[]): boolean {
   return unit.facts.functions.some(({ id, kind, name = '', body }) => {
     if (kind === 'setter') return changed.includes(name);
-    const stops = directCalls(unit, id).some((call) => isNamedForStopping({ unit, call }));
+    const stops = unit.callsIn(id).some((call) => isNamedForStopping({ unit, call }));
     return stops && nodesIn(body).some((node) => namesTested({ unit, node }).some((tested) => changed.includes(tested)));
   });
 }
 
 function isNamedForStopping({ unit, call }: CallRef): boolean {
-  return STOP_WORK_CALL.test(callName(unit, call));
+  return STOP_WORK_CALL.test(unit.callName(call));
 }
 
 /** What runs once the election is won: a listener, or else the code that depends on a test after the lease is created. */
@@ -104,7 +104,7 @@ function electionCode(program: Program, lease: ServiceLease): readonly Code[] {
     const body = functionBody(unit, id);
     const earlierTests = id === creation.function ? guardsOf(body, creation).map(({ test }) => test) : [];
     const block = nodesIn(body).filter((node) => {
-      if (node.span[0] < creation.span[0] || (node.kind !== 'call' && node.kind !== 'write')) return false;
+      if (startsBefore(node, creation) || (node.kind !== 'call' && node.kind !== 'write')) return false;
       if (node.kind === 'write' && LEADER_FLAG.test(assignedName(unit, node))) return true;
       const isInElse = enclosuresOf(body, node).some(({ region, block: arm }) => region.kind === 'branch' && arm === region.else);
       return !isInElse && guardsOf(body, node).some(({ test }) => !earlierTests.includes(test));
@@ -115,7 +115,7 @@ function electionCode(program: Program, lease: ServiceLease): readonly Code[] {
 
 /** `setInterval(work, …)`, `consumer.run(…)`, `job.start()`. A timer that only logs, or that talks to the lease's service, is no work. */
 function startsWork(program: Program, lease: ServiceLease, ref: CallRef): boolean {
-  const name = callName(ref.unit, ref.call);
+  const name = ref.unit.callName(ref.call);
   if (name !== 'setInterval') return START_WORK_METHOD.test(name) && libraryCallees(program, ref).length > 0;
   const calls = callsAmong(reachableNodes(program, callbacksOf(program, ref).map(codeOf)));
   const isUpkeep = calls.some((one) => leaseOperation(program, one, lease.facts) !== undefined);
@@ -129,7 +129,7 @@ function mayStartWork(program: Program, lease: ServiceLease, ref: CallRef): bool
 
 /** The bodies of project functions are examined separately. A callback that cannot be resolved may do anything. */
 function isPassive(program: Program, lease: ServiceLease, ref: CallRef): boolean {
-  const name = callName(ref.unit, ref.call);
+  const name = ref.unit.callName(ref.call);
   if (name === 'setTimeout' || name === 'setImmediate') return callbacksOf(program, ref).length > 0 || isInPromiseExecutor(ref);
   if (PASSIVE_CALLS.has(name) || leaseOperation(program, ref, lease.facts) !== undefined) return true;
   const resolved = projectCallees(program, ref).length;
@@ -138,7 +138,7 @@ function isPassive(program: Program, lease: ServiceLease, ref: CallRef): boolean
 
 /** `new Promise((resolve) => setTimeout(resolve, 5000))`. */
 function isInPromiseExecutor({ unit, call }: CallRef): boolean {
-  return callName(unit, unit.index.passedTo.get(call.function)?.call) === 'Promise';
+  return unit.callName(unit.passedTo(call.function)?.call) === 'Promise';
 }
 
 /** Whether the work tests what the handlers assign, or a name that may stand for it. */

@@ -1,13 +1,12 @@
 /** A lease of a coordination service, and the calls and listeners that belong to it. */
 import type { LeaseFacts } from '../../../catalog/index.ts';
 import type { CallEvent } from '../../../extract/file-facts.ts';
-import { callsNamed } from '../../../link/ir/calls.ts';
+import { argumentId, callsNamed } from '../../../link/ir/calls.ts';
 import { chainOf } from '../../../link/ir/chain.ts';
 import { possibleValuesOf, type CallRef } from '../../../link/values/abstract.ts';
 import { argument } from '../../../link/values/arguments.ts';
 import { libraryCallees, type OperationCallee } from '../../../link/values/callee.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { receiverOf } from '../../../link/values/words.ts';
 import type { FunctionRef } from '../../../link/callgraph/callers.ts';
 import { callbacksOf, LISTENER_METHODS } from './leader-code.ts';
 
@@ -34,7 +33,7 @@ export function possibleCallsOn(program: Program, lease: ServiceLease, methods: 
 
 /** Whether the lease's emitter is `x` in `x.on('lost', …)` or `once(x, 'lost')`. */
 export function targetsEmitter(program: Program, { facts, emitter }: ServiceLease, { unit, call }: CallRef): 'yes' | 'no' | 'maybe' {
-  const id = receiverOf(unit, call) ?? call.arguments[0]?.value;
+  const id = unit.receiverId(call) ?? argumentId(call, 0);
   if (id === undefined) return 'no';
   const creationInChain = chainOf(program, unit, call).find(
     (link) => leaseOperation(program, { unit, call: link }, facts)?.name === facts.member,

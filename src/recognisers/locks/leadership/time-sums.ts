@@ -8,7 +8,6 @@ import { limits } from '../../../link/query/limits.ts';
 import type { CallRef, Ref } from '../../../link/values/abstract.ts';
 import { projectCallees } from '../../../link/values/callee.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { callOf } from '../../../link/values/words.ts';
 
 /** A clock reading in milliseconds. */
 export interface Reading {
@@ -66,7 +65,7 @@ export function termOfTarget(unit: FileUnit, target: WriteTarget): string {
 export function sumOf(context: SumContext, ref: Ref, depth = 0): Sum {
   const grantedUnit = context.grantedUnit(ref);
   if (grantedUnit !== undefined) return term(GRANTED_TTL, 1 / grantedUnit);
-  const value = ref.unit.facts.values[ref.id];
+  const value = ref.unit.value(ref.id);
   const sum = value !== undefined && depth < limits.locks.timeExpressionDepth ? sumOfValue(context, ref, value, depth + 1) : undefined;
   return sum ?? term(`${ref.unit.path} value ${ref.id}`);
 }
@@ -85,7 +84,7 @@ function sumOfValue(context: SumContext, ref: Ref, value: Value, depth: number):
     const passed = ref.frame?.function === value.function ? ref.frame.arguments[value.index] : undefined;
     return passed && sumOf(context, passed.ref, depth);
   }
-  const call = callOf(ref.unit, ref.id);
+  const call = ref.unit.callOf(ref.id);
   return call && sumOfCall(context, { unit: ref.unit, call, frame: ref.frame }, depth);
 }
 
@@ -108,7 +107,7 @@ function sumOfCall(context: SumContext, ref: CallRef, depth: number): Sum | unde
     return id === undefined ? undefined : sumOf(context, { unit, id, frame }, depth);
   }
   // A helper such as `const now = () => performance.now()` reads the clock when it is called.
-  const own = new Set(returned.unit.index.callsOf.get(returned.frame?.function ?? -1));
+  const own = new Set(returned.unit.callsIn(returned.frame?.function));
   const terms = [...sumOf(context, returned, depth)];
   return new Map(terms.map(([key, factor]) => [typeof key !== 'string' && own.has(key.call) ? { ...key, call } : key, factor]));
 }
@@ -116,7 +115,7 @@ function sumOfCall(context: SumContext, ref: CallRef, depth: number): Sum | unde
 /** The result of a synchronous project function that has one `return`. */
 function returnedBy(program: Program, ref: CallRef): Ref | undefined {
   const [fn, ...otherCallees] = projectCallees(program, ref);
-  if (fn === undefined || otherCallees.length > 0 || fn.unit.facts.functions[fn.function]?.async === true) return undefined;
+  if (fn === undefined || otherCallees.length > 0 || fn.unit.function(fn.function)?.async === true) return undefined;
   const [only, ...otherReturns] = returnsOf(functionBody(fn.unit, fn.function));
   return only?.value === undefined || otherReturns.length > 0
     ? undefined

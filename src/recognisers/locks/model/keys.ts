@@ -9,10 +9,10 @@ import { snakeCase } from '../../../link/heuristics/tokenise.ts';
 import { enclosing, isInCatch } from '../../../link/ir/enclosing.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
 import { keyText, type KeyText } from '../../../models/side-effects/statements/key-text.ts';
-import type { CallRef, Ref } from '../../../link/values/abstract.ts';
-import { calleeName } from '../../../link/values/name.ts';
+import { type CallRef, type Ref, type MaybeRef, isPresent } from '../../../link/values/abstract.ts';
+import { calleeText } from '../../../link/values/name.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { variableNamesOf, callName, callOf, textOf, wordOf } from '../../../link/values/words.ts';
+import { variableNamesOf, textOf } from '../../../link/values/words.ts';
 import type { Primitive } from './acquisition.ts';
 
 /** The text of the lock's key, if a cache or a lock library keeps the lock. */
@@ -26,26 +26,27 @@ export function hasLiteralText({ pattern }: KeyText): boolean {
 }
 
 /** `'lock:42'`, `busyKey`. */
-export function isLockKey(key: Ref): boolean {
-  return EXCLUSION_KEY.test(wordsInKey(key));
+export function isLockKey(key: MaybeRef): boolean {
+  return isPresent(key) && EXCLUSION_KEY.test(wordsInKey(key));
 }
 
 /** `'delivered:42'`, `dedupeKey`. */
-export function isMarkerKey(key: Ref): boolean {
+export function isMarkerKey(key: MaybeRef): boolean {
+  if (!isPresent(key)) return false;
   const words = wordsInKey(key);
   return DONE_MARKER_KEY.test(words) && !LOCK_OR_LEADER.test(words) && !hasInProgressSuffix(key);
 }
 
 /** `${dedupeKey}:processing` is derived from a marker, but it is held only while the work runs. */
 function hasInProgressSuffix({ unit, id }: Ref): boolean {
-  const value = unit.facts.values[id];
-  const suffix = value?.kind === 'binary' ? unit.facts.values[value.right] : value;
+  const value = unit.value(id);
+  const suffix = value?.kind === 'binary' ? unit.value(value.right) : value;
   return IN_PROGRESS_SUFFIX.test(textOf(suffix) ?? '');
 }
 
 /** Whether a cache key could be a marker, because neither the key nor the acquiring call mentions a lock. */
 export function mayBeMarker(program: Program, { unit, call }: CallRef, primitive: Primitive): boolean {
-  return primitive.library.category === 'cache' && !mentionsLock(`${callName(unit, call)} ${keyOfLock(program, primitive)?.words ?? ''}`);
+  return primitive.library.category === 'cache' && !mentionsLock(`${unit.callName(call)} ${keyOfLock(program, primitive)?.words ?? ''}`);
 }
 
 /** Whether the release is in no catch clause and no further branch. A marker is deleted only when its work has failed. */
@@ -62,10 +63,10 @@ function wordsInKey({ unit, id }: Ref): string {
 
 /** The text or the name of one part of a key, without its operands. */
 function wordsInKeyPart(unit: FileUnit, id: ValueId): string {
-  const value = unit.facts.values[id];
+  const value = unit.value(id);
   if (value?.kind === 'constant') return String(value.value);
   if (value?.kind === 'template') return value.quasis.join(' ');
-  if (['member', 'import', 'variable', 'merge'].includes(value?.kind ?? '')) return wordOf(unit, id) ?? '';
-  const call = callOf(unit, id);
-  return call === undefined ? '' : calleeName(unit, call);
+  if (['member', 'import', 'variable', 'merge'].includes(value?.kind ?? '')) return unit.identifier(id) ?? '';
+  const call = unit.callOf(id);
+  return call === undefined ? '' : calleeText(unit, call);
 }

@@ -3,7 +3,6 @@ import type { LeaseFacts } from '../../../catalog/index.ts';
 import { argumentIds } from '../../../link/ir/calls.ts';
 import type { CallRef } from '../../../link/values/abstract.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { wordOf } from '../../../link/values/words.ts';
 
 /** Some calls create a lease only in certain modes: `zk.create(path, CreateMode.EPHEMERAL)`. */
 export function hasLeaseMode(program: Program, { unit, call, frame }: CallRef, { modes }: LeaseFacts): boolean {
@@ -11,7 +10,9 @@ export function hasLeaseMode(program: Program, { unit, call, frame }: CallRef, {
     modes === undefined ||
     argumentIds(call).some((id) => {
       const value = program.evaluate({ unit, id, frame });
-      return Object.entries(modes).some(([name, mode]) => wordOf(unit, id) === name || (value.is === 'constant' && value.value === mode));
+      return Object.entries(modes).some(
+        ([name, mode]) => unit.identifier(id) === name || (value.is === 'constant' && value.value === mode),
+      );
     })
   );
 }

@@ -1,30 +1,17 @@
 /** Where is a call, relative to other calls and to the functions and blocks around it? */
-import type { Block, CallEvent, FunctionId, Span } from '../../../extract/file-facts.ts';
+import type { Block, CallEvent, FunctionId } from '../../../extract/file-facts.ts';
+import { isBefore } from '../../../link/ir/span.ts';
 import { callsInPlace } from '../../../link/ir/called-in-place.ts';
-import { callsWithin, directCalls, enclosingCallbackCalls } from '../../../link/ir/calls.ts';
+import { callsWithin, enclosingCallbackCalls } from '../../../link/ir/calls.ts';
 import { enclosing } from '../../../link/ir/enclosing.ts';
 import { endsInReturnOrThrow } from '../../../link/ir/exits.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
 import { resumeOffset } from '../../../models/continuation.ts';
 import type { CallRef, Ref } from '../../../link/values/abstract.ts';
 
-interface Positioned {
-  readonly span: Span;
-}
-
-/** Whether `a` ends before `b` starts in the source text. */
-export function endsBefore(a: Positioned, b: Positioned): boolean {
-  return a.span[1] <= b.span[0];
-}
-
-/** Whether `a` starts later than `b`. It may be nested in `b`. */
-export function startsAfter(a: Positioned, b: Positioned): boolean {
-  return a.span[0] > b.span[0];
-}
-
 /** The calls that are written before this one in the same function. */
 export function callsBefore(unit: FileUnit, call: CallEvent): readonly CallEvent[] {
-  return directCalls(unit, call.function).filter((other) => endsBefore(other, call));
+  return unit.callsIn(call.function).filter((other) => isBefore(other, call));
 }
 
 /** The calls that are written after this one or in its completion callback, including those in nested functions. */
@@ -54,7 +41,7 @@ export function leavesOrContinues(block: Block): boolean {
 /** The function and all functions around it, innermost first. */
 export function functionChain(unit: FileUnit, id: FunctionId): readonly FunctionId[] {
   const chain: FunctionId[] = [];
-  for (let next: FunctionId | undefined = id; next !== undefined; next = unit.facts.functions[next]?.parent) chain.push(next);
+  for (let next: FunctionId | undefined = id; next !== undefined; next = unit.function(next)?.parent) chain.push(next);
   return chain;
 }
 
@@ -71,7 +58,7 @@ export function shareTopLevelFunction(unit: FileUnit, a: CallEvent, b: CallEvent
 export function awaitingFunction(unit: FileUnit, id: FunctionId): FunctionId {
   const chain = new Set([id]);
   for (const inner of chain) {
-    const runners = [unit.index.passedTo.get(inner)?.call, ...callsInPlace(unit, inner)];
+    const runners = [unit.passedTo(inner)?.call, ...callsInPlace(unit, inner)];
     const awaited = runners.find((call) => call?.used === 'awaited' || call?.used === 'returned');
     if (awaited !== undefined) chain.add(awaited.function);
   }

@@ -1,5 +1,6 @@
 /** What does a function do with the result of an acquiring call: ignore it, use it or return it? */
 import type { Block, CallEvent, FunctionId, ValueId } from '../../../extract/file-facts.ts';
+import { endsAfter } from '../../../link/ir/span.ts';
 import { flowsFrom, forwardSlice } from '../../../link/dataflow/index.ts';
 import { ACQUIRE_STEP } from '../../../link/heuristics/lock-names.ts';
 import { enclosing, functionBody } from '../../../link/ir/enclosing.ts';
@@ -11,7 +12,6 @@ import { isSleep } from '../../../models/sleep/index.ts';
 import { endsInCallback } from '../../../models/continuation.ts';
 import type { CallRef } from '../../../link/values/abstract.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { callName } from '../../../link/values/words.ts';
 import { callsAfter } from './position.ts';
 
 /** The values that represent the result of a call, before and after `await`. */
@@ -51,7 +51,7 @@ export function returnsOutcome(program: Program, unit: FileUnit, acquire: CallEv
 /** `if (!acquired) return false; return true;`, with no other work while the lock is held. */
 function returnsTrueOrFalse(program: Program, unit: FileUnit, acquire: CallEvent): boolean {
   const [branch, next] = functionBody(unit, acquire.function).filter(
-    (node) => (node.kind === 'return' || (node.kind === 'branch' && node.form === 'if')) && node.span[1] > acquire.span[1],
+    (node) => (node.kind === 'return' || (node.kind === 'branch' && node.form === 'if')) && endsAfter(node, acquire),
   );
   if (branch?.kind !== 'branch' || !dependsOnResult(unit, branch.test, acquire)) return false;
   const refusal = [branch.then, branch.else].find((block) => returnsLiteral(unit, block.at(-1), false));
@@ -61,7 +61,7 @@ function returnsTrueOrFalse(program: Program, unit: FileUnit, acquire: CallEvent
 }
 
 function returnsLiteral(unit: FileUnit, node: Block[number] | undefined, value: boolean): boolean {
-  return node?.kind === 'return' && isLiteral(unit, node.value ?? -1, value);
+  return node?.kind === 'return' && isLiteral(unit, node.value, value);
 }
 
 /** Whether the function goes on to wait for a call that, unlike `sleep` or `expire`, is no part of acquiring the lock. */
@@ -70,7 +70,7 @@ export function awaitsWorkAfter(program: Program, unit: FileUnit, acquire: CallE
     if (ignored !== undefined && enclosing(unit, call).some(({ block }) => block === ignored)) return false;
     const mayBeAwaited = call.used !== 'kept' && call.used !== 'dropped' && !call.construct;
     return (
-      call.function === acquire.function && mayBeAwaited && !ACQUIRE_STEP.test(callName(unit, call)) && !isSleep(program, { unit, call })
+      call.function === acquire.function && mayBeAwaited && !ACQUIRE_STEP.test(unit.callName(call)) && !isSleep(program, { unit, call })
     );
   });
 }

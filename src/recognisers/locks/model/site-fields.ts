@@ -2,7 +2,7 @@
 import { locate } from '../../../link/ir/unit.ts';
 import type { Location, LockAcquisition, LockRelease, Related } from '../../../link/program-facts.ts';
 import type { CallRef } from '../../../link/values/abstract.ts';
-import { calleeName } from '../../../link/values/name.ts';
+import { calleeText } from '../../../link/values/name.ts';
 
 export type Ttl = LockAcquisition['ttl'];
 export type ReleasePaths = LockAcquisition['release'];
@@ -23,7 +23,7 @@ export const READ_THEN_DELETE: OwnerCheck = { kind: 'unchecked', why: 'read-then
 
 /** The location of a call, and its callee as written. */
 export function describeCall({ unit, call }: CallRef): Pick<LockRelease, 'location' | 'what'> {
-  return { location: locate(unit, call.span), what: calleeName(unit, call) };
+  return { location: locate(unit, call.span), what: calleeText(unit, call) };
 }
 
 /** The related location that points from a site to the acquiring call. */

@@ -5,7 +5,7 @@ import { literalProperties } from '../../../link/ir/literals.ts';
 import { isSameSyntax } from '../../../link/ir/same.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
 import type { CallRef, Ref } from '../../../link/values/abstract.ts';
-import { variableNamesOf, receiverOf, textOf, wordOf } from '../../../link/values/words.ts';
+import { variableNamesOf, textOf } from '../../../link/values/words.ts';
 
 /** The name of the nearest named function around a call. */
 export function enclosingFunctionName({ unit, call }: CallRef): string {
@@ -13,29 +13,24 @@ export function enclosingFunctionName({ unit, call }: CallRef): string {
 }
 
 /** The name of a value and of the variables that hold it: `ttl` and `leaseMs` in `const leaseMs = options.ttl`. */
-export function nameAndAliases(unit: FileUnit, id: ValueId): readonly string[] {
-  return [wordOf(unit, id) ?? '', ...variableNamesOf(unit, id)];
+export function nameAndAliases(unit: FileUnit, id: ValueId | undefined): readonly string[] {
+  return [unit.identifier(id) ?? '', ...variableNamesOf(unit, id)];
 }
 
 /** The names of a value, its text if it is a string, and its keys if it is an object literal. */
 export function valueWords(unit: FileUnit, id: ValueId): readonly string[] {
-  return [...nameAndAliases(unit, id), textOf(unit.facts.values[id]) ?? '', ...literalProperties(unit, id).map(({ key }) => key)];
+  return [...nameAndAliases(unit, id), textOf(unit.value(id)) ?? '', ...literalProperties(unit, id).map(({ key }) => key)];
 }
 
 /** The elements of an array literal, or else the value itself. */
 export function elementsOrSelf(unit: FileUnit, id: ValueId): readonly ValueId[] {
-  const value = unit.facts.values[id];
+  const value = unit.value(id);
   return value?.kind === 'array' ? value.elements.map((element) => element.value) : [id];
-}
-
-/** The first argument. Without one, the result is an id that matches no value. */
-export function firstArgumentId(call: CallEvent): ValueId {
-  return call.arguments[0]?.value ?? -1;
 }
 
 /** The text of the first argument, if that is a string or a template. */
 export function firstArgumentText(unit: FileUnit, call: CallEvent): string {
-  return textOf(unit.facts.values[firstArgumentId(call)]) ?? '';
+  return textOf(unit.argument(call, 0)) ?? '';
 }
 
 export function argumentRefs({ unit, call, frame }: CallRef): readonly Ref[] {
@@ -44,6 +39,6 @@ export function argumentRefs({ unit, call, frame }: CallRef): readonly Ref[] {
 
 /** `this.lock.acquire()` and `this.lock.release()`. */
 export function hasSameReceiver(unit: FileUnit, a: CallEvent, b: CallEvent): boolean {
-  const [first, second] = [receiverOf(unit, a), receiverOf(unit, b)];
+  const [first, second] = [unit.receiverId(a), unit.receiverId(b)];
   return first !== undefined && second !== undefined && isSameSyntax(unit, first, second);
 }

@@ -2,10 +2,9 @@
 import type { CallRef } from '../../../link/values/abstract.ts';
 import { argument } from '../../../link/values/arguments.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { callName } from '../../../link/values/words.ts';
 
 /** Whether the call is `setInterval(work, period)` with a period that is known to be at least the TTL. */
 export function isSlowerThanTtl(program: Program, timer: CallRef, ttlMs: number | undefined): boolean {
-  const period = callName(timer.unit, timer.call) === 'setInterval' ? argument(program, timer, 1) : undefined;
+  const period = timer.unit.callName(timer.call) === 'setInterval' ? argument(program, timer, 1) : undefined;
   return ttlMs !== undefined && period?.is === 'constant' && Number(period.value) >= ttlMs;
 }

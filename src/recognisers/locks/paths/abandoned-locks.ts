@@ -1,8 +1,7 @@
 /** Can a function give up on an acquisition that still succeeds, wholly or in part? No code then releases the lock. */
 import type { CallEvent, Node, ValueId } from '../../../extract/file-facts.ts';
 import { CANCELLATION_ARGUMENT } from '../../../link/heuristics/lock-releases.ts';
-import { argumentIds, methodCalls } from '../../../link/ir/calls.ts';
-import { methodOf } from '../../../link/ir/chain.ts';
+import { argumentIds, methodCalls, argumentId } from '../../../link/ir/calls.ts';
 import { enclosing, functionBody, isTryBlock } from '../../../link/ir/enclosing.ts';
 import { exitsOf } from '../../../link/ir/exits.ts';
 import { isPromiseClass } from '../../../link/ir/promise.ts';
@@ -13,7 +12,7 @@ import type { Program } from '../../../link/values/program.ts';
 import { namesInChain } from '../../../link/values/words.ts';
 import type { Acquisition } from '../model/acquisition.ts';
 import type { Ttl } from '../model/site-fields.ts';
-import { elementsOrSelf, firstArgumentId } from '../model/syntax.ts';
+import { elementsOrSelf } from '../model/syntax.ts';
 import { releasesInFunction } from '../releases/release-calls.ts';
 import { acquisitionAt } from '../wrappers/acquisitions.ts';
 
@@ -40,9 +39,7 @@ function lostRace(program: Program, ref: CallRef, acquisition: Acquisition, ttl:
   const { unit, call: acquire } = ref;
   const race = methodCalls(unit, 'race').find(
     ({ call, object }) =>
-      call.function === acquire.function &&
-      isPromiseClass(unit.facts.values[object]) &&
-      isInArray(unit, acquire.result, firstArgumentId(call)),
+      call.function === acquire.function && isPromiseClass(unit.value(object)) && isInArray(unit, acquire.result, argumentId(call, 0)),
   )?.call;
   if (race === undefined) return undefined;
   // With an abort signal, only the request in flight can still succeed, and the TTL covers that.
@@ -60,8 +57,8 @@ function lostRace(program: Program, ref: CallRef, acquisition: Acquisition, ttl:
 }
 
 /** `[element]`, or `array.push(element)`. */
-function isInArray(unit: FileUnit, element: ValueId, array: ValueId): boolean {
-  if (unit.facts.values[array]?.kind === 'array' && elementsOrSelf(unit, array).includes(element)) return true;
+function isInArray(unit: FileUnit, element: ValueId, array: ValueId | undefined): boolean {
+  if (array !== undefined && unit.value(array)?.kind === 'array' && elementsOrSelf(unit, array).includes(element)) return true;
   return methodCalls(unit, 'push').some(({ call, object }) => object === array && argumentIds(call).includes(element));
 }
 
@@ -70,7 +67,7 @@ function partialFailure(program: Program, ref: CallRef, acquisition: Acquisition
   const { unit, call } = ref;
   const { via } = acquisition;
   const acquiringCallback = via?.isInlineCallback === true ? via.fn.function : undefined;
-  if (acquiringCallback === undefined || !['map', 'forEach'].includes(methodOf(unit, call) ?? '')) return undefined;
+  if (acquiringCallback === undefined || !['map', 'forEach'].includes(unit.methodName(call))) return undefined;
   const nestedFunctions = unit.index.childrenOf.get(acquiringCallback) ?? [];
   const [firstThrow] = [acquiringCallback, ...nestedFunctions].flatMap((id) => exitsOf(functionBody(unit, id), ['throw']));
   const isCleanedUp = enclosing(unit, call).some(isTryBlock) && releasesInFunction(program, ref, acquisition).length > 0;

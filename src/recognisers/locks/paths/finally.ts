@@ -6,15 +6,15 @@
  *     try { … } finally { await lock.release(); }
  */
 import type { CallEvent, FunctionId, Node } from '../../../extract/file-facts.ts';
+import { startsAfter } from '../../../link/ir/span.ts';
 import { LOCK_SETUP_CALL } from '../../../link/heuristics/lock-names.ts';
 import { argumentIds, callsWithin, methodCalls } from '../../../link/ir/calls.ts';
 import { enclosing, functionBody, isFinallyBlock, isInFinally, type Enclosure } from '../../../link/ir/enclosing.ts';
 import { nodesIn } from '../../../link/ir/nodes.ts';
 import { locate, type FileUnit } from '../../../link/ir/unit.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { callName } from '../../../link/values/words.ts';
 import { failuresOfCall } from '../../errors/index.ts';
-import { callsAfter, outerCallIn, startsAfter } from '../model/position.ts';
+import { callsAfter, outerCallIn } from '../model/position.ts';
 import type { ReleasePaths } from '../model/site-fields.ts';
 import type { HeldLock } from './held-events.ts';
 import { testsOutcome } from './outcome-tests.ts';
@@ -45,7 +45,7 @@ function isInPromiseFinally(unit: FileUnit, release: CallEvent): boolean {
   return methodCalls(unit, 'finally')
     .flatMap(({ call }) => argumentIds(call))
     .some((id) => {
-      const callback = unit.facts.values[id];
+      const callback = unit.value(id);
       return callback?.kind === 'function' && callsWithin(unit, callback.function).includes(release);
     });
 }
@@ -82,6 +82,6 @@ function failureBeforeTry(program: Program, { acquire, via, isHeldAt }: HeldLock
     if (call.function !== acquire.call.function || call.span[1] > tryStart || call.used !== 'awaited') return false;
     if (!enclosing(unit, call).every(leadsToTry) || !isHeldAt(call) || runsOnlyWhenRefused(acquire, call, via)) return false;
     // Setting the expiry, or acquiring a second lock, counts as part of the acquisition.
-    return !LOCK_SETUP_CALL.test(callName(unit, call)) && failuresOfCall(program, { unit, call }).calls.length > 0;
+    return !LOCK_SETUP_CALL.test(unit.callName(call)) && failuresOfCall(program, { unit, call }).calls.length > 0;
   });
 }

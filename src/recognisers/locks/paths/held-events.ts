@@ -11,7 +11,6 @@ import { isExit, endsInReturnOrThrow } from '../../../link/ir/exits.ts';
 import { nodesIn } from '../../../link/ir/nodes.ts';
 import { isRegion } from '../../../link/ir/regions.ts';
 import type { CallRef } from '../../../link/values/abstract.ts';
-import { callName } from '../../../link/values/words.ts';
 import type { Acquisition, Primitive } from '../model/acquisition.ts';
 import { outerCallIn } from '../model/position.ts';
 import { testsOutcome, truthWhenAcquired } from './outcome-tests.ts';
@@ -45,7 +44,7 @@ function likelyReleases({ unit, call: acquire }: CallRef, { facts }: Primitive):
   // `client.release()` returns a connection to its pool, and keeps the session's lock.
   if (facts.scope === 'session') return [];
   return callsWithin(unit, acquire.function).filter((call) => {
-    const name = callName(unit, call);
+    const name = unit.callName(call);
     return isReleaseName(name) || (DELETE_KEY_COMMAND.test(name) && isInFinally(unit, outerCallIn(unit, call, acquire.function)));
   });
 }

@@ -1,5 +1,6 @@
 /** A release is on every path. Can it free this lock? It may use another connection, key or token, or run only after a refusal. */
 import type { CallEvent } from '../../../extract/file-facts.ts';
+import { isBefore } from '../../../link/ir/span.ts';
 import { isReleaseName } from '../../../link/heuristics/lock-releases.ts';
 import { atomsOf } from '../../../link/ir/atoms.ts';
 import { enclosing, isFinallyBlock } from '../../../link/ir/enclosing.ts';
@@ -13,11 +14,9 @@ import type { CallRef } from '../../../link/values/abstract.ts';
 import { libraryCallees } from '../../../link/values/callee.ts';
 import type { Program } from '../../../link/values/program.ts';
 import { sqlOf } from '../../../link/values/sql-text.ts';
-import { callName } from '../../../link/values/words.ts';
 import { failuresOfCall } from '../../errors/index.ts';
 import type { Primitive } from '../model/acquisition.ts';
 import { keyOfLock } from '../model/keys.ts';
-import { endsBefore } from '../model/position.ts';
 import type { ReleasePaths } from '../model/site-fields.ts';
 import { hasSameReceiver } from '../model/syntax.ts';
 import { OTHER_TOKEN, passesOtherToken } from '../releases/owner-token.ts';
@@ -87,13 +86,13 @@ function deletesOtherKey(program: Program, release: CallRef, primitive: Primitiv
 export function needsSuccessFlag({ unit, call: acquire }: CallRef, release: CallEvent, isSet: boolean): boolean {
   const region = enclosing(unit, release).findLast(isFinallyBlock)?.region;
   if (region?.kind !== 'try') return false;
-  const work = region.block.find((node) => node.kind === 'call' && node.used === 'awaited' && endsBefore(acquire, node));
+  const work = region.block.find((node) => node.kind === 'call' && node.used === 'awaited' && isBefore(acquire, node));
   if (work === undefined) return false;
-  const lateValues = region.block.flatMap((node) => (node.kind === 'write' && endsBefore(work, node) ? [node.value] : []));
+  const lateValues = region.block.flatMap((node) => (node.kind === 'write' && isBefore(work, node) ? [node.value] : []));
   return guardsUpTo(unit, release, release.function)
     .flatMap(({ test, wanted }) => atomsOf(unit.facts, test, wanted))
     .some(({ value, truth }) => {
-      const flag = unit.facts.values[value];
+      const flag = unit.value(value);
       return truth === isSet && flag?.kind === 'merge' && flag.values.every((id) => isLiteral(unit, id, false) || lateValues.includes(id));
     });
 }
@@ -102,9 +101,9 @@ export function needsSuccessFlag({ unit, call: acquire }: CallRef, release: Call
 function followsFallibleCleanup(program: Program, { unit, call: release }: CallRef): boolean {
   const cleanup = enclosing(unit, release).findLast(isFinallyBlock)?.block ?? [];
   return cleanup.some((call) => {
-    if (call.kind !== 'call' || call.used !== 'awaited' || !endsBefore(call, release)) return false;
+    if (call.kind !== 'call' || call.used !== 'awaited' || !isBefore(call, release)) return false;
     // A call on the lock's own client, such as the read of its owner, fails only where the release would too.
-    const isPartOfRelease = isReleaseName(callName(unit, call)) || hasSameReceiver(unit, call, release);
+    const isPartOfRelease = isReleaseName(unit.callName(call)) || hasSameReceiver(unit, call, release);
     return !isPartOfRelease && failuresOfCall(program, { unit, call }).calls.length > 0;
   });
 }

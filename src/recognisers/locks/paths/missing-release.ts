@@ -4,13 +4,11 @@ import { versionSatisfies } from '../../../link/bind/index.ts';
 import { comesFrom, forwardSlice } from '../../../link/dataflow/index.ts';
 import { isReleaseName } from '../../../link/heuristics/lock-releases.ts';
 import { argumentIds, callsWithin } from '../../../link/ir/calls.ts';
-import { methodOf } from '../../../link/ir/chain.ts';
 import { locate } from '../../../link/ir/unit.ts';
 import { usesOf } from '../../../link/ir/uses.ts';
 import type { CallRef } from '../../../link/values/abstract.ts';
 import { installedName } from '../../../link/values/installed-name.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { receiverOf } from '../../../link/values/words.ts';
 import type { Acquisition, Primitive } from '../model/acquisition.ts';
 import { mayBeCreatedBy } from '../model/callees.ts';
 import { resultValues } from '../model/results.ts';
@@ -42,7 +40,7 @@ function offersRelease(program: Program, primitive: Primitive): boolean {
 
 /** `const lock = new Lock(key); await lock.acquire();`, where the object never leaves the function, so nothing else can release it. */
 function isOnLocalObject(program: Program, { unit, call }: CallRef): boolean {
-  const id = receiverOf(unit, call);
+  const id = unit.receiverId(call);
   const object = id === undefined ? undefined : program.evaluate({ unit, id });
   const creation = object?.is === 'instance' && object.creation?.unit === unit ? object.creation.call : undefined;
   if (creation?.function !== call.function) return false;
@@ -61,7 +59,7 @@ function pathsWithRemovedMethod(program: Program, { unit, call: acquire }: CallR
   } = primitive;
   if (removedMethods.length === 0 || primitive.ref.unit !== unit) return undefined;
   const brokenRelease = callsWithin(unit, acquire.function).find(
-    (call) => removedMethods.includes(methodOf(unit, call) ?? '') && targetsLock(program, call, primitive),
+    (call) => removedMethods.includes(unit.methodName(call)) && targetsLock(program, call, primitive),
   );
   if (brokenRelease === undefined) return undefined;
   const version = program.binder.packageVersion(unit.path, installedName(library) ?? '');
@@ -73,8 +71,8 @@ function pathsWithRemovedMethod(program: Program, { unit, call: acquire }: CallR
 
 /** `lock.unlock()` on the acquired lock, or `redlock.unlock(lock)` on its client. */
 function targetsLock(program: Program, call: CallEvent, { ref: { unit, call: acquire }, receiver: client }: Primitive): boolean {
-  const isLock = (id: ValueId): boolean => comesFrom(unit, id, resultValues(unit, acquire));
-  const receiver = receiverOf(unit, call) ?? -1;
+  const isLock = (id: ValueId | undefined): boolean => comesFrom(unit, id, resultValues(unit, acquire));
+  const receiver = unit.receiverId(call);
   if (isLock(receiver)) return true;
   const isOnClient = client?.creation !== undefined && mayBeCreatedBy(program.evaluate({ unit, id: receiver }), client.creation.call);
   return isOnClient && argumentIds(call).some(isLock);

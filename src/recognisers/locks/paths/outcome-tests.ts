@@ -26,7 +26,7 @@ export function testsOutcome({ unit, call }: CallRef, test: ValueId): boolean {
 
 /** The value of the test if the lock was acquired: true for `reply === 'OK'`, false for `!lock`, undefined for `lock && ready`. */
 export function truthWhenAcquired(acquire: CallRef, test: ValueId, depth = 0): boolean | undefined {
-  const value = acquire.unit.facts.values[test];
+  const value = acquire.unit.value(test);
   if (value === undefined || depth > limits.locks.truthDepth || !testsOutcome(acquire, test)) return undefined;
   const evaluate = (operand: ValueId): boolean | undefined => truthWhenAcquired(acquire, operand, depth + 1);
   switch (value.kind) {
@@ -58,7 +58,7 @@ function evaluateLogical(operator: '&&' | '||', operands: readonly (boolean | un
 
 /** Evaluates `reply === 'OK'` or `lock !== null`, where the left operand is a successful result. */
 function compareSuccess(unit: FileUnit, { operator, right }: Binary): boolean | undefined {
-  const other = unit.facts.values[right];
+  const other = unit.value(right);
   const literal = other?.kind === 'constant' ? other.value : other?.kind;
   if (literal === 'OK' || literal === true || literal === 1) return operator.startsWith('=');
   return literal === 'undefined' || literal === null || literal === false || literal === 0 ? operator.startsWith('!') : undefined;

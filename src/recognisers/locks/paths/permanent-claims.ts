@@ -3,12 +3,10 @@ import type { CallEvent } from '../../../extract/file-facts.ts';
 import { EXCLUSION_KEY, mentionsInProgress } from '../../../link/heuristics/lock-names.ts';
 import { isDeleteName, isReleaseName } from '../../../link/heuristics/lock-releases.ts';
 import { snakeCase } from '../../../link/heuristics/tokenise.ts';
-import { directCalls } from '../../../link/ir/calls.ts';
 import { enclosing } from '../../../link/ir/enclosing.ts';
 import { contains } from '../../../link/ir/span.ts';
 import type { CallRef } from '../../../link/values/abstract.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { callName } from '../../../link/values/words.ts';
 import type { Acquisition } from '../model/acquisition.ts';
 import { hasLiteralText, keyOfLock, mayBeMarker } from '../model/keys.ts';
 import type { Ttl } from '../model/site-fields.ts';
@@ -38,18 +36,18 @@ function isDeletedElsewhere(program: Program, ref: CallRef, acquisition: Acquisi
   return unit.facts.calls
     .filter(
       (call) =>
-        (isDeleteName(callName(unit, call)) || isReleaseName(callName(unit, call))) && !releases.includes(call) && !own.includes(call),
+        (isDeleteName(unit.callName(call)) || isReleaseName(unit.callName(call))) && !releases.includes(call) && !own.includes(call),
     )
     .filter((call) => deletionsAt(program, { unit, call }).some(({ keys }) => keys.some(({ pattern }) => pattern === key.pattern)))
-    .some((deletion) => directCalls(unit, deletion.function).every((call) => acquisitionAt(program, { unit, call }) === undefined));
+    .some((deletion) => unit.callsIn(deletion.function).every((call) => acquisitionAt(program, { unit, call }) === undefined));
 }
 
 /** In a catch clause or callback, or in `finally { if (!done) … }`. */
 export function runsOnlyOnFailure(acquire: CallRef, release: CallEvent): boolean {
   const { unit, call } = acquire;
   if (release.function !== call.function) {
-    const runner = unit.index.passedTo.get(release.function)?.call;
-    if (runner !== undefined && callName(unit, runner) === 'catch') return true;
+    const runner = unit.passedTo(release.function)?.call;
+    if (runner !== undefined && unit.callName(runner) === 'catch') return true;
   }
   // A `try` around the claim also catches the errors of a run that lost it.
   const isInLaterCatch = enclosing(unit, release).some(

@@ -26,7 +26,7 @@ export function runsOnlyWhenRefused({ unit, call: acquire }: CallRef, call: Call
 function impliesRefusal(outcome: Outcome, condition: ValueId, isTrue: boolean): boolean {
   const { unit, results, isFromWrapper } = outcome;
   const [test, truth] = withoutNegation(unit.facts, condition, isTrue);
-  const value = unit.facts.values[test];
+  const value = unit.value(test);
   if (value?.kind === 'choice' && value.operator !== '?:') {
     // Only a true `&&` or a false `||` determines its operands.
     return (value.operator === '&&') === truth && value.options.some((operand) => impliesRefusal(outcome, operand, truth));
@@ -47,7 +47,7 @@ function comparisonImpliesRefusal(
   const [resultSide, otherSide] = comesFrom(unit, left, results) ? [left, right] : [right, left];
   if (!comesFrom(unit, resultSide, results)) return false;
   const areEqual = operator.startsWith('=') === truth;
-  const other = unit.facts.values[otherSide];
+  const other = unit.value(otherSide);
   if (other?.kind !== 'undefined' && other?.kind !== 'constant') return !areEqual;
   const isFalsy = other.kind === 'undefined' || !other.value;
   return !isFromWrapper && areEqual === isFalsy;

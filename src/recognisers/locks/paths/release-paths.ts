@@ -1,5 +1,6 @@
 /** Is a lock released on every path out of its critical section, on some paths, or never? */
 import type { CallEvent } from '../../../extract/file-facts.ts';
+import { isBefore, startsAfter } from '../../../link/ir/span.ts';
 import { isDeleteName, isReleaseName } from '../../../link/heuristics/lock-releases.ts';
 import { callsNamed, callsWithin } from '../../../link/ir/calls.ts';
 import { cannotFollow } from '../../../link/ir/dominance.ts';
@@ -8,10 +9,9 @@ import { locate, type FileUnit } from '../../../link/ir/unit.ts';
 import type { CallRef } from '../../../link/values/abstract.ts';
 import { projectCallees } from '../../../link/values/callee.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { callName } from '../../../link/values/words.ts';
 import type { Acquisition, Primitive, Wrapper } from '../model/acquisition.ts';
 import { isUnconditionalRelease, keyOfLock, mayBeMarker } from '../model/keys.ts';
-import { callsAfter, endsBefore, leavesOrContinues, outerCallIn, startsAfter } from '../model/position.ts';
+import { callsAfter, leavesOrContinues, outerCallIn } from '../model/position.ts';
 import { isBoundByUsing, returnsOutcome } from '../model/results.ts';
 import { RELEASED_BY_CALLER, RELEASED_ON_CANCELLATION, type ReleasePaths, type Ttl } from '../model/site-fields.ts';
 import { firstArgumentText } from '../model/syntax.ts';
@@ -69,8 +69,8 @@ function pathsOfCallback(program: Program, { primitive, via }: Acquisition, ttl:
 function pathsOfTransaction({ unit, call: acquire }: CallRef): ReleasePaths {
   const calls = callsWithin(unit, acquire.function);
   const mentions = (word: string): boolean =>
-    calls.some((call) => `${callName(unit, call)} ${firstArgumentText(unit, call)}`.toLowerCase().includes(word));
-  const returnsToPool = calls.some((call) => callName(unit, call) === 'release' && call.arguments.length === 0);
+    calls.some((call) => `${unit.callName(call)} ${firstArgumentText(unit, call)}`.toLowerCase().includes(word));
+  const returnsToPool = calls.some((call) => unit.callName(call) === 'release' && call.arguments.length === 0);
   return returnsToPool && mentions('begin') && !mentions('rollback')
     ? { kind: 'unknown', reason: 'no rollback was found, so a failure may leave its transaction open' }
     : { kind: 'transaction' };
@@ -112,8 +112,8 @@ function pathsWithSuccessAndFailureReleases(program: Program, lock: HeldLock): R
 
 /** `if (await claim(a)) { if (await claim(b)) work(); else release(a); }`. */
 function isReleasedOnlyIfNextIsRefused({ acquire: { unit, call }, releases }: HeldLock): boolean {
-  return callsNamed(unit, [callName(unit, call)])
-    .filter((next) => next.function === call.function && endsBefore(call, next))
+  return callsNamed(unit, [unit.callName(call)])
+    .filter((next) => next.function === call.function && isBefore(call, next))
     .some((next) => releases.every((release) => runsOnlyWhenRefused({ unit, call: next }, release)));
 }
 
@@ -122,7 +122,7 @@ function isReleasedOnlyOnCancellation(program: Program, { acquire, releases, pri
   if (!mayBeMarker(program, acquire, primitive)) return false;
   const { unit, call } = acquire;
   const cancels = ({ region, block }: Enclosure): boolean =>
-    region.kind === 'branch' && endsBefore(call, region) && leavesOrContinues(block) && !testsOutcome(acquire, region.test);
+    region.kind === 'branch' && isBefore(call, region) && leavesOrContinues(block) && !testsOutcome(acquire, region.test);
   return releases
     .filter((release) => startsAfter(release, call) && !cannotFollow(unit, call, outerCallIn(unit, release, call.function)))
     .every((release) => isInCatch(unit, release) || deletesIncidentally(program, unit, release) || enclosing(unit, release).some(cancels));
@@ -130,6 +130,6 @@ function isReleasedOnlyOnCancellation(program: Program, { acquire, releases, pri
 
 /** A project function such as `processOrder(id)`, which may delete the key among other things. */
 function deletesIncidentally(program: Program, unit: FileUnit, call: CallEvent): boolean {
-  const name = callName(unit, call);
+  const name = unit.callName(call);
   return !isReleaseName(name) && !isDeleteName(name) && projectCallees(program, { unit, call }).length > 0;
 }

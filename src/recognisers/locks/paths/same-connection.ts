@@ -5,8 +5,8 @@
 import { comesFrom } from '../../../link/dataflow/index.ts';
 import { CHECKOUT_END } from '../../../link/heuristics/lock-queries.ts';
 import { CONNECTION_FACTORY, CONNECTION_METHOD, RAW_QUERY_METHOD, TRANSACTION_CONTROL } from '../../../link/heuristics/transactions.ts';
-import { callsWithin } from '../../../link/ir/calls.ts';
-import { chainOf, methodName } from '../../../link/ir/chain.ts';
+import { callsWithin, argumentIds } from '../../../link/ir/calls.ts';
+import { chainOf } from '../../../link/ir/chain.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
 import { defineQuery } from '../../../link/query/query.ts';
 import { SESSION_LOCK_FUNCTION, sqlUnlock, takesSessionLock } from '../../../link/sql/locks.ts';
@@ -17,7 +17,6 @@ import type { CallRef } from '../../../link/values/abstract.ts';
 import { callees } from '../../../link/values/callee.ts';
 import type { Program } from '../../../link/values/program.ts';
 import { sqlOf } from '../../../link/values/sql-text.ts';
-import { callOf, receiverOf } from '../../../link/values/words.ts';
 import { isLog } from '../../errors/index.ts';
 import { electsLeader } from '../leadership/election.ts';
 import { resultValues } from '../model/results.ts';
@@ -46,13 +45,13 @@ export function mayChangeConnection(program: Program, { unit, call }: CallRef): 
 const sessionStatementsIn = defineQuery((program: Program, unit: FileUnit): Record<'locks' | 'unlocks', readonly CallRef[]> => {
   const hasOwnText = unit.index.texts.some((text) => SESSION_LOCK_FUNCTION.test(text));
   // Otherwise the text can only be imported, so it is enough to read the raw queries.
-  const calls = unit.facts.calls.filter((call) => hasOwnText || RAW_QUERY_METHOD.test(methodName(unit, call)));
+  const calls = unit.facts.calls.filter((call) => hasOwnText || RAW_QUERY_METHOD.test(unit.methodName(call)));
   const refs = calls.map((call) => ({ unit, call }));
   const sending = (matches: (sql: string) => boolean): readonly CallRef[] => {
     const found = refs.filter((ref) => matches(sqlOf(program, ref) ?? '') && maySend(program, ref));
     // `` sql`…` `` only builds the statement that `` db.execute(sql`…`) `` or `` sql`…`.execute(db) `` sends.
-    const inputs = found.flatMap(({ call }) => [receiverOf(unit, call) ?? -1, ...call.arguments.map(({ value }) => value)]);
-    return found.filter(({ call }) => !inputs.some((id) => callOf(unit, id) === call));
+    const inputs = found.flatMap(({ call }) => [unit.receiverId(call), ...argumentIds(call)]);
+    return found.filter(({ call }) => !inputs.some((id) => unit.callOf(id) === call));
   };
   return { locks: sending(takesSessionLock), unlocks: sending((sql) => sqlUnlock.test(sql)) };
 });
@@ -75,11 +74,11 @@ function isCheckout(program: Program, ref: CallRef): boolean {
   const lends = call.arguments.some(({ value: id }) => program.evaluate({ ...ref, id }).is === 'function');
   if (lends)
     return chainOf(program, unit, call).some((link) =>
-      [CONNECTION_METHOD, CONNECTION_FACTORY, TRANSACTION_CONTROL].some((name) => name.test(methodName(unit, link))),
+      [CONNECTION_METHOD, CONNECTION_FACTORY, TRANSACTION_CONTROL].some((name) => name.test(unit.methodName(link))),
     );
   // `getConnection()` checks out a connection in mysql2 and returns the pool in MikroORM. Only a checkout is given back.
   const results = resultValues(unit, call);
   return callsWithin(unit, call.function).some(
-    (later) => CHECKOUT_END.test(methodName(unit, later)) && comesFrom(unit, receiverOf(unit, later) ?? -1, results),
+    (later) => CHECKOUT_END.test(unit.methodName(later)) && comesFrom(unit, unit.receiverId(later), results),
   );
 }

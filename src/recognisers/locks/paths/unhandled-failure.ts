@@ -1,7 +1,6 @@
 /** Without a `finally`, which call can throw and skip the release? In `acquire(); await charge(); release();` it is `charge`. */
 import type { CallEvent } from '../../../extract/file-facts.ts';
 import { LOCK_SETUP_CALL } from '../../../link/heuristics/lock-names.ts';
-import { methodOf } from '../../../link/ir/chain.ts';
 import { enclosing, isCatchClause, isFinallyBlock, isInCatch } from '../../../link/ir/enclosing.ts';
 import { contains } from '../../../link/ir/span.ts';
 import { locate, type FileUnit } from '../../../link/ir/unit.ts';
@@ -9,7 +8,6 @@ import { reachOfCall } from '../../../models/calls/index.ts';
 import { isSleep } from '../../../models/sleep/index.ts';
 import type { CallRef } from '../../../link/values/abstract.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { callName, callOf, receiverOf } from '../../../link/values/words.ts';
 import { failuresOfCall, followFailureLocally, isLog } from '../../errors/index.ts';
 import { neverFails } from '../../retries/index.ts';
 import { callsAfter, outerCallIn } from '../model/position.ts';
@@ -45,7 +43,7 @@ export function pathsWithReleaseInCatch(program: Program, lock: HeldLock): Relea
 function isProvenLeak(program: Program, { unit, call }: CallRef): boolean {
   if (call.used !== 'awaited' || enclosing(unit, call).some(({ region }) => region.kind === 'try')) return false;
   // Setting the expiry, or acquiring a second lock, counts as part of the acquisition.
-  return !LOCK_SETUP_CALL.test(callName(unit, call)) && failuresOfCall(program, { unit, call }).calls.length > 0;
+  return !LOCK_SETUP_CALL.test(unit.callName(call)) && failuresOfCall(program, { unit, call }).calls.length > 0;
 }
 
 /** The calls that run with the lock held, and whose failure skips the release on the success path. Logs and handlers never count. */
@@ -72,13 +70,13 @@ function likeliestFailure(program: Program, unit: FileUnit, calls: readonly Call
 
 function skipsRelease(program: Program, ref: CallRef, releases: readonly CallEvent[]): boolean {
   const { unit, call } = ref;
-  const method = methodOf(unit, call);
+  const method = unit.methodName(call);
   if (method === 'allSettled' || neverFails(program, ref)) return false;
   // `charge().catch(log)` fails only as `charge()` does.
   const passesOn =
     method === 'catch' || (method === 'then' && call.arguments.length > 1 && failuresOfCall(program, ref).calls.length === 0);
-  const receiver = passesOn ? receiverOf(unit, call) : undefined;
-  const source = receiver === undefined ? undefined : callOf(unit, receiver);
+  const receiver = passesOn ? unit.receiverId(call) : undefined;
+  const source = unit.callOf(receiver);
   const { steps, isComplete } = followFailureLocally(program, { unit, call: source ?? call });
   // A release in a catch clause is judged separately, since a success needs one too.
   const releasing = releases

@@ -1,7 +1,6 @@
 /** Does the store decide in one command who gets a lock? If not, two processes can hold it before any lease has expired. */
 import { SET_STEP } from '../../../link/heuristics/lock-helpers.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { callName } from '../../../link/values/words.ts';
 import type { Primitive } from '../model/acquisition.ts';
 import { callsBefore } from '../model/position.ts';
 import { hasNxOption } from '../stores/set-options.ts';
@@ -16,5 +15,5 @@ export function isNonAtomic(program: Program, primitive: Primitive): boolean {
   // `if (!(await store.get(key))) await store.put(key, owner)` in `acquireLock`.
   const { unit, call } = ref;
   const readsFirst = callsBefore(unit, call).some((earlier) => storeAccessOf(program, { unit, call: earlier }) === 'read');
-  return (readsFirst || SET_STEP.test(callName(unit, call))) && !hasNxOption(program, ref);
+  return (readsFirst || SET_STEP.test(unit.callName(call))) && !hasNxOption(program, ref);
 }

@@ -1,5 +1,6 @@
 /** Does a call look like a cache command that acquires a lock? Its name and arguments decide, since the client may be unresolved. */
 import { comesFrom } from '../../../link/dataflow/index.ts';
+import { argumentId } from '../../../link/ir/calls.ts';
 import { mentionsLock } from '../../../link/heuristics/lock-names.ts';
 import {
   ADD_IF_ABSENT_COMMAND,
@@ -15,13 +16,13 @@ import { keyText } from '../../../models/side-effects/statements/key-text.ts';
 import type { CallRef } from '../../../link/values/abstract.ts';
 import { callees, libraryCallees, projectCallees } from '../../../link/values/callee.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { callName, namesInChain } from '../../../link/values/words.ts';
+import { namesInChain } from '../../../link/values/words.ts';
 import { comparisonsIn } from '../../clocks/index.ts';
 import { isOpaque, type isOpaqueCall } from '../model/callees.ts';
 import { hasLiteralText, isLockKey } from '../model/keys.ts';
 import { resultValues, usesOutcome } from '../model/results.ts';
 import { UNRESOLVED_TTL, type Ttl } from '../model/site-fields.ts';
-import { argumentRefs, firstArgumentId } from '../model/syntax.ts';
+import { argumentRefs } from '../model/syntax.ts';
 import { hasNxOption, ttlFromSetOptions } from '../stores/set-options.ts';
 
 /**
@@ -30,7 +31,7 @@ import { hasNxOption, ttlFromSetOptions } from '../stores/set-options.ts';
  */
 export function setIfAbsentTtl(program: Program, ref: CallRef, isCacheCall: typeof isOpaqueCall): Ttl | undefined {
   if (ref.call.arguments.length < 2) return undefined;
-  const name = callName(ref.unit, ref.call);
+  const name = ref.unit.callName(ref.call);
   if (SET_IF_ABSENT.test(name) || isMemcachedAdd(ref)) {
     return isCacheCall(program, ref) || isCustomClientMethod(program, ref) ? UNRESOLVED_TTL : undefined;
   }
@@ -39,8 +40,8 @@ export function setIfAbsentTtl(program: Program, ref: CallRef, isCacheCall: type
 
 /** `await cache.add(lockKey, 1, 30)`, which fails if the key exists. */
 function isMemcachedAdd({ unit, call }: CallRef): boolean {
-  if (callName(unit, call) !== 'add' || call.used !== 'awaited' || call.arguments.length !== 3) return false;
-  return isLockKey({ unit, id: firstArgumentId(call) }) && CACHE_RECEIVER.test(namesInChain(unit, call.callee).join());
+  if (unit.callName(call) !== 'add' || call.used !== 'awaited' || call.arguments.length !== 3) return false;
+  return isLockKey({ unit, id: argumentId(call, 0) }) && CACHE_RECEIVER.test(namesInChain(unit, call.callee).join());
 }
 
 /** `redis.setNxFor(key, owner, 30)`, a method that the project has added to a cache client. */
@@ -75,7 +76,7 @@ export function isCounterLock(program: Program, ref: CallRef): boolean {
 
 /** Whether the code compares the result of an increment with 1, or uses the result of an add-if-absent command. */
 function testsWhetherFirst(program: Program, { unit, call }: CallRef): boolean {
-  const name = callName(unit, call);
+  const name = unit.callName(call);
   if (!INCREMENT_COMMAND.test(name)) return ADD_IF_ABSENT_COMMAND.test(name) && usesOutcome(program, { unit, call });
   return comparisonsIn(unit).some(({ function: id, left, right }) => {
     const [literal, count] = isLiteral(unit, left, 1) ? [left, right] : [right, left];

@@ -1,5 +1,6 @@
 /** Locks on an unresolved object that only their arguments reveal: `cache.claim(key, holder, 30)`, then `cache.drop(key, holder)`. */
 import type { FunctionFacts, ValueId } from '../../../extract/file-facts.ts';
+import { isAfter } from '../../../link/ir/span.ts';
 import { someCall } from '../../../link/callgraph/traverse.ts';
 import { forwardSlice } from '../../../link/dataflow/index.ts';
 import { isReleaseName } from '../../../link/heuristics/lock-releases.ts';
@@ -13,7 +14,6 @@ import { isUnresolvedCallee } from '../../../models/unresolved-clients.ts';
 import type { CallRef } from '../../../link/values/abstract.ts';
 import { callees } from '../../../link/values/callee.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { callName, receiverOf } from '../../../link/values/words.ts';
 import { usesOutcome } from '../model/results.ts';
 import { nameAndAliases } from '../model/syntax.ts';
 import { findTtlArgument } from './ttl-argument.ts';
@@ -21,9 +21,9 @@ import { findTtlArgument } from './ttl-argument.ts';
 /** Whether the call is a tested claim that its function later releases. Both may be behind wrappers. */
 export function claimsForHolder(program: Program, ref: CallRef): boolean {
   const { unit, call } = ref;
-  const fn = unit.facts.functions[call.function];
+  const fn = unit.function(call.function);
   if (call.used !== 'awaited' || fn === undefined) return false;
-  const releases = possibleReleases(fn, unit).filter((later) => later.call.span[0] >= call.span[1]);
+  const releases = possibleReleases(fn, unit).filter((later) => isAfter(later.call, call));
   if (releases.length === 0) return false;
   if (!forwardSlice(program, unit, call.result, { edges: ['same', 'object', 'operand'] }).ends.some(({ as }) => as === 'test'))
     return false;
@@ -33,7 +33,7 @@ export function claimsForHolder(program: Program, ref: CallRef): boolean {
 
 const possibleReleases = defineLocalQuery((fn: FunctionFacts, unit: FileUnit): readonly CallRef[] =>
   callsWithin(unit, fn.id)
-    .filter((call) => isReleaseName(callName(unit, call)) || isInFinally(unit, call))
+    .filter((call) => isReleaseName(unit.callName(call)) || isInFinally(unit, call))
     .map((call) => ({ unit, call })),
 );
 
@@ -52,10 +52,10 @@ function isClaim(program: Program, ref: CallRef): boolean {
 
 /** The same object, key and holder. Two wrappers in one file are compared by the names of their variables. */
 function isReleaseOf({ unit, call: claim }: CallRef, { unit: other, call: release }: CallRef): boolean {
-  if (other !== unit || release.arguments.length !== 2 || callName(unit, claim) === callName(unit, release)) return false;
-  const isSame = (a: ValueId, b: ValueId): boolean =>
+  if (other !== unit || release.arguments.length !== 2 || unit.callName(claim) === unit.callName(release)) return false;
+  const isSame = (a: ValueId, b: ValueId | undefined): boolean =>
     isSameSyntax(unit, a, b) ||
     (claim.function !== release.function && nameAndAliases(unit, a).some((name) => name !== '' && nameAndAliases(unit, b).includes(name)));
-  const claimed = [receiverOf(unit, claim), ...argumentIds(claim)];
-  return [receiverOf(unit, release), ...argumentIds(release)].every((id, index) => id !== undefined && isSame(id, claimed[index] ?? -1));
+  const claimed = [unit.receiverId(claim), ...argumentIds(claim)];
+  return [unit.receiverId(release), ...argumentIds(release)].every((id, index) => id !== undefined && isSame(id, claimed[index]));
 }

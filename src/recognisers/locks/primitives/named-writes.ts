@@ -23,7 +23,7 @@ import { UNCONDITIONAL_PUT } from '../../../link/heuristics/lock-stores.ts';
 import { callsIncludingCallbacks, callsWithin, functionsWithin } from '../../../link/ir/calls.ts';
 import { classAround, enclosingClassName } from '../../../link/ir/class-around.ts';
 import { functionName } from '../../../link/ir/functions.ts';
-import { contains } from '../../../link/ir/span.ts';
+import { contains, isBefore } from '../../../link/ir/span.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
 import { defineLocalQuery, defineQuery } from '../../../link/query/query.ts';
 import { lockFacts } from '../../../models/scripts.ts';
@@ -31,9 +31,8 @@ import type { CallRef } from '../../../link/values/abstract.ts';
 import { argument, optionsIncludingUnresolved } from '../../../link/values/arguments.ts';
 import { libraryCallees, type OperationCallee } from '../../../link/values/callee.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { callName } from '../../../link/values/words.ts';
 import type { Primitive } from '../model/acquisition.ts';
-import { awaitingFunction, endsBefore } from '../model/position.ts';
+import { awaitingFunction } from '../model/position.ts';
 import { usesOutcome } from '../model/results.ts';
 import { UNPROVEN_SWEEPER, UNRESOLVED_TTL, type Ttl } from '../model/site-fields.ts';
 import { namesElection, writesKubernetesLease } from '../stores/kubernetes-writes.ts';
@@ -98,7 +97,7 @@ function isNamedAsAcquirer(unit: FileUnit, { id, parent, name = '' }: FunctionFa
   if (CLAIM_SUBJECT.test(name) && !NON_EXCLUSIVE_RESOURCE.test(name) && unit.facts.functions.some(isCounterpart)) return true;
   // `acquire` in a class `Mutex` or a file `lock.ts`
   if (BARE_ACQUIRE.test(name)) {
-    return mentionsLock([enclosingClassName(unit, id), functionName(unit, parent ?? -1), ...unit.path.split('/').slice(-2)].join(' '));
+    return mentionsLock([enclosingClassName(unit, id), functionName(unit, parent), ...unit.path.split('/').slice(-2)].join(' '));
   }
   // `acquireSyncLock`, `withLock`, `tryBecomeLeader`
   const hasVerb = ACQUIRE_PREFIX.test(name) || RUN_UNDER_PREFIX.test(name);
@@ -126,20 +125,20 @@ function findNamedWrite(
 ): NamedWrite | undefined {
   const { id, name = '' } = acquirer;
   // Calls of nested functions are skipped, because `callsIncludingCallbacks` already lists their bodies.
-  const nested = functionsWithin(unit, id).map((inner) => unit.facts.functions[inner]?.value);
+  const nested = functionsWithin(unit, id).map((inner) => unit.function(inner)?.value);
   const calls = callsIncludingCallbacks(unit, id).filter(({ callee }) => !nested.includes(callee));
   const isElection = isElectionName(name);
   const write = calls.find((call) => storeAccessOf(program, { unit, call }, { resolvedOnly: isElection }) === 'write');
   if (write === undefined || calls.some((call) => acquiresOtherLock(program, { unit, call }))) return undefined;
   // A cache entry may expire by default, but must be checked to exclude anyone. A row without an expiry may be meant to stay.
-  const isCacheSet = UNCONDITIONAL_PUT.test(callName(unit, write));
+  const isCacheSet = UNCONDITIONAL_PUT.test(unit.callName(write));
   const behavesAsLock = isCacheSet
     ? checksForHolder(program, unit, write)
     : namesSweeper(unit) || arrangesExpiry(program, { unit, call: write }, id);
   if (!behavesAsLock) return undefined;
   // `withLock` releases in its own body, and `acquire` in a closure that it returns.
   const innerReleases = callsWithin(unit, id)
-    .filter((call) => endsBefore(write, call) && (RUN_UNDER_PREFIX.test(name) || !calls.includes(call)))
+    .filter((call) => isBefore(write, call) && (RUN_UNDER_PREFIX.test(name) || !calls.includes(call)))
     .filter((call) => storeAccessOf(program, { unit, call }) === 'delete');
   const releasers = releasersOf(unit, acquirer);
   const releases = [...innerReleases, ...releasers.flatMap((releaser) => releasingCallIn(program, unit, releaser.id) ?? [])];
@@ -152,7 +151,7 @@ function checksForHolder(program: Program, unit: FileUnit, write: CallEvent): bo
   return (
     usesOutcome(program, { unit, call: write }) ||
     unit.facts.calls.some((call) => {
-      const mayRunFirst = call.function === write.function ? endsBefore(call, write) : classAround(unit, call.function) === writeClass;
+      const mayRunFirst = call.function === write.function ? isBefore(call, write) : classAround(unit, call.function) === writeClass;
       return mayRunFirst && storeAccessOf(program, { unit, call }) === 'read';
     })
   );

@@ -12,7 +12,6 @@ import { libraryCallees, type OperationCallee } from '../../../link/values/calle
 import type { Program } from '../../../link/values/program.ts';
 import { mayRunInFrame } from '../../../link/values/branch-reachability.ts';
 import { sqlOf } from '../../../link/values/sql-text.ts';
-import { callName } from '../../../link/values/words.ts';
 import type { Primitive } from '../model/acquisition.ts';
 import { isOpaqueCall } from '../model/callees.ts';
 import { isMarkerKey } from '../model/keys.ts';
@@ -108,7 +107,7 @@ function fromSql(program: Program, fields: CallFields): Primitive | undefined {
 
 /** The SQL that `.forUpdate()` adds to the query of a builder. */
 function lockClauseOf(program: Program, { unit, call }: CallRef): string | undefined {
-  return chainOf(program, unit, call).some((one) => callName(unit, one) === 'forUpdate') ? 'SELECT FOR UPDATE' : undefined;
+  return chainOf(program, unit, call).some((one) => unit.callName(one) === 'forUpdate') ? 'SELECT FOR UPDATE' : undefined;
 }
 
 /** On a pool, `UPDATE … WHERE id IN (SELECT … FOR UPDATE)` commits at once, so no later call runs under its row locks. */
@@ -139,7 +138,7 @@ function fromWrappedSql(program: Program, ref: CallRef): Primitive | undefined {
 
 /** Tries the forms that the catalog does not describe: a script, a raw command, set-if-absent, a counter and a lock helper. */
 function fromNameAndArguments(program: Program, ref: CallRef): Primitive | undefined {
-  const name = callName(ref.unit, ref.call);
+  const name = ref.unit.callName(ref.call);
   if (name === 'eval') {
     const primitive = isOpaqueCall(program, ref) ? fromScript(program, asRedisCall(program, ref)) : undefined;
     return primitive && { ...primitive, isLibraryPresumed: true };

@@ -14,7 +14,6 @@ import { argument } from '../../../link/values/arguments.ts';
 import { libraryCallees } from '../../../link/values/callee.ts';
 import { optionAt } from '../../../link/values/option-path.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { receiverOf } from '../../../link/values/words.ts';
 import type { Primitive } from '../model/acquisition.ts';
 import type { Ttl } from '../model/site-fields.ts';
 
@@ -76,7 +75,7 @@ function isUnset(value: Abstract): boolean {
 function checksOnlyTheAgent(program: Program, list: Abstract, { agentCheck }: LockSession): boolean {
   if (list.is !== 'array') return false;
   const { unit, id } = list.ref;
-  const mayGrow = callsNamed(unit, ['push', 'unshift']).some((call) => receiverOf(unit, call) === id);
+  const mayGrow = callsNamed(unit, ['push', 'unshift']).some((call) => unit.receiverId(call) === id);
   const names = (arrayElements(unit, id) ?? []).map((element) => program.evaluate({ ...list.ref, id: element }));
   return !mayGrow && names.every((name) => name.is === 'constant' && name.value === agentCheck);
 }

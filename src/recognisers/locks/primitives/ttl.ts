@@ -1,19 +1,17 @@
 /** When does a lock expire if its holder never releases it? */
 import type { LockTtl } from '../../../catalog/schema.ts';
 import { EXPIRE_COMMAND } from '../../../link/heuristics/lock-expiry.ts';
-import { callsWithin } from '../../../link/ir/calls.ts';
-import { chainOf, methodOf } from '../../../link/ir/chain.ts';
+import { callsWithin, argumentId } from '../../../link/ir/calls.ts';
+import { chainOf } from '../../../link/ir/chain.ts';
 import { sameKey } from '../../../link/ir/same.ts';
 import { possibleValuesOf, type Abstract, type CallRef } from '../../../link/values/abstract.ts';
 import { argument, optionsArgument } from '../../../link/values/arguments.ts';
 import { meetsCatalogCondition } from '../../../link/values/callee.ts';
 import { creationOptions, optionAt } from '../../../link/values/option-path.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { callName } from '../../../link/values/words.ts';
 import type { Acquisition, Primitive } from '../model/acquisition.ts';
 import { callsAfter } from '../model/position.ts';
 import type { Ttl } from '../model/site-fields.ts';
-import { firstArgumentId } from '../model/syntax.ts';
 import { leavesTtlToSpread } from '../stores/set-options.ts';
 import { staleKeyTakeovers } from '../stores/stored-expiry.ts';
 import { ttlFromValue } from '../stores/ttl-values.ts';
@@ -58,9 +56,7 @@ function withLaterCommands(program: Program, primitive: Primitive, ttl: Ttl): Tt
 
 function isFollowedByExpire({ ref: { unit, call }, key }: Primitive): boolean {
   if (key?.unit !== unit) return false;
-  return callsAfter(unit, call).some(
-    (later) => EXPIRE_COMMAND.test(callName(unit, later)) && sameKey(unit, firstArgumentId(later), key.id),
-  );
+  return callsAfter(unit, call).some((later) => EXPIRE_COMMAND.test(unit.callName(later)) && sameKey(unit, argumentId(later, 0), key.id));
 }
 
 function ttlOfPrimitive(program: Program, primitive: Primitive): Ttl {
@@ -99,7 +95,7 @@ function readTtlSource(program: Program, primitive: Primitive, source: LockTtl):
 /** Finds `ttl(10)` in `client.lock('jobs').ttl(10).acquire()`, also if the lock object is kept in a variable. */
 function builderCall(program: Program, { ref, receiver }: Primitive, method: string): CallRef | undefined {
   for (const start of receiver?.creation === undefined ? [ref] : [ref, receiver.creation]) {
-    const call = chainOf(program, start.unit, start.call).find((link) => methodOf(start.unit, link) === method);
+    const call = chainOf(program, start.unit, start.call).find((link) => start.unit.methodName(link) === method);
     if (call !== undefined) return { ...start, call };
   }
   return undefined;

@@ -23,7 +23,7 @@ import {
 } from '../../../link/heuristics/lock-helpers.ts';
 import { mentionsLock } from '../../../link/heuristics/lock-names.ts';
 import { isReleaseName } from '../../../link/heuristics/lock-releases.ts';
-import { argumentIds, callsNamed } from '../../../link/ir/calls.ts';
+import { argumentIds, callsNamed, argumentId } from '../../../link/ir/calls.ts';
 import { chainOf } from '../../../link/ir/chain.ts';
 import { literalProperties } from '../../../link/ir/literals.ts';
 import { isSameSyntax } from '../../../link/ir/same.ts';
@@ -33,13 +33,13 @@ import { isUnresolvedCallee } from '../../../models/unresolved-clients.ts';
 import type { CallRef, Ref } from '../../../link/values/abstract.ts';
 import { callees } from '../../../link/values/callee.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { callName, receiverOf, wordOf, namesInChain } from '../../../link/values/words.ts';
+import { namesInChain } from '../../../link/values/words.ts';
 import type { Primitive } from '../model/acquisition.ts';
 import { isOpaqueCall } from '../model/callees.ts';
 import { hasLiteralText } from '../model/keys.ts';
 import { callsAfter } from '../model/position.ts';
 import { awaitsWorkAfter, usesOutcome } from '../model/results.ts';
-import { firstArgumentId, hasSameReceiver, nameAndAliases } from '../model/syntax.ts';
+import { hasSameReceiver, nameAndAliases } from '../model/syntax.ts';
 import { ttlFromValue } from '../stores/ttl-values.ts';
 import { findTtlArgument, ttlFromArgument, type TtlArgument } from './ttl-argument.ts';
 
@@ -65,12 +65,12 @@ export function unresolvedHelperAt(program: Program, ref: CallRef): HelperCall |
 /** `await locks.acquire(id)` with a release or with work under it. Only its name suggests a lock, so it is a hotspot and no site. */
 export function mayAcquireLock(program: Program, ref: CallRef): boolean {
   const { unit, call } = ref;
-  const key = unit.facts.values[firstArgumentId(call)];
+  const key = unit.argument(call, 0);
   if (key?.kind === 'function' || (call.used !== 'awaited' && call.used !== 'returned')) return false;
   if (!hasLockName(ref) || !callees(program, ref).every(isUnresolvedCallee) || unresolvedHelperAt(program, ref) !== undefined) return false;
   // Without a key it is usually an in-process mutex, whose release is synchronous.
-  if (key === undefined) return callsAfter(unit, call).some((later) => later.used === 'awaited' && isReleaseName(callName(unit, later)));
-  if (EXPLICIT_ACQUIRE.test(callName(unit, call)) && awaitsWorkAfter(program, unit, call)) return true;
+  if (key === undefined) return callsAfter(unit, call).some((later) => later.used === 'awaited' && isReleaseName(unit.callName(later)));
+  if (EXPLICIT_ACQUIRE.test(unit.callName(call)) && awaitsWorkAfter(program, unit, call)) return true;
   return isFollowedByRelease(ref) || argumentIds(call).some((id) => isSectionArgument(program, { unit, id }));
 }
 
@@ -78,17 +78,17 @@ export function mayAcquireLock(program: Program, ref: CallRef): boolean {
 function keyAndArguments(program: Program, { unit, call, frame }: CallRef): readonly Ref[] {
   const chain = chainOf(program, unit, call);
   const position = chain.indexOf(call);
-  if (chain.slice(position + 1).some((later) => BARE_ACQUIRE.test(callName(unit, later)))) return [];
+  if (chain.slice(position + 1).some((later) => BARE_ACQUIRE.test(unit.callName(later)))) return [];
   const args = call.arguments.length > 0 ? argumentIds(call) : chain.slice(0, position).flatMap(argumentIds);
   // `acquire({ key, ttl })`
-  const keyOption = literalProperties(unit, args[0] ?? -1).find(({ key }) => LOCK_KEY_OPTION.test(key));
+  const keyOption = literalProperties(unit, args[0]).find(({ key }) => LOCK_KEY_OPTION.test(key));
   return (keyOption === undefined ? args : [keyOption.value, ...args]).map((id) => ({ unit, id, frame }));
 }
 
 /** A function, or a parameter with a name such as `work`. */
 function isSectionArgument(program: Program, arg: Ref): boolean {
   const { is } = program.evaluate(arg);
-  const name = wordOf(arg.unit, arg.id) ?? '';
+  const name = arg.unit.identifier(arg.id) ?? '';
   return is === 'function' || (is === 'parameter' && WORK_FUNCTION_NAME.test(name) && !isCallbackName(name));
 }
 
@@ -97,7 +97,7 @@ function isLeaseDuration(program: Program, ref: CallRef, duration: TtlArgument, 
   if (hasLockName(ref) && ref.call.arguments.length > 0 && looksLikeKey(program, key)) return true;
   const isNamedTtl = duration.names.some((name) => TTL_OPTION.test(name));
   if (!isNamedTtl && duration.names.some((name) => WAIT_LIMIT.test(name))) return false;
-  const method = callName(ref.unit, ref.call);
+  const method = ref.unit.callName(ref.call);
   const isClearlyLock = method === 'lock' ? isOnLockService(ref) : hasLockName(ref);
   if (!isNamedTtl && !isClearlyLock && !looksLikeKey(program, key)) return false;
   if (callback !== undefined || isFollowedByRelease(ref)) return true;
@@ -117,43 +117,39 @@ function isDistributedWithoutTtl(program: Program, ref: CallRef): boolean {
   if (call.used !== 'awaited' || !usesOutcome(program, ref) || !callees(program, ref).every(({ is }) => is === 'external')) return false;
   return callsNamed(unit, ['release']).some(
     (release) =>
-      release.used === 'awaited' &&
-      hasSameReceiver(unit, call, release) &&
-      isSameSyntax(unit, firstArgumentId(call), firstArgumentId(release)),
+      release.used === 'awaited' && hasSameReceiver(unit, call, release) && isSameSyntax(unit, argumentId(call, 0), argumentId(release, 0)),
   );
 }
 
 function isFollowedByRelease({ unit, call }: CallRef): boolean {
-  return callsAfter(unit, call).some((later) => isReleaseName(callName(unit, later)));
+  return callsAfter(unit, call).some((later) => isReleaseName(unit.callName(later)));
 }
 
 /** `acquireLock(…)`, `withLease(…)`, `locks.acquire(…)`. */
 function hasLockName(ref: CallRef): boolean {
-  const name = callName(ref.unit, ref.call);
+  const name = ref.unit.callName(ref.call);
   if (LOCK_METHOD.test(name) || SUBJECT_LOCK_METHOD.test(name) || LEASE_METHOD.test(name)) return true;
   return LOCK_OBJECT_METHOD.test(name) && isOnLockService(ref);
 }
 
 /** Whether the receiver mentions a lock: `locks.acquire(…)`, `client.lock(key).ttl(10).acquire()`. */
 function isOnLockService({ unit, call }: CallRef): boolean {
-  const receiver = receiverOf(unit, call);
+  const receiver = unit.receiverId(call);
   if (receiver === undefined) return false;
-  const endsBuilder = call.arguments.length === 0 && BARE_ACQUIRE.test(callName(unit, call));
+  const endsBuilder = call.arguments.length === 0 && BARE_ACQUIRE.test(unit.callName(call));
   return (endsBuilder ? namesInChain(unit, receiver) : nameAndAliases(unit, receiver)).some(mentionsLock);
 }
 
 /** `coordinator.acquire(…)`, but not on a pool, semaphore or rate limiter. */
 function isBareAcquire({ unit, call }: CallRef): boolean {
   return (
-    BARE_ACQUIRE.test(callName(unit, call)) &&
+    BARE_ACQUIRE.test(unit.callName(call)) &&
     !namesInChain(unit, call.callee).some((word) => NON_EXCLUSIVE_RESOURCE.test(word) || POOL_OR_LIMITER.test(word))
   );
 }
 
 function isRedlockAcquire({ unit, call }: CallRef): boolean {
-  return (
-    PLAIN_ACQUIRE_METHOD.test(callName(unit, call)) && REDLOCK_VARIABLE.test(namesInChain(unit, receiverOf(unit, call) ?? -1).at(-1) ?? '')
-  );
+  return PLAIN_ACQUIRE_METHOD.test(unit.callName(call)) && REDLOCK_VARIABLE.test(namesInChain(unit, unit.receiverId(call)).at(-1) ?? '');
 }
 
 /** `'job:' + id` or `jobKey`, unlike a bare `id`. */

@@ -4,7 +4,6 @@ import { comesFrom } from '../../../link/dataflow/index.ts';
 import { hasLockingWord } from '../../../link/heuristics/lock-names.ts';
 import { CLEANUP_FUNCTION, isReleaseName, OWNER_VALUE } from '../../../link/heuristics/lock-releases.ts';
 import { DEL_COMMAND, SCRIPT_DELETES_KEY } from '../../../link/heuristics/lock-stores.ts';
-import { methodOf } from '../../../link/ir/chain.ts';
 import { enclosing } from '../../../link/ir/enclosing.ts';
 import { isLiteral } from '../../../link/ir/literals.ts';
 import { sqlUnlock } from '../../../link/sql/locks.ts';
@@ -15,7 +14,7 @@ import { argumentsFrom } from '../../../link/values/arguments.ts';
 import { callees, type OperationCallee } from '../../../link/values/callee.ts';
 import type { Program } from '../../../link/values/program.ts';
 import { sqlOf } from '../../../link/values/sql-text.ts';
-import { receiverOf, variableNamesOf, wordOf } from '../../../link/values/words.ts';
+import { variableNamesOf } from '../../../link/values/words.ts';
 import type { Primitive } from '../model/acquisition.ts';
 import { mayBeCreatedBy } from '../model/callees.ts';
 import { shareTopLevelFunction } from '../model/position.ts';
@@ -42,8 +41,8 @@ function releasesHandle({ unit, call }: CallRef, { facts, ref: acquire }: Primit
   const methods = facts.release ?? [];
   const handles = resultValues(unit, acquire.call);
   if (methods.includes('') && comesFrom(unit, call.callee, handles)) return true;
-  const method = methodOf(unit, call);
-  return method !== undefined && methods.includes(method) && comesFrom(unit, receiverOf(unit, call) ?? -1, handles);
+  const method = unit.methodName(call);
+  return method !== '' && methods.includes(method) && comesFrom(unit, unit.receiverId(call), handles);
 }
 
 /** `SELECT pg_advisory_unlock(1)`, or closing the connection that holds the lock. */
@@ -64,12 +63,12 @@ function releasesNode(program: Program, ref: CallRef, primitive: Primitive): boo
 
 /** `client.end()`, `client.release(true)`. A plain `client.release()` returns the connection to its pool with the lock still held. */
 export function closesConnection(program: Program, { unit, call }: CallRef, { receiver }: Primitive): boolean {
-  const method = methodOf(unit, call) ?? '';
+  const method = unit.methodName(call);
   const closes =
     ['end', 'destroy', 'close'].includes(method) ||
     (method === 'release' && call.arguments.some(({ value }) => !isLiteral(unit, value, false)));
   if (!closes || receiver?.creation === undefined) return false;
-  return mayBeCreatedBy(program.evaluate({ unit, id: receiverOf(unit, call) ?? -1 }), receiver.creation.call);
+  return mayBeCreatedBy(program.evaluate({ unit, id: unit.receiverId(call) }), receiver.creation.call);
 }
 
 /** `client.del(key)`, or a script that deletes the key, on an unresolved client. */
@@ -126,11 +125,11 @@ export function deletesAfterOwnerTest(program: Program, ref: CallRef, primitive:
   );
   if (!deletes || shareTopLevelFunction(unit, primitive.ref.call, call) || !isInLockScope(ref, primitive)) return false;
   return enclosing(unit, call).some(({ region, block }) => {
-    const test = region.kind === 'branch' && block === region.then ? unit.facts.values[region.test] : undefined;
+    const test = region.kind === 'branch' && block === region.then ? unit.value(region.test) : undefined;
     if (test?.kind !== 'binary' || !/^===?$/.test(test.operator)) return false;
     return [test.left, test.right].some((side) => {
-      const hasOwnName = ['member', 'parameter'].includes(unit.facts.values[side]?.kind ?? '');
-      return OWNER_VALUE.test((hasOwnName ? wordOf(unit, side) : variableNamesOf(unit, side)[0]) ?? '');
+      const hasOwnName = ['member', 'parameter'].includes(unit.value(side)?.kind ?? '');
+      return OWNER_VALUE.test((hasOwnName ? unit.identifier(side) : variableNamesOf(unit, side)[0]) ?? '');
     });
   });
 }

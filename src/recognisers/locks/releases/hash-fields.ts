@@ -3,9 +3,10 @@
  * compare the owner, so it is an unchecked release unless the file uses WATCH.
  */
 import { hasLockWord } from '../../../link/heuristics/clock-leases.ts';
+import { isBefore } from '../../../link/ir/span.ts';
 import { FAILED_ATTEMPTS_COLUMN } from '../../../link/heuristics/lock-columns.ts';
 import { FORCED_RELEASE } from '../../../link/heuristics/lock-releases.ts';
-import { callsNamed } from '../../../link/ir/calls.ts';
+import { callsNamed, argumentId } from '../../../link/ir/calls.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
 import type { LockRelease } from '../../../link/program-facts.ts';
 import { scriptAt } from '../../../models/scripts.ts';
@@ -15,9 +16,8 @@ import { argumentsFrom } from '../../../link/values/arguments.ts';
 import { libraryCallees } from '../../../link/values/callee.ts';
 import { libraryRef } from '../../../link/values/effect.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { endsBefore } from '../model/position.ts';
 import { acquiredHere, describeCall, PLAIN_DELETE, READ_THEN_DELETE } from '../model/site-fields.ts';
-import { enclosingFunctionName, firstArgumentId } from '../model/syntax.ts';
+import { enclosingFunctionName } from '../model/syntax.ts';
 
 interface FieldLease {
   /** The call that runs the acquiring script. */
@@ -35,10 +35,10 @@ export function clearedHashFields(program: Program, unit: FileUnit): readonly Lo
     const ref = { unit, call };
     const [callee] = libraryCallees(program, ref);
     if (callee === undefined || FORCED_RELEASE.test(enclosingFunctionName(ref))) return [];
-    const { pattern } = keyText(program, { unit, id: firstArgumentId(call) });
+    const { pattern } = keyText(program, { unit, id: argumentId(call, 0) });
     const lease = leases.find(({ keyPattern, field }) => keyPattern === pattern && clearsField(program, ref, callee.name, field));
     if (lease === undefined) return [];
-    const readsFirst = callsNamed(unit, ['hget', 'hGet']).some((read) => read.function === call.function && endsBefore(read, call));
+    const readsFirst = callsNamed(unit, ['hget', 'hGet']).some((read) => read.function === call.function && isBefore(read, call));
     return [
       {
         ...describeCall(ref),

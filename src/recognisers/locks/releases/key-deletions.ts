@@ -3,9 +3,9 @@
  * `cache.del('lock:' + id)` through a cache wrapper, and in another function than the holder.
  */
 import type { CallEvent } from '../../../extract/file-facts.ts';
+import { isBefore, startsAfter } from '../../../link/ir/span.ts';
 import { hasLockingWord, mentionsLock } from '../../../link/heuristics/lock-names.ts';
 import { DELETE_ENTITY, FORCED_RELEASE, isDeleteName, isReleaseName } from '../../../link/heuristics/lock-releases.ts';
-import { directCalls } from '../../../link/ir/calls.ts';
 import { enclosingClassName } from '../../../link/ir/class-around.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
 import { defineQuery } from '../../../link/query/query.ts';
@@ -14,7 +14,7 @@ import type { CallRef } from '../../../link/values/abstract.ts';
 import type { Program } from '../../../link/values/program.ts';
 import type { Acquisition } from '../model/acquisition.ts';
 import { hasLiteralText, keyOfLock } from '../model/keys.ts';
-import { endsBefore, shareTopLevelFunction, startsAfter } from '../model/position.ts';
+import { shareTopLevelFunction } from '../model/position.ts';
 import { enclosingFunctionName } from '../model/syntax.ts';
 import { primitiveAt } from '../primitives/primitive.ts';
 import { deletionsAt, type Deletion } from '../stores/deletions.ts';
@@ -77,6 +77,6 @@ function deletesWholeEntity({ unit, call }: CallRef): boolean {
 function removesForeignLockOnPurpose(program: Program, { unit, call }: CallRef): boolean {
   return (
     FORCED_RELEASE.test(enclosingFunctionName({ unit, call })) ||
-    directCalls(unit, call.function).some((later) => endsBefore(call, later) && primitiveAt(program, { unit, call: later }) !== undefined)
+    unit.callsIn(call.function).some((later) => isBefore(call, later) && primitiveAt(program, { unit, call: later }) !== undefined)
   );
 }

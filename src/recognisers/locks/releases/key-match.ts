@@ -3,6 +3,8 @@
  * from the acquisition, the more evidence it needs.
  */
 import type { ValueId } from '../../../extract/file-facts.ts';
+import { presentIds } from '../../../link/ir/missing-ids.ts';
+import { argumentId } from '../../../link/ir/calls.ts';
 import { madeOf } from '../../../link/dataflow/expression-parts.ts';
 import {
   hasLockingWord,
@@ -22,12 +24,12 @@ import type { FileUnit } from '../../../link/ir/unit.ts';
 import { keyText } from '../../../models/side-effects/statements/key-text.ts';
 import type { CallRef } from '../../../link/values/abstract.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { variableNamesOf, textOf, wordOf } from '../../../link/values/words.ts';
+import { variableNamesOf, textOf } from '../../../link/values/words.ts';
 import type { Primitive } from '../model/acquisition.ts';
 import { isUnconditionalRelease } from '../model/keys.ts';
 import { functionChain, shareTopLevelFunction, topLevelFunction } from '../model/position.ts';
 import { returnsOutcome } from '../model/results.ts';
-import { elementsOrSelf, firstArgumentId } from '../model/syntax.ts';
+import { elementsOrSelf } from '../model/syntax.ts';
 import { isGenericDeleteName, keyArguments } from '../stores/deletions.ts';
 
 const KEY_OPTIONS = new Set(['keys', 'key', 'acquire', 'release']);
@@ -44,7 +46,7 @@ export function passesLockKey(ref: CallRef, primitive: Primitive): boolean {
 
 /** Unwraps `[key]`, `{ keys: [key] }` and Consul's `{ key, acquire: session }`. */
 function keysIn(unit: FileUnit, id: ValueId): readonly ValueId[] {
-  if (unit.facts.values[id]?.kind !== 'object') return elementsOrSelf(unit, id);
+  if (unit.value(id)?.kind !== 'object') return elementsOrSelf(unit, id);
   return literalProperties(unit, id).flatMap(({ key, value }) => (KEY_OPTIONS.has(key) ? keysIn(unit, value) : []));
 }
 
@@ -64,15 +66,15 @@ function keysMatch(ref: CallRef, primitive: Primitive, key: ValueId, lockKey: Va
 
 /** `lock:${name}` and `lock:${id}`, which differ only in the names of their parameters. */
 function isSameLockTemplate(unit: FileUnit, a: ValueId, b: ValueId): boolean {
-  const template = unit.facts.values[a];
-  const areParameters = (...ids: ValueId[]): boolean => ids.every((id) => unit.facts.values[id]?.kind === 'parameter');
+  const template = unit.value(a);
+  const areParameters = (...ids: ValueId[]): boolean => ids.every((id) => unit.value(id)?.kind === 'parameter');
   return template?.kind === 'template' && template.quasis.some(hasLockingWord) && isSameSyntax(unit, a, b, areParameters);
 }
 
 /** `'lock:jobs'`, `this.lockKey`, or any value in a variable `lockKey`. */
 function keyMentionsLock(unit: FileUnit, id: ValueId): boolean {
-  const value = unit.facts.values[id];
-  const text = value?.kind === 'member' ? wordOf(unit, id) : textOf(value);
+  const value = unit.value(id);
+  const text = value?.kind === 'member' ? unit.identifier(id) : textOf(value);
   return [text ?? '', ...variableNamesOf(unit, id)].some((word) => LOCK_KEY.test(word));
 }
 
@@ -91,14 +93,14 @@ export function isInCounterpartMethod(program: Program, { unit, call }: CallRef,
   if (key?.unit !== unit || call.arguments.length === 0) return false;
   if (shareTopLevelFunction(unit, acquire, call) || !isUnconditionalRelease(unit, acquire, call)) return false;
   const lockKey = keyText(program, { unit, id: key.id });
-  const deletedKey = keyText(program, { unit, id: firstArgumentId(call) });
+  const deletedKey = keyText(program, { unit, id: argumentId(call, 0) });
   return lockKey.exact === deletedKey.exact && !mentionsDoneMarker(lockKey.words) && returnsOutcome(program, unit, acquire);
 }
 
 /** `del(key) { return this.client.del(key); }` beside `acquireLock(key)`. Only its callers know whether the key is a lock. */
 export function isInGenericDelete(program: Program, ref: CallRef, { ref: acquire }: Primitive): boolean {
   const { unit, call } = ref;
-  const key = unit.facts.values[firstArgumentId(call)];
+  const key = unit.argument(call, 0);
   if (shareTopLevelFunction(unit, acquire.call, call)) return false;
   const name = functionName(unit, call.function);
   const isLockCode = [...allEnclosingFunctionNames(ref), enclosingClassName(unit, call.function)].some(hasLockingWord);
@@ -110,9 +112,9 @@ export function isInGenericDelete(program: Program, ref: CallRef, { ref: acquire
 
 /** `del(this.prefixed(name))`: the caller chooses the key, and the prefix does not mention a lock. */
 function deletesAnyKey(program: Program, { unit, call }: CallRef): boolean {
-  const id = firstArgumentId(call);
+  const id = argumentId(call, 0);
   const parameters = parameterIds(unit, call.function);
-  return madeOf(unit, [id]).some((part) => parameters.includes(part)) && !mentionsLock(keyText(program, { unit, id }).words);
+  return madeOf(unit, presentIds(id)).some((part) => parameters.includes(part)) && !mentionsLock(keyText(program, { unit, id }).words);
 }
 
 /** `deleteCachedPage(key)` beside `acquire(key)`. */

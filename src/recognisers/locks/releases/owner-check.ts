@@ -1,14 +1,14 @@
 /** Does a release check atomically that the caller still owns the lock? If not, a late holder deletes the next holder's lock. */
 import type { CallEvent } from '../../../extract/file-facts.ts';
+import { argumentId } from '../../../link/ir/calls.ts';
 import { comesFrom } from '../../../link/dataflow/index.ts';
 import { madeOf } from '../../../link/dataflow/expression-parts.ts';
 import { isReleaseName, LOCK_UPDATE_WORD, POSSIBLE_OWNER, ROW_ID } from '../../../link/heuristics/lock-releases.ts';
 import { GET_OR_HGET, HASH_COMMAND, RAW_COMMAND_METHOD, SCRIPT_READS_KEY, WATCH_CALL } from '../../../link/heuristics/lock-stores.ts';
-import { directCalls } from '../../../link/ir/calls.ts';
 import { functionName } from '../../../link/ir/functions.ts';
 import { conditionsUpTo, guardsUpTo } from '../../../link/ir/guards.ts';
 import { isSameSyntax } from '../../../link/ir/same.ts';
-import { contains } from '../../../link/ir/span.ts';
+import { contains, isBefore, startsAfter } from '../../../link/ir/span.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
 import { endsInCallback } from '../../../models/continuation.ts';
 import { releaseScript, scriptAt } from '../../../models/scripts.ts';
@@ -18,14 +18,13 @@ import type { CallRef } from '../../../link/values/abstract.ts';
 import { argument } from '../../../link/values/arguments.ts';
 import { callees } from '../../../link/values/callee.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { callName, callOf, receiverOf, wordOf } from '../../../link/values/words.ts';
 import { comparisonsIn } from '../../clocks/index.ts';
 import type { Primitive } from '../model/acquisition.ts';
 import { isOpaqueCall } from '../model/callees.ts';
-import { callsBefore, endsBefore, isInBranch, startsAfter } from '../model/position.ts';
+import { callsBefore, isInBranch } from '../model/position.ts';
 import { resultValues } from '../model/results.ts';
 import { OWNER_CHECKED, PLAIN_DELETE, READ_THEN_DELETE, type OwnerCheck } from '../model/site-fields.ts';
-import { argumentRefs, firstArgumentId, valueWords } from '../model/syntax.ts';
+import { argumentRefs, valueWords } from '../model/syntax.ts';
 import { rowOwnerCheck } from '../rows/owner-check.ts';
 import { rowStatementAt } from '../rows/statements.ts';
 import type { Deletion } from '../stores/deletions.ts';
@@ -55,7 +54,7 @@ export function ownerCheckOf(program: Program, release: CallRef, primitive: Prim
 export function ownerCheckOfDeletion(program: Program, { command, site }: Deletion): OwnerCheck {
   if (isUnderWatch(command)) return checkUnderWatch(program, command);
   // The second argument of `hdel` is a field, not an owner.
-  const isHashDelete = HASH_COMMAND.test(callName(command.unit, command.call));
+  const isHashDelete = HASH_COMMAND.test(command.unit.callName(command.call));
   return mayPassOwner(command) && !isHashDelete && isOpaqueCall(program, command) ? UNRESOLVED_ARGUMENTS : uncheckedDelete(program, site);
 }
 
@@ -99,9 +98,9 @@ function checkOfNamedWrite(program: Program, release: CallRef, { ref: acquire }:
   const { unit, call } = release;
   const sent = valuesSent(program, unit, call);
   const words = sent.flatMap((id) => valueWords(unit, id));
-  const keyParameter = unit.facts.functions[acquire.call.function]?.parameters[0]?.name;
+  const keyParameter = unit.function(acquire.call.function)?.parameters[0]?.name;
   const maySendOwner = words.some((word) => word !== keyParameter && POSSIBLE_OWNER.test(word));
-  const sendsRowId = sent.some((id) => unit.facts.values[id]?.kind === 'member' && ROW_ID.test(wordOf(unit, id) ?? ''));
+  const sendsRowId = sent.some((id) => unit.value(id)?.kind === 'member' && ROW_ID.test(unit.identifier(id) ?? ''));
   const isUnreadableUpdate = storeAccessOf(program, release) === 'write' && !words.some((word) => LOCK_UPDATE_WORD.test(word));
   if (maySendOwner || sendsRowId || isUnreadableUpdate || isUnderWatch(release) || isInTransactionCallback(release)) {
     return { kind: 'unknown', reason: 'cannot tell whether the release names the owner' };
@@ -118,12 +117,12 @@ function checkOfNamedWrite(program: Program, release: CallRef, { ref: acquire }:
 
 /** Whether the call has an argument besides the key and a callback: `del(key, token)`. */
 function mayPassOwner({ unit, call }: CallRef): boolean {
-  return !RAW_COMMAND_METHOD.test(callName(unit, call)) && call.arguments.length > (endsInCallback(unit, call) ? 2 : 1);
+  return !RAW_COMMAND_METHOD.test(unit.callName(call)) && call.arguments.length > (endsInCallback(unit, call) ? 2 : 1);
 }
 
 /** `redis.multi().del(key)` after `redis.watch(key)`, or in the callback of a watch helper. It fails if the key has changed. */
 function isUnderWatch({ unit, call }: CallRef): boolean {
-  const isChained = callOf(unit, receiverOf(unit, call) ?? -1) !== undefined;
+  const isChained = unit.callOf(unit.receiverId(call)) !== undefined;
   const covers = (watch: CallEvent): boolean =>
     startsAfter(call, watch) && (watch.function === call.function || contains(watch.span, call.span));
   return isChained && [...unit.index.callsNamed].some(([name, calls]) => WATCH_CALL.test(name) && calls.some(covers));
@@ -133,12 +132,12 @@ function isUnderWatch({ unit, call }: CallRef): boolean {
 function checkUnderWatch(program: Program, release: CallRef): OwnerCheck {
   const { unit, call } = release;
   const earlier = callsBefore(unit, call);
-  const watch = earlier.findLast((other) => callName(unit, other) === 'watch');
+  const watch = earlier.findLast((other) => unit.callName(other) === 'watch');
   if (watch === undefined) return OWNER_CHECKED;
-  const key = keyText(program, { unit, id: firstArgumentId(call) });
+  const key = keyText(program, { unit, id: argumentId(call, 0) });
   const watchesOtherKey = argumentRefs({ unit, call: watch }).every((watched) => areDisjointKeys(keyText(program, watched), key));
-  const read = earlier.findLast((other) => GET_OR_HGET.test(callName(unit, other)));
-  if (watchesOtherKey || (read !== undefined && endsBefore(read, watch))) return uncheckedDelete(program, release);
+  const read = earlier.findLast((other) => GET_OR_HGET.test(unit.callName(other)));
+  if (watchesOtherKey || (read !== undefined && isBefore(read, watch))) return uncheckedDelete(program, release);
   const tested = madeOf(
     unit,
     guardsUpTo(unit, call, call.function).map(({ test }) => test),
@@ -151,10 +150,10 @@ function checkUnderWatch(program: Program, release: CallRef): OwnerCheck {
 function uncheckedDelete(program: Program, { unit, call }: CallRef): OwnerCheck {
   const dependsOnRead =
     call.arguments.length > 0 &&
-    directCalls(unit, call.function).some((read) => {
-      if (!startsAfter(call, read) || !isSameSyntax(unit, firstArgumentId(read), firstArgumentId(call))) return false;
+    unit.callsIn(call.function).some((read) => {
+      if (!startsAfter(call, read) || !isSameSyntax(unit, argumentId(read, 0), argumentId(call, 0))) return false;
       const [callee] = callees(program, { unit, call: read });
-      const command = callee?.is === 'operation' ? callee.name : callName(unit, read);
+      const command = callee?.is === 'operation' ? callee.name : unit.callName(read);
       return command === 'get' && (isInBranch(unit, call) || returnsUnlessEqual(unit, read, call));
     });
   return dependsOnRead ? READ_THEN_DELETE : PLAIN_DELETE;
@@ -166,9 +165,9 @@ function returnsUnlessEqual(unit: FileUnit, read: CallEvent, release: CallEvent)
   return (
     followsEarlyReturn &&
     comparisonsIn(unit).some((comparison) => {
-      if (comparison.function !== release.function || !comparison.equality || !endsBefore(comparison, release)) return false;
+      if (comparison.function !== release.function || !comparison.equality || !isBefore(comparison, release)) return false;
       const operands = [comparison.left, comparison.right];
-      const hasLiteral = operands.some((id) => ['constant', 'undefined'].includes(unit.facts.values[id]?.kind ?? ''));
+      const hasLiteral = operands.some((id) => ['constant', 'undefined'].includes(unit.value(id)?.kind ?? ''));
       return !hasLiteral && operands.some((id) => comesFrom(unit, id, resultValues(unit, read)));
     })
   );

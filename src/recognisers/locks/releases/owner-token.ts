@@ -1,5 +1,6 @@
 /** Can the token that a release script compares tell this holder from the others? */
 import { GET_COMMAND, TOKEN_GENERATOR } from '../../../link/heuristics/lock-stores.ts';
+import { argumentId } from '../../../link/ir/calls.ts';
 import { sameKey } from '../../../link/ir/same.ts';
 import { contains } from '../../../link/ir/span.ts';
 import { currentTimeCall } from '../../../models/clock/index.ts';
@@ -8,10 +9,10 @@ import { keyText } from '../../../models/side-effects/statements/key-text.ts';
 import type { CallRef, Ref } from '../../../link/values/abstract.ts';
 import { projectCallees } from '../../../link/values/callee.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { awaitedCall, callName, callOf } from '../../../link/values/words.ts';
+import { awaitedCall } from '../../../link/values/words.ts';
 import type { Primitive } from '../model/acquisition.ts';
 import { CONSTANT_OWNER, OWNER_CHECKED, type OwnerCheck } from '../model/site-fields.ts';
-import { argumentRefs, firstArgumentId } from '../model/syntax.ts';
+import { argumentRefs } from '../model/syntax.ts';
 import { isOverwrittenByContender } from './shared-token.ts';
 
 export const OTHER_TOKEN = { kind: 'unknown', reason: 'the release does not pass the token that the lock was taken with' } as const;
@@ -49,16 +50,16 @@ export function passesOtherToken(program: Program, release: CallRef, primitive: 
   const owner = storedOwner(primitive);
   if (script === undefined || owner === undefined || !script.text.includes('ARGV')) return false;
   if (script.argv.length === 0) {
-    const hasOnlyKeys = release.call.arguments.at(-1)?.value === script.keys.at(-1)?.id;
+    const hasOnlyKeys = argumentId(release.call, -1) === script.keys.at(-1)?.id;
     return hasOnlyKeys && !release.call.arguments.some(({ spread }) => spread);
   }
   return script.argv.every((token) => {
     const { unit, id } = token;
-    if (unit.facts.values[id]?.kind === 'constant') return program.evaluate(owner).is !== 'constant';
-    const call = awaitedCall(unit, id) ?? callOf(unit, id);
+    if (unit.value(id)?.kind === 'constant') return program.evaluate(owner).is !== 'constant';
+    const call = awaitedCall(unit, id) ?? unit.callOf(id);
     if (call === undefined) return false;
-    const name = callName(unit, call);
-    if (GET_COMMAND.test(name)) return call.used === 'awaited' && script.keys.some((key) => sameKey(unit, key.id, firstArgumentId(call)));
+    const name = unit.callName(call);
+    if (GET_COMMAND.test(name)) return call.used === 'awaited' && script.keys.some((key) => sameKey(unit, key.id, argumentId(call, 0)));
     // A token that is generated elsewhere may reach the acquisition as an argument.
     if (!contains(release.call.span, call.span)) return false;
     return (

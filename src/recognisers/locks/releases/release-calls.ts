@@ -1,9 +1,10 @@
 /** Which calls in the acquiring function release its lock, directly or through helpers? */
 import type { CallEvent, ValueId } from '../../../extract/file-facts.ts';
+import { isAmong } from '../../../link/ir/missing-ids.ts';
 import { comesFrom, flowsFrom } from '../../../link/dataflow/index.ts';
 import { mentionsDoneMarker, mentionsLock } from '../../../link/heuristics/lock-names.ts';
 import { DELETE_KEY_METHOD, isReleaseName, RELEASE_METHOD } from '../../../link/heuristics/lock-releases.ts';
-import { argumentIds, callsIncludingCallbacks, callsWithin } from '../../../link/ir/calls.ts';
+import { argumentIds, callsIncludingCallbacks, callsWithin, argumentId } from '../../../link/ir/calls.ts';
 import { classAround } from '../../../link/ir/class-around.ts';
 import { isInFinally } from '../../../link/ir/enclosing.ts';
 import { functionName, parameterIds } from '../../../link/ir/functions.ts';
@@ -19,12 +20,11 @@ import { keyText } from '../../../models/side-effects/statements/key-text.ts';
 import type { CallRef } from '../../../link/values/abstract.ts';
 import { callees, projectCallees, type Callee } from '../../../link/values/callee.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { callName, receiverOf, wordOf } from '../../../link/values/words.ts';
 import type { Acquisition, Primitive } from '../model/acquisition.ts';
 import { isOpaque } from '../model/callees.ts';
 import { isUnconditionalRelease, keyOfLock, mayBeMarker } from '../model/keys.ts';
 import { resultValues, returnedValues } from '../model/results.ts';
-import { elementsOrSelf, firstArgumentId, hasSameReceiver } from '../model/syntax.ts';
+import { elementsOrSelf, hasSameReceiver } from '../model/syntax.ts';
 import { deletionsAt, type Deletion } from '../stores/deletions.ts';
 import { releasesDirectly, releasesRow } from './direct-release.ts';
 
@@ -58,8 +58,8 @@ function onlyResetMarker(program: Program, acquire: CallRef, deletes: readonly C
   if (deletes.length === 0 || !mayBeMarker(program, acquire, primitive)) return false;
   const { unit } = acquire;
   const looksLikeRelease = (call: CallEvent): boolean =>
-    isReleaseName(callName(unit, call)) || isUnconditionalRelease(unit, acquire.call, call) || isInFinally(unit, call);
-  return mentionsDoneMarker(callName(unit, acquire.call)) || !deletes.some(looksLikeRelease);
+    isReleaseName(unit.callName(call)) || isUnconditionalRelease(unit, acquire.call, call) || isInFinally(unit, call);
+  return mentionsDoneMarker(unit.callName(acquire.call)) || !deletes.some(looksLikeRelease);
 }
 
 function isRelease(program: Program, acquire: CallRef, call: CallEvent, acquisition: Acquisition): boolean {
@@ -106,8 +106,9 @@ function returnsKey({ key, ref: { unit, call, frame } }: Primitive, acquire: Cal
 
 /** `cache.add(key)` and `cache.delete(key)`. However the cache transforms a key, it does so for both. */
 function deletesSameArgument(unit: FileUnit, acquire: CallEvent, call: CallEvent): boolean {
-  if (!DELETE_KEY_METHOD.test(callName(unit, call))) return false;
-  return hasSameReceiver(unit, acquire, call) && passesAnyKey(unit, call, [firstArgumentId(acquire)]);
+  if (!DELETE_KEY_METHOD.test(unit.callName(call))) return false;
+  const key = argumentId(acquire, 0);
+  return key !== undefined && hasSameReceiver(unit, acquire, call) && passesAnyKey(unit, call, [key]);
 }
 
 /** Recognises a release by how it is called: `lock.release()`, `releaseLock(lock)`, `locks.release(key)`. */
@@ -121,7 +122,7 @@ function releasesByLockApi(program: Program, acquire: CallRef, call: CallEvent, 
   const passesHandle = argumentIds(call).some((id) => comesFrom(unit, id, handles));
   return callees(program, { unit, call }).some((callee) => {
     if (callee.is === 'operation') return usesHelper && callee.operation.is === 'unlock' && callee.library === primitive.library;
-    if (passesHandle) return releasesItsArgument(callName(unit, call), callee, primitive);
+    if (passesHandle) return releasesItsArgument(unit.callName(call), callee, primitive);
     return usesHelper && isCounterpartOfHelper(program, acquire, call, callee, acquisition);
   });
 }
@@ -134,10 +135,10 @@ function lockHandles({ unit, call }: CallRef): ReadonlySet<ValueId> {
 
 /** `unlock()`, `lock.release()`, `lease[Symbol.asyncDispose]()`. */
 function isReleaseOnHandle(unit: FileUnit, call: CallEvent, handles: ReadonlySet<ValueId>): boolean {
-  const callee = unit.facts.values[call.callee];
+  const callee = unit.callee(call);
   if (callee?.kind === 'result') return handles.has(call.callee);
   if (callee?.kind !== 'member') return comesFrom(unit, call.callee, handles);
-  const method = typeof callee.property === 'string' ? callee.property : (wordOf(unit, callee.property) ?? '').replace('async', '');
+  const method = typeof callee.property === 'string' ? callee.property : (unit.identifier(callee.property) ?? '').replace('async', '');
   return (isReleaseName(method) || method === 'revoke') && comesFrom(unit, callee.object, handles);
 }
 
@@ -150,7 +151,7 @@ function releasesItsArgument(name: string, callee: Callee, { facts }: Primitive)
   return (
     facts.scope === 'lease' &&
     callsIncludingCallbacks(unit, id).some(
-      (call) => RELEASE_METHOD.test(callName(unit, call)) && parameterIds(unit, id).includes(receiverOf(unit, call) ?? -1),
+      (call) => RELEASE_METHOD.test(unit.callName(call)) && isAmong(unit.receiverId(call), parameterIds(unit, id)),
     )
   );
 }
@@ -161,7 +162,7 @@ function isCounterpartOfHelper(program: Program, acquire: CallRef, call: CallEve
   const hasSameKey = (): boolean => passesAnyKey(unit, call, possibleKeys(program, acquire, acquisition));
   if (callee.is !== 'function') {
     const isOnLockObject = call.arguments.length === 0 && hasSameReceiver(unit, acquire.call, call);
-    return isOpaque(callee) && isReleaseName(callName(unit, call)) && (isOnLockObject || hasSameKey());
+    return isOpaque(callee) && isReleaseName(unit.callName(call)) && (isOnLockObject || hasSameKey());
   }
   const [releaser, acquirer] = [callee.fn, acquisition.via?.fn];
   const name = functionName(releaser.unit, releaser.function);
@@ -173,7 +174,7 @@ function isCounterpartOfHelper(program: Program, acquire: CallRef, call: CallEve
 
 /** The argument that the helper uses as its key, or all arguments except clients if that is unknown. */
 function possibleKeys(program: Program, { unit, call }: CallRef, { primitive, via }: Acquisition): readonly ValueId[] {
-  const key = primitive.key?.unit.facts.values[primitive.key.id];
+  const key = primitive.key?.unit.value(primitive.key.id);
   const isHelperParameter = key?.kind === 'parameter' && key.function === primitive.ref.call.function && key.function === via?.fn.function;
   const keyArgument = isHelperParameter ? call.arguments[key.index] : undefined;
   return (keyArgument === undefined ? argumentIds(call) : [keyArgument.value])
@@ -183,7 +184,7 @@ function possibleKeys(program: Program, { unit, call }: CallRef, { primitive, vi
 
 /** Whether the call passes one of the keys. A bare `releaseLock()` matches an acquisition that has no key either. */
 function passesAnyKey(unit: FileUnit, call: CallEvent, keys: readonly ValueId[]): boolean {
-  if (call.arguments.length === 0) return keys.length === 0 && mentionsLock(callName(unit, call));
+  if (call.arguments.length === 0) return keys.length === 0 && mentionsLock(unit.callName(call));
   return argumentIds(call)
     .flatMap((id) => withLiteralParts(unit, id))
     .some((id) => keys.some((key) => sameKey(unit, id, key)));

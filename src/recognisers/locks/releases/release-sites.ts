@@ -1,5 +1,6 @@
 /** Where in the acquiring file is a lock released, and does each release check the owner? */
 import type { CallEvent, ValueId } from '../../../extract/file-facts.ts';
+import { isBefore } from '../../../link/ir/span.ts';
 import { madeOf } from '../../../link/dataflow/expression-parts.ts';
 import { ADMINISTRATIVE_RELEASE, OWNER_VALUE } from '../../../link/heuristics/lock-releases.ts';
 import { DELETE_KEY_COMMAND } from '../../../link/heuristics/lock-stores.ts';
@@ -13,11 +14,9 @@ import { projectCallees } from '../../../link/values/callee.ts';
 import { libraryRef } from '../../../link/values/effect.ts';
 import { truthOf } from '../../../link/values/operators.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { callName, wordOf } from '../../../link/values/words.ts';
 import type { Acquisition, Primitive } from '../model/acquisition.ts';
 import { framesBinding } from '../../../link/callgraph/caller-frames.ts';
 import { withoutNegation } from '../../../link/ir/negation.ts';
-import { endsBefore } from '../model/position.ts';
 import { resultValues } from '../model/results.ts';
 import { acquiredHere, describeCall, READ_THEN_DELETE, type OwnerCheck } from '../model/site-fields.ts';
 import { enclosingFunctionName } from '../model/syntax.ts';
@@ -76,7 +75,7 @@ function needsWonLock({ unit, call: acquire }: CallRef, release: CallEvent): boo
 
 function directReleases(program: Program, primitive: Primitive): readonly Release[] {
   const { unit, call: acquire } = primitive.ref;
-  const takeovers = staleKeyTakeovers(program, primitive).filter((call) => endsBefore(call, acquire));
+  const takeovers = staleKeyTakeovers(program, primitive).filter((call) => isBefore(call, acquire));
   const releases: Release[] = [];
   for (const call of unit.facts.calls) {
     // Several updates in one function, such as with and without a transaction, are one release.
@@ -115,8 +114,8 @@ function comparingHelperCalls(program: Program, acquire: CallRef, acquisition: A
 
 /** In `if (client.eval) return compareAndDelete(); await client.del(key);`, only a client without scripts reaches the `del`. */
 function isFallbackForScript(unit: FileUnit, call: CallEvent): boolean {
-  if (!DELETE_KEY_COMMAND.test(callName(unit, call)) || !unit.index.callsNamed.has('eval')) return false;
-  const isFeatureTest = (id: ValueId): boolean => wordOf(unit, id) === 'eval' && !unit.facts.calls.some(({ callee }) => callee === id);
+  if (!DELETE_KEY_COMMAND.test(unit.callName(call)) || !unit.index.callsNamed.has('eval')) return false;
+  const isFeatureTest = (id: ValueId): boolean => unit.identifier(id) === 'eval' && !unit.facts.calls.some(({ callee }) => callee === id);
   return conditionsUpTo(unit, call, call.function).some(({ test }) => test !== undefined && madeOf(unit, [test]).some(isFeatureTest));
 }
 
@@ -124,7 +123,7 @@ function isFallbackForScript(unit: FileUnit, call: CallEvent): boolean {
 export function isUnusedFallback(program: Program, unit: FileUnit, call: CallEvent): boolean {
   return guardsUpTo(unit, call, call.function).some(({ test, wanted }) => {
     const [id, runsIfTrue] = withoutNegation(unit.facts, test, wanted);
-    if (runsIfTrue || !OWNER_VALUE.test(wordOf(unit, id) ?? '')) return false;
+    if (runsIfTrue || !OWNER_VALUE.test(unit.identifier(id) ?? '')) return false;
     return framesBinding(program, { unit, id }).every(
       (frame) => frame !== undefined && isOwnerGiven(program.evaluate({ unit, id, frame })),
     );

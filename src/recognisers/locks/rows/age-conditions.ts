@@ -8,7 +8,7 @@ import { argumentIds, callsNamed } from '../../../link/ir/calls.ts';
 import { isInFinally } from '../../../link/ir/enclosing.ts';
 import { functionName } from '../../../link/ir/functions.ts';
 import { conditionsUpTo } from '../../../link/ir/guards.ts';
-import { contains } from '../../../link/ir/span.ts';
+import { contains, isBefore } from '../../../link/ir/span.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
 import { originOf } from '../../../models/clock/index.ts';
 import { defineLocalQuery, defineQuery } from '../../../link/query/query.ts';
@@ -21,7 +21,7 @@ import type { CallRef } from '../../../link/values/abstract.ts';
 import type { Program } from '../../../link/values/program.ts';
 import { namesInChain } from '../../../link/values/words.ts';
 import { builderConditionsIn, comparisonsIn, filterConditionsIn } from '../../clocks/index.ts';
-import { callsBefore, endsBefore } from '../model/position.ts';
+import { callsBefore } from '../model/position.ts';
 import { firstArgumentText } from '../model/syntax.ts';
 import { valuesSent } from '../stores/store-calls.ts';
 import { rowStatementsIn, type RowStatement } from './statements.ts';
@@ -81,7 +81,7 @@ export const clockTestedColumnsIn = defineQuery(
 
 /** Whether the function compares the column before the call: `if (row.lockedUntil > now) return;`. */
 export function isComparedBefore(program: Program, { unit, call }: CallRef, column: string): boolean {
-  const earlier = comparisonsIn(unit).filter((comparison) => comparison.function === call.function && endsBefore(comparison, call));
+  const earlier = comparisonsIn(unit).filter((comparison) => comparison.function === call.function && isBefore(comparison, call));
   return earlier
     .flatMap(({ left, right }) => [left, right])
     .some((operand) => {

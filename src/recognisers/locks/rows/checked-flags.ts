@@ -8,7 +8,7 @@
  */
 import type { ObjectMember, Span, ValueId } from '../../../extract/file-facts.ts';
 import { BUSY_COLUMN, ROW_UPDATE_METHOD, NORMALISED_TIME_COLUMN } from '../../../link/heuristics/lock-columns.ts';
-import { contains } from '../../../link/ir/span.ts';
+import { contains, isBefore } from '../../../link/ir/span.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
 import { originOf } from '../../../models/clock/index.ts';
 import type { LockAcquisition } from '../../../link/program-facts.ts';
@@ -18,7 +18,7 @@ import type { Ref } from '../../../link/values/abstract.ts';
 import { libraryRef } from '../../../link/values/effect.ts';
 import type { Program } from '../../../link/values/program.ts';
 import { comparisonsIn, argumentContextOf, conditionUses, filterConditionsIn } from '../../clocks/index.ts';
-import { awaitingFunction, endsBefore } from '../model/position.ts';
+import { awaitingFunction } from '../model/position.ts';
 import { describeCall } from '../model/site-fields.ts';
 import { leaseAcquiredBy } from './leases.ts';
 import { isEmptyValue, rowStatementAt, type RowStatement } from './statements.ts';
@@ -72,7 +72,7 @@ function setsTestedFlag(program: Program, { key, value, statement }: FlagWrite):
   const { unit, call } = statement.ref;
   const stored = program.evaluate(value);
   if (!(stored.is === 'constant' && stored.value === true) && originOf(program, unit, value.id)?.is !== 'clock') return false;
-  const beforeWrite: Span = [unit.facts.functions[awaitingFunction(unit, call.function)]?.span[0] ?? 0, call.span[0]];
+  const beforeWrite: Span = [unit.function(awaitingFunction(unit, call.function))?.span[0] ?? 0, call.span[0]];
   return unit.facts.values.some(
     (read, id) =>
       read.kind === 'member' &&
@@ -86,7 +86,7 @@ function isClearedLater(program: Program, { key, statement }: FlagWrite, writes:
   const { unit, call } = statement.ref;
   return writes.some((write) => {
     const later = write.statement.ref.call;
-    const follows = endsBefore(call, later) && awaitingFunction(unit, later.function) === awaitingFunction(unit, call.function);
+    const follows = isBefore(call, later) && awaitingFunction(unit, later.function) === awaitingFunction(unit, call.function);
     return write.key === key && follows && isEmptyValue(program, write.value);
   });
 }

@@ -1,8 +1,9 @@
 /** With which writes does a holder complete, fail, requeue, release or delete its row? */
 import type { CallEvent } from '../../../extract/file-facts.ts';
+import { isBefore } from '../../../link/ir/span.ts';
 import { WITHDRAWN_STATE, POLLED_STATE, RECORD_METHOD } from '../../../link/heuristics/job-tables.ts';
 import { STATE_SUFFIX } from '../../../link/heuristics/lock-columns.ts';
-import { argumentIds, directCalls, isUsedAsPromise } from '../../../link/ir/calls.ts';
+import { argumentId, isUsedAsPromise } from '../../../link/ir/calls.ts';
 import { guardsUpTo } from '../../../link/ir/guards.ts';
 import { literalProperties } from '../../../link/ir/literals.ts';
 import { defineQuery } from '../../../link/query/query.ts';
@@ -19,7 +20,6 @@ import {
   statementsOn,
   type TableStatement,
 } from '../../tables/index.ts';
-import { endsBefore } from '../model/position.ts';
 import { leasesSetBy, markWrittenBy, matchesHeld, shareFunction, tableOf, type ClaimMarks } from './claim-marks.ts';
 import { searchForOldClaims } from './claim-takeovers.ts';
 import { holderTestOf } from './holder-tests.ts';
@@ -62,7 +62,7 @@ const writesReached = defineQuery((program: Program, marks: ClaimMarks): readonl
 export function speaksForHolder(program: Program, marks: ClaimMarks, write: TableStatement): boolean {
   // A write that precedes the claim is reached from it only by the next run of their function.
   const beside = marks.claims.filter((claim) => claim.via === undefined && shareFunction(claim, write));
-  if (beside.length > 0 && beside.every(({ ref }) => endsBefore(write.ref.call, ref.call))) return false;
+  if (beside.length > 0 && beside.every(({ ref }) => isBefore(write.ref.call, ref.call))) return false;
   return writesReached(program, marks).some(({ ref }) => ref.call === write.ref.call) || receivesToken(program, marks, write);
 }
 
@@ -92,7 +92,7 @@ function writesRecord({ filter, effect, ref }: TableStatement): boolean {
   const { name } = effect.callee;
   if (filter.length > 0 || !RECORD_METHOD.test(name)) return false;
   const isPassedOnlyValues = ref.call.arguments.length === (name.startsWith('update') ? 1 : 0) && effect.statement.chain.length === 1;
-  const hasWhere = literalProperties(ref.unit, argumentIds(ref.call)[0] ?? -1).some(({ key }) => key === 'where');
+  const hasWhere = literalProperties(ref.unit, argumentId(ref.call, 0)).some(({ key }) => key === 'where');
   return name === 'save' || (isPassedOnlyValues && !hasWhere);
 }
 
@@ -120,13 +120,13 @@ function reportsOutcome(program: Program, marks: ClaimMarks, write: TableStateme
 
 /** `if (!handler) { await markDead(); return; } await handler(job)`. Every holder rejects such a job alike, and at once. */
 function rejectsBeforeWork(program: Program, { ref: { unit, call }, table }: TableStatement): boolean {
-  const awaited = directCalls(unit, call.function).filter(isUsedAsPromise);
-  if (awaited.some((one) => endsBefore(one, call))) return false;
+  const awaited = unit.callsIn(call.function).filter(isUsedAsPromise);
+  if (awaited.some((one) => isBefore(one, call))) return false;
   const guards = guardsUpTo(unit, call, call.function);
   const runsInstead = (work: CallEvent): boolean =>
     guardsUpTo(unit, work, call.function).some(({ test, wanted }) =>
       guards.some((guard) => guard.test === test && guard.wanted !== wanted),
     );
-  const next = awaited.find((one) => endsBefore(call, one) && runsInstead(one));
+  const next = awaited.find((one) => isBefore(call, one) && runsInstead(one));
   return next !== undefined && !statementsIn(program, unit).some((one) => one.table === table && one.effect.statement.chain.includes(next));
 }

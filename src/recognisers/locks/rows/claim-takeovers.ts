@@ -1,6 +1,5 @@
 /** Does an old claim pass to another worker, although its holder may be alive? */
 import { DUE_COLUMN, LEASE_STAMP_COLUMN, POLLED_STATE } from '../../../link/heuristics/job-tables.ts';
-import { callName, receiverOf } from '../../../link/values/words.ts';
 import { clockReadingAt } from '../../../models/clock/index.ts';
 import { mayRun } from '../../../models/may-run.ts';
 import { disjunctionsOf } from '../../../models/side-effects/statements/disjunctions.ts';
@@ -115,5 +114,5 @@ function testsOnlyDueTime(program: Program, { claims }: ClaimMarks, selection: T
 function isPresent(program: Program, { unit, id }: Ref): boolean {
   const reading = clockReadingAt(program, unit, id);
   if (reading === undefined || reading.shifted || reading.wraps !== undefined) return false;
-  return !unit.facts.calls.some((call) => receiverOf(unit, call) === reading.call.result && callName(unit, call).startsWith('set'));
+  return !unit.facts.calls.some((call) => unit.receiverId(call) === reading.call.result && unit.callName(call).startsWith('set'));
 }

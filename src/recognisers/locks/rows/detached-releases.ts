@@ -14,7 +14,6 @@ import { calledProcedure } from '../../../link/sql/locks.ts';
 import type { CallRef } from '../../../link/values/abstract.ts';
 import { libraryRef } from '../../../link/values/effect.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { callName } from '../../../link/values/words.ts';
 import { shareTopLevelFunction } from '../model/position.ts';
 import { acquiredHere, describeCall, OWNER_CHECKED, PLAIN_DELETE } from '../model/site-fields.ts';
 import { enclosingFunctionName, firstArgumentText, valueWords } from '../model/syntax.ts';
@@ -79,7 +78,7 @@ function acquiringProcedure(program: Program, release: RowStatement): CallRef | 
   const subject = lockSubjectOf(enclosingFunctionName(release.ref));
   const acquire = unit.facts.calls.find((call) => {
     const text = firstArgumentText(unit, call);
-    const procedure = callName(unit, call) === 'rpc' ? text : (calledProcedure(text) ?? '');
+    const procedure = unit.callName(call) === 'rpc' ? text : (calledProcedure(text) ?? '');
     if (!ACQUIRE_PREFIX.test(procedure) || !mentionsLock(procedure) || lockSubjectOf(enclosingFunctionName({ unit, call })) !== subject)
       return false;
     const words = [...release.cleared, ...valuesSent(program, unit, call).flatMap((id) => valueWords(unit, id))];

@@ -4,7 +4,7 @@ import { EXPIRY_COLUMN } from '../../../link/heuristics/lock-expiry.ts';
 import { isSqlClock } from '../../../link/sql/intervals.ts';
 import type { Ref } from '../../../link/values/abstract.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { callName, callOf, receiverOf, textOf } from '../../../link/values/words.ts';
+import { textOf } from '../../../link/values/words.ts';
 import { boundSql } from '../../../models/bound-sql.ts';
 import { setClauses } from '../../../link/sql/clauses.ts';
 import { currentTimeCall } from '../../../models/clock/index.ts';
@@ -46,14 +46,14 @@ function hasPassed(program: Program, time: Operand): boolean {
 function isLocalNow(program: Program, { unit, id }: Ref): boolean {
   const reading = currentTimeCall(program, unit, id);
   if (reading === undefined) return false;
-  return !unit.facts.calls.some((call) => receiverOf(unit, call) === reading.result && callName(unit, call).startsWith('set'));
+  return !unit.facts.calls.some((call) => unit.receiverId(call) === reading.result && unit.callName(call).startsWith('set'));
 }
 
 /** `db.fn.now()`, `fn('now')`, `db.raw('now()')`, `` sql`now()` ``, `() => 'now()'`. */
 function isStoreNow(time: Ref): boolean {
   const { unit, id } = time;
-  const call = callOf(unit, id);
-  if (call === undefined) return isSqlClock(textOf(unit.facts.values[returnedBy(time) ?? -1]) ?? '');
-  const text = call.arguments.length === 0 ? callName(unit, call) : firstArgumentText(unit, call);
+  const call = unit.callOf(id);
+  if (call === undefined) return isSqlClock(textOf(unit.value(returnedBy(time))) ?? '');
+  const text = call.arguments.length === 0 ? unit.callName(call) : firstArgumentText(unit, call);
   return isSqlClock(text) || isSqlClock(`${text}()`);
 }

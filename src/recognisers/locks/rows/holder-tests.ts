@@ -1,10 +1,10 @@
 /** Does a write test who holds the row? A test of the status or of an unexpired lease does not: the next holder passes it too. */
 import { HOLDER_WORD } from '../../../link/heuristics/job-tables.ts';
+import { isBefore } from '../../../link/ir/span.ts';
 import { STATE_SUFFIX } from '../../../link/heuristics/lock-columns.ts';
 import { whereClause } from '../../../link/sql/clauses.ts';
 import { sessionHoldsAt } from '../../../models/side-effects/holds/session-holds.ts';
 import { hasUnreadCondition } from '../../../models/side-effects/statements/unread-condition.ts';
-import { endsBefore } from '../model/position.ts';
 import { usesOutcome } from '../model/results.ts';
 import type { Program } from '../../../link/values/program.ts';
 import { assignmentTo, selectsByIdentity, statementsIn, type TableStatement } from '../../tables/index.ts';
@@ -37,7 +37,7 @@ function mentionsHolder(marks: ClaimMarks, { filter, sql = '', effect }: TableSt
 /** The function first locks the row, or renews the claim as its holder, and may stop if the row has passed on. */
 function followsGuard(program: Program, marks: ClaimMarks, write: TableStatement): boolean {
   const earlier = statementsIn(program, write.ref.unit).filter(
-    (one) => one.table === marks.table && shareFunction(one, write) && endsBefore(one.ref.call, write.ref.call),
+    (one) => one.table === marks.table && shareFunction(one, write) && isBefore(one.ref.call, write.ref.call),
   );
   return earlier.some((one) => {
     if (isUpdate(one)) return assignmentTo(one, marks.column) === undefined && comparesHolder(marks, one) && usesOutcome(program, one.ref);

@@ -19,7 +19,6 @@ import { mentionsLeader } from '../../../link/heuristics/lock-leadership.ts';
 import { isInProgressFlag, isLockFlag } from '../../../link/heuristics/lock-names.ts';
 import { UPSERT_METHOD } from '../../../link/heuristics/lock-queries.ts';
 import { RELEASE_WORD } from '../../../link/heuristics/lock-releases.ts';
-import { methodOf } from '../../../link/ir/chain.ts';
 import type { LockAcquisition } from '../../../link/program-facts.ts';
 import { whereClause } from '../../../link/sql/clauses.ts';
 import { CONDITIONAL_INSERT, emptyColumns } from '../../../link/sql/locks.ts';
@@ -122,7 +121,7 @@ function replacesExpiredRow(program: Program, statement: RowStatement): boolean 
 }
 
 function overwritesOnConflict({ sql = '', chain, ref }: RowStatement): boolean {
-  return UPDATES_ON_CONFLICT.test(sql) || chain.some((link) => UPSERT_METHOD.test(methodOf(ref.unit, link) ?? ''));
+  return UPDATES_ON_CONFLICT.test(sql) || chain.some((link) => UPSERT_METHOD.test(ref.unit.methodName(link)));
 }
 
 /** Two statements belong to one lock if they share a file, or if the name of either function says so. */

@@ -11,7 +11,6 @@ import {
   STATE_SUFFIX,
 } from '../../../link/heuristics/lock-columns.ts';
 import { PRESENCE_OPERATOR, WHERE_METHOD } from '../../../link/heuristics/lock-queries.ts';
-import { methodOf } from '../../../link/ir/chain.ts';
 import { literalProperties } from '../../../link/ir/literals.ts';
 import { contains } from '../../../link/ir/span.ts';
 import { whereClause } from '../../../link/sql/clauses.ts';
@@ -25,7 +24,6 @@ import { comparesAndSets, normaliseColumnName, type StatementColumn } from '../.
 import { hasUnreadCondition } from '../../../models/side-effects/statements/unread-condition.ts';
 import type { CallRef } from '../../../link/values/abstract.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { wordOf } from '../../../link/values/words.ts';
 import { CONSTANT_OWNER, OWNER_CHECKED, PLAIN_DELETE, READ_THEN_DELETE, type OwnerCheck } from '../model/site-fields.ts';
 import type { RowLease } from './leases.ts';
 import { sparesOtherHolders } from './second-holder.ts';
@@ -90,11 +88,10 @@ function checkOfDelete({ ref, tested, set }: RowStatement, { allowsTakeover }: R
 
 /** `if (row.owner !== me) return;` earlier in the function. */
 function comparesOwnerBefore({ unit, call }: CallRef): boolean {
-  const { functions, values } = unit.facts;
-  const beforeCall: Span = [functions[call.function]?.span[0] ?? 0, call.span[0]];
+  const beforeCall: Span = [unit.function(call.function)?.span[0] ?? 0, call.span[0]];
   const isOwner = (id: ValueId): boolean =>
-    values[id]?.kind === 'member' && ROW_LOCK_OWNER.test(normaliseColumnName(wordOf(unit, id) ?? ''));
-  return values.some(
+    unit.value(id)?.kind === 'member' && ROW_LOCK_OWNER.test(normaliseColumnName(unit.identifier(id) ?? ''));
+  return unit.facts.values.some(
     (value) =>
       value.kind === 'binary' &&
       contains(beforeCall, value.span) &&
@@ -126,7 +123,7 @@ function isPresenceTest({ value, anyValue }: StatementColumn): boolean {
 /** `where: { status: 'failed' }` cannot match a held row if the acquisition sets `running`. A builder's `where` may negate the test. */
 function requiresOtherState(program: Program, { ref, chain, condition }: RowStatement, acquire: RowStatement): boolean {
   const heldState = constantState(program, acquire.written);
-  if (heldState === undefined || chain.some((link) => WHERE_METHOD.test(methodOf(ref.unit, link) ?? ''))) return false;
+  if (heldState === undefined || chain.some((link) => WHERE_METHOD.test(ref.unit.methodName(link)))) return false;
   const requiredState = constantState(program, condition);
   return requiredState !== undefined && requiredState !== heldState;
 }

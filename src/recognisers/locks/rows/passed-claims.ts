@@ -4,7 +4,7 @@ import { rootOf } from '../../../link/ir/operands.ts';
 import { limits } from '../../../link/query/limits.ts';
 import type { CallRef, Ref } from '../../../link/values/abstract.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { variableNamesOf, wordOf } from '../../../link/values/words.ts';
+import { variableNamesOf } from '../../../link/values/words.ts';
 import { callsRunNow } from '../../../models/calls/index.ts';
 import { isFromClock } from '../../../models/clock/index.ts';
 import { knownEffectsOfCalls } from '../../../models/side-effects/reached.ts';
@@ -26,7 +26,7 @@ export function receivesToken(program: Program, { claims }: ClaimMarks, write: T
   const tokens = claims.flatMap((claim) => tokenNamesOf(program, claim));
   const { unit, call } = write.ref;
   const received = unit.facts.values.flatMap((_value, id) => {
-    const root = unit.facts.values[rootOf(unit.facts, id, ['member'])];
+    const root = unit.value(rootOf(unit.facts, id, ['member']));
     return root?.kind === 'parameter' && root.function === call.function ? namesOf({ unit, id }) : [];
   });
   return received.some((name) => tokens.includes(name) && !write.filter.some(({ column }) => column === name));
@@ -42,5 +42,5 @@ function tokenNamesOf(program: Program, { assignments }: TableStatement): readon
 }
 
 function namesOf({ unit, id }: Ref): readonly string[] {
-  return [wordOf(unit, id) ?? [], variableNamesOf(unit, id)].flat().map(normaliseColumnName);
+  return [unit.identifier(id) ?? [], variableNamesOf(unit, id)].flat().map(normaliseColumnName);
 }

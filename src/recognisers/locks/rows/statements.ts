@@ -1,9 +1,10 @@
 /** Which table does a database statement use, and which columns does it set, clear and test? Row locks are built on this view. */
 import type { CallEvent, FunctionFacts } from '../../../extract/file-facts.ts';
+import { isBefore } from '../../../link/ir/span.ts';
+import { argumentId } from '../../../link/ir/calls.ts';
 import { isLockTable, LOCK_BOOKKEEPING_COLUMN, MODEL_SUFFIX } from '../../../link/heuristics/lock-columns.ts';
 import { isAcquireName, mentionsLock } from '../../../link/heuristics/lock-names.ts';
 import { RELEASE_WORD } from '../../../link/heuristics/lock-releases.ts';
-import { directCalls } from '../../../link/ir/calls.ts';
 import { isInFinally } from '../../../link/ir/enclosing.ts';
 import { isLiteral } from '../../../link/ir/literals.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
@@ -24,10 +25,9 @@ import { possibleValuesOf, type CallRef, type Ref } from '../../../link/values/a
 import { callees, type OperationCallee } from '../../../link/values/callee.ts';
 import { effectOf } from '../../../link/values/effect.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { callName, callOf, receiverOf, namesInChain } from '../../../link/values/words.ts';
-import { endsBefore } from '../model/position.ts';
+import { namesInChain } from '../../../link/values/words.ts';
 import { usesOutcome } from '../model/results.ts';
-import { enclosingFunctionName, firstArgumentId, firstArgumentText, hasSameReceiver } from '../model/syntax.ts';
+import { enclosingFunctionName, firstArgumentText, hasSameReceiver } from '../model/syntax.ts';
 
 /** Column names are normalised by `normaliseColumnName`, so `locked_at` and `lockedAt` are equal. */
 export interface RowStatement extends Statement {
@@ -110,19 +110,19 @@ export function lockTableInReceiver({ unit, call }: CallRef): string | undefined
 
 /** The statements on the same table in a later `finally`. Empty if the function ignores the outcome of the write. */
 export function cleanupsAfter(program: Program, { ref, table }: RowStatement): readonly RowStatement[] {
-  const later = cleanupCalls(ref).filter((call) => endsBefore(ref.call, call));
+  const later = cleanupCalls(ref).filter((call) => isBefore(ref.call, call));
   if (table === undefined || later.length === 0 || !usesOutcome(program, ref)) return [];
   return later.flatMap((call) => rowStatementAt(program, { ...ref, call }) ?? []).filter((cleanup) => cleanup.table === table);
 }
 
 /** The calls in the `finally` blocks of the function around a call. */
 function cleanupCalls({ unit, call }: CallRef): readonly CallEvent[] {
-  const fn = unit.facts.functions[call.function];
+  const fn = unit.function(call.function);
   return fn === undefined ? [] : callsInFinally(fn, unit);
 }
 
 const callsInFinally = defineLocalQuery((fn: FunctionFacts, unit: FileUnit): readonly CallEvent[] => {
-  return directCalls(unit, fn.id).filter((call) => isInFinally(unit, call));
+  return unit.callsIn(fn.id).filter((call) => isInFinally(unit, call));
 });
 
 /** `locked_at = NULL`, `{ locked: false }`, `$unset`, `{ lockedAt: new Date(0) }`. */
@@ -144,13 +144,13 @@ export function isEmptyValue(program: Program, ref: Ref): boolean {
 
 /** `new Date(0)` or `new Date(0).toISOString()`, which is older than any lease. */
 export function isEpoch({ unit, id }: Ref): boolean {
-  const last = callOf(unit, id);
-  const date = last !== undefined && callName(unit, last) === 'toISOString' ? callOf(unit, receiverOf(unit, last) ?? -1) : last;
-  return date?.construct === true && callName(unit, date) === 'Date' && isLiteral(unit, firstArgumentId(date), 0);
+  const last = unit.callOf(id);
+  const date = last !== undefined && unit.callName(last) === 'toISOString' ? unit.callOf(unit.receiverId(last)) : last;
+  return date?.construct === true && unit.callName(date) === 'Date' && isLiteral(unit, argumentId(date, 0), 0);
 }
 
 function isImportedEpoch(program: Program, { unit, id }: Ref): boolean {
-  const imported = unit.facts.values[id];
+  const imported = unit.value(id);
   if (imported?.kind !== 'import') return false;
   const target = program.binder.resolve(unit.path, imported.specifier);
   const source = target.kind === 'file' ? program.unit(target.path) : undefined;

@@ -6,7 +6,7 @@ import { defineLocalQuery, defineQuery } from '../../../link/query/query.ts';
 import { normaliseColumnName } from '../../../models/side-effects/statements/statement.ts';
 import { tableKey } from '../../../models/side-effects/statements/table.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { receiverOf, textOf, wordOf } from '../../../link/values/words.ts';
+import { textOf } from '../../../link/values/words.ts';
 import { followsAgeTest, selectsOldRows } from './age-conditions.ts';
 import { endsLease } from './ended-leases.ts';
 import { lockTableInReceiver, rowStatementsIn, type RowStatement } from './statements.ts';
@@ -72,7 +72,7 @@ function areDifferentLockTables(a: RowStatement, b: RowStatement): boolean {
 
 /** The possible names of a statement's table, normalised so that `job_locks`, `JobLock` and `jobLockRepository` are equal. */
 const tableNames = defineLocalQuery(({ lockTable, table, sql, ref }: RowStatement): readonly string[] => {
-  const receiver = sql === undefined && table === undefined ? wordOf(ref.unit, receiverOf(ref.unit, ref.call) ?? -1) : undefined;
+  const receiver = sql === undefined && table === undefined ? ref.unit.identifier(ref.unit.receiverId(ref.call)) : undefined;
   const names = [lockTable ?? table, sql === undefined ? lockTableInReceiver(ref) : undefined, receiver?.replace(MODEL_SUFFIX, '')];
   return names.filter((name) => name !== undefined).map(tableKey);
 });
@@ -97,7 +97,7 @@ const wordsSearchedIn = defineLocalQuery<FileUnit, [], Map<string, boolean>>(() 
 export function fileMentions(unit: FileUnit, matches: (name: string) => boolean): boolean {
   return unit.facts.values.some((value, id) => {
     if (value.kind === 'object') return value.members.some((member) => member.kind === 'property' && matches(member.key));
-    const name = textOf(value) ?? wordOf(unit, id);
+    const name = textOf(value) ?? unit.identifier(id);
     return name !== undefined && matches(name);
   });
 }

@@ -1,5 +1,6 @@
 /** Does an upsert of a lock row exclude anybody? */
 import { HOLDER_COLUMN, LOCK_IDENTITY_COLUMN } from '../../../link/heuristics/lock-columns.ts';
+import { argumentId } from '../../../link/ir/calls.ts';
 import { setClauses } from '../../../link/sql/clauses.ts';
 import { UPDATES_ON_CONFLICT } from '../../../link/sql/verbs.ts';
 import { fieldIn, fieldsOf } from '../../../link/values/fields.ts';
@@ -13,8 +14,10 @@ import { rowStatementsIn, type RowStatement } from './statements.ts';
 /** `upsert(…)`, `updateOne(filter, update, { upsert: true })`. */
 export function isUpsertCall(program: Program, { callee, ref: { unit, call, frame } }: RowStatement): boolean {
   if (callee.name === 'upsert') return true;
-  const id = call.arguments[2]?.value ?? -1;
-  return unit.facts.values[id]?.kind === 'object' && fieldsOf(program, { unit, id, frame }).some(({ key }) => key === 'upsert');
+  const id = argumentId(call, 2);
+  return (
+    id !== undefined && unit.value(id)?.kind === 'object' && fieldsOf(program, { unit, id, frame }).some(({ key }) => key === 'upsert')
+  );
 }
 
 /** It replaces the holder and tests only the key, in a file that never looks whether the lock is free. */

@@ -10,9 +10,8 @@ import { possibleValuesOf, type Abstract, type CallRef, type FunctionValue } fro
 import { callees, type Callee, type OperationCallee } from '../../../link/values/callee.ts';
 import { isAbstractStub } from '../../../link/values/class-members.ts';
 import { implementations } from '../../../link/values/implementations.ts';
-import { calleeName } from '../../../link/values/name.ts';
+import { calleeText } from '../../../link/values/name.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { callName, receiverOf } from '../../../link/values/words.ts';
 import { passesIssuedToken } from './tokens.ts';
 import type { Visit } from './visit-state.ts';
 import { namedCall } from '../../../link/values/named-call.ts';
@@ -50,16 +49,16 @@ function presumedOperation(visit: Visit, ref: CallRef, callee: Callee): Callee |
 function isBlockingStyle({ program, primitive }: Visit, { unit, call }: CallRef): boolean {
   const { ref: acquire, unresolvedHelper } = primitive;
   if (unresolvedHelper === undefined || unit !== acquire.unit || call.function !== acquire.call.function) return false;
-  return receiverOf(unit, call) !== undefined && acquire.call.used === 'kept' && !isTreatedAsPromise(program, acquire, false);
+  return unit.receiverId(call) !== undefined && acquire.call.used === 'kept' && !isTreatedAsPromise(program, acquire, false);
 }
 
 /** `await ledger.append(entry, token)` is a write, whatever its verb. */
 function writeWithToken(visit: Visit, ref: CallRef, callee: Callee): OperationCallee | undefined {
   const { unit, call } = ref;
-  const name = callName(unit, call);
+  const name = unit.callName(call);
   const isWaitedFor = call.used === 'awaited' || isBlockingStyle(visit, ref);
-  const isMethodOfStore = isUnresolvedCallee(callee) && receiverOf(unit, call) !== undefined && isWaitedFor;
-  if (!isMethodOfStore || mentionsLock(calleeName(unit, call)) || LOCK_CHECK_METHOD.test(name) || !passesIssuedToken(visit, ref))
+  const isMethodOfStore = isUnresolvedCallee(callee) && unit.receiverId(call) !== undefined && isWaitedFor;
+  if (!isMethodOfStore || mentionsLock(calleeText(unit, call)) || LOCK_CHECK_METHOD.test(name) || !passesIssuedToken(visit, ref))
     return undefined;
   return { is: 'operation', operation: { is: 'remote-call', judged: 'client', effect: 'unknown' }, library: unseenStore, name };
 }
@@ -68,8 +67,8 @@ const functionsIn = (value: Abstract): readonly FunctionValue[] => possibleValue
 
 /** The overrides of `run() { throw new Error('not implemented'); }`, which is how JavaScript writes an abstract method. */
 export function overridesOfStub(program: Program, { unit, function: id, receiver }: FunctionValue): readonly FunctionValue[] {
-  const { name, class: classId } = unit.facts.functions[id] ?? {};
-  const baseClass = unit.facts.classes[classId ?? -1];
+  const { name, class: classId } = unit.function(id) ?? {};
+  const baseClass = unit.class(classId);
   const mayBeSubclass =
     receiver?.is === 'instance' && receiver.creation === undefined && receiver.unit === unit && receiver.class === classId;
   if (name === undefined || baseClass === undefined || !mayBeSubclass || !isAbstractStub(unit, id)) return [];

@@ -3,12 +3,12 @@
  * passes `work` anything with which to fence its writes: a token, an abort signal or a transaction.
  */
 import { parameterIds } from '../../../link/ir/functions.ts';
+import { isBefore } from '../../../link/ir/span.ts';
 import type { CriticalSection } from '../../../link/program-facts.ts';
 import type { CallRef, Ref } from '../../../link/values/abstract.ts';
 import { callees, type Callee } from '../../../link/values/callee.ts';
 import type { Program } from '../../../link/values/program.ts';
 import type { Acquisition, Primitive, SectionParameter } from '../model/acquisition.ts';
-import { endsBefore } from '../model/position.ts';
 import { sectionUntilRelease } from './critical-section.ts';
 
 type FencingAid = CriticalSection['given'];
@@ -35,7 +35,7 @@ export function sectionOfUnknownCallers(
 function aidFromWrapper(program: Program, { unit, call: acquire }: CallRef, { facts }: Primitive, parameter: SectionParameter): FencingAid {
   const isSection = (callee: Callee): boolean =>
     callee.is === 'parameter' && callee.value.function === parameter.function && callee.value.index === parameter.index;
-  const sectionCalls = unit.facts.calls.filter((call) => endsBefore(acquire, call) && callees(program, { unit, call }).some(isSection));
+  const sectionCalls = unit.facts.calls.filter((call) => isBefore(acquire, call) && callees(program, { unit, call }).some(isSection));
   if (sectionCalls.every((call) => call.arguments.length === 0)) return 'nothing';
   return facts.scope === 'lease' ? undefined : 'transaction';
 }

@@ -1,5 +1,7 @@
 /** Is a write sent on the connection that holds a session or transaction lock? If so, it fails when the lock is lost. */
 import type { CallEvent, ValueId } from '../../../extract/file-facts.ts';
+import { isBefore } from '../../../link/ir/span.ts';
+import { argumentId } from '../../../link/ir/calls.ts';
 import { flowsFrom } from '../../../link/dataflow/index.ts';
 import { chainOf } from '../../../link/ir/chain.ts';
 import { isSameSyntax } from '../../../link/ir/same.ts';
@@ -10,10 +12,9 @@ import { libraryCallees } from '../../../link/values/callee.ts';
 import { fieldsOf } from '../../../link/values/fields.ts';
 import type { Program } from '../../../link/values/program.ts';
 import { sqlOf } from '../../../link/values/sql-text.ts';
-import { callName, callOf, receiverOf } from '../../../link/values/words.ts';
 import type { Primitive } from '../model/acquisition.ts';
-import { callsBefore, endsBefore } from '../model/position.ts';
-import { argumentRefs, firstArgumentId } from '../model/syntax.ts';
+import { callsBefore } from '../model/position.ts';
+import { argumentRefs } from '../model/syntax.ts';
 import type { CallPath } from './visit-state.ts';
 
 /** `callPath` holds the calls from the lock holder down to the write. */
@@ -45,8 +46,8 @@ export function isSentOn(program: Program, { ref, callee }: SideEffect, opening:
 
 /** The lock is the first awaited call after `pool.connect()`, so nothing has started a transaction. */
 function lacksBegin(program: Program, lock: CallRef, { unit, call: opening }: CallRef): boolean {
-  if (unit !== lock.unit || opening.function !== lock.call.function || callName(unit, opening) !== 'connect') return false;
-  const isBetween = (call: CallEvent): boolean => call.used === 'awaited' && endsBefore(opening, call);
+  if (unit !== lock.unit || opening.function !== lock.call.function || unit.callName(opening) !== 'connect') return false;
+  const isBetween = (call: CallEvent): boolean => call.used === 'awaited' && isBefore(opening, call);
   return !callsBefore(unit, lock.call).some(isBetween) && !/\bbegin\b/i.test(sqlOf(program, lock) ?? '');
 }
 
@@ -84,8 +85,8 @@ function isSentOnSameClient({ unit, call }: CallRef, acquire: CallRef): boolean 
 
 /** The callee, or `tx` in `` sql`…`.execute(tx) ``. */
 function sendingExpression(unit: FileUnit, call: CallEvent): ValueId {
-  const isOnTaggedTemplate = callOf(unit, receiverOf(unit, call) ?? -1)?.tagged === true;
-  return isOnTaggedTemplate && call.arguments.length > 0 ? firstArgumentId(call) : call.callee;
+  const isOnTaggedTemplate = unit.callOf(unit.receiverId(call))?.tagged === true;
+  return (isOnTaggedTemplate ? argumentId(call, 0) : undefined) ?? call.callee;
 }
 
 /** Compares the starts of two chains, such as `this.prisma` in `this.prisma.account.update`. */
@@ -94,7 +95,7 @@ function haveSameClient(unit: FileUnit, a: ValueId, b: ValueId): boolean {
     (chain) =>
       flowsFrom(unit, chain, {
         edges: ['callee', 'member'],
-        matches: (value) => (value.kind === 'member' ? unit.facts.values[value.object]?.kind === 'this' : value.kind !== 'result'),
+        matches: (value) => (value.kind === 'member' ? unit.value(value.object)?.kind === 'this' : value.kind !== 'result'),
       }).match,
   );
   return first !== undefined && second !== undefined && isSameSyntax(unit, first, second);

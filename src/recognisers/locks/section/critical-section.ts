@@ -11,7 +11,6 @@ import type { CallRef, FunctionValue, Ref } from '../../../link/values/abstract.
 import { projectCallees } from '../../../link/values/callee.ts';
 import { callbacksAt } from '../../../link/values/function-tables.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { callName } from '../../../link/values/words.ts';
 import type { Acquisition } from '../model/acquisition.ts';
 import { callsAfter, outerCallIn } from '../model/position.ts';
 import { enclosingFunctionName } from '../model/syntax.ts';
@@ -35,7 +34,7 @@ export function criticalSection(program: Program, ref: CallRef, acquisition: Acq
 function isSectionNamedAsLookup(ref: CallRef, { callback }: Acquisition): boolean {
   return (
     (ref.call.used !== 'kept' && READ_ONLY_FUNCTION.test(enclosingFunctionName(ref))) ||
-    (callback !== undefined && READ_ONLY_FUNCTION.test(callName(ref.unit, ref.call)))
+    (callback !== undefined && READ_ONLY_FUNCTION.test(ref.unit.callName(ref.call)))
   );
 }
 
@@ -60,7 +59,7 @@ function sectionOfFunction(program: Program, fn: FunctionValue, acquisition: Acq
   const visit = newVisit(program, acquisition);
   visit.mayHaveSignal ||= parameterIds(fn.unit, fn.function).length > 0;
   visitFunction(visit, fn, fn.frame);
-  const location = locate(fn.unit, fn.unit.facts.functions[fn.function]?.span ?? [0, 0]);
+  const location = locate(fn.unit, fn.unit.function(fn.function)?.span ?? [0, 0]);
   return { location, ...summarise(visit, durationOfFunction(program, fn, acquisition.primitive)) };
 }
 
@@ -69,7 +68,7 @@ export function sectionUntilRelease(program: Program, ref: CallRef, acquisition:
   const { unit, call: acquire, frame } = ref;
   const { primitive, via } = acquisition;
   const releases = releasesInFunction(program, ref, acquisition);
-  const functionEnd = unit.facts.functions[acquire.function]?.span[1] ?? Infinity;
+  const functionEnd = unit.function(acquire.function)?.span[1] ?? Infinity;
   const end = releases.length === 0 ? functionEnd : Math.max(...releases.map(({ span }) => span[0]));
   const running = new Set(callsIncludingCallbacks(unit, acquire.function));
   const calls = callsAfter(unit, acquire)

@@ -1,7 +1,6 @@
 /** How long can a critical section take at most? The rules compare this bound with the lock's TTL. */
 import type { CallEvent, FunctionId } from '../../../extract/file-facts.ts';
 import { DEADLINE_WRAPPER } from '../../../link/heuristics/lock-expiry.ts';
-import { directCalls } from '../../../link/ir/calls.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
 import { callsRunNow, isWaitedFor } from '../../../models/calls/index.ts';
 import type { SectionTime } from '../../../link/program-facts.ts';
@@ -12,7 +11,7 @@ import { databaseFunctionOf } from '../../../models/side-effects/statements/post
 import { isRowStore } from '../../../models/side-effects/statements/store.ts';
 import type { CallRef, FunctionValue } from '../../../link/values/abstract.ts';
 import { libraryCallees } from '../../../link/values/callee.ts';
-import { calleeName } from '../../../link/values/name.ts';
+import { calleeText } from '../../../link/values/name.ts';
 import type { Program } from '../../../link/values/program.ts';
 import { boundAround, type RemoteCallee } from '../../deadlines/index.ts';
 import { bodyTime, partTime, remoteTime, type Time } from '../../latency/index.ts';
@@ -57,7 +56,7 @@ function describeDuration(program: Program, time: Time, unit: FileUnit, calls: r
   });
   const duration = { ms, end, formula, waits, ...(truncated && { truncated }), ...(because !== undefined && { because }) };
   if (endless === undefined) return duration;
-  const endlessCall = calleeName(endless.ref.unit, endless.ref.call);
+  const endlessCall = calleeText(endless.ref.unit, endless.ref.call);
   return {
     ...duration,
     end: 'unbounded',
@@ -92,13 +91,15 @@ function hasNoTimeout(program: Program, { ref, callee }: Outgoing): boolean {
 function mayBeBoundedByCaller(program: Program, request: Outgoing): boolean {
   return (
     isStream(request) ||
-    request.hops.some(({ unit, call }) => isUnderDeadline(program, { unit, call }) || DEADLINE_WRAPPER.test(calleeName(unit, call)))
+    request.hops.some(({ unit, call }) => isUnderDeadline(program, { unit, call }) || DEADLINE_WRAPPER.test(calleeText(unit, call)))
   );
 }
 
 function extendsLease(program: Program, unit: FileUnit, id: FunctionId, primitive: Primitive): boolean {
-  return directCalls(unit, id).some(
-    (call) =>
-      isRenewalByHolder(unit, call) || libraryCallees(program, { unit, call }).some((callee) => isLibraryRenewal(callee, primitive)),
-  );
+  return unit
+    .callsIn(id)
+    .some(
+      (call) =>
+        isRenewalByHolder(unit, call) || libraryCallees(program, { unit, call }).some((callee) => isLibraryRenewal(callee, primitive)),
+    );
 }

@@ -5,7 +5,7 @@ import { isLogName, LOG_LEVEL } from '../../../link/heuristics/lock-sections.ts'
 import { LOG_MESSAGE } from '../../../link/heuristics/side-effects.ts';
 import { callsInPlace } from '../../../link/ir/called-in-place.ts';
 import { enclosingCallbackCalls } from '../../../link/ir/calls.ts';
-import { chainOf, methodOf } from '../../../link/ir/chain.ts';
+import { chainOf } from '../../../link/ir/chain.ts';
 import { contains } from '../../../link/ir/span.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
 import { isInBackground } from '../../../models/calls/index.ts';
@@ -21,15 +21,15 @@ const DEFERRING_CALLS = new Set(['on', 'once', 'addListener', 'addEventListener'
 /** Whether the call is in a listener, a timer, a background task or a logging closure inside function `root`. */
 export function isInExcludedClosure(unit: FileUnit, call: CallEvent, root: FunctionId): boolean {
   if (call.function === root) return false;
-  if (isLogName(unit.facts.functions[call.function]?.name)) return true;
+  if (isLogName(unit.function(call.function)?.name)) return true;
   return (
     enclosingCallbackCalls(unit, call, root).some((outerCall) => defersCallback(unit, outerCall)) || isInBackgroundTask(unit, call, root)
   );
 }
 
 function defersCallback(unit: FileUnit, call: CallEvent): boolean {
-  const callee = unit.facts.values[call.callee];
-  return DEFERRING_CALLS.has(callee?.kind === 'global' ? callee.name : (methodOf(unit, call) ?? ''));
+  const callee = unit.callee(call);
+  return DEFERRING_CALLS.has(callee?.kind === 'global' ? callee.name : unit.methodName(call));
 }
 
 /** `waitUntil((async () => { … })())`. */
@@ -43,20 +43,20 @@ function isInBackgroundTask(unit: FileUnit, call: CallEvent, root: FunctionId): 
 
 /** Whether the visit should not enter a called function. */
 export function isExcludedCallee({ unit, call }: CallRef, fn: FunctionValue, callPath: CallPath): boolean {
-  const { name = '', span } = fn.unit.facts.functions[fn.function] ?? {};
+  const { name = '', span } = fn.unit.function(fn.function) ?? {};
   // The writes of a logger or of `acquireLock` are not what the lock protects.
   if (isLogName(name) || isLoggerMethod(unit, call, fn) || isLockHelperName(name)) return true;
   // `if (!db) return done();` calls a completion callback, which is visited where it is written.
-  const outerCall = fn.unit.index.passedTo.get(fn.function)?.call;
+  const outerCall = fn.unit.passedTo(fn.function)?.call;
   if (call.arguments.length < 2 && outerCall !== undefined && continuationOf(fn.unit, outerCall)?.id === fn.function) return true;
   // The holder calls itself to start again, and its code before the acquisition needs no lock.
   return callPath.length === 0 && fn.unit === unit && span !== undefined && contains(span, call.span);
 }
 
 /** `logger.error(…)`, or `out.warn(…)` on an instance of `FileLogger`, but not `members.warn(id)`. */
-function isLoggerMethod(unit: FileUnit, call: CallEvent, { unit: { facts }, function: id }: FunctionValue): boolean {
-  if (!LOG_LEVEL.test(methodOf(unit, call) ?? '')) return false;
-  const className = facts.classes[facts.functions[id]?.class ?? -1]?.name ?? '';
+function isLoggerMethod(unit: FileUnit, call: CallEvent, method: FunctionValue): boolean {
+  if (!LOG_LEVEL.test(unit.methodName(call))) return false;
+  const className = method.unit.class(method.unit.function(method.function)?.class)?.name ?? '';
   return [className, ...namesInChain(unit, call.callee)].some((name) => LOG_MESSAGE.test(name));
 }
 
@@ -64,8 +64,8 @@ function isLoggerMethod(unit: FileUnit, call: CallEvent, { unit: { facts }, func
 export function isDeliberatelyUnawaited(program: Program, { unit, call }: CallRef): boolean {
   if (call.used === 'awaited' || call.used === 'returned') return false;
   if (isInBackground(unit, call)) return true;
-  if (call.used !== 'chained' || unit.facts.functions[call.function]?.async !== true) return false;
+  if (call.used !== 'chained' || unit.function(call.function)?.async !== true) return false;
   const chain = chainOf(program, unit, call);
   const rest = chain.slice(chain.indexOf(call) + 1);
-  return rest.at(-1)?.used === 'dropped' && rest.every((link) => methodOf(unit, link) === 'catch');
+  return rest.at(-1)?.used === 'dropped' && rest.every((link) => unit.methodName(link) === 'catch');
 }

@@ -1,5 +1,6 @@
 /** What rejects a write after the lock is lost? A fence can be a version, a token, a unique key or the lock's own connection. */
 import { Mentions } from '../../../link/dataflow/mentions.ts';
+import { argumentId } from '../../../link/ir/calls.ts';
 import type { SectionEffect, WriteGuard } from '../../../link/program-facts.ts';
 import { limits } from '../../../link/query/limits.ts';
 import { testsValueSetByLockHolder } from '../../../models/side-effects/statements/conditions.ts';
@@ -14,9 +15,7 @@ import { unseenStore } from '../../../models/unresolved-clients.ts';
 import type { CallRef } from '../../../link/values/abstract.ts';
 import { argumentRef } from '../../../link/values/arguments.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { callOf } from '../../../link/values/words.ts';
 import type { Primitive } from '../model/acquisition.ts';
-import { firstArgumentId } from '../model/syntax.ts';
 import { isOnPool } from '../stores/pools.ts';
 import { connectionOfWrite } from './connection.ts';
 import { earlierCheckStops, onlyChecksHolder } from './earlier-checks.ts';
@@ -124,10 +123,11 @@ function isUnresolvedStore({ callee: { library }, statement }: SideEffect): bool
 /** `set('result:' + token, …)`, where `token` is generated for this holder, so that no other holder writes that key. */
 function keyContainsOwnerToken({ unit, call }: CallRef, { ref: acquire, owner, key, library }: Primitive): boolean {
   const token = library.category === 'cache' ? (owner ?? argumentRef(acquire, 1)) : undefined;
-  if (call.arguments.length === 0 || token === 'spread' || token?.unit !== unit || callOf(unit, token.id) === undefined) return false;
+  const writtenKey = argumentId(call, 0);
+  if (writtenKey === undefined || token === 'spread' || token?.unit !== unit || unit.callOf(token.id) === undefined) return false;
   const mentionsToken = new Mentions(unit, [token.id]);
   // A value that is part of the lock's key is the same for the next holder.
-  return mentionsToken.in(firstArgumentId(call)) && !(key?.unit === unit && mentionsToken.in(key.id));
+  return mentionsToken.in(writtenKey) && !(key?.unit === unit && mentionsToken.in(key.id));
 }
 
 /** Both the lock row and the write use `query(text, values, tx)`. In one transaction, the row would block the next holder. */

@@ -1,5 +1,6 @@
 /** What harm does a write do if it arrives after the next holder of the lock has run? */
 import { CACHE_FILL, CACHE_FILE, CACHE_FUNCTION, EXPIRY_COMMAND } from '../../../link/heuristics/error-caches.ts';
+import { argumentId } from '../../../link/ir/calls.ts';
 import { LOCK_WORDS } from '../../../link/heuristics/hotspots.ts';
 import { DELETION_WORD, FENCING_COLUMN, FINAL_STATE, TOKEN_REFRESH, VERSION_COLUMN } from '../../../link/heuristics/lock-sections.ts';
 import { GET_OR_HGET } from '../../../link/heuristics/lock-stores.ts';
@@ -24,11 +25,10 @@ import { unseenStore } from '../../../models/unresolved-clients.ts';
 import type { CallRef } from '../../../link/values/abstract.ts';
 import type { OperationCallee } from '../../../link/values/callee.ts';
 import { fieldsOf } from '../../../link/values/fields.ts';
-import { calleeName } from '../../../link/values/name.ts';
+import { calleeText } from '../../../link/values/name.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { callName } from '../../../link/values/words.ts';
 import { callsBefore } from '../model/position.ts';
-import { argumentRefs, firstArgumentId } from '../model/syntax.ts';
+import { argumentRefs } from '../model/syntax.ts';
 import type { CallPath } from './visit-state.ts';
 
 const DURABLE_CATEGORIES = new Set(['database', 'cloud', 'http']);
@@ -66,7 +66,7 @@ function isKeyReadBefore({ unit, call }: CallRef): boolean {
   return (
     call.arguments.length > 0 &&
     callsBefore(unit, call).some(
-      (read) => GET_OR_HGET.test(callName(unit, read)) && isSameSyntax(unit, firstArgumentId(read), firstArgumentId(call)),
+      (read) => GET_OR_HGET.test(unit.callName(read)) && isSameSyntax(unit, argumentId(read, 0), argumentId(call, 0)),
     )
   );
 }
@@ -117,7 +117,7 @@ function setsTimestamp({ column, constant }: Assignment): boolean {
 
 /** `redis.set(key, page, 'EX', 60)`, or a write whose key, client, function or file is named for a cache. */
 function isCacheFill(program: Program, { ref, callee, resource }: Access, callPath: CallPath): boolean {
-  if (CACHE_FUNCTION.test(`${calleeName(ref.unit, ref.call)} ${resource.table ?? ''} ${resource.key?.words ?? ''}`)) return true;
+  if (CACHE_FUNCTION.test(`${calleeText(ref.unit, ref.call)} ${resource.table ?? ''} ${resource.key?.words ?? ''}`)) return true;
   if (callee.library.category !== 'cache') return isInCacheWriter(program, callPath);
   const optionNames = argumentRefs(ref)
     .slice(2)
@@ -132,7 +132,7 @@ function isCacheFill(program: Program, { ref, callee, resource }: Access, callPa
 /** `saveToCache(key, body)`, if it makes a single write. `saveAndCache(order)` also stores the original. */
 export function isInCacheWriter(program: Program, callPath: CallPath): boolean {
   return callPath.some((ref) => {
-    const name = callName(ref.unit, ref.call);
+    const name = ref.unit.callName(ref.call);
     if (!CACHE_FILL.test(name) || tokenise(name).includes('and')) return false;
     const writes = sideEffectsOfCalls(program, [ref]).effects.filter(({ effect }) => isWrite(effect));
     return new Set(writes.map(({ effect }) => effect.ref.call)).size === 1;

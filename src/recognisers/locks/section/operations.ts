@@ -15,7 +15,7 @@ import { involvesMoney, sideEffectOf, type SideEffect } from '../../../models/si
 import { valueMovedBy } from '../../../models/side-effects/value-movement.ts';
 import type { CallRef } from '../../../link/values/abstract.ts';
 import type { OperationCallee } from '../../../link/values/callee.ts';
-import { calleeName } from '../../../link/values/name.ts';
+import { calleeText } from '../../../link/values/name.ts';
 import type { Program } from '../../../link/values/program.ts';
 import { sqlOf } from '../../../link/values/sql-text.ts';
 import { keyOfLock } from '../model/keys.ts';
@@ -132,7 +132,7 @@ function sectionEffectOf(visit: Visit, write: SideEffect): SectionEffect {
   const late = lateOutcome(program, write, reads, callPath);
   return {
     location: locate(unit, call.span),
-    callee: calleeName(unit, call),
+    callee: calleeText(unit, call),
     described: describeWrite({ effect: write, hops: [] }),
     category: write.callee.library.category,
     effect: plainEffect(write, late),

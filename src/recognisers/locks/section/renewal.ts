@@ -2,21 +2,20 @@
 import type { CallEvent } from '../../../extract/file-facts.ts';
 import { madeOf } from '../../../link/dataflow/expression-parts.ts';
 import { BARE_RENEWAL, LOCK_RENEWAL, RENEWING_WRAPPER, UNRELATED_RENEWAL } from '../../../link/heuristics/lock-expiry.ts';
-import { callsWithin } from '../../../link/ir/calls.ts';
+import { argumentId, callsWithin } from '../../../link/ir/calls.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
 import type { OperationCallee } from '../../../link/values/callee.ts';
-import { callName, wordOf } from '../../../link/values/words.ts';
 import type { Acquisition, Primitive } from '../model/acquisition.ts';
 
 /** `extendLock()` is a renewal anywhere in the section. `refreshToken()` is not. */
 export function isNamedRenewal(unit: FileUnit, call: CallEvent): boolean {
-  const name = callName(unit, call);
+  const name = unit.callName(call);
   return LOCK_RENEWAL.test(name) && (!UNRELATED_RENEWAL.test(name) || RENEWING_WRAPPER.test(name));
 }
 
 /** In the acquiring function itself, a bare `extend()` or a timer counts too. */
 export function isRenewalByHolder(unit: FileUnit, call: CallEvent): boolean {
-  return isNamedRenewal(unit, call) || BARE_RENEWAL.test(callName(unit, call));
+  return isNamedRenewal(unit, call) || BARE_RENEWAL.test(unit.callName(call));
 }
 
 /** Whether the catalog lists the operation as extending this lock: `lock.extend(5000)`. */
@@ -32,7 +31,7 @@ export function isRenewedByWrapper({ via }: Acquisition): boolean {
     wrapper: { inner },
   } = via;
   const renews = callsWithin(unit, id).some((call) => {
-    const callee = unit.facts.values[call.callee];
+    const callee = unit.callee(call);
     const helperCalls = callee?.kind === 'function' ? callsWithin(unit, callee.function) : [];
     return isRenewalByHolder(unit, call) || helperCalls.some((helperCall) => isNamedRenewal(unit, helperCall));
   });
@@ -43,7 +42,7 @@ export function isRenewedByWrapper({ via }: Acquisition): boolean {
 export function renewalByTimer({ ref: { unit }, namedWrite, row }: Primitive): 'yes' | 'maybe' | 'no' {
   const timers = unit.index.callsNamed.get('setInterval');
   if (timers === undefined || (namedWrite === undefined && row === undefined)) return 'no';
-  const timerCallbacks = timers.flatMap((timer) => timer.arguments[0]?.value ?? []);
-  const names = madeOf(unit, timerCallbacks).map((id) => wordOf(unit, id) ?? '');
+  const timerCallbacks = timers.flatMap((timer) => argumentId(timer, 0) ?? []);
+  const names = madeOf(unit, timerCallbacks).map((id) => unit.identifier(id) ?? '');
   return names.some((name) => BARE_RENEWAL.test(name) || (LOCK_RENEWAL.test(name) && !UNRELATED_RENEWAL.test(name))) ? 'yes' : 'maybe';
 }

@@ -30,7 +30,7 @@ export function admitsNextRequest(visit: Visit, fences: readonly SideEffect[], w
 
 /** Unlike a parameter, a value that is loaded under the lock may be the same for both holders. */
 function isParameterOfHolder({ primitive }: Visit, { unit, id }: Ref): boolean {
-  const value = unit.facts.values[id];
+  const value = unit.value(id);
   return (
     value?.kind === 'parameter' && knownCallPath(primitive.ref).some((ref) => ref.unit === unit && ref.call.function === value.function)
   );

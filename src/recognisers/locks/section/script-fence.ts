@@ -18,7 +18,7 @@ export function fenceOfScript(visit: Visit, script: Script, write: Access): 'tok
   // A condition without an argument is the same for every holder.
   if (uses.tested.length === 0 || acceptsLowerToken(visit, script)) return 'broken';
   const position = uses.ordered.find((index) => isNamedAsToken(visit, script.argv[index]));
-  const token = script.argv[position ?? -1];
+  const token = position === undefined ? undefined : script.argv[position];
   if (position === undefined || token === undefined) {
     const isFromLock = (ref: Ref | undefined): boolean =>
       ref !== undefined && uses.stored.length > 0 && (isNamedAsToken(visit, ref) || tokenOriginOf(visit, ref).kind === 'issued');

@@ -11,7 +11,6 @@ import { areDisjointKeys } from '../../../models/side-effects/statements/key-tex
 import type { CallRef, FunctionValue } from '../../../link/values/abstract.ts';
 import type { Program } from '../../../link/values/program.ts';
 import { returnsOf } from '../../../link/values/result.ts';
-import { callName } from '../../../link/values/words.ts';
 import type { Acquisition, Primitive } from '../model/acquisition.ts';
 import { keyOfLock } from '../model/keys.ts';
 import { resultValues, returnsOutcome } from '../model/results.ts';
@@ -33,14 +32,14 @@ function calledWrapper({ via }: Acquisition): FunctionValue | undefined {
 }
 
 function returnsBoolean(program: Program, { unit, function: id }: FunctionValue): boolean {
-  const fn = unit.facts.functions[id];
+  const fn = unit.function(id);
   const returns = fn === undefined ? [] : returnsOf(program, fn);
   return returns.length > 0 && returns.every(({ value }) => value !== undefined && looksBoolean(unit, value));
 }
 
 /** `reply === 'OK'`, `!!reply`, `Boolean(reply)`, `true`. */
 function looksBoolean(unit: FileUnit, id: ValueId): boolean {
-  const value = unit.facts.values[id];
+  const value = unit.value(id);
   return value?.kind === 'binary' || value?.kind === 'unary' || (value?.kind === 'constant' && typeof value.value === 'boolean');
 }
 
@@ -48,7 +47,7 @@ function looksBoolean(unit: FileUnit, id: ValueId): boolean {
 function readsOnlySuccess(program: Program, { unit, call }: CallRef): boolean {
   const uses = [...resultValues(unit, call)]
     .flatMap((id) => usesOf(program, unit).get(id) ?? [])
-    .filter((use) => use.as !== 'same' || unit.facts.values[use.by]?.kind !== 'awaited');
+    .filter((use) => use.as !== 'same' || unit.value(use.by)?.kind !== 'awaited');
   return uses.length > 0 && uses.every((use) => use.as === 'object' && OUTCOME_PROPERTY.test(String(use.property)));
 }
 
@@ -56,7 +55,7 @@ function readsOnlySuccess(program: Program, { unit, call }: CallRef): boolean {
 function hasPossibleRelease(program: Program, unit: FileUnit, primitive: Primitive): boolean {
   const lockKey = keyOfLock(program, primitive);
   return unit.facts.calls.some((call) => {
-    if (!RELEASE_WORD.test(callName(unit, call))) return false;
+    if (!RELEASE_WORD.test(unit.callName(call))) return false;
     const deletedKeys = deletionsAt(program, { unit, call }).flatMap(({ keys }) => keys);
     return lockKey === undefined || deletedKeys.length === 0 || !deletedKeys.every((key) => areDisjointKeys(key, lockKey));
   });

@@ -13,7 +13,7 @@ import { fieldIn, fieldsOf } from '../../../link/values/fields.ts';
 import type { Program } from '../../../link/values/program.ts';
 import { refKeys } from '../../../link/values/ref-keys.ts';
 import { sqlOf } from '../../../link/values/sql-text.ts';
-import { callName, variableNamesOf, wordOf } from '../../../link/values/words.ts';
+import { variableNamesOf } from '../../../link/values/words.ts';
 import { returnedValues } from '../model/results.ts';
 import type { Visit } from './visit-state.ts';
 
@@ -47,25 +47,24 @@ export function tokenOriginOf(visit: Visit, token: Ref): TokenOrigin {
 
 /** `redis.incr(key)`, `SELECT nextval('fence')`. */
 export function advancesCounter(program: Program, ref: CallRef): boolean {
-  return INTEGER_INCREMENT_COMMAND.test(callName(ref.unit, ref.call)) || NEXT_IN_SEQUENCE.test(sqlOf(program, ref) ?? '');
+  return INTEGER_INCREMENT_COMMAND.test(ref.unit.callName(ref.call)) || NEXT_IN_SEQUENCE.test(sqlOf(program, ref) ?? '');
 }
 
 function callAt({ unit, id, frame }: Ref): CallRef | undefined {
-  const value = unit.facts.values[id];
-  const call = value?.kind === 'result' ? unit.facts.calls[value.call] : undefined;
+  const value = unit.value(id);
+  const call = value?.kind === 'result' ? unit.call(value.call) : undefined;
   return call && { unit, call, frame };
 }
 
 /** One step back: through variables, parameters, fields, conversions and the results of project functions. */
 function sourcesOf(visit: Visit, ref: Ref): readonly Ref[] {
   const { program, primitive } = visit;
-  const { facts } = ref.unit;
-  const value = facts.values[ref.id];
+  const value = ref.unit.value(ref.id);
   if (value === undefined) return [];
   if (value.kind === 'parameter') return [passedValue(ref), ...passedByWrapper(visit, ref, value.index)];
   if (value.kind === 'member') {
     const object = { ...ref, id: value.object };
-    const objects = facts.values[value.object]?.kind === 'parameter' ? sourcesOf(visit, object) : [object];
+    const objects = ref.unit.value(value.object)?.kind === 'parameter' ? sourcesOf(visit, object) : [object];
     return [
       fieldIn(
         objects.flatMap((one) => fieldsOf(program, one)),
@@ -74,9 +73,9 @@ function sourcesOf(visit: Visit, ref: Ref): readonly Ref[] {
     ];
   }
   const call = callAt(ref);
-  if (call === undefined) return operands(facts, value, [...ALIAS, 'template']).map((id) => ({ ...ref, id }));
-  if (NUMBER_CONVERSION.test(callName(ref.unit, call.call)))
-    return operands(facts, value, ['receiver', 'argument']).map((id) => ({ ...ref, id }));
+  if (call === undefined) return operands(ref.unit.facts, value, [...ALIAS, 'template']).map((id) => ({ ...ref, id }));
+  if (NUMBER_CONVERSION.test(ref.unit.callName(call.call)))
+    return operands(ref.unit.facts, value, ['receiver', 'argument']).map((id) => ({ ...ref, id }));
   return (call.call === primitive.ref.call ? [] : projectCallees(program, call)).flatMap((fn) =>
     returnedValues(fn.unit, fn.function).map((id) => ({ unit: fn.unit, id, frame: program.frame(fn, call) })),
   );
@@ -95,7 +94,7 @@ function passedByWrapper({ program, acquisition: { via, callback } }: Visit, par
 }
 
 function isParameterOf(program: Program, { unit, id }: Ref, callback: Ref | undefined): boolean {
-  const value = unit.facts.values[id];
+  const value = unit.value(id);
   if (value?.kind !== 'parameter' || callback === undefined) return false;
   const fn = program.evaluate(callback);
   return fn.is === 'function' && fn.unit === unit && fn.function === value.function;
@@ -103,8 +102,8 @@ function isParameterOf(program: Program, { unit, id }: Ref, callback: Ref | unde
 
 /** `lease.token`, or the whole result unless it is called `lock` or `signal`. */
 function mayBeToken(chain: readonly Ref[]): boolean {
-  const names = chain.flatMap(({ unit, id }) => [wordOf(unit, id) ?? '', ...variableNamesOf(unit, id)]);
-  const isField = chain.some(({ unit, id }) => unit.facts.values[id]?.kind === 'member');
+  const names = chain.flatMap(({ unit, id }) => [unit.identifier(id) ?? '', ...variableNamesOf(unit, id)]);
+  const isField = chain.some(({ unit, id }) => unit.value(id)?.kind === 'member');
   return names.some((name) => TOKEN_NAME.test(name)) || !(isField || names.some((name) => LOCK_HANDLE.test(name)));
 }
 
@@ -119,8 +118,8 @@ function onlyReadsCounter(program: Program, ref: CallRef): boolean {
 }
 
 /** `++lastToken` counts in one process only. */
-function isLocalCounter({ unit: { facts }, id }: Ref): boolean {
-  const value = facts.values[id];
-  const counter = value?.kind === 'binary' && value.operator === '+' ? facts.values[value.left] : undefined;
-  return counter?.kind === 'variable' || (counter?.kind === 'member' && facts.values[counter.object]?.kind === 'this');
+function isLocalCounter({ unit, id }: Ref): boolean {
+  const value = unit.value(id);
+  const counter = value?.kind === 'binary' && value.operator === '+' ? unit.value(value.left) : undefined;
+  return counter?.kind === 'variable' || (counter?.kind === 'member' && unit.value(counter.object)?.kind === 'this');
 }

@@ -1,5 +1,6 @@
 /** Does the token or version that a write presents tell a late holder from the current one? */
 import { search } from '../../../link/dataflow/index.ts';
+import { isBefore } from '../../../link/ir/span.ts';
 import { Mentions } from '../../../link/dataflow/mentions.ts';
 import { TOKEN_NAME } from '../../../link/heuristics/lock-sections.ts';
 import { EPOCH_COLUMN } from '../../../link/heuristics/misses.ts';
@@ -15,7 +16,7 @@ import type { CallRef, Ref } from '../../../link/values/abstract.ts';
 import { fieldsOf, type Field } from '../../../link/values/fields.ts';
 import type { Program } from '../../../link/values/program.ts';
 import { argumentsOfProducingCall } from '../../../models/side-effects/requests/payload.ts';
-import { variableNamesOf, wordOf } from '../../../link/values/words.ts';
+import { variableNamesOf } from '../../../link/values/words.ts';
 import { argumentRefs } from '../model/syntax.ts';
 import { advancesCounter, tokenOriginOf } from './token-origin.ts';
 import type { Visit } from './visit-state.ts';
@@ -28,7 +29,7 @@ export function passesIssuedToken(visit: Visit, ref: CallRef): boolean {
     const isCounter = calls.some((call) => advancesCounter(visit.program, call));
     return (
       !isCounter ||
-      [key, wordOf(value.unit, value.id) ?? '', ...variableNamesOf(value.unit, value.id)].some((name) => TOKEN_NAME.test(name))
+      [key, value.unit.identifier(value.id) ?? '', ...variableNamesOf(value.unit, value.id)].some((name) => TOKEN_NAME.test(name))
     );
   });
 }
@@ -76,7 +77,7 @@ function followsReadOfData({ reads, holderWrites }: Visit, { unit, call }: CallR
   const written = write.assignments.flatMap(({ values }) => values.map(passedValue)).filter((value) => value.unit === unit);
   // A write that returns its row is a read too.
   return [...reads, ...holderWrites].some(({ ref: read, resource }) => {
-    const isEarlier = read.unit === unit && read.call.function === call.function && read.call.span[1] <= call.span[0];
+    const isEarlier = read.unit === unit && read.call.function === call.function && isBefore(read.call, call);
     if (!isEarlier || call.used !== 'awaited' || !mayBeSameStore(resource, write.resource)) return false;
     const [fromRead, fromCall] = [new Mentions(unit, [read.call.result]), new Mentions(unit, [call.result])];
     return written.some(({ id }) => fromRead.in(id) && !fromCall.in(id));

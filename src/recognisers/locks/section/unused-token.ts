@@ -3,7 +3,7 @@ import { FENCING_TOKEN, TOKEN_NAME } from '../../../link/heuristics/lock-section
 import type { CriticalSection } from '../../../link/program-facts.ts';
 import type { CallRef } from '../../../link/values/abstract.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { callName, variableNamesOf } from '../../../link/values/words.ts';
+import { variableNamesOf } from '../../../link/values/words.ts';
 import { callsAfter } from '../model/position.ts';
 import { resultValues } from '../model/results.ts';
 import { advancesCounter } from './token-origin.ts';
@@ -18,7 +18,7 @@ export function ignoresFencingToken(program: Program, acquire: CallRef, { effect
 function takesFencingToken(program: Program, { unit, call: acquire }: CallRef): boolean {
   if (unit.facts.bindings.some((binding) => binding.function === acquire.function && FENCING_TOKEN.test(binding.name))) return true;
   return callsAfter(unit, acquire).some((call) => {
-    if (FENCING_TOKEN.test(callName(unit, call))) return true;
+    if (FENCING_TOKEN.test(unit.callName(call))) return true;
     const names = [...resultValues(unit, call)].flatMap((id) => variableNamesOf(unit, id));
     return names.some((name) => TOKEN_NAME.test(name)) && advancesCounter(program, { unit, call });
   });

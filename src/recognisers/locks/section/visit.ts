@@ -16,7 +16,6 @@ import { isGenericSenderName } from '../../../models/side-effects/requests/non-i
 import type { CallRef, Frame, FunctionValue } from '../../../link/values/abstract.ts';
 import type { Callee } from '../../../link/values/callee.ts';
 import { isInUnselectedCase } from '../../../link/values/branch-reachability.ts';
-import { callName } from '../../../link/values/words.ts';
 import { pipelinedCommand } from '../../../models/pipelined-commands.ts';
 import { overridesOfStub, resolveInSection } from './callees.ts';
 import { addCheckpoint, checkpointStops } from './checkpoints.ts';
@@ -50,7 +49,7 @@ export function visitFunction(visit: Visit, fn: FunctionValue, frame: Frame | un
   }
   const { unit, function: id } = fn;
   const { skippedFunctions, unknownRequests, unselectedCalls } = visit;
-  const facts = unit.facts.functions[id];
+  const facts = unit.function(id);
   // An empty method may be a placeholder that a subclass overrides.
   if (facts === undefined || (facts.kind === 'method' && facts.body.length === 0)) markIncomplete(visit);
   visit.visited.set(key, []);
@@ -128,7 +127,7 @@ function visitCall(visit: Visit, ref: CallRef): void {
     markIncomplete(visit);
     return;
   }
-  visit.hasNestedLock ||= isNearHolder(visit) && call.used === 'awaited' && NESTED_ACQUIRE.test(callName(unit, call));
+  visit.hasNestedLock ||= isNearHolder(visit) && call.used === 'awaited' && NESTED_ACQUIRE.test(unit.callName(call));
   visit.renews ||= isNamedRenewal(unit, call);
   const resolved = resolveInSection(visit, ref);
   for (const callee of resolved.targets) visitCallee(visit, resolved.ref, callee);

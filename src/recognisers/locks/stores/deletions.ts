@@ -24,7 +24,6 @@ import { callees, type Callee } from '../../../link/values/callee.ts';
 import { frameOfCall } from '../../../link/values/frames.ts';
 import type { Program } from '../../../link/values/program.ts';
 import { mayRunInFrame } from '../../../link/values/branch-reachability.ts';
-import { callName, wordOf } from '../../../link/values/words.ts';
 import { isOpaque, isOpaqueCall } from '../model/callees.ts';
 import { argumentRefs, enclosingFunctionName } from '../model/syntax.ts';
 import { rawCommand } from './raw-commands.ts';
@@ -64,12 +63,12 @@ function deletionsInFunction(program: Program, caller: CallRef, fn: FunctionValu
   if (exceeds(depth + 1, 'locks.deletionDepth')) return ['truncated'];
   const { unit, function: id } = fn;
   // In a function such as `clearLock`, the calls of all nested functions count too.
-  const isLockRemover = mentionsLock(functionName(unit, id)) && isDeleteName(callName(caller.unit, caller.call));
+  const isLockRemover = mentionsLock(functionName(unit, id)) && isDeleteName(caller.unit.callName(caller.call));
   const calls = isLockRemover ? callsWithin(unit, id) : callsIncludingCallbacks(unit, id);
   const frame = depth === 0 || calls.length <= limits.locks.wrapperCalls ? frameOfCall(program, fn, caller) : undefined;
   if (frame === undefined) return [];
   return calls
-    .filter((call) => depth === 0 || MAY_LEAD_TO_DELETE.test(callName(unit, call)))
+    .filter((call) => depth === 0 || MAY_LEAD_TO_DELETE.test(unit.callName(call)))
     .flatMap((call) => searchDeletions(program, { unit, call, frame }, depth + 1))
     .map((found) =>
       found !== 'truncated' && found.site.frame === frame && isDeletionReportedAtCaller(found) ? { ...found, site: caller } : found,
@@ -102,7 +101,7 @@ function directDeletion(program: Program, ref: CallRef, callee: Callee): readonl
 
 /** The arguments that may be keys. In `hdel(key, field)`, only the first is one. */
 export function keyArguments(ref: CallRef): readonly Ref[] {
-  return HASH_FIELD_DELETE.test(callName(ref.unit, ref.call)) ? argumentRefs(ref).slice(0, 1) : argumentRefs(ref);
+  return HASH_FIELD_DELETE.test(ref.unit.callName(ref.call)) ? argumentRefs(ref).slice(0, 1) : argumentRefs(ref);
 }
 
 /** For the `del` in `if (token) compareAndDelete(key, token); else del(key);`, says whether the caller passed the token. */
@@ -110,7 +109,7 @@ function optionalOwner(program: Program, { unit, call, frame }: CallRef): 'passe
   if (frame?.unit !== unit) return undefined;
   const parameters = new Set(parameterIds(unit, frame.function));
   const guard = guardsUpTo(unit, call, call.function).find(
-    ({ test, wanted: runsIfTrue }) => !runsIfTrue && OWNER_PARAMETER.test(wordOf(unit, test) ?? '') && comesFrom(unit, test, parameters),
+    ({ test, wanted: runsIfTrue }) => !runsIfTrue && OWNER_PARAMETER.test(unit.identifier(test) ?? '') && comesFrom(unit, test, parameters),
   );
   if (guard === undefined) return undefined;
   return program.evaluate({ unit, id: guard.test, frame }).is === 'undefined' ? 'omitted' : 'passed';
@@ -120,8 +119,8 @@ function optionalOwner(program: Program, { unit, call, frame }: CallRef): 'passe
 export function isPresumedDelete(program: Program, ref: CallRef): boolean {
   if (rawCommand(program, ref, 'del') !== undefined) return true;
   const { unit, call } = ref;
-  const name = callName(unit, call);
-  const outerCall = unit.index.passedTo.get(call.function)?.call;
+  const name = unit.callName(call);
+  const outerCall = unit.passedTo(call.function)?.call;
   const isListenerResult = call.used === 'returned' && outerCall !== undefined && registersCallback(unit, outerCall);
   const isUnawaited = call.used === 'dropped' || call.used === 'kept' || isListenerResult;
   const looksRemote = DEL_OR_HDEL.test(name) || !isUnawaited || endsInCallback(unit, call);

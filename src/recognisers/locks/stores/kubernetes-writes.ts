@@ -14,7 +14,6 @@ import { projectCallees } from '../../../link/values/callee.ts';
 import { fieldsOf } from '../../../link/values/fields.ts';
 import type { Program } from '../../../link/values/program.ts';
 import { isNullish } from '../../../link/values/value-types.ts';
-import { callName } from '../../../link/values/words.ts';
 
 export interface LeaseWrite extends CallRef {
   readonly withoutVersion: LeaseWriteFacts['withoutVersion'];
@@ -129,7 +128,7 @@ function assignedBefore(program: Program, { unit, call }: CallRef, name: string)
     .flat()
     .filter(({ span }) => span[1] <= call.span[0])
     .flatMap((node) => {
-      if (node.kind === 'call') return callName(unit, node) === 'assign' ? argumentIds(node).map(inObject) : [];
+      if (node.kind === 'call') return unit.callName(node) === 'assign' ? argumentIds(node).map(inObject) : [];
       if (node.kind !== 'write' || node.target.kind !== 'member') return [];
       if (node.target.property === name) return [node.value === undefined ? CLEARED : writtenValue(program, { unit, id: node.value })];
       return node.target.property === 'spec' && node.value !== undefined ? [inObject(node.value)] : [];

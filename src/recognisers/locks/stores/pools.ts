@@ -16,7 +16,7 @@ import { fieldsOf } from '../../../link/values/fields.ts';
 import { frameOfCall, callPathOf } from '../../../link/values/frames.ts';
 import { poolingOf } from '../../../link/values/pooling.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { previousCallInChain, receiverOf } from '../../../link/values/words.ts';
+import { previousCallInChain } from '../../../link/values/words.ts';
 import { adoptedValue, adoptsClient, clientOf } from '../../deadlines/index.ts';
 import type { Primitive } from '../model/acquisition.ts';
 import { framesBinding } from '../../../link/callgraph/caller-frames.ts';
@@ -91,7 +91,7 @@ function isPool(program: Program, client: LibraryValue): boolean {
 
 /** A function creates the pool and neither stores nor passes it. With no other users, consecutive queries reuse its first connection. */
 function isPrivatePool(program: Program, { creation }: LibraryValue, acquire: CallRef): boolean {
-  const isImported = acquire.unit.facts.values[receiverOf(acquire.unit, acquire.call) ?? -1]?.kind === 'import';
+  const isImported = acquire.unit.receiver(acquire.call)?.kind === 'import';
   if (creation === undefined || isImported) return false;
   // A factory returns the pool, and each of its callers may keep it.
   const path = callPathOf(creation);
@@ -115,7 +115,7 @@ function isPassedOn(program: Program, { unit, call: { result }, frame }: CallRef
 }
 
 function isKeptLocally({ unit, call }: CallRef): boolean {
-  if (LONG_LIVED_SCOPES.has(unit.facts.functions[call.function]?.kind)) return false;
+  if (LONG_LIVED_SCOPES.has(unit.function(call.function)?.kind)) return false;
   const isPool = (value: ValueId | undefined): boolean => value !== undefined && comesFrom(unit, value, new Set([call.result]));
   const isInField = [...unit.index.memberWrites.values()].some((writes) => writes.some(({ event }) => isPool(event.value)));
   const outerVariables = unit.facts.bindings.filter((binding) => binding.function !== call.function);
@@ -155,7 +155,7 @@ export function pooledQueriesBehind(program: Program, ref: CallRef): readonly Re
   // An argument after the text and its values may select a connection.
   if (call.arguments.length > 2) return [];
   // A driver interface may have a pooled and a transactional implementation. The callers show which one is used.
-  const frames = framesBinding(program, { unit, id: receiverOf(unit, call) ?? -1 });
+  const frames = framesBinding(program, { unit, id: unit.receiverId(call) });
   const queries = frames.map((frame) => onlyPooledQuery(program, { unit, call, frame: frame ?? ref.frame }));
   return queries.every((query) => query !== undefined) ? queries : [];
 }

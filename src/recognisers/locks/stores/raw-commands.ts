@@ -5,7 +5,7 @@ import { isUnresolvedCallee } from '../../../models/unresolved-clients.ts';
 import type { CallRef, Ref } from '../../../link/values/abstract.ts';
 import { callees } from '../../../link/values/callee.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { callName, textOf } from '../../../link/values/words.ts';
+import { textOf } from '../../../link/values/words.ts';
 import type { Primitive } from '../model/acquisition.ts';
 import { UNRESOLVED_TTL } from '../model/site-fields.ts';
 import { elementsOrSelf } from '../model/syntax.ts';
@@ -14,11 +14,11 @@ import { ttlFromValue } from './ttl-values.ts';
 /** The arguments of the command, if the call sends it. The list form `set([key, owner, 'NX'])` counts too. */
 export function rawCommand(program: Program, ref: CallRef, command: 'set' | 'del'): readonly Ref[] | undefined {
   const { unit, call, frame } = ref;
-  const name = callName(unit, call);
+  const name = unit.callName(call);
   if (name !== command && !RAW_COMMAND_METHOD.test(name)) return undefined;
   const words = argumentIds(call).flatMap((id) => elementsOrSelf(unit, id));
   const isListForm = name === command && words.length !== call.arguments.length;
-  const startsWithCommand = name !== command && textOf(unit.facts.values[words[0] ?? -1])?.toLowerCase() === command;
+  const startsWithCommand = name !== command && textOf(unit.value(words[0]))?.toLowerCase() === command;
   if (!isListForm && !startsWithCommand) return undefined;
   const mayBeCache = callees(program, ref).every((callee) =>
     callee.is === 'operation' ? callee.library.category === 'cache' : isUnresolvedCallee(callee),

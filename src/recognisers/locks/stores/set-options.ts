@@ -58,7 +58,7 @@ export function hasNxOption(program: Program, ref: CallRef): boolean {
 /** Finds NX as a literal at any position of any call: `send('put', key, { onlyIfNew: true })`, `send(['SET', key, id, 'NX'])`. */
 export function hasNxLiteral(program: Program, { unit, call, frame }: CallRef): boolean {
   return argumentIds(call)
-    .filter((id) => ['array', 'object', 'constant'].includes(unit.facts.values[id]?.kind ?? ''))
+    .filter((id) => ['array', 'object', 'constant'].includes(unit.value(id)?.kind ?? ''))
     .flatMap((id) => elementsOrSelf(unit, id))
     .some((id) => isNxOption(program, program.evaluate({ unit, id, frame })));
 }

@@ -15,7 +15,7 @@ import {
   STORE_REMOVE,
   ENDS_IN_TRANSACTION,
 } from '../../../link/heuristics/lock-stores.ts';
-import { argumentIds, callsIncludingCallbacks } from '../../../link/ir/calls.ts';
+import { argumentIds, callsIncludingCallbacks, argumentId } from '../../../link/ir/calls.ts';
 import { chainOf } from '../../../link/ir/chain.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
 import { isOutcomeConsumed } from '../../../models/calls/index.ts';
@@ -29,9 +29,8 @@ import { callees, type Callee, type OperationCallee } from '../../../link/values
 import { effectOf } from '../../../link/values/effect.ts';
 import type { Program } from '../../../link/values/program.ts';
 import { sqlOf } from '../../../link/values/sql-text.ts';
-import { calledName, callName, callOf, receiverOf, namesInChain } from '../../../link/values/words.ts';
+import { namesInChain } from '../../../link/values/words.ts';
 import { isOpaque } from '../model/callees.ts';
-import { firstArgumentId } from '../model/syntax.ts';
 import { hasNxLiteral } from './set-options.ts';
 
 type StoreAccess = 'read' | 'write' | 'delete';
@@ -41,7 +40,7 @@ const STORE_CATEGORIES = new Set(['database', 'cache', 'cloud', 'vendor']);
 /** Classifies a call. An unresolved call such as `await store.put(key, 1)` counts by its name, unless `resolvedOnly` is set. */
 export function storeAccessOf(program: Program, ref: CallRef, { resolvedOnly = false } = {}): StoreAccess | undefined {
   const { unit, call } = ref;
-  if (call.construct || isLogName(calledName(unit, call))) return undefined;
+  if (call.construct || isLogName(unit.callName(call))) return undefined;
   if (namesInChain(unit, call.callee).some((word) => NOT_A_STORE.test(word))) return undefined;
   return callees(program, ref)
     .map((callee): StoreAccess | undefined => {
@@ -66,13 +65,13 @@ function accessOfOperation(program: Program, ref: CallRef, callee: OperationCall
 
 /** The methods of a call chain, and the class of the command in `client.send(new DeleteCommand(…))`. */
 function verbsInChain(program: Program, { unit, call }: CallRef): readonly string[] {
-  const command = callOf(unit, firstArgumentId(call));
-  return [...chainOf(program, unit, call), ...(command?.construct === true ? [command] : [])].map((link) => callName(unit, link));
+  const command = unit.callOf(argumentId(call, 0));
+  return [...chainOf(program, unit, call), ...(command?.construct === true ? [command] : [])].map((link) => unit.callName(link));
 }
 
 /** Goes by the method name, or by the first word of the SQL in `query('DELETE …')`. */
 function accessByName(program: Program, ref: CallRef): StoreAccess | undefined {
-  const name = callName(ref.unit, ref.call);
+  const name = ref.unit.callName(ref.call);
   const verb = STATEMENT_RUNNER.test(name) ? (/\w+/.exec(sqlOf(program, ref) ?? '')?.[0].toLowerCase() ?? '') : name;
   if (STORE_REMOVE.test(verb)) return 'delete';
   if (STORE_PUT.test(verb)) return 'write';
@@ -83,14 +82,14 @@ function accessByName(program: Program, ref: CallRef): StoreAccess | undefined {
 function mayBeSharedStore(program: Program, ref: CallRef, callee: Callee): boolean {
   const { unit, call } = ref;
   const hasArguments = chainOf(program, unit, call).some((link) => link.arguments.length > 0);
-  if (!hasArguments || MUTEX_METHOD.test(callName(unit, call)) || mayBeInMemory(ref)) return false;
+  if (!hasArguments || MUTEX_METHOD.test(unit.callName(call)) || mayBeInMemory(ref)) return false;
   if (callee.is === 'external' && isBuiltin(callee.package)) return false;
   return (isOpaque(callee) || (callee.is === 'builtin' && call.used === 'awaited')) && isAsynchronous(program, ref);
 }
 
 /** `return map.set(key, value)`, or any call in a file that imports an in-memory cache. */
 function mayBeInMemory({ unit, call }: CallRef): boolean {
-  const looksLikeMapWrite = call.arguments.length < 3 && COLLECTION_PUT.test(callName(unit, call)) && !endsInCallback(unit, call);
+  const looksLikeMapWrite = call.arguments.length < 3 && COLLECTION_PUT.test(unit.callName(call)) && !endsInCallback(unit, call);
   if (call.used === 'returned' && looksLikeMapWrite) return true;
   return unit.facts.values.some((value) => (value.kind === 'import' || value.kind === 'module') && memoryPackages.has(value.specifier));
 }
@@ -99,19 +98,19 @@ function mayBeInMemory({ unit, call }: CallRef): boolean {
 function isAsynchronous(program: Program, { unit, call }: CallRef): boolean {
   const last = chainOf(program, unit, call).at(-1) ?? call;
   if (last.used === 'awaited' || isInTransactionCallback({ unit, call })) return true;
-  if (last.used === 'returned' && unit.facts.functions[call.function]?.async === true) return true;
+  if (last.used === 'returned' && unit.function(call.function)?.async === true) return true;
   return last.used !== 'kept' && isOutcomeConsumed({ unit, call: last }) && endsInCallback(unit, last);
 }
 
 /** `db.runTransaction(async (tx) => { tx.set(lock, …); })`. */
 export function isInTransactionCallback({ unit, call }: CallRef): boolean {
-  const runner = unit.index.passedTo.get(call.function)?.call;
-  return runner !== undefined && ENDS_IN_TRANSACTION.test(callName(unit, runner));
+  const runner = unit.passedTo(call.function)?.call;
+  return runner !== undefined && ENDS_IN_TRANSACTION.test(unit.callName(runner));
 }
 
 /** Whether the function is short and accesses a store. */
 function isStoreWrapper(program: Program, { unit, function: id }: FunctionValue): boolean {
-  const fn = unit.facts.functions[id];
+  const fn = unit.function(id);
   return fn !== undefined && callsIncludingCallbacks(unit, id).length <= limits.locks.wrapperCalls && accessesStore(program, fn, unit);
 }
 
@@ -129,9 +128,9 @@ export function valuesSent(program: Program, unit: FileUnit, call: CallEvent): r
     .filter((link) => link === call || !createsClient(link))
     .flatMap(argumentIds);
   // `lock.save()` sends its receiver.
-  const receiver = receiverOf(unit, call);
+  const receiver = unit.receiverId(call);
   const values = madeOf(unit, args.length === 0 && receiver !== undefined ? [receiver] : args);
-  const clients = values.flatMap((id) => callOf(unit, id) ?? []).filter(createsClient);
+  const clients = values.flatMap((id) => unit.callOf(id) ?? []).filter(createsClient);
   const settings = new Set(clients.flatMap((client) => madeOf(unit, argumentIds(client))));
   return values.filter((id) => !settings.has(id));
 }

@@ -1,12 +1,13 @@
 /** Does a hand-written lock expire, and after how long? The values that its code sends to the store decide. */
 import type { CallEvent, FunctionId, ValueId } from '../../../extract/file-facts.ts';
+import { isBefore } from '../../../link/ir/span.ts';
 import { comesFrom } from '../../../link/dataflow/index.ts';
 import { madeOf } from '../../../link/dataflow/expression-parts.ts';
 import { EXPIRE_CALL, EXPIRING_CALL, EXPIRY_WORD, LOCK_SWEEPER, SETEX_COMMAND } from '../../../link/heuristics/lock-expiry.ts';
 import { GET_COMMAND, OVERWRITE_COMMAND } from '../../../link/heuristics/lock-stores.ts';
 import { isTime } from '../../../link/heuristics/time-names.ts';
 import { unitOfName } from '../../../link/heuristics/time-units.ts';
-import { callsIncludingCallbacks, directCalls } from '../../../link/ir/calls.ts';
+import { callsIncludingCallbacks, argumentId } from '../../../link/ir/calls.ts';
 import { sameKey } from '../../../link/ir/same.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
 import { isFromClock, mayBeCurrentTime, resolutionMs } from '../../../models/clock/index.ts';
@@ -15,13 +16,11 @@ import type { Abstract, CallRef } from '../../../link/values/abstract.ts';
 import { argumentsFrom } from '../../../link/values/arguments.ts';
 import { callees, libraryCallees, projectCallees } from '../../../link/values/callee.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { callName, callOf, wordOf } from '../../../link/values/words.ts';
 import { comparisonsIn } from '../../clocks/index.ts';
 import type { Primitive } from '../model/acquisition.ts';
-import { endsBefore } from '../model/position.ts';
 import { resultValues } from '../model/results.ts';
 import type { Ttl } from '../model/site-fields.ts';
-import { firstArgumentId, nameAndAliases, valueWords } from '../model/syntax.ts';
+import { nameAndAliases, valueWords } from '../model/syntax.ts';
 import { isOptionsObject, ttlFromSetOptions } from './set-options.ts';
 import { storeAccessOf, valuesSent } from './store-calls.ts';
 import { hasTtlIndex, isOnOtherTable } from './ttl-indexes.ts';
@@ -35,7 +34,7 @@ export function arrangesExpiry(program: Program, write: CallRef, id: FunctionId)
     return [call, ...helpers.flatMap((fn) => callsIncludingCallbacks(unit, fn.function))];
   });
   const storeCalls = calls
-    .filter((call) => EXPIRE_CALL.test(callName(unit, call)) || storeAccessOf(program, { unit, call }) !== undefined)
+    .filter((call) => EXPIRE_CALL.test(unit.callName(call)) || storeAccessOf(program, { unit, call }) !== undefined)
     .filter((call) => !isOnOtherTable(program, { unit, call }, write));
   return (
     storeCalls.some((call) => sendsExpiry(program, { unit, call })) ||
@@ -46,7 +45,7 @@ export function arrangesExpiry(program: Program, write: CallRef, id: FunctionId)
 
 /** `setex(…)`, `set(key, 1, 30)`, `insert({ expiresAt })`, `put(key, Date.now() + 5000)`. */
 export function sendsExpiry(program: Program, { unit, call }: CallRef): boolean {
-  const name = callName(unit, call);
+  const name = unit.callName(call);
   if (EXPIRING_CALL.test(name) || (name === 'set' && call.arguments.length > 2 && !endsInCallback(unit, call))) return true;
   return valuesSent(program, unit, call).some(
     (id) => valueWords(unit, id).some((word) => EXPIRY_WORD.test(word)) || offsetFromNow(program, unit, id) !== undefined,
@@ -65,16 +64,16 @@ function comparesResultWithNow(program: Program, unit: FileUnit, storeCalls: rea
     const parts = madeOf(unit, [value]);
     return (
       storeCalls.some(({ result }) => parts.includes(result)) &&
-      parts.some((part) => mayBeCurrentTime(program, unit, part) || isTime(wordOf(unit, part) ?? ''))
+      parts.some((part) => mayBeCurrentTime(program, unit, part) || isTime(unit.identifier(part) ?? ''))
     );
   });
 }
 
 /** `x` in `Date.now() + x` or `now.getTime() - x`. A parameter that is only named `now` has no known unit. */
 function offsetFromNow(program: Program, unit: FileUnit, id: ValueId): { id: ValueId; timeUnit?: 'ms' | 's' } | undefined {
-  const value = unit.facts.values[id];
+  const value = unit.value(id);
   if (value?.kind !== 'binary' || !['+', '-'].includes(value.operator) || !mayBeCurrentTime(program, unit, value.left)) return undefined;
-  if (callOf(unit, value.left) === undefined && !isFromClock(program, unit, value.left)) return { id: value.right };
+  if (unit.callOf(value.left) === undefined && !isFromClock(program, unit, value.left)) return { id: value.right };
   return { id: value.right, timeUnit: resolutionMs(program, unit, [value.left]) === 1 ? 'ms' : 's' };
 }
 
@@ -89,7 +88,7 @@ export function ttlSentBy(program: Program, ref: CallRef): Ttl {
 /** `setex(key, 60, 1)`, `psetex(key, 60_000, 1)`, `set(key, 1, 'EX', 60)`. */
 function ttlOfSetCommand(program: Program, ref: CallRef): Ttl {
   const [, duration] = argumentsFrom(program, ref, 0);
-  const [, prefix] = SETEX_COMMAND.exec(callName(ref.unit, ref.call)) ?? [];
+  const [, prefix] = SETEX_COMMAND.exec(ref.unit.callName(ref.call)) ?? [];
   const isSetex = prefix !== undefined && callees(program, ref).every(({ is }) => is === 'operation');
   if (!isSetex || duration === undefined) return ttlFromSetOptions(program, ref);
   return ttlFromValue(duration, prefix === '' ? 's' : 'ms');
@@ -113,7 +112,7 @@ function durationsSent(program: Program, { unit, call: write, frame }: CallRef):
 
 /** The values with a name like `ttl`. An operand, as in `ttl * 2`, is not the whole duration and is left out. */
 function namedAsExpiry(unit: FileUnit, values: readonly ValueId[]): readonly ValueId[] {
-  const operands = new Set(values.flatMap((id) => (unit.facts.values[id]?.kind === 'binary' ? madeOf(unit, [id]).slice(1) : [])));
+  const operands = new Set(values.flatMap((id) => (unit.value(id)?.kind === 'binary' ? madeOf(unit, [id]).slice(1) : [])));
   return values.filter((id) => !operands.has(id) && nameAndAliases(unit, id).some((name) => EXPIRY_WORD.test(name)));
 }
 
@@ -128,11 +127,11 @@ function guessTimeUnit(names: readonly string[], value: Abstract): 'ms' | 's' | 
 /** The commands with which the acquiring function replaces a stale key: `if (now > Number(await get(key))) await del(key)`. */
 export function staleKeyTakeovers(program: Program, { ref: { unit, call: acquire }, key, library }: Primitive): readonly CallEvent[] {
   if (key?.unit !== unit || library.category !== 'cache') return [];
-  const onKey = directCalls(unit, acquire.function).filter((call) => call !== acquire && sameKey(unit, firstArgumentId(call), key.id));
+  const onKey = unit.callsIn(acquire.function).filter((call) => call !== acquire && sameKey(unit, argumentId(call, 0), key.id));
   const sends = (call: CallEvent, command: RegExp): boolean =>
     libraryCallees(program, { unit, call }).some(({ name }) => command.test(name));
   const read = onKey.find((call) => sends(call, GET_COMMAND) && isComparedWithClock(program, unit, call));
-  return read === undefined ? [] : onKey.filter((call) => endsBefore(read, call) && sends(call, OVERWRITE_COMMAND));
+  return read === undefined ? [] : onKey.filter((call) => isBefore(read, call) && sends(call, OVERWRITE_COMMAND));
 }
 
 function isComparedWithClock(program: Program, unit: FileUnit, read: CallEvent): boolean {

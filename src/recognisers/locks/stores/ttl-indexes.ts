@@ -10,7 +10,6 @@ import { tableKey, tableOf } from '../../../models/side-effects/statements/table
 import type { CallRef } from '../../../link/values/abstract.ts';
 import { libraryCallees } from '../../../link/values/callee.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { receiverOf } from '../../../link/values/words.ts';
 
 /** Whether the file has a TTL index or `expires` in a schema, other than for a table that the lock's write does not use. */
 export function hasTtlIndex(program: Program, unit: FileUnit, write: CallRef): boolean {
@@ -22,7 +21,7 @@ export function hasTtlIndex(program: Program, unit: FileUnit, write: CallRef): b
     const indexes = unit.facts.calls.filter((call) => argumentIds(call).includes(id));
     if (indexes.length > 0 && indexes.every((call) => isOnOtherTable(program, { unit, call }, write))) return false;
     // The option is in the schema, or in `schema.index(…)`.
-    const schema = new Mentions(unit, [id, ...indexes.flatMap((call) => receiverOf(unit, call) ?? [])]);
+    const schema = new Mentions(unit, [id, ...indexes.flatMap((call) => unit.receiverId(call) ?? [])]);
     const hasOption = (call: CallEvent): boolean => argumentIds(call).some((argument) => schema.in(argument));
     return own === undefined || hasOption(own) || !models.some(hasOption);
   });

@@ -12,7 +12,6 @@ import { callees, projectCallees } from '../../../link/values/callee.ts';
 import { frameOfCall } from '../../../link/values/frames.ts';
 import type { Program } from '../../../link/values/program.ts';
 import { mayRunInFrame } from '../../../link/values/branch-reachability.ts';
-import { calledName, callName } from '../../../link/values/words.ts';
 import type { Acquisition, Primitive, Wrapper } from '../model/acquisition.ts';
 import { decoratedMethod } from '../model/position.ts';
 import { namedWriteAt } from '../primitives/named-writes.ts';
@@ -32,7 +31,7 @@ export function acquisitionAt(program: Program, ref: CallRef): Acquisition | und
 
 /** Describes the function if it acquires a lock for its callers. */
 export function wrapperOf(program: Program, unit: FileUnit, id: FunctionId): Wrapper | undefined {
-  const fn = unit.facts.functions[id];
+  const fn = unit.function(id);
   return fn === undefined || fn.kind === 'module' ? undefined : findWrapper(program, fn, unit);
 }
 
@@ -55,8 +54,8 @@ function wrapperByCall(program: Program, ref: CallRef, id: FunctionId): Wrapper 
 /** `const locked = (key, work) => () => withLock(key, work)`, which returns the function that locks. */
 function higherOrderWrapper(program: Program, unit: FileUnit, fn: FunctionFacts): Wrapper | undefined {
   const last = fn.parameters.length === 0 ? undefined : fn.body.at(-1);
-  const returned = last?.kind === 'return' ? unit.facts.values[last.value ?? -1] : undefined;
-  if (returned?.kind !== 'function' || unit.facts.functions[returned.function]?.parent !== fn.id) return undefined;
+  const returned = last?.kind === 'return' ? unit.value(last.value) : undefined;
+  if (returned?.kind !== 'function' || unit.function(returned.function)?.parent !== fn.id) return undefined;
   const candidates = callsIncludingCallbacks(unit, returned.function).map((call) => wrapperByCall(program, { unit, call }, fn.id));
   const wrapper = candidates.find((candidate) => candidate?.kind === 'runs-section');
   const isSectionWholeParameter = wrapper?.section?.path.length === 0;
@@ -92,7 +91,7 @@ function viaWrapper(program: Program, ref: CallRef, fn: FunctionValue): Acquisit
 /** `keys.map((key) => acquire(key))`, `withSpan('lock', () => acquire(key))`. The lock is still held after the outer call. */
 function viaInlineCallback(program: Program, { unit, call, frame }: CallRef): Acquisition | undefined {
   for (const [position, { value }] of call.arguments.entries()) {
-    const callback = unit.facts.values[value];
+    const callback = unit.value(value);
     if (callback?.kind !== 'function') continue;
     const wrapper = wrapperOf(program, unit, callback.function);
     const primitive = wrapper?.kind === 'acquires' ? primitiveBehind(program, wrapper, frame) : undefined;
@@ -147,9 +146,9 @@ function primitiveBehind(program: Program, wrapper: Wrapper, frame: Frame | unde
 
 /** In `if (wait) { while (…) acquire(key); } else acquire(key);`, finds the copy that this caller's arguments reach. */
 function sameCallInOtherBranch(program: Program, { unit, call, frame }: CallRef): CallRef | undefined {
-  return callsNamed(unit, [callName(unit, call)])
+  return callsNamed(unit, [unit.callName(call)])
     .filter((other) => other !== call && other.function === call.function && isSameSyntax(unit, other.callee, call.callee))
-    .filter((other) => argumentIds(other).every((id, index) => isSameSyntax(unit, id, call.arguments[index]?.value ?? -1)))
+    .filter((other) => argumentIds(other).every((id, index) => isSameSyntax(unit, id, call.arguments[index]?.value)))
     .map((other) => ({ unit, call: other, frame }))
     .find((other) => mayRunInFrame(program, other));
 }
@@ -171,12 +170,12 @@ export function isDispatch(program: Program, ref: CallRef): boolean {
   const { unit, call } = ref;
   const providers = projectCallees(program, ref);
   if (providers.length < 2 || providers.length < callees(program, ref).length) return false;
-  if (unit.facts.functions[call.function]?.name !== declaredCalleeName(ref)) return false;
+  if (unit.function(call.function)?.name !== declaredCalleeName(ref)) return false;
   return providers.filter((fn) => wrapperOf(program, fn.unit, fn.function) !== undefined).length > 1;
 }
 
 /** The called name, unless it is only that of a parameter or a global. */
 export function declaredCalleeName({ unit, call }: CallRef): string | undefined {
-  const kind = unit.facts.values[call.callee]?.kind;
-  return kind === 'parameter' || kind === 'global' ? undefined : calledName(unit, call);
+  const kind = unit.callee(call)?.kind;
+  return kind === 'parameter' || kind === 'global' ? undefined : unit.callName(call) || undefined;
 }

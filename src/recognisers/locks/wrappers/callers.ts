@@ -35,7 +35,7 @@ export function classWrapperAround(program: Program, { unit, call }: CallRef): E
 
 /** Whether the wrapper is used as an inline callback, called in place, or called by name from more than a dispatcher. */
 export function hasCallers(program: Program, { unit, function: id }: EnclosingWrapper): boolean {
-  const outerCall = unit.index.passedTo.get(id)?.call;
+  const outerCall = unit.passedTo(id)?.call;
   if (outerCall !== undefined && acquisitionAt(program, { unit, call: outerCall })?.via?.fn.function === id) return true;
   if (callsInPlace(unit, id).length > 0) return true;
   const name = functionName(unit, id);
@@ -46,9 +46,9 @@ export function hasCallers(program: Program, { unit, function: id }: EnclosingWr
 }
 
 /** Whether only part of the program is analysed, and the wrapper or its class is exported. */
-export function mayHaveUnanalysedCallers(program: Program, { unit: { facts }, function: id }: EnclosingWrapper): boolean {
+export function mayHaveUnanalysedCallers(program: Program, { unit, function: id }: EnclosingWrapper): boolean {
   if (program.files !== undefined) return false;
-  const fn = facts.functions[id];
-  const declaration = fn?.class === undefined ? fn?.value : facts.classes[fn.class]?.value;
-  return facts.exports.some((entry) => 'value' in entry && entry.value === declaration);
+  const fn = unit.function(id);
+  const declaration = fn?.class === undefined ? fn?.value : unit.class(fn.class)?.value;
+  return unit.facts.exports.some((entry) => 'value' in entry && entry.value === declaration);
 }

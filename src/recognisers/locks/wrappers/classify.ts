@@ -3,6 +3,7 @@
  * as `withLock(key, work)` does, or returns with the lock held, as `acquire(key)` does.
  */
 import type { FunctionId } from '../../../extract/file-facts.ts';
+import { isBefore, startsAfter } from '../../../link/ir/span.ts';
 import { flowsFrom } from '../../../link/dataflow/index.ts';
 import { isAcquireName } from '../../../link/heuristics/lock-names.ts';
 import { callsWithin } from '../../../link/ir/calls.ts';
@@ -13,7 +14,7 @@ import type { CallRef } from '../../../link/values/abstract.ts';
 import type { Program } from '../../../link/values/program.ts';
 import { electsLeader } from '../leadership/election.ts';
 import type { Acquisition, Wrapper } from '../model/acquisition.ts';
-import { callsAfter, endsBefore, isInBranch, startsAfter } from '../model/position.ts';
+import { callsAfter, isInBranch } from '../model/position.ts';
 import { returnedValues } from '../model/results.ts';
 import { immediateReleases, releasesInFunction } from '../releases/release-calls.ts';
 import { escapesToCaller, returnsConnection } from './escape.ts';
@@ -47,7 +48,7 @@ function isThrottle(program: Program, ref: CallRef, acquisition: Acquisition, id
   if (sectionCall === undefined || releases.length === 0) return false;
   return releases.every(
     (release) =>
-      release.function === sectionCall.function && endsBefore(release, sectionCall) && enclosing(unit, release).some(isExitingBranch),
+      release.function === sectionCall.function && isBefore(release, sectionCall) && enclosing(unit, release).some(isExitingBranch),
   );
 }
 

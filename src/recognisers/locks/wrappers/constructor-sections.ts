@@ -6,8 +6,7 @@
 import type { CallEvent, ClassFacts, ClassId } from '../../../extract/file-facts.ts';
 import { WORK_NAME } from '../../../link/heuristics/lock-helpers.ts';
 import { callsIncludingCallbacks, callsWithin } from '../../../link/ir/calls.ts';
-import { methodOf } from '../../../link/ir/chain.ts';
-import { contains } from '../../../link/ir/span.ts';
+import { contains, startsAfter } from '../../../link/ir/span.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
 import { defineQuery } from '../../../link/query/query.ts';
 import type { Abstract, CallRef, FunctionValue } from '../../../link/values/abstract.ts';
@@ -15,7 +14,7 @@ import { outermostFrame } from '../../../link/values/frames.ts';
 import type { Program } from '../../../link/values/program.ts';
 import { electsLeader } from '../leadership/election.ts';
 import type { Acquisition, SectionParameter, Wrapper } from '../model/acquisition.ts';
-import { callsAfter, startsAfter } from '../model/position.ts';
+import { callsAfter } from '../model/position.ts';
 import { releasesInFunction } from '../releases/release-calls.ts';
 import { sectionArgument } from './section-parameters.ts';
 
@@ -46,7 +45,7 @@ export function viaConstructor(
 }
 
 export function wrapperOfClass(program: Program, unit: FileUnit, id: ClassId, find: FindAcquisition): Wrapper | undefined {
-  const facts = unit.facts.classes[id];
+  const facts = unit.class(id);
   const field = facts?.fields.find(({ name }) => WORK_NAME.test(name.replace(/^[_#]/, '')) && unit.index.callsNamed.has(name));
   return facts && field && wrapperForField(program, facts, unit, field, find);
 }
@@ -56,9 +55,9 @@ const wrapperForField = defineQuery(
     const section = parameterOfField(unit, facts, field);
     // The field is called directly, or by one method of the class.
     const runsField = (call: CallEvent): boolean => {
-      const method = facts.methods.find(({ name }) => name === methodOf(unit, call));
+      const method = facts.methods.find(({ name }) => name === unit.methodName(call));
       return [call, ...(method === undefined ? [] : callsIncludingCallbacks(unit, method.function))].some(
-        (inner) => methodOf(unit, inner) === field.name,
+        (inner) => unit.methodName(inner) === field.name,
       );
     };
     const acquire =
@@ -80,11 +79,11 @@ function callsUnderLock(program: Program, ref: CallRef, find: FindAcquisition): 
 }
 
 /** `constructor(private task)`, `this.task = task`, `this.task = options.task`. */
-function parameterOfField({ facts: { values } }: FileUnit, { constructor_: id }: ClassFacts, field: Field): SectionParameter | undefined {
+function parameterOfField(unit: FileUnit, { constructor_: id }: ClassFacts, field: Field): SectionParameter | undefined {
   if (id === undefined || field.writes.length > 1) return undefined;
   if (field.parameter !== undefined) return { function: id, index: field.parameter, path: [] };
-  const value = values[field.writes[0]?.value ?? -1];
+  const value = unit.value(field.writes[0]?.value);
   const [source, path] =
-    value?.kind === 'member' && typeof value.property === 'string' ? [values[value.object], [value.property]] : [value, []];
+    value?.kind === 'member' && typeof value.property === 'string' ? [unit.value(value.object), [value.property]] : [value, []];
   return source?.kind === 'parameter' && source.function === id ? { function: id, index: source.index, path } : undefined;
 }

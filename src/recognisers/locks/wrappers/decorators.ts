@@ -6,18 +6,16 @@
  */
 import type { CallEvent, FunctionFacts } from '../../../extract/file-facts.ts';
 import { callsNamed, callsIncludingCallbacks, functionsWithin } from '../../../link/ir/calls.ts';
-import { contains } from '../../../link/ir/span.ts';
+import { contains, startsAfter } from '../../../link/ir/span.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
 import { defineLocalQuery } from '../../../link/query/query.ts';
 import type { FunctionValue } from '../../../link/values/abstract.ts';
-import { receiverOf } from '../../../link/values/words.ts';
-import { startsAfter } from '../model/position.ts';
 
 /** A method decorator receives `(target, name, descriptor)`. */
 const DESCRIPTOR_POSITION = 2;
 
 export function callsBeforeDecoratedMethod({ unit, function: id }: FunctionValue): readonly CallEvent[] {
-  const decorator = unit.facts.functions[id];
+  const decorator = unit.function(id);
   return decorator === undefined || !unit.index.childrenOf.has(id) ? [] : callsBeforeOriginal(decorator, unit);
 }
 
@@ -33,7 +31,7 @@ const callsBeforeOriginal = defineLocalQuery((decorator: FunctionFacts, unit: Fi
 });
 
 function isOnDescriptorValue(unit: FileUnit, call: CallEvent): boolean {
-  const method = unit.facts.values[receiverOf(unit, call) ?? -1];
-  const descriptor = method?.kind === 'member' && method.property === 'value' ? unit.facts.values[method.object] : undefined;
+  const method = unit.receiver(call);
+  const descriptor = method?.kind === 'member' && method.property === 'value' ? unit.value(method.object) : undefined;
   return descriptor?.kind === 'parameter' && descriptor.index === DESCRIPTOR_POSITION;
 }

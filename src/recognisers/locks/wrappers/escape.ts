@@ -3,6 +3,7 @@
  * function is the holder itself, and the missing release is its own.
  */
 import type { FunctionId } from '../../../extract/file-facts.ts';
+import { isAmong } from '../../../link/ir/missing-ids.ts';
 import { ACQUIRE_CALL, hasLockingWord, isAcquireName } from '../../../link/heuristics/lock-names.ts';
 import { classAround, enclosingClassName } from '../../../link/ir/class-around.ts';
 import { functionName } from '../../../link/ir/functions.ts';
@@ -11,7 +12,6 @@ import type { FileUnit } from '../../../link/ir/unit.ts';
 import type { CallRef } from '../../../link/values/abstract.ts';
 import { callees, libraryCallees } from '../../../link/values/callee.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { callName, receiverOf } from '../../../link/values/words.ts';
 import type { Primitive } from '../model/acquisition.ts';
 import { callsAfter, functionChain } from '../model/position.ts';
 import { awaitsWorkAfter, returnedValues, returnsOutcome } from '../model/results.ts';
@@ -35,21 +35,21 @@ function forwardsLock(program: Program, { unit, call }: CallRef, { ref: inner, f
   // `(key) => pool.run((client) => client.set(key, owner, 'NX'))`
   const containsPrimitive = inner.unit === unit && functionChain(unit, inner.call.function).includes(call.function);
   // `begin(id) { return locks.acquire(id); }`
-  const onlyAcquires = facts.scope === 'lease' && ACQUIRE_CALL.test(callName(unit, call)) && !awaitsWorkAfter(program, unit, call);
+  const onlyAcquires = facts.scope === 'lease' && ACQUIRE_CALL.test(unit.callName(call)) && !awaitsWorkAfter(program, unit, call);
   return (containsPrimitive || onlyAcquires) && returnsOutcome(program, unit, call);
 }
 
 /** `lockOrder(tx, id)`, or any callback except that of `db.transaction(…)`, whose lock ends with it. */
 function usesCallersTransaction(program: Program, { unit, call }: CallRef): boolean {
-  const receiver = unit.facts.values[rootOf(unit.facts, call.callee)];
+  const receiver = unit.value(rootOf(unit.facts, call.callee));
   if (receiver?.kind === 'parameter' && receiver.function === call.function) return true;
-  const runner = unit.index.passedTo.get(call.function)?.call;
+  const runner = unit.passedTo(call.function)?.call;
   return runner !== undefined && !libraryCallees(program, { unit, call: runner }).some(({ operation }) => operation.is === 'transaction');
 }
 
 /** `await client.query('SELECT pg_advisory_lock(1)'); return client;`. */
 export function returnsConnection({ unit, call }: CallRef, { facts }: Primitive): boolean {
-  return facts.scope === 'session' && returnedValues(unit, call.function).includes(receiverOf(unit, call) ?? -1);
+  return facts.scope === 'session' && isAmong(unit.receiverId(call), returnedValues(unit, call.function));
 }
 
 /** Whether the function's name, or the lack of any later work, shows that acquiring is its whole job. */

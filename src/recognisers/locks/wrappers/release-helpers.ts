@@ -3,17 +3,16 @@
  * It does if one of its callers has acquired the same key.
  */
 import type { CallEvent } from '../../../extract/file-facts.ts';
+import { startsAfter } from '../../../link/ir/span.ts';
 import { callersOf } from '../../../link/callgraph/callers.ts';
 import { mentionsLock } from '../../../link/heuristics/lock-names.ts';
 import { FORCED_RELEASE, isReleaseName } from '../../../link/heuristics/lock-releases.ts';
-import { directCalls } from '../../../link/ir/calls.ts';
 import { enclosingClassName } from '../../../link/ir/class-around.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
 import type { LockRelease } from '../../../link/program-facts.ts';
 import type { CallRef } from '../../../link/values/abstract.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { callName } from '../../../link/values/words.ts';
-import { startsAfter, topLevelFunction } from '../model/position.ts';
+import { topLevelFunction } from '../model/position.ts';
 import { enclosingFunctionName } from '../model/syntax.ts';
 import { callsNamedAsDelete } from '../releases/key-deletions.ts';
 import { ownerCheckOfDeletion } from '../releases/owner-check.ts';
@@ -27,7 +26,7 @@ export function releasesForCallers(program: Program, unit: FileUnit): readonly (
     const isInReleaseHelper =
       isReleaseName(name) && mentionsLock(`${name} ${enclosingClassName(unit, call.function)}`) && !FORCED_RELEASE.test(name);
     // A call of `deleteLock(…)` is judged inside that function.
-    if (!isInReleaseHelper || mentionsLock(callName(unit, call)) || isUnusedFallback(program, unit, call)) return [];
+    if (!isInReleaseHelper || mentionsLock(unit.callName(call)) || isUnusedFallback(program, unit, call)) return [];
     const callers = callersOf(program, { unit, function: topLevelFunction(unit, call.function) });
     const [site] = callers.flatMap((caller) => sitesForCaller(program, caller, { unit, call }));
     return site === undefined ? [] : [[call, site] as const];
@@ -36,7 +35,8 @@ export function releasesForCallers(program: Program, unit: FileUnit): readonly (
 
 /** One site for each lock that the caller has acquired and that the delete removes. */
 function sitesForCaller(program: Program, { unit, call: helperCall }: CallRef, remove: CallRef): readonly LockRelease[] {
-  return directCalls(unit, helperCall.function)
+  return unit
+    .callsIn(helperCall.function)
     .filter((call) => startsAfter(helperCall, call))
     .flatMap((call) => {
       const primitive = acquisitionAt(program, { unit, call })?.primitive;

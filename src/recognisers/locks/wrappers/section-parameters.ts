@@ -10,7 +10,6 @@ import { continuationOf, isCompletionCallback } from '../../../models/continuati
 import { isParameterOf, type CallRef, type ParameterValue, type Ref } from '../../../link/values/abstract.ts';
 import { projectCallees } from '../../../link/values/callee.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { callName, wordOf } from '../../../link/values/words.ts';
 import type { SectionParameter } from '../model/acquisition.ts';
 import { callsAfter } from '../model/position.ts';
 import { argumentRefs } from '../model/syntax.ts';
@@ -34,10 +33,10 @@ export function parameterRunBy(
   id: FunctionId,
   calls: readonly CallEvent[],
 ): SectionParameter | undefined {
-  const isAsync = unit.facts.functions[id]?.async === true;
+  const isAsync = unit.function(id)?.async === true;
   for (const call of calls) {
     // An async middleware that calls `next();` without awaiting it has done the work itself.
-    if (isAsync && call.used === 'dropped' && callName(unit, call) === 'next') continue;
+    if (isAsync && call.used === 'dropped' && unit.callName(call) === 'next') continue;
     const section = parametersRunAt(program, { unit, call }).find((one) => isParameterOf(one, unit, id) && mayBeSection(one));
     if (section !== undefined) return section;
   }
@@ -46,7 +45,7 @@ export function parameterRunBy(
 
 /** Accepts `work()` and `options.task()`, but not `done()`, `resolve()`, `res.send()` or `options.logger.info()`. */
 function mayBeSection({ unit, function: id, index, path }: ParameterValue): boolean {
-  const name = unit.facts.functions[id]?.parameters[index]?.name;
+  const name = unit.function(id)?.parameters[index]?.name;
   if (path.length > 1 || name === 'resolve' || name === 'reject' || isCompletionCallback(unit, id, index)) return false;
   const [property] = path;
   const isDestructured = name === undefined;
@@ -57,7 +56,7 @@ function mayBeSection({ unit, function: id, index, path }: ParameterValue): bool
 function forwardedParameter(program: Program, unit: FileUnit, id: FunctionId, call: CallEvent): SectionParameter | undefined {
   if (call.used === 'dropped' || call.used === 'kept') return undefined;
   const passed = argumentIds(call).find(
-    (arg) => unit.facts.values[arg]?.kind === 'parameter' && WORK_FUNCTION_NAME.test(wordOf(unit, arg) ?? ''),
+    (arg) => unit.value(arg)?.kind === 'parameter' && WORK_FUNCTION_NAME.test(unit.identifier(arg) ?? ''),
   );
   const value = passed === undefined ? undefined : program.evaluate({ unit, id: passed });
   return value?.is === 'parameter' && isParameterOf(value, unit, id) ? value : undefined;
@@ -79,13 +78,13 @@ export function sectionArgument(
   { index, path }: Pick<SectionParameter, 'index' | 'path'>,
 ): Ref | undefined {
   let id: ValueId | undefined = call.arguments[index]?.value;
-  for (const property of path) id = literalProperties(unit, id ?? -1).find(({ key }) => key === property)?.value;
+  for (const property of path) id = literalProperties(unit, id).find(({ key }) => key === property)?.value;
   return id === undefined ? undefined : { unit, id, frame };
 }
 
 /** The function in `runWithLock(key, () => …)`, going by the wrapper's name when its body does not show that it runs it. */
 export function sectionByWrapperName(program: Program, ref: CallRef): Ref | undefined {
-  if (!RUN_WITH_LOCK.test(callName(ref.unit, ref.call))) return undefined;
+  if (!RUN_WITH_LOCK.test(ref.unit.callName(ref.call))) return undefined;
   // A final `(error, result) => …` is a completion callback, not the section.
   const args = continuationOf(ref.unit, ref.call) === undefined ? argumentRefs(ref) : argumentRefs(ref).slice(0, -1);
   return args.find((arg) => program.evaluate(arg).is === 'function');

@@ -10,7 +10,6 @@ import { isExponential, waitsOf } from '../../../models/sleep/index.ts';
 import { callees } from '../../../link/values/callee.ts';
 import { argumentInFrame } from '../../../link/values/frames.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { callOf } from '../../../link/values/words.ts';
 import { awaitOperandsIn, calleeReturnValues } from '../conditions/expressions.ts';
 import type { Path } from '../conditions/path.ts';
 
@@ -31,7 +30,7 @@ export function isLocalCallWithBackoff(program: Program, unit: FileUnit, call: C
   if (handlers.length === 0 || reachOfCall(program, ref).locality !== 'local') return false;
   if (!callees(program, ref).every(({ is }) => is === 'function')) return false;
   const loops = enclosing(unit, call).flatMap(({ region }) => (region.kind === 'loop' ? [region.body] : []));
-  const otherAwaits = [...handlers, ...loops].flatMap(awaitOperandsIn).filter((id) => callOf(unit, id) !== call);
+  const otherAwaits = [...handlers, ...loops].flatMap(awaitOperandsIn).filter((id) => unit.callOf(id) !== call);
   return otherAwaits.some((id) => isExponentialDelay(program, unit, id)) && !usesPackage.ofCall(program, ref);
 }
 
@@ -44,7 +43,7 @@ function isExponentialDelay(program: Program, unit: FileUnit, id: ValueId): bool
         edges: ['binary', 'default'],
         follow: (value, ref) => {
           if (value.kind === 'parameter') return [argumentInFrame(ref, value)].filter((argument) => argument !== undefined);
-          const call = callOf(ref.unit, ref.id);
+          const call = ref.unit.callOf(ref.id);
           return (
             call &&
             callees(program, { unit: ref.unit, call })

@@ -48,7 +48,7 @@ export function failureCaughtByCallee(program: Program, unit: FileUnit, path: Pa
 }
 
 function asResultTest(unit: FileUnit, { value: id, truth }: Atom): ResultTest | undefined {
-  const test = unit.facts.values[id];
+  const test = unit.value(id);
   const isEquality = test?.kind === 'binary' && isEqualityOperator(test.operator);
   const subject = isEquality ? test.left : id;
   const read = asPropertyRead(unit, subject);

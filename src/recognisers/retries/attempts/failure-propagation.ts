@@ -11,7 +11,6 @@ import { defineFunctionQuery } from '../../../link/query/query.ts';
 import type { CallRef, FunctionValue } from '../../../link/values/abstract.ts';
 import type { Program } from '../../../link/values/program.ts';
 import { returnsOf } from '../../../link/values/result.ts';
-import { calledName } from '../../../link/values/words.ts';
 import { ANY_ERROR, followFailureLocally, isPending } from '../../errors/index.ts';
 import { everyCalleeIs } from '../conditions/expressions.ts';
 
@@ -26,14 +25,14 @@ export function failureReachesCaller(program: Program, { unit, call }: Pick<Call
 
 /** Matches `new Promise((resolve, reject) => { get(url, …); })`. The failure is assumed to reject the promise. */
 function isUnawaitedInExecutor(unit: FileUnit, call: CallEvent): boolean {
-  const outer = call.used === 'dropped' || call.used === 'chained' ? unit.index.passedTo.get(call.function)?.call : undefined;
-  return outer?.construct === true && isPromiseClass(unit.facts.values[outer.callee]);
+  const outer = call.used === 'dropped' || call.used === 'chained' ? unit.passedTo(call.function)?.call : undefined;
+  return outer?.construct === true && isPromiseClass(unit.callee(outer));
 }
 
 /** Matches `Promise.reject(…)`, `deferred.reject(…)` and a call of an executor's `reject`. */
 export function isRejectCall(unit: FileUnit, call: CallEvent): boolean {
-  const kind = unit.facts.values[call.callee]?.kind;
-  return (kind === 'member' || kind === 'parameter') && calledName(unit, call) === 'reject';
+  const kind = unit.callee(call)?.kind;
+  return (kind === 'member' || kind === 'parameter') && unit.callName(call) === 'reject';
 }
 
 /** Whether the function's own body contains a `throw`. */
@@ -48,7 +47,7 @@ export function neverFails(program: Program, ref: CallRef): boolean {
 
 const catchesAllRemoteCalls = defineFunctionQuery(
   (program: Program, { unit, function: id }: FunctionValue): boolean => {
-    const remoteCalls = (unit.index.callsOf.get(id) ?? []).filter((call) => reachOfCall(program, { unit, call }).locality !== 'local');
+    const remoteCalls = unit.callsIn(id).filter((call) => reachOfCall(program, { unit, call }).locality !== 'local');
     return remoteCalls.length > 0 && !remoteCalls.some((call) => failureReachesCaller(program, { unit, call }));
   },
   { initial: false },

@@ -1,7 +1,6 @@
 /** Recognises project functions that report a failure in their return value instead of throwing. A test of that value detects a failure. */
 import type { Block, ValueId } from '../../../extract/file-facts.ts';
 import { factsOf } from '../../../link/callgraph/callers.ts';
-import { methodOf } from '../../../link/ir/chain.ts';
 import { enclosuresOf, functionBody, isCatchClause } from '../../../link/ir/enclosing.ts';
 import { exitsOf } from '../../../link/ir/exits.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
@@ -10,13 +9,12 @@ import type { CallRef, FunctionValue, Ref } from '../../../link/values/abstract.
 import { callees } from '../../../link/values/callee.ts';
 import { truthOf } from '../../../link/values/operators.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { callOf } from '../../../link/values/words.ts';
 import { isLog } from '../../errors/index.ts';
 import { asPrimitive, everyCalleeIs, calleeReturnValues } from '../conditions/expressions.ts';
 
 /** Matches `load().catch(() => null)`, and a callee like `try { return await fetch(url); } catch { return null; }`. */
 export function falsyResultMeansFailure(program: Program, ref: CallRef): boolean {
-  if (methodOf(ref.unit, ref.call) === 'catch') return catchHandlerReturnsFalsy(program, ref);
+  if (ref.unit.methodName(ref.call) === 'catch') return catchHandlerReturnsFalsy(program, ref);
   return everyCalleeIs(program, ref, (fn) => returnsFalsyOnlyOnFailure(program, fn));
 }
 
@@ -26,7 +24,7 @@ function catchHandlerReturnsFalsy(program: Program, ref: CallRef): boolean {
   const handler = argument && program.evaluate({ ...ref, id: argument.value });
   if (handler?.is !== 'function') return false;
   return calleeReturnValues(program, handler).every((id) => {
-    const call = callOf(handler.unit, id);
+    const call = handler.unit.callOf(id);
     return isFalsyConstant(program, handler.unit, id) || (call !== undefined && isLog(program, handler.unit, call));
   });
 }
@@ -50,7 +48,7 @@ function isFalsyConstant(program: Program, unit: FileUnit, id: ValueId): boolean
 }
 
 export function isHttpResponse(program: Program, { unit, id }: Ref): boolean {
-  const call = callOf(unit, id);
+  const call = unit.callOf(id);
   if (call === undefined) return false;
   return callees(program, { unit, call }).every((callee) => callee.is === 'operation' && callee.library.category === 'http');
 }
@@ -71,7 +69,7 @@ export function returnsSuccessFlag(program: Program, ref: CallRef, property: str
 const setsSuccessFlag = defineFunctionQuery(
   (program: Program, { unit, function: fn, frame }: FunctionValue, name: string): boolean => {
     const results = returnsIn(functionBody(unit, fn)).flatMap(({ value, inCatch }) => {
-      const literal = unit.facts.values[value ?? -1];
+      const literal = unit.value(value);
       const properties = literal?.kind === 'object' ? literal.members.filter((member) => member.kind === 'property') : [];
       const property = properties.find(({ key }) => key === name);
       const flag = property && program.evaluate({ unit, id: property.value, frame });

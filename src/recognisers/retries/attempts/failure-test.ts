@@ -9,11 +9,10 @@ import {
   RETRY_OUTCOME,
 } from '../../../link/heuristics/retry-failures.ts';
 import { atomsOf, type Atom } from '../../../link/ir/atoms.ts';
-import { methodOf } from '../../../link/ir/chain.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
 import { callees } from '../../../link/values/callee.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { variableNamesOf, calledName } from '../../../link/values/words.ts';
+import { variableNamesOf } from '../../../link/values/words.ts';
 import { callIgnoringAwait, isAsyncResult, producingCall } from '../conditions/call-results.ts';
 import {
   asPrimitive,
@@ -47,7 +46,7 @@ const FAILED = failedIf(true);
 export function outcomeOfTest(program: Program, unit: FileUnit, test: ValueId, truth: boolean): TestOutcome | undefined {
   const call = callIgnoringAwait(unit, test);
   if (call !== undefined && isRetryPredicateCall(unit, call)) return receivesResult(unit, call) ? failedIf(truth) : undefined;
-  const value = unit.facts.values[test];
+  const value = unit.value(test);
   switch (value?.kind) {
     case 'binary':
       return comparisonOutcome(program, unit, value, truth);
@@ -69,7 +68,7 @@ export function outcomeOfTest(program: Program, unit: FileUnit, test: ValueId, t
 
 /** Matches `switch (response.status) { case 503: … }` and `switch (result.ok) { case false: … }`. */
 export function isFailureCase(program: Program, unit: FileUnit, subject: ValueId, label: ValueId): boolean {
-  const flag = unit.facts.values[label];
+  const flag = unit.value(label);
   if (flag?.kind === 'constant' && typeof flag.value === 'boolean')
     return propertyOutcome(program, unit, subject, flag.value)?.kind === 'failed';
   return statusComparisonFails(program, unit, { left: subject, operator: '===', right: label }, true) === true;
@@ -78,14 +77,14 @@ export function isFailureCase(program: Program, unit: FileUnit, subject: ValueId
 /** Matches `shouldRetry(response)` and `shouldRetry(response.status)`. */
 function receivesResult(unit: FileUnit, call: CallEvent): boolean {
   return call.arguments.some(({ value: id }) => {
-    const argument = unit.facts.values[id];
+    const argument = unit.value(id);
     return isAsyncResult(unit, argument?.kind === 'member' ? argument.object : id);
   });
 }
 
 /** Matches `err` in the callback `(err, data) => …`. */
 function isCallbackError(unit: FileUnit, parameter: Expression<'parameter'>): boolean {
-  const fn = unit.facts.functions[parameter.function];
+  const fn = unit.function(parameter.function);
   const isCallback = fn?.name === undefined || unit.index.passedTo.has(parameter.function);
   return isCallback && parameter.index === 0 && ERROR_FIRST_PARAMETER.test(fn?.parameters[0]?.name ?? '');
 }
@@ -98,7 +97,7 @@ function everyAlternativeFails(program: Program, unit: FileUnit, { operator, opt
 
 /** Matches `result.isErr()` and `[502, 503].includes(response.status)`. */
 function methodOutcome(program: Program, unit: FileUnit, call: CallEvent, truth: boolean): TestOutcome | undefined {
-  const method = methodOf(unit, call);
+  const method = unit.methodName(call);
   if (method === 'isErr' || method === 'isFailure') return failedIf(truth);
   return failedIf(method === 'isOk' ? !truth : statusLookupFails(program, unit, call, truth));
 }
@@ -146,7 +145,7 @@ function isErrorOfTuple(unit: FileUnit, id: ValueId): boolean {
   const read = asPropertyRead(unit, id);
   if (read?.property !== '0' || !variableNamesOf(unit, id).some((name) => ERROR_VARIABLE.test(name))) return false;
   const producer = isAsyncResult(unit, read.object) ? producingCall(unit, read.object) : undefined;
-  return producer !== undefined && ERROR_TUPLE_HELPER.test(calledName(unit, producer.call) ?? '');
+  return producer !== undefined && ERROR_TUPLE_HELPER.test(unit.callName(producer.call));
 }
 
 function comparisonOutcome(program: Program, unit: FileUnit, test: Expression<'binary'>, truth: boolean): TestOutcome | undefined {
@@ -158,7 +157,7 @@ function comparisonOutcome(program: Program, unit: FileUnit, test: Expression<'b
   }
   if (operator === 'in') {
     // `'error' in result`
-    const key = unit.facts.values[left];
+    const key = unit.value(left);
     return key?.kind === 'constant' && FAILURE_FIELD.test(String(key.value)) && isAsyncResult(unit, right) ? failedIf(truth) : undefined;
   }
   if (equalsRetryOutcome(unit, test, truth)) return FAILED;
@@ -168,7 +167,7 @@ function comparisonOutcome(program: Program, unit: FileUnit, test: Expression<'b
 /** Matches `outcome === Outcome.Retry` and `verdict === 'retry'`, where the left side comes from an awaited call. */
 function equalsRetryOutcome(unit: FileUnit, { left, operator, right }: Expression<'binary'>, truth: boolean): boolean {
   if (!isEqualityOperator(operator) || !impliesEqual(operator, truth)) return false;
-  const literal = unit.facts.values[right];
+  const literal = unit.value(right);
   const name = literal?.kind === 'constant' ? literal.value : asPropertyRead(unit, right)?.property;
   return RETRY_OUTCOME.test(String(name)) && sourceCallsOf(unit, left).some(({ used }) => used === 'awaited');
 }
@@ -180,7 +179,7 @@ function constantComparisonOutcome(program: Program, unit: FileUnit, test: Expre
   if (operator === '>' && constant === 0) return propertyOutcome(program, unit, left, truth); // `result.errors.length > 0`
   if (constant === undefined || !isEqualityOperator(operator)) return undefined;
   const isEqual = impliesEqual(operator, truth);
-  const field = unit.facts.values[left];
+  const field = unit.value(left);
   if (field?.kind !== 'member') return wholeResultOutcome(program, unit, left, constant, isEqual);
   // `response.ok === false` and `result.error !== null` are truthiness tests.
   if (constant === true || !constant) return propertyOutcome(program, unit, left, constant === true ? isEqual : !isEqual);

@@ -4,10 +4,8 @@ import { flowsFromRef } from '../../../link/dataflow/index.ts';
 import { DISCONNECTED_STATE, FAILED_STATE, RESULT_KIND_FIELD, SUCCEEDED_STATE } from '../../../link/heuristics/retry-failures.ts';
 import { rootOf } from '../../../link/ir/operands.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
-import { wordIn } from '../../../link/ir/word.ts';
 import type { Ref } from '../../../link/values/abstract.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { callOf } from '../../../link/values/words.ts';
 import { isAsyncResult } from '../conditions/call-results.ts';
 import { asPropertyRead } from '../conditions/expressions.ts';
 import { asNumber } from '../iterations/numbers.ts';
@@ -21,7 +19,7 @@ export function isErrorClass(program: Program, unit: FileUnit, id: ValueId): boo
       follow: (_value, ref) => {
         const type = program.evaluate(ref);
         if (type.is !== 'class') return [];
-        const base = type.unit.facts.classes[type.class]?.extends;
+        const base = type.unit.class(type.class)?.extends;
         return base === undefined ? [] : [{ unit: type.unit, id: base }];
       },
       matches: (_value, ref) => {
@@ -35,7 +33,7 @@ export function isErrorClass(program: Program, unit: FileUnit, id: ValueId): boo
 
 /** Matches `new Error(…)`, with any error class. */
 export function isNewError(program: Program, ref: Ref): boolean {
-  const call = callOf(ref.unit, ref.id);
+  const call = ref.unit.callOf(ref.id);
   return call?.construct === true && isErrorClass(program, ref.unit, call.callee);
 }
 
@@ -58,7 +56,7 @@ const STATUS_BY_NAME: ReadonlyMap<string, number> = new Map(
 export function statusCodeAt(program: Program, unit: FileUnit, id: ValueId): number | undefined {
   const value = program.evaluate({ unit, id });
   if (value.is === 'constant') return asNumber(value);
-  return STATUS_BY_NAME.get((wordIn(unit.facts, id) ?? '').replaceAll('_', '').toLowerCase());
+  return STATUS_BY_NAME.get((unit.identifier(id) ?? '').replaceAll('_', '').toLowerCase());
 }
 
 /** Matches `result.status === 'rejected'`, `result.status !== 'ok'` and `update.connection === 'close'`. */

@@ -18,7 +18,7 @@ const FIRST_REJECTED_STATUS = 300;
 
 /** Whether no response can make the test evaluate to `truth`. */
 export function isImpossibleStatus(program: Program, unit: FileUnit, id: ValueId, truth: boolean): boolean {
-  const test = unit.facts.values[id];
+  const test = unit.value(id);
   if (test?.kind !== 'binary') return false;
   // The output of an AWS Lambda invocation has one success status for each type of invocation.
   const read = asPropertyRead(unit, test.left);

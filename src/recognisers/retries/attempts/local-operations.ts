@@ -3,7 +3,6 @@ import { fileSystemModules, processPackages, promptPackages, readlineModules } f
 import type { CallEvent, FunctionId } from '../../../extract/file-facts.ts';
 import { someCall } from '../../../link/callgraph/traverse.ts';
 import { callsInBlock } from '../../../link/ir/calls.ts';
-import { methodOf } from '../../../link/ir/chain.ts';
 import { functionBody } from '../../../link/ir/enclosing.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
 import { reachOfCall, reachOfFunction } from '../../../models/calls/index.ts';
@@ -11,7 +10,7 @@ import { limits } from '../../../link/query/limits.ts';
 import type { CallRef, FunctionValue } from '../../../link/values/abstract.ts';
 import { callees } from '../../../link/values/callee.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { calledName, previousCallInChain } from '../../../link/values/words.ts';
+import { previousCallInChain } from '../../../link/values/words.ts';
 
 /** Whether the function makes only local calls, or starts a child process and makes no call that is known to be remote. */
 export function isLocalOperation(program: Program, fn: FunctionValue): boolean {
@@ -24,7 +23,7 @@ export function listensToLocalSource(program: Program, fn: FunctionValue): boole
   const calls = bodyCalls(fn);
   if (calls.some((ref) => reachOfCall(program, ref).locality === 'remote')) return false;
   return calls.some(
-    (ref) => startsProcess(program, ref) || streamsOrWatchesFile(program, ref) || calledName(ref.unit, ref.call) === 'createServer',
+    (ref) => startsProcess(program, ref) || streamsOrWatchesFile(program, ref) || ref.unit.callName(ref.call) === 'createServer',
   );
 }
 
@@ -65,6 +64,6 @@ export function promptsUser(program: Program, unit: FileUnit, calls: readonly Ca
 function isPrompt(program: Program, ref: CallRef): boolean {
   const { unit, call } = ref;
   if (callsPackage(program, ref, promptPackages)) return true;
-  const factory = methodOf(unit, call) === 'question' ? previousCallInChain(unit, call) : undefined;
+  const factory = unit.methodName(call) === 'question' ? previousCallInChain(unit, call) : undefined;
   return factory !== undefined && callsPackage(program, { unit, call: factory }, readlineModules);
 }

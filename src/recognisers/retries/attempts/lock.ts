@@ -4,7 +4,6 @@ import { ACQUIRE_METHOD, ACQUIRE_NAMED_LOCK, TRY_LOCK_ARGUMENT } from '../../../
 import type { CallRef } from '../../../link/values/abstract.ts';
 import { callees } from '../../../link/values/callee.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { calledName } from '../../../link/values/words.ts';
 
 /** Matches a lock operation in the catalog, a name like `acquire` or `setnx`, and an `NX` argument to any client. */
 export function isLockAttempt(program: Program, ref: CallRef): boolean {
@@ -12,9 +11,9 @@ export function isLockAttempt(program: Program, ref: CallRef): boolean {
   const operations = callees(program, ref).flatMap((callee) => (callee.is === 'operation' ? [callee.operation] : []));
   if (operations.some((operation) => operation.is === 'lock' || (operation.is === 'remote-call' && operation.lock !== undefined)))
     return true;
-  const name = calledName(unit, call) ?? '';
+  const name = unit.callName(call);
   if (ACQUIRE_METHOD.test(name) || ACQUIRE_NAMED_LOCK.test(name)) return true;
-  return call.arguments.some(({ value }) => isTryLockArgument(unit.facts.values[value]));
+  return call.arguments.some(({ value }) => isTryLockArgument(unit.value(value)));
 }
 
 /** Matches the last argument of `set(key, token, 'NX')` and of `set(key, token, { NX: true })`. */

@@ -8,13 +8,12 @@ import { isNonIdempotent } from '../../../models/side-effects/requests/non-idemp
 import { callees } from '../../../link/values/callee.ts';
 import { effectOf } from '../../../link/values/effect.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { calledName } from '../../../link/values/words.ts';
 
 /** Database and cache writes are excluded: an update that matches no row has lost a race with another writer, and has not failed. */
 export function isMutatingRequest(program: Program, unit: FileUnit, call: CallEvent): boolean {
   const ref = { unit, call };
   const operation = callees(program, ref).find((callee) => callee.is === 'operation');
-  const name = calledName(unit, call) ?? '';
+  const name = unit.callName(call);
   // A call that is not in the catalog is classified by its name, such as `upload` or `sendMail`.
   // A transport name such as `postJson` says only how a request is sent, and not what it does.
   if (operation === undefined) return SAVING_VERB.test(name) || (namesSideEffect(name) && !isTransportOnlyName(name));

@@ -14,7 +14,7 @@ import { readsClock } from '../../../models/clock/index.ts';
 import type { FunctionValue } from '../../../link/values/abstract.ts';
 import { callees } from '../../../link/values/callee.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { awaitedCall, calledName, callOf } from '../../../link/values/words.ts';
+import { awaitedCall } from '../../../link/values/words.ts';
 import { asPropertyRead, awaitOperandsIn } from '../conditions/expressions.ts';
 import { messageTextsOf } from '../conditions/log-messages.ts';
 import { keywordsIn } from '../conditions/keywords.ts';
@@ -27,7 +27,7 @@ export function throwsOnBooleanQuery({ unit, function: id }: FunctionValue): boo
   const branch = body.findLast((node) => node.kind === 'branch');
   if (branch === undefined) return false;
   const testedCalls = atomsOf(unit.facts, branch.test, true).flatMap(({ value }) => awaitedCall(unit, value) ?? []);
-  if (!testedCalls.some((call) => BOOLEAN_QUERY.test(calledName(unit, call) ?? ''))) return false;
+  if (!testedCalls.some((call) => BOOLEAN_QUERY.test(unit.callName(call)))) return false;
   return awaitOperandsIn(body).length === 1 && [branch.then, branch.else, body].some((block) => block.at(-1)?.kind === 'throw');
 }
 
@@ -40,7 +40,7 @@ export function throwsNotReady({ unit, function: id }: FunctionValue): boolean {
 export function endsInNotReadyError(unit: FileUnit, block: Block): boolean {
   const last = block.findLast(({ kind }) => kind === 'throw' || kind === 'branch');
   const exit = last?.kind === 'branch' ? last.then.at(-1) : last;
-  const newError = exit?.kind === 'throw' ? callOf(unit, exit.value) : undefined;
+  const newError = exit?.kind === 'throw' ? unit.callOf(exit.value) : undefined;
   return newError !== undefined && messageTextsOf(unit, [newError]).some((text) => NOT_READY_MESSAGE.test(text));
 }
 
@@ -67,7 +67,7 @@ export function throwsUntilQuantityReached(program: Program, fn: FunctionValue):
 
 /** Matches `count < expected` and `rows.length === 0` on a call's result. Statuses, attempt counts and times are excluded. */
 function comparesQuantity(program: Program, unit: FileUnit, { value: id, truth }: Atom): boolean {
-  const test = unit.facts.values[id];
+  const test = unit.value(id);
   if (test?.kind !== 'binary') return false;
   const isOrdering = /^[<>]=?$/.test(test.operator);
   const isSizeEquality = /^===?$/.test(test.operator) && /^(length|size)$/.test(asPropertyRead(unit, test.left)?.property ?? '');

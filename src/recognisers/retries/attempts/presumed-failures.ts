@@ -18,7 +18,6 @@ import { callsInBlock } from '../../../link/ir/calls.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
 import type { CallRef } from '../../../link/values/abstract.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { calledName } from '../../../link/values/words.ts';
 import { messageTextsOf } from '../conditions/log-messages.ts';
 import { testsAttemptCounter } from '../conditions/names.ts';
 import { testsOf, type Failure, type Path } from '../conditions/path.ts';
@@ -97,21 +96,21 @@ function testsOnResult(unit: FileUnit, tests: readonly Atom[], call: CallEvent):
 
 /** A client that polls its position in a queue of waiters does not compete with the others for the lock. */
 function pollsQueuePosition(program: Program, ref: CallRef): boolean {
-  return QUEUE_POSITION_READ.test(calledName(ref.unit, ref.call) ?? '') && !isLockAttempt(program, ref);
+  return QUEUE_POSITION_READ.test(ref.unit.callName(ref.call)) && !isLockAttempt(program, ref);
 }
 
 /** Matches a lock call, any call in a function like `withLock`, and a call that is followed by "could not acquire the lock". */
 function contendsForLock(program: Program, { unit, function: id, call }: Candidate, requests: readonly CallEvent[]): boolean {
   if (isLockAttempt(program, { unit, call })) return true;
   // A loop that only reads, or that follows the lock attempt, is waiting for the holder to fill a cache.
-  if (requests.every((request) => LOOKUP_PREFIX.test(calledName(unit, request) ?? ''))) return false;
-  const calls = unit.index.callsOf.get(id) ?? [];
+  if (requests.every((request) => LOOKUP_PREFIX.test(unit.callName(request)))) return false;
+  const calls = unit.callsIn(id);
   if (calls.some((earlier) => earlier.span[1] < call.span[0] && isLockAttempt(program, { unit, call: earlier }))) return false;
   const laterMessages = messageTextsOf(
     unit,
     calls.filter(({ span }) => span[0] > call.span[0]),
   );
-  return LOCKING_FUNCTION.test(unit.facts.functions[id]?.name ?? '') || laterMessages.some((text) => LOCK_LOG_TEXT.test(text));
+  return LOCKING_FUNCTION.test(unit.function(id)?.name ?? '') || laterMessages.some((text) => LOCK_LOG_TEXT.test(text));
 }
 
 /** Matches a test of the result for 429 or a 5xx status, such as `reply.meta.code === 429`, and a read of `result.UnprocessedItems`. */
@@ -129,7 +128,7 @@ function reactsToOverload(program: Program, { unit, call, tests }: Candidate): b
 function isDescribedAsRetry(program: Program, candidate: Candidate): boolean {
   const { unit, function: id, body, call } = candidate;
   if (hasPollingNames(program, candidate)) return false;
-  if (unit.facts.values[call.callee]?.kind === 'parameter' && RETRY_OR_ATTEMPT_NAME.test(unit.facts.functions[id]?.name ?? '')) return true;
+  if (unit.callee(call)?.kind === 'parameter' && RETRY_OR_ATTEMPT_NAME.test(unit.function(id)?.name ?? '')) return true;
   // Messages in a catch clause describe an exception, and those in `new Error()` describe giving up.
   const messages = messageTextsOf(
     unit,
@@ -153,12 +152,12 @@ function countsWriteAttempts(program: Program, candidate: Candidate, delayed: re
     return false;
   if (isMutatingRequest(program, unit, call)) return true;
   // Any other call except a lookup counts if it is repeated after its callee has caught an error.
-  const isLookup = LOOKUP_VERB.test(calledName(unit, call) ?? '');
+  const isLookup = LOOKUP_VERB.test(unit.callName(call));
   return !isLookup && delayed.every((path) => failureCaughtByCallee(program, unit, path)?.call === call);
 }
 
 /** Whether the function, the callee or a condition has a name like `pending` or `isReady`. */
 function hasPollingNames(program: Program, { unit, function: id, call, tests }: Candidate): boolean {
   const keywords = tests.flatMap(({ value }) => keywordsIn(program, unit, value));
-  return [unit.facts.functions[id]?.name ?? '', calledName(unit, call) ?? '', ...keywords].some((name) => PROGRESS_WORD.test(name));
+  return [unit.function(id)?.name ?? '', unit.callName(call), ...keywords].some((name) => PROGRESS_WORD.test(name));
 }

@@ -6,13 +6,11 @@ import { callsInBlock, hasCallback } from '../../../link/ir/calls.ts';
 import { rootOf } from '../../../link/ir/operands.ts';
 import { variableReadBy } from '../../../link/ir/same-value.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
-import { wordIn } from '../../../link/ir/word.ts';
 import { reachOfCall, reachOfFunction } from '../../../models/calls/index.ts';
 import { awaitedIn, hasWait, wrapsWait } from '../../../models/sleep/index.ts';
 import type { Ref } from '../../../link/values/abstract.ts';
 import { callees } from '../../../link/values/callee.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { callOf, receiverOf } from '../../../link/values/words.ts';
 import { callDeliveringTo, callIgnoringAwait } from '../conditions/call-results.ts';
 import { awaitOperandsIn } from '../conditions/expressions.ts';
 import type { Failure, Path } from '../conditions/path.ts';
@@ -36,10 +34,10 @@ function possibleCauses(unit: FileUnit, failure: Failure): readonly CallEvent[] 
     case 'catch': {
       // The awaited call may start before the block: `const pending = load(); try { await pending; }`.
       const { block } = failure.region;
-      return [...callsInBlock(block), ...awaitOperandsIn(block).flatMap((id) => callOf(unit, id) ?? [])];
+      return [...callsInBlock(block), ...awaitOperandsIn(block).flatMap((id) => unit.callOf(id) ?? [])];
     }
     case 'rejected': {
-      const promise = receiverOf(unit, failure.call);
+      const promise = unit.receiverId(failure.call);
       return promise === undefined ? [] : sourceCallsOf(unit, promise);
     }
     case 'test':
@@ -52,7 +50,7 @@ function possibleCauses(unit: FileUnit, failure: Failure): readonly CallEvent[] 
 /** Matches `shouldRetry(response)` and `isTransient(error)`. `retry()` and `retry(() => …)` make attempts, so they are excluded. */
 export function isRetryPredicateCall(unit: FileUnit, call: CallEvent): boolean {
   const callee = rootOf(unit.facts, call.callee, ['default']);
-  const name = variableReadBy(unit, callee) === undefined ? wordIn(unit.facts, callee) : undefined;
+  const name = variableReadBy(unit, callee) === undefined ? unit.identifier(callee) : undefined;
   if (name === undefined || (name === 'retry' && call.arguments.length === 0)) return false;
   return RETRY_PREDICATE.test(name) && !hasCallback({ unit, call });
 }
@@ -82,7 +80,7 @@ export function isAttempt(program: Program, ref: Ref): boolean {
 }
 
 /** The calls whose results flow into the value, also through the parameter of a callback. The outermost call comes first. */
-export function sourceCallsOf(unit: FileUnit, id: ValueId): readonly CallEvent[] {
+export function sourceCallsOf(unit: FileUnit, id: ValueId | undefined): readonly CallEvent[] {
   return callsFlowingInto(unit, id, {
     edges: ['receiver', 'argument', 'awaited', 'default', 'member', 'binary', 'unary', 'choice', 'merge'],
     follow: (value) => {

@@ -3,14 +3,13 @@
  * The result is true if the request failed, false if it succeeded, and undefined if either is possible.
  */
 import type { CallEvent, ValueId } from '../../../extract/file-facts.ts';
+import { argumentId } from '../../../link/ir/calls.ts';
 import { FAILURE_STATUS_LIST } from '../../../link/heuristics/retry-failures.ts';
 import { rootOf } from '../../../link/ir/operands.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
-import { wordIn } from '../../../link/ir/word.ts';
 import { callees } from '../../../link/values/callee.ts';
 import { effectOf } from '../../../link/values/effect.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { callOf } from '../../../link/values/words.ts';
 import { asStatusRead, isAsyncResult, producingCall } from '../conditions/call-results.ts';
 import { asPropertyRead, impliesEqual, isEqualityOperator, type Expression, type PropertyRead } from '../conditions/expressions.ts';
 import { evaluateElements } from '../conditions/keywords.ts';
@@ -47,12 +46,12 @@ function isResponseToWrite(program: Program, unit: FileUnit, response: ValueId):
 export function statusLookupFails(program: Program, unit: FileUnit, call: CallEvent, truth: boolean): boolean | undefined {
   const method = asPropertyRead(unit, call.callee);
   if (method?.property !== 'includes' && method?.property !== 'has') return undefined;
-  const status = asStatusRead(unit, call.arguments[0]?.value ?? -1);
+  const status = asStatusRead(unit, argumentId(call, 0));
   if (status === undefined || !canReportFailure(program, unit, status)) return undefined;
   const codes = numbersIn(program, unit, method.object);
   const listsSuccesses = codes?.some((code) => code < 300) === true;
   if (listsSuccesses) return !truth;
-  const listsFailures = codes?.every((code) => code >= 400) ?? FAILURE_STATUS_LIST.test(wordIn(unit.facts, method.object) ?? '');
+  const listsFailures = codes?.every((code) => code >= 400) ?? FAILURE_STATUS_LIST.test(unit.identifier(method.object) ?? '');
   return truth && listsFailures ? true : undefined;
 }
 
@@ -61,7 +60,7 @@ function numbersIn(program: Program, unit: FileUnit, id: ValueId): readonly numb
   const source = rootOf(unit.facts, id, ['fallback']);
   const list = program.evaluate({ unit, id: source });
   if (list.is === 'array') return evaluateElements(program, list.ref).flatMap((element) => asNumber(element) ?? []);
-  const call = callOf(unit, source);
+  const call = unit.callOf(source);
   const elements = call?.construct === true ? call.arguments[0] : undefined;
   return elements && numbersIn(program, unit, elements.value);
 }

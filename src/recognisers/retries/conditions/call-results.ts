@@ -4,31 +4,28 @@ import { flowsFrom } from '../../../link/dataflow/index.ts';
 import { ERROR_FIRST_PARAMETER } from '../../../link/heuristics/callbacks.ts';
 import { rootOf } from '../../../link/ir/operands.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
-import { wordIn } from '../../../link/ir/word.ts';
 import type { CallRef } from '../../../link/values/abstract.ts';
-import { callOf } from '../../../link/values/words.ts';
 import { asPropertyRead, type Expression, type PropertyRead } from './expressions.ts';
 
 const STATUS_PROPERTIES = new Set(['status', 'statusCode', 'StatusCode']);
 
 /** Matches `response.status` and `response.statusCode`. */
-export function asStatusRead(unit: FileUnit, id: ValueId): PropertyRead | undefined {
+export function asStatusRead(unit: FileUnit, id: ValueId | undefined): PropertyRead | undefined {
   const read = asPropertyRead(unit, id);
   return read !== undefined && STATUS_PROPERTIES.has(read.property) ? read : undefined;
 }
 
 /** The call of either `call()` or `await call()`. */
 export function callIgnoringAwait(unit: FileUnit, id: ValueId): CallEvent | undefined {
-  return callOf(unit, rootOf(unit.facts, id, ['awaited']));
+  return unit.callOf(rootOf(unit.facts, id, ['awaited']));
 }
 
 /** The call that produced the value, followed back through variables and `.then()`: `load()` for `await load().then(parse)`. */
 export function producingCall(unit: FileUnit, id: ValueId): CallRef | undefined {
-  const { calls, values } = unit.facts;
   const directProducer = (value: Value): CallEvent | undefined =>
-    value.kind === 'result' ? calls[value.call] : callDeliveringTo(unit, value);
+    value.kind === 'result' ? unit.call(value.call) : callDeliveringTo(unit, value);
   const receiverOfThen = (value: Value): readonly ValueId[] | undefined => {
-    const callee = asPropertyRead(unit, directProducer(value)?.callee ?? -1);
+    const callee = asPropertyRead(unit, directProducer(value)?.callee);
     return callee?.property === 'then' ? [callee.object] : undefined;
   };
   const { match } = flowsFrom(unit, id, {
@@ -36,19 +33,19 @@ export function producingCall(unit: FileUnit, id: ValueId): CallRef | undefined 
     follow: receiverOfThen,
     matches: (value) => directProducer(value) !== undefined && receiverOfThen(value) === undefined,
   });
-  const result = values[match ?? -1];
+  const result = unit.value(match);
   const call = result && directProducer(result);
   return call && { unit, call };
 }
 
 /** The call that receives the callback, given the parameter `result` of `.then((result) => …)` or `load((error, result) => …)`. */
-export function callDeliveringTo({ facts, index }: FileUnit, parameter: Value): CallEvent | undefined {
+export function callDeliveringTo(unit: FileUnit, parameter: Value): CallEvent | undefined {
   if (parameter.kind !== 'parameter') return undefined;
-  const passedTo = index.passedTo.get(parameter.function);
+  const passedTo = unit.passedTo(parameter.function);
   if (passedTo === undefined) return undefined;
   // Only the first callback of `.then()` receives the result. The second receives the error.
-  if (wordIn(facts, passedTo.call.callee) === 'then') return passedTo.position === 0 ? passedTo.call : undefined;
-  const isErrorFirst = ERROR_FIRST_PARAMETER.test(facts.functions[parameter.function]?.parameters[0]?.name ?? '');
+  if (unit.callName(passedTo.call) === 'then') return passedTo.position === 0 ? passedTo.call : undefined;
+  const isErrorFirst = ERROR_FIRST_PARAMETER.test(unit.function(parameter.function)?.parameters[0]?.name ?? '');
   return isErrorFirst && parameter.index === 1 ? passedTo.call : undefined;
 }
 
@@ -62,9 +59,9 @@ export function isAsyncResult(unit: FileUnit, id: ValueId): boolean {
 }
 
 /** `response` in `{ status: response.status, body }`. */
-function statusSources({ facts }: FileUnit, { members }: Expression<'object'>): readonly ValueId[] {
+function statusSources(unit: FileUnit, { members }: Expression<'object'>): readonly ValueId[] {
   return members.flatMap((member) => {
-    const status = member.kind === 'property' && STATUS_PROPERTIES.has(member.key) ? facts.values[member.value] : undefined;
+    const status = member.kind === 'property' && STATUS_PROPERTIES.has(member.key) ? unit.value(member.value) : undefined;
     return status?.kind === 'member' ? [status.object] : [];
   });
 }

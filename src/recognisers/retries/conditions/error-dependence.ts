@@ -3,21 +3,19 @@ import type { ValueId } from '../../../extract/file-facts.ts';
 import { flowsFrom } from '../../../link/dataflow/index.ts';
 import { REJECTION_PARAMETER } from '../../../link/heuristics/retry-causes.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
-import { wordIn } from '../../../link/ir/word.ts';
 
 /** Whether the value is computed from a caught error or a parameter named like one: `error.status >= 500`, `isTransient(err)`. */
 export function dependsOnError(unit: FileUnit, id: ValueId): boolean {
   return flowsFrom(unit, id, {
     edges: ['binary', 'unary', 'member', 'awaited', 'argument', 'receiver'],
-    matches: ({ kind }, source) =>
-      kind === 'caught' || (kind === 'parameter' && REJECTION_PARAMETER.test(wordIn(unit.facts, source) ?? '')),
+    matches: ({ kind }, source) => kind === 'caught' || (kind === 'parameter' && REJECTION_PARAMETER.test(unit.identifier(source) ?? '')),
   }).found;
 }
 
 /** Matches `error.code === '23505'` after `const { error } = await insert()`. Some clients return errors instead of throwing them. */
-export function comparesReturnedError({ facts: { values } }: FileUnit, id: ValueId): boolean {
-  const test = values[id];
-  const field = test?.kind === 'binary' ? values[test.left] : undefined;
-  const error = field?.kind === 'member' ? values[field.object] : undefined;
-  return error?.kind === 'member' && error.property === 'error' && values[error.object]?.kind === 'awaited';
+export function comparesReturnedError(unit: FileUnit, id: ValueId): boolean {
+  const test = unit.value(id);
+  const field = test?.kind === 'binary' ? unit.value(test.left) : undefined;
+  const error = field?.kind === 'member' ? unit.value(field.object) : undefined;
+  return error?.kind === 'member' && error.property === 'error' && unit.value(error.object)?.kind === 'awaited';
 }

@@ -14,8 +14,7 @@ import { nodesIn } from '../../../link/ir/nodes.ts';
 import { operands } from '../../../link/ir/operands.ts';
 import { contains } from '../../../link/ir/span.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
-import { calleeName, lastSegment, valueName } from '../../../link/values/name.ts';
-import { callOf } from '../../../link/values/words.ts';
+import { calleeText, lastSegment, valueName } from '../../../link/values/name.ts';
 import { dependsOnError } from './error-dependence.ts';
 
 /** Searches the function and its nested functions. `within` restricts the search to one span. */
@@ -28,7 +27,7 @@ export function distinguishesErrorKinds(unit: FileUnit, id: FunctionId, within?:
 function examinesErrorKind(unit: FileUnit, node: Node): boolean {
   switch (node.kind) {
     case 'call': // `isRetryable(error)` or `bail(error)`. `controller.abort()` only ends one attempt, whatever its error.
-      return ERROR_CLASSIFIER.test(calleeName(unit, node)) && !CONTROLLER_ABORT.test(calleeName(unit, node));
+      return ERROR_CLASSIFIER.test(calleeText(unit, node)) && !CONTROLLER_ABORT.test(calleeText(unit, node));
     case 'compare':
       return comparesErrorKind(unit, node);
     case 'branch':
@@ -50,14 +49,14 @@ function comparesErrorKind(unit: FileUnit, { operator, left, right }: CompareEve
 
 /** 300 is included because `status < 300` is a test for success. */
 function isSuccessCode(unit: FileUnit, id: ValueId): boolean {
-  const code = unit.facts.values[id];
+  const code = unit.value(id);
   if (code?.kind !== 'constant') return false;
   return typeof code.value === 'number' ? code.value >= 200 && code.value <= 300 : SUCCESS_CODE.test(String(code.value));
 }
 
 /** Matches `error.isRetryable` and its negation. */
 function testsRetryableFlag(unit: FileUnit, test: ValueId): boolean {
-  const value = unit.facts.values[test];
+  const value = unit.value(test);
   return ERROR_CLASSIFIER.test(valueName(unit, value?.kind === 'unary' ? value.operand : test));
 }
 
@@ -72,10 +71,10 @@ function passesErrorCodeToCall(unit: FileUnit, test: ValueId): boolean {
 /** Matches `error.statusCode` and `get(error, 'response.statusCode')`. */
 function readsErrorCode(unit: FileUnit, id: ValueId): boolean {
   if (!dependsOnError(unit, id)) return false;
-  const getter = callOf(unit, id);
+  const getter = unit.callOf(id);
   if (getter === undefined) return ERROR_CODE_NAME.test(lastSegment(valueName(unit, id)));
   return getter.arguments.some((argument) => {
-    const path = unit.facts.values[argument.value];
+    const path = unit.value(argument.value);
     return path?.kind === 'constant' && ERROR_CODE_NAME.test(lastSegment(String(path.value)));
   });
 }

@@ -1,9 +1,10 @@
 /** Small queries that the retry recognisers share, about operators, properties, calls and constants. */
 import type { Block, CallEvent, Value, ValueId } from '../../../extract/file-facts.ts';
+import { argumentId } from '../../../link/ir/calls.ts';
 import { factsOf } from '../../../link/callgraph/callers.ts';
-import { methodOf } from '../../../link/ir/chain.ts';
 import { nodesIn } from '../../../link/ir/nodes.ts';
-import type { FileUnit, MemberWrite } from '../../../link/ir/unit.ts';
+import type { FileUnit } from '../../../link/ir/unit.ts';
+import type { MemberWrite } from '../../../link/ir/file-index.ts';
 import type { Abstract, CallRef, FunctionValue } from '../../../link/values/abstract.ts';
 import { callees } from '../../../link/values/callee.ts';
 import type { Program } from '../../../link/values/program.ts';
@@ -32,8 +33,8 @@ export interface PropertyRead {
 }
 
 /** Matches `object.property`, but not `object[key]`. */
-export function asPropertyRead({ facts }: FileUnit, id: ValueId): PropertyRead | undefined {
-  const value = facts.values[id];
+export function asPropertyRead(unit: FileUnit, id: ValueId | undefined): PropertyRead | undefined {
+  const value = unit.value(id);
   return value?.kind === 'member' && typeof value.property === 'string' ? { object: value.object, property: value.property } : undefined;
 }
 
@@ -46,9 +47,9 @@ export function writesToProperty({ index }: FileUnit, property: string | ValueId
 
 /** `handler` in `promise.catch(handler)` and in `promise.then(onSuccess, handler)`. */
 export function rejectionHandlerOf(unit: FileUnit, call: CallEvent): ValueId | undefined {
-  const method = methodOf(unit, call);
-  if (method === 'catch') return call.arguments[0]?.value;
-  return method === 'then' ? call.arguments[1]?.value : undefined;
+  const method = unit.methodName(call);
+  if (method === 'catch') return argumentId(call, 0);
+  return method === 'then' ? argumentId(call, 1) : undefined;
 }
 
 /** The operand of each `await` in the block. */

@@ -3,6 +3,7 @@
  * Callers match the keywords against patterns to learn which failures are retried.
  */
 import type { BranchRegion, CallId, FunctionId, Value, ValueId } from '../../../extract/file-facts.ts';
+import { argumentIds } from '../../../link/ir/calls.ts';
 import { factsOf } from '../../../link/callgraph/callers.ts';
 import { flowsFrom, search, sourcesOf } from '../../../link/dataflow/index.ts';
 import { CONFLICT_ERROR, LOCAL_ERROR_CODE, SQLITE_BUSY_MESSAGE, SQLITE_CODE_PREFIX } from '../../../link/heuristics/retry-causes.ts';
@@ -16,7 +17,6 @@ import { possibleValuesOf, type Abstract, type Frame, type FunctionValue, type R
 import { callees } from '../../../link/values/callee.ts';
 import type { Program } from '../../../link/values/program.ts';
 import { returnsOf } from '../../../link/values/result.ts';
-import { callOf, receiverOf } from '../../../link/values/words.ts';
 import { comparesReturnedError, dependsOnError } from './error-dependence.ts';
 import { testsOf, type Path } from './path.ts';
 
@@ -34,7 +34,7 @@ export function failureKeywords(program: Program, unit: FileUnit, path: Path, fr
 function errorFilterKeywords(program: Program, unit: FileUnit, test: Atom, frame: Frame | undefined): readonly string[] {
   if (dependsOnError(unit, test.value) && !callsTrivialPredicate(program, unit, test.value, frame)) {
     // A negative match only excludes errors, and a parameter such as `shouldRetry` leaves the choice to the caller.
-    const callsParameter = unit.facts.values[callOf(unit, test.value)?.callee ?? -1]?.kind === 'parameter';
+    const callsParameter = unit.callee(unit.callOf(test.value))?.kind === 'parameter';
     return isPositiveMatch(unit, test) && !callsParameter ? keywordsIn(program, unit, test.value) : [UNNAMED_FILTER];
   }
   if (comparesReturnedError(unit, test.value)) return isPositiveMatch(unit, test) ? keywordsIn(program, unit, test.value) : [];
@@ -48,7 +48,7 @@ export function isPositiveMatch(unit: FileUnit, { value, truth }: Atom): boolean
 
 /** Matches `a != b` and `a !== b`. */
 export function isNotEqualTest(unit: FileUnit, id: ValueId): boolean {
-  const value = unit.facts.values[id];
+  const value = unit.value(id);
   return value?.kind === 'binary' && value.operator.startsWith('!');
 }
 
@@ -73,7 +73,7 @@ function callsTrivialPredicate(program: Program, unit: FileUnit, test: ValueId, 
     flowsFrom(unit, test, {
       edges: ['binary', 'unary', 'awaited'],
       matches: (_value, id) => {
-        const call = callOf(unit, id);
+        const call = unit.callOf(id);
         return call !== undefined && possibleValuesOf(program.evaluate({ unit, id: call.callee, frame })).every(isTrivial);
       },
     }).found
@@ -82,20 +82,19 @@ function callsTrivialPredicate(program: Program, unit: FileUnit, test: ValueId, 
 
 /** Matches `() => true` and `(error) => { if (error) return true; return false; }`. */
 function treatsAllErrorsAlike(program: Program, predicate: FunctionValue): boolean {
-  const { facts } = predicate.unit;
   const fn = factsOf(predicate);
   if (fn === undefined) return false;
-  const results = returnsOf(program, fn).map(({ value }) => facts.values[value ?? -1]);
+  const results = returnsOf(program, fn).map(({ value }) => predicate.unit.value(value));
   if (results.length === 0 || !results.every((result) => result?.kind === 'constant')) return false;
   if (new Set(results.map(({ value }) => value)).size === 1) return true;
   const isPresenceCheck = ({ test, then }: BranchRegion): boolean =>
-    then.length === 1 && atomsOf(facts, test, true).every(({ value }) => facts.values[value]?.kind === 'parameter');
+    then.length === 1 && atomsOf(predicate.unit.facts, test, true).every(({ value }) => predicate.unit.value(value)?.kind === 'parameter');
   return fn.body.every((node) => node.kind === 'return' || (node.kind === 'branch' && isPresenceCheck(node)));
 }
 
 /** The names and constants in an expression, and in the project functions that it calls. */
 export function keywordsIn(program: Program, unit: FileUnit, id: ValueId, depth = 0): readonly string[] {
-  const value = unit.facts.values[id];
+  const value = unit.value(id);
   if (value === undefined || depth > limits.retryPaths.wordDepth) return [];
   const descend = (operand: ValueId): readonly string[] => keywordsIn(program, unit, operand, depth + 1);
   switch (value.kind) {
@@ -109,7 +108,7 @@ export function keywordsIn(program: Program, unit: FileUnit, id: ValueId, depth 
     case 'regexp':
       return [value.text];
     case 'class':
-      return [unit.facts.classes[value.class]?.name ?? ''];
+      return [unit.class(value.class)?.name ?? ''];
     case 'result':
       return callKeywords(program, unit, value.call, depth + 1);
     default:
@@ -128,9 +127,12 @@ export function keywordsOfFunction(program: Program, unit: FileUnit, id: Functio
 }
 
 /** The operands of `a || b || c`, so that a long list of error codes counts as one level of nesting. */
-function flattenChoice({ facts: { values } }: FileUnit, test: ValueId): readonly ValueId[] {
-  const next = (id: ValueId): readonly ValueId[] => (values[id]?.kind === 'choice' ? values[id].options : []);
-  return search([test], { next }).visited.filter((id) => values[id]?.kind !== 'choice');
+function flattenChoice(unit: FileUnit, test: ValueId): readonly ValueId[] {
+  const next = (id: ValueId): readonly ValueId[] => {
+    const value = unit.value(id);
+    return value?.kind === 'choice' ? value.options : [];
+  };
+  return search([test], { next }).visited.filter((id) => unit.value(id)?.kind !== 'choice');
 }
 
 function referencedName(value: Value | undefined): readonly string[] {
@@ -146,18 +148,18 @@ function constantKeywords(program: Program, ref: Ref): readonly string[] {
 
 /** The evaluated elements of an array literal. */
 export function evaluateElements(program: Program, literal: Ref): readonly Abstract[] {
-  const array = literal.unit.facts.values[literal.id];
+  const array = literal.unit.value(literal.id);
   return array?.kind === 'array' ? array.elements.map(({ value }) => program.evaluate({ ...literal, id: value })) : [];
 }
 
 /** The keywords of a call: its name, its arguments, its receiver and the bodies of its callees. */
 function callKeywords(program: Program, unit: FileUnit, id: CallId, depth: number): readonly string[] {
-  const call = unit.facts.calls[id];
+  const call = unit.call(id);
   if (call === undefined) return [];
   const functions = callees(program, { unit, call }).filter((callee) => callee.is === 'function');
-  const inputs = [...call.arguments.map(({ value }) => value), receiverOf(unit, call)].filter((input) => input !== undefined);
+  const inputs = [...argumentIds(call), unit.receiverId(call)].filter((input) => input !== undefined);
   return [
-    ...referencedName(unit.facts.values[call.callee]),
+    ...referencedName(unit.callee(call)),
     ...inputs.flatMap((input) => keywordsIn(program, unit, input, depth)),
     ...functions.flatMap(({ fn }) => [factsOf(fn)?.name, ...keywordsOfFunction(program, fn.unit, fn.function, depth)]),
   ].filter((keyword) => keyword !== undefined);

@@ -16,9 +16,9 @@ export function messageTextsOf(unit: FileUnit, calls: readonly CallEvent[]): rea
 }
 
 /** The constant parts of a string, a template or a concatenation, joined by `…`. */
-function concatenatedText({ facts }: FileUnit, id: ValueId): string {
-  const { visited } = search([facts.values[id]], {
-    next: (value) => (value?.kind === 'binary' ? [facts.values[value.left], facts.values[value.right]] : []),
+function concatenatedText(unit: FileUnit, id: ValueId): string {
+  const { visited } = search([unit.value(id)], {
+    next: (value) => (value?.kind === 'binary' ? [unit.value(value.left), unit.value(value.right)] : []),
   });
   return visited
     .filter((value) => value?.kind !== 'binary')

@@ -11,13 +11,12 @@ import {
 } from '../../../link/heuristics/retry-readiness.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
 import type { CallRef } from '../../../link/values/abstract.ts';
-import { calledName, namesInExpression } from '../../../link/values/words.ts';
+import { namesInExpression } from '../../../link/values/words.ts';
 
 /** Whether the file is a wait script, or the nearest named function has a name like `waitForSchema` or `pollStatus`. */
 export function hasPollingName(unit: FileUnit, id: FunctionId): boolean {
   if (WAIT_SCRIPT_PATH.test(unit.path)) return true;
-  const { functions } = unit.facts;
-  for (let fn = functions[id]; fn !== undefined; fn = functions[fn.parent ?? -1]) {
+  for (let fn = unit.function(id); fn !== undefined; fn = unit.function(fn.parent)) {
     if (fn.name !== undefined) return POLLING_FUNCTION.test(fn.name) && !NON_POLLING_FUNCTION.test(fn.name);
   }
   return false;
@@ -25,7 +24,7 @@ export function hasPollingName(unit: FileUnit, id: FunctionId): boolean {
 
 /** Matches `retry(check, { delay: settings.pollIntervalMs })`. The name of the setting shows that the author means a poll. */
 export function hasPollIntervalOption({ unit, call }: CallRef): boolean {
-  const literals = call.arguments.map(({ value }) => unit.facts.values[value]).filter((value) => value?.kind === 'object');
+  const literals = call.arguments.map(({ value }) => unit.value(value)).filter((value) => value?.kind === 'object');
   const options = literals.flatMap(({ members }) => members).filter((member) => member.kind === 'property');
   return options.some(
     ({ key, value }) => PACING_OPTION.test(key) && namesInExpression(unit, value).some((word) => POLL_SETTING.test(word)),
@@ -33,22 +32,22 @@ export function hasPollIntervalOption({ unit, call }: CallRef): boolean {
 }
 
 /** Matches `attempt < max` and `retries > 0`. */
-export function testsAttemptCounter(unit: FileUnit, test: ValueId): boolean {
-  return unit.facts.values[test]?.kind === 'binary' && namesInExpression(unit, test).some((word) => ATTEMPT_COUNTER.test(word));
+export function testsAttemptCounter(unit: FileUnit, test: ValueId | undefined): boolean {
+  return unit.value(test)?.kind === 'binary' && namesInExpression(unit, test).some((word) => ATTEMPT_COUNTER.test(word));
 }
 
 /** Matches calls such as `client.connect()` and `createChannel()`. */
 export function isConnectCall(unit: FileUnit, call: CallEvent): boolean {
-  const name = calledName(unit, call);
-  return name !== undefined && CONNECT_FUNCTION.test(name);
+  const name = unit.callName(call);
+  return name !== '' && CONNECT_FUNCTION.test(name);
 }
 
 /** Matches functions with a name like `connect` or `#connect`. */
 export function isConnectFunction(unit: FileUnit, id: FunctionId): boolean {
-  return CONNECT_FUNCTION.test(unit.facts.functions[id]?.name?.replace(/^[#_]/, '') ?? '');
+  return CONNECT_FUNCTION.test(unit.function(id)?.name?.replace(/^[#_]/, '') ?? '');
 }
 
 /** Matches functions with a name like `scheduleRestart`. */
 export function isRestartFunction(unit: FileUnit, id: FunctionId): boolean {
-  return RESTART_FUNCTION.test(unit.facts.functions[id]?.name ?? '');
+  return RESTART_FUNCTION.test(unit.function(id)?.name ?? '');
 }

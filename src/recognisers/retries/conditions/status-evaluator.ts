@@ -3,6 +3,7 @@
  * it is named: for 404, `!error.response || error.response.status >= 500` is false, and `axios.isAxiosError(error)` is true.
  */
 import type { Block, Value, ValueId } from '../../../extract/file-facts.ts';
+import { argumentId } from '../../../link/ir/calls.ts';
 import { factsOf } from '../../../link/callgraph/callers.ts';
 import { flowsFrom } from '../../../link/dataflow/index.ts';
 import { HTTP_STATUS_FIELD, NO_RESPONSE_ERROR } from '../../../link/heuristics/retry-error-filters.ts';
@@ -14,7 +15,7 @@ import type { CallRef, FunctionValue, Ref } from '../../../link/values/abstract.
 import { calleeOf } from '../../../link/values/callee.ts';
 import { frameOf } from '../../../link/values/frames.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { callName, callOf, receiverOf, textOf, wordOf } from '../../../link/values/words.ts';
+import { textOf } from '../../../link/values/words.ts';
 import { isComparisonOperator, isEqualityOperator, type Expression } from './expressions.ts';
 import { testsOf, type Path } from './path.ts';
 
@@ -57,7 +58,7 @@ export class StatusEvaluator {
   }
 
   #evaluate(ref: Ref): Result {
-    const value = ref.unit.facts.values[ref.id];
+    const value = ref.unit.value(ref.id);
     if (value === undefined || this.#depth > limits.retryPaths.filterDepth) return 'unresolved';
     if (this.#isFailure(ref)) return 'failure';
     const results = getOrCreate(this.#results, ref.frame ?? ref.unit, () => new Map<Value, Result>());
@@ -106,7 +107,7 @@ export class StatusEvaluator {
     const name = String(property);
     if (HTTP_STATUS_FIELD.test(name)) return { constant: this.#status };
     // p-retry passes `{ error, attemptNumber }` to its callbacks.
-    if (name === 'error' && ref.unit.facts.values[object]?.kind === 'parameter') return 'failure';
+    if (name === 'error' && ref.unit.value(object)?.kind === 'parameter') return 'failure';
     if (this.#status === undefined) return name === 'response' ? { constant: undefined } : 'other';
     if (name === 'ok') return this.#status < 300;
     if (name === 'response') return 'failure';
@@ -121,13 +122,13 @@ export class StatusEvaluator {
 
   #binary(ref: Ref, { left, operator, right }: Expression<'binary'>): Result {
     const subject = this.#evaluate({ ...ref, id: left });
-    const errorName = textOf(ref.unit.facts.values[right]) ?? wordOf(ref.unit, right) ?? '';
+    const errorName = textOf(ref.unit.value(right)) ?? ref.unit.identifier(right) ?? '';
     if (this.#program.catalog.terms('rate-limit-error').has(errorName) && readsFailure(ref, this.#isFailure))
       return (this.#status === 429) !== operator.startsWith('!');
-    if (operator === 'instanceof') return (subject === 'failure' && this.#coversEveryStatus(wordOf(ref.unit, right) ?? '')) || 'other';
+    if (operator === 'instanceof') return (subject === 'failure' && this.#coversEveryStatus(ref.unit.identifier(right) ?? '')) || 'other';
     if (!isComparisonOperator(operator)) return 'other';
     if (readsFailure(ref, this.#isFailure)) return compare(subject, operator, this.#evaluate({ ...ref, id: right }));
-    return textOf(ref.unit.facts.values[right]) === undefined ? 'counter' : 'other';
+    return textOf(ref.unit.value(right)) === undefined ? 'counter' : 'other';
   }
 
   #choice(ref: Ref, { operator, test, options }: Expression<'choice'>): Result {
@@ -142,14 +143,14 @@ export class StatusEvaluator {
   }
 
   #call(result: Ref, isAwaited: boolean): Result {
-    const call = callOf(result.unit, result.id);
+    const call = result.unit.callOf(result.id);
     if (call === undefined || call.construct) return 'other';
     const ref = { ...result, call };
     const input = call.arguments.map(({ value: id }) => ({ ...result, id })).find((one) => readsFailure(one, this.#isFailure));
     if (input === undefined) return 'other';
     const callee = calleeOf(this.#program, ref);
     if (callee.is === 'function') return this.#projectCall(ref, callee.fn, isAwaited);
-    const name = callName(result.unit, call);
+    const name = result.unit.callName(call);
     if (this.#coversEveryStatus(name)) return this.#evaluate(input) === 'failure' || 'other';
     if (name === 'includes' || name === 'has') return this.#isListed(ref, this.#evaluate(input));
     return callee.is === 'builtin' || callee.is === 'operation' ? 'other' : 'unresolved';
@@ -165,14 +166,14 @@ export class StatusEvaluator {
 
   /** `[429, 503].includes(status)` and `new Set([429, 503]).has(status)`. */
   #isListed(ref: CallRef, sought: Result): Truth {
-    const receiver = receiverOf(ref.unit, ref.call);
+    const receiver = ref.unit.receiverId(ref.call);
     if (receiver === undefined) return 'other';
-    const creation = callOf(ref.unit, receiver);
+    const creation = ref.unit.callOf(receiver);
     const list = this.#program.evaluate({
       ...ref,
-      id: (creation?.construct === true ? creation.arguments[0]?.value : undefined) ?? receiver,
+      id: (creation?.construct === true ? argumentId(creation, 0) : undefined) ?? receiver,
     });
-    const literal = list.is === 'array' ? list.ref.unit.facts.values[list.ref.id] : undefined;
+    const literal = list.is === 'array' ? list.ref.unit.value(list.ref.id) : undefined;
     if (list.is !== 'array' || literal?.kind !== 'array' || literal.elements.length === 0) return 'other';
     return someOf(literal.elements.map(({ value: id }) => compare(sought, '===', this.#unrelated({ ...list.ref, id }))));
   }

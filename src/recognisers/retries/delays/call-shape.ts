@@ -4,8 +4,7 @@ import { DURATION_SETTING_GETTER } from '../../../link/heuristics/retry-delays.t
 import { isClockOperation } from '../../../models/clock/index.ts';
 import type { CallRef, Ref } from '../../../link/values/abstract.ts';
 import { callees, type Callee } from '../../../link/values/callee.ts';
-import { calleeName } from '../../../link/values/name.ts';
-import { callOf, receiverOf } from '../../../link/values/words.ts';
+import { calleeText } from '../../../link/values/name.ts';
 import { dependsOnIteration, type ShapeContext } from './context.ts';
 import { functionShape } from './function-shape.ts';
 import { implementedMethods } from './implementations.ts';
@@ -30,11 +29,11 @@ import {
 
 export function callShape(context: ShapeContext, result: Ref): Shape {
   const { unit, frame } = result;
-  const call = callOf(unit, result.id);
+  const call = unit.callOf(result.id);
   if (call === undefined) return unknownShape('the call could not be resolved');
   const ref = { unit, call, frame };
   if (isServerDelayCall(context, ref)) return serverShape;
-  if (calleeName(unit, call) === 'Math.random') return { ...randomShape, spread: 1 };
+  if (calleeText(unit, call) === 'Math.random') return { ...randomShape, spread: 1 };
   const settingText = settingTextOf(ref);
   if (settingText !== undefined) return durationTextShape(settingText);
 
@@ -50,8 +49,8 @@ export function callShape(context: ShapeContext, result: Ref): Shape {
 
 /** The key in `config.get('retry.delay')`, or the duration in `ms('5s')`. Such a call returns the same value for every attempt. */
 function settingTextOf({ unit, call }: CallRef): string | undefined {
-  const key = unit.facts.values[call.arguments[0]?.value ?? -1];
-  return key?.kind === 'constant' && typeof key.value === 'string' && DURATION_SETTING_GETTER.test(calleeName(unit, call))
+  const key = unit.argument(call, 0);
+  return key?.kind === 'constant' && typeof key.value === 'string' && DURATION_SETTING_GETTER.test(calleeText(unit, call))
     ? key.value
     : undefined;
 }
@@ -119,7 +118,7 @@ function builtinShape(context: ShapeContext, ref: CallRef, name: string): Shape 
     const [operand = fixedShape] = argumentShapes();
     return grows(operand) ? { ...operand, growth: 'other' } : operand;
   }
-  const receiver = receiverOf(ref.unit, ref.call);
+  const receiver = ref.unit.receiverId(ref.call);
   if (receiver === undefined) return unknownShape(`what ${name} gives`);
   if (ELEMENT_ACCESS.test(name)) return listShape(context, { ...ref, id: receiver }, { fromEnd: name === '.pop' });
   return unresolvedCallShape(context, ref, `${name.slice(1)}()`);

@@ -78,10 +78,9 @@ export function selectedByOption(alternatives: readonly Shape[]): Shape {
 
 /** Splits `subject === 'text'` or `subject !== 'text'` into its parts. */
 export function stringComparison(ref: Ref): { readonly subject: Ref; readonly text: string; readonly negated: boolean } | undefined {
-  const { values } = ref.unit.facts;
-  const test = values[ref.id];
+  const test = ref.unit.value(ref.id);
   if (test?.kind !== 'binary' || !/^[!=]==?$/.test(test.operator)) return undefined;
-  const right = values[test.right];
+  const right = ref.unit.value(test.right);
   if (right?.kind !== 'constant' || typeof right.value !== 'string') return undefined;
   return { subject: { ...ref, id: test.left }, text: right.value, negated: test.operator.startsWith('!') };
 }
@@ -94,15 +93,15 @@ function truthInProduction({ program }: ShapeContext, test: Ref): boolean | unde
 
 /** `response.status === 429` */
 function testsResponseStatus({ unit, id }: Ref): boolean {
-  const test = unit.facts.values[id];
-  const subject = test?.kind === 'binary' ? unit.facts.values[test.left] : test;
+  const test = unit.value(id);
+  const subject = test?.kind === 'binary' ? unit.value(test.left) : test;
   return subject?.kind === 'member' && RESPONSE_STATUS_FIELD.test(String(subject.property)) && isAsyncResult(unit, subject.object);
 }
 
 /** The result of `typeof delay === 'number'`, if the value of `delay` is resolved. */
 function typeofTruth({ program }: ShapeContext, test: Ref): boolean | undefined {
   const comparison = stringComparison(test);
-  const subject = comparison && test.unit.facts.values[comparison.subject.id];
+  const subject = comparison && test.unit.value(comparison.subject.id);
   if (comparison === undefined || subject?.kind !== 'unary' || subject.operator !== 'typeof') return undefined;
   const types = new Set<string>();
   for (const value of possibleValuesOf(program.evaluate({ ...test, id: subject.operand }))) {

@@ -6,7 +6,6 @@ import { RETRY_AFTER_NAME } from '../../../link/heuristics/retry-delays.ts';
 import { argumentIds } from '../../../link/ir/calls.ts';
 import { functionBody } from '../../../link/ir/enclosing.ts';
 import { nodesIn } from '../../../link/ir/nodes.ts';
-import { wordIn } from '../../../link/ir/word.ts';
 import { limits } from '../../../link/query/limits.ts';
 import type { CallRef, Ref } from '../../../link/values/abstract.ts';
 import { callees } from '../../../link/values/callee.ts';
@@ -22,7 +21,7 @@ export function mayBeExactDelay(program: Program, duration: Ref, iteration: Iter
     follow: (value, ref) => indirectSources(program, value, ref),
     matches: (_value, ref) => {
       const { fromServer, growthUnknown } = shapeOf(program, ref, iteration);
-      return fromServer || growthUnknown === DELAY_READS_CLOCK || RETRY_AFTER_NAME.test(wordIn(ref.unit.facts, ref.id) ?? '');
+      return fromServer || growthUnknown === DELAY_READS_CLOCK || RETRY_AFTER_NAME.test(ref.unit.identifier(ref.id) ?? '');
     },
     maxDepth: limits.retries.delaySources,
   });
@@ -32,7 +31,7 @@ export function mayBeExactDelay(program: Program, duration: Ref, iteration: Iter
 function indirectSources(program: Program, value: Value, { unit }: Ref): readonly Ref[] | undefined {
   switch (value.kind) {
     case 'variable':
-      return unit.facts.bindings[value.binding]?.writes.map(({ value: id }) => ({ unit, id }));
+      return unit.binding(value.binding)?.writes.map(({ value: id }) => ({ unit, id }));
     case 'member':
       return [...unit.index.memberWrites.values()]
         .flat()
@@ -43,7 +42,7 @@ function indirectSources(program: Program, value: Value, { unit }: Ref): readonl
         return id === undefined ? [] : [{ unit: caller.unit, id }];
       });
     case 'result': {
-      const call = unit.facts.calls[value.call];
+      const call = unit.call(value.call);
       return call && [...argumentIds(call).map((id) => ({ unit, id })), ...returnedValues(program, { unit, call })];
     }
     default:

@@ -8,12 +8,12 @@ import type { Program } from '../../../link/values/program.ts';
 /** The implementations in the analysed files. For `strategy.nextDelay`, `value.path` is `['nextDelay']`. */
 export function implementedMethods(program: Program, value: ParameterValue): readonly FunctionValue[] {
   const [method, ...deeper] = value.path;
-  const type = value.unit.facts.functions[value.function]?.parameters[value.index]?.type;
+  const type = value.unit.function(value.function)?.parameters[value.index]?.type;
   if (method === undefined || deeper.length > 0 || type === undefined) return [];
-  const names = type.references.map((id) => ambientName(value.unit.facts.values[id], type)).filter((name) => name !== undefined);
+  const names = type.references.map((id) => ambientName(value.unit.value(id), type)).filter((name) => name !== undefined);
   return names
     .flatMap((name) => methodsByInterface(program).get(name) ?? [])
-    .filter(({ unit, function: id }) => unit.facts.functions[id]?.name === method);
+    .filter(({ unit, function: id }) => unit.function(id)?.name === method);
 }
 
 /** The name of a global or unresolved type: `Strategy` for `Strategy<Job> | undefined`. */

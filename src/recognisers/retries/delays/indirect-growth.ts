@@ -9,7 +9,6 @@ import { EXPRESSION } from '../../../link/ir/operands.ts';
 import { sameValue } from '../../../link/ir/same-value.ts';
 import type { Ref } from '../../../link/values/abstract.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { calledName, callOf, receiverOf } from '../../../link/values/words.ts';
 import { changeOf } from '../iterations/changes.ts';
 import type { Iteration } from '../iterations/iteration.ts';
 import { grows, mayShrink, fixedShape, type Shape } from './shape.ts';
@@ -25,7 +24,7 @@ export function withIndirectGrowth(program: Program, delay: Ref, iteration: Iter
   const changes = ids.some((id) => changeOf(program, { ...delay, id }, iteration) !== undefined || isCounterInMap({ unit, id }));
   if (!changes) return shape;
   const growingArgument = ids
-    .flatMap((id) => callOf(unit, id)?.arguments ?? [])
+    .flatMap((id) => unit.callOf(id)?.arguments ?? [])
     .map(({ value }) => shapeOf(program, { ...delay, id: value }, iteration))
     .find(grows);
   if (growingArgument === undefined || mayShrink(growingArgument))
@@ -36,8 +35,8 @@ export function withIndirectGrowth(program: Program, delay: Ref, iteration: Iter
 
 /** `failures.get(host)`, in a function that also calls `failures.set(host, …)`. */
 function isCounterInMap({ unit, id }: Ref): boolean {
-  const read = callOf(unit, id);
-  const map = read !== undefined && calledName(unit, read) === 'get' ? receiverOf(unit, read) : undefined;
+  const read = unit.callOf(id);
+  const map = read !== undefined && unit.callName(read) === 'get' ? unit.receiverId(read) : undefined;
   if (map === undefined) return false;
   return methodCalls(unit, 'set').some(({ call, object }) => call.function === read?.function && sameValue(unit, object, map));
 }

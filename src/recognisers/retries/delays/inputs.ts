@@ -2,10 +2,9 @@
 import type { CallEvent } from '../../../extract/file-facts.ts';
 import { callsBehind } from '../../../link/dataflow/index.ts';
 import { SETTINGS_CONVERSION, SETTINGS_SOURCE } from '../../../link/heuristics/retry-delays.ts';
-import { possibleValuesOf, type Ref } from '../../../link/values/abstract.ts';
+import { possibleValuesOf, type Ref, type MaybeRef } from '../../../link/values/abstract.ts';
 import { parseDuration } from '../../../link/values/duration-text.ts';
-import { calleeName } from '../../../link/values/name.ts';
-import { callOf } from '../../../link/values/words.ts';
+import { calleeText } from '../../../link/values/name.ts';
 import { dependsOnIteration, type ShapeContext } from './context.ts';
 import { constantShape, worstShape, fixedShape, unknownShape, type Shape } from './shape.ts';
 
@@ -26,7 +25,7 @@ export function durationTextShape(text: string): Shape {
 export function listShape(context: ShapeContext, ref: Ref, { fromEnd = false } = {}): Shape {
   const list = context.program.evaluate(ref);
   if (list.is !== 'array') return unknownShape('the list of delays could not be resolved');
-  const literal = list.ref.unit.facts.values[list.ref.id];
+  const literal = list.ref.unit.value(list.ref.id);
   const elements = literal?.kind === 'array' ? literal.elements.map(({ value }) => ({ ...list.ref, id: value })) : [];
   if (elements.length === 0) return unknownShape('the list of delays is empty');
   const shapes = elements.map(context.shapeOf);
@@ -53,7 +52,7 @@ export function isLoadedBeforeRetry({ iteration: { unit, body } }: ShapeContext,
 export function isFixedSetting(context: ShapeContext, ref: Ref): boolean {
   const call = directProducingCall(ref);
   if (call === undefined) return false;
-  const name = calleeName(ref.unit, call);
+  const name = calleeText(ref.unit, call);
   if (!SETTINGS_SOURCE.test(name) && !SETTINGS_CONVERSION.test(name)) return false;
   const chain = callsBehind(ref.unit, call.result, { edges: ['member', 'callee'] }).calls;
   return chain
@@ -65,7 +64,7 @@ export function isFixedSetting(context: ShapeContext, ref: Ref): boolean {
 }
 
 /** The call in `load()` or `await load()`. */
-export function directProducingCall({ unit, id }: Ref): CallEvent | undefined {
-  const value = unit.facts.values[id];
-  return callOf(unit, value?.kind === 'awaited' ? value.value : id);
+export function directProducingCall({ unit, id }: MaybeRef): CallEvent | undefined {
+  const value = unit.value(id);
+  return unit.callOf(value?.kind === 'awaited' ? value.value : id);
 }

@@ -51,7 +51,7 @@ function scheduleShape(context: ShapeContext, list: Ref, index: Ref): Shape {
 
 /** `({ attemptCount }) => attemptCount * 100`: a library passes its retry state to the delay callback. */
 function retryStateShape(context: ShapeContext, ref: Ref, member: Expression<'member'>): Shape | undefined {
-  const object = ref.unit.facts.values[member.object];
+  const object = ref.unit.value(member.object);
   // A nested member, as in `({ options }) => options.retry`, may count up or down.
   if (object?.kind === 'member') return retryStateShape(context, ref, object) && unknownShape('the library supplies the delay');
   if (object?.kind !== 'parameter' || typeof member.property !== 'string') return undefined;
@@ -61,8 +61,8 @@ function retryStateShape(context: ShapeContext, ref: Ref, member: Expression<'me
   return ATTEMPT_FIELD.test(member.property) ? attemptNumberShape : unknownShape(`the library supplies ${member.property}`);
 }
 
-function isPartOfErrorOrResponse({ unit: { facts }, id }: Ref): boolean {
-  const kind = facts.values[rootOf(facts, id)]?.kind;
+function isPartOfErrorOrResponse({ unit, id }: Ref): boolean {
+  const kind = unit.value(rootOf(unit.facts, id))?.kind;
   return kind === 'caught' || kind === 'awaited';
 }
 
@@ -72,7 +72,7 @@ function literalPropertyShape(context: ShapeContext, object: Ref, name: string):
   const shapes = policies.flatMap((policy) => {
     if (policy.is !== 'object') return [];
     const { ref } = policy;
-    const literal = ref.unit.facts.values[ref.id];
+    const literal = ref.unit.value(ref.id);
     const members = literal?.kind === 'object' ? literal.members : [];
     const property = members.find((member) => member.kind === 'property' && member.key === name);
     return property?.kind === 'property' ? [context.shapeOf({ ...ref, id: property.value })] : [];
@@ -104,9 +104,9 @@ function mayComeFromAttempt(context: ShapeContext, object: Ref): boolean {
     edges: ['member', 'merge', 'variable'],
     matches: (value, id) => {
       const argument = value.kind === 'parameter' ? nextArgumentRef(context, object.unit, value) : undefined;
-      if (argument !== undefined) return !UNCHANGED_ARGUMENT_KINDS.has(argument.unit.facts.values[argument.id]?.kind);
+      if (argument !== undefined) return !UNCHANGED_ARGUMENT_KINDS.has(argument.unit.value(argument.id)?.kind);
       const passed = value.kind === 'parameter' ? argumentInFrame(object, value) : undefined;
-      if (passed?.unit.facts.values[passed.id]?.kind === 'caught') return true;
+      if (passed?.unit.value(passed.id)?.kind === 'caught') return true;
       const source = { ...object, id };
       return RUN_TIME_KINDS.has(value.kind) && !isLoadedBeforeRetry(context, source) && !isFixedSetting(context, source);
     },

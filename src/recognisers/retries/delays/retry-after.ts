@@ -4,10 +4,9 @@ import { flowsFrom } from '../../../link/dataflow/index.ts';
 import { HEADERS_NAME, RETRY_AFTER_HEADER, RETRY_AFTER_NAME } from '../../../link/heuristics/retry-delays.ts';
 import { argumentIds } from '../../../link/ir/calls.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
-import { wordIn } from '../../../link/ir/word.ts';
 import type { CallRef, Ref } from '../../../link/values/abstract.ts';
 import { argumentInFrame } from '../../../link/values/frames.ts';
-import { callName, callOf, textOf } from '../../../link/values/words.ts';
+import { textOf } from '../../../link/values/words.ts';
 import type { Expression } from '../conditions/expressions.ts';
 import type { ShapeContext } from './context.ts';
 
@@ -15,13 +14,13 @@ import type { ShapeContext } from './context.ts';
 export function isServerDelayMember(unit: FileUnit, { object, property }: Expression<'member'>): boolean {
   if (isHeaders(unit, object)) return true;
   if (typeof property === 'string') return RETRY_AFTER_NAME.test(property);
-  const key = unit.facts.values[property];
+  const key = unit.value(property);
   return key?.kind === 'constant' && RETRY_AFTER_NAME.test(String(key.value));
 }
 
 /** `headers.get(name)`, `readHeader(response, 'retry-after')` */
 export function isServerDelayCall({ program }: ShapeContext, { unit, call, frame }: CallRef): boolean {
-  const callee = unit.facts.values[call.callee];
+  const callee = unit.callee(call);
   if (callee?.kind === 'member' && callee.property === 'get' && isHeaders(unit, callee.object)) return true;
   return call.arguments.some(({ value }) => {
     const argument = program.evaluate({ unit, id: value, frame });
@@ -43,7 +42,7 @@ function isHeaders(unit: FileUnit, object: ValueId): boolean {
     edges: ['choice'],
     barrier: (value) => value.kind === 'choice' && value.operator !== '??' && value.operator !== '||',
     matches: ({ kind }, id) => {
-      return ['member', 'merge', 'variable', 'parameter'].includes(kind) && HEADERS_NAME.test(wordIn(unit.facts, id) ?? '');
+      return ['member', 'merge', 'variable', 'parameter'].includes(kind) && HEADERS_NAME.test(unit.identifier(id) ?? '');
     },
   }).found;
 }
@@ -52,20 +51,20 @@ function isHeaders(unit: FileUnit, object: ValueId): boolean {
 export function isUnscaledRetryAfter(ref: Ref): boolean {
   const { unit } = ref;
   const isHeaderName = (key: string | ValueId): boolean =>
-    (typeof key === 'string' ? key : textOf(unit.facts.values[key]))?.toLowerCase() === 'retry-after';
+    (typeof key === 'string' ? key : textOf(unit.value(key)))?.toLowerCase() === 'retry-after';
   return flowsFrom(unit, ref.id, {
     edges: ['unary', 'default'],
     follow: (value, id) => {
       if (value.kind === 'choice') return value.operator === '&&' ? [value.options[1]] : value.options;
-      const call = callOf(unit, id);
-      return call && ['Number', 'parseInt', 'parseFloat'].includes(callName(unit, call)) ? argumentIds(call) : undefined;
+      const call = unit.callOf(id);
+      return call && ['Number', 'parseInt', 'parseFloat'].includes(unit.callName(call)) ? argumentIds(call) : undefined;
     },
     matches: (value, id) => {
       if (value.kind === 'member') return isHeaderName(value.property);
       const passed = value.kind === 'parameter' ? argumentInFrame(ref, value) : undefined;
       if (passed !== undefined) return isUnscaledRetryAfter(passed);
-      const call = callOf(unit, id);
-      return call !== undefined && callName(unit, call) === 'get' && argumentIds(call).some(isHeaderName);
+      const call = unit.callOf(id);
+      return call !== undefined && unit.callName(call) === 'get' && argumentIds(call).some(isHeaderName);
     },
   }).found;
 }

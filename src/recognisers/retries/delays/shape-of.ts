@@ -35,7 +35,7 @@ import { defaultedShape, parameterShape, variableShape } from './variable-shape.
 export function shapeOf(program: Program, delay: Ref, iteration: Iteration): Shape {
   const keyOf = ({ unit, id }: Ref): string => `${unit.path}#${id}`;
   const visit = (ref: Ref, ancestors: readonly string[]): Shape => {
-    const value = ref.unit.facts.values[ref.id];
+    const value = ref.unit.value(ref.id);
     if (value === undefined || ancestors.length > limits.retryPaths.delayDepth) return unknownShape('nested too deeply');
     // A value that refers to itself adds nothing here. `changeOf` finds the growth of such an update.
     if (ancestors.includes(keyOf(ref))) return fixedShape;
@@ -66,7 +66,7 @@ function valueShape(context: ShapeContext, ref: Ref, value: Value): Shape {
       return variableShape(context, ref, value);
     case 'member': {
       // `[last, next] = [next, last + next]` reads the members of an array literal.
-      const element = destructuredElement(ref.unit.facts, ref.id);
+      const element = destructuredElement(ref.unit, ref.id);
       return element === undefined ? memberShape(context, ref, value) : context.shapeOf({ ...ref, id: element });
     }
     case 'parameter':

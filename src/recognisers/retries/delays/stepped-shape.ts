@@ -101,7 +101,7 @@ function labelsOf({ unit }: Scope, { guards, enclosures = [] }: DelayStep, selec
 /** True for `attempt < 3`, false for `attempt >= 3` and `retriesLeft < 3`, and undefined if the guard implies no order. */
 function selectsEarlyAttempts(scope: Scope, { test, wanted }: Guard): boolean | undefined {
   const { unit, frame, shapeOf } = scope;
-  const value = unit.facts.values[test];
+  const value = unit.value(test);
   if (isNegation(value)) return selectsEarlyAttempts(scope, { test: value.operand, wanted: !wanted });
   // A bare `attempt` is false only at zero.
   if (value?.kind !== 'binary') return selectsStartOfCount(scope, { unit, frame, id: test }, !wanted);
@@ -120,7 +120,7 @@ function selectsEarlyAttempts(scope: Scope, { test, wanted }: Guard): boolean | 
 
 /** A counter starts at its low values, unless it counts down. `attempt % 2` and `attempt > 1 && isBusy` are not counters. */
 function selectsStartOfCount({ shapeOf }: Scope, counter: Ref, selectsLowValues: boolean): boolean | undefined {
-  const value = counter.unit.facts.values[counter.id];
+  const value = counter.unit.value(counter.id);
   const isPeriodic = value?.kind === 'binary' && ['%', '&'].includes(value.operator);
   const shape = shapeOf(counter);
   return isPeriodic || !grows(shape) ? undefined : selectsLowValues !== mayShrink(shape);

@@ -23,10 +23,10 @@ export function nextArgumentRef({ iteration }: ShapeContext, unit: FileUnit, par
 }
 
 function updatesOf(context: ShapeContext, ref: Ref): readonly Ref[] {
-  const { facts, index } = ref.unit;
-  const value = facts.values[ref.id];
+  const { index } = ref.unit;
+  const value = ref.unit.value(ref.id);
   if (value?.kind === 'merge' || value?.kind === 'variable') {
-    const reassignments = facts.bindings[value.binding]?.writes.slice(1) ?? [];
+    const reassignments = ref.unit.binding(value.binding)?.writes.slice(1) ?? [];
     return reassignments.map((write) => ({ ...ref, id: write.value }));
   }
   if (value?.kind === 'member') {
@@ -39,7 +39,7 @@ function updatesOf(context: ShapeContext, ref: Ref): readonly Ref[] {
 }
 
 /** Unlike `sameValue`, this distinguishes the `this` of two classes. */
-function isSameValueOrThis({ facts: { values } }: FileUnit, a: ValueId, b: ValueId): boolean {
-  const [first, second] = [values[a], values[b]];
+function isSameValueOrThis(unit: FileUnit, a: ValueId, b: ValueId): boolean {
+  const [first, second] = [unit.value(a), unit.value(b)];
   return a === b || (first?.kind === 'this' && second?.kind === 'this' && first.class === second.class);
 }

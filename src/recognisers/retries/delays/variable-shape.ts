@@ -9,7 +9,6 @@ import { isLiteral } from '../../../link/ir/literals.ts';
 import { variableReadBy } from '../../../link/ir/same-value.ts';
 import { contains } from '../../../link/ir/span.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
-import { wordIn } from '../../../link/ir/word.ts';
 import type { Ref } from '../../../link/values/abstract.ts';
 import { argumentInFrame, frameOf } from '../../../link/values/frames.ts';
 import { dependsOnError } from '../conditions/error-dependence.ts';
@@ -33,7 +32,7 @@ export function parameterShape(context: ShapeContext, ref: Ref, parameter: Expre
     const argument = argumentInFrame(ref, parameter);
     return argument === undefined ? fixedShape : context.shapeOf(argument);
   }
-  if (RETRY_AFTER_NAME.test(wordIn(ref.unit.facts, ref.id) ?? '')) return serverShape;
+  if (RETRY_AFTER_NAME.test(ref.unit.identifier(ref.id) ?? '')) return serverShape;
   return change === undefined ? fixedShape : updatedShape(context, ref, change);
 }
 
@@ -49,7 +48,7 @@ export function defaultedShape(context: ShapeContext, ref: Ref, value: Expressio
 
 function overridesDefault({ program }: ShapeContext, ref: Ref): boolean {
   if (program.evaluate(ref).is === 'constant') return true;
-  const value = ref.unit.facts.values[ref.id];
+  const value = ref.unit.value(ref.id);
   const argument = value?.kind === 'parameter' ? argumentInFrame(ref, value) : undefined;
   return argument !== undefined && program.evaluate(argument).is !== 'undefined';
 }
@@ -58,7 +57,7 @@ export function variableShape(context: ShapeContext, ref: Ref, variable: Express
   const change = changeOf(context.program, ref, context.iteration);
   if (change === undefined) return assignmentsShape(context, ref, variable);
   // `let delay = 100; … delay = Math.min(delay * 2, cap);`
-  const declaration = ref.unit.facts.bindings[variable.binding]?.writes[0];
+  const declaration = ref.unit.binding(variable.binding)?.writes[0];
   const { first, random } = declaration === undefined ? fixedShape : context.shapeOf({ ...ref, id: declaration.value });
   // A delay that starts at its cap never grows.
   if (change.cap !== undefined && first !== undefined && first >= change.cap) return constantShape(change.cap);
@@ -69,10 +68,10 @@ export function variableShape(context: ShapeContext, ref: Ref, variable: Express
 
 /** `let delay = 0; … delay *= 2;` */
 function staysZero(unit: FileUnit, binding: BindingId): boolean {
-  const [initial, ...updates] = unit.facts.bindings[binding]?.writes ?? [];
+  const [initial, ...updates] = unit.binding(binding)?.writes ?? [];
   if (initial === undefined || !isLiteral(unit, initial.value, 0)) return false;
   return updates.every(({ value: id }) => {
-    const value = unit.facts.values[id];
+    const value = unit.value(id);
     return isLiteral(unit, id, 0) || (value?.kind === 'binary' && value.operator === '*' && variableReadBy(unit, value.left) === binding);
   });
 }
@@ -87,7 +86,7 @@ interface Assignment extends Ref {
 function assignmentsShape(context: ShapeContext, ref: Ref, variable: Expression<'merge' | 'variable'>): Shape {
   const { binding } = variable;
   const assignments = (variable.kind === 'merge' ? variable.values : assignedValues(ref.unit, binding))
-    .filter((id) => !context.isInProgress({ ...ref, id }) && ref.unit.facts.values[id]?.kind !== 'undefined')
+    .filter((id) => !context.isInProgress({ ...ref, id }) && ref.unit.value(id)?.kind !== 'undefined')
     .map((id): Assignment => ({ ...ref, id, binding, shape: context.shapeOf({ ...ref, id }) }));
   if (assignments.length === 0) return fixedShape;
   // A fixed cap or initial value is part of a backoff, and not an alternative to it.
@@ -99,7 +98,7 @@ function assignmentsShape(context: ShapeContext, ref: Ref, variable: Expression<
 
 /** Leaves out the incoming value of a parameter that is always overwritten: `ms = ms + jitter()`. */
 function assignedValues(unit: FileUnit, binding: BindingId): readonly ValueId[] {
-  const { kind, function: owner = -1, writes = [] } = unit.facts.bindings[binding] ?? {};
+  const { kind, function: owner, writes = [] } = unit.binding(binding) ?? {};
   const values = writes.map(({ value }) => value);
   const isOverwritten =
     kind === 'parameter' &&
@@ -111,7 +110,7 @@ function assignedValues(unit: FileUnit, binding: BindingId): readonly ValueId[] 
 
 /** `if (delay > max) delay = max;`. A branch with an arm that returns or throws limits the attempts, so it is not a cap. */
 function isGuardedByIteration(context: ShapeContext, { unit, frame, id, binding }: Assignment): boolean {
-  const write = unit.facts.bindings[binding]?.writes.find(({ value }) => value === id);
+  const write = unit.binding(binding)?.writes.find(({ value }) => value === id);
   return (
     write !== undefined &&
     guardsAtSpan(functionBody(unit, write.function), write.span).some(
@@ -124,7 +123,7 @@ function isGuardedByIteration(context: ShapeContext, { unit, frame, id, binding 
 /** `let delay = 0;` above a loop that reassigns `delay`. */
 function isInitialValue({ iteration }: ShapeContext, { unit, id, binding }: Assignment): boolean {
   const { body } = iteration;
-  const [declaration, ...reassignments] = unit.facts.bindings[binding]?.writes ?? [];
+  const [declaration, ...reassignments] = unit.binding(binding)?.writes ?? [];
   if (iteration.unit !== unit || body === undefined || declaration?.value !== id) return false;
   return !contains(body, declaration.span) && reassignments.some(({ span }) => contains(body, span));
 }
@@ -146,7 +145,7 @@ function assignedByOption(context: ShapeContext, ref: Ref, assignments: readonly
 }
 
 function guardsSinceDeclaration({ unit, id, binding }: Assignment): readonly Guard[] {
-  const [declaration, ...reassignments] = unit.facts.bindings[binding]?.writes ?? [];
+  const [declaration, ...reassignments] = unit.binding(binding)?.writes ?? [];
   const write = reassignments.find(({ value }) => value === id);
   if (declaration === undefined || write === undefined) return [];
   return guardsAtSpan(functionBody(unit, write.function), write.span).filter(({ region }) => !contains(region.span, declaration.span));

@@ -1,8 +1,9 @@
 /** Which activities are called through a Temporal proxy? Its type argument has the functions, and its uses select among them. */
 import type { Span, ValueId } from '../../../extract/file-facts.ts';
+import { usesOfValue } from '../../../link/ir/uses.ts';
 import { unitsInScope } from '../../../link/callgraph/callers.ts';
-import { append, type FileUnit } from '../../../link/ir/unit.ts';
-import { usesIn } from '../../../link/ir/uses.ts';
+import { append } from '../../../link/ir/group-by.ts';
+import type { FileUnit } from '../../../link/ir/unit.ts';
 import { defineLocalQuery, defineQuery } from '../../../link/query/query.ts';
 import { possibleValuesOf, type Abstract, type CallRef, type FunctionValue } from '../../../link/values/abstract.ts';
 import type { OperationCallee } from '../../../link/values/callee.ts';
@@ -56,7 +57,7 @@ function ownersOf(program: Program, { unit, call }: CallRef): readonly Abstract[
 /** The proxy is exported, or is used in another way than by reading its members. */
 function leavesFile({ unit, call: { result } }: CallRef): boolean {
   const isExported = unit.facts.exports.some((one) => 'value' in one && one.value === result);
-  return isExported || (usesIn(unit).get(result) ?? []).some(({ as }) => as !== 'object');
+  return isExported || usesOfValue(unit, result).some(({ as }) => as !== 'object');
 }
 
 interface MemberRead {
@@ -77,7 +78,7 @@ const memberReads = defineLocalQuery((unit: FileUnit): ReadonlyMap<string, reado
 function memberFunctions(program: Program, owner: Abstract, name: string): readonly FunctionValue[] {
   if (owner.is !== 'class') return possibleValuesOf(program.property(owner, name)).filter((value) => value.is === 'function');
   const { unit } = owner;
-  const { methods = [], fields = [] } = unit.facts.classes[owner.class] ?? {};
+  const { methods = [], fields = [] } = unit.class(owner.class) ?? {};
   return unit.facts.functions
     .filter((fn) => fn.name === name)
     .filter((fn) => methods.some((method) => method.function === fn.id) || fields.some(({ initialiser }) => initialiser === fn.value))

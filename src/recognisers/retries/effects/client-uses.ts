@@ -8,7 +8,6 @@ import type { RetryConstruct } from '../../../link/program-facts.ts';
 import type { CallRef } from '../../../link/values/abstract.ts';
 import { callees, type Callee } from '../../../link/values/callee.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { wordOf } from '../../../link/values/words.ts';
 import { usesOfClient } from '../../deadlines/index.ts';
 import { possibleArguments, receivesInstance } from './call-inputs.ts';
 import { effectsOfCalls, isHarmful, mergeEffects, UNKNOWN_EFFECTS, type Effects } from './effects.ts';
@@ -42,7 +41,7 @@ export function withInterceptedRequests(program: Program, unit: FileUnit, retry:
   const { start, end } = retry.location;
   const call = callsTo(program, unit, 'operation').find(({ span }) => span[0] === start.offset && span[1] === end.offset);
   const request = call?.arguments[0];
-  if (call === undefined || request === undefined || wordOf(unit, request.value) !== 'config') return retry;
+  if (call === undefined || request === undefined || unit.identifier(request.value) !== 'config') return retry;
   const client = callees(program, { unit, call }).find((callee) => callee.is === 'operation')?.on;
   return client?.creation === undefined ? retry : { ...retry, ...effectsOfClient(program, client.creation) };
 }

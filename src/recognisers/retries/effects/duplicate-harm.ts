@@ -4,7 +4,6 @@
  */
 import { ADMIN_PREFIX, BULK_METHOD, BULK_PATH, GENERIC_REQUEST_METHOD, SEND_METHOD } from '../../../link/heuristics/retry-writes.ts';
 import { tokenise } from '../../../link/heuristics/tokenise.ts';
-import { directCalls } from '../../../link/ir/calls.ts';
 import { functionBody } from '../../../link/ir/enclosing.ts';
 import { guardsOf } from '../../../link/ir/guards.ts';
 import { moneyInUrl } from '../../../models/money/index.ts';
@@ -32,7 +31,7 @@ import { involvesMoney, sideEffectOf } from '../../../models/side-effects/side-e
 import type { CallRef } from '../../../link/values/abstract.ts';
 import { isDeclaredWrite, isPatch } from '../../../link/values/effect.ts';
 import { callPathOf } from '../../../link/values/frames.ts';
-import { calleeName } from '../../../link/values/name.ts';
+import { calleeText } from '../../../link/values/name.ts';
 import type { Program } from '../../../link/values/program.ts';
 import type { RepeatedCall } from './repeated-call.ts';
 
@@ -72,7 +71,7 @@ function isFirstStep({ unit, call }: CallRef): boolean {
   return (
     !unit.index.passedTo.has(call.function) &&
     guardsOf(functionBody(unit, call.function), call).length === 0 &&
-    !directCalls(unit, call.function).some(({ used, span }) => used === 'awaited' && span[1] <= call.span[0])
+    !unit.callsIn(call.function).some(({ used, span }) => used === 'awaited' && span[1] <= call.span[0])
   );
 }
 
@@ -92,7 +91,7 @@ function requestDuplicates(program: Program, { ref, callee, callerNames }: Repea
   if (isPatch(program, ref, callee)) return true;
   const url = addressText(program, ref);
   // In `mailer.post('/emails/batch')`, the client is `mailer` and the resource is `emails`.
-  const client = calleeName(ref.unit, ref.call).split('.').at(-2) ?? '';
+  const client = calleeText(ref.unit, ref.call).split('.').at(-2) ?? '';
   const resource = lastUrlSegment(url.replace(BULK_PATH, ''));
   // This is the innermost name that says more than a generic `send` or `request`.
   const callerName = firstNameShowingPurpose(callerNames) ?? '';
@@ -125,7 +124,7 @@ function sdkCallDuplicates(program: Program, { ref, callee, callerNames }: Repea
   if (MESSAGE_CATEGORIES.has(category)) return true;
   const command = commandOf(program, ref, operation.is === 'remote-call' ? operation.effect : undefined);
   const callerName = GENERIC_REQUEST_METHOD.test(name) ? firstNameShowingPurpose(callerNames) : undefined;
-  const method = calleeName(ref.unit, ref.call).split('.').at(-1) ?? name;
+  const method = calleeText(ref.unit, ref.call).split('.').at(-1) ?? name;
   const action = (command ?? callerName ?? method).replace(ADMIN_PREFIX, '');
   // On a socket or a blockchain node, `send` can carry anything, including a handshake.
   const sendsMessage = (category === 'vendor' || category === 'cloud') && SEND_METHOD.test(action);

@@ -3,7 +3,6 @@ import type { CallEvent, FunctionId } from '../../../extract/file-facts.ts';
 import { factsOf } from '../../../link/callgraph/callers.ts';
 import { LOG_RECORD_WRITER } from '../../../link/heuristics/retry-safe-operations.ts';
 import { hasCallback, isUsedAsPromise } from '../../../link/ir/calls.ts';
-import { methodName } from '../../../link/ir/chain.ts';
 import { enclosing, isInCatch } from '../../../link/ir/enclosing.ts';
 import { nearestFunctionName } from '../../../link/ir/functions.ts';
 import { locate } from '../../../link/ir/unit.ts';
@@ -22,7 +21,7 @@ import { isRowStore } from '../../../models/side-effects/statements/store.ts';
 import { possibleValuesOf, type CallRef, type FunctionValue } from '../../../link/values/abstract.ts';
 import type { Callee, OperationCallee } from '../../../link/values/callee.ts';
 import { libraryRef } from '../../../link/values/effect.ts';
-import { calleeName } from '../../../link/values/name.ts';
+import { calleeText } from '../../../link/values/name.ts';
 import type { Program } from '../../../link/values/program.ts';
 import { isInUnselectedCase } from '../../../link/values/branch-reachability.ts';
 import { effectAfterChecks, followsBrokenClaim, sharesOnlyHandler } from './checked-writes.ts';
@@ -109,9 +108,7 @@ export class EffectSearch {
     const frame = caller === undefined ? fn.frame : program.frame(fn, caller);
     // Only the handler itself is expected to dispatch on the job's name.
     const job = stack.length === 0 ? attempt.job : undefined;
-    const calls = (unit.index.callsOf.get(fn.function) ?? []).filter(
-      (call) => job === undefined || !isForOtherJob(program, { unit, call }, job),
-    );
+    const calls = unit.callsIn(fn.function).filter((call) => job === undefined || !isForOtherJob(program, { unit, call }, job));
     stack.push(key);
     names.push(facts.name);
     for (const call of calls) this.visitIfRepeated({ unit, call, frame }, calls, state);
@@ -183,7 +180,7 @@ export class EffectSearch {
   }
 
   private visitUnresolved(ref: CallRef, callee: Callee, state: PathState): void {
-    const method = methodName(ref.unit, ref.call);
+    const method = ref.unit.methodName(ref.call);
     // A listener runs later, outside the attempt.
     if (LISTENER_METHODS.has(method)) return;
     const runsArguments = callee.is === 'builtin' || isUsedAsPromise(ref.call) || arrayCallbackOf(ref.unit, ref.call) !== undefined;
@@ -255,7 +252,7 @@ export class EffectSearch {
     ) {
       effectsByLocation.set(locationKey, {
         location,
-        callee: calleeName(ref.unit, ref.call),
+        callee: calleeText(ref.unit, ref.call),
         library: libraryRef(program, callee.library, ref.unit.path),
         ...(needsLostCommit && { unsafeAt: 'commit' }),
         ...harm,

@@ -3,7 +3,6 @@ import { catalog } from '../../../catalog/index.ts';
 import type { LibraryFacts } from '../../../catalog/schema.ts';
 import type { CallEvent, Span } from '../../../extract/file-facts.ts';
 import { factsOf } from '../../../link/callgraph/callers.ts';
-import { directCalls } from '../../../link/ir/calls.ts';
 import { isInCatch } from '../../../link/ir/enclosing.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
 import { unreadWorkOf } from '../../../models/calls/index.ts';
@@ -15,7 +14,6 @@ import type { Attempt } from '../../../models/side-effects/requests/fresh-values
 import type { CallRef, FunctionValue } from '../../../link/values/abstract.ts';
 import { callees } from '../../../link/values/callee.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { calledName, callOf, receiverOf } from '../../../link/values/words.ts';
 import { EffectSearch, functionKey, START } from './effect-search.ts';
 import { HARM_RANK, harmRank, soleRetriedCall } from './repeated-call.ts';
 import { namedCall } from '../../../link/values/named-call.ts';
@@ -35,7 +33,8 @@ export function effectsOfAttempt(program: Program, unit: FileUnit, calls: readon
   for (const call of calls) search.visitIfRepeated({ unit, call: unwrapPromiseCall(unit, call) }, calls);
   // A call that cannot fail the attempt is still repeated if a later one does.
   const end = Math.max(...calls.map((call) => call.span[1]));
-  const unread = directCalls(unit, calls[0]?.function ?? -1)
+  const unread = unit
+    .callsIn(calls[0]?.function)
     .filter((call) => call.span[0] >= span[0] && call.span[1] <= end && !calls.includes(call) && !isInCatch(unit, call))
     .filter((call) => !hasWait(program, { unit, id: call.result }))
     .find((call) => callees(program, { unit, call }).some((callee) => unreadWorkOf(program, { unit, call }, callee) === 'unknown'));
@@ -89,7 +88,7 @@ function searchFunction(program: Program, fn: FunctionValue, job?: Job): Effects
   const { unit } = fn;
   const root = functionKey(fn);
   const span = factsOf(fn)?.span ?? EMPTY_SPAN;
-  const alone = soleRetriedCall(program, unit, unit.index.callsOf.get(fn.function) ?? []);
+  const alone = soleRetriedCall(program, unit, unit.callsIn(fn.function));
   const attempt: Attempt = { unit, span, functions: new Set([root]), root, isJob: job !== undefined, job: job?.name, by: 'caller', alone };
   const search = new EffectSearch(program, attempt, fn.function);
   search.visitFunction(fn);
@@ -98,8 +97,8 @@ function searchFunction(program: Program, fn: FunctionValue, job?: Job): Effects
 
 /** In `sqs.sendMessage(message).promise()`, the request is the inner call. */
 function unwrapPromiseCall(unit: FileUnit, call: CallEvent): CallEvent {
-  const receiver = calledName(unit, call) === 'promise' ? receiverOf(unit, call) : undefined;
-  return receiver === undefined ? call : (callOf(unit, receiver) ?? call);
+  const receiver = unit.callName(call) === 'promise' ? unit.receiverId(call) : undefined;
+  return receiver === undefined ? call : (unit.callOf(receiver) ?? call);
 }
 
 export function mergeEffects(parts: readonly Effects[]): Effects {

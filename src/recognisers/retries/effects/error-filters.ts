@@ -4,6 +4,7 @@
  * A condition that admits only idempotent requests, such as `method === 'GET'` or `method !== 'POST'`, counts too.
  */
 import type { CallEvent, ValueId } from '../../../extract/file-facts.ts';
+import { argumentId } from '../../../link/ir/calls.ts';
 import { factsOf } from '../../../link/callgraph/callers.ts';
 import { flowsFrom } from '../../../link/dataflow/index.ts';
 import {
@@ -22,7 +23,7 @@ import { limits } from '../../../link/query/limits.ts';
 import { possibleValuesOf, type FunctionValue, type Ref } from '../../../link/values/abstract.ts';
 import type { Program } from '../../../link/values/program.ts';
 import { returnsOf } from '../../../link/values/result.ts';
-import { calledName, callOf, receiverOf, wordOf, textOf } from '../../../link/values/words.ts';
+import { textOf } from '../../../link/values/words.ts';
 import { dependsOnError } from '../conditions/error-dependence.ts';
 import { testsOf, type Path } from '../conditions/path.ts';
 import { keywordsIn } from '../conditions/keywords.ts';
@@ -64,7 +65,7 @@ export function acceptsOnlySafeFailures(program: Program, predicate: FunctionVal
 /** Whether the failure must be safe when the condition evaluates to `truth`. */
 function impliesSafeFailure(program: Program, condition: Ref, truth: boolean, depth: number): boolean {
   const { unit } = condition;
-  const value = unit.facts.values[condition.id];
+  const value = unit.value(condition.id);
   const operandImplies = (id: ValueId): boolean => impliesSafeFailure(program, { ...condition, id }, truth, depth);
   switch (value?.kind) {
     case 'constant':
@@ -83,14 +84,14 @@ function impliesSafeFailure(program: Program, condition: Ref, truth: boolean, de
       if (operator === 'instanceof') return truth && keywordsIn(program, unit, right).some((word) => REFUSAL_NAME.test(word));
       // `undefined < 500` is false, so a code is present.
       if (truth && (operator === '<' || operator === '<=')) return isRefusalCode(program, unit, left);
-      if (impliesEquality(operator, !truth)) return [left, right].some((id) => textOf(unit.facts.values[id])?.toUpperCase() === 'POST');
+      if (impliesEquality(operator, !truth)) return [left, right].some((id) => textOf(unit.value(id))?.toUpperCase() === 'POST');
       return impliesEquality(operator, truth) && (isSafeCodeTest(program, unit, left, right) || isSafeCodeTest(program, unit, right, left));
     }
     default: {
       if (!truth) return false;
-      const call = callOf(unit, condition.id);
+      const call = unit.callOf(condition.id);
       return call === undefined
-        ? IDEMPOTENT_FLAG.test(wordOf(unit, condition.id) ?? '') || isRefusalCode(program, unit, condition.id)
+        ? IDEMPOTENT_FLAG.test(unit.identifier(condition.id) ?? '') || isRefusalCode(program, unit, condition.id)
         : isSafeFailureCall(program, condition, call, depth);
     }
   }
@@ -98,7 +99,7 @@ function impliesSafeFailure(program: Program, condition: Ref, truth: boolean, de
 
 /** Matches `error.responseCode`, which is absent if the connection was lost. */
 function isRefusalCode(program: Program, unit: FileUnit, id: ValueId): boolean {
-  return unit.facts.values[id]?.kind === 'member' && program.catalog.terms('refusal-code').has(wordOf(unit, id) ?? '');
+  return unit.value(id)?.kind === 'member' && program.catalog.terms('refusal-code').has(unit.identifier(id) ?? '');
 }
 
 /** The operands are equal if `===` is true, or if `!==` is false. */
@@ -109,7 +110,7 @@ export function impliesEquality(operator: string, truth: boolean): boolean {
 /** Matches the operands of `error.code === 'EBUSY'` and `status === Status.TOO_MANY_REQUESTS`. */
 function isSafeCodeTest(program: Program, unit: FileUnit, subject: ValueId, code: ValueId): boolean {
   if (!isErrorDetail(unit, subject)) return false;
-  const isConstant = program.evaluate({ unit, id: code }).is === 'constant' || /^[A-Z]/.test(wordOf(unit, code) ?? '');
+  const isConstant = program.evaluate({ unit, id: code }).is === 'constant' || /^[A-Z]/.test(unit.identifier(code) ?? '');
   return isConstant && areSafeFailureCodes(keywordsIn(program, unit, code));
 }
 
@@ -121,13 +122,13 @@ function areSafeFailureCodes(codes: readonly string[]): boolean {
 function isErrorDetail(unit: FileUnit, start: ValueId): boolean {
   return flowsFrom(unit, start, {
     edges: ['choice', 'default', 'receiver'],
-    matches: ({ kind }, id) => kind !== 'unary' && (dependsOnError(unit, id) || ERROR_DETAIL.test(wordOf(unit, id) ?? '')),
+    matches: ({ kind }, id) => kind !== 'unary' && (dependsOnError(unit, id) || ERROR_DETAIL.test(unit.identifier(id) ?? '')),
   }).found;
 }
 
 /** Matches `isThrottled(error)`: by its body if it is a project function, and otherwise by its name. */
 function isSafeFailureCall(program: Program, scope: Scope, call: CallEvent, depth: number): boolean {
-  const name = calledName(scope.unit, call) ?? '';
+  const name = scope.unit.callName(call);
   if (SEARCH_METHODS.has(name)) return searchesForSafeCode(program, scope, call);
   const targets = possibleValuesOf(program.evaluate({ ...scope, id: call.callee })).filter(({ is }) => is !== 'undefined');
   const predicates = targets.filter((target) => target.is === 'function');
@@ -141,8 +142,8 @@ function isSafeFailureCall(program: Program, scope: Scope, call: CallEvent, dept
 
 /** Matches `message.includes('busy')` and `[429, 503].includes(status)`. */
 function searchesForSafeCode(program: Program, scope: Scope, call: CallEvent): boolean {
-  const receiver = receiverOf(scope.unit, call);
-  const searched = call.arguments[0]?.value;
+  const receiver = scope.unit.receiverId(call);
+  const searched = argumentId(call, 0);
   if (receiver === undefined || searched === undefined) return false;
   const matches = (subject: ValueId, codes: ValueId): boolean =>
     isErrorDetail(scope.unit, subject) && areSafeFailureCodes(listedCodes(program, { ...scope, id: codes }));
@@ -151,11 +152,11 @@ function searchesForSafeCode(program: Program, scope: Scope, call: CallEvent): b
 
 /** The codes in `'busy'`, `/busy|locked/`, `[429, 503]` or `new Set([429])`. Empty if the value is unresolved. */
 function listedCodes(program: Program, ref: Ref): readonly string[] {
-  const expression = ref.unit.facts.values[ref.id];
+  const expression = ref.unit.value(ref.id);
   // Fragments of one or two characters are flags or syntax.
   if (expression?.kind === 'regexp') return expression.text.split(/[/|()^$]|\\b/).filter((word) => word.length > 2);
-  const call = callOf(ref.unit, ref.id);
-  const constructorArgument = call?.construct === true ? call.arguments[0]?.value : undefined;
+  const call = ref.unit.callOf(ref.id);
+  const constructorArgument = call?.construct === true ? argumentId(call, 0) : undefined;
   const value = program.evaluate({ ...ref, id: constructorArgument ?? ref.id });
   if (value.is === 'constant') return [String(value.value)];
   return value.is === 'array' ? keywordsIn(program, value.ref.unit, value.ref.id) : [];

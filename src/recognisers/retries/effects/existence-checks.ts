@@ -10,7 +10,7 @@ import {
   NOT_DONE_STATE,
 } from '../../../link/heuristics/retry-idempotency.ts';
 import type { Atom } from '../../../link/ir/atoms.ts';
-import { callsWithin } from '../../../link/ir/calls.ts';
+import { argumentId, callsWithin } from '../../../link/ir/calls.ts';
 import { conditionsKnownAt } from '../../../link/ir/guards.ts';
 import { ALIAS, OBJECT, OPERATOR } from '../../../link/ir/operands.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
@@ -23,7 +23,7 @@ import { skipsDuplicates } from '../../../models/side-effects/statements/unique.
 import type { CallRef } from '../../../link/values/abstract.ts';
 import { callees } from '../../../link/values/callee.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { awaitedCall, calledName, callOf, receiverOf, textOf, namesInExpression } from '../../../link/values/words.ts';
+import { awaitedCall, textOf, namesInExpression } from '../../../link/values/words.ts';
 import { isLockAttempt } from '../attempts/lock.ts';
 import { sourceCallsOf } from '../attempts/retried-calls.ts';
 import { isNotEqualTest } from '../conditions/keywords.ts';
@@ -51,25 +51,25 @@ function followsCreation(unit: FileUnit, lookup: ValueId, call: CallEvent): bool
 }
 
 function isCreation(unit: FileUnit, call: CallEvent): boolean {
-  return CREATE_VERB.test(calledName(unit, call) ?? '');
+  return CREATE_VERB.test(unit.callName(call));
 }
 
 function isSqlInsert(unit: FileUnit, { arguments: [sql] }: CallEvent): boolean {
-  return sql !== undefined && INSERT_STATEMENT.test(textOf(unit.facts.values[sql.value]) ?? '');
+  return sql !== undefined && INSERT_STATEMENT.test(textOf(unit.value(sql.value)) ?? '');
 }
 
 /** Matches a call after `if (applied.includes(name)) continue;`, where the function has fetched `applied`. */
 export function isSkippedIfListed(program: Program, { unit, call }: CallRef): boolean {
   return conditionsKnownAt(unit, call).some(({ value, truth }) => {
-    const lookup = truth ? undefined : callOf(unit, value);
-    return lookup !== undefined && MEMBERSHIP_METHODS.has(calledName(unit, lookup) ?? '') && searchesFetchedList(program, unit, lookup);
+    const lookup = truth ? undefined : unit.callOf(value);
+    return lookup !== undefined && MEMBERSHIP_METHODS.has(unit.callName(lookup)) && searchesFetchedList(program, unit, lookup);
   });
 }
 
 /** Whether the searched collection is built from a remote result, as in `new Set(rows.map(nameOf)).has(name)`. */
 function searchesFetchedList(program: Program, unit: FileUnit, lookup: CallEvent): boolean {
   const inputsOf = (call: CallEvent): readonly CallEvent[] => {
-    const input = call.construct ? call.arguments[0]?.value : receiverOf(unit, call);
+    const input = call.construct ? argumentId(call, 0) : unit.receiverId(call);
     return input === undefined ? [] : sourceCallsOf(unit, input);
   };
   return search(inputsOf(lookup), {
@@ -81,14 +81,14 @@ function searchesFetchedList(program: Program, unit: FileUnit, lookup: CallEvent
 /** Whether the call depends on `await wasSent(id)` or `seen.has(id)`. A local test of the input passes on every attempt. */
 export function mayFollowLookup(program: Program, { unit, call }: CallRef): boolean {
   // `if (handler) await handler.run(message)` only selects the callee.
-  const target = [call.callee, receiverOf(unit, call)];
+  const target = [call.callee, unit.receiverId(call)];
   const tests = conditionsKnownAt(unit, call).map(({ value }) => value);
   const results = sourcesOf(unit, tests, { edges: ['binary'] }).ids.filter(
-    (id) => (callOf(unit, id) !== undefined && !target.includes(id)) || sourceCallsOf(unit, id).some(({ used }) => used === 'awaited'),
+    (id) => (unit.callOf(id) !== undefined && !target.includes(id)) || sourceCallsOf(unit, id).some(({ used }) => used === 'awaited'),
   );
   return sourcesOf(unit, results, { edges: [...ALIAS, ...OPERATOR, ...OBJECT, 'array', 'member', 'element', 'receiver', 'argument'] })
-    .ids.flatMap((id) => callOf(unit, id) ?? [])
-    .some((source) => MEMBERSHIP_METHODS.has(calledName(unit, source) ?? '') || mayBeRemote(program, unit, source));
+    .ids.flatMap((id) => unit.callOf(id) ?? [])
+    .some((source) => MEMBERSHIP_METHODS.has(unit.callName(source)) || mayBeRemote(program, unit, source));
 }
 
 /** Whether the call depends on a stored status, or on a claim that only the first attempt can win. */
@@ -100,15 +100,15 @@ export function isGuardedByStoredState(program: Program, { unit, call }: CallRef
 const testsStoredState = defineQuery(
   (program: Program, unit: FileUnit, guard: Atom): boolean =>
     testsFetchedStatus(program, unit, guard) || testsKeyClaim(program, unit, guard) || testsConditionalWrite(program, unit, guard),
-  { key: (_program, unit, { value }) => unit.facts.values[value] ?? unit, variant: (_program, _unit, { truth }) => truth },
+  { key: (_program, unit, { value }) => unit.value(value) ?? unit, variant: (_program, _unit, { truth }) => truth },
 );
 
 /** Matches `if (mail.sentAt) return;` and `if (mail.status !== 'pending') return;`, where the attempt has fetched `mail`. */
 function testsFetchedStatus(program: Program, unit: FileUnit, { value: test, truth }: Atom): boolean {
   const fetches = testedCalls(unit, test).filter(({ used }) => used === 'awaited');
   if (fetches.length === 0) return false;
-  const comparison = unit.facts.values[test];
-  const comparedText = comparison?.kind === 'binary' ? textOf(unit.facts.values[comparison.right]) : undefined;
+  const comparison = unit.value(test);
+  const comparedText = comparison?.kind === 'binary' ? textOf(unit.value(comparison.right)) : undefined;
   // The guard must exclude a state such as "sent", or require a state such as "pending".
   const excludesState = valueTestedAsMissing(unit, test, truth) !== undefined || truth === isNotEqualTest(unit, test);
   const states = excludesState ? [DONE_MARKER, DONE_SUFFIX] : [NOT_DONE_STATE];
@@ -118,10 +118,8 @@ function testsFetchedStatus(program: Program, unit: FileUnit, { value: test, tru
 
 /** Matches `if (!(await redis.set(key, 1, 'NX'))) return;` in a function that never deletes a key. */
 function testsKeyClaim(program: Program, unit: FileUnit, { value: test }: Atom): boolean {
-  const claim = testedCalls(unit, test).find(
-    (call) => CLAIM_COMMAND.test(calledName(unit, call) ?? '') && isLockAttempt(program, { unit, call }),
-  );
-  return claim !== undefined && !callsWithin(unit, claim.function).some((call) => CLAIM_RELEASE.test(calledName(unit, call) ?? ''));
+  const claim = testedCalls(unit, test).find((call) => CLAIM_COMMAND.test(unit.callName(call)) && isLockAttempt(program, { unit, call }));
+  return claim !== undefined && !callsWithin(unit, claim.function).some((call) => CLAIM_RELEASE.test(unit.callName(call)));
 }
 
 /** Matches `if (result.rowCount === 0) return;` after a conditional `UPDATE` or an `INSERT … ON CONFLICT DO NOTHING`. */
@@ -140,17 +138,17 @@ function testsConditionalWrite(program: Program, unit: FileUnit, { value: test, 
 }
 
 /** The value that is absent or zero when `test` evaluates to `truth`: `row` if `row` is false, or if `row === null` is true. */
-export function valueTestedAsMissing({ facts: { values } }: FileUnit, test: ValueId, truth: boolean): ValueId | undefined {
-  const value = values[test];
+export function valueTestedAsMissing(unit: FileUnit, test: ValueId, truth: boolean): ValueId | undefined {
+  const value = unit.value(test);
   if (value?.kind !== 'binary') return truth ? undefined : test;
-  const right = values[value.right];
+  const right = unit.value(value.right);
   const isNullOrZero = right?.kind === 'undefined' || (right?.kind === 'constant' && (right.value === null || right.value === 0));
   return isNullOrZero && impliesEquality(value.operator, truth) ? value.left : undefined;
 }
 
 /** The calls that produce the tested value, which is the left operand in a comparison. */
 function testedCalls(unit: FileUnit, test: ValueId): readonly CallEvent[] {
-  const value = unit.facts.values[test];
+  const value = unit.value(test);
   return sourceCallsOf(unit, value?.kind === 'binary' ? value.left : test);
 }
 

@@ -3,6 +3,7 @@
  * Such a call is repeated only when a later call fails.
  */
 import type { CallEvent, Node, ValueId } from '../../../extract/file-facts.ts';
+import { endsAfter, isAfter } from '../../../link/ir/span.ts';
 import { ERROR_REPORTING_CALL, FAILURE_SIGNAL, NON_RETRYABLE_ERROR } from '../../../link/heuristics/retry-error-filters.ts';
 import { hasCallback } from '../../../link/ir/calls.ts';
 import { enclosing, enclosingTries, functionBody, isInCatch } from '../../../link/ir/enclosing.ts';
@@ -13,7 +14,6 @@ import { firstMethodCallOnResult, reachOfCall } from '../../../models/calls/inde
 import type { CallRef } from '../../../link/values/abstract.ts';
 import { callees } from '../../../link/values/callee.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { calledName, callOf } from '../../../link/values/words.ts';
 import { ANY_ERROR, followFailureLocally, isLog, type FailureFlow, type FailureStep, type Rethrow } from '../../errors/index.ts';
 import { hasThrowStatement, isRejectCall } from '../attempts/failure-propagation.ts';
 import { guardsImplySafeFailure } from './error-filters.ts';
@@ -26,7 +26,7 @@ export function isFireAndForget(ref: CallRef): boolean {
 /** Matches the statement `notify(event).catch(log);`. */
 export function isDetachedWithCatch({ unit, call }: CallRef): boolean {
   const next = call.used === 'chained' ? firstMethodCallOnResult(unit, call) : undefined;
-  return next?.used === 'dropped' && calledName(unit, next) === 'catch';
+  return next?.used === 'dropped' && unit.callName(next) === 'catch';
 }
 
 /**
@@ -58,7 +58,7 @@ export function isFailureHiddenFromCaller(program: Program, ref: CallRef): boole
 export function mayThrowAfter(program: Program, { unit, call }: CallRef, block = functionBody(unit, call.function)): boolean {
   const ownHandlers = new Set(enclosingTries(unit, call).flatMap((region) => nodesIn(region.catch?.body ?? [])));
   return nodesIn(block).some((node) => {
-    if (node.span[1] <= call.span[1] || ownHandlers.has(node)) return false;
+    if (!endsAfter(node, call) || ownHandlers.has(node)) return false;
     if (node.kind !== 'call') return node.kind === 'throw';
     if (isLog(program, unit, node)) return false;
     const passed = node.arguments.map(({ value: id }) => program.evaluate({ unit, id }));
@@ -85,7 +85,7 @@ function caughtFlow(program: Program, ref: CallRef): FailureFlow | undefined {
   const { unit, call } = ref;
   // No handler can be reached, or the failure goes to a callback.
   if (call.used !== 'chained' && call.used !== 'kept' && enclosingTries(unit, call).length === 0) return undefined;
-  if (call.used !== 'chained' && unit.facts.functions[call.function]?.async !== true) return undefined;
+  if (call.used !== 'chained' && unit.function(call.function)?.async !== true) return undefined;
   const flow = followFailureLocally(program, ref, ANY_ERROR);
   return flow.isComplete && flow.handlers.length > 0 && (!flow.rejects || areHarmless(program, ref, flow.rethrows)) ? flow : undefined;
 }
@@ -105,13 +105,13 @@ function reactionsIn(program: Program, ref: CallRef, { steps }: FailureFlow): re
 /** False under a test for a safe failure, such as status 429, and from async-retry's `bail(error)` on, which ends the retries. */
 function followsUnsafeFailure(program: Program, ref: CallRef, { unit, frame = ref.frame, node, handlerBody }: FailureStep): boolean {
   if (handlerBody === undefined) return true;
-  const isBail = (one: Node): boolean => one.kind === 'call' && calledName(unit, one) === 'bail';
+  const isBail = (one: Node): boolean => one.kind === 'call' && unit.callName(one) === 'bail';
   const guards = stepsIn(handlerBody, isBail).find((step) => step.node === node)?.passed;
   return guards !== undefined && !isBail(node) && !guardsImplySafeFailure(program, { unit, frame }, guards);
 }
 
 function doesMoreThanLog({ unit, node, isFollowed }: FailureStep): boolean {
-  return node.kind === 'write' || (node.kind === 'call' && !isFollowed && !ERROR_REPORTING_CALL.test(calledName(unit, node) ?? ''));
+  return node.kind === 'write' || (node.kind === 'call' && !isFollowed && !ERROR_REPORTING_CALL.test(unit.callName(node)));
 }
 
 /** The offset at which the code after the last handler starts. */
@@ -126,22 +126,20 @@ function reachableNodes({ unit, call }: CallRef): readonly Node[] {
 
 /** Matches `new UnrecoverableError(…)`, which ends the retries. */
 function isNonRetryableError(unit: FileUnit, thrown: ValueId): boolean {
-  const construction = callOf(unit, thrown);
-  return construction !== undefined && NON_RETRYABLE_ERROR.test(calledName(unit, construction) ?? '');
+  const construction = unit.callOf(thrown);
+  return construction !== undefined && NON_RETRYABLE_ERROR.test(unit.callName(construction));
 }
 
 /** Matches `done(error)`, `retry(error)`, `job.moveToFailed(error)`, and `handleError(error)`, which may throw. */
 function isFailureSignal(unit: FileUnit, node: Node): boolean {
-  return (
-    node.kind === 'call' && (unit.facts.values[node.callee]?.kind === 'parameter' || FAILURE_SIGNAL.test(calledName(unit, node) ?? ''))
-  );
+  return node.kind === 'call' && (unit.callee(node)?.kind === 'parameter' || FAILURE_SIGNAL.test(unit.callName(node)));
 }
 
 /** Whether one of `calls` runs after `ref` on its success path, and can fail the attempt. */
 export function mayFailAfter(program: Program, ref: CallRef, calls: readonly CallEvent[], isHidden: (later: CallRef) => boolean): boolean {
   const { unit, frame } = ref;
   return calls.some((call) => {
-    if (call.span[0] < ref.call.span[1]) return false;
+    if (!isAfter(call, ref.call)) return false;
     const later = { unit, call, frame };
     const mayFail = !isFireAndForget(later) && reachOfCall(program, later).locality !== 'local';
     return mayFail && !isInCatch(unit, call) && !isHidden(later) && !areOnSeparatePaths(unit, ref.call, call);

@@ -22,7 +22,6 @@ import { argument } from '../../../link/values/arguments.ts';
 import { calleeOf, libraryCalleeOf, type Callee, type OperationCallee } from '../../../link/values/callee.ts';
 import { creationOptions, optionAt } from '../../../link/values/option-path.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { callOf, wordOf } from '../../../link/values/words.ts';
 import type { OptionSite } from '../options/site.ts';
 import { isActivityProxy, proxiedActivities } from './activity-proxies.ts';
 import { decoratedMethods, functionsPassedAt, stringConstant } from './call-inputs.ts';
@@ -109,7 +108,7 @@ export function jobName(program: Program, { callee, ref, bulkName }: QueueCall):
 /** Matches a call under `if (job.name === 'other')`, or under `case 'other':` in a switch on `job.name`. */
 export function isForOtherJob(program: Program, { unit, call }: CallRef, job: string): boolean {
   const selectsOtherJob = (subject: ValueId, label: ValueId | undefined): boolean => {
-    if (label === undefined || wordOf(unit, subject) !== 'name') return false;
+    if (label === undefined || unit.identifier(subject) !== 'name') return false;
     const name = program.evaluate({ unit, id: label });
     return name.is === 'constant' && name.value !== job;
   };
@@ -158,7 +157,7 @@ function handlersRegisteredBy(program: Program, ref: CallRef, callee: Callee): r
 function queueNamesOfClass(program: Program, method: FunctionValue): readonly string[] {
   const { unit } = method;
   const decorators = unit.facts.classes.find(({ id }) => id === factsOf(method)?.class)?.decorators ?? [];
-  return decorators.flatMap((id) => callOf(unit, id) ?? []).flatMap((call) => nameArgument(program, { unit, call }) ?? []);
+  return decorators.flatMap((id) => unit.callOf(id) ?? []).flatMap((call) => nameArgument(program, { unit, call }) ?? []);
 }
 
 /** The name in `new Queue('mails')` or `registerQueue({ name: 'mails' })`. */

@@ -12,7 +12,6 @@ import { addressText } from '../../../models/side-effects/requests/safe-posts.ts
 import type { CallRef } from '../../../link/values/abstract.ts';
 import type { OperationCallee } from '../../../link/values/callee.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { callName } from '../../../link/values/words.ts';
 import { filesShapingRequest } from './request-files.ts';
 
 /** `fetch('/orders', { method: 'POST', body })` where no file that shapes it makes a key. That cannot be told from a single file. */
@@ -32,7 +31,7 @@ const mayMakeKey = defineLocalQuery((unit: FileUnit): boolean => {
   const { calls, bindings, values } = unit.facts;
   const namesKey = (name: unknown): boolean => typeof name === 'string' && KEY_MENTION.test(name);
   return (
-    calls.some((call) => ID_GENERATOR_NAME.test(callName(unit, call))) ||
+    calls.some((call) => ID_GENERATOR_NAME.test(unit.callName(call))) ||
     bindings.some(({ name }) => namesKey(name)) ||
     values.some((value) => {
       if (value.kind === 'object') return value.members.some((member) => member.kind === 'property' && namesKey(member.key));

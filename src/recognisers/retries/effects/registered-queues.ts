@@ -5,13 +5,13 @@
  *   constructor(@InjectQueue('mails') private readonly mails: Queue) {}
  */
 import type { RetryFacts } from '../../../catalog/schema.ts';
+import { usesOfValue } from '../../../link/ir/uses.ts';
 import type { ValueId } from '../../../extract/file-facts.ts';
 import { ancestors, directoryOf } from '../../../link/bind/paths.ts';
 import { allUnits } from '../../../link/callgraph/callers.ts';
 import { callsTo } from '../../../link/callgraph/search.ts';
 import { contains } from '../../../link/ir/span.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
-import { usesIn } from '../../../link/ir/uses.ts';
 import { defineQuery } from '../../../link/query/query.ts';
 import { unknown, type Abstract, type CallRef, type InstanceValue } from '../../../link/values/abstract.ts';
 import { argument, argumentsFrom } from '../../../link/values/arguments.ts';
@@ -21,7 +21,6 @@ import { instanceOf } from '../../../link/values/instances.ts';
 import { optionAt } from '../../../link/values/option-path.ts';
 import { lineage } from '../../../link/values/inheritance.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { calledName, callOf, receiverOf } from '../../../link/values/words.ts';
 import { isWholeNestApplication } from '../../../models/nest-application.ts';
 import { stringConstant } from './call-inputs.ts';
 
@@ -36,9 +35,9 @@ interface Registration {
 
 /** For `this.mails.add(…)`, the name in the `@InjectQueue` decorator of the field `mails`, or those that subclasses supply. */
 export function injectedQueueNames(program: Program, { unit, call }: CallRef): readonly string[] {
-  const { values, classes } = unit.facts;
-  const receiver = values[receiverOf(unit, call) ?? -1];
-  if (receiver?.kind !== 'member' || values[receiver.object]?.kind !== 'this' || typeof receiver.property !== 'string') return [];
+  const { classes } = unit.facts;
+  const receiver = unit.receiver(call);
+  if (receiver?.kind !== 'member' || unit.value(receiver.object)?.kind !== 'this' || typeof receiver.property !== 'string') return [];
   const owner = classes.find(({ span }) => contains(span, call.span));
   if (owner === undefined) return [];
   const field = receiver.property;
@@ -52,19 +51,20 @@ function injectedInto(program: Program, instance: InstanceValue, name: string): 
   return [...lineage(program, instance)].flatMap(([{ unit, creation }, { fields, constructor_ }]) => {
     const field = fields.find((one) => one.name === name);
     if (field === undefined) return [];
-    const written = field.writes.map(({ value }) => unit.facts.values[value]).find((value) => value?.kind === 'parameter');
-    const index = field.parameter ?? (written?.function === constructor_ ? written?.index : undefined) ?? -1;
-    const own = [...field.decorators, ...(unit.facts.functions[constructor_ ?? -1]?.parameters[index]?.decorators ?? [])];
-    const passed = creation?.unit.facts.values[creation.call.arguments[index]?.value ?? -1];
+    const written = field.writes.map(({ value }) => unit.value(value)).find((value) => value?.kind === 'parameter');
+    const index = field.parameter ?? (written?.function === constructor_ ? written?.index : undefined);
+    if (index === undefined) return namesIn(program, unit, field.decorators);
+    const own = [...field.decorators, ...(unit.function(constructor_)?.parameters[index]?.decorators ?? [])];
+    const passed = creation?.unit.argument(creation.call, index);
     if (creation === undefined || passed?.kind !== 'parameter') return namesIn(program, unit, own);
-    return namesIn(program, creation.unit, creation.unit.facts.functions[passed.function]?.parameters[passed.index]?.decorators ?? []);
+    return namesIn(program, creation.unit, creation.unit.function(passed.function)?.parameters[passed.index]?.decorators ?? []);
   });
 }
 
 function namesIn(program: Program, unit: FileUnit, decorators: readonly ValueId[]): readonly string[] {
   return decorators
-    .flatMap((id) => callOf(unit, id) ?? [])
-    .filter((call) => calledName(unit, call) === 'InjectQueue')
+    .flatMap((id) => unit.callOf(id) ?? [])
+    .filter((call) => unit.callName(call) === 'InjectQueue')
     .flatMap((call) => stringConstant(argument(program, { unit, call }, 0)) ?? []);
 }
 
@@ -124,7 +124,7 @@ function injectedNamesIn(program: Program, unit: FileUnit): readonly (string | u
     const name = value.kind === 'import' ? value.name : value.kind === 'member' ? value.property : undefined;
     if (typeof name !== 'string' || !INJECTING.includes(name)) return [];
     if (exported.some((one) => 'value' in one && one.value === id)) return [undefined];
-    const uses = usesIn(unit).get(id) ?? [];
+    const uses = usesOfValue(unit, id);
     return uses.map((use) => (use.as === 'callee' ? stringConstant(argument(program, { unit, call: use.call }, 0)) : undefined));
   });
 }
@@ -171,7 +171,7 @@ function registrationsIn(program: Program, ref: CallRef): readonly Registration[
 }
 
 function isRootCall({ unit, call }: CallRef): boolean {
-  return calledName(unit, call)?.startsWith('forRoot') === true;
+  return unit.callName(call).startsWith('forRoot');
 }
 
 /** The result of the factory in `forRootAsync({ useFactory: () => ({ … }) })`. A provider class is not analysed. */

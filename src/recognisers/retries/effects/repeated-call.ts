@@ -16,7 +16,6 @@ import type { CallRef, Ref } from '../../../link/values/abstract.ts';
 import type { OperationCallee } from '../../../link/values/callee.ts';
 import { fieldsOf } from '../../../link/values/fields.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { calledName } from '../../../link/values/words.ts';
 import { isAttemptRecord } from './attempt-records.ts';
 import { doubtAboutDuplicate } from './duplicate-harm.ts';
 import { isSkippedIfListed } from './existence-checks.ts';
@@ -101,7 +100,7 @@ function amountsIn(program: Program, value: Ref): readonly Ref[] {
 /** The only call in `retry(() => rooms.createRoom(name))`. A call that is retried on its own is taken to be remote. */
 export function soleRetriedCall(program: Program, unit: FileUnit, calls: readonly CallEvent[]): CallEvent | undefined {
   // A cheap filter: `presumeRemoteWrite` uses the result only for such a name.
-  if (!calls.some((call) => CREATING_METHOD.test(calledName(unit, call) ?? ''))) return undefined;
+  if (!calls.some((call) => CREATING_METHOD.test(unit.callName(call)))) return undefined;
   const awaited = calls.filter(({ used }) => used === 'awaited' || used === 'returned');
   const [only, ...others] = awaited.filter((call) => reachOfCall(program, { unit, call }).locality !== 'local');
   return others.length === 0 ? only : undefined;

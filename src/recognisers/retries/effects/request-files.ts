@@ -1,12 +1,13 @@
 /** The files that could add an idempotency key to a request. */
 import type { Value } from '../../../extract/file-facts.ts';
+import { argumentId } from '../../../link/ir/calls.ts';
 import { callersOf } from '../../../link/callgraph/callers.ts';
 import { importedBy } from '../../../link/callgraph/used-files.ts';
 import { search } from '../../../link/dataflow/index.ts';
 import { ALIAS, CONTENTS, operands, OPERATOR } from '../../../link/ir/operands.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
 import { memberRef } from '../../../models/side-effects/requests/payload.ts';
-import type { CallRef, Ref } from '../../../link/values/abstract.ts';
+import { type CallRef, type Ref, type MaybeRef, isPresent } from '../../../link/values/abstract.ts';
 import { callees, type OperationCallee } from '../../../link/values/callee.ts';
 import { callPathOf, frameOf } from '../../../link/values/frames.ts';
 import type { Program } from '../../../link/values/program.ts';
@@ -27,7 +28,7 @@ export function filesShapingRequest(program: Program, ref: CallRef, { on: client
       maxNodes: 'retries.bodyNodes',
       matches: (step) => sourcesOfStep(program, step) === undefined,
       next: (step) => {
-        const isPart = step.isPart || step.ref.unit.facts.values[step.ref.id]?.kind === 'member';
+        const isPart = step.isPart || step.ref.unit.value(step.ref.id)?.kind === 'member';
         return (sourcesOfStep(program, step) ?? []).map((source) => ({ ref: source, isPart }));
       },
     },
@@ -47,20 +48,26 @@ interface Step {
 /** Undefined if the value comes from code that was not read. */
 function sourcesOfStep(program: Program, step: Step): readonly Ref[] | undefined {
   const { ref } = step;
-  const { facts } = ref.unit;
-  const value = facts.values[ref.id];
+  const value = ref.unit.value(ref.id);
   if (value === undefined || value.kind === 'this' || value.kind === 'import') return undefined;
   if (value.kind === 'parameter') return argumentsFor(program, step, value);
-  const inputs = operands(facts, value, [...ALIAS, ...CONTENTS, ...OPERATOR, 'member', 'element', 'rest', 'receiver', 'argument']).map(
-    (id) => ({ ...ref, id }),
-  );
-  const call = value.kind === 'result' ? facts.calls[value.call] : undefined;
+  const inputs = operands(ref.unit.facts, value, [
+    ...ALIAS,
+    ...CONTENTS,
+    ...OPERATOR,
+    'member',
+    'element',
+    'rest',
+    'receiver',
+    'argument',
+  ]).map((id) => ({ ...ref, id }));
+  const call = value.kind === 'result' ? ref.unit.call(value.call) : undefined;
   if (call === undefined) return inputs;
   const [callee, ...others] = callees(program, { ...ref, call });
   if (callee?.is === 'builtin' && call.used !== 'awaited') return inputs;
   if (callee?.is !== 'function' || others.length > 0) return undefined;
   const { unit } = callee.fn;
-  const fn = unit.facts.functions[callee.fn.function];
+  const fn = unit.function(callee.fn.function);
   const frame = program.frame(callee.fn, { ...ref, call });
   return fn && returnsOf(program, fn).flatMap(({ value: id }) => (id === undefined ? [] : { unit, id, frame }));
 }
@@ -73,7 +80,8 @@ function argumentsFor(
   const passed = frameOf(frame, unit, id)?.arguments[index];
   if (passed !== undefined) return [passed.ref];
   const callers = callersOf(program, { unit, function: id });
-  const mayBeHandler = isPart || unit.index.passedTo.has(id) || unit.facts.functions[id]?.class !== undefined;
+  const mayBeHandler = isPart || unit.index.passedTo.has(id) || unit.function(id)?.class !== undefined;
   if (callers.length === 0 && mayBeHandler) return undefined;
-  return callers.map((caller) => ({ unit: caller.unit, id: caller.call.arguments[index]?.value ?? -1 }));
+  const given = callers.map((caller): MaybeRef => ({ unit: caller.unit, id: argumentId(caller.call, index) }));
+  return given.every(isPresent) ? given : undefined;
 }

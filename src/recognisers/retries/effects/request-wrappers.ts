@@ -9,7 +9,8 @@ import { callersOf, factsOf } from '../../../link/callgraph/callers.ts';
 import { callsTo } from '../../../link/callgraph/search.ts';
 import { RETRY_VOCABULARY } from '../../../link/heuristics/retry-failures.ts';
 import { nearestFunctionName } from '../../../link/ir/functions.ts';
-import { append, locate, type FileUnit } from '../../../link/ir/unit.ts';
+import { append } from '../../../link/ir/group-by.ts';
+import { locate, type FileUnit } from '../../../link/ir/unit.ts';
 import type { Location, RepeatedEffect, RetryConstruct } from '../../../link/program-facts.ts';
 import { limits } from '../../../link/query/limits.ts';
 import { defineQuery } from '../../../link/query/query.ts';
@@ -18,7 +19,7 @@ import { passesIdempotencyField } from '../../../models/side-effects/idempotency
 import { isGenericSenderName } from '../../../models/side-effects/requests/non-idempotent.ts';
 import type { CallRef, FunctionValue } from '../../../link/values/abstract.ts';
 import { callees } from '../../../link/values/callee.ts';
-import { calleeName } from '../../../link/values/name.ts';
+import { calleeText } from '../../../link/values/name.ts';
 import type { Program } from '../../../link/values/program.ts';
 import { effectsOfCalls, isHarmful, libraryIdsOf } from './effects.ts';
 import { callerDisablesRetries, callerGetsOneAttempt, defaultsToOneAttempt, sendsWritesOnce } from './single-attempt.ts';
@@ -60,7 +61,7 @@ export function wrapperCalls(program: Program, unit: FileUnit, retriesIn: Retrie
           const harmful = findHarmfulCaller(program, callee.fn, [caller], retry);
           if (harmful === undefined) return [];
           const related = [{ location: retry.location, message: 'the retry is here' }];
-          return [{ ...retry, location: locate(unit, call.span), what: calleeName(unit, call), runs: [harmful.run], related }];
+          return [{ ...retry, location: locate(unit, call.span), what: calleeText(unit, call), runs: [harmful.run], related }];
         });
       })
       .slice(0, 1);

@@ -1,5 +1,6 @@
 /** Does a retrying request wrapper send a request only once: because of its method, an argument or a default? */
 import type { Value, ValueId } from '../../../extract/file-facts.ts';
+import { literalAt } from '../../../link/ir/literals.ts';
 import { factsOf } from '../../../link/callgraph/callers.ts';
 import { ATTEMPTS_OPTION, COUNTS_RETRIES, NEGATED_OPTION } from '../../../link/heuristics/retry-idempotency.ts';
 import { functionBody } from '../../../link/ir/enclosing.ts';
@@ -8,13 +9,11 @@ import { contains } from '../../../link/ir/span.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
 import { possibleValuesOf, type Abstract, type CallRef, type FunctionValue } from '../../../link/values/abstract.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { wordOf } from '../../../link/values/words.ts';
 import { guardsImplySafeFailure } from './error-filters.ts';
 
 /** Matches `method === 'GET' ? 3 : 1` in the wrapper, or a guard such as `method === 'GET'` on the retry at `retryOffset`. */
 export function sendsWritesOnce(program: Program, wrapper: FunctionValue, retryOffset: number): boolean {
-  const { values } = wrapper.unit.facts;
-  const isZeroOrOne = (id: ValueId): boolean => values[id]?.kind === 'constant' && (values[id].value === 0 || values[id].value === 1);
+  const isZeroOrOne = (id: ValueId): boolean => literalAt(wrapper.unit, id) === 0 || literalAt(wrapper.unit, id) === 1;
   const guardsOfHigherCount = expressionsIn(wrapper).flatMap(({ value }) => {
     if (value.kind !== 'choice' || value.test === undefined || !value.options.some(isZeroOrOne)) return [];
     const [, countIfFalse] = value.options;
@@ -51,7 +50,7 @@ export function defaultsToOneAttempt(program: Program, wrapper: FunctionValue, o
 
 /** Whether an argument, or a property nested in it, turns retries off. `name` is its parameter name or key. */
 export function disablesRetries(program: Program, unit: FileUnit, id: ValueId, name = ''): boolean {
-  const value = unit.facts.values[id];
+  const value = unit.value(id);
   if (value?.kind !== 'object') return ATTEMPTS_OPTION.test(name) && meansOneAttempt(name, program.evaluate({ unit, id }));
   return value.members.some((member) => member.kind === 'property' && disablesRetries(program, unit, member.value, member.key));
 }
@@ -76,7 +75,7 @@ function defaultedCounts(program: Program, wrapper: FunctionValue): readonly Def
   return expressionsIn(wrapper).flatMap(({ value, id }) => {
     const [setting, fallback] = settingAndFallback(value);
     if (setting === undefined || fallback === undefined) return [];
-    const name = wordOf(unit, setting) ?? '';
+    const name = unit.identifier(setting) ?? '';
     if (!ATTEMPTS_OPTION.test(name)) return [];
     return [{ name, id, start: value.span[0], defaultsToOne: meansOneAttempt(name, program.evaluate({ unit, id: fallback })) }];
   });

@@ -10,7 +10,7 @@ import { reachOfFunction } from '../../../models/calls/index.ts';
 import type { RetryConstruct, Unknown } from '../../../link/program-facts.ts';
 import { sitesAt } from '../../../link/query/truncation.ts';
 import type { CallRef, FunctionValue } from '../../../link/values/abstract.ts';
-import { calleeName } from '../../../link/values/name.ts';
+import { calleeText } from '../../../link/values/name.ts';
 import type { Program } from '../../../link/values/program.ts';
 import { isLockAttempt } from '../attempts/lock.ts';
 import { throwsOnBooleanQuery } from '../attempts/polling.ts';
@@ -52,7 +52,7 @@ function describeHelperCall(program: Program, ref: CallRef, fn: FunctionValue, h
   return {
     location: locate(ref.unit, ref.call.span),
     form: 'helper',
-    what: calleeName(ref.unit, ref.call),
+    what: calleeText(ref.unit, ref.call),
     ...atCall,
     // 'listed' means that an unresolved list selects the errors, and 'nothing-done' that only unexecuted requests are retried.
     ...(filter.usesUnresolvedList && atCall.retries !== 'nothing-done' && { retries: 'listed' }),

@@ -65,20 +65,19 @@ export function functionsInArgumentsAndOptions(program: Program, ref: CallRef): 
 
 /** Matches `withRetry(send, { statuses: [401, 429] })`. A refused request had no side effect, so it is safe to repeat. */
 export function listsOnlyRefusals(ref: CallRef): boolean {
-  const { values } = ref.unit.facts;
   const [list, ...otherLists] = argumentsAndOptions(ref)
-    .map((id) => values[id])
+    .map((id) => ref.unit.value(id))
     .filter((value) => value?.kind === 'array');
   if (list === undefined || otherLists.length > 0 || list.elements.length === 0) return false;
   return list.elements
-    .map(({ value }) => values[value])
+    .map(({ value }) => ref.unit.value(value))
     .every((status) => status?.kind === 'constant' && REFUSAL_STATUSES.has(status.value));
 }
 
 /** The arguments of the call, with each object literal replaced by the values of its properties. */
-function argumentsAndOptions({ unit: { facts }, call }: CallRef): readonly ValueId[] {
+function argumentsAndOptions({ unit, call }: CallRef): readonly ValueId[] {
   return call.arguments.flatMap(({ value: id }) => {
-    const value = facts.values[id];
+    const value = unit.value(id);
     return value?.kind === 'object' ? value.members.flatMap((member) => (member.kind === 'property' ? [member.value] : [])) : [id];
   });
 }

@@ -152,7 +152,7 @@ function forwardedParameters(program: Program, unit: FileUnit, callbacks: readon
 
 /** A cheap filter: a call that passes only plain data needs no analysis of the callee's file. */
 function mayContainFunction(unit: FileUnit, id: ValueId): boolean {
-  const value = unit.facts.values[id];
+  const value = unit.value(id);
   if (value?.kind === 'array') return value.elements.some((element) => mayContainFunction(unit, element.value));
   if (value?.kind === 'object') return value.members.some((member) => member.kind === 'accessor' || mayContainFunction(unit, member.value));
   return !PRIMITIVE_KINDS.has(value?.kind);
@@ -160,9 +160,9 @@ function mayContainFunction(unit: FileUnit, id: ValueId): boolean {
 
 /** A cheap filter: whether the argument could refer to a parameter, or is a function that could call one. */
 function mayForwardParameter(unit: FileUnit, id: ValueId): boolean {
-  const { values } = unit.facts;
-  const value = values[id];
-  if (value?.kind === 'function') return callsWithin(unit, value.function).some(({ callee }) => REFERENCE_KINDS.has(values[callee]?.kind));
+  const value = unit.value(id);
+  if (value?.kind === 'function')
+    return callsWithin(unit, value.function).some(({ callee }) => REFERENCE_KINDS.has(unit.value(callee)?.kind));
   if (value?.kind === 'object')
     return value.members.some((member) => member.kind === 'accessor' || mayForwardParameter(unit, member.value));
   return REFERENCE_KINDS.has(value?.kind) || value?.kind === 'result';

@@ -11,15 +11,14 @@ import { isUnresolvedCallee } from '../../../models/unresolved-clients.ts';
 import type { Abstract, CallRef } from '../../../link/values/abstract.ts';
 import { argumentsFrom } from '../../../link/values/arguments.ts';
 import { callees } from '../../../link/values/callee.ts';
-import { calleeName } from '../../../link/values/name.ts';
+import { calleeText } from '../../../link/values/name.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { callName } from '../../../link/values/words.ts';
 import { hasPollIntervalOption } from '../conditions/names.ts';
 import { effectsOfFunction } from '../effects/effects.ts';
 import { isPollingCallback } from '../options/retried-code.ts';
 
 export function unresolvedHelperRetries(program: Program, unit: FileUnit): readonly RetryConstruct[] {
-  const candidates = unit.facts.calls.filter((call) => !call.construct && GENERAL_RETRY_HELPER.test(callName(unit, call)));
+  const candidates = unit.facts.calls.filter((call) => !call.construct && GENERAL_RETRY_HELPER.test(unit.callName(call)));
   return sitesAt(unit, candidates, (call) => describeCall(program, { unit, call }) ?? []);
 }
 
@@ -31,10 +30,10 @@ function describeCall(program: Program, ref: CallRef): RetryConstruct | undefine
   const effects = effectsOfFunction(program, callback);
   const options = given.filter((value) => value !== callback).flatMap((value, index) => optionsIn(program, value, index));
   if (effects.runs.length === 0 || options.some(disablesRetries)) return undefined;
-  const what = calleeName(ref.unit, ref.call);
+  const what = calleeText(ref.unit, ref.call);
   const unresolved: Unknown = { kind: 'unknown', reason: `${what} could not be resolved` };
   // A callback with parameters may receive a transaction, a key or a function that stops the retries.
-  const takesContext = (callback.unit.facts.functions[callback.function]?.parameters.length ?? 0) > 0;
+  const takesContext = (callback.unit.function(callback.function)?.parameters.length ?? 0) > 0;
   return {
     location: locate(ref.unit, ref.call.span),
     form: 'helper',

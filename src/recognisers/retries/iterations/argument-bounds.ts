@@ -7,7 +7,6 @@ import { sameValue } from '../../../link/ir/same-value.ts';
 import { possibleValuesOf, type Ref } from '../../../link/values/abstract.ts';
 import { argumentInFrame } from '../../../link/values/frames.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { callOf } from '../../../link/values/words.ts';
 import { dependsOnError } from '../conditions/error-dependence.ts';
 import { asPrimitive, asPropertyRead, isEqualityOperator, type Expression, type Primitive } from '../conditions/expressions.ts';
 import { optionInNextCall } from './changes.ts';
@@ -25,13 +24,13 @@ export function nextCallFlipsFlag(program: Program, flag: Ref, truth: boolean, i
 }
 
 function isCaughtOrPassedError({ unit, id }: Ref): boolean {
-  const kind = unit.facts.values[id]?.kind;
+  const kind = unit.value(id)?.kind;
   return (kind === 'caught' || kind === 'parameter') && dependsOnError(unit, id);
 }
 
 /** Whether the recursive call inverts a comparison: `if (attempt >= max) throw error; return load(id, max)`. */
 export function nextCallFlipsComparison(program: Program, ref: Ref, truth: boolean, iteration: Iteration): boolean {
-  const test = ref.unit.facts.values[ref.id];
+  const test = ref.unit.value(ref.id);
   if (test?.kind !== 'binary') return false;
   const next = valueInNextCall(program, { ...ref, id: test.left }, iteration);
   return next !== undefined && evaluateComparison(program, next, test.operator, { ...ref, id: test.right }) === !truth;
@@ -39,7 +38,7 @@ export function nextCallFlipsComparison(program: Program, ref: Ref, truth: boole
 
 /** The value of a parameter, or of one of its properties, in the recursive call. Undefined if it is unresolved. */
 function valueInNextCall(program: Program, ref: Ref, iteration: Iteration): Ref | 'omitted' | undefined {
-  const value = ref.unit.facts.values[ref.id];
+  const value = ref.unit.value(ref.id);
   switch (value?.kind) {
     case 'default': {
       const next = valueInNextCall(program, { ...ref, id: value.value }, iteration);
@@ -66,7 +65,7 @@ function valueInNextCall(program: Program, ref: Ref, iteration: Iteration): Ref 
  * unless it is seen to replace it with a constant.
  */
 function copiedObject(program: Program, ref: Ref, { object }: Expression<'member'>): ValueId | undefined {
-  const [source, ...others] = callOf(ref.unit, object)?.arguments ?? [];
+  const [source, ...others] = ref.unit.callOf(object)?.arguments ?? [];
   if (source === undefined || others.length > 0) return undefined;
   const read = program.evaluate(ref);
   const withoutDefault = read.is === 'choice' && read.fallback ? read.options.slice(0, -1) : possibleValuesOf(read);
@@ -86,7 +85,7 @@ function evaluateComparison(program: Program, left: Ref | 'omitted', operator: s
   if (!isEqualityOperator(operator)) return undefined;
   if (rightValue === undefined) return left !== 'omitted' && areDistinctEnumMembers(left, right) ? operator.startsWith('!') : undefined;
   if (leftValue !== undefined) return (leftValue === rightValue) === operator.startsWith('=');
-  const isNonNullish = left !== 'omitted' && NON_NULLISH_KINDS.has(left.unit.facts.values[left.id]?.kind ?? '');
+  const isNonNullish = left !== 'omitted' && NON_NULLISH_KINDS.has(left.unit.value(left.id)?.kind ?? '');
   return rightValue === null && isNonNullish ? operator.startsWith('!') : undefined;
 }
 
@@ -94,7 +93,7 @@ function evaluateComparison(program: Program, left: Ref | 'omitted', operator: s
 function areDistinctEnumMembers({ unit, id }: Ref, other: Ref): boolean {
   const [first, second] = [asPropertyRead(unit, id), asPropertyRead(other.unit, other.id)];
   if (first === undefined || second === undefined || unit !== other.unit || first.property === second.property) return false;
-  return unit.facts.values[first.object]?.kind === 'import' && sameValue(unit, first.object, second.object);
+  return unit.value(first.object)?.kind === 'import' && sameValue(unit, first.object, second.object);
 }
 
 function constantOf(program: Program, argument: Ref | 'omitted'): Primitive | undefined {

@@ -7,7 +7,8 @@ import { functionBody } from '../../../link/ir/enclosing.ts';
 import { nodesIn } from '../../../link/ir/nodes.ts';
 import { sameValue } from '../../../link/ir/same-value.ts';
 import { contains } from '../../../link/ir/span.ts';
-import type { FileUnit, MemberWrite } from '../../../link/ir/unit.ts';
+import type { FileUnit } from '../../../link/ir/unit.ts';
+import type { MemberWrite } from '../../../link/ir/file-index.ts';
 import { impliesEqual, isEqualityOperator, writesToProperty, type Expression } from '../conditions/expressions.ts';
 import { isRepeated, type Iteration } from './iteration.ts';
 
@@ -16,21 +17,21 @@ export function assignmentFlipsFlag(unit: FileUnit, property: string, truth: boo
   const writes = writesToProperty(unit, property).filter(({ event }) => isRepeated(iteration, event.span));
   if (writes.every((write) => runsOnlyOnSuccess(unit, write))) return false;
   return writes.every(({ event }) => {
-    const assigned = unit.facts.values[event.value ?? -1];
+    const assigned = unit.value(event.value);
     return assigned?.kind === 'constant' && Boolean(assigned.value) !== truth;
   });
 }
 
 /** Matches `if (hub.host === mirror) throw error; hub.host = mirror;`. */
 export function assignmentFlipsComparison(unit: FileUnit, test: Expression<'binary'>, truth: boolean, { body }: Iteration): boolean {
-  const field = unit.facts.values[test.left];
+  const field = unit.value(test.left);
   const retriesWhileDifferent = isEqualityOperator(test.operator) && !impliesEqual(test.operator, truth);
   if (!retriesWhileDifferent || field?.kind !== 'member') return false;
   return writesToProperty(unit, field.property).some((write) => {
     const { value, span } = write.event;
     if (value === undefined || !sameValue(unit, write.object, field.object) || !isSameOperand(unit, value, test.right)) return false;
     // The assignment must be in the loop or, if there is no loop, in a function that contains the test.
-    const assigningFunction = unit.facts.functions[write.function]?.span ?? span;
+    const assigningFunction = unit.function(write.function)?.span ?? span;
     const isInRetry = body === undefined ? contains(assigningFunction, test.span) : contains(body, span);
     return isInRetry && !runsOnlyOnSuccess(unit, write);
   });
@@ -38,7 +39,7 @@ export function assignmentFlipsComparison(unit: FileUnit, test: Expression<'bina
 
 /** Each occurrence of `undefined` or `null` has its own id, so `sameValue` alone would miss them. */
 function isSameOperand(unit: FileUnit, a: ValueId, b: ValueId): boolean {
-  const both = [unit.facts.values[a], unit.facts.values[b]];
+  const both = [unit.value(a), unit.value(b)];
   return (
     sameValue(unit, a, b) ||
     both.every((value) => value?.kind === 'undefined') ||

@@ -8,7 +8,6 @@ import { limits } from '../../../link/query/limits.ts';
 import type { Ref } from '../../../link/values/abstract.ts';
 import { callees } from '../../../link/values/callee.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { calledName, callOf } from '../../../link/values/words.ts';
 import { callIgnoringAwait } from '../conditions/call-results.ts';
 import {
   asPropertyRead,
@@ -54,7 +53,7 @@ interface RetryCondition {
 /** The bound of a retry that continues only while `ref` evaluates to `truth`. Undefined if that may be so forever. */
 export function boundOf(program: Program, ref: Ref, truth: boolean, iteration: Iteration, depth = 0): Bound | undefined {
   const condition = { program, ref, truth, iteration, depth };
-  const value = ref.unit.facts.values[ref.id];
+  const value = ref.unit.value(ref.id);
   switch (value?.kind) {
     case 'binary':
       return isComparisonOperator(value.operator) ? comparisonBound(condition, value) : countdownBound(condition);
@@ -81,7 +80,7 @@ export function boundOf(program: Program, ref: Ref, truth: boolean, iteration: I
 
 /** Matches a condition that holds only in the first iteration: `attempt === 0` or `!attempt`. */
 export function firstIterationBound(program: Program, ref: Ref, truth: boolean, iteration: Iteration): Bound | undefined {
-  const value = ref.unit.facts.values[ref.id];
+  const value = ref.unit.value(ref.id);
   if (value?.kind !== 'binary') return !truth && counterDirection(program, ref, iteration) === 'up' ? ONE_RETRY : undefined;
   const test = asCounterTest(ref, value, truth);
   if (!/^===?$/.test(test.operator) || !truth || counterDirection(program, test.counter, iteration) === undefined) return undefined;
@@ -148,7 +147,7 @@ function counterBound({ program, iteration }: RetryCondition, test: CounterTest 
   if (!stopsAtLimit || (upperEnd !== undefined && isEffectivelyUnlimited(program.evaluate(upperEnd)))) return undefined;
   const count = attemptsAllowedBy(program, test, iteration);
   // `if (attempt !== 0) await pause()` is not a bound: the counter starts at that constant and never returns to it.
-  const startsAtConstant = isEquality && direction === 'up' && count === 1 && limit.unit.facts.values[limit.id]?.kind === 'constant';
+  const startsAtConstant = isEquality && direction === 'up' && count === 1 && limit.unit.value(limit.id)?.kind === 'constant';
   return startsAtConstant ? undefined : boundWithCount(program, count, [counter, limit]);
 }
 
@@ -160,7 +159,7 @@ function countdownStart(counter: Ref): Ref | undefined {
 /** Matches `while (retries--)` and `if (!remaining) throw error`, which count down to zero. */
 function countdownBound({ program, ref, truth, iteration }: RetryCondition): Bound | undefined {
   if (!truth || counterDirection(program, ref, iteration) !== 'down') return undefined;
-  const value = ref.unit.facts.values[ref.id];
+  const value = ref.unit.value(ref.id);
   let offset = 0;
   // A plain variable read has no recorded position, so it is assumed to be in the loop's condition.
   if (iteration.headEnd !== undefined) offset = value?.kind === 'binary' ? value.span[0] : iteration.headEnd - 1;
@@ -171,7 +170,7 @@ function countdownBound({ program, ref, truth, iteration }: RetryCondition): Bou
 /** Matches `if (!left) throw error` after `const left = given === undefined ? 3 : given`. */
 function defaultedCountdownBound(condition: RetryCondition): Bound | undefined {
   const { unit, id } = condition.ref;
-  const value = unit.facts.values[id];
+  const value = unit.value(id);
   // `given || 3` is never zero.
   return value?.kind === 'choice' && value.operator === '||' ? undefined : countdownBound(condition);
 }
@@ -180,27 +179,25 @@ function defaultedCountdownBound(condition: RetryCondition): Bound | undefined {
 function boundWithCount(program: Program, count: number | undefined, inputs: readonly Ref[]): Bound {
   const isOverridable = inputs.some((input) => {
     const value = program.evaluate(input);
-    return (value.is === 'choice' && value.fallback) || (value.is === 'parameter' && input.unit.facts.values[input.id]?.kind === 'default');
+    return (value.is === 'choice' && value.fallback) || (value.is === 'parameter' && input.unit.value(input.id)?.kind === 'default');
   });
   return count === undefined || (count <= 1 && isOverridable) ? { by: 'count' } : { by: 'count', count };
 }
 
 /** Matches `max ? attempt < max : true`. The optional limit is assumed to be set. */
 function optionalLimitBound({ program, ref, truth, iteration, depth }: RetryCondition, choice: Expression<'choice'>): Bound | undefined {
-  const { values } = ref.unit.facts;
-  const testsPresence = choice.operator === '?:' && choice.test !== undefined && values[choice.test]?.kind !== 'binary';
-  if (!testsPresence || !choice.options.some((id) => values[id]?.kind === 'constant')) return undefined;
+  const testsPresence = choice.operator === '?:' && choice.test !== undefined && ref.unit.value(choice.test)?.kind !== 'binary';
+  if (!testsPresence || !choice.options.some((id) => ref.unit.value(id)?.kind === 'constant')) return undefined;
   const bounds = choice.options.flatMap((id) => boundOf(program, { ...ref, id }, truth, iteration, depth + 1) ?? []);
   return bounds.length === 1 ? bounds[0] : undefined;
 }
 
 /** Matches `while (!stopped)`. A local that its function only sets to constants is excluded, because no other code can set it. */
 function flagVariableBound({ ref, truth }: RetryCondition, binding: BindingId): Bound | undefined {
-  const { bindings, functions, values } = ref.unit.facts;
-  const flag = bindings[binding];
+  const flag = ref.unit.binding(binding);
   if (flag === undefined) return undefined;
-  const isLocal = flag.kind === 'let' && functions[flag.function]?.kind !== 'module' && !flag.captured;
-  const isSetToConstants = flag.writes.length > 1 && flag.writes.every(({ value }) => values[value]?.kind === 'constant');
+  const isLocal = flag.kind === 'let' && ref.unit.function(flag.function)?.kind !== 'module' && !flag.captured;
+  const isSetToConstants = flag.writes.length > 1 && flag.writes.every(({ value }) => ref.unit.value(value)?.kind === 'constant');
   return isLocal && isSetToConstants ? undefined : boundFromName(flag.name, truth);
 }
 
@@ -222,7 +219,7 @@ function propertyBound(condition: RetryCondition, { object, property }: Expressi
 /** Matches `this.shouldRetry(error, attempt)` by the conditions that it returns, and `!isStopped()` by its name. */
 function predicateBound(condition: RetryCondition): Bound | undefined {
   const { program, ref, truth, iteration, depth } = condition;
-  const call = callOf(ref.unit, ref.id);
+  const call = ref.unit.callOf(ref.id);
   if (call === undefined) return undefined;
   const callRef = { unit: ref.unit, call, frame: ref.frame };
   const [returnedBound] = callees(program, callRef)
@@ -234,14 +231,14 @@ function predicateBound(condition: RetryCondition): Bound | undefined {
       const atoms = calleeReturnValues(program, fn).flatMap((id) => atomsOf(fn.unit.facts, id, truth));
       return atoms.flatMap((atom) => boundOf(program, { unit: fn.unit, id: atom.value, frame }, atom.truth, iteration, depth + 1) ?? []);
     });
-  return returnedBound ?? delegatedBound(condition, ref.id) ?? boundFromName(calledName(ref.unit, call) ?? '', truth);
+  return returnedBound ?? delegatedBound(condition, ref.id) ?? boundFromName(ref.unit.callName(call), truth);
 }
 
 /** Matches the result of `decide(error, attempt)` or `decide({ attempt })`. A callee that receives the counter may enforce a limit. */
 function delegatedBound({ program, ref, iteration }: RetryCondition, result: ValueId): Bound | undefined {
   const isCounter = (id: ValueId): boolean => counterDirection(program, { ...ref, id }, iteration) !== undefined;
   const receivesCounter = (callIgnoringAwait(ref.unit, result)?.arguments ?? []).some(({ value: id }) => {
-    const argument = ref.unit.facts.values[id];
+    const argument = ref.unit.value(id);
     return argument?.kind === 'object' ? argument.members.some((member) => 'value' in member && isCounter(member.value)) : isCounter(id);
   });
   return receivesCounter ? { by: 'unknown', reason: 'a function that receives the attempt number decides whether to continue' } : undefined;

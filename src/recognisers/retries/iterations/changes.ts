@@ -20,7 +20,7 @@ const INCREMENT: Change = { kind: 'added', step: 1 };
 
 /** Undefined if the value stays the same, or is replaced by one that does not depend on it. */
 export function changeOf(program: Program, ref: Ref, iteration: Iteration): Change | undefined {
-  const value = ref.unit.facts.values[ref.id];
+  const value = ref.unit.value(ref.id);
   switch (value?.kind) {
     case 'merge':
     case 'variable':
@@ -46,17 +46,16 @@ function changeBehindFallback(program: Program, ref: Ref, iteration: Iteration):
 
 /** `attempt` in `attempt = 0` (a default), `attempt || 1` and `attempt ?? initial()`. The fallback applies only to the first call. */
 function withoutFallback(unit: FileUnit, id: ValueId): ValueId | undefined {
-  const { facts } = unit;
-  const value = facts.values[id];
+  const value = unit.value(id);
   if (value?.kind === 'default') return value.value;
   if (value?.kind !== 'choice' || value.operator === '?:') return conditionalDefaultAt(unit, id)?.value;
   const [primary, fallback] = value.options;
-  return value.operator === '??' || (value.operator === '||' && facts.values[fallback]?.kind === 'constant') ? primary : undefined;
+  return value.operator === '??' || (value.operator === '||' && unit.value(fallback)?.kind === 'constant') ? primary : undefined;
 }
 
 /** Matches `attempt += 1` in the repeated code. A variable that is declared inside the loop starts afresh in each iteration. */
 function variableChange(program: Program, ref: Ref, binding: BindingId, iteration: Iteration): Change | undefined {
-  const [declaration, ...assignments] = ref.unit.facts.bindings[binding]?.writes ?? [];
+  const [declaration, ...assignments] = ref.unit.binding(binding)?.writes ?? [];
   if (declaration === undefined || assignments.length === 0) return undefined;
   if (iteration.unit === ref.unit && iteration.body !== undefined && contains(iteration.body, declaration.span)) return undefined;
   if (iteration.unit === ref.unit && assignments.some((write) => resetsBeforeAttempt(iteration, write))) return undefined;
@@ -65,23 +64,28 @@ function variableChange(program: Program, ref: Ref, binding: BindingId, iteratio
 }
 
 function repeatedAssignments(unit: FileUnit, binding: BindingId, iteration: Iteration): readonly ValueId[] {
-  const writes = unit.facts.bindings[binding]?.writes ?? [];
+  const writes = unit.binding(binding)?.writes ?? [];
   return writes.filter(({ span }) => iteration.unit !== unit || isRepeated(iteration, span)).map(({ value }) => value);
 }
 
 /** Matches `this.attempts++`, `state.delay *= 2` and `remaining[url]--` anywhere in the file. */
 function fieldChange(program: Program, unit: FileUnit, field: Expression<'member'>): Change | undefined {
   const isPrevious = (id: ValueId): boolean => {
-    const read = unit.facts.values[id];
+    const read = unit.value(id);
     return read?.kind === 'member' && isSameKey(unit, read.property, field.property) && isSameObject(unit, read.object, field.object);
   };
   return fastestChange(fieldAssignments(unit, field).map((id) => classifyUpdate(program, { unit, id }, isPrevious)));
 }
 
 function fieldAssignments(unit: FileUnit, { object, property }: Expression<'member'>): readonly ValueId[] {
-  const owner = unit.facts.values[object];
+  const owner = unit.value(object);
   if (owner?.kind === 'this' && owner.class !== undefined) {
-    return unit.facts.classes[owner.class]?.fields.find(({ name }) => name === property)?.writes.map(({ value }) => value) ?? [];
+    return (
+      unit
+        .class(owner.class)
+        ?.fields.find(({ name }) => name === property)
+        ?.writes.map(({ value }) => value) ?? []
+    );
   }
   const writesToObject = [...unit.index.memberWrites].flatMap(([id, writes]) => (isSameObject(unit, id, object) ? writes : []));
   return writesToObject.filter((write) => isSameKey(unit, write.property, property)).flatMap(({ event }) => event.value ?? []);
@@ -94,7 +98,7 @@ function isSameKey(unit: FileUnit, a: string | ValueId, b: string | ValueId): bo
 /** Unlike `sameValue`, this equates all reads of one variable, and distinguishes the `this` of different classes. */
 export function isSameObject(unit: FileUnit, a: ValueId, b: ValueId): boolean {
   if (a === b) return true;
-  const [first, second] = [unit.facts.values[a], unit.facts.values[b]];
+  const [first, second] = [unit.value(a), unit.value(b)];
   if (first?.kind === 'this') return second?.kind === 'this' && first.class === second.class;
   if (first?.kind === 'member' && second?.kind === 'member') {
     return first.property === second.property && isSameObject(unit, first.object, second.object);
@@ -116,7 +120,7 @@ export function parameterChange(program: Program, unit: FileUnit, parameter: Par
 /** If `schedule(n)` calls `load(n)` and `load(m)` calls `schedule(m + 1)`, then `m` is the previous `n`. */
 function isForwardedFrom({ unit, id }: Ref, parameter: Parameter, iteration: Iteration, seen = new Set<Ref>()): boolean {
   if (readsParameter(unit, id, parameter)) return true;
-  const value = unit.facts.values[withoutFallback(unit, id) ?? id];
+  const value = unit.value(withoutFallback(unit, id) ?? id);
   // Another parameter of the same function gets its argument only in the next iteration.
   if (value?.kind !== 'parameter' || value.function === parameter.function) return false;
   const passed = nextArgument(iteration, unit, value);
@@ -127,7 +131,7 @@ function isForwardedFrom({ unit, id }: Ref, parameter: Parameter, iteration: Ite
 /** If `load(n)` calls `schedule(n + 1)` and `schedule(m)` calls `load(m)`, this follows the argument `m` back to `n + 1`. */
 function skipForwarding(argument: Ref, iteration: Iteration, seen = new Set<Ref>()): Ref {
   const { unit, id } = argument;
-  const value = unit.facts.values[withoutFallback(unit, id) ?? id];
+  const value = unit.value(withoutFallback(unit, id) ?? id);
   if (value?.kind !== 'parameter' || seen.has(argument)) return argument;
   const earlier = nextArgument(iteration, unit, value);
   return earlier === undefined || earlier === 'counter' ? argument : skipForwarding(earlier, iteration, seen.add(argument));
@@ -136,7 +140,7 @@ function skipForwarding(argument: Ref, iteration: Iteration, seen = new Set<Ref>
 function readsParameter(unit: FileUnit, id: ValueId, parameter: Parameter): boolean {
   const inner = withoutFallback(unit, id);
   if (inner !== undefined) return readsParameter(unit, inner, parameter);
-  const value = unit.facts.values[id];
+  const value = unit.value(id);
   return value?.kind === 'parameter' && value.function === parameter.function && value.index === parameter.index;
 }
 
@@ -147,7 +151,7 @@ function optionChange(program: Program, ref: Ref, option: Expression<'member'>, 
   if (parameter === undefined || next === undefined) return undefined;
   const { unit } = next;
   return classifyUpdate(program, next, (id) => {
-    const read = unit.facts.values[rootOf(unit.facts, withoutFallback(unit, id) ?? id, ['default'])];
+    const read = unit.value(rootOf(unit.facts, withoutFallback(unit, id) ?? id, ['default']));
     return read?.kind === 'member' && read.property === option.property && readsParameter(unit, sourceObject(unit, read), parameter);
   });
 }
@@ -157,19 +161,19 @@ export function optionInNextCall({ unit }: Ref, option: Expression<'member'>, it
   const parameter = parameterHolding(unit, option);
   const next = parameter && nextArgument(iteration, unit, parameter);
   if (next === undefined || next === 'counter') return undefined;
-  const member = lastMemberSetting(next.unit.facts.values[next.id], option.property);
+  const member = lastMemberSetting(next.unit.value(next.id), option.property);
   return member?.kind === 'property' ? { ...next, id: member.value } : undefined;
 }
 
 /** The parameter from which an option is read. It may have a default, as in `({ attempt } = {})`. */
 function parameterHolding(unit: FileUnit, option: Expression<'member'>): Parameter | undefined {
-  const object = unit.facts.values[rootOf(unit.facts, sourceObject(unit, option), ['default'])];
+  const object = unit.value(rootOf(unit.facts, sourceObject(unit, option), ['default']));
   return object?.kind === 'parameter' ? object : undefined;
 }
 
 /** `options` in both `options.delay` and `{ delay: 500, ...options }.delay`. */
-function sourceObject({ facts }: FileUnit, { object, property }: Expression<'member'>): ValueId {
-  const member = lastMemberSetting(facts.values[object], property);
+function sourceObject(unit: FileUnit, { object, property }: Expression<'member'>): ValueId {
+  const member = lastMemberSetting(unit.value(object), property);
   return member?.kind === 'spread' ? member.value : object;
 }
 
@@ -180,15 +184,14 @@ function lastMemberSetting(literal: Value | undefined, property: string | ValueI
 
 /** Matches `DELAYS.indexOf(delay)` when each iteration assigns `delay = DELAYS[index + 1]`. The index then acts as a counter. */
 export function isScheduleIndex(unit: FileUnit, id: CallId, iteration: Iteration): boolean {
-  const { values, calls } = unit.facts;
-  const method = asPropertyRead(unit, calls[id]?.callee ?? -1);
-  const delay = variableReadBy(unit, calls[id]?.arguments[0]?.value ?? -1);
+  const method = asPropertyRead(unit, unit.call(id)?.callee);
+  const delay = variableReadBy(unit, unit.call(id)?.arguments[0]?.value);
   if (method?.property !== 'indexOf' || delay === undefined) return false;
   return repeatedAssignments(unit, delay, iteration).some((assigned) => {
-    const element = values[assigned];
+    const element = unit.value(assigned);
     if (element?.kind !== 'member' || typeof element.property === 'string') return false;
-    const index = values[element.property];
-    const step = index?.kind === 'binary' && index.operator === '+' ? values[index.right] : undefined;
+    const index = unit.value(element.property);
+    const step = index?.kind === 'binary' && index.operator === '+' ? unit.value(index.right) : undefined;
     return step?.kind === 'constant' && step.value === 1 && sameValue(unit, element.object, method.object);
   });
 }

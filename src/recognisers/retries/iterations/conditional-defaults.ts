@@ -1,12 +1,12 @@
 /** Recognises a default that is written as a condition: `left === undefined ? 3 : left`, `if (left == null) left = 3`. */
 import type { ValueId } from '../../../extract/file-facts.ts';
+import { argumentId } from '../../../link/ir/calls.ts';
 import { guardsOfWrite, type Guard } from '../../../link/ir/guards.ts';
 import { isLiteral } from '../../../link/ir/literals.ts';
 import { isNegation } from '../../../link/ir/negation.ts';
 import { rootOf } from '../../../link/ir/operands.ts';
 import { sameValue } from '../../../link/ir/same-value.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
-import { calledName, callOf } from '../../../link/values/words.ts';
 import { isComparisonOperator, isEqualityOperator } from '../conditions/expressions.ts';
 import { compareNumbers } from './numbers.ts';
 
@@ -26,8 +26,7 @@ export function conditionalDefaultAt(unit: FileUnit, id: ValueId): ConditionalDe
 
 /** The ways to read an expression as a value and its fallback. `guard` selects the fallback. */
 function candidatesAt(unit: FileUnit, id: ValueId): readonly (ConditionalDefault & { readonly guard: Guard })[] {
-  const { facts } = unit;
-  const expression = facts.values[id];
+  const expression = unit.value(id);
   if (expression?.kind === 'choice' && expression.test !== undefined) {
     const { test, options } = expression;
     return [
@@ -36,24 +35,23 @@ function candidatesAt(unit: FileUnit, id: ValueId): readonly (ConditionalDefault
     ];
   }
   if (expression?.kind !== 'merge' && expression?.kind !== 'variable') return [];
-  const [initial, assigned, ...others] = facts.bindings[expression.binding]?.writes ?? [];
-  const owner = facts.functions[assigned?.function ?? -1];
+  const [initial, assigned, ...others] = unit.binding(expression.binding)?.writes ?? [];
+  const owner = unit.function(assigned?.function);
   if (initial === undefined || assigned === undefined || owner === undefined || others.length > 0) return [];
   // Only an argument or an option is followed, since another variable could lead back to this one.
-  if (facts.values[rootOf(facts, initial.value, ['member', 'default'])]?.kind !== 'parameter') return [];
+  if (unit.value(rootOf(unit.facts, initial.value, ['member', 'default']))?.kind !== 'parameter') return [];
   const guards = guardsOfWrite(owner, expression.binding, assigned.value) ?? [];
   return guards.map((guard) => ({ value: initial.value, fallback: assigned.value, guard }));
 }
 
 /** The truth of a condition when `subject` is the number `count`. Undefined if it depends on anything else. */
 function truthFor(unit: FileUnit, id: ValueId, subject: ValueId, count: number): boolean | undefined {
-  const { values } = unit.facts;
-  const test = values[id];
+  const test = unit.value(id);
   if (sameValue(unit, id, subject)) return count !== 0;
-  const call = callOf(unit, id);
+  const call = unit.callOf(id);
   if (call !== undefined) {
-    const testsNumber = ['isInteger', 'isFinite'].includes(calledName(unit, call) ?? '');
-    return testsNumber && sameValue(unit, call.arguments[0]?.value ?? -1, subject) ? true : undefined;
+    const testsNumber = ['isInteger', 'isFinite'].includes(unit.callName(call));
+    return testsNumber && sameValue(unit, argumentId(call, 0), subject) ? true : undefined;
   }
   if (isNegation(test)) {
     const operand = truthFor(unit, test.operand, subject, count);
@@ -67,7 +65,7 @@ function truthFor(unit: FileUnit, id: ValueId, subject: ValueId, count: number):
   }
   if (test?.kind !== 'binary' || !isComparisonOperator(test.operator)) return undefined;
   const [left, right] = [test.left, test.right].map((side) => {
-    const operand = values[side];
+    const operand = unit.value(side);
     if (sameValue(unit, side, subject)) return count;
     if (operand?.kind === 'unary' && operand.operator === 'typeof' && sameValue(unit, operand.operand, subject)) return 'number';
     if (operand?.kind === 'constant') return operand.value;

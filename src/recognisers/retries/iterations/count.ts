@@ -7,7 +7,6 @@ import { limits } from '../../../link/query/limits.ts';
 import type { Ref } from '../../../link/values/abstract.ts';
 import { argumentInFrame } from '../../../link/values/frames.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { receiverOf } from '../../../link/values/words.ts';
 import { changeOf, parameterChange } from './changes.ts';
 import { isRepeated, type Iteration } from './iteration.ts';
 import { asNumber, compareNumbers } from './numbers.ts';
@@ -43,12 +42,11 @@ export function attemptsAllowedBy(program: Program, test: CounterTest, iteration
 
 /** Matches `tries += 1; try { … } catch { if (tries < 3) … }` in a recursive function, where `tries` is declared outside it. */
 function isIncrementedBeforeTest(test: CounterTest, iteration: Iteration): boolean {
-  const { values, bindings } = iteration.unit.facts;
-  const counter = test.counter.unit === iteration.unit ? values[test.counter.id] : undefined;
+  const counter = test.counter.unit === iteration.unit ? iteration.unit.value(test.counter.id) : undefined;
   if (counter?.kind !== 'variable' || iteration.beforeAttempt === undefined) return false;
   const beforeTest: Span = [iteration.beforeAttempt[0], test.offset];
-  const assignments = bindings[counter.binding]?.writes.slice(1) ?? [];
-  return assignments.some(({ span, value }) => contains(beforeTest, span) && values[value]?.kind === 'binary');
+  const assignments = iteration.unit.binding(counter.binding)?.writes.slice(1) ?? [];
+  return assignments.some(({ span, value }) => contains(beforeTest, span) && iteration.unit.value(value)?.kind === 'binary');
 }
 
 /** Whether the test is in the condition of a loop or at the top of a recursive function. */
@@ -60,7 +58,7 @@ function precedesAttempt(test: CounterTest, iteration: Iteration): boolean {
 
 /** The values of a counter expression such as `attempt + 1`. Only sums and differences are followed. */
 function sequenceOf(program: Program, ref: Ref, iteration: Iteration, depth = 0): Sequence | undefined {
-  const value = ref.unit.facts.values[ref.id];
+  const value = ref.unit.value(ref.id);
   if (value === undefined || depth > limits.retryPaths.counterDepth) return undefined;
   if (value.kind === 'binary') {
     const left = sequenceOf(program, { ...ref, id: value.left }, iteration, depth + 1);
@@ -88,16 +86,15 @@ function linearSequence(program: Program, ref: Ref, iteration: Iteration): Seque
 
 /** The value of a counter in the first iteration: its initialiser, the caller's argument or the parameter's default. */
 export function initialValueOf(ref: Ref): Ref | undefined {
-  const { values, bindings } = ref.unit.facts;
-  const value = values[ref.id];
+  const value = ref.unit.value(ref.id);
   if (value?.kind === 'merge' || value?.kind === 'variable') {
-    const declaration = bindings[value.binding]?.writes[0];
+    const declaration = ref.unit.binding(value.binding)?.writes[0];
     return declaration && { ...ref, id: declaration.value };
   }
   if (value?.kind === 'parameter') return argumentInFrame(ref, value);
   if (value?.kind !== 'default') return undefined;
   // For `{ tries = 1 }` with a known caller, the evaluator chooses between the caller's option and the default.
-  if (ref.frame !== undefined && values[value.value]?.kind === 'member') return ref;
+  if (ref.frame !== undefined && ref.unit.value(value.value)?.kind === 'member') return ref;
   return initialValueOf({ ...ref, id: value.value }) ?? { ...ref, id: value.fallback };
 }
 
@@ -116,14 +113,14 @@ function arrayLengthSequence(unit: FileUnit, value: Value, iteration: Iteration)
   return (n) => array.elements.length + n;
 }
 
-function throughSingleAssignment({ facts }: FileUnit, id: ValueId): Value | undefined {
-  const value = facts.values[id];
+function throughSingleAssignment(unit: FileUnit, id: ValueId): Value | undefined {
+  const value = unit.value(id);
   if (value?.kind !== 'variable' && value?.kind !== 'merge') return value;
-  const writes = facts.bindings[value.binding]?.writes ?? [];
-  return writes.length === 1 ? facts.values[writes[0]?.value ?? -1] : undefined;
+  const writes = unit.binding(value.binding)?.writes ?? [];
+  return writes.length === 1 ? unit.value(writes[0]?.value) : undefined;
 }
 
 /** The calls `array.push(…)` in the repeated code. */
 export function repeatedPushes(unit: FileUnit, array: ValueId, iteration: Iteration): readonly CallEvent[] {
-  return callsNamed(unit, ['push']).filter((call) => receiverOf(unit, call) === array && isRepeated(iteration, call.span));
+  return callsNamed(unit, ['push']).filter((call) => unit.receiverId(call) === array && isRepeated(iteration, call.span));
 }

@@ -25,9 +25,9 @@ export function missesTotalTime(program: Program, comparison: Ref, { unit, body,
 
 /** Matches a loop that continues only while `Date.now() > deadline` or `Date.now() - start > 5000`. */
 export function holdsOnceLate(program: Program, { unit, id }: Ref, truth: boolean, iteration: Iteration): boolean {
-  const comparison = unit.facts.values[id];
+  const comparison = unit.value(id);
   if (comparison?.kind !== 'binary' || !comparison.operator.startsWith(truth ? '>' : '<')) return false;
-  const left = unit.facts.values[comparison.left];
+  const left = unit.value(comparison.left);
   const call = readingAt(program, unit, left?.kind === 'binary' && left.operator === '-' ? left.left : comparison.left);
   if (call?.arguments.length !== 0 || iteration.unit !== unit || iteration.body === undefined) return false;
   return contains(iteration.body, call.span);
@@ -35,5 +35,5 @@ export function holdsOnceLate(program: Program, { unit, id }: Ref, truth: boolea
 
 /** A variable that is assigned again in the loop holds no single reading. */
 function readingAt(program: Program, unit: FileUnit, id: ValueId): CallEvent | undefined {
-  return unit.facts.values[id]?.kind === 'merge' ? undefined : currentTimeCall(program, unit, id);
+  return unit.value(id)?.kind === 'merge' ? undefined : currentTimeCall(program, unit, id);
 }

@@ -3,12 +3,11 @@
  * `truth` is the value that the condition has while the retry continues.
  */
 import type { ValueId } from '../../../extract/file-facts.ts';
+import { usesOfValue } from '../../../link/ir/uses.ts';
 import { CANCELLED_STATE, RUNNING_STATE, STOPPED_STATE } from '../../../link/heuristics/retry-bounds.ts';
 import { operands } from '../../../link/ir/operands.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
-import { usesIn } from '../../../link/ir/uses.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { calledName, callOf } from '../../../link/values/words.ts';
 import { asPropertyRead, impliesEqual, isEqualityOperator, writesToProperty, type Expression } from '../conditions/expressions.ts';
 import { isSameObject } from './changes.ts';
 
@@ -34,10 +33,9 @@ export function comparesLifecycleState(program: Program, unit: FileUnit, test: E
 
 /** The values that the file assigns to a captured variable or to `this.field`. */
 function valuesAssignedTo(unit: FileUnit, id: ValueId): readonly ValueId[] {
-  const { values } = unit.facts;
-  const target = values[id];
+  const target = unit.value(id);
   if (target?.kind === 'variable') return operands(unit.facts, target, ['variable']);
-  if (target?.kind !== 'member' || values[target.object]?.kind !== 'this') return [];
+  if (target?.kind !== 'member' || unit.value(target.object)?.kind !== 'this') return [];
   const writes = writesToProperty(unit, target.property).filter(({ object }) => isSameObject(unit, target.object, object));
   return writes.flatMap(({ event }) => event.value ?? []);
 }
@@ -50,10 +48,10 @@ function stateName(program: Program, unit: FileUnit, id: ValueId): string | unde
 
 /** Matches the signal of a function's own `new AbortController()`, if nothing else is done with the controller. */
 export function isNeverAborted(unit: FileUnit, signal: ValueId): boolean {
-  const creation = callOf(unit, asPropertyRead(unit, signal)?.object ?? -1);
-  if (creation === undefined || creation.function === 0 || calledName(unit, creation) !== 'AbortController') return false;
+  const creation = unit.callOf(asPropertyRead(unit, signal)?.object);
+  if (creation === undefined || creation.function === 0 || unit.callName(creation) !== 'AbortController') return false;
   const isStored =
     [...unit.index.memberWrites.values()].flat().some(({ event }) => event.value === creation.result) ||
     unit.facts.bindings.some(({ kind, writes }) => kind !== 'const' && writes.some(({ value }) => value === creation.result));
-  return !isStored && (usesIn(unit).get(creation.result) ?? []).every((use) => use.as === 'object' && use.property === 'signal');
+  return !isStored && usesOfValue(unit, creation.result).every((use) => use.as === 'object' && use.property === 'signal');
 }

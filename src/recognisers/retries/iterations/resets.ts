@@ -10,8 +10,8 @@ import type { Iteration } from './iteration.ts';
 /** Matches `failures = 0` in `try { failures = 0; await send(); } catch { failures++; }`. */
 export function resetsBeforeAttempt({ unit, body, beforeAttempt }: Iteration, write: BindingFacts['writes'][number]): boolean {
   const repeated = body ?? beforeAttempt;
-  const fn = unit.facts.functions[write.function];
-  if (repeated === undefined || fn === undefined || unit.facts.values[write.value]?.kind !== 'constant') return false;
+  const fn = unit.function(write.function);
+  if (repeated === undefined || fn === undefined || unit.value(write.value)?.kind !== 'constant') return false;
   if (!contains(repeated, write.span) || !contains(fn.span, repeated)) return false;
   const nodes = nodesIn(fn.body).filter(({ span }) => contains(repeated, span));
   const reset = nodes.find((node) => node.kind === 'write' && contains(node.span, write.span));
@@ -27,8 +27,7 @@ export function resetsBeforeAttempt({ unit, body, beforeAttempt }: Iteration, wr
 
 /** Matches `this.failures`, given `connect() { this.failures = 0; this.socket = new WebSocket(url); … }`. */
 export function isFieldResetBeforeAttempt(iteration: Iteration, { object, property }: Expression<'member'>): boolean {
-  const { values, classes } = iteration.unit.facts;
-  const owner = values[object];
-  const field = owner?.kind === 'this' ? classes[owner.class ?? -1]?.fields.find(({ name }) => name === property) : undefined;
+  const owner = iteration.unit.value(object);
+  const field = owner?.kind === 'this' ? iteration.unit.class(owner.class)?.fields.find(({ name }) => name === property) : undefined;
   return field?.writes.some((write) => resetsBeforeAttempt(iteration, write)) === true;
 }

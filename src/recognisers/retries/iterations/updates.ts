@@ -1,5 +1,5 @@
 /** Classifies one update by how it changes the previous value: `attempt + 1`, `Math.min(delay * 2, cap)`, `nextDelay(delay)`. */
-import type { FileFacts, ValueId } from '../../../extract/file-facts.ts';
+import type { ValueId } from '../../../extract/file-facts.ts';
 import { factsOf } from '../../../link/callgraph/callers.ts';
 import { flowsFrom, search } from '../../../link/dataflow/index.ts';
 import { operands } from '../../../link/ir/operands.ts';
@@ -9,7 +9,6 @@ import type { CallRef, FunctionValue, Ref } from '../../../link/values/abstract.
 import { callees } from '../../../link/values/callee.ts';
 import type { Program } from '../../../link/values/program.ts';
 import { returnsOf } from '../../../link/values/result.ts';
-import { callOf } from '../../../link/values/words.ts';
 import type { Expression } from '../conditions/expressions.ts';
 import { asNumber } from './numbers.ts';
 
@@ -30,18 +29,17 @@ type IsPrevious = (id: ValueId) => boolean;
 
 /** How the new value `ref` relates to the previous value. Of several alternatives, the fastest growth counts. */
 export function classifyUpdate(program: Program, ref: Ref, isPrevious: IsPrevious, depth = 0): Change | undefined {
-  const { facts } = ref.unit;
   const { visited: alternatives } = search([ref.id], {
     next: (id) => {
-      const value = facts.values[id];
+      const value = ref.unit.value(id);
       if (value === undefined || isPrevious(id)) return [];
-      const element = destructuredElement(facts, id);
-      return element === undefined ? operands(facts, value, ['choice', 'merge', 'awaited', 'default', 'unary']) : [element];
+      const element = destructuredElement(ref.unit, id);
+      return element === undefined ? operands(ref.unit.facts, value, ['choice', 'merge', 'awaited', 'default', 'unary']) : [element];
     },
   });
   return fastestChange(
     alternatives.map((id) => {
-      const value = facts.values[id];
+      const value = ref.unit.value(id);
       if (value?.kind === 'binary') return arithmeticUpdate(program, ref, value, isPrevious);
       return callUpdate(program, { ...ref, id }, isPrevious, depth);
     }),
@@ -91,7 +89,7 @@ function reducesOperand(operator: string, amount = Infinity): boolean {
 
 /** Matches `Math.min(delay * 2, cap)` and `nextDelay(delay)`. The growth may be in an argument or in the called function. */
 function callUpdate(program: Program, ref: Ref, isPrevious: IsPrevious, depth: number): Change | undefined {
-  const call = callOf(ref.unit, ref.id);
+  const call = ref.unit.callOf(ref.id);
   if (!call?.arguments.some(({ value }) => dependsOnPrevious(ref.unit, value, isPrevious))) return undefined;
   if (depth > limits.retryPaths.updateDepth) return { kind: 'multiplied', shrinks: true };
   const targets = callees(program, { ...ref, call });
@@ -116,7 +114,7 @@ function updateInCallee(program: Program, ref: CallRef, fn: FunctionValue, isPre
   if (facts === undefined || frame === undefined) return undefined;
   const { unit } = fn;
   const receivesPrevious = (id: ValueId): boolean => {
-    const value = unit.facts.values[id];
+    const value = unit.value(id);
     const argument = value?.kind === 'parameter' && value.function === fn.function ? ref.call.arguments[value.index] : undefined;
     return argument !== undefined && dependsOnPrevious(ref.unit, argument.value, isPrevious);
   };
@@ -125,12 +123,12 @@ function updateInCallee(program: Program, ref: CallRef, fn: FunctionValue, isPre
 }
 
 /** The element that one target of a destructuring assignment receives, as in the Fibonacci step `[a, b] = [b, a + b]`. */
-export function destructuredElement({ values }: FileFacts, id: ValueId): ValueId | undefined {
-  const read = values[id];
+export function destructuredElement(unit: FileUnit, id: ValueId): ValueId | undefined {
+  const read = unit.value(id);
   if (read?.kind !== 'member') return undefined;
-  const array = values[read.object];
+  const array = unit.value(read.object);
   if (array?.kind !== 'array' || array.elements.some(({ spread }) => spread)) return undefined;
   if (typeof read.property === 'string') return array.elements[Number(read.property)]?.value;
-  const index = values[read.property];
+  const index = unit.value(read.property);
   return index?.kind === 'constant' ? array.elements[Number(index.value)]?.value : undefined;
 }

@@ -1,5 +1,7 @@
 /** Exempts loops whose next iteration tries something else: another variant, endpoint, batch or generated key. */
 import type { Block, CallEvent, Node, ValueId } from '../../../extract/file-facts.ts';
+import { argumentIds } from '../../../link/ir/calls.ts';
+import { isAmong } from '../../../link/ir/missing-ids.ts';
 import { flowsFrom } from '../../../link/dataflow/index.ts';
 import { UNIQUENESS_MENTION } from '../../../link/heuristics/retry-causes.ts';
 import { CREDENTIAL_OR_CLIENT, ENDPOINT_LIST } from '../../../link/heuristics/retry-progress.ts';
@@ -12,7 +14,7 @@ import { contains } from '../../../link/ir/span.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
 import { differsPerAttempt } from '../../../models/side-effects/requests/fresh-values.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { calledName, namesInChain as chainWordsOf } from '../../../link/values/words.ts';
+import { namesInChain as chainWordsOf } from '../../../link/values/words.ts';
 import { sourceCallsOf } from '../attempts/retried-calls.ts';
 import type { Path } from '../conditions/path.ts';
 import { failureKeywords } from '../conditions/keywords.ts';
@@ -22,9 +24,9 @@ import { hasDelay } from './path-predicates.ts';
 import type { LoopCandidate } from './recognise-loop.ts';
 
 /** `for (const detailed of [true, false])` sends two variants of a request, and the second is a fallback. */
-export function iteratesOverFlags({ unit: { facts }, region }: Loop): boolean {
-  const list = facts.values[region.over ?? -1];
-  const elements = list?.kind === 'array' ? list.elements.map(({ value }) => facts.values[value]) : [];
+export function iteratesOverFlags({ unit, region }: Loop): boolean {
+  const list = unit.value(region.over);
+  const elements = list?.kind === 'array' ? list.elements.map(({ value }) => unit.value(value)) : [];
   return elements.length > 0 && elements.every((element) => element?.kind === 'constant' && typeof element.value === 'boolean');
 }
 
@@ -36,14 +38,12 @@ export function triesEachEndpointOnce(loop: Loop): boolean {
 /** `catch { index = (index + 1) % urls.length; }` is a failover too. A path that also sleeps remains a retry. */
 export function rotatesEndpoint({ unit }: Loop, path: Path): boolean {
   if (path.failure?.by !== 'catch' || hasDelay(path)) return false;
-  return nodesIn(path.failure.region.catch?.body ?? []).some(
-    (node) => node.kind === 'write' && usesEndpointCount(unit, node.value ?? -1, '%'),
-  );
+  return nodesIn(path.failure.region.catch?.body ?? []).some((node) => node.kind === 'write' && usesEndpointCount(unit, node.value, '%'));
 }
 
 /** Whether the right operand of the expression is `urls.length`, or a call such as `Math.max(1, urls.length)`. */
-function usesEndpointCount(unit: FileUnit, id: ValueId, operator: '<' | '%'): boolean {
-  const expression = unit.facts.values[id];
+function usesEndpointCount(unit: FileUnit, id: ValueId | undefined, operator: '<' | '%'): boolean {
+  const expression = unit.value(id);
   if (expression?.kind !== 'binary' || expression.operator !== operator) return false;
   return flowsFrom(unit, expression.right, {
     edges: ['callee', 'argument'],
@@ -85,7 +85,7 @@ function isInLoopOverBatch(loop: Loop, call: CallEvent): boolean {
 
 /** Matches `const rows = await nextBatch(); await Promise.allSettled(rows.map(send))`. */
 function settlesBatch(loop: Loop, call: CallEvent): boolean {
-  return calledName(loop.unit, call) === 'allSettled' && call.arguments.some(({ value }) => isFetchedInLoop(loop, value));
+  return loop.unit.callName(call) === 'allSettled' && call.arguments.some(({ value }) => isFetchedInLoop(loop, value));
 }
 
 /** Matches `await send(provider); …; provider = await nextProvider()`. A new token or client does not change the request. */
@@ -100,10 +100,10 @@ function fetchesNextArgument(loop: Loop, calls: readonly CallEvent[]): boolean {
   if (refetched.length === 0 || hasContinue(region.body)) return false;
   return flowsFrom(
     unit,
-    calls.flatMap((call) => call.arguments.map(({ value }) => value)),
+    calls.flatMap((call) => argumentIds(call)),
     {
       edges: EXPRESSION,
-      matches: (_value, id) => refetched.includes(variableReadBy(unit, id) ?? -1),
+      matches: (_value, id) => isAmong(variableReadBy(unit, id), refetched),
       barrier: ({ kind }) => kind === 'merge',
     },
   ).found;

@@ -19,7 +19,7 @@ export function isOperation(program: Program, ref: CallRef, kind: Operation['is'
 
 /** The calls that the function itself awaits or returns. */
 export function awaitedOrReturnedCalls(unit: FileUnit, id: FunctionId): readonly CallEvent[] {
-  return (unit.index.callsOf.get(id) ?? []).filter(({ used }) => used === 'awaited' || used === 'returned');
+  return unit.callsIn(id).filter(({ used }) => used === 'awaited' || used === 'returned');
 }
 
 /** The bodies of the `catch` clauses whose `try` block contains the call, outermost first. */

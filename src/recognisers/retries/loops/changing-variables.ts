@@ -9,7 +9,6 @@ import { innerBlocks, isRegion } from '../../../link/ir/regions.ts';
 import { contains } from '../../../link/ir/span.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { callOf } from '../../../link/values/words.ts';
 import type { Expression } from '../conditions/expressions.ts';
 import { changeOf } from '../iterations/changes.ts';
 import { variableName, variableWritten, writesInLoop } from './loop-facts.ts';
@@ -58,7 +57,7 @@ export function isReplacedAfterFailure(program: Program, unit: FileUnit, region:
     .filter((branch) => branch.else.length === 0 && includesFailureTest(program, unit, atomsOf(unit.facts, branch.test, true)));
   const failureHandlers = [...catchSpans(region), ...failureBranches.map(({ span }) => span)];
   return writesInLoop({ unit, region }, variable).some((write) => {
-    const kind = unit.facts.values[write.value]?.kind;
+    const kind = unit.value(write.value)?.kind;
     const isBookkeeping = kind === 'constant' || kind === 'undefined' || kind === 'caught' || isCounterStep(unit, write.value);
     return kind === 'template' || (!isBookkeeping && failureHandlers.some((span) => contains(span, write.span)));
   });
@@ -78,26 +77,25 @@ function catchSpans(region: LoopRegion): readonly Span[] {
 
 /** An empty `new Map()` or `new Set()` inside the loop holds only the data of the current iteration. */
 export function isCollectionPerIteration({ unit, region }: RepeatedCode, id: ValueId): boolean {
-  const creation = callOf(unit, id);
+  const creation = unit.callOf(id);
   if (region === undefined || creation?.construct !== true || creation.arguments.length > 0) return false;
-  const type = unit.facts.values[creation.callee];
+  const type = unit.callee(creation);
   return type?.kind === 'global' && /^(Map|Set)$/.test(type.name) && contains(region.span, creation.span);
 }
 
 /** Matches `messages.push(correction)` on an array from outside the loop. `errors.push(error)` does not count. */
 export function growsInLoop({ unit, region }: RepeatedCode, array: ValueId): boolean {
-  const { values } = unit.facts;
-  const literal = values[array];
+  const literal = unit.value(array);
   if (region === undefined || literal === undefined || contains(region.span, literal.span)) return false;
   return methodCalls(unit, 'push').some(
-    ({ call, object }) => object === array && contains(region.span, call.span) && values[call.arguments[0]?.value ?? -1]?.kind !== 'caught',
+    ({ call, object }) => object === array && contains(region.span, call.span) && unit.argument(call, 0)?.kind !== 'caught',
   );
 }
 
 /** Matches `query` in `for (const filter of filters) { query.filter = filter; … }`. */
 export function storesLoopElement({ unit, region }: RepeatedCode, object: ValueId): boolean {
-  return (unit.index.memberWrites.get(object) ?? []).some(({ event }) => {
-    const assigned = unit.facts.values[event.value ?? -1];
+  return unit.writesTo(object).some(({ event }) => {
+    const assigned = unit.value(event.value);
     return assigned?.kind === 'element' && assigned.of === region?.over;
   });
 }
@@ -105,7 +103,7 @@ export function storesLoopElement({ unit, region }: RepeatedCode, object: ValueI
 /** Matches `hosts[this.next]`, where the repeated code increments `this.next`. */
 export function hasAdvancingIndex(program: Program, { unit, iteration, region }: RepeatedCode, access: Expression<'member'>): boolean {
   if (typeof access.property === 'string') return false;
-  const index = unit.facts.values[access.property];
+  const index = unit.value(access.property);
   if (index?.kind !== 'member' || changeOf(program, { unit, id: access.property }, iteration)?.kind !== 'added') return false;
   return [...unit.index.memberWrites.values()]
     .flat()
@@ -113,6 +111,6 @@ export function hasAdvancingIndex(program: Program, { unit, iteration, region }:
     .some((write) => {
       if (region !== undefined) return contains(region.span, write.event.span);
       // In a recursion, the write must be in a function that contains the access.
-      return contains(unit.facts.functions[write.function]?.span ?? write.event.span, access.span);
+      return contains(unit.function(write.function)?.span ?? write.event.span, access.span);
     });
 }

@@ -25,15 +25,15 @@ export function applyConditionWrite(unit: FileUnit, conditions: readonly Atom[],
 
 /** `retries` in `retries > 0`, or the whole condition if it is a flag. */
 function testedOperand(unit: FileUnit, condition: ValueId): ValueId {
-  const test = unit.facts.values[condition];
+  const test = unit.value(condition);
   return test?.kind === 'binary' ? test.left : condition;
 }
 
 function truthAfterWrite(unit: FileUnit, condition: ValueId, write: WriteEvent): boolean | undefined {
   if (write.value === undefined) return undefined;
-  const test = unit.facts.values[condition];
+  const test = unit.value(condition);
   if (test?.kind === 'binary') return evaluateLiteralComparison(unit, write.value, test.operator, test.right);
-  const assigned = unit.facts.values[write.value];
+  const assigned = unit.value(write.value);
   return assigned?.kind === 'constant' ? Boolean(assigned.value) : undefined;
 }
 
@@ -42,7 +42,7 @@ function evaluateLiteralComparison(unit: FileUnit, leftId: ValueId, operator: st
   const isEquality = /^[!=]==?$/.test(operator);
   if (!isEquality && !/^[<>]=?$/.test(operator)) return undefined;
   if (sameValue(unit, leftId, rightId)) return compareNumbers(operator, 0, 0);
-  const [left, right] = [unit.facts.values[leftId], unit.facts.values[rightId]];
+  const [left, right] = [unit.value(leftId), unit.value(rightId)];
   if (left?.kind !== 'constant' || right?.kind !== 'constant') return undefined;
   if (typeof left.value === 'number' && typeof right.value === 'number') return compareNumbers(operator, left.value, right.value);
   return isEquality ? (left.value === right.value) === operator.startsWith('=') : undefined;

@@ -20,7 +20,7 @@ export function isLifelong(program: Program, candidate: LoopCandidate): boolean 
   const { unit } = loop;
   const endsOnlyWhenStopped = loopConditions(loop).every(({ value, truth }) => {
     const flag = asPropertyRead(unit, value)?.property ?? variableName(unit, variableReadBy(unit, value));
-    return unit.facts.values[value]?.kind === 'constant' || stopReasonOfFlag(flag, truth) !== undefined;
+    return unit.value(value)?.kind === 'constant' || stopReasonOfFlag(flag, truth) !== undefined;
   });
   if (!endsOnlyWhenStopped || loop.region.over !== undefined || paths.successPaths.length === 0) return false;
   return !paths.exitsOnSuccess || readsStream(program, candidate);
@@ -35,7 +35,7 @@ export function reopensAtOnce(program: Program, candidate: LoopCandidate): boole
 function readsStream(program: Program, { loop, retriedCalls }: LoopCandidate): boolean {
   const hasStream = (unit: FileUnit, block: Block): boolean =>
     nodesIn(block)
-      .flatMap((node) => (node.kind === 'loop' && node.form === 'for-await' ? sourceCallsOf(unit, node.over ?? -1) : []))
+      .flatMap((node) => (node.kind === 'loop' && node.form === 'for-await' ? sourceCallsOf(unit, node.over) : []))
       .some((call) => retriedCalls.includes(call) || reachOfCall(program, { unit, call }).calls.length > 0);
   const called = retriedCalls.flatMap((call) => projectCallees(program, { unit: loop.unit, call }));
   return hasStream(loop.unit, loop.region.body) || called.some((fn) => hasStream(fn.unit, functionBody(fn.unit, fn.function)));

@@ -24,11 +24,11 @@ export function variableWritten(node: Node): BindingId | undefined {
   return node.kind === 'write' && node.target.kind === 'binding' ? node.target.binding : undefined;
 }
 
-export function variableName({ facts }: FileUnit, variable: BindingId | undefined): string {
-  return facts.bindings[variable ?? -1]?.name ?? '';
+export function variableName(unit: FileUnit, variable: BindingId | undefined): string {
+  return unit.binding(variable)?.name ?? '';
 }
 
 /** The assignments to the variable inside the loop. */
 export function writesInLoop({ unit, region }: LoopSyntax, variable: BindingId | undefined): FileFacts['bindings'][number]['writes'] {
-  return unit.facts.bindings[variable ?? -1]?.writes.filter(({ span }) => contains(region.span, span)) ?? [];
+  return unit.binding(variable)?.writes.filter(({ span }) => contains(region.span, span)) ?? [];
 }

@@ -66,7 +66,7 @@ function iterationStart(unit: FileUnit, { form, span, headSpan, test, head, upda
   if (form !== 'for') return span[0];
   const starts = [...head, ...update].flatMap((node) => ('span' in node ? [node.span[0]] : []));
   // A condition that is only a variable has no source position of its own.
-  const condition = test === undefined || variableReadBy(unit, test) !== undefined ? undefined : unit.facts.values[test];
+  const condition = test === undefined || variableReadBy(unit, test) !== undefined ? undefined : unit.value(test);
   return Math.min(headSpan[1], condition?.span[0] ?? Infinity, ...starts);
 }
 

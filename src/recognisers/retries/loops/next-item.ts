@@ -2,7 +2,7 @@
 import type { CallEvent, ValueId } from '../../../extract/file-facts.ts';
 import { callsBehind } from '../../../link/dataflow/index.ts';
 import { CREDENTIAL_OPTION, PUSH_COMMAND } from '../../../link/heuristics/retry-progress.ts';
-import { argumentIds, callsInBlock, directCalls } from '../../../link/ir/calls.ts';
+import { argumentId, argumentIds, callsInBlock } from '../../../link/ir/calls.ts';
 import { enclosing } from '../../../link/ir/enclosing.ts';
 import { EXPRESSION, OBJECT } from '../../../link/ir/operands.ts';
 import { isSameSyntax } from '../../../link/ir/same.ts';
@@ -13,7 +13,6 @@ import { isPopCommand } from '../../../models/side-effects/requests/harmless-dup
 import type { CallRef } from '../../../link/values/abstract.ts';
 import { projectCallees } from '../../../link/values/callee.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { callName } from '../../../link/values/words.ts';
 import type { RepeatedCode } from './same-operation.ts';
 
 /** `while ((number = await redis.lpop('spare'))) { try { return await assign(number); } catch { … } }`. */
@@ -23,7 +22,7 @@ export function sendsNextItem(program: Program, code: RepeatedCode, attempt: Cal
     (call) => call.used === 'awaited' && commandsOf(program, { unit, call }).some(isPopCommand) && completesEachIteration(code, call),
   );
   if (pops.length === 0) return false;
-  const repeated = region === undefined ? directCalls(unit, attempt.function) : callsInBlock([region]);
+  const repeated = region === undefined ? unit.callsIn(attempt.function) : callsInBlock([region]);
   return pops.some((pop) => repeated.includes(pop) && !repeated.some((call) => putsBack(program, { unit, call }, pop)));
 }
 
@@ -51,8 +50,8 @@ function completesEachIteration({ unit, region: loop }: RepeatedCode, pop: CallE
 /** A push of the item, unless it names another list than the pop. */
 function putsBack(program: Program, ref: CallRef, pop: CallEvent): boolean {
   const { unit, call } = ref;
-  const pushes = commandsOf(program, ref).filter((command) => PUSH_COMMAND.test(callName(command.unit, command.call)));
+  const pushes = commandsOf(program, ref).filter((command) => PUSH_COMMAND.test(command.unit.callName(command.call)));
   if (pushes.length === 0 || !callsBehindRequest(unit, call).includes(pop)) return false;
   const areDirect = pushes.includes(ref) && isPopCommand({ unit, call: pop });
-  return !areDirect || argumentIds(pop).some((list) => isSameSyntax(unit, list, argumentIds(call)[0] ?? -1));
+  return !areDirect || argumentIds(pop).some((list) => isSameSyntax(unit, list, argumentId(call, 0)));
 }

@@ -7,7 +7,6 @@ import { callees } from '../../../link/values/callee.ts';
 import { effectOf } from '../../../link/values/effect.ts';
 import { valueName } from '../../../link/values/name.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { callOf } from '../../../link/values/words.ts';
 import { allPathsBackOff } from '../attempts/backoff-evidence.ts';
 import { isMutatingRequest } from '../attempts/mutating-requests.ts';
 import { sourceCallsOf } from '../attempts/retried-calls.ts';
@@ -94,7 +93,7 @@ export function pollsResponseContent(
 
 /** `if (result)` and `if (response.body)` do not count: they only test whether there was a response. */
 function testsResponseContent(unit: FileUnit, condition: ValueId): boolean {
-  const value = unit.facts.values[condition];
+  const value = unit.value(condition);
   if (value?.kind === 'merge' || (value?.kind === 'member' && (value.property === 'body' || value.property === 'data'))) return false;
   return sourceCallsOf(unit, condition).some(({ used }) => used === 'awaited');
 }
@@ -108,7 +107,7 @@ function treatsResponseAsError(program: Program, loop: Loop, failurePaths: reado
   const sharesErrorVariable = unit.facts.bindings.some(
     ({ writes }) =>
       writes.some(({ span }) => isInClause(span)) &&
-      writes.some(({ span, value }) => contains(region.span, span) && !isInClause(span) && createsError(callOf(unit, value))),
+      writes.some(({ span, value }) => contains(region.span, span) && !isInClause(span) && createsError(unit.callOf(value))),
   );
   return sharesErrorVariable && delayOf(program, iteration, loop, failurePaths).delay.kind === 'growing';
 }

@@ -96,7 +96,7 @@ function samenessAfterFailure(
 function isSynchronousAndLocal(program: Program, candidate: LoopCandidate): boolean {
   const { loop, paths, retriedCalls } = candidate;
   const { unit } = loop;
-  const fn = unit.facts.functions[loop.function];
+  const fn = unit.function(loop.function);
   const canAwait = fn === undefined || fn.async || fn.kind === 'module' || (fn.generator && yieldsRetriedCall(program, candidate));
   return (
     !canAwait &&
@@ -112,7 +112,7 @@ function yieldsRetriedCall(program: Program, { loop: { unit, region, function: i
   const attempts = retriedCalls.filter((call) => !isRecursive(call));
   return nodesIn([region])
     .filter((node) => node.kind === 'yield')
-    .some(({ span, value }) => attempts.some((call) => contains(span, call.span) || sourceCallsOf(unit, value ?? -1).includes(call)));
+    .some(({ span, value }) => attempts.some((call) => contains(span, call.span) || sourceCallsOf(unit, value).includes(call)));
 }
 
 function delaysOutsideInnerLoops({ loop: { unit, region }, paths }: LoopCandidate): boolean {

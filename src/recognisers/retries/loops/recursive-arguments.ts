@@ -6,7 +6,6 @@ import { rootOf } from '../../../link/ir/operands.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
 import type { Ref } from '../../../link/values/abstract.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { receiverOf } from '../../../link/values/words.ts';
 import { sourceCallsOf } from '../attempts/retried-calls.ts';
 import type { Expression } from '../conditions/expressions.ts';
 import { changeOf, optionInNextCall } from '../iterations/changes.ts';
@@ -29,7 +28,7 @@ export function parameterSameness(
   const isStepped = changeOf(program, { unit, id }, iteration) !== undefined;
   if (!isStepped) return isDifferentValue(nextArgument, parameter) ? 'differs' : 'same';
   // Only the name distinguishes `load(attempt + 1)` from `listen(port + 1)`. A destructured parameter has no name.
-  const name = unit.facts.functions[parameter.function]?.parameters[parameter.index]?.name;
+  const name = unit.function(parameter.function)?.parameters[parameter.index]?.name;
   return name === undefined || ITERATION_STATE.test(name) ? 'counter' : 'differs';
 }
 
@@ -47,7 +46,7 @@ export function parameterPropertySameness(
   const next = optionInNextCall({ unit, id }, access, iteration);
   if (next === undefined) return undefined;
   if (isCounterStep(next.unit, next.id) || changeOf(program, { unit, id }, iteration) !== undefined) return 'counter';
-  return next.unit.facts.values[next.id]?.kind === 'result' ? 'differs' : undefined;
+  return next.unit.value(next.id)?.kind === 'result' ? 'differs' : undefined;
 }
 
 /** `load(retries - 1).then(resolve)` in a callback of the retried call belongs to the next attempt. */
@@ -59,7 +58,7 @@ export function startsNextAttempt({ unit, iteration }: RepeatedCode, call: CallE
 /** Matches the callback in `sources.find((source) => !skipped.has(source))`, where each attempt adds to `skipped`. */
 export function readsMutatedParameter({ unit, iteration }: RepeatedCode, callback: FunctionId): boolean {
   return callsWithin(unit, callback)
-    .flatMap((call) => asParameter(unit, receiverOf(unit, call) ?? -1) ?? [])
+    .flatMap((call) => asParameter(unit, unit.receiverId(call)) ?? [])
     .some((parameter) => iteration.parameters.has(parameterKey(unit, parameter.function, parameter.index)) && isMutated(unit, parameter));
 }
 
@@ -72,15 +71,15 @@ function isMutated(unit: FileUnit, parameter: Expression<'parameter'>): boolean 
 }
 
 /** The parameter that the value reads, with or without a default. */
-function asParameter({ facts: { values } }: FileUnit, id: ValueId): Expression<'parameter'> | undefined {
-  const value = values[id];
-  const withoutDefault = value?.kind === 'default' ? values[value.value] : value;
+function asParameter(unit: FileUnit, id: ValueId | undefined): Expression<'parameter'> | undefined {
+  const value = unit.value(id);
+  const withoutDefault = value?.kind === 'default' ? unit.value(value.value) : value;
   return withoutDefault?.kind === 'parameter' ? withoutDefault : undefined;
 }
 
 /** Matches arguments such as `rest.slice(1)`, `node.next`, `{ filter: { id } }`, or another parameter of the function. */
 function isDifferentValue({ unit, id }: Ref, parameter: Expression<'parameter'>): boolean {
-  const value = unit.facts.values[rootOf(unit.facts, id, ['default'])];
+  const value = unit.value(rootOf(unit.facts, id, ['default']));
   if (value === undefined) return false;
   if (value.kind === 'parameter') return value.function === parameter.function && value.index !== parameter.index;
   if (value.kind === 'variable') return isReplacedInCallback(unit, value.binding);
@@ -92,22 +91,22 @@ function isDifferentValue({ unit, id }: Ref, parameter: Expression<'parameter'>)
 
 /** A non-empty object literal that spreads nothing. */
 function isNewObject(unit: FileUnit, id: ValueId): boolean {
-  const value = unit.facts.values[id];
+  const value = unit.value(id);
   return value?.kind === 'object' && value.members.length > 0 && value.members.every(({ kind }) => kind !== 'spread');
 }
 
 /** Matches arithmetic with a numeric constant, such as `attempt + 1`. */
-export function isCounterStep({ facts }: FileUnit, id: ValueId): boolean {
-  const value = facts.values[id];
-  const right = value?.kind === 'binary' ? facts.values[value.right] : undefined;
+export function isCounterStep(unit: FileUnit, id: ValueId): boolean {
+  const value = unit.value(id);
+  const right = value?.kind === 'binary' ? unit.value(value.right) : undefined;
   return right?.kind === 'constant' && typeof right.value === 'number';
 }
 
 /** Matches the parameter `url` in `.catch(() => { url = toHttps(url); return load(url); })`. */
-export function isReplacedInCallback({ facts }: FileUnit, variable: BindingId): boolean {
-  const binding = facts.bindings[variable];
+export function isReplacedInCallback(unit: FileUnit, variable: BindingId): boolean {
+  const binding = unit.binding(variable);
   return (
     binding?.kind === 'parameter' &&
-    binding.writes.some((write) => write.function !== binding.function && /^(result|template)$/.test(facts.values[write.value]?.kind ?? ''))
+    binding.writes.some((write) => write.function !== binding.function && /^(result|template)$/.test(unit.value(write.value)?.kind ?? ''))
   );
 }

@@ -28,7 +28,7 @@ export function retryingPaths(program: Program, loop: Loop, paths: LoopPaths): r
 /** The counter is named for attempts, or a counted loop sleeps after every failure and exits on success. */
 function countsAttempts(program: Program, loop: Loop, paths: LoopPaths): boolean {
   return (
-    testsAttemptCounter(loop.unit, loop.region.test ?? -1) ||
+    testsAttemptCounter(loop.unit, loop.region.test) ||
     (paths.exitsOnSuccess && paths.failurePaths.every(hasDelay) && isCountedLoop(program, loop))
   );
 }
@@ -41,7 +41,7 @@ function isCaughtInInnerLoop({ region }: Loop, { failure }: Path): boolean {
 /** Matches `if (!refreshed) { refreshed = true; continue; }`, where nothing in the loop resets the flag. */
 function runsOnlyOnce(loop: Loop, path: Path): boolean {
   return [...path.flags].some(([flag, isSet]) => {
-    const assigned = writesInLoop(loop, flag).map(({ value }) => loop.unit.facts.values[value]);
+    const assigned = writesInLoop(loop, flag).map(({ value }) => loop.unit.value(value));
     const staysSet = isSet && assigned.length > 0 && assigned.every((value) => value?.kind === 'constant' && value.value === true);
     return staysSet && testsOf(path).some(({ value, truth }) => !truth && variableReadBy(loop.unit, value) === flag);
   });

@@ -1,11 +1,10 @@
 /** Recognises a loop over a list that retries an item, because a failure leaves the item on the list or puts it back. */
 import type { Block, CallEvent, Node, TryRegion, ValueId } from '../../../extract/file-facts.ts';
 import { flowsFrom } from '../../../link/dataflow/index.ts';
-import { callsInBlock } from '../../../link/ir/calls.ts';
+import { argumentId, callsInBlock } from '../../../link/ir/calls.ts';
 import { sameValue } from '../../../link/ir/same-value.ts';
 import { contains } from '../../../link/ir/span.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
-import { calledName, callOf, receiverOf } from '../../../link/values/words.ts';
 import { hasTestOutcome, type Path } from '../conditions/path.ts';
 import { loopConditions, variableWritten } from './loop-facts.ts';
 import type { Loop } from './loop.ts';
@@ -42,10 +41,10 @@ function nodesOnPath(unit: FileUnit, block: Block, path: Path): Block {
 
 /** Matches `const item = list.shift(); … catch { list.unshift(item); }`. */
 function putsItemBack({ unit, region }: Loop, node: Node): boolean {
-  if (node.kind !== 'call' || !/^(unshift|push)$/.test(calledName(unit, node) ?? '')) return false;
-  const removal = callOf(unit, node.arguments[0]?.value ?? -1);
+  if (node.kind !== 'call' || !/^(unshift|push)$/.test(unit.callName(node))) return false;
+  const removal = unit.callOf(argumentId(node, 0));
   if (removal === undefined || !removesItem(unit, removal) || !contains(region.span, removal.span)) return false;
-  const [source, target] = [receiverOf(unit, removal), receiverOf(unit, node)];
+  const [source, target] = [unit.receiverId(removal), unit.receiverId(node)];
   return source !== undefined && target !== undefined && sameValue(unit, source, target);
 }
 
@@ -65,5 +64,5 @@ function removesOnlyOnSuccess({ unit, region }: Loop, { block }: TryRegion): boo
 }
 
 function removesItem(unit: FileUnit, call: CallEvent): boolean {
-  return /^(shift|pop|splice)$/.test(calledName(unit, call) ?? '');
+  return /^(shift|pop|splice)$/.test(unit.callName(call));
 }

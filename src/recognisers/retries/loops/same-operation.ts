@@ -6,7 +6,7 @@ import type { BindingId, CallEvent, LoopRegion, ObjectMember, ValueId } from '..
 import { callsBehind as callsFlowingInto, flowsFrom } from '../../../link/dataflow/index.ts';
 import { PER_OPERATION_KEY } from '../../../link/heuristics/retry-idempotency.ts';
 import { CREDENTIAL_OPTION, PER_ATTEMPT_OPTION, ROW_ID_GENERATOR, ROW_ID_KEY } from '../../../link/heuristics/retry-progress.ts';
-import { callsWithin, functionArguments } from '../../../link/ir/calls.ts';
+import { callsWithin, functionArguments, argumentIds } from '../../../link/ir/calls.ts';
 import { rootOf } from '../../../link/ir/operands.ts';
 import { variableReadBy } from '../../../link/ir/same-value.ts';
 import { contains } from '../../../link/ir/span.ts';
@@ -16,7 +16,6 @@ import { exceeds } from '../../../link/query/truncation.ts';
 import { callees } from '../../../link/values/callee.ts';
 import { valueName } from '../../../link/values/name.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { callOf, receiverOf } from '../../../link/values/words.ts';
 import type { Expression } from '../conditions/expressions.ts';
 import { changeOf } from '../iterations/changes.ts';
 import type { Iteration } from '../iterations/iteration.ts';
@@ -62,7 +61,7 @@ export function operationSameness(program: Program, code: RepeatedCode, calls: r
   if (calls.some((call) => sendsNextItem(program, code, call))) return 'differs';
   const inputs = calls
     .flatMap((call) => [call, ...operationCallsInCallbacks(program, code.unit, call).filter((inner) => !startsNextAttempt(code, inner))])
-    .flatMap((call) => [receiverOf(code.unit, call) ?? call.callee, ...call.arguments.map(({ value }) => value)]);
+    .flatMap((call) => [code.unit.receiverId(call) ?? call.callee, ...argumentIds(call)]);
   return combineSameness(inputs.map((input) => inputSameness(program, code, input)));
 }
 
@@ -104,7 +103,7 @@ function inputSameness(program: Program, code: RepeatedCode, input: ValueId): Sa
 
 function valueSameness(program: Program, code: RepeatedCode, id: ValueId, classify: Classify): Sameness {
   const { unit, region } = code;
-  const value = unit.facts.values[id];
+  const value = unit.value(id);
   if (value === undefined) return 'same';
   switch (value.kind) {
     case 'element':
@@ -175,9 +174,9 @@ function branchValues({ region }: RepeatedCode, value: Expression<'merge' | 'var
 
 /** `queue.shift()` and `Math.random()` differ at each call. Any other result depends on the receiver and the arguments. */
 function resultSameness(program: Program, { unit, region }: RepeatedCode, result: ValueId, classify: Classify): Sameness {
-  const call = callOf(unit, result);
+  const call = unit.callOf(result);
   if (call === undefined) return 'same';
-  const callee = unit.facts.values[call.callee];
+  const callee = unit.callee(call);
   const isRepeated = region === undefined || contains([region.headSpan[0], region.span[1]], call.span);
   const consumes = callee?.kind === 'member' && CONSUMING_METHODS.has(callee.property) && !isFromCallbackParameter(unit, callee.object);
   if (isRepeated && (consumes || isOperation(program, { unit, call }, 'random'))) return 'differs';
@@ -188,9 +187,9 @@ function resultSameness(program: Program, { unit, region }: RepeatedCode, result
 }
 
 /** `(error) => error.metadata.get('code').pop()` consumes a part of the response, not of the input. */
-function isFromCallbackParameter({ facts }: FileUnit, id: ValueId): boolean {
-  const root = facts.values[rootOf(facts, id, ['member', 'receiver'])];
-  return root?.kind === 'parameter' && facts.functions[root.function]?.name === undefined;
+function isFromCallbackParameter(unit: FileUnit, id: ValueId): boolean {
+  const root = unit.value(rootOf(unit.facts, id, ['member', 'receiver']));
+  return root?.kind === 'parameter' && unit.function(root.function)?.name === undefined;
 }
 
 /** `Math.random() < 0.5 ? primary : replica` balances the load, and the request stays the same. */
@@ -201,7 +200,7 @@ function isRandomCondition(program: Program, unit: FileUnit, id: ValueId): boole
 /** `firstPort + n` is another port. In contrast, `n + 1` is still the counter and `timeout + 100 * n` is only a longer timeout. */
 function isOffsetByCounter(unit: FileUnit, { operator, left, right }: Expression<'binary'>, classify: Classify): boolean {
   const isCounter = (id: ValueId): boolean => variableReadBy(unit, id) !== undefined && classify(id) === 'counter';
-  const isBase = (id: ValueId): boolean => unit.facts.values[id]?.kind !== 'constant' && classify(id) === 'same';
+  const isBase = (id: ValueId): boolean => unit.value(id)?.kind !== 'constant' && classify(id) === 'same';
   return operator === '+' && ((isCounter(right) && isBase(left)) || (isCounter(left) && isBase(right)));
 }
 
@@ -217,6 +216,6 @@ function isConcatenation(unit: FileUnit, id: ValueId): boolean {
 function isIncidental(unit: FileUnit, member: ObjectMember): boolean {
   if (member.kind !== 'property') return false;
   if (CREDENTIAL_OPTION.test(member.key) || PER_ATTEMPT_OPTION.test(member.key) || PER_OPERATION_KEY.test(member.key)) return true;
-  const generator = ROW_ID_KEY.test(member.key) ? callOf(unit, member.value) : undefined;
+  const generator = ROW_ID_KEY.test(member.key) ? unit.callOf(member.value) : undefined;
   return generator !== undefined && (generator.construct || ROW_ID_GENERATOR.test(valueName(unit, generator.callee)));
 }

@@ -8,9 +8,8 @@ import { atomsOf } from '../../../link/ir/atoms.ts';
 import { nodesIn } from '../../../link/ir/nodes.ts';
 import { EXPRESSION, OBJECT } from '../../../link/ir/operands.ts';
 import { readsWriteTarget } from '../../../link/ir/same-value.ts';
-import { contains } from '../../../link/ir/span.ts';
+import { isBefore, contains } from '../../../link/ir/span.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
-import { calledName } from '../../../link/values/words.ts';
 import { sourceCallsOf } from '../attempts/retried-calls.ts';
 import type { Path } from '../conditions/path.ts';
 import { variableWritten } from './loop-facts.ts';
@@ -54,7 +53,7 @@ export function paginationOf({ loop, paths: { failurePaths }, retriedCalls }: Lo
 
 /** `handle.read(buffer, offset, length, position)` advances an offset too, but in a local file. */
 function isBufferIo(unit: FileUnit, call: CallEvent): boolean {
-  return call.arguments.length > 2 && /^(read|write)$/.test(calledName(unit, call) ?? '');
+  return call.arguments.length > 2 && /^(read|write)$/.test(unit.callName(call));
 }
 
 /** Whether the expression reads the variable or property that the write assigns. */
@@ -73,7 +72,7 @@ function skipsWrite({ unit, region }: Loop, { failure }: Path, write: WriteEvent
     failure?.by === 'test' &&
     nodesIn(region.body)
       .filter((node) => node.kind === 'branch')
-      .filter((guard) => guard.span[1] <= write.span[0] && jumpsOver(region.body, guard.then.at(-1), write))
+      .filter((guard) => isBefore(guard, write) && jumpsOver(region.body, guard.then.at(-1), write))
       .some((guard) => atomsOf(unit.facts, guard.test, true).some(({ value }) => value === failure.value))
   );
 }

@@ -36,7 +36,7 @@ function loopCounter(loop: Loop): BindingId | undefined {
     unit,
     region: { test },
   } = loop;
-  if (test === undefined || unit.facts.values[test]?.kind !== 'binary') return undefined;
+  if (test === undefined || unit.value(test)?.kind !== 'binary') return undefined;
   const changing = variablesIn(unit, test).filter((variable) => writesInLoop(loop, variable).length > 0);
   return changing.length === 1 ? changing[0] : undefined;
 }

@@ -42,16 +42,14 @@ export function isRetryDespiteSuccessPaths(program: Program, candidate: LoopCand
 
 /** A loop in `reconnect()` that catches errors is a retry, even if it also waits for a peer that is not ready. */
 function isNamedReconnect({ loop: { unit, function: id }, paths }: LoopCandidate): boolean {
-  return (
-    paths.exitsOnSuccess && RECONNECT_LOOP_FUNCTION.test(unit.facts.functions[id]?.name ?? '') && paths.failurePaths.every(isCatchPath)
-  );
+  return paths.exitsOnSuccess && RECONNECT_LOOP_FUNCTION.test(unit.function(id)?.name ?? '') && paths.failurePaths.every(isCatchPath);
 }
 
 /** `while (true) { try { for await (const event of client.subscribe()) … } catch { … } }` reopens a stream whenever it ends. */
 function reopensStream({ loop: { unit, region }, paths, retriedCalls }: LoopCandidate): boolean {
   if (region.over !== undefined || !paths.failurePaths.every(isCatchPath)) return false;
   return nodesIn(region.body)
-    .flatMap((node) => (node.kind === 'loop' && node.form === 'for-await' ? sourceCallsOf(unit, node.over ?? -1) : []))
+    .flatMap((node) => (node.kind === 'loop' && node.form === 'for-await' ? sourceCallsOf(unit, node.over) : []))
     .some((call) => retriedCalls.includes(call) && isConnectCall(unit, call));
 }
 
@@ -74,7 +72,7 @@ export function repeatsUntilFlagChanges({ loop, paths }: LoopCandidate): boolean
     const flag = variableReadBy(unit, value);
     // A flag such as `running` or `stopped` controls a worker, and is not the result of an attempt.
     const isLifecycleFlag = [true, false].some((truth) => stopReasonOfFlag(variableName(unit, flag), truth) !== undefined);
-    return !isLifecycleFlag && writesInLoop(loop, flag).some((write) => unit.facts.values[write.value]?.kind !== 'constant');
+    return !isLifecycleFlag && writesInLoop(loop, flag).some((write) => unit.value(write.value)?.kind !== 'constant');
   });
 }
 
@@ -82,16 +80,15 @@ export function repeatsUntilFlagChanges({ loop, paths }: LoopCandidate): boolean
 function countsFailuresUntilResult(program: Program, { loop, paths }: LoopCandidate): boolean {
   const { unit } = loop;
   const isResult = (id: ValueId): boolean => {
-    const value = unit.facts.values[id];
+    const value = unit.value(id);
     if (value?.kind === 'member') {
-      return unit.facts.values[value.object]?.kind === 'this' && typeof value.property === 'string' && !isStopFlag(value.property);
+      return unit.value(value.object)?.kind === 'this' && typeof value.property === 'string' && !isStopFlag(value.property);
     }
     const variable = variableReadBy(unit, id);
     return !isStopFlag(variableName(unit, variable)) && writesInLoop(loop, variable).length > 0;
   };
   const countsFailures = (id: ValueId): boolean => {
-    const writes =
-      unit.facts.values[id]?.kind === 'binary' ? variablesIn(unit, id).flatMap((variable) => writesInLoop(loop, variable)) : [];
+    const writes = unit.value(id)?.kind === 'binary' ? variablesIn(unit, id).flatMap((variable) => writesInLoop(loop, variable)) : [];
     return writes.length > 0 && writes.every(({ span }) => catchClausesOn(paths.failurePaths).some((clause) => contains(clause, span)));
   };
   return (
@@ -107,7 +104,7 @@ export function repeatsUntilAssigned({ loop, paths, retriedCalls }: LoopCandidat
   const { unit } = loop;
   if (!paths.successPaths.every(isImmediate) || !paths.failurePaths.every(isCatchPath)) return false;
   return loopConditions(loop).some(({ value, truth }) => {
-    const variable = variableReadBy(unit, valueTestedAsMissing(unit, value, truth) ?? -1);
+    const variable = variableReadBy(unit, valueTestedAsMissing(unit, value, truth));
     const writes = isStopFlag(variableName(unit, variable)) ? [] : writesInLoop(loop, variable);
     return writes.length > 0 && writes.every((write) => isWholeResponse(unit, write.value, retriedCalls));
   });
@@ -120,7 +117,7 @@ function isStopFlag(name: string): boolean {
 
 /** Matches `await load()` and its `data` or `body`. Any other property may be one that a poll is waiting for. */
 function isWholeResponse(unit: FileUnit, id: ValueId, retriedCalls: readonly CallEvent[]): boolean {
-  const value = unit.facts.values[id];
+  const value = unit.value(id);
   const isBody = value?.kind === 'member' && (value.property === 'data' || value.property === 'body');
   const call = awaitedCall(unit, isBody ? value.object : id);
   return call !== undefined && retriedCalls.includes(call);
@@ -128,6 +125,6 @@ function isWholeResponse(unit: FileUnit, id: ValueId, retriedCalls: readonly Cal
 
 /** `while (running) { try { await connect(); … } catch { … } }` keeps a connection open. An iterator's `next()` does not. */
 function isConnectionLoop(program: Program, { loop, retriedCalls }: LoopCandidate): boolean {
-  const isIterator = loop.unit.facts.functions[loop.function]?.name === 'next';
+  const isIterator = loop.unit.function(loop.function)?.name === 'next';
   return !isIterator && retriedCalls.some((call) => isConnectCall(loop.unit, call)) && !isCountedLoop(program, loop);
 }

@@ -7,9 +7,8 @@ import { sitesAt } from '../../../link/query/truncation.ts';
 import type { CallRef, FunctionValue } from '../../../link/values/abstract.ts';
 import { callees } from '../../../link/values/callee.ts';
 import type { CatalogIndex } from '../../../link/values/catalog-index.ts';
-import { calleeName } from '../../../link/values/name.ts';
+import { calleeText } from '../../../link/values/name.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { calledName } from '../../../link/values/words.ts';
 import { jobHandlers } from '../effects/job-handlers.ts';
 import { decoratedMethods, functionsPassedAt } from '../effects/call-inputs.ts';
 import { isOperation } from '../loops/call-facts.ts';
@@ -50,7 +49,7 @@ export function mayHoldLayer(program: Program, unit: FileUnit): boolean {
 
 /** Matches `retry(handleAll, options)`. The name alone is enough, because a caller may pass the library in. */
 function mayCreatePolicy(program: Program, ref: CallRef): boolean {
-  return policyFactoryNames(program.catalog).has(calledName(ref.unit, ref.call) ?? '') || isOperation(program, ref, 'retry');
+  return policyFactoryNames(program.catalog).has(ref.unit.callName(ref.call)) || isOperation(program, ref, 'retry');
 }
 
 /** The names of the catalog's retry operations that return a policy object. */
@@ -113,7 +112,7 @@ function retryLibraryLayer(
       if (retriesOnlyConflicts || functions.every(retriesOnlyResults)) return undefined;
       return layerWithAttempts(configuredAttempts(config), {
         location: locate(unit, callSpan(reportedAt)),
-        what: calleeName(unit, call),
+        what: calleeText(unit, call),
         by: 'code',
       });
     },
@@ -141,5 +140,5 @@ function describeQueueLayer(program: Program, site: OptionSite): RetryLayer | un
   // The layer is reported at an option such as `attempts: 5` if this file writes it, and otherwise at the call.
   const option = reportedRetryOption(program, site);
   const span = option !== undefined && isWrittenInFile(unit, option) ? option.span : call.span;
-  return layerWithAttempts(attempts, { location: locate(unit, span), what: `the retry policy of ${calleeName(unit, call)}`, by: 'queue' });
+  return layerWithAttempts(attempts, { location: locate(unit, span), what: `the retry policy of ${calleeText(unit, call)}`, by: 'queue' });
 }

@@ -56,7 +56,7 @@ export function layersAround(program: Program, ref: CallRef, boundary?: CodeLaye
 function callThatRuns(unit: FileUnit, id: FunctionId): CallEvent | undefined {
   const [call, ...others] = usesByFunction(unit).get(id) ?? [];
   if (call === undefined || others.length > 0) return undefined;
-  const callee = unit.facts.values[call.callee];
+  const callee = unit.callee(call);
   const isCalledByName = callee?.kind === 'function' && callee.function === id && !contains(call.span, callee.span);
   return isCalledByName ? undefined : call;
 }
@@ -65,7 +65,7 @@ function callThatRuns(unit: FileUnit, id: FunctionId): CallEvent | undefined {
 const usesByFunction = defineLocalQuery((unit: FileUnit): ReadonlyMap<FunctionId, readonly CallEvent[]> => {
   const uses = new Map<FunctionId, CallEvent[]>();
   for (const call of unit.facts.calls) {
-    const callee = unit.facts.values[call.callee];
+    const callee = unit.callee(call);
     if (callee?.kind === 'function') getOrCreate(uses, callee.function, () => []).push(call);
     for (const callback of functionArguments(unit, call)) getOrCreate(uses, callback, () => []).push(call);
   }

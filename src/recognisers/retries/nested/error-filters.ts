@@ -30,7 +30,7 @@ export function pathsHandleFailureOf(
 /** A path behind `error instanceof HTTPError` handles only the errors of the library that exports the class. */
 function librariesOfTestedErrors(program: Program, unit: FileUnit, path: Path): readonly string[] {
   return testsOf(path).flatMap(({ value, truth }) => {
-    const test = unit.facts.values[value];
+    const test = unit.value(value);
     const specifier = truth && test?.kind === 'binary' && test.operator === 'instanceof' ? importedFrom(unit, test.right) : undefined;
     const resolved = specifier === undefined ? undefined : program.binder.resolve(unit.path, specifier);
     if (resolved?.kind !== 'package' || !program.catalog.knowsPackage(resolved.name)) return [];
@@ -39,8 +39,8 @@ function librariesOfTestedErrors(program: Program, unit: FileUnit, path: Path): 
   });
 }
 
-function importedFrom({ facts }: FileUnit, id: ValueId): string | undefined {
-  const root = facts.values[rootOf(facts, id)];
+function importedFrom(unit: FileUnit, id: ValueId): string | undefined {
+  const root = unit.value(rootOf(unit.facts, id));
   return root?.kind === 'import' ? root.specifier : undefined;
 }
 

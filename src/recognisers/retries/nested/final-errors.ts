@@ -4,6 +4,7 @@
  * Outer: `if (error.final) throw error` or `if (error instanceof GaveUp) throw error`.
  */
 import type { Block, ValueId, WriteEvent } from '../../../extract/file-facts.ts';
+import { isBefore } from '../../../link/ir/span.ts';
 import { atomsOf, type Atom } from '../../../link/ir/atoms.ts';
 import { enclosing, functionBody } from '../../../link/ir/enclosing.ts';
 import { exitsOf } from '../../../link/ir/exits.ts';
@@ -12,7 +13,6 @@ import { nodesIn } from '../../../link/ir/nodes.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
 import type { Abstract, CallRef } from '../../../link/values/abstract.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { callOf } from '../../../link/values/words.ts';
 import { testsOf } from '../conditions/path.ts';
 import { catchBodiesFor } from '../loops/call-facts.ts';
 import type { CodeLayer } from './layer.ts';
@@ -63,13 +63,13 @@ function isThrownUnless({ unit, body, exit }: ThrowSite, condition: Atom): boole
 type MarkTest = { readonly type: ValueId } | { readonly field: string; readonly accepts: (value: unknown) => boolean };
 
 /** Matches `error instanceof GaveUp`, `error.final` and `error.retryable !== false`. */
-function parseMarkTest({ facts: { values } }: FileUnit, id: ValueId): MarkTest | undefined {
-  const test = values[id];
-  const subject = test?.kind === 'binary' ? values[test.left] : test;
+function parseMarkTest(unit: FileUnit, id: ValueId): MarkTest | undefined {
+  const test = unit.value(id);
+  const subject = test?.kind === 'binary' ? unit.value(test.left) : test;
   if (test?.kind === 'binary' && test.operator === 'instanceof') return subject?.kind === 'caught' ? { type: test.right } : undefined;
-  if (subject?.kind !== 'member' || typeof subject.property !== 'string' || values[subject.object]?.kind !== 'caught') return undefined;
+  if (subject?.kind !== 'member' || typeof subject.property !== 'string' || unit.value(subject.object)?.kind !== 'caught') return undefined;
   if (test?.kind !== 'binary') return { field: subject.property, accepts: Boolean };
-  const expected = values[test.right];
+  const expected = unit.value(test.right);
   if (expected?.kind !== 'constant' || !/^[!=]==?$/.test(test.operator)) return undefined;
   return { field: subject.property, accepts: (value) => (value === expected.value) === test.operator.startsWith('=') };
 }
@@ -82,7 +82,7 @@ function evaluateMarkTest(program: Program, unit: FileUnit, id: ValueId, thrown:
     const mark = fieldAtThrow(program, thrown, test.field);
     return mark.is === 'constant' ? test.accepts(mark.value) : undefined;
   }
-  const creation = callOf(thrown.unit, thrown.exit.value);
+  const creation = thrown.unit.callOf(thrown.exit.value);
   const thrownType = creation && program.evaluate({ unit: thrown.unit, id: creation.callee });
   const type = program.evaluate({ unit, id: test.type });
   return thrownType?.is === 'class' && type.is === 'class' && thrownType.unit === type.unit && thrownType.class === type.class
@@ -94,7 +94,7 @@ function evaluateMarkTest(program: Program, unit: FileUnit, id: ValueId, thrown:
 function fieldAtThrow(program: Program, { unit, body, exit }: ThrowSite, field: string): Abstract {
   const throwGuards = guardsOf(body, exit);
   const alwaysPrecedesThrow = (write: WriteEvent): boolean =>
-    write.span[1] <= exit.span[0] &&
+    isBefore(write, exit) &&
     guardsOf(body, write).every(({ test, wanted }) => throwGuards.some((guard) => guard.test === test && guard.wanted === wanted));
   const write = nodesIn(body)
     .filter((node) => node.kind === 'write')

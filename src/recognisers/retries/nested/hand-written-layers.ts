@@ -6,7 +6,7 @@ import type { RetryConstruct } from '../../../link/program-facts.ts';
 import { defineQuery } from '../../../link/query/query.ts';
 import { sitesAt } from '../../../link/query/truncation.ts';
 import type { CallRef, FunctionValue } from '../../../link/values/abstract.ts';
-import { calleeName } from '../../../link/values/name.ts';
+import { calleeText } from '../../../link/values/name.ts';
 import type { Program } from '../../../link/values/program.ts';
 import { isConnectFunction } from '../conditions/names.ts';
 import { hasPresumedFailure, type Path } from '../conditions/path.ts';
@@ -103,7 +103,7 @@ function recursionLayer(program: Program, { unit, cycle, failurePaths, iteration
       const { call, trigger } = cycle.closing;
       const isReconnect = isConnectFunction(unit, cycle.start) || hasFailureEvent(cycle);
       if (call === undefined || isReconnect || !multipliesAttempts(program, unit, retriedCalls, failurePaths)) return undefined;
-      const name = unit.facts.functions[cycle.start]?.name ?? 'the function';
+      const name = unit.function(cycle.start)?.name ?? 'the function';
       const { attempts } = attemptsOf(program, iteration, { unit }, failurePaths);
       const what = trigger === 'timer' ? `the timer for ${name}` : `the recursive call to ${name}`;
       return layerWithAttempts(attempts, { location: locate(unit, call.span), what, by: 'code' });
@@ -137,7 +137,7 @@ function helperLayer(program: Program, ref: CallRef, fn: FunctionValue, helper: 
       const retriesOnlyRefusals = retries === 'nothing-done';
       if (retriesOnlyRefusals || waitsForLock(helper) || callbacks.every((callback) => isPollingCallback(program, callback)))
         return undefined;
-      return layerWithAttempts(attempts, { location: locate(unit, call.span), what: calleeName(unit, call), by: 'code' });
+      return layerWithAttempts(attempts, { location: locate(unit, call.span), what: calleeText(unit, call), by: 'code' });
     },
   };
 }

@@ -12,7 +12,7 @@ import { optionsIncludingUnresolved, optionsArgument } from '../../../link/value
 import { callees, type OperationCallee } from '../../../link/values/callee.ts';
 import { invocationOperations } from '../../../link/values/catalog-index.ts';
 import { effectOf, hasAutomaticIdempotencyKey } from '../../../link/values/effect.ts';
-import { calleeName } from '../../../link/values/name.ts';
+import { calleeText } from '../../../link/values/name.ts';
 import { creationOptions } from '../../../link/values/option-path.ts';
 import type { Program } from '../../../link/values/program.ts';
 import { refKeys } from '../../../link/values/ref-keys.ts';
@@ -49,7 +49,7 @@ export function libraryLayer(program: Program, ref: CallRef, callee: OperationCa
   const { unit, call } = retry.configuredAt ?? ref;
   const by = retry.configuredAt === undefined ? 'default' : 'option';
   const location = locate(unit, call.span);
-  const layer = layerWithAttempts(configuredAttempts(retry.config), { location, what: calleeName(unit, call), by, library: retry.library });
+  const layer = layerWithAttempts(configuredAttempts(retry.config), { location, what: calleeText(unit, call), by, library: retry.library });
   if (layer === undefined || layer.endless === true || (by === 'option' && layer.attempts === undefined)) return undefined;
   const keysRetries = hasAutomaticIdempotencyKey(program, ref, callee) || callee.library.traits?.keysConfiguredRetries === true;
   const isKeyedWrite = keysRetries && effectOf(program, ref, callee) === 'write';
@@ -78,7 +78,7 @@ export function possibleLibraryLayer(program: Program, ref: CallRef, callee: Ope
   if (retry === undefined && !(derivesFromInjectedClient(callee.on) && libraryRetriesByDefault(callee))) return undefined;
   const attempts = retry && configuredAttempts(retry.config);
   if (attempts?.kind === 'finite' && attempts.count !== undefined) return undefined;
-  return { location: locate(ref.unit, ref.call.span), what: calleeName(ref.unit, ref.call), by: 'option', library: callee.library.title };
+  return { location: locate(ref.unit, ref.call.span), what: calleeText(ref.unit, ref.call), by: 'option', library: callee.library.title };
 }
 
 function libraryRetriesByDefault({ library }: OperationCallee): boolean {

@@ -3,6 +3,7 @@
  * Each nest is reported at its outermost layer, for the call path with the most attempts.
  */
 import { callersOf, unitsInScope } from '../../../link/callgraph/callers.ts';
+import { startsBefore, endsAfter } from '../../../link/ir/span.ts';
 import { locate, type FileUnit } from '../../../link/ir/unit.ts';
 import type { Related, RetryLayer, RetryNest } from '../../../link/program-facts.ts';
 import { getOrCreate } from '../../../link/query/get-or-create.ts';
@@ -11,7 +12,7 @@ import { withLimitsAttributedTo, recall, sitesAt, traced, Truncated } from '../.
 import { describeCallPath } from '../../../models/describe-path.ts';
 import type { Outgoing } from '../../../models/outgoing.ts';
 import { libraryRef } from '../../../link/values/effect.ts';
-import { calleeName } from '../../../link/values/name.ts';
+import { calleeText } from '../../../link/values/name.ts';
 import type { Program } from '../../../link/values/program.ts';
 import { layersBetween, requestsOfLayer } from './call-paths.ts';
 import { codeLayersIn, mayHoldLayer } from './code-layers.ts';
@@ -153,8 +154,8 @@ function endlessLayers(program: Program, outer: CodeLayer, { hops, ref }: Outgoi
 /** `retryOn429(() => retryOnReset(() => send()))` composes two different helpers, which are assumed to handle different errors. */
 function isComposed(outer: CodeLayer, inner: CodeLayer): boolean {
   if (outer.call === undefined || inner.call === undefined || outer.unit !== inner.unit) return false;
-  const isInArguments = outer.call.span[0] < inner.call.span[0] && inner.call.span[1] <= outer.call.span[1];
-  return isInArguments && calleeName(outer.unit, outer.call) !== calleeName(inner.unit, inner.call);
+  const isInArguments = startsBefore(outer.call, inner.call) && !endsAfter(inner.call, outer.call);
+  return isInArguments && calleeText(outer.unit, outer.call) !== calleeText(inner.unit, inner.call);
 }
 
 /** Composed helpers do not multiply each other's attempts, so only the one with fewer attempts is kept. */
@@ -193,7 +194,7 @@ function sitesOfNest(program: Program, { outer, outermost, inner, request }: Nes
 }
 
 export function describeRequest(program: Program, { ref: { unit, call }, callee }: Outgoing): RetryNest['call'] {
-  return { location: locate(unit, call.span), callee: calleeName(unit, call), library: libraryRef(program, callee.library, unit.path) };
+  return { location: locate(unit, call.span), callee: calleeText(unit, call), library: libraryRef(program, callee.library, unit.path) };
 }
 
 function noteOf({ location, what, by, attempts, library = 'the library' }: RetryLayer): Related {

@@ -17,7 +17,7 @@ import { PathWalker } from '../paths/walk-paths.ts';
 /** Whether, with the arguments in its frame, a failure in the function can reach `process.exit` but is never thrown. */
 export function exitsOnFailure(program: Program, fn: Pick<FunctionValue, 'unit' | 'function' | 'frame'>): boolean {
   const { unit, function: id, frame } = fn;
-  const exitCalls = (unit.index.callsOf.get(id) ?? []).filter((call) => endsProcess(program, unit, call));
+  const exitCalls = unit.callsIn(id).filter((call) => endsProcess(program, unit, call));
   if (exitCalls.length === 0) return false;
   const semantics = pathSemanticsOf({ program, unit, function: id });
   const walker = new PathWalker({
@@ -30,7 +30,7 @@ export function exitsOnFailure(program: Program, fn: Pick<FunctionValue, 'unit' 
     },
     assume: (path, test, truth) => {
       // The caller may pass a flag such as `exitOnError`. Comparisons are skipped: the frame has only a counter's first value.
-      const flags = atomsOf(unit.facts, test, truth).filter(({ value }) => unit.facts.values[value]?.kind !== 'binary');
+      const flags = atomsOf(unit.facts, test, truth).filter(({ value }) => unit.value(value)?.kind !== 'binary');
       const isRuledOut = flags.some((flag) => truthOf(program.evaluate({ unit, id: flag.value, frame })) === !flag.truth);
       return isRuledOut ? undefined : semantics.assume(path, test, truth);
     },

@@ -6,7 +6,6 @@ import type { Outgoing } from '../../../models/outgoing.ts';
 import type { CallRef } from '../../../link/values/abstract.ts';
 import { projectCallees } from '../../../link/values/callee.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { calledName } from '../../../link/values/words.ts';
 import { mayThrowAfter } from '../effects/failure-visibility.ts';
 import type { CodeLayer } from './layer.ts';
 
@@ -16,7 +15,7 @@ export function missesResolvedError(program: Program, outer: CodeLayer, request:
   if (library.category === 'http' || operation.is !== 'remote-call' || operation.failureIn?.[0] !== responses.errorMember) return false;
   // The option may be set in a later statement, or by a caller that completes the query.
   const mayReject = [...request.hops, request.ref]
-    .flatMap((hop) => callsWithin(hop.unit, hop.call.function).map((one) => calledName(hop.unit, one)))
+    .flatMap((hop) => callsWithin(hop.unit, hop.call.function).map((one) => hop.unit.callName(one)))
     .some((name) => responses.rejectingOptions.includes(name ?? ''));
   const mayTestResult = outer.paths?.failurePaths.some(({ failure }) => failure?.by === 'test') ?? outer.retriedCalls.length > 0;
   return !mayReject && !mayTestResult && !mayThrowOnResult(program, outer, request);
@@ -35,7 +34,7 @@ export function mayThrowOnResult(program: Program, outer: CodeLayer, { hops, ref
 function callbackCallsOfHelper(program: Program, { unit, call }: CodeLayer): readonly CallRef[] {
   return (call === undefined ? [] : projectCallees(program, { unit, call })).flatMap((helper) =>
     callsWithin(helper.unit, helper.function)
-      .filter(({ callee }) => helper.unit.facts.values[callee]?.kind === 'parameter')
+      .filter(({ callee }) => helper.unit.value(callee)?.kind === 'parameter')
       .map((one) => ({ unit: helper.unit, call: one })),
   );
 }

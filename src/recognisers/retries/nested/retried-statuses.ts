@@ -19,7 +19,7 @@ export function retryDifferentFailures(outer: MayRetry, inner: MayRetry): boolea
 export function retriedByCode(program: Program, { unit, call, paths }: CodeLayer): MayRetry {
   if (paths !== undefined) {
     return (status) => {
-      const evaluator = new StatusEvaluator(program, status, (ref) => ref.unit.facts.values[ref.id]?.kind === 'caught');
+      const evaluator = new StatusEvaluator(program, status, (ref) => ref.unit.value(ref.id)?.kind === 'caught');
       return paths.failurePaths.some((path) => takesPath(evaluator, paths, path) !== false);
     };
   }

@@ -9,7 +9,6 @@ import type { Outgoing } from '../../../models/outgoing.ts';
 import { possibleValuesOf, type Abstract, type CallRef } from '../../../link/values/abstract.ts';
 import { projectCallees } from '../../../link/values/callee.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { callOf } from '../../../link/values/words.ts';
 import { catchBodiesFor } from '../loops/call-facts.ts';
 import { soleReturnValue } from './error-filters.ts';
 import { throwsFinalError } from './final-errors.ts';
@@ -37,14 +36,15 @@ export function isRethrownAsUnretried(program: Program, outer: CodeLayer, { hops
 function propagationPath(program: Program, ref: CallRef, boundary: CallEvent | undefined): readonly CallRef[] {
   const { unit } = ref;
   const unlessBoundary = (call: CallEvent | undefined): CallEvent[] => (call === undefined || call === boundary ? [] : [call]);
-  const { visited } = search(unlessBoundary(ref.call), { next: (call) => unlessBoundary(unit.index.passedTo.get(call.function)?.call) });
+  const { visited } = search(unlessBoundary(ref.call), { next: (call) => unlessBoundary(unit.passedTo(call.function)?.call) });
   return visited.flatMap((call) => [{ unit, call }, ...(call === ref.call ? [] : callbackCallsInCallee(program, { unit, call }))]);
 }
 
 function callbackCallsInCallee(program: Program, ref: CallRef): readonly CallRef[] {
   return projectCallees(program, ref).flatMap(({ unit, function: id }) =>
-    (unit.index.callsOf.get(id) ?? [])
-      .filter((call) => unit.facts.values[call.callee]?.kind === 'parameter')
+    unit
+      .callsIn(id)
+      .filter((call) => unit.callee(call)?.kind === 'parameter')
       .map((call) => ({ unit, call })),
   );
 }
@@ -54,7 +54,7 @@ function retriedClasses(program: Program, { unit, call }: CodeLayer): readonly C
   return (call?.arguments ?? []).flatMap(({ value }) => {
     const [predicate] = possibleValuesOf(program.evaluate({ unit, id: value }));
     if (predicate?.is !== 'function') return [];
-    const test = predicate.unit.facts.values[soleReturnValue(program, predicate) ?? -1];
+    const test = predicate.unit.value(soleReturnValue(program, predicate));
     if (test?.kind !== 'binary' || test.operator !== 'instanceof') return [];
     const type = program.evaluate({ unit: predicate.unit, id: test.right });
     return type.is === 'class' ? [type] : [];
@@ -66,7 +66,7 @@ function classesThrownByCatch(program: Program, ref: CallRef): readonly (ClassVa
   return catchBodiesFor(ref)
     .flatMap((body) => exitsOf(body, ['throw']))
     .map(({ value }) => {
-      const creation = callOf(ref.unit, value);
+      const creation = ref.unit.callOf(value);
       const type = creation?.construct === true ? program.evaluate({ unit: ref.unit, id: creation.callee }) : undefined;
       return type?.is === 'class' ? type : undefined;
     });

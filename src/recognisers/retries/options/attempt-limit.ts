@@ -71,7 +71,7 @@ function limitFromCountOption(config: RetryConfig, option: WrittenOptionValue): 
 
 /** The 3 in `retries: settings.retries ?? 3` shows that there is a limit, but the unresolved setting may change the count. */
 function isFallbackConstant(program: Program, { ref, value }: WrittenOptionValue): boolean {
-  if (ref === undefined || value.is !== 'constant' || ref.unit.facts.values[ref.id]?.kind === 'default') return false;
+  if (ref === undefined || value.is !== 'constant' || ref.unit.value(ref.id)?.kind === 'default') return false;
   const expression = program.evaluate(ref);
   return expression.is === 'choice' && expression.options.some(isUnresolvedValue);
 }
@@ -104,7 +104,7 @@ function limitFromScheduleObject(config: RetryConfig, { kind, creation }: Librar
 
 /** `retryScheduleInMs: [100, 500]` allows two retries. */
 function limitFromDelayList(facts: RetryFacts, list: Abstract): AttemptLimit {
-  const literal = list.is === 'array' ? list.ref.unit.facts.values[list.ref.id] : undefined;
+  const literal = list.is === 'array' ? list.ref.unit.value(list.ref.id) : undefined;
   return literal?.kind === 'array' && !literal.elements.some(({ spread }) => spread)
     ? limitFromNumber(facts, literal.elements.length)
     : { kind: 'unknown', reason: 'the list of delays could not be resolved' };

@@ -3,7 +3,6 @@ import { argumentRef, argument } from '../../../link/values/arguments.ts';
 import { possibleValuesOf, type Abstract, type CallRef, type Ref } from '../../../link/values/abstract.ts';
 import { arrayElements } from '../../../link/ir/literals.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { calledName, callOf } from '../../../link/values/words.ts';
 
 export function bulkJobs(program: Program, ref: CallRef): readonly Abstract[] {
   const list = argumentRef(ref, 0);
@@ -19,7 +18,7 @@ function listedJobs(program: Program, ref: Ref): readonly Abstract[] {
 
 /** Matches `ids.map((id) => ({ name, data: { id }, opts }))`. */
 function mappedJobs(program: Program, { unit, id, frame }: Ref): readonly Abstract[] {
-  const call = callOf(unit, id);
-  const toJob = call !== undefined && calledName(unit, call) === 'map' ? argument(program, { unit, call, frame }, 0) : undefined;
+  const call = unit.callOf(id);
+  const toJob = call !== undefined && unit.callName(call) === 'map' ? argument(program, { unit, call, frame }, 0) : undefined;
   return toJob?.is === 'function' ? [program.returns(toJob, undefined)] : [];
 }

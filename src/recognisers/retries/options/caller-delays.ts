@@ -10,7 +10,7 @@ const SET_BY_CALLERS: Unknown = { kind: 'unknown', reason: 'each known caller th
 
 /** A fallback without a delay does not count if it applies only to callers that make a single attempt. */
 export function withCallerDelays(program: Program, { ref, facts }: OptionSite, retry: RetryConstruct): RetryConstruct {
-  if (retry.delay.kind !== 'none' || ref.unit.facts.functions[ref.call.function]?.parameters.length === 0) return retry;
+  if (retry.delay.kind !== 'none' || ref.unit.function(ref.call.function)?.parameters.length === 0) return retry;
   const fn = functionOf(ref);
   const retrying = callersOf(program, fn)
     .flatMap((caller) => optionSites(program, { ...ref, frame: program.frame(fn, caller) }))

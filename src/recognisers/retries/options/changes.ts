@@ -119,7 +119,7 @@ function planEdit(retry: FoundRetry, wanted: readonly WantedOption[]): Plan {
   // A finding at an option is fixed in the object that holds it; a finding at a call, in that call.
   for (const part of options.is === 'merged' ? options.parts : [options]) {
     if (part.is !== 'object' || part.ref.unit !== unit) continue;
-    const literal = unit.facts.values[part.ref.id];
+    const literal = unit.value(part.ref.id);
     if (literal !== undefined && contains(literal.span, span)) return planInLiteral(program, part.ref, wanted);
   }
   const isAtCall = site?.ref.unit === unit && contains(site.ref.call.span, span);

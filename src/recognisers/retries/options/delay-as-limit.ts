@@ -13,10 +13,9 @@ import type { RetryConstruct } from '../../../link/program-facts.ts';
 import { lookUpOption } from '../../../models/written-options.ts';
 import type { Abstract, Ref } from '../../../link/values/abstract.ts';
 import { installedName } from '../../../link/values/installed-name.ts';
-import { calleeName } from '../../../link/values/name.ts';
+import { calleeText } from '../../../link/values/name.ts';
 import { creationOptions } from '../../../link/values/option-path.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { callOf } from '../../../link/values/words.ts';
 import { equalsConstant, unsplitOptionValues } from './config.ts';
 import { analyseDelayFunction } from './delay-functions.ts';
 import type { OptionSite } from './site.ts';
@@ -77,10 +76,10 @@ function isPositive(program: Program, delay: RetryFacts['delay'], ref: Ref): boo
   const { unit } = ref;
   const positive = (id: ValueId): boolean => isPositive(program, delay, { ...ref, id });
   const reads = (id: ValueId, property: string | undefined): boolean => {
-    const value = unit.facts.values[id];
+    const value = unit.value(id);
     return value?.kind === 'member' && value.property === property;
   };
-  const value = unit.facts.values[ref.id];
+  const value = unit.value(ref.id);
   if (value?.kind === 'binary') {
     const { operator, left, right } = value;
     if (operator === '**') return positive(left);
@@ -88,12 +87,12 @@ function isPositive(program: Program, delay: RetryFacts['delay'], ref: Ref): boo
     const terms = [left, right].filter((id) => !reads(id, delay.computedFrom));
     return operator === '+' && terms.length > 0 && terms.every(positive);
   }
-  const call = callOf(unit, ref.id);
+  const call = unit.callOf(ref.id);
   if (call === undefined) {
     const constant = program.evaluate(ref);
     return reads(ref.id, delay.computedAttempt) || (constant.is === 'constant' && Number(constant.value) > 0);
   }
-  const name = calleeName(unit, call);
+  const name = calleeText(unit, call);
   if (name === 'Math.pow') return argumentIds(call).slice(0, 1).some(positive);
   return /^Math\.(?:random|min|max|ceil)$/.test(name) && argumentIds(call).every(positive);
 }

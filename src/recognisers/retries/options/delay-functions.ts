@@ -7,7 +7,6 @@ import type { FunctionValue, Ref } from '../../../link/values/abstract.ts';
 import { callees } from '../../../link/values/callee.ts';
 import type { Program } from '../../../link/values/program.ts';
 import { returnsOf } from '../../../link/values/result.ts';
-import { callOf } from '../../../link/values/words.ts';
 import { hasThrowStatement } from '../attempts/failure-propagation.ts';
 import { isNewError } from '../attempts/failure-values.ts';
 import { withIndirectGrowth } from '../delays/indirect-growth.ts';
@@ -42,7 +41,7 @@ export function analyseDelayFunction(program: Program, fn: FunctionValue, stopVa
   const stops = (id: ValueId): boolean => endsRetries(program, { unit, id, frame }, stopValue);
   // `done ? null : delay` counts as two results, so that the arm that stops is not read as a delay.
   const results = returnsOf(program, facts).flatMap((event) => {
-    const value = unit.facts.values[event.value ?? -1];
+    const value = unit.value(event.value);
     const hasStoppingArm = value?.kind === 'choice' && value.operator === '?:' && value.options.some(stops);
     return (hasStoppingArm ? value.options : [event.value]).map((id) => ({ id, guards: guardsOf(facts.body, event) }));
   });
@@ -86,7 +85,7 @@ function endsRetries(program: Program, result: Ref, stopValue: number | undefine
   if (value.is === 'constant') return value.value === null || typeof value.value === 'boolean' || value.value === stopValue;
   if (isNewError(program, result)) return true;
   const { unit, id, frame } = result;
-  const call = callOf(unit, id);
+  const call = unit.callOf(id);
   return (
     call !== undefined &&
     callees(program, { unit, call, frame }).some(

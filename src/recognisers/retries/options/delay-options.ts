@@ -106,7 +106,7 @@ function functionDelays(config: RetryConfig): readonly OptionDelay[] {
 
 function derivesFromProperty({ unit, id }: Ref, name: string): boolean {
   return madeOf(unit, [id])
-    .map((part) => unit.facts.values[part])
+    .map((part) => unit.value(part))
     .some((part) => part?.kind === 'member' && part.property === name);
 }
 

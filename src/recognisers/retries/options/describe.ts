@@ -4,7 +4,7 @@ import type { Span } from '../../../extract/file-facts.ts';
 import { locate, type FileUnit } from '../../../link/ir/unit.ts';
 import type { RetryConstruct } from '../../../link/program-facts.ts';
 import { libraryRef } from '../../../link/values/effect.ts';
-import { calleeName, lastSegment } from '../../../link/values/name.ts';
+import { calleeText, lastSegment } from '../../../link/values/name.ts';
 import type { Program } from '../../../link/values/program.ts';
 import { UNKNOWN_EFFECTS } from '../effects/effects.ts';
 import { isActivityProxy } from '../effects/activity-proxies.ts';
@@ -63,7 +63,7 @@ export function describeOptionSite(program: Program, unit: FileUnit, span: Span,
     ...(staysWithinDefaultAttempts(site, fromOptions) && { asUnasked: true }),
     // `overrules` names the call whose built-in error filter is replaced.
     ...(bypassesErrorRules(program, site) && {
-      overrules: { location: locate(ref.unit, ref.call.span), callee: calleeName(ref.unit, ref.call) },
+      overrules: { location: locate(ref.unit, ref.call.span), callee: calleeText(ref.unit, ref.call) },
     }),
   };
 }
@@ -109,7 +109,7 @@ function configuredPurpose({ form }: RetryFacts, retriesConflicts: boolean): Ret
 }
 
 function optionSiteLabel({ ref, callee, facts }: OptionSite, optionPath: string | undefined): string {
-  const name = calleeName(ref.unit, ref.call);
+  const name = calleeText(ref.unit, ref.call);
   if (facts.form === 'redelivery') {
     return callee.operation.is === 'remote-call' || isActivityProxy(callee) ? `the retry policy of ${name}` : "the queue's retry policy";
   }

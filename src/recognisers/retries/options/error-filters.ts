@@ -9,7 +9,6 @@ import { stepsIn } from '../../../link/ir/guards.ts';
 import { lookUpOption, type WrittenOptionValue } from '../../../models/written-options.ts';
 import type { Frame, FunctionValue } from '../../../link/values/abstract.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { wordOf } from '../../../link/values/words.ts';
 import { acceptsOnlySafeFailures, pathsRetryOnlySafeFailures, guardsImplySafeFailure } from '../effects/error-filters.ts';
 import { isFailureHiddenFromRetry } from '../effects/failure-visibility.ts';
 import type { HelperPolicy } from '../helpers/helper-policy.ts';
@@ -26,7 +25,7 @@ export function optionsRetryOnlySafeFailures(program: Program, { facts, options 
 /** Matches `shouldRetry: (error) => error.status === 429`. An unresolved predicate counts too, which makes the verdict unknown. */
 function isSafeFailurePredicate(program: Program, { value, ref }: WrittenOptionValue): boolean {
   if (value.is === 'function') return acceptsOnlySafeFailures(program, value);
-  return value.is === 'unknown' || (ref !== undefined && REFUSAL_NAME.test(wordOf(ref.unit, ref.id) ?? ''));
+  return value.is === 'unknown' || (ref !== undefined && REFUSAL_NAME.test(ref.unit.identifier(ref.id) ?? ''));
 }
 
 /** Matches `onFailedAttempt: (error) => { if (error.status !== 429) throw error; }`. */
@@ -53,7 +52,7 @@ export function helperRetriesOnlySafeFailures(
   const { unit } = fn;
   const calls = callsWithin(unit, fn.function).map((call) => ({ unit, call, frame }));
   const taskCalls = calls.filter(({ call }) => {
-    const callee = unit.facts.values[call.callee];
+    const callee = unit.callee(call);
     return call.function !== fn.function && callee?.kind === 'parameter' && callee.function === fn.function;
   });
   if (taskCalls.length > 0 && taskCalls.every((ref) => isFailureHiddenFromRetry(program, ref))) return true;

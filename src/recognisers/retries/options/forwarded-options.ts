@@ -58,7 +58,7 @@ function libraryCallsBehind(program: Program, ref: CallRef): readonly CallRef[] 
 /** A subclass can supply the options that an inherited method forwards: `get options() { return { attempts: 3 }; }`. */
 function libraryCallsOfClass(program: Program, receiver: InstanceValue): readonly CallRef[] {
   return inheritanceChain(program, receiver).flatMap(({ unit, class: id }) =>
-    (unit.facts.classes[id]?.methods ?? []).flatMap((method) => {
+    (unit.class(id)?.methods ?? []).flatMap((method) => {
       const bound = { unit, function: method.function, receiver };
       return sinksOf(program, { is: 'function', ...bound }).flatMap((sink) => followSink(program, sink, outermostFrame(bound)));
     }),
@@ -68,7 +68,7 @@ function libraryCallsOfClass(program: Program, receiver: InstanceValue): readonl
 function inheritanceChain(program: Program, instance: InstanceValue): readonly InstanceValue[] {
   const chain = [instance];
   for (const { unit, class: id } of chain) {
-    const heritage = unit.facts.classes[id]?.extends;
+    const heritage = unit.class(id)?.extends;
     const parent = heritage === undefined ? undefined : program.evaluate({ unit, id: heritage });
     if (parent?.is === 'class' && chain.length < MAX_CLASS_CHAIN) chain.push({ is: 'instance', unit: parent.unit, class: parent.class });
   }
@@ -119,7 +119,7 @@ function spreadsThis(options: Abstract): boolean {
   if (options.is !== 'object') return false;
   const { unit, id } = options.ref;
   return literalMembers(unit, id).some((member) => {
-    const spread = member.kind === 'spread' ? unit.facts.values[member.value] : undefined;
-    return spread?.kind === 'member' && unit.facts.values[spread.object]?.kind === 'this';
+    const spread = member.kind === 'spread' ? unit.value(member.value) : undefined;
+    return spread?.kind === 'member' && unit.value(spread.object)?.kind === 'this';
   });
 }

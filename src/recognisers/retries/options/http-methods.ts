@@ -90,7 +90,7 @@ function valuesOfKey(unit: FileUnit, key: string | undefined): readonly ValueId[
 /** The elements of the first array literal among the values, in upper case. */
 function methodsInArray(program: Program, values: readonly Abstract[]): readonly string[] | undefined {
   const [ref] = values.flatMap((value) => (value.is === 'array' ? [value.ref] : []));
-  const literal = ref?.unit.facts.values[ref.id];
+  const literal = ref?.unit.value(ref.id);
   if (ref === undefined || literal?.kind !== 'array') return undefined;
   return literal.elements
     .map((element) => program.evaluate({ ...ref, id: element.value }))

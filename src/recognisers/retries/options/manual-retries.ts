@@ -9,7 +9,6 @@ import { conditionsKnownAt } from '../../../link/ir/guards.ts';
 import { nodesIn } from '../../../link/ir/nodes.ts';
 import type { FunctionValue } from '../../../link/values/abstract.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { calledName } from '../../../link/values/words.ts';
 import { outcomeOfTest } from '../attempts/failure-test.ts';
 
 /**
@@ -20,12 +19,12 @@ export function resultBasedRetryCalls({ askedBy: position }: RetryFacts, callbac
   if (position === undefined) return undefined;
   const { unit } = callback;
   const isRetryParameter = (id: ValueId): boolean => {
-    const value = unit.facts.values[id];
+    const value = unit.value(id);
     return value?.kind === 'parameter' && value.function === callback.function && value.index === position;
   };
   const mayCatch = nodesIn(functionBody(unit, callback.function)).some((node) => {
     if (node.kind === 'try') return node.catch !== undefined;
-    return node.kind === 'call' && (calledName(unit, node) === 'catch' || node.arguments.some(({ value }) => isRetryParameter(value)));
+    return node.kind === 'call' && (unit.callName(node) === 'catch' || node.arguments.some(({ value }) => isRetryParameter(value)));
   });
   const retryCalls = unit.facts.calls.filter(({ callee }) => isRetryParameter(callee));
   const retriesInClosure = retryCalls.some((call) => call.function !== callback.function);

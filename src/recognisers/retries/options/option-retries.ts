@@ -2,7 +2,8 @@
 import type { Span } from '../../../extract/file-facts.ts';
 import { allUnits } from '../../../link/callgraph/callers.ts';
 import { callsTo } from '../../../link/callgraph/search.ts';
-import { append, type FileUnit } from '../../../link/ir/unit.ts';
+import { append } from '../../../link/ir/group-by.ts';
+import type { FileUnit } from '../../../link/ir/unit.ts';
 import type { RetryConstruct } from '../../../link/program-facts.ts';
 import { defineLocalQuery, defineQuery } from '../../../link/query/query.ts';
 import { sitesAt } from '../../../link/query/truncation.ts';

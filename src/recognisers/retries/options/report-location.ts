@@ -7,7 +7,6 @@ import { lookUpOption, type OptionKeys, type WrittenOptionValue } from '../../..
 import type { CallRef } from '../../../link/values/abstract.ts';
 import { lastSegment } from '../../../link/values/name.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { callOf } from '../../../link/values/words.ts';
 import type { OptionSite } from './site.ts';
 
 interface ReportedRetryOption extends WrittenOptionValue {
@@ -58,14 +57,14 @@ function reportedPath({ form }: RetryFacts, path: string): string {
  */
 function isForwardedParameter({ value, unit, span }: WrittenOptionValue): boolean {
   if (value.is !== 'parameter') return false;
-  const functionSpan = value.unit.facts.functions[value.function]?.span;
+  const functionSpan = value.unit.function(value.function)?.span;
   return span === undefined || functionSpan === undefined || unit !== value.unit || contains(functionSpan, span);
 }
 
 /** The span of a call. In a chain such as `get(url).retry(3)`, it starts at the method name. */
 export function callSpan({ unit, call }: CallRef): Span {
-  const callee = unit.facts.values[call.callee];
-  if (callee?.kind !== 'member' || typeof callee.property !== 'string' || callOf(unit, callee.object) === undefined) return call.span;
+  const callee = unit.callee(call);
+  if (callee?.kind !== 'member' || typeof callee.property !== 'string' || unit.callOf(callee.object) === undefined) return call.span;
   return [call.calleeSpan[1] - callee.property.length, call.span[1]];
 }
 

@@ -6,7 +6,6 @@ import type { RepeatedEffect } from '../../../link/program-facts.ts';
 import type { CallRef, FunctionValue } from '../../../link/values/abstract.ts';
 import { callees, type Callee } from '../../../link/values/callee.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { calledName, receiverOf } from '../../../link/values/words.ts';
 import { throwsUntilQuantityReached, throwsOnBooleanQuery, throwsNotReady } from '../attempts/polling.ts';
 import { sourceCallsOf } from '../attempts/retried-calls.ts';
 import { isActivityProxy } from '../effects/activity-proxies.ts';
@@ -102,7 +101,7 @@ function pipelineEffects(program: Program, { unit, call: retry }: CallRef): Effe
 
 function upstreamCalls(program: Program, unit: FileUnit, retry: CallEvent): readonly CallEvent[] {
   // `request(url).retry(3)`
-  const receiver = receiverOf(unit, retry);
+  const receiver = unit.receiverId(retry);
   const chained = receiver === undefined ? [] : sourceCallsOf(unit, receiver);
   if (chained.length > 0) return chained;
   // `Effect.retry(load(id), options)`
@@ -111,8 +110,8 @@ function upstreamCalls(program: Program, unit: FileUnit, retry: CallEvent): read
   const pipe = unit.facts.calls.find((call) => call.arguments.some(({ value }) => value === retry.result));
   if (pipe === undefined) return [];
   // `load(id).pipe(retry(3))`
-  const source = receiverOf(unit, pipe);
-  if (source !== undefined && (receiver === undefined || calledName(unit, pipe) === 'pipe')) return sourceCallsOf(unit, source);
+  const source = unit.receiverId(pipe);
+  if (source !== undefined && (receiver === undefined || unit.callName(pipe) === 'pipe')) return sourceCallsOf(unit, source);
   // `pipe(load(id), Effect.retry(options))`
   return callsInLeadingArgument(program, unit, pipe);
 }

@@ -2,7 +2,6 @@
 import type { LibraryFacts, RetryFacts } from '../../../catalog/schema.ts';
 import { versionSatisfies } from '../../../link/bind/index.ts';
 import { functionOf } from '../../../link/callgraph/callers.ts';
-import { methodOf } from '../../../link/ir/chain.ts';
 import { chainedCalls } from '../../../link/ir/chained-calls.ts';
 import { functionBody } from '../../../link/ir/enclosing.ts';
 import { guardsOf } from '../../../link/ir/guards.ts';
@@ -52,7 +51,7 @@ export function switchInOptions(
 function chainedSwitch(program: Program, ref: CallRef, { unless }: RetryFacts): RetrySwitch | undefined {
   if (unless?.method === undefined) return undefined;
   const { unit } = ref;
-  const call = chainedCalls(unit, ref.call).findLast((chained) => methodOf(unit, chained) === unless.method);
+  const call = chainedCalls(unit, ref.call).findLast((chained) => unit.methodName(chained) === unless.method);
   if (call === undefined) return undefined;
   const body = functionBody(unit, functionOf(ref).function);
   const isConditional = guardsOf(body, call).length > guardsOf(body, ref.call).length;

@@ -11,7 +11,6 @@ import type { Unknown } from '../../../link/program-facts.ts';
 import type { Abstract, CallRef, FunctionValue } from '../../../link/values/abstract.ts';
 import type { Program } from '../../../link/values/program.ts';
 import { returnsOf } from '../../../link/values/result.ts';
-import { calledName, callOf } from '../../../link/values/words.ts';
 import { shapeOf } from '../delays/shape-of.ts';
 import { fixedShape, type Shape } from '../delays/shape.ts';
 import type { Iteration } from '../iterations/iteration.ts';
@@ -46,14 +45,14 @@ function returnedOperators(program: Program, notifier: FunctionValue): readonly 
   const facts = factsOf(notifier);
   if (facts === undefined) return [];
   return returnsOf(program, facts).flatMap(({ value }) => {
-    const pipe = value === undefined ? undefined : callOf(unit, value);
-    if (pipe === undefined || calledName(unit, pipe) !== 'pipe') return [];
+    const pipe = unit.callOf(value);
+    if (pipe === undefined || unit.callName(pipe) !== 'pipe') return [];
     return operatorsOfPipe(unit, pipe).map((call) => ({ unit, call, frame }));
   });
 }
 
 function operatorsOfPipe(unit: FileUnit, pipe: CallEvent): readonly CallEvent[] {
-  return pipe.arguments.flatMap(({ value }) => callOf(unit, value) ?? []);
+  return pipe.arguments.flatMap(({ value }) => unit.callOf(value) ?? []);
 }
 
 /** Reads `delay(1000)` and `mergeMap((error, attempt) => timer(attempt * 1000))`. */
@@ -63,13 +62,13 @@ function operatorDelays(program: Program, operator: CallRef): readonly Shape[] {
   const timers = waitsOf(program, { ...operator, id: call.result });
   if (timers.length > 0) return timers.map(({ duration }) => (duration === undefined ? fixedShape : shapeOf(program, duration, iteration)));
   const callback = firstArgument(program, operator);
-  const isDelayFunction = callback?.is === 'function' && PER_ERROR_OPERATOR.test(calledName(unit, call) ?? '');
+  const isDelayFunction = callback?.is === 'function' && PER_ERROR_OPERATOR.test(unit.callName(call));
   return isDelayFunction ? [analyseDelayFunction(program, callback).shape] : [];
 }
 
 /** `take(3)` limits the retries. Without it they are endless, unless a callback counts the attempts. */
 function limitFromOperators(program: Program, operators: readonly CallRef[]): AttemptLimit {
-  const take = operators.find(({ unit, call }) => calledName(unit, call) === 'take');
+  const take = operators.find(({ unit, call }) => unit.callName(call) === 'take');
   if (take !== undefined) {
     const retries = firstArgument(program, take);
     if (retries?.is !== 'constant' || typeof retries.value !== 'number') return { kind: 'finite', by: 'count' };
@@ -104,7 +103,7 @@ export function limitFromStreamEnd({ unit, call: retry }: CallRef): AttemptLimit
     .map(({ call }) => call)
     .filter((pipe) => contains(pipe.span, retry.span));
   const laterOperators = pipes.flatMap((pipe) => operatorsOfPipe(unit, pipe)).filter(({ span }) => span[0] > retry.span[1]);
-  const [by] = laterOperators.flatMap((operator) => ENDING_OPERATORS.get(calledName(unit, operator) ?? '') ?? []);
+  const [by] = laterOperators.flatMap((operator) => ENDING_OPERATORS.get(unit.callName(operator)) ?? []);
   if (by !== undefined) return { kind: 'finite', by };
   return pipes.some((pipe) => isUnsubscribed(unit, pipe)) ? { kind: 'finite', by: 'signal' } : undefined;
 }
@@ -119,7 +118,7 @@ function isUnsubscribed(unit: FileUnit, pipe: CallEvent): boolean {
     .flat()
     .filter(({ event }) => event.value !== undefined && subscriptions.includes(event.value));
   return methodCalls(unit, 'unsubscribe').some(({ object }) => {
-    const receiver = unit.facts.values[object];
+    const receiver = unit.value(object);
     return subscriptions.includes(object) || (receiver?.kind === 'member' && fields.some(({ property }) => property === receiver.property));
   });
 }

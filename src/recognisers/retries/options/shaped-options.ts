@@ -6,12 +6,13 @@ import { functionShapes, objectShapes, type FunctionShape, type ObjectShape, typ
 import type { LibraryFacts, RetryFacts } from '../../../catalog/schema.ts';
 import type { ValueId } from '../../../extract/file-facts.ts';
 import { literalMembers } from '../../../link/ir/literals.ts';
-import { append, type FileUnit, type ObjectLiteral } from '../../../link/ir/unit.ts';
+import { append } from '../../../link/ir/group-by.ts';
+import type { FileUnit } from '../../../link/ir/unit.ts';
+import type { ObjectLiteral } from '../../../link/ir/file-index.ts';
 import type { RetryConstruct } from '../../../link/program-facts.ts';
 import { lookUpOption, type WrittenOptionValue } from '../../../models/written-options.ts';
 import type { Abstract } from '../../../link/values/abstract.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { wordOf } from '../../../link/values/words.ts';
 import { alwaysReturnsTrue } from '../policy/retried-errors.ts';
 import { unsplitOptionValues } from './config.ts';
 import { describeOptions } from './describe.ts';
@@ -96,12 +97,12 @@ function hasExpectedValue(unit: FileUnit, option: WrittenOptionValue, expected: 
   if (expected === 'any') return true;
   if (expected === 'function') return isDeclaredOrImportedFunction(unit, option);
   if (expected === 'number') return value.is === 'constant' && typeof value.value === 'number';
-  return ref !== undefined && wordOf(ref.unit, ref.id) === expected.named;
+  return ref !== undefined && ref.unit.identifier(ref.id) === expected.named;
 }
 
 /** `retryStrategy: options.retryStrategy` does not match: a forwarded function is reported where it is first set. */
 function isDeclaredOrImportedFunction(unit: FileUnit, { ref, value }: WrittenOptionValue): boolean {
-  const kind = ref?.unit === unit ? unit.facts.values[ref.id]?.kind : undefined;
+  const kind = ref?.unit === unit ? unit.value(ref.id)?.kind : undefined;
   return kind === 'function' || (kind === 'import' && value.is === 'function');
 }
 

@@ -2,7 +2,6 @@
 import type { ChainedSetter, LibraryFacts, RetryFacts } from '../../../catalog/schema.ts';
 import { unitsInScope } from '../../../link/callgraph/callers.ts';
 import { callsTo } from '../../../link/callgraph/search.ts';
-import { methodOf } from '../../../link/ir/chain.ts';
 import { chainedCalls } from '../../../link/ir/chained-calls.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
 import { defineQuery } from '../../../link/query/query.ts';
@@ -122,7 +121,7 @@ function optionsOfCall(program: Program, ref: CallRef, { operation }: OperationC
 function chainedOptions(program: Program, ref: CallRef, setters: readonly ChainedSetter[]): Abstract {
   const groups = new Map<string, Abstract[]>();
   for (const call of chainedCalls(ref.unit, ref.call)) {
-    for (const setter of setters.filter(({ member }) => member === methodOf(ref.unit, call))) {
+    for (const setter of setters.filter(({ member }) => member === ref.unit.methodName(call))) {
       const value = argument(program, { ...ref, call }, setter.argument) ?? absent;
       const [group = '', member] = setter.option.split('.');
       groups.set(group, member === undefined ? [value] : [...(groups.get(group) ?? []), { is: 'single', path: member, value }]);

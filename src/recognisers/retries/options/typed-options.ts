@@ -48,8 +48,8 @@ function annotatedValues(program: Program, { facts: { bindings, functions, class
 /** The libraries from which a type such as `RedisOptions` or `Redis.Options` is imported. */
 function librariesOfType(program: Program, unit: FileUnit, type: TypeFacts): readonly LibraryFacts[] {
   return type.references.flatMap((id) => {
-    const reference = unit.facts.values[id];
-    const root = reference?.kind === 'member' ? unit.facts.values[reference.object] : reference;
+    const reference = unit.value(id);
+    const root = reference?.kind === 'member' ? unit.value(reference.object) : reference;
     const resolved = root?.kind === 'import' ? program.binder.resolve(unit.path, root.specifier) : undefined;
     if (resolved?.kind !== 'package' || !program.catalog.knowsPackage(resolved.name)) return [];
     return program.catalog.library(resolved.name, program.binder.packageVersion(unit.path, resolved.alias ?? resolved.name));

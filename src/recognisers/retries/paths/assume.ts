@@ -60,7 +60,7 @@ function assumeAtom(scope: Scope, path: Path, atom: Atom): Path | undefined {
   const pathIfConsistent = (actual: boolean): Path | undefined => (actual === atom.truth ? path : undefined);
   const known = truthOfAtom(scope, path, atom.value);
   if (known !== undefined) return pathIfConsistent(known);
-  const value = scope.unit.facts.values[atom.value];
+  const value = scope.unit.value(atom.value);
   if (value?.kind !== 'choice' || (value.operator !== '&&' && value.operator !== '||')) {
     return isImpossibleAt(scope, atom) || contradictsComparisons(scope.unit, path, atom) ? undefined : recordTest(scope, path, atom);
   }
@@ -75,7 +75,7 @@ function assumeAtom(scope: Scope, path: Path, atom: Atom): Path | undefined {
 
 function recordTest(scope: Scope, path: Path, atom: Atom): Path {
   const outcome = outcomeAt(scope, atom);
-  const next = RECORDED_KINDS.has(scope.unit.facts.values[atom.value]?.kind ?? '') ? addTest(path, atom.value, atom.truth) : path;
+  const next = RECORDED_KINDS.has(scope.unit.value(atom.value)?.kind ?? '') ? addTest(path, atom.value, atom.truth) : path;
   if (outcome?.kind !== 'failed') return next;
   // A path keeps its first failure, except that lock contention replaces any failure other than a caught exception.
   const setsFailure =
@@ -103,23 +103,24 @@ function truthOfCondition(scope: Scope, path: Path, id: ValueId): boolean | unde
 
 /** The truthiness of a constant, of a flag that the path has assigned, or of a condition that it has already tested. */
 function truthOfAtom({ unit }: Scope, path: Path, id: ValueId): boolean | undefined {
-  const { values } = unit.facts;
-  const value = values[id];
+  const value = unit.value(id);
   if (value?.kind === 'constant') return Boolean(value.value);
-  const flag = path.flags.get(variableReadBy(unit, id) ?? -1);
+  const variable = variableReadBy(unit, id);
+  const flag = variable === undefined ? undefined : path.flags.get(variable);
   if (flag !== undefined) return flag;
   if (path.failure === undefined && isSetOnlyByCatch(unit, id)) return false;
   if (path.tests.includes(encodeTest(id, false))) return false;
   if (path.tests.includes(encodeTest(id, true))) return true;
   // Two reads of `response.ok` agree, provided that the response is never modified.
-  const isResultField = value?.kind === 'member' && values[value.object]?.kind === 'awaited' && !unit.index.memberWrites.has(value.object);
+  const isResultField =
+    value?.kind === 'member' && unit.value(value.object)?.kind === 'awaited' && !unit.index.memberWrites.has(value.object);
   return isResultField ? testsOf(path).find((test) => sameValue(unit, test.value, id))?.truth : undefined;
 }
 
 /** Matches `failure` after `let failure; try { … } catch (error) { failure = error; }`. */
-function isSetOnlyByCatch({ facts: { values } }: FileUnit, id: ValueId): boolean {
-  const value = values[id];
-  const kinds = value?.kind === 'merge' ? value.values.map((source) => values[source]?.kind) : [];
+function isSetOnlyByCatch(unit: FileUnit, id: ValueId): boolean {
+  const value = unit.value(id);
+  const kinds = value?.kind === 'merge' ? value.values.map((source) => unit.value(source)?.kind) : [];
   return kinds.includes('caught') && kinds.includes('undefined') && kinds.every((kind) => kind === 'caught' || kind === 'undefined');
 }
 
@@ -130,11 +131,11 @@ interface Constraint {
   readonly allows: (candidate: number) => boolean;
 }
 
-function constraintsOf({ facts: { values } }: FileUnit, tests: readonly Atom[]): readonly Constraint[] {
+function constraintsOf(unit: FileUnit, tests: readonly Atom[]): readonly Constraint[] {
   return tests.flatMap(({ value, truth }) => {
-    const test = values[value];
+    const test = unit.value(value);
     if (test?.kind !== 'binary' || !isComparisonOperator(test.operator)) return [];
-    const right = values[test.right];
+    const right = unit.value(test.right);
     if (right?.kind !== 'constant' || typeof right.value !== 'number') return [];
     const literal = right.value;
     return [{ subject: test.left, literal, allows: (candidate: number) => compareNumbers(test.operator, candidate, literal) === truth }];
@@ -164,8 +165,8 @@ const ERROR_STATUSES = Array.from({ length: 200 }, (_, offset) => 400 + offset);
 
 /** Whether other tests rule out the path's failure: `!response.ok` followed by `response.status === 302` is a redirect. */
 export function isFailureRuledOut({ unit }: Scope, path: Path): boolean {
-  const test = path.failure?.by === 'test' ? unit.facts.values[path.failure.value] : undefined;
-  const field = test?.kind === 'binary' ? unit.facts.values[test.left] : test;
+  const test = path.failure?.by === 'test' ? unit.value(path.failure.value) : undefined;
+  const field = test?.kind === 'binary' ? unit.value(test.left) : test;
   if (field?.kind !== 'member') return false;
   const onSameResponse = constraintsOf(unit, testsOf(path)).filter(({ subject }) => {
     const read = asPropertyRead(unit, subject);
@@ -176,11 +177,11 @@ export function isFailureRuledOut({ unit }: Scope, path: Path): boolean {
 
 /** The variables that paths track as flags: those that the repeated code sets to a boolean, null, undefined or a caught error. */
 export function flagVariables(scope: Scope): ReadonlySet<BindingId> {
-  const { bindings, values } = scope.unit.facts;
+  const { bindings } = scope.unit.facts;
   const flags = new Set<BindingId>();
   bindings.forEach(({ kind, writes }, binding) => {
     const isMutable = kind === 'let' || kind === 'var' || writes.length > 1;
-    if (isMutable && writes.some(({ value, span }) => isRepeated(scope, span) && isFlagValue(values[value]))) flags.add(binding);
+    if (isMutable && writes.some(({ value, span }) => isRepeated(scope, span) && isFlagValue(scope.unit.value(value)))) flags.add(binding);
   });
   return flags;
 }
@@ -193,7 +194,7 @@ function isFlagValue(value: Value | undefined): boolean {
 /** The path after an assignment such as `done = true`. A value of unknown truthiness makes the flag unknown. */
 export function updateFlag({ program, unit }: Scope, tracked: ReadonlySet<BindingId>, path: Path, { target, value }: WriteEvent): Path {
   if (target.kind !== 'binding' || !tracked.has(target.binding)) return path;
-  const assigned = unit.facts.values[value ?? -1];
+  const assigned = unit.value(value);
   const isObject = assigned?.kind === 'caught' || (assigned?.kind === 'awaited' && isHttpResponse(program, { unit, id: assigned.value }));
   const flags = new Map(path.flags);
   if (assigned?.kind === 'constant') flags.set(target.binding, Boolean(assigned.value));
@@ -208,11 +209,11 @@ export function updateFlag({ program, unit }: Scope, tracked: ReadonlySet<Bindin
  * A flag that a callback assigns stays unknown, because paths do not enter callbacks.
  */
 export function withDeclaredFlags(scope: Scope, paths: readonly Path[]): readonly Path[] {
-  const { bindings, values } = scope.unit.facts;
+  const { bindings } = scope.unit.facts;
   const declared: [BindingId, boolean][] = [];
   bindings.forEach(({ kind, function: owner, writes }, binding) => {
     const declaration = kind === 'let' && owner === scope.function && writes.length > 1 ? writes[0] : undefined;
-    const initial = values[declaration?.value ?? -1];
+    const initial = scope.unit.value(declaration?.value);
     if (declaration === undefined || initial?.kind !== 'constant' || typeof initial.value !== 'boolean') return;
     if (isRepeated(scope, declaration.span) && writes.every((write) => write.function === owner)) declared.push([binding, initial.value]);
   });

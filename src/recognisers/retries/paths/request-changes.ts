@@ -17,16 +17,15 @@ export function changesNextRequest(unit: FileUnit, { failure }: Path, write: Wri
 
 /** Matches `this.useBatchApi = false`, if nothing but a constructor assigns that property elsewhere in the file. */
 function switchesSettingPermanently(unit: FileUnit, property: string, assigned: ValueId | undefined): boolean {
-  const { functions, values } = unit.facts;
-  const kind = values[assigned ?? -1]?.kind;
+  const kind = unit.value(assigned)?.kind;
   if (kind !== 'constant' && kind !== 'undefined') return false;
   const otherWrites = writesToProperty(unit, property).filter(({ event }) => event.value !== assigned);
-  return otherWrites.every((write) => functions[write.function]?.kind === 'constructor');
+  return otherWrites.every((write) => unit.function(write.function)?.kind === 'constructor');
 }
 
 /** Matches `delete query.fields[name]` and `request.flags = supported`, but not bookkeeping such as `job.lastError = error`. */
-function removesOrReplacesField({ facts: { values } }: FileUnit, { target, value, operator }: WriteEvent): boolean {
-  const assigned = values[value ?? -1];
+function removesOrReplacesField(unit: FileUnit, { target, value, operator }: WriteEvent): boolean {
+  const assigned = unit.value(value);
   if (operator === 'delete' || assigned?.kind === 'undefined') return true;
   if (target.kind !== 'member' || operator !== '=' || assigned === undefined) return false;
   const isBookkeeping = typeof target.property === 'string' && BOOKKEEPING_FIELD.test(target.property);

@@ -52,14 +52,14 @@ function classifyAwait(scope: Scope, id: ValueId): AwaitKind {
   if (hasWait(program, { unit, id })) return call !== undefined && includesAttempt(scope, call) ? 'attempt-or-wait' : 'wait';
   if (swallowingCall(scope, id) !== undefined) return 'swallows';
   // A stored promise, as in `await pending`, may reject.
-  if (call === undefined) return unit.facts.values[id]?.kind === 'constant' ? 'nothing' : 'attempt';
+  if (call === undefined) return unit.value(id)?.kind === 'constant' ? 'nothing' : 'attempt';
   if (reachOfCall(program, { unit, call }).locality !== 'local') return neverFails(program, { unit, call }) ? 'nothing' : 'attempt';
   return waitsForEvent(program, unit, id) ? 'wait' : 'nothing';
 }
 
 /** Whether a call that contains a timer also makes a request: `load()`, `timed(() => load())` or `Promise.race([load(), sleep(ms)])`. */
 function includesAttempt({ program, unit }: Scope, call: CallEvent): boolean {
-  const inputs = call.arguments.map(({ value }) => unit.facts.values[value]);
+  const inputs = call.arguments.map(({ value }) => unit.value(value));
   const isProjectFunction = callees(program, { unit, call }).some(({ is }) => is === 'function');
   const callbacks = isProjectFunction ? inputs.filter((input) => input?.kind === 'function') : [];
   const calls = [call, ...callbacks.flatMap((callback) => callsWithin(unit, callback.function))];
@@ -119,7 +119,7 @@ function classifyCall({ program, unit, function: id }: Scope, call: CallEvent): 
   if (alwaysThrows(program, { unit, call })) return 'throws';
   if (targets.some((callee) => callee.is === 'builtin' && callee.name === 'process.exit')) return 'exits';
   // In asynchronous code a failure appears at the `await`. In a synchronous helper, `return fn()` itself may throw.
-  const fn = unit.facts.functions[id];
+  const fn = unit.function(id);
   if (fn?.async === true || fn?.generator === true) return 'nothing';
   return targets.some(({ is }) => is === 'parameter') || operations.some(({ is }) => is === 'remote-call') ? 'attempt' : 'nothing';
 }
@@ -138,15 +138,15 @@ function variesByIteration(scope: Scope, test: ValueId): boolean {
 }
 
 function isReassignedAcrossIterations({ unit, body }: Scope, binding: BindingId): boolean {
-  const [declaration, ...assignments] = unit.facts.bindings[binding]?.writes ?? [];
+  const [declaration, ...assignments] = unit.binding(binding)?.writes ?? [];
   if (declaration === undefined || assignments.length === 0) return false;
   return body === undefined || (!contains(body, declaration.span) && assignments.some(({ span }) => contains(body, span)));
 }
 
 /** Matches `if (delay > 0) await sleep(delay)`, also with jitter. `retryAfter * 1000` is another duration, which may be absent. */
 function testsDuration({ program, unit }: Scope, test: ValueId, delays: readonly ValueId[]): boolean {
-  const value = unit.facts.values[test];
-  const isConstant = (id: ValueId): boolean => unit.facts.values[id]?.kind === 'constant';
+  const value = unit.value(test);
+  const isConstant = (id: ValueId): boolean => unit.value(id)?.kind === 'constant';
   const tested = (value?.kind === 'binary' ? [value.left, value.right] : [test]).filter((id) => !isConstant(id));
   const durations = delays.flatMap((id) => waitsOf(program, { unit, id })).map(({ duration }) => duration);
   return flowsFrom(

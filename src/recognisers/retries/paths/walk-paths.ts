@@ -13,7 +13,7 @@ import type {
 } from '../../../extract/file-facts.ts';
 import { truthThatEntersThen } from '../../../link/ir/guards.ts';
 import { groupBy } from '../../../link/ir/group-by.ts';
-import { append } from '../../../link/ir/unit.ts';
+import { append } from '../../../link/ir/group-by.ts';
 import { limits } from '../../../link/query/limits.ts';
 import { awaitOperandsIn } from '../conditions/expressions.ts';
 import { mergePaths, type Failure, type Path } from '../conditions/path.ts';

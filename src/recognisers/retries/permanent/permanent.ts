@@ -1,7 +1,6 @@
 /** Decides, for each retry of a request to a peer, whether it also retries permanent errors such as HTTP 400. */
 import type { Category } from '../../../catalog/schema.ts';
 import type { FunctionFacts, FunctionId, Span } from '../../../extract/file-facts.ts';
-import { methodName } from '../../../link/ir/chain.ts';
 import { functionBody } from '../../../link/ir/enclosing.ts';
 import { nodesIn } from '../../../link/ir/nodes.ts';
 import { contains } from '../../../link/ir/span.ts';
@@ -129,8 +128,8 @@ function retriedCodeOf(unit: FileUnit, { location, form }: RetryConstruct): Code
 
 /** The operator in `from(request()).pipe(retry(3))` repeats everything before it, so its span is extended to the left. */
 function withPipeSource(unit: FileUnit, id: FunctionId, site: Span): Span {
-  const calls = unit.index.callsOf.get(id) ?? [];
+  const calls = unit.callsIn(id);
   const operator = calls.find(({ span }) => span[0] === site[0] && span[1] === site[1]);
-  const pipe = calls.find((call) => methodName(unit, call) === 'pipe' && call.arguments.some(({ value }) => value === operator?.result));
+  const pipe = calls.find((call) => unit.methodName(call) === 'pipe' && call.arguments.some(({ value }) => value === operator?.result));
   return pipe === undefined ? site : [pipe.span[0], site[1]];
 }

@@ -1,7 +1,7 @@
 /** Finds the requests whose failures reach a retry, and decides whether those failures include permanent errors. */
 import type { CallEvent, FunctionId, Span, ValueId } from '../../../extract/file-facts.ts';
 import { Mentions } from '../../../link/dataflow/mentions.ts';
-import { callsWithin, functionsWithin } from '../../../link/ir/calls.ts';
+import { argumentId, callsWithin, functionsWithin } from '../../../link/ir/calls.ts';
 import { enclosuresOf, functionBody } from '../../../link/ir/enclosing.ts';
 import { exitsOf } from '../../../link/ir/exits.ts';
 import { nodesIn } from '../../../link/ir/nodes.ts';
@@ -11,7 +11,6 @@ import type { PermanentErrorRetry, Unknown } from '../../../link/program-facts.t
 import { outgoingOf, outgoingOfCall, type Outgoing } from '../../../models/outgoing.ts';
 import type { FunctionValue } from '../../../link/values/abstract.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { callOf } from '../../../link/values/words.ts';
 import { catchesCallback } from '../../errors/index.ts';
 import { isRejectCall, failureReachesCaller } from '../attempts/failure-propagation.ts';
 import { distinguishesErrorKinds } from '../conditions/error-kinds.ts';
@@ -44,7 +43,7 @@ function failureEscapes(program: Program, { hops, ref }: Outgoing, root: Functio
   for (const { unit, call } of [...hops, ref].reverse()) {
     if (unit === retry?.unit && call.function === retry.function) continue;
     isThrown = isThrown ? failureReachesCaller(program, { unit, call }) : throwsOnResult(unit, call);
-    const host = call === (hops[0] ?? ref).call && call.function === root ? undefined : unit.index.passedTo.get(call.function)?.call;
+    const host = call === (hops[0] ?? ref).call && call.function === root ? undefined : unit.passedTo(call.function)?.call;
     if (host !== undefined && catchesCallback(program, { unit, call: host }, call.function)) isThrown = throwsOnResult(unit, host);
   }
   return isThrown;
@@ -96,9 +95,9 @@ function raisesNewError(range: CodeRange): boolean {
   return functionsWithin(unit, range.function)
     .flatMap((id) => nodesIn(functionBody(unit, id)))
     .some((node) => {
-      if (node.kind === 'throw') return isInRange(range, node.span) && unit.facts.values[node.value]?.kind !== 'caught';
+      if (node.kind === 'throw') return isInRange(range, node.span) && unit.value(node.value)?.kind !== 'caught';
       if (node.kind !== 'call' || !isInRange(range, node.span)) return false;
-      return isRejectCall(unit, node) && callOf(unit, node.arguments[0]?.value ?? -1)?.construct === true;
+      return isRejectCall(unit, node) && unit.callOf(argumentId(node, 0))?.construct === true;
     });
 }
 
@@ -111,9 +110,9 @@ function exitsOnlyWhenOk(range: CodeRange): boolean {
 }
 
 /** Matches `response.ok` and `response && response.ok`. */
-function testsOk({ facts: { values } }: FileUnit, condition: ValueId): boolean {
-  const value = values[condition];
-  const last = value?.kind === 'choice' && value.operator === '&&' ? values[value.options.at(-1) ?? -1] : value;
+function testsOk(unit: FileUnit, condition: ValueId): boolean {
+  const value = unit.value(condition);
+  const last = value?.kind === 'choice' && value.operator === '&&' ? unit.value(value.options.at(-1)) : value;
   return last?.kind === 'member' && last.property === 'ok';
 }
 

@@ -82,10 +82,10 @@ function pathFilter(
   const { unit, frame } = code;
   const resolving = requests.filter((request) => request.hops.length === 0 && resolvesOnErrorStatus(request));
   const isResponse = (ref: Ref): boolean => {
-    const value = ref.unit.facts.values[ref.id];
+    const value = ref.unit.value(ref.id);
     return ref.unit === unit && value?.kind === 'awaited' && resolving.some((request) => request.ref.call.result === value.value);
   };
-  const isFailure = (ref: Ref): boolean => isResponse(ref) || ref.unit.facts.values[ref.id]?.kind === 'caught';
+  const isFailure = (ref: Ref): boolean => isResponse(ref) || ref.unit.value(ref.id)?.kind === 'caught';
   // With `fetch`, a path that never tests the response follows a network error.
   const testsResponse = (path: Path): boolean => testsOf(path).some(({ value: id }) => readsFailure({ unit, id }, isResponse));
   const allResolve = resolving.length > 0 && resolving.length === requests.length;

@@ -82,7 +82,7 @@ function headBounds(
 
 function listBound(program: Program, ref: Ref): Bound {
   const list = program.evaluate(ref);
-  const literal = list.is === 'array' ? list.ref.unit.facts.values[list.ref.id] : undefined;
+  const literal = list.is === 'array' ? list.ref.unit.value(list.ref.id) : undefined;
   const hasKnownLength = literal?.kind === 'array' && !literal.elements.some(({ spread }) => spread);
   return hasKnownLength ? { by: 'count', count: literal.elements.length } : { by: 'count' };
 }
@@ -107,7 +107,7 @@ function repeatsRegardless({ by }: Bound, test: Atom, path: Path, failing: reado
 
 /** `if (retried) throw error; retried = true;` allows two attempts. */
 function flagBound(unit: FileUnit, { value, truth }: Atom, path: Path): Bound | undefined {
-  const flag = unit.facts.values[value];
+  const flag = unit.value(value);
   if (flag?.kind !== 'merge' && flag?.kind !== 'variable') return undefined;
   return path.flags.get(flag.binding) === !truth ? { by: 'count', count: 2 } : undefined;
 }
@@ -137,8 +137,8 @@ export function isLastIteration(program: Program, iteration: Iteration, scope: R
 }
 
 function isScaled(unit: FileUnit, condition: ValueId): boolean {
-  const test = unit.facts.values[condition];
-  const left = test?.kind === 'binary' ? unit.facts.values[test.left] : undefined;
+  const test = unit.value(condition);
+  const left = test?.kind === 'binary' ? unit.value(test.left) : undefined;
   return left?.kind === 'binary' && left.operator === '*';
 }
 

@@ -16,7 +16,6 @@ import type { Location, RetryConstruct } from '../../../link/program-facts.ts';
 import { limits } from '../../../link/query/limits.ts';
 import { callees } from '../../../link/values/callee.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { calledName } from '../../../link/values/words.ts';
 import { usesError } from '../../errors/index.ts';
 import { functionAtOffset, isWithin, outsideCallersOf, receivingCalls } from './nested-functions.ts';
 
@@ -59,7 +58,7 @@ export function detachmentFacts(
 
 /** `new Promise((resolve) => { … setTimeout(attempt, ms) … })`: a caller can await the timer through the promise. */
 function isInPromiseExecutor(unit: FileUnit, fn: FunctionId): boolean {
-  return receivingCalls(unit, fn).some((call) => call.construct && calledName(unit, call) === 'Promise');
+  return receivingCalls(unit, fn).some((call) => call.construct && unit.callName(call) === 'Promise');
 }
 
 const SCHEDULES_CALLBACK = /^(on|once|addListener|addEventListener|prependListener|setTimeout|setInterval|setImmediate|nextTick)$/;
@@ -76,7 +75,7 @@ function allCallersDetached(program: Program, start: FunctionRef): Answer {
       return callback !== undefined && !isWithin(callback, fn.unit, fn.function) ? [callback] : outsideCallersOf(program, fn);
     },
     matches: (edge) => {
-      if (edge.label === 'callback' && SCHEDULES_CALLBACK.test(calledName(edge.unit, edge.call) ?? '')) return true;
+      if (edge.label === 'callback' && SCHEDULES_CALLBACK.test(edge.unit.callName(edge.call))) return true;
       if (isReadyCallback(program, edge)) return true;
       return !isDeferred(edge) && (!isWaitedFor(edge) || isModule(functionOf(edge)));
     },
@@ -109,8 +108,8 @@ function startsAttempts(program: Program, unit: FileUnit, call: CallEvent): bool
 
 /** `const loading = retry(load); loading.catch(log);`, with no other use of `loading`. */
 function isOnlyCaught(unit: FileUnit, call: CallEvent): boolean {
-  const catchCall = callsOnReceiver(unit, call.result).find((next) => calledName(unit, next) === 'catch' && next.used === 'dropped');
-  if (catchCall === undefined || unit.facts.functions[call.function]?.kind === 'module') return false;
+  const catchCall = callsOnReceiver(unit, call.result).find((next) => unit.callName(next) === 'catch' && next.used === 'dropped');
+  if (catchCall === undefined || unit.function(call.function)?.kind === 'module') return false;
   const nodes = functionsWithin(unit, call.function).flatMap((id) => nodesIn(functionBody(unit, id)));
   // `usesError` finds the uses of any value, here those of the promise.
   return !usesError(
@@ -121,10 +120,10 @@ function isOnlyCaught(unit: FileUnit, call: CallEvent): boolean {
 }
 
 /** The calls of `report` after `const report = withRetry(send);`. */
-function callsOfResult({ facts: { calls, values, bindings } }: FileUnit, { result }: CallEvent): readonly CallEvent[] {
-  return calls.filter(({ callee }) => {
-    const value = values[callee];
-    const writes = value?.kind === 'variable' ? (bindings[value.binding]?.writes ?? []) : [];
+function callsOfResult(unit: FileUnit, { result }: CallEvent): readonly CallEvent[] {
+  return unit.facts.calls.filter(({ callee }) => {
+    const value = unit.value(callee);
+    const writes = value?.kind === 'variable' ? (unit.binding(value.binding)?.writes ?? []) : [];
     return callee === result || writes.some((write) => write.value === result);
   });
 }

@@ -27,7 +27,7 @@ export function delayFromCallers(
 ): DelayAndJitter {
   const lacksBackoff = inBody.delay.kind === 'constant' || inBody.delay.kind === 'none';
   const lacksJitter = inBody.jitter.kind === 'no';
-  if ((!lacksBackoff && !lacksJitter) || unit.facts.functions[fn]?.parameters.length === 0) return inBody;
+  if ((!lacksBackoff && !lacksJitter) || unit.function(fn)?.parameters.length === 0) return inBody;
   const perCaller = callerFrames(program, unit, fn).map(analyse);
   const noCallerPassesDelay = perCaller.length > 0 && perCaller.every(({ delay }) => delay.kind === 'none');
   if (inBody.delay.kind === 'constant' && noCallerPassesDelay) return { ...inBody, delay: { kind: 'none' } };
@@ -57,7 +57,7 @@ export function attemptsFromCallers(
   if (frames.every((frame) => (countFor(frame) ?? Infinity) <= 1)) return { ...inBody, count: 1 };
   if (frames.every((frame) => analyse(frame).kind === 'endless')) return { kind: 'endless' };
   // Code outside the project may pass a higher count to a public function. The callers of a method are assumed to be known.
-  const mayHaveOtherCallers = !isUnexportedFunction(unit, fn) && unit.facts.functions[fn]?.kind !== 'method';
+  const mayHaveOtherCallers = !isUnexportedFunction(unit, fn) && unit.function(fn)?.kind !== 'method';
   if (mayHaveOtherCallers) return inBody;
   const counts = frames.map(countFor);
   return counts.every((count) => count !== undefined) ? { ...inBody, count: Math.max(...counts) } : inBody;
@@ -71,7 +71,7 @@ export function purposeFromCallers(
   inBody: Purpose,
   retried: readonly CallEvent[],
 ): Purpose {
-  if (inBody !== 'unknown' || unit.facts.functions[fn]?.parameters.length === 0) return inBody;
+  if (inBody !== 'unknown' || unit.function(fn)?.parameters.length === 0) return inBody;
   const isRemoteFor = (frame: Frame): boolean =>
     retried.some((call) =>
       callees(program, { unit, call, frame }).some((callee) => callee.is === 'operation' && callee.operation.is === 'remote-call'),

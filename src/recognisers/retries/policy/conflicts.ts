@@ -4,7 +4,7 @@ import { factsOf, type FunctionRef } from '../../../link/callgraph/callers.ts';
 import { search } from '../../../link/dataflow/index.ts';
 import { CONFLICT_ERROR, ROLLBACK_ERROR, ROW_VERSION_FIELD } from '../../../link/heuristics/retry-causes.ts';
 import { atomsOf, type Atom } from '../../../link/ir/atoms.ts';
-import { callsIncludingCallbacks } from '../../../link/ir/calls.ts';
+import { argumentId, callsIncludingCallbacks } from '../../../link/ir/calls.ts';
 import { functionBody, isInCatch } from '../../../link/ir/enclosing.ts';
 import { guardsOf } from '../../../link/ir/guards.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
@@ -31,14 +31,14 @@ export function rollbackFacts(program: Program, unit: FileUnit, failing: readonl
 }
 
 /** Optimistic locking: `updateMany({ where: { id, version: row.version }, data })`. */
-function isVersionedWrite({ facts: { values } }: FileUnit, call: CallEvent): boolean {
+function isVersionedWrite(unit: FileUnit, call: CallEvent): boolean {
   const propertiesOf = (id: ValueId | undefined): readonly { readonly key: string; readonly value: ValueId }[] => {
-    const literal = values[id ?? -1];
+    const literal = unit.value(id);
     return literal?.kind === 'object' ? literal.members.filter((member) => member.kind === 'property') : [];
   };
-  const query = propertiesOf(call.arguments[0]?.value);
+  const query = propertiesOf(argumentId(call, 0));
   const where = propertiesOf(query.find(({ key }) => key === 'where')?.value);
-  const checksVersion = where.some(({ key, value }) => ROW_VERSION_FIELD.test(key) && values[value]?.kind === 'member');
+  const checksVersion = where.some(({ key, value }) => ROW_VERSION_FIELD.test(key) && unit.value(value)?.kind === 'member');
   return checksVersion && query.some(({ key }) => key === 'data');
 }
 
@@ -54,7 +54,7 @@ function catchesStateError(program: Program, unit: FileUnit, path: Path, retried
 
 /** The class in `error instanceof SeatTaken`, if the project declares it. */
 function testedProjectClass(program: Program, unit: FileUnit, test: ValueId): readonly ClassValue[] {
-  const value = unit.facts.values[test];
+  const value = unit.value(test);
   if (value?.kind !== 'binary' || value.operator !== 'instanceof' || !dependsOnError(unit, value.left)) return [];
   const type = program.evaluate({ unit, id: value.right });
   return type.is === 'class' ? [type] : [];

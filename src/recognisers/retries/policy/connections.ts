@@ -8,7 +8,6 @@ import type { FileUnit } from '../../../link/ir/unit.ts';
 import { callees } from '../../../link/values/callee.ts';
 import type { Program } from '../../../link/values/program.ts';
 import { returnsOf } from '../../../link/values/result.ts';
-import { calledName } from '../../../link/values/words.ts';
 import { isConnectCall, isConnectFunction } from '../conditions/names.ts';
 import type { Path } from '../conditions/path.ts';
 import { keywordsIn } from '../conditions/keywords.ts';
@@ -39,7 +38,7 @@ function returnsNewConnection(program: Program, unit: FileUnit, call: CallEvent)
 function returnedCalls(program: Program, fn: FunctionRef): readonly CallEvent[] {
   const facts = factsOf(fn);
   const returns = facts === undefined ? [] : returnsOf(program, facts);
-  return returns.flatMap(({ value }) => directProducingCall({ unit: fn.unit, id: value ?? -1 }) ?? []);
+  return returns.flatMap(({ value }) => directProducingCall({ unit: fn.unit, id: value }) ?? []);
 }
 
 const BACKING_SERVICES: ReadonlySet<Category> = new Set(['database', 'cache', 'broker', 'queue']);
@@ -53,13 +52,13 @@ function join(parts: readonly Activity[]): Activity {
 }
 
 const activity = defineSummary<Activity>({
-  edges: { calls: (unit, id) => unit.index.callsOf.get(id) ?? [] },
+  edges: { calls: (unit, id) => unit.callsIn(id) },
   empty: 'none',
   join,
   isFinal: (found) => found === 'other',
   ofCallee: (_program, { unit, call }, callee, activityOfBody) => {
     if (callee.is === 'function') return activityOfBody;
-    const name = calledName(unit, call) ?? '';
+    const name = unit.callName(call);
     if (CONNECTION_SETUP_METHOD.test(name)) return 'none';
     if (callee.is !== 'operation') return call.used === 'awaited' || call.used === 'returned' ? 'other' : 'none';
     if (BACKING_SERVICES.has(callee.library.category) && OPENS_CONNECTION_METHOD.test(name)) return 'connects';

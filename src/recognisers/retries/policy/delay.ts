@@ -6,7 +6,6 @@ import type { Delay, Location, RetryConstruct } from '../../../link/program-fact
 import { possibleValuesOf, type Ref } from '../../../link/values/abstract.ts';
 import { callees } from '../../../link/values/callee.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { receiverOf } from '../../../link/values/words.ts';
 import type { Path } from '../conditions/path.ts';
 import { withIndirectGrowth } from '../delays/indirect-growth.ts';
 import { isUnscaledRetryAfter } from '../delays/retry-after.ts';
@@ -72,7 +71,7 @@ function pathDelay(shape: Shape, at: Location): PathDelay {
 function awaitedDelay(retry: RetryPaths, path: Path): PathDelay {
   if (path.truncated === 'waits') return unknownDelay('it has too many branches to find the delay');
   const { unit } = retry.scope;
-  const firstWait = unit.facts.values[path.waits[0] ?? -1];
+  const firstWait = unit.value(path.waits[0]);
   if (firstWait === undefined) {
     if (path.possibleWaits.length > 0) return unknownDelay('the code that handles the failure may wait');
     return skipsWaitInitially(retry, path) ? unknownDelay('it skips the delay only while a counter is still zero') : NO_DELAY;
@@ -207,7 +206,7 @@ export function timesOfShape(shape: Shape): DelayTimes {
 
 /** `ship()` after `const { ship } = proxyActivities(…)`: the workflow engine retries with its own delay before the call fails. */
 export function isWorkflowActivity(program: Program, unit: FileUnit, call: CallEvent): boolean {
-  const receiver = receiverOf(unit, call);
+  const receiver = unit.receiverId(call);
   return (
     receiver !== undefined &&
     possibleValuesOf(program.evaluate({ unit, id: receiver })).some((proxy) => {

@@ -41,17 +41,19 @@ function setsFlag(unit: FileUnit, fn: FunctionId, id: ValueId): boolean {
 
 /** Whether `fn` assigns a matching value to the variable or property that the expression `id` reads. */
 export function assigns(unit: FileUnit, fn: FunctionId, id: ValueId, matches: (value: ValueId) => boolean): boolean {
-  const { facts, index } = unit;
-  const flag = facts.values[id];
+  const flag = unit.value(id);
   if (flag?.kind === 'variable' || flag?.kind === 'merge') {
-    const body = facts.functions[fn]?.span;
-    const writes = facts.bindings[flag.binding]?.writes ?? [];
+    const body = unit.function(fn)?.span;
+    const writes = unit.binding(flag.binding)?.writes ?? [];
     return body !== undefined && writes.some(({ span, value }) => contains(body, span) && matches(value));
   }
   return (
     flag?.kind === 'member' &&
-    [...index.memberWrites.values()]
+    [...unit.index.memberWrites.values()]
       .flat()
-      .some((write) => write.function === fn && write.property === flag.property && matches(write.event.value ?? -1))
+      .some(
+        (write) =>
+          write.function === fn && write.property === flag.property && write.event.value !== undefined && matches(write.event.value),
+      )
   );
 }

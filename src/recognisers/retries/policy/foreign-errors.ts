@@ -4,7 +4,6 @@ import type { CallEvent } from '../../../extract/file-facts.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
 import { reachOfCall } from '../../../models/calls/index.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { calledName, callOf, wordOf } from '../../../link/values/words.ts';
 import { testsOf, type Path } from '../conditions/path.ts';
 
 /** `if (isAxiosError(error)) return load(id);` around a call of Stripe. An SDK whose errors are unknown may pass on those of axios. */
@@ -28,9 +27,9 @@ export function catchesOnlyForeignErrors(
 /** The id of the library whose type guard or error class the path requires. */
 function ownerOfCaughtError(program: Program, unit: FileUnit, path: Path): string | undefined {
   return testsOf(path).flatMap(({ value, truth }) => {
-    const test = unit.facts.values[value];
-    const call = callOf(unit, value);
-    const name = test?.kind === 'binary' && test.operator === 'instanceof' ? wordOf(unit, test.right) : call && calledName(unit, call);
+    const test = unit.value(value);
+    const call = unit.callOf(value);
+    const name = test?.kind === 'binary' && test.operator === 'instanceof' ? unit.identifier(test.right) : unit.callName(call);
     return (truth ? ownerOf(program, name ?? '') : undefined) ?? [];
   })[0];
 }

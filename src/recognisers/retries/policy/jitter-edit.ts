@@ -1,13 +1,14 @@
 /** Plans the edit that adds jitter to a hand-written delay. It changes arguments in the retry, and never the body of a sleep helper. */
 import type { CallEvent, Span, Value } from '../../../extract/file-facts.ts';
+import { argumentIds } from '../../../link/ir/calls.ts';
 import { contains } from '../../../link/ir/span.ts';
 import { waitsOf } from '../../../models/sleep/index.ts';
 import type { DelayChange, RetryConstruct } from '../../../link/program-facts.ts';
 import { possibleValuesOf, type Ref } from '../../../link/values/abstract.ts';
 import { argumentInFrame } from '../../../link/values/frames.ts';
-import { calleeName } from '../../../link/values/name.ts';
+import { calleeText } from '../../../link/values/name.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { awaitedCall, callName, callOf } from '../../../link/values/words.ts';
+import { awaitedCall } from '../../../link/values/words.ts';
 import type { Path } from '../conditions/path.ts';
 import { mayBeExactDelay } from '../delays/exact-delay.ts';
 import { MAX_TIMER_MS } from '../delays/shape.ts';
@@ -52,14 +53,15 @@ function changeOfTimer(retry: RetryPaths, { duration, at }: Timer): DelayChange 
 function changeOfWait(retry: RetryPaths, path: Path): DelayChange | undefined {
   const { program, scope } = retry;
   const { unit } = scope;
-  const id = path.waits.at(-1) ?? -1;
-  const awaited = callOf(unit, id) ?? awaitedCall(unit, id);
+  const id = path.waits.at(-1);
+  if (id === undefined) return undefined;
+  const awaited = unit.callOf(id) ?? awaitedCall(unit, id);
   const [wait, ...others] = waitsOf(program, { unit, id });
   if (awaited === undefined || wait?.duration === undefined || wait.unit !== 'ms' || others.length > 0) return undefined;
   // An unresolved `sleep` may take a text such as '5s'.
   if (wait.byName === true && !isNumber(program, wait.duration)) return undefined;
   const calls = unit.facts.calls.filter(
-    (call) => call === awaited || (contains(awaited.span, call.span) && callName(unit, call) === 'setTimeout'),
+    (call) => call === awaited || (contains(awaited.span, call.span) && unit.callName(call) === 'setTimeout'),
   );
   return changeAmong(retry, calls, wait.duration);
 }
@@ -86,7 +88,7 @@ function passedByRetry(program: Program, duration: Ref): Ref | undefined {
   return passedByRetry(program, argument);
 }
 
-const valueOf = ({ unit, id }: Ref): Value | undefined => unit.facts.values[id];
+const valueOf = ({ unit, id }: Ref): Value | undefined => unit.value(id);
 
 /** Only the first and the last argument have a known position. */
 function argumentSpan({ anchors, arguments: given }: CallEvent, index: number): Span | undefined {
@@ -98,14 +100,14 @@ function argumentSpan({ anchors, arguments: given }: CallEvent, index: number): 
 function isNumber(program: Program, ref: Ref): boolean {
   const value = valueOf(ref);
   if (value?.kind === 'binary' && ['*', '**', '/', '-', '<<'].includes(value.operator)) return true;
-  const call = callOf(ref.unit, ref.id);
-  return (call !== undefined && calleeName(ref.unit, call).startsWith('Math.')) || largestConstant(program, ref) < Infinity;
+  const call = ref.unit.callOf(ref.id);
+  return (call !== undefined && calleeText(ref.unit, call).startsWith('Math.')) || largestConstant(program, ref) < Infinity;
 }
 
 /** The bound of a constant, or of `Math.min(delay, 30_000)`. */
 function upperBound(program: Program, ref: Ref): number {
-  const call = callOf(ref.unit, ref.id);
-  const bounds = call && calleeName(ref.unit, call) === 'Math.min' ? call.arguments.map(({ value }) => value) : [ref.id];
+  const call = ref.unit.callOf(ref.id);
+  const bounds = call && calleeText(ref.unit, call) === 'Math.min' ? argumentIds(call) : [ref.id];
   return Math.min(...bounds.map((id) => largestConstant(program, { ...ref, id })));
 }
 

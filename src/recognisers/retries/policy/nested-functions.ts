@@ -6,7 +6,6 @@ import { functionAndParents } from '../../../link/ir/functions.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
 import type { CallRef } from '../../../link/values/abstract.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { calledName, receiverOf } from '../../../link/values/words.ts';
 
 /** The innermost function that contains a source offset. Function 0 is the module body. */
 export function functionAtOffset(unit: FileUnit, offset: number): FunctionId {
@@ -16,7 +15,7 @@ export function functionAtOffset(unit: FileUnit, offset: number): FunctionId {
 
 /** The calls that receive the function, or a function around it, as a callback. */
 export function receivingCalls(unit: FileUnit, fn: FunctionId): readonly CallEvent[] {
-  return functionAndParents(unit, fn).flatMap(({ id }) => unit.index.passedTo.get(id)?.call ?? []);
+  return functionAndParents(unit, fn).flatMap(({ id }) => unit.passedTo(id)?.call ?? []);
 }
 
 /** Whether the call is written inside the function, at any depth. */
@@ -32,6 +31,6 @@ export function outsideCallersOf(program: Program, fn: FunctionRef): readonly Ca
 /** Whether the call is inside an event listener, like `connect()` in `socket.on('close', () => connect())`. */
 export function isInEventListener({ unit, call }: CallRef): boolean {
   return receivingCalls(unit, call.function).some(
-    (outer) => receiverOf(unit, outer) !== undefined && LISTENER_REGISTRATION.test(calledName(unit, outer) ?? ''),
+    (outer) => unit.receiverId(outer) !== undefined && LISTENER_REGISTRATION.test(unit.callName(outer)),
   );
 }

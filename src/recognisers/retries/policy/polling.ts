@@ -1,5 +1,6 @@
 /** Recognises polls, probes and health checks. They repeat a call to wait for a state, and not to recover from a failure. */
 import type { CallEvent, Value, ValueId } from '../../../extract/file-facts.ts';
+import { argumentId } from '../../../link/ir/calls.ts';
 import { CONFLICT_ERROR, RESPONSE_STATUS_FIELD } from '../../../link/heuristics/retry-causes.ts';
 import {
   HEALTH_CHECK_NAME,
@@ -20,7 +21,6 @@ import { SELECT_ONE } from '../../../link/sql/probes.ts';
 import { callees } from '../../../link/values/callee.ts';
 import { effectOf } from '../../../link/values/effect.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { calledName, receiverOf } from '../../../link/values/words.ts';
 import { endsInNotReadyError } from '../attempts/polling.ts';
 import { messageTextsOf } from '../conditions/log-messages.ts';
 import { isConnectCall } from '../conditions/names.ts';
@@ -39,9 +39,9 @@ export function pollsUntilReady(program: Program, unit: FileUnit, failing: reado
   if (!failing.every((path) => meansNotReady(failureKeywords(program, unit, path)))) return false;
   const retriesConflict = failing.some((path) => failureKeywords(program, unit, path).some((word) => CONFLICT_ERROR.test(word)));
   // In `client.account(id).getEntries()` only the last call sends a request.
-  const requests = retried.filter(({ result }) => !retried.some((next) => receiverOf(unit, next) === result));
+  const requests = retried.filter(({ result }) => !retried.some((next) => unit.receiverId(next) === result));
   // A callback is assumed to read, unless a conflict suggests that it writes.
-  const isReadingCallback = (call: CallEvent): boolean => !retriesConflict && unit.facts.values[call.callee]?.kind === 'parameter';
+  const isReadingCallback = (call: CallEvent): boolean => !retriesConflict && unit.callee(call)?.kind === 'parameter';
   return requests.every((call) => looksLikeRead(program, unit, call) || isReadingCallback(call));
 }
 
@@ -66,7 +66,7 @@ function meansNotReady(words: readonly string[]): boolean {
 
 function looksLikeRead(program: Program, unit: FileUnit, call: CallEvent): boolean {
   const [callee] = callees(program, { unit, call });
-  return callee?.is === 'operation' ? effectOf(program, { unit, call }, callee) === 'read' : POLLED_READ.test(calledName(unit, call) ?? '');
+  return callee?.is === 'operation' ? effectOf(program, { unit, call }, callee) === 'read' : POLLED_READ.test(unit.callName(call));
 }
 
 /** Whether some path repeats only for a 404, which it treats like an empty result: `if (error.status === 404) continue;`. */
@@ -82,7 +82,7 @@ const READS_BODY = /^(json|text|blob|arrayBuffer|formData)$/;
 /** A read that repeats until `response.status === 200` or `body.success`. Any other response may just mean "still running". */
 export function pollsForSuccessStatus(program: Program, unit: FileUnit, failing: readonly Path[], retried: readonly CallEvent[]): boolean {
   if (!failing.every(({ failure }) => failure?.by === 'test' && testsExactSuccess(program, unit, failure.value))) return false;
-  const requests = retried.filter((call) => !READS_BODY.test(calledName(unit, call) ?? ''));
+  const requests = retried.filter((call) => !READS_BODY.test(unit.callName(call)));
   return (
     requests.length > 0 &&
     requests.every((call) =>
@@ -92,7 +92,7 @@ export function pollsForSuccessStatus(program: Program, unit: FileUnit, failing:
 }
 
 function testsExactSuccess(program: Program, unit: FileUnit, id: ValueId): boolean {
-  const test = unit.facts.values[id];
+  const test = unit.value(id);
   if (test?.kind === 'member') return test.property === 'success';
   if (test?.kind !== 'binary' || !/^[!=]==?$/.test(test.operator)) return false;
   const status = program.evaluate({ unit, id: test.right });
@@ -104,7 +104,7 @@ export function isProbe(program: Program, unit: FileUnit, failing: readonly Path
   // An empty `catch {}` shows that failures are expected, so any read can serve as the probe.
   const expectsFailure = failing.some(({ failure }) => failure?.by === 'catch' && failure.region.catch?.body.length === 0);
   const isProbeCall = (call: CallEvent): boolean => {
-    const urlOrQuery = literalSuffix(unit, call.arguments[0]?.value ?? -1);
+    const urlOrQuery = literalSuffix(unit, argumentId(call, 0));
     if (SELECT_ONE.test(withoutComments(urlOrQuery)) || hasProbeName(program, unit, call)) return true;
     return callees(program, { unit, call })
       .filter((callee) => callee.is === 'operation')
@@ -118,16 +118,16 @@ export function isProbe(program: Program, unit: FileUnit, failing: readonly Path
 
 /** `ping()`, a library's `authenticate()`, or any call without arguments in a function such as `checkConnection`. */
 function hasProbeName(program: Program, unit: FileUnit, call: CallEvent): boolean {
-  const name = calledName(unit, call) ?? '';
+  const name = unit.callName(call);
   if (CONNECTIVITY_CHECK.test(name)) return true;
   if (call.arguments.length > 0) return false;
   const testsLogin = name === 'authenticate' && callees(program, { unit, call }).every(({ is }) => is !== 'function');
-  return testsLogin || CONNECTIVITY_CHECK.test(unit.facts.functions[call.function]?.name ?? '');
+  return testsLogin || CONNECTIVITY_CHECK.test(unit.function(call.function)?.name ?? '');
 }
 
 /** The `/health` of `base + '/health'`. */
-function literalSuffix(unit: FileUnit, id: ValueId): string {
-  const value = unit.facts.values[id];
+function literalSuffix(unit: FileUnit, id: ValueId | undefined): string {
+  const value = unit.value(id);
   if (value?.kind === 'template') return value.quasis.at(-1) ?? '';
   if (value?.kind === 'binary') return literalSuffix(unit, value.right);
   return value?.kind === 'constant' ? String(value.value) : '';

@@ -10,10 +10,8 @@ import { operands, rootOf } from '../../../link/ir/operands.ts';
 import { sameValue } from '../../../link/ir/same-value.ts';
 import { contains } from '../../../link/ir/span.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
-import { wordIn } from '../../../link/ir/word.ts';
 import type { RetryConstruct } from '../../../link/program-facts.ts';
 import { callees } from '../../../link/values/callee.ts';
-import { calledName, callOf, receiverOf } from '../../../link/values/words.ts';
 import { hasThrowStatement } from '../attempts/failure-propagation.ts';
 import { sourceCallsOf } from '../attempts/retried-calls.ts';
 import { dependsOnError } from '../conditions/error-dependence.ts';
@@ -51,7 +49,7 @@ function helperMayThrowAtLimit(
     callees(program, { unit, call, frame }).some((callee) => callee.is === 'function' && hasThrowStatement(callee.fn));
   const receivesCounter = (call: CallEvent): boolean =>
     call.arguments.some(({ value }) => changeOf(program, { unit, id: value, frame }, iteration) !== undefined);
-  const awaitedCalls = [...waits, ...possibleWaits].flatMap((id) => callOf(unit, id) ?? []);
+  const awaitedCalls = [...waits, ...possibleWaits].flatMap((id) => unit.callOf(id) ?? []);
   if (awaitedCalls.some((call) => receivesCounter(call) && mayThrow(call))) return true;
 
   if (failure?.by !== 'catch' || failure.region.catch === undefined || iteration.body === undefined) return false;
@@ -66,13 +64,13 @@ function helperMayThrowAtLimit(
 function tracksTriedItems(unit: FileUnit, path: Path, loop: LoopRegion | undefined): boolean {
   const inHead = loop?.test === undefined ? [] : atomsOf(unit.facts, loop.test, true);
   return [...inHead, ...testsOf(path)].some(({ value, truth }) => {
-    const lookup = callOf(unit, value);
-    if (truth || lookup === undefined || !/^(has|includes)$/.test(calledName(unit, lookup) ?? '')) return false;
-    const collection = receiverOf(unit, lookup);
+    const lookup = unit.callOf(value);
+    if (truth || lookup === undefined || !/^(has|includes)$/.test(unit.callName(lookup))) return false;
+    const collection = unit.receiverId(lookup);
     return (
       collection !== undefined &&
       callsNamed(unit, ['add', 'push']).some(
-        (call) => call.function === lookup.function && sameValue(unit, collection, receiverOf(unit, call) ?? -1),
+        (call) => call.function === lookup.function && sameValue(unit, collection, unit.receiverId(call)),
       )
     );
   });
@@ -98,8 +96,8 @@ function mayLimitCounter({ program, iteration, scope }: RetryPaths, { value, tru
   if (isPastLimit || isEffectivelyUnlimited(program.evaluate({ ...scope, id: limit }))) return false;
   // A constant never counts, and a parameter that counts would have been resolved.
   const variableInput = flowsFrom(unit, counter, { edges: ['binary'], matches: ({ kind }) => kind !== 'binary' && kind !== 'constant' });
-  if (!variableInput.found || unit.facts.values[counter]?.kind === 'parameter') return false;
-  const names = [wordIn(unit.facts, counter) ?? '', ...keywordsIn(program, unit, counter)];
+  if (!variableInput.found || unit.value(counter)?.kind === 'parameter') return false;
+  const names = [unit.identifier(counter) ?? '', ...keywordsIn(program, unit, counter)];
   const repeatsWhileBelow = operator.startsWith('<') === truth;
   return repeatsWhileBelow ? !names.some((name) => NON_COUNTER.test(name)) : names.some((name) => COUNTDOWN_NAME.test(name));
 }
@@ -109,8 +107,8 @@ function catchCallbackThrowsAtLimit(unit: FileUnit, { failure }: Path): boolean 
   if (failure?.by !== 'rejected' && failure?.by !== 'test') return false;
   const calls = failure.by === 'rejected' ? [failure.call] : sourceCallsOf(unit, failure.value);
   return calls.some((call) => {
-    const callback = unit.facts.values[call.arguments[0]?.value ?? -1];
-    if (calledName(unit, call) !== 'catch' || callback?.kind !== 'function') return false;
+    const callback = unit.argument(call, 0);
+    if (unit.callName(call) !== 'catch' || callback?.kind !== 'function') return false;
     const comparisons = throwConditions(functionBody(unit, callback.function)).flatMap((test) => orderingTestAt(unit, test) ?? []);
     return comparisons.some(({ left }) => !dependsOnError(unit, left));
   });
@@ -118,8 +116,7 @@ function catchCallbackThrowsAtLimit(unit: FileUnit, { failure }: Path): boolean 
 
 /** `if (from >= to) throw error;` on two parameters: each attempt halves a range until it is empty. */
 function narrowsRange(unit: FileUnit, path: Path): boolean {
-  const isRangeEnd = (id: ValueId): boolean =>
-    unit.facts.values[id]?.kind === 'parameter' && RANGE_END_VARIABLE.test(wordIn(unit.facts, id) ?? '');
+  const isRangeEnd = (id: ValueId): boolean => unit.value(id)?.kind === 'parameter' && RANGE_END_VARIABLE.test(unit.identifier(id) ?? '');
   const comparisons = testsOf(path).flatMap(({ value }) => orderingTestAt(unit, value) ?? []);
   return comparisons.some(({ left, right }) => isRangeEnd(left) && isRangeEnd(right));
 }
@@ -131,22 +128,23 @@ function throwConditions(block: Block): readonly ValueId[] {
 
 /** Matches `a < b`, `a <= b`, `a > b` and `a >= b`. */
 function orderingTestAt(unit: FileUnit, id: ValueId): Extract<Value, { kind: 'binary' }> | undefined {
-  const value = unit.facts.values[id];
+  const value = unit.value(id);
   return value?.kind === 'binary' && /^[<>]=?$/.test(value.operator) ? value : undefined;
 }
 
 /** `if (max && attempt > max) throw error;`, `if (max === undefined || attempt < max) continue;` */
 function hasInlineOptionalLimit(retry: RetryPaths, path: Path): boolean {
-  const { facts } = retry.scope.unit;
-  return facts.values.some((value, id) => {
+  return retry.scope.unit.facts.values.some((value, id) => {
     if (value.kind !== 'choice' || (value.operator !== '&&' && value.operator !== '||')) return false;
     const [presenceCheck, comparison] = value.options;
     const repeatsWhen = value.operator === '||';
     // If the comparison contains a call, the path forks before it and records only the presence check.
-    const isOnPath = [id, presenceCheck].some((test) => atomsOf(facts, test, repeatsWhen).some((atom) => takesBranch(path, atom)));
-    const check = facts.values[presenceCheck];
+    const isOnPath = [id, presenceCheck].some((test) =>
+      atomsOf(retry.scope.unit.facts, test, repeatsWhen).some((atom) => takesBranch(path, atom)),
+    );
+    const check = retry.scope.unit.value(presenceCheck);
     if (!isOnPath || check === undefined) return false;
-    const [limit = presenceCheck] = operands(facts, check, ['binary', 'unary']);
+    const [limit = presenceCheck] = operands(retry.scope.unit.facts, check, ['binary', 'unary']);
     return enforcesLimit(retry, { value: comparison, truth: repeatsWhen }, limit);
   });
 }
@@ -159,7 +157,7 @@ function hasNestedOptionalLimit(retry: RetryPaths, path: Path): boolean {
 
 /** Whether the condition bounds the retry by `limit`, and `limit` is not known to be unset or zero. */
 function enforcesLimit({ program, iteration, scope }: RetryPaths, { value, truth }: Atom, limit: ValueId): boolean {
-  const comparison = scope.unit.facts.values[value];
+  const comparison = scope.unit.value(value);
   if (comparison?.kind !== 'binary' || !sameValue(scope.unit, limit, comparison.right)) return false;
   const resolved = program.evaluate({ ...scope, id: limit });
   const mayBeSet = resolved.is === 'constant' ? Number(resolved.value) > 0 : resolved.is !== 'undefined';
@@ -168,8 +166,8 @@ function enforcesLimit({ program, iteration, scope }: RetryPaths, { value, truth
 
 /** The variable in `setTimeout(() => { timedOut = true; }, ms)`, if nothing resets it. */
 function isTimeoutFlag(unit: FileUnit, id: ValueId): boolean {
-  const value = unit.facts.values[id];
-  const flag = value?.kind === 'variable' ? unit.facts.bindings[value.binding] : undefined;
+  const value = unit.value(id);
+  const flag = value?.kind === 'variable' ? unit.binding(value.binding) : undefined;
   if (flag === undefined || !TIMED_OUT_FLAG.test(flag.name)) return false;
   const reassignments = flag.writes.slice(1);
   return reassignments.length > 0 && reassignments.every((write) => write.function !== flag.function && isLiteral(unit, write.value, true));
@@ -178,7 +176,7 @@ function isTimeoutFlag(unit: FileUnit, id: ValueId): boolean {
 /** `if (await wasReleased()) continue;` skips the limit, but a lasting failure does not keep producing that response. */
 function repeatsOnFreshResponse(unit: FileUnit, path: Path): boolean {
   const lastTest = testsOf(path).at(-1);
-  if (lastTest?.truth !== true || unit.facts.values[lastTest.value]?.kind !== 'awaited') return false;
+  if (lastTest?.truth !== true || unit.value(lastTest.value)?.kind !== 'awaited') return false;
   const isFailureTest = path.failure?.by === 'test' && path.failure.value === lastTest.value;
   return !isFailureTest && !dependsOnError(unit, lastTest.value);
 }
@@ -193,9 +191,8 @@ export function unlessEndedByThrow(
   { attempts, retries }: Pick<RetryConstruct, 'attempts' | 'retries'>,
 ): RetryConstruct['attempts'] {
   if (attempts.kind !== 'endless' || retries === 'all') return attempts;
-  const { facts } = unit;
   const isCreatedPerAttempt = (id: ValueId): boolean => {
-    const root = facts.values[rootOf(facts, id)];
+    const root = unit.value(rootOf(unit.facts, id));
     return root?.kind === 'result' && contains(body, root.span);
   };
   const hasOuterSignal = unit.index.objects
@@ -205,8 +202,8 @@ export function unlessEndedByThrow(
         member.kind === 'property' && member.key === 'signal' && contains(body, member.span) && !isCreatedPerAttempt(member.value),
     );
   if (hasOuterSignal) return { kind: 'finite', by: 'signal' };
-  const hasThrowingCheck = facts.calls.some(
-    (call) => contains(body, call.span) && call.used === 'dropped' && THROWING_CHECK.test(calledName(unit, call) ?? ''),
+  const hasThrowingCheck = unit.facts.calls.some(
+    (call) => contains(body, call.span) && call.used === 'dropped' && THROWING_CHECK.test(unit.callName(call)),
   );
   return hasThrowingCheck ? { kind: 'unknown', reason: 'a check that throws may end it' } : attempts;
 }

@@ -15,7 +15,6 @@ import { remoteByName } from '../../../models/unresolved-clients.ts';
 import type { CallRef } from '../../../link/values/abstract.ts';
 import { callees } from '../../../link/values/callee.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { calledName } from '../../../link/values/words.ts';
 import { isLockAttempt } from '../attempts/lock.ts';
 import type { Path } from '../conditions/path.ts';
 import { failureKeywords } from '../conditions/keywords.ts';
@@ -49,7 +48,7 @@ function retriesHeldLock(program: Program, unit: FileUnit, calls: readonly CallR
 
 /** An acquire, or a call such as `redlock.using(…)` that runs a whole critical section. */
 function involvesLock(program: Program, ref: CallRef): boolean {
-  if (isLockAttempt(program, ref) || LOCKING_CALL.test(calledName(ref.unit, ref.call) ?? '')) return true;
+  if (isLockAttempt(program, ref) || LOCKING_CALL.test(ref.unit.callName(ref.call))) return true;
   return callees(program, ref).some((callee) => callee.is === 'operation' && callee.operation.is === 'lock-section');
 }
 

@@ -42,7 +42,7 @@ export function omitsRejectedArgument(program: Program, unit: FileUnit, { start,
   if (!callsItself || !catchesError(program, unit, path, STALE_INPUT_ERROR)) return false;
   const { call } = recursiveCall;
   if (call === undefined || call.arguments.some(({ spread }) => spread)) return false;
-  return (unit.facts.functions[start]?.parameters ?? []).some(({ optional }, index) => {
+  return (unit.function(start)?.parameters ?? []).some(({ optional }, index) => {
     const argument = call.arguments[index];
     return argument === undefined ? optional : evaluatesToNullish(program, unit, argument.value);
   });
@@ -51,7 +51,7 @@ export function omitsRejectedArgument(program: Program, unit: FileUnit, { start,
 /** `if (isExpired(error)) { cursor = undefined; continue; }`: the loop clears the variable that was rejected. */
 export function clearsRejectedVariable(program: Program, unit: FileUnit, path: Path): boolean {
   const clearsVariable = [...path.flags].some(([binding, isTruthy]) => {
-    const reassignments = unit.facts.bindings[binding]?.writes.slice(1) ?? [];
+    const reassignments = unit.binding(binding)?.writes.slice(1) ?? [];
     return !isTruthy && reassignments.some(({ value }) => evaluatesToNullish(program, unit, value));
   });
   return clearsVariable && catchesError(program, unit, path, STALE_INPUT_ERROR);

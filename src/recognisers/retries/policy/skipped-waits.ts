@@ -22,10 +22,10 @@ export function withoutZeroDelayPaths(unit: FileUnit, failing: readonly Path[]):
 }
 
 /** The `delay` of a false `delay > 0`, `delay !== undefined` or `delay`, or of a true `delay === 0`. */
-function valueFoundEmpty({ facts: { values } }: FileUnit, { value, truth }: Atom): ValueId | undefined {
-  const test = values[value];
+function valueFoundEmpty(unit: FileUnit, { value, truth }: Atom): ValueId | undefined {
+  const test = unit.value(value);
   if (test?.kind !== 'binary') return truth ? undefined : value;
-  const right = values[test.right];
+  const right = unit.value(test.right);
   const comparesWithEmpty = right?.kind === 'undefined' || (right?.kind === 'constant' && (right.value === 0 || right.value === null));
   const operators = truth ? ['<=', '==', '==='] : ['>', '>=', '!=', '!=='];
   return comparesWithEmpty && operators.includes(test.operator) ? test.left : undefined;
@@ -33,11 +33,10 @@ function valueFoundEmpty({ facts: { values } }: FileUnit, { value, truth }: Atom
 
 /** `if (this.delay === 0) open(); else setTimeout(open, this.delay);`, where failures increase `this.delay`. */
 export function skipsWaitInitially({ program, iteration, scope }: RetryPaths, path: Path): boolean {
-  const { values } = scope.unit.facts;
   return testsOf(path).some(({ value, truth }) => {
-    const test = values[value];
-    if (test?.kind !== 'binary' || values[test.left]?.kind !== 'member') return false;
-    const right = values[test.right];
+    const test = scope.unit.value(value);
+    if (test?.kind !== 'binary' || scope.unit.value(test.left)?.kind !== 'member') return false;
+    const right = scope.unit.value(test.right);
     const operators = truth ? ['==', '==='] : ['>', '!=', '!=='];
     if (right?.kind !== 'constant' || right.value !== 0 || !operators.includes(test.operator)) return false;
     const change = changeOf(program, { ...scope, id: test.left }, iteration);

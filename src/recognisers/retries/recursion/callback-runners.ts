@@ -24,9 +24,9 @@ export function callbackRunnerOf(program: Program, ref: CallRef, index: number):
   const { unit } = ref;
   const [fn, ...others] = projectCallees(program, ref);
   if (fn === undefined || others.length > 0 || fn.unit !== unit || fn.function === ref.call.function) return undefined;
-  const callbackCalls = (unit.index.callsOf.get(fn.function) ?? []).filter((call) =>
-    possibleValuesOf(program.evaluate({ unit, id: call.callee })).some((callee) => parameterIndex(callee, fn) === index),
-  );
+  const callbackCalls = unit
+    .callsIn(fn.function)
+    .filter((call) => possibleValuesOf(program.evaluate({ unit, id: call.callee })).some((callee) => parameterIndex(callee, fn) === index));
   return callbackCalls.length === 0 ? undefined : { function: fn.function, callbackCalls };
 }
 

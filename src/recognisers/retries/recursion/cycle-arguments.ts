@@ -1,11 +1,10 @@
 /** Works out what the arguments that are passed around a call cycle imply for its next iteration. */
-import type { CallEvent, FileFacts, FunctionId, ValueId } from '../../../extract/file-facts.ts';
+import type { CallEvent, FunctionId, ValueId } from '../../../extract/file-facts.ts';
 import { callsWithin } from '../../../link/ir/calls.ts';
 import { conditionsKnownAt } from '../../../link/ir/guards.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
 import type { Abstract, Ref } from '../../../link/values/abstract.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { calledName } from '../../../link/values/words.ts';
 import { testsOf, type Path } from '../conditions/path.ts';
 import { failureKeywords } from '../conditions/keywords.ts';
 import { nextCallFlipsComparison, nextCallFlipsFlag } from '../iterations/argument-bounds.ts';
@@ -27,7 +26,7 @@ export function cycleIteration(program: Program, unit: FileUnit, cycle: Cycle): 
       if (!spread) parameters.set(parameterKey(unit, to, index), { unit, id: value });
     }
     if (call.arguments.some(({ spread }) => spread)) continue;
-    const parameterCount = unit.facts.functions[to]?.parameters.length ?? 0;
+    const parameterCount = unit.function(to)?.parameters.length ?? 0;
     for (let index = call.arguments.length; index < parameterCount; index++) omitted.add(parameterKey(unit, to, index));
   }
   return { unit, parameters, omittedParameters: omitted };
@@ -35,10 +34,9 @@ export function cycleIteration(program: Program, unit: FileUnit, cycle: Cycle): 
 
 /** Finds `load(attempt + 1)` inside `load`. It says more about the next iteration than the initial `load(1)` does. */
 function selfCallOf(unit: FileUnit, id: FunctionId): CallEvent | undefined {
-  const { values, functions } = unit.facts;
   return callsWithin(unit, id).find((call) => {
-    const callee = values[call.callee];
-    if (callee?.kind === 'member') return values[callee.object]?.kind === 'this' && callee.property === functions[id]?.name;
+    const callee = unit.callee(call);
+    if (callee?.kind === 'member') return unit.value(callee.object)?.kind === 'this' && callee.property === unit.function(id)?.name;
     return callee?.kind === 'function' && callee.function === id;
   });
 }
@@ -62,8 +60,8 @@ export function isRuledOutByArguments(program: Program, unit: FileUnit, { chain,
     }
   }
   return testsOf(path).some(({ value, truth }) => {
-    const test = unit.facts.values[value];
-    const operand = test?.kind === 'binary' ? unit.facts.values[test.left] : test;
+    const test = unit.value(value);
+    const operand = test?.kind === 'binary' ? unit.value(test.left) : test;
     if (operand?.kind !== 'parameter' || passed.get(parameterKey(unit, operand.function, operand.index))?.is !== 'undefined') return false;
     // The parameter is undefined, so a path cannot require `previous` or `previous !== undefined` to hold.
     if (test?.kind !== 'binary') return truth;
@@ -84,12 +82,10 @@ export function skipsFailedCalls(program: Program, iteration: Iteration, failedC
 
 /** `if (isReset(error)) return upload(name, text)`: the same arguments after a failure mean the same operation. */
 export function passesSameArguments(program: Program, unit: FileUnit, { start, closing }: Cycle, failurePaths: readonly Path[]): boolean {
-  const parameters = unit.facts.functions[start]?.parameters ?? [];
+  const parameters = unit.function(start)?.parameters ?? [];
   const passed = closing.trigger === 'call' && closing.to === start ? (closing.call?.arguments ?? []) : [];
   // An unchanged argument may still have other contents, as after `hosts.shift()`.
-  const mutatesCollection = (unit.index.callsOf.get(start) ?? []).some((call) =>
-    /^(shift|pop|next|splice|add|push)$/.test(calledName(unit, call) ?? ''),
-  );
+  const mutatesCollection = unit.callsIn(start).some((call) => /^(shift|pop|next|splice|add|push)$/.test(unit.callName(call)));
   return (
     passed.length > 0 &&
     !mutatesCollection &&
@@ -100,28 +96,28 @@ export function passesSameArguments(program: Program, unit: FileUnit, { start, c
 }
 
 /** Matches `load(page, true)`, where the flag differs from its default. Code outside the cycle may use it to stop retrying. */
-export function passesRetryFlag({ facts }: FileUnit, { chain, closing }: Cycle): boolean {
+export function passesRetryFlag(unit: FileUnit, { chain, closing }: Cycle): boolean {
   return [...chain, closing].some(({ to, call }) =>
     (call?.arguments ?? []).some(({ value }, index) => {
-      const flag = facts.values[value];
-      const parameter = facts.functions[to]?.parameters[index];
+      const flag = unit.value(value);
+      const parameter = unit.function(to)?.parameters[index];
       if (parameter === undefined || flag?.kind !== 'constant' || typeof flag.value !== 'boolean') return false;
-      const defaultValue = facts.values[parameter.initialiser ?? -1];
+      const defaultValue = unit.value(parameter.initialiser);
       const isDefault = defaultValue?.kind === 'constant' && defaultValue.value === flag.value;
-      return !isDefault && isUsedAsData(facts, parameter.value);
+      return !isDefault && isUsedAsData(unit, parameter.value);
     }),
   );
 }
 
 /** Matches `send(flag)`, `{ flag }` and `flag ? a : b`. A plain `if (flag)` is already among the conditions of the path. */
-function isUsedAsData({ values, calls }: FileFacts, parameter: ValueId): boolean {
+function isUsedAsData(unit: FileUnit, parameter: ValueId): boolean {
   const isFlag = (id: ValueId | undefined): boolean => {
-    const value = values[id ?? -1];
+    const value = unit.value(id);
     return id === parameter || (value?.kind === 'default' && value.value === parameter);
   };
   return (
-    calls.some((call) => call.arguments.some(({ value }) => isFlag(value))) ||
-    values.some((value) => {
+    unit.facts.calls.some((call) => call.arguments.some(({ value }) => isFlag(value))) ||
+    unit.facts.values.some((value) => {
       if (value.kind === 'choice') return isFlag(value.operator === '??' ? value.options[0] : value.test);
       return value.kind === 'object' && value.members.some((member) => 'value' in member && isFlag(member.value));
     })

@@ -8,7 +8,6 @@ import { reachOfCall } from '../../../models/calls/index.ts';
 import type { CallRef } from '../../../link/values/abstract.ts';
 import { libraryCalleeOf, projectCallees } from '../../../link/values/callee.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { calledName, callOf, receiverOf } from '../../../link/values/words.ts';
 import { listensToLocalSource } from '../attempts/local-operations.ts';
 import { findRetriedCalls, sourceCallsOf } from '../attempts/retried-calls.ts';
 import { isConnectCall } from '../conditions/names.ts';
@@ -52,13 +51,10 @@ function handlesLocalEvent(program: Program, unit: FileUnit, { start, chain }: C
 
 /** Finds `load()` and `then(parse)` in `load().then(parse).catch(retry)`. */
 function callsBeforeCatch(program: Program, unit: FileUnit, catchCall: CallEvent): readonly CallEvent[] {
-  const chained = sourceCallsOf(unit, receiverOf(unit, catchCall) ?? -1);
-  if (chained.some((call) => reachOfCall(program, { unit, call }).locality !== 'local' && calledName(unit, call) !== 'then'))
-    return chained;
+  const chained = sourceCallsOf(unit, unit.receiverId(catchCall));
+  if (chained.some((call) => reachOfCall(program, { unit, call }).locality !== 'local' && unit.callName(call) !== 'then')) return chained;
   // In `Promise.resolve().then(() => load())`, the request is inside a callback.
-  const callbacks = chained
-    .filter((call) => calledName(unit, call) === 'then')
-    .map((call) => unit.facts.values[call.arguments[0]?.value ?? -1]);
+  const callbacks = chained.filter((call) => unit.callName(call) === 'then').map((call) => unit.argument(call, 0));
   return [
     ...chained,
     ...callbacks.flatMap((callback) => (callback?.kind === 'function' ? awaitedOrReturnedCalls(unit, callback.function) : [])),
@@ -82,14 +78,14 @@ function guessConnectCalls(program: Program, unit: FileUnit, cycle: Cycle, calls
 export function handedOverConnections(program: Program, unit: FileUnit, cycle: Cycle): readonly CallEvent[] {
   const restart = hasFailureEvent(cycle) ? callToStart(program, unit, cycle) : undefined;
   return (restart?.arguments ?? [])
-    .flatMap(({ value }) => callOf(unit, value) ?? [])
+    .flatMap(({ value }) => unit.callOf(value) ?? [])
     .filter((call) => call.function === restart?.function && opensConnection(program, { unit, call }));
 }
 
 /** `new WebSocket(url)`, `net.connect(port)`, or a function or Promise executor with such a call. A server's `listen` has no peer. */
 function opensConnection(program: Program, ref: CallRef): boolean {
   const opens = ({ unit, call }: CallRef): boolean => {
-    const name = calledName(unit, call) ?? '';
+    const name = unit.callName(call);
     const operation = libraryCalleeOf(program, { unit, call })?.operation;
     if (operation?.is === 'client' && operation.stream === true) return true;
     if (call.construct) return CONNECTION_CLASS.test(name);

@@ -6,7 +6,6 @@ import { reachOfCall } from '../../../models/calls/index.ts';
 import { hasWait } from '../../../models/sleep/index.ts';
 import { getOrCreate } from '../../../link/query/get-or-create.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { calledName, callOf, receiverOf } from '../../../link/values/words.ts';
 import { testsAttemptCounter } from '../conditions/names.ts';
 import { mergePaths, FAILED_ENTRY_PATH, ENTRY_PATH, type Path } from '../conditions/path.ts';
 import { isFailurePath, withoutConditions } from '../loops/path-predicates.ts';
@@ -77,15 +76,15 @@ function enterCallee(program: Program, unit: FileUnit, { trigger, call, resends 
     const wait = call && leadingWait(program, unit, call);
     return markFailed(wait === undefined ? path : { ...path, waits: [...path.waits, wait] });
   }
-  const promise = trigger === 'fulfilled' && call !== undefined ? receiverOf(unit, call) : undefined;
+  const promise = trigger === 'fulfilled' && call !== undefined ? unit.receiverId(call) : undefined;
   return promise !== undefined && hasWait(program, { unit, id: promise }) ? { ...path, waits: [...path.waits, promise] } : path;
 }
 
 /** `sleep(ms)` in `sleep(ms).then(load).catch(retry)`, which precedes every attempt. */
 function leadingWait(program: Program, unit: FileUnit, handlerCall: CallEvent): ValueId | undefined {
-  let call: CallEvent | undefined = callOf(unit, receiverOf(unit, handlerCall) ?? -1);
-  if (call === undefined || calledName(unit, call) !== 'then') return undefined;
-  while (call !== undefined && calledName(unit, call) === 'then') call = callOf(unit, receiverOf(unit, call) ?? -1);
+  let call: CallEvent | undefined = unit.callOf(unit.receiverId(handlerCall));
+  if (call === undefined || unit.callName(call) !== 'then') return undefined;
+  while (call !== undefined && unit.callName(call) === 'then') call = unit.callOf(unit.receiverId(call));
   if (call === undefined || !hasWait(program, { unit, id: call.result })) return undefined;
   return reachOfCall(program, { unit, call }).locality === 'local' ? call.result : undefined;
 }
@@ -96,6 +95,6 @@ export function markFailed(path: Path): Path {
 
 /** Matches `attempts >= max`. */
 function isAttemptBound(unit: FileUnit, condition: ValueId): boolean {
-  const value = unit.facts.values[condition];
+  const value = unit.value(condition);
   return value?.kind === 'binary' && /^[<>]/.test(value.operator) && testsAttemptCounter(unit, condition);
 }

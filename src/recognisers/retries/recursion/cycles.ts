@@ -74,7 +74,7 @@ function mayClose(unit: FileUnit, { trigger, from, to, resends }: Invocation): b
   // In `use(undefined, (error) => client(error.config))`, a rejection of `client(…)` runs the handler that contains that call.
   const isInterceptor = trigger === 'rejected' && encloses(unit, to, from);
   if (trigger === 'timer' || isInterceptor || (trigger === 'failed-event' && resends === true)) return true;
-  return trigger === 'call' && (encloses(unit, to, from) || unit.facts.functions[to]?.name !== undefined);
+  return trigger === 'call' && (encloses(unit, to, from) || unit.function(to)?.name !== undefined);
 }
 
 /**
@@ -82,7 +82,7 @@ function mayClose(unit: FileUnit, { trigger, from, to, resends }: Invocation): b
  * more evidence. Methods are excluded, because a class often splits one retry between two: `connect → reconnect → connect`.
  */
 export function isMutualRecursion(unit: FileUnit, { closing: { trigger, from, to } }: Cycle): boolean {
-  return trigger === 'call' && !encloses(unit, to, from) && unit.facts.functions[to]?.kind !== 'method';
+  return trigger === 'call' && !encloses(unit, to, from) && unit.function(to)?.kind !== 'method';
 }
 
 /** Whether two functions call each other from their catch clauses, as those do that undo each other's work. */
@@ -93,7 +93,7 @@ export function mayCompensate(unit: FileUnit, { chain, closing }: Cycle): boolea
 
 /** Whether `inner` is `outer` or is nested in it. */
 export function encloses(unit: FileUnit, outer: FunctionId, inner: FunctionId): boolean {
-  for (let current: FunctionId | undefined = inner; current !== undefined; current = unit.facts.functions[current]?.parent) {
+  for (let current: FunctionId | undefined = inner; current !== undefined; current = unit.function(current)?.parent) {
     if (current === outer) return true;
   }
   return false;
@@ -110,7 +110,7 @@ function cyclesClosedBy(unit: FileUnit, graph: Graph, closing: Invocation): read
 
 /** The callback of the timer. For `setTimeout(() => load(), ms)` the result also includes `load`. */
 function timerTargets(unit: FileUnit, graph: Graph, closing: Invocation): readonly FunctionId[] {
-  const { parent, kind, name } = unit.facts.functions[closing.to] ?? {};
+  const { parent, kind, name } = unit.function(closing.to) ?? {};
   const isInline = parent === closing.from && (kind === 'arrow' || name === undefined);
   const called = isInline ? (graph.outgoing.get(closing.to) ?? []).filter(({ trigger }) => trigger === 'call').map(({ to }) => to) : [];
   return [...new Set([...called, closing.to])];

@@ -26,7 +26,7 @@ export function describeRecursion(program: Program, retry: RecursiveRetry): Retr
   const { unit, cycle, failurePaths, retriedCalls } = retry;
   const { call, trigger } = cycle.closing;
   if (call === undefined) return undefined;
-  const { name, span } = unit.facts.functions[cycle.start] ?? { span: call.span };
+  const { name, span } = unit.function(cycle.start) ?? { span: call.span };
 
   // A bound or delay that depends on a parameter is evaluated again with the arguments (the frame) of each caller.
   const bound = cycleBound(program, retry);

@@ -7,7 +7,6 @@ import { EXPRESSION } from '../../../link/ir/operands.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
 import { argument } from '../../../link/values/arguments.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { calledName } from '../../../link/values/words.ts';
 import { testsOf } from '../conditions/path.ts';
 import { assigns } from '../policy/flags.ts';
 import { hasFailureEvent } from './cycles.ts';
@@ -37,8 +36,8 @@ function keepsOneTimer(program: Program, unit: FileUnit, { cycle: { chain, closi
     trigger === 'call' && functions.includes(from) ? [to] : [],
   );
   const cleared = [...functions, ...helpers]
-    .flatMap((fn) => unit.index.callsOf.get(fn) ?? [])
-    .filter((call) => calledName(unit, call) === 'clearTimeout')
+    .flatMap((fn) => unit.callsIn(fn))
+    .filter((call) => unit.callName(call) === 'clearTimeout')
     .flatMap(argumentIds);
   const tested = failurePaths.flatMap(testsOf).map(({ value }) => value);
   const marksPending = (value: ValueId): boolean => value === closing.call?.result || isLiteral(unit, value, true);

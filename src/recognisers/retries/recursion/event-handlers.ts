@@ -8,13 +8,12 @@ import {
   OBSERVER_ERROR_PARAMETER,
   OPEN_STREAM_METHOD,
 } from '../../../link/heuristics/retry-scheduling.ts';
-import { callsNamed } from '../../../link/ir/calls.ts';
+import { argumentId, callsNamed } from '../../../link/ir/calls.ts';
 import { sameValue } from '../../../link/ir/same-value.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
 import { possibleValuesOf } from '../../../link/values/abstract.ts';
 import { argument } from '../../../link/values/arguments.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { calledName, callOf, receiverOf, wordOf } from '../../../link/values/words.ts';
 import type { Invocation } from './invocations.ts';
 import { localFunctionsAt } from './local-functions.ts';
 
@@ -22,11 +21,11 @@ const LISTENING_METHODS = ['on', 'addListener', 'addEventListener'];
 
 /** Classifies `on('close', …)` or `on(Events.Disconnected, …)` by the name of the event. */
 export function listenerKind(program: Program, unit: FileUnit, registration: CallEvent): Invocation['trigger'] {
-  const id = registration.arguments[0]?.value;
+  const id = argumentId(registration, 0);
   if (id === undefined) return 'event';
   const event = program.evaluate({ unit, id });
   if (event.is === 'constant') return eventKind(String(event.value));
-  return unit.facts.values[id]?.kind === 'member' ? eventKind(wordOf(unit, id) ?? '') : 'event';
+  return unit.value(id)?.kind === 'member' ? eventKind(unit.identifier(id) ?? '') : 'event';
 }
 
 function eventKind(name: string): Invocation['trigger'] {
@@ -35,26 +34,25 @@ function eventKind(name: string): Invocation['trigger'] {
 
 /** Whether the argument at `index` is the handler in `socket.onClose(() => …)` or `query.onSnapshot(next, (error) => …)`. */
 export function isFailureCallback(unit: FileUnit, call: CallEvent, index: number): boolean {
-  const { values, functions } = unit.facts;
-  const name = calledName(unit, call) ?? '';
+  const name = unit.callName(call);
   // `this.onClose(…)` is taken to be the handler itself, rather than a registration.
-  if (call.arguments.length === 1) return values[receiverOf(unit, call) ?? -1]?.kind !== 'this' && DISCONNECT_HANDLER.test(name);
-  const handler = values[call.arguments[index]?.value ?? -1];
+  if (call.arguments.length === 1) return unit.receiver(call)?.kind !== 'this' && DISCONNECT_HANDLER.test(name);
+  const handler = unit.value(call.arguments[index]?.value);
   if (index !== 1 || handler?.kind !== 'function' || !OPEN_STREAM_METHOD.test(name)) return false;
-  const parameters = functions[handler.function]?.parameters;
+  const parameters = unit.function(handler.function)?.parameters;
   return parameters?.length === 1 && OBSERVER_ERROR_PARAMETER.test(parameters[0]?.name ?? '');
 }
 
 /** Matches `feed.subscribe({ next, error: () => … })` and `stream({ onerror })`. */
 export function observerEdges(unit: FileUnit, call: CallEvent): readonly Invocation[] {
-  const observer = unit.facts.values[call.arguments.at(-1)?.value ?? -1];
+  const observer = unit.argument(call, -1);
   if (observer?.kind !== 'object') return [];
   const isFailureKey = (key: string): boolean =>
-    DISCONNECT_HANDLER.test(key) || (FAILURE_EVENT.test(key.replace(/^on/, '')) && OPEN_STREAM_METHOD.test(calledName(unit, call) ?? ''));
+    DISCONNECT_HANDLER.test(key) || (FAILURE_EVENT.test(key.replace(/^on/, '')) && OPEN_STREAM_METHOD.test(unit.callName(call)));
   return observer.members
     .filter((member) => member.kind === 'property')
     .flatMap(({ key, value }): readonly Invocation[] => {
-      const handler = unit.facts.values[value];
+      const handler = unit.value(value);
       return handler?.kind === 'function' && isFailureKey(key)
         ? [{ from: call.function, to: handler.function, call, trigger: 'failed-event' }]
         : [];
@@ -78,7 +76,7 @@ export function failedConnectEdges(program: Program, unit: FileUnit): readonly I
       .filter((call) => call.function !== registration.function && localFunctionsAt(program, unit, call.callee).length === 0)
       .filter((call) => isOnSameClient(unit, call, registration));
     if (reconnects.length === 0 || listenerKind(program, unit, registration) !== 'failed-event') return [];
-    const handlers = localFunctionsAt(program, unit, registration.arguments[1]?.value);
+    const handlers = localFunctionsAt(program, unit, argumentId(registration, 1));
     const followsDrop = isLeftToCaller(program, unit, registration);
     const repeats = followsDrop || firesAfterFailedConnect(program, unit, registration);
     return reconnects.flatMap((call) =>
@@ -111,15 +109,15 @@ function isLeftToCaller(program: Program, unit: FileUnit, registration: CallEven
 }
 
 function emitterLibraries(program: Program, unit: FileUnit, registration: CallEvent): readonly LibraryFacts[] {
-  const emitter = program.evaluate({ unit, id: emitterOf(unit, registration) ?? -1 });
+  const emitter = program.evaluate({ unit, id: emitterOf(unit, registration) });
   return possibleValuesOf(emitter).flatMap((one) => (one.is === 'library' ? [one.library] : []));
 }
 
 /** The receiver of a call, seen through chained listeners: `socket` in `socket.on(…).on(…)`. */
 function emitterOf(unit: FileUnit, call: CallEvent): ValueId | undefined {
-  const receiver = receiverOf(unit, call);
-  const earlier = callOf(unit, receiver ?? -1);
-  const isChained = earlier !== undefined && [...LISTENING_METHODS, 'once'].includes(calledName(unit, earlier) ?? '');
+  const receiver = unit.receiverId(call);
+  const earlier = unit.callOf(receiver);
+  const isChained = earlier !== undefined && [...LISTENING_METHODS, 'once'].includes(unit.callName(earlier));
   return isChained ? emitterOf(unit, earlier) : receiver;
 }
 
@@ -127,7 +125,7 @@ function emitterOf(unit: FileUnit, call: CallEvent): ValueId | undefined {
 function isOnSameClient(unit: FileUnit, connect: CallEvent, registration: CallEvent): boolean {
   const [client, emitter] = [emitterOf(unit, connect), emitterOf(unit, registration)];
   if (client === undefined || emitter === undefined) return false;
-  const access = unit.facts.values[emitter];
+  const access = unit.value(emitter);
   return (
     sameValue(unit, client, emitter) ||
     (access?.kind === 'member' && access.property === 'connection' && sameValue(unit, client, access.object))

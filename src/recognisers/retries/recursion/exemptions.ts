@@ -24,7 +24,7 @@ const MAX_HANDLER_CHAIN = 2;
  * transport failure: the function repairs or refetches the state and starts over.
  */
 export function restartsAfterRepair(program: Program, { unit, failurePaths, retriedCalls }: RecursiveRetry): boolean {
-  const refetchesInput = retriedCalls.some((call) => call.arguments.some(({ value }) => unit.facts.values[value]?.kind === 'awaited'));
+  const refetchesInput = retriedCalls.some((call) => call.arguments.some(({ value }) => unit.value(value)?.kind === 'awaited'));
   return failurePaths.every((path) => {
     if (path.failure?.by !== 'test' || isContentionPath(path) || hasDelay(path)) return false;
     const mayChangeState = path.repaired || path.possibleWaits.length > 0 || refetchesInput;

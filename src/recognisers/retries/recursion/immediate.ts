@@ -38,20 +38,19 @@ function usesUnresolvedScheduler(unit: FileUnit, { chain, closing }: Cycle): boo
 
 /** In `const link = await connect(); link.on('close', open)`, a failed `connect` throws before the listener is added. */
 function listensAfterConnecting(unit: FileUnit, { start, chain: [first] }: Cycle): boolean {
-  return (unit.index.callsOf.get(start) ?? []).some(
-    (call) => call.used === 'awaited' && call.span[1] <= (first?.call?.span[0] ?? 0) && isConnectCall(unit, call),
-  );
+  return unit
+    .callsIn(start)
+    .some((call) => call.used === 'awaited' && call.span[1] <= (first?.call?.span[0] ?? 0) && isConnectCall(unit, call));
 }
 
 /** In `runJob → finish → runJob`, `finish` may take the next job instead of the failed one. */
 function passesThroughOtherFunctions(unit: FileUnit, { chain }: Cycle): boolean {
-  const { functions } = unit.facts;
   // A synchronous `reconnect()` does not count, because restarting is its only purpose. Nor does a named Promise executor.
   return chain.some(
     ({ to, trigger, call }) =>
       trigger === 'call' &&
       call?.construct !== true &&
-      functions[to]?.name !== undefined &&
-      (functions[to].async || !isRestartFunction(unit, to)),
+      unit.function(to)?.name !== undefined &&
+      (unit.function(to)?.async === true || !isRestartFunction(unit, to)),
   );
 }

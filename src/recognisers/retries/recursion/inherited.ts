@@ -13,7 +13,6 @@ import type { RetryConstruct, Unknown } from '../../../link/program-facts.ts';
 import type { CallRef, FunctionValue } from '../../../link/values/abstract.ts';
 import { implementations } from '../../../link/values/implementations.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { calledName, receiverOf } from '../../../link/values/words.ts';
 import { isConnectCall, isConnectFunction } from '../conditions/names.ts';
 import { FAILED_ENTRY_PATH } from '../conditions/path.ts';
 import { retriedPlaces } from '../loops/describe-loop.ts';
@@ -29,8 +28,8 @@ export function inheritedRetries(program: Program, unit: FileUnit): readonly Ret
 }
 
 function retryAt(program: Program, unit: FileUnit, timer: Invocation): RetryConstruct | undefined {
-  const scheduler = unit.facts.functions[timer.from];
-  const base = unit.facts.classes[scheduler?.class ?? -1];
+  const scheduler = unit.function(timer.from);
+  const base = unit.class(scheduler?.class);
   if (scheduler === undefined || base === undefined) return undefined;
   const overrides = scheduledOverrides(program, unit, base, timer).filter((fn) => reschedulesOnFailure(program, fn, scheduler));
   const requests = overrides.flatMap((fn) => requestsOf(program, fn, scheduler));
@@ -56,18 +55,18 @@ function retryAt(program: Program, unit: FileUnit, timer: Invocation): RetryCons
 }
 
 function isOnThis(unit: FileUnit, call: CallEvent): boolean {
-  return unit.facts.values[receiverOf(unit, call) ?? -1]?.kind === 'this';
+  return unit.receiver(call)?.kind === 'this';
 }
 
 /** The subclasses' own versions of the methods that the timer calls. */
 function scheduledOverrides(program: Program, unit: FileUnit, base: ClassFacts, timer: Invocation): readonly FunctionValue[] {
   const names = callsWithin(unit, timer.to)
     .filter((call) => isOnThis(unit, call))
-    .flatMap((call) => calledName(unit, call) ?? []);
+    .flatMap((call) => unit.callName(call) || []);
   return names
     .flatMap((name) => implementations(program, unit, base.value).map((instance) => program.property(instance, name)))
     .filter((method) => method.is === 'function')
-    .filter((method) => method.unit !== unit || unit.facts.functions[method.function]?.class !== base.id);
+    .filter((method) => method.unit !== unit || unit.function(method.function)?.class !== base.id);
 }
 
 /** An override that also reschedules after a success is periodic work. */
@@ -80,8 +79,9 @@ function reschedulesOnFailure(program: Program, { unit, function: id }: Function
 
 /** The remote calls of an override outside its `catch` clauses. These are the retried calls. */
 function requestsOf(program: Program, { unit, function: id }: FunctionValue, scheduler: FunctionFacts): readonly CallRef[] {
-  return (unit.index.callsOf.get(id) ?? [])
-    .filter((call) => calledName(unit, call) !== scheduler.name && !isInCatch(unit, call))
+  return unit
+    .callsIn(id)
+    .filter((call) => unit.callName(call) !== scheduler.name && !isInCatch(unit, call))
     .map((call) => ({ unit, call }))
     .filter((ref) => reachOfCall(program, ref).locality === 'remote' || isConnectCall(unit, ref.call));
 }

@@ -4,7 +4,7 @@
  */
 import type { CallEvent, ValueId } from '../../../extract/file-facts.ts';
 import { flowsFrom } from '../../../link/dataflow/index.ts';
-import { callsNamed, callsWithin } from '../../../link/ir/calls.ts';
+import { argumentId, callsNamed, callsWithin, argumentIds } from '../../../link/ir/calls.ts';
 import { sameValue } from '../../../link/ir/same-value.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
 import type { Program } from '../../../link/values/program.ts';
@@ -17,7 +17,7 @@ export function interceptorEdges(program: Program, unit: FileUnit): readonly Inv
   return callsNamed(unit, ['use']).flatMap((registration) => {
     const client = interceptedClient(unit, registration);
     if (client === undefined) return [];
-    return localFunctionsAt(program, unit, registration.arguments[1]?.value).flatMap((handler) =>
+    return localFunctionsAt(program, unit, argumentId(registration, 1)).flatMap((handler) =>
       callsWithin(unit, handler)
         .filter((call) => passesFailedRequest(unit, call) && isSentByClient(unit, call, client) && replacesResponse(program, unit, call))
         .map((call): Invocation => ({ from: call.function, to: handler, call, trigger: 'rejected', resends: true })),
@@ -26,10 +26,10 @@ export function interceptorEdges(program: Program, unit: FileUnit): readonly Inv
 }
 
 /** Finds `client` in `client.interceptors.response.use(…)`. */
-function interceptedClient({ facts }: FileUnit, call: CallEvent): ValueId | undefined {
+function interceptedClient(unit: FileUnit, call: CallEvent): ValueId | undefined {
   let current = call.callee;
   for (const property of ['use', 'response', 'interceptors']) {
-    const access = facts.values[current];
+    const access = unit.value(current);
     if (access?.kind !== 'member' || access.property !== property) return undefined;
     current = access.object;
   }
@@ -38,23 +38,19 @@ function interceptedClient({ facts }: FileUnit, call: CallEvent): ValueId | unde
 
 /** An argument is `error.config`, or a copy of it that keeps the URL. */
 function passesFailedRequest(unit: FileUnit, call: CallEvent): boolean {
-  return flowsFrom(
-    unit,
-    call.arguments.map(({ value }) => value),
-    {
-      edges: ['spread'],
-      barrier: (value) => value.kind === 'object' && value.members.some((member) => member.kind === 'property' && member.key === 'url'),
-      matches: (value) => value.kind === 'member' && value.property === 'config' && unit.facts.values[value.object]?.kind === 'parameter',
-    },
-  ).found;
+  return flowsFrom(unit, argumentIds(call), {
+    edges: ['spread'],
+    barrier: (value) => value.kind === 'object' && value.members.some((member) => member.kind === 'property' && member.key === 'url'),
+    matches: (value) => value.kind === 'member' && value.property === 'config' && unit.value(value.object)?.kind === 'parameter',
+  }).found;
 }
 
 /** Matches `client(…)` and `client.request(…)`. Another client would bypass the interceptor. */
 function isSentByClient(unit: FileUnit, call: CallEvent, clientId: ValueId): boolean {
-  const callee = unit.facts.values[call.callee];
+  const callee = unit.callee(call);
   const senderId = callee?.kind === 'member' && callee.property === 'request' ? callee.object : call.callee;
   if (sameValue(unit, clientId, senderId)) return true;
-  const [client, sender] = [unit.facts.values[clientId], unit.facts.values[senderId]];
+  const [client, sender] = [unit.value(clientId), unit.value(senderId)];
   if (client?.kind === 'variable' && sender?.kind === 'variable') return client.binding === sender.binding;
   return client?.kind === 'import' && sender?.kind === 'import' && client.specifier === sender.specifier && client.name === sender.name;
 }
@@ -62,10 +58,12 @@ function isSentByClient(unit: FileUnit, call: CallEvent, clientId: ValueId): boo
 /** The result reaches the original caller: `return client(config).catch(…)` or `resolve(client(config))`. */
 function replacesResponse(program: Program, unit: FileUnit, call: CallEvent): boolean {
   if (call.used === 'returned') return true;
-  const { functions, calls, values } = unit.facts;
-  const fn = functions[call.function];
+  const { calls } = unit.facts;
+  const fn = unit.function(call.function);
   const returned = fn === undefined ? [] : returnsOf(program, fn);
-  const passedToCallbacks = calls.filter(({ callee }) => values[callee]?.kind === 'parameter').flatMap((callback) => callback.arguments);
+  const passedToCallbacks = calls
+    .filter(({ callee }) => unit.value(callee)?.kind === 'parameter')
+    .flatMap((callback) => callback.arguments);
   return flowsFrom(
     unit,
     [...returned, ...passedToCallbacks].flatMap(({ value }) => value ?? []),

@@ -16,7 +16,7 @@ export function retryIntervalsIn(program: Program, unit: FileUnit): readonly Fai
   const clearCalls = callsNamed(unit, ['clearInterval']);
   if (clearCalls.length === 0) return [];
   return callsNamed(unit, ['setInterval']).flatMap((call): readonly FailureCycle[] => {
-    const callback = unit.facts.values[call.arguments[0]?.value ?? -1];
+    const callback = unit.argument(call, 0);
     if (callback?.kind !== 'function' || !clearCalls.some((clear) => clear.function === callback.function)) return [];
     const paths = pathsWithoutClear(program, unit, callback.function, clearCalls);
     // An interval that can keep running after a success is a poll.
@@ -33,5 +33,5 @@ function pathsWithoutClear(program: Program, unit: FileUnit, id: FunctionId, cle
     ...semantics,
     classifyCall: (call) => (clearCalls.includes(call) ? 'exits' : semantics.classifyCall(call)),
   });
-  return [...walker.block(unit.facts.functions[id]?.body ?? [], [ENTRY_PATH]), ...walker.returns.map(({ path }) => path)];
+  return [...walker.block(unit.function(id)?.body ?? [], [ENTRY_PATH]), ...walker.returns.map(({ path }) => path)];
 }

@@ -2,12 +2,10 @@
 import type { CallEvent, FunctionId } from '../../../extract/file-facts.ts';
 import { REMOVE_LISTENER_METHOD, RETRY_HELPER_NAME } from '../../../link/heuristics/retry-scheduling.ts';
 import { callsWithin } from '../../../link/ir/calls.ts';
-import { methodName } from '../../../link/ir/chain.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
 import { defineQuery } from '../../../link/query/query.ts';
 import { calleeOf } from '../../../link/values/callee.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { calledName } from '../../../link/values/words.ts';
 import { isConnectCall, isConnectFunction } from '../conditions/names.ts';
 import { callbackRunnerOf, mayIgnoreCallback, wrappedTimer, type CallbackRunner } from './callback-runners.ts';
 import { assignedHandlerEdges, failedConnectEdges, isFailureCallback, listenerKind, observerEdges } from './event-handlers.ts';
@@ -50,8 +48,7 @@ function directEdges(program: Program, unit: FileUnit, call: CallEvent): readonl
 
 function callbackEdges(program: Program, unit: FileUnit, call: CallEvent): readonly Invocation[] {
   const callbacks = call.arguments.flatMap(({ value }, index) => localFunctionsAt(program, unit, value).map((to) => ({ to, index })));
-  if (callbacks.length === 0 || REMOVE_LISTENER_METHOD.test(calledName(unit, call) ?? '') || isRetryHelperCall(program, unit, call))
-    return [];
+  if (callbacks.length === 0 || REMOVE_LISTENER_METHOD.test(unit.callName(call)) || isRetryHelperCall(program, unit, call)) return [];
   return callbacks
     .filter(({ index }) => !mayIgnoreCallback(program, { unit, call }, index))
     .map(({ to, index }) => {
@@ -68,13 +65,13 @@ function callbackEdges(program: Program, unit: FileUnit, call: CallEvent): reado
 
 /** `withRetry(connect)` has its own policy, and is recognised as a separate site. */
 function isRetryHelperCall(program: Program, unit: FileUnit, call: CallEvent): boolean {
-  if (RETRY_HELPER_NAME.test(calledName(unit, call) ?? '')) return true;
+  if (RETRY_HELPER_NAME.test(unit.callName(call))) return true;
   const callee = calleeOf(program, { unit, call });
   return callee.is === 'operation' && callee.operation.is === 'retry';
 }
 
 function callbackTrigger(program: Program, unit: FileUnit, call: CallEvent, index: number): Invocation['trigger'] {
-  const method = methodName(unit, call);
+  const method = unit.methodName(call);
   if (method === 'catch') return 'rejected';
   if (method === 'then') return index === 0 ? 'fulfilled' : 'rejected';
   if (LISTENER_METHODS.has(method)) return listenerKind(program, unit, call);
@@ -84,7 +81,7 @@ function callbackTrigger(program: Program, unit: FileUnit, call: CallEvent, inde
 
 function isTimerCallback(program: Program, unit: FileUnit, call: CallEvent, index: number): boolean {
   const callee = calleeOf(program, { unit, call });
-  if (callee.is === 'external') return index === 0 && calledName(unit, call) === 'setTimeout';
+  if (callee.is === 'external') return index === 0 && unit.callName(call) === 'setTimeout';
   if (callee.is === 'function') return wrappedTimer(program, { unit, call }, index) !== undefined;
   if (callee.is !== 'operation' || callee.operation.is !== 'delay' || callee.operation.runs !== index) return false;
   // An interval runs whether or not anything failed, so it counts only if it connects: `setInterval(() => this.connect(), ms)`.

@@ -1,27 +1,24 @@
 /** Resolves a value to functions of the same file. Cycles are searched within one file, so imports are not followed. */
 import type { FunctionId, ValueId } from '../../../extract/file-facts.ts';
-import { methodName } from '../../../link/ir/chain.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { callOf, receiverOf } from '../../../link/values/words.ts';
 import type { Expression } from '../conditions/expressions.ts';
 
 export function localFunctionsAt(program: Program, unit: FileUnit, id: ValueId | undefined): readonly FunctionId[] {
-  const value = unit.facts.values[id ?? -1];
+  const value = unit.value(id);
   if (id === undefined || value === undefined) return [];
-  if (value.kind === 'variable')
-    return (unit.facts.bindings[value.binding]?.writes ?? []).flatMap((write) => asFunction(unit, write.value));
+  if (value.kind === 'variable') return (unit.binding(value.binding)?.writes ?? []).flatMap((write) => asFunction(unit, write.value));
   if (value.kind === 'member') return localMethods(program, unit, id, value);
-  const call = callOf(unit, id);
+  const call = unit.callOf(id);
   // `this.connect.bind(this)` stands for `this.connect`.
-  return call !== undefined && methodName(unit, call) === 'bind'
-    ? localFunctionsAt(program, unit, receiverOf(unit, call))
+  return call !== undefined && unit.methodName(call) === 'bind'
+    ? localFunctionsAt(program, unit, unit.receiverId(call))
     : asFunction(unit, id);
 }
 
 /** Resolves a member of `this`, of `exports`, or of a class or object literal in the file. */
 function localMethods(program: Program, unit: FileUnit, id: ValueId, access: Expression<'member'>): readonly FunctionId[] {
-  const object = unit.facts.values[access.object];
+  const object = unit.value(access.object);
   const isExports = object?.kind === 'global' && object.name === 'exports';
   if (!isExports && object?.kind !== 'this' && object?.kind !== 'class' && object?.kind !== 'object') return [];
   const method = program.evaluate({ unit, id });
@@ -34,7 +31,7 @@ function localMethods(program: Program, unit: FileUnit, id: ValueId, access: Exp
   return writes.length === 1 ? asFunction(unit, writes[0]?.event.value) : [];
 }
 
-function asFunction({ facts }: FileUnit, id: ValueId | undefined): readonly FunctionId[] {
-  const value = facts.values[id ?? -1];
+function asFunction(unit: FileUnit, id: ValueId | undefined): readonly FunctionId[] {
+  const value = unit.value(id);
   return value?.kind === 'function' ? [value.function] : [];
 }

@@ -181,7 +181,7 @@ function withInferredFailures(program: Program, unit: FileUnit, { start, closing
   const { trigger, from, to } = closing;
   if (trigger === 'call' && from === start)
     return withPresumedFailures(program, { unit, function: start, body: functionBody(unit, start) }, paths);
-  const isReconnectTimer = trigger === 'timer' && from !== to && RECONNECT_FUNCTION.test(unit.facts.functions[from]?.name ?? '');
+  const isReconnectTimer = trigger === 'timer' && from !== to && RECONNECT_FUNCTION.test(unit.function(from)?.name ?? '');
   return isReconnectTimer ? paths.map(markFailed) : paths;
 }
 
@@ -205,7 +205,7 @@ function countsAndDelays(program: Program, retry: RecursiveRetry): boolean {
 
 /** Records the code before the first retried call, because the attempt count depends on whether the bound is tested there. */
 function withPreamble(retry: RecursiveRetry): RecursiveRetry {
-  const body = retry.unit.facts.functions[retry.cycle.start]?.span;
+  const body = retry.unit.function(retry.cycle.start)?.span;
   if (body === undefined) return retry;
   const offsets = retry.retriedCalls.filter(({ span }) => contains(body, span)).map(({ span }) => span[0]);
   return offsets.length === 0 ? retry : { ...retry, iteration: { ...retry.iteration, beforeAttempt: [body[0], Math.min(...offsets)] } };

@@ -6,7 +6,6 @@ import { enclosing } from '../../../link/ir/enclosing.ts';
 import { nodesIn } from '../../../link/ir/nodes.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { wordOf } from '../../../link/values/words.ts';
 import { isConnectCall } from '../conditions/names.ts';
 import { testsOf } from '../conditions/path.ts';
 import { endsProcess } from '../operations/ends-process.ts';
@@ -18,11 +17,11 @@ export function reconnectsOnStatus(program: Program, { unit, cycle, failurePaths
   if (!cycle.chain.some(({ trigger }) => trigger === 'event')) return false;
   const isDisconnected = (id: ValueId): boolean => {
     const status = program.evaluate({ unit, id });
-    const name = status.is === 'constant' && typeof status.value === 'string' ? status.value : wordOf(unit, id);
+    const name = status.is === 'constant' && typeof status.value === 'string' ? status.value : unit.identifier(id);
     return DISCONNECTED_STATUS.test(name ?? '');
   };
   const findsDisconnected = ({ value, truth }: Atom): boolean => {
-    const test = unit.facts.values[value];
+    const test = unit.value(value);
     const operators = truth ? ['==', '==='] : ['!=', '!=='];
     return test?.kind === 'binary' && operators.includes(test.operator) && [test.left, test.right].some(isDisconnected);
   };
@@ -37,7 +36,7 @@ export function exitsIfReconnectFails(program: Program, unit: FileUnit, cycle: C
   if (!hasFailureEvent(cycle)) return false;
   const cycleCalls = new Set([...cycle.chain, cycle.closing].map(({ call }) => call));
   const connectCalls = [cycle.start, ...cycle.chain.map(({ to }) => to)]
-    .flatMap((id) => unit.index.callsOf.get(id) ?? [])
+    .flatMap((id) => unit.callsIn(id))
     .filter((call) => !cycleCalls.has(call) && isConnectCall(unit, call));
   return connectCalls.length > 0 && connectCalls.every((call) => alwaysExitsOnRejection(program, unit, call));
 }

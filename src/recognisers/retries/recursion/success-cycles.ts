@@ -38,17 +38,17 @@ export function countsSuccesses(program: Program, unit: FileUnit, { cycle, succe
 }
 
 /** `load(id, retriesLeft - 1)` is not a poll if its counter is named for retries, or if the cycle has no delay. */
-export function passesRetryCounter({ facts }: FileUnit, { start, closing }: Cycle, paths: readonly Path[]): boolean {
+export function passesRetryCounter(unit: FileUnit, { start, closing }: Cycle, paths: readonly Path[]): boolean {
   if (closing.trigger !== 'call' || closing.to !== start) return false;
-  const counters = (facts.functions[start]?.parameters ?? []).filter(
-    (_, index) => facts.values[closing.call?.arguments[index]?.value ?? -1]?.kind === 'binary',
+  const counters = (unit.function(start)?.parameters ?? []).filter(
+    (_, index) => unit.value(closing.call?.arguments[index]?.value)?.kind === 'binary',
   );
   return counters.some(({ name = '' }) => RETRY_COUNTER.test(name) || paths.every(isImmediate));
 }
 
 /** `if (!store.ready) return later(load)` before any request only postpones the function, and does not make it periodic. */
 export function defersStart(program: Program, unit: FileUnit, { start, chain, closing }: Cycle): boolean {
-  const body = unit.facts.functions[start]?.body ?? [];
+  const body = unit.function(start)?.body ?? [];
   const { call } = chain[0] ?? closing;
   const guardIndex = body.findIndex(
     (node) => node.kind === 'branch' && endsInReturnOrThrow(node.then) && call !== undefined && callsInBlock(node.then).includes(call),

@@ -7,7 +7,6 @@ import { nodesIn } from '../../../link/ir/nodes.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
 import { argument } from '../../../link/values/arguments.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { callOf, wordOf } from '../../../link/values/words.ts';
 import { dependsOnError } from '../conditions/error-dependence.ts';
 import { testsOf, type Path } from '../conditions/path.ts';
 import { stopReasonOfFlag } from '../iterations/lifecycle.ts';
@@ -26,16 +25,16 @@ export function isAtShutdown(program: Program, unit: FileUnit, path: Path): bool
 
 /** Matches `if (closing)` and `if (!this.running)`. A flag of an error or a message says nothing about the process. */
 function findsShutdown(unit: FileUnit, { value, truth }: Atom): boolean {
-  const flag = unit.facts.values[value];
-  const isOwnState = flag?.kind === 'variable' || (flag?.kind === 'member' && unit.facts.values[flag.object]?.kind === 'this');
-  return isOwnState && stopReasonOfFlag(wordOf(unit, value) ?? '', !truth) === 'shutdown';
+  const flag = unit.value(value);
+  const isOwnState = flag?.kind === 'variable' || (flag?.kind === 'member' && unit.value(flag.object)?.kind === 'this');
+  return isOwnState && stopReasonOfFlag(unit.identifier(value) ?? '', !truth) === 'shutdown';
 }
 
 /** Whether the block throws an error with this message, and only as in `if (closing) throw new Error(message)`. */
 function isThrownAtShutdown(program: Program, unit: FileUnit, block: Block, label: ValueId): boolean {
   const message = program.evaluate({ unit, id: label });
   const throws = nodesIn(block).filter((node) => {
-    const call = node.kind === 'throw' ? callOf(unit, node.value) : undefined;
+    const call = node.kind === 'throw' ? unit.callOf(node.value) : undefined;
     const given = call && argument(program, { unit, call }, 0);
     return given?.is === 'constant' && message.is === 'constant' && given.value === message.value;
   });

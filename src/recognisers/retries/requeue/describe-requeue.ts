@@ -2,13 +2,13 @@
 import type { CallEvent } from '../../../extract/file-facts.ts';
 import { locate, type FileUnit } from '../../../link/ir/unit.ts';
 import type { RetryConstruct } from '../../../link/program-facts.ts';
-import { calleeName } from '../../../link/values/name.ts';
+import { calleeText } from '../../../link/values/name.ts';
 
 export function describeRequeue(unit: FileUnit, call: CallEvent): RetryConstruct {
   return {
     location: locate(unit, call.span),
     form: 'queue',
-    what: `the requeue through ${calleeName(unit, call)}`,
+    what: `the requeue through ${calleeText(unit, call)}`,
     attempts: { kind: 'unknown', reason: 'the message may carry its attempt count' },
     delay: { kind: 'none' },
     jitter: { kind: 'no' },

@@ -3,9 +3,9 @@
  * In `await mailer.send(receipt); await db.update(order);`, a failed update sends the mail twice.
  */
 import { catalog } from '../../../catalog/index.ts';
+import { isAfter } from '../../../link/ir/span.ts';
 import type { Block, CallEvent } from '../../../extract/file-facts.ts';
 import { tokenise } from '../../../link/heuristics/tokenise.ts';
-import { directCalls } from '../../../link/ir/calls.ts';
 import { enclosing, isInCatchOrFinally } from '../../../link/ir/enclosing.ts';
 import { locate } from '../../../link/ir/unit.ts';
 import type { Location, RepeatedEffect } from '../../../link/program-facts.ts';
@@ -60,7 +60,8 @@ export function effectBeforeFailure(
     // Only the first write is examined, because it may be the deduplication record that protects the later ones.
     const [first] = effects;
     if (first !== undefined && isHarmful(first) && isVisibleExternally(first)) {
-      const later = directCalls(unit, handler.function)
+      const later = unit
+        .callsIn(handler.function)
         .map((call) => ({ unit, call, frame }))
         .find((next) => alwaysFollows(ref, next.call) && causesRedelivery(program, next, redelivery) && effectsAt(next).length > 0);
       if (later !== undefined) return { effect: first, laterCall: locate(unit, later.call.span) };
@@ -94,7 +95,7 @@ function alwaysFollows({ unit, call }: CallRef, later: CallEvent): boolean {
       .filter(({ region, block }) => region.kind !== 'try' || block !== region.block)
       .map(({ block }) => block);
   const [callBlocks, laterBlocks] = [blocksAround(call), blocksAround(later)];
-  if (later.span[0] < call.span[1] || !laterBlocks.every((block) => callBlocks.includes(block))) return false;
+  if (!isAfter(later, call) || !laterBlocks.every((block) => callBlocks.includes(block))) return false;
   const finishedBlocks = callBlocks.filter((block) => !laterBlocks.includes(block));
   return !finishedBlocks.flat().some(({ kind }) => kind === 'return' || kind === 'continue' || kind === 'throw');
 }

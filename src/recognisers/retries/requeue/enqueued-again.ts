@@ -9,7 +9,7 @@ import { nodesIn } from '../../../link/ir/nodes.ts';
 import type { FileUnit } from '../../../link/ir/unit.ts';
 import type { RetryConstruct } from '../../../link/program-facts.ts';
 import { calleeOf } from '../../../link/values/callee.ts';
-import { calleeName } from '../../../link/values/name.ts';
+import { calleeText } from '../../../link/values/name.ts';
 import type { Program } from '../../../link/values/program.ts';
 import { jobHandlers } from '../effects/job-handlers.ts';
 import type { DelayAndJitter } from '../policy/delay.ts';
@@ -38,7 +38,7 @@ export function reEnqueueRetries(program: Program, unit: FileUnit): readonly Ret
 
 /** Matches `job.data` and `{ ...job.data, attempt }`. */
 function isJobData(unit: FileUnit, call: CallEvent, id: ValueId): boolean {
-  const job = unit.facts.functions[call.function]?.parameters[0]?.value;
+  const job = unit.function(call.function)?.parameters[0]?.value;
   return flowsFrom(unit, id, {
     edges: ['spread'],
     matches: (value) => value.kind === 'member' && value.property === 'data' && value.object === job,
@@ -46,10 +46,10 @@ function isJobData(unit: FileUnit, call: CallEvent, id: ValueId): boolean {
 }
 
 /** `queue.add('cleanup', job.data)` adds a different job if the handler dispatches on `job.name`. */
-function isAnotherJob({ facts: { values, functions } }: FileUnit, call: CallEvent): boolean {
-  const job = functions[call.function]?.parameters[0]?.value;
+function isAnotherJob(unit: FileUnit, call: CallEvent): boolean {
+  const job = unit.function(call.function)?.parameters[0]?.value;
   const isName = (value: Value | undefined): boolean => value?.kind === 'member' && value.property === 'name' && value.object === job;
-  return !isName(values[call.arguments[0]?.value ?? -1]) && values.some(isName);
+  return !isName(unit.argument(call, 0)) && unit.facts.values.some(isName);
 }
 
 function isInHandlerOfQueue(program: Program, unit: FileUnit, call: CallEvent): boolean {
@@ -63,7 +63,7 @@ function isInHandlerOfQueue(program: Program, unit: FileUnit, call: CallEvent): 
 
 /** The handler has no branch and passes the data on unchanged, so no counter can end the retries. */
 function alwaysEnqueuesSameData(unit: FileUnit, call: CallEvent): boolean {
-  const changesData = call.arguments.some(({ value }) => unit.facts.values[value]?.kind === 'object' && isJobData(unit, call, value));
+  const changesData = call.arguments.some(({ value }) => unit.value(value)?.kind === 'object' && isJobData(unit, call, value));
   return !changesData && !nodesIn(functionBody(unit, call.function)).some(({ kind }) => kind === 'branch' || kind === 'switch');
 }
 
@@ -74,7 +74,7 @@ function delayOfJob(program: Program, unit: FileUnit, options: ValueId | undefin
   if (delay === undefined || delay.is === 'undefined') return { delay: { kind: 'none' }, jitter: { kind: 'no' } };
   if (delay.is === 'constant' && typeof delay.value === 'number')
     return { delay: { kind: 'constant', ms: delay.value }, jitter: { kind: 'no' } };
-  const growsWithoutJitter = literalProperties(unit, options ?? -1).some(({ key, value }) => key === 'delay' && isArithmetic(unit, value));
+  const growsWithoutJitter = literalProperties(unit, options).some(({ key, value }) => key === 'delay' && isArithmetic(unit, value));
   return growsWithoutJitter
     ? { delay: { kind: 'growing', shape: 'other' }, jitter: { kind: 'no' } }
     : { delay: UNRESOLVED, jitter: UNRESOLVED };
@@ -83,8 +83,8 @@ function delayOfJob(program: Program, unit: FileUnit, options: ValueId | undefin
 /** `1000 * 2 ** job.data.attempt`: nothing in it can be random. */
 function isArithmetic(unit: FileUnit, id: ValueId): boolean {
   return sourcesOf(unit, id, { edges: ['binary', 'argument'] }).values.every((value) => {
-    const call = value.kind === 'result' ? unit.facts.calls[value.call] : undefined;
-    if (call !== undefined) return /^Math\.(pow|min|max)$/.test(calleeName(unit, call));
+    const call = value.kind === 'result' ? unit.call(value.call) : undefined;
+    if (call !== undefined) return /^Math\.(pow|min|max)$/.test(calleeText(unit, call));
     if (value.kind === 'member') return ATTEMPT_MENTION.test(String(value.property));
     return value.kind === 'binary' || value.kind === 'constant';
   });

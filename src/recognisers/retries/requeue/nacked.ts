@@ -1,5 +1,6 @@
 /** Recognises `catch { channel.nack(message); }`. The broker redelivers the message immediately, so this is a retry without a delay. */
 import { requeueShape } from '../../../catalog/index.ts';
+import { startsAfter } from '../../../link/ir/span.ts';
 import type { CallEvent } from '../../../extract/file-facts.ts';
 import { callsNamed } from '../../../link/ir/calls.ts';
 import { enclosing, functionBody } from '../../../link/ir/enclosing.ts';
@@ -8,7 +9,7 @@ import type { RetryConstruct } from '../../../link/program-facts.ts';
 import { argument } from '../../../link/values/arguments.ts';
 import { libraryCalleeOf, projectCallees } from '../../../link/values/callee.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { variableNamesOf, calledName, receiverOf, wordOf, namesInExpression } from '../../../link/values/words.ts';
+import { variableNamesOf, namesInExpression } from '../../../link/values/words.ts';
 import { FAILED_ENTRY_PATH, ENTRY_PATH, testsOf, type Path } from '../conditions/path.ts';
 import { isContentionPath, isFailurePath, isImmediate } from '../loops/path-predicates.ts';
 import { pathSemanticsOf } from '../paths/semantics.ts';
@@ -29,9 +30,9 @@ export function nackRetries(program: Program, unit: FileUnit): readonly RetryCon
 function isOnBrokerChannel(program: Program, unit: FileUnit, call: CallEvent): boolean {
   const resolved = libraryCalleeOf(program, { unit, call })?.library.packages ?? [];
   if (requeueShape.packages.some((name) => resolved.includes(name))) return true;
-  const receiver = receiverOf(unit, call);
+  const receiver = unit.receiverId(call);
   // The receiver's own name counts, and so do the names of the variables that hold it.
-  const names = receiver === undefined ? [] : [wordOf(unit, receiver) ?? '', ...variableNamesOf(unit, receiver)];
+  const names = receiver === undefined ? [] : [unit.identifier(receiver) ?? '', ...variableNamesOf(unit, receiver)];
   return (
     names.some((name) => requeueShape.on.test(name)) &&
     requeueShape.packages.some((name) => program.binder.packageVersion(unit.path, name) !== undefined) &&
@@ -43,7 +44,7 @@ function isOnBrokerChannel(program: Program, unit: FileUnit, call: CallEvent): b
 export function nacksIn(program: Program, unit: FileUnit, { requeue }: { readonly requeue: boolean | 'variable' }): readonly CallEvent[] {
   return callsNamed(unit, Object.keys(requeueShape.calls)).filter((call) => {
     if (!isOnBrokerChannel(program, unit, call)) return false;
-    const flag = argument(program, { unit, call }, requeueShape.calls[calledName(unit, call) ?? ''] ?? 0);
+    const flag = argument(program, { unit, call }, requeueShape.calls[unit.callName(call)] ?? 0);
     return requeue === (flag === undefined ? true : flag.is === 'constant' ? flag.value : 'variable');
   });
 }
@@ -51,12 +52,12 @@ export function nacksIn(program: Program, unit: FileUnit, { requeue }: { readonl
 /** After `nack(message); process.exit(1)`, the restart of the process provides the delay. */
 function precedesProcessExit(unit: FileUnit, call: CallEvent): boolean {
   const blocks = enclosing(unit, call).map(({ block }) => block);
-  return callsNamed(unit, ['exit']).some((exit) => exit.span[0] > call.span[0] && blocks.some((block) => block.includes(exit)));
+  return callsNamed(unit, ['exit']).some((exit) => startsAfter(exit, call) && blocks.some((block) => block.includes(exit)));
 }
 
 function pathsToCall(program: Program, unit: FileUnit, call: CallEvent): readonly Path[] {
-  const outerCall = unit.index.passedTo.get(call.function)?.call;
-  const isInCatchCallback = outerCall !== undefined && calledName(unit, outerCall) === 'catch';
+  const outerCall = unit.passedTo(call.function)?.call;
+  const isInCatchCallback = outerCall !== undefined && unit.callName(outerCall) === 'catch';
   const walker = new PathWalker(pathSemanticsOf({ program, unit, function: call.function }));
   walker.block(functionBody(unit, call.function), [isInCatchCallback ? FAILED_ENTRY_PATH : ENTRY_PATH]);
   return walker.pathsToCall.get(call.id) ?? [];

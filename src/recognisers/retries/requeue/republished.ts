@@ -3,6 +3,7 @@
  * The message returns immediately, while the cause of the failure is probably still there.
  */
 import type { CallEvent, Span, ValueId } from '../../../extract/file-facts.ts';
+import { argumentIds } from '../../../link/ir/calls.ts';
 import { flowsFrom, sourcesOf } from '../../../link/dataflow/index.ts';
 import {
   ACK_METHOD,
@@ -12,7 +13,6 @@ import {
   RECEIVED_MESSAGE,
   SIDE_QUEUE,
 } from '../../../link/heuristics/retry-requeue.ts';
-import { methodName } from '../../../link/ir/chain.ts';
 import { enclosing, isCatchClause } from '../../../link/ir/enclosing.ts';
 import { sameValue } from '../../../link/ir/same-value.ts';
 import { contains } from '../../../link/ir/span.ts';
@@ -29,7 +29,7 @@ const BODY_PROPERTIES = new Set(['content', 'value', 'body', 'data', 'payload'])
 
 export function republishRetries(program: Program, unit: FileUnit): readonly RetryConstruct[] {
   return unit.facts.calls.flatMap((call) => {
-    if (!PUBLISH_METHOD.test(methodName(unit, call)) || !isInCatchWithoutDelay(program, unit, call)) return [];
+    if (!PUBLISH_METHOD.test(unit.methodName(call)) || !isInCatchWithoutDelay(program, unit, call)) return [];
     const message = forwardedMessage(unit, call);
     if (message === undefined || isDelayedOrDiverted(program, unit, call) || !isConsumedMessage(program, unit, call, message)) return [];
     return publishesToSourceQueue(program, unit, call, message) ? [describeRequeue(unit, call)] : [];
@@ -47,21 +47,17 @@ export function isInCatchWithoutDelay(program: Program, unit: FileUnit, call: Ca
 
 /** Finds `message` in an argument such as `message.content` or `{ messages: [{ value: message.value }] }`. */
 function forwardedMessage(unit: FileUnit, call: CallEvent): ValueId | undefined {
-  const { match } = flowsFrom(
-    unit,
-    call.arguments.map(({ value }) => value),
-    {
-      edges: ['array', 'property'],
-      matches: (value) => value.kind === 'member' && typeof value.property === 'string' && BODY_PROPERTIES.has(value.property),
-    },
-  );
-  const body = unit.facts.values[match ?? -1];
+  const { match } = flowsFrom(unit, argumentIds(call), {
+    edges: ['array', 'property'],
+    matches: (value) => value.kind === 'member' && typeof value.property === 'string' && BODY_PROPERTIES.has(value.property),
+  });
+  const body = unit.value(match);
   return body?.kind === 'member' ? body.object : undefined;
 }
 
 /** The function also calls `ack(message)`, or the client is a known broker and the variable is named like a message. */
 function isConsumedMessage(program: Program, unit: FileUnit, publish: CallEvent, message: ValueId): boolean {
-  const acks = (unit.index.callsOf.get(publish.function) ?? []).filter((call) => ACK_METHOD.test(methodName(unit, call)));
+  const acks = unit.callsIn(publish.function).filter((call) => ACK_METHOD.test(unit.methodName(call)));
   if (acks.some((ack) => ack.arguments.some(({ value }) => sameValue(unit, value, message)))) return true;
   const isBroker = callees(program, { unit, call: publish }).some(
     (callee) => callee.is === 'operation' && callee.library.category === 'broker',
@@ -71,7 +67,7 @@ function isConsumedMessage(program: Program, unit: FileUnit, publish: CallEvent,
 
 /** An option delays the message, or the name of its destination is that of a retry or dead-letter queue. */
 function isDelayedOrDiverted(program: Program, unit: FileUnit, call: CallEvent): boolean {
-  const passed = call.arguments.map(({ value }) => value);
+  const passed = argumentIds(call);
   const { values } = sourcesOf(unit, passed, { edges: ['property'] });
   const options = values.flatMap((value) => (value.kind === 'object' ? value.members : [])).filter((member) => member.kind === 'property');
   if (options.some(({ key }) => DELAY_OPTION.test(key))) return true;
@@ -82,7 +78,7 @@ function isDelayedOrDiverted(program: Program, unit: FileUnit, call: CallEvent):
 
 /** Matches a string such as `'orders.retry'`, or a variable such as `deadLetterQueue`. */
 function namesRetryOrDeadLetterQueue(program: Program, unit: FileUnit, id: ValueId): boolean {
-  const value = unit.facts.values[id];
+  const value = unit.value(id);
   if (value === undefined || value.kind === 'object') return false;
   if (value.kind === 'template') return value.quasis.some((text) => SIDE_QUEUE.test(text));
   const name = program.evaluate({ unit, id });

@@ -3,8 +3,7 @@ import type { CallEvent, ObjectMember, Span, Value, ValueId } from '../../../ext
 import { allUnits, callersOf, factsOf } from '../../../link/callgraph/callers.ts';
 import { sourcesOf } from '../../../link/dataflow/index.ts';
 import { CONSUME_METHOD, MICROSERVICE_FACTORY, SETTING_GETTER, SOURCE_OPTION } from '../../../link/heuristics/retry-requeue.ts';
-import { methodCalls } from '../../../link/ir/calls.ts';
-import { methodName } from '../../../link/ir/chain.ts';
+import { argumentId, methodCalls, argumentIds } from '../../../link/ir/calls.ts';
 import { operands } from '../../../link/ir/operands.ts';
 import { sameValue } from '../../../link/ir/same-value.ts';
 import { contains } from '../../../link/ir/span.ts';
@@ -12,7 +11,6 @@ import type { FileUnit } from '../../../link/ir/unit.ts';
 import { defineQuery } from '../../../link/query/query.ts';
 import { possibleValuesOf, type Ref } from '../../../link/values/abstract.ts';
 import type { Program } from '../../../link/values/program.ts';
-import { receiverOf } from '../../../link/values/words.ts';
 
 export function publishesToSourceQueue(program: Program, unit: FileUnit, publish: CallEvent, message: ValueId): boolean {
   const [destination, ...others] = destinationsOf(program, unit, publish, message);
@@ -33,10 +31,10 @@ export function publishesToSourceQueue(program: Program, unit: FileUnit, publish
 
 /** The queue in `sendToQueue(queue, …)`, `send({ topic })` or `publish('', queue, …)`. Routing by another exchange is unknown. */
 function destinationsOf(program: Program, unit: FileUnit, call: CallEvent, message: ValueId): readonly ValueId[] {
-  const [first, second] = call.arguments.map(({ value }) => value);
+  const [first, second] = argumentIds(call);
   if (first === undefined) return [];
-  if (unit.facts.values[first]?.kind === 'object') return queuesInOptions(unit, first);
-  const takesExchange = methodName(unit, call) === 'publish' && call.arguments.length >= 3;
+  if (unit.value(first)?.kind === 'object') return queuesInOptions(unit, first);
+  const takesExchange = unit.methodName(call) === 'publish' && call.arguments.length >= 3;
   if (!takesExchange || second === undefined) return [first];
   const exchange = program.evaluate({ unit, id: first });
   return (exchange.is === 'constant' && exchange.value === '') || isMessageField(unit, first, 'exchange', message) ? [second] : [];
@@ -44,7 +42,7 @@ function destinationsOf(program: Program, unit: FileUnit, call: CallEvent, messa
 
 /** Matches `message.fields.routingKey`, and `topic` in a handler that takes `({ topic, message })`. */
 function isOriginOfMessage(unit: FileUnit, id: ValueId, message: ValueId): boolean {
-  const [value, messageAccess] = [unit.facts.values[id], unit.facts.values[message]];
+  const [value, messageAccess] = [unit.value(id), unit.value(message)];
   if (isMessageField(unit, id, 'routingKey', message)) return true;
   return (
     value?.kind === 'member' &&
@@ -56,9 +54,8 @@ function isOriginOfMessage(unit: FileUnit, id: ValueId, message: ValueId): boole
 
 /** Matches `message.fields[name]`. */
 function isMessageField(unit: FileUnit, id: ValueId, name: string, message: ValueId): boolean {
-  const { values } = unit.facts;
-  const value = values[id];
-  const fields = value?.kind === 'member' && value.property === name ? values[value.object] : undefined;
+  const value = unit.value(id);
+  const fields = value?.kind === 'member' && value.property === name ? unit.value(value.object) : undefined;
   return fields?.kind === 'member' && fields.property === 'fields' && sameValue(unit, fields.object, message);
 }
 
@@ -77,26 +74,26 @@ function consumersContaining(program: Program, unit: FileUnit, span: Span): read
       (handler) => handler.is === 'function' && handler.unit === unit && contains(factsOf(handler)?.span ?? [0, 0], span),
     );
   return unit.facts.calls
-    .filter((call) => CONSUME_METHOD.test(methodName(unit, call)))
+    .filter((call) => CONSUME_METHOD.test(unit.methodName(call)))
     .filter((call) => contains(call.span, span) || call.arguments.some(({ value }) => isEnclosingHandler(value)));
 }
 
 /** The queue of `consume(queue, …)`. For `consumer.run(…)`, the topics of `consumer.subscribe({ topic })`. */
 function consumedQueues(unit: FileUnit, consume: CallEvent): readonly ValueId[] {
-  if (methodName(unit, consume) === 'run') {
-    const subscriptions = methodCalls(unit, 'subscribe').filter(({ object }) => sameValue(unit, object, receiverOf(unit, consume) ?? -1));
+  if (unit.methodName(consume) === 'run') {
+    const subscriptions = methodCalls(unit, 'subscribe').filter(({ object }) => sameValue(unit, object, unit.receiverId(consume)));
     return subscriptions.flatMap(({ call }) => consumedQueues(unit, call));
   }
-  const source = consume.arguments[0]?.value;
+  const source = argumentId(consume, 0);
   if (source === undefined) return [];
-  return unit.facts.values[source]?.kind === 'object' ? queuesInOptions(unit, source) : [source];
+  return unit.value(source)?.kind === 'object' ? queuesInOptions(unit, source) : [source];
 }
 
 /** The queues of `app.connectMicroservice({ options: { queue } })`, whose handlers are registered by decorators. */
 const microserviceQueues = defineQuery((program: Program): readonly Ref[] => {
   return allUnits(program).flatMap((unit) =>
     unit.facts.calls
-      .filter((call) => MICROSERVICE_FACTORY.test(methodName(unit, call)))
+      .filter((call) => MICROSERVICE_FACTORY.test(unit.methodName(call)))
       .flatMap((call) => call.arguments.flatMap(({ value }) => queuesInOptions(unit, value)))
       .flatMap((id) => resolveAtCallers(program, { unit, id })),
   );
@@ -104,7 +101,7 @@ const microserviceQueues = defineQuery((program: Program): readonly Ref[] => {
 
 /** Replaces a parameter with the argument of each caller. */
 function resolveAtCallers(program: Program, ref: Ref): readonly Ref[] {
-  const value = ref.unit.facts.values[ref.id];
+  const value = ref.unit.value(ref.id);
   if (value?.kind !== 'parameter') return [ref];
   const fn = { is: 'function', unit: ref.unit, function: value.function } as const;
   return callersOf(program, fn).flatMap((caller) => {
@@ -115,12 +112,11 @@ function resolveAtCallers(program: Program, ref: Ref): readonly Ref[] {
 
 /** The values of queue and topic options, also in nested options and constructor arguments. */
 function queuesInOptions(unit: FileUnit, id: ValueId): readonly ValueId[] {
-  const { facts } = unit;
   const propertiesOf = (value: Value): readonly Extract<ObjectMember, { kind: 'property' }>[] =>
     value.kind === 'object' ? value.members.filter((member) => member.kind === 'property') : [];
   const { values } = sourcesOf(unit, id, {
     edges: ['argument'],
-    barrier: (value) => value.kind === 'result' && facts.calls[value.call]?.construct !== true,
+    barrier: (value) => value.kind === 'result' && unit.call(value.call)?.construct !== true,
     follow: (value) => {
       if (value.kind !== 'object') return undefined;
       return propertiesOf(value)
@@ -132,8 +128,8 @@ function queuesInOptions(unit: FileUnit, id: ValueId): readonly ValueId[] {
     .flatMap(propertiesOf)
     .filter(({ key }) => SOURCE_OPTION.test(key))
     .flatMap(({ value }) => {
-      const list = facts.values[value];
-      return list?.kind === 'array' ? operands(facts, list, ['array']) : [value];
+      const list = unit.value(value);
+      return list?.kind === 'array' ? operands(unit.facts, list, ['array']) : [value];
     });
 }
 
@@ -153,9 +149,9 @@ function queueIdentifiers(program: Program, { unit, id: start }: Ref): readonly 
       if (resolved.is === 'constant') return [`text ${String(resolved.value)}`];
       return resolved.is === 'environment' ? [`variable ${resolved.name}`] : [];
     });
-    const value = unit.facts.values[id];
-    const call = value?.kind === 'result' ? unit.facts.calls[value.call] : undefined;
-    const [key] = call !== undefined && SETTING_GETTER.test(methodName(unit, call)) ? call.arguments : [];
+    const value = unit.value(id);
+    const call = value?.kind === 'result' ? unit.call(value.call) : undefined;
+    const [key] = call !== undefined && SETTING_GETTER.test(unit.methodName(call)) ? call.arguments : [];
     const setting = key && program.evaluate({ unit, id: key.value });
     return setting?.is === 'constant' ? [...names, `setting ${String(setting.value)}`] : names;
   });
@@ -163,7 +159,7 @@ function queueIdentifiers(program: Program, { unit, id: start }: Ref): readonly 
 
 /** The values that the file assigns to a field of `this`. */
 function valuesOfField(unit: FileUnit, object: ValueId, property: string | ValueId): readonly ValueId[] {
-  if (unit.facts.values[object]?.kind !== 'this') return [];
+  if (unit.value(object)?.kind !== 'this') return [];
   const writes = [...unit.index.memberWrites].flatMap(([target, all]) => (sameValue(unit, target, object) ? all : []));
   return writes.filter((write) => write.property === property).flatMap(({ event }) => event.value ?? []);
 }
