@@ -11,6 +11,28 @@ const TOOLING = ['scripts/**/*.mjs', 'bench/**/*.mjs', 'test/**/*.mjs', 'lab/**/
 
 const machine = (name) => ({ name, message: 'Only hosts and discovery touch the machine (see .dependency-cruiser.js).' });
 
+const CLOCK_AND_CHANCE = [
+  { selector: "CallExpression[callee.object.name='Date'][callee.property.name='now']", message: 'Same input, same output: the host reads the clock, once.' },
+  { selector: "NewExpression[callee.name='Date'][arguments.length=0]", message: 'Same input, same output: the host reads the clock, once.' },
+  { selector: "CallExpression[callee.object.name='Math'][callee.property.name='random']", message: 'Same input, same output: no randomness.' },
+];
+
+const TABLE = '/^(values|functions|classes|bindings|calls)$/';
+const ID_LOOKUP = 'MemberExpression[computed=true]';
+const RAW_TABLES = [
+  {
+    selector: [
+      `${ID_LOOKUP}[object.property.name=${TABLE}]:matches([object.object.name='facts'], [object.object.property.name='facts'])`,
+      `${ID_LOOKUP}[object.name=${TABLE}]:matches([property.name='id'], [property.property.name=/^(id|value|callee|object|function|class|binding|call)$/])`,
+    ].join(),
+    message: 'Use an accessor of FileUnit, such as unit.value(id) or unit.argument(call, 0).',
+  },
+  {
+    selector: ":matches(LogicalExpression[operator='??'], AssignmentPattern)[right.operator='-'][right.argument.value=1]",
+    message: 'A missing id is undefined, which the accessors of FileUnit accept.',
+  },
+];
+
 export default defineConfig(
   globalIgnores(['.cache/', 'dist/', 'dist.next-*/', 'coverage/', 'fixtures/', 'lab/.packages/', 'bench/**/corpus/', '**/node_modules/']),
   js.configs.recommended,
@@ -30,13 +52,12 @@ export default defineConfig(
     ignores: ['src/report/review/html/browser/**'],
     rules: {
       'no-restricted-globals': ['error', ...['process', 'console', 'fetch', 'setTimeout', 'setInterval', 'performance'].map(machine)],
-      'no-restricted-syntax': [
-        'error',
-        { selector: "CallExpression[callee.object.name='Date'][callee.property.name='now']", message: 'Same input, same output: the host reads the clock, once.' },
-        { selector: "NewExpression[callee.name='Date'][arguments.length=0]", message: 'Same input, same output: the host reads the clock, once.' },
-        { selector: "CallExpression[callee.object.name='Math'][callee.property.name='random']", message: 'Same input, same output: no randomness.' },
-      ],
+      'no-restricted-syntax': ['error', ...CLOCK_AND_CHANCE],
     },
+  },
+  {
+    files: ['src/{models,recognisers}/**/*.ts'],
+    rules: { 'no-restricted-syntax': ['error', ...CLOCK_AND_CHANCE, ...RAW_TABLES] },
   },
   {
     // The texts are anybody's: an expression that backtracks over them can be made to run for ever.

@@ -30,7 +30,7 @@ const crossings: Record<string, { readonly from: string; readonly code: string; 
   'analysis-through-the-door': {
     from: 'src/models/b.ts',
     code: "import { t } from '../extract/inner.ts';",
-    may: ['src/models/c.ts', "import { t } from '../link/values/inner.ts';"],
+    may: ['src/models/c.ts', "import { t } from '../link/values/index.ts';"],
   },
   'link-folders-are-ordered': { from: 'src/link/values/unlisted/a.ts', code: "import { t } from '../inner.ts';" },
   'concepts-meet-at-the-index': {
@@ -38,10 +38,10 @@ const crossings: Record<string, { readonly from: string; readonly code: string; 
     code: "import { t } from '../retries/loops/inner.ts';",
     may: ['src/recognisers/locks/b.ts', "import { t } from '../retries/index.ts';"],
   },
-  'notions-have-one-entry': {
-    from: 'src/models/sleep/a.ts',
-    code: "import { t } from '../calls/inner.ts';",
-    may: ['src/models/sleep/b.ts', "import { t } from '../calls/index.ts';"],
+  'layers-have-one-entry': {
+    from: 'src/recognisers/locks/c.ts',
+    code: "import type { T } from '../../link/values/inner.ts';",
+    may: ['src/models/calls/b.ts', "import { t } from '../../link/values/index.ts';\nimport { t as u } from './inner.ts';"],
   },
   'contexts-see-one-file': {
     from: 'src/contexts/a.ts',
@@ -176,7 +176,7 @@ beforeAll(() => {
   const empty = 'export const t = 1;\nexport type T = number;';
   for (const folder of targets) write(`${folder}/index.ts`, empty);
   for (const file of ['rules/finding.ts', 'lab/harness/proof.ts', 'src/report/inner.ts', 'src/extract/file-facts.ts']) write(file, empty);
-  for (const file of ['link/query/inner', 'link/values/inner', 'extract/inner', 'recognisers/retries/index', 'recognisers/retries/loops/inner']) write(`src/${file}.ts`, empty);
+  for (const file of ['link/query/inner', 'link/values/index', 'link/values/inner', 'extract/inner', 'recognisers/retries/index', 'recognisers/retries/loops/inner']) write(`src/${file}.ts`, empty);
   for (const file of ['index', 'inner']) write(`src/models/calls/${file}.ts`, empty);
   for (const [from, to] of upwardImports) write(from, `import { t } from '${to}';`);
   write('checklist/model/cycle.ts', "import type { own as other } from './c.ts';\nexport type T = typeof other;");

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { outgoingOf, type OutgoingFilter } from '../../src/models/outgoing.ts';
-import { describeCallPath } from '../../src/models/describe-path.ts';
+import { outgoingOf, type OutgoingFilter } from '../../src/models/summaries/outgoing.ts';
+import { describeCallPath } from '../../src/models/summaries/describe-path.ts';
 import { programOf } from '../support/program.ts';
 
 const libraries = `import axios from 'axios';\nimport { Pool } from 'pg';\nconst pool = new Pool();\n`;

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { presumedCallees } from '../../src/models/presumed.ts';
-import { isUnresolvedCallee } from '../../src/models/unresolved-clients.ts';
+import { presumedCallees } from '../../src/models/summaries/presumed.ts';
+import { isUnresolvedCallee } from '../../src/models/summaries/unresolved-clients.ts';
 import { programOf } from '../support/program.ts';
 
 /** The category of the library that the only call is presumed to use. */

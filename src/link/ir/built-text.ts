@@ -1,7 +1,7 @@
 /** The syntax of text that is built from parts: templates, `+`, `+=` and `join`. */
 import type { CallEvent, ValueId } from '../../extract/file-facts.ts';
 import { withoutCommentsIfSql } from '../sql/comments.ts';
-import { DATA_STATEMENT } from '../sql/statement-start.ts';
+import { STARTS_WITH_DATA_VERB } from '../sql/statement-start.ts';
 import { arrayElements } from './literals.ts';
 import { callsOnReceiver, defineLookup } from './lookups.ts';
 import type { FileUnit } from './unit.ts';
@@ -16,7 +16,7 @@ export const tagsOf = defineLookup<ValueId, CallEvent>(({ calls }, add) => {
 export function startsStatement(unit: FileUnit, start: ValueId): boolean {
   for (let id = start; ;) {
     const first = firstPart(unit, id);
-    if (typeof first === 'string') return DATA_STATEMENT.test(`${withoutCommentsIfSql(first)} `);
+    if (typeof first === 'string') return STARTS_WITH_DATA_VERB.test(`${withoutCommentsIfSql(first)} `);
     if (first === undefined || first >= id) return false;
     id = first;
   }

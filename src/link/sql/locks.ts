@@ -40,7 +40,7 @@ export const AGE_COMPARISON = /<|interval/i;
 export const NULL_LITERAL = /^null$/i;
 export const CLEARED_LITERAL = /^(null|false)$/i;
 /** An insert that leaves an existing row alone. */
-export const CONDITIONAL_INSERT = keywords(/\bdo\s+nothing\b|\binsert\s+ignore\b/i);
+export const INSERT_IF_ABSENT = keywords(/\bdo\s+nothing\b|\binsert\s+ignore\b/i);
 
 /**
  * Whether the condition requires a time to have passed: `now() - taken > interval '1 minute'`, `taken + ttl < now()`,

@@ -1,6 +1,5 @@
 /** The methods of arrays that call a function for each element. They finish at once, and wait for no promise that it returns. */
-import type { CallEvent } from '../../extract/file-facts.ts';
-import type { FileUnit } from '../../link/ir/unit.ts';
+import type { CallEvent, FileUnit } from '../../link/ir/index.ts';
 
 export interface ArrayCallback {
   readonly index: number;

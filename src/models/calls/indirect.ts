@@ -1,14 +1,11 @@
 /** Project functions that a call runs indirectly: through the language, a package, an event bus or a table. */
 import { dispatchers, type Dispatcher } from '../../catalog/index.ts';
-import type { FunctionId, ValueId } from '../../extract/file-facts.ts';
-import { allUnits } from '../../link/callgraph/callers.ts';
-import { INSTRUMENTATION_WRAPPER, WORK_WRAPPER } from '../../link/heuristics/callbacks.ts';
-import type { FileUnit } from '../../link/ir/unit.ts';
-import { defineQuery } from '../../link/query/query.ts';
-import { possibleValuesOf, type Abstract, type CallRef, type FunctionValue } from '../../link/values/abstract.ts';
-import { argument, argumentsFrom } from '../../link/values/arguments.ts';
-import { exportNamed } from '../../link/values/imported-name.ts';
-import type { Program } from '../../link/values/program.ts';
+import { allUnits } from '../../link/callgraph/index.ts';
+import { INSTRUMENTATION_WRAPPER, WORK_WRAPPER } from '../../link/heuristics/index.ts';
+import type { FileUnit, FunctionId, ValueId } from '../../link/ir/index.ts';
+import { defineQuery } from '../../link/query/index.ts';
+import { argument, argumentsFrom, exportNamed, possibleValuesOf } from '../../link/values/index.ts';
+import type { Abstract, CallRef, FunctionValue, Program } from '../../link/values/index.ts';
 
 /** The functions behind an unresolved callee: the target of `.call`, the handlers of an in-process bus, or a traced function. */
 export function functionsBehindCallee(program: Program, ref: CallRef): readonly FunctionValue[] {

@@ -1,10 +1,8 @@
 /** Recognises socket operations that stay on this machine. Repeating them puts no load on a remote service. */
 import { socketPackages } from '../../catalog/index.ts';
-import { SOCKET_PATH_NAME } from '../../link/heuristics/retry-safe-operations.ts';
-import { callsWithin } from '../../link/ir/calls.ts';
-import type { FunctionValue, Ref } from '../../link/values/abstract.ts';
-import { callees, type Callee } from '../../link/values/callee.ts';
-import type { Program } from '../../link/values/program.ts';
+import { SOCKET_PATH_NAME } from '../../link/heuristics/index.ts';
+import { callsWithin } from '../../link/ir/index.ts';
+import { callees, type Callee, type FunctionValue, type Program, type Ref } from '../../link/values/index.ts';
 
 /** Whether the function connects to a Unix socket: `net.createConnection('/run/agent.sock')`. */
 export function opensLocalSocket(program: Program, { unit, function: id, frame }: FunctionValue): boolean {

@@ -1,14 +1,9 @@
 /** Whether one call may cross the network, judged by its callee alone. `reach.ts` adds all that the call runs. */
 import { localPackages, processPackages } from '../../catalog/index.ts';
-import type { CallEvent } from '../../extract/file-facts.ts';
-import { factsOf } from '../../link/callgraph/callers.ts';
-import { ERROR_FIRST_PARAMETER, TAKES_LISTENER } from '../../link/heuristics/callbacks.ts';
-import { STORE_OR_COLLECTION_METHOD } from '../../link/heuristics/unresolved-clients.ts';
-import { isUsedAsPromise } from '../../link/ir/calls.ts';
-import { PROMISE_JOINS } from '../../link/ir/promise.ts';
-import type { CallRef } from '../../link/values/abstract.ts';
-import { callees, type Callee } from '../../link/values/callee.ts';
-import type { Program } from '../../link/values/program.ts';
+import { factsOf } from '../../link/callgraph/index.ts';
+import { ERROR_FIRST_PARAMETER, STORE_OR_COLLECTION_METHOD, TAKES_LISTENER } from '../../link/heuristics/index.ts';
+import { isUsedAsPromise, PROMISE_JOINS, type CallEvent } from '../../link/ir/index.ts';
+import { callees, type Callee, type CallRef, type Program } from '../../link/values/index.ts';
 
 /** 'remote' is a network operation in the catalog. 'unknown' is an unresolved call that may be one. */
 export type Locality = 'remote' | 'unknown' | 'local';

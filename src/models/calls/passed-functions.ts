@@ -1,13 +1,9 @@
 /** Finds the functions that are passed to a call by reference and run before it completes: `withRetry(readStock)`. */
-import type { CallEvent, FunctionFacts } from '../../extract/file-facts.ts';
-import { factsOf } from '../../link/callgraph/callers.ts';
-import { limits } from '../../link/query/limits.ts';
-import { defineQuery } from '../../link/query/query.ts';
-import { possibleValuesOf, type Abstract, type CallRef, type FunctionValue, type ParameterValue } from '../../link/values/abstract.ts';
-import { argumentRef } from '../../link/values/arguments.ts';
-import { callees, type Callee, type OperationCallee } from '../../link/values/callee.ts';
-import type { Program } from '../../link/values/program.ts';
-import { isBuiltinMethodName } from '../../link/values/builtin-methods.ts';
+import { factsOf } from '../../link/callgraph/index.ts';
+import type { CallEvent, FunctionFacts } from '../../link/ir/index.ts';
+import { defineQuery, limits } from '../../link/query/index.ts';
+import { argumentRef, callees, isBuiltinMethodName, possibleValuesOf } from '../../link/values/index.ts';
+import type { Abstract, Callee, CallRef, FunctionValue, OperationCallee, ParameterValue, Program } from '../../link/values/index.ts';
 import { arrayCallbackOf } from './array-callbacks.ts';
 import { functionsBehindCallee } from './indirect.ts';
 import { callsRunNow } from './run-now.ts';

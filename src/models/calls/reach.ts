@@ -1,15 +1,9 @@
 /** Lists the remote calls that a function reaches through resolved calls, including deferred callbacks. Call paths are not recorded. */
-import type { CallEvent } from '../../extract/file-facts.ts';
-import { factsOf, type FunctionRef } from '../../link/callgraph/callers.ts';
-import { defineSummary } from '../../link/callgraph/summary.ts';
-import { argumentId, callsIncludingCallbacks, callsWithin } from '../../link/ir/calls.ts';
-import { chainOf } from '../../link/ir/chain.ts';
-import { limits } from '../../link/query/limits.ts';
-import type { Abstract, CallRef, FunctionValue } from '../../link/values/abstract.ts';
-import { argument } from '../../link/values/arguments.ts';
-import type { Callee } from '../../link/values/callee.ts';
-import type { Program } from '../../link/values/program.ts';
-import { previousCallInChain } from '../../link/values/words.ts';
+import { defineSummary, factsOf, type FunctionRef } from '../../link/callgraph/index.ts';
+import { argumentId, callsIncludingCallbacks, callsWithin, chainOf, type CallEvent } from '../../link/ir/index.ts';
+import { limits } from '../../link/query/index.ts';
+import { argument, previousCallInChain } from '../../link/values/index.ts';
+import type { Abstract, Callee, CallRef, FunctionValue, Program } from '../../link/values/index.ts';
 import { arrayCallbackOf } from './array-callbacks.ts';
 import { listensOnPort, opensLocalSocket } from './local-socket.ts';
 import { accessesLocalFile, continuesChain, localityOfCallee, type Locality } from './locality.ts';

@@ -1,14 +1,9 @@
 /** Separates the calls that run as part of a function from those in callbacks that run later. */
-import type { CallEvent, FunctionFacts, FunctionId } from '../../extract/file-facts.ts';
-import { DEFERS_CALLBACK, HANDLER_PARAMETERS, STORES_CALLBACK } from '../../link/heuristics/callbacks.ts';
-import { callsInPlace } from '../../link/ir/called-in-place.ts';
-import { callsIncludingCallbacks } from '../../link/ir/calls.ts';
-import { returnsOf } from '../../link/ir/exits.ts';
-import type { FileUnit } from '../../link/ir/unit.ts';
-import { defineLocalQuery } from '../../link/query/query.ts';
-import type { CallRef } from '../../link/values/abstract.ts';
-import { callees } from '../../link/values/callee.ts';
-import type { Program } from '../../link/values/program.ts';
+import { DEFERS_CALLBACK, HANDLER_PARAMETERS, STORES_CALLBACK } from '../../link/heuristics/index.ts';
+import { callsIncludingCallbacks, callsInPlace, returnsOf } from '../../link/ir/index.ts';
+import type { CallEvent, FileUnit, FunctionFacts, FunctionId } from '../../link/ir/index.ts';
+import { defineLocalQuery } from '../../link/query/index.ts';
+import { callees, type CallRef, type Program } from '../../link/values/index.ts';
 import { arrayCallbackOf } from './array-callbacks.ts';
 import { isInBackground } from './waited.ts';
 

@@ -1,12 +1,7 @@
 /** Finds calls that run unanalysed code. A search that finds nothing proves a region safe only if all its code was analysed. */
-import { TAKES_LISTENER } from '../../link/heuristics/callbacks.ts';
-import { LOG_METHOD } from '../../link/heuristics/error-handling.ts';
-import { PLAIN_WRITE_METHOD } from '../../link/heuristics/side-effects.ts';
-import { hasCallback, isUsedAsPromise } from '../../link/ir/calls.ts';
-import { possibleValuesOf, type CallRef } from '../../link/values/abstract.ts';
-import { argumentsFrom } from '../../link/values/arguments.ts';
-import type { Callee } from '../../link/values/callee.ts';
-import type { Program } from '../../link/values/program.ts';
+import { LOG_METHOD, PLAIN_WRITE_METHOD, TAKES_LISTENER } from '../../link/heuristics/index.ts';
+import { hasCallback, isUsedAsPromise } from '../../link/ir/index.ts';
+import { argumentsFrom, possibleValuesOf, type Callee, type CallRef, type Program } from '../../link/values/index.ts';
 import { arrayCallbackOf } from './array-callbacks.ts';
 import { isFromLocalPackage, isStandardMethod, PROMISE_METHODS } from './locality.ts';
 import { argumentsRun, functionsRunBy, isInlineInCall } from './passed-functions.ts';

@@ -1,11 +1,8 @@
 /** Names the awaited calls that the analysis could not follow. */
 import { search } from '../../link/dataflow/index.ts';
-import type { FileUnit } from '../../link/ir/unit.ts';
+import type { FileUnit } from '../../link/ir/index.ts';
 import type { NamedCall } from '../../link/program-facts.ts';
-import type { CallRef } from '../../link/values/abstract.ts';
-import { callees } from '../../link/values/callee.ts';
-import { namedCall } from '../../link/values/named-call.ts';
-import type { Program } from '../../link/values/program.ts';
+import { callees, namedCall, type CallRef, type Program } from '../../link/values/index.ts';
 import { callsRunNow } from './run-now.ts';
 import { awaitsUnresolved, hasUnresolvedCallee } from './unresolved-waits.ts';
 

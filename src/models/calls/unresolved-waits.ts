@@ -1,19 +1,12 @@
 /** Recognises awaited calls of unresolved code, whose effect and duration are unknown. */
-import type { CallEvent, ValueId } from '../../extract/file-facts.ts';
-import { withoutContext } from '../../link/callgraph/summary.ts';
+import { withoutContext } from '../../link/callgraph/index.ts';
 import { callsBehind } from '../../link/dataflow/index.ts';
-import { TRANSACTION_METHOD } from '../../link/heuristics/callbacks.ts';
-import { argumentId, argumentIds, callsNamed, isUsedAsPromise } from '../../link/ir/calls.ts';
-import { callsOnReceiver } from '../../link/ir/lookups.ts';
-import { rootOf } from '../../link/ir/operands.ts';
-import { PROMISE_JOINS } from '../../link/ir/promise.ts';
-import type { FileUnit } from '../../link/ir/unit.ts';
-import { limits } from '../../link/query/limits.ts';
-import { defineFunctionQuery, defineLocalQuery } from '../../link/query/query.ts';
-import { possibleValuesOf, type CallRef, type FunctionValue } from '../../link/values/abstract.ts';
-import { callees, type Callee } from '../../link/values/callee.ts';
-import type { Program } from '../../link/values/program.ts';
-import { isBuiltinMethodName } from '../../link/values/builtin-methods.ts';
+import { TRANSACTION_METHOD } from '../../link/heuristics/index.ts';
+import { argumentId, argumentIds, callsNamed, callsOnReceiver, isUsedAsPromise, PROMISE_JOINS, rootOf } from '../../link/ir/index.ts';
+import type { CallEvent, FileUnit, ValueId } from '../../link/ir/index.ts';
+import { defineFunctionQuery, defineLocalQuery, limits } from '../../link/query/index.ts';
+import { callees, isBuiltinMethodName, possibleValuesOf } from '../../link/values/index.ts';
+import type { Callee, CallRef, FunctionValue, Program } from '../../link/values/index.ts';
 import { arrayCallbackOf } from './array-callbacks.ts';
 import { callsRunNow } from './run-now.ts';
 import { isWaitedFor, lastOfChain } from './waited.ts';

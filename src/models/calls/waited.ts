@@ -1,16 +1,19 @@
 /** Whether anything waits for the promise of a call. */
-import type { CallEvent, CallId, FunctionId, ValueId } from '../../extract/file-facts.ts';
-import { callsBehind } from '../../link/dataflow/index.ts';
-import { Mentions } from '../../link/dataflow/mentions.ts';
-import { ADDS_LISTENER, COLLECTS_TASKS } from '../../link/heuristics/callbacks.ts';
-import { callsNamed, enclosingCallbackCalls, argumentIds } from '../../link/ir/calls.ts';
-import { callsOnReceiver } from '../../link/ir/lookups.ts';
-import { operands } from '../../link/ir/operands.ts';
-import { isPromiseClass, PROMISE_JOINS } from '../../link/ir/promise.ts';
-import type { FileUnit } from '../../link/ir/unit.ts';
-import { usesIn } from '../../link/ir/uses.ts';
-import { defineLocalQuery } from '../../link/query/query.ts';
-import type { CallRef } from '../../link/values/abstract.ts';
+import { callsBehind, Mentions } from '../../link/dataflow/index.ts';
+import { ADDS_LISTENER, COLLECTS_TASKS } from '../../link/heuristics/index.ts';
+import {
+  argumentIds,
+  callsNamed,
+  callsOnReceiver,
+  enclosingCallbackCalls,
+  isPromiseClass,
+  operands,
+  PROMISE_JOINS,
+  usesIn,
+} from '../../link/ir/index.ts';
+import type { CallEvent, CallId, FileUnit, FunctionId, ValueId } from '../../link/ir/index.ts';
+import { defineLocalQuery } from '../../link/query/index.ts';
+import type { CallRef } from '../../link/values/index.ts';
 
 type Waited = Pick<CallRef, 'unit' | 'call'>;
 

@@ -1,5 +1,4 @@
 /** Which values a time is computed from, through conversions such as `at.getTime()` and shifts such as `addHours(at, 2)`. */
-import type { CallEvent, ValueId } from '../../extract/file-facts.ts';
 import { search } from '../../link/dataflow/index.ts';
 import {
   TIME_CONVERSION_FUNCTION,
@@ -8,10 +7,8 @@ import {
   TIME_SHIFT_METHOD,
   TIME_SHIFTER,
   TO_SECONDS,
-} from '../../link/heuristics/time-names.ts';
-import { argumentIds } from '../../link/ir/calls.ts';
-import { operands } from '../../link/ir/operands.ts';
-import type { FileUnit } from '../../link/ir/unit.ts';
+} from '../../link/heuristics/index.ts';
+import { argumentIds, operands, type CallEvent, type FileUnit, type ValueId } from '../../link/ir/index.ts';
 
 interface Conversion {
   /** The values that may be the input time, the most likely first. */

@@ -1,15 +1,9 @@
 /** How much randomness an identifier contains in addition to a clock reading. */
-import type { CallEvent, Value, ValueId } from '../../extract/file-facts.ts';
-import { presentIds } from '../../link/ir/missing-ids.ts';
-import { UNIQUE_GENERATOR } from '../../link/heuristics/clock-ids.ts';
-import { argumentId, argumentIds } from '../../link/ir/calls.ts';
-import { literalAt } from '../../link/ir/literals.ts';
-import { operands } from '../../link/ir/operands.ts';
-import type { FileUnit } from '../../link/ir/unit.ts';
-import { limits } from '../../link/query/limits.ts';
-import { callees, type Callee } from '../../link/values/callee.ts';
-import type { Program } from '../../link/values/program.ts';
-import { previousCallInChain } from '../../link/values/words.ts';
+import { UNIQUE_GENERATOR } from '../../link/heuristics/index.ts';
+import { argumentId, argumentIds, literalAt, operands, presentIds } from '../../link/ir/index.ts';
+import type { CallEvent, FileUnit, Value, ValueId } from '../../link/ir/index.ts';
+import { limits } from '../../link/query/index.ts';
+import { callees, previousCallInChain, type Callee, type Program } from '../../link/values/index.ts';
 
 export type Entropy = 'none' | 'short' | 'enough' | 'unknown';
 

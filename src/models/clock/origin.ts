@@ -1,18 +1,9 @@
 /** Where a time comes from: a reading of this process's clock, or a field of a record. */
-import type { CallEvent, FunctionFacts, Value, ValueId } from '../../extract/file-facts.ts';
-import { argumentIds } from '../../link/ir/calls.ts';
-import { presentIds } from '../../link/ir/missing-ids.ts';
-import { CLOCK_METHOD, INJECTED_CLOCK, isChangeTime, isDurationName, isTime } from '../../link/heuristics/time-names.ts';
-import { returnsOf } from '../../link/ir/exits.ts';
-import { literalAt } from '../../link/ir/literals.ts';
-import { ALIAS, operands } from '../../link/ir/operands.ts';
-import type { FileUnit } from '../../link/ir/unit.ts';
-import { limits } from '../../link/query/limits.ts';
-import { defineQuery } from '../../link/query/query.ts';
-import { exceeds, recall, traced, type Traced } from '../../link/query/truncation.ts';
-import type { CallRef } from '../../link/values/abstract.ts';
-import { callees, type Callee } from '../../link/values/callee.ts';
-import type { Program } from '../../link/values/program.ts';
+import { CLOCK_METHOD, INJECTED_CLOCK, isChangeTime, isDurationName, isTime } from '../../link/heuristics/index.ts';
+import { ALIAS, argumentIds, literalAt, operands, presentIds, returnsOf } from '../../link/ir/index.ts';
+import type { CallEvent, FileUnit, FunctionFacts, Value, ValueId } from '../../link/ir/index.ts';
+import { defineQuery, exceeds, limits, recall, traced, type Traced } from '../../link/query/index.ts';
+import { callees, type Callee, type CallRef, type Program } from '../../link/values/index.ts';
 import { conversionOf } from './conversions.ts';
 import { ownConversionAt } from './own-converters.ts';
 

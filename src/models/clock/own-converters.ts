@@ -1,12 +1,7 @@
 /** Recognises a project's time converter by its body: `const ms = (text) => Date.parse(text) || 0`. */
-import type { FunctionFacts, ValueId } from '../../extract/file-facts.ts';
-import { isAmong } from '../../link/ir/missing-ids.ts';
-import { returnsOf } from '../../link/ir/exits.ts';
-import type { FileUnit } from '../../link/ir/unit.ts';
-import { defineQuery } from '../../link/query/query.ts';
-import type { Ref } from '../../link/values/abstract.ts';
-import { libraryCallees, projectCallees } from '../../link/values/callee.ts';
-import type { Program } from '../../link/values/program.ts';
+import { isAmong, returnsOf, type FileUnit, type FunctionFacts, type ValueId } from '../../link/ir/index.ts';
+import { defineQuery } from '../../link/query/index.ts';
+import { libraryCallees, projectCallees, type Program, type Ref } from '../../link/values/index.ts';
 import { conversionOf, derivationOf, timeInputsOf } from './conversions.ts';
 
 interface OwnConversion {

@@ -1,13 +1,9 @@
 /** What callers pass for a time that a function receives as a parameter. */
-import type { FunctionId, ValueId } from '../../extract/file-facts.ts';
-import { callersByName } from '../../link/callgraph/callers.ts';
+import { callersByName } from '../../link/callgraph/index.ts';
 import { search } from '../../link/dataflow/index.ts';
-import { literalProperty } from '../../link/ir/literals.ts';
-import type { FileUnit } from '../../link/ir/unit.ts';
-import { exceeds } from '../../link/query/truncation.ts';
-import type { CallRef, Ref } from '../../link/values/abstract.ts';
-import { callees } from '../../link/values/callee.ts';
-import type { Program } from '../../link/values/program.ts';
+import { literalProperty, type FileUnit, type FunctionId, type ValueId } from '../../link/ir/index.ts';
+import { exceeds } from '../../link/query/index.ts';
+import { callees, type CallRef, type Program, type Ref } from '../../link/values/index.ts';
 import { baseTimesOf } from './conversions.ts';
 import { clockReadingAt, type ClockReading } from './origin.ts';
 

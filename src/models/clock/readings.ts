@@ -1,12 +1,9 @@
 /** Which calls and expressions give the current time, and in what unit. */
-import type { CallEvent, ValueId } from '../../extract/file-facts.ts';
 import { flowsFrom } from '../../link/dataflow/index.ts';
-import { CLOCK_METHOD, TO_SECONDS } from '../../link/heuristics/time-names.ts';
-import { literalAt } from '../../link/ir/literals.ts';
-import type { FileUnit } from '../../link/ir/unit.ts';
-import { defineQuery } from '../../link/query/query.ts';
-import type { Ref } from '../../link/values/abstract.ts';
-import type { Program } from '../../link/values/program.ts';
+import { CLOCK_METHOD, TO_SECONDS } from '../../link/heuristics/index.ts';
+import { literalAt, type CallEvent, type FileUnit, type ValueId } from '../../link/ir/index.ts';
+import { defineQuery } from '../../link/query/index.ts';
+import type { Program, Ref } from '../../link/values/index.ts';
 import { derivationOf, timeInputsOf } from './conversions.ts';
 import { clockReadingAt, MS_PER_SECOND, readingTakenBy, type ClockReading } from './origin.ts';
 

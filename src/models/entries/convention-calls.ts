@@ -1,16 +1,11 @@
 /** Entry points that a call of a server convention defines: `Deno.serve(handle)`, `onCall(handle)`, `createServerFn().handler(handle)`. */
 import { serverConventions, type ServerCall, type ServerConvention } from '../../catalog/index.ts';
-import type { CallEvent } from '../../extract/file-facts.ts';
 import { sourcesOf } from '../../link/dataflow/index.ts';
-import { EVENT_TRIGGER, SCHEDULE_TRIGGER } from '../../link/heuristics/serverless.ts';
-import { argumentId, argumentIds } from '../../link/ir/calls.ts';
-import type { FileUnit } from '../../link/ir/unit.ts';
-import { defineQuery } from '../../link/query/query.ts';
-import type { CallRef, FunctionValue } from '../../link/values/abstract.ts';
-import { calleeText } from '../../link/values/name.ts';
-import type { Program } from '../../link/values/program.ts';
-import { serverPlacesOf } from '../../link/values/server-places.ts';
-import { textOf, variableNamesOf } from '../../link/values/words.ts';
+import { EVENT_TRIGGER, SCHEDULE_TRIGGER } from '../../link/heuristics/index.ts';
+import { argumentId, argumentIds, type CallEvent, type FileUnit } from '../../link/ir/index.ts';
+import { defineQuery } from '../../link/query/index.ts';
+import { calleeText, serverPlacesOf, textOf, variableNamesOf } from '../../link/values/index.ts';
+import type { CallRef, FunctionValue, Program } from '../../link/values/index.ts';
 import type { Entry } from './entries.ts';
 import { methodsOf, writtenProperties } from './exported-handlers.ts';
 import { functionsByPath, functionsOf } from './handlers.ts';

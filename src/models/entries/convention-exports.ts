@@ -1,10 +1,9 @@
 /** Entry points that a file exports under a server convention: routes, loaders, actions and a platform's functions. */
 import { nextServer } from '../../catalog/index.ts';
-import { factsOf } from '../../link/callgraph/callers.ts';
-import type { FileUnit } from '../../link/ir/unit.ts';
-import { defineQuery } from '../../link/query/query.ts';
-import type { Program } from '../../link/values/program.ts';
-import { textOf } from '../../link/values/words.ts';
+import { factsOf } from '../../link/callgraph/index.ts';
+import type { FileUnit } from '../../link/ir/index.ts';
+import { defineQuery } from '../../link/query/index.ts';
+import { textOf, type Program } from '../../link/values/index.ts';
 import type { Entry } from './entries.ts';
 import { exportedHandlers, writtenProperties, type ExportedHandler } from './exported-handlers.ts';
 import { handlerPlaces, routeOf, type RoutePlace } from './route-files.ts';

@@ -1,12 +1,10 @@
 /** Reads the AWS Lambda functions, with their time limits, from Serverless Framework, CloudFormation and SAM manifests. */
-import type { HandlerOperation } from '../../catalog/schema.ts';
 import { directoryOf } from '../../base/directory-of.ts';
-import { BUILD_FOLDER } from '../../link/heuristics/entry-points.ts';
+import type { HandlerOperation } from '../../catalog/schema.ts';
+import { BUILD_FOLDER } from '../../link/heuristics/index.ts';
 import type { Location } from '../../link/program-facts.ts';
-import { defineQuery } from '../../link/query/query.ts';
-import { exceeds } from '../../link/query/truncation.ts';
-import { memberOf } from '../../link/values/plain-data.ts';
-import type { ManifestHost, Program } from '../../link/values/program.ts';
+import { defineQuery, exceeds } from '../../link/query/index.ts';
+import { ownProperty, type ManifestHost, type Program } from '../../link/values/index.ts';
 
 export interface DeployedFunction {
   readonly name: string;
@@ -61,8 +59,8 @@ export function resourcesAround(program: Program, path: string, type: string): r
   const segments = path.split('/');
   return segments
     .flatMap((_segment, length) => manifestsIn(program, segments.slice(0, length).join('/'), manifests))
-    .flatMap(({ document }) => entries(memberOf(memberOf(document, 'resources') ?? document, 'Resources')))
-    .flatMap(([, resource]) => (memberOf(resource, 'Type') === type ? [memberOf(resource, 'Properties')] : []));
+    .flatMap(({ document }) => entries(ownProperty(ownProperty(document, 'resources') ?? document, 'Resources')))
+    .flatMap(([, resource]) => (ownProperty(resource, 'Type') === type ? [ownProperty(resource, 'Properties')] : []));
 }
 
 const functionsIn = defineQuery((program: Program, directory: string, host: ManifestHost): readonly DeployedFunction[] =>
@@ -101,32 +99,34 @@ interface Written {
 }
 
 function ofServerless(document: unknown): readonly Written[] {
-  const provider = memberOf(document, 'provider');
-  if ((memberOf(provider, 'name') ?? provider) !== 'aws') return [];
-  const functions = memberOf(document, 'functions');
+  const provider = ownProperty(document, 'provider');
+  if ((ownProperty(provider, 'name') ?? provider) !== 'aws') return [];
+  const functions = ownProperty(document, 'functions');
   return (Array.isArray(functions) ? functions : [functions]).flatMap(entries).map(([name, one]) => ({
     name,
-    handler: memberOf(one, 'handler'),
-    timeout: memberOf(one, 'timeout') ?? memberOf(provider, 'timeout') ?? byDefault.serverless,
-    events: list(memberOf(one, 'events')).flatMap((event) => (typeof event === 'string' ? [event] : entries(event).map(([kind]) => kind))),
+    handler: ownProperty(one, 'handler'),
+    timeout: ownProperty(one, 'timeout') ?? ownProperty(provider, 'timeout') ?? byDefault.serverless,
+    events: list(ownProperty(one, 'events')).flatMap((event) =>
+      typeof event === 'string' ? [event] : entries(event).map(([kind]) => kind),
+    ),
   }));
 }
 
 function ofCloudFormation(document: unknown): readonly Written[] {
-  const common = memberOf(memberOf(document, 'Globals'), 'Function');
-  return entries(memberOf(document, 'Resources')).flatMap(([name, resource]) => {
-    const type = memberOf(resource, 'Type');
-    const properties = memberOf(resource, 'Properties');
+  const common = ownProperty(ownProperty(document, 'Globals'), 'Function');
+  return entries(ownProperty(document, 'Resources')).flatMap(([name, resource]) => {
+    const type = ownProperty(resource, 'Type');
+    const properties = ownProperty(resource, 'Properties');
     const shared = type === 'AWS::Serverless::Function' ? common : undefined;
     if (shared === undefined && type !== 'AWS::Lambda::Function' && type !== 'AWS::Serverless::Function') return [];
-    const said = (key: string): unknown => memberOf(properties, key) ?? memberOf(shared, key);
+    const said = (key: string): unknown => ownProperty(properties, key) ?? ownProperty(shared, key);
     return [
       {
         name,
         handler: said('Handler'),
         code: said('CodeUri'),
         timeout: said('Timeout') ?? byDefault.cloudFormation,
-        events: entries(memberOf(properties, 'Events')).map(([, event]) => String(memberOf(event, 'Type'))),
+        events: entries(ownProperty(properties, 'Events')).map(([, event]) => String(ownProperty(event, 'Type'))),
       },
     ];
   });

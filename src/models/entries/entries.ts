@@ -1,16 +1,11 @@
 /** Finds the entry points of a file: the handlers of requests, messages, jobs and schedules. */
 import type { HandlerOperation, LibraryFacts } from '../../catalog/schema.ts';
-import { argumentId } from '../../link/ir/calls.ts';
-import type { CallEvent, LoopRegion, Span } from '../../extract/file-facts.ts';
-import { operationsIn, type FoundCall } from '../../link/callgraph/search.ts';
-import { SERVER_LIFECYCLE_HOOK } from '../../link/heuristics/entry-points.ts';
-import type { FileUnit } from '../../link/ir/unit.ts';
+import { operationsIn, type FoundCall } from '../../link/callgraph/index.ts';
+import { SERVER_LIFECYCLE_HOOK } from '../../link/heuristics/index.ts';
+import { argumentId, type CallEvent, type FileUnit, type LoopRegion, type Span } from '../../link/ir/index.ts';
 import type { PollerKind } from '../../link/program-facts.ts';
-import { defineQuery } from '../../link/query/query.ts';
-import type { Abstract, FunctionValue, Ref } from '../../link/values/abstract.ts';
-import { stringOf } from '../../link/values/constant-string.ts';
-import { calleeText } from '../../link/values/name.ts';
-import type { Program } from '../../link/values/program.ts';
+import { defineQuery } from '../../link/query/index.ts';
+import { calleeText, stringOf, type Abstract, type FunctionValue, type Program, type Ref } from '../../link/values/index.ts';
 import { fileEntries } from './file-routes.ts';
 import { decoratedFunctions, functionsByPath, handlerArguments } from './handlers.ts';
 import { resolverEntries } from './resolvers.ts';

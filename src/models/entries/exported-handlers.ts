@@ -1,10 +1,7 @@
 /** The functions behind the exports that a framework or platform calls. */
-import type { Span, ValueId } from '../../extract/file-facts.ts';
-import { factsOf } from '../../link/callgraph/callers.ts';
-import { membersAsWritten } from '../../link/ir/written-members.ts';
-import type { FileUnit } from '../../link/ir/unit.ts';
-import { possibleValuesOf, type FunctionValue } from '../../link/values/abstract.ts';
-import type { Program } from '../../link/values/program.ts';
+import { factsOf } from '../../link/callgraph/index.ts';
+import { membersAsWritten, type FileUnit, type Span, type ValueId } from '../../link/ir/index.ts';
+import { possibleValuesOf, type FunctionValue, type Program } from '../../link/values/index.ts';
 import { functionsOf } from './handlers.ts';
 
 export interface ExportedHandler {

@@ -1,9 +1,7 @@
 /** Finds entry points that no library registers: those of the server conventions, and exports that a platform calls by name. */
-import type { FunctionId } from '../../extract/file-facts.ts';
-import { EVENT_PARAMETER, EVENT_TYPE, HTTP_EVENT_TYPE, SCHEDULE_EVENT_TYPE } from '../../link/heuristics/entry-points.ts';
-import type { FileUnit } from '../../link/ir/unit.ts';
-import { possibleValuesOf, type FunctionValue } from '../../link/values/abstract.ts';
-import type { Program } from '../../link/values/program.ts';
+import { EVENT_PARAMETER, EVENT_TYPE, HTTP_EVENT_TYPE, SCHEDULE_EVENT_TYPE } from '../../link/heuristics/index.ts';
+import type { FileUnit, FunctionId } from '../../link/ir/index.ts';
+import { possibleValuesOf, type FunctionValue, type Program } from '../../link/values/index.ts';
 import { conventionCalls } from './convention-calls.ts';
 import { conventionExports } from './convention-exports.ts';
 import { functionsDeployedFrom } from './deployed-functions.ts';

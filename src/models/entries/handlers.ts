@@ -1,10 +1,8 @@
 /** The handlers of a registration: its arguments, `app.get(path, wrap(handler))`, or the method that it decorates. */
 import type { HandlerOperation } from '../../catalog/schema.ts';
-import { exceeds } from '../../link/query/truncation.ts';
-import { possibleValuesOf, type Abstract, type CallRef, type FunctionValue, type Ref } from '../../link/values/abstract.ts';
-import { argument, optionsArgument } from '../../link/values/arguments.ts';
-import { optionAt } from '../../link/values/option-path.ts';
-import type { Program } from '../../link/values/program.ts';
+import { exceeds } from '../../link/query/index.ts';
+import { argument, optionAt, optionsArgument, possibleValuesOf } from '../../link/values/index.ts';
+import type { Abstract, CallRef, FunctionValue, Program, Ref } from '../../link/values/index.ts';
 import { membersOf } from './public-members.ts';
 
 export function handlerArguments(program: Program, ref: CallRef, operation: HandlerOperation): readonly FunctionValue[] {

@@ -1,19 +1,9 @@
 /** Job and message handlers that a file registers through the project's own helpers and base classes. */
-import type { CallEvent, ClassFacts, Span } from '../../extract/file-facts.ts';
-import { factsOf } from '../../link/callgraph/callers.ts';
-import { callsTo, operationsIn } from '../../link/callgraph/search.ts';
-import { PRIMITIVE_KINDS } from '../../link/ir/literals.ts';
-import { rootOf } from '../../link/ir/operands.ts';
-import { contains } from '../../link/ir/span.ts';
-import type { FileUnit } from '../../link/ir/unit.ts';
-import { limits } from '../../link/query/limits.ts';
-import { defineQuery } from '../../link/query/query.ts';
-import type { CallRef, FunctionValue, InstanceValue } from '../../link/values/abstract.ts';
-import { calleeOf } from '../../link/values/callee.ts';
-import { outermostFrame } from '../../link/values/frames.ts';
-import { instanceOf } from '../../link/values/instances.ts';
-import { lineage } from '../../link/values/inheritance.ts';
-import type { Program } from '../../link/values/program.ts';
+import { callsTo, factsOf, operationsIn } from '../../link/callgraph/index.ts';
+import { contains, PRIMITIVE_KINDS, rootOf, type CallEvent, type ClassFacts, type FileUnit, type Span } from '../../link/ir/index.ts';
+import { defineQuery, limits } from '../../link/query/index.ts';
+import { calleeOf, instanceOf, lineage, outermostFrame } from '../../link/values/index.ts';
+import type { CallRef, FunctionValue, InstanceValue, Program } from '../../link/values/index.ts';
 
 /** What supplies the queue or the handler of a registration: a call, or a subclass. */
 export type Registrant = CallEvent | ClassFacts;

@@ -1,14 +1,8 @@
 /** The functions that run before a route's handlers without being among its arguments. */
-import type { CallEvent, ValueId } from '../../extract/file-facts.ts';
-import { argumentIds } from '../../link/ir/calls.ts';
-import { endsBefore } from '../../link/ir/span.ts';
 import { callsBehind, sourcesOf } from '../../link/dataflow/index.ts';
-import { MIDDLEWARE_REGISTRATION } from '../../link/heuristics/webhooks.ts';
-import type { FileUnit } from '../../link/ir/unit.ts';
-import { possibleValuesOf, type FunctionValue } from '../../link/values/abstract.ts';
-import { calleeText, valueName } from '../../link/values/name.ts';
-import type { Program } from '../../link/values/program.ts';
-import { textOf } from '../../link/values/words.ts';
+import { MIDDLEWARE_REGISTRATION } from '../../link/heuristics/index.ts';
+import { argumentIds, endsBefore, type CallEvent, type FileUnit, type ValueId } from '../../link/ir/index.ts';
+import { calleeText, possibleValuesOf, textOf, valueName, type FunctionValue, type Program } from '../../link/values/index.ts';
 import { entriesIn, type Entry } from './entries.ts';
 
 /** `app.use('/hooks', verify)`, `{ preHandler: [verify] }`, `@UseGuards(Verify)`, `export const POST = verified(handler)`. */

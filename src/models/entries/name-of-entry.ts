@@ -1,6 +1,5 @@
-import type { CallEvent } from '../../extract/file-facts.ts';
-import type { FileUnit } from '../../link/ir/unit.ts';
-import { variableNamesOf } from '../../link/values/words.ts';
+import type { CallEvent, FileUnit } from '../../link/ir/index.ts';
+import { variableNamesOf } from '../../link/values/index.ts';
 import type { Entry } from './entries.ts';
 
 const longestName = 80;

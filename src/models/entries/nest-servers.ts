@@ -1,15 +1,9 @@
 /** The servers of NestJS microservices, and the transports that their options choose. */
 import { nestTransports as nest } from '../../catalog/index.ts';
-import type { Span } from '../../extract/file-facts.ts';
-import { callsNamed } from '../../link/ir/calls.ts';
-import type { FileUnit } from '../../link/ir/unit.ts';
-import { defineQuery } from '../../link/query/query.ts';
-import { possibleValuesOf, type Abstract } from '../../link/values/abstract.ts';
-import { argument } from '../../link/values/arguments.ts';
-import { filesMentioning, unitsOf } from '../../link/values/mentions.ts';
-import { optionAt } from '../../link/values/option-path.ts';
-import type { Program } from '../../link/values/program.ts';
-import { memberRef } from '../side-effects/requests/payload.ts';
+import { callsNamed, type FileUnit, type Span } from '../../link/ir/index.ts';
+import { defineQuery } from '../../link/query/index.ts';
+import { argument, filesMentioning, optionAt, possibleValuesOf, unitsOf, type Abstract, type Program } from '../../link/values/index.ts';
+import { memberRef } from '../side-effects/index.ts';
 
 /** Options that choose a transport. */
 export interface Setup {

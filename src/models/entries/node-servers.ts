@@ -1,13 +1,7 @@
 /** Finds the request listeners of servers that use no framework: `createServer(handler)` and `server.on('request', handler)`. */
-import { operationsIn } from '../../link/callgraph/search.ts';
-import { argumentIds, callsNamed, callsWithin } from '../../link/ir/calls.ts';
-import { parameterIds } from '../../link/ir/functions.ts';
-import type { FileUnit } from '../../link/ir/unit.ts';
-import { possibleValuesOf, type CallRef, type FunctionValue } from '../../link/values/abstract.ts';
-import { argument } from '../../link/values/arguments.ts';
-import { callees } from '../../link/values/callee.ts';
-import type { Program } from '../../link/values/program.ts';
-import { textOf } from '../../link/values/words.ts';
+import { operationsIn } from '../../link/callgraph/index.ts';
+import { argumentIds, callsNamed, callsWithin, parameterIds, type FileUnit } from '../../link/ir/index.ts';
+import { argument, callees, possibleValuesOf, textOf, type CallRef, type FunctionValue, type Program } from '../../link/values/index.ts';
 import type { Entry } from './entries.ts';
 import { onlyFunctions } from './handlers.ts';
 

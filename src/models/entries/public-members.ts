@@ -1,13 +1,7 @@
 /** The members through which an instance or a module can implement a service. */
-import type { ExportFacts } from '../../extract/file-facts.ts';
 import { search } from '../../link/dataflow/index.ts';
-import { methodCalls } from '../../link/ir/calls.ts';
-import { membersAsWritten } from '../../link/ir/written-members.ts';
-import type { FileUnit } from '../../link/ir/unit.ts';
-import type { Abstract, InstanceValue } from '../../link/values/abstract.ts';
-import { moduleValue, moduleExportsValue } from '../../link/values/modules.ts';
-import { lineage } from '../../link/values/inheritance.ts';
-import type { Program } from '../../link/values/program.ts';
+import { membersAsWritten, methodCalls, type ExportFacts, type FileUnit } from '../../link/ir/index.ts';
+import { lineage, moduleExportsValue, moduleValue, type Abstract, type InstanceValue, type Program } from '../../link/values/index.ts';
 
 /** The members of an object literal with its spreads, of an instance, or of a module. */
 export function membersOf(program: Program, value: Abstract): readonly (readonly [key: string, member: Abstract])[] {

@@ -1,12 +1,6 @@
 /** Fields of a GraphQL schema that are written as objects: `{ type, args, resolve: async (source, args, context) => … }`. */
-import type { ValueId } from '../../extract/file-facts.ts';
-import { argumentIds } from '../../link/ir/calls.ts';
-import { literalAt } from '../../link/ir/literals.ts';
-import type { FileUnit } from '../../link/ir/unit.ts';
-import type { ObjectLiteral } from '../../link/ir/file-index.ts';
-import { possibleValuesOf, type FunctionValue } from '../../link/values/abstract.ts';
-import type { Program } from '../../link/values/program.ts';
-import { variableNamesOf } from '../../link/values/words.ts';
+import { argumentIds, literalAt, type FileUnit, type ObjectLiteral, type ValueId } from '../../link/ir/index.ts';
+import { possibleValuesOf, variableNamesOf, type FunctionValue, type Program } from '../../link/values/index.ts';
 import type { Entry } from './entries.ts';
 
 /** Requires `graphql` in the package, not an import in the file: project helpers often pass the fields to it from another file. */

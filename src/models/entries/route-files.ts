@@ -1,9 +1,8 @@
 /** Whether a file lies where a framework or platform looks for handlers, and the route that it answers. */
 import { serverConventions } from '../../catalog/index.ts';
 import type { ServerPlace } from '../../conventions/index.ts';
-import { defineQuery } from '../../link/query/query.ts';
-import type { Program } from '../../link/values/program.ts';
-import { serverPlacesOf } from '../../link/values/server-places.ts';
+import { defineQuery } from '../../link/query/index.ts';
+import { serverPlacesOf, type Program } from '../../link/values/index.ts';
 import { functionPlaceOf, serverlessHostOf } from './serverless-host.ts';
 
 export type RoutePlace = Pick<ServerPlace, 'convention' | 'files' | 'stem'>;

@@ -1,17 +1,10 @@
 /** Finds the route objects of hapi and Fastify where they are written, since plugins, lists and directory loaders hide their registration. */
 import type { LibraryFacts } from '../../catalog/schema.ts';
-import type { FunctionFacts, Span } from '../../extract/file-facts.ts';
-import { callersOf, factsOf, unitsInScope } from '../../link/callgraph/callers.ts';
-import { operationsIn, type FoundCall } from '../../link/callgraph/search.ts';
-import { contains } from '../../link/ir/span.ts';
-import type { FileUnit } from '../../link/ir/unit.ts';
-import type { ObjectLiteral } from '../../link/ir/file-index.ts';
-import { defineQuery } from '../../link/query/query.ts';
-import type { Abstract, Frame, FunctionValue, Ref } from '../../link/values/abstract.ts';
-import { frameworksUsedBy } from '../../link/values/frameworks.ts';
-import { moduleExportsValue } from '../../link/values/modules.ts';
-import { optionAt } from '../../link/values/option-path.ts';
-import type { Program } from '../../link/values/program.ts';
+import { callersOf, factsOf, operationsIn, unitsInScope, type FoundCall } from '../../link/callgraph/index.ts';
+import { contains, type FileUnit, type FunctionFacts, type ObjectLiteral, type Span } from '../../link/ir/index.ts';
+import { defineQuery } from '../../link/query/index.ts';
+import { frameworksUsedBy, moduleExportsValue, optionAt } from '../../link/values/index.ts';
+import type { Abstract, Frame, FunctionValue, Program, Ref } from '../../link/values/index.ts';
 import type { Entry } from './entries.ts';
 import { handlerArguments, onlyFunctions } from './handlers.ts';
 import { routePaths } from './route-paths.ts';

@@ -1,11 +1,7 @@
 /** The paths that a registration answers. */
 import type { HandlerOperation } from '../../catalog/schema.ts';
-import type { CallEvent, ValueId } from '../../extract/file-facts.ts';
-import type { FileUnit } from '../../link/ir/unit.ts';
-import { possibleValuesOf, type CallRef } from '../../link/values/abstract.ts';
-import { argument } from '../../link/values/arguments.ts';
-import type { Program } from '../../link/values/program.ts';
-import { previousCallInChain } from '../../link/values/words.ts';
+import type { CallEvent, FileUnit, ValueId } from '../../link/ir/index.ts';
+import { argument, possibleValuesOf, previousCallInChain, type CallRef, type Program } from '../../link/values/index.ts';
 
 export function routePaths(program: Program, ref: CallRef, operation: HandlerOperation): readonly string[] {
   if (operation.runs !== 'decorated') return registeredPaths(program, ref);

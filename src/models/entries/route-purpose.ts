@@ -1,5 +1,4 @@
 /** What paths and names say about a route: a health check, or one for operators. */
-import { OPERATOR_PATH } from '../../link/heuristics/entry-points.ts';
 import {
   AMBIGUOUS_LIVENESS_SEGMENT,
   HEALTH_PREFIX_SEGMENT,
@@ -7,9 +6,10 @@ import {
   HEALTH_WORD,
   LIVENESS_HANDLER,
   LIVENESS_SEGMENT,
+  OPERATOR_PATH,
   READINESS_OR_STARTUP_PATH,
   READINESS_WORD,
-} from '../../link/heuristics/health-checks.ts';
+} from '../../link/heuristics/index.ts';
 import type { Entry } from './entries.ts';
 
 /** 'live': a liveness check. 'open': a health check of unspecified kind. 'nothing': any other path, including readiness checks. */

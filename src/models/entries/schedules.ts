@@ -1,13 +1,9 @@
 /** In-process schedules: `cron.schedule('0 7 * * *', report)`, `@Cron(…)`, `setInterval(report, DAY)`. */
-import { intervalTimer, type SchedulerFacts } from '../../catalog/index.ts';
-import type { HandlerOperation } from '../../catalog/schema.ts';
-import type { CallEvent } from '../../extract/file-facts.ts';
-import { operationsIn } from '../../link/callgraph/search.ts';
-import { callsNamed } from '../../link/ir/calls.ts';
-import type { FileUnit } from '../../link/ir/unit.ts';
-import { defineQuery } from '../../link/query/query.ts';
-import { sitesAt } from '../../link/query/truncation.ts';
-import type { Program } from '../../link/values/program.ts';
+import { intervalTimer, type HandlerOperation, type SchedulerFacts } from '../../catalog/index.ts';
+import { operationsIn } from '../../link/callgraph/index.ts';
+import { callsNamed, type CallEvent, type FileUnit } from '../../link/ir/index.ts';
+import { defineQuery, sitesAt } from '../../link/query/index.ts';
+import type { Program } from '../../link/values/index.ts';
 import type { DeliveredEntry } from './delivery.ts';
 import { decoratedFunctions, handlerArguments } from './handlers.ts';
 

@@ -1,4 +1,5 @@
 /** The serverless platform that a file's package is deployed to. */
+import { directoryOf } from '../../base/directory-of.ts';
 import {
   frontEndBuilders,
   lambdaPackages,
@@ -9,12 +10,9 @@ import {
   serverlessPlatforms,
   type ServerlessPlatform,
 } from '../../catalog/index.ts';
-import { directoryOf } from '../../base/directory-of.ts';
 import type { ServerPlace } from '../../conventions/index.ts';
-import { defineQuery } from '../../link/query/query.ts';
-import { memberOf } from '../../link/values/plain-data.ts';
-import type { Program } from '../../link/values/program.ts';
-import { serverPlacesOf } from '../../link/values/server-places.ts';
+import { defineQuery } from '../../link/query/index.ts';
+import { ownProperty, serverPlacesOf, type Program } from '../../link/values/index.ts';
 
 export interface ServerlessHost {
   /** The directory of the package or of the platform's manifest, with a trailing slash unless it is the root. */
@@ -74,7 +72,7 @@ const hostAt = defineQuery((program: Program, directory: string): ServerlessHost
   if (!isPackage && configured.length === 0 && directory !== '') return hostAt(program, directoryOf(directory));
 
   const json = isPackage ? manifests?.readDocuments(`${prefix}package.json`)[0] : undefined;
-  const dependencies = new Set(['dependencies', 'devDependencies'].flatMap((key) => Object.keys(memberOf(json, key) ?? {})));
+  const dependencies = new Set(['dependencies', 'devDependencies'].flatMap((key) => Object.keys(ownProperty(json, key) ?? {})));
   const has = (name: string): boolean => dependencies.has(name);
   const runsAsProcess = names.some((name) => processManifest.test(name));
   const implied = runsAsProcess ? [] : impliedPlatforms(program, directory, has);

@@ -1,14 +1,10 @@
 /** Entry points whose platform stops them once they have answered. */
 import { awsLambda, lambdaPackages, nextServer, serverConventions, type ServerlessPlatform } from '../../catalog/index.ts';
 import { versionSatisfies } from '../../link/bind/index.ts';
-import { factsOf } from '../../link/callgraph/callers.ts';
-import { returnsOf } from '../../link/ir/exits.ts';
-import type { FileUnit } from '../../link/ir/unit.ts';
-import { defineLocalQuery, defineQuery } from '../../link/query/query.ts';
-import { traced } from '../../link/query/truncation.ts';
-import { filesMentioning, unitsOf } from '../../link/values/mentions.ts';
-import type { Program } from '../../link/values/program.ts';
-import { serverPlacesOf } from '../../link/values/server-places.ts';
+import { factsOf } from '../../link/callgraph/index.ts';
+import { returnsOf, type FileUnit } from '../../link/ir/index.ts';
+import { defineLocalQuery, defineQuery, traced } from '../../link/query/index.ts';
+import { filesMentioning, serverPlacesOf, unitsOf, type Program } from '../../link/values/index.ts';
 import { conventionCalls } from './convention-calls.ts';
 import { conventionExports } from './convention-exports.ts';
 import type { DeliveredEntry } from './delivery.ts';

@@ -1,19 +1,10 @@
 /** Routes that verify the signature of a webhook. */
 import { hmacSender, webhookSenders, type WebhookSender } from '../../catalog/index.ts';
-import type { FunctionFacts } from '../../extract/file-facts.ts';
-import { someCall } from '../../link/callgraph/traverse.ts';
-import { HMAC_CALLEE, NON_POST_ROUTE, SIGNATURE_HEADER, WEBHOOK_HINT } from '../../link/heuristics/webhooks.ts';
-import { rootOf } from '../../link/ir/operands.ts';
-import { contains } from '../../link/ir/span.ts';
-import { append } from '../../link/ir/group-by.ts';
-import type { FileUnit } from '../../link/ir/unit.ts';
-import { limits } from '../../link/query/limits.ts';
-import { defineLocalQuery, defineQuery } from '../../link/query/query.ts';
-import { sitesAt } from '../../link/query/truncation.ts';
-import type { CallRef, FunctionValue } from '../../link/values/abstract.ts';
-import { calleeText } from '../../link/values/name.ts';
-import type { Program } from '../../link/values/program.ts';
-import { textOf } from '../../link/values/words.ts';
+import { someCall } from '../../link/callgraph/index.ts';
+import { HMAC_CALLEE, NON_POST_ROUTE, SIGNATURE_HEADER, WEBHOOK_HINT } from '../../link/heuristics/index.ts';
+import { append, contains, rootOf, type FileUnit, type FunctionFacts } from '../../link/ir/index.ts';
+import { defineLocalQuery, defineQuery, limits, sitesAt } from '../../link/query/index.ts';
+import { calleeText, textOf, type CallRef, type FunctionValue, type Program } from '../../link/values/index.ts';
 import type { DeliveredEntry } from './delivery.ts';
 import { entriesIn, type Entry } from './entries.ts';
 import { attachedCalls, middlewareOf } from './middleware.ts';

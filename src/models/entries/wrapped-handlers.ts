@@ -1,14 +1,8 @@
 /** Finds the handlers inside the project's own wrappers: `export const show = guarded(async (request) => …)`. */
-import type { CallEvent } from '../../extract/file-facts.ts';
-import { factsOf } from '../../link/callgraph/callers.ts';
+import { factsOf } from '../../link/callgraph/index.ts';
 import { Mentions, search } from '../../link/dataflow/index.ts';
-import { callsWithin } from '../../link/ir/calls.ts';
-import { enclosing, isCatchClause } from '../../link/ir/enclosing.ts';
-import { parameterIds } from '../../link/ir/functions.ts';
-import { rootOf } from '../../link/ir/operands.ts';
-import type { FileUnit } from '../../link/ir/unit.ts';
-import type { FunctionValue } from '../../link/values/abstract.ts';
-import type { Program } from '../../link/values/program.ts';
+import { callsWithin, enclosing, isCatchClause, parameterIds, rootOf, type CallEvent, type FileUnit } from '../../link/ir/index.ts';
+import type { FunctionValue, Program } from '../../link/values/index.ts';
 import type { Entry } from './entries.ts';
 import { onlyFunctions } from './handlers.ts';
 

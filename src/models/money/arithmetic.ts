@@ -1,7 +1,6 @@
 /** Arithmetic on amounts: operators, decimal libraries and the project's own money classes. */
-import { ADDS, MULTIPLIES, SUBTRACTS } from '../../link/heuristics/money.ts';
-import { possibleValuesOf, type FunctionValue } from '../../link/values/abstract.ts';
-import type { Program } from '../../link/values/program.ts';
+import { ADDS, MULTIPLIES, SUBTRACTS } from '../../link/heuristics/index.ts';
+import { possibleValuesOf, type FunctionValue, type Program } from '../../link/values/index.ts';
 
 export function arithmeticOf(name: string): 'add' | 'subtract' | 'multiply' | undefined {
   if (ADDS.test(name)) return 'add';

@@ -10,8 +10,8 @@ import {
   STATISTIC,
   STOCK_TABLE,
   STOCK_WORD,
-} from '../../link/heuristics/money.ts';
-import { tokenise } from '../../link/heuristics/tokenise.ts';
+  tokenise,
+} from '../../link/heuristics/index.ts';
 
 type Held = 'balance' | 'stock' | undefined;
 

@@ -8,9 +8,9 @@ import {
   PAYMENT_NOUN,
   PAYMENT_VERB,
   SDK_CREATION,
+  tokenise,
   UNAMBIGUOUS_PAYMENT,
-} from '../../link/heuristics/money.ts';
-import { tokenise } from '../../link/heuristics/tokenise.ts';
+} from '../../link/heuristics/index.ts';
 
 type Money = 'payment' | 'mention' | undefined;
 

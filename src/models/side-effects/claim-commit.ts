@@ -1,13 +1,13 @@
 /** Claims that commit without their write. If the write then fails, the next attempt finds the claim and skips it. */
-import { enclosingCallbackCalls } from '../../link/ir/calls.ts';
-import { defineQuery } from '../../link/query/query.ts';
-import type { Program } from '../../link/values/program.ts';
+import { enclosingCallbackCalls } from '../../link/ir/index.ts';
+import { defineQuery } from '../../link/query/index.ts';
+import type { Program } from '../../link/values/index.ts';
 import { bestDuplicateCheck, isInBatch, transactionsAround } from './duplicate-check.ts';
 import { connectionOf, isResolvedConnection, runsOn, type Connection } from './holds/connections.ts';
 import { holdsAnything, sessionHoldsAt } from './holds/session-holds.ts';
+import { pathOf } from './idempotency/effect-order.ts';
 import type { ReachedEffect, ReachedEffects } from './reached.ts';
 import type { Attempt } from './requests/fresh-values.ts';
-import { pathOf } from './idempotency/effect-order.ts';
 
 /**
  * Whether an inserted id and a write to the same database visibly commit one by one. Two inserts count only if one of them has a

@@ -1,15 +1,10 @@
 /** What a write does if it runs twice, so that a question can name the worst one. */
-import type { ValueId } from '../../extract/file-facts.ts';
 import { search } from '../../link/dataflow/index.ts';
-import { LOG_TABLE } from '../../link/heuristics/webhooks.ts';
-import { enclosing, isInCatch } from '../../link/ir/enclosing.ts';
-import { rootOf } from '../../link/ir/operands.ts';
-import { locate, type FileUnit } from '../../link/ir/unit.ts';
-import { arrayCallbackOf } from '../calls/index.ts';
+import { LOG_TABLE } from '../../link/heuristics/index.ts';
+import { enclosing, isInCatch, locate, rootOf, type FileUnit, type ValueId } from '../../link/ir/index.ts';
 import type { RepeatedWrite } from '../../link/program-facts.ts';
-import type { CallRef } from '../../link/values/abstract.ts';
-import { libraryCalleeOf } from '../../link/values/callee.ts';
-import type { Program } from '../../link/values/program.ts';
+import { libraryCalleeOf, type CallRef, type Program } from '../../link/values/index.ts';
+import { arrayCallbackOf } from '../calls/index.ts';
 import { shortName } from './exposure.ts';
 import { functionNames, type ReachedEffect } from './reached.ts';
 import { isHarmlessDuplicate } from './requests/harmless-duplicates.ts';

@@ -2,25 +2,23 @@
  * A fencing token protects a read and its write-back only if it is stored before or with the read. Otherwise the old holder can
  * still write between the new holder's read and write, and that update is lost.
  */
-import { TOKEN_NAME } from '../../link/heuristics/lock-sections.ts';
-import { isAfter } from '../../link/ir/span.ts';
+import { TOKEN_NAME } from '../../link/heuristics/index.ts';
+import { isAfter } from '../../link/ir/index.ts';
+import { limits } from '../../link/query/index.ts';
+import { variableNamesOf, type CallRef, type Program, type Ref } from '../../link/values/index.ts';
 import { isWaitedFor } from '../calls/index.ts';
-import { limits } from '../../link/query/limits.ts';
-import type { CallRef, Ref } from '../../link/values/abstract.ts';
-import type { Program } from '../../link/values/program.ts';
-import { variableNamesOf } from '../../link/values/words.ts';
+import type { Certainty } from './holds/connections.ts';
+import { alwaysCompletes, knownCallPath, mayPrecede } from './holds/hold-order.ts';
+import { isProtectedByTransaction } from './holds/protection.ts';
+import { pathOf } from './idempotency/effect-order.ts';
+import { sideEffectsOfCalls, type ReachedEffects } from './reached.ts';
+import type { SideEffect } from './side-effect.ts';
 import { columnTestsOf, type ColumnTest } from './statements/column-tests.ts';
 import { guardOfCondition } from './statements/conditions.ts';
-import type { Certainty } from './holds/connections.ts';
 import { readBehind } from './statements/earlier-read.ts';
-import { pathOf } from './idempotency/effect-order.ts';
-import { alwaysCompletes, knownCallPath, mayPrecede } from './holds/hold-order.ts';
 import { isMemberPart, keyText } from './statements/key-text.ts';
 import type { Access } from './statements/operation.ts';
-import { isProtectedByTransaction } from './holds/protection.ts';
-import { sideEffectsOfCalls, type ReachedEffects } from './reached.ts';
 import { selectorsOf } from './statements/selectors.ts';
-import type { SideEffect } from './side-effect.ts';
 import { normaliseColumnName, type StatementColumn } from './statements/statement.ts';
 import { hasSameTable, mayBeSameStore } from './statements/store.ts';
 

@@ -1,9 +1,7 @@
 /** Whether a side effect is harmful when it is repeated. Retries, redeliveries, webhooks, schedules and hotspots all ask here. */
 import { flowsFrom } from '../../link/dataflow/index.ts';
-import { ALIAS } from '../../link/ir/operands.ts';
-import { isDeclaredWrite, isPatch } from '../../link/values/effect.ts';
-import type { Program } from '../../link/values/program.ts';
-import { namesInExpression } from '../../link/values/words.ts';
+import { ALIAS } from '../../link/ir/index.ts';
+import { isDeclaredWrite, isPatch, namesInExpression, type Program } from '../../link/values/index.ts';
 import { hasFreshTarget } from './idempotency/fresh-target.ts';
 import { assessIdempotencyKey } from './idempotency/idempotency.ts';
 import { assessKeyValue, type KeyAssessment } from './idempotency/key-value.ts';

@@ -1,21 +1,17 @@
 /** The summary of one remote call: its resource, operation and guard, and the read that its value comes from. */
-import { moneyInNames } from '../money/index.ts';
 import type { WriteGuard } from '../../link/program-facts.ts';
-import type { CallRef } from '../../link/values/abstract.ts';
-import type { OperationCallee } from '../../link/values/callee.ts';
-import { calleeText } from '../../link/values/name.ts';
-import { batchedStatements } from '../../link/values/prepared-statements.ts';
-import type { Program } from '../../link/values/program.ts';
+import { batchedStatements, calleeText, type CallRef, type OperationCallee, type Program } from '../../link/values/index.ts';
+import { moneyInNames } from '../money/index.ts';
+import { guardOf } from './guard.ts';
 import { databaseLockAt, type DatabaseLock } from './holds/session-commands.ts';
+import { addressText } from './requests/safe-posts.ts';
 import type { MissValue } from './results/miss-values.ts';
 import { claimOf } from './results/miss.ts';
 import { effectCallees } from './statements/callees.ts';
 import { earlierReadOf, type EarlierRead } from './statements/earlier-read.ts';
-import { guardOf } from './guard.ts';
 import { filterOf, type FilterTest } from './statements/filter.ts';
 import { transactionItems } from './statements/item.ts';
 import { accessOf, type Access } from './statements/operation.ts';
-import { addressText } from './requests/safe-posts.ts';
 
 /** A remote call with the guard that rejects a late or repeated write, and the read that its written value comes from. */
 export interface SideEffect extends Access {

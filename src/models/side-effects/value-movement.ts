@@ -1,17 +1,12 @@
 /** Whether a side effect moves money, a balance or stock. */
+import { calleeText, isDeclaredWrite, stringOf, type CallRef, type OperationCallee, type Program } from '../../link/values/index.ts';
 import { moneyInSdkCall, moneyInUrl, valueHeldIn, valueMovedByFunction, valueMovedByInsert } from '../money/index.ts';
-import type { CallRef } from '../../link/values/abstract.ts';
-import type { OperationCallee } from '../../link/values/callee.ts';
-import { stringOf } from '../../link/values/constant-string.ts';
-import { isDeclaredWrite } from '../../link/values/effect.ts';
-import { calleeText } from '../../link/values/name.ts';
-import type { Program } from '../../link/values/program.ts';
+import { memberSent } from './requests/payload.ts';
+import { addressText } from './requests/safe-posts.ts';
 import { argumentsAt } from './statements/callback-uses.ts';
 import { incrementsOf } from './statements/increments.ts';
 import type { Access } from './statements/operation.ts';
-import { memberSent } from './requests/payload.ts';
 import { databaseFunctionOf } from './statements/postgrest.ts';
-import { addressText } from './requests/safe-posts.ts';
 import { tableNameOf } from './statements/selectors.ts';
 
 export type MovedValue = 'money' | 'balance' | 'stock';

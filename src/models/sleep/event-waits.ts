@@ -1,14 +1,9 @@
 /** Whether an awaited value waits for an event. Such a wait delays the next attempt for an unknown time. */
-import type { ValueId } from '../../extract/file-facts.ts';
-import { EVENT_WAIT_FUNCTION } from '../../link/heuristics/retry-delays.ts';
-import { callsWithin } from '../../link/ir/calls.ts';
-import { rootOf } from '../../link/ir/operands.ts';
-import type { FileUnit } from '../../link/ir/unit.ts';
+import { EVENT_WAIT_FUNCTION } from '../../link/heuristics/index.ts';
+import { callsWithin, rootOf, type FileUnit, type ValueId } from '../../link/ir/index.ts';
+import { defineFunctionQuery } from '../../link/query/index.ts';
+import { callees, type CallRef, type FunctionValue, type Program } from '../../link/values/index.ts';
 import { reachOfFunction } from '../calls/index.ts';
-import { defineFunctionQuery } from '../../link/query/query.ts';
-import type { CallRef, FunctionValue } from '../../link/values/abstract.ts';
-import { callees } from '../../link/values/callee.ts';
-import type { Program } from '../../link/values/program.ts';
 import { awaitedIn, chainedPromise, localCallbackAt, passesResolve } from './promises.ts';
 
 /** `page.waitForNavigation()`, `once(server, 'listening')`, or a project function that awaits one of them. */

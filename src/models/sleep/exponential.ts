@@ -1,9 +1,7 @@
 /** Whether an expression looks like exponential backoff. Unlike `shapeOf`, this check works before a retry has been recognised. */
-import type { Value, ValueId } from '../../extract/file-facts.ts';
-import { argumentId } from '../../link/ir/calls.ts';
 import { flowsFrom } from '../../link/dataflow/index.ts';
-import type { FileUnit } from '../../link/ir/unit.ts';
-import { calleeText } from '../../link/values/name.ts';
+import { argumentId, type FileUnit, type Value, type ValueId } from '../../link/ir/index.ts';
+import { calleeText } from '../../link/values/index.ts';
 
 /** `100 * 2 ** attempt`, `Math.pow(2, attempt)`, `100 << attempt`, or `delay` after `delay *= 2`. */
 export function isExponential(unit: FileUnit, id: ValueId): boolean {

@@ -1,14 +1,8 @@
 /** Separates a sleep from work that pauses somewhere inside. */
-import type { CallEvent, ValueId } from '../../extract/file-facts.ts';
 import { sourcesOf } from '../../link/dataflow/index.ts';
-import { argumentId, callsWithin } from '../../link/ir/calls.ts';
-import { literalAt } from '../../link/ir/literals.ts';
-import type { FileUnit } from '../../link/ir/unit.ts';
-import { defineFunctionQuery } from '../../link/query/query.ts';
-import type { CallRef, FunctionValue } from '../../link/values/abstract.ts';
-import { callees } from '../../link/values/callee.ts';
-import { calleeText } from '../../link/values/name.ts';
-import type { Program } from '../../link/values/program.ts';
+import { argumentId, callsWithin, literalAt, type CallEvent, type FileUnit, type ValueId } from '../../link/ir/index.ts';
+import { defineFunctionQuery } from '../../link/query/index.ts';
+import { callees, calleeText, type CallRef, type FunctionValue, type Program } from '../../link/values/index.ts';
 import { reachOfCall, reachOfFunction } from '../calls/index.ts';
 import { awaitedIn, localCallbackAt, passesResolve } from './promises.ts';
 import { executorWaits, libraryWaits, presumedWaits } from './timers.ts';

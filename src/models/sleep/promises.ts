@@ -1,12 +1,7 @@
 /** What a function awaits, and what resolves a promise. The searches for timed waits and for event waits share these queries. */
-import type { FunctionId, ValueId } from '../../extract/file-facts.ts';
-import { factsOf } from '../../link/callgraph/callers.ts';
-import { callsWithin } from '../../link/ir/calls.ts';
-import { nodesIn } from '../../link/ir/nodes.ts';
-import type { CallRef, FunctionValue } from '../../link/values/abstract.ts';
-import { argumentAt } from '../../link/values/arguments.ts';
-import type { Program } from '../../link/values/program.ts';
-import { returnsOf } from '../../link/values/result.ts';
+import { factsOf } from '../../link/callgraph/index.ts';
+import { callsWithin, nodesIn, type FunctionId, type ValueId } from '../../link/ir/index.ts';
+import { argumentAt, returnsOf, type CallRef, type FunctionValue, type Program } from '../../link/values/index.ts';
 
 /** The values that a function returns, awaits or yields. A caller that awaits the function waits for them too. */
 export function awaitedIn(program: Program, fn: FunctionValue): readonly ValueId[] {

@@ -1,15 +1,8 @@
 /** Recognises the calls that pause directly: a library's sleep, a promise around a timer, and an unresolved function named `sleep`. */
-import { ATTEMPT_NUMBER, SLEEP_ALIAS, SLEEP_FUNCTION } from '../../link/heuristics/retry-delays.ts';
-import { unitOfName } from '../../link/heuristics/time-units.ts';
-import { callsWithin, functionsWithin } from '../../link/ir/calls.ts';
-import { functionBody, isInCatch } from '../../link/ir/enclosing.ts';
-import { nodesIn } from '../../link/ir/nodes.ts';
-import type { CallRef, Ref } from '../../link/values/abstract.ts';
-import { argumentAt } from '../../link/values/arguments.ts';
-import { callees, type Callee } from '../../link/values/callee.ts';
-import { argumentInFrame } from '../../link/values/frames.ts';
-import { calleeText } from '../../link/values/name.ts';
-import type { Program } from '../../link/values/program.ts';
+import { ATTEMPT_NUMBER, SLEEP_ALIAS, SLEEP_FUNCTION, unitOfName } from '../../link/heuristics/index.ts';
+import { callsWithin, functionBody, functionsWithin, isInCatch, nodesIn } from '../../link/ir/index.ts';
+import { argumentAt, argumentInFrame, callees, calleeText } from '../../link/values/index.ts';
+import type { Callee, CallRef, Program, Ref } from '../../link/values/index.ts';
 import { readsClock } from '../clock/index.ts';
 import { isExponential } from './exponential.ts';
 import { localCallbackAt, passesResolve } from './promises.ts';

@@ -1,17 +1,9 @@
 /** Whether awaiting a value pauses, and for how long. The search follows promises and project functions down to a timer. */
-import type { ValueId } from '../../extract/file-facts.ts';
 import { flowsFromRef } from '../../link/dataflow/index.ts';
-import { functionBody } from '../../link/ir/enclosing.ts';
-import { nodesIn } from '../../link/ir/nodes.ts';
-import { contains } from '../../link/ir/span.ts';
-import { argumentAt } from '../../link/values/arguments.ts';
+import { contains, functionBody, nodesIn, type ValueId } from '../../link/ir/index.ts';
+import { defineFunctionQuery, defineQuery, exceeds, limits } from '../../link/query/index.ts';
+import { argumentAt, callees, type Callee, type CallRef, type FunctionValue, type Program, type Ref } from '../../link/values/index.ts';
 import { arrayCallbackOf, reachOfFunction } from '../calls/index.ts';
-import { limits } from '../../link/query/limits.ts';
-import { defineFunctionQuery, defineQuery } from '../../link/query/query.ts';
-import { exceeds } from '../../link/query/truncation.ts';
-import type { CallRef, FunctionValue, Ref } from '../../link/values/abstract.ts';
-import { callees, type Callee } from '../../link/values/callee.ts';
-import type { Program } from '../../link/values/program.ts';
 import { awaitedIn, chainedPromise } from './promises.ts';
 import { executorWaits, libraryWaits, presumedWaits, type Wait } from './timers.ts';
 

@@ -1,11 +1,9 @@
 /** When a callback runs, relative to the call that receives it. */
 import { startupCallbacks } from '../../catalog/index.ts';
-import { argumentId } from '../../link/ir/calls.ts';
-import { factsOf, type CallEdge } from '../../link/callgraph/callers.ts';
-import { ERROR_FIRST_PARAMETER } from '../../link/heuristics/callbacks.ts';
-import { literalAt } from '../../link/ir/literals.ts';
-import { libraryCallees } from '../../link/values/callee.ts';
-import type { Program } from '../../link/values/program.ts';
+import { factsOf, type CallEdge } from '../../link/callgraph/index.ts';
+import { ERROR_FIRST_PARAMETER } from '../../link/heuristics/index.ts';
+import { argumentId, literalAt } from '../../link/ir/index.ts';
+import { libraryCallees, type Program } from '../../link/values/index.ts';
 import { runsCallbackInline } from '../calls/index.ts';
 
 /** 'same-phase' continues the work of the call. 'once-later' follows a timer or a single event. 'per-event' may run any number of times. */

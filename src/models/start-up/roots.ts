@@ -1,6 +1,6 @@
 /** The functions that the runtime or a framework calls as the process starts. */
 import { startupHooks } from '../../catalog/index.ts';
-import { factsOf, type FunctionRef } from '../../link/callgraph/callers.ts';
+import { factsOf, type FunctionRef } from '../../link/callgraph/index.ts';
 
 /** A module body, a framework hook, or the constructor of a decorated class, which a container creates. */
 export function isStartUpRoot(fn: FunctionRef): boolean {

@@ -1,10 +1,8 @@
 /** The calls that make a function run: one step from a function towards the start of the process. */
-import type { FunctionFacts } from '../../extract/file-facts.ts';
-import { callersOf, factsOf, type CallEdge, type FunctionRef } from '../../link/callgraph/callers.ts';
-import type { FileUnit } from '../../link/ir/unit.ts';
-import { defineQuery } from '../../link/query/query.ts';
-import { constructionsOf } from '../../link/values/constructions.ts';
-import type { Program } from '../../link/values/program.ts';
+import { callersOf, factsOf, type CallEdge, type FunctionRef } from '../../link/callgraph/index.ts';
+import type { FileUnit, FunctionFacts } from '../../link/ir/index.ts';
+import { defineQuery } from '../../link/query/index.ts';
+import { constructionsOf, type Program } from '../../link/values/index.ts';
 
 /** The calls of a function or constructor, and the calls that receive it in its own file or in that of a caller. */
 export function triggersOf(program: Program, fn: FunctionRef): readonly CallEdge[] {

@@ -1,12 +1,9 @@
 /** Finds hard-coded addresses of other services. */
-import type { CallEvent, Value, ValueId } from '../../extract/file-facts.ts';
-import { callsTo } from '../../link/callgraph/search.ts';
+import { callsTo } from '../../link/callgraph/index.ts';
 import { search } from '../../link/dataflow/index.ts';
-import { literalAt } from '../../link/ir/literals.ts';
-import { OBJECT, operands } from '../../link/ir/operands.ts';
-import { locate, type FileUnit } from '../../link/ir/unit.ts';
+import { literalAt, locate, OBJECT, operands, type CallEvent, type FileUnit, type Value, type ValueId } from '../../link/ir/index.ts';
 import type { AddressLiteral } from '../../link/program-facts.ts';
-import type { Program } from '../../link/values/program.ts';
+import type { Program } from '../../link/values/index.ts';
 import { classify, type ParsedAddress } from './classify.ts';
 import { inProduction, isOutsideProduction } from './environment.ts';
 import { isPayloadArgument, takesAddress, wrapperAddressArguments } from './wrapper-arguments.ts';

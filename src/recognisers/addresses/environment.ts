@@ -1,15 +1,10 @@
 /** Evaluates conditions that test whether the program runs in production. */
-import type { Block, BranchRegion, CallEvent, ValueId } from '../../extract/file-facts.ts';
-import { argumentId } from '../../link/ir/calls.ts';
 import { foldOperands } from '../../link/dataflow/index.ts';
-import { NON_PRODUCTION_FLAG, PRODUCTION_STAGE, STAGE_SETTING_GETTER, STAGE_VARIABLE } from '../../link/heuristics/addresses.ts';
-import { GuardSearch } from '../../link/ir/guards.ts';
-import { literalAt } from '../../link/ir/literals.ts';
-import { isNegation } from '../../link/ir/negation.ts';
-import { nodesIn } from '../../link/ir/nodes.ts';
-import type { FileUnit } from '../../link/ir/unit.ts';
-import { defineLocalQuery } from '../../link/query/query.ts';
-import { calleeText, lastSegment } from '../../link/values/name.ts';
+import { NON_PRODUCTION_FLAG, PRODUCTION_STAGE, STAGE_SETTING_GETTER, STAGE_VARIABLE } from '../../link/heuristics/index.ts';
+import { argumentId, GuardSearch, isNegation, literalAt, nodesIn } from '../../link/ir/index.ts';
+import type { Block, BranchRegion, CallEvent, FileUnit, ValueId } from '../../link/ir/index.ts';
+import { defineLocalQuery } from '../../link/query/index.ts';
+import { calleeText, lastSegment } from '../../link/values/index.ts';
 
 /** The value of the condition in production. Undefined if the deployment stage does not decide it. */
 export function inProduction(unit: FileUnit, test: ValueId): boolean | undefined {

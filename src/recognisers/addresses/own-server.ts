@@ -1,12 +1,8 @@
 /** Recognises a program's requests to itself: to the host that it listens on, or to its port on the loopback interface. */
-import type { ValueId } from '../../extract/file-facts.ts';
-import { unitsInScope } from '../../link/callgraph/callers.ts';
-import { methodCalls, argumentIds } from '../../link/ir/calls.ts';
-import type { FileUnit } from '../../link/ir/unit.ts';
-import { defineQuery, programOrFile } from '../../link/query/query.ts';
-import { possibleValuesOf, type Abstract, type CallRef, type Ref } from '../../link/values/abstract.ts';
-import { argument } from '../../link/values/arguments.ts';
-import type { Program } from '../../link/values/program.ts';
+import { unitsInScope } from '../../link/callgraph/index.ts';
+import { argumentIds, methodCalls, type FileUnit, type ValueId } from '../../link/ir/index.ts';
+import { defineQuery, programOrFile } from '../../link/query/index.ts';
+import { argument, possibleValuesOf, type Abstract, type CallRef, type Program, type Ref } from '../../link/values/index.ts';
 
 interface HostAndPort {
   readonly host: Ref;

@@ -1,13 +1,9 @@
 /** Arguments of project functions that become the address of a remote call: `createClient({ baseUrl })`. */
-import type { FunctionId, Value, ValueId } from '../../extract/file-facts.ts';
 import { sourcesOf } from '../../link/dataflow/index.ts';
-import { POSSIBLE_ADDRESS_OPTION } from '../../link/heuristics/addresses.ts';
-import { callsWithin, argumentIds } from '../../link/ir/calls.ts';
-import type { FileUnit } from '../../link/ir/unit.ts';
-import { defineQuery } from '../../link/query/query.ts';
-import type { CallRef } from '../../link/values/abstract.ts';
-import { callees } from '../../link/values/callee.ts';
-import type { Program } from '../../link/values/program.ts';
+import { POSSIBLE_ADDRESS_OPTION } from '../../link/heuristics/index.ts';
+import { argumentIds, callsWithin, type FileUnit, type FunctionId, type Value, type ValueId } from '../../link/ir/index.ts';
+import { defineQuery } from '../../link/query/index.ts';
+import { callees, type CallRef, type Program } from '../../link/values/index.ts';
 
 /** A parameter, or a member of it. */
 interface AddressParameter {

@@ -1,17 +1,14 @@
 /** The calls that one run of a timer, loop or handler may make. */
-import type { CallEvent } from '../../extract/file-facts.ts';
-import { callersOf } from '../../link/callgraph/callers.ts';
+import { callersOf } from '../../link/callgraph/index.ts';
 import { search } from '../../link/dataflow/index.ts';
-import { isTestOrMockPath } from '../../link/heuristics/unresolved-clients.ts';
-import { functionsRunBy, callsRunNow } from '../../models/calls/index.ts';
-import { defineQuery } from '../../link/query/query.ts';
-import { onlyFunctions } from '../../models/entries/handlers.ts';
-import { possibleValuesOf, type Abstract, type CallRef, type FunctionValue } from '../../link/values/abstract.ts';
-import { argument } from '../../link/values/arguments.ts';
-import { callees } from '../../link/values/callee.ts';
-import { passedValues } from '../../link/values/passed-values.ts';
-import { calleesByCallers } from '../../models/parameter-callees.ts';
-import type { Program } from '../../link/values/program.ts';
+import { isTestOrMockPath } from '../../link/heuristics/index.ts';
+import type { CallEvent } from '../../link/ir/index.ts';
+import { defineQuery } from '../../link/query/index.ts';
+import { argument, callees, passedValues, possibleValuesOf } from '../../link/values/index.ts';
+import type { Abstract, CallRef, FunctionValue, Program } from '../../link/values/index.ts';
+import { callsRunNow, functionsRunBy } from '../../models/calls/index.ts';
+import { onlyFunctions } from '../../models/entries/index.ts';
+import { calleesByCallers } from '../../models/summaries/index.ts';
 
 export function callsOfFunction({ unit, function: id, frame }: FunctionValue): readonly CallRef[] {
   return callsRunNow(unit, id).map((call) => ({ unit, call, frame }));

@@ -1,26 +1,15 @@
 /** Can two runs both win a claim? */
-import { forwardSlice } from '../../link/dataflow/index.ts';
-import { LOCK_OR_LEADER } from '../../link/heuristics/lock-names.ts';
-import { madeOf } from '../../link/dataflow/expression-parts.ts';
-import { tokenise } from '../../link/heuristics/tokenise.ts';
-import { isUsedAsPromise } from '../../link/ir/calls.ts';
-import { conditionsUpTo } from '../../link/ir/guards.ts';
-import { lastOfChain } from '../../models/calls/index.ts';
+import { forwardSlice, madeOf } from '../../link/dataflow/index.ts';
+import { LOCK_OR_LEADER, tokenise } from '../../link/heuristics/index.ts';
+import { conditionsUpTo, isUsedAsPromise } from '../../link/ir/index.ts';
 import type { ClaimSite } from '../../link/program-facts.ts';
-import { recheckedNames } from '../../link/sql/clauses.ts';
-import { mayTakeLock } from '../../link/sql/statement-shape.ts';
-import { databaseNamed, impliedDatabase } from '../../models/databases.ts';
-import { productOfModule } from '../../models/products.ts';
-import { heldProtectionOf } from '../../models/side-effects/holds/protection.ts';
-import { sessionHeldAt } from '../../models/side-effects/holds/session-holds.ts';
-import { missStops } from '../../models/side-effects/results/miss.ts';
-import { normaliseColumnName } from '../../models/side-effects/statements/statement.ts';
-import { unseenStore } from '../../models/unresolved-clients.ts';
-import type { CallRef } from '../../link/values/abstract.ts';
-import { embeddedPreparation } from '../../link/values/prepared-statements.ts';
-import type { Program } from '../../link/values/program.ts';
-import { assignmentTo, pathsTo, statementsAfter, textsOf, type Claim, type TableStatement } from '../tables/index.ts';
+import { mayTakeLock, recheckedNames } from '../../link/sql/index.ts';
+import { embeddedPreparation, type CallRef, type Program } from '../../link/values/index.ts';
+import { lastOfChain } from '../../models/calls/index.ts';
+import { heldProtectionOf, missStops, normaliseColumnName, sessionHeldAt } from '../../models/side-effects/index.ts';
+import { databaseNamed, impliedDatabase, productOfModule, unseenStore } from '../../models/summaries/index.ts';
 import { lockedAt } from '../locks/index.ts';
+import { assignmentTo, pathsTo, statementsAfter, textsOf, type Claim, type TableStatement } from '../tables/index.ts';
 import { driversOf } from './drivers.ts';
 
 export function raceOf(program: Program, claim: Claim): ClaimSite['race'] {

@@ -1,17 +1,11 @@
 /** Does anything free the claim of a worker that has died? */
-import { allUnits } from '../../link/callgraph/callers.ts';
-import { madeOf } from '../../link/dataflow/expression-parts.ts';
-import { REAPER_NAME } from '../../link/heuristics/job-tables.ts';
-import { WHERE_METHOD } from '../../link/heuristics/lock-queries.ts';
-import { argumentIds, callsNamed } from '../../link/ir/calls.ts';
-import { isInCatchOrFinally } from '../../link/ir/enclosing.ts';
-import { contains } from '../../link/ir/span.ts';
-import { whereClause } from '../../link/sql/clauses.ts';
-import { definesSchedule, updateConditions } from '../../link/sql/statement-shape.ts';
-import type { CallRef } from '../../link/values/abstract.ts';
-import type { Program } from '../../link/values/program.ts';
-import { sqlOf } from '../../link/values/sql-text.ts';
-import { textOf } from '../../link/values/words.ts';
+import { allUnits } from '../../link/callgraph/index.ts';
+import { madeOf } from '../../link/dataflow/index.ts';
+import { REAPER_NAME, WHERE_METHOD } from '../../link/heuristics/index.ts';
+import { argumentIds, callsNamed, contains, isInCatchOrFinally } from '../../link/ir/index.ts';
+import { definesSchedule, updateConditions, whereClause } from '../../link/sql/index.ts';
+import { sqlOf, textOf, type CallRef, type Program } from '../../link/values/index.ts';
+import { fileMentions, followsAgeTest, isIdleSweep } from '../locks/index.ts';
 import {
   allStatements,
   assignmentTo,
@@ -23,10 +17,8 @@ import {
   statementsIn,
   testsAge,
   textsOf,
-  type Claim,
-  type TableStatement,
 } from '../tables/index.ts';
-import { fileMentions, followsAgeTest, isIdleSweep } from '../locks/index.ts';
+import type { Claim, TableStatement } from '../tables/index.ts';
 import { driversOf } from './drivers.ts';
 
 export function recoveryOf(program: Program, claim: Claim): CallRef | 'none' | 'unknown' {

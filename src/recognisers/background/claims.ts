@@ -1,19 +1,12 @@
 /** Finds the updates that mark a waiting row as in progress. */
-import { CLAIM_TIME_COLUMN, CLAIMED_STATE } from '../../link/heuristics/job-tables.ts';
-import { isBefore } from '../../link/ir/span.ts';
-import { STATE_SUFFIX, WORKING_STATE } from '../../link/heuristics/lock-columns.ts';
-import { locate, type FileUnit } from '../../link/ir/unit.ts';
+import { CLAIM_TIME_COLUMN, CLAIMED_STATE, STATE_SUFFIX, WORKING_STATE } from '../../link/heuristics/index.ts';
+import { isBefore, locate, type FileUnit } from '../../link/ir/index.ts';
 import type { ClaimSite, Location } from '../../link/program-facts.ts';
-import { defineQuery } from '../../link/query/query.ts';
-import { withLimitsAttributedTo } from '../../link/query/truncation.ts';
-import { functionCalledBy } from '../../link/sql/functions.ts';
-import { sessionHoldsAt } from '../../models/side-effects/holds/session-holds.ts';
-import { conditionalUpdateFor } from '../../models/side-effects/statements/arguments.ts';
-import { savedEntities } from '../../models/side-effects/statements/assignments.ts';
-import { normaliseColumnName } from '../../models/side-effects/statements/statement.ts';
-import type { CallRef } from '../../link/values/abstract.ts';
-import { calleeText } from '../../link/values/name.ts';
-import type { Program } from '../../link/values/program.ts';
+import { defineQuery, withLimitsAttributedTo } from '../../link/query/index.ts';
+import { functionCalledBy } from '../../link/sql/index.ts';
+import { calleeText, type CallRef, type Program } from '../../link/values/index.ts';
+import { conditionalUpdateFor, normaliseColumnName, savedEntities, sessionHoldsAt } from '../../models/side-effects/index.ts';
+import { endingsOf, fileMentions, holderTestOf, leaseAcquiredBy, rowStatementsIn, takeoverOf, usesOutcome } from '../locks/index.ts';
 import {
   assignmentTo,
   isPoll,
@@ -23,10 +16,8 @@ import {
   selectsByIdentity,
   statementsAfter,
   statementsIn,
-  type Claim,
-  type TableStatement,
 } from '../tables/index.ts';
-import { endingsOf, fileMentions, holderTestOf, leaseAcquiredBy, rowStatementsIn, takeoverOf, usesOutcome } from '../locks/index.ts';
+import type { Claim, TableStatement } from '../tables/index.ts';
 import { raceOf } from './claim-races.ts';
 import { recoveryOf } from './claim-recovery.ts';
 

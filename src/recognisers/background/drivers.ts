@@ -1,22 +1,25 @@
 /** What makes a call run: which timers, loops, schedules and handlers lead to it, how often, and whether their runs overlap. */
 import { overlapOptions } from '../../catalog/index.ts';
-import { callersOf, factsOf, functionOf, unitsInScope, type FunctionRef } from '../../link/callgraph/callers.ts';
+import { callersOf, factsOf, functionOf, unitsInScope, type FunctionRef } from '../../link/callgraph/index.ts';
 import { search } from '../../link/dataflow/index.ts';
-import { isTestOrMockPath } from '../../link/heuristics/unresolved-clients.ts';
-import { atomsOf } from '../../link/ir/atoms.ts';
-import { enclosing } from '../../link/ir/enclosing.ts';
-import { literalAt, literalProperties } from '../../link/ir/literals.ts';
-import { nodesIn } from '../../link/ir/nodes.ts';
-import { readsWriteTarget } from '../../link/ir/same-value.ts';
-import { isBefore, contains } from '../../link/ir/span.ts';
-import { locate, type FileUnit } from '../../link/ir/unit.ts';
-import type { FunctionFacts } from '../../extract/file-facts.ts';
-import { isWaitedFor, lastOfChain } from '../../models/calls/index.ts';
+import { isTestOrMockPath } from '../../link/heuristics/index.ts';
+import {
+  atomsOf,
+  contains,
+  enclosing,
+  isBefore,
+  literalAt,
+  literalProperties,
+  locate,
+  nodesIn,
+  readsWriteTarget,
+} from '../../link/ir/index.ts';
+import type { FileUnit, FunctionFacts } from '../../link/ir/index.ts';
 import type { BackgroundDriver } from '../../link/program-facts.ts';
-import { defineLocalQuery, defineQuery } from '../../link/query/query.ts';
-import { entriesIn } from '../../models/entries/entries.ts';
-import type { CallRef } from '../../link/values/abstract.ts';
-import type { Program } from '../../link/values/program.ts';
+import { defineLocalQuery, defineQuery } from '../../link/query/index.ts';
+import type { CallRef, Program } from '../../link/values/index.ts';
+import { isWaitedFor, lastOfChain } from '../../models/calls/index.ts';
+import { entriesIn } from '../../models/entries/index.ts';
 import { callClosure } from './call-closure.ts';
 import { periodOf } from './period.ts';
 import { callsOfRun, repeatersIn, type Repeater } from './repeaters.ts';

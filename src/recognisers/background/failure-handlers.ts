@@ -1,20 +1,11 @@
 /** Finds the code that records a failed attempt, in a file that may hold a retry of a row or job. */
-import type { CallEvent } from '../../extract/file-facts.ts';
-import { callbackEdgeOf, callersOf, factsOf, functionOf, type FunctionRef } from '../../link/callgraph/callers.ts';
+import { callbackEdgeOf, callersOf, factsOf, functionOf, type FunctionRef } from '../../link/callgraph/index.ts';
 import { callsBehind, search } from '../../link/dataflow/index.ts';
-import { FAILURE_FLAG, MENTIONS_RETRY, RECORDS_FAILURE, SUCCESS_FLAG } from '../../link/heuristics/stored-retries.ts';
-import { atomsOf } from '../../link/ir/atoms.ts';
-import { callsInBlock } from '../../link/ir/calls.ts';
-import { enclosing, isCatchClause } from '../../link/ir/enclosing.ts';
-import { guardOfArm } from '../../link/ir/guards.ts';
-import { ALIAS } from '../../link/ir/operands.ts';
-import type { FileUnit } from '../../link/ir/unit.ts';
+import { FAILURE_FLAG, MENTIONS_RETRY, RECORDS_FAILURE, SUCCESS_FLAG } from '../../link/heuristics/index.ts';
+import { ALIAS, atomsOf, callsInBlock, enclosing, guardOfArm, isCatchClause, type CallEvent, type FileUnit } from '../../link/ir/index.ts';
+import { projectCallees, textOf, variableNamesOf, type CallRef, type Program } from '../../link/values/index.ts';
+import { sideEffectsOfCalls, type ReachedEffect, type ReachedEffects } from '../../models/side-effects/index.ts';
 import { hasWait } from '../../models/sleep/index.ts';
-import { sideEffectsOfCalls, type ReachedEffect, type ReachedEffects } from '../../models/side-effects/reached.ts';
-import type { CallRef } from '../../link/values/abstract.ts';
-import { projectCallees } from '../../link/values/callee.ts';
-import type { Program } from '../../link/values/program.ts';
-import { textOf, variableNamesOf } from '../../link/values/words.ts';
 import { statementsAt } from '../tables/index.ts';
 
 export interface FailureHandler {

@@ -1,11 +1,9 @@
 /** Joins each poll to its driver, claim and retry, for the review. */
-import { factsOf, functionOf } from '../../link/callgraph/callers.ts';
-import { contains } from '../../link/ir/span.ts';
-import { locate, type FileUnit } from '../../link/ir/unit.ts';
+import { factsOf, functionOf } from '../../link/callgraph/index.ts';
+import { contains, locate, type FileUnit } from '../../link/ir/index.ts';
 import type { BackgroundDriver, BackgroundSite, Location } from '../../link/program-facts.ts';
-import { entriesIn, type Entry } from '../../models/entries/entries.ts';
-import type { CallRef } from '../../link/values/abstract.ts';
-import type { Program } from '../../link/values/program.ts';
+import type { CallRef, Program } from '../../link/values/index.ts';
+import { entriesIn, type Entry } from '../../models/entries/index.ts';
 import { printableTable } from '../tables/index.ts';
 import { callClosure, callsOfFunction } from './call-closure.ts';
 import { claimsIn } from './claims.ts';

@@ -1,7 +1,6 @@
 /** The time between two runs, with environment variables at their defaults. */
-import { configuredNumberOf } from '../../models/configured-number.ts';
-import { possibleValuesOf, type Ref } from '../../link/values/abstract.ts';
-import type { Program } from '../../link/values/program.ts';
+import { possibleValuesOf, type Program, type Ref } from '../../link/values/index.ts';
+import { configuredNumberOf } from '../../models/summaries/index.ts';
 import type { Repeater } from './repeaters.ts';
 
 const UNITS = ['SECOND', 'MINUTE', 'HOUR', 'DAY'];

@@ -1,18 +1,9 @@
 /** Decides whether a row still matches a poll after a write. */
 import { flowsFromRef } from '../../link/dataflow/index.ts';
-import { returnedIds } from '../../link/ir/exits.ts';
-import { enclosuresOf, functionBody } from '../../link/ir/enclosing.ts';
-import { guardsOf } from '../../link/ir/guards.ts';
-import { literalProperties } from '../../link/ir/literals.ts';
-import { ALIAS } from '../../link/ir/operands.ts';
-import { contains } from '../../link/ir/span.ts';
-import { argumentsFor } from '../../models/configured-number.ts';
-import type { ReachedEffect } from '../../models/side-effects/reached.ts';
-import { savedEntities, type Assignment } from '../../models/side-effects/statements/assignments.ts';
-import { normaliseColumnName } from '../../models/side-effects/statements/statement.ts';
-import type { CallRef, Ref } from '../../link/values/abstract.ts';
-import { projectCallees } from '../../link/values/callee.ts';
-import type { Program } from '../../link/values/program.ts';
+import { ALIAS, contains, enclosuresOf, functionBody, guardsOf, literalProperties, returnedIds } from '../../link/ir/index.ts';
+import { projectCallees, type CallRef, type Program, type Ref } from '../../link/values/index.ts';
+import { normaliseColumnName, savedEntities, type Assignment, type ReachedEffect } from '../../models/side-effects/index.ts';
+import { argumentsFor } from '../../models/summaries/index.ts';
 import { assignedValues, statementsAt, type TableStatement } from '../tables/index.ts';
 
 export interface RowWrite extends TableStatement {

@@ -1,25 +1,15 @@
 /** The repeaters that poll a table or a queue. */
-import type { FunctionFacts, ValueId } from '../../extract/file-facts.ts';
-import { argumentId } from '../../link/ir/calls.ts';
-import { callbackEdgeOf, callersByName, factsOf, functionOf, unitsInScope, type FunctionRef } from '../../link/callgraph/callers.ts';
+import { callbackEdgeOf, callersByName, factsOf, functionOf, unitsInScope, type FunctionRef } from '../../link/callgraph/index.ts';
 import { search } from '../../link/dataflow/index.ts';
-import { STATE_SUFFIX } from '../../link/heuristics/lock-columns.ts';
-import { PER_CLIENT_EVENT, QUEUE_RANGE, QUEUE_RECEIVE, QUEUE_REMOVE } from '../../link/heuristics/schedules.ts';
-import { isTestOrMockPath } from '../../link/heuristics/unresolved-clients.ts';
-import { literalAt } from '../../link/ir/literals.ts';
-import { sameValue } from '../../link/ir/same-value.ts';
-import type { FileUnit } from '../../link/ir/unit.ts';
+import { isTestOrMockPath, PER_CLIENT_EVENT, QUEUE_RANGE, QUEUE_RECEIVE, QUEUE_REMOVE, STATE_SUFFIX } from '../../link/heuristics/index.ts';
+import { argumentId, literalAt, sameValue, type FileUnit, type FunctionFacts, type ValueId } from '../../link/ir/index.ts';
+import { defineQuery } from '../../link/query/index.ts';
+import { firstTable } from '../../link/sql/index.ts';
+import { argument, type CallRef, type Program } from '../../link/values/index.ts';
 import { reachOfCall } from '../../models/calls/index.ts';
+import { entriesIn, type Entry } from '../../models/entries/index.ts';
+import { normaliseColumnName, sideEffectsAt, tableKey } from '../../models/side-effects/index.ts';
 import { mayBeStartUpRoot, triggersOf } from '../../models/start-up/index.ts';
-import { defineQuery } from '../../link/query/query.ts';
-import { firstTable } from '../../link/sql/clauses.ts';
-import { entriesIn, type Entry } from '../../models/entries/entries.ts';
-import { sideEffectsAt } from '../../models/side-effects/side-effect.ts';
-import { normaliseColumnName } from '../../models/side-effects/statements/statement.ts';
-import { tableKey } from '../../models/side-effects/statements/table.ts';
-import type { CallRef } from '../../link/values/abstract.ts';
-import { argument } from '../../link/values/arguments.ts';
-import type { Program } from '../../link/values/program.ts';
 import { isCount, isPoll, printableTable, readsBehind, selectsByIdentity, statementsAt, type TableStatement } from '../tables/index.ts';
 import { callsOfRun, isEndless, repeatersIn, type Repeater } from './repeaters.ts';
 

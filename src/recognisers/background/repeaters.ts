@@ -1,21 +1,12 @@
 /** Code that runs again and again: schedules, `setInterval`, loops that sleep, and functions that schedule themselves. */
-import type { CallEvent, FunctionFacts, LoopRegion, Span } from '../../extract/file-facts.ts';
-import { functionOf } from '../../link/callgraph/callers.ts';
-import { atomsOf } from '../../link/ir/atoms.ts';
-import { callsInBlock, callsNamed } from '../../link/ir/calls.ts';
-import { enclosing, isInCatch } from '../../link/ir/enclosing.ts';
-import { literalAt } from '../../link/ir/literals.ts';
-import { nodesIn } from '../../link/ir/nodes.ts';
-import { contains } from '../../link/ir/span.ts';
-import type { FileUnit } from '../../link/ir/unit.ts';
+import { functionOf } from '../../link/callgraph/index.ts';
+import { atomsOf, callsInBlock, callsNamed, contains, enclosing, isInCatch, literalAt, nodesIn } from '../../link/ir/index.ts';
+import type { CallEvent, FileUnit, FunctionFacts, LoopRegion, Span } from '../../link/ir/index.ts';
+import { defineQuery } from '../../link/query/index.ts';
+import { argument, projectCallees, type CallRef, type FunctionValue, type Program, type Ref } from '../../link/values/index.ts';
 import { callsRunNow } from '../../models/calls/index.ts';
+import { schedulesIn } from '../../models/entries/index.ts';
 import { pausesLocally, waitsOf } from '../../models/sleep/index.ts';
-import { defineQuery } from '../../link/query/query.ts';
-import { schedulesIn } from '../../models/entries/schedules.ts';
-import type { CallRef, FunctionValue, Ref } from '../../link/values/abstract.ts';
-import { argument } from '../../link/values/arguments.ts';
-import { projectCallees } from '../../link/values/callee.ts';
-import type { Program } from '../../link/values/program.ts';
 import { callClosure, callsOfFunction, functionsIn, withCallbacks } from './call-closure.ts';
 
 /** `call` is the registration, or the first call of a loop. */

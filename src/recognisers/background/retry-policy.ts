@@ -1,17 +1,12 @@
 /** The limit, delay and repeated side effects of a retry whose attempts are counted in a row or job. */
-import type { CallEvent, Value } from '../../extract/file-facts.ts';
-import { factsOf, type FunctionRef } from '../../link/callgraph/callers.ts';
+import { factsOf, type FunctionRef } from '../../link/callgraph/index.ts';
 import { flowsFromRef } from '../../link/dataflow/index.ts';
-import { AGE_FIELD, ATTEMPT_COLUMN } from '../../link/heuristics/stored-retries.ts';
-import { ALIAS } from '../../link/ir/operands.ts';
-import { contains } from '../../link/ir/span.ts';
-import { locate, type FileUnit } from '../../link/ir/unit.ts';
+import { AGE_FIELD, ATTEMPT_COLUMN } from '../../link/heuristics/index.ts';
+import { ALIAS, contains, locate, type CallEvent, type FileUnit, type Value } from '../../link/ir/index.ts';
 import type { Location, RetryConstruct, StoredRetry } from '../../link/program-facts.ts';
-import { argumentsFor, configuredNumberOf } from '../../models/configured-number.ts';
-import { normaliseColumnName } from '../../models/side-effects/statements/statement.ts';
-import type { CallRef, Ref } from '../../link/values/abstract.ts';
-import type { Program } from '../../link/values/program.ts';
-import { variableNamesOf } from '../../link/values/words.ts';
+import { variableNamesOf, type CallRef, type Program, type Ref } from '../../link/values/index.ts';
+import { normaliseColumnName } from '../../models/side-effects/index.ts';
+import { argumentsFor, configuredNumberOf } from '../../models/summaries/index.ts';
 import { effectsOfAttempt, libraryIdsOf } from '../retries/index.ts';
 
 export interface Limit {

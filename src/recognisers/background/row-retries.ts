@@ -1,15 +1,11 @@
 /** Recognises a row that a poll finds again after its work has failed. */
-import { factsOf, type FunctionRef } from '../../link/callgraph/callers.ts';
+import { factsOf, type FunctionRef } from '../../link/callgraph/index.ts';
 import { search } from '../../link/dataflow/index.ts';
-import { CLAIMED_STATE } from '../../link/heuristics/job-tables.ts';
-import { ATTEMPT_COLUMN, DUE_TIME, RETRY_STATE } from '../../link/heuristics/stored-retries.ts';
-import { callsWithin } from '../../link/ir/calls.ts';
-import { enclosingTries } from '../../link/ir/enclosing.ts';
+import { ATTEMPT_COLUMN, CLAIMED_STATE, DUE_TIME, RETRY_STATE } from '../../link/heuristics/index.ts';
+import { callsWithin, enclosingTries } from '../../link/ir/index.ts';
+import { projectCallees, type CallRef, type Program } from '../../link/values/index.ts';
 import { callsRunNow } from '../../models/calls/index.ts';
-import type { ReachedEffect } from '../../models/side-effects/reached.ts';
-import type { CallRef } from '../../link/values/abstract.ts';
-import { projectCallees } from '../../link/values/callee.ts';
-import type { Program } from '../../link/values/program.ts';
+import type { ReachedEffect } from '../../models/side-effects/index.ts';
 import { isCount, isPoll, selectsByIdentity, statementsIn, type TableStatement } from '../tables/index.ts';
 import { driversOf } from './drivers.ts';
 import { effectsReached, failedWorkAt, functionsAbove, startOf, type FailureHandler } from './failure-handlers.ts';

@@ -1,8 +1,8 @@
 /** Collects the retries of a file whose state is kept in a row or a job. */
-import type { FileUnit } from '../../link/ir/unit.ts';
+import type { FileUnit } from '../../link/ir/index.ts';
 import type { RetryConstruct } from '../../link/program-facts.ts';
-import { defineQuery } from '../../link/query/query.ts';
-import type { Program } from '../../link/values/program.ts';
+import { defineQuery } from '../../link/query/index.ts';
+import type { Program } from '../../link/values/index.ts';
 import { statementsIn } from '../tables/index.ts';
 import { failureHandlersIn } from './failure-handlers.ts';
 import { jobRetry } from './job-retries.ts';

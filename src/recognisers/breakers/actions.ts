@@ -1,13 +1,10 @@
 /** Whether the failures of a breaker's action reach the breaker. */
 import { forwardSlice } from '../../link/dataflow/index.ts';
-import { hasCallback } from '../../link/ir/calls.ts';
+import { hasCallback } from '../../link/ir/index.ts';
 import type { BreakerUse } from '../../link/program-facts.ts';
-import { undecided } from '../../models/api-calls.ts';
-import { outgoingOfFunction, type Outgoing } from '../../models/outgoing.ts';
-import { absent, isParameterOf, type FunctionValue, possibleValuesOf, type Abstract, type CallRef } from '../../link/values/abstract.ts';
-import { argument } from '../../link/values/arguments.ts';
-import { calleeFrom, type Callee } from '../../link/values/callee.ts';
-import type { Program } from '../../link/values/program.ts';
+import { absent, argument, calleeFrom, isParameterOf, possibleValuesOf } from '../../link/values/index.ts';
+import type { Abstract, Callee, CallRef, FunctionValue, Program } from '../../link/values/index.ts';
+import { outgoingOfFunction, undecided, type Outgoing } from '../../models/summaries/index.ts';
 import { boundAround, isRemote } from '../deadlines/index.ts';
 import { ANY_ERROR, followFailure, type FailureFlow } from '../errors/index.ts';
 import { remoteTime } from '../latency/index.ts';

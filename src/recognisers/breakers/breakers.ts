@@ -1,20 +1,24 @@
 /** Whether a circuit breaker sees failures, opens, and closes again. */
 import type { Operation } from '../../catalog/schema.ts';
-import { callsTo } from '../../link/callgraph/search.ts';
+import { callsTo } from '../../link/callgraph/index.ts';
 import { search } from '../../link/dataflow/index.ts';
-import { callsWithin } from '../../link/ir/calls.ts';
-import { locate, type FileUnit } from '../../link/ir/unit.ts';
+import { callsWithin, locate, type FileUnit } from '../../link/ir/index.ts';
 import type { BreakerUse, RetryConstruct } from '../../link/program-facts.ts';
-import { sitesAt } from '../../link/query/truncation.ts';
-import { undecided, usageAt } from '../../models/api-calls.ts';
-import { absent, possibleValuesOf, type Abstract, type CallRef } from '../../link/values/abstract.ts';
-import { argument, argumentsFrom } from '../../link/values/arguments.ts';
-import { calleeOf, type Callee } from '../../link/values/callee.ts';
-import { alwaysReturns } from '../../link/values/constant-predicate.ts';
-import { isInfinite } from '../../link/values/infinite.ts';
-import { creationOptions, optionAt } from '../../link/values/option-path.ts';
-import type { Program } from '../../link/values/program.ts';
-import { textOf } from '../../link/values/words.ts';
+import { sitesAt } from '../../link/query/index.ts';
+import {
+  absent,
+  alwaysReturns,
+  argument,
+  argumentsFrom,
+  calleeOf,
+  creationOptions,
+  isInfinite,
+  optionAt,
+  possibleValuesOf,
+  textOf,
+} from '../../link/values/index.ts';
+import type { Abstract, Callee, CallRef, Program } from '../../link/values/index.ts';
+import { undecided, usageAt } from '../../models/summaries/index.ts';
 import { boundAround } from '../deadlines/index.ts';
 import { codeLayersIn, StatusEvaluator } from '../retries/index.ts';
 import { actionOutcome, worstOf, type Outcome } from './actions.ts';

@@ -1,21 +1,10 @@
 /** Finds the callers that supply a breaker's action: those of its factory or wrapper, and those that fire it. */
-import { callersOf, factsOf, unitsInScope } from '../../link/callgraph/callers.ts';
-import { operationsIn } from '../../link/callgraph/search.ts';
-import { callsNamed } from '../../link/ir/calls.ts';
+import { callersOf, factsOf, operationsIn, unitsInScope } from '../../link/callgraph/index.ts';
+import { callsNamed } from '../../link/ir/index.ts';
+import { limits } from '../../link/query/index.ts';
+import { absent, argument, constructionsOf, isParameterOf, libraryCallees, possibleValuesOf } from '../../link/values/index.ts';
+import type { CallRef, FunctionValue, ParameterValue, Program } from '../../link/values/index.ts';
 import { callsRunNow } from '../../models/calls/index.ts';
-import { limits } from '../../link/query/limits.ts';
-import {
-  absent,
-  isParameterOf,
-  possibleValuesOf,
-  type CallRef,
-  type FunctionValue,
-  type ParameterValue,
-} from '../../link/values/abstract.ts';
-import { argument } from '../../link/values/arguments.ts';
-import { libraryCallees } from '../../link/values/callee.ts';
-import { constructionsOf } from '../../link/values/constructions.ts';
-import type { Program } from '../../link/values/program.ts';
 
 /** A call with the arguments of one chain of callers, of which `caller` is the outermost. */
 export interface Context {

@@ -1,9 +1,7 @@
 /** Plans how to set options in the argument that the callee actually reads. */
 import type { Operation } from '../../catalog/schema.ts';
-import { contains } from '../../link/ir/span.ts';
-import { possibleValuesOf, type CallRef } from '../../link/values/abstract.ts';
-import { argumentsFrom, optionsIncludingUnresolved } from '../../link/values/arguments.ts';
-import type { Program } from '../../link/values/program.ts';
+import { contains } from '../../link/ir/index.ts';
+import { argumentsFrom, optionsIncludingUnresolved, possibleValuesOf, type CallRef, type Program } from '../../link/values/index.ts';
 import { changeAt, planInCopy, planInLiteral, type Plan, type WantedOption } from './in-object.ts';
 
 /** Sets options in a library call. `preferred` is the argument position that the catalog names, if any. */

@@ -1,10 +1,7 @@
 /** Plans how to set options in an object without duplicating a key or losing a value. */
-import type { ObjectMember, Value } from '../../extract/file-facts.ts';
-import { membersAsWritten } from '../../link/ir/written-members.ts';
-import { contains } from '../../link/ir/span.ts';
+import { contains, membersAsWritten, type ObjectMember, type Value } from '../../link/ir/index.ts';
 import type { ChangeTarget, NewOption, OptionChange } from '../../link/program-facts.ts';
-import { possibleValuesOf, type Abstract, type Ref } from '../../link/values/abstract.ts';
-import type { Program } from '../../link/values/program.ts';
+import { possibleValuesOf, type Abstract, type Program, type Ref } from '../../link/values/index.ts';
 
 export interface WantedOption extends NewOption {
   /** What to do when the option already has a value. Without an answer there is no plan. */

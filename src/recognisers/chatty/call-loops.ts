@@ -1,24 +1,14 @@
 /** Loops that await a remote call for each element of a collection. */
-import type { CallEvent, LoopRegion, ValueId } from '../../extract/file-facts.ts';
-import { argumentId } from '../../link/ir/calls.ts';
 import { Mentions } from '../../link/dataflow/index.ts';
-import { BATCH_LIST } from '../../link/heuristics/fanout-lists.ts';
-import { enclosing, isInCatch } from '../../link/ir/enclosing.ts';
-import { exitsOf } from '../../link/ir/exits.ts';
-import { isLiteral } from '../../link/ir/literals.ts';
-import { nodesIn } from '../../link/ir/nodes.ts';
-import { contains } from '../../link/ir/span.ts';
-import type { FileUnit } from '../../link/ir/unit.ts';
-import { waitsOf } from '../../models/sleep/index.ts';
+import { BATCH_LIST } from '../../link/heuristics/index.ts';
+import { argumentId, contains, enclosing, exitsOf, isInCatch, isLiteral, nodesIn } from '../../link/ir/index.ts';
+import type { CallEvent, FileUnit, LoopRegion, ValueId } from '../../link/ir/index.ts';
 import type { CallLoop } from '../../link/program-facts.ts';
-import { withLimitsAttributedTo } from '../../link/query/truncation.ts';
-import { outgoingOfCall, type Outgoing } from '../../models/outgoing.ts';
-import { isOnCacheMiss } from '../../models/cache-misses.ts';
-import { firstFeasible } from '../../models/feasible-paths.ts';
-import { isStream, describeOutgoingCall } from '../../models/describe-path.ts';
-import { valueName } from '../../link/values/name.ts';
-import type { Program } from '../../link/values/program.ts';
-import { variableNamesOf } from '../../link/values/words.ts';
+import { withLimitsAttributedTo } from '../../link/query/index.ts';
+import { valueName, variableNamesOf, type Program } from '../../link/values/index.ts';
+import { waitsOf } from '../../models/sleep/index.ts';
+import { describeOutgoingCall, firstFeasible, isOnCacheMiss, isStream, outgoingOfCall } from '../../models/summaries/index.ts';
+import type { Outgoing } from '../../models/summaries/index.ts';
 import { Sizes } from '../fanouts/index.ts';
 
 /** Behind more calls than these, an iteration is a whole task and not one round trip that could be batched. */

@@ -2,26 +2,13 @@
  * Finds the purpose of a clock reading in which no hazard was recognised.
  * A known purpose, such as an expiry or a duration, passes the rule. The purpose `other` gives an unknown verdict.
  */
-import type { ValueId } from '../../extract/file-facts.ts';
 import { sourcesOf } from '../../link/dataflow/index.ts';
-import { DEADLINE } from '../../link/heuristics/clock-conflicts.ts';
-import { ANY_DELETE } from '../../link/heuristics/clock-storage.ts';
-import { DATE_MUTATOR, EXPIRY, SCHEDULE } from '../../link/heuristics/time-names.ts';
-import { literalProperties } from '../../link/ir/literals.ts';
-import { ALIAS } from '../../link/ir/operands.ts';
-import type { FileUnit } from '../../link/ir/unit.ts';
-import {
-  baseTimesOf,
-  clockReadingAt,
-  derivationOf,
-  isFieldRead,
-  isFromClock,
-  originOf,
-  type ClockReading,
-  type TimeOrigin,
-} from '../../models/clock/index.ts';
+import { ANY_DELETE, DATE_MUTATOR, DEADLINE, EXPIRY, SCHEDULE } from '../../link/heuristics/index.ts';
+import { ALIAS, literalProperties, type FileUnit, type ValueId } from '../../link/ir/index.ts';
 import type { ClockDecision } from '../../link/program-facts.ts';
-import type { Program } from '../../link/values/program.ts';
+import type { Program } from '../../link/values/index.ts';
+import { baseTimesOf, clockReadingAt, derivationOf, isFieldRead, isFromClock, originOf } from '../../models/clock/index.ts';
+import type { ClockReading, TimeOrigin } from '../../models/clock/index.ts';
 import { isSameFieldName } from './code/fields.ts';
 import { receivingCall } from './code/receiving-call.ts';
 import { hasMemberAccess, hasWords, valueKind, valueNames } from './code/values.ts';

@@ -1,8 +1,8 @@
 /** Collects the `ClockDecision` sites of a file: it runs every recogniser and removes duplicates. See README.md for the forms. */
-import type { FileUnit } from '../../link/ir/unit.ts';
+import type { FileUnit } from '../../link/ir/index.ts';
 import type { ClockDecision } from '../../link/program-facts.ts';
-import { sitesAt } from '../../link/query/truncation.ts';
-import type { Program } from '../../link/values/program.ts';
+import { sitesAt } from '../../link/query/index.ts';
+import type { Program } from '../../link/values/index.ts';
 import { comparisonsIn, type Comparison } from './comparisons/in-code.ts';
 import type { QueryCondition } from './comparisons/in-filters.ts';
 import { queryConditionsIn } from './comparisons/in-queries.ts';

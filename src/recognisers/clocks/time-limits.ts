@@ -1,19 +1,23 @@
 /** Finds timeouts that are measured between two readings of this process's clock. A wall clock can jump between the two. */
-import type { Node, Value, ValueId } from '../../extract/file-facts.ts';
-import { usesOfValue } from '../../link/ir/uses.ts';
-import { isAmong } from '../../link/ir/missing-ids.ts';
 import { sourcesOf } from '../../link/dataflow/index.ts';
-import { CALENDAR_METHOD, GIVES_UP } from '../../link/heuristics/time-names.ts';
-import { enclosuresOf, functionBody } from '../../link/ir/enclosing.ts';
-import { isExit } from '../../link/ir/exits.ts';
-import { nodesIn } from '../../link/ir/nodes.ts';
-import { ALIAS, operands } from '../../link/ir/operands.ts';
-import { contains } from '../../link/ir/span.ts';
-import { locate, type FileUnit } from '../../link/ir/unit.ts';
-import { clockReadingAt, timeInputsOf, type ClockReading } from '../../models/clock/index.ts';
+import { CALENDAR_METHOD, GIVES_UP } from '../../link/heuristics/index.ts';
+import {
+  ALIAS,
+  contains,
+  enclosuresOf,
+  functionBody,
+  isAmong,
+  isExit,
+  locate,
+  nodesIn,
+  operands,
+  usesOfValue,
+} from '../../link/ir/index.ts';
+import type { FileUnit, Node, Value, ValueId } from '../../link/ir/index.ts';
 import type { TimeLimit } from '../../link/program-facts.ts';
-import { sitesAt } from '../../link/query/truncation.ts';
-import type { Program } from '../../link/values/program.ts';
+import { sitesAt } from '../../link/query/index.ts';
+import type { Program } from '../../link/values/index.ts';
+import { clockReadingAt, timeInputsOf, type ClockReading } from '../../models/clock/index.ts';
 import { hasMemberAccess } from './code/values.ts';
 import { comparisonsIn, type Comparison } from './comparisons/in-code.ts';
 import { bothArms, derivedTests } from './effects/control-flow.ts';

@@ -1,20 +1,19 @@
 /** Reads that decide who leads, holds a lock or belongs to a cluster, and whether a replica may serve them. */
 import { readConsistency, watches, type ConsistencyFacts } from '../../catalog/index.ts';
-import { argumentId } from '../../link/ir/calls.ts';
-import { callbackEdgeOf, callersOf, functionOf } from '../../link/callgraph/callers.ts';
-import { someCall } from '../../link/callgraph/traverse.ts';
-import { derivedFrom, isTested, outcomesOf } from '../../link/dataflow/results.ts';
-import { AMBIGUOUS_COORDINATION_KEY, BUSINESS_LOCK, COORDINATION_KEY, OWNING_INSTANCE_FIELD } from '../../link/heuristics/discovery.ts';
-import { spacedWords } from '../../link/heuristics/tokenise.ts';
-import { chainOf } from '../../link/ir/chain.ts';
-import type { FileUnit } from '../../link/ir/unit.ts';
+import { callbackEdgeOf, callersOf, functionOf, someCall } from '../../link/callgraph/index.ts';
+import { derivedFrom, isTested, outcomesOf } from '../../link/dataflow/index.ts';
+import {
+  AMBIGUOUS_COORDINATION_KEY,
+  BUSINESS_LOCK,
+  COORDINATION_KEY,
+  OWNING_INSTANCE_FIELD,
+  spacedWords,
+} from '../../link/heuristics/index.ts';
+import { argumentId, chainOf, type FileUnit } from '../../link/ir/index.ts';
 import type { CoordinationRead } from '../../link/program-facts.ts';
-import { apiCallsIn, argumentTerms, creationsOf, receiversOf, undecided, usageAt } from '../../models/api-calls.ts';
-import { absent, type Abstract, type CallRef } from '../../link/values/abstract.ts';
-import { argument, optionsArgument } from '../../link/values/arguments.ts';
-import { calleeText } from '../../link/values/name.ts';
-import { creationOptions, optionAt } from '../../link/values/option-path.ts';
-import type { Program } from '../../link/values/program.ts';
+import { absent, argument, calleeText, creationOptions, optionAt, optionsArgument } from '../../link/values/index.ts';
+import type { Abstract, CallRef, Program } from '../../link/values/index.ts';
+import { apiCallsIn, argumentTerms, creationsOf, receiversOf, undecided, usageAt } from '../../models/summaries/index.ts';
 import { setsWatch } from './watches.ts';
 
 /** The reads of coordination state whose result is tested. */

@@ -1,19 +1,11 @@
 /** DNS lookups, and whether their result is kept for later connections. */
 import { dnsLookups } from '../../catalog/index.ts';
-import { argumentId } from '../../link/ir/calls.ts';
-import type { CallEvent } from '../../extract/file-facts.ts';
-import { sourcesOf } from '../../link/dataflow/index.ts';
-import { derivedFrom, outcomesOf } from '../../link/dataflow/results.ts';
-import { enclosing, functionBody } from '../../link/ir/enclosing.ts';
-import { guardsOf, testOfRegion } from '../../link/ir/guards.ts';
-import { rootOf } from '../../link/ir/operands.ts';
-import { locate, type FileUnit } from '../../link/ir/unit.ts';
+import { derivedFrom, outcomesOf, sourcesOf } from '../../link/dataflow/index.ts';
+import { argumentId, enclosing, functionBody, guardsOf, locate, rootOf, testOfRegion } from '../../link/ir/index.ts';
+import type { CallEvent, FileUnit } from '../../link/ir/index.ts';
 import type { DnsLookup } from '../../link/program-facts.ts';
-import { undecided, usageAt } from '../../models/api-calls.ts';
-import type { CallRef } from '../../link/values/abstract.ts';
-import { callees } from '../../link/values/callee.ts';
-import type { Program } from '../../link/values/program.ts';
-import { namesInChain } from '../../link/values/words.ts';
+import { callees, namesInChain, type CallRef, type Program } from '../../link/values/index.ts';
+import { undecided, usageAt } from '../../models/summaries/index.ts';
 import { callFrequency } from '../short-lived/index.ts';
 import { isRepeated, runsOnlyAtStartup } from './repetition.ts';
 

@@ -1,12 +1,8 @@
 /** Whether an event handler leads to a given call, at once or later. */
-import { factsOf, type FunctionRef } from '../../link/callgraph/callers.ts';
-import { someCall } from '../../link/callgraph/traverse.ts';
-import { NOTIFIES_LISTENERS } from '../../link/heuristics/discovery.ts';
-import { contains } from '../../link/ir/span.ts';
-import { possibleValuesOf, type Abstract, type CallRef } from '../../link/values/abstract.ts';
-import { argumentsFrom } from '../../link/values/arguments.ts';
-import { callees } from '../../link/values/callee.ts';
-import type { Program } from '../../link/values/program.ts';
+import { factsOf, someCall, type FunctionRef } from '../../link/callgraph/index.ts';
+import { NOTIFIES_LISTENERS } from '../../link/heuristics/index.ts';
+import { contains } from '../../link/ir/index.ts';
+import { argumentsFrom, callees, possibleValuesOf, type Abstract, type CallRef, type Program } from '../../link/values/index.ts';
 import { isLog } from '../errors/index.ts';
 
 /** Functions passed by name count as called: `setTimeout(watch, 1000)`. */

@@ -1,16 +1,10 @@
 /** Whether the instances that receive traffic were selected by health, in the registry or in the code. */
 import type { InstanceFields } from '../../catalog/index.ts';
-import type { ValueId } from '../../extract/file-facts.ts';
-import type { UseBarrier } from '../../link/dataflow/across-files.ts';
-import { functionBody } from '../../link/ir/enclosing.ts';
-import { literalAt } from '../../link/ir/literals.ts';
-import { nodesIn } from '../../link/ir/nodes.ts';
-import { locate, type FileUnit } from '../../link/ir/unit.ts';
+import type { UseBarrier } from '../../link/dataflow/index.ts';
+import { functionBody, literalAt, locate, nodesIn, type FileUnit, type ValueId } from '../../link/ir/index.ts';
 import type { InstanceLookup } from '../../link/program-facts.ts';
-import { suspected, undecided, usageAt } from '../../models/api-calls.ts';
-import type { CallRef } from '../../link/values/abstract.ts';
-import { argument } from '../../link/values/arguments.ts';
-import type { Program } from '../../link/values/program.ts';
+import { argument, type CallRef, type Program } from '../../link/values/index.ts';
+import { suspected, undecided, usageAt } from '../../models/summaries/index.ts';
 import { lookupsIn, type Lookup } from './instance-lookups.ts';
 import { buildsUrl, fieldReads, isProbe, routingOf, type Routing } from './routes.ts';
 

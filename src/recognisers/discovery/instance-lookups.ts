@@ -1,21 +1,13 @@
 /** Finds the calls that ask a registry for instances: through its client, a watch, or plain HTTP. */
 import { instanceLookups, lookupWatch, type InstanceLookupFacts, type Listed } from '../../catalog/index.ts';
-import type { ValueId } from '../../extract/file-facts.ts';
-import { callsTo } from '../../link/callgraph/search.ts';
-import { listenerParameters, spreadFrom } from '../../link/dataflow/across-files.ts';
-import { flowsFrom } from '../../link/dataflow/index.ts';
-import { argumentId, callsNamed } from '../../link/ir/calls.ts';
-import { literalAt, literalProperty } from '../../link/ir/literals.ts';
-import { OPERATOR } from '../../link/ir/operands.ts';
-import type { FileUnit } from '../../link/ir/unit.ts';
-import type { Use } from '../../link/ir/uses.ts';
-import { defineQuery } from '../../link/query/query.ts';
-import { apiCallsIn, argumentTerms, creationsOf, packagesOf } from '../../models/api-calls.ts';
-import { absent, unknown, type Abstract, type CallRef, type Ref } from '../../link/values/abstract.ts';
-import { argument, optionsIncludingUnresolved } from '../../link/values/arguments.ts';
-import { creationOptions, optionAt } from '../../link/values/option-path.ts';
-import type { Program } from '../../link/values/program.ts';
-import { namesInChain } from '../../link/values/words.ts';
+import { callsTo } from '../../link/callgraph/index.ts';
+import { flowsFrom, listenerParameters, spreadFrom } from '../../link/dataflow/index.ts';
+import { argumentId, callsNamed, literalAt, literalProperty, OPERATOR } from '../../link/ir/index.ts';
+import type { FileUnit, Use, ValueId } from '../../link/ir/index.ts';
+import { defineQuery } from '../../link/query/index.ts';
+import { absent, argument, creationOptions, namesInChain, optionAt, optionsIncludingUnresolved, unknown } from '../../link/values/index.ts';
+import type { Abstract, CallRef, Program, Ref } from '../../link/values/index.ts';
+import { apiCallsIn, argumentTerms, creationsOf, packagesOf } from '../../models/summaries/index.ts';
 import { isHttpRequest } from './routes.ts';
 
 export interface Lookup {

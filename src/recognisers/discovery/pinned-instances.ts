@@ -1,23 +1,25 @@
 /** Whether a registry's answer is kept for the life of the process. */
 import { lookupWatch } from '../../catalog/index.ts';
-import type { ValueId, WriteEvent } from '../../extract/file-facts.ts';
-import { callersOf, functionOf } from '../../link/callgraph/callers.ts';
-import { spreadFrom, type Spread } from '../../link/dataflow/across-files.ts';
-import { flowsFrom } from '../../link/dataflow/index.ts';
-import { search } from '../../link/dataflow/search.ts';
-import { callsNamed } from '../../link/ir/calls.ts';
-import { enclosing, functionBody } from '../../link/ir/enclosing.ts';
-import { guardsOf, testOfRegion } from '../../link/ir/guards.ts';
-import { nodesIn } from '../../link/ir/nodes.ts';
-import { EXPRESSION, rootOf } from '../../link/ir/operands.ts';
-import { readsWriteTarget } from '../../link/ir/same-value.ts';
-import { contains } from '../../link/ir/span.ts';
-import { locate, type FileUnit } from '../../link/ir/unit.ts';
-import { mayBeCurrentTime } from '../../models/clock/index.ts';
+import { callersOf, functionOf } from '../../link/callgraph/index.ts';
+import { flowsFrom, search, spreadFrom, type Spread } from '../../link/dataflow/index.ts';
+import {
+  callsNamed,
+  contains,
+  enclosing,
+  EXPRESSION,
+  functionBody,
+  guardsOf,
+  locate,
+  nodesIn,
+  readsWriteTarget,
+  rootOf,
+  testOfRegion,
+} from '../../link/ir/index.ts';
+import type { FileUnit, ValueId, WriteEvent } from '../../link/ir/index.ts';
 import type { DnsLookup } from '../../link/program-facts.ts';
-import { suspected, undecided, usageAt } from '../../models/api-calls.ts';
-import type { CallRef, Ref } from '../../link/values/abstract.ts';
-import type { Program } from '../../link/values/program.ts';
+import type { CallRef, Program, Ref } from '../../link/values/index.ts';
+import { mayBeCurrentTime } from '../../models/clock/index.ts';
+import { suspected, undecided, usageAt } from '../../models/summaries/index.ts';
 import { callFrequency } from '../short-lived/index.ts';
 import { lookupsIn, type Lookup } from './instance-lookups.ts';
 import { isInStartupFunction, runsOnInterval, runsOnlyAtStartup } from './repetition.ts';

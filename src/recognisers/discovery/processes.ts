@@ -1,13 +1,10 @@
 /** Which services run a registration, and which files each of them loads. */
 import type { RegistryFacts } from '../../catalog/index.ts';
-import { allUnits, callersOf, functionOf } from '../../link/callgraph/callers.ts';
-import { filesUsedBy, importedBy } from '../../link/callgraph/used-files.ts';
-import { callsNamed } from '../../link/ir/calls.ts';
-import type { FileUnit } from '../../link/ir/unit.ts';
-import { defineQuery } from '../../link/query/query.ts';
-import { apiCallsIn } from '../../models/api-calls.ts';
-import type { CallRef } from '../../link/values/abstract.ts';
-import type { Program } from '../../link/values/program.ts';
+import { allUnits, callersOf, filesUsedBy, functionOf, importedBy } from '../../link/callgraph/index.ts';
+import { callsNamed, type FileUnit } from '../../link/ir/index.ts';
+import { defineQuery } from '../../link/query/index.ts';
+import type { CallRef, Program } from '../../link/values/index.ts';
+import { apiCallsIn } from '../../models/summaries/index.ts';
 
 /** A file that nothing imports, with everything that it imports. */
 interface ImportTree {

@@ -1,9 +1,7 @@
 /** Instances that register themselves, and what removes them after a crash and on SIGTERM. */
 import { registries, shutdownHooks, type RegistryFacts } from '../../catalog/index.ts';
-import type { CallEvent } from '../../extract/file-facts.ts';
-import { callersOf, functionOf } from '../../link/callgraph/callers.ts';
-import { importedBy } from '../../link/callgraph/used-files.ts';
-import { usesAt } from '../../link/dataflow/across-files.ts';
+import { callersOf, functionOf, importedBy } from '../../link/callgraph/index.ts';
+import { usesAt } from '../../link/dataflow/index.ts';
 import {
   COORDINATION_KEY,
   INSTANCE_ADDRESS,
@@ -11,16 +9,23 @@ import {
   REGISTERS,
   REGISTRY_KEY,
   SETTINGS_KEY,
-} from '../../link/heuristics/discovery.ts';
-import { spacedWords } from '../../link/heuristics/tokenise.ts';
-import { callsNamed } from '../../link/ir/calls.ts';
-import { chainOf } from '../../link/ir/chain.ts';
-import { dominates } from '../../link/ir/dominance.ts';
-import { functionBody } from '../../link/ir/enclosing.ts';
-import { functionName, nearestFunctionName } from '../../link/ir/functions.ts';
-import { nodesIn } from '../../link/ir/nodes.ts';
-import { locate, type FileUnit } from '../../link/ir/unit.ts';
+  spacedWords,
+} from '../../link/heuristics/index.ts';
+import { callsNamed, chainOf, dominates, functionBody, functionName, locate, nearestFunctionName, nodesIn } from '../../link/ir/index.ts';
+import type { CallEvent, FileUnit } from '../../link/ir/index.ts';
 import type { Registration, Related } from '../../link/program-facts.ts';
+import {
+  absent,
+  argument,
+  argumentsFrom,
+  calleeOf,
+  calleeText,
+  creationOptions,
+  namesInExpression,
+  optionAt,
+  optionsIncludingUnresolved,
+} from '../../link/values/index.ts';
+import type { CallRef, Program } from '../../link/values/index.ts';
 import {
   apiCallsIn,
   argumentTerms,
@@ -31,14 +36,7 @@ import {
   suspected,
   undecided,
   usageAt,
-} from '../../models/api-calls.ts';
-import { absent, type CallRef } from '../../link/values/abstract.ts';
-import { argument, argumentsFrom, optionsIncludingUnresolved } from '../../link/values/arguments.ts';
-import { calleeOf } from '../../link/values/callee.ts';
-import { calleeText } from '../../link/values/name.ts';
-import { creationOptions, optionAt } from '../../link/values/option-path.ts';
-import type { Program } from '../../link/values/program.ts';
-import { namesInExpression } from '../../link/values/words.ts';
+} from '../../models/summaries/index.ts';
 import { callFrequency } from '../short-lived/index.ts';
 import { handlerReaches } from './handler-reach.ts';
 import { processesRunning } from './processes.ts';

@@ -1,18 +1,11 @@
 /** Whether a call is made once, or again and again. */
 import { registries } from '../../catalog/index.ts';
-import type { CallEvent } from '../../extract/file-facts.ts';
-import { functionOf, type CallEdge } from '../../link/callgraph/callers.ts';
-import { everyCaller, someCaller } from '../../link/callgraph/traverse.ts';
-import { callsNamed } from '../../link/ir/calls.ts';
-import { enclosing } from '../../link/ir/enclosing.ts';
-import { nodesIn } from '../../link/ir/nodes.ts';
-import { contains } from '../../link/ir/span.ts';
-import type { FileUnit } from '../../link/ir/unit.ts';
+import { everyCaller, functionOf, someCaller, type CallEdge } from '../../link/callgraph/index.ts';
+import { callsNamed, contains, enclosing, nodesIn, type CallEvent, type FileUnit } from '../../link/ir/index.ts';
+import { limits } from '../../link/query/index.ts';
+import type { CallRef, Program } from '../../link/values/index.ts';
 import { mayBeStartUpRoot, timingOf, triggersOf } from '../../models/start-up/index.ts';
-import { limits } from '../../link/query/limits.ts';
-import { isApiCall } from '../../models/api-calls.ts';
-import type { CallRef } from '../../link/values/abstract.ts';
-import type { Program } from '../../link/values/program.ts';
+import { isApiCall } from '../../models/summaries/index.ts';
 
 /** Whether every chain of callers starts in a module body, a constructor or a start-up hook, and none repeats. */
 export function runsOnlyAtStartup(program: Program, ref: CallRef): boolean {

@@ -1,18 +1,10 @@
 /** Follows a registry's answer to the requests, clients and proxies that use one of its addresses as their destination. */
 import type { InstanceFields } from '../../catalog/index.ts';
-import type { Span } from '../../extract/file-facts.ts';
-import { spreadFrom, usesAt, type Spread, type UseBarrier } from '../../link/dataflow/across-files.ts';
-import { PAYLOAD_OPTION } from '../../link/heuristics/addresses.ts';
-import { TARGET_URL_OPTION, PROBE_PATH, ROUTING_CALL } from '../../link/heuristics/discovery.ts';
-import { enclosing } from '../../link/ir/enclosing.ts';
-import { literalAt } from '../../link/ir/literals.ts';
-import { contains } from '../../link/ir/span.ts';
-import type { Use } from '../../link/ir/uses.ts';
-import { argumentTerms } from '../../models/api-calls.ts';
-import type { CallRef, Ref } from '../../link/values/abstract.ts';
-import { callees, libraryCallees } from '../../link/values/callee.ts';
-import { calleeText } from '../../link/values/name.ts';
-import type { Program } from '../../link/values/program.ts';
+import { spreadFrom, usesAt, type Spread, type UseBarrier } from '../../link/dataflow/index.ts';
+import { PAYLOAD_OPTION, PROBE_PATH, ROUTING_CALL, TARGET_URL_OPTION } from '../../link/heuristics/index.ts';
+import { contains, enclosing, literalAt, type Span, type Use } from '../../link/ir/index.ts';
+import { callees, calleeText, libraryCallees, type CallRef, type Program, type Ref } from '../../link/values/index.ts';
+import { argumentTerms } from '../../models/summaries/index.ts';
 
 export interface Route extends CallRef {
   /** A `client` keeps the address. A `sweep` probes the instance, or calls every instance in turn. */

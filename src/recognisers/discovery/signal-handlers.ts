@@ -1,15 +1,10 @@
 /** The functions that a signal runs in one service: its listeners, and framework hooks that are enabled. */
 import { shutdownHooks } from '../../catalog/index.ts';
-import { spreadFrom, usesAt } from '../../link/dataflow/across-files.ts';
-import { SHUTDOWN_HELPER } from '../../link/heuristics/discovery.ts';
-import { callsNamed } from '../../link/ir/calls.ts';
-import type { FileUnit } from '../../link/ir/unit.ts';
-import { apiCallsIn, argumentTerms } from '../../models/api-calls.ts';
-import type { Abstract, CallRef } from '../../link/values/abstract.ts';
-import { argument, argumentsFrom } from '../../link/values/arguments.ts';
-import { calleeOf } from '../../link/values/callee.ts';
-import { calleeText } from '../../link/values/name.ts';
-import type { Program } from '../../link/values/program.ts';
+import { spreadFrom, usesAt } from '../../link/dataflow/index.ts';
+import { SHUTDOWN_HELPER } from '../../link/heuristics/index.ts';
+import { callsNamed, type FileUnit } from '../../link/ir/index.ts';
+import { argument, argumentsFrom, calleeOf, calleeText, type Abstract, type CallRef, type Program } from '../../link/values/index.ts';
+import { apiCallsIn, argumentTerms } from '../../models/summaries/index.ts';
 import { handlerReaches } from './handler-reach.ts';
 
 /** What runs when the service receives the signal. */

@@ -1,19 +1,20 @@
 /** Watches on coordination services, and what happens when one ends. */
 import { existenceWatches, watches, type WatchFacts } from '../../catalog/index.ts';
-import { spreadFrom, usesAt, type UseBarrier } from '../../link/dataflow/across-files.ts';
-import { derivedFrom, outcomesOf } from '../../link/dataflow/results.ts';
-import { chainOf } from '../../link/ir/chain.ts';
-import type { FileUnit } from '../../link/ir/unit.ts';
-import type { Use } from '../../link/ir/uses.ts';
+import { derivedFrom, outcomesOf, spreadFrom, usesAt, type UseBarrier } from '../../link/dataflow/index.ts';
+import { chainOf, type FileUnit, type Use } from '../../link/ir/index.ts';
 import type { WatchUse } from '../../link/program-facts.ts';
-import { apiCallsIn, isApiCall, undecided, usageAt } from '../../models/api-calls.ts';
-import { absent, type Abstract, type CallRef } from '../../link/values/abstract.ts';
-import { argument, argumentsFrom, optionsIncludingUnresolved } from '../../link/values/arguments.ts';
-import { calleeOf } from '../../link/values/callee.ts';
-import { fieldsOf } from '../../link/values/fields.ts';
-import { calleeText } from '../../link/values/name.ts';
-import type { Program } from '../../link/values/program.ts';
-import { textOf } from '../../link/values/words.ts';
+import {
+  absent,
+  argument,
+  argumentsFrom,
+  calleeOf,
+  calleeText,
+  fieldsOf,
+  optionsIncludingUnresolved,
+  textOf,
+} from '../../link/values/index.ts';
+import type { Abstract, CallRef, Program } from '../../link/values/index.ts';
+import { apiCallsIn, isApiCall, undecided, usageAt } from '../../models/summaries/index.ts';
 import { handlerReaches } from './handler-reach.ts';
 import { isRepeated, runsOnlyAtStartup } from './repetition.ts';
 

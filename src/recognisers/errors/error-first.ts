@@ -1,8 +1,7 @@
 /** Finds Node-style callbacks: `store.get(key, (error, rows) => { if (error) return resolve([]); … })`. */
-import type { Block, CallEvent, FunctionFacts, Span } from '../../extract/file-facts.ts';
 import { mentions } from '../../link/dataflow/index.ts';
-import { ERROR_FIRST_PARAMETER } from '../../link/heuristics/callbacks.ts';
-import type { FileUnit } from '../../link/ir/unit.ts';
+import { ERROR_FIRST_PARAMETER } from '../../link/heuristics/index.ts';
+import type { Block, CallEvent, FileUnit, FunctionFacts, Span } from '../../link/ir/index.ts';
 
 interface CallbackPaths {
   readonly failure: Block;

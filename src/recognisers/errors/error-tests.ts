@@ -1,11 +1,6 @@
 /** Finds tests of the error that a call resolves with: `const { data, error } = await load(); if (error) return [];`. */
-import type { Block, Span } from '../../extract/file-facts.ts';
 import { sourcesOf } from '../../link/dataflow/index.ts';
-import { atomsOf } from '../../link/ir/atoms.ts';
-import { functionBody } from '../../link/ir/enclosing.ts';
-import { nodesIn } from '../../link/ir/nodes.ts';
-import { ALIAS } from '../../link/ir/operands.ts';
-import type { FileUnit } from '../../link/ir/unit.ts';
+import { ALIAS, atomsOf, functionBody, nodesIn, type Block, type FileUnit, type Span } from '../../link/ir/index.ts';
 
 export interface ErrorTest {
   readonly span: Span;

@@ -1,8 +1,7 @@
 /** An error handler of any syntactic form, as the later steps see it. */
-import type { Block, CallEvent, FunctionFacts, ValueId } from '../../extract/file-facts.ts';
-import type { FileUnit } from '../../link/ir/unit.ts';
-import type { ReachedCall } from '../../models/calls/index.ts';
+import type { Block, CallEvent, FileUnit, FunctionFacts, ValueId } from '../../link/ir/index.ts';
 import type { RemoteErrorHandler } from '../../link/program-facts.ts';
+import type { ReachedCall } from '../../models/calls/index.ts';
 
 export interface Handler {
   readonly unit: FileUnit;

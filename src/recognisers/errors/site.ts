@@ -1,14 +1,8 @@
 /** Builds the site of a handler: classifies it, then applies the exemptions if it swallows the error. */
-import type { Span } from '../../extract/file-facts.ts';
-import { LOGGING_FUNCTION } from '../../link/heuristics/serverless.ts';
-import { LOG_MESSAGE } from '../../link/heuristics/side-effects.ts';
-import { functionAndParents } from '../../link/ir/functions.ts';
-import { locate } from '../../link/ir/unit.ts';
+import { LOG_MESSAGE, LOGGING_FUNCTION } from '../../link/heuristics/index.ts';
+import { functionAndParents, locate, type Span } from '../../link/ir/index.ts';
 import type { RemoteErrorHandler } from '../../link/program-facts.ts';
-import type { CallRef } from '../../link/values/abstract.ts';
-import { effectOf, libraryRef } from '../../link/values/effect.ts';
-import { calleeText } from '../../link/values/name.ts';
-import type { Program } from '../../link/values/program.ts';
+import { calleeText, effectOf, libraryRef, type CallRef, type Program } from '../../link/values/index.ts';
 import { reachOfCall, type ReachedCall } from '../../models/calls/index.ts';
 import { mayBeIntended } from './exemptions/intended.ts';
 import { followsLoggedAttempt, isLoggedByInterceptor, isReportedByLaterTest } from './exemptions/reported-elsewhere.ts';

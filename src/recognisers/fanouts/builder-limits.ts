@@ -1,15 +1,9 @@
 /** Limits that a query builder gets outside the chain that runs it. */
-import type { CallEvent } from '../../extract/file-facts.ts';
-import { isBefore } from '../../link/ir/span.ts';
-import { factsOf } from '../../link/callgraph/callers.ts';
-import { search } from '../../link/dataflow/search.ts';
-import { LIMIT_OPTION } from '../../link/heuristics/fanout-queries.ts';
-import { cannotFollow } from '../../link/ir/dominance.ts';
-import type { FileUnit } from '../../link/ir/unit.ts';
-import { usesOf, type Use } from '../../link/ir/uses.ts';
-import type { Ref } from '../../link/values/abstract.ts';
-import { callees } from '../../link/values/callee.ts';
-import type { Program } from '../../link/values/program.ts';
+import { factsOf } from '../../link/callgraph/index.ts';
+import { search } from '../../link/dataflow/index.ts';
+import { LIMIT_OPTION } from '../../link/heuristics/index.ts';
+import { cannotFollow, isBefore, usesOf, type CallEvent, type FileUnit, type Use } from '../../link/ir/index.ts';
+import { callees, type Program, type Ref } from '../../link/values/index.ts';
 import { earlierCallsInChain } from './query-parts.ts';
 
 /**

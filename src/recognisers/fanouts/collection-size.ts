@@ -1,48 +1,41 @@
 /** Whether the code bounds the number of elements of a collection. */
-import type { CallEvent, FunctionFacts, LoopRegion, Value, ValueId } from '../../extract/file-facts.ts';
-import { argumentIds } from '../../link/ir/calls.ts';
-import { callersByName, isNameTooCommon } from '../../link/callgraph/callers.ts';
-import { EVENT_OR_JOB_REGISTRATION } from '../../link/heuristics/fanout-payloads.ts';
-import { LIMITER_NAME } from '../../link/heuristics/limiters.ts';
-import { enclosing } from '../../link/ir/enclosing.ts';
-import type { FileUnit } from '../../link/ir/unit.ts';
-import { limits } from '../../link/query/limits.ts';
-import { possibleValuesOf, type Ref } from '../../link/values/abstract.ts';
-import { callees } from '../../link/values/callee.ts';
-import { preparingCall } from '../../link/values/prepared-statements.ts';
-import type { Program } from '../../link/values/program.ts';
-import { returnsOf } from '../../link/values/result.ts';
-import { variableNamesOf, namesInChain } from '../../link/values/words.ts';
-import { sizeFromName, sizeFromReadCall } from './size-from-name.ts';
-import { isForEachOrMap, pushesTo, callbackGivingResult, functionLiteralAt } from './list-building.ts';
+import { callersByName, isNameTooCommon } from '../../link/callgraph/index.ts';
+import { EVENT_OR_JOB_REGISTRATION, LIMITER_NAME } from '../../link/heuristics/index.ts';
+import { argumentIds, enclosing } from '../../link/ir/index.ts';
+import type { CallEvent, FileUnit, FunctionFacts, LoopRegion, Value, ValueId } from '../../link/ir/index.ts';
+import { limits } from '../../link/query/index.ts';
+import { callees, namesInChain, possibleValuesOf, preparingCall, returnsOf, variableNamesOf } from '../../link/values/index.ts';
+import type { Program, Ref } from '../../link/values/index.ts';
+import { callbackGivingResult, functionLiteralAt, isForEachOrMap, pushesTo } from './list-building.ts';
 import { listConditionOf } from './list-conditions.ts';
 import {
   belongsToRecord,
+  isAdministratorList,
   isAudience,
   isChunkName,
   isDeliveryName,
-  isToolCallList,
-  isAdministratorList,
   isPickedByHand,
+  isToolCallList,
   whyLikelyShort,
 } from './list-names.ts';
 import { isFilterForwarded } from './narrowing.ts';
-import { sizeAfterLoop, countsPages, everyPage, concatenationInLoop } from './pagination.ts';
-import { sizeFromCallerFilter, queriedSize } from './query-size.ts';
-import { pathInPayload, sizeDerivedFromBody, readsPayload, requestedSize } from './request-payloads.ts';
+import { concatenationInLoop, countsPages, everyPage, sizeAfterLoop } from './pagination.ts';
+import { queriedSize, sizeFromCallerFilter } from './query-size.ts';
+import { pathInPayload, readsPayload, requestedSize, sizeDerivedFromBody } from './request-payloads.ts';
 import { sizeByRouteSchema } from './route-schemas.ts';
-import { keepsAdministrators, filtersByOwner, keepsTransientState } from './selective-filters.ts';
+import { filtersByOwner, keepsAdministrators, keepsTransientState } from './selective-filters.ts';
 import { pathThrough, shapeOfCall } from './shape-of-call.ts';
+import { sizeFromName, sizeFromReadCall } from './size-from-name.ts';
 import {
   bounded,
-  largestOf,
   isEvidentlyLong,
+  largestOf,
   likelyShort,
-  unresolvedResult,
   perhapsLong,
   unbounded,
-  unresolvedContents,
   unknownSize,
+  unresolvedContents,
+  unresolvedResult,
   type Size,
 } from './sizes.ts';
 

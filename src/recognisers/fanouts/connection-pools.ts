@@ -1,10 +1,8 @@
 /** Concurrent queries, each of which takes a connection from the pool. */
-import type { CallEvent } from '../../extract/file-facts.ts';
-import { CONFIGURATION_TABLE } from '../../link/heuristics/fanout-lists.ts';
-import { BATCH_LOADER, CONNECTION_PARAMETER, TRANSACTION_OR_COMMIT } from '../../link/heuristics/fanout-queries.ts';
-import type { FileUnit } from '../../link/ir/unit.ts';
-import type { Outgoing } from '../../models/outgoing.ts';
-import { calleeText } from '../../link/values/name.ts';
+import { BATCH_LOADER, CONFIGURATION_TABLE, CONNECTION_PARAMETER, TRANSACTION_OR_COMMIT } from '../../link/heuristics/index.ts';
+import type { CallEvent, FileUnit } from '../../link/ir/index.ts';
+import { calleeText } from '../../link/values/index.ts';
+import type { Outgoing } from '../../models/summaries/index.ts';
 
 /** Whether a list is named like configuration data, which is small: `environments`, `enabledPlugins`. */
 export function isConfigurationList(name: string): boolean {

@@ -1,25 +1,19 @@
 /** Finds fan-outs: promises that are started together and each make a remote call. */
 import type { Category } from '../../catalog/schema.ts';
-import { SOURCE_BOUNDED_LIST } from '../../link/heuristics/fanout-lists.ts';
-import { isInCatch } from '../../link/ir/enclosing.ts';
-import { locate, type FileUnit } from '../../link/ir/unit.ts';
+import { SOURCE_BOUNDED_LIST } from '../../link/heuristics/index.ts';
+import { isInCatch, locate, type FileUnit } from '../../link/ir/index.ts';
 import type { FanOut } from '../../link/program-facts.ts';
-import { sitesAt } from '../../link/query/truncation.ts';
-import type { Outgoing } from '../../models/outgoing.ts';
-import { describeCallPath } from '../../models/describe-path.ts';
-import { firstFeasible } from '../../models/feasible-paths.ts';
-import type { CallRef } from '../../link/values/abstract.ts';
-import { libraryRef } from '../../link/values/effect.ts';
-import { calleeText, valueName } from '../../link/values/name.ts';
-import type { Program } from '../../link/values/program.ts';
+import { sitesAt } from '../../link/query/index.ts';
+import { calleeText, libraryRef, valueName, type CallRef, type Program } from '../../link/values/index.ts';
+import { describeCallPath, firstFeasible, type Outgoing } from '../../models/summaries/index.ts';
 import { Sizes } from './collection-size.ts';
 import { hasOneConnection, isConfigurationList, takesConnection } from './connection-pools.ts';
 import { gatheringsIn, type Gathering } from './gathering.ts';
 import { isNamedAsGroups } from './grouped.ts';
 import { isLengthChecked } from './length-checks.ts';
 import { limiterOf } from './limiters.ts';
-import { isChunkName, isToolCallList, isAdministratorList } from './list-names.ts';
-import { bounded, isLikelyShort, isPage, isEvidentlyLong, likelyShort, unknownSize, type Size } from './sizes.ts';
+import { isAdministratorList, isChunkName, isToolCallList } from './list-names.ts';
+import { bounded, isEvidentlyLong, isLikelyShort, isPage, likelyShort, unknownSize, type Size } from './sizes.ts';
 import { startedByCallback, startedIn, type PerElementCalls } from './started.ts';
 
 export function fanoutsOf(program: Program, unit: FileUnit): readonly FanOut[] {

@@ -1,13 +1,8 @@
 /** Calls that wait for a list of promises: `Promise.all` and the other combinators, library helpers, and project wrappers. */
-import type { CallEvent, FunctionFacts, FunctionId, ValueId } from '../../extract/file-facts.ts';
-import { argumentId } from '../../link/ir/calls.ts';
-import { isPromiseClass } from '../../link/ir/promise.ts';
-import type { FileUnit } from '../../link/ir/unit.ts';
-import { defineQuery } from '../../link/query/query.ts';
-import type { CallRef } from '../../link/values/abstract.ts';
-import { callees, type Callee } from '../../link/values/callee.ts';
-import { calleeText } from '../../link/values/name.ts';
-import type { Program } from '../../link/values/program.ts';
+import { argumentId, isPromiseClass } from '../../link/ir/index.ts';
+import type { CallEvent, FileUnit, FunctionFacts, FunctionId, ValueId } from '../../link/ir/index.ts';
+import { defineQuery } from '../../link/query/index.ts';
+import { callees, calleeText, type Callee, type CallRef, type Program } from '../../link/values/index.ts';
 
 export interface Gathering {
   readonly ref: CallRef;

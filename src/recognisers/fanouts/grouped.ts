@@ -1,15 +1,10 @@
 /** Queries that return one row per distinct value of a column, such as a currency, state or country. */
-import type { CallEvent, ValueId } from '../../extract/file-facts.ts';
 import { sourcesOf } from '../../link/dataflow/index.ts';
-import { GROUPED_LIST } from '../../link/heuristics/fanout-lists.ts';
-import { GROUPING_OPTION, PRIMARY_OR_FOREIGN_KEY } from '../../link/heuristics/fanout-queries.ts';
-import { returnsOf } from '../../link/ir/exits.ts';
-import { literalMembers, literalProperties, literalProperty } from '../../link/ir/literals.ts';
-import type { FileUnit } from '../../link/ir/unit.ts';
-import { GROUP_BY_COLUMN } from '../../link/sql/row-counts.ts';
-import { sqlText } from '../../link/values/effect.ts';
-import type { Program } from '../../link/values/program.ts';
-import { variableNamesOf } from '../../link/values/words.ts';
+import { GROUPED_LIST, GROUPING_OPTION, PRIMARY_OR_FOREIGN_KEY } from '../../link/heuristics/index.ts';
+import { literalMembers, literalProperties, literalProperty, returnsOf } from '../../link/ir/index.ts';
+import type { CallEvent, FileUnit, ValueId } from '../../link/ir/index.ts';
+import { GROUP_BY_COLUMN } from '../../link/sql/index.ts';
+import { sqlText, variableNamesOf, type Program } from '../../link/values/index.ts';
 import { boundingStage, earlierCallsInChain } from './query-parts.ts';
 
 /** Matches `{ group: ['currency'] }`, `.groupBy('state')` and `GROUP BY country`. Grouping by an id does not count: ids are many. */

@@ -1,12 +1,6 @@
 /** Calls of a concurrency limiter that cannot limit the work of a fan-out. */
-import { dominates } from '../../link/ir/dominance.ts';
-import { functionAndParents } from '../../link/ir/functions.ts';
-import { rootOf } from '../../link/ir/operands.ts';
-import type { CallRef } from '../../link/values/abstract.ts';
-import { argument } from '../../link/values/arguments.ts';
-import { libraryCallees } from '../../link/values/callee.ts';
-import { isInfinite } from '../../link/values/infinite.ts';
-import type { Program } from '../../link/values/program.ts';
+import { dominates, functionAndParents, rootOf } from '../../link/ir/index.ts';
+import { argument, isInfinite, libraryCallees, type CallRef, type Program } from '../../link/values/index.ts';
 
 /** `work` is a call on the path to the remote call, and `gathering` is the `Promise.all`. */
 export function isInertLimiter(program: Program, limiter: CallRef, work: CallRef, gathering: CallRef): boolean {

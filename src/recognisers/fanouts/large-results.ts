@@ -1,13 +1,18 @@
 /** Queries that filter by one tenant or topic and still grow without bound. */
-import type { CallEvent, ValueId } from '../../extract/file-facts.ts';
 import { flowsFrom } from '../../link/dataflow/index.ts';
-import { DEVICE_TABLE, FOLLOWER_TABLE, GROWING_TABLE, NOTIFYING_FUNCTION, SUBSCRIPTION_TABLE } from '../../link/heuristics/fanout-lists.ts';
-import { ANONYMOUS_REPOSITORY, TENANT_COLUMN, UNIQUE_FILTER_KEY } from '../../link/heuristics/fanout-queries.ts';
-import type { FileUnit } from '../../link/ir/unit.ts';
-import { tableReference } from '../../link/sql/clauses.ts';
-import { SELECT_STATEMENT } from '../../link/sql/verbs.ts';
-import type { Program } from '../../link/values/program.ts';
-import { variableNamesOf, textOf } from '../../link/values/words.ts';
+import {
+  ANONYMOUS_REPOSITORY,
+  DEVICE_TABLE,
+  FOLLOWER_TABLE,
+  GROWING_TABLE,
+  NOTIFYING_FUNCTION,
+  SUBSCRIPTION_TABLE,
+  TENANT_COLUMN,
+  UNIQUE_FILTER_KEY,
+} from '../../link/heuristics/index.ts';
+import type { CallEvent, FileUnit, ValueId } from '../../link/ir/index.ts';
+import { SELECT_STATEMENT, tableReference } from '../../link/sql/index.ts';
+import { textOf, variableNamesOf, type Program } from '../../link/values/index.ts';
 import { isNarrowed } from './narrowing.ts';
 import { hasKey, tableOf, whereOption } from './query-parts.ts';
 

@@ -1,14 +1,8 @@
 /** Lists whose length is checked before the work starts, or while they grow. */
-import type { CompareEvent, FunctionId, Value, ValueId } from '../../extract/file-facts.ts';
 import { flowsFrom } from '../../link/dataflow/index.ts';
-import { functionsWithin } from '../../link/ir/calls.ts';
-import { enclosing, functionBody } from '../../link/ir/enclosing.ts';
-import { literalAt } from '../../link/ir/literals.ts';
-import { nodesIn } from '../../link/ir/nodes.ts';
-import type { FileUnit } from '../../link/ir/unit.ts';
-import { walk } from '../../link/ir/walk.ts';
-import type { CallRef } from '../../link/values/abstract.ts';
-import type { Program } from '../../link/values/program.ts';
+import { enclosing, functionBody, functionsWithin, literalAt, nodesIn, walk } from '../../link/ir/index.ts';
+import type { CompareEvent, FileUnit, FunctionId, Value, ValueId } from '../../link/ir/index.ts';
+import type { CallRef, Program } from '../../link/values/index.ts';
 import { isLog } from '../errors/index.ts';
 
 /**

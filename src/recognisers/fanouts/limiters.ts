@@ -1,19 +1,11 @@
 /** Whether something on the path to a remote call limits concurrency. */
-import type { CallEvent, FunctionId } from '../../extract/file-facts.ts';
-import { LIMITER_METHOD, LIMITER_NAME } from '../../link/heuristics/limiters.ts';
-import { callsInPlace } from '../../link/ir/called-in-place.ts';
-import { functionsWithin } from '../../link/ir/calls.ts';
-import { enclosing } from '../../link/ir/enclosing.ts';
-import { isPromiseClass } from '../../link/ir/promise.ts';
-import { contains } from '../../link/ir/span.ts';
-import type { FileUnit } from '../../link/ir/unit.ts';
+import { LIMITER_METHOD, LIMITER_NAME } from '../../link/heuristics/index.ts';
+import { callsInPlace, contains, enclosing, functionsWithin, isPromiseClass } from '../../link/ir/index.ts';
+import type { CallEvent, FileUnit, FunctionId } from '../../link/ir/index.ts';
+import { defineQuery } from '../../link/query/index.ts';
+import { callees, calleeText, type Callee, type CallRef, type Program } from '../../link/values/index.ts';
 import { isSleep } from '../../models/sleep/index.ts';
-import { defineQuery } from '../../link/query/query.ts';
-import { hasOutgoing, type Outgoing } from '../../models/outgoing.ts';
-import type { CallRef } from '../../link/values/abstract.ts';
-import { callees, type Callee } from '../../link/values/callee.ts';
-import { calleeText } from '../../link/values/name.ts';
-import type { Program } from '../../link/values/program.ts';
+import { hasOutgoing, type Outgoing } from '../../models/summaries/index.ts';
 import { isInertLimiter } from './inert-limiters.ts';
 
 /** The limiter's callee as written, such as `limit` or `this.semaphore.acquire`. Undefined if no limiter is found. */

@@ -1,13 +1,9 @@
 /** Where the elements of a list come from: insertions, and callbacks whose result a wrapper returns. */
-import type { CallEvent, FunctionFacts, ValueId } from '../../extract/file-facts.ts';
-import { argumentId } from '../../link/ir/calls.ts';
-import { ID_FIELD } from '../../link/heuristics/retry-idempotency.ts';
-import { enclosing } from '../../link/ir/enclosing.ts';
-import type { FileUnit } from '../../link/ir/unit.ts';
+import { ID_FIELD } from '../../link/heuristics/index.ts';
+import { argumentId, enclosing, type CallEvent, type FileUnit, type FunctionFacts, type ValueId } from '../../link/ir/index.ts';
+import { callees, type Program } from '../../link/values/index.ts';
 import { isInstrumentationCall, isNamedAsWrapper } from '../../models/calls/index.ts';
-import { isUnresolvedCallee } from '../../models/unresolved-clients.ts';
-import { callees } from '../../link/values/callee.ts';
-import type { Program } from '../../link/values/program.ts';
+import { isUnresolvedCallee } from '../../models/summaries/index.ts';
 
 /** Matches `byId.set(row.id, row)` outside any branch. A condition might select few rows. */
 function setsEveryElementById(unit: FileUnit, call: CallEvent): boolean {

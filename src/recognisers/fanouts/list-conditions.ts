@@ -1,10 +1,8 @@
 /** Query conditions that match a column against a list: `{ id: { in: ids } }`, `inArray(users.id, ids)`. */
-import type { CallEvent, ValueId } from '../../extract/file-facts.ts';
-import { argumentId } from '../../link/ir/calls.ts';
 import { foldOperands } from '../../link/dataflow/index.ts';
-import { IN_LIST_METHOD, IN_LIST_OPERATOR, NON_NARROWING_KEY, PRIMARY_KEY_COLUMN } from '../../link/heuristics/fanout-queries.ts';
-import type { FileUnit } from '../../link/ir/unit.ts';
-import { textOf } from '../../link/values/words.ts';
+import { IN_LIST_METHOD, IN_LIST_OPERATOR, NON_NARROWING_KEY, PRIMARY_KEY_COLUMN } from '../../link/heuristics/index.ts';
+import { argumentId, type CallEvent, type FileUnit, type ValueId } from '../../link/ir/index.ts';
+import { textOf } from '../../link/values/index.ts';
 import { earlierCallsInChain } from './query-parts.ts';
 
 export interface ListCondition {

@@ -16,7 +16,7 @@ import {
   SUBSCRIPTION_LIST,
   TOOL_CALL_LIST,
   USER_SELECTION,
-} from '../../link/heuristics/fanout-lists.ts';
+} from '../../link/heuristics/index.ts';
 
 export function isChunkName(name: string | undefined): boolean {
   return name !== undefined && LIST_CHUNK.test(name) && !ALL_PAGES_NAME.test(name);

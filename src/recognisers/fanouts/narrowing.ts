@@ -1,23 +1,24 @@
 /** Whether a query's filter may leave few rows. A query counts as reading all rows, or all due rows, only if its filter shows that. */
-import type { CallEvent, ObjectMember, Value, ValueId } from '../../extract/file-facts.ts';
 import {
-  TAKES_FILTER,
   FOREIGN_KEY_COLUMN,
   KIND_COLUMN,
   NON_FILTER_OPTION,
   ROLE_COLUMN,
+  TAKES_FILTER,
   WIDE_CONDITION,
-} from '../../link/heuristics/fanout-queries.ts';
-import { argumentId, callsWithin, argumentIds } from '../../link/ir/calls.ts';
-import { literalAt, literalProperties } from '../../link/ir/literals.ts';
-import { rootOf } from '../../link/ir/operands.ts';
-import type { FileUnit } from '../../link/ir/unit.ts';
-import { limits } from '../../link/query/limits.ts';
-import { whereClause } from '../../link/sql/clauses.ts';
-import { comparisonsIn } from '../../link/sql/comparisons.ts';
-import { PLACEHOLDER_WITH_PREFIX, RANGE_OPERATOR, RANGE_PREFIX, READS_SYSTEM_CATALOG } from '../../link/sql/row-counts.ts';
-import { sqlText } from '../../link/values/effect.ts';
-import type { Program } from '../../link/values/program.ts';
+} from '../../link/heuristics/index.ts';
+import { argumentId, argumentIds, callsWithin, literalAt, literalProperties, rootOf } from '../../link/ir/index.ts';
+import type { CallEvent, FileUnit, ObjectMember, Value, ValueId } from '../../link/ir/index.ts';
+import { limits } from '../../link/query/index.ts';
+import {
+  comparisonsIn,
+  PLACEHOLDER_WITH_PREFIX,
+  RANGE_OPERATOR,
+  RANGE_PREFIX,
+  READS_SYSTEM_CATALOG,
+  whereClause,
+} from '../../link/sql/index.ts';
+import { sqlText, type Program } from '../../link/values/index.ts';
 import { earlierCallsInChain } from './query-parts.ts';
 
 /**

@@ -1,11 +1,7 @@
 /** Lists that cover every page of a result, however short one page is. */
-import type { LoopRegion, ValueId } from '../../extract/file-facts.ts';
-import { presentIds } from '../../link/ir/missing-ids.ts';
-import { argumentId, argumentIds } from '../../link/ir/calls.ts';
 import { flowsFrom } from '../../link/dataflow/index.ts';
-import { PAGE_COUNT, TOTAL_COUNT } from '../../link/heuristics/fanout-lists.ts';
-import { nodesIn } from '../../link/ir/nodes.ts';
-import type { FileUnit } from '../../link/ir/unit.ts';
+import { PAGE_COUNT, TOTAL_COUNT } from '../../link/heuristics/index.ts';
+import { argumentId, argumentIds, nodesIn, presentIds, type FileUnit, type LoopRegion, type ValueId } from '../../link/ir/index.ts';
 import { largestOf, unbounded, type Size } from './sizes.ts';
 
 /** The size of a list that grows in a loop. `added`: the number of iterations, and what each one appends. */

@@ -1,11 +1,9 @@
 /** The parts of a query: its builder chain, filter and table. */
-import type { CallEvent, Value, ValueId } from '../../extract/file-facts.ts';
-import { argumentId } from '../../link/ir/calls.ts';
 import { callsBehind } from '../../link/dataflow/index.ts';
-import { QUERY_SOURCE_METHOD } from '../../link/heuristics/fanout-queries.ts';
-import { arrayElements, literalProperties, literalProperty } from '../../link/ir/literals.ts';
-import type { FileUnit } from '../../link/ir/unit.ts';
-import { textOf } from '../../link/values/words.ts';
+import { QUERY_SOURCE_METHOD } from '../../link/heuristics/index.ts';
+import { argumentId, arrayElements, literalProperties, literalProperty } from '../../link/ir/index.ts';
+import type { CallEvent, FileUnit, Value, ValueId } from '../../link/ir/index.ts';
+import { textOf } from '../../link/values/index.ts';
 
 /** The earlier calls of a chain, nearest first: `.from(users)` and `db.select()` for `db.select().from(users).execute()`. */
 export function earlierCallsInChain(unit: FileUnit, call: CallEvent): readonly CallEvent[] {

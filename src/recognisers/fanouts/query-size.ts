@@ -1,20 +1,19 @@
 /** How many results a query returns at most. */
 import type { Category } from '../../catalog/schema.ts';
-import { isAmong } from '../../link/ir/missing-ids.ts';
-import { argumentId, argumentIds } from '../../link/ir/calls.ts';
-import type { CallEvent, Value, ValueId } from '../../extract/file-facts.ts';
 import { callsBehind, flowsFrom } from '../../link/dataflow/index.ts';
-import { ACCUMULATING_KEY, GROWING_KEY, PERSONAL_KEY } from '../../link/heuristics/fanout-lists.ts';
 import {
+  ACCUMULATING_KEY,
   DOCUMENT_COLLECTION_METHOD,
   FILTER_VARIABLE,
   FIND_MANY_METHOD,
+  GROWING_KEY,
   LIMIT_METHOD,
   LIMIT_OPTION,
   MULTI_ROW_METHOD,
   NARROWING_METHOD,
   PAGING_METHOD,
   PERSON_COLUMN,
+  PERSONAL_KEY,
   QUERY_STRING_OPTION,
   RANGE_COMMAND,
   READ_ALL_METHOD,
@@ -23,18 +22,12 @@ import {
   SELECT_METHOD,
   SINGLE_DOCUMENT_METHOD,
   WHOLE_KEY_COMMAND,
-} from '../../link/heuristics/fanout-queries.ts';
-import type { FileUnit } from '../../link/ir/unit.ts';
-import { limits } from '../../link/query/limits.ts';
-import { LIMIT_CLAUSE_OR_PARAMETER, LIMIT_KEYWORD } from '../../link/sql/row-counts.ts';
-import { isUnresolvedCallee } from '../../models/unresolved-clients.ts';
-import { presumedCallees } from '../../models/presumed.ts';
-import type { Ref } from '../../link/values/abstract.ts';
-import { callees } from '../../link/values/callee.ts';
-import { effectOf, maxResponseItems, sqlText } from '../../link/values/effect.ts';
-import { preparingCall } from '../../link/values/prepared-statements.ts';
-import type { Program } from '../../link/values/program.ts';
-import { textOf } from '../../link/values/words.ts';
+} from '../../link/heuristics/index.ts';
+import { argumentId, argumentIds, isAmong, type CallEvent, type FileUnit, type Value, type ValueId } from '../../link/ir/index.ts';
+import { limits } from '../../link/query/index.ts';
+import { LIMIT_CLAUSE_OR_PARAMETER, LIMIT_KEYWORD } from '../../link/sql/index.ts';
+import { callees, effectOf, maxResponseItems, preparingCall, sqlText, textOf, type Program, type Ref } from '../../link/values/index.ts';
+import { isUnresolvedCallee, presumedCallees } from '../../models/summaries/index.ts';
 import { mayBeLimitedElsewhere } from './builder-limits.ts';
 import { isGrouped } from './grouped.ts';
 import { isAllOfAudience, isAllOfTenant, isGrowingTable, isRawRead } from './large-results.ts';
@@ -43,7 +36,7 @@ import { isNarrowed } from './narrowing.ts';
 import { boundingStage, earlierCallsInChain, tableOf } from './query-parts.ts';
 import { scheduledLimit } from './scheduled-limits.ts';
 import { queriesTransientState } from './selective-filters.ts';
-import { bounded, maxBoundedSize, likelyShort, perResponse, perhapsLong, unbounded, unknownSize, type Size } from './sizes.ts';
+import { bounded, likelyShort, maxBoundedSize, perhapsLong, perResponse, unbounded, unknownSize, type Size } from './sizes.ts';
 
 /** Categories of remote service whose responses may contain lists. */
 const serviceCategories = new Set<Category>(['http', 'rpc', 'graphql', 'cloud', 'vendor']);

@@ -1,9 +1,8 @@
 /** Lists in a request, `req.body.ids`. The sender controls their length unless a schema or a check limits it. */
-import type { CallEvent, FunctionFacts, Span, Value, ValueId } from '../../extract/file-facts.ts';
-import { allUnits } from '../../link/callgraph/callers.ts';
-import { BULK_REQUEST_FIELD } from '../../link/heuristics/fanout-lists.ts';
+import { allUnits } from '../../link/callgraph/index.ts';
 import {
   ARRAY_CAP_VALIDATOR,
+  BULK_REQUEST_FIELD,
   PAYLOAD_DECORATOR,
   PAYLOAD_READER,
   PAYLOAD_TRANSFORM,
@@ -12,12 +11,10 @@ import {
   REQUEST_PARAMETER,
   RESOLVER_PARENT,
   SCHEMA_IMPORT,
-} from '../../link/heuristics/fanout-payloads.ts';
-import { callsNamed } from '../../link/ir/calls.ts';
-import type { FileUnit } from '../../link/ir/unit.ts';
-import { defineLocalQuery, defineQuery } from '../../link/query/query.ts';
-import { calleeText } from '../../link/values/name.ts';
-import type { Program } from '../../link/values/program.ts';
+} from '../../link/heuristics/index.ts';
+import { callsNamed, type CallEvent, type FileUnit, type FunctionFacts, type Span, type Value, type ValueId } from '../../link/ir/index.ts';
+import { defineLocalQuery, defineQuery } from '../../link/query/index.ts';
+import { calleeText, type Program } from '../../link/values/index.ts';
 import { earlierCallsInChain } from './query-parts.ts';
 import { bounded, perhapsLong, unbounded, type Size } from './sizes.ts';
 

@@ -1,18 +1,12 @@
 /** The limit that a route's schema puts on a body that is a list: `{ schema: { body: { type: 'array', maxItems: 8 } } }`. */
 import type { LibraryFacts } from '../../catalog/schema.ts';
-import type { FunctionFacts } from '../../extract/file-facts.ts';
-import { factsOf, unitsInScope } from '../../link/callgraph/callers.ts';
-import type { FileUnit } from '../../link/ir/unit.ts';
-import { defineQuery } from '../../link/query/query.ts';
-import { entriesIn, type Entry } from '../../models/entries/entries.ts';
-import type { Abstract } from '../../link/values/abstract.ts';
-import { optionsArgument } from '../../link/values/arguments.ts';
-import { libraryCallees } from '../../link/values/callee.ts';
-import { frameworksUsedBy } from '../../link/values/frameworks.ts';
-import { optionAt } from '../../link/values/option-path.ts';
-import type { Program } from '../../link/values/program.ts';
+import { factsOf, unitsInScope } from '../../link/callgraph/index.ts';
+import type { FileUnit, FunctionFacts } from '../../link/ir/index.ts';
+import { defineQuery } from '../../link/query/index.ts';
+import { frameworksUsedBy, libraryCallees, optionAt, optionsArgument, type Abstract, type Program } from '../../link/values/index.ts';
+import { entriesIn, type Entry } from '../../models/entries/index.ts';
 import { mayCapBody } from './request-payloads.ts';
-import { bounded, largestOf, maxBoundedSize, likelyShort, perhapsLong, type Size } from './sizes.ts';
+import { bounded, largestOf, likelyShort, maxBoundedSize, perhapsLong, type Size } from './sizes.ts';
 
 interface RouteOptions {
   readonly library: LibraryFacts;

@@ -1,12 +1,6 @@
 /** Limits that a job gets from its scheduler: `task.schedule({ limit: 10_000 })` runs `perform({ limit })` of a subclass. */
-import type { FunctionId, ValueId } from '../../extract/file-facts.ts';
-import { methodCalls } from '../../link/ir/calls.ts';
-import { classAround } from '../../link/ir/class-around.ts';
-import type { FileUnit } from '../../link/ir/unit.ts';
-import type { CallRef } from '../../link/values/abstract.ts';
-import { instanceOf } from '../../link/values/instances.ts';
-import { lineage } from '../../link/values/inheritance.ts';
-import type { Program } from '../../link/values/program.ts';
+import { classAround, methodCalls, type FileUnit, type FunctionId, type ValueId } from '../../link/ir/index.ts';
+import { instanceOf, lineage, type CallRef, type Program } from '../../link/values/index.ts';
 
 /** For a limit read from a parameter, `props.limit`, the largest constant that is scheduled under that key. Undefined if none is found. */
 export function scheduledLimit(program: Program, unit: FileUnit, id: ValueId): number | undefined {

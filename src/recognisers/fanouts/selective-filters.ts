@@ -1,15 +1,9 @@
 /** Filters that leave few rows: those of one owner, of administrators, or in a transient state. */
-import type { CallEvent, FunctionId, ValueId } from '../../extract/file-facts.ts';
-import { argumentId } from '../../link/ir/calls.ts';
 import { flowsFrom } from '../../link/dataflow/index.ts';
-import { STATE_FIELD } from '../../link/heuristics/clock-leases.ts';
-import { ADMINISTRATOR_WORD } from '../../link/heuristics/fanout-lists.ts';
-import { ACCUMULATING_STATE, PRIMARY_OR_FOREIGN_KEY } from '../../link/heuristics/fanout-queries.ts';
-import { atomsOf } from '../../link/ir/atoms.ts';
-import { rootOf } from '../../link/ir/operands.ts';
-import { returnsOf } from '../../link/ir/exits.ts';
-import type { FileUnit } from '../../link/ir/unit.ts';
-import { textOf } from '../../link/values/words.ts';
+import { ACCUMULATING_STATE, ADMINISTRATOR_WORD, PRIMARY_OR_FOREIGN_KEY, STATE_FIELD } from '../../link/heuristics/index.ts';
+import { argumentId, atomsOf, returnsOf, rootOf } from '../../link/ir/index.ts';
+import type { CallEvent, FileUnit, FunctionId, ValueId } from '../../link/ir/index.ts';
+import { textOf } from '../../link/values/index.ts';
 
 /** Whether a `filter` call keeps the elements of one owner: `accounts.filter((account) => account.holder === userId)`. */
 export function filtersByOwner(unit: FileUnit, call: CallEvent): boolean {

@@ -1,8 +1,6 @@
 /** How a call changes the size of a list, judged by the function names of JavaScript and of common utility libraries. */
-import type { CallEvent, ValueId } from '../../extract/file-facts.ts';
-import { argumentIds } from '../../link/ir/calls.ts';
-import { VALIDATION_METHOD } from '../../link/heuristics/fanout-payloads.ts';
-import type { FileUnit } from '../../link/ir/unit.ts';
+import { VALIDATION_METHOD } from '../../link/heuristics/index.ts';
+import { argumentIds, type CallEvent, type FileUnit, type ValueId } from '../../link/ir/index.ts';
 import { makesGroups } from './grouped.ts';
 import { isChunkName } from './list-names.ts';
 import { countsPages, lengthIn } from './pagination.ts';

@@ -1,18 +1,22 @@
 /** Sizes inferred from names. The people or files of one parent record, such as a team's members, can grow without limit. */
-import type { CallEvent, ValueId } from '../../extract/file-facts.ts';
 import { flowsFrom } from '../../link/dataflow/index.ts';
-import { FEW_PEOPLE_OR_FILES, LIST_READ_VERB, PEOPLE_OR_FILES } from '../../link/heuristics/fanout-lists.ts';
-import { EQUALITY_BUILDER, NON_FILTER_METHOD, RESULT_WRAPPER_FIELD, SELECTIVE_COLUMN } from '../../link/heuristics/fanout-queries.ts';
-import { snakeCase } from '../../link/heuristics/tokenise.ts';
-import type { FileUnit } from '../../link/ir/unit.ts';
-import { SELECTS_BY_UNIQUE_COLUMN } from '../../link/sql/row-counts.ts';
-import { sqlText } from '../../link/values/effect.ts';
-import type { Program } from '../../link/values/program.ts';
-import { variableNamesOf } from '../../link/values/words.ts';
+import {
+  EQUALITY_BUILDER,
+  FEW_PEOPLE_OR_FILES,
+  LIST_READ_VERB,
+  NON_FILTER_METHOD,
+  PEOPLE_OR_FILES,
+  RESULT_WRAPPER_FIELD,
+  SELECTIVE_COLUMN,
+  snakeCase,
+} from '../../link/heuristics/index.ts';
+import type { CallEvent, FileUnit, ValueId } from '../../link/ir/index.ts';
+import { SELECTS_BY_UNIQUE_COLUMN } from '../../link/sql/index.ts';
+import { sqlText, variableNamesOf, type Program } from '../../link/values/index.ts';
 import { listConditionOf } from './list-conditions.ts';
 import { isChunkName } from './list-names.ts';
-import { hasKey, earlierCallsInChain, whereOption } from './query-parts.ts';
-import { unresolvedResult, perhapsLong, unbounded, unknownSize, unresolvedRead, type Size } from './sizes.ts';
+import { earlierCallsInChain, hasKey, whereOption } from './query-parts.ts';
+import { perhapsLong, unbounded, unknownSize, unresolvedRead, unresolvedResult, type Size } from './sizes.ts';
 
 /** Whether the path leads to the whole result, possibly through a wrapper such as `.rows`, and not to a field of one record. */
 const isWholeResult = (path: readonly string[]): boolean => path.every((name) => RESULT_WRAPPER_FIELD.test(name));

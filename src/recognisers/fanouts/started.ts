@@ -1,16 +1,12 @@
 /** Traces a list of promises back to the collection that it was built from and the work started for each element. */
-import type { CallEvent, LoopRegion, Span, Value, ValueId } from '../../extract/file-facts.ts';
 import { foldOperands, sourcesOf } from '../../link/dataflow/index.ts';
-import { enclosing } from '../../link/ir/enclosing.ts';
-import { contains } from '../../link/ir/span.ts';
-import type { FileUnit } from '../../link/ir/unit.ts';
+import { contains, enclosing } from '../../link/ir/index.ts';
+import type { CallEvent, FileUnit, LoopRegion, Span, Value, ValueId } from '../../link/ir/index.ts';
+import { possibleValuesOf, type Program } from '../../link/values/index.ts';
 import { callsRunNow } from '../../models/calls/index.ts';
-import { firstPresumedCall } from '../../models/presumed.ts';
-import { outgoingOfCall, outgoingOfFunction, type Outgoing, type OutgoingFilter } from '../../models/outgoing.ts';
-import { possibleValuesOf } from '../../link/values/abstract.ts';
-import type { Program } from '../../link/values/program.ts';
+import { firstPresumedCall, outgoingOfCall, outgoingOfFunction, type Outgoing, type OutgoingFilter } from '../../models/summaries/index.ts';
 import { promiseChain } from '../errors/index.ts';
-import { isForEachOrMap, functionLiteralAt } from './list-building.ts';
+import { functionLiteralAt, isForEachOrMap } from './list-building.ts';
 
 export interface PerElementCalls {
   /** The source of the elements: a collection, or the loop that pushes the promises. */

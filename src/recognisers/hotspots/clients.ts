@@ -1,14 +1,15 @@
-import { CLIENT_FACTORY, CLIENT_TYPE, QUERY_CACHE_PACKAGE, TELEMETRY_PACKAGE, TIME_LIMIT_WORDS } from '../../link/heuristics/hotspots.ts';
-import { CONNECTION_OPTION } from '../../link/heuristics/unresolved-clients.ts';
-import { argumentIds } from '../../link/ir/calls.ts';
-import { literalProperties } from '../../link/ir/literals.ts';
-import type { FileUnit } from '../../link/ir/unit.ts';
+import {
+  CLIENT_FACTORY,
+  CLIENT_TYPE,
+  CONNECTION_OPTION,
+  QUERY_CACHE_PACKAGE,
+  TELEMETRY_PACKAGE,
+  TIME_LIMIT_WORDS,
+} from '../../link/heuristics/index.ts';
+import { argumentIds, literalProperties, type FileUnit } from '../../link/ir/index.ts';
 import type { HotspotSite } from '../../link/program-facts.ts';
-import { isUnresolvedCallee } from '../../models/unresolved-clients.ts';
-import type { CallRef } from '../../link/values/abstract.ts';
-import { calleeOf, libraryCallees } from '../../link/values/callee.ts';
-import { calleeText } from '../../link/values/name.ts';
-import type { Program } from '../../link/values/program.ts';
+import { calleeOf, calleeText, libraryCallees, type CallRef, type Program } from '../../link/values/index.ts';
+import { isUnresolvedCallee } from '../../models/summaries/index.ts';
 import { anyMatches, argumentNames, keysOf, siteAt } from './site.ts';
 
 /** Clients of packages outside the catalog whose arguments mention no time limit. */

@@ -1,24 +1,19 @@
 /** Wall-clock time in a key or an ordering. */
-import type { Span, ValueId } from '../../extract/file-facts.ts';
 import { sourcesOf } from '../../link/dataflow/index.ts';
 import {
-  DIAGNOSTIC_NAME,
   COMMON_EVENT_TIME,
+  CREATION_TIME,
+  DIAGNOSTIC_NAME,
   KEY_NAME,
   PLACEHOLDER_WORDS,
   RANDOM_WORDS,
   STORE_WRITE_METHOD,
   WRITE_STAMP,
-} from '../../link/heuristics/hotspots.ts';
-import { CREATION_TIME } from '../../link/heuristics/time-names.ts';
-import { callsNamed } from '../../link/ir/calls.ts';
-import { ALIAS, OPERATOR } from '../../link/ir/operands.ts';
-import { contains } from '../../link/ir/span.ts';
-import { locate, type FileUnit } from '../../link/ir/unit.ts';
-import { entropyOf, isUnshiftedWallClock, originOf } from '../../models/clock/index.ts';
+} from '../../link/heuristics/index.ts';
+import { ALIAS, callsNamed, contains, locate, OPERATOR, type FileUnit, type Span, type ValueId } from '../../link/ir/index.ts';
 import type { HotspotSite } from '../../link/program-facts.ts';
-import { calleeText } from '../../link/values/name.ts';
-import type { Program } from '../../link/values/program.ts';
+import { calleeText, type Program } from '../../link/values/index.ts';
+import { entropyOf, isUnshiftedWallClock, originOf } from '../../models/clock/index.ts';
 import {
   clockOrderedAppends,
   clockPositionsIn,

@@ -1,6 +1,6 @@
 /** Broad recognisers for what the rules cannot prove. `rules/hotspots.ts` drops what a rule has decided. */
 import type { HotspotSite } from '../../link/program-facts.ts';
-import type { Program } from '../../link/values/program.ts';
+import type { Program } from '../../link/values/index.ts';
 import { uncataloguedClients } from './clients.ts';
 import { clockKeys, clockOrders, clockWrites } from './clocks.ts';
 import { localLeaseEnds } from './lease-expiry.ts';

@@ -1,10 +1,10 @@
 /** A lease whose time the holder's clock writes, while another clock decides when it has expired. */
-import { EXPIRY_COLUMN } from '../../link/heuristics/lock-expiry.ts';
-import type { FileUnit } from '../../link/ir/unit.ts';
-import { readingHereOrInCallers } from '../../models/clock/index.ts';
+import { EXPIRY_COLUMN } from '../../link/heuristics/index.ts';
+import type { FileUnit } from '../../link/ir/index.ts';
 import type { HotspotSite } from '../../link/program-facts.ts';
-import { normaliseColumnName } from '../../models/side-effects/statements/statement.ts';
-import type { Program } from '../../link/values/program.ts';
+import type { Program } from '../../link/values/index.ts';
+import { readingHereOrInCallers } from '../../models/clock/index.ts';
+import { normaliseColumnName } from '../../models/side-effects/index.ts';
 import { clocksOf, sqlFieldsIn } from '../clocks/index.ts';
 import { leaseAcquiredBy, rowStatementsIn } from '../locks/index.ts';
 import { siteAt } from './site.ts';

@@ -1,24 +1,19 @@
 /** Store writes that mention a lock, but take none. */
-import type { ValueId } from '../../extract/file-facts.ts';
 import { sourcesOf } from '../../link/dataflow/index.ts';
 import {
   BUSINESS_LOCK_PHRASE,
   DESCRIPTIVE_KEY,
+  EXPIRY_COLUMN,
   LOCK_OR_CLAIM_WORDS,
   LOCK_WORDS,
   LOCKOUT_WORDS,
+  spacedWords,
   WORKER_WORDS,
-} from '../../link/heuristics/hotspots.ts';
-import { EXPIRY_COLUMN } from '../../link/heuristics/lock-expiry.ts';
-import { spacedWords } from '../../link/heuristics/tokenise.ts';
-import { argumentIds } from '../../link/ir/calls.ts';
-import { literalAt, literalProperties, literalProperty } from '../../link/ir/literals.ts';
-import { ALIAS, CONTENTS } from '../../link/ir/operands.ts';
-import type { FileUnit } from '../../link/ir/unit.ts';
-import { allAssignments, insertedValues } from '../../link/sql/clauses.ts';
-import type { CallRef } from '../../link/values/abstract.ts';
-import { calleeText } from '../../link/values/name.ts';
-import { textOf } from '../../link/values/words.ts';
+} from '../../link/heuristics/index.ts';
+import { ALIAS, argumentIds, CONTENTS, literalAt, literalProperties, literalProperty } from '../../link/ir/index.ts';
+import type { FileUnit, ValueId } from '../../link/ir/index.ts';
+import { allAssignments, insertedValues } from '../../link/sql/index.ts';
+import { calleeText, textOf, type CallRef } from '../../link/values/index.ts';
 import { anyMatches, argumentNames, namesIn } from './site.ts';
 
 const BUSINESS_PHRASES = new RegExp(BUSINESS_LOCK_PHRASE.source, 'g');

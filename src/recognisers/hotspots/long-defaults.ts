@@ -1,16 +1,12 @@
 /** Finds clients and calls that a request waits for, and whose only limit is a library's default of several minutes. */
 import { advisedMs } from '../../catalog/index.ts';
-import type { FunctionFacts } from '../../extract/file-facts.ts';
-import { callbackEdgeOf, callersOf, factsOf, functionOf, unitsInScope } from '../../link/callgraph/callers.ts';
-import { callsTo } from '../../link/callgraph/search.ts';
+import { callbackEdgeOf, callersOf, callsTo, factsOf, functionOf, unitsInScope } from '../../link/callgraph/index.ts';
 import { search } from '../../link/dataflow/index.ts';
-import type { FileUnit } from '../../link/ir/unit.ts';
+import type { FileUnit, FunctionFacts } from '../../link/ir/index.ts';
 import type { HotspotSite } from '../../link/program-facts.ts';
-import { defineQuery, programOrFile } from '../../link/query/query.ts';
-import type { CallRef } from '../../link/values/abstract.ts';
-import { libraryCalleeOf } from '../../link/values/callee.ts';
-import type { Program } from '../../link/values/program.ts';
-import { entriesIn } from '../../models/entries/entries.ts';
+import { defineQuery, programOrFile } from '../../link/query/index.ts';
+import { libraryCalleeOf, type CallRef, type Program } from '../../link/values/index.ts';
+import { entriesIn } from '../../models/entries/index.ts';
 import { boundAround, isSlowByNature, usesOfClient } from '../deadlines/index.ts';
 import { siteOfCall } from '../latency/index.ts';
 import { isDetachedWithCatch, isFireAndForget } from '../retries/index.ts';

@@ -1,16 +1,11 @@
 /** A pause on a failure path is the mark of a retry, whatever its control flow. */
-import type { CallEvent, LoopRegion } from '../../extract/file-facts.ts';
-import { FAILURE_WORDS, JITTER_WORDS, PAUSE_WORDS } from '../../link/heuristics/hotspots.ts';
-import { callsInBlock, callsWithin } from '../../link/ir/calls.ts';
-import { enclosing, isCatchClause, isInCatch } from '../../link/ir/enclosing.ts';
-import { exitsOf } from '../../link/ir/exits.ts';
-import { testOfRegion } from '../../link/ir/guards.ts';
-import type { FileUnit } from '../../link/ir/unit.ts';
-import { entriesIn } from '../../models/entries/entries.ts';
-import { isSleep, pausesLocally } from '../../models/sleep/index.ts';
+import { FAILURE_WORDS, JITTER_WORDS, PAUSE_WORDS } from '../../link/heuristics/index.ts';
+import { callsInBlock, callsWithin, enclosing, exitsOf, isCatchClause, isInCatch, testOfRegion } from '../../link/ir/index.ts';
+import type { CallEvent, FileUnit, LoopRegion } from '../../link/ir/index.ts';
 import type { HotspotSite, PausePolicy } from '../../link/program-facts.ts';
-import { calleeText } from '../../link/values/name.ts';
-import type { Program } from '../../link/values/program.ts';
+import { calleeText, type Program } from '../../link/values/index.ts';
+import { entriesIn } from '../../models/entries/index.ts';
+import { isSleep, pausesLocally } from '../../models/sleep/index.ts';
 import { isLog } from '../errors/index.ts';
 import { pausePolicy, unresolvedHelperRetries } from '../retries/index.ts';
 import { anyMatches, argumentNames, declarationSpan, namesIn, siteAt } from './site.ts';

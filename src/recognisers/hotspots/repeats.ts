@@ -1,15 +1,9 @@
 /** Writes that a broker or a caller may repeat, with no retry in the code. */
-import { operationsIn } from '../../link/callgraph/search.ts';
-import type { FileUnit } from '../../link/ir/unit.ts';
+import { operationsIn } from '../../link/callgraph/index.ts';
+import type { FileUnit } from '../../link/ir/index.ts';
 import type { HotspotSite } from '../../link/program-facts.ts';
-import { mostHarmful } from '../../models/side-effects/harm.ts';
-import { harmOfRepeating } from '../../models/side-effects/repeat-harm.ts';
-import { enclosingFunctionAsAttempt } from '../../models/side-effects/requests/fresh-values.ts';
-import { sideEffectOf } from '../../models/side-effects/side-effect.ts';
-import { isPayment } from '../../models/side-effects/value-movement.ts';
-import type { CallRef } from '../../link/values/abstract.ts';
-import { calleeText } from '../../link/values/name.ts';
-import type { Program } from '../../link/values/program.ts';
+import { calleeText, type CallRef, type Program } from '../../link/values/index.ts';
+import { enclosingFunctionAsAttempt, harmOfRepeating, isPayment, mostHarmful, sideEffectOf } from '../../models/side-effects/index.ts';
 import { driversOf } from '../background/index.ts';
 import { isTask, secondRunOf, workersIn } from '../messaging/index.ts';
 import { defaultRedeliveries, retriesOf } from '../retries/index.ts';

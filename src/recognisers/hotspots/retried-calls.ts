@@ -1,13 +1,10 @@
 /** Unresolved calls in a retry loop whose names suggest that each attempt creates something. */
-import { CREATING_CALL, DEDUPLICATION_WORDS } from '../../link/heuristics/hotspots.ts';
-import { enclosing, isInCatch } from '../../link/ir/enclosing.ts';
-import type { FileUnit } from '../../link/ir/unit.ts';
-import { isPaymentVerb } from '../../models/money/index.ts';
+import { CREATING_CALL, DEDUPLICATION_WORDS } from '../../link/heuristics/index.ts';
+import { enclosing, isInCatch, type FileUnit } from '../../link/ir/index.ts';
 import type { HotspotSite } from '../../link/program-facts.ts';
-import { isUnresolvedCallee } from '../../models/unresolved-clients.ts';
-import { callees } from '../../link/values/callee.ts';
-import { calleeText } from '../../link/values/name.ts';
-import type { Program } from '../../link/values/program.ts';
+import { callees, calleeText, type Program } from '../../link/values/index.ts';
+import { isPaymentVerb } from '../../models/money/index.ts';
+import { isUnresolvedCallee } from '../../models/summaries/index.ts';
 import { retriesOf } from '../retries/index.ts';
 import { anyMatches, argumentNames, siteAt } from './site.ts';
 

@@ -1,19 +1,13 @@
 /** What the hotspot recognisers share. */
-import type { CallEvent, Span, Value, ValueId } from '../../extract/file-facts.ts';
-import { argumentIds } from '../../link/ir/calls.ts';
 import { sourcesOf } from '../../link/dataflow/index.ts';
-import { STORE_WRITE_METHOD } from '../../link/heuristics/hotspots.ts';
-import { spacedWords } from '../../link/heuristics/tokenise.ts';
-import { ALIAS, CONTENTS, OPERATOR, type Edges } from '../../link/ir/operands.ts';
-import { locate, type FileUnit } from '../../link/ir/unit.ts';
-import { isAwaitedMethod } from '../../models/calls/index.ts';
+import { spacedWords, STORE_WRITE_METHOD } from '../../link/heuristics/index.ts';
+import { ALIAS, argumentIds, CONTENTS, locate, OPERATOR } from '../../link/ir/index.ts';
+import type { CallEvent, Edges, FileUnit, Span, Value, ValueId } from '../../link/ir/index.ts';
 import type { HotspotSite } from '../../link/program-facts.ts';
-import { sideEffectOf } from '../../models/side-effects/side-effect.ts';
-import { isUnresolvedCallee } from '../../models/unresolved-clients.ts';
-import type { CallRef } from '../../link/values/abstract.ts';
-import { callees, type OperationCallee } from '../../link/values/callee.ts';
-import type { Program } from '../../link/values/program.ts';
-import { variableNamesOf, textOf } from '../../link/values/words.ts';
+import { callees, textOf, variableNamesOf, type CallRef, type OperationCallee, type Program } from '../../link/values/index.ts';
+import { isAwaitedMethod } from '../../models/calls/index.ts';
+import { sideEffectOf } from '../../models/side-effects/index.ts';
+import { isUnresolvedCallee } from '../../models/summaries/index.ts';
 
 /** A hotspot at a span of the file. */
 export function siteAt(unit: FileUnit, kind: HotspotSite['kind'], subject: string, span: Span, extent = span): HotspotSite {

@@ -1,15 +1,10 @@
-import type { CallEvent } from '../../extract/file-facts.ts';
 import { flowsFrom } from '../../link/dataflow/index.ts';
-import { DATABASE_WORDS, LOCAL_WORK } from '../../link/heuristics/hotspots.ts';
-import { SERVICE_CLIENT_NAME } from '../../link/heuristics/unresolved-clients.ts';
-import { callsWithin, functionArguments } from '../../link/ir/calls.ts';
-import { CONTENTS, EXPRESSION } from '../../link/ir/operands.ts';
-import type { FileUnit } from '../../link/ir/unit.ts';
-import { arrayCallbackOf, awaitsUnresolved } from '../../models/calls/index.ts';
+import { DATABASE_WORDS, LOCAL_WORK, SERVICE_CLIENT_NAME } from '../../link/heuristics/index.ts';
+import { callsWithin, CONTENTS, EXPRESSION, functionArguments, type CallEvent, type FileUnit } from '../../link/ir/index.ts';
 import type { HotspotSite } from '../../link/program-facts.ts';
-import { isOwnStore, outgoingOfCall } from '../../models/outgoing.ts';
-import { calleeText } from '../../link/values/name.ts';
-import type { Program } from '../../link/values/program.ts';
+import { calleeText, type Program } from '../../link/values/index.ts';
+import { arrayCallbackOf, awaitsUnresolved } from '../../models/calls/index.ts';
+import { isOwnStore, outgoingOfCall } from '../../models/summaries/index.ts';
 import { bodiesIn, type Body } from '../transactions/index.ts';
 import { anyMatches, argumentNames, siteAt } from './site.ts';
 

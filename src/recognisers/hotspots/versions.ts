@@ -1,8 +1,7 @@
 /** Version checks that seem unable to reject a stale write. A trigger or a single writer may still make them safe. */
-import type { FileUnit } from '../../link/ir/unit.ts';
+import type { FileUnit } from '../../link/ir/index.ts';
 import type { HotspotSite } from '../../link/program-facts.ts';
-import { calleeText } from '../../link/values/name.ts';
-import type { Program } from '../../link/values/program.ts';
+import { calleeText, type Program } from '../../link/values/index.ts';
 import { versionFaultsIn } from '../updates/index.ts';
 import { siteAt } from './site.ts';
 

@@ -1,7 +1,6 @@
 /** Visits the events of a body in execution order. Static conditions are decided and static loops unrolled. */
-import type { Block, Event, LoopRegion, Node, SwitchRegion } from '../../extract/file-facts.ts';
-import { absent, choose, type Abstract } from '../../link/values/abstract.ts';
-import { isDefined, truthOf } from '../../link/values/operators.ts';
+import type { Block, Event, LoopRegion, Node, SwitchRegion } from '../../link/ir/index.ts';
+import { absent, choose, isDefined, truthOf, type Abstract } from '../../link/values/index.ts';
 import { constant, NOT_STATIC, textOf } from './heap.ts';
 import type { Scope, State } from './state.ts';
 

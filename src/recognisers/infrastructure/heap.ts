@@ -1,9 +1,6 @@
 /** The contents of objects and lists at the current point of a trace. */
-import { membersAsWritten } from '../../link/ir/written-members.ts';
-import { locate } from '../../link/ir/unit.ts';
-import { absent, possibleValuesOf, unknown, type Abstract, type Ref } from '../../link/values/abstract.ts';
-import type { Program } from '../../link/values/program.ts';
-import { isNullish } from '../../link/values/value-types.ts';
+import { locate, membersAsWritten } from '../../link/ir/index.ts';
+import { absent, isNullish, possibleValuesOf, unknown, type Abstract, type Program, type Ref } from '../../link/values/index.ts';
 import type { LibraryReference, SourceLine } from './facts.ts';
 
 export const NOT_STATIC = unknown('not static');

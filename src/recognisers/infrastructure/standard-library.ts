@@ -1,7 +1,6 @@
 /** The functions of JavaScript and Node that infrastructure code uses to build paths, names and lists. */
 import { posix } from 'node:path';
-import { absent, type Abstract } from '../../link/values/abstract.ts';
-import { truthOf } from '../../link/values/operators.ts';
+import { absent, truthOf, type Abstract } from '../../link/values/index.ts';
 import { constant, NOT_STATIC, textOf, type Heap } from './heap.ts';
 
 export interface StandardCall {

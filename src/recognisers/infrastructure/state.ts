@@ -1,14 +1,8 @@
 /** Answers the evaluator from what a trace has done so far: arguments, call results, loop elements and written fields. */
 import { posix } from 'node:path';
-import { startsBefore, endsAfter } from '../../link/ir/span.ts';
-import type { Span, Value, ValueId } from '../../extract/file-facts.ts';
-import type { FileUnit } from '../../link/ir/unit.ts';
-import { absent, choose, type Abstract, type Frame, type FunctionValue, type Ref } from '../../link/values/abstract.ts';
-import { createCatalogIndex } from '../../link/values/catalog-index.ts';
-import { createProgram } from '../../link/values/create.ts';
-import { frameOf, outermostFrame } from '../../link/values/frames.ts';
-import { lineage } from '../../link/values/inheritance.ts';
-import type { Program, ProgramSource } from '../../link/values/program.ts';
+import { endsAfter, startsBefore, type FileUnit, type Span, type Value, type ValueId } from '../../link/ir/index.ts';
+import { absent, choose, createCatalogIndex, createProgram, frameOf, lineage, outermostFrame } from '../../link/values/index.ts';
+import type { Abstract, Frame, FunctionValue, Program, ProgramSource, Ref } from '../../link/values/index.ts';
 import { constant, Heap, NOT_STATIC, textOf } from './heap.ts';
 
 /** One execution of a module, a function or a loop body. */

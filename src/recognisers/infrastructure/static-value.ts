@@ -1,10 +1,7 @@
 /** Copies a value out of a trace. */
-import { returnsOf } from '../../link/ir/exits.ts';
-import { rootOf } from '../../link/ir/operands.ts';
-import { limits } from '../../link/query/limits.ts';
-import type { Abstract, FunctionValue } from '../../link/values/abstract.ts';
-import type { Program } from '../../link/values/program.ts';
-import { isNullish } from '../../link/values/value-types.ts';
+import { returnsOf, rootOf } from '../../link/ir/index.ts';
+import { limits } from '../../link/query/index.ts';
+import { isNullish, type Abstract, type FunctionValue, type Program } from '../../link/values/index.ts';
 import type { SourceLine, StaticValue } from './facts.ts';
 import type { Heap } from './heap.ts';
 

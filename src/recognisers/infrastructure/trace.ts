@@ -1,12 +1,8 @@
 /** Follows a CDK or SST program from its entry files and records its library calls. Nothing is executed. */
-import type { CallEvent, ClassFacts, Event, Span, WriteEvent } from '../../extract/file-facts.ts';
-import { locate, type FileUnit } from '../../link/ir/unit.ts';
-import { limits } from '../../link/query/limits.ts';
-import { absent, choose, type Abstract, type FunctionValue } from '../../link/values/abstract.ts';
-import { builtinResult } from '../../link/values/builtins.ts';
-import { moduleExportsValue } from '../../link/values/modules.ts';
-import { classAt } from '../../link/values/inheritance.ts';
-import type { ProgramSource } from '../../link/values/program.ts';
+import { locate, type CallEvent, type ClassFacts, type Event, type FileUnit, type Span, type WriteEvent } from '../../link/ir/index.ts';
+import { limits } from '../../link/query/index.ts';
+import { absent, builtinResult, choose, classAt, moduleExportsValue } from '../../link/values/index.ts';
+import type { Abstract, FunctionValue, ProgramSource } from '../../link/values/index.ts';
 import { ControlFlow } from './control-flow.ts';
 import type { InfrastructureTrace, LibraryCall, LibraryReference, SourceLine, TraceRequest } from './facts.ts';
 import { NOT_STATIC } from './heap.ts';

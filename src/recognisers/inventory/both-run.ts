@@ -1,13 +1,7 @@
 /** Whether two calls of a function can both take effect in one run. */
-import type { CallEvent } from '../../extract/file-facts.ts';
 import { sourcesOf } from '../../link/dataflow/index.ts';
-import type { Atom } from '../../link/ir/atoms.ts';
-import { enclosingCallbackCalls } from '../../link/ir/calls.ts';
-import { cannotFollow } from '../../link/ir/dominance.ts';
-import { conditionsKnownAt } from '../../link/ir/guards.ts';
-import { ALIAS } from '../../link/ir/operands.ts';
-import { isSameSyntax } from '../../link/ir/same.ts';
-import type { FileUnit } from '../../link/ir/unit.ts';
+import { ALIAS, cannotFollow, conditionsKnownAt, enclosingCallbackCalls, isSameSyntax } from '../../link/ir/index.ts';
+import type { Atom, CallEvent, FileUnit } from '../../link/ir/index.ts';
 import type { Host } from './served-code.ts';
 import type { Step } from './steps.ts';
 

@@ -1,10 +1,9 @@
 /** Chooses the calls that a reader needs to decide a place: what they pass, hold and do with the result. */
 import { groupBy } from '../../base/group-by.ts';
-import { callersByName, callersOf, functionOf } from '../../link/callgraph/callers.ts';
-import { contains } from '../../link/ir/span.ts';
-import { locate } from '../../link/ir/unit.ts';
+import { callersByName, callersOf, functionOf } from '../../link/callgraph/index.ts';
+import { contains, locate } from '../../link/ir/index.ts';
 import type { Location } from '../../link/program-facts.ts';
-import type { Program } from '../../link/values/program.ts';
+import type { Program } from '../../link/values/index.ts';
 import { triggersOf } from '../../models/start-up/index.ts';
 import { runsWhenDeployed } from './deployed.ts';
 import { quoted } from './names.ts';

@@ -1,27 +1,27 @@
 /** A read that decides a later insert into its table, or a later write that does not repeat the condition. */
-import { LOCK_TABLE } from '../../link/heuristics/lock-columns.ts';
-import { endsAfter } from '../../link/ir/span.ts';
-import { CONFLICT_METHOD } from '../../link/heuristics/lock-queries.ts';
-import { SURROGATE_KEY } from '../../link/heuristics/schema-files.ts';
-import { tokenise } from '../../link/heuristics/tokenise.ts';
-import { whereClause } from '../../link/sql/clauses.ts';
-import { calleeText } from '../../link/values/name.ts';
-import type { Program } from '../../link/values/program.ts';
+import { CONFLICT_METHOD, LOCK_TABLE, SURROGATE_KEY, tokenise } from '../../link/heuristics/index.ts';
+import { endsAfter } from '../../link/ir/index.ts';
+import { whereClause } from '../../link/sql/index.ts';
+import { calleeText, type Program } from '../../link/values/index.ts';
 import { isQuantityName } from '../../models/money/index.ts';
-import { canRejectDuplicate } from '../../models/side-effects/duplicate-check.ts';
-import { heldProtectionOf } from '../../models/side-effects/holds/protection.ts';
-import { databaseLockAt } from '../../models/side-effects/holds/session-commands.ts';
-import { sessionHeldAt, sessionHoldsAt, type SessionHold } from '../../models/side-effects/holds/session-holds.ts';
-import { pathOf, runsOnFailure } from '../../models/side-effects/idempotency/effect-order.ts';
-import type { SideEffect } from '../../models/side-effects/side-effect.ts';
-import { argumentFactsOf } from '../../models/side-effects/statements/arguments.ts';
-import { filterOf } from '../../models/side-effects/statements/filter.ts';
-import type { Access } from '../../models/side-effects/statements/operation.ts';
-import { normaliseColumnName } from '../../models/side-effects/statements/statement.ts';
-import { tableKey } from '../../models/side-effects/statements/table.ts';
+import {
+  argumentFactsOf,
+  canRejectDuplicate,
+  databaseLockAt,
+  filterOf,
+  heldProtectionOf,
+  isVersionedEntity,
+  normaliseColumnName,
+  pathOf,
+  runsOnFailure,
+  sessionHeldAt,
+  sessionHoldsAt,
+  tableKey,
+} from '../../models/side-effects/index.ts';
+import type { Access, SessionHold, SideEffect } from '../../models/side-effects/index.ts';
+import { mayHaveUniqueKey } from '../../models/summaries/index.ts';
 import { lockedAt } from '../locks/index.ts';
 import { isStatusName } from '../races/index.ts';
-import { isVersionedEntity } from '../../models/side-effects/statements/versions.ts';
 import { isSameRecord, writesAt } from '../updates/index.ts';
 import { mayBothRun } from './both-run.ts';
 import { checksBefore, testedAt, type Check } from './checks.ts';
@@ -32,7 +32,6 @@ import type { Host } from './served-code.ts';
 import { highest, isAboutMoney, stakesOf } from './stakes.ts';
 import { at, writes, type Step } from './steps.ts';
 import { readOfRecord, tableShown } from './tables.ts';
-import { mayHaveUniqueKey } from '../../models/table-keys.ts';
 
 /** Only the first writes of a function that follow a read of their table are examined. */
 const WRITES_PER_FUNCTION = 24;

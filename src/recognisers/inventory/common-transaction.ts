@@ -1,26 +1,27 @@
 /** Whether two writes of a function may be in one transaction. Any sign of one that cannot be ruled out counts. */
-import type { CallEvent, FunctionFacts, ValueId } from '../../extract/file-facts.ts';
-import { factsOf, callbackEdgeOf, functionOf } from '../../link/callgraph/callers.ts';
+import { callbackEdgeOf, factsOf, functionOf } from '../../link/callgraph/index.ts';
 import { search, sourcesOf } from '../../link/dataflow/index.ts';
-import { TRANSACTION_CONTROL, TRANSACTION_HANDLE } from '../../link/heuristics/transactions.ts';
-import { argumentIds, callsNamed, callsWithin, enclosingCallbackCalls, functionArguments } from '../../link/ir/calls.ts';
-import { parameterIds } from '../../link/ir/functions.ts';
-import { awaitsOf } from '../../link/ir/lookups.ts';
-import { ALIAS, OBJECT } from '../../link/ir/operands.ts';
-import { PROMISE_JOINS } from '../../link/ir/promise.ts';
-import type { FileUnit } from '../../link/ir/unit.ts';
-import { type Use, usesOfValue } from '../../link/ir/uses.ts';
-import { defineLocalQuery, defineQuery } from '../../link/query/query.ts';
-import type { CallRef } from '../../link/values/abstract.ts';
-import { filesMentioning, unitsOf } from '../../link/values/mentions.ts';
-import type { Program } from '../../link/values/program.ts';
-import { namesInChain, variableNamesOf } from '../../link/values/words.ts';
+import { TRANSACTION_CONTROL, TRANSACTION_HANDLE } from '../../link/heuristics/index.ts';
+import {
+  ALIAS,
+  argumentIds,
+  awaitsOf,
+  callsNamed,
+  callsWithin,
+  enclosingCallbackCalls,
+  functionArguments,
+  OBJECT,
+  parameterIds,
+  PROMISE_JOINS,
+  usesOfValue,
+} from '../../link/ir/index.ts';
+import type { CallEvent, FileUnit, FunctionFacts, Use, ValueId } from '../../link/ir/index.ts';
+import { defineLocalQuery, defineQuery } from '../../link/query/index.ts';
+import { filesMentioning, namesInChain, unitsOf, variableNamesOf, type CallRef, type Program } from '../../link/values/index.ts';
 import { lastOfChain } from '../../models/calls/index.ts';
-import { connectionOf, runsOn } from '../../models/side-effects/holds/connections.ts';
-import { defineHeld, edgesInto } from '../../models/side-effects/holds/held.ts';
-import { connectionOfHold, sessionHoldsAt, type SessionHold } from '../../models/side-effects/holds/session-holds.ts';
-import { pathOf } from '../../models/side-effects/idempotency/effect-order.ts';
-import { transactionControlOf } from '../../models/transaction-controls.ts';
+import { connectionOf, connectionOfHold, defineHeld, edgesInto, pathOf, runsOn, sessionHoldsAt } from '../../models/side-effects/index.ts';
+import type { SessionHold } from '../../models/side-effects/index.ts';
+import { transactionControlOf } from '../../models/summaries/index.ts';
 import type { Host } from './served-code.ts';
 import type { Step } from './steps.ts';
 

@@ -1,11 +1,7 @@
 /** Whether code can run in production. */
-import type { Span } from '../../extract/file-facts.ts';
-import { deadCodeSpans } from '../../link/ir/never-run.ts';
-import { contains } from '../../link/ir/span.ts';
-import type { FileUnit } from '../../link/ir/unit.ts';
-import { defineQuery } from '../../link/query/query.ts';
-import { importedExpression } from '../../link/values/modules.ts';
-import type { Program } from '../../link/values/program.ts';
+import { contains, deadCodeSpans, type FileUnit, type Span } from '../../link/ir/index.ts';
+import { defineQuery } from '../../link/query/index.ts';
+import { importedExpression, type Program } from '../../link/values/index.ts';
 
 const deadSpansIn = defineQuery((program: Program, unit: FileUnit): readonly Span[] =>
   deadCodeSpans(unit, (ref) => importedExpression(program, ref)),

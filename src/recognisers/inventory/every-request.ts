@@ -1,15 +1,9 @@
 /** A middleware or guard that waits for a store or a service. */
-import type { CallEvent, FunctionFacts } from '../../extract/file-facts.ts';
-import { GATEKEEPER } from '../../link/heuristics/inventory.ts';
-import { snakeCase } from '../../link/heuristics/tokenise.ts';
-import { callsWithin } from '../../link/ir/calls.ts';
-import { contains } from '../../link/ir/span.ts';
-import type { FileUnit } from '../../link/ir/unit.ts';
-import type { Program } from '../../link/values/program.ts';
+import { GATEKEEPER, snakeCase } from '../../link/heuristics/index.ts';
+import { callsWithin, contains, type CallEvent, type FileUnit, type FunctionFacts } from '../../link/ir/index.ts';
+import type { Program } from '../../link/values/index.ts';
 import { isWaitedFor, lastOfChain } from '../../models/calls/index.ts';
-import { pathOf, runsOnFailure } from '../../models/side-effects/idempotency/effect-order.ts';
-import { productOf } from '../../models/side-effects/requests/purpose.ts';
-import { addressText } from '../../models/side-effects/requests/safe-posts.ts';
+import { addressText, pathOf, productOf, runsOnFailure } from '../../models/side-effects/index.ts';
 import { frameworkHookOf, mountsOf } from './middleware.ts';
 import { quoted, serviceShown } from './names.ts';
 import { partsOf } from './parts.ts';

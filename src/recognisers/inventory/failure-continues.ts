@@ -1,12 +1,18 @@
 /** A failed remote call that is only logged, ignored, or replaced by a default value. */
-import type { Block, Span } from '../../extract/file-facts.ts';
-import { ERROR_REPORTER } from '../../link/heuristics/error-handling.ts';
-import { enclosuresOf, isInCatchOrFinally } from '../../link/ir/enclosing.ts';
-import { alwaysLeaves, containsThrow, endsInReturnOrThrow, returnsOf } from '../../link/ir/exits.ts';
-import { contains } from '../../link/ir/span.ts';
-import { locate, type FileUnit } from '../../link/ir/unit.ts';
-import type { Program } from '../../link/values/program.ts';
-import { pathOf } from '../../models/side-effects/idempotency/effect-order.ts';
+import { ERROR_REPORTER } from '../../link/heuristics/index.ts';
+import {
+  alwaysLeaves,
+  contains,
+  containsThrow,
+  enclosuresOf,
+  endsInReturnOrThrow,
+  isInCatchOrFinally,
+  locate,
+  returnsOf,
+} from '../../link/ir/index.ts';
+import type { Block, FileUnit, Span } from '../../link/ir/index.ts';
+import type { Program } from '../../link/values/index.ts';
+import { pathOf } from '../../models/side-effects/index.ts';
 import {
   commentGivesReason,
   errorTests,

@@ -1,7 +1,7 @@
 /** Lists the places where the design must answer a question. They are facts, and no findings. */
-import type { FileUnit } from '../../link/ir/unit.ts';
+import type { FileUnit } from '../../link/ir/index.ts';
 import type { Location } from '../../link/program-facts.ts';
-import type { Program } from '../../link/values/program.ts';
+import type { Program } from '../../link/values/index.ts';
 import { callerFinder, type Callers } from './callers.ts';
 import { checksThenWritesIn } from './check-then-write.ts';
 import { waitingMiddlewareIn } from './every-request.ts';

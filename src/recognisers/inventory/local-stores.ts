@@ -1,20 +1,20 @@
 /** State that a package keeps in the process, and files on its disk. */
 import { diskUploads, fileSystem, localStores } from '../../catalog/index.ts';
-import type { CallEvent, ValueId } from '../../extract/file-facts.ts';
 import { flowsFrom } from '../../link/dataflow/index.ts';
-import { DISPOSABLE_PATH } from '../../link/heuristics/process-state.ts';
-import { snakeCase } from '../../link/heuristics/tokenise.ts';
-import { argumentIds, callsNamed, callsWithin, argumentId } from '../../link/ir/calls.ts';
-import { conditionsUpTo } from '../../link/ir/guards.ts';
-import { literalProperty } from '../../link/ir/literals.ts';
-import { ALIAS, EXPRESSION } from '../../link/ir/operands.ts';
-import type { FileUnit } from '../../link/ir/unit.ts';
-import { usesIn } from '../../link/ir/uses.ts';
-import { possibleValuesOf, type Abstract } from '../../link/values/abstract.ts';
-import { callees } from '../../link/values/callee.ts';
-import { optionAt } from '../../link/values/option-path.ts';
-import type { Program } from '../../link/values/program.ts';
-import { variableNamesOf } from '../../link/values/words.ts';
+import { DISPOSABLE_PATH, snakeCase } from '../../link/heuristics/index.ts';
+import {
+  ALIAS,
+  argumentId,
+  argumentIds,
+  callsNamed,
+  callsWithin,
+  conditionsUpTo,
+  EXPRESSION,
+  literalProperty,
+  usesIn,
+} from '../../link/ir/index.ts';
+import type { CallEvent, FileUnit, ValueId } from '../../link/ir/index.ts';
+import { callees, optionAt, possibleValuesOf, variableNamesOf, type Abstract, type Program } from '../../link/values/index.ts';
 import { runsWhenDeployed } from './deployed.ts';
 import { quoted } from './names.ts';
 import type { Row } from './row.ts';

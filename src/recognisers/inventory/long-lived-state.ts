@@ -1,10 +1,7 @@
 /** Resolves an expression to the variable or field that outlives a request. */
-import type { BindingId, FunctionId, Span, ValueId } from '../../extract/file-facts.ts';
-import { literalProperty } from '../../link/ir/literals.ts';
-import type { FileUnit } from '../../link/ir/unit.ts';
-import { defineLocalQuery, defineQuery } from '../../link/query/query.ts';
-import { constructionsOf } from '../../link/values/constructions.ts';
-import type { Program } from '../../link/values/program.ts';
+import { literalProperty, type BindingId, type FileUnit, type FunctionId, type Span, type ValueId } from '../../link/ir/index.ts';
+import { defineLocalQuery, defineQuery } from '../../link/query/index.ts';
+import { constructionsOf, type Program } from '../../link/values/index.ts';
 import type { ServedCode } from './served-code.ts';
 
 export interface State {

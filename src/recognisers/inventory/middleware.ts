@@ -1,18 +1,11 @@
 /** Where functions are mounted before the handlers of requests. */
-import type { FunctionFacts, ValueId } from '../../extract/file-facts.ts';
-import { factsOf, unitsMentioning } from '../../link/callgraph/callers.ts';
-import { ROUTER_NAME } from '../../link/heuristics/inventory.ts';
-import { MIDDLEWARE_REGISTRATION } from '../../link/heuristics/webhooks.ts';
-import { argumentId, argumentIds, callsNamed } from '../../link/ir/calls.ts';
-import { arrayElements, literalProperty } from '../../link/ir/literals.ts';
-import { rootOf } from '../../link/ir/operands.ts';
-import type { FileUnit } from '../../link/ir/unit.ts';
-import { defineQuery } from '../../link/query/query.ts';
-import { calleeText } from '../../link/values/name.ts';
-import type { Program } from '../../link/values/program.ts';
-import { stringOf } from '../../link/values/constant-string.ts';
-import type { Entry } from '../../models/entries/entries.ts';
-import { middlewareOf } from '../../models/entries/middleware.ts';
+import { factsOf, unitsMentioning } from '../../link/callgraph/index.ts';
+import { MIDDLEWARE_REGISTRATION, ROUTER_NAME } from '../../link/heuristics/index.ts';
+import { argumentId, argumentIds, arrayElements, callsNamed, literalProperty, rootOf } from '../../link/ir/index.ts';
+import type { FileUnit, FunctionFacts, ValueId } from '../../link/ir/index.ts';
+import { defineQuery } from '../../link/query/index.ts';
+import { calleeText, stringOf, type Program } from '../../link/values/index.ts';
+import { middlewareOf, type Entry } from '../../models/entries/index.ts';
 import type { ServedCode } from './served-code.ts';
 
 const NEST_HOOKS: readonly string[] = ['canActivate', 'intercept'];

@@ -1,16 +1,9 @@
 /** The names that rows show for functions and remote calls. */
 import { withoutTokens } from '../../base/route-tokens.ts';
-import { usesOfValue } from '../../link/ir/uses.ts';
-import type { FunctionFacts } from '../../extract/file-facts.ts';
-import { enclosingClassName } from '../../link/ir/class-around.ts';
-import { nearestFunctionName } from '../../link/ir/functions.ts';
-import { contains } from '../../link/ir/span.ts';
-import type { FileUnit } from '../../link/ir/unit.ts';
-import { calleeText } from '../../link/values/name.ts';
-import type { Program } from '../../link/values/program.ts';
-import { variableNamesOf } from '../../link/values/words.ts';
-import type { Entry } from '../../models/entries/entries.ts';
-import { shortName } from '../../models/side-effects/exposure.ts';
+import { contains, enclosingClassName, nearestFunctionName, usesOfValue, type FileUnit, type FunctionFacts } from '../../link/ir/index.ts';
+import { calleeText, variableNamesOf, type Program } from '../../link/values/index.ts';
+import type { Entry } from '../../models/entries/index.ts';
+import { shortName } from '../../models/side-effects/index.ts';
 import { routesOf } from '../routes/index.ts';
 import type { Step } from './steps.ts';
 

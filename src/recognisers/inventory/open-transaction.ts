@@ -1,9 +1,8 @@
 /** Transactions that keep their connection while they wait for other work. */
-import { functionOf } from '../../link/callgraph/callers.ts';
-import type { CallRef } from '../../link/values/abstract.ts';
-import type { Program } from '../../link/values/program.ts';
+import { functionOf } from '../../link/callgraph/index.ts';
+import type { CallRef, Program } from '../../link/values/index.ts';
 import { isLeftRunning, lastOfChain } from '../../models/calls/index.ts';
-import { sessionHoldsAt } from '../../models/side-effects/holds/session-holds.ts';
+import { sessionHoldsAt } from '../../models/side-effects/index.ts';
 import { bodiesIn, firstServiceCallIn, type Body } from '../transactions/index.ts';
 import { mayShareTransaction } from './common-transaction.ts';
 import { quoted } from './names.ts';

@@ -1,5 +1,5 @@
 /** Labels the calls through which a function reaches a side effect. */
-import { pathOf } from '../../models/side-effects/idempotency/effect-order.ts';
+import { pathOf } from '../../models/side-effects/index.ts';
 import { quoted } from './names.ts';
 import type { Part } from './row.ts';
 import { at, type Step } from './steps.ts';

@@ -1,17 +1,10 @@
 /** Variables in which each replica keeps its own counters, locks, sessions or pending work. */
 import { memoryPackages } from '../../catalog/index.ts';
-import type { CallEvent, FunctionId, ValueId, WriteEvent } from '../../extract/file-facts.ts';
 import { sourcesOf } from '../../link/dataflow/index.ts';
-import { COORDINATING_STATE, PENDING_STATE, REBUILT_STATE } from '../../link/heuristics/process-state.ts';
-import { snakeCase } from '../../link/heuristics/tokenise.ts';
-import { literalAt } from '../../link/ir/literals.ts';
-import { nodesIn } from '../../link/ir/nodes.ts';
-import { ALIAS } from '../../link/ir/operands.ts';
-import { locate, type FileUnit } from '../../link/ir/unit.ts';
-import { possibleValuesOf } from '../../link/values/abstract.ts';
-import { callees } from '../../link/values/callee.ts';
-import { calleeText } from '../../link/values/name.ts';
-import type { Program } from '../../link/values/program.ts';
+import { COORDINATING_STATE, PENDING_STATE, REBUILT_STATE, snakeCase } from '../../link/heuristics/index.ts';
+import { ALIAS, literalAt, locate, nodesIn } from '../../link/ir/index.ts';
+import type { CallEvent, FileUnit, FunctionId, ValueId, WriteEvent } from '../../link/ir/index.ts';
+import { callees, calleeText, possibleValuesOf, type Program } from '../../link/values/index.ts';
 import { moneyInNames } from '../../models/money/index.ts';
 import { runsWhenDeployed } from './deployed.ts';
 import { isLongLived, stateOf, stateOfBinding, stateOfField, type State } from './long-lived-state.ts';

@@ -1,12 +1,9 @@
 /** What a call waits for, and words for it. */
-import { isInCatchOrFinally } from '../../link/ir/enclosing.ts';
-import type { CallRef } from '../../link/values/abstract.ts';
-import { calleeText } from '../../link/values/name.ts';
-import type { Program } from '../../link/values/program.ts';
-import { isOnCacheMiss } from '../../models/cache-misses.ts';
+import { isInCatchOrFinally } from '../../link/ir/index.ts';
+import { calleeText, type CallRef, type Program } from '../../link/values/index.ts';
 import { isLeftRunning, isWaitedFor } from '../../models/calls/index.ts';
-import { outgoingOfCall } from '../../models/outgoing.ts';
-import { pathOf } from '../../models/side-effects/idempotency/effect-order.ts';
+import { pathOf } from '../../models/side-effects/index.ts';
+import { isOnCacheMiss, outgoingOfCall } from '../../models/summaries/index.ts';
 import { followFailure, isLog } from '../errors/index.ts';
 import { quoted } from './names.ts';
 import { stepsOf, writes, type Step } from './steps.ts';

@@ -1,7 +1,7 @@
 /** What each kind of the inventory reports. */
+import type { FileUnit } from '../../link/ir/index.ts';
 import type { Location } from '../../link/program-facts.ts';
-import type { FileUnit } from '../../link/ir/unit.ts';
-import type { Program } from '../../link/values/program.ts';
+import type { Program } from '../../link/values/index.ts';
 import type { ServedCode } from './served-code.ts';
 
 /** In the order of the review. */

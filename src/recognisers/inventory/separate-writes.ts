@@ -1,15 +1,15 @@
 /** Writes to two tables, or to a table and a service, that share no transaction. */
-import type { CallEvent } from '../../extract/file-facts.ts';
-import { CLOUD_SET_UP } from '../../link/heuristics/inventory.ts';
-import { SCHEMA_METHOD } from '../../link/heuristics/lock-queries.ts';
-import { commandClass } from '../../link/values/effect.ts';
-import type { Program } from '../../link/values/program.ts';
-import { repeatedWriteOf } from '../../models/side-effects/harm.ts';
-import { runsOnFailure } from '../../models/side-effects/idempotency/effect-order.ts';
-import { purposeOf } from '../../models/side-effects/requests/purpose.ts';
-import { databaseFunctionOf } from '../../models/side-effects/statements/postgrest.ts';
-import { isSameTable } from '../../models/side-effects/statements/table.ts';
-import { valueMovedBy } from '../../models/side-effects/value-movement.ts';
+import { CLOUD_SET_UP, SCHEMA_METHOD } from '../../link/heuristics/index.ts';
+import type { CallEvent } from '../../link/ir/index.ts';
+import { commandClass, type Program } from '../../link/values/index.ts';
+import {
+  databaseFunctionOf,
+  isSameTable,
+  purposeOf,
+  repeatedWriteOf,
+  runsOnFailure,
+  valueMovedBy,
+} from '../../models/side-effects/index.ts';
 import { isStore } from '../updates/index.ts';
 import { mayBothRun } from './both-run.ts';
 import { mayShareTransaction } from './common-transaction.ts';

@@ -1,18 +1,13 @@
 /** The functions that get a row, and whether each serves requests or jobs. */
-import type { CallEvent, FunctionFacts, FunctionId } from '../../extract/file-facts.ts';
-import { factsOf, functionOf, type FunctionRef } from '../../link/callgraph/callers.ts';
+import { factsOf, functionOf, type FunctionRef } from '../../link/callgraph/index.ts';
 import { search } from '../../link/dataflow/index.ts';
-import { functionAndParents } from '../../link/ir/functions.ts';
-import type { FileUnit } from '../../link/ir/unit.ts';
-import { defineLocalQuery, defineQuery } from '../../link/query/query.ts';
-import type { CallRef } from '../../link/values/abstract.ts';
-import { projectCallees } from '../../link/values/callee.ts';
-import type { Program } from '../../link/values/program.ts';
+import { functionAndParents, type CallEvent, type FileUnit, type FunctionFacts, type FunctionId } from '../../link/ir/index.ts';
+import { defineLocalQuery, defineQuery } from '../../link/query/index.ts';
+import { projectCallees, type CallRef, type Program } from '../../link/values/index.ts';
 import { callsRunNow, registersCallback } from '../../models/calls/index.ts';
-import { entriesIn, type Entry } from '../../models/entries/entries.ts';
-import { middlewareOf } from '../../models/entries/middleware.ts';
-import { mayRun } from '../../models/may-run.ts';
+import { entriesIn, middlewareOf, type Entry } from '../../models/entries/index.ts';
 import { mayBeStartUpRoot, triggersOf } from '../../models/start-up/index.ts';
+import { mayRun } from '../../models/summaries/index.ts';
 import { pollerEntriesIn } from '../background/index.ts';
 import { workersIn } from '../messaging/index.ts';
 import { runsWhenDeployed } from './deployed.ts';

@@ -1,13 +1,9 @@
 /** What is at stake in a step. */
-import { NOTIFICATION_NAME } from '../../link/heuristics/side-effects.ts';
-import type { Program } from '../../link/values/program.ts';
+import { NOTIFICATION_NAME } from '../../link/heuristics/index.ts';
+import type { Program } from '../../link/values/index.ts';
 import { moneyInNames } from '../../models/money/index.ts';
-import { isNoise } from '../../models/side-effects/harm.ts';
-import { functionNames, type ReachedEffect } from '../../models/side-effects/reached.ts';
-import { purposeOf } from '../../models/side-effects/requests/purpose.ts';
-import { involvesMoney } from '../../models/side-effects/side-effect.ts';
-import { tableNameOf } from '../../models/side-effects/statements/selectors.ts';
-import { valueMovedBy } from '../../models/side-effects/value-movement.ts';
+import { functionNames, involvesMoney, isNoise, purposeOf, tableNameOf, valueMovedBy } from '../../models/side-effects/index.ts';
+import type { ReachedEffect } from '../../models/side-effects/index.ts';
 import { isStore } from '../updates/index.ts';
 import { STAKES, type Stakes } from './row.ts';
 import type { Host } from './served-code.ts';

@@ -1,12 +1,8 @@
 /** The table that a step accesses. */
-import { MODEL_SUFFIX } from '../../link/heuristics/lock-columns.ts';
-import { argumentId } from '../../link/ir/calls.ts';
-import { callees } from '../../link/values/callee.ts';
-import { stringOf } from '../../link/values/constant-string.ts';
-import type { Program } from '../../link/values/program.ts';
-import type { Access } from '../../models/side-effects/statements/operation.ts';
-import { isPostgrestQuery } from '../../models/side-effects/statements/postgrest.ts';
-import { isRowStore, receiverName } from '../../models/side-effects/statements/store.ts';
+import { MODEL_SUFFIX } from '../../link/heuristics/index.ts';
+import { argumentId } from '../../link/ir/index.ts';
+import { callees, stringOf, type Program } from '../../link/values/index.ts';
+import { isPostgrestQuery, isRowStore, receiverName, type Access } from '../../models/side-effects/index.ts';
 import { originsOf } from '../updates/index.ts';
 
 /** The table that a statement accesses, if it has a name to show. `record.save()` has that of the read that loaded the record. */

@@ -1,18 +1,11 @@
 /** Work that writes or calls out and is not waited for, so that only the process's memory knows of it. */
 import { errorEventLibraries } from '../../catalog/index.ts';
-import { factsOf, functionOf } from '../../link/callgraph/callers.ts';
-import { callsTo } from '../../link/callgraph/search.ts';
-import { RESPONSE_PARAMETER } from '../../link/heuristics/entry-points.ts';
-import { hasCallback } from '../../link/ir/calls.ts';
-import { chainOf } from '../../link/ir/chain.ts';
-import { isInCatchOrFinally } from '../../link/ir/enclosing.ts';
-import type { CallRef } from '../../link/values/abstract.ts';
-import { libraryCalleeOf, projectCallees } from '../../link/values/callee.ts';
-import { valueName } from '../../link/values/name.ts';
-import type { Program } from '../../link/values/program.ts';
+import { callsTo, factsOf, functionOf } from '../../link/callgraph/index.ts';
+import { RESPONSE_PARAMETER } from '../../link/heuristics/index.ts';
+import { chainOf, hasCallback, isInCatchOrFinally } from '../../link/ir/index.ts';
+import { libraryCalleeOf, projectCallees, valueName, type CallRef, type Program } from '../../link/values/index.ts';
 import { isInBackground, isLeftRunning, isWaitedFor, lastOfChain } from '../../models/calls/index.ts';
-import { isOwnStore } from '../../models/outgoing.ts';
-import { respondsInCallback } from '../../models/responses.ts';
+import { isOwnStore, respondsInCallback } from '../../models/summaries/index.ts';
 import { quoted } from './names.ts';
 import { partsOf } from './parts.ts';
 import { calleeShown, isUncaught, workBehind, workShown } from './remote-work.ts';

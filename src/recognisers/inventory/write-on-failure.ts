@@ -1,19 +1,10 @@
 /** A remote write whose failure, which may be a timeout after a success, leads to another write. */
-import type { CallEvent, ValueId } from '../../extract/file-facts.ts';
 import { flowsFrom } from '../../link/dataflow/index.ts';
-import { COMPENSATING_CALL } from '../../link/heuristics/long-calls.ts';
-import { READING_FUNCTION } from '../../link/heuristics/retry-safe-operations.ts';
-import { enclosing, isCatchClause, isInCatch } from '../../link/ir/enclosing.ts';
-import { guardsUpTo } from '../../link/ir/guards.ts';
-import { EXPRESSION } from '../../link/ir/operands.ts';
-import { endsAfter, contains } from '../../link/ir/span.ts';
-import type { FileUnit } from '../../link/ir/unit.ts';
-import type { Program } from '../../link/values/program.ts';
-import { pathOf } from '../../models/side-effects/idempotency/effect-order.ts';
-import { functionNames } from '../../models/side-effects/reached.ts';
-import { isNonIdempotent } from '../../models/side-effects/requests/non-idempotent.ts';
-import { isPostgrestQuery } from '../../models/side-effects/statements/postgrest.ts';
-import { isPayment } from '../../models/side-effects/value-movement.ts';
+import { COMPENSATING_CALL, READING_FUNCTION } from '../../link/heuristics/index.ts';
+import { contains, enclosing, endsAfter, EXPRESSION, guardsUpTo, isCatchClause, isInCatch } from '../../link/ir/index.ts';
+import type { CallEvent, FileUnit, ValueId } from '../../link/ir/index.ts';
+import type { Program } from '../../link/values/index.ts';
+import { functionNames, isNonIdempotent, isPayment, isPostgrestQuery, pathOf } from '../../models/side-effects/index.ts';
 import { followFailure, type FailureFlow } from '../errors/index.ts';
 import { quoted, serviceShown } from './names.ts';
 import { partsOf } from './parts.ts';

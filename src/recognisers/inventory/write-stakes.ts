@@ -1,7 +1,7 @@
 /** What is lost if a write fails. */
-import { CACHE_MENTION } from '../../link/heuristics/error-caches.ts';
-import type { Program } from '../../link/values/program.ts';
-import { repeatedWriteOf } from '../../models/side-effects/harm.ts';
+import { CACHE_MENTION } from '../../link/heuristics/index.ts';
+import type { Program } from '../../link/values/index.ts';
+import { repeatedWriteOf } from '../../models/side-effects/index.ts';
 import { writesOnlyLastUse } from '../errors/index.ts';
 import type { Stakes } from './row.ts';
 import { stakesOf } from './stakes.ts';

@@ -1,33 +1,26 @@
 /** Computes the worst-case duration of a function from its control flow. */
-import type { Block, CallEvent, CallId, FunctionId, LoopRegion, Node } from '../../extract/file-facts.ts';
-import { factsOf } from '../../link/callgraph/callers.ts';
+import { factsOf } from '../../link/callgraph/index.ts';
 import { callsBehind } from '../../link/dataflow/index.ts';
-import { methodCalls, argumentIds } from '../../link/ir/calls.ts';
-import { alwaysLeaves } from '../../link/ir/exits.ts';
-import { nodesIn } from '../../link/ir/nodes.ts';
-import type { FileUnit } from '../../link/ir/unit.ts';
+import { alwaysLeaves, argumentIds, methodCalls, nodesIn } from '../../link/ir/index.ts';
+import type { Block, CallEvent, CallId, FileUnit, FunctionId, LoopRegion, Node } from '../../link/ir/index.ts';
+import { defineFunctionQuery, limits } from '../../link/query/index.ts';
+import { callees, type Frame, type FunctionValue, type Program, type Ref } from '../../link/values/index.ts';
 import { isWaitedFor } from '../../models/calls/index.ts';
-import { limits } from '../../link/query/limits.ts';
-import { defineFunctionQuery } from '../../link/query/query.ts';
-import { hasOutgoing } from '../../models/outgoing.ts';
-import { respondsInCallback, isUnawaitedAfterResponse } from '../../models/responses.ts';
-import type { Frame, FunctionValue, Ref } from '../../link/values/abstract.ts';
-import { callees } from '../../link/values/callee.ts';
-import type { Program } from '../../link/values/program.ts';
+import { hasOutgoing, isUnawaitedAfterResponse, respondsInCallback } from '../../models/summaries/index.ts';
 import { boundedOperands } from '../deadlines/index.ts';
 import { attemptsAllowedBy, inProcessLayersIn, loopIteration, type CodeLayer } from '../retries/index.ts';
 import { callTime, layerTime, type Timing } from './call.ts';
 import { concurrentInputs } from './concurrent-streams.ts';
 import {
-  recursiveCallTime,
-  insideCycle,
-  oncePerItem,
   hasFigure,
-  slowerOf,
-  noTime,
   inSequence,
-  timesIterations,
+  insideCycle,
+  noTime,
+  oncePerItem,
   outsideCycle,
+  recursiveCallTime,
+  slowerOf,
+  timesIterations,
   type Time,
 } from './time.ts';
 

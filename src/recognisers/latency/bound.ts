@@ -1,11 +1,9 @@
 /** Computes the duration of a timeout wrapper, such as `pTimeout(work, ms)` or a race against a timer. */
 import type { BoundOperation } from '../../catalog/schema.ts';
-import { callsWithin } from '../../link/ir/calls.ts';
-import { possibleValuesOf, type Abstract, type CallRef, type FunctionValue } from '../../link/values/abstract.ts';
-import { argument } from '../../link/values/arguments.ts';
-import { callees, type Callee } from '../../link/values/callee.ts';
-import type { Program } from '../../link/values/program.ts';
-import { durationOutcome, isTimerFunction, boundDurationMs, type BoundOperand } from '../deadlines/index.ts';
+import { callsWithin } from '../../link/ir/index.ts';
+import { argument, callees, possibleValuesOf } from '../../link/values/index.ts';
+import type { Abstract, Callee, CallRef, FunctionValue, Program } from '../../link/values/index.ts';
+import { boundDurationMs, durationOutcome, isTimerFunction, type BoundOperand } from '../deadlines/index.ts';
 
 export function boundMs(program: Program, ref: CallRef, { outcome }: BoundOperand): number | undefined {
   if (outcome.kind === 'set' && outcome.ms !== undefined) return outcome.ms;

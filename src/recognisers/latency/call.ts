@@ -1,35 +1,19 @@
 /** Computes the worst-case wait for a call. */
-import type { CallEvent, FunctionId, ValueId } from '../../extract/file-facts.ts';
-import { functionEntered, withoutContext } from '../../link/callgraph/summary.ts';
-import { argumentId, hasCallback } from '../../link/ir/calls.ts';
-import type { FileUnit } from '../../link/ir/unit.ts';
-import { functionsRunBy, registersCallback, isTreatedAsPromise, hasUnresolvedCallee, isAwaitedMethod } from '../../models/calls/index.ts';
+import { functionEntered, withoutContext } from '../../link/callgraph/index.ts';
+import { argumentId, hasCallback, type CallEvent, type FileUnit, type FunctionId, type ValueId } from '../../link/ir/index.ts';
+import { limits } from '../../link/query/index.ts';
+import { argument, callees, calleeText, isBuiltinMethodName } from '../../link/values/index.ts';
+import type { Abstract, Callee, CallRef, Frame, FunctionValue, MaybeRef, ParameterValue, Program, Ref } from '../../link/values/index.ts';
+import { functionsRunBy, hasUnresolvedCallee, isAwaitedMethod, isTreatedAsPromise, registersCallback } from '../../models/calls/index.ts';
+import { entriesIn } from '../../models/entries/index.ts';
 import { isSleep, waitsOf } from '../../models/sleep/index.ts';
-import { limits } from '../../link/query/limits.ts';
-import { isBuiltinMethodName } from '../../link/values/builtin-methods.ts';
-import { entriesIn } from '../../models/entries/entries.ts';
-import type { Abstract, CallRef, Frame, FunctionValue, ParameterValue, Ref, MaybeRef } from '../../link/values/abstract.ts';
-import { argument } from '../../link/values/arguments.ts';
-import { callees, type Callee } from '../../link/values/callee.ts';
-import { calleeText } from '../../link/values/name.ts';
-import type { Program } from '../../link/values/program.ts';
 import { boundedOperands, executorOf, type RemoteCallee } from '../deadlines/index.ts';
 import { inProcessLayersIn, type CodeLayer } from '../retries/index.ts';
 import { boundMs, calleeTimeoutMs } from './bound.ts';
 import { concurrentInputs } from './concurrent-streams.ts';
 import { remoteTime } from './remote.ts';
-import {
-  inParallel,
-  formatMilliseconds,
-  slowerOf,
-  noTime,
-  inSequence,
-  allAttemptsTime,
-  raceTime,
-  unknownTime,
-  cappedAt,
-  type Time,
-} from './time.ts';
+import { allAttemptsTime, cappedAt, formatMilliseconds, inParallel, inSequence, noTime, raceTime, slowerOf, unknownTime } from './time.ts';
+import type { Time } from './time.ts';
 
 /** The context of a duration analysis. `body` times a function, and is injected because calls and bodies are mutually recursive. */
 export interface Timing {

@@ -1,18 +1,13 @@
 /** Finds the remote calls of a file that have no deadline site, because their client has it. */
 import type { Category } from '../../catalog/schema.ts';
-import { callersOf, functionOf } from '../../link/callgraph/callers.ts';
+import { callersOf, functionOf } from '../../link/callgraph/index.ts';
 import { search } from '../../link/dataflow/index.ts';
-import { groupBy } from '../../link/ir/group-by.ts';
-import type { FileUnit } from '../../link/ir/unit.ts';
+import { groupBy, type FileUnit } from '../../link/ir/index.ts';
 import type { ClientCall, DeadlineSite } from '../../link/program-facts.ts';
-import type { CallRef } from '../../link/values/abstract.ts';
-import { callees } from '../../link/values/callee.ts';
-import { namedCall } from '../../link/values/named-call.ts';
-import type { Program } from '../../link/values/program.ts';
-import { operationsByCallers } from '../../models/parameter-callees.ts';
+import { callees, namedCall, type CallRef, type Program } from '../../link/values/index.ts';
+import { operationsByCallers, productOfModule } from '../../models/summaries/index.ts';
 import { clientUsesIn, isRemote, moduleRequests, withoutTimeout, type RemoteCallee } from '../deadlines/index.ts';
 import { clientSitesOf, deadlinesIn, siteOfCall, sitesOfCreation } from './deadline-sites.ts';
-import { productOfModule } from '../../models/products.ts';
 
 const SERVICES: ReadonlySet<Category> = new Set(['http', 'rpc', 'graphql', 'vendor', 'mail', 'cloud']);
 

@@ -1,7 +1,5 @@
 import { concurrentStreams, streams } from '../../catalog/index.ts';
-import { argumentId } from '../../link/ir/calls.ts';
-import type { CallEvent, ValueId } from '../../extract/file-facts.ts';
-import type { FileUnit } from '../../link/ir/unit.ts';
+import { argumentId, type CallEvent, type FileUnit, type ValueId } from '../../link/ir/index.ts';
 
 /** The observables that `zip(a, b)`, `forkJoin({ a, b })` and the like run concurrently; empty for any other call. */
 export function concurrentInputs(unit: FileUnit, call: CallEvent): readonly ValueId[] {

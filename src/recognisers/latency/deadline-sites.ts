@@ -1,24 +1,19 @@
 /** Finds the deadline sites that govern a remote call, so that a review says the same about the call as about those sites. */
 import type { LibraryFacts } from '../../catalog/schema.ts';
-import { unitsInScope } from '../../link/callgraph/callers.ts';
-import { callsTo } from '../../link/callgraph/search.ts';
-import { groupBy } from '../../link/ir/group-by.ts';
-import type { FileUnit } from '../../link/ir/unit.ts';
+import { callsTo, unitsInScope } from '../../link/callgraph/index.ts';
+import { groupBy, type FileUnit } from '../../link/ir/index.ts';
 import type { Deadline, DeadlineSite } from '../../link/program-facts.ts';
-import { limits } from '../../link/query/limits.ts';
-import { defineLocalQuery, defineQuery, programOrFile } from '../../link/query/query.ts';
-import type { CallRef, LibraryValue } from '../../link/values/abstract.ts';
-import { callees, type OperationCallee } from '../../link/values/callee.ts';
-import type { Program } from '../../link/values/program.ts';
+import { defineLocalQuery, defineQuery, limits, programOrFile } from '../../link/query/index.ts';
+import { callees, type CallRef, type LibraryValue, type OperationCallee, type Program } from '../../link/values/index.ts';
 import {
   adoptedClients,
-  transportClientOf,
   clientOf,
   deadlinesOf,
   isConfined,
   isTimeoutChosenByCaller,
   passedReceivers,
   perCallOutcome,
+  transportClientOf,
   type RemoteCallee,
 } from '../deadlines/index.ts';
 import { implicitRetry, resendingOf } from '../retries/index.ts';

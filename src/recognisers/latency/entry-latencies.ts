@@ -1,19 +1,13 @@
 /** Computes the worst-case latency of each entry point in a file. */
-import { contains } from '../../link/ir/span.ts';
-import { locate, type FileUnit } from '../../link/ir/unit.ts';
+import { contains, locate, type FileUnit } from '../../link/ir/index.ts';
 import type { EntryLatency, Related } from '../../link/program-facts.ts';
-import { defineQuery } from '../../link/query/query.ts';
-import { entriesIn, type Entry } from '../../models/entries/entries.ts';
-import { nameOfEntry } from '../../models/entries/name-of-entry.ts';
-import { outgoingOf, type Outgoing } from '../../models/outgoing.ts';
-import { respondsInCallback, isUnawaitedAfterResponse } from '../../models/responses.ts';
-import type { FunctionValue } from '../../link/values/abstract.ts';
-import { libraryRef } from '../../link/values/effect.ts';
-import { calleeText } from '../../link/values/name.ts';
-import type { Program } from '../../link/values/program.ts';
+import { defineQuery } from '../../link/query/index.ts';
+import { calleeText, libraryRef, type FunctionValue, type Program } from '../../link/values/index.ts';
+import { entriesIn, nameOfEntry, type Entry } from '../../models/entries/index.ts';
+import { isUnawaitedAfterResponse, outgoingOf, respondsInCallback, type Outgoing } from '../../models/summaries/index.ts';
 import { bodyTime, partTime } from './body.ts';
 import { boundOfEntry } from './serving/answer-bounds.ts';
-import { noTime, inSequence, type Time } from './time.ts';
+import { inSequence, noTime, type Time } from './time.ts';
 
 export function entryLatenciesOf(program: Program, unit: FileUnit): readonly EntryLatency[] {
   return entriesIn(program, unit).flatMap((entry) => latencyOfEntry(program, unit, entry) ?? []);

@@ -1,13 +1,9 @@
 /** Finds a client that no call creates: an injected `class PrismaService extends PrismaClient {}` without a constructor. */
 import type { LibraryFacts } from '../../catalog/schema.ts';
-import { allUnits, unitsMentioning } from '../../link/callgraph/callers.ts';
-import type { ClassFacts } from '../../extract/file-facts.ts';
-import type { FileUnit } from '../../link/ir/unit.ts';
-import { defineQuery } from '../../link/query/query.ts';
-import { possibleValuesOf, type CallRef } from '../../link/values/abstract.ts';
-import { invocationOperations } from '../../link/values/catalog-index.ts';
-import { classAt } from '../../link/values/inheritance.ts';
-import type { Program } from '../../link/values/program.ts';
+import { allUnits, unitsMentioning } from '../../link/callgraph/index.ts';
+import type { ClassFacts, FileUnit } from '../../link/ir/index.ts';
+import { defineQuery } from '../../link/query/index.ts';
+import { classAt, invocationOperations, possibleValuesOf, type CallRef, type Program } from '../../link/values/index.ts';
 import { boundAround, deadlineFacts } from '../deadlines/index.ts';
 import { clientsOfLibrary } from './deadline-sites.ts';
 

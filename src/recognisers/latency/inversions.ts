@@ -1,20 +1,11 @@
 /** Finds timeouts that enclose a call or retry with its own time budget. It is an inversion if the inner budget is the longer one. */
-import type { CallEvent } from '../../extract/file-facts.ts';
-import { usesOfValue } from '../../link/ir/uses.ts';
-import { allUnits, factsOf } from '../../link/callgraph/callers.ts';
-import { isFileLocal } from '../../link/callgraph/file-local.ts';
-import { callsTo } from '../../link/callgraph/search.ts';
-import { locate, type FileUnit } from '../../link/ir/unit.ts';
+import { allUnits, callsTo, factsOf, isFileLocal } from '../../link/callgraph/index.ts';
+import { locate, usesOfValue, type CallEvent, type FileUnit } from '../../link/ir/index.ts';
 import type { TimeoutBound } from '../../link/program-facts.ts';
-import { defineQuery } from '../../link/query/query.ts';
-import { sitesAt, traced, Truncated } from '../../link/query/truncation.ts';
-import { dependsOnCaller } from '../../models/depends-on-caller.ts';
-import { entriesIn, type Entry } from '../../models/entries/entries.ts';
-import { nameOfEntry } from '../../models/entries/name-of-entry.ts';
-import type { CallRef, FunctionValue } from '../../link/values/abstract.ts';
-import { callees } from '../../link/values/callee.ts';
-import { calleeText } from '../../link/values/name.ts';
-import type { Program } from '../../link/values/program.ts';
+import { defineQuery, sitesAt, traced, Truncated } from '../../link/query/index.ts';
+import { callees, calleeText, type CallRef, type FunctionValue, type Program } from '../../link/values/index.ts';
+import { entriesIn, nameOfEntry, type Entry } from '../../models/entries/index.ts';
+import { dependsOnCaller } from '../../models/summaries/index.ts';
 import { boundedOperands, type RemoteCallee } from '../deadlines/index.ts';
 import { mayHoldLayer } from '../retries/index.ts';
 import { bodyTime, timingOf } from './body.ts';
@@ -23,7 +14,7 @@ import { operandTime } from './call.ts';
 import { timeOfEntry } from './entry-latencies.ts';
 import { remoteTime } from './remote.ts';
 import { boundOfEntry } from './serving/answer-bounds.ts';
-import { slowerOf, noTime, type TimedConstruct, type Time } from './time.ts';
+import { noTime, slowerOf, type Time, type TimedConstruct } from './time.ts';
 
 /** The sites whose inner call or retry is in this file. In whole-program analysis, the outer timeout may be in any file. */
 export function inversionsOf(program: Program, unit: FileUnit): readonly TimeoutBound[] {

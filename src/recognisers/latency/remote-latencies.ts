@@ -1,21 +1,16 @@
 /** Computes the worst-case latency of each remote call in a file, including the slowest chain of retries around it. */
 import type { LibraryFacts } from '../../catalog/schema.ts';
-import type { CallEvent } from '../../extract/file-facts.ts';
-import { callsTo } from '../../link/callgraph/search.ts';
-import { locate, type FileUnit } from '../../link/ir/unit.ts';
+import { callsTo } from '../../link/callgraph/index.ts';
+import { locate, type CallEvent, type FileUnit } from '../../link/ir/index.ts';
 import type { RemoteLatency } from '../../link/program-facts.ts';
-import type { CallRef, Frame } from '../../link/values/abstract.ts';
-import { callees } from '../../link/values/callee.ts';
-import { invocationOperations } from '../../link/values/catalog-index.ts';
-import { effectOf, libraryRef } from '../../link/values/effect.ts';
-import type { Program } from '../../link/values/program.ts';
+import { callees, effectOf, invocationOperations, libraryRef, type CallRef, type Frame, type Program } from '../../link/values/index.ts';
 import { boundAround, clientNameAt, clientOf, isRemote, opensConnection, wrappedCallsAt, type RemoteCallee } from '../deadlines/index.ts';
 import { layerChainsByCall, libraryLayer, requestsOfLayer, type CodeLayer } from '../retries/index.ts';
+import { layerTime } from './call.ts';
 import { clientSitesOf, deadlinesIn, siteOfCall } from './deadline-sites.ts';
 import { isLeftToUrl } from './inherited-clients.ts';
-import { layerTime } from './call.ts';
-import { remoteTime, isStreamOrBlocking } from './remote.ts';
-import { slowerOf, cappedAt, type Time } from './time.ts';
+import { isStreamOrBlocking, remoteTime } from './remote.ts';
+import { cappedAt, slowerOf, type Time } from './time.ts';
 
 export function remoteLatenciesOf(program: Program, unit: FileUnit): readonly RemoteLatency[] {
   const hasWrappers = deadlinesIn(program, unit).deadlines.some(({ subject }) => subject === 'wrapper');

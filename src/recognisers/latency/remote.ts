@@ -1,28 +1,22 @@
 /** Computes the worst case of one remote call, from its deadline and the library's retries. */
 import type { DeadlineFacts, RemoteCallOperation } from '../../catalog/schema.ts';
-import type { CallEvent } from '../../extract/file-facts.ts';
-import { locate } from '../../link/ir/unit.ts';
+import { locate, type CallEvent } from '../../link/ir/index.ts';
 import type { Deadline } from '../../link/program-facts.ts';
-import { possibleValuesOf, type CallRef } from '../../link/values/abstract.ts';
-import { argumentsFrom } from '../../link/values/arguments.ts';
-import { effectOf } from '../../link/values/effect.ts';
-import { calleeText } from '../../link/values/name.ts';
-import { optionAt } from '../../link/values/option-path.ts';
-import type { Program } from '../../link/values/program.ts';
+import { argumentsFrom, calleeText, effectOf, optionAt, possibleValuesOf, type CallRef, type Program } from '../../link/values/index.ts';
 import {
-  isTimeoutAddedToOptions,
   CALLER_DECIDES,
   clientOf,
+  configuredOutcome,
   deadlineFacts,
+  isTimeoutAddedToOptions,
   perCallOutcome,
   setIndirectly,
   toDeadline,
-  configuredOutcome,
   type RemoteCallee,
 } from '../deadlines/index.ts';
 import { configuredAttempts, configuredDelayTimes, libraryRetry, type RetryConfig } from '../retries/index.ts';
 import { reconcileWithSite } from './deadline-sites.ts';
-import { formatMilliseconds, allAttemptsTime, unboundedTime, type Time } from './time.ts';
+import { allAttemptsTime, formatMilliseconds, unboundedTime, type Time } from './time.ts';
 
 /** With `isShown`, the time is for a review, and its deadline is reconciled with that of the call's deadline site. */
 export function remoteTime(program: Program, ref: CallRef, callee: RemoteCallee, isShown = false): Time {

@@ -1,5 +1,5 @@
 /** Worst-case times and their arithmetic. */
-import type { CallEvent } from '../../extract/file-facts.ts';
+import type { CallEvent } from '../../link/ir/index.ts';
 import type { Location } from '../../link/program-facts.ts';
 import type { DelayTimes } from '../retries/index.ts';
 

@@ -1,14 +1,10 @@
 /** The strings that name routes, queues and events. */
 import { dispatchers } from '../../catalog/index.ts';
-import type { CallEvent, ValueId } from '../../extract/file-facts.ts';
-import { argumentId, argumentIds, callsNamed } from '../../link/ir/calls.ts';
-import type { FileUnit } from '../../link/ir/unit.ts';
-import { literalAt } from '../../link/ir/literals.ts';
+import { argumentId, argumentIds, callsNamed, literalAt, type CallEvent, type FileUnit, type ValueId } from '../../link/ir/index.ts';
 import type { BrokerSite, KnownLiteral } from '../../link/program-facts.ts';
-import type { CallRef } from '../../link/values/abstract.ts';
-import type { Program } from '../../link/values/program.ts';
-import { brokersOf, libraryCall, publishesTo } from '../../models/broker-calls.ts';
-import { entriesIn } from '../../models/entries/entries.ts';
+import type { CallRef, Program } from '../../link/values/index.ts';
+import { entriesIn } from '../../models/entries/index.ts';
+import { brokersOf, libraryCall, publishesTo } from '../../models/summaries/index.ts';
 import { messageContractsIn } from '../service-links/index.ts';
 import { asName, stringsAt, type WrittenString } from './strings.ts';
 

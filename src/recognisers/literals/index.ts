@@ -1,5 +1,5 @@
 import type { BrokerSite, KnownLiteral } from '../../link/program-facts.ts';
-import type { Program } from '../../link/values/program.ts';
+import type { Program } from '../../link/values/index.ts';
 import { channelNamesIn } from './channels.ts';
 import { queryLiteralsIn } from './queries.ts';
 

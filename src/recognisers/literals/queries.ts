@@ -1,22 +1,22 @@
 /** The strings that are SQL, condition expressions, or names of tables and columns. */
 import { queryTexts } from '../../catalog/index.ts';
-import type { Value, ValueId } from '../../extract/file-facts.ts';
 import { sourcesOf } from '../../link/dataflow/index.ts';
-import { COMPARISON_METHOD, FILTER_METHOD, SQL_SENDER } from '../../link/heuristics/lock-queries.ts';
-import { argumentId, argumentIds } from '../../link/ir/calls.ts';
-import { chainOf } from '../../link/ir/chain.ts';
-import { arrayElements, literalProperties, literalProperty } from '../../link/ir/literals.ts';
-import { callsOnReceiver } from '../../link/ir/lookups.ts';
-import { ALIAS } from '../../link/ir/operands.ts';
-import type { FileUnit } from '../../link/ir/unit.ts';
+import { COMPARISON_METHOD, FILTER_METHOD, SQL_SENDER } from '../../link/heuristics/index.ts';
+import {
+  ALIAS,
+  argumentId,
+  argumentIds,
+  arrayElements,
+  callsOnReceiver,
+  chainOf,
+  literalProperties,
+  literalProperty,
+} from '../../link/ir/index.ts';
+import type { FileUnit, Value, ValueId } from '../../link/ir/index.ts';
 import type { KnownLiteral } from '../../link/program-facts.ts';
-import { regionsOf } from '../../link/sql/regions.ts';
-import { isSqlStatement } from '../../link/sql/statement-start.ts';
-import type { CallRef } from '../../link/values/abstract.ts';
-import { libraryCallees } from '../../link/values/callee.ts';
-import { calleeText } from '../../link/values/name.ts';
-import type { Program } from '../../link/values/program.ts';
-import { isPostgrestQuery } from '../../models/side-effects/statements/postgrest.ts';
+import { isSqlStatement, regionsOf } from '../../link/sql/index.ts';
+import { calleeText, libraryCallees, type CallRef, type Program } from '../../link/values/index.ts';
+import { isPostgrestQuery } from '../../models/side-effects/index.ts';
 import { asName, stringsAt, writtenString } from './strings.ts';
 
 export function queryLiteralsIn(program: Program, unit: FileUnit): readonly KnownLiteral[] {

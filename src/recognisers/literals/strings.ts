@@ -1,7 +1,5 @@
-import type { Span, Value, ValueId } from '../../extract/file-facts.ts';
 import { sourcesOf } from '../../link/dataflow/index.ts';
-import { ALIAS, type Edges } from '../../link/ir/operands.ts';
-import type { FileUnit } from '../../link/ir/unit.ts';
+import { ALIAS, type Edges, type FileUnit, type Span, type Value, type ValueId } from '../../link/ir/index.ts';
 import type { KnownLiteral } from '../../link/program-facts.ts';
 
 export interface WrittenString {

@@ -1,19 +1,11 @@
 /** Finds the calls in a handler that reach a database or another service. */
 import type { Category } from '../../catalog/schema.ts';
-import type { CallEvent, FunctionId } from '../../extract/file-facts.ts';
-import { Mentions } from '../../link/dataflow/mentions.ts';
-import { conditionsUpTo } from '../../link/ir/guards.ts';
-import { isNegation } from '../../link/ir/negation.ts';
-import { contains } from '../../link/ir/span.ts';
-import type { FileUnit } from '../../link/ir/unit.ts';
-import { reachOfCall, callsRunNow, awaitsUnresolved, isWaitedFor } from '../../models/calls/index.ts';
+import { Mentions } from '../../link/dataflow/index.ts';
+import { conditionsUpTo, contains, isNegation, type CallEvent, type FileUnit, type FunctionId } from '../../link/ir/index.ts';
 import type { Unknown } from '../../link/program-facts.ts';
-import { isOutgoingTruncated, outgoingOfCall, type Outgoing } from '../../models/outgoing.ts';
-import { respondsInCallback } from '../../models/responses.ts';
-import type { CallRef, FunctionValue } from '../../link/values/abstract.ts';
-import { callees } from '../../link/values/callee.ts';
-import type { Program } from '../../link/values/program.ts';
-import { namedCall } from '../../link/values/named-call.ts';
+import { callees, namedCall, type CallRef, type FunctionValue, type Program } from '../../link/values/index.ts';
+import { awaitsUnresolved, callsRunNow, isWaitedFor, reachOfCall } from '../../models/calls/index.ts';
+import { isOutgoingTruncated, outgoingOfCall, respondsInCallback, type Outgoing } from '../../models/summaries/index.ts';
 
 export interface Dependency {
   /** The call in the handler that leads to the remote call `found`. */

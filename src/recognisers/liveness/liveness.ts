@@ -1,20 +1,14 @@
 /** Finds liveness routes and the dependencies that their handlers call. */
-import { BARE_LIVENESS_PATH, MAY_NAME_HEALTH, READINESS_PATH } from '../../link/heuristics/health-checks.ts';
-import { classAround } from '../../link/ir/class-around.ts';
-import { locate, type FileUnit } from '../../link/ir/unit.ts';
+import { BARE_LIVENESS_PATH, MAY_NAME_HEALTH, READINESS_PATH } from '../../link/heuristics/index.ts';
+import { classAround, locate, type FileUnit } from '../../link/ir/index.ts';
 import type { LivenessCheck } from '../../link/program-facts.ts';
-import { sitesAt } from '../../link/query/truncation.ts';
-import { entriesIn, type Entry } from '../../models/entries/entries.ts';
-import { namesHealth, namesLiveness, classifyHealthPath } from '../../models/entries/route-purpose.ts';
-import { describeCallPath } from '../../models/describe-path.ts';
-import type { FunctionValue } from '../../link/values/abstract.ts';
-import { argument } from '../../link/values/arguments.ts';
-import { libraryCalleeOf } from '../../link/values/callee.ts';
-import { libraryRef } from '../../link/values/effect.ts';
-import { calleeText, lastSegment } from '../../link/values/name.ts';
-import type { Program } from '../../link/values/program.ts';
+import { sitesAt } from '../../link/query/index.ts';
+import { argument, calleeText, lastSegment, libraryCalleeOf, libraryRef } from '../../link/values/index.ts';
+import type { FunctionValue, Program } from '../../link/values/index.ts';
+import { classifyHealthPath, entriesIn, namesHealth, namesLiveness, type Entry } from '../../models/entries/index.ts';
+import { describeCallPath } from '../../models/summaries/index.ts';
 import { hasUnreadPrefix, routesOf, UNRESOLVED_PATH } from '../routes/index.ts';
-import { handlerDependencies, type HandlerDependencies, type Dependency } from './dependencies.ts';
+import { handlerDependencies, type Dependency, type HandlerDependencies } from './dependencies.ts';
 import { nearestProbes } from './probes.ts';
 
 export function livenessOf(program: Program, unit: FileUnit): readonly LivenessCheck[] {

@@ -1,9 +1,7 @@
 /** Reads the liveness probes for a source file from the manifests under its nearest ancestor directory that has any. */
-import { MANIFEST_FOLDER, NON_MANIFEST_YAML } from '../../link/heuristics/health-checks.ts';
-import { defineQuery } from '../../link/query/query.ts';
-import { exceeds } from '../../link/query/truncation.ts';
-import { memberOf } from '../../link/values/plain-data.ts';
-import type { ManifestHost, Program } from '../../link/values/program.ts';
+import { MANIFEST_FOLDER, NON_MANIFEST_YAML } from '../../link/heuristics/index.ts';
+import { defineQuery, exceeds } from '../../link/query/index.ts';
+import { ownProperty, type ManifestHost, type Program } from '../../link/values/index.ts';
 
 export interface Probe {
   readonly path: string;
@@ -66,6 +64,6 @@ function probePathsIn(node: unknown, depth: number): readonly string[] {
 }
 
 function pathOfProbe(probe: unknown): readonly string[] {
-  const path = memberOf(memberOf(probe, 'httpGet'), 'path') ?? memberOf(probe, 'path');
+  const path = ownProperty(ownProperty(probe, 'httpGet'), 'path') ?? ownProperty(probe, 'path');
   return typeof path === 'string' && path.startsWith('/') ? [path.split('?')[0] ?? path] : [];
 }

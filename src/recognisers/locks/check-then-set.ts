@@ -5,27 +5,28 @@
  *     await cache.set(key, true);           // set
  *     try { … } finally { await cache.del(key); }     // clear
  */
-import type { CallEvent, FunctionId } from '../../extract/file-facts.ts';
-import { isBefore, startsAfter } from '../../link/ir/span.ts';
 import { forwardSlice, Mentions } from '../../link/dataflow/index.ts';
-import { EXPIRE_CALL } from '../../link/heuristics/lock-expiry.ts';
-import { CHECK_STEP, CLEAR_STEP, SET_STEP } from '../../link/heuristics/lock-helpers.ts';
-import { hasLockingWord } from '../../link/heuristics/lock-names.ts';
-import { argumentId, callsIncludingCallbacks } from '../../link/ir/calls.ts';
-import { enclosing, functionBody, isInFinally } from '../../link/ir/enclosing.ts';
-import { isExit } from '../../link/ir/exits.ts';
-import { nodesIn } from '../../link/ir/nodes.ts';
-import { isSameSyntax } from '../../link/ir/same.ts';
-import { locate, type FileUnit } from '../../link/ir/unit.ts';
+import { CHECK_STEP, CLEAR_STEP, EXPIRE_CALL, hasLockingWord, SET_STEP } from '../../link/heuristics/index.ts';
+import {
+  argumentId,
+  callsIncludingCallbacks,
+  enclosing,
+  functionBody,
+  isBefore,
+  isExit,
+  isInFinally,
+  isSameSyntax,
+  locate,
+  nodesIn,
+  startsAfter,
+} from '../../link/ir/index.ts';
+import type { CallEvent, FileUnit, FunctionId } from '../../link/ir/index.ts';
+import type { TwoStepLock } from '../../link/program-facts.ts';
+import { limits } from '../../link/query/index.ts';
+import { argument, effectOf, libraryCallees, libraryRef, type OperationCallee, type Program } from '../../link/values/index.ts';
 import { reachOfCall } from '../../models/calls/index.ts';
 import { originOf } from '../../models/clock/index.ts';
-import type { TwoStepLock } from '../../link/program-facts.ts';
-import { limits } from '../../link/query/limits.ts';
-import { lockFacts } from '../../models/scripts.ts';
-import { argument } from '../../link/values/arguments.ts';
-import { libraryCallees, type OperationCallee } from '../../link/values/callee.ts';
-import { effectOf, libraryRef } from '../../link/values/effect.ts';
-import type { Program } from '../../link/values/program.ts';
+import { lockFacts } from '../../models/summaries/index.ts';
 import { comparisonsIn } from '../clocks/index.ts';
 import { isLog } from '../errors/index.ts';
 import type { Primitive } from './model/acquisition.ts';

@@ -1,36 +1,41 @@
 /** The locks that are held at a call, for `heldProtectionOf`. Locks that end with a transaction are left to it. */
-import type { CallEvent } from '../../extract/file-facts.ts';
-import { callbackEdgeOf, functionOf } from '../../link/callgraph/callers.ts';
-import { EXCLUSION_NAME, RELEASE_NAME } from '../../link/heuristics/lost-updates.ts';
-import { tokenise } from '../../link/heuristics/tokenise.ts';
-import { ROW_LOCK_METHOD } from '../../link/heuristics/transactions.ts';
-import { functionArguments, hasCallback, isUsedAsPromise } from '../../link/ir/calls.ts';
-import { enclosing, isInFinally } from '../../link/ir/enclosing.ts';
-import { startsBefore, isAfter, contains } from '../../link/ir/span.ts';
-import type { FileUnit } from '../../link/ir/unit.ts';
+import { callbackEdgeOf, functionOf } from '../../link/callgraph/index.ts';
+import { EXCLUSION_NAME, RELEASE_NAME, ROW_LOCK_METHOD, tokenise } from '../../link/heuristics/index.ts';
+import {
+  contains,
+  enclosing,
+  functionArguments,
+  hasCallback,
+  isAfter,
+  isInFinally,
+  isUsedAsPromise,
+  startsBefore,
+} from '../../link/ir/index.ts';
+import type { CallEvent, FileUnit } from '../../link/ir/index.ts';
+import { defineQuery, traced } from '../../link/query/index.ts';
+import { SHARED_LOCK_MODE } from '../../link/sql/index.ts';
+import { calleeText, previousCallInChain, type CallRef, type Program } from '../../link/values/index.ts';
 import { lastOfChain } from '../../models/calls/index.ts';
-import { defineQuery } from '../../link/query/query.ts';
-import { traced } from '../../link/query/truncation.ts';
-import { SHARED_LOCK_MODE } from '../../link/sql/isolation.ts';
-import { enteredFunctions, finalUses, waitsForCallback } from '../../models/side-effects/statements/callback-uses.ts';
-import { defineHeld } from '../../models/side-effects/holds/held.ts';
 import {
   alwaysCompletes,
+  databaseCallee,
+  databaseLockAt,
   decoratorsAround,
+  defineHeld,
+  enteredFunctions,
+  finalUses,
   knownCallPath,
   mayPrecede,
+  NOTHING,
   outlivesCaller,
   refusalOfSql,
   refusalStops,
-} from '../../models/side-effects/holds/hold-order.ts';
-import { NOTHING, REJECTED, type MissValue } from '../../models/side-effects/results/miss-values.ts';
-import type { HeldLock } from '../../models/side-effects/holds/protection.ts';
-import { databaseCallee, databaseLockAt, statementText } from '../../models/side-effects/holds/session-commands.ts';
-import { sideEffectOf } from '../../models/side-effects/side-effect.ts';
-import type { CallRef } from '../../link/values/abstract.ts';
-import { calleeText } from '../../link/values/name.ts';
-import type { Program } from '../../link/values/program.ts';
-import { previousCallInChain } from '../../link/values/words.ts';
+  REJECTED,
+  sideEffectOf,
+  statementText,
+  waitsForCallback,
+} from '../../models/side-effects/index.ts';
+import type { HeldLock, MissValue } from '../../models/side-effects/index.ts';
 import { isUsedAsLock } from './lock-usage.ts';
 import type { Acquisition, Primitive } from './model/acquisition.ts';
 import { keyInputs } from './model/key-inputs.ts';

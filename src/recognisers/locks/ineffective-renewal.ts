@@ -1,19 +1,22 @@
 /** The holder has a timer or a call that looks like a renewal. Can it keep the lease alive during the work? */
-import type { CallEvent, FunctionId } from '../../extract/file-facts.ts';
-import { someCall } from '../../link/callgraph/traverse.ts';
-import { EXPIRE_COMMAND } from '../../link/heuristics/lock-expiry.ts';
-import { isDeleteName, isReleaseName } from '../../link/heuristics/lock-releases.ts';
-import { callsWithin, functionArguments, argumentId } from '../../link/ir/calls.ts';
-import { enclosing, functionBody, isInCatchOrFinally } from '../../link/ir/enclosing.ts';
-import { nodesIn } from '../../link/ir/nodes.ts';
-import { contains, isBefore } from '../../link/ir/span.ts';
-import { locate, type FileUnit } from '../../link/ir/unit.ts';
+import { someCall } from '../../link/callgraph/index.ts';
+import { EXPIRE_COMMAND, isDeleteName, isReleaseName } from '../../link/heuristics/index.ts';
+import {
+  argumentId,
+  callsWithin,
+  contains,
+  enclosing,
+  functionArguments,
+  functionBody,
+  isBefore,
+  isInCatchOrFinally,
+  locate,
+  nodesIn,
+} from '../../link/ir/index.ts';
+import type { CallEvent, FileUnit, FunctionId } from '../../link/ir/index.ts';
 import type { Related } from '../../link/program-facts.ts';
-import { areDisjointKeys, keyText } from '../../models/side-effects/statements/key-text.ts';
-import type { CallRef, Frame } from '../../link/values/abstract.ts';
-import { argument } from '../../link/values/arguments.ts';
-import { libraryCallees } from '../../link/values/callee.ts';
-import type { Program } from '../../link/values/program.ts';
+import { argument, libraryCallees, type CallRef, type Frame, type Program } from '../../link/values/index.ts';
+import { areDisjointKeys, keyText } from '../../models/side-effects/index.ts';
 import { isLog } from '../errors/index.ts';
 import type { Acquisition, Primitive } from './model/acquisition.ts';
 import { keyOfLock } from './model/keys.ts';

@@ -1,14 +1,13 @@
 /** Which functions of a file acquire a lock for their callers, and at which calls is that lock judged? */
-import { callbackEdgeOf, callersOf } from '../../link/callgraph/callers.ts';
+import { callbackEdgeOf, callersOf } from '../../link/callgraph/index.ts';
 import { search } from '../../link/dataflow/index.ts';
-import { locate } from '../../link/ir/unit.ts';
+import { locate } from '../../link/ir/index.ts';
 import type { Location } from '../../link/program-facts.ts';
-import type { CallRef } from '../../link/values/abstract.ts';
-import type { Program } from '../../link/values/program.ts';
+import type { CallRef, Program } from '../../link/values/index.ts';
+import { isUsedAsLock } from './lock-usage.ts';
 import { describeCall } from './model/site-fields.ts';
 import { acquisitionAt } from './wrappers/acquisitions.ts';
 import { classWrapperAround, hasCallers, wrapperAround } from './wrappers/callers.ts';
-import { isUsedAsLock } from './lock-usage.ts';
 
 export interface LockHelper {
   /** The acquiring call in the helper. */

@@ -1,12 +1,9 @@
 /** Judges a table as a whole: if old claims pass to another worker, each write that ends a claim must test its holder. */
-import { CLAIMED_STATE } from '../../link/heuristics/job-tables.ts';
-import { locate, type FileUnit } from '../../link/ir/unit.ts';
+import { CLAIMED_STATE } from '../../link/heuristics/index.ts';
+import { locate, type FileUnit } from '../../link/ir/index.ts';
 import type { LateFinish, Location, LockAcquisition, NamedCall } from '../../link/program-facts.ts';
-import { defineQuery } from '../../link/query/query.ts';
-import { withLimitsAttributedTo } from '../../link/query/truncation.ts';
-import type { CallRef } from '../../link/values/abstract.ts';
-import { calleeText } from '../../link/values/name.ts';
-import type { Program } from '../../link/values/program.ts';
+import { defineQuery, withLimitsAttributedTo } from '../../link/query/index.ts';
+import { calleeText, type CallRef, type Program } from '../../link/values/index.ts';
 import { isPoll, pathsTo, printableTable, statementsIn, testsAge, type TableStatement } from '../tables/index.ts';
 import { usesOutcome } from './model/results.ts';
 import { endingsOf, speaksForHolder } from './rows/claim-endings.ts';

@@ -1,9 +1,7 @@
 /** Builds the `LockAcquisition` site of one acquiring call, from its TTL, release paths, purpose and critical section. */
-import type { CallEvent } from '../../extract/file-facts.ts';
+import type { CallEvent } from '../../link/ir/index.ts';
 import type { CriticalSection, LockAcquisition } from '../../link/program-facts.ts';
-import type { CallRef } from '../../link/values/abstract.ts';
-import { libraryRef } from '../../link/values/effect.ts';
-import type { Program } from '../../link/values/program.ts';
+import { libraryRef, type CallRef, type Program } from '../../link/values/index.ts';
 import { ineffectiveRenewal } from './ineffective-renewal.ts';
 import { hasOptionalNx } from './lock-usage.ts';
 import type { Acquisition, Primitive } from './model/acquisition.ts';
@@ -18,9 +16,9 @@ import { sectionOfUnknownCallers } from './section/caller-section.ts';
 import { criticalSection } from './section/critical-section.ts';
 import { isRenewedByWrapper, renewalByTimer } from './section/renewal.ts';
 import { ignoresFencingToken } from './section/unused-token.ts';
+import { writesKubernetesLease } from './stores/kubernetes-writes.ts';
 import { endsWithStatement, isOnPool } from './stores/pools.ts';
 import { mayHaveUnanalysedCallers, type EnclosingWrapper } from './wrappers/callers.ts';
-import { writesKubernetesLease } from './stores/kubernetes-writes.ts';
 
 export interface LockCandidate {
   readonly ref: CallRef;

@@ -1,15 +1,9 @@
 /** Some code could implement a lock or something else. Does the project use it as a lock? */
-import type { ValueId } from '../../extract/file-facts.ts';
-import { functionOf } from '../../link/callgraph/callers.ts';
-import { someCaller } from '../../link/callgraph/traverse.ts';
-import { madeOf } from '../../link/dataflow/expression-parts.ts';
-import { hasLockingWord, mentionsLock } from '../../link/heuristics/lock-names.ts';
-import { isReleaseName } from '../../link/heuristics/lock-releases.ts';
-import { NX_OPTION } from '../../link/heuristics/lock-stores.ts';
-import { isInFinally } from '../../link/ir/enclosing.ts';
-import { guardsUpTo } from '../../link/ir/guards.ts';
-import { possibleValuesOf, type CallRef } from '../../link/values/abstract.ts';
-import type { Program } from '../../link/values/program.ts';
+import { functionOf, someCaller } from '../../link/callgraph/index.ts';
+import { madeOf } from '../../link/dataflow/index.ts';
+import { hasLockingWord, isReleaseName, mentionsLock, NX_OPTION } from '../../link/heuristics/index.ts';
+import { guardsUpTo, isInFinally, type ValueId } from '../../link/ir/index.ts';
+import { possibleValuesOf, type CallRef, type Program } from '../../link/values/index.ts';
 import { electsLeader } from './leadership/election.ts';
 import type { Acquisition, Primitive } from './model/acquisition.ts';
 import { isUnconditionalRelease, keyOfLock } from './model/keys.ts';

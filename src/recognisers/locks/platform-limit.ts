@@ -1,12 +1,11 @@
 /** With `export const maxDuration = 30`, the platform stops the holder before a lease of 60 seconds expires. */
-import { callersByName, callersOf, factsOf, functionOf, unitsMentioning, type FunctionRef } from '../../link/callgraph/callers.ts';
-import { someCaller } from '../../link/callgraph/traverse.ts';
-import { sourcesOf, search } from '../../link/dataflow/index.ts';
-import { argumentIds, enclosingCallbackCalls } from '../../link/ir/calls.ts';
+import { callersByName, callersOf, factsOf, functionOf, someCaller, unitsMentioning } from '../../link/callgraph/index.ts';
+import type { FunctionRef } from '../../link/callgraph/index.ts';
+import { search, sourcesOf } from '../../link/dataflow/index.ts';
+import { argumentIds, enclosingCallbackCalls } from '../../link/ir/index.ts';
 import type { LockAcquisition } from '../../link/program-facts.ts';
-import { entriesIn } from '../../models/entries/entries.ts';
-import type { Abstract, CallRef } from '../../link/values/abstract.ts';
-import type { Program } from '../../link/values/program.ts';
+import type { Abstract, CallRef, Program } from '../../link/values/index.ts';
+import { entriesIn } from '../../models/entries/index.ts';
 import { platformTimeLimitMs } from '../latency/index.ts';
 import type { Ttl } from './model/site-fields.ts';
 

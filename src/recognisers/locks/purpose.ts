@@ -1,14 +1,10 @@
 /** What is an acquired key for: mutual exclusion, leader election, a cooldown that expires, or a permanent claim? */
-import type { CallEvent } from '../../extract/file-facts.ts';
 import { forwardSlice } from '../../link/dataflow/index.ts';
-import { mentionsDoneMarker, mentionsInProgress, mentionsLock, TIME_WINDOW_KEY } from '../../link/heuristics/lock-names.ts';
-import { snakeCase } from '../../link/heuristics/tokenise.ts';
-import { argumentIds } from '../../link/ir/calls.ts';
-import { literalAt } from '../../link/ir/literals.ts';
+import { mentionsDoneMarker, mentionsInProgress, mentionsLock, snakeCase, TIME_WINDOW_KEY } from '../../link/heuristics/index.ts';
+import { argumentIds, literalAt, type CallEvent } from '../../link/ir/index.ts';
 import type { LockAcquisition } from '../../link/program-facts.ts';
-import { keyText } from '../../models/side-effects/statements/key-text.ts';
-import type { CallRef } from '../../link/values/abstract.ts';
-import type { Program } from '../../link/values/program.ts';
+import type { CallRef, Program } from '../../link/values/index.ts';
+import { keyText } from '../../models/side-effects/index.ts';
 import { electsLeader } from './leadership/election.ts';
 import type { Acquisition, Primitive } from './model/acquisition.ts';
 import { RELEASED_ON_CANCELLATION, type Ttl } from './model/site-fields.ts';

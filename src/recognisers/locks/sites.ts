@@ -1,12 +1,9 @@
 /** Which locks does a file acquire and release? A lock inside a wrapper is reported at the wrapper's callers, if it has any. */
-import type { BindingFacts, CallEvent } from '../../extract/file-facts.ts';
-import { mentionsInProgress } from '../../link/heuristics/lock-names.ts';
-import type { FileUnit } from '../../link/ir/unit.ts';
+import { mentionsInProgress } from '../../link/heuristics/index.ts';
+import type { BindingFacts, CallEvent, FileUnit } from '../../link/ir/index.ts';
 import type { LockAcquisition, LockRelease } from '../../link/program-facts.ts';
-import { defineQuery } from '../../link/query/query.ts';
-import { withLimitsAttributedTo } from '../../link/query/truncation.ts';
-import type { CallRef } from '../../link/values/abstract.ts';
-import type { Program } from '../../link/values/program.ts';
+import { defineQuery, withLimitsAttributedTo } from '../../link/query/index.ts';
+import type { CallRef, Program } from '../../link/values/index.ts';
 import { lockSite, type LockCandidate } from './lock-site.ts';
 import { isUsedAsLock } from './lock-usage.ts';
 import type { Acquisition, Wrapper } from './model/acquisition.ts';

@@ -1,23 +1,18 @@
 /** Whether a call may still be running when the response is sent. */
-import type { CallEvent, FunctionFacts } from '../../extract/file-facts.ts';
-import { startsAfter } from '../../link/ir/span.ts';
-import { someCall } from '../../link/callgraph/traverse.ts';
-import { Mentions } from '../../link/dataflow/mentions.ts';
-import { HANDLER_PARAMETERS } from '../../link/heuristics/callbacks.ts';
+import { someCall } from '../../link/callgraph/index.ts';
+import { Mentions } from '../../link/dataflow/index.ts';
 import {
   ANSWERING_PARAMETER,
   DETACHES_CALLBACK,
   DRAINS_CLIENT,
   ENDS_RESPONSE,
   FORWARDS_PROMISE,
+  HANDLER_PARAMETERS,
   OPENS_RESPONSE_STREAM,
-} from '../../link/heuristics/serverless.ts';
-import { dominates } from '../../link/ir/dominance.ts';
-import type { FileUnit } from '../../link/ir/unit.ts';
-import { usesOf } from '../../link/ir/uses.ts';
+} from '../../link/heuristics/index.ts';
+import { dominates, startsAfter, usesOf, type CallEvent, type FileUnit, type FunctionFacts } from '../../link/ir/index.ts';
+import type { CallRef, Program } from '../../link/values/index.ts';
 import { isInBackground, settlesAwaitedPromise } from '../../models/calls/index.ts';
-import type { CallRef } from '../../link/values/abstract.ts';
-import type { Program } from '../../link/values/program.ts';
 import { methodChain } from './promise-use.ts';
 
 /** A linear test by syntax. If it is false, neither {@link isAbandoned} nor {@link followsResponse} holds in any function of the file. */

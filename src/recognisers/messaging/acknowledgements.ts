@@ -1,14 +1,11 @@
 /** When a message counts as done, relative to its work. */
 import type { ConsumeFacts } from '../../catalog/index.ts';
-import type { CallEvent } from '../../extract/file-facts.ts';
-import { operationsIn } from '../../link/callgraph/search.ts';
-import { callsWithin } from '../../link/ir/calls.ts';
-import { locate, type FileUnit } from '../../link/ir/unit.ts';
+import { operationsIn } from '../../link/callgraph/index.ts';
+import { callsWithin, locate, type CallEvent, type FileUnit } from '../../link/ir/index.ts';
 import type { Acknowledgement } from '../../link/program-facts.ts';
-import { withLimitsAttributedTo, sitesAt } from '../../link/query/truncation.ts';
-import { libraryCalleeOf } from '../../link/values/callee.ts';
-import type { Program } from '../../link/values/program.ts';
-import { brokersOf } from '../../models/broker-calls.ts';
+import { sitesAt, withLimitsAttributedTo } from '../../link/query/index.ts';
+import { libraryCalleeOf, type Program } from '../../link/values/index.ts';
+import { brokersOf } from '../../models/summaries/index.ts';
 import { consumersIn, genericOf, type Consumer } from './consumers.ts';
 import { discardedMessagesIn } from './discarded.ts';
 import { explicitTiming } from './explicit-acks.ts';

@@ -1,11 +1,7 @@
 /** What a failure of the handler does to its message and consumer, where the broker's settings alone do not tell. */
-import type { CallEvent } from '../../extract/file-facts.ts';
+import type { CallEvent } from '../../link/ir/index.ts';
 import type { ConsumerFailure, ConsumerSite } from '../../link/program-facts.ts';
-import { absent, type CallRef, type FunctionValue } from '../../link/values/abstract.ts';
-import { argument } from '../../link/values/arguments.ts';
-import { libraryCalleeOf } from '../../link/values/callee.ts';
-import { optionAt } from '../../link/values/option-path.ts';
-import type { Program } from '../../link/values/program.ts';
+import { absent, argument, libraryCalleeOf, optionAt, type CallRef, type FunctionValue, type Program } from '../../link/values/index.ts';
 import { followFailure, type FailureFlow, type FailureStep } from '../errors/index.ts';
 import { nacksIn } from '../retries/index.ts';
 import { dependsOnDelivery } from './failure-outcome.ts';

@@ -1,28 +1,22 @@
 /** Registrations of message and job handlers, and Lambda handlers of queues and streams. */
 import { lambdaQueue, nestTransports, workerQueue, type BrokerFacts, type ConsumeFacts } from '../../catalog/index.ts';
-import type { Span } from '../../extract/file-facts.ts';
-import { callersOf, factsOf } from '../../link/callgraph/callers.ts';
-import { callsTo } from '../../link/callgraph/search.ts';
-import { callsWithin } from '../../link/ir/calls.ts';
-import { classAround } from '../../link/ir/class-around.ts';
-import { locate, type FileUnit } from '../../link/ir/unit.ts';
-import type { ReachedCall } from '../../models/calls/index.ts';
+import { callersOf, callsTo, factsOf } from '../../link/callgraph/index.ts';
+import { callsWithin, classAround, locate, type FileUnit, type Span } from '../../link/ir/index.ts';
 import type { ConsumerSite, Location } from '../../link/program-facts.ts';
-import { defineQuery } from '../../link/query/query.ts';
-import { decoratedFunctions, functionsByPath, handlerArguments } from '../../models/entries/handlers.ts';
+import { defineQuery } from '../../link/query/index.ts';
+import { calleeOf, calleeText, libraryRef, type CallRef, type FunctionValue, type Program } from '../../link/values/index.ts';
+import type { ReachedCall } from '../../models/calls/index.ts';
 import {
+  decoratedFunctions,
+  functionsByPath,
+  handlerArguments,
   indirectRegistrationsIn,
   processMethodsOf,
+  servesAtMostOnce,
   withReceiver,
   type IndirectRegistration,
-} from '../../models/entries/indirect-registrations.ts';
-import type { CallRef, FunctionValue } from '../../link/values/abstract.ts';
-import { calleeOf } from '../../link/values/callee.ts';
-import { libraryRef } from '../../link/values/effect.ts';
-import { calleeText } from '../../link/values/name.ts';
-import type { Program } from '../../link/values/program.ts';
-import { consumesFrom, libraryCall } from '../../models/broker-calls.ts';
-import { servesAtMostOnce } from '../../models/entries/nest-servers.ts';
+} from '../../models/entries/index.ts';
+import { consumesFrom, libraryCall } from '../../models/summaries/index.ts';
 import { consumerFailure } from './consumer-failure.ts';
 import { lambdaQueueHandlers, lambdaStreamHandlers, type QueueHandler } from './lambda-handlers.ts';
 import { isDeliveredOnce } from './single-delivery.ts';

@@ -1,17 +1,13 @@
 /** `nack(message, false, false)` after failed work. It loses the message unless the queue has a dead-letter exchange. */
 import { brokers } from '../../catalog/index.ts';
-import { unitsInScope } from '../../link/callgraph/callers.ts';
-import { functionAndParents } from '../../link/ir/functions.ts';
-import { contains } from '../../link/ir/span.ts';
-import { locate, type FileUnit } from '../../link/ir/unit.ts';
+import { unitsInScope } from '../../link/callgraph/index.ts';
+import { contains, functionAndParents, locate, type FileUnit } from '../../link/ir/index.ts';
 import type { Acknowledgement } from '../../link/program-facts.ts';
-import { sitesAt } from '../../link/query/truncation.ts';
-import type { CallRef, FunctionValue } from '../../link/values/abstract.ts';
-import { calleeText } from '../../link/values/name.ts';
-import type { Program } from '../../link/values/program.ts';
+import { sitesAt } from '../../link/query/index.ts';
+import { calleeText, type CallRef, type FunctionValue, type Program } from '../../link/values/index.ts';
+import { libraryCall, topicsAt } from '../../models/summaries/index.ts';
 import { followFailure } from '../errors/index.ts';
 import { nacksIn } from '../retries/index.ts';
-import { libraryCall, topicsAt } from '../../models/broker-calls.ts';
 import { consumersIn, type Consumer } from './consumers.ts';
 import { isDiscardedBy } from './failure-outcome.ts';
 import { workIn } from './handler-work.ts';

@@ -1,16 +1,20 @@
 /** Whether a call that acknowledges a message can run before its work has succeeded. */
-import type { CallEvent } from '../../extract/file-facts.ts';
-import { callersOf, functionOf } from '../../link/callgraph/callers.ts';
-import { PROMISE_CHAIN_METHOD } from '../../link/heuristics/callbacks.ts';
-import { callsWithin, enclosingCallbackCalls } from '../../link/ir/calls.ts';
-import { functionBody, isInCatch } from '../../link/ir/enclosing.ts';
-import { conditionsUpTo } from '../../link/ir/guards.ts';
-import { awaitsOf } from '../../link/ir/lookups.ts';
-import { nodesIn } from '../../link/ir/nodes.ts';
-import { endsBefore, contains } from '../../link/ir/span.ts';
+import { callersOf, functionOf } from '../../link/callgraph/index.ts';
+import { PROMISE_CHAIN_METHOD } from '../../link/heuristics/index.ts';
+import {
+  awaitsOf,
+  callsWithin,
+  conditionsUpTo,
+  contains,
+  enclosingCallbackCalls,
+  endsBefore,
+  functionBody,
+  isInCatch,
+  nodesIn,
+  type CallEvent,
+} from '../../link/ir/index.ts';
+import type { CallRef, Program } from '../../link/values/index.ts';
 import { awaitsUnresolved } from '../../models/calls/index.ts';
-import type { CallRef } from '../../link/values/abstract.ts';
-import type { Program } from '../../link/values/program.ts';
 import { followFailure } from '../errors/index.ts';
 import { consumersIn } from './consumers.ts';
 import { outcomeAtAck, type ExplicitAck } from './failure-outcome.ts';

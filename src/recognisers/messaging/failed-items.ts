@@ -1,7 +1,6 @@
-import { LISTS_FAILED_MESSAGES, PROCESSES_PARTIAL_BATCH } from '../../link/heuristics/job-failures.ts';
-import { contains } from '../../link/ir/span.ts';
-import { possibleValuesOf, type Abstract, type FunctionValue } from '../../link/values/abstract.ts';
-import type { Program } from '../../link/values/program.ts';
+import { LISTS_FAILED_MESSAGES, PROCESSES_PARTIAL_BATCH } from '../../link/heuristics/index.ts';
+import { contains } from '../../link/ir/index.ts';
+import { possibleValuesOf, type Abstract, type FunctionValue, type Program } from '../../link/values/index.ts';
 
 /** `return { batchItemFailures }`, `return processPartialResponse(…)`, in the handler or in a function whose result it returns. */
 export function returnsFailedItems(program: Program, handler: FunctionValue): boolean {

@@ -1,5 +1,4 @@
 /** Whether a message survives the failure of its work. */
-import type { CallEvent } from '../../extract/file-facts.ts';
 import { flowsFrom } from '../../link/dataflow/index.ts';
 import {
   ADDS_ELEMENT,
@@ -8,18 +7,13 @@ import {
   LISTS_FAILED_MESSAGES,
   ONLY_FORMATS,
   REPORTS_ERROR,
-} from '../../link/heuristics/job-failures.ts';
-import { enclosing, functionBody } from '../../link/ir/enclosing.ts';
-import { nodesIn } from '../../link/ir/nodes.ts';
-import { EXPRESSION } from '../../link/ir/operands.ts';
-import { SESSION_CONTROL } from '../../link/sql/verbs.ts';
-import { outgoingOfCall, type Outgoing } from '../../models/outgoing.ts';
-import { sideEffectOf } from '../../models/side-effects/side-effect.ts';
-import type { CallRef, FunctionValue } from '../../link/values/abstract.ts';
-import { calleeText } from '../../link/values/name.ts';
-import type { Program } from '../../link/values/program.ts';
+} from '../../link/heuristics/index.ts';
+import { enclosing, EXPRESSION, functionBody, nodesIn, type CallEvent } from '../../link/ir/index.ts';
+import { SESSION_CONTROL } from '../../link/sql/index.ts';
+import { calleeText, type CallRef, type FunctionValue, type Program } from '../../link/values/index.ts';
+import { sideEffectOf } from '../../models/side-effects/index.ts';
+import { libraryCall, outgoingOfCall, type Outgoing } from '../../models/summaries/index.ts';
 import type { FailureFlow, FailureStep } from '../errors/index.ts';
-import { libraryCall } from '../../models/broker-calls.ts';
 import { returnsFailedItems } from './failed-items.ts';
 
 /** `kept`: the message is redelivered, stored or forwarded. */

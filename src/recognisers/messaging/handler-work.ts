@@ -1,26 +1,25 @@
 /** The work of a message handler, and whether the handler waits for it. */
-import type { CallEvent } from '../../extract/file-facts.ts';
-import { isBefore } from '../../link/ir/span.ts';
-import { factsOf } from '../../link/callgraph/callers.ts';
-import { Mentions } from '../../link/dataflow/mentions.ts';
-import { REPORTS_PROGRESS } from '../../link/heuristics/job-failures.ts';
-import { WAITS_WITHOUT_WORK } from '../../link/heuristics/side-effects.ts';
-import { argumentId, enclosingCallbackCalls, isUsedAsPromise } from '../../link/ir/calls.ts';
-import { cannotFollow } from '../../link/ir/dominance.ts';
-import { enclosing, isInCatch } from '../../link/ir/enclosing.ts';
-import { alwaysLeaves } from '../../link/ir/exits.ts';
-import { nodesIn } from '../../link/ir/nodes.ts';
-import type { FileUnit } from '../../link/ir/unit.ts';
+import { factsOf } from '../../link/callgraph/index.ts';
+import { Mentions } from '../../link/dataflow/index.ts';
+import { REPORTS_PROGRESS, WAITS_WITHOUT_WORK } from '../../link/heuristics/index.ts';
+import {
+  alwaysLeaves,
+  argumentId,
+  cannotFollow,
+  enclosing,
+  enclosingCallbackCalls,
+  isBefore,
+  isInCatch,
+  isUsedAsPromise,
+  nodesIn,
+} from '../../link/ir/index.ts';
+import type { CallEvent, FileUnit } from '../../link/ir/index.ts';
+import { calleeOf, calleeText, type CallRef, type FunctionValue, type Program } from '../../link/values/index.ts';
 import { callsRunNow, settlesAwaitedPromise } from '../../models/calls/index.ts';
+import { sideEffectOf } from '../../models/side-effects/index.ts';
 import { isSleep } from '../../models/sleep/index.ts';
-import { outgoingOfCall, type Outgoing } from '../../models/outgoing.ts';
-import { sideEffectOf } from '../../models/side-effects/side-effect.ts';
-import type { CallRef, FunctionValue } from '../../link/values/abstract.ts';
-import { calleeOf } from '../../link/values/callee.ts';
-import { calleeText } from '../../link/values/name.ts';
-import type { Program } from '../../link/values/program.ts';
+import { outgoingOfCall, publishesTo, type Outgoing } from '../../models/summaries/index.ts';
 import { followFailure, isLog } from '../errors/index.ts';
-import { publishesTo } from '../../models/broker-calls.ts';
 import { isDiscarded } from './promise-use.ts';
 
 /** Calls with a remote side effect, and awaited calls of other code that is given the message. */

@@ -1,9 +1,7 @@
 import { lambdaStreams } from '../../catalog/index.ts';
-import type { Span, TypeFacts, Value, ValueId } from '../../extract/file-facts.ts';
-import { callersOf } from '../../link/callgraph/callers.ts';
-import type { FileUnit } from '../../link/ir/unit.ts';
-import type { FunctionValue } from '../../link/values/abstract.ts';
-import type { Program } from '../../link/values/program.ts';
+import { callersOf } from '../../link/callgraph/index.ts';
+import type { FileUnit, Span, TypeFacts, Value, ValueId } from '../../link/ir/index.ts';
+import type { FunctionValue, Program } from '../../link/values/index.ts';
 
 export interface QueueHandler {
   readonly name: string;

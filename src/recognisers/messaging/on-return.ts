@@ -1,14 +1,10 @@
 /** Whether a handler that acknowledges by returning can return although its work has failed. */
-import type { ValueId } from '../../extract/file-facts.ts';
-import { endsBefore } from '../../link/ir/span.ts';
 import { versionSatisfies } from '../../link/bind/index.ts';
-import { factsOf } from '../../link/callgraph/callers.ts';
-import { endsInReturnOrThrow, returnsOf } from '../../link/ir/exits.ts';
-import type { FileUnit } from '../../link/ir/unit.ts';
-import type { FunctionValue } from '../../link/values/abstract.ts';
-import type { Program } from '../../link/values/program.ts';
+import { factsOf } from '../../link/callgraph/index.ts';
+import { endsBefore, endsInReturnOrThrow, returnsOf, type FileUnit, type ValueId } from '../../link/ir/index.ts';
+import type { FunctionValue, Program } from '../../link/values/index.ts';
+import { valueAt } from '../../models/summaries/index.ts';
 import { followFailure } from '../errors/index.ts';
-import { valueAt } from '../../models/broker-calls.ts';
 import type { Consumer } from './consumers.ts';
 import { outcomeOnReturn } from './failure-outcome.ts';
 import { workIn } from './handler-work.ts';

@@ -1,17 +1,10 @@
 /** The writes that a workflow function repeats on every resume: `await mail(); await step.sleep('pause', '1h');`. */
-import type { CallEvent } from '../../extract/file-facts.ts';
 import { sourcesOf } from '../../link/dataflow/index.ts';
-import { callsWithin } from '../../link/ir/calls.ts';
-import { cannotFollow } from '../../link/ir/dominance.ts';
-import { enclosing } from '../../link/ir/enclosing.ts';
-import { conditionsKnownAt } from '../../link/ir/guards.ts';
-import { EXPRESSION } from '../../link/ir/operands.ts';
-import { endsBefore, contains } from '../../link/ir/span.ts';
+import { callsWithin, cannotFollow, conditionsKnownAt, contains, enclosing, endsBefore, EXPRESSION } from '../../link/ir/index.ts';
+import type { CallEvent } from '../../link/ir/index.ts';
 import type { RepeatedEffect } from '../../link/program-facts.ts';
-import { handlerAsAttempt } from '../../models/side-effects/requests/fresh-values.ts';
-import type { CallRef } from '../../link/values/abstract.ts';
-import { callees } from '../../link/values/callee.ts';
-import type { Program } from '../../link/values/program.ts';
+import { callees, type CallRef, type Program } from '../../link/values/index.ts';
+import { handlerAsAttempt } from '../../models/side-effects/index.ts';
 import { effectsInHandler } from '../retries/index.ts';
 import type { ResumedFunction } from './workflow-tasks.ts';
 

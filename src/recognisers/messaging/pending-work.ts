@@ -1,17 +1,11 @@
 /** Acknowledgements that follow some work, but also cover work that is still pending. */
-import type { CallEvent, Value, ValueId } from '../../extract/file-facts.ts';
-import { argumentIds } from '../../link/ir/calls.ts';
 import { flowsFrom } from '../../link/dataflow/index.ts';
-import { END_OF_BATCH, ENDS_TRANSACTION, ITERATES_CALLBACK } from '../../link/heuristics/job-failures.ts';
-import { enclosing, isInCatch, isInFinally } from '../../link/ir/enclosing.ts';
-import { CONTENTS, EXPRESSION } from '../../link/ir/operands.ts';
-import { isAfter, contains } from '../../link/ir/span.ts';
-import { locate } from '../../link/ir/unit.ts';
-import { outgoingOfCall } from '../../models/outgoing.ts';
-import type { CallRef } from '../../link/values/abstract.ts';
-import type { Program } from '../../link/values/program.ts';
+import { END_OF_BATCH, ENDS_TRANSACTION, ITERATES_CALLBACK } from '../../link/heuristics/index.ts';
+import { argumentIds, contains, CONTENTS, enclosing, EXPRESSION, isAfter, isInCatch, isInFinally, locate } from '../../link/ir/index.ts';
+import type { CallEvent, Value, ValueId } from '../../link/ir/index.ts';
+import type { CallRef, Program } from '../../link/values/index.ts';
+import { libraryCall, outgoingOfCall } from '../../models/summaries/index.ts';
 import { bodiesIn } from '../transactions/index.ts';
-import { libraryCall } from '../../models/broker-calls.ts';
 import type { ExplicitAck } from './failure-outcome.ts';
 import { precedes } from './handler-work.ts';
 import { lost, unresolved, type Timed } from './timing.ts';

@@ -1,11 +1,9 @@
 /** The functions that a platform runs for a task or an event, with their retries: `onTaskDispatched(options, run)`. */
 import { platformTriggers, type TriggerFacts } from '../../catalog/index.ts';
 import { callsBehind } from '../../link/dataflow/index.ts';
-import { locate, type FileUnit } from '../../link/ir/unit.ts';
-import { conventionCalls } from '../../models/entries/convention-calls.ts';
-import { absent, type Abstract, type CallRef } from '../../link/values/abstract.ts';
-import { optionAt } from '../../link/values/option-path.ts';
-import type { Program } from '../../link/values/program.ts';
+import { locate, type FileUnit } from '../../link/ir/index.ts';
+import { absent, optionAt, type Abstract, type CallRef, type Program } from '../../link/values/index.ts';
+import { conventionCalls } from '../../models/entries/index.ts';
 import { hostedConsumer } from './consumers.ts';
 import type { WorkflowTask } from './workflow-tasks.ts';
 

@@ -1,19 +1,12 @@
 /** A pop from Redis acknowledges a job on delivery: during its work, only the process has it. */
-import { spreadFrom, usesAt } from '../../link/dataflow/across-files.ts';
-import { QUEUED_WORK, READS_ELEMENTS, REMOVES_ELEMENT } from '../../link/heuristics/job-failures.ts';
-import { POP_COMMAND } from '../../link/heuristics/retry-safe-operations.ts';
-import { argumentId, callsNamed } from '../../link/ir/calls.ts';
-import { isInCatch } from '../../link/ir/enclosing.ts';
-import { functionName } from '../../link/ir/functions.ts';
-import { locate, type FileUnit } from '../../link/ir/unit.ts';
+import { spreadFrom, usesAt } from '../../link/dataflow/index.ts';
+import { POP_COMMAND, QUEUED_WORK, READS_ELEMENTS, REMOVES_ELEMENT } from '../../link/heuristics/index.ts';
+import { argumentId, callsNamed, functionName, isInCatch, locate, type FileUnit } from '../../link/ir/index.ts';
 import type { Acknowledgement } from '../../link/program-facts.ts';
-import { withLimitsAttributedTo } from '../../link/query/truncation.ts';
-import { outgoingOfCall } from '../../models/outgoing.ts';
-import { keyText } from '../../models/side-effects/statements/key-text.ts';
-import type { CallRef } from '../../link/values/abstract.ts';
-import { calleeOf, libraryCallees } from '../../link/values/callee.ts';
-import { calleeText } from '../../link/values/name.ts';
-import type { Program } from '../../link/values/program.ts';
+import { withLimitsAttributedTo } from '../../link/query/index.ts';
+import { calleeOf, calleeText, libraryCallees, type CallRef, type Program } from '../../link/values/index.ts';
+import { keyText } from '../../models/side-effects/index.ts';
+import { outgoingOfCall } from '../../models/summaries/index.ts';
 import { hasSideEffect, mayBeUnresolvedWork, precedes } from './handler-work.ts';
 import { noteOn } from './timing.ts';
 

@@ -1,16 +1,10 @@
 /** What becomes of the promise of a call. */
-import type { CallEvent, FunctionFacts } from '../../extract/file-facts.ts';
-import { PROMISE_CHAIN_METHOD } from '../../link/heuristics/callbacks.ts';
-import { DETACHES_CALLBACK } from '../../link/heuristics/serverless.ts';
-import { argumentId, methodCalls } from '../../link/ir/calls.ts';
-import { functionLiteral } from '../../link/ir/literals.ts';
+import { DETACHES_CALLBACK, PROMISE_CHAIN_METHOD } from '../../link/heuristics/index.ts';
+import { argumentId, functionLiteral, methodCalls, usesOf, type CallEvent, type FunctionFacts } from '../../link/ir/index.ts';
 import type { NoWait } from '../../link/program-facts.ts';
-import { usesOf } from '../../link/ir/uses.ts';
+import { calleeOf, type CallRef, type Program } from '../../link/values/index.ts';
 import { firstMethodCallOnResult, isInBackground, settlesAwaitedPromise } from '../../models/calls/index.ts';
-import { isResultUsed } from '../../models/side-effects/results/result-use.ts';
-import type { CallRef } from '../../link/values/abstract.ts';
-import { calleeOf } from '../../link/values/callee.ts';
-import type { Program } from '../../link/values/program.ts';
+import { isResultUsed } from '../../models/side-effects/index.ts';
 import { followFailure, type FailureHandler } from '../errors/index.ts';
 
 /** The call, followed by the `.then`, `.catch` and the like that are chained to it. */

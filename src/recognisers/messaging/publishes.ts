@@ -1,26 +1,24 @@
 /** Calls that publish a message or enqueue a job, directly or through the project's own wrappers. */
 import type { BrokerFacts } from '../../catalog/index.ts';
-import { callsTo } from '../../link/callgraph/search.ts';
+import { callsTo } from '../../link/callgraph/index.ts';
 import { callsBehind } from '../../link/dataflow/index.ts';
-import { CALLBACK_PARAMETER } from '../../link/heuristics/callbacks.ts';
-import { methodCalls } from '../../link/ir/calls.ts';
-import { returnsOf } from '../../link/ir/exits.ts';
-import { locate, type FileUnit } from '../../link/ir/unit.ts';
-import { isWaitedFor, settlesAwaitedPromise } from '../../models/calls/index.ts';
+import { CALLBACK_PARAMETER } from '../../link/heuristics/index.ts';
+import { locate, methodCalls, returnsOf, type FileUnit } from '../../link/ir/index.ts';
 import type { PublishSite, Topic } from '../../link/program-facts.ts';
-import { limits } from '../../link/query/limits.ts';
-import { sitesAt } from '../../link/query/truncation.ts';
-import { outgoingOfCall, type Outgoing } from '../../models/outgoing.ts';
-import { describeCallPath } from '../../models/describe-path.ts';
-import { firstFeasible, stepsOf } from '../../models/feasible-paths.ts';
-import type { CallRef } from '../../link/values/abstract.ts';
-import { argument } from '../../link/values/arguments.ts';
-import { callees } from '../../link/values/callee.ts';
-import { libraryRef } from '../../link/values/effect.ts';
-import { calleeText } from '../../link/values/name.ts';
-import type { Program } from '../../link/values/program.ts';
+import { limits, sitesAt } from '../../link/query/index.ts';
+import { argument, callees, calleeText, libraryRef, type CallRef, type Program } from '../../link/values/index.ts';
+import { isWaitedFor, settlesAwaitedPromise } from '../../models/calls/index.ts';
+import {
+  describeCallPath,
+  firstFeasible,
+  libraryCall,
+  outgoingOfCall,
+  publishesTo,
+  stepsOf,
+  topicsAt,
+  type Outgoing,
+} from '../../models/summaries/index.ts';
 import { followFailure } from '../errors/index.ts';
-import { libraryCall, publishesTo, topicsAt } from '../../models/broker-calls.ts';
 import { ignoresError, isDiscarded, isUnobserved, whyNoWait } from './promise-use.ts';
 
 export interface Publish {

@@ -1,17 +1,13 @@
 /** Consumers whose message comes again when they fail, though no option asks for it. */
 import type { LibraryFacts } from '../../catalog/schema.ts';
-import type { CallEvent, Span } from '../../extract/file-facts.ts';
-import { locate, type FileUnit } from '../../link/ir/unit.ts';
+import { locate, type CallEvent, type FileUnit, type Span } from '../../link/ir/index.ts';
 import type { RetryConstruct } from '../../link/program-facts.ts';
-import { sitesAt } from '../../link/query/truncation.ts';
-import { handlerArguments } from '../../models/entries/handlers.ts';
-import { handlerAsAttempt, type Attempt } from '../../models/side-effects/requests/fresh-values.ts';
-import type { FunctionValue } from '../../link/values/abstract.ts';
-import { argumentsFrom } from '../../link/values/arguments.ts';
-import { calleeText } from '../../link/values/name.ts';
-import type { Program } from '../../link/values/program.ts';
+import { sitesAt } from '../../link/query/index.ts';
+import { argumentsFrom, calleeText, type FunctionValue, type Program } from '../../link/values/index.ts';
+import { handlerArguments } from '../../models/entries/index.ts';
+import { handlerAsAttempt, type Attempt } from '../../models/side-effects/index.ts';
+import { libraryCall } from '../../models/summaries/index.ts';
 import { effectBeforeFailure, REDELIVERY_ON_THROW, type RedeliveryTriggers } from '../retries/index.ts';
-import { libraryCall } from '../../models/broker-calls.ts';
 import { genericOf, type Consumer } from './consumers.ts';
 import { workBeforeSteps } from './outside-steps.ts';
 import { isTask, workersIn } from './workers.ts';

@@ -1,16 +1,12 @@
 /** Jobs that a queue adds again on a schedule. */
 import { repeatingJobs } from '../../catalog/index.ts';
-import { factsOf, unitsInScope } from '../../link/callgraph/callers.ts';
-import { operationsIn } from '../../link/callgraph/search.ts';
-import { callsWithin } from '../../link/ir/calls.ts';
-import { rootOf } from '../../link/ir/operands.ts';
-import type { FileUnit } from '../../link/ir/unit.ts';
-import { defineQuery, programOrFile } from '../../link/query/query.ts';
-import type { FunctionValue } from '../../link/values/abstract.ts';
-import type { Program } from '../../link/values/program.ts';
+import { factsOf, operationsIn, unitsInScope } from '../../link/callgraph/index.ts';
+import { callsWithin, rootOf, type FileUnit } from '../../link/ir/index.ts';
+import { defineQuery, programOrFile } from '../../link/query/index.ts';
+import type { FunctionValue, Program } from '../../link/values/index.ts';
+import { valueAt } from '../../models/summaries/index.ts';
 import { isLog } from '../errors/index.ts';
 import { jobHandlers } from '../retries/index.ts';
-import { valueAt } from '../../models/broker-calls.ts';
 
 /** `queue.add('sweep', {}, { repeat })` or a job scheduler feeds this handler. */
 export function hasRepeatingJob(program: Program, handler: FunctionValue, seenFrom: FileUnit): boolean {

@@ -1,18 +1,25 @@
 /** What a handler writes again if it runs twice, and what keeps it from doing so. */
-import { factsOf } from '../../link/callgraph/callers.ts';
-import { locate } from '../../link/ir/unit.ts';
+import { factsOf } from '../../link/callgraph/index.ts';
+import { locate } from '../../link/ir/index.ts';
 import type { Location, RepeatedWrite } from '../../link/program-facts.ts';
-import { outgoingOfFunction } from '../../models/outgoing.ts';
-import { bestDuplicateCheck, type DuplicateCheck } from '../../models/side-effects/duplicate-check.ts';
-import { shortName } from '../../models/side-effects/exposure.ts';
-import { describeWrite, repeatedWriteOf } from '../../models/side-effects/harm.ts';
-import { keyIsOnlyPayloadId } from '../../models/side-effects/idempotency/idempotency.ts';
-import { functionNames, functionsEntered, sideEffectsOfFunction, withPipelined } from '../../models/side-effects/reached.ts';
-import { harmOfRepeating, type RepeatHarm } from '../../models/side-effects/repeat-harm.ts';
-import { enclosingFunctionAsAttempt, handlerAsAttempt } from '../../models/side-effects/requests/fresh-values.ts';
-import { sideEffectOf, type SideEffect } from '../../models/side-effects/side-effect.ts';
-import type { FunctionValue } from '../../link/values/abstract.ts';
-import type { Program } from '../../link/values/program.ts';
+import type { FunctionValue, Program } from '../../link/values/index.ts';
+import {
+  bestDuplicateCheck,
+  describeWrite,
+  enclosingFunctionAsAttempt,
+  functionNames,
+  functionsEntered,
+  handlerAsAttempt,
+  harmOfRepeating,
+  keyIsOnlyPayloadId,
+  repeatedWriteOf,
+  shortName,
+  sideEffectOf,
+  sideEffectsOfFunction,
+  withPipelined,
+} from '../../models/side-effects/index.ts';
+import type { DuplicateCheck, RepeatHarm, SideEffect } from '../../models/side-effects/index.ts';
+import { outgoingOfFunction } from '../../models/summaries/index.ts';
 
 export interface SecondRun {
   /** The writes that have a second effect, each in words and with a check before it that is not proved to stop it. */

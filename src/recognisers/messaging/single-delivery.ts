@@ -1,11 +1,10 @@
 /** Handlers whose publishers all turn retries off: `addJob('mail', data, { maxAttempts: 1 })`. */
-import { allUnits } from '../../link/callgraph/callers.ts';
-import { operationsIn } from '../../link/callgraph/search.ts';
-import { defineQuery } from '../../link/query/query.ts';
-import type { WebhookEntry } from '../../models/entries/webhooks.ts';
-import { addressText } from '../../models/side-effects/requests/safe-posts.ts';
-import type { Program } from '../../link/values/program.ts';
-import { publishesTo, topicsAt, valueAt } from '../../models/broker-calls.ts';
+import { allUnits, operationsIn } from '../../link/callgraph/index.ts';
+import { defineQuery } from '../../link/query/index.ts';
+import type { Program } from '../../link/values/index.ts';
+import type { WebhookEntry } from '../../models/entries/index.ts';
+import { addressText } from '../../models/side-effects/index.ts';
+import { publishesTo, topicsAt, valueAt } from '../../models/summaries/index.ts';
 
 interface Publisher {
   readonly broker: string;

@@ -1,15 +1,12 @@
 /** The settings of one subscription: topics, acknowledgement mode, redelivery and dead letters. */
 import type { ConsumeFacts } from '../../catalog/index.ts';
-import { callsTo } from '../../link/callgraph/search.ts';
-import { argumentId, callsNamed, methodCalls } from '../../link/ir/calls.ts';
-import { sameValue } from '../../link/ir/same-value.ts';
-import { locate } from '../../link/ir/unit.ts';
+import { callsTo } from '../../link/callgraph/index.ts';
+import { mentions } from '../../link/dataflow/index.ts';
+import { argumentId, callsNamed, locate, methodCalls, sameValue } from '../../link/ir/index.ts';
 import type { ConsumerSite, Topic } from '../../link/program-facts.ts';
-import { absent, possibleValuesOf, unknown, type Abstract, type CallRef, type LibraryValue } from '../../link/values/abstract.ts';
-import { argument } from '../../link/values/arguments.ts';
-import type { Program } from '../../link/values/program.ts';
-import { mentions } from '../../link/dataflow/mentions.ts';
-import { libraryCall, topicsAt, valueAt } from '../../models/broker-calls.ts';
+import { absent, argument, possibleValuesOf, unknown } from '../../link/values/index.ts';
+import type { Abstract, CallRef, LibraryValue, Program } from '../../link/values/index.ts';
+import { libraryCall, topicsAt, valueAt } from '../../models/summaries/index.ts';
 
 /** The topics that a registration receives. */
 export function subscribedTopics(program: Program, ref: CallRef, { topic, subscribedBy }: ConsumeFacts): readonly Topic[] {

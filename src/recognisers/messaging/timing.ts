@@ -1,8 +1,7 @@
 /** The possible timings of an acknowledgement. */
-import { locate } from '../../link/ir/unit.ts';
+import { locate } from '../../link/ir/index.ts';
 import type { Acknowledgement, Related } from '../../link/program-facts.ts';
-import type { CallRef } from '../../link/values/abstract.ts';
-import { calleeText } from '../../link/values/name.ts';
+import { calleeText, type CallRef } from '../../link/values/index.ts';
 
 export type Timed = Pick<Acknowledgement, 'timing'> & Partial<Pick<Acknowledgement, 'location' | 'related'>>;
 

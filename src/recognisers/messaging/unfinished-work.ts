@@ -1,23 +1,15 @@
 /** Sends and writes that a serverless function leaves running when it answers. */
-import type { FunctionFacts } from '../../extract/file-facts.ts';
-import { callersOf, factsOf } from '../../link/callgraph/callers.ts';
-import { someCall } from '../../link/callgraph/traverse.ts';
-import { LOGGING_FUNCTION } from '../../link/heuristics/serverless.ts';
-import { locate, type FileUnit } from '../../link/ir/unit.ts';
-import { callsRunNow, isInBackground, settlesAwaitedPromise } from '../../models/calls/index.ts';
+import { callersOf, factsOf, someCall } from '../../link/callgraph/index.ts';
+import { LOGGING_FUNCTION } from '../../link/heuristics/index.ts';
+import { locate, type FileUnit, type FunctionFacts } from '../../link/ir/index.ts';
 import type { Location, UnfinishedWork } from '../../link/program-facts.ts';
-import { defineQuery, programOrFile } from '../../link/query/query.ts';
-import { withLimitsAttributedTo, sitesAt, traced } from '../../link/query/truncation.ts';
-import { describeCallPath } from '../../models/describe-path.ts';
-import { possibleServerlessFiles, serverlessEntriesIn, type ServerlessEntry } from '../../models/entries/serverless.ts';
-import { sideEffectsOfCalls } from '../../models/side-effects/reached.ts';
-import { isWrite, type SideEffect } from '../../models/side-effects/side-effect.ts';
-import type { CallRef } from '../../link/values/abstract.ts';
-import { callees } from '../../link/values/callee.ts';
-import { calleeText } from '../../link/values/name.ts';
-import type { Program } from '../../link/values/program.ts';
+import { defineQuery, programOrFile, sitesAt, traced, withLimitsAttributedTo } from '../../link/query/index.ts';
+import { callees, calleeText, type CallRef, type Program } from '../../link/values/index.ts';
+import { callsRunNow, isInBackground, settlesAwaitedPromise } from '../../models/calls/index.ts';
+import { possibleServerlessFiles, serverlessEntriesIn, type ServerlessEntry } from '../../models/entries/index.ts';
+import { isWrite, sideEffectsOfCalls, type SideEffect } from '../../models/side-effects/index.ts';
+import { describeCallPath, publishesTo } from '../../models/summaries/index.ts';
 import { followsResponse, functionsAround, isAbandoned, isBesideStream, isDrainedLater, mayLeaveWork } from './abandoned.ts';
-import { publishesTo } from '../../models/broker-calls.ts';
 import { methodChain, whyNoWait } from './promise-use.ts';
 import { hasCallback, mayHaveCallback, mayReturnPromise, sendingCall } from './publishes.ts';
 

@@ -1,18 +1,12 @@
 /** Whether a message can be acknowledged although its work has failed, in the handler or in the functions that it delegates to. */
-import type { Node } from '../../extract/file-facts.ts';
-import { factsOf } from '../../link/callgraph/callers.ts';
-import { ITERATES_CALLBACK, MESSAGE_TYPE } from '../../link/heuristics/job-failures.ts';
-import { enclosingCallbackCalls } from '../../link/ir/calls.ts';
-import { enclosing, isInFinally } from '../../link/ir/enclosing.ts';
-import { equalitiesOf } from '../../link/ir/equalities.ts';
-import { contains } from '../../link/ir/span.ts';
-import { locate, type FileUnit } from '../../link/ir/unit.ts';
+import { factsOf } from '../../link/callgraph/index.ts';
+import { ITERATES_CALLBACK, MESSAGE_TYPE } from '../../link/heuristics/index.ts';
+import { contains, enclosing, enclosingCallbackCalls, equalitiesOf, isInFinally, locate } from '../../link/ir/index.ts';
+import type { FileUnit, Node } from '../../link/ir/index.ts';
+import { limits } from '../../link/query/index.ts';
+import { calleeOf, type CallRef, type FunctionValue, type Program } from '../../link/values/index.ts';
 import { functionsRunBy } from '../../models/calls/index.ts';
-import { limits } from '../../link/query/limits.ts';
-import { outgoingOfCall } from '../../models/outgoing.ts';
-import type { CallRef, FunctionValue } from '../../link/values/abstract.ts';
-import { calleeOf } from '../../link/values/callee.ts';
-import type { Program } from '../../link/values/program.ts';
+import { outgoingOfCall } from '../../models/summaries/index.ts';
 import { followFailure, type FailureFlow, type FailureHandler } from '../errors/index.ts';
 import type { FailureOutcome } from './failure-outcome.ts';
 import { awaitsAnything, isLeftUnfinished, precedes, workIn } from './handler-work.ts';

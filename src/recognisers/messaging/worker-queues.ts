@@ -1,11 +1,9 @@
 /** Queue consumers of Cloudflare Workers. */
 import { workerQueue } from '../../catalog/index.ts';
-import { ancestors, directoryOf } from '../../link/bind/paths.ts';
-import { factsOf } from '../../link/callgraph/callers.ts';
-import type { FileUnit } from '../../link/ir/unit.ts';
-import type { FunctionValue } from '../../link/values/abstract.ts';
-import { instanceOf } from '../../link/values/instances.ts';
-import type { Program } from '../../link/values/program.ts';
+import { ancestors, directoryOf } from '../../link/bind/index.ts';
+import { factsOf } from '../../link/callgraph/index.ts';
+import type { FileUnit } from '../../link/ir/index.ts';
+import { instanceOf, type FunctionValue, type Program } from '../../link/values/index.ts';
 import type { QueueHandler } from './lambda-handlers.ts';
 
 /** `export default { async queue(batch) {} }`, or that method of a class. The parameter's type or its `messages` confirms it. */

@@ -1,7 +1,7 @@
 /** The one list of workers that rules, hotspots and the review read. */
-import type { FileUnit } from '../../link/ir/unit.ts';
-import { defineQuery } from '../../link/query/query.ts';
-import type { Program } from '../../link/values/program.ts';
+import type { FileUnit } from '../../link/ir/index.ts';
+import { defineQuery } from '../../link/query/index.ts';
+import type { Program } from '../../link/values/index.ts';
 import { consumersIn, indirectConsumersIn, type Consumer } from './consumers.ts';
 import { workflowTasksIn, type WorkflowTask } from './workflow-tasks.ts';
 

@@ -1,19 +1,13 @@
 /** The units of work that a workflow engine retries: tasks, steps and activities. */
 import { workflowEngines, type ConsumeFacts, type WorkflowFacts } from '../../catalog/index.ts';
-import type { Span } from '../../extract/file-facts.ts';
-import { allUnits, factsOf } from '../../link/callgraph/callers.ts';
-import { operationsIn } from '../../link/callgraph/search.ts';
-import { callsWithin } from '../../link/ir/calls.ts';
-import { locate, type FileUnit } from '../../link/ir/unit.ts';
-import { defineQuery } from '../../link/query/query.ts';
-import { handlerArguments } from '../../models/entries/handlers.ts';
-import { absent, type Abstract, type CallRef, type FunctionValue } from '../../link/values/abstract.ts';
-import { argument } from '../../link/values/arguments.ts';
-import { calleeText } from '../../link/values/name.ts';
-import { optionAt } from '../../link/values/option-path.ts';
-import type { Program } from '../../link/values/program.ts';
+import { allUnits, factsOf, operationsIn } from '../../link/callgraph/index.ts';
+import { callsWithin, locate, type FileUnit, type Span } from '../../link/ir/index.ts';
+import { defineQuery } from '../../link/query/index.ts';
+import { absent, argument, calleeText, optionAt } from '../../link/values/index.ts';
+import type { Abstract, CallRef, FunctionValue, Program } from '../../link/values/index.ts';
+import { handlerArguments } from '../../models/entries/index.ts';
+import { valueAt } from '../../models/summaries/index.ts';
 import { defaultRedeliveries, proxiedActivities } from '../retries/index.ts';
-import { valueAt } from '../../models/broker-calls.ts';
 import { hostedConsumer, type Consumer } from './consumers.ts';
 import { triggeredTasksIn } from './platform-triggers.ts';
 

@@ -1,13 +1,9 @@
 /** Finds the call through which one handler runs many kinds of job: `handlers[job.name](job)`, `registry.get(name).run(job)`. */
-import type { Value } from '../../extract/file-facts.ts';
-import { someCall } from '../../link/callgraph/traverse.ts';
+import { someCall } from '../../link/callgraph/index.ts';
 import { flowsFrom } from '../../link/dataflow/index.ts';
-import { ALIAS } from '../../link/ir/operands.ts';
-import type { FileUnit } from '../../link/ir/unit.ts';
-import { limits } from '../../link/query/limits.ts';
-import type { CallRef, FunctionValue } from '../../link/values/abstract.ts';
-import { callees } from '../../link/values/callee.ts';
-import type { Program } from '../../link/values/program.ts';
+import { ALIAS, type FileUnit, type Value } from '../../link/ir/index.ts';
+import { limits } from '../../link/query/index.ts';
+import { callees, type CallRef, type FunctionValue, type Program } from '../../link/values/index.ts';
 
 /** A function that is passed to the code around the handler counts too: each caller supplies another. */
 export function dispatchIn(program: Program, handler: FunctionValue): CallRef | undefined {

@@ -1,17 +1,13 @@
 /** Finds the imports of queue and workflow libraries, and says how much of each worker's registration is resolved. */
-import { stepFunctions, workflowEngines, type Product } from '../../catalog/index.ts';
-import type { LibraryFacts } from '../../catalog/schema.ts';
-import { callersOf } from '../../link/callgraph/callers.ts';
-import { operationsIn, type FoundCall } from '../../link/callgraph/search.ts';
-import { ITERATING_METHOD } from '../../link/heuristics/misses.ts';
-import { enclosing } from '../../link/ir/enclosing.ts';
-import { locate, type FileUnit } from '../../link/ir/unit.ts';
+import { stepFunctions, workflowEngines, type LibraryFacts, type Product } from '../../catalog/index.ts';
+import { callersOf, operationsIn, type FoundCall } from '../../link/callgraph/index.ts';
+import { ITERATING_METHOD } from '../../link/heuristics/index.ts';
+import { enclosing, locate, type FileUnit } from '../../link/ir/index.ts';
 import type { QueueUse } from '../../link/program-facts.ts';
-import { sitesAt } from '../../link/query/truncation.ts';
-import { functionsByPath, handlerArguments } from '../../models/entries/handlers.ts';
-import { productOfModule } from '../../models/products.ts';
-import type { CallRef } from '../../link/values/abstract.ts';
-import type { Program } from '../../link/values/program.ts';
+import { sitesAt } from '../../link/query/index.ts';
+import type { CallRef, Program } from '../../link/values/index.ts';
+import { functionsByPath, handlerArguments } from '../../models/entries/index.ts';
+import { productOfModule } from '../../models/summaries/index.ts';
 import { consumerAt } from '../messaging/index.ts';
 import { dispatchIn } from './dispatch.ts';
 

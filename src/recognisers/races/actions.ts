@@ -1,23 +1,25 @@
 /** What a function does after a check: the writes of the tested field, and the movements of value. */
 import { flowsFrom, sourcesOf } from '../../link/dataflow/index.ts';
-import { ITERATING_METHOD } from '../../link/heuristics/misses.ts';
-import { enclosingCallbackCalls } from '../../link/ir/calls.ts';
-import { functionBody } from '../../link/ir/enclosing.ts';
-import { returnsOf } from '../../link/ir/exits.ts';
-import { ALIAS } from '../../link/ir/operands.ts';
+import { ITERATING_METHOD } from '../../link/heuristics/index.ts';
+import { ALIAS, enclosingCallbackCalls, functionBody, returnsOf } from '../../link/ir/index.ts';
 import type { ReadModifyWrite } from '../../link/program-facts.ts';
-import { savedEntities } from '../../models/side-effects/statements/assignments.ts';
-import { pathOf } from '../../models/side-effects/idempotency/effect-order.ts';
-import { incrementsOf, isNegative } from '../../models/side-effects/statements/increments.ts';
-import { databaseFunctionOf } from '../../models/side-effects/statements/postgrest.ts';
-import type { ReachedEffect } from '../../models/side-effects/reached.ts';
-import { passedValue, argumentsAt } from '../../models/side-effects/statements/callback-uses.ts';
-import { namesTableOf, recordKeysOf, tableNameOf } from '../../models/side-effects/statements/selectors.ts';
-import { normaliseColumnName } from '../../models/side-effects/statements/statement.ts';
-import { isFullRefund, valueMovedBy, type MovedValue } from '../../models/side-effects/value-movement.ts';
-import { type CallRef, type Ref, isPresent } from '../../link/values/abstract.ts';
-import { fieldsOf } from '../../link/values/fields.ts';
-import type { Program } from '../../link/values/program.ts';
+import { fieldsOf, isPresent, type CallRef, type Program, type Ref } from '../../link/values/index.ts';
+import {
+  argumentsAt,
+  databaseFunctionOf,
+  incrementsOf,
+  isFullRefund,
+  isNegative,
+  namesTableOf,
+  normaliseColumnName,
+  passedValue,
+  pathOf,
+  recordKeysOf,
+  savedEntities,
+  tableNameOf,
+  valueMovedBy,
+} from '../../models/side-effects/index.ts';
+import type { MovedValue, ReachedEffect } from '../../models/side-effects/index.ts';
 import { isSameRecord, originsOf, updatesOf, writesAt, type FieldWrite } from '../updates/index.ts';
 import { fieldOfKey, isCheckedField, type Check } from './checks.ts';
 

@@ -1,37 +1,38 @@
 /** What stops the second of two runs that both passed a check. */
-import { WHERE_METHOD } from '../../link/heuristics/lock-queries.ts';
-import { endsBefore } from '../../link/ir/span.ts';
-import { DEDUPLICATING_COLUMN } from '../../link/heuristics/races.ts';
-import { functionBody } from '../../link/ir/enclosing.ts';
-import { nodesIn } from '../../link/ir/nodes.ts';
 import { mentions, sourcesOf } from '../../link/dataflow/index.ts';
-import { lastOfChain } from '../../models/calls/index.ts';
+import { DEDUPLICATING_COLUMN, WHERE_METHOD } from '../../link/heuristics/index.ts';
+import { endsBefore, functionBody, nodesIn } from '../../link/ir/index.ts';
 import type { RaceProtection } from '../../link/program-facts.ts';
-import { whereClause } from '../../link/sql/clauses.ts';
-import { checkConstraintOn } from '../../models/check-constraints.ts';
-import { maySelectFirst } from '../../models/side-effects/statements/arguments.ts';
-import { argumentsAt } from '../../models/side-effects/statements/callback-uses.ts';
-import { columnTestsOf } from '../../models/side-effects/statements/column-tests.ts';
-import { connectionOf, runsOn } from '../../models/side-effects/holds/connections.ts';
-import { canRejectDuplicate, isInBatch } from '../../models/side-effects/duplicate-check.ts';
-import { isSameRequest, pathOf, precedes } from '../../models/side-effects/idempotency/effect-order.ts';
-import { enclosingFunctionAsAttempt } from '../../models/side-effects/requests/fresh-values.ts';
-import { assessIdempotencyKey, keyIsOnlyRecordId } from '../../models/side-effects/idempotency/idempotency.ts';
-import { missStops } from '../../models/side-effects/results/miss.ts';
-import { databaseFunctionOf } from '../../models/side-effects/statements/postgrest.ts';
-import { heldProtectionOf } from '../../models/side-effects/holds/protection.ts';
-import type { ReachedEffect } from '../../models/side-effects/reached.ts';
-import { namesTableOf, tableNameOf } from '../../models/side-effects/statements/selectors.ts';
-import { databaseLockAt } from '../../models/side-effects/holds/session-commands.ts';
-import { sessionHeldAt } from '../../models/side-effects/holds/session-holds.ts';
-import type { SideEffect } from '../../models/side-effects/side-effect.ts';
-import { skipsDuplicates } from '../../models/side-effects/statements/unique.ts';
-import type { CallRef } from '../../link/values/abstract.ts';
-import { fieldIn, fieldsOf } from '../../link/values/fields.ts';
-import type { Program } from '../../link/values/program.ts';
-import { namesInExpression } from '../../link/values/words.ts';
+import { whereClause } from '../../link/sql/index.ts';
+import { fieldIn, fieldsOf, namesInExpression, type CallRef, type Program } from '../../link/values/index.ts';
+import { lastOfChain } from '../../models/calls/index.ts';
+import {
+  argumentsAt,
+  assessIdempotencyKey,
+  canRejectDuplicate,
+  columnTestsOf,
+  connectionOf,
+  databaseFunctionOf,
+  databaseLockAt,
+  enclosingFunctionAsAttempt,
+  heldProtectionOf,
+  isInBatch,
+  isSameRequest,
+  isVersionedEntity,
+  keyIsOnlyRecordId,
+  maySelectFirst,
+  missStops,
+  namesTableOf,
+  pathOf,
+  precedes,
+  runsOn,
+  sessionHeldAt,
+  skipsDuplicates,
+  tableNameOf,
+} from '../../models/side-effects/index.ts';
+import type { ReachedEffect, SideEffect } from '../../models/side-effects/index.ts';
+import { checkConstraintOn } from '../../models/summaries/index.ts';
 import { lockedAt } from '../locks/index.ts';
-import { isVersionedEntity } from '../../models/side-effects/statements/versions.ts';
 import { noticesConflict, provesConflictNoticed } from '../updates/index.ts';
 import { siteOf, type Movement, type StatusWrite } from './actions.ts';
 import { isCheckedField, type Check } from './checks.ts';

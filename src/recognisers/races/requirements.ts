@@ -1,24 +1,24 @@
 /** What a test requires of a status or a quantity. */
-import type { ValueId } from '../../extract/file-facts.ts';
 import { search, sourcesOf } from '../../link/dataflow/index.ts';
-import { IS_GREATER, IS_LESS, KEEPS_AMOUNT, STATUS_WORD } from '../../link/heuristics/races.ts';
-import { tokenise } from '../../link/heuristics/tokenise.ts';
-import { atomsOf } from '../../link/ir/atoms.ts';
-import { argumentIds } from '../../link/ir/calls.ts';
-import { functionBody } from '../../link/ir/enclosing.ts';
-import { returnsOf } from '../../link/ir/exits.ts';
-import { arrayElements, literalAt } from '../../link/ir/literals.ts';
-import { isNegation } from '../../link/ir/negation.ts';
-import { ALIAS, operands, OPERATOR } from '../../link/ir/operands.ts';
-import { withoutSqlComments } from '../../link/ir/templates.ts';
-import { withoutCommentsIfSql } from '../../link/sql/comments.ts';
+import { IS_GREATER, IS_LESS, KEEPS_AMOUNT, STATUS_WORD, tokenise } from '../../link/heuristics/index.ts';
+import {
+  ALIAS,
+  argumentIds,
+  arrayElements,
+  atomsOf,
+  functionBody,
+  isNegation,
+  literalAt,
+  operands,
+  OPERATOR,
+  returnsOf,
+  withoutSqlComments,
+  type ValueId,
+} from '../../link/ir/index.ts';
+import { withoutCommentsIfSql } from '../../link/sql/index.ts';
+import { callees, refKeys, textOf, type CallRef, type FunctionValue, type Program, type Ref } from '../../link/values/index.ts';
 import { arithmeticOf, isQuantityName } from '../../models/money/index.ts';
-import { passedValue } from '../../models/side-effects/statements/callback-uses.ts';
-import type { CallRef, FunctionValue, Ref } from '../../link/values/abstract.ts';
-import { callees } from '../../link/values/callee.ts';
-import type { Program } from '../../link/values/program.ts';
-import { refKeys } from '../../link/values/ref-keys.ts';
-import { textOf } from '../../link/values/words.ts';
+import { passedValue } from '../../models/side-effects/index.ts';
 
 export interface Test {
   readonly ref: Ref;

@@ -1,15 +1,9 @@
 /** Reads whose filter is the check: `for (const hold of await findMany({ where: { status: 'held' } }))`. */
-import type { CallEvent, ValueId } from '../../extract/file-facts.ts';
-import { endsAfter } from '../../link/ir/span.ts';
-import { sourcesOf } from '../../link/dataflow/index.ts';
-import { madeOf } from '../../link/dataflow/expression-parts.ts';
-import { cannotFollow } from '../../link/ir/dominance.ts';
-import { enclosing, functionBody } from '../../link/ir/enclosing.ts';
-import { nodesIn } from '../../link/ir/nodes.ts';
-import { ALIAS } from '../../link/ir/operands.ts';
-import type { FileUnit } from '../../link/ir/unit.ts';
+import { madeOf, sourcesOf } from '../../link/dataflow/index.ts';
+import { ALIAS, cannotFollow, enclosing, endsAfter, functionBody, nodesIn } from '../../link/ir/index.ts';
+import type { CallEvent, FileUnit, ValueId } from '../../link/ir/index.ts';
+import type { Program } from '../../link/values/index.ts';
 import { lastOfChain } from '../../models/calls/index.ts';
-import type { Program } from '../../link/values/program.ts';
 import { originsOf } from '../updates/index.ts';
 import { checksInFilter, type Check, type Scope } from './checks.ts';
 import { mentionsStatus } from './requirements.ts';

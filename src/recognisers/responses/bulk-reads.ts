@@ -1,30 +1,41 @@
 /** Reads of many records while a request is served, and limits on the size of response bodies. */
 import { keyScans, responses, type KeyScan } from '../../catalog/index.ts';
-import type { CallEvent, ValueId } from '../../extract/file-facts.ts';
-import { callsTo } from '../../link/callgraph/search.ts';
-import { LIMIT_OPTION, PAGING_METHOD } from '../../link/heuristics/fanout-queries.ts';
-import { NARROWING_TERM, PARTIAL_READ_METHOD, REFERENCE_TABLE } from '../../link/heuristics/responses.ts';
-import { spacedWords } from '../../link/heuristics/tokenise.ts';
-import { literalProperties } from '../../link/ir/literals.ts';
-import { locate, type FileUnit } from '../../link/ir/unit.ts';
+import { callsTo } from '../../link/callgraph/index.ts';
+import {
+  LIMIT_OPTION,
+  NARROWING_TERM,
+  PAGING_METHOD,
+  PARTIAL_READ_METHOD,
+  REFERENCE_TABLE,
+  spacedWords,
+} from '../../link/heuristics/index.ts';
+import { literalProperties, locate, type CallEvent, type FileUnit, type ValueId } from '../../link/ir/index.ts';
 import type { BulkRead } from '../../link/program-facts.ts';
-import { defineLocalQuery } from '../../link/query/query.ts';
-import { sitesAt } from '../../link/query/truncation.ts';
-import { tableReference } from '../../link/sql/clauses.ts';
-import { READS_SYSTEM_CATALOG } from '../../link/sql/row-counts.ts';
-import { AGGREGATE_CALL, NAMES_TABLE, SELECTS_FROM_FUNCTION, SELECTS_FROM_LIST } from '../../link/sql/row-lists.ts';
-import { SELECT_STATEMENT } from '../../link/sql/verbs.ts';
-import { argumentTerms, isApiCall, requestChain, undecided, usageAt } from '../../models/api-calls.ts';
-import { sideEffectsAt } from '../../models/side-effects/side-effect.ts';
-import { isPostgrestQuery } from '../../models/side-effects/statements/postgrest.ts';
-import { absent, isDisablingValue, possibleValuesOf, type Abstract, type CallRef } from '../../link/values/abstract.ts';
-import { argument, argumentsFrom } from '../../link/values/arguments.ts';
-import { callees } from '../../link/values/callee.ts';
-import { calleeText } from '../../link/values/name.ts';
-import { isInfinite } from '../../link/values/infinite.ts';
-import type { Program } from '../../link/values/program.ts';
-import { sqlOf } from '../../link/values/sql-text.ts';
-import { textOf } from '../../link/values/words.ts';
+import { defineLocalQuery, sitesAt } from '../../link/query/index.ts';
+import {
+  AGGREGATE_CALL,
+  NAMES_TABLE,
+  READS_SYSTEM_CATALOG,
+  SELECT_STATEMENT,
+  SELECTS_FROM_FUNCTION,
+  SELECTS_FROM_LIST,
+  tableReference,
+} from '../../link/sql/index.ts';
+import {
+  absent,
+  argument,
+  argumentsFrom,
+  callees,
+  calleeText,
+  isDisablingValue,
+  isInfinite,
+  possibleValuesOf,
+  sqlOf,
+  textOf,
+} from '../../link/values/index.ts';
+import type { Abstract, CallRef, Program } from '../../link/values/index.ts';
+import { isPostgrestQuery, sideEffectsAt } from '../../models/side-effects/index.ts';
+import { argumentTerms, isApiCall, requestChain, undecided, usageAt } from '../../models/summaries/index.ts';
 import { isRemote, type RemoteCallee } from '../deadlines/index.ts';
 import { mayBeLimitedElsewhere, Sizes } from '../fanouts/index.ts';
 import { callFrequency } from '../short-lived/index.ts';

@@ -1,10 +1,7 @@
 /** Reads of a response's status that cannot keep an error response from being used. */
-import type { Block, BranchRegion, ValueId } from '../../extract/file-facts.ts';
 import { forwardSlice } from '../../link/dataflow/index.ts';
-import { functionBody } from '../../link/ir/enclosing.ts';
-import { nodesIn } from '../../link/ir/nodes.ts';
-import type { FileUnit } from '../../link/ir/unit.ts';
-import type { Program } from '../../link/values/program.ts';
+import { functionBody, nodesIn, type Block, type BranchRegion, type FileUnit, type ValueId } from '../../link/ir/index.ts';
+import type { Program } from '../../link/values/index.ts';
 import { isLog } from '../errors/index.ts';
 import { StatusEvaluator } from '../retries/index.ts';
 

@@ -1,27 +1,25 @@
 /** Results of calls that resolve when they fail, and whether their status or error is read. */
 import { responses } from '../../catalog/index.ts';
-import { isAmong } from '../../link/ir/missing-ids.ts';
-import type { ValueId } from '../../extract/file-facts.ts';
-import { factsOf } from '../../link/callgraph/callers.ts';
-import { operationsIn, type OperationCallee } from '../../link/callgraph/search.ts';
-import { forwardSlice, search } from '../../link/dataflow/index.ts';
-import { callbackParameters, derivedFrom, isTested, type Derived } from '../../link/dataflow/results.ts';
-import { BODY_STATUS_FIELD, VALIDATES_BODY } from '../../link/heuristics/responses.ts';
-import { chainOf } from '../../link/ir/chain.ts';
-import type { FileUnit } from '../../link/ir/unit.ts';
-import type { Use } from '../../link/ir/uses.ts';
+import { factsOf, operationsIn, type OperationCallee } from '../../link/callgraph/index.ts';
+import { callbackParameters, derivedFrom, forwardSlice, isTested, search, type Derived } from '../../link/dataflow/index.ts';
+import { BODY_STATUS_FIELD, VALIDATES_BODY } from '../../link/heuristics/index.ts';
+import { chainOf, isAmong, type FileUnit, type Use, type ValueId } from '../../link/ir/index.ts';
 import type { ResponseUse } from '../../link/program-facts.ts';
-import { sitesAt } from '../../link/query/truncation.ts';
-import { creationsOf, undecided, usageAt } from '../../models/api-calls.ts';
-import { absent, type CallRef, type Ref } from '../../link/values/abstract.ts';
-import { argument, optionsArgument } from '../../link/values/arguments.ts';
-import { calleeOf } from '../../link/values/callee.ts';
-import { alwaysReturns } from '../../link/values/constant-predicate.ts';
-import { fieldsOf } from '../../link/values/fields.ts';
-import { calleeText } from '../../link/values/name.ts';
-import { creationOptions, optionAt } from '../../link/values/option-path.ts';
-import type { Program } from '../../link/values/program.ts';
-import { knownPrefix } from '../../link/values/text-prefix.ts';
+import { sitesAt } from '../../link/query/index.ts';
+import {
+  absent,
+  alwaysReturns,
+  argument,
+  calleeOf,
+  calleeText,
+  creationOptions,
+  fieldsOf,
+  knownPrefix,
+  optionAt,
+  optionsArgument,
+} from '../../link/values/index.ts';
+import type { CallRef, Program, Ref } from '../../link/values/index.ts';
+import { creationsOf, undecided, usageAt } from '../../models/summaries/index.ts';
 import { isLog } from '../errors/index.ts';
 import { isIneffectiveCheck } from './ineffective-checks.ts';
 

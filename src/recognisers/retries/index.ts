@@ -1,7 +1,7 @@
 /** The parts of the retry analysis that other concepts may import. */
 export { isErrorClass } from './attempts/failure-values.ts';
 export { StatusEvaluator } from './conditions/status-evaluator.ts';
-export { classifyIdempotencyKey } from '../../models/side-effects/idempotency/idempotency.ts';
+export { classifyIdempotencyKey } from '../../models/side-effects/index.ts';
 export { enclosingWrapper } from './effects/request-wrappers.ts';
 export { attemptsAllowedBy } from './iterations/count.ts';
 export { loopIteration } from './loops/loop.ts';
@@ -9,7 +9,7 @@ export { layerChainsByCall, requestsOfLayer } from './nested/call-paths.ts';
 export { codeLayersIn, inProcessLayersIn, mayHoldLayer } from './nested/code-layers.ts';
 export type { CodeLayer } from './nested/layer.ts';
 export { libraryLayer, libraryRetry } from './nested/library-layer.ts';
-export { memberRef } from '../../models/side-effects/requests/payload.ts';
+export { memberRef } from '../../models/side-effects/index.ts';
 export type { RetryConfig } from './options/config.ts';
 export { configuredAttempts } from './options/attempt-limit.ts';
 export { configuredDelayTimes } from './options/effective-delay.ts';

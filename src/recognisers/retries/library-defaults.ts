@@ -1,21 +1,19 @@
 /** Finds the retries that a library performs by default, when the code sets no retry option. */
-import { callsTo } from '../../link/callgraph/search.ts';
-import { locate, type FileUnit } from '../../link/ir/unit.ts';
+import { callsTo } from '../../link/callgraph/index.ts';
+import { locate, type FileUnit } from '../../link/ir/index.ts';
 import type { ImplicitRetry, Location, RetryConstruct } from '../../link/program-facts.ts';
-import { sitesAt } from '../../link/query/truncation.ts';
-import type { CallRef } from '../../link/values/abstract.ts';
-import { libraryCalleeOf } from '../../link/values/callee.ts';
-import type { Program } from '../../link/values/program.ts';
+import { sitesAt } from '../../link/query/index.ts';
+import { libraryCalleeOf, type CallRef, type Program } from '../../link/values/index.ts';
 import { usesOfClient } from '../deadlines/index.ts';
 import { libraryRetry } from './nested/library-layer.ts';
+import { configuredAttempts } from './options/attempt-limit.ts';
 import { hasOption } from './options/config.ts';
 import { describeOptionSite } from './options/describe.ts';
-import { reportedRetryOption, callSpan } from './options/report-location.ts';
-import { configuredAttempts } from './options/attempt-limit.ts';
 import { configuredDelay } from './options/effective-delay.ts';
 import { isWriteSentOnce } from './options/http-methods.ts';
+import { callSpan, reportedRetryOption } from './options/report-location.ts';
 import { switchInOptions } from './options/retry-switch.ts';
-import { retryConfigOf, defaultRetrySites, type OptionSite } from './options/site.ts';
+import { defaultRetrySites, retryConfigOf, type OptionSite } from './options/site.ts';
 
 /** The default retries that repeat a write. Each is located where the client is created, or at the call if there is no client. */
 export function libraryDefaultRetries(program: Program, unit: FileUnit): readonly RetryConstruct[] {

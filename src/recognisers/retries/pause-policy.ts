@@ -1,25 +1,18 @@
 /** What the code shows about the backoff, jitter and limit of a pause that may belong to no recognised retry. */
-import type { CallEvent, LoopRegion } from '../../extract/file-facts.ts';
-import { enclosing } from '../../link/ir/enclosing.ts';
-import { conditionsKnownAt } from '../../link/ir/guards.ts';
-import type { FileUnit } from '../../link/ir/unit.ts';
-import { isExponential, waitsOfCall } from '../../models/sleep/index.ts';
+import { conditionsKnownAt, enclosing, type CallEvent, type FileUnit, type LoopRegion } from '../../link/ir/index.ts';
 import type { PausePolicy } from '../../link/program-facts.ts';
-import type { CallRef, Ref } from '../../link/values/abstract.ts';
-import { argumentAt } from '../../link/values/arguments.ts';
-import { projectCallees } from '../../link/values/callee.ts';
-import { argumentInFrame } from '../../link/values/frames.ts';
-import type { Program } from '../../link/values/program.ts';
+import { argumentAt, argumentInFrame, projectCallees, type CallRef, type Program, type Ref } from '../../link/values/index.ts';
+import { isExponential, waitsOfCall } from '../../models/sleep/index.ts';
 import { calleeReturnValues } from './conditions/expressions.ts';
 import { withIndirectGrowth } from './delays/indirect-growth.ts';
-import { grows, mayShrink, worstShape, type Shape } from './delays/shape.ts';
 import { shapeOf } from './delays/shape-of.ts';
+import { grows, mayShrink, worstShape, type Shape } from './delays/shape.ts';
 import { boundOf } from './iterations/bound.ts';
 import type { Iteration } from './iterations/iteration.ts';
 import { loopIteration, loopPathsOf } from './loops/loop.ts';
+import { attemptsOf } from './policy/attempts.ts';
 import { cycleIteration } from './recursion/cycle-arguments.ts';
 import { cyclesIn } from './recursion/cycles.ts';
-import { attemptsOf } from './policy/attempts.ts';
 
 /** `isTimer`: the call schedules the next attempt, as `setTimeout(connect, ms)` does. Otherwise it is an awaited sleep. */
 export function pausePolicy(program: Program, pause: CallRef, isTimer: boolean): PausePolicy {

@@ -3,25 +3,21 @@
  * `while (running) { try { await poll(); await sleep(5000); } catch { log(); } }` skips its delay after a failure.
  * The failure path counts as a retry if it has no delay, or a backoff of its own. A constant delay may just be the polling interval.
  */
-import type { BindingId, CallEvent, Node, Span } from '../../extract/file-facts.ts';
-import { callsInBlock } from '../../link/ir/calls.ts';
-import { nodesIn } from '../../link/ir/nodes.ts';
-import { contains } from '../../link/ir/span.ts';
-import type { FileUnit } from '../../link/ir/unit.ts';
+import { callsInBlock, contains, nodesIn } from '../../link/ir/index.ts';
+import type { BindingId, CallEvent, FileUnit, Node, Span } from '../../link/ir/index.ts';
+import type { RetryConstruct } from '../../link/program-facts.ts';
+import { withLimitsAttributedTo } from '../../link/query/index.ts';
+import { namesInExpression, type Program } from '../../link/values/index.ts';
 import { reachOfCall } from '../../models/calls/index.ts';
 import { hasWait } from '../../models/sleep/index.ts';
-import type { RetryConstruct } from '../../link/program-facts.ts';
-import { withLimitsAttributedTo } from '../../link/query/truncation.ts';
-import type { Program } from '../../link/values/program.ts';
-import { namesInExpression } from '../../link/values/words.ts';
 import { findRetriedCalls, sourceCallsOf } from './attempts/retried-calls.ts';
 import { callIgnoringAwait } from './conditions/call-results.ts';
+import { failureKeywords, UNNAMED_FILTER } from './conditions/keywords.ts';
 import { testsOf, type Path } from './conditions/path.ts';
-import { UNNAMED_FILTER, failureKeywords } from './conditions/keywords.ts';
 import { rotatesEndpoint } from './loops/alternatives.ts';
 import { describeLoop } from './loops/describe-loop.ts';
 import { reopensAtOnce } from './loops/lifelong.ts';
-import { loopsIn, loopPathsOf, type Loop, type LoopPaths } from './loops/loop.ts';
+import { loopPathsOf, loopsIn, type Loop, type LoopPaths } from './loops/loop.ts';
 import { hasDelay, isImmediate } from './loops/path-predicates.ts';
 import { retryLoopsIn } from './loops/recognise-loop.ts';
 import { CONSUMING_METHODS, operationSameness } from './loops/same-operation.ts';

@@ -1,9 +1,6 @@
 /** Decides from the catalog's retry facts whether a library repeats a write whose attempt has timed out. */
-import { chainedCalls } from '../../link/ir/chained-calls.ts';
-import type { CallRef } from '../../link/values/abstract.ts';
-import type { OperationCallee } from '../../link/values/callee.ts';
-import { hasAutomaticIdempotencyKey } from '../../link/values/effect.ts';
-import type { Program } from '../../link/values/program.ts';
+import { chainedCalls } from '../../link/ir/index.ts';
+import { hasAutomaticIdempotencyKey, type CallRef, type OperationCallee, type Program } from '../../link/values/index.ts';
 import type { Resending } from '../deadlines/index.ts';
 import { libraryRetry } from './nested/library-layer.ts';
 import { configuredAttempts } from './options/attempt-limit.ts';

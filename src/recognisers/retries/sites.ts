@@ -1,9 +1,8 @@
 /** Collects the retries of a file from the recognisers of each form. README.md describes the steps. */
-import type { FileUnit } from '../../link/ir/unit.ts';
+import type { FileUnit } from '../../link/ir/index.ts';
 import type { Location, RetryConstruct } from '../../link/program-facts.ts';
-import { defineQuery } from '../../link/query/query.ts';
-import { withLimitsAttributedTo, inheritLimit, sitesAt } from '../../link/query/truncation.ts';
-import type { Program } from '../../link/values/program.ts';
+import { defineQuery, inheritLimit, sitesAt, withLimitsAttributedTo } from '../../link/query/index.ts';
+import type { Program } from '../../link/values/index.ts';
 import type { Path } from './conditions/path.ts';
 import { withInterceptedRequests } from './effects/client-uses.ts';
 import { safeFailureFlag } from './effects/effects.ts';

@@ -1,25 +1,18 @@
 /** Decides whether a retry runs only while the process starts. No request waits for it then, so the rules are more lenient. */
-import type { FunctionFacts, FunctionId, LoopRegion, Span } from '../../extract/file-facts.ts';
-import { callbackEdgeOf, callersOf, type CallEdge } from '../../link/callgraph/callers.ts';
-import { SHUTDOWN_FLAG, START_UP_FUNCTION } from '../../link/heuristics/retry-lifecycle.ts';
-import { atomsOf } from '../../link/ir/atoms.ts';
-import { callsNamed, isUsedAsPromise } from '../../link/ir/calls.ts';
-import { enclosing, functionBody } from '../../link/ir/enclosing.ts';
-import { nodesIn } from '../../link/ir/nodes.ts';
-import { variableReadBy } from '../../link/ir/same-value.ts';
-import type { FileUnit } from '../../link/ir/unit.ts';
-import { isStartUpRoot, timingOf, triggersOf } from '../../models/start-up/index.ts';
+import { callbackEdgeOf, callersOf, type CallEdge } from '../../link/callgraph/index.ts';
+import { SHUTDOWN_FLAG, START_UP_FUNCTION } from '../../link/heuristics/index.ts';
+import { atomsOf, callsNamed, enclosing, functionBody, isUsedAsPromise, nodesIn, variableReadBy } from '../../link/ir/index.ts';
+import type { FileUnit, FunctionFacts, FunctionId, LoopRegion, Span } from '../../link/ir/index.ts';
 import type { RetryConstruct } from '../../link/program-facts.ts';
-import { limits } from '../../link/query/limits.ts';
-import { defineQuery } from '../../link/query/query.ts';
-import { entriesIn } from '../../models/entries/entries.ts';
-import type { Program } from '../../link/values/program.ts';
-import { returnsOf } from '../../link/values/result.ts';
+import { defineQuery, limits } from '../../link/query/index.ts';
+import { returnsOf, type Program } from '../../link/values/index.ts';
+import { entriesIn } from '../../models/entries/index.ts';
+import { isStartUpRoot, timingOf, triggersOf } from '../../models/start-up/index.ts';
 import { sourceCallsOf } from './attempts/retried-calls.ts';
 import { asPropertyRead } from './conditions/expressions.ts';
 import { isRestartFunction } from './conditions/names.ts';
 import { isLifelong } from './loops/lifelong.ts';
-import { loopsIn, loopPathsOf } from './loops/loop.ts';
+import { loopPathsOf, loopsIn } from './loops/loop.ts';
 import { retryLoopsIn } from './loops/recognise-loop.ts';
 import { functionAtOffset, isInEventListener, isWithin } from './policy/nested-functions.ts';
 

@@ -1,15 +1,10 @@
 /** Where a server is created, and the calls that configure it. */
 import { serverFactories } from '../../catalog/index.ts';
-import type { CallEvent } from '../../extract/file-facts.ts';
-import { allUnits } from '../../link/callgraph/callers.ts';
-import { filesUsedBy } from '../../link/callgraph/used-files.ts';
-import { isTestOrMockPath } from '../../link/heuristics/unresolved-clients.ts';
-import { callsNamed } from '../../link/ir/calls.ts';
-import { rootOf } from '../../link/ir/operands.ts';
-import type { FileUnit } from '../../link/ir/unit.ts';
-import { defineQuery } from '../../link/query/query.ts';
-import type { CallRef } from '../../link/values/abstract.ts';
-import type { Program } from '../../link/values/program.ts';
+import { allUnits, filesUsedBy } from '../../link/callgraph/index.ts';
+import { isTestOrMockPath } from '../../link/heuristics/index.ts';
+import { callsNamed, rootOf, type CallEvent, type FileUnit } from '../../link/ir/index.ts';
+import { defineQuery } from '../../link/query/index.ts';
+import type { CallRef, Program } from '../../link/values/index.ts';
 
 /** The package, for `express()`, `Hapi.server(…)` or `new grpc.Server()`. */
 export function serverFrameworkOf(unit: FileUnit, call: CallEvent): string | undefined {

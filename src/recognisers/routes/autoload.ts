@@ -1,17 +1,9 @@
 /** `app.register(autoload, { dir })` registers the files of a directory. The rules are those of @fastify/autoload 6. */
 import { posix } from 'node:path';
 import type { LibraryFacts } from '../../catalog/schema.ts';
-import type { ValueId } from '../../extract/file-facts.ts';
-import { argumentIds, methodCalls } from '../../link/ir/calls.ts';
-import { literalProperty } from '../../link/ir/literals.ts';
-import { operands, rootOf } from '../../link/ir/operands.ts';
-import { append } from '../../link/ir/group-by.ts';
-import type { FileUnit } from '../../link/ir/unit.ts';
-import { defineQuery } from '../../link/query/query.ts';
-import { exceeds } from '../../link/query/truncation.ts';
-import { absent, type Abstract, type CallRef } from '../../link/values/abstract.ts';
-import { webFrameworksOf } from '../../link/values/frameworks.ts';
-import type { Program } from '../../link/values/program.ts';
+import { append, argumentIds, literalProperty, methodCalls, operands, rootOf, type FileUnit, type ValueId } from '../../link/ir/index.ts';
+import { defineQuery, exceeds } from '../../link/query/index.ts';
+import { absent, webFrameworksOf, type Abstract, type CallRef, type Program } from '../../link/values/index.ts';
 import { productionUnits } from './applications.ts';
 import { mountedIn, type Mount, type MountKey } from './mounts.ts';
 import { joinPaths, textsOf, UNRESOLVED_PATH, valueAt, writtenOption } from './path-texts.ts';

@@ -1,12 +1,8 @@
 /** The paths of a method under a route decorator. */
 import { posix } from 'node:path';
 import type { ArgumentPlace, LibraryFacts } from '../../catalog/schema.ts';
-import type { ClassFacts, FunctionFacts } from '../../extract/file-facts.ts';
-import { callsWithin } from '../../link/ir/calls.ts';
-import type { FileUnit } from '../../link/ir/unit.ts';
-import type { CallRef } from '../../link/values/abstract.ts';
-import { libraryCalleeOf, projectCallees } from '../../link/values/callee.ts';
-import type { Program } from '../../link/values/program.ts';
+import { callsWithin, type ClassFacts, type FileUnit, type FunctionFacts } from '../../link/ir/index.ts';
+import { libraryCalleeOf, projectCallees, type CallRef, type Program } from '../../link/values/index.ts';
 import { applicationCalls } from './applications.ts';
 import { isExcludedFromPrefix, modulePathsOf, versionPrefixesOf } from './nest.ts';
 import { joinPaths, textsAt, UNRESOLVED_PATH } from './path-texts.ts';

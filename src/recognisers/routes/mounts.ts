@@ -1,20 +1,11 @@
 /** Indexes the calls that mount a router, a plugin or a route object, by what they mount. */
 import type { LibraryFacts } from '../../catalog/schema.ts';
-import type { CallEvent, FunctionFacts, Value } from '../../extract/file-facts.ts';
-import { factsOf } from '../../link/callgraph/callers.ts';
-import { argumentId, argumentIds } from '../../link/ir/calls.ts';
-import { parameterIds } from '../../link/ir/functions.ts';
-import { rootOf } from '../../link/ir/operands.ts';
-import { append } from '../../link/ir/group-by.ts';
-import type { FileUnit } from '../../link/ir/unit.ts';
-import { defineQuery, programOrFile } from '../../link/query/query.ts';
-import { exceeds } from '../../link/query/truncation.ts';
-import { possibleValuesOf, type Abstract, type FunctionValue, type LibraryValue } from '../../link/values/abstract.ts';
-import { argument } from '../../link/values/arguments.ts';
-import { libraryCalleeOf } from '../../link/values/callee.ts';
-import { isRouter, originOf } from '../../link/values/frameworks.ts';
-import { moduleExportsValue } from '../../link/values/modules.ts';
-import type { Program } from '../../link/values/program.ts';
+import { factsOf } from '../../link/callgraph/index.ts';
+import { append, argumentId, argumentIds, parameterIds, rootOf } from '../../link/ir/index.ts';
+import type { CallEvent, FileUnit, FunctionFacts, Value } from '../../link/ir/index.ts';
+import { defineQuery, exceeds, programOrFile } from '../../link/query/index.ts';
+import { argument, isRouter, libraryCalleeOf, moduleExportsValue, originOf, possibleValuesOf } from '../../link/values/index.ts';
+import type { Abstract, FunctionValue, LibraryValue, Program } from '../../link/values/index.ts';
 import { callsInScope } from './applications.ts';
 import { textsAt, textsOf, valueAt, writtenOption } from './path-texts.ts';
 import { elementsOf, passedFor, registrationsOf, valueIn } from './registrations.ts';

@@ -1,20 +1,12 @@
 /** What an entry point serves: each method with its full path, a GraphQL field, or a tRPC procedure. */
 import type { LibraryFacts, RouteFacts } from '../../catalog/schema.ts';
-import { operationsIn } from '../../link/callgraph/search.ts';
-import { contains } from '../../link/ir/span.ts';
-import type { FileUnit } from '../../link/ir/unit.ts';
-import { entriesIn, type Entry } from '../../models/entries/entries.ts';
-import { decoratedFunctions } from '../../models/entries/handlers.ts';
-import { registersEachRoute } from '../../models/entries/route-objects.ts';
-import { routePaths } from '../../models/entries/route-paths.ts';
-import { possibleValuesOf, type CallRef } from '../../link/values/abstract.ts';
-import { libraryCalleeOf } from '../../link/values/callee.ts';
-import { chainOfRouter } from '../../link/values/frameworks.ts';
-import { calleeText } from '../../link/values/name.ts';
-import type { Program } from '../../link/values/program.ts';
+import { operationsIn } from '../../link/callgraph/index.ts';
+import { contains, type FileUnit } from '../../link/ir/index.ts';
+import { calleeText, chainOfRouter, libraryCalleeOf, possibleValuesOf, type CallRef, type Program } from '../../link/values/index.ts';
+import { decoratedFunctions, entriesIn, registersEachRoute, routePaths, type Entry } from '../../models/entries/index.ts';
 import { controllerPathsOf } from './controllers.ts';
 import { joinPaths, textsAt, textsOf, UNRESOLVED_PATH, valueAt } from './path-texts.ts';
-import { prefixesOfReceiver, prefixesOfMounted } from './prefixes.ts';
+import { prefixesOfMounted, prefixesOfReceiver } from './prefixes.ts';
 import { procedurePathsOf } from './procedures.ts';
 import { registrationsOf, valueIn, type Registration } from './registrations.ts';
 

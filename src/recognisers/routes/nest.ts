@@ -1,12 +1,7 @@
 /** What NestJS adds to the path of a controller, as in `RoutePathFactory` of @nestjs/core 12. */
-import type { ClassFacts, FunctionFacts } from '../../extract/file-facts.ts';
-import { append } from '../../link/ir/group-by.ts';
-import type { FileUnit } from '../../link/ir/unit.ts';
-import { defineQuery } from '../../link/query/query.ts';
-import { exceeds } from '../../link/query/truncation.ts';
-import { absent, type Abstract, type CallRef } from '../../link/values/abstract.ts';
-import { calleeText } from '../../link/values/name.ts';
-import type { Program } from '../../link/values/program.ts';
+import { append, type ClassFacts, type FileUnit, type FunctionFacts } from '../../link/ir/index.ts';
+import { defineQuery, exceeds } from '../../link/query/index.ts';
+import { absent, calleeText, type Abstract, type CallRef, type Program } from '../../link/values/index.ts';
 import { applicationCalls, callsInProgram } from './applications.ts';
 import { joinPaths, textsOf, UNRESOLVED_PATH, valueAt } from './path-texts.ts';
 import { elementsOf } from './registrations.ts';

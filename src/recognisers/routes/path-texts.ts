@@ -1,10 +1,8 @@
 /** Reads the paths that the arguments of a registration spell. */
 import type { ArgumentPlace } from '../../catalog/schema.ts';
-import type { ValueId } from '../../extract/file-facts.ts';
-import { exceeds, upToLimit } from '../../link/query/truncation.ts';
-import { absent, possibleValuesOf, type Abstract, type Ref } from '../../link/values/abstract.ts';
-import { optionAt } from '../../link/values/option-path.ts';
-import type { Program } from '../../link/values/program.ts';
+import type { ValueId } from '../../link/ir/index.ts';
+import { exceeds, upToLimit } from '../../link/query/index.ts';
+import { absent, optionAt, possibleValuesOf, type Abstract, type Program, type Ref } from '../../link/values/index.ts';
 import { elementsOf, passedFor, valueIn, type Registration } from './registrations.ts';
 
 /** Stands for a part of a path that could not be resolved. */

@@ -1,17 +1,19 @@
 /** The paths below which a router, a plugin or a route object is served. */
 import type { LibraryFacts } from '../../catalog/schema.ts';
-import { factsOf } from '../../link/callgraph/callers.ts';
+import { factsOf } from '../../link/callgraph/index.ts';
 import { search } from '../../link/dataflow/index.ts';
-import { rootOf } from '../../link/ir/operands.ts';
-import type { FileUnit } from '../../link/ir/unit.ts';
-import { defineQuery } from '../../link/query/query.ts';
-import { possibleValuesOf, type Abstract, type CallRef, type LibraryValue, type ParameterValue } from '../../link/values/abstract.ts';
-import { parameterPathKey } from '../../link/values/argument-search.ts';
-import { libraryCalleeOf } from '../../link/values/callee.ts';
-import { callPathOf } from '../../link/values/frames.ts';
-import { chainOfRouter, originOf } from '../../link/values/frameworks.ts';
-import { lineage } from '../../link/values/inheritance.ts';
-import type { Program } from '../../link/values/program.ts';
+import { rootOf, type FileUnit } from '../../link/ir/index.ts';
+import { defineQuery } from '../../link/query/index.ts';
+import {
+  callPathOf,
+  chainOfRouter,
+  libraryCalleeOf,
+  lineage,
+  originOf,
+  parameterPathKey,
+  possibleValuesOf,
+} from '../../link/values/index.ts';
+import type { Abstract, CallRef, LibraryValue, ParameterValue, Program } from '../../link/values/index.ts';
 import { serverFrameworkOf } from './applications.ts';
 import { autoloadMountsOf } from './autoload.ts';
 import { mountsOf, prefixSettersOf, type Mount, type MountKey } from './mounts.ts';

@@ -1,15 +1,11 @@
 /** The path of a tRPC procedure: its keys in the routers around it. */
 import type { LibraryFacts } from '../../catalog/schema.ts';
-import type { CallEvent } from '../../extract/file-facts.ts';
-import { operationsIn } from '../../link/callgraph/search.ts';
+import { operationsIn } from '../../link/callgraph/index.ts';
 import { search } from '../../link/dataflow/index.ts';
-import { append } from '../../link/ir/group-by.ts';
-import { defineQuery } from '../../link/query/query.ts';
-import { exceeds } from '../../link/query/truncation.ts';
-import { membersOf } from '../../models/entries/public-members.ts';
-import { possibleValuesOf, type Abstract } from '../../link/values/abstract.ts';
-import { argumentsFrom } from '../../link/values/arguments.ts';
-import type { Program } from '../../link/values/program.ts';
+import { append, type CallEvent } from '../../link/ir/index.ts';
+import { defineQuery, exceeds } from '../../link/query/index.ts';
+import { argumentsFrom, possibleValuesOf, type Abstract, type Program } from '../../link/values/index.ts';
+import { membersOf } from '../../models/entries/index.ts';
 import { productionUnits } from './applications.ts';
 
 /** A procedure or router, as a member of the router that `call` creates. */

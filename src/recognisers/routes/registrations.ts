@@ -1,18 +1,12 @@
 /** One call can register many things: it may stand in a loop over a table, or in a helper that has several callers. */
-import type { ValueId } from '../../extract/file-facts.ts';
-import { callersOf, factsOf, type FunctionRef } from '../../link/callgraph/callers.ts';
+import { callersOf, factsOf, type FunctionRef } from '../../link/callgraph/index.ts';
 import { sourcesOf } from '../../link/dataflow/index.ts';
-import { argumentIds } from '../../link/ir/calls.ts';
-import type { FileUnit } from '../../link/ir/unit.ts';
+import { argumentIds, type FileUnit, type ValueId } from '../../link/ir/index.ts';
+import { exceeds } from '../../link/query/index.ts';
+import { argument, calleeText, choose, constructionsOf, passedValues, possibleValuesOf } from '../../link/values/index.ts';
+import type { Abstract, CallRef, ParameterValue, Program, Ref } from '../../link/values/index.ts';
 import { arrayCallbackOf } from '../../models/calls/index.ts';
-import { exceeds } from '../../link/query/truncation.ts';
-import { membersOf } from '../../models/entries/public-members.ts';
-import { choose, possibleValuesOf, type Abstract, type CallRef, type ParameterValue, type Ref } from '../../link/values/abstract.ts';
-import { argument } from '../../link/values/arguments.ts';
-import { constructionsOf } from '../../link/values/constructions.ts';
-import { calleeText } from '../../link/values/name.ts';
-import { passedValues } from '../../link/values/passed-values.ts';
-import type { Program } from '../../link/values/program.ts';
+import { membersOf } from '../../models/entries/index.ts';
 
 /** One execution of a call. In a loop, `element` is the loop variable with its value. */
 export interface Registration extends CallRef {

@@ -1,17 +1,10 @@
 /** Code that has the shape of a route, and that was not recognised as an entry point. */
-import type { CallEvent, Span } from '../../extract/file-facts.ts';
-import { operationsIn } from '../../link/callgraph/search.ts';
-import { CONTROLLER_ACTION, ROUTE_DECORATOR } from '../../link/heuristics/entry-points.ts';
-import { argumentIds, callsNamed } from '../../link/ir/calls.ts';
-import { arrayElements } from '../../link/ir/literals.ts';
-import { contains } from '../../link/ir/span.ts';
-import type { FileUnit } from '../../link/ir/unit.ts';
-import { entriesIn } from '../../models/entries/entries.ts';
-import { libraryCalleeOf } from '../../link/values/callee.ts';
-import { isRouter } from '../../link/values/frameworks.ts';
-import type { Program } from '../../link/values/program.ts';
-import { passesHandler, ROUTE_METHODS, routeShapedCalls } from '../../link/values/router-parameters.ts';
-import { textOf } from '../../link/values/words.ts';
+import { operationsIn } from '../../link/callgraph/index.ts';
+import { CONTROLLER_ACTION, ROUTE_DECORATOR } from '../../link/heuristics/index.ts';
+import { argumentIds, arrayElements, callsNamed, contains, type CallEvent, type FileUnit, type Span } from '../../link/ir/index.ts';
+import { isRouter, libraryCalleeOf, passesHandler, ROUTE_METHODS, routeShapedCalls, textOf } from '../../link/values/index.ts';
+import type { Program } from '../../link/values/index.ts';
+import { entriesIn } from '../../models/entries/index.ts';
 import { routesWithoutHandler } from './names.ts';
 import { registrationsOf } from './registrations.ts';
 

@@ -4,19 +4,12 @@
  *     const limit = pLimit(10);
  *     export const rates = () => limit(() => fetch(url));
  */
-import type { CallEvent } from '../../extract/file-facts.ts';
-import { factsOf, functionOf, unitsInScope } from '../../link/callgraph/callers.ts';
-import { operationsIn } from '../../link/callgraph/search.ts';
-import { locate, type FileUnit } from '../../link/ir/unit.ts';
+import { factsOf, functionOf, operationsIn, unitsInScope } from '../../link/callgraph/index.ts';
+import { locate, type CallEvent, type FileUnit } from '../../link/ir/index.ts';
 import type { Safeguard } from '../../link/program-facts.ts';
-import { outgoingOfFunction } from '../../models/outgoing.ts';
-import { absent, possibleValuesOf, type CallRef } from '../../link/values/abstract.ts';
-import { argument } from '../../link/values/arguments.ts';
-import { libraryCalleeOf } from '../../link/values/callee.ts';
-import { isInfinite } from '../../link/values/infinite.ts';
-import { calleeText } from '../../link/values/name.ts';
-import type { Program } from '../../link/values/program.ts';
-import { isNullish } from '../../link/values/value-types.ts';
+import { absent, argument, calleeText, isInfinite, isNullish, libraryCalleeOf, possibleValuesOf } from '../../link/values/index.ts';
+import type { CallRef, Program } from '../../link/values/index.ts';
+import { outgoingOfFunction } from '../../models/summaries/index.ts';
 
 export function bulkheadsOf(program: Program, unit: FileUnit): readonly Safeguard[] {
   return operationsIn(program, unit, 'limit').flatMap(({ call, callee: { operation, on } }) => {

@@ -1,14 +1,8 @@
 /** Variables and fields that count: where they are written, and which function creates them. */
-import type { FunctionFacts, FunctionId, WriteEvent } from '../../extract/file-facts.ts';
-import { literalAt } from '../../link/ir/literals.ts';
-import { nodesIn } from '../../link/ir/nodes.ts';
-import { readsWriteTarget, variableReadBy } from '../../link/ir/same-value.ts';
-import { contains } from '../../link/ir/span.ts';
-import type { FileUnit } from '../../link/ir/unit.ts';
-import { defineLocalQuery } from '../../link/query/query.ts';
-import type { Ref } from '../../link/values/abstract.ts';
-import { frameOf } from '../../link/values/frames.ts';
-import type { Program } from '../../link/values/program.ts';
+import { contains, literalAt, nodesIn, readsWriteTarget, variableReadBy } from '../../link/ir/index.ts';
+import type { FileUnit, FunctionFacts, FunctionId, WriteEvent } from '../../link/ir/index.ts';
+import { defineLocalQuery } from '../../link/query/index.ts';
+import { frameOf, type Program, type Ref } from '../../link/values/index.ts';
 
 export interface Write {
   readonly unit: FileUnit;

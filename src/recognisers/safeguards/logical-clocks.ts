@@ -5,16 +5,12 @@
  *     clock = Math.max(clock, message.clock) + 1;
  *     this.clock[node] = Math.max(this.clock[node] ?? 0, other[node]);   // with `this.clock[this.id]++` elsewhere
  */
-import type { CallEvent, Span, ValueId } from '../../extract/file-facts.ts';
 import { flowsFrom } from '../../link/dataflow/index.ts';
-import { CAUSAL_CLOCK_NAME } from '../../link/heuristics/safeguards.ts';
-import { argumentId, argumentIds, methodCalls } from '../../link/ir/calls.ts';
-import { enclosingClassName } from '../../link/ir/class-around.ts';
-import { isLiteral } from '../../link/ir/literals.ts';
-import { EXPRESSION } from '../../link/ir/operands.ts';
-import { locate, type FileUnit } from '../../link/ir/unit.ts';
+import { CAUSAL_CLOCK_NAME } from '../../link/heuristics/index.ts';
+import { argumentId, argumentIds, enclosingClassName, EXPRESSION, isLiteral, locate, methodCalls } from '../../link/ir/index.ts';
+import type { CallEvent, FileUnit, Span, ValueId } from '../../link/ir/index.ts';
 import type { Safeguard } from '../../link/program-facts.ts';
-import { variableNamesOf } from '../../link/values/words.ts';
+import { variableNamesOf } from '../../link/values/index.ts';
 import { writesIn } from './counters.ts';
 
 /** `name = value`, `name[key] = value` or `name.set(key, value)`. */

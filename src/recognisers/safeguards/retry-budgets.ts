@@ -5,26 +5,13 @@
  *     setInterval(() => { budget = 20; }, 10_000);
  *     const load = () => pRetry(send, { shouldRetry: () => budget-- > 0 });
  */
-import type { Block, FunctionFacts, Node, ValueId } from '../../extract/file-facts.ts';
-import { factsOf } from '../../link/callgraph/callers.ts';
+import { factsOf } from '../../link/callgraph/index.ts';
 import { flowsFrom, sourcesOf } from '../../link/dataflow/index.ts';
-import { BUDGET_NAME } from '../../link/heuristics/safeguards.ts';
-import { atomsOf, type Atom } from '../../link/ir/atoms.ts';
-import { callsInBlock } from '../../link/ir/calls.ts';
-import { functionBody } from '../../link/ir/enclosing.ts';
-import { guardsOf } from '../../link/ir/guards.ts';
-import { nodesIn } from '../../link/ir/nodes.ts';
-import { EXPRESSION } from '../../link/ir/operands.ts';
-import { readsWriteTarget } from '../../link/ir/same-value.ts';
-import { contains } from '../../link/ir/span.ts';
-import type { FileUnit } from '../../link/ir/unit.ts';
+import { BUDGET_NAME } from '../../link/heuristics/index.ts';
+import { atomsOf, callsInBlock, contains, EXPRESSION, functionBody, guardsOf, nodesIn, readsWriteTarget } from '../../link/ir/index.ts';
+import type { Atom, Block, FileUnit, FunctionFacts, Node, ValueId } from '../../link/ir/index.ts';
 import type { RetryConstruct, Safeguard } from '../../link/program-facts.ts';
-import { possibleValuesOf } from '../../link/values/abstract.ts';
-import { projectCallees } from '../../link/values/callee.ts';
-import { isInfinite } from '../../link/values/infinite.ts';
-import { calleeText } from '../../link/values/name.ts';
-import type { Program } from '../../link/values/program.ts';
-import { awaitedCall } from '../../link/values/words.ts';
+import { awaitedCall, calleeText, isInfinite, possibleValuesOf, projectCallees, type Program } from '../../link/values/index.ts';
 import { counterAt, directionOf, type Counter, type Write } from './counters.ts';
 import { callAt, gatesOf, predicateGate, spanOf, type Gate } from './retry-gates.ts';
 

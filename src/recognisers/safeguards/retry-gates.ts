@@ -1,16 +1,8 @@
 /** The conditions under which a retry makes another attempt. */
-import type { Block, CallEvent, LoopRegion, Span } from '../../extract/file-facts.ts';
-import type { Atom } from '../../link/ir/atoms.ts';
-import { functionBody } from '../../link/ir/enclosing.ts';
-import { conditionsKnownAt, stepsIn } from '../../link/ir/guards.ts';
-import { isLiteral } from '../../link/ir/literals.ts';
-import { nodesIn } from '../../link/ir/nodes.ts';
-import { contains } from '../../link/ir/span.ts';
-import type { FileUnit } from '../../link/ir/unit.ts';
+import { conditionsKnownAt, contains, functionBody, isLiteral, nodesIn, stepsIn } from '../../link/ir/index.ts';
+import type { Atom, Block, CallEvent, FileUnit, LoopRegion, Span } from '../../link/ir/index.ts';
 import type { RetryConstruct } from '../../link/program-facts.ts';
-import type { Frame, FunctionValue } from '../../link/values/abstract.ts';
-import { optionAt } from '../../link/values/option-path.ts';
-import type { Program } from '../../link/values/program.ts';
+import { optionAt, type Frame, type FunctionValue, type Program } from '../../link/values/index.ts';
 import { optionSites } from '../retries/index.ts';
 
 /** Code that decides whether another attempt is made. */

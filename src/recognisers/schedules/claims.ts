@@ -1,22 +1,22 @@
 /** The locks and claims behind a call. Each function is summarised once, however many paths lead to it. */
-import { defineSummary } from '../../link/callgraph/summary.ts';
-import { callsRunNow, awaitsUnresolved } from '../../models/calls/index.ts';
-import { limits } from '../../link/query/limits.ts';
-import { defineQuery } from '../../link/query/query.ts';
-import { BEFORE_NOW, SKIPS_LOCKED_ROWS, TRIES_LOCK } from '../../link/sql/claims.ts';
-import { setClauses } from '../../link/sql/clauses.ts';
-import { SESSION_CONTROL } from '../../link/sql/verbs.ts';
-import { columnTestsOf } from '../../models/side-effects/statements/column-tests.ts';
-import { isPopCommand } from '../../models/side-effects/requests/harmless-duplicates.ts';
-import { constant, NOTHING, REJECTED } from '../../models/side-effects/results/miss-values.ts';
-import { claimOf, type Claim } from '../../models/side-effects/results/miss.ts';
-import { calleesAt } from '../../models/side-effects/reached.ts';
-import { sideEffectOf, type SideEffect } from '../../models/side-effects/side-effect.ts';
-import { savesWithVersion } from '../../models/side-effects/statements/versions.ts';
-import { isUnresolvedCallee } from '../../models/unresolved-clients.ts';
-import type { CallRef } from '../../link/values/abstract.ts';
-import { projectCallees, type Callee } from '../../link/values/callee.ts';
-import type { Program } from '../../link/values/program.ts';
+import { defineSummary } from '../../link/callgraph/index.ts';
+import { defineQuery, limits } from '../../link/query/index.ts';
+import { BEFORE_NOW, SESSION_CONTROL, setClauses, SKIPS_LOCKED_ROWS, TRIES_LOCK } from '../../link/sql/index.ts';
+import { projectCallees, type Callee, type CallRef, type Program } from '../../link/values/index.ts';
+import { awaitsUnresolved, callsRunNow } from '../../models/calls/index.ts';
+import {
+  calleesAt,
+  claimOf,
+  columnTestsOf,
+  constant,
+  isPopCommand,
+  NOTHING,
+  REJECTED,
+  savesWithVersion,
+  sideEffectOf,
+} from '../../models/side-effects/index.ts';
+import type { Claim, SideEffect } from '../../models/side-effects/index.ts';
+import { isUnresolvedCallee } from '../../models/summaries/index.ts';
 import { primitiveAt } from '../locks/index.ts';
 import { differsPerReplica, insertsOwnKey } from './per-process-work.ts';
 

@@ -1,23 +1,21 @@
 /** Locks, claims and leader tests that confine a call to one replica. */
-import type { CallEvent, FunctionId, ValueId } from '../../extract/file-facts.ts';
 import { callsBehind, sourcesOf } from '../../link/dataflow/index.ts';
-import { isReleaseName } from '../../link/heuristics/lock-releases.ts';
-import { SINGLE_RUNNER_WORDS, INSTANCE_SETTING, LEADER_TEST } from '../../link/heuristics/schedules.ts';
-import { spacedWords } from '../../link/heuristics/tokenise.ts';
-import { argumentIds, callsWithin, enclosingCallbackCalls, hasCallback } from '../../link/ir/calls.ts';
-import { dominates } from '../../link/ir/dominance.ts';
-import { enclosing } from '../../link/ir/enclosing.ts';
-import { parameterIds } from '../../link/ir/functions.ts';
-import { withoutNegation } from '../../link/ir/negation.ts';
-import type { FileUnit } from '../../link/ir/unit.ts';
+import { INSTANCE_SETTING, isReleaseName, LEADER_TEST, SINGLE_RUNNER_WORDS, spacedWords } from '../../link/heuristics/index.ts';
+import {
+  argumentIds,
+  callsWithin,
+  dominates,
+  enclosing,
+  enclosingCallbackCalls,
+  hasCallback,
+  parameterIds,
+  withoutNegation,
+} from '../../link/ir/index.ts';
+import type { CallEvent, FileUnit, FunctionId, ValueId } from '../../link/ir/index.ts';
+import { defineQuery } from '../../link/query/index.ts';
+import { calleeOf, calleeText, projectCallees, type CallRef, type Program } from '../../link/values/index.ts';
 import { callsRunNow } from '../../models/calls/index.ts';
-import { defineQuery } from '../../link/query/query.ts';
-import { mayPrecede } from '../../models/side-effects/holds/hold-order.ts';
-import { claimMissStops, type Claim } from '../../models/side-effects/results/miss.ts';
-import type { CallRef } from '../../link/values/abstract.ts';
-import { calleeOf, projectCallees } from '../../link/values/callee.ts';
-import { calleeText } from '../../link/values/name.ts';
-import type { Program } from '../../link/values/program.ts';
+import { claimMissStops, mayPrecede, type Claim } from '../../models/side-effects/index.ts';
 import { primitiveAt, releasesDirectly } from '../locks/index.ts';
 import { claimsOfCall, locksOwnKey, traits } from './claims.ts';
 import { DATA, dataOf, guardsAt, localSources, namesOf, testsAt } from './inputs.ts';

@@ -1,14 +1,9 @@
 /** The values that decide whether a call runs, and with what. */
-import type { CallEvent, ValueId } from '../../extract/file-facts.ts';
-import { argumentIds } from '../../link/ir/calls.ts';
 import { sourcesOf } from '../../link/dataflow/index.ts';
-import { spacedWords } from '../../link/heuristics/tokenise.ts';
-import { functionBody } from '../../link/ir/enclosing.ts';
-import { conditionsUpTo, guardsOf, type Guard } from '../../link/ir/guards.ts';
-import { CONTENTS, EXPRESSION, type Edges } from '../../link/ir/operands.ts';
-import type { FileUnit } from '../../link/ir/unit.ts';
-import type { CallRef } from '../../link/values/abstract.ts';
-import { variableNamesOf } from '../../link/values/words.ts';
+import { spacedWords } from '../../link/heuristics/index.ts';
+import { argumentIds, conditionsUpTo, CONTENTS, EXPRESSION, functionBody, guardsOf } from '../../link/ir/index.ts';
+import type { CallEvent, Edges, FileUnit, Guard, ValueId } from '../../link/ir/index.ts';
+import { variableNamesOf, type CallRef } from '../../link/values/index.ts';
 
 export const DATA: Edges = [...EXPRESSION, ...CONTENTS, 'element', 'rest'];
 

@@ -1,23 +1,12 @@
 /** Work that each process has to do for itself: flushing its buffer, its heartbeat, its metrics. */
-import type { ValueId } from '../../extract/file-facts.ts';
 import { search } from '../../link/dataflow/index.ts';
-import { PER_PROCESS_WORK, PROCESS_IDENTITY, UNREPEATABLE_VALUE } from '../../link/heuristics/schedules.ts';
-import { spacedWords } from '../../link/heuristics/tokenise.ts';
-import { argumentId, methodCalls } from '../../link/ir/calls.ts';
-import { callsOnReceiver } from '../../link/ir/lookups.ts';
-import { operands } from '../../link/ir/operands.ts';
-import { isSameSyntax } from '../../link/ir/same.ts';
+import { PER_PROCESS_WORK, PROCESS_IDENTITY, spacedWords, UNREPEATABLE_VALUE } from '../../link/heuristics/index.ts';
+import { argumentId, callsOnReceiver, isSameSyntax, methodCalls, operands, type ValueId } from '../../link/ir/index.ts';
+import { insertedValues } from '../../link/sql/index.ts';
+import { calleeText, fieldsOf, projectCallees, refKeys, type CallRef, type Program, type Ref } from '../../link/values/index.ts';
 import { readingTakenBy } from '../../models/clock/index.ts';
-import { insertedValues } from '../../link/sql/clauses.ts';
-import { boundSql } from '../../models/bound-sql.ts';
-import type { SideEffect } from '../../models/side-effects/side-effect.ts';
-import { passedValue } from '../../models/side-effects/statements/callback-uses.ts';
-import type { CallRef, Ref } from '../../link/values/abstract.ts';
-import { projectCallees } from '../../link/values/callee.ts';
-import { fieldsOf } from '../../link/values/fields.ts';
-import { calleeText } from '../../link/values/name.ts';
-import type { Program } from '../../link/values/program.ts';
-import { refKeys } from '../../link/values/ref-keys.ts';
+import { passedValue, type SideEffect } from '../../models/side-effects/index.ts';
+import { boundSql } from '../../models/summaries/index.ts';
 import { primitiveAt } from '../locks/index.ts';
 import { dataOf, localSources, namesOf } from './inputs.ts';
 

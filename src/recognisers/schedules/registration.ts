@@ -1,10 +1,9 @@
 /** Whether every replica starts a schedule. */
-import { functionOf } from '../../link/callgraph/callers.ts';
+import { functionOf } from '../../link/callgraph/index.ts';
+import { exceeds } from '../../link/query/index.ts';
+import type { CallRef, Program } from '../../link/values/index.ts';
 import { settlesAwaitedPromise } from '../../models/calls/index.ts';
 import { isStartUpRoot, timingOf, triggersOf } from '../../models/start-up/index.ts';
-import { exceeds } from '../../link/query/truncation.ts';
-import type { CallRef } from '../../link/values/abstract.ts';
-import type { Program } from '../../link/values/program.ts';
 import { dependsOnSetting } from './exclusion.ts';
 
 export interface Registration {

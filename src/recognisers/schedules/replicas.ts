@@ -1,7 +1,7 @@
 /** Finds the replicated service that runs a file. */
 import type { Replicas, ServiceScale } from '../../link/program-facts.ts';
-import { defineQuery } from '../../link/query/query.ts';
-import type { Program } from '../../link/values/program.ts';
+import { defineQuery } from '../../link/query/index.ts';
+import type { Program } from '../../link/values/index.ts';
 import { filesUsedBy } from '../topology/index.ts';
 
 const servicesOf = defineQuery((_program: Program, read: () => readonly ServiceScale[]): readonly ServiceScale[] => read());

@@ -1,22 +1,22 @@
 /** What a second replica would duplicate of each schedule's work. */
-import type { CallEvent, Span } from '../../extract/file-facts.ts';
-import { factsOf } from '../../link/callgraph/callers.ts';
-import { DEDUPLICATION_OPTION, SINGLE_RUNNER_WORDS, PER_PROCESS_WORK } from '../../link/heuristics/schedules.ts';
-import { spacedWords } from '../../link/heuristics/tokenise.ts';
-import { locate, type FileUnit } from '../../link/ir/unit.ts';
-import { callsRunNow, firstUnresolvedCall } from '../../models/calls/index.ts';
+import { factsOf } from '../../link/callgraph/index.ts';
+import { DEDUPLICATION_OPTION, PER_PROCESS_WORK, SINGLE_RUNNER_WORDS, spacedWords } from '../../link/heuristics/index.ts';
+import { locate, type CallEvent, type FileUnit, type Span } from '../../link/ir/index.ts';
 import type { ScheduledWork, ScheduleSite } from '../../link/program-facts.ts';
-import { sitesAt } from '../../link/query/truncation.ts';
-import { schedulesIn, type Schedule } from '../../models/entries/schedules.ts';
-import { mostHarmful, repeatedWriteOf } from '../../models/side-effects/harm.ts';
-import { functionNames, sideEffectsOfCalls, type ReachedEffect } from '../../models/side-effects/reached.ts';
-import { harmOfRepeating } from '../../models/side-effects/repeat-harm.ts';
-import { enclosingFunctionAsAttempt } from '../../models/side-effects/requests/fresh-values.ts';
-import { addressText } from '../../models/side-effects/requests/safe-posts.ts';
-import type { Abstract, CallRef } from '../../link/values/abstract.ts';
-import { optionsArgument } from '../../link/values/arguments.ts';
-import { calleeText } from '../../link/values/name.ts';
-import type { Program } from '../../link/values/program.ts';
+import { sitesAt } from '../../link/query/index.ts';
+import { calleeText, optionsArgument, type Abstract, type CallRef, type Program } from '../../link/values/index.ts';
+import { callsRunNow, firstUnresolvedCall } from '../../models/calls/index.ts';
+import { schedulesIn, type Schedule } from '../../models/entries/index.ts';
+import {
+  addressText,
+  enclosingFunctionAsAttempt,
+  functionNames,
+  harmOfRepeating,
+  mostHarmful,
+  repeatedWriteOf,
+  sideEffectsOfCalls,
+  type ReachedEffect,
+} from '../../models/side-effects/index.ts';
 import { isClaim } from './claims.ts';
 import { isExclusive, possibleExclusion, runsCallbackExclusively } from './exclusion.ts';
 import { dataOf, localSources, namesOf, withEnclosingCalls } from './inputs.ts';

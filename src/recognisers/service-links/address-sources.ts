@@ -1,24 +1,31 @@
 /** Follows an address back through wrappers, fields and configuration objects, and collects the names and literals on each path. */
-import type { CallEvent, Value, ValueId } from '../../extract/file-facts.ts';
-import { argumentId, argumentIds } from '../../link/ir/calls.ts';
-import { callersOf } from '../../link/callgraph/callers.ts';
+import { callersOf } from '../../link/callgraph/index.ts';
 import { search } from '../../link/dataflow/index.ts';
-import type { AddressSource } from '../../link/facts/service-links.ts';
-import { VARIABLE_NAME } from '../../link/heuristics/environment-files.ts';
-import { LINK_OPTION, ADDRESS_SETTING_GETTER, SETTING_NAME, TARGET_OPTION, URL_BUILDER } from '../../link/heuristics/service-links.ts';
-import { spacedWords } from '../../link/heuristics/tokenise.ts';
-import { returnsOf } from '../../link/ir/exits.ts';
-import { ALIAS, operands } from '../../link/ir/operands.ts';
-import { locate } from '../../link/ir/unit.ts';
+import {
+  ADDRESS_SETTING_GETTER,
+  LINK_OPTION,
+  SETTING_NAME,
+  spacedWords,
+  TARGET_OPTION,
+  URL_BUILDER,
+  VARIABLE_NAME,
+} from '../../link/heuristics/index.ts';
+import type { AddressSource } from '../../link/index.ts';
+import { ALIAS, argumentId, argumentIds, locate, operands, returnsOf } from '../../link/ir/index.ts';
+import type { CallEvent, Value, ValueId } from '../../link/ir/index.ts';
 import type { Location } from '../../link/program-facts.ts';
-import { limits } from '../../link/query/limits.ts';
-import { possibleValuesOf, type Abstract, type CallRef, type Ref } from '../../link/values/abstract.ts';
-import { callees } from '../../link/values/callee.ts';
-import { injectedFieldAt } from '../../link/values/injected-field.ts';
-import { calleeText } from '../../link/values/name.ts';
-import type { Program } from '../../link/values/program.ts';
-import { refKeys } from '../../link/values/ref-keys.ts';
-import { variableNamesOf, textOf, namesInChain } from '../../link/values/words.ts';
+import { limits } from '../../link/query/index.ts';
+import {
+  callees,
+  calleeText,
+  injectedFieldAt,
+  namesInChain,
+  possibleValuesOf,
+  refKeys,
+  textOf,
+  variableNamesOf,
+} from '../../link/values/index.ts';
+import type { Abstract, CallRef, Program, Ref } from '../../link/values/index.ts';
 import { isDataOrigin } from './data-origin.ts';
 import { constructorCalls, memberValues } from './injection.ts';
 

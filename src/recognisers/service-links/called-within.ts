@@ -1,9 +1,8 @@
 /** Tells which of the services that import a shared file run a given part of it. */
-import { callbackEdgeOf, callersOf, factsOf, functionOf, type FunctionRef } from '../../link/callgraph/callers.ts';
+import { callbackEdgeOf, callersOf, factsOf, functionOf, type FunctionRef } from '../../link/callgraph/index.ts';
 import { search } from '../../link/dataflow/index.ts';
-import type { FileUnit } from '../../link/ir/unit.ts';
-import type { CallRef } from '../../link/values/abstract.ts';
-import type { Program } from '../../link/values/program.ts';
+import type { FileUnit } from '../../link/ir/index.ts';
+import type { CallRef, Program } from '../../link/values/index.ts';
 
 /** Whether a chain of callers that starts in another of these files stays within them. Undefined if no other file calls the code. */
 export function isCalledWithin(

@@ -1,14 +1,11 @@
 /** Reads the name of a topic, pattern or RPC service so that both ends spell it alike. */
-import { callersOf, factsOf, functionOf } from '../../link/callgraph/callers.ts';
-import type { Contract } from '../../link/facts/service-links.ts';
-import { VARIABLE_NAME } from '../../link/heuristics/environment-files.ts';
-import { locate } from '../../link/ir/unit.ts';
-import { limits } from '../../link/query/limits.ts';
-import { possibleValuesOf, type Abstract, type CallRef, type Frame, type FunctionValue, type Ref } from '../../link/values/abstract.ts';
-import { argument } from '../../link/values/arguments.ts';
-import { callees } from '../../link/values/callee.ts';
-import type { Program } from '../../link/values/program.ts';
-import { textOf } from '../../link/values/words.ts';
+import { callersOf, factsOf, functionOf } from '../../link/callgraph/index.ts';
+import { VARIABLE_NAME } from '../../link/heuristics/index.ts';
+import type { Contract } from '../../link/index.ts';
+import { locate } from '../../link/ir/index.ts';
+import { limits } from '../../link/query/index.ts';
+import { argument, callees, possibleValuesOf, textOf } from '../../link/values/index.ts';
+import type { Abstract, CallRef, Frame, FunctionValue, Program, Ref } from '../../link/values/index.ts';
 
 /** `'created'`, `{ cmd: 'sum' }`, `Subjects.Created` of an installed package, `config.get('TOPIC_NAME')`, or a list of them. */
 export function namesAt(program: Program, ref: Ref | 'spread' | undefined): readonly string[] {

@@ -1,10 +1,7 @@
 /** Tells an address that comes from a request, a message or a store from one that the system is configured with. */
-import type { CallEvent, Value } from '../../extract/file-facts.ts';
-import { APPLICATION_OBJECT, DATA_READ, SETTING_NAME } from '../../link/heuristics/service-links.ts';
-import { spacedWords } from '../../link/heuristics/tokenise.ts';
-import type { Ref } from '../../link/values/abstract.ts';
-import { callees } from '../../link/values/callee.ts';
-import type { Program } from '../../link/values/program.ts';
+import { APPLICATION_OBJECT, DATA_READ, SETTING_NAME, spacedWords } from '../../link/heuristics/index.ts';
+import type { CallEvent, Value } from '../../link/ir/index.ts';
+import { callees, type Program, type Ref } from '../../link/values/index.ts';
 
 /** Whether a value that cannot be followed further is data: the `req` of `req.body.config.url`, or `await tenants.findOne()`. */
 export function isDataOrigin(program: Program, ref: Ref, path: readonly string[]): boolean {

@@ -1,12 +1,7 @@
 /** The constructor calls and initialisers that fill the fields of a class. */
-import type { ClassId } from '../../extract/file-facts.ts';
-import { allUnits } from '../../link/callgraph/callers.ts';
-import { returnsOf } from '../../link/ir/exits.ts';
-import type { FileUnit } from '../../link/ir/unit.ts';
-import type { CallRef, Ref } from '../../link/values/abstract.ts';
-import { constructionsOf } from '../../link/values/constructions.ts';
-import { classAt } from '../../link/values/inheritance.ts';
-import type { Program } from '../../link/values/program.ts';
+import { allUnits } from '../../link/callgraph/index.ts';
+import { returnsOf, type ClassId, type FileUnit } from '../../link/ir/index.ts';
+import { classAt, constructionsOf, type CallRef, type Program, type Ref } from '../../link/values/index.ts';
 
 /** `new Client(url)`, and `super(url)` in its subclasses. */
 export function constructorCalls(program: Program, home: FileUnit, id: ClassId): readonly CallRef[] {

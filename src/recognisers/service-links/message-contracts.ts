@@ -1,14 +1,8 @@
 /** The ends of messages that the topics of publishers and consumers do not join by themselves. */
-import type { CallEvent } from '../../extract/file-facts.ts';
-import type { Contract } from '../../link/facts/service-links.ts';
-import { LISTENER_CLASS, PUBLISHER_CLASS, TOPIC_FIELD } from '../../link/heuristics/service-links.ts';
-import { callsNamed } from '../../link/ir/calls.ts';
-import { locate, type FileUnit } from '../../link/ir/unit.ts';
-import type { CallRef } from '../../link/values/abstract.ts';
-import { argument, argumentRef } from '../../link/values/arguments.ts';
-import { callees } from '../../link/values/callee.ts';
-import { injectedFieldAt } from '../../link/values/injected-field.ts';
-import type { Program } from '../../link/values/program.ts';
+import { LISTENER_CLASS, PUBLISHER_CLASS, TOPIC_FIELD } from '../../link/heuristics/index.ts';
+import type { Contract } from '../../link/index.ts';
+import { callsNamed, locate, type CallEvent, type FileUnit } from '../../link/ir/index.ts';
+import { argument, argumentRef, callees, injectedFieldAt, type CallRef, type Program } from '../../link/values/index.ts';
 import { memberRef } from '../retries/index.ts';
 import { namesAt, throughWrappers, type ContractTerms } from './contract-names.ts';
 import { queueClassContractsIn } from './queue-classes.ts';

@@ -1,16 +1,9 @@
 /** Jobs that are added through a class which stands for one queue. */
-import type { ClassFacts } from '../../extract/file-facts.ts';
-import { callersOf, type CallEdge } from '../../link/callgraph/callers.ts';
-import { operationsIn } from '../../link/callgraph/search.ts';
+import { callersOf, operationsIn, type CallEdge } from '../../link/callgraph/index.ts';
 import { search } from '../../link/dataflow/index.ts';
-import type { Contract } from '../../link/facts/service-links.ts';
-import { classAround } from '../../link/ir/class-around.ts';
-import type { FileUnit } from '../../link/ir/unit.ts';
-import type { CallRef } from '../../link/values/abstract.ts';
-import { argumentRef } from '../../link/values/arguments.ts';
-import { callees } from '../../link/values/callee.ts';
-import { lineage } from '../../link/values/inheritance.ts';
-import type { Program } from '../../link/values/program.ts';
+import type { Contract } from '../../link/index.ts';
+import { classAround, type ClassFacts, type FileUnit } from '../../link/ir/index.ts';
+import { argumentRef, callees, lineage, type CallRef, type Program } from '../../link/values/index.ts';
 import { contractOf, namesAt, readingsOf, wrapperOf, type ContractTerms } from './contract-names.ts';
 
 interface OwnedQueue {

@@ -1,13 +1,9 @@
 /** The gRPC services and tRPC routers that a file serves or calls. */
-import type { CallEvent, Span, ValueId } from '../../extract/file-facts.ts';
-import { operationsIn } from '../../link/callgraph/search.ts';
-import type { Contract } from '../../link/facts/service-links.ts';
-import { GRPC_CREDENTIALS, GRPC_DECORATOR, GRPC_PACKAGE, TRPC_ADAPTER, TRPC_CLIENT } from '../../link/heuristics/service-links.ts';
-import { argumentId, callsNamed } from '../../link/ir/calls.ts';
-import { locate, type FileUnit } from '../../link/ir/unit.ts';
-import { argument } from '../../link/values/arguments.ts';
-import type { Program } from '../../link/values/program.ts';
-import { namesInChain } from '../../link/values/words.ts';
+import { operationsIn } from '../../link/callgraph/index.ts';
+import { GRPC_CREDENTIALS, GRPC_DECORATOR, GRPC_PACKAGE, TRPC_ADAPTER, TRPC_CLIENT } from '../../link/heuristics/index.ts';
+import type { Contract } from '../../link/index.ts';
+import { argumentId, callsNamed, locate, type CallEvent, type FileUnit, type Span, type ValueId } from '../../link/ir/index.ts';
+import { argument, namesInChain, type Program } from '../../link/values/index.ts';
 import { clientOf } from '../deadlines/index.ts';
 
 export function rpcContractsIn(program: Program, unit: FileUnit): readonly Contract[] {

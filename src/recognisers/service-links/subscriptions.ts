@@ -1,11 +1,7 @@
 /** Subscriptions that code creates on SNS and Google Pub/Sub. */
-import type { CodeSubscription } from '../../link/facts/service-links.ts';
-import { callsNamed } from '../../link/ir/calls.ts';
-import type { FileUnit } from '../../link/ir/unit.ts';
-import type { CallRef } from '../../link/values/abstract.ts';
-import { argument, argumentRef } from '../../link/values/arguments.ts';
-import { callees } from '../../link/values/callee.ts';
-import type { Program } from '../../link/values/program.ts';
+import type { CodeSubscription } from '../../link/index.ts';
+import { callsNamed, type FileUnit } from '../../link/ir/index.ts';
+import { argument, argumentRef, callees, type CallRef, type Program } from '../../link/values/index.ts';
 import { memberRef } from '../retries/index.ts';
 import { namesAt, readingsOf, type ContractTerms } from './contract-names.ts';
 

@@ -1,16 +1,10 @@
 /** The places where an address is used: requests, proxies, federation gateways and servers. A setting that reaches none joins nothing. */
 import type { Category } from '../../catalog/schema.ts';
-import type { ValueId } from '../../extract/file-facts.ts';
-import { operationsIn } from '../../link/callgraph/search.ts';
-import type { AddressSource } from '../../link/facts/service-links.ts';
-import { API_CLIENT_FACTORY, HTTP_REQUEST, PROXY_PACKAGE, SUBGRAPH_LIST } from '../../link/heuristics/service-links.ts';
-import { argumentId, callsNamed } from '../../link/ir/calls.ts';
-import { rootOf } from '../../link/ir/operands.ts';
-import { locate, type FileUnit } from '../../link/ir/unit.ts';
-import type { CallRef, Ref } from '../../link/values/abstract.ts';
-import { callees } from '../../link/values/callee.ts';
-import { calleeText } from '../../link/values/name.ts';
-import type { Program } from '../../link/values/program.ts';
+import { operationsIn } from '../../link/callgraph/index.ts';
+import { API_CLIENT_FACTORY, HTTP_REQUEST, PROXY_PACKAGE, SUBGRAPH_LIST } from '../../link/heuristics/index.ts';
+import type { AddressSource } from '../../link/index.ts';
+import { argumentId, callsNamed, locate, rootOf, type FileUnit, type ValueId } from '../../link/ir/index.ts';
+import { callees, calleeText, type CallRef, type Program, type Ref } from '../../link/values/index.ts';
 import { clientOf } from '../deadlines/index.ts';
 import { addressSources, EACH } from './address-sources.ts';
 

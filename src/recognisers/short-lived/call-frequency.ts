@@ -1,21 +1,12 @@
 /** Whether a call runs once, or each time that an entry point does. */
-import type { FunctionFacts, Value, ValueId } from '../../extract/file-facts.ts';
-import { callersOf, unitsInScope } from '../../link/callgraph/callers.ts';
-import { transitiveCallers } from '../../link/callgraph/traverse.ts';
+import { callersOf, transitiveCallers, unitsInScope } from '../../link/callgraph/index.ts';
 import { flowsFrom } from '../../link/dataflow/index.ts';
-import { enclosing, functionBody } from '../../link/ir/enclosing.ts';
-import { guardsOf } from '../../link/ir/guards.ts';
-import { EXPRESSION } from '../../link/ir/operands.ts';
-import { locate, type FileUnit } from '../../link/ir/unit.ts';
+import { enclosing, EXPRESSION, functionBody, guardsOf, locate } from '../../link/ir/index.ts';
+import type { FileUnit, FunctionFacts, Value, ValueId } from '../../link/ir/index.ts';
 import type { Location, Unknown } from '../../link/program-facts.ts';
-import { limits } from '../../link/query/limits.ts';
-import { defineQuery, programOrFile } from '../../link/query/query.ts';
-import { functionsDeployedFrom } from '../../models/entries/deployed-functions.ts';
-import { entriesIn, type Entry } from '../../models/entries/entries.ts';
-import { isOperationalRoute } from '../../models/entries/route-purpose.ts';
-import { functionPlaceOf } from '../../models/entries/serverless-host.ts';
-import type { CallRef, FunctionValue } from '../../link/values/abstract.ts';
-import type { Program } from '../../link/values/program.ts';
+import { defineQuery, limits, programOrFile } from '../../link/query/index.ts';
+import type { CallRef, FunctionValue, Program } from '../../link/values/index.ts';
+import { entriesIn, functionPlaceOf, functionsDeployedFrom, isOperationalRoute, type Entry } from '../../models/entries/index.ts';
 
 export type CallFrequency =
   | { readonly kind: 'entry'; readonly by: Entry['by']; readonly what: string; readonly location: Location }

@@ -1,14 +1,8 @@
 /** Calls that run only while a connection is not open yet. */
-import type { ValueId } from '../../extract/file-facts.ts';
-import { callersOf, functionOf } from '../../link/callgraph/callers.ts';
-import { CONNECTION_CLOSE, CONNECTION_STATE } from '../../link/heuristics/limiters.ts';
-import type { Atom } from '../../link/ir/atoms.ts';
-import { callsWithin } from '../../link/ir/calls.ts';
-import { conditionsKnownAt } from '../../link/ir/guards.ts';
-import { rootOf } from '../../link/ir/operands.ts';
-import type { FileUnit } from '../../link/ir/unit.ts';
-import type { CallRef } from '../../link/values/abstract.ts';
-import type { Program } from '../../link/values/program.ts';
+import { callersOf, functionOf } from '../../link/callgraph/index.ts';
+import { CONNECTION_CLOSE, CONNECTION_STATE } from '../../link/heuristics/index.ts';
+import { callsWithin, conditionsKnownAt, rootOf, type Atom, type FileUnit, type ValueId } from '../../link/ir/index.ts';
+import type { CallRef, Program } from '../../link/values/index.ts';
 
 /** `closed`: the call is skipped while the connection is open. `tested`: a condition reads the state, but its outcome is unknown. */
 export type ConnectionGuard = 'closed' | 'tested';

@@ -1,14 +1,9 @@
 /** Whether a value outlives the function that creates it. */
-import type { CallEvent, ValueId } from '../../extract/file-facts.ts';
 import { search } from '../../link/dataflow/index.ts';
-import { BULK_LIMITER_METHOD, CONNECTION_CLOSE, SUBSCRIBE_COMMAND } from '../../link/heuristics/limiters.ts';
-import { enclosing } from '../../link/ir/enclosing.ts';
-import type { FileUnit } from '../../link/ir/unit.ts';
-import { usesOf, type Use } from '../../link/ir/uses.ts';
+import { BULK_LIMITER_METHOD, CONNECTION_CLOSE, SUBSCRIBE_COMMAND } from '../../link/heuristics/index.ts';
+import { enclosing, usesOf, type CallEvent, type FileUnit, type Use, type ValueId } from '../../link/ir/index.ts';
 import type { ShortLivedGuard } from '../../link/program-facts.ts';
-import type { CallRef } from '../../link/values/abstract.ts';
-import { callees } from '../../link/values/callee.ts';
-import type { Program } from '../../link/values/program.ts';
+import { callees, type CallRef, type Program } from '../../link/values/index.ts';
 import { runsOnEveryEntry } from './call-frequency.ts';
 
 export type Escape =

@@ -1,22 +1,12 @@
 /** Breakers, limiters and connections that a function creates each time it runs. */
 import type { Category } from '../../catalog/schema.ts';
-import { argumentIds } from '../../link/ir/calls.ts';
-import type { CallEvent } from '../../extract/file-facts.ts';
-import { callersOf, functionOf } from '../../link/callgraph/callers.ts';
-import { callsTo } from '../../link/callgraph/search.ts';
-import { everyCaller } from '../../link/callgraph/traverse.ts';
+import { callersOf, callsTo, everyCaller, functionOf } from '../../link/callgraph/index.ts';
 import { flowsFrom } from '../../link/dataflow/index.ts';
-import { CONTENTS, EXPRESSION } from '../../link/ir/operands.ts';
-import { locate, type FileUnit } from '../../link/ir/unit.ts';
+import { argumentIds, CONTENTS, EXPRESSION, locate, type CallEvent, type FileUnit } from '../../link/ir/index.ts';
 import type { ShortLivedGuard } from '../../link/program-facts.ts';
-import { limits } from '../../link/query/limits.ts';
-import { sitesAt } from '../../link/query/truncation.ts';
-import type { CallRef } from '../../link/values/abstract.ts';
-import { callees, meetsCatalogCondition, type OperationCallee } from '../../link/values/callee.ts';
-import { libraryRef } from '../../link/values/effect.ts';
-import { calleeText } from '../../link/values/name.ts';
-import { creationOptions, optionAt } from '../../link/values/option-path.ts';
-import type { Program } from '../../link/values/program.ts';
+import { limits, sitesAt } from '../../link/query/index.ts';
+import { callees, calleeText, creationOptions, libraryRef, meetsCatalogCondition, optionAt } from '../../link/values/index.ts';
+import type { CallRef, OperationCallee, Program } from '../../link/values/index.ts';
 import { callFrequency } from './call-frequency.ts';
 import { connectionGuardOf } from './connection-guard.ts';
 import { escapeOf } from './escape.ts';

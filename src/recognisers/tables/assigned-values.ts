@@ -1,12 +1,8 @@
 /** What does a write store in a column? */
 import { sourcesOf } from '../../link/dataflow/index.ts';
-import { setClauses } from '../../link/sql/clauses.ts';
-import { constantResults } from '../../link/sql/expressions.ts';
-import { possibleValuesOf } from '../../link/values/abstract.ts';
-import type { Program } from '../../link/values/program.ts';
-import type { Assignment } from '../../models/side-effects/statements/assignments.ts';
-import { passedValue } from '../../models/side-effects/statements/callback-uses.ts';
-import { normaliseColumnName } from '../../models/side-effects/statements/statement.ts';
+import { constantResults, setClauses } from '../../link/sql/index.ts';
+import { possibleValuesOf, type Program } from '../../link/values/index.ts';
+import { normaliseColumnName, passedValue, type Assignment } from '../../models/side-effects/index.ts';
 import { enumMembers, type TableStatement } from './table-index.ts';
 
 export function writtenColumns({ assignments }: TableStatement): readonly string[] {

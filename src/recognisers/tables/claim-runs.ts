@@ -1,15 +1,9 @@
 /** The code around a write: the reads that its rows come from, and the writes that follow it. */
-import { callersOf, functionOf } from '../../link/callgraph/callers.ts';
-import { usesOfValue } from '../../link/ir/uses.ts';
-import { search } from '../../link/dataflow/index.ts';
-import { madeOf } from '../../link/dataflow/expression-parts.ts';
-import { argumentIds, callsIncludingCallbacks } from '../../link/ir/calls.ts';
-import { chainOf } from '../../link/ir/chain.ts';
-import { limits } from '../../link/query/limits.ts';
-import { defineQuery } from '../../link/query/query.ts';
-import type { CallRef } from '../../link/values/abstract.ts';
-import type { Program } from '../../link/values/program.ts';
-import { textOf } from '../../link/values/words.ts';
+import { callersOf, functionOf } from '../../link/callgraph/index.ts';
+import { madeOf, search } from '../../link/dataflow/index.ts';
+import { argumentIds, callsIncludingCallbacks, chainOf, usesOfValue } from '../../link/ir/index.ts';
+import { defineQuery, limits } from '../../link/query/index.ts';
+import { textOf, type CallRef, type Program } from '../../link/values/index.ts';
 import { statementsAt, statementsReached, type TableStatement } from './table-index.ts';
 
 /** A call and those that it leads to, outermost first. */

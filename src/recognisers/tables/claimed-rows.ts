@@ -1,7 +1,6 @@
 /** Does a filter select claimed rows, or old ones? */
-import { AGE_COLUMN } from '../../link/heuristics/lock-columns.ts';
-import { whereClause } from '../../link/sql/clauses.ts';
-import { comparesAge } from '../../link/sql/locks.ts';
+import { AGE_COLUMN } from '../../link/heuristics/index.ts';
+import { comparesAge, whereClause } from '../../link/sql/index.ts';
 import { assignmentTo } from './assigned-values.ts';
 import type { Claim } from './claim-runs.ts';
 import type { TableStatement } from './table-index.ts';

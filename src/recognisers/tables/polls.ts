@@ -6,16 +6,11 @@ import {
   IDENTITY_COLUMN,
   PARTITION_COLUMN,
   POLLED_STATE,
-} from '../../link/heuristics/job-tables.ts';
-import { STATE_SUFFIX } from '../../link/heuristics/lock-columns.ts';
-import { refersToRows } from '../../link/sql/expressions.ts';
-import { hasSubqueryOrJoin, selectsCount } from '../../link/sql/statement-shape.ts';
-import { argumentsAfterEntity } from '../../models/side-effects/statements/arguments.ts';
-import { argumentsAt } from '../../models/side-effects/statements/callback-uses.ts';
-import type { FilterTest } from '../../models/side-effects/statements/filter.ts';
-import { normaliseColumnName } from '../../models/side-effects/statements/statement.ts';
-import { fieldsOf } from '../../link/values/fields.ts';
-import type { Program } from '../../link/values/program.ts';
+  STATE_SUFFIX,
+} from '../../link/heuristics/index.ts';
+import { hasSubqueryOrJoin, refersToRows, selectsCount } from '../../link/sql/index.ts';
+import { fieldsOf, type Program } from '../../link/values/index.ts';
+import { argumentsAfterEntity, argumentsAt, normaliseColumnName, type FilterTest } from '../../models/side-effects/index.ts';
 import type { TableStatement } from './table-index.ts';
 
 /** It selects rows by a waiting status, an empty completion time or a due time, and not by an id or a user. */

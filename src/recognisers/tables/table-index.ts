@@ -1,35 +1,34 @@
 /** The statements that access each table, with their filters and written values. */
-import { allUnits } from '../../link/callgraph/callers.ts';
+import { allUnits } from '../../link/callgraph/index.ts';
 import { sourcesOf } from '../../link/dataflow/index.ts';
-import { CLAIMED_STATE, POLLED_STATE, RECORD_METHOD } from '../../link/heuristics/job-tables.ts';
-import { MODEL_SUFFIX, STATE_SUFFIX } from '../../link/heuristics/lock-columns.ts';
-import { SQL_SENDER } from '../../link/heuristics/lock-queries.ts';
-import { argumentIds, isUsedAsPromise } from '../../link/ir/calls.ts';
-import { OBJECT } from '../../link/ir/operands.ts';
-import type { FileUnit } from '../../link/ir/unit.ts';
-import { limits } from '../../link/query/limits.ts';
-import { defineQuery } from '../../link/query/query.ts';
-import { sitesAt } from '../../link/query/truncation.ts';
-import { firstTable } from '../../link/sql/clauses.ts';
-import { functionCalledBy, statementsOfFunction } from '../../link/sql/functions.ts';
-import { FOR_UPDATE } from '../../link/sql/locks.ts';
-import { clausesOf, queriesIn } from '../../link/sql/queries.ts';
-import { DATA_STATEMENT } from '../../link/sql/verbs.ts';
-import { schemaFilesAround } from '../../models/schema-files.ts';
-import { sideEffectsOfCalls } from '../../models/side-effects/reached.ts';
-import { sideEffectOf, sideEffectsAt, type SideEffect } from '../../models/side-effects/side-effect.ts';
-import { sqlAssignments } from '../../models/side-effects/statements/assignments.ts';
-import { passedValue } from '../../models/side-effects/statements/callback-uses.ts';
-import { elementsOf, filterOf, type Operand } from '../../models/side-effects/statements/filter.ts';
-import { databaseFunctionOf } from '../../models/side-effects/statements/postgrest.ts';
-import { isRowStore, receiverName } from '../../models/side-effects/statements/store.ts';
-import { tableKey } from '../../models/side-effects/statements/table.ts';
-import { isUnresolvedCallee, unseenStore } from '../../models/unresolved-clients.ts';
-import type { CallRef } from '../../link/values/abstract.ts';
-import { callees } from '../../link/values/callee.ts';
-import type { Program } from '../../link/values/program.ts';
-import { sqlOf } from '../../link/values/sql-text.ts';
-import { textOf, variableNamesOf } from '../../link/values/words.ts';
+import { CLAIMED_STATE, MODEL_SUFFIX, POLLED_STATE, RECORD_METHOD, SQL_SENDER, STATE_SUFFIX } from '../../link/heuristics/index.ts';
+import { argumentIds, isUsedAsPromise, OBJECT, type FileUnit } from '../../link/ir/index.ts';
+import { defineQuery, limits, sitesAt } from '../../link/query/index.ts';
+import {
+  clausesOf,
+  DATA_STATEMENT,
+  firstTable,
+  FOR_UPDATE,
+  functionCalledBy,
+  queriesIn,
+  statementsOfFunction,
+} from '../../link/sql/index.ts';
+import { callees, sqlOf, textOf, variableNamesOf, type CallRef, type Program } from '../../link/values/index.ts';
+import {
+  databaseFunctionOf,
+  elementsOf,
+  filterOf,
+  isRowStore,
+  passedValue,
+  receiverName,
+  sideEffectOf,
+  sideEffectsAt,
+  sideEffectsOfCalls,
+  sqlAssignments,
+  tableKey,
+} from '../../models/side-effects/index.ts';
+import type { Operand, SideEffect } from '../../models/side-effects/index.ts';
+import { isUnresolvedCallee, schemaFilesAround, unseenStore } from '../../models/summaries/index.ts';
 
 export interface TableStatement extends Pick<SideEffect, 'ref' | 'operation' | 'filter' | 'assignments'> {
   /** The call that passes the status to a helper: `setStatus(id, 'running')`. */

@@ -1,18 +1,20 @@
 /** The address of a remote call, in terms of literal text and environment variables. */
-import type { ValueId } from '../../extract/file-facts.ts';
-import { callersOf } from '../../link/callgraph/callers.ts';
-import type { OperationCallee } from '../../link/callgraph/search.ts';
-import { ADDRESS_OPTION } from '../../link/heuristics/client-options.ts';
-import { CONFIGURATION, NAMED_ADDRESS, SETTING_READER } from '../../link/heuristics/peers.ts';
-import type { FileUnit } from '../../link/ir/unit.ts';
-import { limits } from '../../link/query/limits.ts';
-import { absent, possibleValuesOf, type Abstract, type CallRef, type ParameterValue, type Ref } from '../../link/values/abstract.ts';
-import { argument, argumentRef, optionsIncludingUnresolved } from '../../link/values/arguments.ts';
-import { frameOf } from '../../link/values/frames.ts';
-import { injectedFieldAt } from '../../link/values/injected-field.ts';
-import { optionAt } from '../../link/values/option-path.ts';
-import type { Program } from '../../link/values/program.ts';
-import { variableNamesOf } from '../../link/values/words.ts';
+import { callersOf, type OperationCallee } from '../../link/callgraph/index.ts';
+import { ADDRESS_OPTION, CONFIGURATION, NAMED_ADDRESS, SETTING_READER } from '../../link/heuristics/index.ts';
+import type { FileUnit, ValueId } from '../../link/ir/index.ts';
+import { limits } from '../../link/query/index.ts';
+import {
+  absent,
+  argument,
+  argumentRef,
+  frameOf,
+  injectedFieldAt,
+  optionAt,
+  optionsIncludingUnresolved,
+  possibleValuesOf,
+  variableNamesOf,
+} from '../../link/values/index.ts';
+import type { Abstract, CallRef, ParameterValue, Program, Ref } from '../../link/values/index.ts';
 import { memberRef } from '../retries/index.ts';
 import { comesFromData } from '../service-links/index.ts';
 import type { Address, PeerCall } from './facts.ts';

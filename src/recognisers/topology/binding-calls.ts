@@ -1,19 +1,11 @@
 /** The remote calls on a Worker's bindings, found by following each binding forward from where it is read. */
 import { workerBindings, type WorkerBindingFacts } from '../../catalog/index.ts';
-import { fieldParameter } from '../../link/ir/functions.ts';
-import type { CallEvent, Span, ValueId } from '../../extract/file-facts.ts';
-import { callersOf, factsOf } from '../../link/callgraph/callers.ts';
-import { functionEntered } from '../../link/callgraph/summary.ts';
+import { callersOf, factsOf, functionEntered } from '../../link/callgraph/index.ts';
 import { search } from '../../link/dataflow/index.ts';
-import { LOCAL_STUB_METHOD } from '../../link/heuristics/worker-bindings.ts';
-import { locate, type FileUnit } from '../../link/ir/unit.ts';
-import { usesOf, type Use } from '../../link/ir/uses.ts';
-import { effectOfStatement } from '../../link/sql/effect.ts';
-import type { CallRef } from '../../link/values/abstract.ts';
-import { callees } from '../../link/values/callee.ts';
-import { calleeText } from '../../link/values/name.ts';
-import type { Program } from '../../link/values/program.ts';
-import { sqlOf } from '../../link/values/sql-text.ts';
+import { LOCAL_STUB_METHOD } from '../../link/heuristics/index.ts';
+import { fieldParameter, locate, usesOf, type CallEvent, type FileUnit, type Span, type Use, type ValueId } from '../../link/ir/index.ts';
+import { effectOfStatement } from '../../link/sql/index.ts';
+import { callees, calleeText, sqlOf, type CallRef, type Program } from '../../link/values/index.ts';
 import { UNRESOLVED } from './address.ts';
 import type { BindingRead } from './binding-reads.ts';
 import type { PeerCall } from './facts.ts';

@@ -1,7 +1,6 @@
 /** Where code reads a binding of a Cloudflare Worker: `env.DB`, `c.env.DB`, `const { DB } = env`. */
-import type { ValueId } from '../../extract/file-facts.ts';
-import type { FileUnit } from '../../link/ir/unit.ts';
-import { holdsBindings, type DeclaredBinding } from '../../link/values/declared-bindings.ts';
+import type { FileUnit, ValueId } from '../../link/ir/index.ts';
+import { holdsBindings, type DeclaredBinding } from '../../link/values/index.ts';
 
 export interface BindingRead {
   readonly unit: FileUnit;

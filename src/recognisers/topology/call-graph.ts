@@ -1,18 +1,12 @@
 /** Every call behind a function. `outgoingOf` keeps only the nearest, which are too few to say what fails with a peer. */
-import type { CallEvent, Span } from '../../extract/file-facts.ts';
-import { functionEntered } from '../../link/callgraph/summary.ts';
+import { functionEntered } from '../../link/callgraph/index.ts';
 import { search } from '../../link/dataflow/index.ts';
-import type { FileUnit } from '../../link/ir/unit.ts';
-import { functionsRunBy, callsRunNow, isLeftRunning, isWaitedFor } from '../../models/calls/index.ts';
-import { defineFunctionQuery, defineQuery } from '../../link/query/query.ts';
-import { calleesByCallers } from '../../models/parameter-callees.ts';
-import { hooksRunBy } from '../../models/model-hooks.ts';
-import { respondsInCallback } from '../../models/responses.ts';
-import type { Abstract, CallRef, FunctionValue } from '../../link/values/abstract.ts';
-import { argumentsFrom } from '../../link/values/arguments.ts';
-import { callees, type Callee } from '../../link/values/callee.ts';
-import type { Program } from '../../link/values/program.ts';
-import { refKeys } from '../../link/values/ref-keys.ts';
+import type { CallEvent, FileUnit, Span } from '../../link/ir/index.ts';
+import { defineFunctionQuery, defineQuery } from '../../link/query/index.ts';
+import { argumentsFrom, callees, refKeys } from '../../link/values/index.ts';
+import type { Abstract, Callee, CallRef, FunctionValue, Program } from '../../link/values/index.ts';
+import { callsRunNow, functionsRunBy, isLeftRunning, isWaitedFor } from '../../models/calls/index.ts';
+import { calleesByCallers, hooksRunBy, respondsInCallback } from '../../models/summaries/index.ts';
 import { presumedStoreCalls } from './presumed-stores.ts';
 
 /** A call of a library or of project functions. */

@@ -1,13 +1,17 @@
 /** The product that a client connects to, including the database behind an ORM. */
 import { dialects, type LibraryFacts, type Product } from '../../catalog/index.ts';
-import { tokenise } from '../../link/heuristics/tokenise.ts';
-import { databaseNamed, databasesAt, onlyDatabase, prismaProvider } from '../../models/databases.ts';
-import { awsProduct, productNamed, productOfModule } from '../../models/products.ts';
-import { possibleValuesOf, type CallRef } from '../../link/values/abstract.ts';
-import { packagesInArguments } from '../../link/values/argument-origins.ts';
-import { optionsIncludingUnresolved } from '../../link/values/arguments.ts';
-import { libraryRef } from '../../link/values/effect.ts';
-import type { Program } from '../../link/values/program.ts';
+import { tokenise } from '../../link/heuristics/index.ts';
+import { libraryRef, optionsIncludingUnresolved, packagesInArguments, possibleValuesOf } from '../../link/values/index.ts';
+import type { CallRef, Program } from '../../link/values/index.ts';
+import {
+  awsProduct,
+  databaseNamed,
+  databasesAt,
+  onlyDatabase,
+  prismaProvider,
+  productNamed,
+  productOfModule,
+} from '../../models/summaries/index.ts';
 import { clientLayers } from '../locks/index.ts';
 import { memberRef } from '../retries/index.ts';
 import { optionObjects } from './address.ts';

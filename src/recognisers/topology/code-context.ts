@@ -1,12 +1,8 @@
 /** Places a piece of code in the call graph. */
-import type { Block, CallEvent, Span } from '../../extract/file-facts.ts';
-import { nodesIn } from '../../link/ir/nodes.ts';
-import { contains } from '../../link/ir/span.ts';
-import { SpanIndex } from '../../link/ir/span-index.ts';
-import type { FileUnit } from '../../link/ir/unit.ts';
-import { defineLocalQuery } from '../../link/query/query.ts';
-import { calleesByCallers } from '../../models/parameter-callees.ts';
-import type { Program } from '../../link/values/program.ts';
+import { contains, nodesIn, SpanIndex, type Block, type CallEvent, type FileUnit, type Span } from '../../link/ir/index.ts';
+import { defineLocalQuery } from '../../link/query/index.ts';
+import type { Program } from '../../link/values/index.ts';
+import { calleesByCallers } from '../../models/summaries/index.ts';
 import { callsReached, functionsRun } from './call-graph.ts';
 import type { CodeContext, PeerCall } from './facts.ts';
 

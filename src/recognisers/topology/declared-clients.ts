@@ -1,14 +1,10 @@
 /** Clients that are recognised by their package and name alone. The calls on them are not traced. */
 import { dialects, type Category, type Product, type Traits } from '../../catalog/index.ts';
-import type { CallEvent } from '../../extract/file-facts.ts';
-import { CLIENT_CLASS, CLIENT_SETUP_METHOD } from '../../link/heuristics/peers.ts';
-import { locate, type FileUnit } from '../../link/ir/unit.ts';
+import { CLIENT_CLASS, CLIENT_SETUP_METHOD } from '../../link/heuristics/index.ts';
+import { locate, type CallEvent, type FileUnit } from '../../link/ir/index.ts';
 import type { Location } from '../../link/program-facts.ts';
-import { impliedDatabase } from '../../models/databases.ts';
-import { importedFrom, productOfModule } from '../../models/products.ts';
-import { calleeText } from '../../link/values/name.ts';
-import type { Program } from '../../link/values/program.ts';
-import { bareSpecifier } from '../../link/values/url-imports.ts';
+import { bareSpecifier, calleeText, type Program } from '../../link/values/index.ts';
+import { impliedDatabase, importedFrom, productOfModule } from '../../models/summaries/index.ts';
 import { clientAddress } from './address.ts';
 import { configuredDatabase } from './client-product.ts';
 import type { PeerCall } from './facts.ts';

@@ -1,11 +1,8 @@
 /** Finds calls that only tests and developers run, which make no dependency of a deployed service. */
-import type { CallEvent, Span } from '../../extract/file-facts.ts';
 import { forwardSlice } from '../../link/dataflow/index.ts';
-import { deadCodeSpans } from '../../link/ir/never-run.ts';
-import { contains } from '../../link/ir/span.ts';
-import type { FileUnit } from '../../link/ir/unit.ts';
-import { defineLocalQuery } from '../../link/query/query.ts';
-import type { Program } from '../../link/values/program.ts';
+import { contains, deadCodeSpans, type CallEvent, type FileUnit, type Span } from '../../link/ir/index.ts';
+import { defineLocalQuery } from '../../link/query/index.ts';
+import type { Program } from '../../link/values/index.ts';
 import { isExportedOrStored } from '../deadlines/index.ts';
 
 const deadCodeIn = defineLocalQuery((unit: FileUnit): readonly Span[] => deadCodeSpans(unit));

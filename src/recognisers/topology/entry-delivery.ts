@@ -1,15 +1,10 @@
 /** The delivery semantics of an entry point, from its sender, broker, scheduler and platform together. */
-import { workflowEngines } from '../../catalog/index.ts';
-import type { DeliverySemantics } from '../../catalog/schema.ts';
-import { factsOf } from '../../link/callgraph/callers.ts';
-import type { FileUnit } from '../../link/ir/unit.ts';
+import { workflowEngines, type DeliverySemantics } from '../../catalog/index.ts';
+import { factsOf } from '../../link/callgraph/index.ts';
+import type { FileUnit } from '../../link/ir/index.ts';
 import type { ConsumerSite } from '../../link/program-facts.ts';
-import type { DeliveredEntry } from '../../models/entries/delivery.ts';
-import { schedulesIn } from '../../models/entries/schedules.ts';
-import { serverlessEntriesIn } from '../../models/entries/serverless.ts';
-import { webhooksIn } from '../../models/entries/webhooks.ts';
-import { calleeOf } from '../../link/values/callee.ts';
-import type { Program } from '../../link/values/program.ts';
+import { calleeOf, type Program } from '../../link/values/index.ts';
+import { schedulesIn, serverlessEntriesIn, webhooksIn, type DeliveredEntry } from '../../models/entries/index.ts';
 import { activityCalls, isRouteDeliveredOnce } from '../messaging/index.ts';
 import type { EntryDelivery } from './facts.ts';
 import { registrationOf, workersBehind, type WorkerEntry } from './worker-entry.ts';

@@ -1,38 +1,32 @@
 /** What an entry point reaches, and whether its response can vary. */
 import { record } from '../../base/recording.ts';
-import type { CallEvent, Span } from '../../extract/file-facts.ts';
 import {
+  API_PATH_PREFIX,
   BUILDS_RESPONSE,
+  HEALTH_HANDLER,
+  HEALTH_PATH,
+  NON_POST_ROUTE,
   REQUEST_HOOK,
   STATUS_PROPERTY,
   TAKES_STATUS_FIRST,
   TAKES_STATUS_SECOND,
-} from '../../link/heuristics/entry-points.ts';
-import { API_PATH_PREFIX, HEALTH_HANDLER, HEALTH_PATH } from '../../link/heuristics/health-checks.ts';
-import { NON_POST_ROUTE, WEBHOOK_MANAGEMENT, WEBHOOK_ROUTE } from '../../link/heuristics/webhooks.ts';
-import { callsWithin } from '../../link/ir/calls.ts';
-import { nodesIn } from '../../link/ir/nodes.ts';
-import { contains } from '../../link/ir/span.ts';
-import { locate, type FileUnit } from '../../link/ir/unit.ts';
+  WEBHOOK_MANAGEMENT,
+  WEBHOOK_ROUTE,
+} from '../../link/heuristics/index.ts';
+import { callsWithin, contains, locate, nodesIn, type CallEvent, type FileUnit, type Span } from '../../link/ir/index.ts';
+import { argument, callees, libraryCalleeOf, previousCallInChain } from '../../link/values/index.ts';
+import type { CallRef, FunctionValue, Program } from '../../link/values/index.ts';
 import { callsRunNow } from '../../models/calls/index.ts';
 import { isClockOperation } from '../../models/clock/index.ts';
-import type { Entry } from '../../models/entries/entries.ts';
-import { classifyHealthPath } from '../../models/entries/route-purpose.ts';
-import { handlerName, nameOfEntry } from '../../models/entries/name-of-entry.ts';
-import { webhooksIn } from '../../models/entries/webhooks.ts';
-import type { CallRef, FunctionValue } from '../../link/values/abstract.ts';
-import { argument } from '../../link/values/arguments.ts';
-import { callees, libraryCalleeOf } from '../../link/values/callee.ts';
-import type { Program } from '../../link/values/program.ts';
-import { previousCallInChain } from '../../link/values/words.ts';
+import { classifyHealthPath, handlerName, nameOfEntry, webhooksIn, type Entry } from '../../models/entries/index.ts';
 import { latencyOfEntry } from '../latency/index.ts';
 import { handlerDependencies } from '../liveness/index.ts';
+import { returnsFailedItems } from '../messaging/index.ts';
 import { routesOf } from '../routes/index.ts';
 import { updatesOf } from '../updates/index.ts';
 import { callsReached, functionsReached, type Edge } from './call-graph.ts';
 import { deliveryOf } from './entry-delivery.ts';
 import type { EntryReach, LostUpdate, PeerCall } from './facts.ts';
-import { returnsFailedItems } from '../messaging/index.ts';
 import { mainCallOf } from './main-call.ts';
 import { addsHealthService } from './servers.ts';
 import type { WorkerEntry } from './worker-entry.ts';

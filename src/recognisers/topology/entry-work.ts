@@ -1,7 +1,6 @@
 /** When the handler of an entry point runs again, and what it then repeats. */
-import { locate, type FileUnit } from '../../link/ir/unit.ts';
-import { libraryCalleeOf } from '../../link/values/callee.ts';
-import type { Program } from '../../link/values/program.ts';
+import { locate, type FileUnit } from '../../link/ir/index.ts';
+import { libraryCalleeOf, type Program } from '../../link/values/index.ts';
 import { periodOf, pollsOf, repeatersIn, scheduleText } from '../background/index.ts';
 import { hasRepeatingJob, isTask, secondRunOf, type WorkflowTask } from '../messaging/index.ts';
 import { defaultJobPolicy, jobPolicies, removingOptionOfWorker, type JobPolicy } from '../retries/index.ts';

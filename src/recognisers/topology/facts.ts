@@ -1,9 +1,9 @@
 /** What the code says about its peers, entry points and shutdown. */
 import type { Recording } from '../../base/recording.ts';
-import type { ServerlessPlatform } from '../../catalog/index.ts';
-import type { Product } from '../../catalog/index.ts';
-import type { Category, DeliverySemantics, Operation } from '../../catalog/schema.ts';
+import type { Category, DeliverySemantics, Operation, Product, ServerlessPlatform } from '../../catalog/index.ts';
 import type { Span } from '../../extract/file-facts.ts';
+import type { PackageKind, UseWords } from '../../link/heuristics/index.ts';
+import type { CodeSubscription, ServiceLinks } from '../../link/index.ts';
 import type {
   BackgroundSite,
   ConsumerSite,
@@ -15,13 +15,10 @@ import type {
   RepeatedEffect,
   Topic,
 } from '../../link/program-facts.ts';
-import type { CodeSubscription, ServiceLinks } from '../../link/facts/service-links.ts';
-import type { PackageKind, UseWords } from '../../link/heuristics/package-uses.ts';
+import type { DeclaredBinding, ImportedVersionGap } from '../../link/values/index.ts';
 import type { RunGuard, SecondRun } from '../messaging/index.ts';
 import type { JobPolicy } from '../retries/index.ts';
 import type { PackageOrigin } from './package-origin.ts';
-import type { DeclaredBinding } from '../../link/values/declared-bindings.ts';
-import type { ImportedVersionGap } from '../../link/values/version-gaps.ts';
 
 /** Questions about the whole program. */
 export interface Topology {

@@ -1,11 +1,7 @@
 /** The platform that deploys a file as a function, for service discovery. */
-import type { FileUnit } from '../../link/ir/unit.ts';
-import { conventionCalls } from '../../models/entries/convention-calls.ts';
-import { conventionExports } from '../../models/entries/convention-exports.ts';
-import { entriesIn } from '../../models/entries/entries.ts';
-import { functionPlaceOf, serverlessHostOf } from '../../models/entries/serverless-host.ts';
-import { backendOf } from '../../models/entries/serverless.ts';
-import type { Program } from '../../link/values/program.ts';
+import type { FileUnit } from '../../link/ir/index.ts';
+import type { Program } from '../../link/values/index.ts';
+import { backendOf, conventionCalls, conventionExports, entriesIn, functionPlaceOf, serverlessHostOf } from '../../models/entries/index.ts';
 import type { FunctionHost } from './facts.ts';
 
 export function functionHostOf(program: Program, unit: FileUnit): FunctionHost | undefined {

@@ -1,9 +1,7 @@
 /** RPC clients whose last link runs the procedures in the same process. */
-import { callsWithin } from '../../link/ir/calls.ts';
-import { isApiCall } from '../../models/api-calls.ts';
-import type { CallRef } from '../../link/values/abstract.ts';
-import type { OperationCallee } from '../../link/values/callee.ts';
-import type { Program } from '../../link/values/program.ts';
+import { callsWithin } from '../../link/ir/index.ts';
+import type { CallRef, OperationCallee, Program } from '../../link/values/index.ts';
+import { isApiCall } from '../../models/summaries/index.ts';
 import { adoptedValue, clientOf } from '../deadlines/index.ts';
 
 /** Whether the call creates such a client, or is made on one. */

@@ -1,15 +1,10 @@
 /** The entry point of a handler that a helper or a base class registers for one of its users. */
 import { record, resultOf } from '../../base/recording.ts';
-import { factsOf } from '../../link/callgraph/callers.ts';
-import { contains } from '../../link/ir/span.ts';
-import { locate, type FileUnit } from '../../link/ir/unit.ts';
+import { factsOf } from '../../link/callgraph/index.ts';
+import { contains, locate, type FileUnit } from '../../link/ir/index.ts';
 import type { EntryLatency, Location } from '../../link/program-facts.ts';
-import { handlerArguments } from '../../models/entries/handlers.ts';
-import { functionsPassed, subclassOf, withReceiver, type IndirectRegistration } from '../../models/entries/indirect-registrations.ts';
-import type { FunctionValue } from '../../link/values/abstract.ts';
-import { libraryCalleeOf } from '../../link/values/callee.ts';
-import { calleeText } from '../../link/values/name.ts';
-import type { Program } from '../../link/values/program.ts';
+import { calleeText, libraryCalleeOf, type FunctionValue, type Program } from '../../link/values/index.ts';
+import { functionsPassed, handlerArguments, subclassOf, withReceiver, type IndirectRegistration } from '../../models/entries/index.ts';
 import { latencyOfEntry } from '../latency/index.ts';
 import { genericOf, type Consumer } from '../messaging/index.ts';
 import { callsReached } from './call-graph.ts';

@@ -1,7 +1,5 @@
 /** The name under which a dependency is injected. */
-import type { Ref } from '../../link/values/abstract.ts';
-import { injectedFieldAt } from '../../link/values/injected-field.ts';
-import type { Program } from '../../link/values/program.ts';
+import { injectedFieldAt, type Program, type Ref } from '../../link/values/index.ts';
 
 /** `ORDERS` for `this.orders`, declared as `@Inject(ORDERS) private orders`. */
 export function injectedName(program: Program, { unit, id }: Ref): string | undefined {

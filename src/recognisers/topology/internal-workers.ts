@@ -1,9 +1,8 @@
 /** Background work that is no entry point: timers, pollers whose start was not seen, workflows, and webhook handlers apart from their route. */
 import { record, resultOf } from '../../base/recording.ts';
-import { callsWithin } from '../../link/ir/calls.ts';
-import type { FileUnit } from '../../link/ir/unit.ts';
-import { exportedEntries } from '../../models/entries/file-routes.ts';
-import type { Program } from '../../link/values/program.ts';
+import { callsWithin, type FileUnit } from '../../link/ir/index.ts';
+import type { Program } from '../../link/values/index.ts';
+import { exportedEntries } from '../../models/entries/index.ts';
 import { pollersIn, repeatersIn, startOf } from '../background/index.ts';
 import { workflowTasksIn } from '../messaging/index.ts';
 import { unroutedHandlersIn, verifyingFunctions } from '../webhooks/index.ts';

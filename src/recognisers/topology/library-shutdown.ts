@@ -1,12 +1,8 @@
 /** Signal handlers that libraries install. */
 import { signalHandlers, type SignalHandlerFacts } from '../../catalog/index.ts';
 import { versionSatisfies } from '../../link/bind/index.ts';
-import { callsNamed } from '../../link/ir/calls.ts';
-import { locate, type FileUnit } from '../../link/ir/unit.ts';
-import { absent, type Abstract, type CallRef } from '../../link/values/abstract.ts';
-import { argument } from '../../link/values/arguments.ts';
-import { callees } from '../../link/values/callee.ts';
-import type { Program } from '../../link/values/program.ts';
+import { callsNamed, locate, type FileUnit } from '../../link/ir/index.ts';
+import { absent, argument, callees, type Abstract, type CallRef, type Program } from '../../link/values/index.ts';
 import type { Shutdown } from './facts.ts';
 import { functionsAmong, isTimer, numberOf, OPAQUE, stepsOf, timerMs } from './shutdown-steps.ts';
 

@@ -1,18 +1,18 @@
 /** Where a process opens a port, and what it does when it is told to stop. */
 import { nodeServerLibraries } from '../../catalog/index.ts';
-import type { CallEvent, FunctionId } from '../../extract/file-facts.ts';
-import { someCall } from '../../link/callgraph/traverse.ts';
-import { HEALTH_PATH_TEXT } from '../../link/heuristics/health-checks.ts';
-import { CLOSE_METHOD, CONSUMER_WORD, CREATES_SERVER, SERVER_METHOD_CALL, SHUTDOWN_PACKAGE } from '../../link/heuristics/shutdown.ts';
-import { callsNamed } from '../../link/ir/calls.ts';
-import { enclosing, functionBody, isCatchClause } from '../../link/ir/enclosing.ts';
-import { nodesIn } from '../../link/ir/nodes.ts';
-import { locate, type FileUnit } from '../../link/ir/unit.ts';
-import { possibleValuesOf, type CallRef, type FunctionValue } from '../../link/values/abstract.ts';
-import { argument, argumentsFrom } from '../../link/values/arguments.ts';
-import { callees } from '../../link/values/callee.ts';
-import { calleeText } from '../../link/values/name.ts';
-import type { Program } from '../../link/values/program.ts';
+import { someCall } from '../../link/callgraph/index.ts';
+import {
+  CLOSE_METHOD,
+  CONSUMER_WORD,
+  CREATES_SERVER,
+  HEALTH_PATH_TEXT,
+  SERVER_METHOD_CALL,
+  SHUTDOWN_PACKAGE,
+} from '../../link/heuristics/index.ts';
+import { callsNamed, enclosing, functionBody, isCatchClause, locate, nodesIn } from '../../link/ir/index.ts';
+import type { CallEvent, FileUnit, FunctionId } from '../../link/ir/index.ts';
+import { argument, argumentsFrom, callees, calleeText, possibleValuesOf } from '../../link/values/index.ts';
+import type { CallRef, FunctionValue, Program } from '../../link/values/index.ts';
 import { unrecognisedRoutesIn } from '../routes/index.ts';
 import type { Lifecycle, Shutdown } from './facts.ts';
 import { libraryShutdowns } from './library-shutdown.ts';

@@ -1,10 +1,9 @@
 /** Names the work of a handler whose own name says nothing. */
-import type { CallEvent } from '../../extract/file-facts.ts';
-import { calleeText } from '../../link/values/name.ts';
-import type { Program } from '../../link/values/program.ts';
+import type { CallEvent } from '../../link/ir/index.ts';
+import { calleeText, type Program } from '../../link/values/index.ts';
 import { callsRunNow } from '../../models/calls/index.ts';
-import { handlerName } from '../../models/entries/name-of-entry.ts';
-import { calleesByCallers } from '../../models/parameter-callees.ts';
+import { handlerName } from '../../models/entries/index.ts';
+import { calleesByCallers } from '../../models/summaries/index.ts';
 import { callsReached, functionsRun } from './call-graph.ts';
 import type { PeerCall } from './facts.ts';
 import type { WorkerEntry } from './worker-entry.ts';

@@ -1,14 +1,10 @@
 /** Which functions of its imported files a service may run. A mention of the name is enough, since not every call resolves. */
 import { remembering } from '../../base/memoise-by-key.ts';
-import type { FunctionFacts, Span } from '../../extract/file-facts.ts';
-import { callersOf, factsOf, functionOf, type FunctionRef } from '../../link/callgraph/callers.ts';
+import { callersOf, factsOf, functionOf, type FunctionRef } from '../../link/callgraph/index.ts';
 import { search } from '../../link/dataflow/index.ts';
-import { contains } from '../../link/ir/span.ts';
-import { append } from '../../link/ir/group-by.ts';
-import type { FileUnit } from '../../link/ir/unit.ts';
-import { defineLocalQuery } from '../../link/query/query.ts';
-import { containingObjectOf } from '../../link/values/annotations.ts';
-import type { Program } from '../../link/values/program.ts';
+import { append, contains, type FileUnit, type FunctionFacts, type Span } from '../../link/ir/index.ts';
+import { defineLocalQuery } from '../../link/query/index.ts';
+import { containingObjectOf, type Program } from '../../link/values/index.ts';
 import type { ServiceCode } from './facts.ts';
 
 /** Returns the test for one service. */

@@ -1,14 +1,12 @@
 /** What tells the main file of a process from a module of a library. */
-import { SERVER_START_CALL } from '../../link/heuristics/entry-points.ts';
-import { callsNamed } from '../../link/ir/calls.ts';
-import { locate, type FileUnit } from '../../link/ir/unit.ts';
-import { entriesIn } from '../../models/entries/entries.ts';
-import { calleeText } from '../../link/values/name.ts';
-import type { Program } from '../../link/values/program.ts';
+import { importedBy } from '../../link/callgraph/index.ts';
+import { SERVER_START_CALL } from '../../link/heuristics/index.ts';
+import { callsNamed, locate, type FileUnit } from '../../link/ir/index.ts';
+import { calleeText, type Program } from '../../link/values/index.ts';
+import { entriesIn } from '../../models/entries/index.ts';
 import { deliveryOf } from './entry-delivery.ts';
 import type { ModuleOutline } from './facts.ts';
 import { functionHostOf } from './function-host.ts';
-import { importedBy } from '../../link/callgraph/used-files.ts';
 
 /** `server.build().listen(port)`, `server.bindAsync(address)`, `NestFactory.createMicroservice(App)`. */
 const STARTS = ['listen', 'bindAsync', 'createMicroservice', 'startAllMicroservices', 'startStandaloneServer'];

@@ -1,8 +1,8 @@
 /** The part that a file plays in a NestJS application. */
 import { nestApplications as nest } from '../../catalog/index.ts';
-import type { FileUnit } from '../../link/ir/unit.ts';
-import { apiCallsIn } from '../../models/api-calls.ts';
-import type { Program } from '../../link/values/program.ts';
+import type { FileUnit } from '../../link/ir/index.ts';
+import type { Program } from '../../link/values/index.ts';
+import { apiCallsIn } from '../../models/summaries/index.ts';
 import type { Lifecycle } from './facts.ts';
 
 export function nestRolesOf(program: Program, unit: FileUnit): NonNullable<Lifecycle['nestRoles']> {

@@ -1,19 +1,14 @@
 /** The transports of NestJS microservices, on the client's and on the server's side. */
 import { nestTransports as nest, type Product } from '../../catalog/index.ts';
-import { callsNamed } from '../../link/ir/calls.ts';
-import { contains } from '../../link/ir/span.ts';
-import { locate, type FileUnit } from '../../link/ir/unit.ts';
-import type { CallRef } from '../../link/values/abstract.ts';
-import { argument } from '../../link/values/arguments.ts';
-import { optionAt } from '../../link/values/option-path.ts';
-import type { Program } from '../../link/values/program.ts';
+import { callsNamed, contains, locate, type FileUnit } from '../../link/ir/index.ts';
+import { argument, optionAt, type CallRef, type Program } from '../../link/values/index.ts';
+import { serversIn, transportOf, type Setup } from '../../models/entries/index.ts';
+import { importedFrom, productNamed } from '../../models/summaries/index.ts';
 import { memberRef } from '../retries/index.ts';
 import { addressIn, tlsIn } from './address.ts';
 import { clientAt } from './declared-clients.ts';
 import type { PeerCall } from './facts.ts';
 import { injectedName, tokenName } from './injected-name.ts';
-import { serversIn, transportOf, type Setup } from '../../models/entries/nest-servers.ts';
-import { importedFrom, productNamed } from '../../models/products.ts';
 
 /** A client for each connection that the file sets up. A server that listens by itself opens none. */
 export function transportClientsIn(program: Program, unit: FileUnit): readonly PeerCall[] {

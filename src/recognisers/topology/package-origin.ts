@@ -2,17 +2,13 @@
  * Traces a value back to an export of a package, with the access path between them. The evaluator cannot tell this: it drops
  * the path of an unknown result, and the types and base classes of uncatalogued packages.
  */
-import type { ClassFacts, TypeFacts, Value, ValueId } from '../../extract/file-facts.ts';
-import { fieldParameter } from '../../link/ir/functions.ts';
-import { callersOf } from '../../link/callgraph/callers.ts';
+import { callersOf } from '../../link/callgraph/index.ts';
 import { search } from '../../link/dataflow/index.ts';
-import { isDistinctiveMethod } from '../../link/heuristics/package-uses.ts';
-import { ALIAS, operands } from '../../link/ir/operands.ts';
-import type { FileUnit } from '../../link/ir/unit.ts';
-import { defineQuery } from '../../link/query/query.ts';
-import { annotationsIn } from '../../link/values/annotations.ts';
-import type { Program } from '../../link/values/program.ts';
-import { returnsOf } from '../../link/values/result.ts';
+import { isDistinctiveMethod } from '../../link/heuristics/index.ts';
+import { ALIAS, fieldParameter, operands } from '../../link/ir/index.ts';
+import type { ClassFacts, FileUnit, TypeFacts, Value, ValueId } from '../../link/ir/index.ts';
+import { defineQuery } from '../../link/query/index.ts';
+import { annotationsIn, returnsOf, type Program } from '../../link/values/index.ts';
 
 /** The step of a path that stands for the result of a call, or for an instance. */
 export const RESULT = '()';

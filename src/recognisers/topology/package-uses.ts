@@ -1,28 +1,24 @@
 /** How a file uses packages that the catalog does not describe. */
 import { isBuiltin } from 'node:module';
-import { argumentIds } from '../../link/ir/calls.ts';
-import { presentIds } from '../../link/ir/missing-ids.ts';
 import { localPackages, memoryPackages, processPackages, promptPackages } from '../../catalog/index.ts';
-import type { CallEvent, Span, ValueId } from '../../extract/file-facts.ts';
 import { callsBehind } from '../../link/dataflow/index.ts';
-import { CONNECTION_SETTING, FACTORY_VERB, kindsOfUse, MESSAGING_NOUN, type UseWords } from '../../link/heuristics/package-uses.ts';
-import { spacedWords } from '../../link/heuristics/tokenise.ts';
-import { AUXILIARY_PACKAGE, IN_PROCESS_PACKAGE } from '../../link/heuristics/unknown-packages.ts';
-import { nearestFunctionName } from '../../link/ir/functions.ts';
-import { ALIAS } from '../../link/ir/operands.ts';
-import { isPromiseClass } from '../../link/ir/promise.ts';
-import { locate, type FileUnit } from '../../link/ir/unit.ts';
-import { defineLocalQuery, defineQuery } from '../../link/query/query.ts';
-import { isSqlStatement } from '../../link/sql/statement-start.ts';
-import type { Abstract, CallRef } from '../../link/values/abstract.ts';
-import { calleeOf } from '../../link/values/callee.ts';
-import { effectOf } from '../../link/values/effect.ts';
-import { valueName } from '../../link/values/name.ts';
-import type { Program } from '../../link/values/program.ts';
-import { textOf } from '../../link/values/words.ts';
-import { presumedRemote } from '../../models/presumed.ts';
-import { isNonIdempotent } from '../../models/side-effects/requests/non-idempotent.ts';
-import { presumeRemoteWrite, remoteByName } from '../../models/unresolved-clients.ts';
+import {
+  AUXILIARY_PACKAGE,
+  CONNECTION_SETTING,
+  FACTORY_VERB,
+  IN_PROCESS_PACKAGE,
+  kindsOfUse,
+  MESSAGING_NOUN,
+  spacedWords,
+  type UseWords,
+} from '../../link/heuristics/index.ts';
+import { ALIAS, argumentIds, isPromiseClass, locate, nearestFunctionName, presentIds } from '../../link/ir/index.ts';
+import type { CallEvent, FileUnit, Span, ValueId } from '../../link/ir/index.ts';
+import { defineLocalQuery, defineQuery } from '../../link/query/index.ts';
+import { isSqlStatement } from '../../link/sql/index.ts';
+import { calleeOf, effectOf, textOf, valueName, type Abstract, type CallRef, type Program } from '../../link/values/index.ts';
+import { isNonIdempotent } from '../../models/side-effects/index.ts';
+import { presumedRemote, presumeRemoteWrite, remoteByName } from '../../models/summaries/index.ts';
 import type { PackageUse } from './facts.ts';
 import { packageOriginsOf, RESULT, type PackageOrigin } from './package-origin.ts';
 

@@ -1,10 +1,7 @@
 /** Calls of a vendor SDK that move money. */
-import type { OperationCallee } from '../../link/callgraph/search.ts';
-import { enclosingFunctionAsAttempt } from '../../models/side-effects/requests/fresh-values.ts';
-import { sideEffectOf } from '../../models/side-effects/side-effect.ts';
-import { isFullRefund, isPayment } from '../../models/side-effects/value-movement.ts';
-import type { CallRef } from '../../link/values/abstract.ts';
-import type { Program } from '../../link/values/program.ts';
+import type { OperationCallee } from '../../link/callgraph/index.ts';
+import type { CallRef, Program } from '../../link/values/index.ts';
+import { enclosingFunctionAsAttempt, isFullRefund, isPayment, sideEffectOf } from '../../models/side-effects/index.ts';
 import { classifyIdempotencyKey } from '../retries/index.ts';
 import type { PeerCall } from './facts.ts';
 

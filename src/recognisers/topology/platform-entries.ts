@@ -1,12 +1,8 @@
 /** The handlers that Cloudflare calls in a Worker without a registration in the code. */
 import { workerClassesModule } from '../../catalog/index.ts';
-import { callsNamed } from '../../link/ir/calls.ts';
-import type { FileUnit } from '../../link/ir/unit.ts';
-import type { Entry } from '../../models/entries/entries.ts';
-import { functionsOf } from '../../models/entries/handlers.ts';
-import { workerHandlers } from '../../models/entries/serverless.ts';
-import type { Program } from '../../link/values/program.ts';
-import { textOf } from '../../link/values/words.ts';
+import { callsNamed, type FileUnit } from '../../link/ir/index.ts';
+import { textOf, type Program } from '../../link/values/index.ts';
+import { functionsOf, workerHandlers, type Entry } from '../../models/entries/index.ts';
 
 const TRIGGERS = new Map<string, Entry['by']>([
   ['scheduled', 'cron'],

@@ -1,11 +1,9 @@
 /** Calls of stores and SDKs that the rules accept although their client is not resolved in full. */
-import type { FoundCall } from '../../link/callgraph/search.ts';
-import type { FileUnit } from '../../link/ir/unit.ts';
-import { defineQuery } from '../../link/query/query.ts';
-import { injectedClientCall, isGenericClient } from '../../models/injected-clients.ts';
-import { passedByCallers } from '../../models/presumed.ts';
-import { calleeOf, libraryCalleeOf } from '../../link/values/callee.ts';
-import type { Program } from '../../link/values/program.ts';
+import type { FoundCall } from '../../link/callgraph/index.ts';
+import type { FileUnit } from '../../link/ir/index.ts';
+import { defineQuery } from '../../link/query/index.ts';
+import { calleeOf, libraryCalleeOf, type Program } from '../../link/values/index.ts';
+import { injectedClientCall, isGenericClient, passedByCallers } from '../../models/summaries/index.ts';
 
 /** On `cached ?? new Client()`, or on a client that a context holds and that is known by its name or methods. */
 export const presumedStoreCalls = defineQuery((program: Program, unit: FileUnit): readonly FoundCall<'remote-call'>[] =>

@@ -1,12 +1,8 @@
 /** Recognises the creation of a server, and the calls that are specific to gRPC servers. */
 import { serverFactories } from '../../catalog/index.ts';
-import type { CallEvent } from '../../extract/file-facts.ts';
-import { GRPC_HEALTH_SERVICE } from '../../link/heuristics/health-checks.ts';
-import { callsNamed } from '../../link/ir/calls.ts';
-import { locate, type FileUnit } from '../../link/ir/unit.ts';
-import { possibleValuesOf, type CallRef } from '../../link/values/abstract.ts';
-import type { Program } from '../../link/values/program.ts';
-import { namesInChain } from '../../link/values/words.ts';
+import { GRPC_HEALTH_SERVICE } from '../../link/heuristics/index.ts';
+import { callsNamed, locate, type CallEvent, type FileUnit } from '../../link/ir/index.ts';
+import { namesInChain, possibleValuesOf, type CallRef, type Program } from '../../link/values/index.ts';
 import { serverFrameworkOf } from '../routes/index.ts';
 import type { CreatedServer } from './facts.ts';
 

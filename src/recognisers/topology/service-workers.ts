@@ -1,11 +1,9 @@
 /** The workers of a service, each with its consumer and its entry point. */
-import type { CallEvent } from '../../extract/file-facts.ts';
-import { factsOf } from '../../link/callgraph/callers.ts';
-import type { FileUnit } from '../../link/ir/unit.ts';
+import { factsOf } from '../../link/callgraph/index.ts';
+import type { CallEvent, FileUnit } from '../../link/ir/index.ts';
 import type { Topic } from '../../link/program-facts.ts';
-import { entriesIn } from '../../models/entries/entries.ts';
-import { indirectRegistrationsIn, registrantsOf, type Registrant } from '../../models/entries/indirect-registrations.ts';
-import type { Program } from '../../link/values/program.ts';
+import type { Program } from '../../link/values/index.ts';
+import { entriesIn, indirectRegistrationsIn, registrantsOf, type Registrant } from '../../models/entries/index.ts';
 import { consumersByTopic, workersIn, type Consumer } from '../messaging/index.ts';
 import type { EntryReach, ServiceWorkers, WorkerReach } from './facts.ts';
 import { indirectEntry } from './indirect-entry.ts';

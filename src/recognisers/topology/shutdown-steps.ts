@@ -1,12 +1,8 @@
 /** The calls that a shutdown handler makes. */
-import type { FunctionFacts } from '../../extract/file-facts.ts';
-import { INERT_SHUTDOWN_CALL } from '../../link/heuristics/shutdown.ts';
-import { callsWithin } from '../../link/ir/calls.ts';
-import { possibleValuesOf, type Abstract, type CallRef, type FunctionValue } from '../../link/values/abstract.ts';
-import { argumentsFrom } from '../../link/values/arguments.ts';
-import { callees } from '../../link/values/callee.ts';
-import { calleeText } from '../../link/values/name.ts';
-import type { Program } from '../../link/values/program.ts';
+import { INERT_SHUTDOWN_CALL } from '../../link/heuristics/index.ts';
+import { callsWithin, type FunctionFacts } from '../../link/ir/index.ts';
+import { argumentsFrom, callees, calleeText, possibleValuesOf } from '../../link/values/index.ts';
+import type { Abstract, CallRef, FunctionValue, Program } from '../../link/values/index.ts';
 import type { Shutdown } from './facts.ts';
 
 export const OPAQUE: Omit<Shutdown, 'location'> = {

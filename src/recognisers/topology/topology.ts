@@ -1,18 +1,12 @@
-import { workerBindings } from '../../catalog/index.ts';
-import type { CallEvent } from '../../extract/file-facts.ts';
-import { record } from '../../base/recording.ts';
 import { remembering } from '../../base/memoise-by-key.ts';
-import { locate, type FileUnit } from '../../link/ir/unit.ts';
-import { entriesIn, type Entry } from '../../models/entries/entries.ts';
-import { exportedEntries } from '../../models/entries/file-routes.ts';
-import { possibleValuesOf, type FunctionValue } from '../../link/values/abstract.ts';
-import type { Program } from '../../link/values/program.ts';
-import { versionGapsIn } from '../../link/values/version-gaps.ts';
-import { typedBindingsIn } from '../../link/values/declared-bindings.ts';
+import { record } from '../../base/recording.ts';
+import { workerBindings } from '../../catalog/index.ts';
+import { filesUsedBy } from '../../link/callgraph/index.ts';
+import { locate, type CallEvent, type FileUnit } from '../../link/ir/index.ts';
+import { possibleValuesOf, typedBindingsIn, versionGapsIn, type FunctionValue, type Program } from '../../link/values/index.ts';
+import { entriesIn, exportedEntries, type Entry } from '../../models/entries/index.ts';
 import { pollerEntriesIn } from '../background/index.ts';
 import { autoloadedBy, routesWithoutHandler } from '../routes/index.ts';
-import { bindingCallsFrom } from './binding-calls.ts';
-import { bindingReadsIn, byBinding } from './binding-reads.ts';
 import {
   dotenvValue,
   isCalledWithin,
@@ -22,6 +16,8 @@ import {
   subscriptionsIn,
   targetsIn,
 } from '../service-links/index.ts';
+import { bindingCallsFrom } from './binding-calls.ts';
+import { bindingReadsIn, byBinding } from './binding-reads.ts';
 import { contextAt, NO_CONTEXT } from './code-context.ts';
 import { reachOfEntry } from './entry-reach.ts';
 import { workOfEntry } from './entry-work.ts';
@@ -31,14 +27,13 @@ import { lifecycleIn } from './lifecycle.ts';
 import { mayRunTest } from './may-run.ts';
 import { NO_OUTLINE, outlineOf } from './module-outline.ts';
 import { servesDirectly } from './nest-transports.ts';
+import { packageUsesIn } from './package-uses.ts';
 import { guardedCalls, peerCallsIn } from './peer-calls.ts';
 import { workerEntriesIn } from './platform-entries.ts';
 import { listedWorkersIn, serviceWorkers } from './service-workers.ts';
 import { signsIn } from './signs.ts';
-import { packageUsesIn } from './package-uses.ts';
 import { unknownImportsIn } from './unknown-imports.ts';
 import type { WorkerEntry } from './worker-entry.ts';
-import { filesUsedBy } from '../../link/callgraph/used-files.ts';
 
 /** Indexes the remote calls of these files. Everything else is computed on demand. */
 export function topologyOf(

@@ -1,8 +1,7 @@
 /** Imports behind which the analysis cannot see. */
-import type { PackageKind } from '../../link/heuristics/package-uses.ts';
-import { LOCK_PACKAGE, QUEUE_PACKAGE, QUEUE_PRODUCT } from '../../link/heuristics/unknown-packages.ts';
-import { locate, type FileUnit } from '../../link/ir/unit.ts';
-import type { Program } from '../../link/values/program.ts';
+import { LOCK_PACKAGE, QUEUE_PACKAGE, QUEUE_PRODUCT, type PackageKind } from '../../link/heuristics/index.ts';
+import { locate, type FileUnit } from '../../link/ir/index.ts';
+import type { Program } from '../../link/values/index.ts';
 import type { PackageUse, UnknownImport } from './facts.ts';
 import { isUnknownPackage, packageUsesIn } from './package-uses.ts';
 

@@ -1,9 +1,8 @@
 /** Which workers does an entry point stand for? */
-import { factsOf } from '../../link/callgraph/callers.ts';
-import type { FileUnit } from '../../link/ir/unit.ts';
-import type { Entry } from '../../models/entries/entries.ts';
-import type { CallRef } from '../../link/values/abstract.ts';
-import type { Program } from '../../link/values/program.ts';
+import { factsOf } from '../../link/callgraph/index.ts';
+import type { FileUnit } from '../../link/ir/index.ts';
+import type { CallRef, Program } from '../../link/values/index.ts';
+import type { Entry } from '../../models/entries/index.ts';
 import { workersIn, type Worker } from '../messaging/index.ts';
 import type { EntryReach } from './facts.ts';
 

@@ -1,18 +1,13 @@
 /** The calls that are made while a transaction is open. */
 import type { TransactionOperation } from '../../catalog/schema.ts';
-import { isAfter, isBefore } from '../../link/ir/span.ts';
-import type { Block, CallEvent, FunctionId, ValueId } from '../../extract/file-facts.ts';
-import { callsTo } from '../../link/callgraph/search.ts';
-import { TRACING_CLIENT, TRANSACTION_RUNNER, WORK_PARAMETER } from '../../link/heuristics/transactions.ts';
-import { enclosing } from '../../link/ir/enclosing.ts';
-import { isExit } from '../../link/ir/exits.ts';
-import type { FileUnit } from '../../link/ir/unit.ts';
+import { callsTo } from '../../link/callgraph/index.ts';
+import { TRACING_CLIENT, TRANSACTION_RUNNER, WORK_PARAMETER } from '../../link/heuristics/index.ts';
+import { enclosing, isAfter, isBefore, isExit } from '../../link/ir/index.ts';
+import type { Block, CallEvent, FileUnit, FunctionId, ValueId } from '../../link/ir/index.ts';
+import { defineQuery } from '../../link/query/index.ts';
+import { calleeText, type CallRef, type Program, type Ref } from '../../link/values/index.ts';
 import { callsRunNow } from '../../models/calls/index.ts';
-import { defineQuery } from '../../link/query/query.ts';
-import type { CallRef, Ref } from '../../link/values/abstract.ts';
-import { calleeText } from '../../link/values/name.ts';
-import type { Program } from '../../link/values/program.ts';
-import { callbackOf, transactionControlsIn, isUnresolvedCall, transactionAt } from '../../models/transaction-controls.ts';
+import { callbackOf, isUnresolvedCall, transactionAt, transactionControlsIn } from '../../models/summaries/index.ts';
 import type { Extent } from './exemptions.ts';
 
 /** The call that opens a transaction, such as `sequelize.transaction`. */

@@ -1,16 +1,9 @@
 /** Calls that do not count against a transaction: it exists to hold a lock for them, or they are awaited after the commit. */
-import type { CallEvent, Span } from '../../extract/file-facts.ts';
 import { Mentions, readingsOf } from '../../link/dataflow/index.ts';
-import { callsNamed, functionsWithin } from '../../link/ir/calls.ts';
-import { nodesIn } from '../../link/ir/nodes.ts';
-import type { FileUnit } from '../../link/ir/unit.ts';
-import { SKIPS_LOCKED_ROWS } from '../../link/sql/claims.ts';
-import { NON_WRITING_STATEMENT, TRANSACTION_ADVISORY_LOCK } from '../../link/sql/housekeeping.ts';
-import { outgoingOfCall, type Outgoing } from '../../models/outgoing.ts';
-import { callees } from '../../link/values/callee.ts';
-import { effectOf } from '../../link/values/effect.ts';
-import type { Program } from '../../link/values/program.ts';
-import { sqlOf } from '../../link/values/sql-text.ts';
+import { callsNamed, functionsWithin, nodesIn, type CallEvent, type FileUnit, type Span } from '../../link/ir/index.ts';
+import { NON_WRITING_STATEMENT, SKIPS_LOCKED_ROWS, TRANSACTION_ADVISORY_LOCK } from '../../link/sql/index.ts';
+import { callees, effectOf, sqlOf, type Program } from '../../link/values/index.ts';
+import { outgoingOfCall, type Outgoing } from '../../models/summaries/index.ts';
 
 /** The offset up to which the transaction holds only an advisory lock or a job claim; undefined if it starts with neither. */
 export function holdsOnlyLockUntil(program: Program, unit: FileUnit, calls: readonly CallEvent[]): number | undefined {

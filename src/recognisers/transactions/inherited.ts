@@ -1,15 +1,8 @@
 /** Methods that a base class runs in a transaction: `run() { return db.transaction(() => this.perform()); }`. */
-import type { CallEvent, ClassFacts, MethodFacts } from '../../extract/file-facts.ts';
-import { isBefore } from '../../link/ir/span.ts';
-import { callsWithin, methodCalls } from '../../link/ir/calls.ts';
-import { classAround } from '../../link/ir/class-around.ts';
-import { enclosing } from '../../link/ir/enclosing.ts';
-import type { FileUnit } from '../../link/ir/unit.ts';
+import { callsWithin, classAround, enclosing, isBefore, methodCalls } from '../../link/ir/index.ts';
+import type { CallEvent, ClassFacts, FileUnit, MethodFacts } from '../../link/ir/index.ts';
+import { instanceOf, lineage, type InstanceValue, type Program } from '../../link/values/index.ts';
 import { isWaitedFor } from '../../models/calls/index.ts';
-import type { InstanceValue } from '../../link/values/abstract.ts';
-import { instanceOf } from '../../link/values/instances.ts';
-import { lineage } from '../../link/values/inheritance.ts';
-import type { Program } from '../../link/values/program.ts';
 import { codeOf, type Body, type Opening } from './body.ts';
 
 type BodiesIn = (program: Program, unit: FileUnit) => readonly Body[];

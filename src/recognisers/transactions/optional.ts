@@ -1,15 +1,9 @@
 /** Branches on whether there is a transaction: `if (transaction) transaction.afterCommit(send); else send()`. */
-import type { FunctionId, ValueId } from '../../extract/file-facts.ts';
-import { TRANSACTION_HANDLE } from '../../link/heuristics/transactions.ts';
-import { GuardSearch, guardsUpTo } from '../../link/ir/guards.ts';
-import { withoutNegation } from '../../link/ir/negation.ts';
-import type { FileUnit } from '../../link/ir/unit.ts';
-import { defineLocalQuery } from '../../link/query/query.ts';
-import type { Step } from '../../models/feasible-paths.ts';
-import type { Abstract, CallRef } from '../../link/values/abstract.ts';
-import { valueName } from '../../link/values/name.ts';
-import { truthOf } from '../../link/values/operators.ts';
-import type { Program } from '../../link/values/program.ts';
+import { TRANSACTION_HANDLE } from '../../link/heuristics/index.ts';
+import { GuardSearch, guardsUpTo, withoutNegation, type FileUnit, type FunctionId, type ValueId } from '../../link/ir/index.ts';
+import { defineLocalQuery } from '../../link/query/index.ts';
+import { truthOf, valueName, type Abstract, type CallRef, type Program } from '../../link/values/index.ts';
+import type { Step } from '../../models/summaries/index.ts';
 
 /**
  * Whether the call is guarded by a test that there is no transaction. Inside a transaction the handle is assumed to be present, unless the

@@ -1,20 +1,14 @@
 /** Project functions that run a callback inside a transaction: `withTransaction(work)`, middleware, decorators and interceptors. */
-import type { CallEvent, FunctionFacts, ValueId } from '../../extract/file-facts.ts';
-import { callsTo } from '../../link/callgraph/search.ts';
-import { TRANSACTION_CONTROL } from '../../link/heuristics/transactions.ts';
-import { callsWithin } from '../../link/ir/calls.ts';
-import type { FileUnit } from '../../link/ir/unit.ts';
+import { callsTo } from '../../link/callgraph/index.ts';
+import { TRANSACTION_CONTROL } from '../../link/heuristics/index.ts';
+import { callsWithin, type CallEvent, type FileUnit, type FunctionFacts, type ValueId } from '../../link/ir/index.ts';
+import { defineQuery, exceeds } from '../../link/query/index.ts';
+import { SESSION_KEYWORD, TABLE_KEYWORD } from '../../link/sql/index.ts';
+import { callees, isRuledOut, possibleValuesOf, projectCallees, sqlOf } from '../../link/values/index.ts';
+import type { Callee, CallRef, FunctionValue, ParameterValue, Program, Ref } from '../../link/values/index.ts';
 import { argumentsRun } from '../../models/calls/index.ts';
-import { defineQuery } from '../../link/query/query.ts';
-import { exceeds } from '../../link/query/truncation.ts';
-import { SESSION_KEYWORD, TABLE_KEYWORD } from '../../link/sql/housekeeping.ts';
-import { possibleValuesOf, type CallRef, type FunctionValue, type ParameterValue, type Ref } from '../../link/values/abstract.ts';
-import { callees, projectCallees, type Callee } from '../../link/values/callee.ts';
-import type { Program } from '../../link/values/program.ts';
-import { isRuledOut } from '../../link/values/branch-reachability.ts';
-import { sqlOf } from '../../link/values/sql-text.ts';
+import { isUnresolvedCall } from '../../models/summaries/index.ts';
 import { bodyOf, isNamedRunner, namedBody, openedIn, type Body, type Opening } from './body.ts';
-import { isUnresolvedCall } from '../../models/transaction-controls.ts';
 import { inheritedBodies } from './inherited.ts';
 import { opensOnlyIfAbsent } from './optional.ts';
 

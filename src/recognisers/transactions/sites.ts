@@ -1,28 +1,32 @@
 /** The transactions of a file, and the calls to other services in them. */
-import type { CallEvent, ValueId } from '../../extract/file-facts.ts';
-import { callersOf } from '../../link/callgraph/callers.ts';
-import { locate, type FileUnit } from '../../link/ir/unit.ts';
+import { callersOf } from '../../link/callgraph/index.ts';
+import { locate, type CallEvent, type FileUnit, type ValueId } from '../../link/ir/index.ts';
+import type { LeavingCall, TransactionSite } from '../../link/program-facts.ts';
+import { withLimitsAttributedTo } from '../../link/query/index.ts';
+import { callees, effectOf, possibleValuesOf } from '../../link/values/index.ts';
+import type { CallRef, FunctionValue, ParameterValue, Program } from '../../link/values/index.ts';
 import {
-  callsRunNow,
   awaitsUnresolved,
+  callsRunNow,
+  firstUnresolvedCall,
   isLeftRunning,
   isWaitedFor,
   settlesAwaitedPromise,
-  firstUnresolvedCall,
 } from '../../models/calls/index.ts';
-import type { LeavingCall, TransactionSite } from '../../link/program-facts.ts';
-import { withLimitsAttributedTo } from '../../link/query/truncation.ts';
-import { isOnCacheMiss } from '../../models/cache-misses.ts';
-import { isStream, describeOutgoingCall } from '../../models/describe-path.ts';
-import { arePathsTruncated, firstFeasible, stepsOf, type StepExclusion } from '../../models/feasible-paths.ts';
-import { outgoingOf, outgoingOfCall, type Outgoing } from '../../models/outgoing.ts';
-import { databaseLockAt } from '../../models/side-effects/holds/session-commands.ts';
-import { possibleValuesOf, type CallRef, type FunctionValue, type ParameterValue } from '../../link/values/abstract.ts';
-import { callees } from '../../link/values/callee.ts';
-import { effectOf } from '../../link/values/effect.ts';
-import type { Program } from '../../link/values/program.ts';
+import { databaseLockAt } from '../../models/side-effects/index.ts';
+import {
+  arePathsTruncated,
+  describeOutgoingCall,
+  firstFeasible,
+  isOnCacheMiss,
+  isStream,
+  outgoingOf,
+  outgoingOfCall,
+  stepsOf,
+} from '../../models/summaries/index.ts';
+import type { Outgoing, StepExclusion } from '../../models/summaries/index.ts';
 import type { Body } from './body.ts';
-import { isAwaitedInside, holdsOnlyLockUntil } from './exemptions.ts';
+import { holdsOnlyLockUntil, isAwaitedInside } from './exemptions.ts';
 import { runsOnlyOutsideTransaction } from './optional.ts';
 import { bodiesIn, makesRemoteCallsItself, opensForCaller, parametersCalled } from './runners.ts';
 

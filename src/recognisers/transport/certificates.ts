@@ -1,19 +1,11 @@
 /** Settings that turn the check of a server's certificate off. */
 import { transport } from '../../catalog/index.ts';
-import type { Span, ValueId } from '../../extract/file-facts.ts';
 import { flowsTo } from '../../link/dataflow/index.ts';
-import { NON_PRODUCTION_FLAG, HOST_OPTION, INSECURE_OPT_IN } from '../../link/heuristics/addresses.ts';
-import { endsInReturnOrThrow } from '../../link/ir/exits.ts';
-import type { Guard } from '../../link/ir/guards.ts';
-import { nodesIn } from '../../link/ir/nodes.ts';
-import { EXPRESSION, operands } from '../../link/ir/operands.ts';
-import { locate, type FileUnit } from '../../link/ir/unit.ts';
-import type { ObjectLiteral } from '../../link/ir/file-index.ts';
-import { usesOf } from '../../link/ir/uses.ts';
+import { HOST_OPTION, INSECURE_OPT_IN, NON_PRODUCTION_FLAG } from '../../link/heuristics/index.ts';
+import { endsInReturnOrThrow, EXPRESSION, locate, nodesIn, operands, usesOf } from '../../link/ir/index.ts';
+import type { FileUnit, Guard, ObjectLiteral, Span, ValueId } from '../../link/ir/index.ts';
 import type { TransportSite } from '../../link/program-facts.ts';
-import { valueName } from '../../link/values/name.ts';
-import type { Program } from '../../link/values/program.ts';
-import { stringsIn, textOf, namesInExpression } from '../../link/values/words.ts';
+import { namesInExpression, stringsIn, textOf, valueName, type Program } from '../../link/values/index.ts';
 import { hostScope, inProduction } from '../addresses/index.ts';
 import { onlyInspectsCertificate } from './inspection.ts';
 

@@ -1,17 +1,18 @@
 /** Recognises a connection that only reads the server's certificate. It must accept an invalid one to report on it. */
 import { transport } from '../../catalog/index.ts';
-import type { CallEvent, ValueId } from '../../extract/file-facts.ts';
 import { forwardSlice } from '../../link/dataflow/index.ts';
-import { argumentId, argumentIds, callsWithin, functionArguments } from '../../link/ir/calls.ts';
-import { parameterIds } from '../../link/ir/functions.ts';
-import { defineLookup } from '../../link/ir/lookups.ts';
-import { nodesIn } from '../../link/ir/nodes.ts';
-import type { FileUnit } from '../../link/ir/unit.ts';
-import type { ObjectLiteral } from '../../link/ir/file-index.ts';
-import { type Use, usesOfValue } from '../../link/ir/uses.ts';
-import { exportNamed } from '../../link/values/imported-name.ts';
-import type { Program } from '../../link/values/program.ts';
-import { textOf } from '../../link/values/words.ts';
+import {
+  argumentId,
+  argumentIds,
+  callsWithin,
+  defineLookup,
+  functionArguments,
+  nodesIn,
+  parameterIds,
+  usesOfValue,
+} from '../../link/ir/index.ts';
+import type { CallEvent, FileUnit, ObjectLiteral, Use, ValueId } from '../../link/ir/index.ts';
+import { exportNamed, textOf, type Program } from '../../link/values/index.ts';
 
 const { inspection } = transport;
 

@@ -1,15 +1,11 @@
 /** Whether the connections that a file opens are encrypted and verified. */
 import { transport } from '../../catalog/index.ts';
-import type { ValueId } from '../../extract/file-facts.ts';
-import { CONNECTION_URL_OPTION, PAYLOAD_OPTION } from '../../link/heuristics/addresses.ts';
-import { argumentId, callsNamed } from '../../link/ir/calls.ts';
-import { locate, type FileUnit } from '../../link/ir/unit.ts';
+import { CONNECTION_URL_OPTION, PAYLOAD_OPTION } from '../../link/heuristics/index.ts';
+import { argumentId, callsNamed, locate, type FileUnit, type ValueId } from '../../link/ir/index.ts';
 import type { TransportSite } from '../../link/program-facts.ts';
-import { defineLocalQuery } from '../../link/query/query.ts';
-import { argument } from '../../link/values/arguments.ts';
-import { calleeOf } from '../../link/values/callee.ts';
-import type { Program } from '../../link/values/program.ts';
-import { remoteCallLiterals, hostScope, isOutsideProduction } from '../addresses/index.ts';
+import { defineLocalQuery } from '../../link/query/index.ts';
+import { argument, calleeOf, type Program } from '../../link/values/index.ts';
+import { hostScope, isOutsideProduction, remoteCallLiterals } from '../addresses/index.ts';
 import { unverifiedIn } from './certificates.ts';
 
 const url = /^([a-z]+):\/\/(?:[^/\s]*@)?(\[[\da-f:.]+\]|[^/:?#\s,]*)/i;

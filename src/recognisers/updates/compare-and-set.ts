@@ -1,18 +1,11 @@
 /** Whether a write to etcd, ZooKeeper or Consul expects the version that was read, and notices a conflict. */
 import type { VersionedKeyFacts } from '../../catalog/index.ts';
-import type { ValueId } from '../../extract/file-facts.ts';
 import { forwardSlice } from '../../link/dataflow/index.ts';
-import { chainOf } from '../../link/ir/chain.ts';
-import type { FileUnit } from '../../link/ir/unit.ts';
+import { chainOf, type FileUnit, type ValueId } from '../../link/ir/index.ts';
+import { argument, fieldIn, fieldsOf, optionsArgument, type CallRef, type Program, type Ref } from '../../link/values/index.ts';
 import { isWaitedFor, lastOfChain } from '../../models/calls/index.ts';
-import { endsInCallback } from '../../models/continuation.ts';
-import type { Certainty } from '../../models/side-effects/holds/connections.ts';
-import { keyText } from '../../models/side-effects/statements/key-text.ts';
-import type { Access } from '../../models/side-effects/statements/operation.ts';
-import type { CallRef, Ref } from '../../link/values/abstract.ts';
-import { argument, optionsArgument } from '../../link/values/arguments.ts';
-import { fieldIn, fieldsOf } from '../../link/values/fields.ts';
-import type { Program } from '../../link/values/program.ts';
+import { keyText, type Access, type Certainty } from '../../models/side-effects/index.ts';
+import { endsInCallback } from '../../models/summaries/index.ts';
 import { isLog } from '../errors/index.ts';
 import { originsOf } from './origins.ts';
 import { argumentsOf, keyAndValueOf } from './versioned-keys.ts';

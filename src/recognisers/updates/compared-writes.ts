@@ -1,19 +1,11 @@
 /** Finds get, compare, set: a write that runs only if its value is above or below the one that was read. */
-import type { CompareEvent, FunctionId, ValueId } from '../../extract/file-facts.ts';
-import { argumentId } from '../../link/ir/calls.ts';
 import { flowsFrom, search, sourcesOf } from '../../link/dataflow/index.ts';
-import { CONVERSION } from '../../link/heuristics/lost-updates.ts';
-import { guardsUpTo } from '../../link/ir/guards.ts';
-import { ALIAS, EXPRESSION, operands } from '../../link/ir/operands.ts';
-import { isSameSyntax } from '../../link/ir/same.ts';
-import type { FileUnit } from '../../link/ir/unit.ts';
-import { defineLocalQuery } from '../../link/query/query.ts';
-import { passedValue } from '../../models/side-effects/statements/callback-uses.ts';
-import { normaliseColumnName } from '../../models/side-effects/statements/statement.ts';
-import type { CallRef, Ref } from '../../link/values/abstract.ts';
-import type { Program } from '../../link/values/program.ts';
-import { refKeys } from '../../link/values/ref-keys.ts';
-import { variableNamesOf } from '../../link/values/words.ts';
+import { CONVERSION } from '../../link/heuristics/index.ts';
+import { ALIAS, argumentId, EXPRESSION, guardsUpTo, isSameSyntax, operands } from '../../link/ir/index.ts';
+import type { CompareEvent, FileUnit, FunctionId, ValueId } from '../../link/ir/index.ts';
+import { defineLocalQuery } from '../../link/query/index.ts';
+import { refKeys, variableNamesOf, type CallRef, type Program, type Ref } from '../../link/values/index.ts';
+import { normaliseColumnName, passedValue } from '../../models/side-effects/index.ts';
 import { originsOf, type Origin } from './origins.ts';
 import type { FieldWrite } from './writes.ts';
 

@@ -1,25 +1,20 @@
 /** Whether the code notices that a conditional write met a conflict. */
-import type { ValueId } from '../../extract/file-facts.ts';
-import { endsBefore } from '../../link/ir/span.ts';
 import { forwardSlice, mentions } from '../../link/dataflow/index.ts';
-import { functionBody } from '../../link/ir/enclosing.ts';
-import { nodesIn } from '../../link/ir/nodes.ts';
+import { endsBefore, functionBody, nodesIn, type ValueId } from '../../link/ir/index.ts';
+import type { CallRef, Program } from '../../link/values/index.ts';
 import { lastOfChain } from '../../models/calls/index.ts';
-import { evaluatorAt } from '../../models/side-effects/results/miss-expressions.ts';
-import { isResultUsed } from '../../models/side-effects/results/result-use.ts';
 import {
   EMPTY,
+  evaluatorAt,
   hasNoRows,
+  isResultUsed,
   memberOf,
   NOTHING,
   REJECTED,
   truthOf,
   UNKNOWN,
-  type MissValue,
-} from '../../models/side-effects/results/miss-values.ts';
-import type { SideEffect } from '../../models/side-effects/side-effect.ts';
-import type { CallRef } from '../../link/values/abstract.ts';
-import type { Program } from '../../link/values/program.ts';
+} from '../../models/side-effects/index.ts';
+import type { MissValue, SideEffect } from '../../models/side-effects/index.ts';
 import { isLog } from '../errors/index.ts';
 
 /** A conditional write that matches nothing loses its own update, unless it throws or its result is used. */

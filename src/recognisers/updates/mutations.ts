@@ -1,12 +1,9 @@
 /** Changes that are made to an object in place. */
-import type { ValueId } from '../../extract/file-facts.ts';
-import { argumentId } from '../../link/ir/calls.ts';
 import { sourcesOf } from '../../link/dataflow/index.ts';
-import { MUTATING_METHOD } from '../../link/heuristics/lost-updates.ts';
-import { isSameSyntax } from '../../link/ir/same.ts';
-import type { FileUnit } from '../../link/ir/unit.ts';
-import { defineLocalQuery } from '../../link/query/query.ts';
-import type { Ref } from '../../link/values/abstract.ts';
+import { MUTATING_METHOD } from '../../link/heuristics/index.ts';
+import { argumentId, isSameSyntax, type FileUnit, type ValueId } from '../../link/ir/index.ts';
+import { defineLocalQuery } from '../../link/query/index.ts';
+import type { Ref } from '../../link/values/index.ts';
 
 /** Whether a value or one of its members is changed: `cart.total = 1`, `cart.items.push(item)`, `Object.assign(cart, patch)`. */
 export function isMutated({ unit, id }: Ref): boolean {

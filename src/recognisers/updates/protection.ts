@@ -1,20 +1,19 @@
 /** What keeps a second writer out between a read and its write. */
 import { flowsFrom } from '../../link/dataflow/index.ts';
-import { VERSION_COLUMN } from '../../link/heuristics/lock-sections.ts';
-import { AUTOMATIC_REVISION } from '../../link/heuristics/misses.ts';
-import { ALIAS } from '../../link/ir/operands.ts';
-import { isWaitedFor } from '../../models/calls/index.ts';
+import { AUTOMATIC_REVISION, VERSION_COLUMN } from '../../link/heuristics/index.ts';
+import { ALIAS } from '../../link/ir/index.ts';
 import type { UpdateProtection } from '../../link/program-facts.ts';
-import { columnTestsOf } from '../../models/side-effects/statements/column-tests.ts';
-import type { Certainty } from '../../models/side-effects/holds/connections.ts';
-import type { Access } from '../../models/side-effects/statements/operation.ts';
-import { heldProtectionOf } from '../../models/side-effects/holds/protection.ts';
-import { isReadFenced } from '../../models/side-effects/read-fence.ts';
-import { partsOfEffect, type SideEffect } from '../../models/side-effects/side-effect.ts';
-import { provedIf } from '../../models/side-effects/holds/transaction-protection.ts';
-import { isVersionedEntity } from '../../models/side-effects/statements/versions.ts';
-import type { CallRef } from '../../link/values/abstract.ts';
-import type { Program } from '../../link/values/program.ts';
+import type { CallRef, Program } from '../../link/values/index.ts';
+import { isWaitedFor } from '../../models/calls/index.ts';
+import {
+  columnTestsOf,
+  heldProtectionOf,
+  isReadFenced,
+  isVersionedEntity,
+  partsOfEffect,
+  provedIf,
+} from '../../models/side-effects/index.ts';
+import type { Access, Certainty, SideEffect } from '../../models/side-effects/index.ts';
 import { lockedAt } from '../locks/index.ts';
 import { comparesAndSets } from './compare-and-set.ts';
 import { provesConflictNoticed, usesResultOfExec } from './conflicts.ts';

@@ -1,14 +1,19 @@
 /** Whether a write goes to the row or key that was read. */
-import { tokenise } from '../../link/heuristics/tokenise.ts';
-import { isSameSyntax } from '../../link/ir/same.ts';
-import { isMemberPart, keyText } from '../../models/side-effects/statements/key-text.ts';
-import type { Access } from '../../models/side-effects/statements/operation.ts';
-import { namesTableOf, recordKeysOf, selectorsOf, storedRecord } from '../../models/side-effects/statements/selectors.ts';
-import { normaliseColumnName } from '../../models/side-effects/statements/statement.ts';
-import { mayBeSameStore, receiverName } from '../../models/side-effects/statements/store.ts';
-import type { CallRef, Ref } from '../../link/values/abstract.ts';
-import type { Program } from '../../link/values/program.ts';
-import { bindingNameOf } from '../../link/values/worker-stores.ts';
+import { tokenise } from '../../link/heuristics/index.ts';
+import { isSameSyntax } from '../../link/ir/index.ts';
+import { bindingNameOf, type CallRef, type Program, type Ref } from '../../link/values/index.ts';
+import {
+  isMemberPart,
+  keyText,
+  mayBeSameStore,
+  namesTableOf,
+  normaliseColumnName,
+  receiverName,
+  recordKeysOf,
+  selectorsOf,
+  storedRecord,
+  type Access,
+} from '../../models/side-effects/index.ts';
 import { originsOf, type Origin } from './origins.ts';
 import { keyAndValueOf, keyFactsOf } from './versioned-keys.ts';
 import type { FieldWrite } from './writes.ts';

@@ -1,7 +1,6 @@
 /** Groups stores by the safeguards that they offer, which decides the advice. */
-import type { StoreKind } from '../../link/facts/updates.ts';
-import type { Access } from '../../models/side-effects/statements/operation.ts';
-import { isPostgrestQuery } from '../../models/side-effects/statements/postgrest.ts';
+import type { StoreKind } from '../../link/program-facts.ts';
+import { isPostgrestQuery, type Access } from '../../models/side-effects/index.ts';
 
 export function storeKindOf({ callee, statement }: Access): StoreKind {
   if (statement.item !== undefined) return 'dynamodb';

@@ -1,11 +1,8 @@
 /** Soft deletes that rename their row to free a unique name. Two such runs overwrite each other with no loss. */
 import { sourcesOf } from '../../link/dataflow/index.ts';
-import { ALIAS } from '../../link/ir/operands.ts';
-import { filterOf } from '../../models/side-effects/statements/filter.ts';
-import type { Access } from '../../models/side-effects/statements/operation.ts';
-import { normaliseColumnName } from '../../models/side-effects/statements/statement.ts';
-import type { Ref } from '../../link/values/abstract.ts';
-import type { Program } from '../../link/values/program.ts';
+import { ALIAS } from '../../link/ir/index.ts';
+import type { Program, Ref } from '../../link/values/index.ts';
+import { filterOf, normaliseColumnName, type Access } from '../../models/side-effects/index.ts';
 import type { FieldWrite } from './writes.ts';
 
 /** Whether the new value is text, and the same write sets a column that the read requires to be null or false. */

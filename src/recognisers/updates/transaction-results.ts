@@ -1,10 +1,7 @@
 /** Values that leave a transaction as the result of its callback. */
-import { TRANSACTION_RUNNER } from '../../link/heuristics/transactions.ts';
-import { functionArguments } from '../../link/ir/calls.ts';
-import { rootOf } from '../../link/ir/operands.ts';
-import type { Ref } from '../../link/values/abstract.ts';
-import type { Program } from '../../link/values/program.ts';
-import { returnsOf } from '../../link/values/result.ts';
+import { TRANSACTION_RUNNER } from '../../link/heuristics/index.ts';
+import { functionArguments, rootOf } from '../../link/ir/index.ts';
+import { returnsOf, type Program, type Ref } from '../../link/values/index.ts';
 
 /** `card` for `await db.transaction(async (tx) => { …; return card; })`. Empty for any other value. */
 export function transactionResults(program: Program, ref: Ref): readonly Ref[] {

@@ -1,21 +1,18 @@
 /** Finds writes whose version is meant as a guard, but cannot reject a stale write. A version that is merely raised is no guard. */
-import type { CallEvent } from '../../extract/file-facts.ts';
 import { sourcesOf } from '../../link/dataflow/index.ts';
-import type { VersionFault } from '../../link/facts/hotspots.ts';
-import { VERSION_COLUMN } from '../../link/heuristics/lock-sections.ts';
-import { VERSION_NAME } from '../../link/heuristics/lost-updates.ts';
-import { guardsUpTo } from '../../link/ir/guards.ts';
-import { literalAt } from '../../link/ir/literals.ts';
-import { ALIAS } from '../../link/ir/operands.ts';
-import type { FileUnit } from '../../link/ir/unit.ts';
-import type { Ref } from '../../link/values/abstract.ts';
-import type { Program } from '../../link/values/program.ts';
-import { heldProtectionOf } from '../../models/side-effects/holds/protection.ts';
-import { isWrite, sideEffectsAt, type SideEffect } from '../../models/side-effects/side-effect.ts';
-import type { Assignment } from '../../models/side-effects/statements/assignments.ts';
-import { columnTestsOf } from '../../models/side-effects/statements/column-tests.ts';
-import { normaliseColumnName } from '../../models/side-effects/statements/statement.ts';
-import { mayBeSameStore } from '../../models/side-effects/statements/store.ts';
+import { VERSION_COLUMN, VERSION_NAME } from '../../link/heuristics/index.ts';
+import { ALIAS, guardsUpTo, literalAt, type CallEvent, type FileUnit } from '../../link/ir/index.ts';
+import type { VersionFault } from '../../link/program-facts.ts';
+import type { Program, Ref } from '../../link/values/index.ts';
+import {
+  columnTestsOf,
+  heldProtectionOf,
+  isWrite,
+  mayBeSameStore,
+  normaliseColumnName,
+  sideEffectsAt,
+} from '../../models/side-effects/index.ts';
+import type { Assignment, SideEffect } from '../../models/side-effects/index.ts';
 import { lockedAt } from '../locks/index.ts';
 import { originsOf, type Origin } from './origins.ts';
 import { isSameRecord } from './same-record.ts';

@@ -1,12 +1,8 @@
 /** The key and the value in a read or write of etcd, ZooKeeper or Consul. */
 import type { VersionedKeyFacts } from '../../catalog/index.ts';
-import { callsWithin, functionArguments } from '../../link/ir/calls.ts';
-import { chainOf } from '../../link/ir/chain.ts';
-import type { Access } from '../../models/side-effects/statements/operation.ts';
-import type { CallRef, Ref } from '../../link/values/abstract.ts';
-import { libraryCallees, type OperationCallee } from '../../link/values/callee.ts';
-import { fieldIn, fieldsOf } from '../../link/values/fields.ts';
-import type { Program } from '../../link/values/program.ts';
+import { callsWithin, chainOf, functionArguments } from '../../link/ir/index.ts';
+import { fieldIn, fieldsOf, libraryCallees, type CallRef, type OperationCallee, type Program, type Ref } from '../../link/values/index.ts';
+import type { Access } from '../../models/side-effects/index.ts';
 
 /** Undefined unless the operation reads or writes one key. */
 export function keyFactsOf({ library, on, name }: OperationCallee): VersionedKeyFacts | undefined {

@@ -1,28 +1,33 @@
 /** What keeps two deliveries, even at once, from moving a value twice: a unique insert, a conditional update, or a lock around a lookup. */
-import { CREDIT_PARAMETER } from '../../link/heuristics/webhooks.ts';
-import { fieldsOf } from '../../link/values/fields.ts';
-import type { Program } from '../../link/values/program.ts';
+import { CREDIT_PARAMETER, VERSION_FIELD } from '../../link/heuristics/index.ts';
+import { contains, enclosing } from '../../link/ir/index.ts';
+import { fieldsOf, type Program } from '../../link/values/index.ts';
 import { isQuantityName } from '../../models/money/index.ts';
-import { claimCheckOf, isInBatch, lookupStops, lostClaimStops } from '../../models/side-effects/duplicate-check.ts';
-import type { Certainty } from '../../models/side-effects/holds/connections.ts';
-import { heldProtectionOf } from '../../models/side-effects/holds/protection.ts';
-import { runsOnFailure } from '../../models/side-effects/idempotency/effect-order.ts';
-import { hasFreshTarget } from '../../models/side-effects/idempotency/fresh-target.ts';
-import { columnsOfNewRow, isRejectedAsDuplicate, mayIdentifyEvent } from '../../models/side-effects/idempotency/rejected-insert.ts';
-import { acceptsDuplicate, recordedIds } from '../../models/side-effects/idempotency/row-key.ts';
-import { isInTransaction } from '../../models/side-effects/claim-commit.ts';
-import { REJECTED } from '../../models/side-effects/results/miss-values.ts';
-import { isResultUsed } from '../../models/side-effects/results/result-use.ts';
-import { argumentsAt } from '../../models/side-effects/statements/callback-uses.ts';
-import { guardOfCondition } from '../../models/side-effects/statements/conditions.ts';
-import { isolationFactsOf } from '../../models/side-effects/holds/isolation.ts';
-import { enclosing } from '../../link/ir/enclosing.ts';
-import { contains } from '../../link/ir/span.ts';
-import { databaseFunctionOf } from '../../models/side-effects/statements/postgrest.ts';
-import { normaliseColumnName } from '../../models/side-effects/statements/statement.ts';
-import { skipsDuplicates } from '../../models/side-effects/statements/unique.ts';
-import { VERSION_FIELD } from '../../link/heuristics/retry-idempotency.ts';
-import { isNoise } from '../../models/side-effects/harm.ts';
+import {
+  acceptsDuplicate,
+  argumentsAt,
+  claimCheckOf,
+  columnsOfNewRow,
+  databaseFunctionOf,
+  guardOfCondition,
+  hasFreshTarget,
+  heldProtectionOf,
+  isInBatch,
+  isInTransaction,
+  isNoise,
+  isolationFactsOf,
+  isRejectedAsDuplicate,
+  isResultUsed,
+  lookupStops,
+  lostClaimStops,
+  mayIdentifyEvent,
+  normaliseColumnName,
+  recordedIds,
+  REJECTED,
+  runsOnFailure,
+  skipsDuplicates,
+  type Certainty,
+} from '../../models/side-effects/index.ts';
 import { lockedAt } from '../locks/index.ts';
 import { followsUnreadCheck, lookupsBefore } from './earlier-tests.ts';
 import { inStage, isEventRecord, isInStore, runsBefore, sharesTable, type Step } from './work.ts';

@@ -7,15 +7,21 @@ import {
   NON_POST_ROUTE,
   WEBHOOK_MANAGEMENT,
   WEBHOOK_ROUTE,
-} from '../../link/heuristics/webhooks.ts';
-import { contains } from '../../link/ir/span.ts';
-import type { FileUnit } from '../../link/ir/unit.ts';
-import { defineQuery } from '../../link/query/query.ts';
-import type { Program } from '../../link/values/program.ts';
-import { entriesIn, type Entry } from '../../models/entries/entries.ts';
-import { middlewareOf } from '../../models/entries/middleware.ts';
-import { handlerName, ownName } from '../../models/entries/name-of-entry.ts';
-import { hasWebhookHint, possibleWebhooks, senderVerifiedBy, webhooksIn, type WebhookEntry } from '../../models/entries/webhooks.ts';
+} from '../../link/heuristics/index.ts';
+import { contains, type FileUnit } from '../../link/ir/index.ts';
+import { defineQuery } from '../../link/query/index.ts';
+import type { Program } from '../../link/values/index.ts';
+import {
+  entriesIn,
+  handlerName,
+  hasWebhookHint,
+  middlewareOf,
+  ownName,
+  possibleWebhooks,
+  senderVerifiedBy,
+  webhooksIn,
+} from '../../models/entries/index.ts';
+import type { Entry, WebhookEntry } from '../../models/entries/index.ts';
 import { isTask, workersIn } from '../messaging/index.ts';
 import { unroutedHandlersIn } from './unrouted-handlers.ts';
 

@@ -1,22 +1,13 @@
 /** What a handler tests before it moves a value. */
 import { sourcesOf } from '../../link/dataflow/index.ts';
-import { DEDUPLICATION_NAME, REQUEST_READER } from '../../link/heuristics/webhooks.ts';
-import { isBefore, contains } from '../../link/ir/span.ts';
-import { defineLocalQuery, defineQuery } from '../../link/query/query.ts';
-import type { CallRef } from '../../link/values/abstract.ts';
-import { fieldsOf } from '../../link/values/fields.ts';
-import { calleeText } from '../../link/values/name.ts';
-import type { Program } from '../../link/values/program.ts';
-import { textOf } from '../../link/values/words.ts';
-import { senderVerifiedBy } from '../../models/entries/webhooks.ts';
+import { DEDUPLICATION_NAME, REQUEST_READER } from '../../link/heuristics/index.ts';
+import { contains, isBefore } from '../../link/ir/index.ts';
+import { defineLocalQuery, defineQuery } from '../../link/query/index.ts';
+import { tableKey } from '../../link/sql/index.ts';
+import { calleeText, fieldsOf, textOf, type CallRef, type Program } from '../../link/values/index.ts';
+import { senderVerifiedBy } from '../../models/entries/index.ts';
 import { isQuantityName } from '../../models/money/index.ts';
-import { lookupStops } from '../../models/side-effects/duplicate-check.ts';
-import { forkOf } from '../../models/side-effects/idempotency/effect-order.ts';
-import { sideEffectsOfCalls } from '../../models/side-effects/reached.ts';
-import { tableKey } from '../../link/sql/migrations.ts';
-import { memberSent } from '../../models/side-effects/requests/payload.ts';
-import { argumentsAt } from '../../models/side-effects/statements/callback-uses.ts';
-import { normaliseColumnName } from '../../models/side-effects/statements/statement.ts';
+import { argumentsAt, forkOf, lookupStops, memberSent, normaliseColumnName, sideEffectsOfCalls } from '../../models/side-effects/index.ts';
 import { callsIn, decidingCalls, TESTED, testsOf } from './seen-checks.ts';
 import { canRunTogether, isEventRecord, isInStore, runsBefore, sharesTable, type Step } from './work.ts';
 

@@ -1,24 +1,21 @@
 /** Webhook handlers that answer 2xx after their work has failed. */
-import type { CallEvent, Node, ValueId } from '../../extract/file-facts.ts';
-import { Mentions } from '../../link/dataflow/mentions.ts';
-import { TAKES_STATUS_FIRST } from '../../link/heuristics/entry-points.ts';
-import { LOG_METHOD } from '../../link/heuristics/error-handling.ts';
-import { ONLY_FORMATS } from '../../link/heuristics/job-failures.ts';
-import { ERROR_DESCRIPTION, RESPONSE_CALL, SUCCESS_STATUS } from '../../link/heuristics/webhooks.ts';
-import { enclosing, isInCatch } from '../../link/ir/enclosing.ts';
-import { contains } from '../../link/ir/span.ts';
-import { locate, type FileUnit } from '../../link/ir/unit.ts';
-import { awaitsUnresolved } from '../../models/calls/index.ts';
+import { Mentions } from '../../link/dataflow/index.ts';
+import {
+  ERROR_DESCRIPTION,
+  LOG_METHOD,
+  ONLY_FORMATS,
+  RESPONSE_CALL,
+  SUCCESS_STATUS,
+  TAKES_STATUS_FIRST,
+} from '../../link/heuristics/index.ts';
+import { contains, enclosing, isInCatch, locate, type CallEvent, type FileUnit, type Node, type ValueId } from '../../link/ir/index.ts';
 import type { WebhookSite } from '../../link/program-facts.ts';
-import { sitesAt } from '../../link/query/truncation.ts';
-import { senderVerifiedBy, webhooksIn, type WebhookEntry } from '../../models/entries/webhooks.ts';
-import { responseBefore } from '../../models/responses.ts';
-import { isNoise } from '../../models/side-effects/harm.ts';
-import { isWrite } from '../../models/side-effects/side-effect.ts';
-import type { CallRef } from '../../link/values/abstract.ts';
-import { fieldIn, fieldsOf } from '../../link/values/fields.ts';
-import { calleeText } from '../../link/values/name.ts';
-import type { Program } from '../../link/values/program.ts';
+import { sitesAt } from '../../link/query/index.ts';
+import { calleeText, fieldIn, fieldsOf, type CallRef, type Program } from '../../link/values/index.ts';
+import { awaitsUnresolved } from '../../models/calls/index.ts';
+import { senderVerifiedBy, webhooksIn, type WebhookEntry } from '../../models/entries/index.ts';
+import { isNoise, isWrite } from '../../models/side-effects/index.ts';
+import { responseBefore } from '../../models/summaries/index.ts';
 import { followFailure, isLog, type FailureHandler, type FailureStep } from '../errors/index.ts';
 import { verifyingFunctions } from './deliveries.ts';
 import { unawaitedWorkOf } from './unawaited-work.ts';

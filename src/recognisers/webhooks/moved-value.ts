@@ -1,21 +1,21 @@
 /** The writes that add to a balance, credits or stock, or insert a payment or ledger row. */
 import { flowsFromRef } from '../../link/dataflow/index.ts';
-import type { ValueMove } from '../../link/facts/webhooks.ts';
-import { tokenise } from '../../link/heuristics/tokenise.ts';
-import { ALIAS, OPERATOR } from '../../link/ir/operands.ts';
-import type { Ref } from '../../link/values/abstract.ts';
-import type { Program } from '../../link/values/program.ts';
-import { variableNamesOf } from '../../link/values/words.ts';
+import { tokenise } from '../../link/heuristics/index.ts';
+import { ALIAS, OPERATOR } from '../../link/ir/index.ts';
+import type { ValueMove } from '../../link/program-facts.ts';
+import { variableNamesOf, type Program, type Ref } from '../../link/values/index.ts';
 import { arithmeticOf, isPaymentTable, isStatistic, moneyInNames, valueHeldIn, valueMovedByInsert } from '../../models/money/index.ts';
-import { isNoise } from '../../models/side-effects/harm.ts';
-import { columnsOfNewRow } from '../../models/side-effects/idempotency/rejected-insert.ts';
-import type { SideEffect } from '../../models/side-effects/side-effect.ts';
-import { passedValue } from '../../models/side-effects/statements/callback-uses.ts';
-import { incrementsOf } from '../../models/side-effects/statements/increments.ts';
-import { databaseFunctionOf } from '../../models/side-effects/statements/postgrest.ts';
-import { tableNameOf } from '../../models/side-effects/statements/selectors.ts';
-import { normaliseColumnName } from '../../models/side-effects/statements/statement.ts';
-import { valueMovedBy } from '../../models/side-effects/value-movement.ts';
+import {
+  columnsOfNewRow,
+  databaseFunctionOf,
+  incrementsOf,
+  isNoise,
+  normaliseColumnName,
+  passedValue,
+  tableNameOf,
+  valueMovedBy,
+  type SideEffect,
+} from '../../models/side-effects/index.ts';
 import { originsOf } from '../updates/index.ts';
 import { isEventRecord, isInStore, type Step } from './work.ts';
 

@@ -1,15 +1,11 @@
 /** The outcome of a redelivery for a write that moves a value. Only an atomic guard counts there. */
 import { hmacSender } from '../../catalog/index.ts';
-import { locate } from '../../link/ir/unit.ts';
+import { locate } from '../../link/ir/index.ts';
 import type { RetryConstruct, WebhookSite } from '../../link/program-facts.ts';
-import { defineQuery } from '../../link/query/query.ts';
-import { filesMentioning, unitsOf } from '../../link/values/mentions.ts';
-import type { Program } from '../../link/values/program.ts';
-import type { WebhookEntry } from '../../models/entries/webhooks.ts';
-import { commitsApart } from '../../models/side-effects/claim-commit.ts';
-import { runsOnFailure } from '../../models/side-effects/idempotency/effect-order.ts';
-import { mayReplaceDeletedRows } from '../../models/side-effects/idempotency/replaced-rows.ts';
-import { databaseOf } from '../../models/side-effects/statements/client.ts';
+import { defineQuery } from '../../link/query/index.ts';
+import { filesMentioning, unitsOf, type Program } from '../../link/values/index.ts';
+import type { WebhookEntry } from '../../models/entries/index.ts';
+import { commitsApart, databaseOf, mayReplaceDeletedRows, runsOnFailure } from '../../models/side-effects/index.ts';
 import { retriesOf } from '../retries/index.ts';
 import { guardOfValue } from './atomic-guard.ts';
 import { CALLBACK, QUEUE, UNVERIFIED } from './deliveries.ts';

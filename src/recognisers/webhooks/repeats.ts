@@ -1,21 +1,23 @@
 /** The side effects that a redelivered webhook repeats, and the values that a callback or consumer moves again. */
-import { ADDING_PROCEDURE, WEBHOOK_ROUTE } from '../../link/heuristics/webhooks.ts';
-import { isInCatch } from '../../link/ir/enclosing.ts';
-import { contains } from '../../link/ir/span.ts';
-import { locate, type FileUnit } from '../../link/ir/unit.ts';
+import { ADDING_PROCEDURE, WEBHOOK_ROUTE } from '../../link/heuristics/index.ts';
+import { contains, isInCatch, locate, type FileUnit } from '../../link/ir/index.ts';
 import type { WebhookSite } from '../../link/program-facts.ts';
-import { limits } from '../../link/query/limits.ts';
-import { sitesAt } from '../../link/query/truncation.ts';
-import type { WebhookEntry } from '../../models/entries/webhooks.ts';
-import { describeWrite, isNoise, mostHarmful, repeatedWriteOf } from '../../models/side-effects/harm.ts';
-import { functionNames } from '../../models/side-effects/reached.ts';
-import { harmOfRepeating, type RepeatHarm } from '../../models/side-effects/repeat-harm.ts';
-import { countsByOne } from '../../models/side-effects/requests/harmless-duplicates.ts';
-import { mayReplaceDeletedRows } from '../../models/side-effects/idempotency/replaced-rows.ts';
-import { isRowStore } from '../../models/side-effects/statements/store.ts';
-import { expectsDuplicates } from '../../models/side-effects/statements/unique.ts';
-import type { Program } from '../../link/values/program.ts';
-import { textOf } from '../../link/values/words.ts';
+import { limits, sitesAt } from '../../link/query/index.ts';
+import { textOf, type Program } from '../../link/values/index.ts';
+import type { WebhookEntry } from '../../models/entries/index.ts';
+import {
+  countsByOne,
+  describeWrite,
+  expectsDuplicates,
+  functionNames,
+  harmOfRepeating,
+  isNoise,
+  isRowStore,
+  mayReplaceDeletedRows,
+  mostHarmful,
+  repeatedWriteOf,
+  type RepeatHarm,
+} from '../../models/side-effects/index.ts';
 import { isRouteDeliveredOnce } from '../messaging/index.ts';
 import { deduplicationOf, mayBeUnique } from './deduplication.ts';
 import { CALLBACK, deliveriesIn, QUEUE, UNVERIFIED, verifyingFunctions } from './deliveries.ts';

@@ -1,17 +1,12 @@
 /** Webhook handlers that answer while their work is still running. */
-import { RESPONSE_PARAMETER } from '../../link/heuristics/entry-points.ts';
-import { enclosingCallbackCalls } from '../../link/ir/calls.ts';
-import { locate, type FileUnit } from '../../link/ir/unit.ts';
-import { isLeftRunning, isWaitedFor } from '../../models/calls/index.ts';
+import { RESPONSE_PARAMETER } from '../../link/heuristics/index.ts';
+import { enclosingCallbackCalls, locate, type FileUnit } from '../../link/ir/index.ts';
 import type { WebhookSite } from '../../link/program-facts.ts';
-import type { WebhookEntry } from '../../models/entries/webhooks.ts';
-import { respondsInCallback } from '../../models/responses.ts';
-import { isNoise } from '../../models/side-effects/harm.ts';
-import { runsOnFailure } from '../../models/side-effects/idempotency/effect-order.ts';
-import { isWrite } from '../../models/side-effects/side-effect.ts';
-import type { CallRef, FunctionValue } from '../../link/values/abstract.ts';
-import { calleeText, valueName } from '../../link/values/name.ts';
-import type { Program } from '../../link/values/program.ts';
+import { calleeText, valueName, type CallRef, type FunctionValue, type Program } from '../../link/values/index.ts';
+import { isLeftRunning, isWaitedFor } from '../../models/calls/index.ts';
+import type { WebhookEntry } from '../../models/entries/index.ts';
+import { isNoise, isWrite, runsOnFailure } from '../../models/side-effects/index.ts';
+import { respondsInCallback } from '../../models/summaries/index.ts';
 import { verifyingFunctions } from './deliveries.ts';
 import { deferredWorkOf, isClaim, isInStore, isQueued, runsBefore, spanIn, workOf, type Step } from './work.ts';
 

@@ -1,16 +1,11 @@
 /** Webhook handlers that verify through a helper and have no route in the code, as when configuration mounts them. */
 import type { WebhookSender } from '../../catalog/index.ts';
-import { factsOf, functionOf, unitsInScope } from '../../link/callgraph/callers.ts';
-import { callsTo } from '../../link/callgraph/search.ts';
-import { someCall } from '../../link/callgraph/traverse.ts';
-import type { FileUnit } from '../../link/ir/unit.ts';
-import { limits } from '../../link/query/limits.ts';
-import { defineQuery } from '../../link/query/query.ts';
-import { hasWebhookHint, senderVerifiedBy, webhooksIn, type WebhookEntry } from '../../models/entries/webhooks.ts';
-import { sideEffectsOfFunction } from '../../models/side-effects/reached.ts';
-import type { CallRef, FunctionValue } from '../../link/values/abstract.ts';
-import { calleeOf } from '../../link/values/callee.ts';
-import type { Program } from '../../link/values/program.ts';
+import { callsTo, factsOf, functionOf, someCall, unitsInScope } from '../../link/callgraph/index.ts';
+import type { FileUnit } from '../../link/ir/index.ts';
+import { defineQuery, limits } from '../../link/query/index.ts';
+import { calleeOf, type CallRef, type FunctionValue, type Program } from '../../link/values/index.ts';
+import { hasWebhookHint, senderVerifiedBy, webhooksIn, type WebhookEntry } from '../../models/entries/index.ts';
+import { sideEffectsOfFunction } from '../../models/side-effects/index.ts';
 
 /** `export async function onPayment(request) { const event = verified(request); … }`. */
 export const unroutedHandlersIn = defineQuery((program: Program, unit: FileUnit): readonly WebhookEntry[] => {

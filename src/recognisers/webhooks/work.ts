@@ -1,26 +1,29 @@
 /** The side effects of a webhook's handlers, and their order. */
-import type { Span, ValueId } from '../../extract/file-facts.ts';
-import { someCall } from '../../link/callgraph/traverse.ts';
-import { EVENT_RECORD, RESPONSE_CALL } from '../../link/heuristics/webhooks.ts';
-import { callsIncludingCallbacks } from '../../link/ir/calls.ts';
-import { cannotFollow } from '../../link/ir/dominance.ts';
-import { enclosing } from '../../link/ir/enclosing.ts';
-import { conditionsKnownAt } from '../../link/ir/guards.ts';
-import { isSameSyntax } from '../../link/ir/same.ts';
-import { startsBefore, contains } from '../../link/ir/span.ts';
-import { append } from '../../link/ir/group-by.ts';
-import type { FileUnit } from '../../link/ir/unit.ts';
+import { someCall } from '../../link/callgraph/index.ts';
+import { EVENT_RECORD, RESPONSE_CALL } from '../../link/heuristics/index.ts';
+import {
+  append,
+  callsIncludingCallbacks,
+  cannotFollow,
+  conditionsKnownAt,
+  contains,
+  enclosing,
+  isSameSyntax,
+  startsBefore,
+} from '../../link/ir/index.ts';
+import type { FileUnit, Span, ValueId } from '../../link/ir/index.ts';
+import { defineLocalQuery, defineQuery, limits } from '../../link/query/index.ts';
+import { calleeOf, calleeText, type CallRef, type FunctionValue, type Program } from '../../link/values/index.ts';
 import { callsRunNow } from '../../models/calls/index.ts';
-import { limits } from '../../link/query/limits.ts';
-import { defineLocalQuery, defineQuery } from '../../link/query/query.ts';
-import type { WebhookEntry } from '../../models/entries/webhooks.ts';
-import { handlerAsAttempt, type Attempt } from '../../models/side-effects/requests/fresh-values.ts';
-import { functionsEntered, sideEffectsOfCalls, sideEffectsOfFunction, type ReachedEffect } from '../../models/side-effects/reached.ts';
-import { isSameTable } from '../../models/side-effects/statements/table.ts';
-import type { CallRef, FunctionValue } from '../../link/values/abstract.ts';
-import { calleeOf } from '../../link/values/callee.ts';
-import { calleeText } from '../../link/values/name.ts';
-import type { Program } from '../../link/values/program.ts';
+import type { WebhookEntry } from '../../models/entries/index.ts';
+import {
+  functionsEntered,
+  handlerAsAttempt,
+  isSameTable,
+  sideEffectsOfCalls,
+  sideEffectsOfFunction,
+} from '../../models/side-effects/index.ts';
+import type { Attempt, ReachedEffect } from '../../models/side-effects/index.ts';
 
 export interface Step extends ReachedEffect {
   /** The calls from the handler down to the remote call itself. */

@@ -1,23 +1,12 @@
 /** Which connection, session or transaction object does a statement run on? */
-import type { Value } from '../../../extract/file-facts.ts';
-import { callbackEdgeOf, callersOf } from '../../../link/callgraph/callers.ts';
+import { callbackEdgeOf, callersOf } from '../../../link/callgraph/index.ts';
 import { search } from '../../../link/dataflow/index.ts';
-import { CONNECTION_FACTORY, CONNECTION_METHOD, RAW_QUERY_METHOD } from '../../../link/heuristics/transactions.ts';
-import { callsIncludingCallbacks } from '../../../link/ir/calls.ts';
-import { chainOf } from '../../../link/ir/chain.ts';
-import { functionBody } from '../../../link/ir/enclosing.ts';
-import { returnsOf } from '../../../link/ir/exits.ts';
-import { ALIAS, operands } from '../../../link/ir/operands.ts';
+import { CONNECTION_FACTORY, CONNECTION_METHOD, RAW_QUERY_METHOD } from '../../../link/heuristics/index.ts';
+import { ALIAS, callsIncludingCallbacks, chainOf, functionBody, operands, returnsOf, type Value } from '../../../link/ir/index.ts';
+import { fieldIn, fieldsOf, frameOf, poolingOf, previousCallInChain, projectCallees, valueName } from '../../../link/values/index.ts';
+import type { Abstract, CallRef, Program, Ref } from '../../../link/values/index.ts';
 import { isOutcomeConsumed } from '../../calls/index.ts';
-import type { Abstract, CallRef, Ref } from '../../../link/values/abstract.ts';
-import { projectCallees } from '../../../link/values/callee.ts';
-import { fieldIn, fieldsOf } from '../../../link/values/fields.ts';
-import { frameOf } from '../../../link/values/frames.ts';
-import { valueName } from '../../../link/values/name.ts';
-import { poolingOf } from '../../../link/values/pooling.ts';
-import type { Program } from '../../../link/values/program.ts';
-import { previousCallInChain } from '../../../link/values/words.ts';
-import { transactionAt } from '../../transaction-controls.ts';
+import { transactionAt } from '../../summaries/index.ts';
 import { optionsOf } from '../statements/arguments.ts';
 import { argumentsAt, enteredFunctions, finalUses, memberPathKeys, type MemberPath } from '../statements/callback-uses.ts';
 

@@ -1,8 +1,7 @@
 /** Whether something, such as a lock or a transaction, is held on every call path to a call. */
-import { callbackEdgeOf, callersOf, factsOf, functionOf, type FunctionRef } from '../../../link/callgraph/callers.ts';
-import { defineQuery } from '../../../link/query/query.ts';
-import type { CallRef } from '../../../link/values/abstract.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { callbackEdgeOf, callersOf, factsOf, functionOf, type FunctionRef } from '../../../link/callgraph/index.ts';
+import { defineQuery } from '../../../link/query/index.ts';
+import type { CallRef, Program } from '../../../link/values/index.ts';
 
 /** On how many of the call paths something is held. */
 export type Coverage = 'all' | 'some' | 'none';

@@ -1,17 +1,18 @@
 /** Whether one call has taken effect when another runs. */
-import type { CallEvent } from '../../../extract/file-facts.ts';
-import { enclosingCallbackCalls, hasCallback } from '../../../link/ir/calls.ts';
-import { cannotFollow } from '../../../link/ir/dominance.ts';
-import { enclosing } from '../../../link/ir/enclosing.ts';
-import { isExit } from '../../../link/ir/exits.ts';
-import { functionAndParents } from '../../../link/ir/functions.ts';
-import { isBefore, contains } from '../../../link/ir/span.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import { registersCallback, isWaitedFor } from '../../calls/index.ts';
-import { SKIPS_LOCKED_ROWS } from '../../../link/sql/claims.ts';
-import { REFUSABLE_LOCK } from '../../../link/sql/isolation.ts';
-import type { CallRef } from '../../../link/values/abstract.ts';
-import type { Program } from '../../../link/values/program.ts';
+import {
+  cannotFollow,
+  contains,
+  enclosing,
+  enclosingCallbackCalls,
+  functionAndParents,
+  hasCallback,
+  isBefore,
+  isExit,
+} from '../../../link/ir/index.ts';
+import type { CallEvent, FileUnit } from '../../../link/ir/index.ts';
+import { REFUSABLE_LOCK, SKIPS_LOCKED_ROWS } from '../../../link/sql/index.ts';
+import type { CallRef, Program } from '../../../link/values/index.ts';
+import { isWaitedFor, registersCallback } from '../../calls/index.ts';
 import { EMPTY, NOTHING, REJECTED, type MissValue } from '../results/miss-values.ts';
 import { claimMissStops } from '../results/miss.ts';
 

@@ -1,17 +1,13 @@
 /** Reads isolation levels, and decides whether they prevent a lost update on a given database. */
 import { isolationFacts, type IsolationFacts } from '../../../catalog/index.ts';
-import { ISOLATION_OPTION } from '../../../link/heuristics/lock-queries.ts';
-import { ISOLATION_LEVEL_NAME } from '../../../link/heuristics/transactions.ts';
-import { chainOf } from '../../../link/ir/chain.ts';
-import { ISOLATION_LEVEL } from '../../../link/sql/isolation.ts';
-import type { CallRef } from '../../../link/values/abstract.ts';
-import { libraryCallees } from '../../../link/values/callee.ts';
-import { fieldsOf } from '../../../link/values/fields.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { ISOLATION_LEVEL_NAME, ISOLATION_OPTION } from '../../../link/heuristics/index.ts';
+import { chainOf } from '../../../link/ir/index.ts';
+import { ISOLATION_LEVEL } from '../../../link/sql/index.ts';
+import { fieldsOf, libraryCallees, type CallRef, type Program } from '../../../link/values/index.ts';
 import { argumentsAt } from '../statements/callback-uses.ts';
 import { clientOptions, databaseOf, optionText } from '../statements/client.ts';
-import type { Certainty } from './connections.ts';
 import type { Access } from '../statements/operation.ts';
+import type { Certainty } from './connections.ts';
 
 export type IsolationLevel = 'serializable' | 'snapshot' | 'repeatable' | 'weak' | 'unresolved';
 

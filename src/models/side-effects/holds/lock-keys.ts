@@ -1,14 +1,9 @@
 /** Do two runs that update the same record ask for the same lock? */
-import type { Value } from '../../../extract/file-facts.ts';
-import { callersOf } from '../../../link/callgraph/callers.ts';
+import { callersOf } from '../../../link/callgraph/index.ts';
 import { search } from '../../../link/dataflow/index.ts';
-import { arrayElements } from '../../../link/ir/literals.ts';
-import { ALIAS, OBJECT, operands, OPERATOR, rootOf, type Edges } from '../../../link/ir/operands.ts';
-import { defineQuery } from '../../../link/query/query.ts';
-import type { Ref } from '../../../link/values/abstract.ts';
-import { fieldIn, fieldsOf } from '../../../link/values/fields.ts';
-import { frameOf } from '../../../link/values/frames.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { ALIAS, arrayElements, OBJECT, operands, OPERATOR, rootOf, type Edges, type Value } from '../../../link/ir/index.ts';
+import { defineQuery } from '../../../link/query/index.ts';
+import { fieldIn, fieldsOf, frameOf, type Program, type Ref } from '../../../link/values/index.ts';
 import { argumentsAt, memberPathKeys, type MemberPath } from '../statements/callback-uses.ts';
 
 /**

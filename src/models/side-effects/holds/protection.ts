@@ -1,21 +1,19 @@
 /** Decides whether a lock, transaction or `WATCH` excludes a second writer between a read and a write. */
 import { sourcesOf } from '../../../link/dataflow/index.ts';
-import type { UpdateProtection } from '../../../link/facts/updates.ts';
-import { CONNECTION_FACTORY } from '../../../link/heuristics/transactions.ts';
-import type { Ref } from '../../../link/values/abstract.ts';
-import { fieldIn } from '../../../link/values/fields.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { CONNECTION_FACTORY } from '../../../link/heuristics/index.ts';
+import type { UpdateProtection } from '../../../link/program-facts.ts';
+import { fieldIn, type Program, type Ref } from '../../../link/values/index.ts';
 import { optionsOf } from '../statements/arguments.ts';
 import { assignmentsOf } from '../statements/assignments.ts';
 import { argumentsAt } from '../statements/callback-uses.ts';
-import { connectionOf, runsOn, type Certainty } from './connections.ts';
 import { earlierReadOf, readBehind } from '../statements/earlier-read.ts';
-import type { HeldQuery } from './held.ts';
-import { knownCallPath, type Hold } from './hold-order.ts';
 import { areDisjointKeys, keyText } from '../statements/key-text.ts';
-import { keyCovers } from './lock-keys.ts';
 import type { Access } from '../statements/operation.ts';
 import { recordKeysOf } from '../statements/selectors.ts';
+import { connectionOf, runsOn, type Certainty } from './connections.ts';
+import type { HeldQuery } from './held.ts';
+import { knownCallPath, type Hold } from './hold-order.ts';
+import { keyCovers } from './lock-keys.ts';
 import { isInMulti } from './session-commands.ts';
 import { sessionHeldAt, sessionHoldsAt, type SessionHold } from './session-holds.ts';
 import { allOf, heldThroughout, provedIf, transactionProtects, type Update } from './transaction-protection.ts';

@@ -1,31 +1,25 @@
 /** Recognises calls that change what a connection holds: a transaction, its isolation level, its locks and its watched keys. */
-import { unitsInScope } from '../../../link/callgraph/callers.ts';
-import { ROW_LOCK_OPTION } from '../../../link/heuristics/lock-queries.ts';
+import { unitsInScope } from '../../../link/callgraph/index.ts';
 import {
+  CLIENT_READ_METHOD,
   EXCLUSIVE_MODE,
   NON_LOCKING_MODE,
   RAW_QUERY_METHOD,
   ROW_LOCK_METHOD,
+  ROW_LOCK_OPTION,
   TRANSACTION_RUNNER,
-} from '../../../link/heuristics/transactions.ts';
-import { CLIENT_READ_METHOD } from '../../../link/heuristics/unresolved-clients.ts';
-import { hasCallback } from '../../../link/ir/calls.ts';
-import { chainOf } from '../../../link/ir/chain.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import { defineQuery, programOrFile } from '../../../link/query/query.ts';
-import { TRANSACTION_ADVISORY_LOCK } from '../../../link/sql/housekeeping.ts';
-import { EXCLUSIVE_ROW_LOCK, SHARED_LOCK_MODE, SHARED_ROW_LOCK, TABLE_LOCK } from '../../../link/sql/isolation.ts';
-import type { CallRef } from '../../../link/values/abstract.ts';
-import { libraryCallees, projectCallees, type OperationCallee } from '../../../link/values/callee.ts';
-import { fieldsOf } from '../../../link/values/fields.ts';
-import type { Program } from '../../../link/values/program.ts';
-import { sqlOf, sqlParts } from '../../../link/values/sql-text.ts';
-import { transactionControlOf, transactionAt } from '../../transaction-controls.ts';
+} from '../../../link/heuristics/index.ts';
+import { chainOf, hasCallback, type FileUnit } from '../../../link/ir/index.ts';
+import { defineQuery, programOrFile } from '../../../link/query/index.ts';
+import { EXCLUSIVE_ROW_LOCK, SHARED_LOCK_MODE, SHARED_ROW_LOCK, TABLE_LOCK, TRANSACTION_ADVISORY_LOCK } from '../../../link/sql/index.ts';
+import { fieldsOf, libraryCallees, projectCallees, sqlOf, sqlParts } from '../../../link/values/index.ts';
+import type { CallRef, OperationCallee, Program } from '../../../link/values/index.ts';
+import { transactionAt, transactionControlOf } from '../../summaries/index.ts';
 import { optionsOf } from '../statements/arguments.ts';
 import { argumentsAt } from '../statements/callback-uses.ts';
 import { effectCallees } from '../statements/callees.ts';
-import type { Certainty } from './connections.ts';
 import { optionText } from '../statements/client.ts';
+import type { Certainty } from './connections.ts';
 import { levelInSql, levelOfTransaction, type IsolationLevel } from './isolation.ts';
 
 export interface DatabaseLock {

@@ -1,31 +1,20 @@
 /** The transactions, database locks and watched keys that are held at a call. */
-import { callbackEdgeOf, factsOf, functionOf, type FunctionRef } from '../../../link/callgraph/callers.ts';
-import { defineSummary } from '../../../link/callgraph/summary.ts';
-import { TRANSACTION_BEGIN } from '../../../link/heuristics/transactions.ts';
-import { isInCatch } from '../../../link/ir/enclosing.ts';
+import { callbackEdgeOf, defineSummary, factsOf, functionOf, type FunctionRef } from '../../../link/callgraph/index.ts';
+import { TRANSACTION_BEGIN } from '../../../link/heuristics/index.ts';
+import { isInCatch } from '../../../link/ir/index.ts';
+import { defineCallQuery, defineFunctionQuery, defineQuery, limits } from '../../../link/query/index.ts';
+import { REFUSABLE_LOCK } from '../../../link/sql/index.ts';
+import type { CallRef, FunctionValue, Program } from '../../../link/values/index.ts';
 import { isWaitedFor } from '../../calls/index.ts';
-import { limits } from '../../../link/query/limits.ts';
-import { defineCallQuery, defineFunctionQuery, defineQuery } from '../../../link/query/query.ts';
-import { REFUSABLE_LOCK } from '../../../link/sql/isolation.ts';
-import type { CallRef, FunctionValue } from '../../../link/values/abstract.ts';
-import type { Program } from '../../../link/values/program.ts';
-import { transactionAt } from '../../transaction-controls.ts';
+import { transactionAt } from '../../summaries/index.ts';
 import type { MissValue } from '../results/miss-values.ts';
 import { callbackUses, enteredFunctions, waitsForCallback } from '../statements/callback-uses.ts';
 import type { Access } from '../statements/operation.ts';
 import { tableNameOf } from '../statements/selectors.ts';
 import { connectionOf, connectionOpenedBy, runsOn, type Connection } from './connections.ts';
 import { defineHeld, type Coverage } from './held.ts';
-import {
-  alwaysCompletes,
-  decoratorsAround,
-  knownCallPath,
-  mayPrecede,
-  outlivesCaller,
-  refusalOfSql,
-  refusalStops,
-  type Hold,
-} from './hold-order.ts';
+import { alwaysCompletes, decoratorsAround, knownCallPath, mayPrecede, outlivesCaller, refusalOfSql, refusalStops } from './hold-order.ts';
+import type { Hold } from './hold-order.ts';
 import { sessionCommandAt, statementText, transactionRunBy, type SessionCommand } from './session-commands.ts';
 import { commandsConcerning } from './written-tables.ts';
 

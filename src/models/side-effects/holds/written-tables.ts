@@ -1,9 +1,7 @@
 /** Indexes the plain writes of a function by table, so that a read is not compared with every write of a long transaction. */
-import { groupBy } from '../../../link/ir/group-by.ts';
-import { defineCallQuery, defineLocalQuery, defineQuery } from '../../../link/query/query.ts';
-import { traced, Truncated } from '../../../link/query/truncation.ts';
-import type { CallRef } from '../../../link/values/abstract.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { groupBy } from '../../../link/ir/index.ts';
+import { defineCallQuery, defineLocalQuery, defineQuery, traced, Truncated } from '../../../link/query/index.ts';
+import type { CallRef, Program } from '../../../link/values/index.ts';
 import { accessOf, type Access } from '../statements/operation.ts';
 import { tableNameOf } from '../statements/selectors.ts';
 import { tableKey } from '../statements/table.ts';

@@ -1,8 +1,7 @@
 /** Inserts that expect a conflict, although nothing in sight could cause one. */
-import { BUSINESS_ID_FIELD, IDEMPOTENCY_FIELD } from '../../../link/heuristics/retry-idempotency.ts';
-import { EXTERNAL_ID_COLUMN } from '../../../link/heuristics/webhooks.ts';
-import type { Program } from '../../../link/values/program.ts';
-import { isDeduplicatedByUniqueKey } from '../../unique-keys.ts';
+import { BUSINESS_ID_FIELD, EXTERNAL_ID_COLUMN, IDEMPOTENCY_FIELD } from '../../../link/heuristics/index.ts';
+import type { Program } from '../../../link/values/index.ts';
+import { isDeduplicatedByUniqueKey } from '../../summaries/index.ts';
 import { isRandomPerAttempt, type Attempt } from '../requests/fresh-values.ts';
 import type { Access } from '../statements/operation.ts';
 import { tableNameOf } from '../statements/selectors.ts';

@@ -1,5 +1,4 @@
 /** Whether a repeated write carries a key by which the receiver recognises it. */
-import type { CallEvent, Value, ValueId } from '../../../extract/file-facts.ts';
 import { flowsFrom, flowsFromRef } from '../../../link/dataflow/index.ts';
 import {
   BODY_METHOD,
@@ -13,31 +12,35 @@ import {
   PER_OPERATION_KEY,
   SHARED_HEADERS,
   TRACING_HEADER,
-} from '../../../link/heuristics/retry-idempotency.ts';
-import { chainOf } from '../../../link/ir/chain.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import { reachOfCall } from '../../calls/index.ts';
+} from '../../../link/heuristics/index.ts';
+import { chainOf, type CallEvent, type FileUnit, type Value, type ValueId } from '../../../link/ir/index.ts';
 import type { RepeatedEffect } from '../../../link/program-facts.ts';
-import { limits } from '../../../link/query/limits.ts';
-import { defineLocalQuery } from '../../../link/query/query.ts';
-import { insertedValues, type ColumnValue } from '../../../link/sql/clauses.ts';
-import { placeholderIndexAt } from '../../../link/sql/placeholders.ts';
-import { addsOnConflict, failsWithItsInsert, INSERT_STATEMENT } from '../../../link/sql/repeated-writes.ts';
-import { possibleValuesOf, type Abstract, type CallRef, type Ref } from '../../../link/values/abstract.ts';
-import { argument, argumentRef, optionsArgument } from '../../../link/values/arguments.ts';
-import type { OperationCallee } from '../../../link/values/callee.ts';
-import { hasAutomaticIdempotencyKey, isDeclaredWrite, sqlText } from '../../../link/values/effect.ts';
-import { assignedBefore } from '../../../link/values/last-write.ts';
-import { calleeText, valueName } from '../../../link/values/name.ts';
-import { optionAt } from '../../../link/values/option-path.ts';
-import { preparingCall } from '../../../link/values/prepared-statements.ts';
-import type { Program } from '../../../link/values/program.ts';
-import { awaitedCall, namesInChain } from '../../../link/values/words.ts';
-import { boundSql } from '../../bound-sql.ts';
-import { bodiesOf, memberRef, memberSent, partsOf, spreadsOf } from '../requests/payload.ts';
+import { defineLocalQuery, limits } from '../../../link/query/index.ts';
+import { addsOnConflict, failsWithItsInsert, INSERT_STATEMENT, insertedValues, placeholderIndexAt } from '../../../link/sql/index.ts';
+import type { ColumnValue } from '../../../link/sql/index.ts';
+import {
+  argument,
+  argumentRef,
+  assignedBefore,
+  awaitedCall,
+  calleeText,
+  hasAutomaticIdempotencyKey,
+  isDeclaredWrite,
+  namesInChain,
+  optionAt,
+  optionsArgument,
+  possibleValuesOf,
+  preparingCall,
+  sqlText,
+  valueName,
+} from '../../../link/values/index.ts';
+import type { Abstract, CallRef, OperationCallee, Program, Ref } from '../../../link/values/index.ts';
+import { reachOfCall } from '../../calls/index.ts';
+import { boundSql } from '../../summaries/index.ts';
 import { addsAmount } from '../requests/additive-writes.ts';
 import type { Attempt } from '../requests/fresh-values.ts';
 import { headerOfInstance } from '../requests/headers.ts';
+import { bodiesOf, memberRef, memberSent, partsOf, spreadsOf } from '../requests/payload.ts';
 import { assessKeyValue, assessOperationKey, type KeyAssessment as Key } from './key-value.ts';
 import { interpretedParts, isKeyField, payloadKey } from './payload-key.ts';
 

@@ -1,12 +1,9 @@
 /** Whether the value of an idempotency key can work: the same for all attempts of one operation, and different for the next operation. */
 import { flowsFrom, flowsFromRef, sourcesOf } from '../../../link/dataflow/index.ts';
-import { PAYER_ID } from '../../../link/heuristics/retry-idempotency.ts';
-import { argumentIds } from '../../../link/ir/calls.ts';
-import { ALIAS, CONTENTS, OPERATOR } from '../../../link/ir/operands.ts';
+import { PAYER_ID } from '../../../link/heuristics/index.ts';
+import { ALIAS, argumentIds, CONTENTS, OPERATOR } from '../../../link/ir/index.ts';
 import type { RepeatedEffect } from '../../../link/program-facts.ts';
-import type { CallRef, Ref } from '../../../link/values/abstract.ts';
-import { valueName } from '../../../link/values/name.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { valueName, type CallRef, type Program, type Ref } from '../../../link/values/index.ts';
 import { freshness, isGenerated, passedArgument, type Attempt } from '../requests/fresh-values.ts';
 import { memberSent } from '../requests/payload.ts';
 import { passedValue } from '../statements/callback-uses.ts';

@@ -10,17 +10,15 @@ import {
   IDEMPOTENCY_FIELD,
   NONCE_FIELD,
   PER_OPERATION_KEY,
-} from '../../../link/heuristics/retry-idempotency.ts';
-import { limits } from '../../../link/query/limits.ts';
-import type { Abstract, CallRef, Ref } from '../../../link/values/abstract.ts';
-import type { OperationCallee } from '../../../link/values/callee.ts';
-import type { Program } from '../../../link/values/program.ts';
+} from '../../../link/heuristics/index.ts';
+import { limits } from '../../../link/query/index.ts';
+import type { Abstract, CallRef, OperationCallee, Program, Ref } from '../../../link/values/index.ts';
 import { isGenerated, type Attempt } from '../requests/fresh-values.ts';
 import { isPaymentOrMessage } from '../requests/non-idempotent.ts';
-import { identifiesOnlyPayer, assessKeyValue, assessOperationKey, type KeyAssessment } from './key-value.ts';
 import { argumentsOfProducingCall, memberRef, partsOf, propertiesAt } from '../requests/payload.ts';
 import { addressText } from '../requests/safe-posts.ts';
 import { isRowStore } from '../statements/store.ts';
+import { assessKeyValue, assessOperationKey, identifiesOnlyPayer, type KeyAssessment } from './key-value.ts';
 
 export const isKeyField = (name: string): boolean => IDEMPOTENCY_FIELD.test(name) && !NONCE_FIELD.test(name);
 

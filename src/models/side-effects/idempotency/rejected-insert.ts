@@ -1,12 +1,9 @@
 /** Does a unique key reject the row that a second run inserts? */
-import { SURROGATE_KEY } from '../../../link/heuristics/schema-files.ts';
-import { EXTERNAL_ID_COLUMN, REFERENCE_COLUMN } from '../../../link/heuristics/webhooks.ts';
-import { defineQuery } from '../../../link/query/query.ts';
-import { schemaName, type UniqueKey } from '../../../link/sql/migrations.ts';
-import { fieldsOf } from '../../../link/values/fields.ts';
-import type { Program } from '../../../link/values/program.ts';
-import { isSameColumn, possibleKeysOf } from '../../table-keys.ts';
-import { mayBeGenerated } from '../../unique-keys.ts';
+import { EXTERNAL_ID_COLUMN, REFERENCE_COLUMN, SURROGATE_KEY } from '../../../link/heuristics/index.ts';
+import { defineQuery } from '../../../link/query/index.ts';
+import { schemaName, type UniqueKey } from '../../../link/sql/index.ts';
+import { fieldsOf, type Program } from '../../../link/values/index.ts';
+import { isSameColumn, mayBeGenerated, possibleKeysOf } from '../../summaries/index.ts';
 import type { Certainty } from '../holds/connections.ts';
 import type { SideEffect } from '../side-effect.ts';
 import { argumentsAt, passedValue } from '../statements/callback-uses.ts';

@@ -1,16 +1,11 @@
 /** Recognises an insert that replaces rows which the same run has deleted, so that a second run leaves the same rows. */
-import { dominates } from '../../../link/ir/dominance.ts';
-import { enclosing } from '../../../link/ir/enclosing.ts';
-import { isSameSyntax } from '../../../link/ir/same.ts';
-import { contains } from '../../../link/ir/span.ts';
-import type { CallRef } from '../../../link/values/abstract.ts';
-import { fieldsOf } from '../../../link/values/fields.ts';
-import type { Program } from '../../../link/values/program.ts';
-import { forkOf, pathOf } from './effect-order.ts';
-import type { Access } from '../statements/operation.ts';
+import { contains, dominates, enclosing, isSameSyntax } from '../../../link/ir/index.ts';
+import { fieldsOf, type CallRef, type Program } from '../../../link/values/index.ts';
 import type { ReachedEffect } from '../reached.ts';
+import type { Access } from '../statements/operation.ts';
 import { namesTableOf, selectorsOf, tableNameOf } from '../statements/selectors.ts';
 import { normaliseColumnName, type StatementColumn } from '../statements/statement.ts';
+import { forkOf, pathOf } from './effect-order.ts';
 
 /** `seats.deleteMany({ where: { planId } })` on every path to `seats.createMany(…)`, unless the filter visibly misses the new rows. */
 export function mayReplaceDeletedRows(program: Program, insert: ReachedEffect, effects: readonly ReachedEffect[]): boolean {

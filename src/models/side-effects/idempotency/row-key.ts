@@ -1,14 +1,10 @@
 /** The columns by which a store recognises that a row write is a duplicate. */
 import { sourcesOf } from '../../../link/dataflow/index.ts';
-import { UPSERT_METHOD } from '../../../link/heuristics/lock-queries.ts';
-import { argumentIds, callsWithin } from '../../../link/ir/calls.ts';
-import { insertedValues } from '../../../link/sql/clauses.ts';
-import { conflictColumnsIn } from '../../../link/sql/repeated-writes.ts';
-import type { CallRef, Ref } from '../../../link/values/abstract.ts';
-import { stringOf } from '../../../link/values/constant-string.ts';
-import { fieldIn, fieldsOf } from '../../../link/values/fields.ts';
-import type { Program } from '../../../link/values/program.ts';
-import { boundSql } from '../../bound-sql.ts';
+import { UPSERT_METHOD } from '../../../link/heuristics/index.ts';
+import { argumentIds, callsWithin } from '../../../link/ir/index.ts';
+import { conflictColumnsIn, insertedValues } from '../../../link/sql/index.ts';
+import { fieldIn, fieldsOf, stringOf, type CallRef, type Program, type Ref } from '../../../link/values/index.ts';
+import { boundSql } from '../../summaries/index.ts';
 import { memberSent } from '../requests/payload.ts';
 import { argumentsAfterEntity } from '../statements/arguments.ts';
 import { comparisonsOf, elementsOf, sqlOperand } from '../statements/filter.ts';

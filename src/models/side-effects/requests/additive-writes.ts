@@ -1,15 +1,9 @@
 /** Writes that add to stored state, and so add again when they are repeated. */
 import { flowsFromRef } from '../../../link/dataflow/index.ts';
-import { ID_FIELD } from '../../../link/heuristics/retry-idempotency.ts';
-import { SET_TYPE } from '../../../link/heuristics/retry-safe-operations.ts';
-import { ADDITIVE_NAME, INCREMENT_METHOD } from '../../../link/heuristics/retry-writes.ts';
-import { ADDITIVE_UPDATES } from '../../../link/sql/repeated-writes.ts';
-import type { Abstract, CallRef, Ref } from '../../../link/values/abstract.ts';
-import { argument, argumentRef } from '../../../link/values/arguments.ts';
-import type { OperationCallee } from '../../../link/values/callee.ts';
-import { sqlText } from '../../../link/values/effect.ts';
-import type { Program } from '../../../link/values/program.ts';
-import { namesInExpression } from '../../../link/values/words.ts';
+import { ADDITIVE_NAME, ID_FIELD, INCREMENT_METHOD, SET_TYPE } from '../../../link/heuristics/index.ts';
+import { ADDITIVE_UPDATES } from '../../../link/sql/index.ts';
+import { argument, argumentRef, namesInExpression, sqlText } from '../../../link/values/index.ts';
+import type { Abstract, CallRef, OperationCallee, Program, Ref } from '../../../link/values/index.ts';
 import { argumentsOfProducingCall, bodiesOf, memberRef, memberSent, partsOf, propertiesAt } from './payload.ts';
 import { addressText } from './safe-posts.ts';
 

@@ -1,24 +1,21 @@
 /** Names and URL paths that tell whether an operation creates, charges, sends or adds something. */
 import {
   ADD_TO_SET_METHOD,
-  CREATE_SAFE_RESOURCE,
-  EPHEMERAL_NOUN,
-  SAFE_RESOURCE_CREATE,
-  STATE_TRANSITION_PHRASE,
-  UPSERT_PHRASE,
-} from '../../../link/heuristics/retry-safe-operations.ts';
-import {
   COSTLY_WORD,
+  CREATE_SAFE_RESOURCE,
   DELIVERY_NOUN,
+  EPHEMERAL_NOUN,
   MESSAGE_NOUN,
   ORDER_NOUN,
+  SAFE_RESOURCE_CREATE,
+  STATE_TRANSITION_PHRASE,
+  tokenise,
   TRANSPORT_WORD,
+  UPSERT_PHRASE,
   WORD_BEFORE_VERB,
-} from '../../../link/heuristics/retry-writes.ts';
-import { tokenise } from '../../../link/heuristics/tokenise.ts';
+} from '../../../link/heuristics/index.ts';
+import { calleeText, type CallRef } from '../../../link/values/index.ts';
 import { isPaymentVerb, moneyInNames } from '../../money/index.ts';
-import type { CallRef } from '../../../link/values/abstract.ts';
-import { calleeText } from '../../../link/values/name.ts';
 
 const creating = new Set(['create', 'insert', 'append']);
 const ordering = new Set(['bill', 'purchase', 'buy', 'order', 'book', 'reserve', 'mint']);

@@ -1,20 +1,13 @@
 /** Whether a value differs between attempts: it is random, read from the clock, or made from the attempt number. */
-import type { CallEvent, Span, Value, ValueId } from '../../../extract/file-facts.ts';
-import { factsOf } from '../../../link/callgraph/callers.ts';
-import { someAnswer, type Answer } from '../../../link/callgraph/traverse.ts';
+import { factsOf, someAnswer, type Answer } from '../../../link/callgraph/index.ts';
 import { flowsFrom, flowsFromRef, sourcesOf } from '../../../link/dataflow/index.ts';
-import { PER_DELIVERY_FIELD, ATTEMPT_PARAMETER, RANDOM_ID_FUNCTION, JOB_PAYLOAD } from '../../../link/heuristics/retry-idempotency.ts';
-import { enclosing } from '../../../link/ir/enclosing.ts';
-import { ALIAS, EXPRESSION, OBJECT, operands, OPERATOR, type Edges } from '../../../link/ir/operands.ts';
-import { contains } from '../../../link/ir/span.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
+import { ATTEMPT_PARAMETER, JOB_PAYLOAD, PER_DELIVERY_FIELD, RANDOM_ID_FUNCTION } from '../../../link/heuristics/index.ts';
+import { ALIAS, contains, enclosing, EXPRESSION, OBJECT, operands, OPERATOR } from '../../../link/ir/index.ts';
+import type { CallEvent, Edges, FileUnit, Span, Value, ValueId } from '../../../link/ir/index.ts';
+import { exceeds } from '../../../link/query/index.ts';
+import { callees, frameOf, returnsOf } from '../../../link/values/index.ts';
+import type { Callee, CallRef, FunctionValue, Program, Ref } from '../../../link/values/index.ts';
 import { producesFreshValue } from '../../clock/index.ts';
-import { exceeds } from '../../../link/query/truncation.ts';
-import type { CallRef, FunctionValue, Ref } from '../../../link/values/abstract.ts';
-import { callees, type Callee } from '../../../link/values/callee.ts';
-import { frameOf } from '../../../link/values/frames.ts';
-import type { Program } from '../../../link/values/program.ts';
-import { returnsOf } from '../../../link/values/result.ts';
 import { memberRef } from './payload.ts';
 
 /** The code that a retry runs again. A random value or timestamp that is created in it differs between attempts. */

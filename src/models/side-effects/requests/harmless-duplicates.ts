@@ -1,17 +1,7 @@
 /** Writes whose duplicate is only noise: telemetry, logs, alerts, counters and pops from a work list. */
-import {
-  ALERT_WORD,
-  COUNTER_COMMAND,
-  COUNTER_WITH_STEP,
-  POP_COMMAND,
-  TELEMETRY_WORD,
-} from '../../../link/heuristics/retry-safe-operations.ts';
-import { tokenise } from '../../../link/heuristics/tokenise.ts';
-import type { CallRef } from '../../../link/values/abstract.ts';
-import { argument } from '../../../link/values/arguments.ts';
-import { calleeText } from '../../../link/values/name.ts';
-import type { Program } from '../../../link/values/program.ts';
-import { namesCreation, isCostly } from './effect-names.ts';
+import { ALERT_WORD, COUNTER_COMMAND, COUNTER_WITH_STEP, POP_COMMAND, TELEMETRY_WORD, tokenise } from '../../../link/heuristics/index.ts';
+import { argument, calleeText, type CallRef, type Program } from '../../../link/values/index.ts';
+import { isCostly, namesCreation } from './effect-names.ts';
 import { firstNameShowingPurpose, identifiersInUrl } from './non-idempotent.ts';
 import { addressText } from './safe-posts.ts';
 

@@ -1,17 +1,7 @@
 /** The contents of a `Headers` instance when a request is sent. */
-import type { CallEvent } from '../../../extract/file-facts.ts';
-import { isBefore } from '../../../link/ir/span.ts';
-import { dominates } from '../../../link/ir/dominance.ts';
-import { enclosing } from '../../../link/ir/enclosing.ts';
-import { functionAndParents } from '../../../link/ir/functions.ts';
-import { callsOnReceiver } from '../../../link/ir/lookups.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import type { CallRef, Ref } from '../../../link/values/abstract.ts';
-import { argument } from '../../../link/values/arguments.ts';
-import { callPathOf } from '../../../link/values/frames.ts';
-import { assignedBefore } from '../../../link/values/last-write.ts';
-import { calleeText } from '../../../link/values/name.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { callsOnReceiver, dominates, enclosing, functionAndParents, isBefore } from '../../../link/ir/index.ts';
+import type { CallEvent, FileUnit } from '../../../link/ir/index.ts';
+import { argument, assignedBefore, calleeText, callPathOf, type CallRef, type Program, type Ref } from '../../../link/values/index.ts';
 import { memberRef } from './payload.ts';
 
 const MUTATORS: ReadonlySet<string> = new Set(['set', 'append', 'delete']);

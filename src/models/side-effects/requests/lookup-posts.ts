@@ -1,11 +1,7 @@
 /** POST requests whose names say that they only read. A name proves nothing, so this may withhold a claim but never pass a call. */
-import { LOOKUP_FUNCTION } from '../../../link/heuristics/error-handling.ts';
-import { READING_FUNCTION } from '../../../link/heuristics/retry-safe-operations.ts';
-import { nearestFunctionName } from '../../../link/ir/functions.ts';
-import type { CallRef } from '../../../link/values/abstract.ts';
-import type { OperationCallee } from '../../../link/values/callee.ts';
-import { effectOf, isPatch } from '../../../link/values/effect.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { LOOKUP_FUNCTION, READING_FUNCTION } from '../../../link/heuristics/index.ts';
+import { nearestFunctionName } from '../../../link/ir/index.ts';
+import { effectOf, isPatch, type CallRef, type OperationCallee, type Program } from '../../../link/values/index.ts';
 import { namesSideEffect } from './effect-names.ts';
 import { isGenericSenderName, isPaymentOrMessage, lastUrlSegment, proceduresAt } from './non-idempotent.ts';
 import { addressText } from './safe-posts.ts';

@@ -3,30 +3,28 @@
  * it too. Nor is an SDK method whose name merely does not look like a read.
  */
 import type { Effect } from '../../../catalog/schema.ts';
-import { argumentId } from '../../../link/ir/calls.ts';
-import { CREATE_BY_NAME_METHOD, NAME_FIELD, OAUTH_CALLEE, READING_FUNCTION } from '../../../link/heuristics/retry-safe-operations.ts';
 import {
   ADMIN_PREFIX,
   COMMAND_SUFFIX,
+  CREATE_BY_NAME_METHOD,
   FORWARDING_VERB,
   GENERIC_REQUEST_METHOD,
   LAUNCH_METHOD,
+  NAME_FIELD,
+  OAUTH_CALLEE,
+  READING_FUNCTION,
   RPC_PATH_SEGMENT,
-} from '../../../link/heuristics/retry-writes.ts';
-import { argumentInFrame } from '../../../link/values/frames.ts';
+} from '../../../link/heuristics/index.ts';
+import { argumentId } from '../../../link/ir/index.ts';
+import { argumentInFrame, calleeText, commandName, isDeclaredWrite, namesInExpression } from '../../../link/values/index.ts';
+import type { CallRef, OperationCallee, Program } from '../../../link/values/index.ts';
 import { moneyInNames, moneyInUrl } from '../../money/index.ts';
-import type { CallRef } from '../../../link/values/abstract.ts';
-import type { OperationCallee } from '../../../link/values/callee.ts';
-import { commandName, isDeclaredWrite } from '../../../link/values/effect.ts';
-import { calleeText } from '../../../link/values/name.ts';
-import type { Program } from '../../../link/values/program.ts';
-import { namesInExpression } from '../../../link/values/words.ts';
 import {
-  isRepeatableSdkCall,
-  namesEphemeralResource,
   isNonIdempotentPath,
+  isRepeatableSdkCall,
   isTransportOnlyName,
   namesDelivery,
+  namesEphemeralResource,
   namesMessage,
   namesSideEffect,
 } from './effect-names.ts';

@@ -1,9 +1,7 @@
 /** Requests whose payload shows a payment or a message, whatever the functions around them are called. */
-import { ASSESSMENT_WORD, MESSAGE_CONTENT_FIELD, RECIPIENT_FIELD } from '../../../link/heuristics/retry-writes.ts';
-import { tokenise } from '../../../link/heuristics/tokenise.ts';
+import { ASSESSMENT_WORD, MESSAGE_CONTENT_FIELD, RECIPIENT_FIELD, tokenise } from '../../../link/heuristics/index.ts';
+import type { CallRef, Program } from '../../../link/values/index.ts';
 import { isAmountField, isInstrumentField, moneyInNames } from '../../money/index.ts';
-import type { CallRef } from '../../../link/values/abstract.ts';
-import type { Program } from '../../../link/values/program.ts';
 import { bodiesOf, memberRef } from './payload.ts';
 
 /** `address` holds the URL and the names that it is built from; `purpose` is the name of the sending function. */

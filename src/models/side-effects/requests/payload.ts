@@ -1,13 +1,10 @@
 /** The payload of a call, as far as it is written in the source. */
 import { search } from '../../../link/dataflow/index.ts';
-import { REFERENCE_FIELD } from '../../../link/heuristics/retry-writes.ts';
-import { membersAsWritten } from '../../../link/ir/written-members.ts';
-import { operands } from '../../../link/ir/operands.ts';
-import { limits } from '../../../link/query/limits.ts';
-import { possibleValuesOf, type Abstract, type CallRef, type Ref } from '../../../link/values/abstract.ts';
-import { assignedBefore } from '../../../link/values/last-write.ts';
-import type { Program } from '../../../link/values/program.ts';
-import { refKeys } from '../../../link/values/ref-keys.ts';
+import { REFERENCE_FIELD } from '../../../link/heuristics/index.ts';
+import { membersAsWritten, operands } from '../../../link/ir/index.ts';
+import { limits } from '../../../link/query/index.ts';
+import { assignedBefore, possibleValuesOf, refKeys } from '../../../link/values/index.ts';
+import type { Abstract, CallRef, Program, Ref } from '../../../link/values/index.ts';
 
 /** The value of the first member whose key satisfies `wanted`, in the arguments or the objects nested in them. */
 export function memberSent(program: Program, ref: CallRef, wanted: (key: string) => boolean): Ref | undefined {

@@ -1,9 +1,7 @@
 /** Classifies RPC requests by the procedure name in their payload, since reads and writes alike are sent by POST. */
 import { search } from '../../../link/dataflow/index.ts';
-import { IDEMPOTENT_PROCEDURE, READING_PROCEDURE } from '../../../link/heuristics/retry-safe-operations.ts';
-import { BODY_OPTION, PROTOCOL_VERB } from '../../../link/heuristics/retry-writes.ts';
-import type { CallRef, Ref } from '../../../link/values/abstract.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { BODY_OPTION, IDEMPOTENT_PROCEDURE, PROTOCOL_VERB, READING_PROCEDURE } from '../../../link/heuristics/index.ts';
+import type { CallRef, Program, Ref } from '../../../link/values/index.ts';
 import { argumentsOfProducingCall, propertiesAt } from './payload.ts';
 
 const naming = new Set(['method', 'procedure', 'operation', 'operationName', 'action', 'command']);

@@ -1,20 +1,14 @@
 /** What a remote call is for: payments, mail, telemetry, a cache or ordinary work. */
 import type { Product } from '../../../catalog/index.ts';
-import { TELEMETRY_WORD } from '../../../link/heuristics/retry-safe-operations.ts';
-import { CACHE_WORD } from '../../../link/heuristics/side-effects.ts';
-import { tokenise } from '../../../link/heuristics/tokenise.ts';
-import { nearestFunctionName } from '../../../link/ir/functions.ts';
+import { CACHE_WORD, TELEMETRY_WORD, tokenise } from '../../../link/heuristics/index.ts';
+import { nearestFunctionName } from '../../../link/ir/index.ts';
 import type { ExposedCall } from '../../../link/program-facts.ts';
-import type { CallRef } from '../../../link/values/abstract.ts';
-import type { OperationCallee } from '../../../link/values/callee.ts';
-import { effectOf, libraryRef } from '../../../link/values/effect.ts';
-import { calleeText } from '../../../link/values/name.ts';
-import type { Program } from '../../../link/values/program.ts';
-import { productAtHost, productOfModule } from '../../products.ts';
-import { identifiersInUrl } from './non-idempotent.ts';
-import { isCostly } from './effect-names.ts';
-import { addressText } from './safe-posts.ts';
+import { calleeText, effectOf, libraryRef, type CallRef, type OperationCallee, type Program } from '../../../link/values/index.ts';
+import { productAtHost, productOfModule } from '../../summaries/index.ts';
 import type { Store } from '../statements/store.ts';
+import { isCostly } from './effect-names.ts';
+import { identifiersInUrl } from './non-idempotent.ts';
+import { addressText } from './safe-posts.ts';
 
 /** The purpose of a remote call or of a new client. The role of the product in the catalog takes precedence over names. */
 export function purposeOf(program: Program, ref: CallRef, callee: OperationCallee, resource?: Store): ExposedCall['target'] {

@@ -1,11 +1,8 @@
 /** POST requests that are safe to repeat: queries, deletions and recomputations. */
-import type { ValueId } from '../../../extract/file-facts.ts';
-import { SAFE_FUNCTION, SAFE_POST_PATH } from '../../../link/heuristics/retry-safe-operations.ts';
-import { GENERIC_REQUEST_NAME } from '../../../link/heuristics/retry-writes.ts';
-import { exceeds } from '../../../link/query/truncation.ts';
-import type { Abstract, CallRef } from '../../../link/values/abstract.ts';
-import { argument } from '../../../link/values/arguments.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { GENERIC_REQUEST_NAME, SAFE_FUNCTION, SAFE_POST_PATH } from '../../../link/heuristics/index.ts';
+import type { ValueId } from '../../../link/ir/index.ts';
+import { exceeds } from '../../../link/query/index.ts';
+import { argument, type Abstract, type CallRef, type Program } from '../../../link/values/index.ts';
 
 /** Whether the URL's path suggests that a POST is safe to repeat: a query (`/search`) or an idempotent action (`/jobs/1/cancel`). */
 export function hasSafeToRepeatUrl(program: Program, ref: CallRef): boolean {

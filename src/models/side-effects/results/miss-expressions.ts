@@ -1,13 +1,8 @@
 /** Evaluates expressions on the assumption that a conditional write matched nothing (a miss, see miss.ts). */
-import type { BindingId, CallEvent, Value, ValueId } from '../../../extract/file-facts.ts';
-import { DUPLICATE_KEY_ERROR } from '../../../link/heuristics/lock-sections.ts';
-import { functionBody } from '../../../link/ir/enclosing.ts';
-import { isNegation } from '../../../link/ir/negation.ts';
-import { nodesIn } from '../../../link/ir/nodes.ts';
-import { EXPRESSION, operands } from '../../../link/ir/operands.ts';
-import { contains } from '../../../link/ir/span.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import { limits } from '../../../link/query/limits.ts';
+import { DUPLICATE_KEY_ERROR } from '../../../link/heuristics/index.ts';
+import { contains, EXPRESSION, functionBody, isNegation, nodesIn, operands } from '../../../link/ir/index.ts';
+import type { BindingId, CallEvent, FileUnit, Value, ValueId } from '../../../link/ir/index.ts';
+import { limits } from '../../../link/query/index.ts';
 import {
   bigintLiteral,
   compare,

@@ -1,16 +1,10 @@
 /** The result of a conditional write that matches nothing, looked up in the catalog by library, method, options and database. */
 import { cacheMisses, postgrestMisses, rejectedMisses, type MissFact } from '../../../catalog/index.ts';
 import { versionSatisfies } from '../../../link/bind/index.ts';
-import { RETURNS_ROW_OR_COUNT, THROWS_ON_MISS } from '../../../link/heuristics/misses.ts';
-import { TRIES_LOCK } from '../../../link/sql/claims.ts';
-import { DATA_STATEMENT } from '../../../link/sql/statement-start.ts';
-import { UPDATES_ON_CONFLICT } from '../../../link/sql/verbs.ts';
-import type { CallRef } from '../../../link/values/abstract.ts';
-import { argument } from '../../../link/values/arguments.ts';
-import { libraryCallees, projectCallees } from '../../../link/values/callee.ts';
-import { fieldIn, fieldsOf } from '../../../link/values/fields.ts';
-import type { Program } from '../../../link/values/program.ts';
-import { unseenStore } from '../../unresolved-clients.ts';
+import { RETURNS_ROW_OR_COUNT, THROWS_ON_MISS } from '../../../link/heuristics/index.ts';
+import { STARTS_WITH_DATA_VERB, TRIES_LOCK, UPDATES_ON_CONFLICT } from '../../../link/sql/index.ts';
+import { argument, fieldIn, fieldsOf, libraryCallees, projectCallees, type CallRef, type Program } from '../../../link/values/index.ts';
+import { unseenStore } from '../../summaries/index.ts';
 import { argumentsAt } from '../statements/callback-uses.ts';
 import { databaseOf, optionText, originsOf } from '../statements/client.ts';
 import type { Access } from '../statements/operation.ts';
@@ -90,7 +84,7 @@ function applies(program: Program, access: Access, fact: MissFact): boolean {
     methods.every((pattern) => methodsOf(access).some((method) => new RegExp(pattern).test(method))) &&
     ref.call.arguments.length >= (fact.arguments ?? 0) &&
     (on === undefined || on === callee.on?.kind) &&
-    (sql === undefined || sql.includes(DATA_STATEMENT.exec(statement.sql ?? '')?.[1]?.toLowerCase() ?? '')) &&
+    (sql === undefined || sql.includes(STARTS_WITH_DATA_VERB.exec(statement.sql ?? '')?.[1]?.toLowerCase() ?? '')) &&
     (columnsAt === undefined || listsColumns(program, ref, columnsAt)) &&
     (database === undefined || database === databaseOf(program, access)?.name) &&
     (origin === undefined || originsOf(access).some((name) => new RegExp(origin).test(name))) &&

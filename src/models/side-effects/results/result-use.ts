@@ -1,6 +1,5 @@
 import { forwardSlice } from '../../../link/dataflow/index.ts';
-import type { CallRef } from '../../../link/values/abstract.ts';
-import type { Program } from '../../../link/values/program.ts';
+import type { CallRef, Program } from '../../../link/values/index.ts';
 
 /** Whether the result is returned, used or assigned. */
 export function isResultUsed(program: Program, { unit, call }: CallRef): boolean {

@@ -1,10 +1,8 @@
 /** Tells the arguments of an ORM call apart: the entity, the options and the rest. */
 import type { ArgumentFacts } from '../../../catalog/index.ts';
-import type { MethodChange } from '../../../link/facts/races.ts';
-import type { CallRef, Ref } from '../../../link/values/abstract.ts';
-import { libraryCallees, type OperationCallee } from '../../../link/values/callee.ts';
-import { fieldsOf, type Field } from '../../../link/values/fields.ts';
-import type { Program } from '../../../link/values/program.ts';
+import type { MethodChange } from '../../../link/program-facts.ts';
+import { fieldsOf, libraryCallees } from '../../../link/values/index.ts';
+import type { CallRef, Field, OperationCallee, Program, Ref } from '../../../link/values/index.ts';
 import { argumentsAt } from './callback-uses.ts';
 import type { Access } from './operation.ts';
 

@@ -1,17 +1,9 @@
 /** The values that a write stores. */
-import type { CallEvent, Value, ValueId } from '../../../extract/file-facts.ts';
-import { argumentIds } from '../../../link/ir/calls.ts';
-import { isBefore } from '../../../link/ir/span.ts';
-import { ADDITIVE_OPERATOR } from '../../../link/heuristics/call-effects.ts';
-import { SAVE_METHOD } from '../../../link/heuristics/lock-queries.ts';
-import { isSameSyntax } from '../../../link/ir/same.ts';
-import { setClauses } from '../../../link/sql/clauses.ts';
-import { withoutComments } from '../../../link/sql/comments.ts';
-import type { CallRef, Ref } from '../../../link/values/abstract.ts';
-import { fieldsOf } from '../../../link/values/fields.ts';
-import type { Program } from '../../../link/values/program.ts';
-import { textOf } from '../../../link/values/words.ts';
-import { BOUND_VALUE, boundSql, type BoundSql } from '../../bound-sql.ts';
+import { ADDITIVE_OPERATOR, SAVE_METHOD } from '../../../link/heuristics/index.ts';
+import { argumentIds, isBefore, isSameSyntax, type CallEvent, type Value, type ValueId } from '../../../link/ir/index.ts';
+import { setClauses, withoutComments } from '../../../link/sql/index.ts';
+import { fieldsOf, textOf, type CallRef, type Program, type Ref } from '../../../link/values/index.ts';
+import { BOUND_VALUE, boundSql, type BoundSql } from '../../summaries/index.ts';
 import { argumentsAt, passedValue, returnedBy } from './callback-uses.ts';
 import { normaliseColumnName, type Statement } from './statement.ts';
 

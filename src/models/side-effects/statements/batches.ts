@@ -1,7 +1,6 @@
 /** `prisma.$transaction([a, b])`: no code runs between its statements, and if one throws, all are rolled back. */
-import type { CallEvent } from '../../../extract/file-facts.ts';
-import { contains } from '../../../link/ir/span.ts';
-import type { CallRef } from '../../../link/values/abstract.ts';
+import { contains, type CallEvent } from '../../../link/ir/index.ts';
+import type { CallRef } from '../../../link/values/index.ts';
 
 /** The batch transaction whose list contains the call. */
 export function batchAround({ unit, call }: CallRef): CallEvent | undefined {

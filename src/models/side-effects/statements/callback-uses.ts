@@ -1,17 +1,10 @@
 /** Follows arguments into project functions, and parameters back to their callers. */
-import type { ValueId } from '../../../extract/file-facts.ts';
-import { startsBefore } from '../../../link/ir/span.ts';
-import { factsOf, type FunctionRef } from '../../../link/callgraph/callers.ts';
+import { factsOf, type FunctionRef } from '../../../link/callgraph/index.ts';
 import { search } from '../../../link/dataflow/index.ts';
-import { callsIncludingCallbacks } from '../../../link/ir/calls.ts';
-import { functionBody, enclosingTries } from '../../../link/ir/enclosing.ts';
-import { returnsOf } from '../../../link/ir/exits.ts';
+import { callsIncludingCallbacks, enclosingTries, functionBody, returnsOf, startsBefore, type ValueId } from '../../../link/ir/index.ts';
+import { frameOf, possibleValuesOf, projectCallees, refKeys } from '../../../link/values/index.ts';
+import type { CallRef, FunctionValue, Program, Ref } from '../../../link/values/index.ts';
 import { isWaitedFor } from '../../calls/index.ts';
-import { possibleValuesOf, type CallRef, type FunctionValue, type Ref } from '../../../link/values/abstract.ts';
-import { projectCallees } from '../../../link/values/callee.ts';
-import { frameOf } from '../../../link/values/frames.ts';
-import type { Program } from '../../../link/values/program.ts';
-import { refKeys } from '../../../link/values/ref-keys.ts';
 
 /** The project functions that a call runs, with its arguments bound. Recursive calls are left out. */
 export function enteredFunctions(program: Program, ref: CallRef): readonly FunctionValue[] {

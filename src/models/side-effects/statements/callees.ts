@@ -1,14 +1,17 @@
 /** Resolves a call to the remote operation that it stands for, where the evaluator alone does not. */
-import { ADDING_METHOD, CREATE_PREFIX, LOOKUP_METHOD, REPOSITORY_NAME } from '../../../link/heuristics/lock-sections.ts';
-import { DOMAIN_WRITE_METHOD, LOCAL_SINK } from '../../../link/heuristics/side-effects.ts';
-import { CLIENT_READ_METHOD } from '../../../link/heuristics/unresolved-clients.ts';
-import { isTreatedAsPromise } from '../../calls/index.ts';
+import {
+  ADDING_METHOD,
+  CLIENT_READ_METHOD,
+  CREATE_PREFIX,
+  DOMAIN_WRITE_METHOD,
+  LOCAL_SINK,
+  LOOKUP_METHOD,
+  REPOSITORY_NAME,
+} from '../../../link/heuristics/index.ts';
 import type { PlainEffect } from '../../../link/program-facts.ts';
-import type { CallRef } from '../../../link/values/abstract.ts';
-import type { Callee, OperationCallee } from '../../../link/values/callee.ts';
-import type { Program } from '../../../link/values/program.ts';
-import { presumedCallees } from '../../presumed.ts';
-import { isUnresolvedCallee, remoteByName, unseenStore } from '../../unresolved-clients.ts';
+import type { Callee, CallRef, OperationCallee, Program } from '../../../link/values/index.ts';
+import { isTreatedAsPromise } from '../../calls/index.ts';
+import { isUnresolvedCallee, presumedCallees, remoteByName, unseenStore } from '../../summaries/index.ts';
 import type { Access } from './operation.ts';
 import { queryHelperOperation } from './query-wrappers.ts';
 import { receiverName } from './store.ts';

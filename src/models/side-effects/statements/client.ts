@@ -1,10 +1,7 @@
 /** The client that sends a statement: its options, its driver and its database. */
 import { dialects, type Product } from '../../../catalog/index.ts';
-import type { CallRef, LibraryValue, Ref } from '../../../link/values/abstract.ts';
-import { fieldsOf, type Field } from '../../../link/values/fields.ts';
-import type { Program } from '../../../link/values/program.ts';
-import { databasesAt, impliedDatabase, onlyDatabase } from '../../databases.ts';
-import { importedFrom, productOfModule } from '../../products.ts';
+import { fieldsOf, type CallRef, type Field, type LibraryValue, type Program, type Ref } from '../../../link/values/index.ts';
+import { databasesAt, impliedDatabase, importedFrom, onlyDatabase, productOfModule } from '../../summaries/index.ts';
 import { argumentsOfProducingCall } from '../requests/payload.ts';
 import { argumentsAt } from './callback-uses.ts';
 import type { Access } from './operation.ts';

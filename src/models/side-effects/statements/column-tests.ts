@@ -1,11 +1,8 @@
 /** What a write's condition requires of each column, and what the write stores there. */
-import { argumentIds } from '../../../link/ir/calls.ts';
-import { isSameSyntax } from '../../../link/ir/same.ts';
-import { setClauses } from '../../../link/sql/clauses.ts';
-import type { Ref } from '../../../link/values/abstract.ts';
-import { fieldsOf } from '../../../link/values/fields.ts';
-import type { Program } from '../../../link/values/program.ts';
-import { boundSql } from '../../bound-sql.ts';
+import { argumentIds, isSameSyntax } from '../../../link/ir/index.ts';
+import { setClauses } from '../../../link/sql/index.ts';
+import { fieldsOf, type Program, type Ref } from '../../../link/values/index.ts';
+import { boundSql } from '../../summaries/index.ts';
 import { passedValue } from './callback-uses.ts';
 import { comparisonsOf, elementsOf, sqlOperand, type Comparison, type Operand } from './filter.ts';
 import type { Access } from './operation.ts';

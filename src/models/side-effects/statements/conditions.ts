@@ -1,17 +1,22 @@
 /** Does a write's condition protect it? Only if this write, or every new holder of a lock, changes the tested value. */
-import { CLAIM_OWNER_COLUMN, TOKEN_NAME, VERSION_COLUMN } from '../../../link/heuristics/lock-sections.ts';
-import { AUTOMATIC_REVISION, EPOCH_COLUMN, OWNER_WORD } from '../../../link/heuristics/misses.ts';
+import {
+  AUTOMATIC_REVISION,
+  CLAIM_OWNER_COLUMN,
+  EPOCH_COLUMN,
+  OWNER_WORD,
+  TOKEN_NAME,
+  VERSION_COLUMN,
+} from '../../../link/heuristics/index.ts';
 import type { WriteGuard } from '../../../link/program-facts.ts';
-import { whereClause } from '../../../link/sql/clauses.ts';
-import type { CallRef } from '../../../link/values/abstract.ts';
-import type { Program } from '../../../link/values/program.ts';
-import { unseenStore } from '../../unresolved-clients.ts';
+import { whereClause } from '../../../link/sql/index.ts';
+import type { CallRef, Program } from '../../../link/values/index.ts';
+import { unseenStore } from '../../summaries/index.ts';
+import { differsPerAttempt, enclosingFunctionAsAttempt } from '../requests/fresh-values.ts';
+import { maySelectFirst } from './arguments.ts';
 import type { Assignment } from './assignments.ts';
 import { columnTestsOf, type ColumnTest } from './column-tests.ts';
 import { disjunctionsOf } from './disjunctions.ts';
-import { differsPerAttempt, enclosingFunctionAsAttempt } from '../requests/fresh-values.ts';
 import type { Access } from './operation.ts';
-import { maySelectFirst } from './arguments.ts';
 import { normaliseColumnName } from './statement.ts';
 import { mayBeSameStore } from './store.ts';
 import { tableKey } from './table.ts';

@@ -1,13 +1,9 @@
 /** The `OR`s in a statement's condition. */
 import { callsBehind, search } from '../../../link/dataflow/index.ts';
-import { LOGICAL_OPERATOR } from '../../../link/heuristics/lock-queries.ts';
-import { argumentIds } from '../../../link/ir/calls.ts';
-import { arrayElements } from '../../../link/ir/literals.ts';
-import { whereClause } from '../../../link/sql/clauses.ts';
-import { tokensOf } from '../../../link/sql/tokens.ts';
-import type { CallRef, Ref } from '../../../link/values/abstract.ts';
-import type { Field } from '../../../link/values/fields.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { LOGICAL_OPERATOR } from '../../../link/heuristics/index.ts';
+import { argumentIds, arrayElements } from '../../../link/ir/index.ts';
+import { tokensOf, whereClause } from '../../../link/sql/index.ts';
+import type { CallRef, Field, Program, Ref } from '../../../link/values/index.ts';
 import type { Access } from './operation.ts';
 import { alternativeFilters } from './postgrest.ts';
 import { comparedIn, conditionFields, conditionIn, fieldsOfEach, normaliseColumnName, type StatementColumn } from './statement.ts';

@@ -1,19 +1,11 @@
 /** Finds the read that a written value comes from: a read-modify-write. */
-import type { FunctionId, Value } from '../../../extract/file-facts.ts';
-import { isBefore } from '../../../link/ir/span.ts';
 import { flowsFromRef } from '../../../link/dataflow/index.ts';
-import { TTL_COMMAND } from '../../../link/heuristics/lock-sections.ts';
-import { tokenise } from '../../../link/heuristics/tokenise.ts';
-import { ALIAS, OBJECT, OPERATOR } from '../../../link/ir/operands.ts';
+import { tokenise, TTL_COMMAND } from '../../../link/heuristics/index.ts';
+import { ALIAS, isBefore, OBJECT, OPERATOR, type FunctionId, type Value } from '../../../link/ir/index.ts';
+import { limits } from '../../../link/query/index.ts';
+import { callees, frameOf, returnsOf, type CallRef, type Program, type Ref } from '../../../link/values/index.ts';
 import { reachOfCall } from '../../calls/index.ts';
-import { limits } from '../../../link/query/limits.ts';
-import type { CallRef, Ref } from '../../../link/values/abstract.ts';
-import { callees } from '../../../link/values/callee.ts';
-import { frameOf } from '../../../link/values/frames.ts';
-import type { Program } from '../../../link/values/program.ts';
-import { returnsOf } from '../../../link/values/result.ts';
-import { continuationOf } from '../../continuation.ts';
-import { unseenStore } from '../../unresolved-clients.ts';
+import { continuationOf, unseenStore } from '../../summaries/index.ts';
 import { effectCallees, operationByVerb } from './callees.ts';
 import { accessOf, type Access } from './operation.ts';
 import { mayBeSameStore, receiverName } from './store.ts';

@@ -1,7 +1,6 @@
 /** The tests in a filter callback that receives the fields of a row: `where((order) => order.status.eq('paid'))`. */
-import type { ValueId } from '../../../extract/file-facts.ts';
-import { callsIncludingCallbacks } from '../../../link/ir/calls.ts';
-import type { FunctionValue } from '../../../link/values/abstract.ts';
+import { callsIncludingCallbacks, type ValueId } from '../../../link/ir/index.ts';
+import type { FunctionValue } from '../../../link/values/index.ts';
 import { argumentsAt } from './callback-uses.ts';
 import type { StatementColumn } from './statement.ts';
 

@@ -1,14 +1,17 @@
 /** The filter of a statement as columns, operators and values, in the same form for every client. */
-import { madeOf } from '../../../link/dataflow/expression-parts.ts';
-import { argumentId } from '../../../link/ir/calls.ts';
-import { arrayElements } from '../../../link/ir/literals.ts';
-import { firstTable, insertedValues, recheckedNames, whereClause } from '../../../link/sql/clauses.ts';
-import { comparisonsIn } from '../../../link/sql/comparisons.ts';
-import { negatesTest, nullTestsIn } from '../../../link/sql/null-tests.ts';
-import { possibleValuesOf, type Ref } from '../../../link/values/abstract.ts';
-import { fieldIn, fieldsOf, type Field } from '../../../link/values/fields.ts';
-import type { Program } from '../../../link/values/program.ts';
-import { boundSql, type BoundSql } from '../../bound-sql.ts';
+import { madeOf } from '../../../link/dataflow/index.ts';
+import { argumentId, arrayElements } from '../../../link/ir/index.ts';
+import {
+  comparisonsIn,
+  firstTable,
+  insertedValues,
+  negatesTest,
+  nullTestsIn,
+  recheckedNames,
+  whereClause,
+} from '../../../link/sql/index.ts';
+import { fieldIn, fieldsOf, possibleValuesOf, type Field, type Program, type Ref } from '../../../link/values/index.ts';
+import { boundSql, type BoundSql } from '../../summaries/index.ts';
 import { argumentFactsOf, argumentsAfterEntity, maySelectFirst } from './arguments.ts';
 import { argumentsAt, passedValue } from './callback-uses.ts';
 import { disjunctionsOf } from './disjunctions.ts';

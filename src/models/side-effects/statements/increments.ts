@@ -1,12 +1,8 @@
 /** The columns that a write raises or lowers in the store. */
-import { setClauses } from '../../../link/sql/clauses.ts';
-import { withoutComments } from '../../../link/sql/comments.ts';
-import type { CallRef, Ref } from '../../../link/values/abstract.ts';
-import { fieldIn, fieldsOf } from '../../../link/values/fields.ts';
-import type { Program } from '../../../link/values/program.ts';
-import { textOf } from '../../../link/values/words.ts';
+import { setClauses, withoutComments } from '../../../link/sql/index.ts';
+import { fieldIn, fieldsOf, textOf, type CallRef, type Program, type Ref } from '../../../link/values/index.ts';
 import { builderSumOf, sqlFragmentCall, type Assignment } from './assignments.ts';
-import { passedValue, argumentsAt, returnedBy } from './callback-uses.ts';
+import { argumentsAt, passedValue, returnedBy } from './callback-uses.ts';
 import type { Access } from './operation.ts';
 
 export interface Increment {

@@ -1,15 +1,10 @@
 /** Reads DynamoDB-style requests, in which one object describes the operation: `{ TableName, Item, ConditionExpression }`. */
 import type { ItemFacts } from '../../../catalog/schema.ts';
 import { sourcesOf } from '../../../link/dataflow/index.ts';
-import { TABLE_SUFFIX } from '../../../link/heuristics/lock-columns.ts';
-import { DELETE_ITEM_COMMAND } from '../../../link/heuristics/lock-queries.ts';
-import { comparisonsIn } from '../../../link/sql/comparisons.ts';
-import { possibleValuesOf, type CallRef, type Ref } from '../../../link/values/abstract.ts';
-import { argument, argumentRef } from '../../../link/values/arguments.ts';
-import type { OperationCallee } from '../../../link/values/callee.ts';
-import { sqlText } from '../../../link/values/effect.ts';
-import { fieldIn, fieldsOf, type Field } from '../../../link/values/fields.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { DELETE_ITEM_COMMAND, TABLE_SUFFIX } from '../../../link/heuristics/index.ts';
+import { comparisonsIn } from '../../../link/sql/index.ts';
+import { argument, argumentRef, fieldIn, fieldsOf, possibleValuesOf, sqlText } from '../../../link/values/index.ts';
+import type { CallRef, Field, OperationCallee, Program, Ref } from '../../../link/values/index.ts';
 import { keyText } from './key-text.ts';
 import type { StatementColumn, Verb } from './statement.ts';
 

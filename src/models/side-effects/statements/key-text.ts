@@ -1,12 +1,8 @@
 /** Reconstructs the text of a store key, such as `app:lock:` plus an id, through the functions that build it and pass it on. */
-import type { Value, ValueId } from '../../../extract/file-facts.ts';
-import { limits } from '../../../link/query/limits.ts';
-import { type CallRef, type Ref, type MaybeRef, isPresent } from '../../../link/values/abstract.ts';
-import { callees } from '../../../link/values/callee.ts';
-import { frameOf, frameOfCall } from '../../../link/values/frames.ts';
-import type { Program } from '../../../link/values/program.ts';
-import { returnsOf } from '../../../link/values/result.ts';
-import { variableNamesOf, textOf } from '../../../link/values/words.ts';
+import type { Value, ValueId } from '../../../link/ir/index.ts';
+import { limits } from '../../../link/query/index.ts';
+import { callees, frameOf, frameOfCall, isPresent, returnsOf, textOf, variableNamesOf } from '../../../link/values/index.ts';
+import type { CallRef, MaybeRef, Program, Ref } from '../../../link/values/index.ts';
 
 /** Three renderings of a key, for comparing keys and for matching words in them. */
 export interface KeyText {

@@ -1,11 +1,6 @@
 /** Finds the class or schema of the model that a call is made on, and the calls that configure it. */
-import { methodCalls } from '../../../link/ir/calls.ts';
-import { fieldParameter } from '../../../link/ir/functions.ts';
-import { classAround } from '../../../link/ir/class-around.ts';
-import { rootOf } from '../../../link/ir/operands.ts';
-import { possibleValuesOf, type Abstract, type CallRef, type LibraryValue } from '../../../link/values/abstract.ts';
-import { argumentRef } from '../../../link/values/arguments.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { classAround, fieldParameter, methodCalls, rootOf } from '../../../link/ir/index.ts';
+import { argumentRef, possibleValuesOf, type Abstract, type CallRef, type LibraryValue, type Program } from '../../../link/values/index.ts';
 
 export type ModelClass = Extract<Abstract, { is: 'class' }>;
 

@@ -1,19 +1,14 @@
 /** Finds claims that no second process can repeat, because they move a row out of a state to which nothing returns it. */
-import { unitsInScope } from '../../../link/callgraph/callers.ts';
-import { WAITING_STATE } from '../../../link/heuristics/clock-leases.ts';
-import { STATE_SUFFIX, WORKING_STATE } from '../../../link/heuristics/lock-columns.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import { defineQuery } from '../../../link/query/query.ts';
-import { assignedString, requiredString } from '../../../link/sql/string-constants.ts';
-import type { CallRef } from '../../../link/values/abstract.ts';
-import { callees, type OperationCallee } from '../../../link/values/callee.ts';
-import { effectOf } from '../../../link/values/effect.ts';
-import { stringOf } from '../../../link/values/constant-string.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { unitsInScope } from '../../../link/callgraph/index.ts';
+import { STATE_SUFFIX, WAITING_STATE, WORKING_STATE } from '../../../link/heuristics/index.ts';
+import type { FileUnit } from '../../../link/ir/index.ts';
+import { defineQuery } from '../../../link/query/index.ts';
+import { assignedString, requiredString } from '../../../link/sql/index.ts';
+import { callees, effectOf, stringOf, type CallRef, type OperationCallee, type Program } from '../../../link/values/index.ts';
 import { filterOf } from './filter.ts';
 import { accessOf } from './operation.ts';
 import { calleesOrQuery } from './query-wrappers.ts';
-import { normaliseColumnName, statementOf, type StatementColumn, type Statement } from './statement.ts';
+import { normaliseColumnName, statementOf, type Statement, type StatementColumn } from './statement.ts';
 import { isRowStore, storeOf } from './store.ts';
 
 interface Update extends Statement {

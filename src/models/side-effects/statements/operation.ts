@@ -1,25 +1,27 @@
 /** Classifies a remote call: read, overwrite, increment, insert, delete or send. */
-import { MERGING_OPERATOR } from '../../../link/heuristics/call-effects.ts';
-import { DELETE_METHOD, SCHEMA_METHOD, UPSERT_METHOD } from '../../../link/heuristics/lock-queries.ts';
-import { COMPUTING_METHOD } from '../../../link/heuristics/retry-safe-operations.ts';
-import { INCREMENT_METHOD } from '../../../link/heuristics/retry-writes.ts';
-import { ADD_IF_ABSENT_METHOD, OVERWRITE_METHOD, PUBLISH_COMMAND, SAVE_ENTITY_METHOD } from '../../../link/heuristics/side-effects.ts';
+import {
+  ADD_IF_ABSENT_METHOD,
+  COMPUTING_METHOD,
+  DELETE_METHOD,
+  INCREMENT_METHOD,
+  MERGING_OPERATOR,
+  OVERWRITE_METHOD,
+  PUBLISH_COMMAND,
+  SAVE_ENTITY_METHOD,
+  SCHEMA_METHOD,
+  UPSERT_METHOD,
+} from '../../../link/heuristics/index.ts';
 import type { PlainEffect, SideEffectOperation } from '../../../link/program-facts.ts';
-import { effectOfStatement } from '../../../link/sql/effect.ts';
-import { ignoresSkippedInsert } from '../../../link/sql/repeated-writes.ts';
-import { UPDATES_ON_CONFLICT } from '../../../link/sql/verbs.ts';
-import { type CallRef, isPresent } from '../../../link/values/abstract.ts';
-import type { OperationCallee } from '../../../link/values/callee.ts';
-import { commandClass, effectOf, httpMethodOf } from '../../../link/values/effect.ts';
-import { fieldsOf } from '../../../link/values/fields.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { effectOfStatement, ignoresSkippedInsert, UPDATES_ON_CONFLICT } from '../../../link/sql/index.ts';
+import { commandClass, effectOf, fieldsOf, httpMethodOf, isPresent } from '../../../link/values/index.ts';
+import type { CallRef, OperationCallee, Program } from '../../../link/values/index.ts';
 import { addsByExpression } from '../requests/additive-writes.ts';
-import { assignmentsOf, type Assignment } from './assignments.ts';
-import { enclosingFunctionAsAttempt, differsPerAttempt } from '../requests/fresh-values.ts';
+import { differsPerAttempt, enclosingFunctionAsAttempt } from '../requests/fresh-values.ts';
 import { isCounter, isPopCommand } from '../requests/harmless-duplicates.ts';
+import { memberSent } from '../requests/payload.ts';
+import { assignmentsOf, type Assignment } from './assignments.ts';
 import { argumentsAt, passedValue } from './callback-uses.ts';
 import type { ItemRequest } from './item.ts';
-import { memberSent } from '../requests/payload.ts';
 import { statementOf, type Statement } from './statement.ts';
 import { isRowStore, storeOf, type Store } from './store.ts';
 

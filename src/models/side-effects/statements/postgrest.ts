@@ -1,9 +1,5 @@
 /** Queries through PostgREST, such as Supabase's `from('orders').update(…).eq('id', id)`. */
-import type { CallRef } from '../../../link/values/abstract.ts';
-import { argument } from '../../../link/values/arguments.ts';
-import type { OperationCallee } from '../../../link/values/callee.ts';
-import { sqlText } from '../../../link/values/effect.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { argument, sqlText, type CallRef, type OperationCallee, type Program } from '../../../link/values/index.ts';
 
 export function isPostgrestQuery({ library, on }: OperationCallee): boolean {
   return library.postgrest !== undefined && library.postgrest === on?.kind;

@@ -1,18 +1,11 @@
 /** SQL sent through a project function or an unresolved one: `await query('UPDATE …', [id])`. */
-import type { FunctionFacts } from '../../../extract/file-facts.ts';
-import { LOCK_IN_TEXT } from '../../../link/heuristics/lock-names.ts';
-import { SQL_SENDER } from '../../../link/heuristics/lock-queries.ts';
-import { startsStatement } from '../../../link/ir/built-text.ts';
-import { callsIncludingCallbacks } from '../../../link/ir/calls.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import { limits } from '../../../link/query/limits.ts';
-import { defineQuery } from '../../../link/query/query.ts';
-import { DATA_STATEMENT, SET_OR_INTO_KEYWORD } from '../../../link/sql/verbs.ts';
-import { isUnresolvedCallee, unseenStore } from '../../unresolved-clients.ts';
-import type { CallRef, FunctionValue } from '../../../link/values/abstract.ts';
-import { callees, type Callee, type OperationCallee } from '../../../link/values/callee.ts';
-import type { Program } from '../../../link/values/program.ts';
-import { textAt } from '../../../link/values/sql-text.ts';
+import { LOCK_IN_TEXT, SQL_SENDER } from '../../../link/heuristics/index.ts';
+import { callsIncludingCallbacks, startsStatement, type FileUnit, type FunctionFacts } from '../../../link/ir/index.ts';
+import { defineQuery, limits } from '../../../link/query/index.ts';
+import { DATA_STATEMENT, SET_OR_INTO_KEYWORD } from '../../../link/sql/index.ts';
+import { callees, textAt } from '../../../link/values/index.ts';
+import type { Callee, CallRef, FunctionValue, OperationCallee, Program } from '../../../link/values/index.ts';
+import { isUnresolvedCallee, unseenStore } from '../../summaries/index.ts';
 
 /**
  * Treats a call that passes SQL to a query helper as the database operation itself. One helper sends many statements, so only its call

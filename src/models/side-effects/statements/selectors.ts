@@ -1,15 +1,13 @@
 /** The table and the values by which a statement selects its record. */
-import { whereClause } from '../../../link/sql/clauses.ts';
-import type { CallRef, Ref } from '../../../link/values/abstract.ts';
-import { fieldsOf } from '../../../link/values/fields.ts';
-import type { Program } from '../../../link/values/program.ts';
-import { BOUND_VALUE, boundSql } from '../../bound-sql.ts';
+import { whereClause } from '../../../link/sql/index.ts';
+import { fieldsOf, type CallRef, type Program, type Ref } from '../../../link/values/index.ts';
+import { BOUND_VALUE, boundSql } from '../../summaries/index.ts';
 import { argumentsAfterEntity } from './arguments.ts';
 import { argumentsAt } from './callback-uses.ts';
 import { comparisonsOf } from './filter.ts';
 import type { Access } from './operation.ts';
 import { isPostgrestQuery } from './postgrest.ts';
-import { normaliseColumnName, comparedIn, type StatementColumn } from './statement.ts';
+import { comparedIn, normaliseColumnName, type StatementColumn } from './statement.ts';
 import { receiverName } from './store.ts';
 import { tableKey } from './table.ts';
 

@@ -1,33 +1,24 @@
 /** Finds the columns or fields that a database statement tests, and those that it writes. */
-import type { CallEvent, ValueId } from '../../../extract/file-facts.ts';
 import { callsBehind, search, sourcesOf } from '../../../link/dataflow/index.ts';
 import {
-  TABLE_METHOD,
-  WHERE_METHOD,
+  ADDITIVE_OPERATOR,
   BUILDER_VERB,
   COMPARISON_METHOD,
   DELETE_METHOD,
   FILTER_METHOD,
+  INCREMENT_METHOD,
   INSERT_METHOD,
   LOGICAL_OPERATOR,
+  MERGING_OPERATOR,
   REPLACE_METHOD,
+  TABLE_METHOD,
   VALUES_METHOD,
-} from '../../../link/heuristics/lock-queries.ts';
-import { ADDITIVE_OPERATOR, MERGING_OPERATOR } from '../../../link/heuristics/call-effects.ts';
-import { INCREMENT_METHOD } from '../../../link/heuristics/retry-writes.ts';
-import { callsIncludingCallbacks } from '../../../link/ir/calls.ts';
-import { chainOf } from '../../../link/ir/chain.ts';
-import { arrayElements } from '../../../link/ir/literals.ts';
-import { isSameSyntax } from '../../../link/ir/same.ts';
-import { parseSql } from '../../../link/sql/clauses.ts';
-import { comparisonsIn } from '../../../link/sql/comparisons.ts';
-import { DELETE_OR_TRUNCATE, INSERT_KEYWORD } from '../../../link/sql/verbs.ts';
-import type { CallRef, FunctionValue, Ref } from '../../../link/values/abstract.ts';
-import type { OperationCallee } from '../../../link/values/callee.ts';
-import { stringOf } from '../../../link/values/constant-string.ts';
-import { fieldIn, fieldsOf, type Field } from '../../../link/values/fields.ts';
-import type { Program } from '../../../link/values/program.ts';
-import { sqlOf } from '../../../link/values/sql-text.ts';
+  WHERE_METHOD,
+} from '../../../link/heuristics/index.ts';
+import { arrayElements, callsIncludingCallbacks, chainOf, isSameSyntax, type CallEvent, type ValueId } from '../../../link/ir/index.ts';
+import { comparisonsIn, DELETE_OR_TRUNCATE, INSERT_KEYWORD, parseSql } from '../../../link/sql/index.ts';
+import { fieldIn, fieldsOf, sqlOf, stringOf } from '../../../link/values/index.ts';
+import type { CallRef, Field, FunctionValue, OperationCallee, Program, Ref } from '../../../link/values/index.ts';
 import { appliesTest, argumentFactsOf, argumentsAfterEntity } from './arguments.ts';
 import { argumentsAt, passedValue, returnedBy } from './callback-uses.ts';
 import { fieldComparisons } from './field-comparisons.ts';

@@ -1,11 +1,8 @@
 /** Finds the table, model, collection or key that a call accesses. */
-import type { CallRef, Ref } from '../../../link/values/abstract.ts';
-import type { OperationCallee } from '../../../link/values/callee.ts';
-import type { Program } from '../../../link/values/program.ts';
-import { namesInChain } from '../../../link/values/words.ts';
+import { namesInChain, type CallRef, type OperationCallee, type Program, type Ref } from '../../../link/values/index.ts';
+import { memberSent } from '../requests/payload.ts';
 import { itemRequest } from './item.ts';
 import { keyText, type KeyText } from './key-text.ts';
-import { memberSent } from '../requests/payload.ts';
 import type { Statement } from './statement.ts';
 import { isSameTable, tableOf } from './table.ts';
 

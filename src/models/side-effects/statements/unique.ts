@@ -1,21 +1,12 @@
 /** Recognises inserts whose duplicate the store rejects or skips. */
-import type { CallEvent, Span, Value } from '../../../extract/file-facts.ts';
 import { flowsTo, forwardSlice } from '../../../link/dataflow/index.ts';
-import { CONFLICT_METHOD } from '../../../link/heuristics/lock-queries.ts';
-import { DUPLICATE_KEY_ERROR } from '../../../link/heuristics/lock-sections.ts';
-import { argumentIds, callsWithin, enclosingCallbackCalls } from '../../../link/ir/calls.ts';
-import { enclosing } from '../../../link/ir/enclosing.ts';
-import { operands } from '../../../link/ir/operands.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import type { Use } from '../../../link/ir/uses.ts';
-import { CONDITIONAL_INSERT } from '../../../link/sql/repeated-writes.ts';
-import { HANDLES_CONFLICT } from '../../../link/sql/verbs.ts';
-import type { CallRef, LibraryValue, Ref } from '../../../link/values/abstract.ts';
-import { argumentRef } from '../../../link/values/arguments.ts';
-import { fieldIn, fieldsOf } from '../../../link/values/fields.ts';
-import { stringOf } from '../../../link/values/constant-string.ts';
-import type { Program } from '../../../link/values/program.ts';
-import { continuationOf } from '../../continuation.ts';
+import { CONFLICT_METHOD, DUPLICATE_KEY_ERROR } from '../../../link/heuristics/index.ts';
+import { argumentIds, callsWithin, enclosing, enclosingCallbackCalls, operands } from '../../../link/ir/index.ts';
+import type { CallEvent, FileUnit, Span, Use, Value } from '../../../link/ir/index.ts';
+import { CONDITIONAL_INSERT, HANDLES_CONFLICT } from '../../../link/sql/index.ts';
+import { argumentRef, fieldIn, fieldsOf, stringOf } from '../../../link/values/index.ts';
+import type { CallRef, LibraryValue, Program, Ref } from '../../../link/values/index.ts';
+import { continuationOf } from '../../summaries/index.ts';
 import { isOnSchema, schemaOf } from './models.ts';
 import type { Statement } from './statement.ts';
 

@@ -1,14 +1,10 @@
 /** Whether a statement may test more than its readers see. */
 import { search } from '../../../link/dataflow/index.ts';
-import { FILTER_METHOD, LOGICAL_OPERATOR } from '../../../link/heuristics/lock-queries.ts';
-import { arrayElements, literalMembers } from '../../../link/ir/literals.ts';
-import { callsOnReceiver } from '../../../link/ir/lookups.ts';
-import { hasInterpolatedCondition } from '../../../link/sql/unread-parts.ts';
-import { possibleValuesOf, type Abstract, type CallRef, type Ref } from '../../../link/values/abstract.ts';
-import { projectCallees } from '../../../link/values/callee.ts';
-import { fieldIn, fieldsOf } from '../../../link/values/fields.ts';
-import type { Program } from '../../../link/values/program.ts';
-import { refKeys } from '../../../link/values/ref-keys.ts';
+import { FILTER_METHOD, LOGICAL_OPERATOR } from '../../../link/heuristics/index.ts';
+import { arrayElements, callsOnReceiver, literalMembers } from '../../../link/ir/index.ts';
+import { hasInterpolatedCondition } from '../../../link/sql/index.ts';
+import { fieldIn, fieldsOf, possibleValuesOf, projectCallees, refKeys } from '../../../link/values/index.ts';
+import type { Abstract, CallRef, Program, Ref } from '../../../link/values/index.ts';
 import { argumentFactsOf, argumentsAfterEntity } from './arguments.ts';
 import { argumentsAt, passedValue } from './callback-uses.ts';
 import type { Access } from './operation.ts';

@@ -2,13 +2,10 @@
  * What an ORM does about a record's version by itself. Sequelize and Mongoose can test and raise it, but only when a loaded record
  * is saved. TypeORM raises it in every update and never tests it, so the filter must.
  */
-import { methodCalls } from '../../../link/ir/calls.ts';
-import { dominates } from '../../../link/ir/dominance.ts';
-import { setsInterpolatedColumns } from '../../../link/sql/clauses.ts';
-import { possibleValuesOf, type Abstract, type CallRef, type LibraryValue, type Ref } from '../../../link/values/abstract.ts';
-import { fieldsOf, type Field } from '../../../link/values/fields.ts';
-import { stringOf } from '../../../link/values/constant-string.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { dominates, methodCalls } from '../../../link/ir/index.ts';
+import { setsInterpolatedColumns } from '../../../link/sql/index.ts';
+import { fieldsOf, possibleValuesOf, stringOf } from '../../../link/values/index.ts';
+import type { Abstract, CallRef, Field, LibraryValue, Program, Ref } from '../../../link/values/index.ts';
 import { bodiesOf, spreadsOf } from '../requests/payload.ts';
 import { argumentFactsOf } from './arguments.ts';
 import { argumentsAt } from './callback-uses.ts';

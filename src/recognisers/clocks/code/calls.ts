@@ -1,14 +1,8 @@
 /** Small questions about one call: its arguments and what it resolves to. */
-import type { CallEvent, FunctionId, ValueId } from '../../../extract/file-facts.ts';
-import { usesOfValue } from '../../../link/ir/uses.ts';
-import { callersByName, type FunctionRef } from '../../../link/callgraph/callers.ts';
-import { argumentIds } from '../../../link/ir/calls.ts';
-import { chainOf } from '../../../link/ir/chain.ts';
-import { arrayElements } from '../../../link/ir/literals.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import type { Ref } from '../../../link/values/abstract.ts';
-import { callees, projectCallees } from '../../../link/values/callee.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { callersByName, type FunctionRef } from '../../../link/callgraph/index.ts';
+import { argumentIds, arrayElements, chainOf, usesOfValue } from '../../../link/ir/index.ts';
+import type { CallEvent, FileUnit, FunctionId, ValueId } from '../../../link/ir/index.ts';
+import { callees, projectCallees, type Program, type Ref } from '../../../link/values/index.ts';
 
 /** The calls that take the value as an argument. */
 export function callsTaking(unit: FileUnit, id: ValueId | undefined): readonly CallEvent[] {

@@ -1,8 +1,7 @@
 /** Which values a file puts into named fields, in object literals and by assignment. */
-import type { FunctionId, Span, ValueId } from '../../../extract/file-facts.ts';
-import { snakeCase } from '../../../link/heuristics/tokenise.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import { defineLocalQuery } from '../../../link/query/query.ts';
+import { snakeCase } from '../../../link/heuristics/index.ts';
+import type { FileUnit, FunctionId, Span, ValueId } from '../../../link/ir/index.ts';
+import { defineLocalQuery } from '../../../link/query/index.ts';
 
 export interface Property {
   readonly key: string;

@@ -1,12 +1,8 @@
 /** Which call receives a value that may be nested in its arguments: `findMany` for `filter` in `findMany({ where: { OR: [filter] } })`. */
-import type { CallEvent, ValueId } from '../../../extract/file-facts.ts';
-import { usesOfValue } from '../../../link/ir/uses.ts';
 import { search } from '../../../link/dataflow/index.ts';
-import { LOGICAL_COMBINATOR } from '../../../link/heuristics/clock-storage.ts';
-import { argumentIds } from '../../../link/ir/calls.ts';
-import { literalProperties } from '../../../link/ir/literals.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { LOGICAL_COMBINATOR } from '../../../link/heuristics/index.ts';
+import { argumentIds, literalProperties, usesOfValue, type CallEvent, type FileUnit, type ValueId } from '../../../link/ir/index.ts';
+import type { Program } from '../../../link/values/index.ts';
 import { callsTaking, resultsInCallers } from './calls.ts';
 import { valueKind } from './values.ts';
 

@@ -1,8 +1,6 @@
 /** Where to look for code that is related to an expression: in its function, its class or the whole program. */
-import type { FunctionFacts, Span } from '../../../extract/file-facts.ts';
-import { contains } from '../../../link/ir/span.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { contains, type FileUnit, type FunctionFacts, type Span } from '../../../link/ir/index.ts';
+import type { Program } from '../../../link/values/index.ts';
 
 /** In characters. A longer function usually registers many handlers that have nothing to do with each other. */
 const MAX_SCOPE_LENGTH = 40_000;

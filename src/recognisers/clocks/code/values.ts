@@ -1,12 +1,8 @@
 /** Small questions about one value of a file: its names, its uses and its position. */
-import type { Span, Value, ValueId } from '../../../extract/file-facts.ts';
-import { usesOfValue } from '../../../link/ir/uses.ts';
-import { spacedWords } from '../../../link/heuristics/tokenise.ts';
-import { literalAt } from '../../../link/ir/literals.ts';
-import { isSameSyntax } from '../../../link/ir/same.ts';
-import { contains } from '../../../link/ir/span.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import { variableNamesOf, textOf, namesInChain } from '../../../link/values/words.ts';
+import { spacedWords } from '../../../link/heuristics/index.ts';
+import { contains, isSameSyntax, literalAt, usesOfValue } from '../../../link/ir/index.ts';
+import type { FileUnit, Span, Value, ValueId } from '../../../link/ir/index.ts';
+import { namesInChain, textOf, variableNamesOf } from '../../../link/values/index.ts';
 
 export const WHOLE_FILE: Span = [0, Number.POSITIVE_INFINITY];
 

@@ -1,15 +1,13 @@
 /** Finds the comparisons that a file's own code evaluates, and gives operators and date-library calls one shape. */
-import type { CallEvent, FunctionId, Span, ValueId } from '../../../extract/file-facts.ts';
 import {
   COMPARES_WITH_NOW,
   DIFFERENCE_FUNCTION,
   DIFFERENCE_METHOD,
   DURATION_UNIT,
   TIME_COMPARATOR,
-} from '../../../link/heuristics/time-names.ts';
-import { argumentId, argumentIds, callsNamed } from '../../../link/ir/calls.ts';
-import { literalAt } from '../../../link/ir/literals.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
+} from '../../../link/heuristics/index.ts';
+import { argumentId, argumentIds, callsNamed, literalAt } from '../../../link/ir/index.ts';
+import type { CallEvent, FileUnit, FunctionId, Span, ValueId } from '../../../link/ir/index.ts';
 import { valueKind } from '../code/values.ts';
 
 export interface OperandPair {

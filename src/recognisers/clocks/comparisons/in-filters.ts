@@ -1,10 +1,8 @@
 /** Finds the range conditions in the filters of ORMs and document stores, such as `{ updatedAt: { $gt: since } }`. */
-import type { CallEvent, ObjectMember, Span, ValueId } from '../../../extract/file-facts.ts';
-import { COMPARISON_FUNCTION, COMPARISON_KEY, COMPARISON_SUFFIX } from '../../../link/heuristics/clock-storage.ts';
-import { argumentId, argumentIds, callsNamed } from '../../../link/ir/calls.ts';
-import { arrayElements, literalProperty } from '../../../link/ir/literals.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import { lastSegment } from '../../../link/values/name.ts';
+import { COMPARISON_FUNCTION, COMPARISON_KEY, COMPARISON_SUFFIX } from '../../../link/heuristics/index.ts';
+import { argumentId, argumentIds, arrayElements, callsNamed, literalProperty } from '../../../link/ir/index.ts';
+import type { CallEvent, FileUnit, ObjectMember, Span, ValueId } from '../../../link/ir/index.ts';
+import { lastSegment } from '../../../link/values/index.ts';
 import { assignedFieldsIn, literalFieldsIn, type FieldWrite } from '../code/fields.ts';
 import { accessedProperty, literalText } from '../code/values.ts';
 

@@ -1,12 +1,8 @@
 /** Collects the range conditions of a file's queries, in every notation, and finds the query that each belongs to. */
-import type { CallEvent } from '../../../extract/file-facts.ts';
-import { WHERE_METHOD } from '../../../link/heuristics/lock-queries.ts';
-import { argumentId, callsNamed } from '../../../link/ir/calls.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import { defineQuery } from '../../../link/query/query.ts';
-import { lastSegment } from '../../../link/values/name.ts';
-import type { Program } from '../../../link/values/program.ts';
-import { previousCallInChain } from '../../../link/values/words.ts';
+import { WHERE_METHOD } from '../../../link/heuristics/index.ts';
+import { argumentId, callsNamed, type CallEvent, type FileUnit } from '../../../link/ir/index.ts';
+import { defineQuery } from '../../../link/query/index.ts';
+import { lastSegment, previousCallInChain, type Program } from '../../../link/values/index.ts';
 import { receivingCall } from '../code/receiving-call.ts';
 import { stringAt } from '../code/values.ts';
 import { filterConditionsIn, isStrictOperator, type QueryCondition } from './in-filters.ts';

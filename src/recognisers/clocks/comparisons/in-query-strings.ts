@@ -1,17 +1,20 @@
 /** Finds the conditions on time columns in SQL and other query strings, such as `expires_at < $1`, with the values bound to them. */
-import type { FunctionId, Value, ValueId } from '../../../extract/file-facts.ts';
-import { isTimeColumn } from '../../../link/heuristics/time-names.ts';
-import { pushesTo, statementAround } from '../../../link/ir/built-text.ts';
-import { argumentId, argumentIds, callsNamed } from '../../../link/ir/calls.ts';
-import { arrayElements, literalProperties, literalProperty } from '../../../link/ir/literals.ts';
-import { withoutSqlComments } from '../../../link/ir/templates.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import { exceeds } from '../../../link/query/truncation.ts';
-import { placeholderIndexAt } from '../../../link/sql/placeholders.ts';
-import { COLUMN_COMPARISONS, HAS_COMPARISON } from '../../../link/sql/time-conditions.ts';
-import { sqlText } from '../../../link/values/effect.ts';
-import type { Program } from '../../../link/values/program.ts';
-import { stringsIn, textOf } from '../../../link/values/words.ts';
+import { isTimeColumn } from '../../../link/heuristics/index.ts';
+import {
+  argumentId,
+  argumentIds,
+  arrayElements,
+  callsNamed,
+  literalProperties,
+  literalProperty,
+  pushesTo,
+  statementAround,
+  withoutSqlComments,
+} from '../../../link/ir/index.ts';
+import type { FileUnit, FunctionId, Value, ValueId } from '../../../link/ir/index.ts';
+import { exceeds } from '../../../link/query/index.ts';
+import { COLUMN_COMPARISONS, HAS_COMPARISON, placeholderIndexAt } from '../../../link/sql/index.ts';
+import { sqlText, stringsIn, textOf, type Program } from '../../../link/values/index.ts';
 import { statementParameters } from '../code/calls.ts';
 import { literalFieldsIn, type Property } from '../code/fields.ts';
 import { receivingCall } from '../code/receiving-call.ts';

@@ -1,15 +1,11 @@
 /** The first sort key of a file's queries, in SQL, query builders and ORM options. */
-import type { ValueId } from '../../../extract/file-facts.ts';
 import { sourcesOf } from '../../../link/dataflow/index.ts';
-import { ORDER_OPTION } from '../../../link/heuristics/clock-storage.ts';
-import { argumentId, argumentIds, callsNamed } from '../../../link/ir/calls.ts';
-import { arrayElements, literalProperties } from '../../../link/ir/literals.ts';
-import { CONTENTS } from '../../../link/ir/operands.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import { defineLocalQuery } from '../../../link/query/query.ts';
-import { isOrderDescending, orderColumn } from '../../../link/sql/newer-wins.ts';
-import { lastSegment } from '../../../link/values/name.ts';
-import { stringsIn } from '../../../link/values/words.ts';
+import { ORDER_OPTION } from '../../../link/heuristics/index.ts';
+import { argumentId, argumentIds, arrayElements, callsNamed, CONTENTS, literalProperties } from '../../../link/ir/index.ts';
+import type { FileUnit, ValueId } from '../../../link/ir/index.ts';
+import { defineLocalQuery } from '../../../link/query/index.ts';
+import { isOrderDescending, orderColumn } from '../../../link/sql/index.ts';
+import { lastSegment, stringsIn } from '../../../link/values/index.ts';
 import { literalFieldsIn } from '../code/fields.ts';
 import { literalText, stringAt } from '../code/values.ts';
 

@@ -1,19 +1,12 @@
 /** Whether a comparison has consequences: it may control a write or an early exit, or only choose a message. */
-import type { Block, BranchRegion, CallEvent, Node } from '../../../extract/file-facts.ts';
-import { isAmong } from '../../../link/ir/missing-ids.ts';
-import { someCaller, type Answer } from '../../../link/callgraph/traverse.ts';
+import { someCaller, type Answer } from '../../../link/callgraph/index.ts';
 import { forwardSlice } from '../../../link/dataflow/index.ts';
-import { CACHE_OR_STORE_WRITE } from '../../../link/heuristics/clock-storage.ts';
-import { functionBody } from '../../../link/ir/enclosing.ts';
-import { isExit, endsInReturnOrThrow } from '../../../link/ir/exits.ts';
-import { nodesIn } from '../../../link/ir/nodes.ts';
-import { innerBlocks, isRegion } from '../../../link/ir/regions.ts';
-import { contains } from '../../../link/ir/span.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
+import { CACHE_OR_STORE_WRITE } from '../../../link/heuristics/index.ts';
+import { contains, endsInReturnOrThrow, functionBody, innerBlocks, isAmong, isExit, isRegion, nodesIn } from '../../../link/ir/index.ts';
+import type { Block, BranchRegion, CallEvent, FileUnit, Node } from '../../../link/ir/index.ts';
+import { limits } from '../../../link/query/index.ts';
+import { effectOf, type Program } from '../../../link/values/index.ts';
 import { reachOfCall, type Reach } from '../../../models/calls/index.ts';
-import { limits } from '../../../link/query/limits.ts';
-import { effectOf } from '../../../link/values/effect.ts';
-import type { Program } from '../../../link/values/program.ts';
 import { isLog } from '../../errors/index.ts';
 import { bothArms, branchesOn, conditionUses, type BooleanResult } from './control-flow.ts';
 

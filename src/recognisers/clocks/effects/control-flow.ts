@@ -1,14 +1,9 @@
 /** Which code runs, or is skipped, depending on the result of a comparison. */
-import type { Block, BranchRegion, CallEvent, FunctionId, Node, ValueId } from '../../../extract/file-facts.ts';
-import { isAfter } from '../../../link/ir/span.ts';
 import { forwardSlice } from '../../../link/dataflow/index.ts';
-import { functionBody } from '../../../link/ir/enclosing.ts';
-import { exitsOf } from '../../../link/ir/exits.ts';
-import { stepsIn } from '../../../link/ir/guards.ts';
-import { nodesIn } from '../../../link/ir/nodes.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
+import { exitsOf, functionBody, isAfter, nodesIn, stepsIn } from '../../../link/ir/index.ts';
+import type { Block, BranchRegion, CallEvent, FileUnit, FunctionId, Node, ValueId } from '../../../link/ir/index.ts';
+import type { Program } from '../../../link/values/index.ts';
 import { callsRunNow, registersCallback } from '../../../models/calls/index.ts';
-import type { Program } from '../../../link/values/program.ts';
 
 /** A boolean value and the function that computes it. Every `Comparison` is one. */
 export interface BooleanResult {

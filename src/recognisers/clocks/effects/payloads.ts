@@ -1,14 +1,10 @@
 /** Which data a statement passes on, and where a record or a list goes afterwards. */
-import type { CallEvent, Node, ObjectMember, ValueId } from '../../../extract/file-facts.ts';
-import { usesOfValue } from '../../../link/ir/uses.ts';
 import { flowsFrom, forwardSlice, search } from '../../../link/dataflow/index.ts';
-import { CONDITION_KEY, VALUE_PRESERVING_CALL } from '../../../link/heuristics/clock-storage.ts';
-import { argumentIds } from '../../../link/ir/calls.ts';
-import { ALIAS, CONTENTS } from '../../../link/ir/operands.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
+import { CONDITION_KEY, VALUE_PRESERVING_CALL } from '../../../link/heuristics/index.ts';
+import { ALIAS, argumentIds, CONTENTS, usesOfValue } from '../../../link/ir/index.ts';
+import type { CallEvent, FileUnit, Node, ObjectMember, ValueId } from '../../../link/ir/index.ts';
+import type { Program, Ref } from '../../../link/values/index.ts';
 import { conversionOf } from '../../../models/clock/index.ts';
-import type { Ref } from '../../../link/values/abstract.ts';
-import type { Program } from '../../../link/values/program.ts';
 import { callbackParameters, resultsInCallers } from '../code/calls.ts';
 import { isSameExpression } from '../code/values.ts';
 

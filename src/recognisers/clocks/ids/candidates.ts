@@ -1,7 +1,5 @@
 /** Follows a clock reading forwards into the strings that are built from it, such as `'order-' + Date.now()`. Each may be used as an id. */
-import type { CallEvent, FunctionId, ValueId } from '../../../extract/file-facts.ts';
-import { presentIds } from '../../../link/ir/missing-ids.ts';
-import { callersByName } from '../../../link/callgraph/callers.ts';
+import { callersByName } from '../../../link/callgraph/index.ts';
 import { flowsFrom, search } from '../../../link/dataflow/index.ts';
 import {
   BUSINESS_NUMBER,
@@ -11,15 +9,20 @@ import {
   ID_GENERATOR,
   isIdentifier,
   TEXT_EDIT,
-} from '../../../link/heuristics/clock-ids.ts';
-import { argumentId, argumentIds, callsNamed } from '../../../link/ir/calls.ts';
-import { arrayElements, literalAt } from '../../../link/ir/literals.ts';
-import { operands } from '../../../link/ir/operands.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import { type Use, usesOfValue } from '../../../link/ir/uses.ts';
+} from '../../../link/heuristics/index.ts';
+import {
+  argumentId,
+  argumentIds,
+  arrayElements,
+  callsNamed,
+  literalAt,
+  operands,
+  presentIds,
+  usesOfValue,
+} from '../../../link/ir/index.ts';
+import type { CallEvent, FileUnit, FunctionId, Use, ValueId } from '../../../link/ir/index.ts';
+import { possibleValuesOf, type CallRef, type Program, type Ref } from '../../../link/values/index.ts';
 import { entropyOf, keepsTime, maxEntropy, MS_PER_SECOND, type ClockReading, type Entropy } from '../../../models/clock/index.ts';
-import { possibleValuesOf, type CallRef, type Ref } from '../../../link/values/abstract.ts';
-import type { Program } from '../../../link/values/program.ts';
 import { receivingParameters } from '../code/calls.ts';
 import { nearestName, stringAt, valueKind } from '../code/values.ts';
 import { addsNoUniqueness } from './uniqueness.ts';

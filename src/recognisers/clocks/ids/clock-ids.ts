@@ -1,16 +1,11 @@
 /** Finds identifiers that are built from the clock. Two processes that read the clock in the same millisecond get the same one. */
-import type { CallEvent, Span } from '../../../extract/file-facts.ts';
 import { search } from '../../../link/dataflow/index.ts';
-import { TIMESTAMP } from '../../../link/heuristics/time-names.ts';
-import { contains } from '../../../link/ir/span.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import { isFieldRead, originOf, readingsIn, wallClockReading, type ClockReading } from '../../../models/clock/index.ts';
+import { TIMESTAMP } from '../../../link/heuristics/index.ts';
+import { contains, type CallEvent, type FileUnit, type Span } from '../../../link/ir/index.ts';
 import type { ClockDecision } from '../../../link/program-facts.ts';
-import { limits } from '../../../link/query/limits.ts';
-import { sitesAt } from '../../../link/query/truncation.ts';
-import type { Ref } from '../../../link/values/abstract.ts';
-import type { Program } from '../../../link/values/program.ts';
-import { variableNamesOf } from '../../../link/values/words.ts';
+import { limits, sitesAt } from '../../../link/query/index.ts';
+import { variableNamesOf, type Program, type Ref } from '../../../link/values/index.ts';
+import { isFieldRead, originOf, readingsIn, wallClockReading, type ClockReading } from '../../../models/clock/index.ts';
 import type { Comparison } from '../comparisons/in-code.ts';
 import { sinksOf } from '../storage/sinks.ts';
 import { decisionAt } from '../times/decision.ts';

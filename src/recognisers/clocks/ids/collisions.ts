@@ -1,12 +1,8 @@
 /** Whether the code recovers from a colliding identifier: the store rejects the duplicate, and a loop tries again with a new reading. */
-import type { CallEvent, TryRegion, ValueId } from '../../../extract/file-facts.ts';
 import { sourcesOf } from '../../../link/dataflow/index.ts';
-import { UNIQUENESS_MENTION } from '../../../link/heuristics/retry-causes.ts';
-import { enclosing } from '../../../link/ir/enclosing.ts';
-import { stepsIn } from '../../../link/ir/guards.ts';
-import { nodesIn } from '../../../link/ir/nodes.ts';
-import { EXPRESSION } from '../../../link/ir/operands.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
+import { UNIQUENESS_MENTION } from '../../../link/heuristics/index.ts';
+import { enclosing, EXPRESSION, nodesIn, stepsIn } from '../../../link/ir/index.ts';
+import type { CallEvent, FileUnit, TryRegion, ValueId } from '../../../link/ir/index.ts';
 import { literalText } from '../code/values.ts';
 
 /** Matches `for (;;) { try { return await insert(key(Date.now())); } catch (error) { if (error.code !== '23505') throw error; } }`. */

@@ -1,12 +1,8 @@
 /** Whether a function supplies the default value of an identifying column in an ORM schema. */
-import type { CallEvent, FunctionId, ValueId } from '../../../extract/file-facts.ts';
-import { usesOfValue } from '../../../link/ir/uses.ts';
-import { isIdentifier, UNIQUE_COLUMN_OPTION } from '../../../link/heuristics/clock-ids.ts';
-import { chainOf } from '../../../link/ir/chain.ts';
-import { literalAt, literalProperties, literalProperty } from '../../../link/ir/literals.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import type { Program } from '../../../link/values/program.ts';
-import { namesInChain } from '../../../link/values/words.ts';
+import { isIdentifier, UNIQUE_COLUMN_OPTION } from '../../../link/heuristics/index.ts';
+import { chainOf, literalAt, literalProperties, literalProperty, usesOfValue } from '../../../link/ir/index.ts';
+import type { CallEvent, FileUnit, FunctionId, ValueId } from '../../../link/ir/index.ts';
+import { namesInChain, type Program } from '../../../link/values/index.ts';
 import type { IdCandidate } from './candidates.ts';
 
 interface Column {

@@ -1,17 +1,10 @@
 /** Whether an attribute is part of the primary key of a DynamoDB item, so that two items with equal values replace each other. */
-import type { ValueId } from '../../../extract/file-facts.ts';
-import { ITEM_KEY_OPTION, ITEM_OPTION, TABLE_OPTION } from '../../../link/heuristics/clock-ids.ts';
-import { ITEM_KEY } from '../../../link/heuristics/retry-idempotency.ts';
-import { literalProperties } from '../../../link/ir/literals.ts';
-import { isSameSyntax } from '../../../link/ir/same.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
+import { ITEM_KEY, ITEM_KEY_OPTION, ITEM_OPTION, TABLE_OPTION } from '../../../link/heuristics/index.ts';
+import { isSameSyntax, literalProperties, type FileUnit, type ValueId } from '../../../link/ir/index.ts';
+import { defineQuery } from '../../../link/query/index.ts';
+import { filesMentioning, ownProperty, stringOf, unitsOf, type Program } from '../../../link/values/index.ts';
 import { entropyOf } from '../../../models/clock/index.ts';
-import { resourcesAround } from '../../../models/entries/deployed-functions.ts';
-import { defineQuery } from '../../../link/query/query.ts';
-import { stringOf } from '../../../link/values/constant-string.ts';
-import { filesMentioning, unitsOf } from '../../../link/values/mentions.ts';
-import { memberOf } from '../../../link/values/plain-data.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { resourcesAround } from '../../../models/entries/index.ts';
 import { literalFieldsIn, type Property } from '../code/fields.ts';
 
 /**
@@ -59,10 +52,10 @@ export function declaredItemKeysIn(program: Program, unit: FileUnit): readonly P
 /** The `KeySchema` of each table that is not known to have another name. */
 function keysInTemplates(program: Program, path: string, table: string | undefined): readonly (readonly string[])[] {
   return resourcesAround(program, path, 'AWS::DynamoDB::Table').flatMap((properties) => {
-    const name = memberOf(properties, 'TableName');
-    const schema = memberOf(properties, 'KeySchema');
+    const name = ownProperty(properties, 'TableName');
+    const schema = ownProperty(properties, 'KeySchema');
     const isOther = table !== undefined && typeof name === 'string' && !name.includes('${') && name !== table;
-    return isOther || !Array.isArray(schema) ? [] : [schema.map((part) => String(memberOf(part, 'AttributeName')))];
+    return isOther || !Array.isArray(schema) ? [] : [schema.map((part) => String(ownProperty(part, 'AttributeName')))];
   });
 }
 

@@ -1,5 +1,4 @@
 /** Whether a value that contains a clock reading is used as an identifier that other processes see, and under which name. */
-import type { CallEvent, ValueId } from '../../../extract/file-facts.ts';
 import {
   DEDUPLICATION_KEY,
   IDEMPOTENCY_KEY,
@@ -7,13 +6,10 @@ import {
   LOOKUP_OR_REMOVAL,
   REQUEST_BODY,
   UNIQUE_NAME,
-} from '../../../link/heuristics/clock-ids.ts';
-import { literalProperty } from '../../../link/ir/literals.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import { type Use, usesOfValue } from '../../../link/ir/uses.ts';
+} from '../../../link/heuristics/index.ts';
+import { literalProperty, usesOfValue, type CallEvent, type FileUnit, type Use, type ValueId } from '../../../link/ir/index.ts';
 import type { ClockDecision } from '../../../link/program-facts.ts';
-import { projectCallees } from '../../../link/values/callee.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { projectCallees, type Program } from '../../../link/values/index.ts';
 import { callsLibrary, receivingParameters, sendsCacheCommand } from '../code/calls.ts';
 import { assignedFieldsIn } from '../code/fields.ts';
 import { argumentContextOf, receivingCall } from '../code/receiving-call.ts';

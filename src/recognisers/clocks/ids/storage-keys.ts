@@ -1,6 +1,4 @@
 /** Whether a value is the key of an object, a document or a Redis member. A second write with the same key replaces the first. */
-import type { CallEvent, ValueId } from '../../../extract/file-facts.ts';
-import { argumentId } from '../../../link/ir/calls.ts';
 import {
   DOCUMENT_PUT,
   DOCUMENT_REFERENCE,
@@ -13,12 +11,9 @@ import {
   PUT_COMMAND,
   UPLOAD_METHOD,
   UPLOADER,
-} from '../../../link/heuristics/clock-ids.ts';
-import { literalProperty } from '../../../link/ir/literals.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import type { Use } from '../../../link/ir/uses.ts';
-import type { Program } from '../../../link/values/program.ts';
-import { namesInChain } from '../../../link/values/words.ts';
+} from '../../../link/heuristics/index.ts';
+import { argumentId, literalProperty, type CallEvent, type FileUnit, type Use, type ValueId } from '../../../link/ir/index.ts';
+import { namesInChain, type Program } from '../../../link/values/index.ts';
 import { hasNoProjectCallee } from '../code/calls.ts';
 import { receivingCall } from '../code/receiving-call.ts';
 import { hasMemberAccess } from '../code/values.ts';

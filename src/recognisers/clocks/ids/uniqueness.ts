@@ -1,12 +1,10 @@
 /** Whether another part of an identifier, such as a user id, distinguishes values of the same millisecond. */
-import type { ValueId } from '../../../extract/file-facts.ts';
-import { callersByName } from '../../../link/callgraph/callers.ts';
-import { CATEGORY } from '../../../link/heuristics/clock-ids.ts';
-import { argumentIds } from '../../../link/ir/calls.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
+import { callersByName } from '../../../link/callgraph/index.ts';
+import { CATEGORY } from '../../../link/heuristics/index.ts';
+import { argumentIds, type FileUnit, type ValueId } from '../../../link/ir/index.ts';
+import { exceeds } from '../../../link/query/index.ts';
+import type { Program } from '../../../link/values/index.ts';
 import { isFromClock } from '../../../models/clock/index.ts';
-import { exceeds } from '../../../link/query/truncation.ts';
-import type { Program } from '../../../link/values/program.ts';
 import { nearestName } from '../code/values.ts';
 
 /** Whether concurrent callers are likely to have the same value: the time again, a constant, or a category such as `prefix`. */

@@ -1,14 +1,10 @@
 /** Exempts a write whose time is only one alternative: `SET level = $2, at = $3 WHERE at < $3 OR level <> $2`. */
-import { operationsIn } from '../../../link/callgraph/search.ts';
-import { contains } from '../../../link/ir/span.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import { lastOfChain } from '../../../models/calls/index.ts';
+import { operationsIn } from '../../../link/callgraph/index.ts';
+import { contains, type FileUnit } from '../../../link/ir/index.ts';
 import type { ClockDecision } from '../../../link/program-facts.ts';
-import { columnTestsOf } from '../../../models/side-effects/statements/column-tests.ts';
-import { disjunctionsOf } from '../../../models/side-effects/statements/disjunctions.ts';
-import { accessOf, type Access } from '../../../models/side-effects/statements/operation.ts';
-import { normaliseColumnName } from '../../../models/side-effects/statements/statement.ts';
-import type { Program } from '../../../link/values/program.ts';
+import type { Program } from '../../../link/values/index.ts';
+import { lastOfChain } from '../../../models/calls/index.ts';
+import { accessOf, columnTestsOf, disjunctionsOf, normaliseColumnName, type Access } from '../../../models/side-effects/index.ts';
 
 export function isTimeBypassed(program: Program, unit: FileUnit, { decides, location, subject }: ClockDecision): boolean {
   if (decides !== 'last-write-wins') return false;

@@ -1,12 +1,9 @@
 /** Finds a test of an incoming time against a stored one, after which the same function overwrites the stored time. */
-import type { ObjectMember, Span, ValueId } from '../../../extract/file-facts.ts';
-import { TIMESTAMP } from '../../../link/heuristics/time-names.ts';
-import { isSameSyntax } from '../../../link/ir/same.ts';
-import { contains } from '../../../link/ir/span.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import { fieldReadAt } from '../../../models/clock/index.ts';
+import { TIMESTAMP } from '../../../link/heuristics/index.ts';
+import { contains, isSameSyntax, type FileUnit, type ObjectMember, type Span, type ValueId } from '../../../link/ir/index.ts';
 import type { ClockDecision } from '../../../link/program-facts.ts';
-import type { Program } from '../../../link/values/program.ts';
+import type { Program } from '../../../link/values/index.ts';
+import { fieldReadAt } from '../../../models/clock/index.ts';
 import { isSameFieldName } from '../code/fields.ts';
 import { bothOrders, testsOrder, type Comparison } from '../comparisons/in-code.ts';
 import { conditionUses } from '../effects/control-flow.ts';

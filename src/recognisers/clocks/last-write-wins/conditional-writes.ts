@@ -2,23 +2,14 @@
  * Finds writes whose condition says "only if newer", from the shape of the statement alone.
  * Unlike `in-sql.ts`, it needs neither a known client nor a local clock reading: the time may come from a client or a message.
  */
-import type { CallEvent, Span, ValueId } from '../../../extract/file-facts.ts';
 import { sourcesOf } from '../../../link/dataflow/index.ts';
-import { isWriteTime, SCRIPT_COMPARISON, SCRIPT_OVERWRITE } from '../../../link/heuristics/clock-conflicts.ts';
-import { isIdentifier } from '../../../link/heuristics/clock-ids.ts';
-import { STORE_WRITE } from '../../../link/heuristics/clock-storage.ts';
-import { argumentId, argumentIds, callsNamed } from '../../../link/ir/calls.ts';
-import { literalProperties } from '../../../link/ir/literals.ts';
-import { CONTENTS } from '../../../link/ir/operands.ts';
-import { withoutSqlComments } from '../../../link/ir/templates.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
+import { isIdentifier, isWriteTime, SCRIPT_COMPARISON, SCRIPT_OVERWRITE, STORE_WRITE } from '../../../link/heuristics/index.ts';
+import { argumentId, argumentIds, callsNamed, CONTENTS, literalProperties, withoutSqlComments } from '../../../link/ir/index.ts';
+import type { CallEvent, FileUnit, Span, ValueId } from '../../../link/ir/index.ts';
 import type { ClockDecision } from '../../../link/program-facts.ts';
-import { limits } from '../../../link/query/limits.ts';
-import { growingColumns } from '../../../link/sql/newer-wins.ts';
-import { placeholderIndexAt } from '../../../link/sql/placeholders.ts';
-import { USING_TIMESTAMP } from '../../../link/sql/time-conditions.ts';
-import type { Program } from '../../../link/values/program.ts';
-import { stringsIn } from '../../../link/values/words.ts';
+import { limits } from '../../../link/query/index.ts';
+import { growingColumns, placeholderIndexAt, USING_TIMESTAMP } from '../../../link/sql/index.ts';
+import { stringsIn, type Program } from '../../../link/values/index.ts';
 import { statementParameters } from '../code/calls.ts';
 import { isSameFieldName, literalFieldsIn } from '../code/fields.ts';
 import { receivingCall } from '../code/receiving-call.ts';
@@ -29,7 +20,7 @@ import { payloadContains } from '../effects/payloads.ts';
 import { valuesWrittenWithData } from '../storage/column-writes.ts';
 import { decisionAt } from '../times/decision.ts';
 import { writesWithTimestampOption } from './timestamp-options.ts';
-import { holdsWriteTime, comparedTimeAt } from './write-times.ts';
+import { comparedTimeAt, holdsWriteTime } from './write-times.ts';
 
 interface ConditionalWrite {
   readonly span: Span;

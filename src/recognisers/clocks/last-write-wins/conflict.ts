@@ -1,14 +1,9 @@
 /** Models a comparison such as `change.ts > row.ts` as a conflict between an incoming write and the stored data that it may replace. */
-import type { FunctionId, Node, ValueId } from '../../../extract/file-facts.ts';
 import { sourcesOf } from '../../../link/dataflow/index.ts';
-import { CONFLICT_RESOLUTION, MESSAGE, OTHER_COPY, SUBSCRIPTION } from '../../../link/heuristics/clock-conflicts.ts';
-import { CREATION_TIME } from '../../../link/heuristics/time-names.ts';
-import { argumentIds } from '../../../link/ir/calls.ts';
-import { enclosingClassName } from '../../../link/ir/class-around.ts';
-import { literalProperties } from '../../../link/ir/literals.ts';
-import { ALIAS } from '../../../link/ir/operands.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { CONFLICT_RESOLUTION, CREATION_TIME, MESSAGE, OTHER_COPY, SUBSCRIPTION } from '../../../link/heuristics/index.ts';
+import { ALIAS, argumentIds, enclosingClassName, literalProperties } from '../../../link/ir/index.ts';
+import type { FileUnit, FunctionId, Node, ValueId } from '../../../link/ir/index.ts';
+import type { Program } from '../../../link/values/index.ts';
 import { isLog } from '../../errors/index.ts';
 import { isSameFieldName, literalFieldsIn } from '../code/fields.ts';
 import { owningFunctionAt } from '../code/scopes.ts';

@@ -1,16 +1,10 @@
 /** Finds last-write-wins in code: a comparison of two write times decides which data is kept. Any clock may have produced the times. */
-import type { CallEvent, Node, ValueId } from '../../../extract/file-facts.ts';
-import { isAmong } from '../../../link/ir/missing-ids.ts';
 import { sourcesOf } from '../../../link/dataflow/index.ts';
-import { DEADLINE, isWriteTime, OTHER_COPY } from '../../../link/heuristics/clock-conflicts.ts';
-import { RANGE_BOUND } from '../../../link/heuristics/clock-ordering.ts';
-import { atomsOf } from '../../../link/ir/atoms.ts';
-import { argumentIds } from '../../../link/ir/calls.ts';
-import { guardsUpTo } from '../../../link/ir/guards.ts';
-import { rootOf } from '../../../link/ir/operands.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
+import { DEADLINE, isWriteTime, OTHER_COPY, RANGE_BOUND } from '../../../link/heuristics/index.ts';
+import { argumentIds, atomsOf, guardsUpTo, isAmong, rootOf } from '../../../link/ir/index.ts';
+import type { CallEvent, FileUnit, Node, ValueId } from '../../../link/ir/index.ts';
 import type { ClockDecision } from '../../../link/program-facts.ts';
-import type { Program } from '../../../link/values/program.ts';
+import type { Program } from '../../../link/values/index.ts';
 import { withoutOwnConversion } from '../../../models/clock/index.ts';
 import { findValues, hasWords, isSameExpression, valueNames } from '../code/values.ts';
 import { bothOrders, type Comparison } from '../comparisons/in-code.ts';

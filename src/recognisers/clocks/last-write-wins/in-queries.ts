@@ -1,14 +1,9 @@
 /** Finds an update that applies only if the row is older than some time, and that then stores this time with the new data. */
-import type { ValueId } from '../../../extract/file-facts.ts';
-import { DEADLINE, isWriteTime } from '../../../link/heuristics/clock-conflicts.ts';
-import { EVENT_COLUMN } from '../../../link/heuristics/clock-ordering.ts';
-import { isChangeTime, isEventTime } from '../../../link/heuristics/time-names.ts';
-import { literalProperties } from '../../../link/ir/literals.ts';
-import { isSameSyntax } from '../../../link/ir/same.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import { fieldReadAt, isUnshiftedWallClock, originOf, readingHereOrInCallers } from '../../../models/clock/index.ts';
+import { DEADLINE, EVENT_COLUMN, isChangeTime, isEventTime, isWriteTime } from '../../../link/heuristics/index.ts';
+import { isSameSyntax, literalProperties, type FileUnit, type ValueId } from '../../../link/ir/index.ts';
 import type { ClockDecision } from '../../../link/program-facts.ts';
-import type { Program } from '../../../link/values/program.ts';
+import type { Program } from '../../../link/values/index.ts';
+import { fieldReadAt, isUnshiftedWallClock, originOf, readingHereOrInCallers } from '../../../models/clock/index.ts';
 import { callsTaking } from '../code/calls.ts';
 import { isSameFieldName, valuesWrittenTo } from '../code/fields.ts';
 import { owningFunctionAt, someFile } from '../code/scopes.ts';

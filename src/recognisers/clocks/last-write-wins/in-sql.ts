@@ -1,18 +1,13 @@
 /** Finds SQL and CQL statements that keep the newer write and take their time from this process's clock. */
-import type { CallEvent, ValueId } from '../../../extract/file-facts.ts';
-import { operationsIn } from '../../../link/callgraph/search.ts';
-import { TIMESTAMP } from '../../../link/heuristics/time-names.ts';
-import { argumentId, argumentIds, callsNamed } from '../../../link/ir/calls.ts';
-import { arrayElements } from '../../../link/ir/literals.ts';
-import { operands } from '../../../link/ir/operands.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import { clockReadingAt } from '../../../models/clock/index.ts';
+import { operationsIn } from '../../../link/callgraph/index.ts';
+import { TIMESTAMP } from '../../../link/heuristics/index.ts';
+import { argumentId, argumentIds, arrayElements, callsNamed, operands } from '../../../link/ir/index.ts';
+import type { CallEvent, FileUnit, ValueId } from '../../../link/ir/index.ts';
 import type { ClockDecision } from '../../../link/program-facts.ts';
-import { exceeds } from '../../../link/query/truncation.ts';
-import { storesEveryChange } from '../../../link/sql/newer-wins.ts';
-import { placeholderIndexAt } from '../../../link/sql/placeholders.ts';
-import { updateIfOlder, UPSERT_IF_NEWER, USING_TIMESTAMP } from '../../../link/sql/time-conditions.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { exceeds } from '../../../link/query/index.ts';
+import { placeholderIndexAt, storesEveryChange, updateIfOlder, UPSERT_IF_NEWER, USING_TIMESTAMP } from '../../../link/sql/index.ts';
+import type { Program } from '../../../link/values/index.ts';
+import { clockReadingAt } from '../../../models/clock/index.ts';
 import { statementText } from '../storage/sql-parameters.ts';
 import { decisionAt } from '../times/decision.ts';
 

@@ -1,20 +1,11 @@
 /** Whether a comparison of two write times decides if a message replaces state that the process keeps in memory. */
-import type { Node, ValueId } from '../../../extract/file-facts.ts';
-import { argumentId } from '../../../link/ir/calls.ts';
-import { KEY_SET } from '../../../link/heuristics/clock-storage.ts';
-import { contains } from '../../../link/ir/span.ts';
+import { KEY_SET } from '../../../link/heuristics/index.ts';
+import { argumentId, contains, type Node, type ValueId } from '../../../link/ir/index.ts';
 import { owningFunctionAt } from '../code/scopes.ts';
 import { isSameExpression, valueKind } from '../code/values.ts';
 import { payloadContains, payloadOf } from '../effects/payloads.ts';
-import {
-  comesFromPeer,
-  containersOf,
-  controlsOtherEffects,
-  isConflictResolver,
-  isSubscriber,
-  type Conflict,
-  type Evidence,
-} from './conflict.ts';
+import { comesFromPeer, containersOf, controlsOtherEffects, isConflictResolver, isSubscriber } from './conflict.ts';
+import type { Conflict, Evidence } from './conflict.ts';
 
 /** Matches `if (msg.ts <= lastSeen) return; lastSeen = msg.ts; apply(msg);`. The state may be a variable, a field or a map entry. */
 export function guardsMemoryWrite(conflict: Conflict): Evidence {

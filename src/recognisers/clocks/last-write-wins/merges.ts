@@ -1,15 +1,9 @@
 /** Finds merges in which a field that the program sets from its clock selects one of two records, and the winner becomes the state. */
-import type { CallEvent, Node, ValueId } from '../../../extract/file-facts.ts';
-import { isAmong } from '../../../link/ir/missing-ids.ts';
-import { argumentId } from '../../../link/ir/calls.ts';
-import { KEY_SET } from '../../../link/heuristics/clock-storage.ts';
-import { CREATION_TIME } from '../../../link/heuristics/time-names.ts';
-import { isSameSyntax } from '../../../link/ir/same.ts';
-import { contains } from '../../../link/ir/span.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
+import { CREATION_TIME, KEY_SET } from '../../../link/heuristics/index.ts';
+import { argumentId, contains, isAmong, isSameSyntax } from '../../../link/ir/index.ts';
+import type { CallEvent, FileUnit, Node, ValueId } from '../../../link/ir/index.ts';
 import type { ClockDecision } from '../../../link/program-facts.ts';
-import type { Ref } from '../../../link/values/abstract.ts';
-import type { Program } from '../../../link/values/program.ts';
+import type { Program, Ref } from '../../../link/values/index.ts';
 import { callsTaking, resultsInCallers } from '../code/calls.ts';
 import { owningFunctionAt } from '../code/scopes.ts';
 import { findValues } from '../code/values.ts';

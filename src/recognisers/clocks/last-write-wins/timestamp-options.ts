@@ -1,12 +1,8 @@
 /** Finds writes that tell the store which time orders them: `db.execute(cql, values, { timestamp: Date.now() * 1000 })`. */
-import type { CallEvent, ValueId } from '../../../extract/file-facts.ts';
-import { operationsIn } from '../../../link/callgraph/search.ts';
+import { operationsIn } from '../../../link/callgraph/index.ts';
 import { flowsFrom } from '../../../link/dataflow/index.ts';
-import { ALIAS } from '../../../link/ir/operands.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import { effectOf } from '../../../link/values/effect.ts';
-import { fieldsOf } from '../../../link/values/fields.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { ALIAS, type CallEvent, type FileUnit, type ValueId } from '../../../link/ir/index.ts';
+import { effectOf, fieldsOf, type Program } from '../../../link/values/index.ts';
 import { comparedTimeAt } from './write-times.ts';
 
 export function writesWithTimestampOption(program: Program, unit: FileUnit): readonly CallEvent[] {

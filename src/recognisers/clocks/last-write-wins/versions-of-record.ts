@@ -1,7 +1,7 @@
 /** Tells last-write-wins from other orders of two times. */
-import { isChangeTime } from '../../../link/heuristics/time-names.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { isChangeTime } from '../../../link/heuristics/index.ts';
+import type { FileUnit } from '../../../link/ir/index.ts';
+import type { Program } from '../../../link/values/index.ts';
 import type { Comparison } from '../comparisons/in-code.ts';
 import { sameFieldOnBothSides } from '../storage/compared-fields.ts';
 import { lastWriteWinsInCode } from './in-code.ts';

@@ -1,14 +1,9 @@
 /** Whether an operand of a comparison is a write time: the time at which a record was written or a message was sent. */
-import type { ValueId } from '../../../extract/file-facts.ts';
-import { argumentId } from '../../../link/ir/calls.ts';
 import { flowsFrom } from '../../../link/dataflow/index.ts';
-import { isWriteTime, LOGICAL_CLOCK } from '../../../link/heuristics/clock-conflicts.ts';
-import { literalAt } from '../../../link/ir/literals.ts';
-import { ALIAS } from '../../../link/ir/operands.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
+import { isWriteTime, LOGICAL_CLOCK } from '../../../link/heuristics/index.ts';
+import { ALIAS, argumentId, literalAt, type FileUnit, type ValueId } from '../../../link/ir/index.ts';
+import { awaitedCall, variableNamesOf, type Program } from '../../../link/values/index.ts';
 import { derivationOf, isUnshiftedWallClock, originOf, type ClockReading } from '../../../models/clock/index.ts';
-import type { Program } from '../../../link/values/program.ts';
-import { awaitedCall, variableNamesOf } from '../../../link/values/words.ts';
 import { valuesWrittenTo } from '../code/fields.ts';
 import { hasWords, stringAt, valueKind } from '../code/values.ts';
 import { toleratesSkew } from '../storage/timestamp-fields.ts';

@@ -2,16 +2,20 @@
  * Finds age checks: comparisons of a stored time with the local clock, such as `Date.now() - job.lockedAt > STALE_MS`.
  * It also collects the nearby names, from which `classify.ts` decides whether the check is about a lease.
  */
-import type { CallEvent, FunctionFacts, Span, ValueId } from '../../../extract/file-facts.ts';
 import { sourcesOf } from '../../../link/dataflow/index.ts';
-import { OPTIONS_OR_ENVIRONMENT } from '../../../link/heuristics/clock-leases.ts';
-import { COLUMN_CLAUSE, GET_OR_PARSE } from '../../../link/heuristics/clock-storage.ts';
-import { CLOCK_SKEW, isTime, isTimeColumn, NOW_OR_CUTOFF } from '../../../link/heuristics/time-names.ts';
-import { argumentId, callsNamed } from '../../../link/ir/calls.ts';
-import { literalProperty } from '../../../link/ir/literals.ts';
-import { isSameSyntax } from '../../../link/ir/same.ts';
-import { contains } from '../../../link/ir/span.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
+import {
+  CLOCK_SKEW,
+  COLUMN_CLAUSE,
+  GET_OR_PARSE,
+  isTime,
+  isTimeColumn,
+  NOW_OR_CUTOFF,
+  OPTIONS_OR_ENVIRONMENT,
+} from '../../../link/heuristics/index.ts';
+import { argumentId, callsNamed, contains, isSameSyntax, literalProperty } from '../../../link/ir/index.ts';
+import type { CallEvent, FileUnit, FunctionFacts, Span, ValueId } from '../../../link/ir/index.ts';
+import { TABLE_NAMES } from '../../../link/sql/index.ts';
+import { awaitedCall, namesInChain, namesInExpression, textOf, variableNamesOf, type Program } from '../../../link/values/index.ts';
 import {
   baseTimesOf,
   callerArguments,
@@ -23,12 +27,8 @@ import {
   timeInputsOf,
   timeParameterOf,
   wallClockReading,
-  type FieldRead,
-  type PassedReading,
 } from '../../../models/clock/index.ts';
-import { TABLE_NAMES } from '../../../link/sql/time-conditions.ts';
-import type { Program } from '../../../link/values/program.ts';
-import { awaitedCall, variableNamesOf, textOf, namesInChain, namesInExpression } from '../../../link/values/words.ts';
+import type { FieldRead, PassedReading } from '../../../models/clock/index.ts';
 import { throughWrapper } from '../code/calls.ts';
 import { owningFunctionAt } from '../code/scopes.ts';
 import { literalText, valueKind, valueNames } from '../code/values.ts';

@@ -2,18 +2,17 @@
  * Decides whether an age check is about a lease, which gives one process the exclusive right to do something.
  * Sessions, caches and account lockouts expire through the same code, so the decision rests mostly on names.
  */
-import type { FunctionFacts } from '../../../extract/file-facts.ts';
 import {
   ACCOUNT_FILE,
   CACHE,
   CLAIMING,
   CLOSING_TIME,
-  SCHEDULED_TIME_WORDS,
   EXPIRING,
   HOLDER_FIELD,
   HOLDER_OPERATION,
   HOLDER_THRESHOLD,
   HOLDING_TIME,
+  isPersonName,
   JOB_ROW,
   LOCK_ACQUIRER,
   LOCK_IMPLEMENTATION,
@@ -22,16 +21,14 @@ import {
   LOCKING,
   LOGIN_FAILURES,
   NOT_A_LEASE,
-  isPersonName,
+  ROW_UPDATE,
+  SCHEDULED_TIME_WORDS,
+  spacedWords,
   WORK_ACTIVITY,
   WORK_LOCK_COLUMN,
   WORK_START,
-} from '../../../link/heuristics/clock-leases.ts';
-import { ROW_UPDATE } from '../../../link/heuristics/clock-storage.ts';
-import { spacedWords } from '../../../link/heuristics/tokenise.ts';
-import { enclosingClassName } from '../../../link/ir/class-around.ts';
-import { contains } from '../../../link/ir/span.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
+} from '../../../link/heuristics/index.ts';
+import { contains, enclosingClassName, type FileUnit, type FunctionFacts } from '../../../link/ir/index.ts';
 import { originOf } from '../../../models/clock/index.ts';
 import { hasWords } from '../code/values.ts';
 import { columnWritesIn, writesColumn } from '../storage/column-writes.ts';

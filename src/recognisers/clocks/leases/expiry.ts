@@ -1,21 +1,14 @@
 /** Finds code that uses the local clock to decide whether a lease has expired. A fast clock then takes a lease that is still held. */
-import type { CallEvent, Span, ValueId } from '../../../extract/file-facts.ts';
-import type { FunctionRef } from '../../../link/callgraph/callers.ts';
-import { callsTo } from '../../../link/callgraph/search.ts';
-import { LOCKING } from '../../../link/heuristics/clock-leases.ts';
-import { CONDITIONAL_WRITE, ROW_COUNT } from '../../../link/heuristics/clock-storage.ts';
-import { ORM_MANAGED_TIME } from '../../../link/heuristics/time-names.ts';
-import { argumentId, argumentIds } from '../../../link/ir/calls.ts';
-import { literalProperties } from '../../../link/ir/literals.ts';
-import { contains } from '../../../link/ir/span.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import { clockReadingAt, isFromClock, timeParameterOf } from '../../../models/clock/index.ts';
+import { callsTo, type FunctionRef } from '../../../link/callgraph/index.ts';
+import { CONDITIONAL_WRITE, LOCKING, ORM_MANAGED_TIME, ROW_COUNT } from '../../../link/heuristics/index.ts';
+import { argumentId, argumentIds, contains, literalProperties } from '../../../link/ir/index.ts';
+import type { CallEvent, FileUnit, Span, ValueId } from '../../../link/ir/index.ts';
 import type { ClockDecision } from '../../../link/program-facts.ts';
-import { limits } from '../../../link/query/limits.ts';
-import { MODIFIES_ROWS } from '../../../link/sql/time-conditions.ts';
-import { projectCallees } from '../../../link/values/callee.ts';
-import { mayBeOneWayClaim } from '../../../models/side-effects/statements/one-way-claim.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { limits } from '../../../link/query/index.ts';
+import { MODIFIES_ROWS } from '../../../link/sql/index.ts';
+import { projectCallees, type Program } from '../../../link/values/index.ts';
+import { clockReadingAt, isFromClock, timeParameterOf } from '../../../models/clock/index.ts';
+import { mayBeOneWayClaim } from '../../../models/side-effects/index.ts';
 import { owningFunctionAt } from '../code/scopes.ts';
 import { hasWords, valueKind } from '../code/values.ts';
 import { comparisonsIn, type Comparison } from '../comparisons/in-code.ts';
@@ -26,13 +19,13 @@ import { conditionUses } from '../effects/control-flow.ts';
 import { writesColumn } from '../storage/column-writes.ts';
 import { isLocalData } from '../storage/record-sources.ts';
 import { changesStateHereOrInCallers } from '../storage/remote-calls.ts';
+import { storeOf } from '../storage/store-kind.ts';
 import { confirmedBy, decisionAt, decisionAtReading } from '../times/decision.ts';
 import { ageCheckInCode, ageCheckInQuery, type AgeCheck } from './age-checks.ts';
 import { isLeaseCheck } from './classify.ts';
 import { leaseLengthMs } from './length.ts';
 import { isFromLockTable, isLibraryLockHandle } from './lock-rows.ts';
 import { selectsOwnClaims } from './own-claims.ts';
-import { storeOf } from '../storage/store-kind.ts';
 
 /** Matches `if (lease.expiresAt > Date.now()) return;` where the function or a caller changes external state. */
 export function leaseExpiryInCode(program: Program, unit: FileUnit, comparison: Comparison): ClockDecision | undefined {

@@ -1,15 +1,9 @@
 /** How long a lease lasts. The longer it is, the more clock skew it takes to lose it early. */
-import type { CallEvent, ValueId } from '../../../extract/file-facts.ts';
-import type { MaybeRef } from '../../../link/values/abstract.ts';
-import { argumentId } from '../../../link/ir/calls.ts';
-import { framesBinding } from '../../../link/callgraph/caller-frames.ts';
+import { framesBinding } from '../../../link/callgraph/index.ts';
 import { sourcesOf } from '../../../link/dataflow/index.ts';
-import { literalProperties } from '../../../link/ir/literals.ts';
-import { ALIAS, OPERATOR } from '../../../link/ir/operands.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
+import { ALIAS, argumentId, literalProperties, OPERATOR, type CallEvent, type FileUnit, type ValueId } from '../../../link/ir/index.ts';
+import { msPerUnit, shortestAmount, type MaybeRef, type Program } from '../../../link/values/index.ts';
 import { conversionOf, derivationOf, isFromClock, resolutionMs } from '../../../models/clock/index.ts';
-import { msPerUnit, shortestAmount } from '../../../link/values/duration-amounts.ts';
-import type { Program } from '../../../link/values/program.ts';
 import { valuesWrittenTo } from '../code/fields.ts';
 import { stringAt, valueKind } from '../code/values.ts';
 import type { AgeCheck } from './age-checks.ts';

@@ -1,14 +1,9 @@
 /** Whether a value represents a lock, judging by the call that produced it. */
-import type { CallEvent, ValueId } from '../../../extract/file-facts.ts';
-import { argumentId } from '../../../link/ir/calls.ts';
 import { callsBehind } from '../../../link/dataflow/index.ts';
-import { LOCK_TABLE } from '../../../link/heuristics/lock-columns.ts';
-import { ALIAS, rootOf } from '../../../link/ir/operands.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import { FROM_LOCK_TABLE } from '../../../link/sql/time-conditions.ts';
-import { argumentsFrom } from '../../../link/values/arguments.ts';
-import { sqlText } from '../../../link/values/effect.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { LOCK_TABLE } from '../../../link/heuristics/index.ts';
+import { ALIAS, argumentId, rootOf, type CallEvent, type FileUnit, type ValueId } from '../../../link/ir/index.ts';
+import { FROM_LOCK_TABLE } from '../../../link/sql/index.ts';
+import { argumentsFrom, sqlText, type Program } from '../../../link/values/index.ts';
 import { callsLibrary, callsTaking } from '../code/calls.ts';
 import { literalText } from '../code/values.ts';
 

@@ -1,7 +1,5 @@
 /** A query that selects only this machine's claims has the same clock on both sides of its comparison. */
-import type { ValueId } from '../../../extract/file-facts.ts';
-import { literalProperties } from '../../../link/ir/literals.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
+import { literalProperties, type FileUnit, type ValueId } from '../../../link/ir/index.ts';
 import { literalFieldsIn } from '../code/fields.ts';
 import type { QueryCondition } from '../comparisons/in-filters.ts';
 

@@ -1,11 +1,9 @@
 /** Finds Redis locks and semaphores that evict their holders by the caller's clock. */
-import type { CallEvent } from '../../../extract/file-facts.ts';
-import { argumentIds, callsNamed } from '../../../link/ir/calls.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import { clockReadingAt } from '../../../models/clock/index.ts';
+import { argumentIds, callsNamed, type CallEvent, type FileUnit } from '../../../link/ir/index.ts';
 import type { ClockDecision } from '../../../link/program-facts.ts';
-import { scriptAt } from '../../../models/scripts.ts';
-import type { Program } from '../../../link/values/program.ts';
+import type { Program } from '../../../link/values/index.ts';
+import { clockReadingAt } from '../../../models/clock/index.ts';
+import { scriptAt } from '../../../models/summaries/index.ts';
 import { owningFunctionAt } from '../code/scopes.ts';
 import { decisionAt } from '../times/decision.ts';
 import { isLockImplementation } from './classify.ts';

@@ -1,6 +1,5 @@
 /** Recognises leases that are not named as such: a row that has grown too old is taken over by another worker. */
-import type { Span, ValueId } from '../../../extract/file-facts.ts';
-import { callersByName } from '../../../link/callgraph/callers.ts';
+import { callersByName } from '../../../link/callgraph/index.ts';
 import {
   ABANDONED,
   BUSY,
@@ -17,6 +16,7 @@ import {
   NOT_RUNNING_TIME,
   PAST_RUN,
   REQUEUE,
+  ROW_DELETE,
   RUN_INTERVAL,
   SELF_REGISTRATION,
   STALENESS_CHECK,
@@ -25,16 +25,11 @@ import {
   WAITING_STATE,
   WORK_ACTIVITY,
   WORK_START,
-} from '../../../link/heuristics/clock-leases.ts';
-import { ROW_DELETE } from '../../../link/heuristics/clock-storage.ts';
-import { callsWithin } from '../../../link/ir/calls.ts';
-import { literalAt } from '../../../link/ir/literals.ts';
-import { contains } from '../../../link/ir/span.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
+} from '../../../link/heuristics/index.ts';
+import { callsWithin, contains, literalAt, type FileUnit, type Span, type ValueId } from '../../../link/ir/index.ts';
+import { assignments, PARAMETER_OR_NOW, whereClause } from '../../../link/sql/index.ts';
+import type { Program } from '../../../link/values/index.ts';
 import { isFromClock } from '../../../models/clock/index.ts';
-import { assignments, whereClause } from '../../../link/sql/clauses.ts';
-import { PARAMETER_OR_NOW } from '../../../link/sql/time-conditions.ts';
-import type { Program } from '../../../link/values/program.ts';
 import { literalFieldsIn } from '../code/fields.ts';
 import { owningFunctionAt } from '../code/scopes.ts';
 import { accessedProperty, findValues, hasWords, isValueWithin, stringAt, WHOLE_FILE } from '../code/values.ts';

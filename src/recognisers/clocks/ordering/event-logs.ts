@@ -1,22 +1,31 @@
 /** Finds the appends that store a clock reading, or a sender's time, in an event log, and the queries that sort the log by it. */
-import type { CallEvent, ValueId } from '../../../extract/file-facts.ts';
-import { presentIds } from '../../../link/ir/missing-ids.ts';
-import { allUnits } from '../../../link/callgraph/callers.ts';
+import { allUnits } from '../../../link/callgraph/index.ts';
 import { sourcesOf } from '../../../link/dataflow/index.ts';
-import { APPEND, AUDIT_LOG, DECIDING_LOG, EVENT_LOG, REPLAYED_LOG, SENDER_TIME } from '../../../link/heuristics/clock-conflicts.ts';
-import { isTimeColumn } from '../../../link/heuristics/time-names.ts';
-import { tokenise } from '../../../link/heuristics/tokenise.ts';
-import { argumentIds, callsNamed } from '../../../link/ir/calls.ts';
-import { literalProperties, literalProperty } from '../../../link/ir/literals.ts';
-import { ALIAS, CONTENTS, OPERATOR } from '../../../link/ir/operands.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
+import {
+  APPEND,
+  AUDIT_LOG,
+  DECIDING_LOG,
+  EVENT_LOG,
+  isTimeColumn,
+  REPLAYED_LOG,
+  SENDER_TIME,
+  tokenise,
+} from '../../../link/heuristics/index.ts';
+import {
+  ALIAS,
+  argumentIds,
+  callsNamed,
+  CONTENTS,
+  literalProperties,
+  literalProperty,
+  OPERATOR,
+  presentIds,
+} from '../../../link/ir/index.ts';
+import type { CallEvent, FileUnit, ValueId } from '../../../link/ir/index.ts';
+import { defineQuery } from '../../../link/query/index.ts';
+import { boundColumns, firstTable, placeholderIndexAt } from '../../../link/sql/index.ts';
+import { isPresent, previousCallInChain, stringsIn, type MaybeRef, type Program, type Ref } from '../../../link/values/index.ts';
 import { derivationOf, fieldReadAt, isUnshiftedWallClock, matchesHereOrInCallers, originOf } from '../../../models/clock/index.ts';
-import { defineQuery } from '../../../link/query/query.ts';
-import { firstTable } from '../../../link/sql/clauses.ts';
-import { boundColumns, placeholderIndexAt } from '../../../link/sql/placeholders.ts';
-import { type Ref, type MaybeRef, isPresent } from '../../../link/values/abstract.ts';
-import type { Program } from '../../../link/values/program.ts';
-import { previousCallInChain, stringsIn } from '../../../link/values/words.ts';
 import { statementParameters } from '../code/calls.ts';
 import { receivingCall } from '../code/receiving-call.ts';
 import { someFile } from '../code/scopes.ts';

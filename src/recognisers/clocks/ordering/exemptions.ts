@@ -1,15 +1,8 @@
 /** Comparisons of two timestamps that do not order the events of different processes. */
-import type { Node, ValueId } from '../../../extract/file-facts.ts';
-import { argumentId } from '../../../link/ir/calls.ts';
-import { REQUESTED_POSITION } from '../../../link/heuristics/clock-ordering.ts';
-import { CREATION_TIME } from '../../../link/heuristics/time-names.ts';
-import { functionBody } from '../../../link/ir/enclosing.ts';
-import { nodesIn } from '../../../link/ir/nodes.ts';
-import { isSameSyntax } from '../../../link/ir/same.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
+import { CREATION_TIME, REQUESTED_POSITION } from '../../../link/heuristics/index.ts';
+import { argumentId, functionBody, isSameSyntax, nodesIn, type FileUnit, type Node, type ValueId } from '../../../link/ir/index.ts';
+import { previousCallInChain, type Program } from '../../../link/values/index.ts';
 import type { FieldRead } from '../../../models/clock/index.ts';
-import type { Program } from '../../../link/values/program.ts';
-import { previousCallInChain } from '../../../link/values/words.ts';
 import { nearestName, valueKind } from '../code/values.ts';
 import type { Comparison } from '../comparisons/in-code.ts';
 import { isEverSetFromClock, isSetByDatabase } from '../storage/timestamp-fields.ts';

@@ -1,15 +1,19 @@
 /** Whether a list is folded into stored state such that later elements overwrite earlier ones. The result then depends on the order. */
-import type { ValueId } from '../../../extract/file-facts.ts';
-import { usesOfValue } from '../../../link/ir/uses.ts';
-import { isAmong, presentIds } from '../../../link/ir/missing-ids.ts';
 import { flowsFrom, forwardSlice } from '../../../link/dataflow/index.ts';
-import { argumentId, argumentIds, callsNamed } from '../../../link/ir/calls.ts';
-import { functionBody } from '../../../link/ir/enclosing.ts';
-import { returnsOf } from '../../../link/ir/exits.ts';
-import { ALIAS, OBJECT } from '../../../link/ir/operands.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import type { Ref, MaybeRef } from '../../../link/values/abstract.ts';
-import type { Program } from '../../../link/values/program.ts';
+import {
+  ALIAS,
+  argumentId,
+  argumentIds,
+  callsNamed,
+  functionBody,
+  isAmong,
+  OBJECT,
+  presentIds,
+  returnsOf,
+  usesOfValue,
+} from '../../../link/ir/index.ts';
+import type { FileUnit, ValueId } from '../../../link/ir/index.ts';
+import type { MaybeRef, Program, Ref } from '../../../link/values/index.ts';
 import { valueKind } from '../code/values.ts';
 import { payloadOf, withAliasesInCallers } from '../effects/payloads.ts';
 import { overwritesStoredData } from '../storage/sinks.ts';

@@ -2,18 +2,13 @@
  * Finds code that compares a modification time with another event time to learn which state is newer.
  * Unlike `in-code.ts`, it also accepts times in variables and parameters, and predicates such as `isNewer(a, b)`.
  */
-import type { ValueId } from '../../../extract/file-facts.ts';
-import { isAmong } from '../../../link/ir/missing-ids.ts';
-import type { Answer } from '../../../link/callgraph/traverse.ts';
-import { FRESHNESS_CHECK, MACHINE_TIME, RANGE_BOUND } from '../../../link/heuristics/clock-ordering.ts';
-import { isChangeTime, isEventTime } from '../../../link/heuristics/time-names.ts';
-import { isSameSyntax } from '../../../link/ir/same.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import { baseTimesOf, callerArguments, isFieldRead, originOf, timeParameterOf } from '../../../models/clock/index.ts';
+import type { Answer } from '../../../link/callgraph/index.ts';
+import { FRESHNESS_CHECK, isChangeTime, isEventTime, MACHINE_TIME, RANGE_BOUND } from '../../../link/heuristics/index.ts';
+import { isAmong, isSameSyntax, type FileUnit, type ValueId } from '../../../link/ir/index.ts';
 import type { ClockDecision } from '../../../link/program-facts.ts';
-import { limits } from '../../../link/query/limits.ts';
-import type { Program } from '../../../link/values/program.ts';
-import { variableNamesOf } from '../../../link/values/words.ts';
+import { limits } from '../../../link/query/index.ts';
+import { variableNamesOf, type Program } from '../../../link/values/index.ts';
+import { baseTimesOf, callerArguments, isFieldRead, originOf, timeParameterOf } from '../../../models/clock/index.ts';
 import { owningFunctionAt } from '../code/scopes.ts';
 import { hasWords, valueKind, valueNames } from '../code/values.ts';
 import { testsOrder, type Comparison } from '../comparisons/in-code.ts';

@@ -1,12 +1,8 @@
 /** Finds code that orders two records by their timestamps and acts on the result. Different machines may have set the two times. */
-import type { FunctionId } from '../../../extract/file-facts.ts';
-import { usesOfValue } from '../../../link/ir/uses.ts';
-import { OVERWRITE } from '../../../link/heuristics/clock-storage.ts';
-import { CREATION_TIME } from '../../../link/heuristics/time-names.ts';
-import { isSameSyntax } from '../../../link/ir/same.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
+import { CREATION_TIME, OVERWRITE } from '../../../link/heuristics/index.ts';
+import { isSameSyntax, usesOfValue, type FileUnit, type FunctionId } from '../../../link/ir/index.ts';
 import type { ClockDecision } from '../../../link/program-facts.ts';
-import type { Program } from '../../../link/values/program.ts';
+import type { Program } from '../../../link/values/index.ts';
 import { callsTaking } from '../code/calls.ts';
 import { testsOrder, type Comparison } from '../comparisons/in-code.ts';
 import { controlsExitOrWrite } from '../effects/consequences.ts';

@@ -1,14 +1,17 @@
 /** Finds queries that select rows by whether they were written before or after another record. */
-import type { CallEvent } from '../../../extract/file-facts.ts';
-import { LIST_NEIGHBOUR } from '../../../link/heuristics/clock-ordering.ts';
-import { FILTERED_QUERY, PAGINATION_METHOD, UPDATE_VALUES_KEY } from '../../../link/heuristics/clock-storage.ts';
-import { CREATION_TIME, isEventTime, READ_RECEIPT } from '../../../link/heuristics/time-names.ts';
-import { argumentIds } from '../../../link/ir/calls.ts';
-import { literalProperties } from '../../../link/ir/literals.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import { callerArguments, readingHereOrInCallers } from '../../../models/clock/index.ts';
+import {
+  CREATION_TIME,
+  FILTERED_QUERY,
+  isEventTime,
+  LIST_NEIGHBOUR,
+  PAGINATION_METHOD,
+  READ_RECEIPT,
+  UPDATE_VALUES_KEY,
+} from '../../../link/heuristics/index.ts';
+import { argumentIds, literalProperties, type CallEvent, type FileUnit } from '../../../link/ir/index.ts';
 import type { ClockDecision } from '../../../link/program-facts.ts';
-import type { Program } from '../../../link/values/program.ts';
+import type { Program } from '../../../link/values/index.ts';
+import { callerArguments, readingHereOrInCallers } from '../../../models/clock/index.ts';
 import { literalFieldsIn } from '../code/fields.ts';
 import { argumentContextOf } from '../code/receiving-call.ts';
 import { hasMemberAccess, nearestName, valueKind } from '../code/values.ts';

@@ -1,11 +1,7 @@
 /** Recognises a comparison of a time that an API returns with the stored copy of an earlier one. Both may come from one clock. */
 import { flowsFromRef } from '../../../link/dataflow/index.ts';
-import { presentIds } from '../../../link/ir/missing-ids.ts';
-import { ALIAS } from '../../../link/ir/operands.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import type { Ref } from '../../../link/values/abstract.ts';
-import type { Program } from '../../../link/values/program.ts';
-import { awaitedCall } from '../../../link/values/words.ts';
+import { ALIAS, presentIds, type FileUnit } from '../../../link/ir/index.ts';
+import { awaitedCall, type Program, type Ref } from '../../../link/values/index.ts';
 import { reachOfCall } from '../../../models/calls/index.ts';
 import { callerArguments, fieldReadAt, type FieldRead } from '../../../models/clock/index.ts';
 import { valuesWrittenTo } from '../code/fields.ts';

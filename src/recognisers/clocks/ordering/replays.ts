@@ -1,17 +1,20 @@
 /** Whether code rebuilds a state from a list of events, so that a later event overwrites what an earlier one set. */
-import type { Block, Node, Span, ValueId } from '../../../extract/file-facts.ts';
-import { usesOfValue } from '../../../link/ir/uses.ts';
 import { flowsFrom } from '../../../link/dataflow/index.ts';
-import { CHANGED_KEY, DISCRIMINATOR_FIELD } from '../../../link/heuristics/clock-ordering.ts';
-import { argumentId, argumentIds, callsNamed } from '../../../link/ir/calls.ts';
-import { enclosuresOf } from '../../../link/ir/enclosing.ts';
-import { equalitiesOf } from '../../../link/ir/equalities.ts';
-import { literalMembers, literalProperties } from '../../../link/ir/literals.ts';
-import { contains } from '../../../link/ir/span.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import { walk } from '../../../link/ir/walk.ts';
-import type { Ref } from '../../../link/values/abstract.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { CHANGED_KEY, DISCRIMINATOR_FIELD } from '../../../link/heuristics/index.ts';
+import {
+  argumentId,
+  argumentIds,
+  callsNamed,
+  contains,
+  enclosuresOf,
+  equalitiesOf,
+  literalMembers,
+  literalProperties,
+  usesOfValue,
+  walk,
+} from '../../../link/ir/index.ts';
+import type { Block, FileUnit, Node, Span, ValueId } from '../../../link/ir/index.ts';
+import type { Program, Ref } from '../../../link/values/index.ts';
 import { valueKind } from '../code/values.ts';
 
 /** The code that runs for each event: a loop body, or the callback of `forEach` or `reduce`. */

@@ -1,17 +1,9 @@
 /** Follows a list that is sorted by time to code that depends on its order, such as `sorted[0].status === 'paid'`. */
-import type { CallEvent, ValueId } from '../../../extract/file-facts.ts';
-import { argumentId } from '../../../link/ir/calls.ts';
 import { flowsTo, search, type FlowResult } from '../../../link/dataflow/index.ts';
-import { STATE_FIELD } from '../../../link/heuristics/clock-leases.ts';
-import { DISCRIMINATOR_FIELD, PREDICATE } from '../../../link/heuristics/clock-ordering.ts';
-import { UPDATE_OR_UPSERT } from '../../../link/heuristics/clock-storage.ts';
-import { literalAt } from '../../../link/ir/literals.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import { type Use, usesOfValue } from '../../../link/ir/uses.ts';
-import { limits } from '../../../link/query/limits.ts';
-import type { Ref } from '../../../link/values/abstract.ts';
-import { projectCallees } from '../../../link/values/callee.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { DISCRIMINATOR_FIELD, PREDICATE, STATE_FIELD, UPDATE_OR_UPSERT } from '../../../link/heuristics/index.ts';
+import { argumentId, literalAt, usesOfValue, type CallEvent, type FileUnit, type Use, type ValueId } from '../../../link/ir/index.ts';
+import { limits } from '../../../link/query/index.ts';
+import { projectCallees, type Program, type Ref } from '../../../link/values/index.ts';
 import { invocationsOf, resultsInCallers } from '../code/calls.ts';
 import { sinksOf } from '../storage/sinks.ts';
 import { isOnlySetFromClock } from '../storage/timestamp-fields.ts';

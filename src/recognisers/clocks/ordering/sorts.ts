@@ -1,25 +1,22 @@
 /** Finds sorts by a timestamp, and decides whether the resulting order affects state or is only displayed. */
-import type { CallEvent, FunctionId, ValueId } from '../../../extract/file-facts.ts';
 import { flowsFrom, forwardSlice, sourcesOf } from '../../../link/dataflow/index.ts';
 import {
   APPLIES_CHANGE,
   AUDIT_LOG,
+  CREATION_TIME,
   EVENT_LOG,
+  LAST_USE_TIME,
   MACHINE_FIELD,
   ORDER_DEPENDENT_CALL,
   ORDER_DEPENDENT_FUNCTION,
   ORDERING_FUNCTION,
   PRESENTATION,
   REPLAY,
-} from '../../../link/heuristics/clock-conflicts.ts';
-import { CREATION_TIME, LAST_USE_TIME } from '../../../link/heuristics/time-names.ts';
-import { argumentId, callsNamed } from '../../../link/ir/calls.ts';
-import { functionBody } from '../../../link/ir/enclosing.ts';
-import { returnsOf } from '../../../link/ir/exits.ts';
-import { arrayElements, literalProperties } from '../../../link/ir/literals.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
+} from '../../../link/heuristics/index.ts';
+import { argumentId, arrayElements, callsNamed, functionBody, literalProperties, returnsOf } from '../../../link/ir/index.ts';
+import type { CallEvent, FileUnit, FunctionId, ValueId } from '../../../link/ir/index.ts';
 import type { ClockDecision } from '../../../link/program-facts.ts';
-import type { Program } from '../../../link/values/program.ts';
+import type { Program } from '../../../link/values/index.ts';
 import { someFile } from '../code/scopes.ts';
 import { accessedProperty, hasMemberAccess, hasWords, stringAt, valueNames } from '../code/values.ts';
 import { comparatorOperands, type OperandPair } from '../comparisons/in-code.ts';

@@ -2,13 +2,23 @@
  * Finds code that tests whether data changed after this process started a job or loaded a cache.
  * Another process wrote the time of the change, so a local clock that runs ahead makes a new change look old.
  */
-import type { ValueId } from '../../../extract/file-facts.ts';
 import { flowsFrom } from '../../../link/dataflow/index.ts';
-import { hasLockWord } from '../../../link/heuristics/clock-leases.ts';
-import { END_OF_VALIDITY, LOAD_TIME, MUTATION_TIME, START_OF_WORK } from '../../../link/heuristics/clock-ordering.ts';
-import { ROW_DELETE } from '../../../link/heuristics/clock-storage.ts';
-import { DATE_MUTATOR, DATE_SETTER, isChangeTime, TIMESTAMP } from '../../../link/heuristics/time-names.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
+import {
+  DATE_MUTATOR,
+  DATE_SETTER,
+  END_OF_VALIDITY,
+  hasLockWord,
+  isChangeTime,
+  LOAD_TIME,
+  MUTATION_TIME,
+  ROW_DELETE,
+  START_OF_WORK,
+  TIMESTAMP,
+} from '../../../link/heuristics/index.ts';
+import type { FileUnit, ValueId } from '../../../link/ir/index.ts';
+import type { ClockDecision } from '../../../link/program-facts.ts';
+import { DELETE_STATEMENT } from '../../../link/sql/index.ts';
+import { awaitedCall, variableNamesOf, type Program } from '../../../link/values/index.ts';
 import {
   baseTimesOf,
   clockReadingAt,
@@ -18,10 +28,6 @@ import {
   originOf,
   readingHereOrInCallers,
 } from '../../../models/clock/index.ts';
-import type { ClockDecision } from '../../../link/program-facts.ts';
-import { DELETE_STATEMENT } from '../../../link/sql/verbs.ts';
-import type { Program } from '../../../link/values/program.ts';
-import { awaitedCall, variableNamesOf } from '../../../link/values/words.ts';
 import { throughWrapper } from '../code/calls.ts';
 import { owningFunctionAt } from '../code/scopes.ts';
 import { hasMemberAccess, hasWords, valueKind, valueNames } from '../code/values.ts';

@@ -1,6 +1,6 @@
 /** Finds versions, terms and sequence numbers that are taken from the clock. A later write may then get a smaller number. */
-import type { CallEvent, ValueId } from '../../../extract/file-facts.ts';
 import {
+  DOCUMENT_UPDATE,
   EVENT_FIELD,
   EVENT_NOUN,
   isVersion,
@@ -9,20 +9,14 @@ import {
   PLAIN_SEQUENCE,
   QUALIFIED_VERSION,
   SEQUENCE_NUMBER,
-} from '../../../link/heuristics/clock-ordering.ts';
-import { DOCUMENT_UPDATE } from '../../../link/heuristics/clock-storage.ts';
-import { argumentId, argumentIds } from '../../../link/ir/calls.ts';
-import { literalMembers, literalProperties } from '../../../link/ir/literals.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import { clockReadingAt, derivationOf, fieldReadAt, type ClockReading } from '../../../models/clock/index.ts';
+} from '../../../link/heuristics/index.ts';
+import { argumentId, argumentIds, literalMembers, literalProperties } from '../../../link/ir/index.ts';
+import type { CallEvent, FileUnit, ValueId } from '../../../link/ir/index.ts';
 import type { ClockDecision } from '../../../link/program-facts.ts';
-import { defineQuery } from '../../../link/query/query.ts';
-import { publishesTo } from '../../../models/broker-calls.ts';
-import { presumedCallees } from '../../../models/presumed.ts';
-import { isCustomCommand } from '../../../models/scripts.ts';
-import type { CallRef } from '../../../link/values/abstract.ts';
-import type { Program } from '../../../link/values/program.ts';
-import { namesInChain, namesInExpression } from '../../../link/values/words.ts';
+import { defineQuery } from '../../../link/query/index.ts';
+import { namesInChain, namesInExpression, type CallRef, type Program } from '../../../link/values/index.ts';
+import { clockReadingAt, derivationOf, fieldReadAt, type ClockReading } from '../../../models/clock/index.ts';
+import { isCustomCommand, presumedCallees, publishesTo } from '../../../models/summaries/index.ts';
 import { isLog } from '../../errors/index.ts';
 import { hasNoProjectCallee, sendsCacheCommand } from '../code/calls.ts';
 import { assignedFieldsIn, literalFieldsIn, valuesByField, type FieldWrite } from '../code/fields.ts';

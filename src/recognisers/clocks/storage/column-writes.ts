@@ -1,21 +1,9 @@
 /** Which columns a range of code writes: in the values of an ORM call, by assignment to a row, or in a SQL `SET` clause. */
-import type { CallEvent, Span, ValueId } from '../../../extract/file-facts.ts';
-import { argumentId } from '../../../link/ir/calls.ts';
 import { flowsTo } from '../../../link/dataflow/index.ts';
-import {
-  CONDITION_KEY,
-  KEY_OR_ROW_DELETE,
-  STORE_WRITE,
-  UPDATE_OPTION,
-  WRITTEN_VALUES_KEY,
-} from '../../../link/heuristics/clock-storage.ts';
-import { literalProperties } from '../../../link/ir/literals.ts';
-import { contains } from '../../../link/ir/span.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import { assignments, type ColumnValue } from '../../../link/sql/clauses.ts';
-import { lastSegment } from '../../../link/values/name.ts';
-import type { Program } from '../../../link/values/program.ts';
-import { textOf } from '../../../link/values/words.ts';
+import { CONDITION_KEY, KEY_OR_ROW_DELETE, STORE_WRITE, UPDATE_OPTION, WRITTEN_VALUES_KEY } from '../../../link/heuristics/index.ts';
+import { argumentId, contains, literalProperties, type CallEvent, type FileUnit, type Span, type ValueId } from '../../../link/ir/index.ts';
+import { assignments, type ColumnValue } from '../../../link/sql/index.ts';
+import { lastSegment, textOf, type Program } from '../../../link/values/index.ts';
 import { assignedFieldsIn, isSameFieldName, type Property } from '../code/fields.ts';
 import { isValueWithin, WHOLE_FILE } from '../code/values.ts';
 

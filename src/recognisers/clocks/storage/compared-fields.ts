@@ -1,8 +1,7 @@
 /** Which timestamp fields the operands of a comparison read. */
-import type { ValueId } from '../../../extract/file-facts.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
+import type { FileUnit, ValueId } from '../../../link/ir/index.ts';
+import type { Program } from '../../../link/values/index.ts';
 import { fieldReadAt, type FieldRead } from '../../../models/clock/index.ts';
-import type { Program } from '../../../link/values/program.ts';
 import { isSameFieldName } from '../code/fields.ts';
 import type { OperandPair } from '../comparisons/in-code.ts';
 import { isOnlySetFromClock, isTimestampField } from './timestamp-fields.ts';

@@ -1,9 +1,7 @@
 /** Whether an assignment such as `order.number = value` reaches the database. */
-import type { FunctionId } from '../../../extract/file-facts.ts';
-import { argumentId } from '../../../link/ir/calls.ts';
-import { ENTITY_FLUSH, NON_STORING_QUERY, ROW_KEY } from '../../../link/heuristics/clock-storage.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { ENTITY_FLUSH, NON_STORING_QUERY, ROW_KEY } from '../../../link/heuristics/index.ts';
+import { argumentId, type FileUnit, type FunctionId } from '../../../link/ir/index.ts';
+import type { Program } from '../../../link/values/index.ts';
 import { callsLibrary } from '../code/calls.ts';
 import type { FieldAssignment } from '../code/fields.ts';
 import { stringAt } from '../code/values.ts';

@@ -1,19 +1,18 @@
 /** Where a record comes from: this machine, a database, or a message from another process. */
-import type { BindingId, CallEvent, Value, ValueId } from '../../../extract/file-facts.ts';
-import { presentIds } from '../../../link/ir/missing-ids.ts';
-import { argumentId } from '../../../link/ir/calls.ts';
 import { flowsFrom, flowsFromRef } from '../../../link/dataflow/index.ts';
-import { REQUEST_BODY } from '../../../link/heuristics/clock-ids.ts';
-import { DESERIALISER, LOCAL_FILE_READ, ORDER_OPTION, SINGLE_ROW_QUERY } from '../../../link/heuristics/clock-storage.ts';
-import { ORM_MANAGED_TIME } from '../../../link/heuristics/time-names.ts';
-import { literalProperties, literalProperty } from '../../../link/ir/literals.ts';
-import { ALIAS, rootOf } from '../../../link/ir/operands.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import { reachOfFunction, reachOfCall, type Reach } from '../../../models/calls/index.ts';
+import {
+  DESERIALISER,
+  LOCAL_FILE_READ,
+  ORDER_OPTION,
+  ORM_MANAGED_TIME,
+  REQUEST_BODY,
+  SINGLE_ROW_QUERY,
+} from '../../../link/heuristics/index.ts';
+import { ALIAS, argumentId, literalProperties, literalProperty, presentIds, rootOf } from '../../../link/ir/index.ts';
+import type { BindingId, CallEvent, FileUnit, Value, ValueId } from '../../../link/ir/index.ts';
+import { awaitedCall, namesInExpression, type Program, type Ref } from '../../../link/values/index.ts';
+import { reachOfCall, reachOfFunction, type Reach } from '../../../models/calls/index.ts';
 import { callerArguments, type FieldRead } from '../../../models/clock/index.ts';
-import type { Ref } from '../../../link/values/abstract.ts';
-import type { Program } from '../../../link/values/program.ts';
-import { awaitedCall, namesInExpression } from '../../../link/values/words.ts';
 import { throughWrapper } from '../code/calls.ts';
 import { accessedProperty, valueKind } from '../code/values.ts';
 

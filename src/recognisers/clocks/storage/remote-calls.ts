@@ -2,18 +2,12 @@
  * Whether a call leaves the process, and whether a function changes external state.
  * An unresolved call is judged by its name and by whether it is awaited, because code does not await an in-memory `map.set(…)`.
  */
-import type { CallEvent, FunctionId } from '../../../extract/file-facts.ts';
-import type { FunctionRef } from '../../../link/callgraph/callers.ts';
-import { someCall, someCaller, type Answer } from '../../../link/callgraph/traverse.ts';
-import { DATABASE_ONLY_WRITE, SAVE, SAVE_OR_CREATE, SENDER, STORE_WRITE } from '../../../link/heuristics/clock-storage.ts';
-import { argumentIds } from '../../../link/ir/calls.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
+import { someCall, someCaller, type Answer, type FunctionRef } from '../../../link/callgraph/index.ts';
+import { DATABASE_ONLY_WRITE, SAVE, SAVE_OR_CREATE, SENDER, STORE_WRITE } from '../../../link/heuristics/index.ts';
+import { argumentIds, type CallEvent, type FileUnit, type FunctionId } from '../../../link/ir/index.ts';
+import { effectOf, type Callee, type CallRef, type Program } from '../../../link/values/index.ts';
 import { reachOfFunction } from '../../../models/calls/index.ts';
-import { presumedCallees } from '../../../models/presumed.ts';
-import type { CallRef } from '../../../link/values/abstract.ts';
-import type { Callee } from '../../../link/values/callee.ts';
-import { effectOf } from '../../../link/values/effect.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { presumedCallees } from '../../../models/summaries/index.ts';
 import { owningFunctionAt } from '../code/scopes.ts';
 import { valueKind } from '../code/values.ts';
 

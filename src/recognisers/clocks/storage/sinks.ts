@@ -1,12 +1,9 @@
 /** Which remote calls a value reaches. The search follows it forwards through objects, arrays, strings and project functions. */
-import type { CallEvent, FunctionId, ValueId } from '../../../extract/file-facts.ts';
 import { search } from '../../../link/dataflow/index.ts';
-import { CONDITION_KEY, OVERWRITE, VALUE_PRESERVING_CALL } from '../../../link/heuristics/clock-storage.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import { type Use, usesOfValue } from '../../../link/ir/uses.ts';
-import type { CallRef, Ref } from '../../../link/values/abstract.ts';
-import type { Program } from '../../../link/values/program.ts';
-import { callbackParameters, invocationsOf, hasNoProjectCallee, receivingParameters } from '../code/calls.ts';
+import { CONDITION_KEY, OVERWRITE, VALUE_PRESERVING_CALL } from '../../../link/heuristics/index.ts';
+import { usesOfValue, type CallEvent, type FileUnit, type FunctionId, type Use, type ValueId } from '../../../link/ir/index.ts';
+import type { CallRef, Program, Ref } from '../../../link/values/index.ts';
+import { callbackParameters, hasNoProjectCallee, invocationsOf, receivingParameters } from '../code/calls.ts';
 import { looksLikeSave, sendsArguments } from './remote-calls.ts';
 
 /** A call that sends the value to another process. */

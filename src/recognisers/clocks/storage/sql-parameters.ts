@@ -1,15 +1,9 @@
 /** Which values a call binds to the placeholders of its SQL statement. */
-import type { CallEvent, ValueId } from '../../../extract/file-facts.ts';
-import { argumentId } from '../../../link/ir/calls.ts';
-import { operationsIn } from '../../../link/callgraph/search.ts';
-import { templateOf } from '../../../link/values/assembled-sql.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import { defineQuery } from '../../../link/query/query.ts';
-import { alwaysRaises } from '../../../link/sql/newer-wins.ts';
-import { boundColumns, placeholderIndexAt } from '../../../link/sql/placeholders.ts';
-import { argumentsFrom } from '../../../link/values/arguments.ts';
-import { sqlText } from '../../../link/values/effect.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { operationsIn } from '../../../link/callgraph/index.ts';
+import { argumentId, type CallEvent, type FileUnit, type ValueId } from '../../../link/ir/index.ts';
+import { defineQuery } from '../../../link/query/index.ts';
+import { alwaysRaises, boundColumns, placeholderIndexAt } from '../../../link/sql/index.ts';
+import { argumentsFrom, sqlText, templateOf, type Program } from '../../../link/values/index.ts';
 import type { FieldWrite } from '../code/fields.ts';
 
 /** The SQL in the call's first argument, if it can be resolved. */

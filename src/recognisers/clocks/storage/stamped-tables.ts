@@ -1,15 +1,10 @@
 /** Tells fields of one name apart by their table: this program's clock may fill `remarks.timestamp` and never `laps.timestamp`. */
-import type { ValueId } from '../../../extract/file-facts.ts';
-import { ROW_KEY } from '../../../link/heuristics/clock-storage.ts';
-import { CREATION_TIME, ORM_MANAGED_TIME } from '../../../link/heuristics/time-names.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
+import { CREATION_TIME, ORM_MANAGED_TIME, ROW_KEY } from '../../../link/heuristics/index.ts';
+import type { FileUnit, ValueId } from '../../../link/ir/index.ts';
+import { defineQuery } from '../../../link/query/index.ts';
+import { awaitedCall, type CallRef, type Program } from '../../../link/values/index.ts';
 import { fieldReadAt, isFromClock, type FieldRead } from '../../../models/clock/index.ts';
-import { defineQuery } from '../../../link/query/query.ts';
-import { sideEffectsAt } from '../../../models/side-effects/side-effect.ts';
-import { hasSameTable, type Store } from '../../../models/side-effects/statements/store.ts';
-import type { CallRef } from '../../../link/values/abstract.ts';
-import type { Program } from '../../../link/values/program.ts';
-import { awaitedCall } from '../../../link/values/words.ts';
+import { hasSameTable, sideEffectsAt, type Store } from '../../../models/side-effects/index.ts';
 import { assignedFieldsIn, isSameFieldName, literalFieldsIn } from '../code/fields.ts';
 import { someFile } from '../code/scopes.ts';
 import { sinksOf } from './sinks.ts';

@@ -1,9 +1,8 @@
 /** Which store keeps a compared time? Stores differ in their precision, and in how their own clock is read. */
-import { callsWithin } from '../../../link/ir/calls.ts';
-import { contains } from '../../../link/ir/span.ts';
+import { callsWithin, contains } from '../../../link/ir/index.ts';
 import type { ClockDecision } from '../../../link/program-facts.ts';
-import { limits } from '../../../link/query/limits.ts';
-import { sideEffectsOfCalls } from '../../../models/side-effects/reached.ts';
+import { limits } from '../../../link/query/index.ts';
+import { sideEffectsOfCalls } from '../../../models/side-effects/index.ts';
 import type { AgeCheck } from '../leases/age-checks.ts';
 
 const MONGODB_PACKAGES: ReadonlySet<string> = new Set(['mongodb', 'mongoose']);

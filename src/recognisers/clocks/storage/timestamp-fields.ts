@@ -6,21 +6,14 @@ import {
   ORM_MANAGED_TIME,
   READ_RECEIPT,
   SCHEDULE,
+  spacedWords,
   TIMESTAMP,
-} from '../../../link/heuristics/time-names.ts';
-import { spacedWords } from '../../../link/heuristics/tokenise.ts';
-import { callsNamed } from '../../../link/ir/calls.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import {
-  clockReadingAt,
-  isFieldRead,
-  isFromClock,
-  isUnshiftedWallClock,
-  originOf,
-  type ClockReading,
-} from '../../../models/clock/index.ts';
-import { defineQuery } from '../../../link/query/query.ts';
-import type { Program } from '../../../link/values/program.ts';
+} from '../../../link/heuristics/index.ts';
+import { callsNamed, type FileUnit } from '../../../link/ir/index.ts';
+import { defineQuery } from '../../../link/query/index.ts';
+import type { Program } from '../../../link/values/index.ts';
+import { clockReadingAt, isFieldRead, isFromClock, isUnshiftedWallClock, originOf } from '../../../models/clock/index.ts';
+import type { ClockReading } from '../../../models/clock/index.ts';
 import { isSameFieldName, literalFieldsIn, valuesWrittenTo } from '../code/fields.ts';
 import { someFile } from '../code/scopes.ts';
 import { leavesProcess } from './sinks.ts';

@@ -1,9 +1,8 @@
 /** Builds the `ClockDecision` sites that the recognisers return. */
-import type { Span } from '../../../extract/file-facts.ts';
-import type { Answer } from '../../../link/callgraph/traverse.ts';
-import { locate, type FileUnit } from '../../../link/ir/unit.ts';
-import type { ClockReading } from '../../../models/clock/index.ts';
+import type { Answer } from '../../../link/callgraph/index.ts';
+import { locate, type FileUnit, type Span } from '../../../link/ir/index.ts';
 import type { ClockDecision } from '../../../link/program-facts.ts';
+import type { ClockReading } from '../../../models/clock/index.ts';
 
 type Details = Omit<ClockDecision, 'location' | 'clock' | 'readings'>;
 

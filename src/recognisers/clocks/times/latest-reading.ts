@@ -1,21 +1,11 @@
 /** Which wall-clock reading to report when a stored value, such as a watermark, may come from several. */
-import type { Value, ValueId } from '../../../extract/file-facts.ts';
-import { presentIds } from '../../../link/ir/missing-ids.ts';
 import { search } from '../../../link/dataflow/index.ts';
-import { LATEST_SEEN } from '../../../link/heuristics/clock-watermarks.ts';
-import { argumentId, callsNamed } from '../../../link/ir/calls.ts';
-import { literalProperty } from '../../../link/ir/literals.ts';
-import { operands } from '../../../link/ir/operands.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import {
-  derivationOf,
-  isUnshiftedWallClock,
-  originOf,
-  timeInputsOf,
-  timeParameterOf,
-  type ClockReading,
-} from '../../../models/clock/index.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { LATEST_SEEN } from '../../../link/heuristics/index.ts';
+import { argumentId, callsNamed, literalProperty, operands, presentIds } from '../../../link/ir/index.ts';
+import type { FileUnit, Value, ValueId } from '../../../link/ir/index.ts';
+import type { Program } from '../../../link/values/index.ts';
+import { derivationOf, isUnshiftedWallClock, originOf, timeInputsOf, timeParameterOf } from '../../../models/clock/index.ts';
+import type { ClockReading } from '../../../models/clock/index.ts';
 import { nearestName } from '../code/values.ts';
 import { isLargeShift } from './offsets.ts';
 

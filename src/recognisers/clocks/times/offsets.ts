@@ -1,12 +1,8 @@
 /** How far the code shifts a time. */
-import type { ValueId } from '../../../extract/file-facts.ts';
-import { LONG_TIME_UNIT } from '../../../link/heuristics/time-names.ts';
-import { argumentIds } from '../../../link/ir/calls.ts';
-import { literalProperties } from '../../../link/ir/literals.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
+import { LONG_TIME_UNIT } from '../../../link/heuristics/index.ts';
+import { argumentIds, literalProperties, type FileUnit, type ValueId } from '../../../link/ir/index.ts';
+import { namesInExpression, type Program } from '../../../link/values/index.ts';
 import { conversionOf, derivationOf, ownConversionAt } from '../../../models/clock/index.ts';
-import type { Program } from '../../../link/values/program.ts';
-import { namesInExpression } from '../../../link/values/words.ts';
 import { hasWords, literalText, valueKind } from '../code/values.ts';
 
 const SECOND_MS = 1000;

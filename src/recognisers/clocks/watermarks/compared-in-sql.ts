@@ -1,11 +1,8 @@
 /** Finds a sync time that a query compares with a column set by the database's clock. */
-import { argumentId, callsNamed } from '../../../link/ir/calls.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import { defineLocalQuery } from '../../../link/query/query.ts';
-import { firstTable } from '../../../link/sql/clauses.ts';
-import { columnsComparedWith, columnsSetToNow } from '../../../link/sql/newer-wins.ts';
-import type { Program } from '../../../link/values/program.ts';
-import { stringsIn } from '../../../link/values/words.ts';
+import { argumentId, callsNamed, type FileUnit } from '../../../link/ir/index.ts';
+import { defineLocalQuery } from '../../../link/query/index.ts';
+import { columnsComparedWith, columnsSetToNow, firstTable } from '../../../link/sql/index.ts';
+import { stringsIn, type Program } from '../../../link/values/index.ts';
 import { someFile } from '../code/scopes.ts';
 import { stringAt } from '../code/values.ts';
 import { isDeclaredAsDatabaseTime } from '../storage/timestamp-fields.ts';

@@ -1,14 +1,9 @@
 /** Where the lower bound of a query comes from, through conversions, fields, getters and callers. */
 import { search, sourcesOf } from '../../../link/dataflow/index.ts';
-import { returnedIds } from '../../../link/ir/exits.ts';
-import { DATE_MUTATOR } from '../../../link/heuristics/time-names.ts';
-import { functionBody } from '../../../link/ir/enclosing.ts';
-import { literalProperty } from '../../../link/ir/literals.ts';
-import { ALIAS, operands } from '../../../link/ir/operands.ts';
+import { DATE_MUTATOR } from '../../../link/heuristics/index.ts';
+import { ALIAS, functionBody, literalProperty, operands, returnedIds } from '../../../link/ir/index.ts';
+import { projectCallees, type Program, type Ref } from '../../../link/values/index.ts';
 import { baseTimesOf, callerArguments, derivationOf, isFromClock, timeInputsOf } from '../../../models/clock/index.ts';
-import type { Ref } from '../../../link/values/abstract.ts';
-import { projectCallees } from '../../../link/values/callee.ts';
-import type { Program } from '../../../link/values/program.ts';
 import { valuesWrittenTo } from '../code/fields.ts';
 import { accessedProperty, hasMemberAccess, valueKind } from '../code/values.ts';
 import { subtractsMargin } from '../times/offsets.ts';

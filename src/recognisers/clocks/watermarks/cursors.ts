@@ -1,10 +1,11 @@
 /** Finds queries that resume from the time of the last row read: `WHERE updated_at > $cursor ORDER BY updated_at`. */
-import type { FunctionFacts, Span } from '../../../extract/file-facts.ts';
-import { callersByName } from '../../../link/callgraph/callers.ts';
+import { callersByName } from '../../../link/callgraph/index.ts';
 import { sourcesOf } from '../../../link/dataflow/index.ts';
 import {
   CURSOR,
   FILTER_CALLBACK,
+  isChangeTime,
+  isEventTime,
   LAST_ROW,
   LAST_SYNC,
   LOWER_BOUND,
@@ -13,21 +14,21 @@ import {
   SYNC_CODE,
   TIE_BREAK_COLUMN,
   WATERMARK,
-} from '../../../link/heuristics/clock-watermarks.ts';
-import { isChangeTime, isEventTime } from '../../../link/heuristics/time-names.ts';
-import { callsNamed } from '../../../link/ir/calls.ts';
-import { ALIAS } from '../../../link/ir/operands.ts';
-import { contains } from '../../../link/ir/span.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
+} from '../../../link/heuristics/index.ts';
+import { ALIAS, callsNamed, contains, type FileUnit, type FunctionFacts, type Span } from '../../../link/ir/index.ts';
+import { defineQuery } from '../../../link/query/index.ts';
+import {
+  columnsSetToNow,
+  COMPUTES_TOTAL,
+  firstTable,
+  ID_TIE_BREAK,
+  LIMIT_KEYWORD,
+  MODIFIES_ROWS,
+  SELECTS_AGGREGATE,
+  SUBTRACTS_INTERVAL,
+} from '../../../link/sql/index.ts';
+import { namesInExpression, stringsIn, type Program, type Ref } from '../../../link/values/index.ts';
 import { derivationOf, isFromClock, matchesHereOrInCallers, readingHereOrInCallers } from '../../../models/clock/index.ts';
-import { defineQuery } from '../../../link/query/query.ts';
-import { firstTable } from '../../../link/sql/clauses.ts';
-import { columnsSetToNow } from '../../../link/sql/newer-wins.ts';
-import { LIMIT_KEYWORD } from '../../../link/sql/row-counts.ts';
-import { COMPUTES_TOTAL, ID_TIE_BREAK, MODIFIES_ROWS, SELECTS_AGGREGATE, SUBTRACTS_INTERVAL } from '../../../link/sql/time-conditions.ts';
-import type { Ref } from '../../../link/values/abstract.ts';
-import type { Program } from '../../../link/values/program.ts';
-import { stringsIn, namesInExpression } from '../../../link/values/words.ts';
 import { isSameFieldName, literalFieldsIn, valuesWrittenTo } from '../code/fields.ts';
 import { someFile } from '../code/scopes.ts';
 import { accessedProperty, findValues, hasWords, isValueWithin, valueKind, valueNames } from '../code/values.ts';

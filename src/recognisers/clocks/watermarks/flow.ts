@@ -2,14 +2,10 @@
  * Whether a stored time is a watermark: the position from which the next run fetches newer items.
  * The search follows the time forwards through conversions, objects and project functions.
  */
-import type { CallEvent, ValueId } from '../../../extract/file-facts.ts';
 import { search } from '../../../link/dataflow/index.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import { type Use, usesOfValue } from '../../../link/ir/uses.ts';
+import { usesOfValue, type CallEvent, type FileUnit, type Use, type ValueId } from '../../../link/ir/index.ts';
+import { callees, type Program, type Ref } from '../../../link/values/index.ts';
 import { conversionOf, isClockOperation, timeInputsOf } from '../../../models/clock/index.ts';
-import type { Ref } from '../../../link/values/abstract.ts';
-import { callees } from '../../../link/values/callee.ts';
-import type { Program } from '../../../link/values/program.ts';
 import { invocationsOf, receivingParameters, resultsInCallers } from '../code/calls.ts';
 import { isLargeShift } from '../times/offsets.ts';
 import { isBoundOfListFilter, isLowerBoundOfRequest } from './lower-bounds.ts';

@@ -1,7 +1,7 @@
 /** Collects the watermarks that are set from the local clock. */
-import type { FileUnit } from '../../../link/ir/unit.ts';
+import type { FileUnit } from '../../../link/ir/index.ts';
 import type { ClockDecision } from '../../../link/program-facts.ts';
-import type { Program } from '../../../link/values/program.ts';
+import type { Program } from '../../../link/values/index.ts';
 import { fieldWatermarksIn } from './in-fields.ts';
 import { storedWatermarksIn } from './in-stores.ts';
 import { unnamedWatermarksIn } from './in-unnamed-columns.ts';

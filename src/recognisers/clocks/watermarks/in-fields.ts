@@ -2,19 +2,11 @@
  * Finds watermarks that are set from the local clock and kept in a field: `save({ since: new Date() })`, then `fetchAfter(state.since)`.
  * A row whose timestamp comes from a slower clock falls behind such a watermark and is never fetched.
  */
-import type { ValueId } from '../../../extract/file-facts.ts';
-import { usesOfValue } from '../../../link/ir/uses.ts';
-import { PERSISTING_CALL } from '../../../link/heuristics/clock-storage.ts';
-import { CHECKPOINT_ROW, GENERIC_TIME_FIELD } from '../../../link/heuristics/clock-watermarks.ts';
-import { callsWithin } from '../../../link/ir/calls.ts';
-import { literalProperties } from '../../../link/ir/literals.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import { isFromClock, readingsIn, type ClockReading } from '../../../models/clock/index.ts';
+import { CHECKPOINT_ROW, GENERIC_TIME_FIELD, PERSISTING_CALL } from '../../../link/heuristics/index.ts';
+import { callsWithin, literalProperties, usesOfValue, type FileUnit, type ValueId } from '../../../link/ir/index.ts';
 import type { ClockDecision } from '../../../link/program-facts.ts';
-import type { Ref } from '../../../link/values/abstract.ts';
-import { lastSegment } from '../../../link/values/name.ts';
-import type { Program } from '../../../link/values/program.ts';
-import { namesInChain } from '../../../link/values/words.ts';
+import { lastSegment, namesInChain, type Program, type Ref } from '../../../link/values/index.ts';
+import { isFromClock, readingsIn, type ClockReading } from '../../../models/clock/index.ts';
 import { receivingParameters } from '../code/calls.ts';
 import { assignedFieldsIn, literalFieldsIn, type Property } from '../code/fields.ts';
 import { receivingCall } from '../code/receiving-call.ts';
@@ -24,9 +16,9 @@ import { leavesProcess } from '../storage/sinks.ts';
 import { sqlFieldsIn } from '../storage/sql-parameters.ts';
 import { decisionAtReading } from '../times/decision.ts';
 import { latestReading, latestReadingInFile } from '../times/latest-reading.ts';
+import { isComparedWithDatabaseTime } from './compared-in-sql.ts';
 import { boundsRequest, boundsRequestOrFilter, passedDown } from './flow.ts';
 import { calleeFiles, isQueriedColumn, isWatermarkName, readsOfField, relatedFiles } from './reads.ts';
-import { isComparedWithDatabaseTime } from './compared-in-sql.ts';
 
 /** A write of a clock reading to a field that may be a watermark. */
 interface Candidate {

@@ -1,14 +1,9 @@
 /** Finds watermarks that are set from the local clock and kept under a key, or behind a getter and a setter. */
-import type { CallEvent, ValueId } from '../../../extract/file-facts.ts';
 import { flowsTo } from '../../../link/dataflow/index.ts';
-import { HASH_SET, KEY_SET } from '../../../link/heuristics/clock-storage.ts';
-import { CURSOR_SETTER, GETTER_PREFIX } from '../../../link/heuristics/clock-watermarks.ts';
-import { GET_OR_HGET } from '../../../link/heuristics/lock-stores.ts';
-import { argumentId, argumentIds } from '../../../link/ir/calls.ts';
-import { sameKey } from '../../../link/ir/same.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
+import { CURSOR_SETTER, GET_OR_HGET, GETTER_PREFIX, HASH_SET, KEY_SET } from '../../../link/heuristics/index.ts';
+import { argumentId, argumentIds, sameKey, type CallEvent, type FileUnit, type ValueId } from '../../../link/ir/index.ts';
 import type { ClockDecision } from '../../../link/program-facts.ts';
-import type { Program } from '../../../link/values/program.ts';
+import type { Program } from '../../../link/values/index.ts';
 import { sendsCacheCommand } from '../code/calls.ts';
 import { literalText, valueKind } from '../code/values.ts';
 import { decisionAtReading } from '../times/decision.ts';

@@ -1,10 +1,9 @@
 /** Finds watermarks by data flow alone: a clock reading is stored in a column of any name, and that column bounds the next query. */
-import { USER_ACTIVITY } from '../../../link/heuristics/clock-watermarks.ts';
-import { TIMESTAMP } from '../../../link/heuristics/time-names.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import { fieldReadAt, isFromClock, readingsIn, type ClockReading } from '../../../models/clock/index.ts';
+import { TIMESTAMP, USER_ACTIVITY } from '../../../link/heuristics/index.ts';
+import type { FileUnit } from '../../../link/ir/index.ts';
 import type { ClockDecision } from '../../../link/program-facts.ts';
-import type { Program } from '../../../link/values/program.ts';
+import type { Program } from '../../../link/values/index.ts';
+import { fieldReadAt, isFromClock, readingsIn, type ClockReading } from '../../../models/clock/index.ts';
 import { assignedFieldsIn, literalFieldsIn, type Property } from '../code/fields.ts';
 import { owningFunctionAt } from '../code/scopes.ts';
 import { isValueWithin, valueKind, WHOLE_FILE } from '../code/values.ts';

@@ -1,11 +1,9 @@
 /** Finds watermarks that a poller sets from the local clock and keeps in a variable between runs. */
-import type { ValueId } from '../../../extract/file-facts.ts';
-import { usesOfValue } from '../../../link/ir/uses.ts';
-import { TIMESTAMP } from '../../../link/heuristics/time-names.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import { clockReadingAt, isFieldRead, isFromClock, originOf } from '../../../models/clock/index.ts';
+import { TIMESTAMP } from '../../../link/heuristics/index.ts';
+import { usesOfValue, type FileUnit, type ValueId } from '../../../link/ir/index.ts';
 import type { ClockDecision } from '../../../link/program-facts.ts';
-import type { Program } from '../../../link/values/program.ts';
+import type { Program } from '../../../link/values/index.ts';
+import { clockReadingAt, isFieldRead, isFromClock, originOf } from '../../../models/clock/index.ts';
 import { receivingCall } from '../code/receiving-call.ts';
 import { findValues, valueKind } from '../code/values.ts';
 import type { QueryCondition } from '../comparisons/in-filters.ts';

@@ -1,23 +1,19 @@
 /** Whether a time is used to request only newer items: in a query, in the parameters of an API call, or in a filter over a list. */
-import type { CallEvent, ValueId } from '../../../extract/file-facts.ts';
-import { argumentId } from '../../../link/ir/calls.ts';
 import {
   INCREMENTAL_READER,
+  isChangeTime,
+  isEventTime,
   LOWER_BOUND,
   QUERY_PARAMETER_AT_END,
   QUERY_PARAMETERS,
   READER,
   WRITER_OR_REPORTER,
-} from '../../../link/heuristics/clock-watermarks.ts';
-import { isChangeTime, isEventTime } from '../../../link/heuristics/time-names.ts';
-import { arrayElements, literalAt } from '../../../link/ir/literals.ts';
-import { withoutSqlComments } from '../../../link/ir/templates.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import { type Use, usesOfValue } from '../../../link/ir/uses.ts';
+} from '../../../link/heuristics/index.ts';
+import { argumentId, arrayElements, literalAt, usesOfValue, withoutSqlComments } from '../../../link/ir/index.ts';
+import type { CallEvent, FileUnit, Use, ValueId } from '../../../link/ir/index.ts';
+import { LOWER_BOUND_AT_END, SCHEDULED_STATE } from '../../../link/sql/index.ts';
+import { namesInChain, type Program } from '../../../link/values/index.ts';
 import { fieldReadAt, isFromClock } from '../../../models/clock/index.ts';
-import { LOWER_BOUND_AT_END, SCHEDULED_STATE } from '../../../link/sql/time-conditions.ts';
-import type { Program } from '../../../link/values/program.ts';
-import { namesInChain } from '../../../link/values/words.ts';
 import { hasNoProjectCallee } from '../code/calls.ts';
 import { assignedFieldsIn } from '../code/fields.ts';
 import { receivingCall } from '../code/receiving-call.ts';

@@ -1,13 +1,8 @@
 /** Where the code reads a stored watermark back. Writes and reads are matched by the name of the field. */
-import type { FunctionId, ValueId } from '../../../extract/file-facts.ts';
-import { callersByName } from '../../../link/callgraph/callers.ts';
-import { GENERIC_TIME_FIELD, GETTER_PREFIX, isProgressTime, WATERMARK } from '../../../link/heuristics/clock-watermarks.ts';
-import { snakeCase, spacedWords } from '../../../link/heuristics/tokenise.ts';
-import { callsWithin } from '../../../link/ir/calls.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import { projectCallees } from '../../../link/values/callee.ts';
-import { filesMentioning, unitsOf } from '../../../link/values/mentions.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { callersByName } from '../../../link/callgraph/index.ts';
+import { GENERIC_TIME_FIELD, GETTER_PREFIX, isProgressTime, snakeCase, spacedWords, WATERMARK } from '../../../link/heuristics/index.ts';
+import { callsWithin, type FileUnit, type FunctionId, type ValueId } from '../../../link/ir/index.ts';
+import { filesMentioning, projectCallees, unitsOf, type Program } from '../../../link/values/index.ts';
 import { findValues } from '../code/values.ts';
 import { queryConditionsIn } from '../comparisons/in-queries.ts';
 

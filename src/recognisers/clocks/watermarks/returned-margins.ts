@@ -1,14 +1,8 @@
 /** Finds an overlap in the cursor that a feed hands out. The next request then brings a cursor that has its margin already. */
-import type { Span, ValueId } from '../../../extract/file-facts.ts';
 import { sourcesOf } from '../../../link/dataflow/index.ts';
-import { CURSOR_SETTER, SYNC_POSITION, SYNC_TOKEN_FIELD, WATERMARK } from '../../../link/heuristics/clock-watermarks.ts';
-import { isTime } from '../../../link/heuristics/time-names.ts';
-import { argumentIds } from '../../../link/ir/calls.ts';
-import { ALIAS } from '../../../link/ir/operands.ts';
-import { contains } from '../../../link/ir/span.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import type { Ref } from '../../../link/values/abstract.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { CURSOR_SETTER, isTime, SYNC_POSITION, SYNC_TOKEN_FIELD, WATERMARK } from '../../../link/heuristics/index.ts';
+import { ALIAS, argumentIds, contains, type FileUnit, type Span, type ValueId } from '../../../link/ir/index.ts';
+import type { Program, Ref } from '../../../link/values/index.ts';
 import { clockReadingAt, derivationOf, originOf } from '../../../models/clock/index.ts';
 import { isLog } from '../../errors/index.ts';
 import { literalFieldsIn } from '../code/fields.ts';

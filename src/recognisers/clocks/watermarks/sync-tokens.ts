@@ -1,5 +1,4 @@
 /** Finds watermarks that a client keeps: the server responds with its current time, and the client sends it back to get later changes. */
-import type { ValueId } from '../../../extract/file-facts.ts';
 import {
   CHANGED_SINCE,
   LAST_PREFIX,
@@ -8,16 +7,14 @@ import {
   SYNC_TOKEN_FIELD,
   SYNC_TOKEN_PARAMETER,
   WATERMARK,
-} from '../../../link/heuristics/clock-watermarks.ts';
-import { argumentId, callsNamed } from '../../../link/ir/calls.ts';
-import { contains } from '../../../link/ir/span.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
+} from '../../../link/heuristics/index.ts';
+import { argumentId, callsNamed, contains, type FileUnit, type ValueId } from '../../../link/ir/index.ts';
 import type { ClockDecision } from '../../../link/program-facts.ts';
-import type { Program } from '../../../link/values/program.ts';
+import type { Program } from '../../../link/values/index.ts';
 import { literalFieldsIn, type FieldWrite } from '../code/fields.ts';
 import { receivingCall } from '../code/receiving-call.ts';
 import { owningFunctionAt } from '../code/scopes.ts';
-import { stringAt, accessedProperty, findValues } from '../code/values.ts';
+import { accessedProperty, findValues, stringAt } from '../code/values.ts';
 import { isLocalData } from '../storage/record-sources.ts';
 import { decisionAtReading } from '../times/decision.ts';
 import { latestReading } from '../times/latest-reading.ts';

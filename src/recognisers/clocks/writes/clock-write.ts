@@ -1,5 +1,5 @@
 /** A write of a clock reading that suggests an order, whether or not a reader is found. */
-import type { Span } from '../../../extract/file-facts.ts';
+import type { Span } from '../../../link/ir/index.ts';
 import type { ClockReading } from '../../../models/clock/index.ts';
 
 export interface ClockWrite {

@@ -1,13 +1,20 @@
 /** Finds the clock readings that are stored or sent under the name of a version or a sync watermark. */
-import type { CallEvent, Span, ValueId } from '../../../extract/file-facts.ts';
 import { forwardSlice } from '../../../link/dataflow/index.ts';
-import { isVersion, UNORDERED_VERSION, VERSION_WORD } from '../../../link/heuristics/clock-ordering.ts';
-import { CONDITION_KEY, PERSISTING_CALL, VALUE_PRESERVING_CALL } from '../../../link/heuristics/clock-storage.ts';
-import { CURSOR_SETTER, LAST_PREFIX, RESPONDER, SYNC_POSITION } from '../../../link/heuristics/clock-watermarks.ts';
-import { READ_RECEIPT } from '../../../link/heuristics/time-names.ts';
-import { argumentIds } from '../../../link/ir/calls.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import type { Program } from '../../../link/values/program.ts';
+import {
+  CONDITION_KEY,
+  CURSOR_SETTER,
+  isVersion,
+  LAST_PREFIX,
+  PERSISTING_CALL,
+  READ_RECEIPT,
+  RESPONDER,
+  SYNC_POSITION,
+  UNORDERED_VERSION,
+  VALUE_PRESERVING_CALL,
+  VERSION_WORD,
+} from '../../../link/heuristics/index.ts';
+import { argumentIds, type CallEvent, type FileUnit, type Span, type ValueId } from '../../../link/ir/index.ts';
+import type { Program } from '../../../link/values/index.ts';
 import { entropyOf } from '../../../models/clock/index.ts';
 import { isLog } from '../../errors/index.ts';
 import { sendsCacheCommand } from '../code/calls.ts';

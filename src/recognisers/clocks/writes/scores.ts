@@ -1,17 +1,11 @@
 /** Finds the sorted sets whose scores are clock readings, except rate and activity windows. */
-import type { CallEvent, ValueId } from '../../../extract/file-facts.ts';
 import type { Meaning } from '../../../catalog/schema.ts';
 import { sourcesOf } from '../../../link/dataflow/index.ts';
-import { SCORE_FLAG, SCRIPTED_WINDOW } from '../../../link/heuristics/clock-ordering.ts';
-import { EXPIRY, SCHEDULE } from '../../../link/heuristics/time-names.ts';
-import { argumentId, argumentIds, callsNamed } from '../../../link/ir/calls.ts';
-import { arrayElements } from '../../../link/ir/literals.ts';
-import { ALIAS } from '../../../link/ir/operands.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import { defineQuery } from '../../../link/query/query.ts';
-import type { CallRef } from '../../../link/values/abstract.ts';
-import type { Program } from '../../../link/values/program.ts';
-import { stringsIn } from '../../../link/values/words.ts';
+import { EXPIRY, SCHEDULE, SCORE_FLAG, SCRIPTED_WINDOW } from '../../../link/heuristics/index.ts';
+import { ALIAS, argumentId, argumentIds, arrayElements, callsNamed } from '../../../link/ir/index.ts';
+import type { CallEvent, FileUnit, ValueId } from '../../../link/ir/index.ts';
+import { defineQuery } from '../../../link/query/index.ts';
+import { stringsIn, type CallRef, type Program } from '../../../link/values/index.ts';
 import { readingHereOrInCallers } from '../../../models/clock/index.ts';
 import { literalFieldsIn } from '../code/fields.ts';
 import { someFile } from '../code/scopes.ts';

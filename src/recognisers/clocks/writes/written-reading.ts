@@ -1,14 +1,8 @@
 /** Which reading of the wall clock a written value holds. */
-import type { ValueId } from '../../../extract/file-facts.ts';
-import { returnedIds } from '../../../link/ir/exits.ts';
 import { search } from '../../../link/dataflow/index.ts';
-import { DATE_MUTATOR } from '../../../link/heuristics/time-names.ts';
-import { literalAt, literalProperty } from '../../../link/ir/literals.ts';
-import { ALIAS, operands } from '../../../link/ir/operands.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import type { Ref } from '../../../link/values/abstract.ts';
-import { projectCallees } from '../../../link/values/callee.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { DATE_MUTATOR } from '../../../link/heuristics/index.ts';
+import { ALIAS, literalAt, literalProperty, operands, returnedIds, type FileUnit, type ValueId } from '../../../link/ir/index.ts';
+import { projectCallees, type Program, type Ref } from '../../../link/values/index.ts';
 import { callerArguments, clockReadingAt, conversionOf, isUnshiftedWallClock, type ClockReading } from '../../../models/clock/index.ts';
 import { hasMemberAccess, stringAt } from '../code/values.ts';
 

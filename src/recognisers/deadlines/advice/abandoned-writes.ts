@@ -2,23 +2,14 @@
  * Recognises writes that a timeout makes unsafe, because the server may still complete them while the caller sees a failure. Retries and
  * reads of a created id, which give a more specific warning, are followed within one file.
  */
-import type { CallEvent, FunctionId, LoopRegion, Span, TryRegion } from '../../../extract/file-facts.ts';
-import { argumentIds } from '../../../link/ir/calls.ts';
-import { callbackEdgeOf, callersInFile, functionOf } from '../../../link/callgraph/callers.ts';
+import { callbackEdgeOf, callersInFile, functionOf } from '../../../link/callgraph/index.ts';
 import { flowsFrom, flowsTo, search } from '../../../link/dataflow/index.ts';
-import { CREATED_ID } from '../../../link/heuristics/long-calls.ts';
-import { RETRY_HELPER_NAME } from '../../../link/heuristics/retry-scheduling.ts';
-import { enclosing, type Enclosure } from '../../../link/ir/enclosing.ts';
-import { alwaysLeaves, exitsOf } from '../../../link/ir/exits.ts';
-import { ALIAS, OBJECT, OPERATOR } from '../../../link/ir/operands.ts';
-import { contains } from '../../../link/ir/span.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import { operationsByCallers } from '../../../models/parameter-callees.ts';
-import { isNamedAsRead } from '../../../models/side-effects/requests/lookup-posts.ts';
-import type { CallRef } from '../../../link/values/abstract.ts';
-import { callees, libraryCalleeOf } from '../../../link/values/callee.ts';
-import { callPathOf } from '../../../link/values/frames.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { CREATED_ID, RETRY_HELPER_NAME } from '../../../link/heuristics/index.ts';
+import { ALIAS, alwaysLeaves, argumentIds, contains, enclosing, exitsOf, OBJECT, OPERATOR } from '../../../link/ir/index.ts';
+import type { CallEvent, Enclosure, FileUnit, FunctionId, LoopRegion, Span, TryRegion } from '../../../link/ir/index.ts';
+import { callees, callPathOf, libraryCalleeOf, type CallRef, type Program } from '../../../link/values/index.ts';
+import { isNamedAsRead } from '../../../models/side-effects/index.ts';
+import { operationsByCallers } from '../../../models/summaries/index.ts';
 import { hazardAt, hazardOfCall, type Hazard } from '../model/hazard.ts';
 import { compensationOf } from './compensation.ts';
 import { hasStableKey, isIdempotent, possibleWrites } from './request-effects.ts';

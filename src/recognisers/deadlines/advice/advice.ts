@@ -10,26 +10,26 @@ import {
   urlOptions,
   withDuration,
 } from '../../../catalog/index.ts';
-import type { Advice, DeadlineFacts } from '../../../catalog/schema.ts';
-import type { ValueId } from '../../../extract/file-facts.ts';
+import type { Advice, DeadlineFacts } from '../../../catalog/index.ts';
 import { search } from '../../../link/dataflow/index.ts';
-import { BINARY_BODY } from '../../../link/heuristics/long-calls.ts';
-import { spacedWords } from '../../../link/heuristics/tokenise.ts';
-import { callsOnReceiver } from '../../../link/ir/lookups.ts';
-import { operands } from '../../../link/ir/operands.ts';
-import { withoutSqlComments } from '../../../link/ir/templates.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
+import { BINARY_BODY, spacedWords } from '../../../link/heuristics/index.ts';
+import { callsOnReceiver, operands, withoutSqlComments, type FileUnit, type ValueId } from '../../../link/ir/index.ts';
 import type { Remedy } from '../../../link/program-facts.ts';
-import { OPENS_TRANSACTION } from '../../../link/sql/sessions.ts';
-import { textOf } from '../../../link/values/words.ts';
-import { lookUpOption } from '../../../models/written-options.ts';
-import { possibleValuesOf, type CallRef, type Ref } from '../../../link/values/abstract.ts';
-import { argument } from '../../../link/values/arguments.ts';
-import { callees, meetsCatalogCondition, libraryCalleeOf, type OperationCallee } from '../../../link/values/callee.ts';
-import { effectOf, sqlText } from '../../../link/values/effect.ts';
-import { calleeText } from '../../../link/values/name.ts';
-import type { Program } from '../../../link/values/program.ts';
-import { refKeys } from '../../../link/values/ref-keys.ts';
+import { OPENS_TRANSACTION } from '../../../link/sql/index.ts';
+import {
+  argument,
+  callees,
+  calleeText,
+  effectOf,
+  libraryCalleeOf,
+  meetsCatalogCondition,
+  possibleValuesOf,
+  refKeys,
+  sqlText,
+  textOf,
+} from '../../../link/values/index.ts';
+import type { CallRef, OperationCallee, Program, Ref } from '../../../link/values/index.ts';
+import { lookUpOption } from '../../../models/summaries/index.ts';
 import { lendsConnections, returnsSingleConnection } from '../clients/held-connections.ts';
 import { readsBodyLater } from '../clients/late-body-reads.ts';
 import { expandAdopter, usesOfClient } from '../clients/uses.ts';

@@ -1,7 +1,7 @@
 /** Adjusts the remedy for a client that runs blocking commands such as `BLPOP`, which a client-wide timeout would interrupt. */
 import { preconditionNotes } from '../../../catalog/index.ts';
 import type { DeadlineSite, Remedy } from '../../../link/program-facts.ts';
-import type { Program } from '../../../link/values/program.ts';
+import type { Program } from '../../../link/values/index.ts';
 import type { ClientUse } from '../clients/uses.ts';
 import { isCreatedForWorkers } from '../clients/worker-connections.ts';
 import type { Client } from '../model/client.ts';

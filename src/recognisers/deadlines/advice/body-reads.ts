@@ -1,19 +1,24 @@
 /** A signal stays armed until the body is read. Finds the reads, within one file, that it would cut or that would hide its error. */
-import type { CallEvent, Node, Span, ValueId } from '../../../extract/file-facts.ts';
-import { argumentId } from '../../../link/ir/calls.ts';
-import { callbackEdgeOf, callersInFile } from '../../../link/callgraph/callers.ts';
+import { callbackEdgeOf, callersInFile } from '../../../link/callgraph/index.ts';
 import { search } from '../../../link/dataflow/index.ts';
-import { enclosing, enclosingTries, enclosuresOf, functionBody } from '../../../link/ir/enclosing.ts';
-import { alwaysLeaves, exitsOf } from '../../../link/ir/exits.ts';
-import { functionLiteral } from '../../../link/ir/literals.ts';
-import { callsOnReceiver } from '../../../link/ir/lookups.ts';
-import { nodesIn } from '../../../link/ir/nodes.ts';
-import { isPromiseClass } from '../../../link/ir/promise.ts';
-import { endsAfter, contains } from '../../../link/ir/span.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import { type Use, usesOfValue } from '../../../link/ir/uses.ts';
-import type { CallRef } from '../../../link/values/abstract.ts';
-import type { Program } from '../../../link/values/program.ts';
+import {
+  alwaysLeaves,
+  argumentId,
+  callsOnReceiver,
+  contains,
+  enclosing,
+  enclosingTries,
+  enclosuresOf,
+  endsAfter,
+  exitsOf,
+  functionBody,
+  functionLiteral,
+  isPromiseClass,
+  nodesIn,
+  usesOfValue,
+} from '../../../link/ir/index.ts';
+import type { CallEvent, FileUnit, Node, Span, Use, ValueId } from '../../../link/ir/index.ts';
+import type { CallRef, Program } from '../../../link/values/index.ts';
 import { hazardAt, type Hazard } from '../model/hazard.ts';
 import { callbackResponses } from './streamed-responses.ts';
 

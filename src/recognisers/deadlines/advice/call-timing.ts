@@ -1,11 +1,8 @@
 /** Finds what a timeout must allow for besides a reply: the client's attempts, a timer that starts late, and a long poll. */
 import type { DeadlineFacts, LongPoll } from '../../../catalog/schema.ts';
 import type { CallTiming } from '../../../link/program-facts.ts';
-import { absent, possibleValuesOf, type Abstract, type CallRef } from '../../../link/values/abstract.ts';
-import { argument } from '../../../link/values/arguments.ts';
-import { libraryCalleeOf } from '../../../link/values/callee.ts';
-import { creationOptions, optionAt } from '../../../link/values/option-path.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { absent, argument, creationOptions, libraryCalleeOf, optionAt, possibleValuesOf } from '../../../link/values/index.ts';
+import type { Abstract, CallRef, Program } from '../../../link/values/index.ts';
 import { usesOfClient } from '../clients/uses.ts';
 import { clientCreatedAt, clientOf, type Client } from '../model/client.ts';
 import { adviceAt } from './advice.ts';

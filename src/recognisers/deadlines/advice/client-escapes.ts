@@ -1,17 +1,11 @@
 /** Decides whether a client may be used by code that the analysis does not follow. Advice must then be safe for any use. */
-import type { CallEvent } from '../../../extract/file-facts.ts';
-import { callersOf, unitsInScope } from '../../../link/callgraph/callers.ts';
+import { callersOf, unitsInScope } from '../../../link/callgraph/index.ts';
 import { forwardSlice, search } from '../../../link/dataflow/index.ts';
-import { returnsOf } from '../../../link/ir/exits.ts';
-import { functionLiteral } from '../../../link/ir/literals.ts';
-import { CONTENTS, operands, rootOf } from '../../../link/ir/operands.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import { defineLocalQuery, defineQuery, programOrFile } from '../../../link/query/query.ts';
-import { BEGIN_STATEMENT } from '../../../link/sql/sessions.ts';
-import { possibleValuesOf, type Abstract, type CallRef, type Ref } from '../../../link/values/abstract.ts';
-import { callees } from '../../../link/values/callee.ts';
-import { passedValues } from '../../../link/values/passed-values.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { CONTENTS, functionLiteral, operands, returnsOf, rootOf, type CallEvent, type FileUnit } from '../../../link/ir/index.ts';
+import { defineLocalQuery, defineQuery, programOrFile } from '../../../link/query/index.ts';
+import { UNMISTAKABLE_BEGIN } from '../../../link/sql/index.ts';
+import { callees, passedValues, possibleValuesOf } from '../../../link/values/index.ts';
+import type { Abstract, CallRef, Program, Ref } from '../../../link/values/index.ts';
 
 /** `createAdapter(redis, redis.duplicate())`, whether the catalog has the package or not. */
 export function packageCallWith(program: Program, { unit, call }: CallRef): CallRef | undefined {
@@ -35,7 +29,7 @@ export function staysInFile(program: Program, { unit, call }: CallRef): boolean 
   return !isExported && ends.length > 0 && ends.every((use) => use.as === 'object' && use.property !== 'connect');
 }
 
-const containsBegin = defineLocalQuery(({ index }: FileUnit): boolean => index.texts.some((text) => BEGIN_STATEMENT.test(text)));
+const containsBegin = defineLocalQuery(({ index }: FileUnit): boolean => index.texts.some((text) => UNMISTAKABLE_BEGIN.test(text)));
 
 const anyContainsBegin = defineQuery((program: Program, from: FileUnit): boolean => [...unitsInScope(program, from)].some(containsBegin), {
   key: programOrFile,

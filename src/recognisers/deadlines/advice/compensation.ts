@@ -1,11 +1,9 @@
 /** Recognises a request whose failure triggers another write: `try { await transfer(); } catch { await refund(); }`. */
-import { callersOf, functionOf } from '../../../link/callgraph/callers.ts';
-import { COMPENSATING_CALL } from '../../../link/heuristics/long-calls.ts';
-import { limits } from '../../../link/query/limits.ts';
-import { sideEffectsOfCalls } from '../../../models/side-effects/reached.ts';
-import type { CallRef } from '../../../link/values/abstract.ts';
-import type { Program } from '../../../link/values/program.ts';
-import { calleeText } from '../../../link/values/name.ts';
+import { callersOf, functionOf } from '../../../link/callgraph/index.ts';
+import { COMPENSATING_CALL } from '../../../link/heuristics/index.ts';
+import { limits } from '../../../link/query/index.ts';
+import { calleeText, type CallRef, type Program } from '../../../link/values/index.ts';
+import { sideEffectsOfCalls } from '../../../models/side-effects/index.ts';
 import { followFailure, type FailureFlow } from '../../errors/index.ts';
 import { hazardAt, type Hazard } from '../model/hazard.ts';
 

@@ -1,10 +1,6 @@
 /** Names the form of a timeout edit, so that it can be looked up among those that `lab/timeouts` has run. */
-import { provenEdits } from '../../../catalog/index.ts';
-import type { DeadlineFacts } from '../../../catalog/schema.ts';
-import type { CallRef } from '../../../link/values/abstract.ts';
-import { libraryCalleeOf, type OperationCallee } from '../../../link/values/callee.ts';
-import { invocationOperations } from '../../../link/values/catalog-index.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { provenEdits, type DeadlineFacts } from '../../../catalog/index.ts';
+import { invocationOperations, libraryCalleeOf, type CallRef, type OperationCallee, type Program } from '../../../link/values/index.ts';
 import { optionsPosition } from '../../changes/index.ts';
 import { adviceAt } from './advice.ts';
 

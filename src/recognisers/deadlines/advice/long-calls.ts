@@ -1,36 +1,32 @@
 /** Recognises calls that take long when they are healthy: transfers, streams, long polls, remote jobs and bulk statements. */
-import { slowEndpoints } from '../../../catalog/index.ts';
-import { argumentIds } from '../../../link/ir/calls.ts';
-import type { Category, Precondition } from '../../../catalog/schema.ts';
-import { functionOf } from '../../../link/callgraph/callers.ts';
-import { someCaller } from '../../../link/callgraph/traverse.ts';
+import { slowEndpoints, type Category, type Precondition } from '../../../catalog/index.ts';
+import { functionOf, someCaller } from '../../../link/callgraph/index.ts';
 import { flowsFrom } from '../../../link/dataflow/index.ts';
 import {
   BINARY_READER,
-  LONG_BULK_OPERATION,
   DOWNLOAD_OPTION,
   DOWNLOAD_WORDS,
   JOB_PATH,
   JOB_RUNNER,
   JOB_VALUE,
   JOB_WORDS,
+  LONG_BULK_OPERATION,
   LONG_POLL_OPTION,
   LONG_POLL_QUERY,
   LONG_POLL_WORDS,
   MIGRATION_WORDS,
   MODEL_OPTION,
   MODEL_WORDS,
+  spacedWords,
   STREAM_OPTION,
   STREAM_WORDS,
   UPLOAD_OPTION,
   UPLOAD_WORDS,
-} from '../../../link/heuristics/long-calls.ts';
-import { spacedWords } from '../../../link/heuristics/tokenise.ts';
-import { ALIAS, OBJECT, OPERATOR } from '../../../link/ir/operands.ts';
-import { limits } from '../../../link/query/limits.ts';
-import { RUNS_LONG, WAITS_ON_SERVER } from '../../../link/sql/sessions.ts';
-import type { CallRef } from '../../../link/values/abstract.ts';
-import type { Program } from '../../../link/values/program.ts';
+} from '../../../link/heuristics/index.ts';
+import { ALIAS, argumentIds, OBJECT, OPERATOR } from '../../../link/ir/index.ts';
+import { limits } from '../../../link/query/index.ts';
+import { RUNS_LONG, WAITS_ON_SERVER } from '../../../link/sql/index.ts';
+import type { CallRef, Program } from '../../../link/values/index.ts';
 import { hazardOfCall, type Hazard } from '../model/hazard.ts';
 import { traitsOf, type RequestTraits } from './request-traits.ts';
 

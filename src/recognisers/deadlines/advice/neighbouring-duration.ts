@@ -1,12 +1,9 @@
 /** Advises the timeout that the same file already gives to other requests to a peer. */
-import { preconditionNotes } from '../../../catalog/index.ts';
-import type { Precondition } from '../../../catalog/schema.ts';
-import type { CallEvent } from '../../../extract/file-facts.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
+import { preconditionNotes, type Precondition } from '../../../catalog/index.ts';
+import type { CallEvent, FileUnit } from '../../../link/ir/index.ts';
 import type { DeadlineSite } from '../../../link/program-facts.ts';
-import { addressText } from '../../../models/side-effects/requests/safe-posts.ts';
-import type { Program } from '../../../link/values/program.ts';
-import { namesInExpression } from '../../../link/values/words.ts';
+import { namesInExpression, type Program } from '../../../link/values/index.ts';
+import { addressText } from '../../../models/side-effects/index.ts';
 import { SHORTEST_PLAUSIBLE_MS, withWrittenDuration } from './written-duration.ts';
 
 /** Notes on error handling. A call with only these can still use an ordinary duration. */

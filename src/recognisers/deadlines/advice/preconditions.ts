@@ -1,26 +1,24 @@
 /** Warns when the advised timeout could break healthy traffic. The catalog lists the preconditions of each advice, such as `no-upload`. */
 import { advisedMs, bySeriousness, inProcessMigrators, preconditionsOf, SLOW_MS, withoutTimeoutSignal } from '../../../catalog/index.ts';
-import type { DeadlineFacts, Precondition } from '../../../catalog/schema.ts';
-import { versionSatisfies } from '../../../link/bind/version-range.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
+import type { DeadlineFacts, Precondition } from '../../../catalog/index.ts';
+import { versionSatisfies } from '../../../link/bind/index.ts';
+import type { FileUnit } from '../../../link/ir/index.ts';
 import type { Deadline, Remedy } from '../../../link/program-facts.ts';
-import type { CallRef } from '../../../link/values/abstract.ts';
-import { libraryCalleeOf } from '../../../link/values/callee.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { libraryCalleeOf, type CallRef, type Program } from '../../../link/values/index.ts';
 import type { Plan } from '../../changes/index.ts';
 import { expandAdopter, usesOfClient, type ClientUse } from '../clients/uses.ts';
 import { errorHazardOf, failureHazardOf } from '../error-paths/index.ts';
 import { hazardOfCall, noteOn, notesOn, type Hazard } from '../model/hazard.ts';
 import { violatedByWrite } from './abandoned-writes.ts';
 import { adviceAt } from './advice.ts';
+import { bodyHazardsOf } from './body-reads.ts';
 import { isPassedToUnknownPackage, packageCallWith, staysInFile } from './client-escapes.ts';
 import { isProvenEdit } from './edit-form.ts';
 import { violatedByCall } from './long-calls.ts';
 import { withChanges } from './remedy.ts';
+import { resentWriteAt, type ResendLookup } from './resent-writes.ts';
 import { paymentsAt, sendsUnknownWrite, sparedBy, specialCallAt } from './special-calls.ts';
 import { misspeltDuration, withWrittenDuration } from './written-duration.ts';
-import { bodyHazardsOf } from './body-reads.ts';
-import { resentWriteAt, type ResendLookup } from './resent-writes.ts';
 
 /** These depend on the deployment or the traffic, so source code never proves them. */
 const UNPROVABLE: ReadonlySet<Precondition> = new Set(['no-pooler', 'no-idle-transaction', 'no-idle-connection', 'small-payloads']);

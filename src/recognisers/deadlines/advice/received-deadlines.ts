@@ -1,20 +1,11 @@
 /** Finds the abort signals and timeouts that a function receives from its caller, by parameter name, type annotation and use. */
 import { callContexts } from '../../../catalog/index.ts';
-import type { FunctionFacts, InterfaceFacts, ParameterFacts, Span, TypeFacts, ValueId } from '../../../extract/file-facts.ts';
 import { search } from '../../../link/dataflow/index.ts';
-import {
-  DEADLINE_INSTANT,
-  REMAINING_BUDGET,
-  SIGNAL_PARAMETER,
-  SIGNAL_WORD,
-  TIMEOUT_PARAMETER,
-} from '../../../link/heuristics/deadline-names.ts';
-import { append } from '../../../link/ir/group-by.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import { defineLocalQuery } from '../../../link/query/query.ts';
-import { exportNamed } from '../../../link/values/imported-name.ts';
-import type { Program } from '../../../link/values/program.ts';
-import { typedValue } from '../../../link/values/typed.ts';
+import { DEADLINE_INSTANT, REMAINING_BUDGET, SIGNAL_PARAMETER, SIGNAL_WORD, TIMEOUT_PARAMETER } from '../../../link/heuristics/index.ts';
+import { append } from '../../../link/ir/index.ts';
+import type { FileUnit, FunctionFacts, InterfaceFacts, ParameterFacts, Span, TypeFacts, ValueId } from '../../../link/ir/index.ts';
+import { defineLocalQuery } from '../../../link/query/index.ts';
+import { exportNamed, typedValue, type Program } from '../../../link/values/index.ts';
 
 export interface ReceivedDeadline {
   /** `signal`, `options.signal`. */

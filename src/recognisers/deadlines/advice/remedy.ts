@@ -1,10 +1,8 @@
 /** Builds the remedy for a call or client without a timeout: the advice, and an edit where one is safe. */
 import { advisedMs, suggestedMs } from '../../../catalog/index.ts';
-import type { Advice, CompanionOption, DeadlineFacts, Operation, OptionPositions, Suggestion } from '../../../catalog/schema.ts';
+import type { Advice, CompanionOption, DeadlineFacts, Operation, OptionPositions, Suggestion } from '../../../catalog/index.ts';
 import type { OptionChange, OptionEdit, Remedy } from '../../../link/program-facts.ts';
-import { absent, isDisablingValue, type CallRef } from '../../../link/values/abstract.ts';
-import { callees } from '../../../link/values/callee.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { absent, callees, isDisablingValue, type CallRef, type Program } from '../../../link/values/index.ts';
 import { optionsPosition, planInCall, type Plan, type WantedOption } from '../../changes/index.ts';
 import { mergeRequestOptions } from '../clients/call-outcome.ts';
 import { mayServeBlockingCalls } from '../clients/worker-connections.ts';

@@ -1,17 +1,16 @@
 /** Decides whether a request may write, and whether repeating it is safe. An edit needs evidence of safety, so unknown counts as unsafe. */
-import type { Span } from '../../../extract/file-facts.ts';
-import { callersOf, functionOf } from '../../../link/callgraph/callers.ts';
-import { GRAPHQL_QUERY_OPTION, KEY_OPTION } from '../../../link/heuristics/long-calls.ts';
-import { contains } from '../../../link/ir/span.ts';
-import { enclosingFunctionAsAttempt } from '../../../models/side-effects/requests/fresh-values.ts';
-import { classifyIdempotencyKey } from '../../../models/side-effects/idempotency/idempotency.ts';
-import { lastUrlSegment } from '../../../models/side-effects/requests/non-idempotent.ts';
-import { safeEffectByProcedureName } from '../../../models/side-effects/requests/procedure.ts';
-import { addressText, hasSafeToRepeatUrl } from '../../../models/side-effects/requests/safe-posts.ts';
-import type { CallRef } from '../../../link/values/abstract.ts';
-import type { OperationCallee } from '../../../link/values/callee.ts';
-import { effectOf } from '../../../link/values/effect.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { callersOf, functionOf } from '../../../link/callgraph/index.ts';
+import { GRAPHQL_QUERY_OPTION, KEY_OPTION } from '../../../link/heuristics/index.ts';
+import { contains, type Span } from '../../../link/ir/index.ts';
+import { effectOf, type CallRef, type OperationCallee, type Program } from '../../../link/values/index.ts';
+import {
+  addressText,
+  classifyIdempotencyKey,
+  enclosingFunctionAsAttempt,
+  hasSafeToRepeatUrl,
+  lastUrlSegment,
+  safeEffectByProcedureName,
+} from '../../../models/side-effects/index.ts';
 import { traitsOf } from './request-traits.ts';
 
 /**

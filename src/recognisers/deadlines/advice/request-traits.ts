@@ -1,19 +1,11 @@
 /** Collects the evidence from which `long-calls.ts` guesses what a request does: its names, URL, options, body and use of the response. */
 import { uploads, urlOptions } from '../../../catalog/index.ts';
-import { argumentId } from '../../../link/ir/calls.ts';
-import type { ValueId } from '../../../extract/file-facts.ts';
 import { flowsFrom, forwardSlice, lastAliasOf } from '../../../link/dataflow/index.ts';
-import { BINARY_BODY, STREAM_READER } from '../../../link/heuristics/long-calls.ts';
-import { spacedWords } from '../../../link/heuristics/tokenise.ts';
-import { nearestFunctionName } from '../../../link/ir/functions.ts';
-import { ALIAS, OPERATOR } from '../../../link/ir/operands.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import { limits } from '../../../link/query/limits.ts';
-import { possibleValuesOf, type CallRef, type Ref } from '../../../link/values/abstract.ts';
-import { libraryCalleeOf } from '../../../link/values/callee.ts';
-import { calleeText } from '../../../link/values/name.ts';
-import type { Program } from '../../../link/values/program.ts';
-import { namesInChain } from '../../../link/values/words.ts';
+import { BINARY_BODY, spacedWords, STREAM_READER } from '../../../link/heuristics/index.ts';
+import { ALIAS, argumentId, nearestFunctionName, OPERATOR, type FileUnit, type ValueId } from '../../../link/ir/index.ts';
+import { limits } from '../../../link/query/index.ts';
+import { calleeText, libraryCalleeOf, namesInChain, possibleValuesOf } from '../../../link/values/index.ts';
+import type { CallRef, Program, Ref } from '../../../link/values/index.ts';
 import { constantParts } from './advice.ts';
 import { callbackResponses, isStreamed } from './streamed-responses.ts';
 

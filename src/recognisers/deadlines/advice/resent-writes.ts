@@ -1,10 +1,7 @@
 /** Recognises a write that its own client sends again once the advised timeout ends an attempt. */
 import type { Advice, DeadlineFacts, RetryFacts } from '../../../catalog/schema.ts';
-import type { CallRef } from '../../../link/values/abstract.ts';
-import { libraryCalleeOf, type OperationCallee } from '../../../link/values/callee.ts';
-import { lastSegment } from '../../../link/values/name.ts';
-import type { Program } from '../../../link/values/program.ts';
-import { operationsByCallers } from '../../../models/parameter-callees.ts';
+import { lastSegment, libraryCalleeOf, type CallRef, type OperationCallee, type Program } from '../../../link/values/index.ts';
+import { operationsByCallers } from '../../../models/summaries/index.ts';
 import { hazardOfCall, type Hazard } from '../model/hazard.ts';
 import { adviceAt } from './advice.ts';
 import { hasStableKey, isIdempotent, possibleWrites } from './request-effects.ts';

@@ -1,20 +1,12 @@
 /** Recognises calls for which the usual timeout may be unsafe: payments, transfers and slow calls. */
-import { advisedMs } from '../../../catalog/index.ts';
-import { argumentId } from '../../../link/ir/calls.ts';
-import type { DeadlineFacts, Precondition } from '../../../catalog/schema.ts';
-import { isAmountField, moneyInUrl } from '../../../models/money/index.ts';
+import { advisedMs, type DeadlineFacts, type Precondition } from '../../../catalog/index.ts';
+import { callersOf, functionOf } from '../../../link/callgraph/index.ts';
+import { argumentId } from '../../../link/ir/index.ts';
 import type { SpecialCall } from '../../../link/program-facts.ts';
-import { operationsByCallers } from '../../../models/parameter-callees.ts';
-import { purposeOf } from '../../../models/side-effects/requests/purpose.ts';
-import { sideEffectOf } from '../../../models/side-effects/side-effect.ts';
-import { isPayment } from '../../../models/side-effects/value-movement.ts';
-import type { CallRef } from '../../../link/values/abstract.ts';
-import { argumentsFrom } from '../../../link/values/arguments.ts';
-import { lookUpOption } from '../../../models/written-options.ts';
-import { callees, libraryCalleeOf } from '../../../link/values/callee.ts';
-import type { Program } from '../../../link/values/program.ts';
-import { callersOf, functionOf } from '../../../link/callgraph/callers.ts';
-import { addressText } from '../../../models/side-effects/requests/safe-posts.ts';
+import { argumentsFrom, callees, libraryCalleeOf, type CallRef, type Program } from '../../../link/values/index.ts';
+import { isAmountField, moneyInUrl } from '../../../models/money/index.ts';
+import { addressText, isPayment, purposeOf, sideEffectOf } from '../../../models/side-effects/index.ts';
+import { lookUpOption, operationsByCallers } from '../../../models/summaries/index.ts';
 import { isRemote } from '../model/callees.ts';
 import { adviceAt } from './advice.ts';
 import { violatedByCall } from './long-calls.ts';

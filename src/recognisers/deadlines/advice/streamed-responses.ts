@@ -1,7 +1,6 @@
 /** Recognises responses that are consumed as a stream. A timeout for the whole request would cut off a long, healthy transfer. */
-import type { CallEvent, ValueId } from '../../../extract/file-facts.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import { defineLocalQuery } from '../../../link/query/query.ts';
+import type { CallEvent, FileUnit, ValueId } from '../../../link/ir/index.ts';
+import { defineLocalQuery } from '../../../link/query/index.ts';
 import { isResponseOf } from '../clients/proxied-requests.ts';
 
 const STREAM_METHODS = new Set(['pipe', 'pipeTo', 'pipeThrough', 'getReader']);

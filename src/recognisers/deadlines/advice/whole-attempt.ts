@@ -1,11 +1,8 @@
 /** Advice for partial timeouts, which limit only connecting, waiting for headers or idling. A slow response can outlast them. */
-import { ORDINARY_MS, timerRace } from '../../../catalog/index.ts';
-import type { Coverage, DeadlineFacts } from '../../../catalog/schema.ts';
-import { versionSatisfies } from '../../../link/bind/version-range.ts';
+import { ORDINARY_MS, timerRace, type Coverage, type DeadlineFacts } from '../../../catalog/index.ts';
+import { versionSatisfies } from '../../../link/bind/index.ts';
 import type { Deadline, DeadlineSite } from '../../../link/program-facts.ts';
-import type { CallRef } from '../../../link/values/abstract.ts';
-import { lastSegment } from '../../../link/values/name.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { lastSegment, type CallRef, type Program } from '../../../link/values/index.ts';
 import { adviceAt } from './advice.ts';
 
 export const PARTIAL_COVERAGES: ReadonlySet<Coverage> = new Set(['connect', 'headers', 'idle']);

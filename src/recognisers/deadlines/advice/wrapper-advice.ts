@@ -1,11 +1,9 @@
 /** Words the advice for a caller of a wrapper, naming the argument that takes the timeout. */
-import { advisedMs, withDuration } from '../../../catalog/index.ts';
-import type { Advice } from '../../../catalog/schema.ts';
-import { SIGNAL_WORD } from '../../../link/heuristics/deadline-names.ts';
-import { enclosing } from '../../../link/ir/enclosing.ts';
-import { contains } from '../../../link/ir/span.ts';
+import { advisedMs, withDuration, type Advice } from '../../../catalog/index.ts';
+import { SIGNAL_WORD } from '../../../link/heuristics/index.ts';
+import { contains, enclosing } from '../../../link/ir/index.ts';
 import type { Remedy } from '../../../link/program-facts.ts';
-import type { Program } from '../../../link/values/program.ts';
+import type { Program } from '../../../link/values/index.ts';
 import type { Forwarded } from '../wrappers/forwarding.ts';
 import type { WrappedCall } from '../wrappers/wrapped-calls.ts';
 import { isCaught, repeatedCode } from './abandoned-writes.ts';

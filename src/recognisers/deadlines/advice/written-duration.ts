@@ -1,13 +1,10 @@
 /** Finds the duration that the author wrote in an option which the library ignores, so that the advice can keep it. */
 import { distance } from 'fastest-levenshtein';
 import type { DeadlineFacts, DeadlineOption } from '../../../catalog/schema.ts';
-import { unitOfName, withoutUnit } from '../../../link/heuristics/time-units.ts';
+import { unitOfName, withoutUnit } from '../../../link/heuristics/index.ts';
 import type { NewOption, Remedy, WrittenDuration } from '../../../link/program-facts.ts';
-import { isDisablingValue, type Abstract, type CallRef } from '../../../link/values/abstract.ts';
-import { optionsIncludingUnresolved } from '../../../link/values/arguments.ts';
-import { libraryCalleeOf } from '../../../link/values/callee.ts';
-import { optionAt } from '../../../link/values/option-path.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { isDisablingValue, libraryCalleeOf, optionAt, optionsIncludingUnresolved } from '../../../link/values/index.ts';
+import type { Abstract, CallRef, Program } from '../../../link/values/index.ts';
 import { withChanges } from './remedy.ts';
 import { traitsOf } from './request-traits.ts';
 

@@ -3,18 +3,12 @@
  * component and its server-side loader.
  */
 import { webFrameworks } from '../../../catalog/index.ts';
-import type { CallEvent, FunctionFacts, FunctionId, Span, Value, ValueId } from '../../../extract/file-facts.ts';
-import { callsTo } from '../../../link/callgraph/search.ts';
-import { COMPONENT_HOOK } from '../../../link/heuristics/framework-hooks.ts';
-import { enclosing } from '../../../link/ir/enclosing.ts';
-import { deadCodeSpans } from '../../../link/ir/never-run.ts';
-import { rootOf } from '../../../link/ir/operands.ts';
-import { contains } from '../../../link/ir/span.ts';
-import { locate, type FileUnit } from '../../../link/ir/unit.ts';
+import { callsTo } from '../../../link/callgraph/index.ts';
+import { COMPONENT_HOOK } from '../../../link/heuristics/index.ts';
+import { contains, deadCodeSpans, enclosing, locate, rootOf } from '../../../link/ir/index.ts';
+import type { CallEvent, FileUnit, FunctionFacts, FunctionId, Span, Value, ValueId } from '../../../link/ir/index.ts';
 import type { Location } from '../../../link/program-facts.ts';
-import type { CallRef } from '../../../link/values/abstract.ts';
-import { callees } from '../../../link/values/callee.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { callees, type CallRef, type Program } from '../../../link/values/index.ts';
 import { isSpanInFunction } from '../model/syntax.ts';
 import { wrappedCallsAt } from '../wrappers/wrapped-calls.ts';
 import { isBrowserRequest } from './requests.ts';

@@ -1,12 +1,9 @@
 /** Recognises requests that only make sense in a browser: they use a relative URL, or ask for the browser's cookies. */
 import type { OptionPositions } from '../../../catalog/schema.ts';
-import { membersAsWritten } from '../../../link/ir/written-members.ts';
-import { fileEntries } from '../../../models/entries/file-routes.ts';
-import { possibleValuesOf, unknown, type Abstract, type CallRef } from '../../../link/values/abstract.ts';
-import { argument, optionsArgument } from '../../../link/values/arguments.ts';
-import type { OperationCallee } from '../../../link/values/callee.ts';
-import type { Program } from '../../../link/values/program.ts';
-import { knownPrefix } from '../../../link/values/text-prefix.ts';
+import { membersAsWritten } from '../../../link/ir/index.ts';
+import { argument, knownPrefix, optionsArgument, possibleValuesOf, unknown } from '../../../link/values/index.ts';
+import type { Abstract, CallRef, OperationCallee, Program } from '../../../link/values/index.ts';
+import { fileEntries } from '../../../models/entries/index.ts';
 import { isSpanInFunction } from '../model/syntax.ts';
 import { assignedDefaults, hasInterceptor } from '../options/defaults.ts';
 import { importsServerModule, isReachedByHandler } from './server-evidence.ts';

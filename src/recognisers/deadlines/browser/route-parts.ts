@@ -1,10 +1,7 @@
 /** Finds the browser code in a route file that also has loaders, actions or server functions. */
 import { mixedRouteExports, serverConventions, webFrameworks } from '../../../catalog/index.ts';
-import { argumentIds } from '../../../link/ir/calls.ts';
-import type { FunctionFacts, Span, ValueId } from '../../../extract/file-facts.ts';
-import { OBJECT, operands, type Edges } from '../../../link/ir/operands.ts';
-import { contains } from '../../../link/ir/span.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
+import { argumentIds, contains, OBJECT, operands } from '../../../link/ir/index.ts';
+import type { Edges, FileUnit, FunctionFacts, Span, ValueId } from '../../../link/ir/index.ts';
 
 const SERVER_CALLS = serverConventions.flatMap(({ calls }) => calls ?? []).filter(({ scope }) => scope === 'call');
 const STORED: Edges = [...OBJECT, 'array', 'choice', 'member', 'fallback'];

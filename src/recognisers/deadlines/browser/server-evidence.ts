@@ -1,17 +1,12 @@
 /** Signs that a request runs on a server, although it has a browser's cookie option. */
 import { NODE_ONLY_MODULES } from '../../../base/node-only-modules.ts';
 import { webFrameworks } from '../../../catalog/index.ts';
-import type { FunctionFacts } from '../../../extract/file-facts.ts';
-import { builtinModule } from '../../../link/bind/builtin.ts';
-import { factsOf, unitsInScope, type FunctionRef } from '../../../link/callgraph/callers.ts';
-import { transitiveCallers } from '../../../link/callgraph/traverse.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import { limits } from '../../../link/query/limits.ts';
-import { defineQuery, programOrFile } from '../../../link/query/query.ts';
-import { entriesIn } from '../../../models/entries/entries.ts';
-import type { CallRef } from '../../../link/values/abstract.ts';
-import type { Program } from '../../../link/values/program.ts';
-import { bareSpecifier } from '../../../link/values/url-imports.ts';
+import { builtinModule } from '../../../link/bind/index.ts';
+import { factsOf, transitiveCallers, unitsInScope, type FunctionRef } from '../../../link/callgraph/index.ts';
+import type { FileUnit, FunctionFacts } from '../../../link/ir/index.ts';
+import { defineQuery, limits, programOrFile } from '../../../link/query/index.ts';
+import { bareSpecifier, type CallRef, type Program } from '../../../link/values/index.ts';
+import { entriesIn } from '../../../models/entries/index.ts';
 import { usesOfClient } from '../clients/uses.ts';
 
 const SERVER_ONLY_CATEGORIES: ReadonlySet<string> = new Set(['database', 'queue', 'broker', 'cache', 'lock']);

@@ -3,13 +3,8 @@
  * on the adopted client, which owns the socket.
  */
 import type { ClientOperation } from '../../../catalog/schema.ts';
-import { possibleValuesOf, type Abstract, type CallRef } from '../../../link/values/abstract.ts';
-import { argument } from '../../../link/values/arguments.ts';
-import type { OperationCallee } from '../../../link/values/callee.ts';
-import { isNamedAsScalar } from '../../../link/values/name.ts';
-import { creationOptions, optionAt } from '../../../link/values/option-path.ts';
-import { isPlainParameter } from '../../../link/values/plain-type.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { argument, creationOptions, isNamedAsScalar, isPlainParameter, optionAt, possibleValuesOf } from '../../../link/values/index.ts';
+import type { Abstract, CallRef, OperationCallee, Program } from '../../../link/values/index.ts';
 
 /** Where the library accepts the other client. */
 type AdoptedPosition = NonNullable<ClientOperation['adopts']>;

@@ -1,10 +1,8 @@
 /** Decides which timeout applies to one remote call. */
 import type { DeadlineFacts } from '../../../catalog/schema.ts';
-import { chainedCalls } from '../../../link/ir/chained-calls.ts';
-import { absent, choose, possibleValuesOf, type Abstract, type CallRef } from '../../../link/values/abstract.ts';
-import { argument, optionsIncludingUnresolved } from '../../../link/values/arguments.ts';
-import { creationOptions } from '../../../link/values/option-path.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { chainedCalls } from '../../../link/ir/index.ts';
+import { absent, argument, choose, creationOptions, optionsIncludingUnresolved, possibleValuesOf } from '../../../link/values/index.ts';
+import type { Abstract, CallRef, Program } from '../../../link/values/index.ts';
 import { deadlineFacts, type RemoteCallee } from '../model/callees.ts';
 import { clientOf, type Client } from '../model/client.ts';
 import { absentOutcome, strongest, withInherited, type Outcome } from '../model/outcome.ts';

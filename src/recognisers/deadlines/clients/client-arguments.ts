@@ -1,13 +1,9 @@
 /** Finds the clients of a request that takes its client as an argument: `getPeers({ lnd })`. */
 import type { LibraryFacts } from '../../../catalog/schema.ts';
-import { callersOf, functionOf, unitsInScope } from '../../../link/callgraph/callers.ts';
-import { operationsIn } from '../../../link/callgraph/search.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import { defineQuery, programOrFile } from '../../../link/query/query.ts';
-import { absent, possibleValuesOf, type CallRef } from '../../../link/values/abstract.ts';
-import { argument } from '../../../link/values/arguments.ts';
-import { optionAt } from '../../../link/values/option-path.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { callersOf, functionOf, operationsIn, unitsInScope } from '../../../link/callgraph/index.ts';
+import type { FileUnit } from '../../../link/ir/index.ts';
+import { defineQuery, programOrFile } from '../../../link/query/index.ts';
+import { absent, argument, optionAt, possibleValuesOf, type CallRef, type Program } from '../../../link/values/index.ts';
 import type { RemoteCallee } from '../model/callees.ts';
 import { clientCreatedAt, clientOf, type Client } from '../model/client.ts';
 

@@ -1,10 +1,7 @@
 /** Decides which timeout a client applies to all its calls. */
-import { fetchDispatcher } from '../../../catalog/index.ts';
-import type { ClientOperation, DeadlineFacts, ValueOperation } from '../../../catalog/schema.ts';
-import { possibleValuesOf, type Abstract, type LibraryValue } from '../../../link/values/abstract.ts';
-import { optionsIncludingUnresolved } from '../../../link/values/arguments.ts';
-import { creationOptions, optionAt } from '../../../link/values/option-path.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { fetchDispatcher, type ClientOperation, type DeadlineFacts, type ValueOperation } from '../../../catalog/index.ts';
+import { creationOptions, optionAt, optionsIncludingUnresolved, possibleValuesOf } from '../../../link/values/index.ts';
+import type { Abstract, LibraryValue, Program } from '../../../link/values/index.ts';
 import { clientOf, creatorOf, transportClientOf, type Client } from '../model/client.ts';
 import { absentOutcome, strongest, withInherited, type Outcome } from '../model/outcome.ts';
 import { urlOutcomes } from '../options/connection-url.ts';

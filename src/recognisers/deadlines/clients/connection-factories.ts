@@ -2,13 +2,9 @@
  * Finds the role of each connection that a factory returns. Bull calls `createClient(type)` with `'client'`, `'subscriber'` or
  * `'bclient'`, and only some of those roles may have a command timeout.
  */
-import type { Block, SwitchRegion, ValueId } from '../../../extract/file-facts.ts';
-import { factsOf } from '../../../link/callgraph/callers.ts';
-import { equalitiesOf } from '../../../link/ir/equalities.ts';
-import { innerBlocks, isRegion } from '../../../link/ir/regions.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import { possibleValuesOf, type CallRef, type FunctionValue } from '../../../link/values/abstract.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { factsOf } from '../../../link/callgraph/index.ts';
+import { equalitiesOf, innerBlocks, isRegion, type Block, type FileUnit, type SwitchRegion, type ValueId } from '../../../link/ir/index.ts';
+import { possibleValuesOf, type CallRef, type FunctionValue, type Program } from '../../../link/values/index.ts';
 
 type Roles = readonly string[];
 

@@ -1,13 +1,9 @@
 /** Recognises connections that the code holds itself. A query that timed out keeps such a connection busy until it is discarded. */
 import type { DeadlineFacts } from '../../../catalog/schema.ts';
-import { unitsInScope } from '../../../link/callgraph/callers.ts';
-import { methodCalls } from '../../../link/ir/calls.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import type { CallEvent } from '../../../extract/file-facts.ts';
-import { defineQuery, programOrFile } from '../../../link/query/query.ts';
-import { possibleValuesOf, type CallRef } from '../../../link/values/abstract.ts';
-import { libraryCalleeOf } from '../../../link/values/callee.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { unitsInScope } from '../../../link/callgraph/index.ts';
+import { methodCalls, type CallEvent, type FileUnit } from '../../../link/ir/index.ts';
+import { defineQuery, programOrFile } from '../../../link/query/index.ts';
+import { libraryCalleeOf, possibleValuesOf, type CallRef, type Program } from '../../../link/values/index.ts';
 
 /** `pool.getConnection()`, `createConnection(…)`. */
 export function returnsSingleConnection(program: Program, ref: CallRef): boolean {

@@ -1,9 +1,7 @@
 /** Recognises a body that is read after the library's own timers have stopped: `(await ky(url)).json()`. */
-import { responses } from '../../../catalog/index.ts';
-import type { DeadlineFacts } from '../../../catalog/schema.ts';
+import { responses, type DeadlineFacts } from '../../../catalog/index.ts';
 import { flowsTo } from '../../../link/dataflow/index.ts';
-import type { CallRef } from '../../../link/values/abstract.ts';
-import type { Program } from '../../../link/values/program.ts';
+import type { CallRef, Program } from '../../../link/values/index.ts';
 import type { Outcome } from '../model/outcome.ts';
 
 /** Whether the code awaits the response and then reads its body, in a library where that escapes the timeout. */

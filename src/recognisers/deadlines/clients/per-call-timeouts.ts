@@ -1,11 +1,9 @@
 /** Checks whether the calls on a client have their own timeouts. If all of them do, the client needs none. */
 import type { DeadlineOption } from '../../../catalog/schema.ts';
-import { literalProperties } from '../../../link/ir/literals.ts';
+import { literalProperties } from '../../../link/ir/index.ts';
 import type { Deadline } from '../../../link/program-facts.ts';
-import { possibleValuesOf, type Abstract, type CallRef } from '../../../link/values/abstract.ts';
-import { optionsIncludingUnresolved } from '../../../link/values/arguments.ts';
-import { creationOptions, optionAt } from '../../../link/values/option-path.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { creationOptions, optionAt, optionsIncludingUnresolved, possibleValuesOf } from '../../../link/values/index.ts';
+import type { Abstract, CallRef, Program } from '../../../link/values/index.ts';
 import { deadlineFacts, type RemoteCallee } from '../model/callees.ts';
 import type { Client } from '../model/client.ts';
 import { onlyForwards } from '../options/injected-fetch.ts';

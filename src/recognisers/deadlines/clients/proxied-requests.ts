@@ -1,10 +1,8 @@
 /** Recognises requests that a proxy streams through. The original client decides how long they take, and a timeout would cut them off. */
-import type { CallEvent, Value, ValueId } from '../../../extract/file-facts.ts';
 import { flowsFrom } from '../../../link/dataflow/index.ts';
-import { argumentId, methodCalls } from '../../../link/ir/calls.ts';
-import { literalProperties } from '../../../link/ir/literals.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import { defineLocalQuery } from '../../../link/query/query.ts';
+import { argumentId, literalProperties, methodCalls } from '../../../link/ir/index.ts';
+import type { CallEvent, FileUnit, Value, ValueId } from '../../../link/ir/index.ts';
+import { defineLocalQuery } from '../../../link/query/index.ts';
 
 /** Whether the call forwards an incoming request or its body, or its response body is streamed back. */
 export function isProxiedRequest(unit: FileUnit, call: CallEvent): boolean {

@@ -1,19 +1,12 @@
 /** Decides which clients can be the receiver of a call that the evaluator traced to none. */
-import type { ValueId } from '../../../extract/file-facts.ts';
-import { isAmong } from '../../../link/ir/missing-ids.ts';
-import { callersOf, unitsMentioning } from '../../../link/callgraph/callers.ts';
+import { callersOf, unitsMentioning } from '../../../link/callgraph/index.ts';
 import { forwardSlice } from '../../../link/dataflow/index.ts';
-import { callsIncludingCallbacks } from '../../../link/ir/calls.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import type { Use } from '../../../link/ir/uses.ts';
-import { defineQuery } from '../../../link/query/query.ts';
-import { absent, possibleValuesOf, type Abstract, type CallRef } from '../../../link/values/abstract.ts';
-import { argument } from '../../../link/values/arguments.ts';
-import { callees } from '../../../link/values/callee.ts';
-import type { Program } from '../../../link/values/program.ts';
-import { variableNamesOf } from '../../../link/values/words.ts';
-import { isAssignedToMember } from '../model/syntax.ts';
+import { callsIncludingCallbacks, isAmong, type FileUnit, type Use, type ValueId } from '../../../link/ir/index.ts';
+import { defineQuery } from '../../../link/query/index.ts';
+import { absent, argument, callees, possibleValuesOf, variableNamesOf } from '../../../link/values/index.ts';
+import type { Abstract, CallRef, Program } from '../../../link/values/index.ts';
 import { clientOf, type Client } from '../model/client.ts';
+import { isAssignedToMember } from '../model/syntax.ts';
 
 /** The clients that are passed for `client` in `(client: AxiosInstance) => client.get(url)`. Empty unless all of them are known. */
 export function passedReceivers(program: Program, { unit, call }: CallRef): readonly Client[] {

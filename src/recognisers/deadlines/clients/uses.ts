@@ -1,21 +1,12 @@
 /** Finds the uses of each client: the requests on it, and the constructions that adopt it. */
 import type { ValueOperation } from '../../../catalog/schema.ts';
-import type { CallEvent, ValueId } from '../../../extract/file-facts.ts';
-import { callersOf, unitsInScope } from '../../../link/callgraph/callers.ts';
-import { callsTo, operationsIn } from '../../../link/callgraph/search.ts';
-import { returnsOf } from '../../../link/ir/exits.ts';
-import { contains } from '../../../link/ir/span.ts';
-import { append } from '../../../link/ir/group-by.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import { defineQuery, programOrFile } from '../../../link/query/query.ts';
-import { LISTEN_OR_UNLISTEN } from '../../../link/sql/sessions.ts';
-import { operationsByCallers } from '../../../models/parameter-callees.ts';
-import { absent, possibleValuesOf, type CallRef, type Frame, type LibraryValue } from '../../../link/values/abstract.ts';
-import { argument } from '../../../link/values/arguments.ts';
-import { callees, type OperationCallee } from '../../../link/values/callee.ts';
-import { sqlText } from '../../../link/values/effect.ts';
-import { creationOptions, optionAt } from '../../../link/values/option-path.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { callersOf, callsTo, operationsIn, unitsInScope } from '../../../link/callgraph/index.ts';
+import { append, contains, returnsOf, type CallEvent, type FileUnit, type ValueId } from '../../../link/ir/index.ts';
+import { defineQuery, programOrFile } from '../../../link/query/index.ts';
+import { LISTEN_OR_UNLISTEN } from '../../../link/sql/index.ts';
+import { absent, argument, callees, creationOptions, optionAt, possibleValuesOf, sqlText } from '../../../link/values/index.ts';
+import type { CallRef, Frame, LibraryValue, OperationCallee, Program } from '../../../link/values/index.ts';
+import { operationsByCallers } from '../../../models/summaries/index.ts';
 import { deadlineFacts, isRemote, type RemoteCallee } from '../model/callees.ts';
 import { clientCreatedAt, clientOf, transportClientOf, type Client } from '../model/client.ts';
 import { adoptedClients, adoptedValue } from './adoption.ts';

@@ -3,16 +3,11 @@
  * timeout would interrupt the worker's blocking reads.
  */
 import type { Operation } from '../../../catalog/schema.ts';
-import { argumentIds } from '../../../link/ir/calls.ts';
-import { callersOf, factsOf, functionOf, type CallEdge, type FunctionRef } from '../../../link/callgraph/callers.ts';
-import { someCaller } from '../../../link/callgraph/traverse.ts';
+import { callersOf, factsOf, functionOf, someCaller, type CallEdge, type FunctionRef } from '../../../link/callgraph/index.ts';
 import { flowsFrom } from '../../../link/dataflow/index.ts';
-import { CONTENTS, EXPRESSION } from '../../../link/ir/operands.ts';
-import { possibleValuesOf, type CallRef } from '../../../link/values/abstract.ts';
-import { meetsCatalogCondition } from '../../../link/values/callee.ts';
-import { constructionsOf } from '../../../link/values/constructions.ts';
-import { creationOptions, optionAt } from '../../../link/values/option-path.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { argumentIds, CONTENTS, EXPRESSION } from '../../../link/ir/index.ts';
+import { constructionsOf, creationOptions, meetsCatalogCondition, optionAt, possibleValuesOf } from '../../../link/values/index.ts';
+import type { CallRef, Program } from '../../../link/values/index.ts';
 
 interface Connection {
   readonly creation: CallRef;

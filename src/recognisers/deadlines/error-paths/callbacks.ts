@@ -1,18 +1,12 @@
 /** What an error-first callback or an `error` listener does with the error. */
-import type { Block, FunctionFacts, Node, ValueId } from '../../../extract/file-facts.ts';
-import { callersOf, factsOf } from '../../../link/callgraph/callers.ts';
+import { callersOf, factsOf } from '../../../link/callgraph/index.ts';
 import { flowsFrom } from '../../../link/dataflow/index.ts';
-import { isExit } from '../../../link/ir/exits.ts';
-import { truthThatEntersThen } from '../../../link/ir/guards.ts';
-import { literalAt } from '../../../link/ir/literals.ts';
-import { nodesIn } from '../../../link/ir/nodes.ts';
-import { EXPRESSION, OBJECT } from '../../../link/ir/operands.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import { usesIn } from '../../../link/ir/uses.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { EXPRESSION, isExit, literalAt, nodesIn, OBJECT, truthThatEntersThen, usesIn } from '../../../link/ir/index.ts';
+import type { Block, FileUnit, FunctionFacts, Node, ValueId } from '../../../link/ir/index.ts';
+import type { Program } from '../../../link/values/index.ts';
 import { hazardAt } from '../model/hazard.ts';
 import { skippedCleanup } from './cleanup.ts';
-import { stepsOfPromiseSettler, stepsOfHandler } from './handlers.ts';
+import { stepsOfHandler, stepsOfPromiseSettler } from './handlers.ts';
 import type { ErrorCarrier, Step } from './model.ts';
 
 export function stepsOfCallback(program: Program, carrier: ErrorCarrier): readonly Step[] {

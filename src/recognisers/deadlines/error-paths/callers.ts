@@ -1,18 +1,10 @@
 /** Whether a failure of a call stays within one request or job. Only the callers decide that, whatever catches the error. */
-import type { FunctionFacts, LoopRegion, ValueId } from '../../../extract/file-facts.ts';
-import { factsOf, functionOf, unitsCalling } from '../../../link/callgraph/callers.ts';
-import { isFileLocal } from '../../../link/callgraph/file-local.ts';
+import { factsOf, functionOf, isFileLocal, unitsCalling } from '../../../link/callgraph/index.ts';
 import { flowsFrom, search } from '../../../link/dataflow/index.ts';
-import { enclosing, enclosingTries } from '../../../link/ir/enclosing.ts';
-import { functionLiteral } from '../../../link/ir/literals.ts';
-import { EXPRESSION } from '../../../link/ir/operands.ts';
-import { contains } from '../../../link/ir/span.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import { limits } from '../../../link/query/limits.ts';
-import { defineQuery, programOrFile } from '../../../link/query/query.ts';
-import type { CallRef } from '../../../link/values/abstract.ts';
-import { callees, type Callee } from '../../../link/values/callee.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { contains, enclosing, enclosingTries, EXPRESSION, functionLiteral } from '../../../link/ir/index.ts';
+import type { FileUnit, FunctionFacts, LoopRegion, ValueId } from '../../../link/ir/index.ts';
+import { defineQuery, limits, programOrFile } from '../../../link/query/index.ts';
+import { callees, type Callee, type CallRef, type Program } from '../../../link/values/index.ts';
 import { mayBeStartUpRoot } from '../../../models/start-up/index.ts';
 import { hazardAt, type Hazard } from '../model/hazard.ts';
 import { isUnreferencedExport, usesOfFunction, type Host } from './function-uses.ts';

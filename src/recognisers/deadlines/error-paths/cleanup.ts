@@ -1,17 +1,20 @@
 /** Whether an error skips a release, or leaves an outer variable in the state that it has while the call runs. */
-import type { FunctionFacts, Node, ValueId, WriteEvent } from '../../../extract/file-facts.ts';
-import { isReleaseName } from '../../../link/heuristics/lock-releases.ts';
-import { enclosuresOf, isCatchClause, isFinallyBlock, isTryBlock } from '../../../link/ir/enclosing.ts';
-import { exitsOf } from '../../../link/ir/exits.ts';
-import { literalAt } from '../../../link/ir/literals.ts';
-import { nodesIn } from '../../../link/ir/nodes.ts';
-import { rootOf } from '../../../link/ir/operands.ts';
-import { endsAfter, contains } from '../../../link/ir/span.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import { getOrCreate } from '../../../link/query/get-or-create.ts';
-import { defineQuery } from '../../../link/query/query.ts';
-import { calleeText, valueName } from '../../../link/values/name.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { isReleaseName } from '../../../link/heuristics/index.ts';
+import {
+  contains,
+  enclosuresOf,
+  endsAfter,
+  exitsOf,
+  isCatchClause,
+  isFinallyBlock,
+  isTryBlock,
+  literalAt,
+  nodesIn,
+  rootOf,
+} from '../../../link/ir/index.ts';
+import type { FileUnit, FunctionFacts, Node, ValueId, WriteEvent } from '../../../link/ir/index.ts';
+import { defineQuery, getOrCreate } from '../../../link/query/index.ts';
+import { calleeText, valueName, type Program } from '../../../link/values/index.ts';
 import { hazardAt, type Hazard } from '../model/hazard.ts';
 
 /**

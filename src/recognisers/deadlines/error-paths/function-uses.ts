@@ -1,19 +1,12 @@
 /** Every way in which a function may come to run: its calls, the calls that receive it, and the entry points that it handles. */
-import type { ClassFacts, FunctionFacts, ValueId } from '../../../extract/file-facts.ts';
-import { callersByName, callersOf, defineUnitSearch, factsOf, unitsInScope } from '../../../link/callgraph/callers.ts';
-import { isFileLocal } from '../../../link/callgraph/file-local.ts';
+import { callersByName, callersOf, defineUnitSearch, factsOf, isFileLocal, unitsInScope } from '../../../link/callgraph/index.ts';
 import { forwardSlice, search } from '../../../link/dataflow/index.ts';
-import { functionLiteral, literalProperties } from '../../../link/ir/literals.ts';
-import { append } from '../../../link/ir/group-by.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import type { MemberWrite } from '../../../link/ir/file-index.ts';
-import { type Use, usesOfValue } from '../../../link/ir/uses.ts';
-import { groupBy } from '../../../link/ir/group-by.ts';
-import { defineLocalQuery, defineQuery, programOrFile } from '../../../link/query/query.ts';
-import { possibleValuesOf, type CallRef, type FunctionValue, type Ref } from '../../../link/values/abstract.ts';
-import { moduleExportsValue } from '../../../link/values/modules.ts';
-import type { Program } from '../../../link/values/program.ts';
-import { entriesIn, type Entry } from '../../../models/entries/entries.ts';
+import { append, functionLiteral, groupBy, literalProperties, usesOfValue } from '../../../link/ir/index.ts';
+import type { ClassFacts, FileUnit, FunctionFacts, MemberWrite, Use, ValueId } from '../../../link/ir/index.ts';
+import { defineLocalQuery, defineQuery, programOrFile } from '../../../link/query/index.ts';
+import { moduleExportsValue, possibleValuesOf } from '../../../link/values/index.ts';
+import type { CallRef, FunctionValue, Program, Ref } from '../../../link/values/index.ts';
+import { entriesIn, type Entry } from '../../../models/entries/index.ts';
 
 /** A call that receives the function as its argument `index`. */
 export interface Host extends CallRef {

@@ -1,13 +1,9 @@
 /** Where the rejection of a function goes: to its callers, to the calls that receive it, and to the framework that runs it. */
 import { rejectionCatchers } from '../../../catalog/index.ts';
-import type { ValueId } from '../../../extract/file-facts.ts';
-import { versionSatisfies } from '../../../link/bind/version-range.ts';
-import { factsOf } from '../../../link/callgraph/callers.ts';
-import { functionLiteral } from '../../../link/ir/literals.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import { libraryCalleeOf } from '../../../link/values/callee.ts';
-import { installedName } from '../../../link/values/installed-name.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { versionSatisfies } from '../../../link/bind/index.ts';
+import { factsOf } from '../../../link/callgraph/index.ts';
+import { functionLiteral, type FileUnit, type ValueId } from '../../../link/ir/index.ts';
+import { installedName, libraryCalleeOf, type Program } from '../../../link/values/index.ts';
 import { isStartUpRoot } from '../../../models/start-up/index.ts';
 import { hazardAt } from '../model/hazard.ts';
 import { exportNames, usesOfFunction, type Host, type Registration } from './function-uses.ts';

@@ -1,14 +1,9 @@
 /** What a `catch` or another handler does with the error. */
-import type { FunctionFacts, Node, ValueId } from '../../../extract/file-facts.ts';
-import { argumentId } from '../../../link/ir/calls.ts';
 import { flowsTo, forwardSlice } from '../../../link/dataflow/index.ts';
-import { CALLBACK_PARAMETER } from '../../../link/heuristics/callbacks.ts';
-import { enclosuresOf, isTryBlock } from '../../../link/ir/enclosing.ts';
-import { nodesIn } from '../../../link/ir/nodes.ts';
-import { isPromiseClass } from '../../../link/ir/promise.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import { calleeText, valueName } from '../../../link/values/name.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { CALLBACK_PARAMETER } from '../../../link/heuristics/index.ts';
+import { argumentId, enclosuresOf, isPromiseClass, isTryBlock, nodesIn } from '../../../link/ir/index.ts';
+import type { FileUnit, FunctionFacts, Node, ValueId } from '../../../link/ir/index.ts';
+import { calleeText, valueName, type Program } from '../../../link/values/index.ts';
 import { hazardAt } from '../model/hazard.ts';
 import { skippedCleanupAt } from './cleanup.ts';
 import { rejectionOf, type Scope, type Step } from './model.ts';

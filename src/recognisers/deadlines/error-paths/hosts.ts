@@ -1,13 +1,9 @@
 /** What a call does with a function or a promise that it receives. */
 import { isMemoiser } from '../../../catalog/index.ts';
-import type { ValueId } from '../../../extract/file-facts.ts';
-import { factsOf } from '../../../link/callgraph/callers.ts';
-import { DEFERS_CALLBACK, PROMISE_CHAIN_METHOD } from '../../../link/heuristics/callbacks.ts';
-import { rootOf } from '../../../link/ir/operands.ts';
-import { isPromiseClass } from '../../../link/ir/promise.ts';
-import type { CallRef, FunctionValue } from '../../../link/values/abstract.ts';
-import { libraryCalleeOf, projectCallees } from '../../../link/values/callee.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { factsOf } from '../../../link/callgraph/index.ts';
+import { DEFERS_CALLBACK, PROMISE_CHAIN_METHOD } from '../../../link/heuristics/index.ts';
+import { isPromiseClass, rootOf, type ValueId } from '../../../link/ir/index.ts';
+import { libraryCalleeOf, projectCallees, type CallRef, type FunctionValue, type Program } from '../../../link/values/index.ts';
 import type { Host } from './function-uses.ts';
 
 /**

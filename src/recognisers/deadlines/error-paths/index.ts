@@ -1,16 +1,10 @@
 /** Follows the error that a new timeout adds to a request, and finds where it could end the process or fail later calls. */
 import { errorEventLibraries, errorEventPackages } from '../../../catalog/index.ts';
 import { forwardSlice, lastAliasOf, search } from '../../../link/dataflow/index.ts';
-import { callsOnReceiver } from '../../../link/ir/lookups.ts';
-import { limits } from '../../../link/query/limits.ts';
-import { defineQuery } from '../../../link/query/query.ts';
-import type { CallRef } from '../../../link/values/abstract.ts';
-import { argument } from '../../../link/values/arguments.ts';
-import { libraryCalleeOf } from '../../../link/values/callee.ts';
-import { libraryRef } from '../../../link/values/effect.ts';
-import type { Program } from '../../../link/values/program.ts';
-import { endsInCallback } from '../../../models/continuation.ts';
-import { operationsByCallers } from '../../../models/parameter-callees.ts';
+import { callsOnReceiver } from '../../../link/ir/index.ts';
+import { defineQuery, limits } from '../../../link/query/index.ts';
+import { argument, libraryCalleeOf, libraryRef, type CallRef, type Program } from '../../../link/values/index.ts';
+import { endsInCallback, operationsByCallers } from '../../../models/summaries/index.ts';
 import { hazardAt, type Hazard } from '../model/hazard.ts';
 import { stepsOfCallback } from './callbacks.ts';
 import { callerHazardOf } from './callers.ts';

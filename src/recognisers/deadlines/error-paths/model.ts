@@ -1,6 +1,5 @@
 /** The nodes of the graph along which the error of a timeout travels. */
-import type { FunctionId, ValueId } from '../../../extract/file-facts.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
+import type { FileUnit, FunctionId, ValueId } from '../../../link/ir/index.ts';
 import type { Hazard } from '../model/hazard.ts';
 
 /** What an edit adds. A library's own `option` fails a call with that library's error, and a `signal` with an error of another shape. */

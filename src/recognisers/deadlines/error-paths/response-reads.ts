@@ -1,12 +1,7 @@
 /** Finds a handler that reads `error.response.status`, which throws for a timeout, since that has no response. */
-import type { Span, ValueId } from '../../../extract/file-facts.ts';
 import { flowsFrom, forwardSlice } from '../../../link/dataflow/index.ts';
-import { exitsOf } from '../../../link/ir/exits.ts';
-import { nodesIn } from '../../../link/ir/nodes.ts';
-import { EXPRESSION } from '../../../link/ir/operands.ts';
-import { contains } from '../../../link/ir/span.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { contains, exitsOf, EXPRESSION, nodesIn, type FileUnit, type Span, type ValueId } from '../../../link/ir/index.ts';
+import type { Program } from '../../../link/values/index.ts';
 import { hazardAt } from '../model/hazard.ts';
 import { parametersAt } from './hosts.ts';
 import type { ErrorCarrier, Step } from './model.ts';

@@ -1,21 +1,15 @@
 /** What the code does with a promise that rejects, or with a request that emits an error. */
-import type { AwaitEvent, CallEvent, FunctionFacts, Span, ValueId } from '../../../extract/file-facts.ts';
-import { argumentId } from '../../../link/ir/calls.ts';
-import { factsOf } from '../../../link/callgraph/callers.ts';
+import { factsOf } from '../../../link/callgraph/index.ts';
 import { forwardSlice } from '../../../link/dataflow/index.ts';
-import { ADDS_LISTENER } from '../../../link/heuristics/callbacks.ts';
-import { functionLiteral, literalAt } from '../../../link/ir/literals.ts';
-import { callsOnReceiver } from '../../../link/ir/lookups.ts';
-import { nodesIn } from '../../../link/ir/nodes.ts';
-import { isPromiseClass } from '../../../link/ir/promise.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import type { Use } from '../../../link/ir/uses.ts';
-import { defineLocalQuery } from '../../../link/query/query.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { ADDS_LISTENER } from '../../../link/heuristics/index.ts';
+import { argumentId, callsOnReceiver, functionLiteral, isPromiseClass, literalAt, nodesIn } from '../../../link/ir/index.ts';
+import type { AwaitEvent, CallEvent, FileUnit, FunctionFacts, Span, Use, ValueId } from '../../../link/ir/index.ts';
+import { defineLocalQuery } from '../../../link/query/index.ts';
+import type { Program } from '../../../link/values/index.ts';
 import { hazardAt, type Hazard } from '../model/hazard.ts';
 import { skippedCleanup } from './cleanup.ts';
 import { stepsOfArgument } from './functions.ts';
-import { stepsOfPromiseSettler, stepsOfException, stepsOfHandler } from './handlers.ts';
+import { stepsOfException, stepsOfHandler, stepsOfPromiseSettler } from './handlers.ts';
 import { rejectionOf, type ErrorCarrier, type Step } from './model.ts';
 
 const PROMISE_METHODS: readonly string[] = ['then', 'catch', 'finally'];

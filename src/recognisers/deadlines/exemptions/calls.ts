@@ -1,8 +1,7 @@
 /** Lists the reasons not to report a request that sets no timeout. */
 import type { DeadlineFacts } from '../../../catalog/schema.ts';
 import type { Deadline } from '../../../link/program-facts.ts';
-import type { CallRef } from '../../../link/values/abstract.ts';
-import type { Program } from '../../../link/values/program.ts';
+import type { CallRef, Program } from '../../../link/values/index.ts';
 import { callsOwnServer } from '../../addresses/index.ts';
 import { isProxiedRequest } from '../clients/proxied-requests.ts';
 import type { RemoteCallee } from '../model/callees.ts';

@@ -1,11 +1,11 @@
 /** Lists the reasons not to report a client that sets no timeout. */
 import type { DeadlineFacts } from '../../../catalog/schema.ts';
 import type { Deadline } from '../../../link/program-facts.ts';
-import type { Program } from '../../../link/values/program.ts';
+import type { Program } from '../../../link/values/index.ts';
 import { deadlineFromUses } from '../clients/per-call-timeouts.ts';
 import { expandAdopter, type ClientUse } from '../clients/uses.ts';
 import type { Client } from '../model/client.ts';
-import { areMethodsReplaced, isTimeoutAddedToOptions, fileSetsSessionTimeout, setIndirectly } from '../options/indirect-options.ts';
+import { areMethodsReplaced, fileSetsSessionTimeout, isTimeoutAddedToOptions, setIndirectly } from '../options/indirect-options.ts';
 import { readsTimeoutFromSettings } from '../wrappers/configuration-setters.ts';
 import { withCallerTimeouts } from '../wrappers/judged-at-callers.ts';
 import { isDevelopmentSubstitute } from './development-clients.ts';

@@ -2,17 +2,10 @@
  * Recognises a client that replaces the production client during development:
  * `isLocal ? new S3Client({ endpoint: 'http://localhost:4566' }) : new S3Client({})`. Only the production client is reported.
  */
-import type { CallEvent, Value, ValueId } from '../../../extract/file-facts.ts';
 import { flowsFrom } from '../../../link/dataflow/index.ts';
-import { DEVELOPMENT_STAGE, EMULATOR_NAME } from '../../../link/heuristics/deadline-exemptions.ts';
-import { atomsOf } from '../../../link/ir/atoms.ts';
-import { enclosing } from '../../../link/ir/enclosing.ts';
-import { literalProperties } from '../../../link/ir/literals.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import { possibleValuesOf, type Abstract, type CallRef } from '../../../link/values/abstract.ts';
-import { callees } from '../../../link/values/callee.ts';
-import type { Program } from '../../../link/values/program.ts';
-import { knownPrefix } from '../../../link/values/text-prefix.ts';
+import { DEVELOPMENT_STAGE, EMULATOR_NAME } from '../../../link/heuristics/index.ts';
+import { atomsOf, enclosing, literalProperties, type CallEvent, type FileUnit, type Value, type ValueId } from '../../../link/ir/index.ts';
+import { callees, knownPrefix, possibleValuesOf, type Abstract, type CallRef, type Program } from '../../../link/values/index.ts';
 import { clientOutcome } from '../clients/client-outcome.ts';
 import type { ClientUse } from '../clients/uses.ts';
 import { clientOf, type Client } from '../model/client.ts';

@@ -1,10 +1,6 @@
 /** Recognises requests that do not cross the network: those to a loopback address, and those for a bundled file. */
 import type { RemoteCallOperation } from '../../../catalog/schema.ts';
-import { possibleValuesOf, type CallRef } from '../../../link/values/abstract.ts';
-import { argument, argumentRef } from '../../../link/values/arguments.ts';
-import { optionAt } from '../../../link/values/option-path.ts';
-import type { Program } from '../../../link/values/program.ts';
-import { knownPrefix } from '../../../link/values/text-prefix.ts';
+import { argument, argumentRef, knownPrefix, optionAt, possibleValuesOf, type CallRef, type Program } from '../../../link/values/index.ts';
 import type { RemoteCallee } from '../model/callees.ts';
 
 const LOOPBACK = /^https?:\/\/(localhost|127\.\d{1,3}\.\d{1,3}\.\d{1,3}|\[::1\])([:/]|$)/i;

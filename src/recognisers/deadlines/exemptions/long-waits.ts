@@ -1,11 +1,9 @@
 /** Recognises a timeout that is disabled on purpose, for a subscription or a long poll. */
-import type { ValueId } from '../../../extract/file-facts.ts';
 import { flowsFrom } from '../../../link/dataflow/index.ts';
-import { LONG_WAIT_FUNCTION, LONG_WAIT_PATH, REQUEST_URL_KEY } from '../../../link/heuristics/deadline-exemptions.ts';
-import { nearestFunctionName } from '../../../link/ir/functions.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
+import { LONG_WAIT_FUNCTION, LONG_WAIT_PATH, REQUEST_URL_KEY } from '../../../link/heuristics/index.ts';
+import { nearestFunctionName, type FileUnit, type ValueId } from '../../../link/ir/index.ts';
 import type { Deadline } from '../../../link/program-facts.ts';
-import type { CallRef } from '../../../link/values/abstract.ts';
+import type { CallRef } from '../../../link/values/index.ts';
 
 /** `timeout: 0` in `subscribeToInvoice`: the deadline becomes unknown if the function's name or the URL suggests a long wait. */
 export function unknownIfIntentionalWait({ unit, call }: CallRef, deadline: Deadline): Deadline {

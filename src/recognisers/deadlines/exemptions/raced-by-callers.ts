@@ -1,17 +1,11 @@
 /** Recognises a call whose callers all apply a timeout, such as a request in `load` that only runs as `withTimeout(load(id), 5000)`. */
-import type { CallEvent, CallId, ValueId } from '../../../extract/file-facts.ts';
-import { callbackEdgeOf, callersOf, functionOf, type CallEdge, type FunctionRef } from '../../../link/callgraph/callers.ts';
-import { everyCaller } from '../../../link/callgraph/traverse.ts';
-import { RACED_TIMER, TIMEOUT_WRAPPER } from '../../../link/heuristics/deadline-names.ts';
-import { callsNamed, argumentIds } from '../../../link/ir/calls.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import { registersCallback, isWaitedFor } from '../../../models/calls/index.ts';
+import { callbackEdgeOf, callersOf, everyCaller, functionOf, type CallEdge, type FunctionRef } from '../../../link/callgraph/index.ts';
+import { RACED_TIMER, TIMEOUT_WRAPPER } from '../../../link/heuristics/index.ts';
+import { argumentIds, callsNamed, type CallEvent, type CallId, type FileUnit, type ValueId } from '../../../link/ir/index.ts';
 import type { Deadline } from '../../../link/program-facts.ts';
-import { limits } from '../../../link/query/limits.ts';
-import { defineQuery } from '../../../link/query/query.ts';
-import type { CallRef } from '../../../link/values/abstract.ts';
-import { callees } from '../../../link/values/callee.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { defineQuery, limits } from '../../../link/query/index.ts';
+import { callees, type CallRef, type Program } from '../../../link/values/index.ts';
+import { isWaitedFor, registersCallback } from '../../../models/calls/index.ts';
 import { callsAwaitedBy } from '../timers/awaited-calls.ts';
 import { boundAround, isPartlyBounded } from '../timers/bounds.ts';
 import { isPassedAsArgument } from '../wrappers/judged-at-callers.ts';

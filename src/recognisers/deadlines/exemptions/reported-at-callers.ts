@@ -1,10 +1,7 @@
 /** Recognises a request in a wrapper whose callers get the finding instead. */
-import { callersOf, type CallEdge } from '../../../link/callgraph/callers.ts';
-import { contains } from '../../../link/ir/span.ts';
-import type { CallRef } from '../../../link/values/abstract.ts';
-import { frameOfCall } from '../../../link/values/frames.ts';
-import type { Program } from '../../../link/values/program.ts';
-import { isRuledOut } from '../../../link/values/branch-reachability.ts';
+import { callersOf, type CallEdge } from '../../../link/callgraph/index.ts';
+import { contains } from '../../../link/ir/index.ts';
+import { frameOfCall, isRuledOut, type CallRef, type Program } from '../../../link/values/index.ts';
 import { leadsToBrowserRequest, nonServerSpansIn } from '../browser/parts.ts';
 import { isBrowserRequest } from '../browser/requests.ts';
 import type { RemoteCallee } from '../model/callees.ts';

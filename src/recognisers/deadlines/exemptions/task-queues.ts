@@ -1,11 +1,7 @@
 /** Recognises tasks that run in a queue with a per-task timeout: `new PQueue({ timeout })`. */
-import { operationsIn } from '../../../link/callgraph/search.ts';
-import { methodCalls } from '../../../link/ir/calls.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import type { CallRef, FunctionValue } from '../../../link/values/abstract.ts';
-import { callees } from '../../../link/values/callee.ts';
-import { creationOptions, optionAt } from '../../../link/values/option-path.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { operationsIn } from '../../../link/callgraph/index.ts';
+import { methodCalls, type FileUnit } from '../../../link/ir/index.ts';
+import { callees, creationOptions, optionAt, type CallRef, type FunctionValue, type Program } from '../../../link/values/index.ts';
 import { argumentSyntax } from '../model/syntax.ts';
 
 /** `queue.add(task)` on such a queue, or a call of a helper that adds its argument to one. */

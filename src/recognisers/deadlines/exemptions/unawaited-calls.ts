@@ -1,19 +1,13 @@
 /** Recognises requests that no code waits for. If such a request hangs, it holds a socket but blocks no caller. */
 import type { DeadlineFacts } from '../../../catalog/schema.ts';
-import type { CallEvent } from '../../../extract/file-facts.ts';
-import { callbackEdgeOf, callersOf, functionOf } from '../../../link/callgraph/callers.ts';
-import { everyCaller } from '../../../link/callgraph/traverse.ts';
-import { COMPLETION_CALLBACK } from '../../../link/heuristics/deadline-names.ts';
-import { callsOnReceiver } from '../../../link/ir/lookups.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
+import { callbackEdgeOf, callersOf, everyCaller, functionOf } from '../../../link/callgraph/index.ts';
+import { COMPLETION_CALLBACK } from '../../../link/heuristics/index.ts';
+import { callsOnReceiver, type CallEvent, type FileUnit } from '../../../link/ir/index.ts';
+import { limits } from '../../../link/query/index.ts';
+import { argument, type CallRef, type OperationCallee, type Program } from '../../../link/values/index.ts';
 import { isOutcomeConsumed, isWaitedFor } from '../../../models/calls/index.ts';
-import { limits } from '../../../link/query/limits.ts';
-import { endsInCallback } from '../../../models/continuation.ts';
-import { purposeOf } from '../../../models/side-effects/requests/purpose.ts';
-import type { CallRef } from '../../../link/values/abstract.ts';
-import { argument } from '../../../link/values/arguments.ts';
-import type { OperationCallee } from '../../../link/values/callee.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { purposeOf } from '../../../models/side-effects/index.ts';
+import { endsInCallback } from '../../../models/summaries/index.ts';
 import { isLog } from '../../errors/index.ts';
 import type { RemoteCallee } from '../model/callees.ts';
 import { argumentSyntax, callsInCallback } from '../model/syntax.ts';

@@ -1,13 +1,9 @@
 /** Recognises uncatalogued signal, timeout and transport options, on libraries for which the catalog has no safe timeout option. */
-import { unlistedOptions } from '../../../catalog/index.ts';
-import type { DeadlineFacts } from '../../../catalog/schema.ts';
-import type { ValueId } from '../../../extract/file-facts.ts';
-import { methodCalls } from '../../../link/ir/calls.ts';
+import { unlistedOptions, type DeadlineFacts } from '../../../catalog/index.ts';
+import { methodCalls, type ValueId } from '../../../link/ir/index.ts';
 import type { Deadline } from '../../../link/program-facts.ts';
-import { possibleValuesOf, type Abstract, type CallRef } from '../../../link/values/abstract.ts';
-import { argumentsFrom } from '../../../link/values/arguments.ts';
-import type { Program } from '../../../link/values/program.ts';
-import { lookUpOption } from '../../../models/written-options.ts';
+import { argumentsFrom, possibleValuesOf, type Abstract, type CallRef, type Program } from '../../../link/values/index.ts';
+import { lookUpOption } from '../../../models/summaries/index.ts';
 import { adviceAt } from '../advice/advice.ts';
 import type { ClientUse } from '../clients/uses.ts';
 

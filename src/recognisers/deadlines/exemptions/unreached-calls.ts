@@ -1,11 +1,8 @@
 /** Recognises calls on a branch that the arguments of every known caller rule out. */
-import { callersOf } from '../../../link/callgraph/callers.ts';
-import { functionAndParents } from '../../../link/ir/functions.ts';
+import { callersOf } from '../../../link/callgraph/index.ts';
+import { functionAndParents } from '../../../link/ir/index.ts';
 import type { Deadline } from '../../../link/program-facts.ts';
-import type { CallRef } from '../../../link/values/abstract.ts';
-import { frameOfCall } from '../../../link/values/frames.ts';
-import type { Program } from '../../../link/values/program.ts';
-import { isSkippedFallback, isRuledOut } from '../../../link/values/branch-reachability.ts';
+import { frameOfCall, isRuledOut, isSkippedFallback, type CallRef, type Program } from '../../../link/values/index.ts';
 
 /** The deadline of a call that no known caller reaches. It is unknown, because a caller outside the analysed code may reach it. */
 export const unreachedByCallers: Deadline = { kind: 'unknown', reason: 'no known caller reaches this call', seen: 'importer-exempts' };

@@ -1,7 +1,7 @@
 /** Decides whether the known calls on a client may be only some of its calls. */
 import { forwardSlice } from '../../../link/dataflow/index.ts';
 import type { Deadline } from '../../../link/program-facts.ts';
-import type { Program } from '../../../link/values/program.ts';
+import type { Program } from '../../../link/values/index.ts';
 import { untracedRequests, type ClientUse } from '../clients/uses.ts';
 import type { Client } from '../model/client.ts';
 import { isExportedOrStored } from './unused-clients.ts';

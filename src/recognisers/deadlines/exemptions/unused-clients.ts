@@ -1,20 +1,13 @@
 /** Recognises clients that never send a request, and therefore need no timeout. */
-import { clientHolders } from '../../../catalog/index.ts';
-import type { ClientOperation } from '../../../catalog/schema.ts';
-import type { CallEvent, Value, ValueId } from '../../../extract/file-facts.ts';
-import { allUnits, unitsInScope } from '../../../link/callgraph/callers.ts';
-import { operationsIn } from '../../../link/callgraph/search.ts';
+import { clientHolders, type ClientOperation } from '../../../catalog/index.ts';
+import { allUnits, operationsIn, unitsInScope } from '../../../link/callgraph/index.ts';
 import { forwardSlice } from '../../../link/dataflow/index.ts';
-import { CONNECTION_LIFECYCLE_METHOD } from '../../../link/heuristics/deadline-exemptions.ts';
-import { methodCalls } from '../../../link/ir/calls.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import { usesIn, usesOfValue } from '../../../link/ir/uses.ts';
-import { defineQuery, programOrFile } from '../../../link/query/query.ts';
-import { possibleValuesOf, type Abstract, type CallRef, type LibraryValue } from '../../../link/values/abstract.ts';
-import { argument } from '../../../link/values/arguments.ts';
-import { exportNamed } from '../../../link/values/imported-name.ts';
-import type { Program } from '../../../link/values/program.ts';
-import { isWholeNestApplication } from '../../../models/nest-application.ts';
+import { CONNECTION_LIFECYCLE_METHOD } from '../../../link/heuristics/index.ts';
+import { methodCalls, usesIn, usesOfValue, type CallEvent, type FileUnit, type Value, type ValueId } from '../../../link/ir/index.ts';
+import { defineQuery, programOrFile } from '../../../link/query/index.ts';
+import { argument, exportNamed, possibleValuesOf } from '../../../link/values/index.ts';
+import type { Abstract, CallRef, LibraryValue, Program } from '../../../link/values/index.ts';
+import { isWholeNestApplication } from '../../../models/summaries/index.ts';
 import type { Client } from '../model/client.ts';
 import { fieldHolding, isAssignedToMember } from '../model/syntax.ts';
 

@@ -1,19 +1,11 @@
 /** Recognises watchdogs: timers that end a hanging call by exiting the process or by closing its connection. */
-import type { CallEvent, FunctionId } from '../../../extract/file-facts.ts';
-import { isBefore, startsBefore } from '../../../link/ir/span.ts';
-import { callersOf, functionOf, unitsMentioning, type CallEdge, type FunctionRef } from '../../../link/callgraph/callers.ts';
-import { everyCaller } from '../../../link/callgraph/traverse.ts';
-import { DISCONNECT_METHOD } from '../../../link/heuristics/deadline-exemptions.ts';
-import { callsInPlace } from '../../../link/ir/called-in-place.ts';
-import { callsNamed, callsWithin } from '../../../link/ir/calls.ts';
-import { dominates } from '../../../link/ir/dominance.ts';
-import { functionAndParents } from '../../../link/ir/functions.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
+import { callersOf, everyCaller, functionOf, unitsMentioning, type CallEdge, type FunctionRef } from '../../../link/callgraph/index.ts';
+import { DISCONNECT_METHOD } from '../../../link/heuristics/index.ts';
+import { callsInPlace, callsNamed, callsWithin, dominates, functionAndParents, isBefore, startsBefore } from '../../../link/ir/index.ts';
+import type { CallEvent, FileUnit, FunctionId } from '../../../link/ir/index.ts';
+import { defineQuery, limits, programOrFile } from '../../../link/query/index.ts';
+import type { CallRef, Program } from '../../../link/values/index.ts';
 import { registersCallback } from '../../../models/calls/index.ts';
-import { limits } from '../../../link/query/limits.ts';
-import { defineQuery, programOrFile } from '../../../link/query/query.ts';
-import type { CallRef } from '../../../link/values/abstract.ts';
-import type { Program } from '../../../link/values/program.ts';
 import { callsInCallback } from '../model/syntax.ts';
 import { boundAround } from '../timers/bounds.ts';
 import { clearsTimer } from '../timers/cleared-timers.ts';

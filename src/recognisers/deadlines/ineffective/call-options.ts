@@ -1,9 +1,7 @@
 /** Finds default call options whose deadline fails healthy calls or ends streams. */
 import type { CallOptionsFactory } from '../../../catalog/schema.ts';
-import { contains } from '../../../link/ir/span.ts';
-import { possibleValuesOf, type Abstract, type CallRef } from '../../../link/values/abstract.ts';
-import { libraryCalleeOf } from '../../../link/values/callee.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { contains } from '../../../link/ir/index.ts';
+import { libraryCalleeOf, possibleValuesOf, type Abstract, type CallRef, type Program } from '../../../link/values/index.ts';
 import { usesOfClient } from '../clients/uses.ts';
 import { returnedDeadline } from '../options/call-options.ts';
 import { addsToClock, durationAsTimestamp, type WrongValue } from './wrong-values.ts';

@@ -1,29 +1,28 @@
 /** Finds timeout options that do not do what their author intended: ignored options, wrong values, and options in the request body. */
-import { bySeriousness } from '../../../catalog/index.ts';
-import type { DeadlineFacts, Operation } from '../../../catalog/schema.ts';
-import type { Span, Value, ValueId } from '../../../extract/file-facts.ts';
-import { literalProperties } from '../../../link/ir/literals.ts';
-import { locate } from '../../../link/ir/unit.ts';
+import { bySeriousness, type DeadlineFacts, type Operation } from '../../../catalog/index.ts';
+import { literalProperties, locate, type Span, type Value, type ValueId } from '../../../link/ir/index.ts';
 import type { IneffectiveOption, WrittenDuration } from '../../../link/program-facts.ts';
-import { limits } from '../../../link/query/limits.ts';
-import { possibleValuesOf, type Abstract, type CallRef } from '../../../link/values/abstract.ts';
-import { argumentRef, optionsIncludingUnresolved } from '../../../link/values/arguments.ts';
-import type { OperationCallee } from '../../../link/values/callee.ts';
-import { libraryRef } from '../../../link/values/effect.ts';
-import { calleeText } from '../../../link/values/name.ts';
-import { creationOptions } from '../../../link/values/option-path.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { limits } from '../../../link/query/index.ts';
+import {
+  argumentRef,
+  calleeText,
+  creationOptions,
+  libraryRef,
+  optionsIncludingUnresolved,
+  possibleValuesOf,
+} from '../../../link/values/index.ts';
+import type { Abstract, CallRef, OperationCallee, Program } from '../../../link/values/index.ts';
 import type { Plan } from '../../changes/index.ts';
 import { adviceAt } from '../advice/advice.ts';
 import { callTimingAt } from '../advice/call-timing.ts';
 import { editOnlyHazard, hazardsAt, hazardsOfAdvice, markUnsafe } from '../advice/preconditions.ts';
+import type { ResendLookup } from '../advice/resent-writes.ts';
 import { durationOfOption } from '../advice/written-duration.ts';
 import { hasUnlistedOption } from '../exemptions/unlisted-options.ts';
 import { deadlineFacts } from '../model/callees.ts';
 import { requestFacts } from '../model/client.ts';
-import { applicableRows, ineffectiveRows, rowValue, type PassedOptions } from '../options/options.ts';
 import { notesOn } from '../model/hazard.ts';
-import type { ResendLookup } from '../advice/resent-writes.ts';
+import { applicableRows, ineffectiveRows, rowValue, type PassedOptions } from '../options/options.ts';
 import { wrongCallOptions } from './call-options.ts';
 import { planConversion, planMove } from './replacement.ts';
 import { wrongValue } from './wrong-values.ts';

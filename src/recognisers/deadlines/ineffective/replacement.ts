@@ -1,10 +1,7 @@
 /** Plans the replacement of an ineffective timeout. The duration that its author chose is kept. */
 import type { Advice, DeadlineOption, Operation } from '../../../catalog/schema.ts';
-import type { Span } from '../../../extract/file-facts.ts';
-import { contains } from '../../../link/ir/span.ts';
-import { possibleValuesOf, type Abstract } from '../../../link/values/abstract.ts';
-import { optionAt } from '../../../link/values/option-path.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { contains, type Span } from '../../../link/ir/index.ts';
+import { optionAt, possibleValuesOf, type Abstract, type Program } from '../../../link/values/index.ts';
 import { changeAt, type Plan } from '../../changes/index.ts';
 import { acceptsTimeoutSignal } from '../advice/remedy.ts';
 import { SHORTEST_PLAUSIBLE_MS } from '../advice/written-duration.ts';

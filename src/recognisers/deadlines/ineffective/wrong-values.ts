@@ -3,10 +3,9 @@
  * with a timestamp.
  */
 import type { DeadlineOption } from '../../../catalog/schema.ts';
-import { currentTimeCall, resolutionMs } from '../../../models/clock/index.ts';
 import type { IneffectiveOption } from '../../../link/program-facts.ts';
-import type { Abstract, Ref } from '../../../link/values/abstract.ts';
-import type { Program } from '../../../link/values/program.ts';
+import type { Abstract, Program, Ref } from '../../../link/values/index.ts';
+import { currentTimeCall, resolutionMs } from '../../../models/clock/index.ts';
 
 export interface WrongValue {
   readonly why: string;

@@ -1,6 +1,6 @@
 /** Distinguishes the callees that matter for deadlines: operations of a catalogued library, and functions of the project. */
 import type { DeadlineFacts, LibraryFacts, Operation, RemoteCallOperation } from '../../../catalog/schema.ts';
-import type { Callee, OperationCallee } from '../../../link/values/callee.ts';
+import type { Callee, OperationCallee } from '../../../link/values/index.ts';
 
 export type FunctionCallee = Extract<Callee, { is: 'function' }>;
 

@@ -1,11 +1,8 @@
 /** Identifies the client that a call is made on, such as the `new Pool(…)` behind `pool.query(…)`. */
 import type { ClientOperation, DeadlineFacts, LibraryFacts, Operation, ValueOperation } from '../../../catalog/schema.ts';
-import { callsOnReceiver } from '../../../link/ir/lookups.ts';
-import { possibleValuesOf, type CallRef, type LibraryValue } from '../../../link/values/abstract.ts';
-import { callees, type OperationCallee } from '../../../link/values/callee.ts';
-import { creationOptions, optionAt } from '../../../link/values/option-path.ts';
-import type { Program } from '../../../link/values/program.ts';
-import { variableNamesOf } from '../../../link/values/words.ts';
+import { callsOnReceiver } from '../../../link/ir/index.ts';
+import { callees, creationOptions, optionAt, possibleValuesOf, variableNamesOf } from '../../../link/values/index.ts';
+import type { CallRef, LibraryValue, OperationCallee, Program } from '../../../link/values/index.ts';
 import { deadlineFacts } from './callees.ts';
 
 /** A library client whose construction is in the analysed code. */

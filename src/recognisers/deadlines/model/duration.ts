@@ -1,7 +1,6 @@
 /** Reads the value of a duration option, such as `5000`, `'5s'`, `0` or `process.env.TIMEOUT`, as an outcome. */
 import type { DeadlineOption } from '../../../catalog/schema.ts';
-import type { Abstract } from '../../../link/values/abstract.ts';
-import { parseDuration } from '../../../link/values/duration-text.ts';
+import { parseDuration, type Abstract } from '../../../link/values/index.ts';
 import { absentOutcome, outcomeOfEach, type Outcome } from './outcome.ts';
 
 type DurationOption = Pick<DeadlineOption, 'path' | 'unit' | 'off' | 'zero' | 'coverage'>;

@@ -1,10 +1,8 @@
 /** A harm that a new timeout could do, with the code that shows it. */
-import { bySeriousness, preconditionNote } from '../../../catalog/index.ts';
-import type { Precondition } from '../../../catalog/schema.ts';
-import type { Span } from '../../../extract/file-facts.ts';
-import { locate, type FileUnit } from '../../../link/ir/unit.ts';
+import { bySeriousness, preconditionNote, type Precondition } from '../../../catalog/index.ts';
+import { locate, type FileUnit, type Span } from '../../../link/ir/index.ts';
 import type { Note } from '../../../link/program-facts.ts';
-import type { CallRef } from '../../../link/values/abstract.ts';
+import type { CallRef } from '../../../link/values/index.ts';
 
 export interface Hazard {
   readonly unmet: Precondition;

@@ -1,11 +1,10 @@
 /** Decides whether a file runs on Node, and which version its project declares. */
 import { webFrameworks } from '../../../catalog/index.ts';
 import { ancestors, versionSatisfies, type PackageVersion } from '../../../link/bind/index.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import { defineQuery } from '../../../link/query/query.ts';
-import { conventionCalls } from '../../../models/entries/convention-calls.ts';
-import { functionPlaceOf } from '../../../models/entries/serverless-host.ts';
-import type { Program } from '../../../link/values/program.ts';
+import type { FileUnit } from '../../../link/ir/index.ts';
+import { defineQuery } from '../../../link/query/index.ts';
+import type { Program } from '../../../link/values/index.ts';
+import { conventionCalls, functionPlaceOf } from '../../../models/entries/index.ts';
 
 /** The Node version from the nearest `.nvmrc` or `.node-version` if `engines.node` allows it, and otherwise `engines.node`. */
 export function declaredNodeVersion(program: Program, unit: FileUnit): (PackageVersion & { readonly range: string }) | undefined {

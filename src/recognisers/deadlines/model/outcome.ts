@@ -1,7 +1,7 @@
 /** Defines `Outcome`, the result of inspecting one source of a timeout (an option, a signal, a race), and how outcomes combine. */
 import type { Coverage } from '../../../catalog/schema.ts';
 import type { Location, RuntimeFault, Unknown } from '../../../link/program-facts.ts';
-import { possibleValuesOf, type Abstract, type CallRef, type ParameterValue } from '../../../link/values/abstract.ts';
+import { possibleValuesOf, type Abstract, type CallRef, type ParameterValue } from '../../../link/values/index.ts';
 
 export type Outcome =
   /** No timeout is set. `evidence` says that the connection URL sets none either. */

@@ -1,11 +1,8 @@
 /** Builds the fields that all kinds of `DeadlineSite` share. */
 import type { LibraryFacts } from '../../../catalog/schema.ts';
-import { locate } from '../../../link/ir/unit.ts';
+import { locate } from '../../../link/ir/index.ts';
 import type { DeadlineSite, Related } from '../../../link/program-facts.ts';
-import type { CallRef } from '../../../link/values/abstract.ts';
-import { libraryRef } from '../../../link/values/effect.ts';
-import { calleeText } from '../../../link/values/name.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { calleeText, libraryRef, type CallRef, type Program } from '../../../link/values/index.ts';
 
 const MAX_RELATED_CALLS = 3;
 

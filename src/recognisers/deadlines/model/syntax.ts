@@ -1,8 +1,6 @@
 /** Small syntactic lookups within one file that several deadline recognisers share. */
-import type { CallEvent, FunctionId, Span, Value, ValueId } from '../../../extract/file-facts.ts';
-import { callsWithin } from '../../../link/ir/calls.ts';
-import { contains } from '../../../link/ir/span.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
+import { callsWithin, contains } from '../../../link/ir/index.ts';
+import type { CallEvent, FileUnit, FunctionId, Span, Value, ValueId } from '../../../link/ir/index.ts';
 
 /** The expression that is passed at `index`, without evaluating it. */
 export function argumentSyntax(unit: FileUnit, call: CallEvent, index: number): Value | undefined {

@@ -1,14 +1,9 @@
 /** Finds NestJS modules that create a client by importing a library's module without options: `@Module({ imports: [HttpModule] })`. */
 import type { ClientOperation, LibraryFacts, Operation } from '../../../catalog/schema.ts';
-import type { ObjectMember, Span } from '../../../extract/file-facts.ts';
-import { allUnits } from '../../../link/callgraph/callers.ts';
-import { callsTo } from '../../../link/callgraph/search.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import { defineQuery } from '../../../link/query/query.ts';
-import type { LibraryValue } from '../../../link/values/abstract.ts';
-import { callees, type OperationCallee } from '../../../link/values/callee.ts';
-import { instanceKind } from '../../../link/values/catalog-index.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { allUnits, callsTo } from '../../../link/callgraph/index.ts';
+import type { FileUnit, ObjectMember, Span } from '../../../link/ir/index.ts';
+import { defineQuery } from '../../../link/query/index.ts';
+import { callees, instanceKind, type LibraryValue, type OperationCallee, type Program } from '../../../link/values/index.ts';
 import type { RemoteCallee } from '../model/callees.ts';
 
 export interface ModuleImport {

@@ -1,11 +1,7 @@
 /** Finds the classes that a NestJS module instantiates. Only they can inject the clients that the module imports. */
-import type { CallEvent, ObjectMember } from '../../../extract/file-facts.ts';
-import { callsWithin, methodCalls } from '../../../link/ir/calls.ts';
-import { literalProperties } from '../../../link/ir/literals.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import { limits } from '../../../link/query/limits.ts';
-import { unknown, type Abstract, type Ref } from '../../../link/values/abstract.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { callsWithin, literalProperties, methodCalls, type CallEvent, type FileUnit, type ObjectMember } from '../../../link/ir/index.ts';
+import { limits } from '../../../link/query/index.ts';
+import { unknown, type Abstract, type Program, type Ref } from '../../../link/values/index.ts';
 import type { ClassValue } from './unused-providers.ts';
 
 /** The module's providers, controllers, middleware and guards, with their superclasses. An entry that is not a class is unresolved. */

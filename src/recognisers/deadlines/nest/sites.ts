@@ -1,24 +1,18 @@
 /** Builds a client site for each `imports: [HttpModule]`. Its uses are the requests of the classes that can inject the client. */
 import type { ClientOperation, LibraryFacts } from '../../../catalog/schema.ts';
-import { allUnits, unitsInScope } from '../../../link/callgraph/callers.ts';
-import { callsTo } from '../../../link/callgraph/search.ts';
-import { classAround } from '../../../link/ir/class-around.ts';
-import { locate, type FileUnit } from '../../../link/ir/unit.ts';
+import { allUnits, callsTo, unitsInScope } from '../../../link/callgraph/index.ts';
+import { classAround, groupBy, locate, type FileUnit } from '../../../link/ir/index.ts';
 import type { Deadline, DeadlineSite } from '../../../link/program-facts.ts';
-import { defineQuery, programOrFile } from '../../../link/query/query.ts';
-import type { Abstract, CallRef, LibraryValue } from '../../../link/values/abstract.ts';
-import { callees } from '../../../link/values/callee.ts';
-import { libraryRef } from '../../../link/values/effect.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { defineQuery, programOrFile } from '../../../link/query/index.ts';
+import { callees, libraryRef, type Abstract, type CallRef, type LibraryValue, type Program } from '../../../link/values/index.ts';
 import { deadlineFromUses, perCallTimeout, type PerCallTimeout } from '../clients/per-call-timeouts.ts';
 import { deadlineFacts, isRemote, type RemoteCallee } from '../model/callees.ts';
 import { defaultDeadline } from '../model/deadline.ts';
-import { relatedCalls, SITE_DEFAULTS, filesOfCalls } from '../model/site.ts';
+import { filesOfCalls, relatedCalls, SITE_DEFAULTS } from '../model/site.ts';
 import { withCallerTimeouts } from '../wrappers/judged-at-callers.ts';
 import { clientModulesIn, moduleImportsIn, providedKind, type ModuleImport } from './modules.ts';
 import { instantiatedBy, metadataList } from './providers.ts';
 import { isUnusedProvider, type ClassValue } from './unused-providers.ts';
-import { groupBy } from '../../../link/ir/group-by.ts';
 
 export function moduleImportSites(program: Program, unit: FileUnit): readonly DeadlineSite[] {
   return moduleImportsIn(program, unit).flatMap((imported): readonly DeadlineSite[] => {

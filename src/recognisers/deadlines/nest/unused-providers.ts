@@ -1,12 +1,9 @@
 /** Recognises a NestJS provider that a module lists but never injects. Each module has its own instance, so this one sends no requests. */
-import type { ClassFacts } from '../../../extract/file-facts.ts';
-import { allUnits } from '../../../link/callgraph/callers.ts';
-import { PROVIDER_HOOK } from '../../../link/heuristics/framework-hooks.ts';
-import { argumentId, methodCalls } from '../../../link/ir/calls.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import { defineQuery } from '../../../link/query/query.ts';
-import type { Abstract } from '../../../link/values/abstract.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { allUnits } from '../../../link/callgraph/index.ts';
+import { PROVIDER_HOOK } from '../../../link/heuristics/index.ts';
+import { argumentId, methodCalls, type ClassFacts, type FileUnit } from '../../../link/ir/index.ts';
+import { defineQuery } from '../../../link/query/index.ts';
+import type { Abstract, Program } from '../../../link/values/index.ts';
 
 export type ClassValue = Extract<Abstract, { is: 'class' }>;
 

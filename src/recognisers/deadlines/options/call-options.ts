@@ -4,15 +4,10 @@
  *     new Etcd3({ defaultCallOptions: (context) => (context.isStream ? {} : { deadline: Date.now() + 5000 }) });
  */
 import type { CallOptionsFactory } from '../../../catalog/schema.ts';
-import type { ValueId } from '../../../extract/file-facts.ts';
 import { sourcesOf } from '../../../link/dataflow/index.ts';
-import { atomsOf } from '../../../link/ir/atoms.ts';
-import { functionBody } from '../../../link/ir/enclosing.ts';
-import { stepsIn } from '../../../link/ir/guards.ts';
-import { literalProperty } from '../../../link/ir/literals.ts';
-import { absent, choose, isParameterOf, unknown, type Abstract, type FunctionValue } from '../../../link/values/abstract.ts';
-import { optionAt } from '../../../link/values/option-path.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { atomsOf, functionBody, literalProperty, stepsIn, type ValueId } from '../../../link/ir/index.ts';
+import { absent, choose, isParameterOf, optionAt, unknown } from '../../../link/values/index.ts';
+import type { Abstract, FunctionValue, Program } from '../../../link/values/index.ts';
 
 /** One call of the function that supplies the options, for either a streaming or an ordinary request. */
 interface Invocation {

@@ -1,11 +1,7 @@
 /** Recognises a timeout that configuration can switch off. Its absence on some paths is deliberate, and is not reported. */
-import type { Value, ValueId } from '../../../extract/file-facts.ts';
 import { flowsFrom } from '../../../link/dataflow/index.ts';
-import { literalProperties } from '../../../link/ir/literals.ts';
-import { EXPRESSION, OBJECT } from '../../../link/ir/operands.ts';
-import { sameValue } from '../../../link/ir/same-value.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import type { CallRef } from '../../../link/values/abstract.ts';
+import { EXPRESSION, literalProperties, OBJECT, sameValue, type FileUnit, type Value, type ValueId } from '../../../link/ir/index.ts';
+import type { CallRef } from '../../../link/values/index.ts';
 import type { Outcome } from '../model/outcome.ts';
 
 /** Turns a `partial` outcome into `unknown` if the timeout is optional by design. */

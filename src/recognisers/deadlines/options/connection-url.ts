@@ -1,11 +1,9 @@
 /** Decides whether a client gets a timeout from its connection URL: `postgres://db/shop?statement_timeout=5000`. */
 import type { ClientOperation } from '../../../catalog/schema.ts';
 import type { Deadline, DeadlineSite } from '../../../link/program-facts.ts';
-import { HOLE } from '../../../models/environment-values.ts';
-import { possibleValuesOf, type Abstract, type CallRef } from '../../../link/values/abstract.ts';
-import { argument } from '../../../link/values/arguments.ts';
-import { creationOptions, optionAt } from '../../../link/values/option-path.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { argument, creationOptions, optionAt, possibleValuesOf } from '../../../link/values/index.ts';
+import type { Abstract, CallRef, Program } from '../../../link/values/index.ts';
+import { HOLE } from '../../../models/summaries/index.ts';
 import type { Client } from '../model/client.ts';
 import type { Outcome } from '../model/outcome.ts';
 import { absentIfNeverMentioned } from './unmentioned-options.ts';

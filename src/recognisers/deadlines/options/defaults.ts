@@ -2,19 +2,12 @@
  * Finds defaults that are set on a client after its construction, or on the library for the whole process. Throughout, `target` is that
  * client or library, and `call` is the call whose timeout is in question.
  */
-import { fetchDispatcher } from '../../../catalog/index.ts';
-import type { DeadlineFacts, LibraryFacts } from '../../../catalog/schema.ts';
-import type { ValueId } from '../../../extract/file-facts.ts';
-import { unitsInScope, unitsMentioning } from '../../../link/callgraph/callers.ts';
-import { operationsPerClient, type FoundCall } from '../../../link/callgraph/search.ts';
-import { literalProperty } from '../../../link/ir/literals.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import type { MemberWrite } from '../../../link/ir/file-index.ts';
-import { defineLocalQuery, defineQuery, programOrFile } from '../../../link/query/query.ts';
-import { absent, possibleValuesOf, unknown, type Abstract, type CallRef, type LibraryValue } from '../../../link/values/abstract.ts';
-import { argument } from '../../../link/values/arguments.ts';
-import { packageAsValue } from '../../../link/values/modules.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { fetchDispatcher, type DeadlineFacts, type LibraryFacts } from '../../../catalog/index.ts';
+import { operationsPerClient, unitsInScope, unitsMentioning, type FoundCall } from '../../../link/callgraph/index.ts';
+import { literalProperty, type FileUnit, type MemberWrite, type ValueId } from '../../../link/ir/index.ts';
+import { defineLocalQuery, defineQuery, programOrFile } from '../../../link/query/index.ts';
+import { absent, argument, packageAsValue, possibleValuesOf, unknown } from '../../../link/values/index.ts';
+import type { Abstract, CallRef, LibraryValue, Program } from '../../../link/values/index.ts';
 import { runsOnNode } from '../model/node-runtime.ts';
 import { absentOutcome, strongest, type Outcome } from '../model/outcome.ts';
 import { globalDispatcherOutcome } from './dispatchers.ts';

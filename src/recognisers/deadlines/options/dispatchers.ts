@@ -1,14 +1,11 @@
 /** Decides whether the timeout of an undici dispatcher reaches a request: something must install it, and Node must support it. */
 import { dispatcherConflicts, fetchDispatcher, type DispatcherConflict } from '../../../catalog/index.ts';
 import { versionSatisfies } from '../../../link/bind/index.ts';
-import { callbackEdgeOf, callersOf, factsOf, functionOf } from '../../../link/callgraph/callers.ts';
-import { loadedWith, loadersOf } from '../../../link/callgraph/load-order.ts';
-import { LAUNCH_FILE, START_UP_MODULE } from '../../../link/heuristics/start-up.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import { usesIn } from '../../../link/ir/uses.ts';
-import { defineQuery } from '../../../link/query/query.ts';
-import type { CallRef, LibraryValue } from '../../../link/values/abstract.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { callbackEdgeOf, callersOf, factsOf, functionOf, loadedWith, loadersOf } from '../../../link/callgraph/index.ts';
+import { LAUNCH_FILE, START_UP_MODULE } from '../../../link/heuristics/index.ts';
+import { usesIn, type FileUnit } from '../../../link/ir/index.ts';
+import { defineQuery } from '../../../link/query/index.ts';
+import type { CallRef, LibraryValue, Program } from '../../../link/values/index.ts';
 import { declaredNodeVersion, readFileInDirectory } from '../model/node-runtime.ts';
 import { absentOutcome, type Outcome } from '../model/outcome.ts';
 

@@ -1,15 +1,9 @@
 /** Detects timeouts that a separate statement may set, which evaluating the options does not reveal. They make a deadline unknown. */
 import type { DeadlineFacts } from '../../../catalog/schema.ts';
-import type { CallEvent, Value, ValueId } from '../../../extract/file-facts.ts';
-import { methodCalls } from '../../../link/ir/calls.ts';
-import { contains } from '../../../link/ir/span.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
+import { contains, methodCalls, type CallEvent, type FileUnit, type Value, type ValueId } from '../../../link/ir/index.ts';
 import type { Deadline } from '../../../link/program-facts.ts';
-import { SETS_SESSION_TIMEOUT } from '../../../link/sql/sessions.ts';
-import type { CallRef, FunctionValue } from '../../../link/values/abstract.ts';
-import { callees } from '../../../link/values/callee.ts';
-import { optionAt } from '../../../link/values/option-path.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { SETS_SESSION_TIMEOUT } from '../../../link/sql/index.ts';
+import { callees, optionAt, type CallRef, type FunctionValue, type Program } from '../../../link/values/index.ts';
 
 export const setIndirectly: Deadline = { kind: 'unknown', reason: 'another statement may set the timeout' };
 

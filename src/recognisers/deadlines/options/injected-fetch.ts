@@ -1,16 +1,9 @@
 /** Judges a `fetch` that the project gives to an SDK by its body: `{ fetch: (url, init) => fetch(url, { ...init, signal }) }`. */
-import { responses } from '../../../catalog/index.ts';
-import type { DeadlineOption } from '../../../catalog/schema.ts';
+import { responses, type DeadlineOption } from '../../../catalog/index.ts';
 import { sourcesOf } from '../../../link/dataflow/index.ts';
-import { callsWithin } from '../../../link/ir/calls.ts';
-import { functionBody } from '../../../link/ir/enclosing.ts';
-import { nodesIn } from '../../../link/ir/nodes.ts';
-import { ALIAS } from '../../../link/ir/operands.ts';
-import { isParameterOf, possibleValuesOf, type CallRef, type FunctionValue } from '../../../link/values/abstract.ts';
-import { optionsIncludingUnresolved } from '../../../link/values/arguments.ts';
-import { calleeOf } from '../../../link/values/callee.ts';
-import { optionAt } from '../../../link/values/option-path.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { ALIAS, callsWithin, functionBody, nodesIn } from '../../../link/ir/index.ts';
+import { calleeOf, isParameterOf, optionAt, optionsIncludingUnresolved, possibleValuesOf } from '../../../link/values/index.ts';
+import type { CallRef, FunctionValue, Program } from '../../../link/values/index.ts';
 import { deadlineFacts, isRemote, type RemoteCallee } from '../model/callees.ts';
 import { absentOutcome, combineAlternativeOutcomes, type Outcome } from '../model/outcome.ts';
 import { narrowIfClearedBeforeBody, unknownIfClearedEarly } from '../timers/cleared-timers.ts';

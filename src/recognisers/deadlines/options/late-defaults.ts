@@ -1,13 +1,7 @@
 /** Decides whether a default is assigned after a call has copied the defaults: `const api = axios.create(); axios.defaults.timeout = ms`. */
-import type { CallEvent, FunctionId } from '../../../extract/file-facts.ts';
-import { isAfter } from '../../../link/ir/span.ts';
-import { callbackEdgeOf, callersOf } from '../../../link/callgraph/callers.ts';
-import { runsBefore, type LoadPoint } from '../../../link/callgraph/load-order.ts';
-import { functionBody } from '../../../link/ir/enclosing.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import type { MemberWrite } from '../../../link/ir/file-index.ts';
-import type { CallRef } from '../../../link/values/abstract.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { callbackEdgeOf, callersOf, runsBefore, type LoadPoint } from '../../../link/callgraph/index.ts';
+import { functionBody, isAfter, type CallEvent, type FileUnit, type FunctionId, type MemberWrite } from '../../../link/ir/index.ts';
+import type { CallRef, Program } from '../../../link/values/index.ts';
 
 /** Whether `write` runs after the call `ref`. Returns `sometimes` if the order depends on the entry module or on the caller. */
 export function isAssignedAfter(program: Program, unit: FileUnit, write: MemberWrite, ref: CallRef): 'yes' | 'no' | 'sometimes' {

@@ -3,17 +3,22 @@
  * several rows if its meaning differs between versions of the library.
  */
 import { fetchDispatcher, postgresSession } from '../../../catalog/index.ts';
-import type { CallOptionsFactory, DeadlineFacts, DeadlineOption, LibraryFacts } from '../../../catalog/schema.ts';
+import type { CallOptionsFactory, DeadlineFacts, DeadlineOption, LibraryFacts } from '../../../catalog/index.ts';
 import { versionSatisfies } from '../../../link/bind/index.ts';
-import { absent, choose, possibleValuesOf, type Abstract, type CallRef, type LibraryValue } from '../../../link/values/abstract.ts';
-import { argument } from '../../../link/values/arguments.ts';
-import { callees } from '../../../link/values/callee.ts';
-import { sqlText } from '../../../link/values/effect.ts';
-import { installedName } from '../../../link/values/installed-name.ts';
-import { truthOf } from '../../../link/values/operators.ts';
-import { creationOptions, optionAt } from '../../../link/values/option-path.ts';
-import type { Program } from '../../../link/values/program.ts';
-import { lookUpOption } from '../../../models/written-options.ts';
+import {
+  absent,
+  argument,
+  callees,
+  choose,
+  creationOptions,
+  installedName,
+  optionAt,
+  possibleValuesOf,
+  sqlText,
+  truthOf,
+} from '../../../link/values/index.ts';
+import type { Abstract, CallRef, LibraryValue, Program } from '../../../link/values/index.ts';
+import { lookUpOption } from '../../../models/summaries/index.ts';
 import { deadlineFacts } from '../model/callees.ts';
 import { durationOutcome } from '../model/duration.ts';
 import { absentOutcome, outcomeOfEach, strongest, type Outcome } from '../model/outcome.ts';

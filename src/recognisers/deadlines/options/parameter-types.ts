@@ -1,9 +1,6 @@
 /** Uses a parameter's type annotation to show that callers cannot pass a timeout option. */
-import type { InterfaceFacts, TypeFacts } from '../../../extract/file-facts.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import type { ParameterValue } from '../../../link/values/abstract.ts';
-import type { Program } from '../../../link/values/program.ts';
-import { typedValue } from '../../../link/values/typed.ts';
+import type { FileUnit, InterfaceFacts, TypeFacts } from '../../../link/ir/index.ts';
+import { typedValue, type ParameterValue, type Program } from '../../../link/values/index.ts';
 
 /** True for `init.signal` in `function request(init: { method: string })`, because the type has no member `signal`. */
 export function isExcludedByType(program: Program, { unit, function: id, index, path }: ParameterValue): boolean {

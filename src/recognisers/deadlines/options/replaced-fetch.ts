@@ -1,15 +1,9 @@
 /** Finds a custom `fetch` that sets a signal and that requests use implicitly, as the global `fetch` or through an AI model provider. */
 import { fetchProviders } from '../../../catalog/index.ts';
-import type { ValueId } from '../../../extract/file-facts.ts';
-import { unitsMentioning } from '../../../link/callgraph/callers.ts';
-import { argumentId, argumentIds, callsWithin } from '../../../link/ir/calls.ts';
-import { literalProperty } from '../../../link/ir/literals.ts';
-import { rootOf } from '../../../link/ir/operands.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import { defineQuery, programOrFile } from '../../../link/query/query.ts';
-import type { CallRef } from '../../../link/values/abstract.ts';
-import { filesMentioning, unitsOf } from '../../../link/values/mentions.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { unitsMentioning } from '../../../link/callgraph/index.ts';
+import { argumentId, argumentIds, callsWithin, literalProperty, rootOf, type FileUnit, type ValueId } from '../../../link/ir/index.ts';
+import { defineQuery, programOrFile } from '../../../link/query/index.ts';
+import { filesMentioning, unitsOf, type CallRef, type Program } from '../../../link/values/index.ts';
 import type { RemoteCallee } from '../model/callees.ts';
 import type { Outcome } from '../model/outcome.ts';
 import { isLoaded } from './dispatchers.ts';

@@ -1,12 +1,9 @@
 /** Concludes that unresolved options set no timeout if the option's name appears nowhere in the code or the settings files. */
 import { readProjectText } from '../../../base/tool-files.ts';
-import { SETTINGS_DIRECTORY, SETTINGS_FILE } from '../../../link/heuristics/settings-files.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import { limits } from '../../../link/query/limits.ts';
-import { defineQuery } from '../../../link/query/query.ts';
-import { possibleValuesOf, type Abstract } from '../../../link/values/abstract.ts';
-import { filesMentioning, unitsOf } from '../../../link/values/mentions.ts';
-import type { ManifestHost, Program } from '../../../link/values/program.ts';
+import { SETTINGS_DIRECTORY, SETTINGS_FILE } from '../../../link/heuristics/index.ts';
+import type { FileUnit } from '../../../link/ir/index.ts';
+import { defineQuery, limits } from '../../../link/query/index.ts';
+import { filesMentioning, possibleValuesOf, unitsOf, type Abstract, type ManifestHost, type Program } from '../../../link/values/index.ts';
 import { absentOutcome, type Outcome } from '../model/outcome.ts';
 
 /**

@@ -1,14 +1,10 @@
 /** Finds the texts that a client's connection URL may have, in the code and in the repository's environment files. */
-import type { ValueId } from '../../../extract/file-facts.ts';
-import { argumentId } from '../../../link/ir/calls.ts';
-import { VARIABLE_GETTER, VARIABLE_HOLDER, VARIABLE_NAME } from '../../../link/heuristics/environment-files.ts';
-import { defineQuery } from '../../../link/query/query.ts';
-import { environmentValues, HOLE } from '../../../models/environment-values.ts';
-import { prismaSchemasOf } from '../../../models/schema-files.ts';
-import { possibleValuesOf, type Abstract, type CallRef, type Ref } from '../../../link/values/abstract.ts';
-import { creationOptions, optionAt } from '../../../link/values/option-path.ts';
-import type { Program } from '../../../link/values/program.ts';
-import { textOf } from '../../../link/values/words.ts';
+import { VARIABLE_GETTER, VARIABLE_HOLDER, VARIABLE_NAME } from '../../../link/heuristics/index.ts';
+import { argumentId, type ValueId } from '../../../link/ir/index.ts';
+import { defineQuery } from '../../../link/query/index.ts';
+import { creationOptions, optionAt, possibleValuesOf, textOf } from '../../../link/values/index.ts';
+import type { Abstract, CallRef, Program, Ref } from '../../../link/values/index.ts';
+import { environmentValues, HOLE, prismaSchemasOf } from '../../../models/summaries/index.ts';
 
 export interface UrlText {
   /** The URL, which may contain credentials. `HOLE` marks each unresolved part. */

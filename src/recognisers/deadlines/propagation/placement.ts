@@ -1,16 +1,9 @@
 /** Checks whether a call gets a deadline in a timeout or signal option, or only elsewhere in its arguments. */
-import type { CallEvent, ValueId } from '../../../extract/file-facts.ts';
 import { flowsFrom, type Mentions } from '../../../link/dataflow/index.ts';
-import { DEADLINE_INSTANT, TIMEOUT_PARAMETER } from '../../../link/heuristics/deadline-names.ts';
-import { argumentIds } from '../../../link/ir/calls.ts';
-import { cannotFollow } from '../../../link/ir/dominance.ts';
-import { literalProperties } from '../../../link/ir/literals.ts';
-import { OBJECT } from '../../../link/ir/operands.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import type { CallRef } from '../../../link/values/abstract.ts';
-import { optionsIncludingUnresolved } from '../../../link/values/arguments.ts';
-import { optionAt } from '../../../link/values/option-path.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { DEADLINE_INSTANT, TIMEOUT_PARAMETER } from '../../../link/heuristics/index.ts';
+import { argumentIds, cannotFollow, literalProperties, OBJECT } from '../../../link/ir/index.ts';
+import type { CallEvent, FileUnit, ValueId } from '../../../link/ir/index.ts';
+import { optionAt, optionsIncludingUnresolved, type CallRef, type Program } from '../../../link/values/index.ts';
 import { mayBeInstant, type ReceivedDeadline } from '../advice/received-deadlines.ts';
 import { mergeRequestOptions } from '../clients/call-outcome.ts';
 import type { RemoteCallee } from '../model/callees.ts';

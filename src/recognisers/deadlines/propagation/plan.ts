@@ -1,13 +1,9 @@
 /** Plans the edit that passes a function's signal or timeout to one of its calls. */
 import type { DeadlineOption } from '../../../catalog/schema.ts';
-import type { FunctionFacts } from '../../../extract/file-facts.ts';
-import { isTimeoutInMs } from '../../../link/heuristics/time-units.ts';
-import { functionsWithin } from '../../../link/ir/calls.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import { absent, type CallRef } from '../../../link/values/abstract.ts';
-import { callees } from '../../../link/values/callee.ts';
-import type { Program } from '../../../link/values/program.ts';
-import { isOutgoingTruncated, outgoingOfCall } from '../../../models/outgoing.ts';
+import { isTimeoutInMs } from '../../../link/heuristics/index.ts';
+import { functionsWithin, type FileUnit, type FunctionFacts } from '../../../link/ir/index.ts';
+import { absent, callees, type CallRef, type Program } from '../../../link/values/index.ts';
+import { isOutgoingTruncated, outgoingOfCall } from '../../../models/summaries/index.ts';
 import { planInArgument, planInCall, type Plan, type WantedOption } from '../../changes/index.ts';
 import { adviceAt } from '../advice/advice.ts';
 import { editOnlyHazard, hazardsAt, markUnsafe } from '../advice/preconditions.ts';
@@ -17,8 +13,8 @@ import { possibleWrites } from '../advice/request-effects.ts';
 import { failureHazardOf } from '../error-paths/index.ts';
 import { isRemote, type FunctionCallee, type RemoteCallee } from '../model/callees.ts';
 import { requestFacts } from '../model/client.ts';
-import { applicableRows } from '../options/options.ts';
 import type { Hazard } from '../model/hazard.ts';
+import { applicableRows } from '../options/options.ts';
 
 /** `ref` is a call in the body of `enclosing`, the function that receives the deadline. */
 export function planDeadlinePropagation(program: Program, ref: CallRef, enclosing: FunctionFacts, received: ReceivedDeadline): Plan {

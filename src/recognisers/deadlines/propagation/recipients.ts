@@ -1,19 +1,12 @@
 /** Decides whether a call can accept the signal or timeout that its enclosing function received, and whether it gets it. */
-import type { CallEvent, FunctionFacts } from '../../../extract/file-facts.ts';
-import type { Mentions } from '../../../link/dataflow/mentions.ts';
-import { argumentIds } from '../../../link/ir/calls.ts';
-import { isInCatchOrFinally } from '../../../link/ir/enclosing.ts';
-import { callsOnReceiver } from '../../../link/ir/lookups.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import { isWaitedFor } from '../../../models/calls/index.ts';
+import type { Mentions } from '../../../link/dataflow/index.ts';
+import { argumentIds, callsOnReceiver, isInCatchOrFinally } from '../../../link/ir/index.ts';
+import type { CallEvent, FileUnit, FunctionFacts } from '../../../link/ir/index.ts';
 import type { DeadlineHandOff } from '../../../link/program-facts.ts';
-import { defineQuery } from '../../../link/query/query.ts';
-import { hasOutgoing } from '../../../models/outgoing.ts';
-import { absent, type CallRef } from '../../../link/values/abstract.ts';
-import { argument } from '../../../link/values/arguments.ts';
-import { callees, type Callee } from '../../../link/values/callee.ts';
-import { libraryRef } from '../../../link/values/effect.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { defineQuery } from '../../../link/query/index.ts';
+import { absent, argument, callees, libraryRef, type Callee, type CallRef, type Program } from '../../../link/values/index.ts';
+import { isWaitedFor } from '../../../models/calls/index.ts';
+import { hasOutgoing } from '../../../models/summaries/index.ts';
 import { receivedDeadlines, type ReceivedDeadline } from '../advice/received-deadlines.ts';
 import { callOutcome, perCallOutcome } from '../clients/call-outcome.ts';
 import { deadlineFacts, isRemote, type FunctionCallee } from '../model/callees.ts';

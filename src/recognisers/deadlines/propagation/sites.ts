@@ -1,19 +1,14 @@
 /** Checks that a function passes the signal or timeout that it receives on to its remote calls. */
-import type { CallEvent, FunctionFacts } from '../../../extract/file-facts.ts';
-import { Mentions } from '../../../link/dataflow/mentions.ts';
-import { TIMEOUT_PARAMETER } from '../../../link/heuristics/deadline-names.ts';
-import { callsWithin } from '../../../link/ir/calls.ts';
-import { returnsOf } from '../../../link/ir/exits.ts';
-import { literalProperties } from '../../../link/ir/literals.ts';
-import { locate, type FileUnit } from '../../../link/ir/unit.ts';
+import { Mentions } from '../../../link/dataflow/index.ts';
+import { TIMEOUT_PARAMETER } from '../../../link/heuristics/index.ts';
+import { callsWithin, literalProperties, locate, returnsOf } from '../../../link/ir/index.ts';
+import type { CallEvent, FileUnit, FunctionFacts } from '../../../link/ir/index.ts';
+import type { DeadlineHandOff } from '../../../link/program-facts.ts';
+import { sitesAt } from '../../../link/query/index.ts';
+import { callees, calleeText, type Program } from '../../../link/values/index.ts';
 import { callsRunNow } from '../../../models/calls/index.ts';
 import { isSleep } from '../../../models/sleep/index.ts';
-import type { DeadlineHandOff } from '../../../link/program-facts.ts';
-import { sitesAt } from '../../../link/query/truncation.ts';
-import { hasOutgoing } from '../../../models/outgoing.ts';
-import { callees } from '../../../link/values/callee.ts';
-import { calleeText } from '../../../link/values/name.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { hasOutgoing } from '../../../models/summaries/index.ts';
 import { allOrNone } from '../../changes/index.ts';
 import { mayBeInstant, receivedDeadlines, type ReceivedDeadline } from '../advice/received-deadlines.ts';
 import { optionFor, planDeadlinePropagation } from './plan.ts';

@@ -1,16 +1,20 @@
 /** Finds a blocking read whose finite wait has no limit on the client. The server times the wait, so on a dead connection it never ends. */
-import { blockingLimit, blockingReadNote } from '../../../catalog/index.ts';
-import type { RemoteCallOperation } from '../../../catalog/schema.ts';
-import type { Span } from '../../../extract/file-facts.ts';
-import { contains } from '../../../link/ir/span.ts';
-import { locate } from '../../../link/ir/unit.ts';
+import { blockingLimit, blockingReadNote, type RemoteCallOperation } from '../../../catalog/index.ts';
+import { contains, locate, type Span } from '../../../link/ir/index.ts';
 import type { DeadlineSite } from '../../../link/program-facts.ts';
-import { absent, possibleValuesOf, type Abstract, type CallRef } from '../../../link/values/abstract.ts';
-import { argument, argumentsFrom, optionsArgument } from '../../../link/values/arguments.ts';
-import { callees, projectCallees } from '../../../link/values/callee.ts';
-import { calleeText } from '../../../link/values/name.ts';
-import { creationOptions, optionAt } from '../../../link/values/option-path.ts';
-import type { Program } from '../../../link/values/program.ts';
+import {
+  absent,
+  argument,
+  argumentsFrom,
+  callees,
+  calleeText,
+  creationOptions,
+  optionAt,
+  optionsArgument,
+  possibleValuesOf,
+  projectCallees,
+} from '../../../link/values/index.ts';
+import type { Abstract, CallRef, Program } from '../../../link/values/index.ts';
 import { callOutcome } from '../clients/call-outcome.ts';
 import type { ClientUse } from '../clients/uses.ts';
 import { isRacedByCallers } from '../exemptions/raced-by-callers.ts';

@@ -1,11 +1,10 @@
 /** Builds the site of a request that needs its own timeout, such as `fetch(url)` or `axios.get(url)`. */
 import type { DeadlineFacts } from '../../../catalog/schema.ts';
 import type { Deadline, DeadlineSite } from '../../../link/program-facts.ts';
-import type { CallRef } from '../../../link/values/abstract.ts';
-import { effectOf } from '../../../link/values/effect.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { effectOf, type CallRef, type Program } from '../../../link/values/index.ts';
 import { withNotes } from '../advice/preconditions.ts';
 import { remedyFor } from '../advice/remedy.ts';
+import type { ResendLookup } from '../advice/resent-writes.ts';
 import { wholeAttemptAdvice } from '../advice/whole-attempt.ts';
 import { callOutcome, defersToDerivedClient } from '../clients/call-outcome.ts';
 import { callExemption } from '../exemptions/calls.ts';
@@ -20,7 +19,6 @@ import type { Outcome } from '../model/outcome.ts';
 import { describeLibraryCall, SITE_DEFAULTS } from '../model/site.ts';
 import { isInjectedWithoutModule } from '../nest/modules.ts';
 import { absentIfCallersOmit } from '../wrappers/omitted-options.ts';
-import type { ResendLookup } from '../advice/resent-writes.ts';
 import { expiredSignalAt } from './expired-signals.ts';
 
 /** Undefined if the timeout belongs on the client, as for `pool.query(…)`, or the call reads a local file. */

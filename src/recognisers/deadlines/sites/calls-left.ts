@@ -1,17 +1,15 @@
 /** Finds the calls that keep a client's finding alive after others got a timeout of their own. */
 import type { DeadlineSite } from '../../../link/program-facts.ts';
-import { callees } from '../../../link/values/callee.ts';
-import { namedCall } from '../../../link/values/named-call.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { callees, namedCall, type Program } from '../../../link/values/index.ts';
 import { isPartial, PARTIAL_COVERAGES } from '../advice/whole-attempt.ts';
 import { callOutcome } from '../clients/call-outcome.ts';
+import type { PerCallTimeout } from '../clients/per-call-timeouts.ts';
 import { expandAdopter, type ClientUse } from '../clients/uses.ts';
 import { isRacedByCallers } from '../exemptions/raced-by-callers.ts';
 import { isRemote } from '../model/callees.ts';
-import { relatedCalls, filesOfCalls } from '../model/site.ts';
+import { filesOfCalls, relatedCalls } from '../model/site.ts';
 import { boundAround } from '../timers/bounds.ts';
 import { withCallerTimeouts } from '../wrappers/judged-at-callers.ts';
-import type { PerCallTimeout } from '../clients/per-call-timeouts.ts';
 
 /** If only some of the uses have a timeout, names the others, also in place of the related uses. */
 export function withCallsLeft(program: Program, site: DeadlineSite, uses: readonly ClientUse[]): DeadlineSite {

@@ -1,7 +1,6 @@
 /** Tells apart clients whose creation is not in the analysed code. */
-import { NAMED_CONNECTION } from '../../../link/heuristics/deadline-names.ts';
-import type { CallRef } from '../../../link/values/abstract.ts';
-import { calleeText } from '../../../link/values/name.ts';
+import { NAMED_CONNECTION } from '../../../link/heuristics/index.ts';
+import { calleeText, type CallRef } from '../../../link/values/index.ts';
 
 /**
  * `billing` for the HTTP call `this.billing.get(…)`, and `ordersDb` for `ordersDb.users.find(…)`. Other receivers give an empty

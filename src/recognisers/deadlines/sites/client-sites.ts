@@ -1,16 +1,13 @@
 /** Builds the site of a client construction, such as `new Pool(…)`, whose timeout applies to all calls on the client. */
 import type { DeadlineFacts } from '../../../catalog/schema.ts';
-import { unitsInScope } from '../../../link/callgraph/callers.ts';
-import { methodCalls } from '../../../link/ir/calls.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
+import { unitsInScope } from '../../../link/callgraph/index.ts';
+import { methodCalls, type FileUnit } from '../../../link/ir/index.ts';
 import type { Deadline, DeadlineSite } from '../../../link/program-facts.ts';
-import type { CallRef } from '../../../link/values/abstract.ts';
-import type { OperationCallee } from '../../../link/values/callee.ts';
-import { creationOptions, optionAt } from '../../../link/values/option-path.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { creationOptions, optionAt, type CallRef, type OperationCallee, type Program } from '../../../link/values/index.ts';
 import { adjustForBlockingCommands } from '../advice/blocking-commands.ts';
 import { withNotes } from '../advice/preconditions.ts';
 import { remedyFor } from '../advice/remedy.ts';
+import type { ResendLookup } from '../advice/resent-writes.ts';
 import { isPartial, wholeAttemptAdvice } from '../advice/whole-attempt.ts';
 import { adoptsClient } from '../clients/adoption.ts';
 import { clientOutcome } from '../clients/client-outcome.ts';
@@ -21,11 +18,10 @@ import { isUnawaitedTelemetry } from '../exemptions/unawaited-calls.ts';
 import { clientCreatedAt, transportClientOf, type Client } from '../model/client.ts';
 import { toDeadline } from '../model/deadline.ts';
 import type { Outcome } from '../model/outcome.ts';
-import { describeLibraryCall, relatedCalls, SITE_DEFAULTS, filesOfCalls } from '../model/site.ts';
+import { describeLibraryCall, filesOfCalls, relatedCalls, SITE_DEFAULTS } from '../model/site.ts';
 import { urlEvidenceOf } from '../options/connection-url.ts';
 import { commonCauseAt } from '../wrappers/common-cause.ts';
 import { absentIfCallersOmit, absentIfOptionsUnsupplied } from '../wrappers/omitted-options.ts';
-import type { ResendLookup } from '../advice/resent-writes.ts';
 import { withBlockingRead } from './blocking-reads.ts';
 import { limitsWholeAttempt, withCallsLeft } from './calls-left.ts';
 

@@ -1,13 +1,9 @@
 /** Recognises an `AbortSignal.timeout` that starts when its module loads, on a call that serves requests or jobs long after that. */
 import type { DeadlineFacts } from '../../../catalog/schema.ts';
-import { factsOf, functionOf } from '../../../link/callgraph/callers.ts';
-import { someCaller } from '../../../link/callgraph/traverse.ts';
-import { locate } from '../../../link/ir/unit.ts';
+import { factsOf, functionOf, someCaller } from '../../../link/callgraph/index.ts';
+import { locate } from '../../../link/ir/index.ts';
 import type { Deadline } from '../../../link/program-facts.ts';
-import type { CallRef } from '../../../link/values/abstract.ts';
-import { optionsIncludingUnresolved } from '../../../link/values/arguments.ts';
-import { optionAt } from '../../../link/values/option-path.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { optionAt, optionsIncludingUnresolved, type CallRef, type Program } from '../../../link/values/index.ts';
 import { usesOfFunction } from '../error-paths/function-uses.ts';
 import type { RemoteCallee } from '../model/callees.ts';
 import { isSharedByModule } from '../timers/mistimed.ts';

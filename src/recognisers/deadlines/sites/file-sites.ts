@@ -1,13 +1,9 @@
 /** The entry point: collects the deadline sites and the ineffective timeout options of one file. */
-import type { CallEvent } from '../../../extract/file-facts.ts';
-import { deadCodeSpans } from '../../../link/ir/never-run.ts';
-import { contains } from '../../../link/ir/span.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
+import { contains, deadCodeSpans, type CallEvent, type FileUnit } from '../../../link/ir/index.ts';
 import type { DeadlineSite, ImplicitRetry, IneffectiveOption } from '../../../link/program-facts.ts';
-import type { CallRef } from '../../../link/values/abstract.ts';
-import { callees, type Callee, type OperationCallee } from '../../../link/values/callee.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { callees, type Callee, type CallRef, type OperationCallee, type Program } from '../../../link/values/index.ts';
 import { withNeighbouringDurations } from '../advice/neighbouring-duration.ts';
+import type { ResendLookup } from '../advice/resent-writes.ts';
 import { withWrittenDuration } from '../advice/written-duration.ts';
 import { ineffectiveOptionsAt } from '../ineffective/options.ts';
 import { isRemote, type FunctionCallee } from '../model/callees.ts';
@@ -15,7 +11,6 @@ import { moduleImportSites } from '../nest/sites.ts';
 import { fileSetsTimeoutOption, setIndirectly } from '../options/indirect-options.ts';
 import { commonCauseAt } from '../wrappers/common-cause.ts';
 import { deferToCallerSites } from '../wrappers/judged-at-callers.ts';
-import type { ResendLookup } from '../advice/resent-writes.ts';
 import { callSite } from './call-sites.ts';
 import { clientSite, workerSite } from './client-sites.ts';
 import { adjustForRuntime } from './runtime.ts';

@@ -1,9 +1,9 @@
 /** Adjusts sites for runtimes that change what a missing timeout means: edge workers and AWS Lambda. */
 import { lambdaPackages, longRunningPackages } from '../../../catalog/index.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
+import type { FileUnit } from '../../../link/ir/index.ts';
 import type { DeadlineSite } from '../../../link/program-facts.ts';
-import { functionsDeployedFrom, functionsOfNearestManifest } from '../../../models/entries/deployed-functions.ts';
-import type { Program } from '../../../link/values/program.ts';
+import type { Program } from '../../../link/values/index.ts';
+import { functionsDeployedFrom, functionsOfNearestManifest } from '../../../models/entries/index.ts';
 import { runsOnNode } from '../model/node-runtime.ts';
 
 export function adjustForRuntime(program: Program, unit: FileUnit, sites: readonly DeadlineSite[]): readonly DeadlineSite[] {

@@ -1,14 +1,11 @@
 /** Builds the sites of calls to wrappers: project functions and constructors whose caller decides a timeout. */
 import type { Deadline, DeadlineSite } from '../../../link/program-facts.ts';
-import type { CallRef } from '../../../link/values/abstract.ts';
-import type { Callee } from '../../../link/values/callee.ts';
-import { effectOf } from '../../../link/values/effect.ts';
-import { calleeText } from '../../../link/values/name.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { calleeText, effectOf, type Callee, type CallRef, type Program } from '../../../link/values/index.ts';
 import { adviceAt, withoutEdit } from '../advice/advice.ts';
 import { callTimingAt } from '../advice/call-timing.ts';
-import { wholeAttemptAdvice } from '../advice/whole-attempt.ts';
 import { withNotes } from '../advice/preconditions.ts';
+import type { ResendLookup } from '../advice/resent-writes.ts';
+import { wholeAttemptAdvice } from '../advice/whole-attempt.ts';
 import { remedyForCaller, retriesRequest } from '../advice/wrapper-advice.ts';
 import { deadlineFromUses } from '../clients/per-call-timeouts.ts';
 import { usesOfInstance, type ClientUse } from '../clients/uses.ts';
@@ -19,14 +16,13 @@ import { isUnawaitedTelemetry } from '../exemptions/unawaited-calls.ts';
 import { isRemote, type FunctionCallee } from '../model/callees.ts';
 import { clientCreatedAt } from '../model/client.ts';
 import { defaultDeadline, toDeadline } from '../model/deadline.ts';
-import { describeLibraryCall, relatedCalls, SITE_DEFAULTS, filesOfCalls } from '../model/site.ts';
+import { describeLibraryCall, filesOfCalls, relatedCalls, SITE_DEFAULTS } from '../model/site.ts';
 import { urlEvidenceOf } from '../options/connection-url.ts';
 import { commonCauseAt, hasCommonCause, mayHaveCommonCause } from '../wrappers/common-cause.ts';
 import { absentIfNeverConfigured } from '../wrappers/configuration-setters.ts';
 import { wrappedByConstructor } from '../wrappers/constructors.ts';
 import { omittingCallers } from '../wrappers/omitted-options.ts';
 import { wrappedCallsAt, type WrappedCall } from '../wrappers/wrapped-calls.ts';
-import type { ResendLookup } from '../advice/resent-writes.ts';
 import { withBlockingRead } from './blocking-reads.ts';
 import { withCallsLeft } from './calls-left.ts';
 

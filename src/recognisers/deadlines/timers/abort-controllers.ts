@@ -1,16 +1,10 @@
 /** Finds the code that aborts an `AbortController`. Throughout, `controller` is the `new AbortController()` call. */
-import type { CallEvent, FunctionId, Value, ValueId } from '../../../extract/file-facts.ts';
-import { operationsIn } from '../../../link/callgraph/search.ts';
-import { TIMER_CALL } from '../../../link/heuristics/deadline-names.ts';
-import { callsWithin, methodCalls } from '../../../link/ir/calls.ts';
-import { enclosing } from '../../../link/ir/enclosing.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import { possibleValuesOf, type Abstract, type CallRef, type Frame } from '../../../link/values/abstract.ts';
-import { argument } from '../../../link/values/arguments.ts';
-import { callees, type Callee } from '../../../link/values/callee.ts';
-import { frameOfCall } from '../../../link/values/frames.ts';
-import type { Program } from '../../../link/values/program.ts';
-import { mayRunInFrame } from '../../../link/values/branch-reachability.ts';
+import { operationsIn } from '../../../link/callgraph/index.ts';
+import { TIMER_CALL } from '../../../link/heuristics/index.ts';
+import { callsWithin, enclosing, methodCalls } from '../../../link/ir/index.ts';
+import type { CallEvent, FileUnit, FunctionId, Value, ValueId } from '../../../link/ir/index.ts';
+import { argument, callees, frameOfCall, mayRunInFrame, possibleValuesOf } from '../../../link/values/index.ts';
+import type { Abstract, Callee, CallRef, Frame, Program } from '../../../link/values/index.ts';
 import { fieldHolding, isAssignedToMember } from '../model/syntax.ts';
 import { isTimerPromise } from './timer-promises.ts';
 

@@ -1,15 +1,11 @@
 /** Finds the calls that a promise or a task function waits for. A timeout on the promise or task bounds all of them. */
-import type { CallEvent, CallId, FunctionId, Value, ValueId } from '../../../extract/file-facts.ts';
-import { factsOf } from '../../../link/callgraph/callers.ts';
+import { factsOf } from '../../../link/callgraph/index.ts';
 import { sourcesOf } from '../../../link/dataflow/index.ts';
-import { callsWithin } from '../../../link/ir/calls.ts';
-import { literalProperties } from '../../../link/ir/literals.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
+import { callsWithin, literalProperties } from '../../../link/ir/index.ts';
+import type { CallEvent, CallId, FileUnit, FunctionId, Value, ValueId } from '../../../link/ir/index.ts';
+import { absent, argument, calleeOf, possibleValuesOf } from '../../../link/values/index.ts';
+import type { CallRef, FunctionValue, Program } from '../../../link/values/index.ts';
 import { registersCallback } from '../../../models/calls/index.ts';
-import { absent, possibleValuesOf, type CallRef, type FunctionValue } from '../../../link/values/abstract.ts';
-import { argument } from '../../../link/values/arguments.ts';
-import { calleeOf } from '../../../link/values/callee.ts';
-import type { Program } from '../../../link/values/program.ts';
 import { executorOf } from './timer-promises.ts';
 
 /** For `Promise.all([fetch(a), load().then(parse)])`, this includes `fetch(a)` and `load()`. The search stays in the file. */

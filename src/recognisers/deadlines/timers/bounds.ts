@@ -1,15 +1,10 @@
 /** Recognises bounds: timeouts that are applied around a call, by `Promise.race`, a library, or a project helper built on those. */
-import type { CallEvent, CallId, FunctionFacts, FunctionId, Value, ValueId } from '../../../extract/file-facts.ts';
-import { factsOf } from '../../../link/callgraph/callers.ts';
+import { factsOf } from '../../../link/callgraph/index.ts';
 import { sourcesOf } from '../../../link/dataflow/index.ts';
-import { callsWithin, methodCalls } from '../../../link/ir/calls.ts';
-import { isPromiseClass } from '../../../link/ir/promise.ts';
-import { append } from '../../../link/ir/group-by.ts';
-import { locate, type FileUnit } from '../../../link/ir/unit.ts';
-import { defineQuery } from '../../../link/query/query.ts';
-import type { CallRef, FunctionValue } from '../../../link/values/abstract.ts';
-import { calleeOf, callees, type Callee } from '../../../link/values/callee.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { append, callsWithin, isPromiseClass, locate, methodCalls } from '../../../link/ir/index.ts';
+import type { CallEvent, CallId, FileUnit, FunctionFacts, FunctionId, Value, ValueId } from '../../../link/ir/index.ts';
+import { defineQuery } from '../../../link/query/index.ts';
+import { calleeOf, callees, type Callee, type CallRef, type FunctionValue, type Program } from '../../../link/values/index.ts';
 import type { FunctionCallee } from '../model/callees.ts';
 import type { Outcome } from '../model/outcome.ts';
 import { callsAwaitedBy, functionProperties } from './awaited-calls.ts';

@@ -1,18 +1,18 @@
 /** Checks whether `clearTimeout` cancels the timer of an abort signal before the request has finished. */
-import type { CallEvent, ValueId, FunctionId } from '../../../extract/file-facts.ts';
-import { isAmong } from '../../../link/ir/missing-ids.ts';
-import { startsBefore } from '../../../link/ir/span.ts';
 import { flowsFrom } from '../../../link/dataflow/index.ts';
-import { callsWithin } from '../../../link/ir/calls.ts';
-import { dominates } from '../../../link/ir/dominance.ts';
-import { enclosing, functionBody } from '../../../link/ir/enclosing.ts';
-import { isExit } from '../../../link/ir/exits.ts';
-import { parameterIds } from '../../../link/ir/functions.ts';
-import { nodesIn } from '../../../link/ir/nodes.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import type { CallRef } from '../../../link/values/abstract.ts';
-import { projectCallees } from '../../../link/values/callee.ts';
-import type { Program } from '../../../link/values/program.ts';
+import {
+  callsWithin,
+  dominates,
+  enclosing,
+  functionBody,
+  isAmong,
+  isExit,
+  nodesIn,
+  parameterIds,
+  startsBefore,
+} from '../../../link/ir/index.ts';
+import type { CallEvent, FileUnit, FunctionId, ValueId } from '../../../link/ir/index.ts';
+import { projectCallees, type CallRef, type Program } from '../../../link/values/index.ts';
 import type { Outcome } from '../model/outcome.ts';
 
 const BODY_READERS = new Set(['json', 'text', 'arrayBuffer', 'blob', 'formData', 'bytes']);

@@ -2,11 +2,8 @@
 import { collectedTimeoutSignal } from '../../../catalog/index.ts';
 import { versionSatisfies } from '../../../link/bind/index.ts';
 import { forwardSlice } from '../../../link/dataflow/index.ts';
-import { functionBody } from '../../../link/ir/enclosing.ts';
-import { nodesIn } from '../../../link/ir/nodes.ts';
-import { contains } from '../../../link/ir/span.ts';
-import type { CallRef } from '../../../link/values/abstract.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { contains, functionBody, nodesIn } from '../../../link/ir/index.ts';
+import type { CallRef, Program } from '../../../link/values/index.ts';
 import { declaredNodeVersion } from '../model/node-runtime.ts';
 import type { Outcome } from '../model/outcome.ts';
 

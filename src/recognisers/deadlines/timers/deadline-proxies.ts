@@ -1,18 +1,9 @@
 /** Recognises a `Proxy` whose `get` trap races the methods of a client with a timer. */
-import type { CallEvent, ValueId } from '../../../extract/file-facts.ts';
-import { atomsOf, type Atom } from '../../../link/ir/atoms.ts';
-import { callsWithin } from '../../../link/ir/calls.ts';
-import { functionBody } from '../../../link/ir/enclosing.ts';
-import { returnsOf } from '../../../link/ir/exits.ts';
-import { guardsOf } from '../../../link/ir/guards.ts';
-import { literalAt } from '../../../link/ir/literals.ts';
-import { isPromiseClass } from '../../../link/ir/promise.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import { defineQuery } from '../../../link/query/query.ts';
-import { possibleValuesOf, type CallRef, type FunctionValue, type LibraryValue } from '../../../link/values/abstract.ts';
-import { projectCallees } from '../../../link/values/callee.ts';
-import type { Program } from '../../../link/values/program.ts';
-import { trapOf } from '../../../link/values/proxies.ts';
+import { atomsOf, callsWithin, functionBody, guardsOf, isPromiseClass, literalAt, returnsOf } from '../../../link/ir/index.ts';
+import type { Atom, CallEvent, FileUnit, ValueId } from '../../../link/ir/index.ts';
+import { defineQuery } from '../../../link/query/index.ts';
+import { possibleValuesOf, projectCallees, trapOf } from '../../../link/values/index.ts';
+import type { CallRef, FunctionValue, LibraryValue, Program } from '../../../link/values/index.ts';
 import { absentOutcome, combineAlternativeOutcomes, strongest, type Outcome } from '../model/outcome.ts';
 import { callsAwaitedBy } from './awaited-calls.ts';
 import { boundAround, boundedOperands, optionalBoundAround } from './bounds.ts';

@@ -2,12 +2,9 @@
  * Recognises a hand-written timeout in a promise executor:
  * `new Promise((resolve, reject) => { setTimeout(() => reject(error), ms); fetch(url).then(resolve, reject); })`.
  */
-import type { CallEvent, CallId, FunctionId } from '../../../extract/file-facts.ts';
-import { isAmong } from '../../../link/ir/missing-ids.ts';
-import { argumentId, callsWithin } from '../../../link/ir/calls.ts';
-import { contains } from '../../../link/ir/span.ts';
-import { locate, type FileUnit } from '../../../link/ir/unit.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { argumentId, callsWithin, contains, isAmong, locate } from '../../../link/ir/index.ts';
+import type { CallEvent, CallId, FileUnit, FunctionId } from '../../../link/ir/index.ts';
+import type { Program } from '../../../link/values/index.ts';
 import type { Outcome } from '../model/outcome.ts';
 import { argumentSyntax } from '../model/syntax.ts';
 import { constantDelay, executorOf, timerCalls } from './timer-promises.ts';

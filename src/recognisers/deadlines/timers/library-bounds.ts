@@ -1,15 +1,9 @@
 /** Recognises timeouts that a catalogued library applies around a promise or task: p-timeout, circuit breakers, RxJS. */
 import type { BoundOperation } from '../../../catalog/schema.ts';
-import type { CallEvent, ValueId } from '../../../extract/file-facts.ts';
 import { flowsFrom, Mentions } from '../../../link/dataflow/index.ts';
-import { argumentIds, callsWithin } from '../../../link/ir/calls.ts';
-import { functionLiteral } from '../../../link/ir/literals.ts';
-import { locate, type FileUnit } from '../../../link/ir/unit.ts';
-import { absent, possibleValuesOf, type Abstract, type CallRef, type FunctionValue } from '../../../link/values/abstract.ts';
-import { argument, optionsIncludingUnresolved } from '../../../link/values/arguments.ts';
-import { callees, type OperationCallee } from '../../../link/values/callee.ts';
-import { optionAt } from '../../../link/values/option-path.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { argumentIds, callsWithin, functionLiteral, locate, type CallEvent, type FileUnit, type ValueId } from '../../../link/ir/index.ts';
+import { absent, argument, callees, optionAt, optionsIncludingUnresolved, possibleValuesOf } from '../../../link/values/index.ts';
+import type { Abstract, CallRef, FunctionValue, OperationCallee, Program } from '../../../link/values/index.ts';
 import { durationOutcome } from '../model/duration.ts';
 import type { Outcome } from '../model/outcome.ts';
 

@@ -1,10 +1,7 @@
 /** Recognises timers and races that are present, but do not run while the request is awaited. */
-import type { CallEvent, ValueId } from '../../../extract/file-facts.ts';
-import { enclosing, functionBody } from '../../../link/ir/enclosing.ts';
-import { awaitsOf } from '../../../link/ir/lookups.ts';
-import { isBefore, contains } from '../../../link/ir/span.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import type { CallRef } from '../../../link/values/abstract.ts';
+import { awaitsOf, contains, enclosing, functionBody, isBefore } from '../../../link/ir/index.ts';
+import type { CallEvent, FileUnit, ValueId } from '../../../link/ir/index.ts';
+import type { CallRef } from '../../../link/values/index.ts';
 import type { Outcome } from '../model/outcome.ts';
 
 /** Returns `no-timer` if the abort timer starts after the request has ended, and `unknown` if it starts once, when its module loads. */

@@ -1,13 +1,8 @@
 /** Recognises a race that some paths skip: `ms ? await Promise.race([pending, timer]) : await pending`. */
-import type { CallEvent, ValueId } from '../../../extract/file-facts.ts';
-import { isBefore } from '../../../link/ir/span.ts';
-import { callersOf } from '../../../link/callgraph/callers.ts';
+import { callersOf } from '../../../link/callgraph/index.ts';
 import { sourcesOf } from '../../../link/dataflow/index.ts';
-import { enclosing, functionBody } from '../../../link/ir/enclosing.ts';
-import { conditionsKnownAt } from '../../../link/ir/guards.ts';
-import { nodesIn } from '../../../link/ir/nodes.ts';
-import type { CallRef } from '../../../link/values/abstract.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { conditionsKnownAt, enclosing, functionBody, isBefore, nodesIn, type CallEvent, type ValueId } from '../../../link/ir/index.ts';
+import type { CallRef, Program } from '../../../link/values/index.ts';
 
 /** Whether the operand is also awaited or returned before the race, or outside a branch that the race is in. */
 export function isOptionalRace({ unit, call: race }: CallRef, operand: ValueId): boolean {

@@ -1,11 +1,8 @@
 /** Finds calls that a bound covers on some runs only, such as those inside `load` in `await race([load(), timer]); await load()`. */
-import type { CallEvent, CallId, FunctionFacts } from '../../../extract/file-facts.ts';
 import { forwardSlice } from '../../../link/dataflow/index.ts';
-import { callsWithin } from '../../../link/ir/calls.ts';
-import { functionAndParents } from '../../../link/ir/functions.ts';
-import { contains } from '../../../link/ir/span.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { callsWithin, contains, functionAndParents } from '../../../link/ir/index.ts';
+import type { CallEvent, CallId, FileUnit, FunctionFacts } from '../../../link/ir/index.ts';
+import type { Program } from '../../../link/values/index.ts';
 import type { Outcome } from '../model/outcome.ts';
 
 export interface Bound {

@@ -1,14 +1,9 @@
 /** Decides whether an `AbortSignal` is a timeout, that is, whether a timer aborts it. */
 import type { Coverage } from '../../../catalog/schema.ts';
-import type { CallEvent } from '../../../extract/file-facts.ts';
-import { methodCalls } from '../../../link/ir/calls.ts';
-import { enclosing } from '../../../link/ir/enclosing.ts';
-import { defineQuery } from '../../../link/query/query.ts';
-import { absent, possibleValuesOf, unknown, type Abstract, type CallRef } from '../../../link/values/abstract.ts';
-import { argument } from '../../../link/values/arguments.ts';
-import { callees } from '../../../link/values/callee.ts';
-import { truthOf } from '../../../link/values/operators.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { enclosing, methodCalls, type CallEvent } from '../../../link/ir/index.ts';
+import { defineQuery } from '../../../link/query/index.ts';
+import { absent, argument, callees, possibleValuesOf, truthOf, unknown } from '../../../link/values/index.ts';
+import type { Abstract, CallRef, Program } from '../../../link/values/index.ts';
 import { durationOutcome } from '../model/duration.ts';
 import { absentOutcome, outcomeOfEach, strongest, type Outcome } from '../model/outcome.ts';
 import { linkedSignals, mayBeAbortedByTimer, mayBeAbortedElsewhere, timersAborting } from './abort-controllers.ts';

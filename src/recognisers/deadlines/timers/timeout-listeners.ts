@@ -1,13 +1,9 @@
 /** Checks whether a listener acts on the `timeout` event of a Node request. The option alone emits the event and ends nothing. */
-import type { CallEvent, FunctionId, Value, ValueId } from '../../../extract/file-facts.ts';
-import { someCall } from '../../../link/callgraph/traverse.ts';
+import { someCall } from '../../../link/callgraph/index.ts';
 import { flowsFrom } from '../../../link/dataflow/index.ts';
-import { callsWithin, methodCalls } from '../../../link/ir/calls.ts';
-import { operands } from '../../../link/ir/operands.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import type { CallRef, FunctionValue } from '../../../link/values/abstract.ts';
-import { argument } from '../../../link/values/arguments.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { callsWithin, methodCalls, operands } from '../../../link/ir/index.ts';
+import type { CallEvent, FileUnit, FunctionId, Value, ValueId } from '../../../link/ir/index.ts';
+import { argument, type CallRef, type FunctionValue, type Program } from '../../../link/values/index.ts';
 import { executorOf } from './timer-promises.ts';
 
 const ABORTING_METHODS = new Set(['destroy', 'abort']);

@@ -1,17 +1,10 @@
 /** Recognises promises that settle after a delay. Racing a call against such a promise gives it a timeout. */
-import type { CallEvent, FunctionFacts, FunctionId, ValueId } from '../../../extract/file-facts.ts';
 import { flowsFrom } from '../../../link/dataflow/index.ts';
-import { argumentId, callsWithin } from '../../../link/ir/calls.ts';
-import { functionLiteral } from '../../../link/ir/literals.ts';
-import { isPromiseClass } from '../../../link/ir/promise.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import { usesIn } from '../../../link/ir/uses.ts';
-import { defineQuery } from '../../../link/query/query.ts';
-import { absent, possibleValuesOf, type CallRef, type FunctionValue } from '../../../link/values/abstract.ts';
-import { argument } from '../../../link/values/arguments.ts';
-import { callees } from '../../../link/values/callee.ts';
-import type { Program } from '../../../link/values/program.ts';
-import { returnsOf } from '../../../link/values/result.ts';
+import { argumentId, callsWithin, functionLiteral, isPromiseClass, usesIn } from '../../../link/ir/index.ts';
+import type { CallEvent, FileUnit, FunctionFacts, FunctionId, ValueId } from '../../../link/ir/index.ts';
+import { defineQuery } from '../../../link/query/index.ts';
+import { absent, argument, callees, possibleValuesOf, returnsOf } from '../../../link/values/index.ts';
+import type { CallRef, FunctionValue, Program } from '../../../link/values/index.ts';
 import { isLog } from '../../errors/index.ts';
 import { isAssignedToMember } from '../model/syntax.ts';
 import { isClearedAtOnce } from './cleared-timers.ts';

@@ -1,10 +1,7 @@
 /** Counts how many callers of a wrapper set a timeout, omit it, or leave it undecided. */
-import type { CallEvent } from '../../../extract/file-facts.ts';
-import { callersOf } from '../../../link/callgraph/callers.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import type { CallRef, ParameterValue } from '../../../link/values/abstract.ts';
-import { callees } from '../../../link/values/callee.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { callersOf } from '../../../link/callgraph/index.ts';
+import type { CallEvent, FileUnit } from '../../../link/ir/index.ts';
+import { callees, type CallRef, type ParameterValue, type Program } from '../../../link/values/index.ts';
 import { toDeadline } from '../model/deadline.ts';
 import { isConstruction, wrappedByConstructor } from './constructors.ts';
 import { wrappedCallsAt, type WrappedCall } from './wrapped-calls.ts';

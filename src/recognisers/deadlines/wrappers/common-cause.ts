@@ -2,16 +2,10 @@
  * Decides when to report a wrapper once instead of each caller that omits the timeout. The "root" is the request or client construction
  * inside the wrapper. It is a common cause if all, or nearly all, callers omit the timeout.
  */
-import type { CallEvent, ClassId, FunctionId } from '../../../extract/file-facts.ts';
-import { filePosition } from '../../../link/callgraph/callers.ts';
-import { functionAndParents } from '../../../link/ir/functions.ts';
-import { append } from '../../../link/ir/group-by.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import { defineLocalQuery, defineQuery } from '../../../link/query/query.ts';
-import type { CallRef, FunctionValue } from '../../../link/values/abstract.ts';
-import { constructionsOf } from '../../../link/values/constructions.ts';
-import { classAt } from '../../../link/values/inheritance.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { filePosition } from '../../../link/callgraph/index.ts';
+import { append, functionAndParents, type CallEvent, type ClassId, type FileUnit, type FunctionId } from '../../../link/ir/index.ts';
+import { defineLocalQuery, defineQuery } from '../../../link/query/index.ts';
+import { classAt, constructionsOf, type CallRef, type FunctionValue, type Program } from '../../../link/values/index.ts';
 import { isProxiedRequest } from '../clients/proxied-requests.ts';
 import { isRemote } from '../model/callees.ts';
 import { fileSetsTimeoutOption } from '../options/indirect-options.ts';

@@ -2,11 +2,8 @@
  * Handles options that come from a module-level setter: `let defaults = {}; export function configure(options) { defaults = options; }`.
  * If the project never calls the setter, those options set no timeout.
  */
-import type { FunctionId } from '../../../extract/file-facts.ts';
-import { functionAndParents } from '../../../link/ir/functions.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import type { CallRef, ParameterValue } from '../../../link/values/abstract.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { functionAndParents, type FileUnit, type FunctionId } from '../../../link/ir/index.ts';
+import type { CallRef, ParameterValue, Program } from '../../../link/values/index.ts';
 import { clientOutcome } from '../clients/client-outcome.ts';
 import { clientNamesTimeout } from '../clients/per-call-timeouts.ts';
 import type { Client } from '../model/client.ts';

@@ -1,16 +1,9 @@
 /** Treats a constructor as a wrapper if it creates a client from its arguments: `constructor(config) { this.pool = new Pool(config); }`. */
-import type { CallEvent, Value, ValueId } from '../../../extract/file-facts.ts';
-import { argumentId } from '../../../link/ir/calls.ts';
 import { sourcesOf } from '../../../link/dataflow/index.ts';
-import { guardsUpTo } from '../../../link/ir/guards.ts';
-import { sameValue } from '../../../link/ir/same-value.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import { defineLocalQuery, defineQuery } from '../../../link/query/query.ts';
-import type { CallRef, FunctionValue, InstanceValue } from '../../../link/values/abstract.ts';
-import { callees } from '../../../link/values/callee.ts';
-import { instanceOf } from '../../../link/values/instances.ts';
-import { lineage } from '../../../link/values/inheritance.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { argumentId, guardsUpTo, sameValue, type CallEvent, type FileUnit, type Value, type ValueId } from '../../../link/ir/index.ts';
+import { defineLocalQuery, defineQuery } from '../../../link/query/index.ts';
+import { callees, instanceOf, lineage } from '../../../link/values/index.ts';
+import type { CallRef, FunctionValue, InstanceValue, Program } from '../../../link/values/index.ts';
 import { clientOutcome } from '../clients/client-outcome.ts';
 import { isRemote } from '../model/callees.ts';
 import { clientCreatedAt } from '../model/client.ts';

@@ -2,21 +2,11 @@
  * Finds the wrapper calls that decide the timeout of a root, which is a request or a client construction inside a wrapper. The search
  * goes up the call graph from the root, so unrelated files are not analysed.
  */
-import type { CallEvent, FunctionFacts } from '../../../extract/file-facts.ts';
-import {
-  allUnits,
-  calledOutsideProgram,
-  callersOf,
-  factsOf,
-  filePosition,
-  hasOnlyLocalCallers,
-  type CallEdge,
-  type FunctionRef,
-} from '../../../link/callgraph/callers.ts';
-import { append } from '../../../link/ir/group-by.ts';
-import { defineLocalQuery, defineQuery } from '../../../link/query/query.ts';
-import type { CallRef } from '../../../link/values/abstract.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { allUnits, calledOutsideProgram, callersOf, factsOf, filePosition, hasOnlyLocalCallers } from '../../../link/callgraph/index.ts';
+import type { CallEdge, FunctionRef } from '../../../link/callgraph/index.ts';
+import { append, type CallEvent, type FunctionFacts } from '../../../link/ir/index.ts';
+import { defineLocalQuery, defineQuery } from '../../../link/query/index.ts';
+import type { CallRef, Program } from '../../../link/values/index.ts';
 import { constructionsIn, constructorAt } from './constructors.ts';
 import { decidingParameter, forwardedCalls, innermostCall, resolveForCaller, type Forwarded } from './forwarding.ts';
 

@@ -3,17 +3,10 @@
  * `(url, init) => fetch(url, init)`. The timeout is then evaluated once for each caller.
  */
 import type { ClientOperation } from '../../../catalog/schema.ts';
-import type { CallEvent, FunctionFacts, FunctionId } from '../../../extract/file-facts.ts';
-import { callsWithin } from '../../../link/ir/calls.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import { defineQuery } from '../../../link/query/query.ts';
-import { upToLimit } from '../../../link/query/truncation.ts';
-import { isParameterOf, type CallRef, type FunctionValue, type ParameterValue } from '../../../link/values/abstract.ts';
-import { hasBuiltinType } from '../../../link/values/builtin-type.ts';
-import { callees, type Callee, type OperationCallee } from '../../../link/values/callee.ts';
-import { frameOfCall } from '../../../link/values/frames.ts';
-import type { Program } from '../../../link/values/program.ts';
-import { mayRunInFrame } from '../../../link/values/branch-reachability.ts';
+import { callsWithin, type CallEvent, type FileUnit, type FunctionFacts, type FunctionId } from '../../../link/ir/index.ts';
+import { defineQuery, upToLimit } from '../../../link/query/index.ts';
+import { callees, frameOfCall, hasBuiltinType, isParameterOf, mayRunInFrame } from '../../../link/values/index.ts';
+import type { Callee, CallRef, FunctionValue, OperationCallee, ParameterValue, Program } from '../../../link/values/index.ts';
 import { adoptedValue, adoptsClient } from '../clients/adoption.ts';
 import { callOutcome } from '../clients/call-outcome.ts';
 import { clientOutcome } from '../clients/client-outcome.ts';

@@ -1,13 +1,8 @@
 /** Decides when a call inside a wrapper needs no finding of its own, because the wrapper's callers are checked or set a timeout. */
-import type { FunctionFacts } from '../../../extract/file-facts.ts';
-import { usesOfValue } from '../../../link/ir/uses.ts';
-import { callersOf, functionOf } from '../../../link/callgraph/callers.ts';
-import { functionAndParents } from '../../../link/ir/functions.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
+import { callersOf, functionOf } from '../../../link/callgraph/index.ts';
+import { functionAndParents, usesOfValue, type FileUnit, type FunctionFacts } from '../../../link/ir/index.ts';
 import type { DeadlineSite } from '../../../link/program-facts.ts';
-import type { CallRef, FunctionValue } from '../../../link/values/abstract.ts';
-import { callees } from '../../../link/values/callee.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { callees, type CallRef, type FunctionValue, type Program } from '../../../link/values/index.ts';
 import type { PerCallTimeout } from '../clients/per-call-timeouts.ts';
 import { isTimeoutChosenByCaller } from '../model/deadline.ts';
 import { forwardedCalls, innermostCall, resolveForCaller, type Forwarded } from './forwarding.ts';

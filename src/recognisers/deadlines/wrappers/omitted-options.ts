@@ -1,8 +1,7 @@
 /** Decides when a timeout that depends on a parameter counts as missing inside the wrapper, because no caller supplies it. */
-import { callersOf } from '../../../link/callgraph/callers.ts';
+import { callersOf } from '../../../link/callgraph/index.ts';
 import type { Related } from '../../../link/program-facts.ts';
-import type { CallRef, ParameterValue } from '../../../link/values/abstract.ts';
-import type { Program } from '../../../link/values/program.ts';
+import type { CallRef, ParameterValue, Program } from '../../../link/values/index.ts';
 import { clientOutcome } from '../clients/client-outcome.ts';
 import { clientNamesTimeout, hasOwnTransport } from '../clients/per-call-timeouts.ts';
 import type { Client } from '../model/client.ts';

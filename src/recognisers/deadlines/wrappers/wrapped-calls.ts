@@ -1,9 +1,8 @@
 /** For one call of a wrapper, finds the requests and client constructions inside the wrapper whose timeout that call decides. */
 import type { DeadlineFacts } from '../../../catalog/schema.ts';
-import { defineQuery } from '../../../link/query/query.ts';
-import { possibleValuesOf, type CallRef, type FunctionValue, type ParameterValue } from '../../../link/values/abstract.ts';
-import { argument } from '../../../link/values/arguments.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { defineQuery } from '../../../link/query/index.ts';
+import { argument, possibleValuesOf } from '../../../link/values/index.ts';
+import type { CallRef, FunctionValue, ParameterValue, Program } from '../../../link/values/index.ts';
 import { adoptsClient } from '../clients/adoption.ts';
 import { defersToDerivedClient, perCallOutcome } from '../clients/call-outcome.ts';
 import { isRemote } from '../model/callees.ts';

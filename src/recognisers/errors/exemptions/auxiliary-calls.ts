@@ -1,5 +1,4 @@
 /** Recognises calls that the main operation does not depend on: telemetry, housekeeping and bookkeeping. */
-import type { CallEvent, Node } from '../../../extract/file-facts.ts';
 import {
   AUDIT_LOG_STORE,
   AUDIT_METHOD,
@@ -7,22 +6,16 @@ import {
   AUXILIARY_FILE,
   BACKGROUND_CHORE,
   ENDPOINT_VARIABLE,
+  EXPIRY_COMMAND,
   FILE_REMOVAL,
   LAST_USE_FIELD,
+  LONE_EXPIRY_CALL,
   UPDATE_PAYLOAD_KEY,
-} from '../../../link/heuristics/error-best-effort.ts';
-import { EXPIRY_COMMAND, LONE_EXPIRY_CALL } from '../../../link/heuristics/error-caches.ts';
-import { enclosing } from '../../../link/ir/enclosing.ts';
-import { literalMembers } from '../../../link/ir/literals.ts';
-import { nodesIn } from '../../../link/ir/nodes.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
+} from '../../../link/heuristics/index.ts';
+import { enclosing, literalMembers, nodesIn, type CallEvent, type FileUnit, type Node } from '../../../link/ir/index.ts';
+import { CONNECTION_PROBE } from '../../../link/sql/index.ts';
+import { argument, calleeText, sqlText, valueName, type CallRef, type Program } from '../../../link/values/index.ts';
 import type { ReachedCall } from '../../../models/calls/index.ts';
-import { CONNECTION_PROBE } from '../../../link/sql/housekeeping.ts';
-import type { CallRef } from '../../../link/values/abstract.ts';
-import { argument } from '../../../link/values/arguments.ts';
-import { sqlText } from '../../../link/values/effect.ts';
-import { calleeText, valueName } from '../../../link/values/name.ts';
-import type { Program } from '../../../link/values/program.ts';
 import type { Handler } from '../handler.ts';
 import { isCacheCall, shortCalleeName } from '../propagation/calls.ts';
 import { failuresOfCall } from '../propagation/failures.ts';

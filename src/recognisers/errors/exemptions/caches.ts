@@ -2,22 +2,20 @@
  * Recognises cache reads and fills, after whose failure the source is read instead.
  * Redis holds other data too, so a name must say "cache".
  */
-import type { CallEvent } from '../../../extract/file-facts.ts';
 import {
   BARE_STORE_VERB,
   CACHE_BATCH_COMMAND,
   CACHE_FILL,
   CACHE_INVALIDATION,
   CACHE_LOOKUP,
-  CACHE_READ_COMMAND,
   CACHE_MENTION,
+  CACHE_READ_COMMAND,
   CACHE_WRITE_COMMAND,
   READ_THROUGH_FUNCTION,
-} from '../../../link/heuristics/error-caches.ts';
+} from '../../../link/heuristics/index.ts';
+import type { CallEvent } from '../../../link/ir/index.ts';
+import { calleeText, valueName, type CallRef, type Program } from '../../../link/values/index.ts';
 import { reachOfFunction, type ReachedCall } from '../../../models/calls/index.ts';
-import type { CallRef } from '../../../link/values/abstract.ts';
-import { calleeText, valueName } from '../../../link/values/name.ts';
-import type { Program } from '../../../link/values/program.ts';
 import type { Handler } from '../handler.ts';
 import { isCacheCall } from '../propagation/calls.ts';
 

@@ -9,7 +9,7 @@ import {
   RECOVERY_COMMENT,
   RESTATING_COMMENT,
   UNIMPORTANT_COMMENT,
-} from '../../../link/heuristics/error-comments.ts';
+} from '../../../link/heuristics/index.ts';
 
 /** A comment with more characters than this is taken as an explanation. */
 const LONG_COMMENT = 200;

@@ -1,16 +1,10 @@
 /** Lists the reasons why swallowing an error may be intended. Each makes the verdict unknown, never a pass. */
-import type { CallEvent } from '../../../extract/file-facts.ts';
 import { mentions } from '../../../link/dataflow/index.ts';
-import { LINK_PREVIEW_ROUTE, SCHEMA_CREATION, TEARDOWN_VERB } from '../../../link/heuristics/error-best-effort.ts';
-import { ERROR_PARAMETER, ERROR_REPORTER } from '../../../link/heuristics/error-handling.ts';
-import { callsInBlock } from '../../../link/ir/calls.ts';
+import { ERROR_PARAMETER, ERROR_REPORTER, LINK_PREVIEW_ROUTE, SCHEMA_CREATION, TEARDOWN_VERB } from '../../../link/heuristics/index.ts';
+import { callsInBlock, type CallEvent } from '../../../link/ir/index.ts';
+import { callees, effectOf, type CallRef, type Program } from '../../../link/values/index.ts';
 import { reachOfCall, type ReachedCall } from '../../../models/calls/index.ts';
-import { firstFeasible } from '../../../models/feasible-paths.ts';
-import { outgoingOfCall } from '../../../models/outgoing.ts';
-import type { CallRef } from '../../../link/values/abstract.ts';
-import { callees } from '../../../link/values/callee.ts';
-import { effectOf } from '../../../link/values/effect.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { firstFeasible, outgoingOfCall } from '../../../models/summaries/index.ts';
 import type { Handler } from '../handler.ts';
 import { isNamedAsPredicate } from '../outcome/lookups.ts';
 import { retriesSameCall } from '../outcome/loops.ts';

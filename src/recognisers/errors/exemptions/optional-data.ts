@@ -1,15 +1,10 @@
 /** Recognises reads whose data is optional, so that the result is still valid without it. */
-import type { BindingId, CallEvent, Value, ValueId } from '../../../extract/file-facts.ts';
 import { flowsFrom, mentions } from '../../../link/dataflow/index.ts';
-import { ADDRESSING_NAME, LABEL_FIELD, LABEL_LOOKUP } from '../../../link/heuristics/error-best-effort.ts';
-import { ADDRESS_PARAMETER, RESPONSE_METHOD } from '../../../link/heuristics/error-handling.ts';
-import { argumentId, callsInBlock, methodCalls } from '../../../link/ir/calls.ts';
-import { returnsOf } from '../../../link/ir/exits.ts';
-import { nodesIn } from '../../../link/ir/nodes.ts';
-import { rootOf } from '../../../link/ir/operands.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
+import { ADDRESS_PARAMETER, ADDRESSING_NAME, LABEL_FIELD, LABEL_LOOKUP, RESPONSE_METHOD } from '../../../link/heuristics/index.ts';
+import { argumentId, callsInBlock, methodCalls, nodesIn, returnsOf, rootOf } from '../../../link/ir/index.ts';
+import type { BindingId, CallEvent, FileUnit, Value, ValueId } from '../../../link/ir/index.ts';
+import type { Program } from '../../../link/values/index.ts';
 import type { ReachedCall } from '../../../models/calls/index.ts';
-import type { Program } from '../../../link/values/program.ts';
 import type { Handler } from '../handler.ts';
 import { alternativesOf } from '../outcome/fallbacks.ts';
 import { mayBeMissing } from '../outcome/lookups.ts';

@@ -1,20 +1,10 @@
 /** Recognises failures that are reported outside their handler: by a later test, by an earlier handler or by every caller. */
-import type { Block, CallEvent, Node, Value, ValueId } from '../../../extract/file-facts.ts';
-import { callersOf } from '../../../link/callgraph/callers.ts';
+import { callersOf } from '../../../link/callgraph/index.ts';
 import { flowsFrom, mentions } from '../../../link/dataflow/index.ts';
-import { methodCalls } from '../../../link/ir/calls.ts';
-import { functionBody } from '../../../link/ir/enclosing.ts';
-import { exitsOf } from '../../../link/ir/exits.ts';
-import { isNegation } from '../../../link/ir/negation.ts';
-import { nodesIn } from '../../../link/ir/nodes.ts';
-import { innerBlocks, isRegion } from '../../../link/ir/regions.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
+import { exitsOf, functionBody, innerBlocks, isNegation, isRegion, methodCalls, nodesIn } from '../../../link/ir/index.ts';
+import type { Block, CallEvent, FileUnit, Node, Value, ValueId } from '../../../link/ir/index.ts';
+import { argument, calleeText, effectOf, type CallRef, type Program } from '../../../link/values/index.ts';
 import type { ReachedCall } from '../../../models/calls/index.ts';
-import type { CallRef } from '../../../link/values/abstract.ts';
-import { argument } from '../../../link/values/arguments.ts';
-import { effectOf } from '../../../link/values/effect.ts';
-import { calleeText } from '../../../link/values/name.ts';
-import type { Program } from '../../../link/values/program.ts';
 import type { Handler } from '../handler.ts';
 import { responseStatus } from '../outcome/classify.ts';
 import { isNamedAsLookup } from '../outcome/lookups.ts';

@@ -1,40 +1,16 @@
 /** What a call does with a failure: promise methods, lists, callbacks and the project's helpers. */
-import type { CallEvent, FunctionFacts } from '../../../extract/file-facts.ts';
-import { factsOf } from '../../../link/callgraph/callers.ts';
-import { LOG_METHOD } from '../../../link/heuristics/error-handling.ts';
-import { LIST_METHOD } from '../../../link/heuristics/job-failures.ts';
-import { argumentId, argumentIds } from '../../../link/ir/calls.ts';
-import { functionAndParents } from '../../../link/ir/functions.ts';
-import { functionLiteral } from '../../../link/ir/literals.ts';
-import { isPromiseClass } from '../../../link/ir/promise.ts';
-import { contains } from '../../../link/ir/span.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
+import { factsOf } from '../../../link/callgraph/index.ts';
+import { LIST_METHOD, LOG_METHOD } from '../../../link/heuristics/index.ts';
+import { argumentId, argumentIds, contains, functionAndParents, functionLiteral, isPromiseClass } from '../../../link/ir/index.ts';
+import type { CallEvent, FileUnit, FunctionFacts } from '../../../link/ir/index.ts';
+import { defineFunctionQuery, limits } from '../../../link/query/index.ts';
+import { argument, calleeOf, type FunctionValue, type Program } from '../../../link/values/index.ts';
 import { registersCallback } from '../../../models/calls/index.ts';
-import { limits } from '../../../link/query/limits.ts';
-import { defineFunctionQuery } from '../../../link/query/query.ts';
-import type { FunctionValue } from '../../../link/values/abstract.ts';
-import { argument } from '../../../link/values/arguments.ts';
-import { calleeOf } from '../../../link/values/callee.ts';
-import type { Program } from '../../../link/values/program.ts';
 import { isCaughtByWrapper } from '../propagation/catch-wrappers.ts';
 import { isNoop } from '../propagation/promise-chains.ts';
 import { isPartOfLogging } from './logging.ts';
-import {
-  completionOf,
-  EMPTY_LIST,
-  ERROR,
-  isPending,
-  join,
-  promiseOf,
-  REJECTED,
-  UNDEFINED,
-  UNKNOWN,
-  type Completion,
-  type FailureFlow,
-  type FailureHandler,
-  type Known,
-  type Scope,
-} from './model.ts';
+import { completionOf, EMPTY_LIST, ERROR, isPending, join, promiseOf, REJECTED, UNDEFINED, UNKNOWN } from './model.ts';
+import type { Completion, FailureFlow, FailureHandler, Known, Scope } from './model.ts';
 import { elementOf, listExtendedBy, truthOf } from './state.ts';
 import { FailureWalker, type Exits } from './walker.ts';
 

@@ -1,33 +1,14 @@
 /** Follows the failure of a call outwards: through its function, the calls that run that function as a callback, and its callers. */
-import type { Block, CallEvent, FunctionId, ValueId } from '../../../extract/file-facts.ts';
-import { usesOfValue } from '../../../link/ir/uses.ts';
-import { isAmong } from '../../../link/ir/missing-ids.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import { factsOf } from '../../../link/callgraph/callers.ts';
-import { TRANSACTION_METHOD } from '../../../link/heuristics/callbacks.ts';
-import { callsInPlace } from '../../../link/ir/called-in-place.ts';
-import { argumentIds, callsWithin } from '../../../link/ir/calls.ts';
-import { isPromiseClass } from '../../../link/ir/promise.ts';
+import { factsOf } from '../../../link/callgraph/index.ts';
+import { TRANSACTION_METHOD } from '../../../link/heuristics/index.ts';
+import { argumentIds, callsInPlace, callsWithin, isAmong, isPromiseClass, usesOfValue } from '../../../link/ir/index.ts';
+import type { Block, CallEvent, FileUnit, FunctionId, ValueId } from '../../../link/ir/index.ts';
+import { defineQuery, limits } from '../../../link/query/index.ts';
+import { argument, calleeOf, callees, type CallRef, type FunctionValue, type Program } from '../../../link/values/index.ts';
 import { reachOfCall, registersCallback } from '../../../models/calls/index.ts';
-import { limits } from '../../../link/query/limits.ts';
-import { defineQuery } from '../../../link/query/query.ts';
-import type { CallRef, FunctionValue } from '../../../link/values/abstract.ts';
-import { argument } from '../../../link/values/arguments.ts';
-import { calleeOf, callees } from '../../../link/values/callee.ts';
-import type { Program } from '../../../link/values/program.ts';
 import { createWalker } from './calls.ts';
-import {
-  ANY_ERROR,
-  completionOf,
-  ERROR,
-  promiseOf,
-  REJECTED,
-  UNDEFINED,
-  UNKNOWN,
-  type Completion,
-  type FailureFlow,
-  type Known,
-} from './model.ts';
+import { ANY_ERROR, completionOf, ERROR, promiseOf, REJECTED, UNDEFINED, UNKNOWN } from './model.ts';
+import type { Completion, FailureFlow, Known } from './model.ts';
 import type { FailureWalker } from './walker.ts';
 
 /**

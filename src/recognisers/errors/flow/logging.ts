@@ -1,11 +1,8 @@
 /** Recognises the calls that serve only to write a log entry. */
-import type { CallEvent, FunctionFacts } from '../../../extract/file-facts.ts';
-import { MAY_STORE_FAILURE } from '../../../link/heuristics/side-effects.ts';
-import { callsOnReceiver } from '../../../link/ir/lookups.ts';
-import { contains } from '../../../link/ir/span.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import { defineQuery } from '../../../link/query/query.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { MAY_STORE_FAILURE } from '../../../link/heuristics/index.ts';
+import { callsOnReceiver, contains, type CallEvent, type FileUnit, type FunctionFacts } from '../../../link/ir/index.ts';
+import { defineQuery } from '../../../link/query/index.ts';
+import type { Program } from '../../../link/values/index.ts';
 import { isLog } from '../propagation/reporting.ts';
 
 /** A log call, a call in its arguments, or `getLogger()` in `const logger = getLogger(); logger.error(…)`. */

@@ -1,6 +1,6 @@
 /** The result of following a failure, and the abstract values that carry it. */
-import type { Block, Event, Span } from '../../../extract/file-facts.ts';
-import type { CallRef } from '../../../link/values/abstract.ts';
+import type { Block, Event, Span } from '../../../link/ir/index.ts';
+import type { CallRef } from '../../../link/values/index.ts';
 
 /** What is known about a value once the call has failed. It is plain data, so its JSON can be a cache key. */
 export type Known =

@@ -1,15 +1,10 @@
 /** Evaluates the expressions of one file on the assumption that a call has failed with an outage. */
-import type { BindingId, Block, CallEvent, Span, Value, ValueId } from '../../../extract/file-facts.ts';
 import { flowsFrom } from '../../../link/dataflow/index.ts';
-import { ADDS_ELEMENT, EXPECTED_ERROR_CODE, OUTAGE_ERROR_CLASS } from '../../../link/heuristics/job-failures.ts';
-import { arrayElements, literalProperties } from '../../../link/ir/literals.ts';
-import { isNegation } from '../../../link/ir/negation.ts';
-import { nodesIn } from '../../../link/ir/nodes.ts';
-import { CONTENTS, EXPRESSION, rootOf, type Edges } from '../../../link/ir/operands.ts';
-import { contains } from '../../../link/ir/span.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import { limits } from '../../../link/query/limits.ts';
-import { isImportedBaseError } from '../../../models/base-errors.ts';
+import { ADDS_ELEMENT, EXPECTED_ERROR_CODE, OUTAGE_ERROR_CLASS } from '../../../link/heuristics/index.ts';
+import { arrayElements, contains, CONTENTS, EXPRESSION, isNegation, literalProperties, nodesIn, rootOf } from '../../../link/ir/index.ts';
+import type { BindingId, Block, CallEvent, Edges, FileUnit, Span, Value, ValueId } from '../../../link/ir/index.ts';
+import { limits } from '../../../link/query/index.ts';
+import { isImportedBaseError } from '../../../models/summaries/index.ts';
 import { completionOf, EMPTY_LIST, ERROR, fieldOf, isPending, join, UNDEFINED, UNKNOWN, type Known } from './model.ts';
 
 const DEPENDS: Edges = [...EXPRESSION, ...CONTENTS, 'element', 'rest'];

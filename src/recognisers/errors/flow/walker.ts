@@ -1,4 +1,5 @@
 /** Walks the statements that run after a failure. Each is visited once, and a test that the failure decides selects one arm. */
+import { alwaysLeaves, enclosing, exitsOf, functionBody, isRegion, truthThatEntersThen } from '../../../link/ir/index.ts';
 import type {
   Block,
   BranchRegion,
@@ -10,26 +11,9 @@ import type {
   SwitchRegion,
   TryRegion,
   WriteEvent,
-} from '../../../extract/file-facts.ts';
-import { enclosing, functionBody } from '../../../link/ir/enclosing.ts';
-import { alwaysLeaves, exitsOf } from '../../../link/ir/exits.ts';
-import { truthThatEntersThen } from '../../../link/ir/guards.ts';
-import { isRegion } from '../../../link/ir/regions.ts';
-import {
-  completionOf,
-  ERROR,
-  isPending,
-  join,
-  UNDEFINED,
-  UNKNOWN,
-  type Completion,
-  type FailureFlow,
-  type FailureHandler,
-  type FailureStep,
-  type Known,
-  type Rethrow,
-  type Scope,
-} from './model.ts';
+} from '../../../link/ir/index.ts';
+import { completionOf, ERROR, isPending, join, UNDEFINED, UNKNOWN } from './model.ts';
+import type { Completion, FailureFlow, FailureHandler, FailureStep, Known, Rethrow, Scope } from './model.ts';
 import { elementOf, FailureState, truthOf } from './state.ts';
 
 /** How control can leave a node. */

@@ -2,29 +2,20 @@
  * Classifies what a handler does with the error. `dropped` and `indistinguishable` are the outcomes that swallow it.
  * An outcome's `gives` is the text of its fallback, such as `[]`.
  */
-import type { CallEvent, ValueId } from '../../../extract/file-facts.ts';
-import { factsOf } from '../../../link/callgraph/callers.ts';
-import { FAILURE_LIST, SIGNALS_FAILURE } from '../../../link/heuristics/error-handling.ts';
-import { callsInBlock } from '../../../link/ir/calls.ts';
-import { containsThrow, returnsOf } from '../../../link/ir/exits.ts';
-import { nodesIn } from '../../../link/ir/nodes.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import type { CallRef } from '../../../link/values/abstract.ts';
-import { argument } from '../../../link/values/arguments.ts';
-import { calleeOf } from '../../../link/values/callee.ts';
-import { effectOf } from '../../../link/values/effect.ts';
-import type { Program } from '../../../link/values/program.ts';
-import { namesInChain } from '../../../link/values/words.ts';
+import { factsOf } from '../../../link/callgraph/index.ts';
+import { FAILURE_LIST, SIGNALS_FAILURE } from '../../../link/heuristics/index.ts';
+import { callsInBlock, containsThrow, nodesIn, returnsOf, type CallEvent, type FileUnit, type ValueId } from '../../../link/ir/index.ts';
+import { argument, calleeOf, effectOf, namesInChain, type CallRef, type Program } from '../../../link/values/index.ts';
 import type { Handler, Outcome } from '../handler.ts';
 import { isFollowedByThrow } from '../propagation/escaping.ts';
 import { containsLog, hasFailedState, isLog, usesError } from '../propagation/reporting.ts';
 import { isCleanup, isSilentRollback } from './cleanup.ts';
 import { classifyFallback } from './fallbacks.ts';
-import { initialiserOfReturnedVariable, sentFallback, storedFallback, defaultReplacedOnlyInTry } from './implicit-fallbacks.ts';
+import { defaultReplacedOnlyInTry, initialiserOfReturnedVariable, sentFallback, storedFallback } from './implicit-fallbacks.ts';
 import { isInLoopUntilSuccess } from './loops.ts';
 import { handlesOnlyOneKind } from './partial-handlers.ts';
 import { buildsPlainValue, isNullishText, plainValueText } from './plain-values.ts';
-import { isIgnoredByAllCallers, isFallbackAPlaceholder } from './unused-results.ts';
+import { isFallbackAPlaceholder, isIgnoredByAllCallers } from './unused-results.ts';
 
 export function classifyHandler(program: Program, handler: Handler): Outcome {
   const { unit, block } = handler;

@@ -1,5 +1,4 @@
 /** Recognises best-effort cleanup. If a release, removal or rollback fails, something is left behind but no result is wrong. */
-import type { CallEvent, FunctionFacts } from '../../../extract/file-facts.ts';
 import {
   BEST_EFFORT_FUNCTION,
   CLEANUP_METHOD,
@@ -13,16 +12,11 @@ import {
   TEARDOWN_VERB,
   TRACKING_FUNCTION,
   TRY_PREFIX,
-} from '../../../link/heuristics/error-best-effort.ts';
-import { returnsOf } from '../../../link/ir/exits.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import { reachOfFunction, reachOfCall, type ReachedCall } from '../../../models/calls/index.ts';
-import { CLEANUP_STATEMENT, SCHEMA_STATEMENT } from '../../../link/sql/housekeeping.ts';
-import type { CallRef } from '../../../link/values/abstract.ts';
-import { argument } from '../../../link/values/arguments.ts';
-import { callees } from '../../../link/values/callee.ts';
-import { commandClass, sqlText } from '../../../link/values/effect.ts';
-import type { Program } from '../../../link/values/program.ts';
+} from '../../../link/heuristics/index.ts';
+import { returnsOf, type CallEvent, type FileUnit, type FunctionFacts } from '../../../link/ir/index.ts';
+import { CLEANUP_STATEMENT, SCHEMA_STATEMENT } from '../../../link/sql/index.ts';
+import { argument, callees, commandClass, sqlText, type CallRef, type Program } from '../../../link/values/index.ts';
+import { reachOfCall, reachOfFunction, type ReachedCall } from '../../../models/calls/index.ts';
 import type { Handler } from '../handler.ts';
 import { isCacheCall, isInHandlerFunction, shortCalleeName } from '../propagation/calls.ts';
 import { checkedCallsAfter, isInsideAnotherHandler } from './position.ts';

@@ -1,19 +1,9 @@
 /** Decides whether a caller can distinguish a handler's fallback, as in `catch { return []; }`, from a real result. */
-import type { ValueId } from '../../../extract/file-facts.ts';
-import { DECORATIVE_CONTENT } from '../../../link/heuristics/error-best-effort.ts';
-import { CACHE_FILE, CACHE_FUNCTION } from '../../../link/heuristics/error-caches.ts';
-import { PROBE_FUNCTION, THROWING_LOOKUP } from '../../../link/heuristics/error-handling.ts';
-import { functionBody } from '../../../link/ir/enclosing.ts';
-import { containsThrow, returnsOf } from '../../../link/ir/exits.ts';
-import { functionLiteral } from '../../../link/ir/literals.ts';
-import { isNegation } from '../../../link/ir/negation.ts';
-import { rootOf } from '../../../link/ir/operands.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
+import { CACHE_FILE, CACHE_FUNCTION, DECORATIVE_CONTENT, PROBE_FUNCTION, THROWING_LOOKUP } from '../../../link/heuristics/index.ts';
+import { containsThrow, functionBody, functionLiteral, isNegation, returnsOf, rootOf } from '../../../link/ir/index.ts';
+import type { FileUnit, ValueId } from '../../../link/ir/index.ts';
+import { callees, effectOf, type CallRef, type FunctionValue, type Program } from '../../../link/values/index.ts';
 import type { ReachedCall } from '../../../models/calls/index.ts';
-import type { CallRef, FunctionValue } from '../../../link/values/abstract.ts';
-import { callees } from '../../../link/values/callee.ts';
-import { effectOf } from '../../../link/values/effect.ts';
-import type { Program } from '../../../link/values/program.ts';
 import type { Handler, Outcome } from '../handler.ts';
 import { isInHandlerFunction } from '../propagation/calls.ts';
 import { argumentsFromCallers } from '../propagation/catch-wrappers.ts';

@@ -1,12 +1,19 @@
 /** Finds fallbacks that a handler does not return: it stores one, sends one as the response, or leaves an initial value in place. */
-import type { CallEvent, Node, ValueId, WriteEvent } from '../../../extract/file-facts.ts';
 import { foldOperands } from '../../../link/dataflow/index.ts';
-import { RESOLVE_PARAMETER } from '../../../link/heuristics/error-handling.ts';
-import { argumentId, callsInBlock, methodCalls } from '../../../link/ir/calls.ts';
-import { returnsOf } from '../../../link/ir/exits.ts';
-import { nodesIn } from '../../../link/ir/nodes.ts';
-import { EXPRESSION, OBJECT, operands } from '../../../link/ir/operands.ts';
-import { blockContains, contains } from '../../../link/ir/span.ts';
+import { RESOLVE_PARAMETER } from '../../../link/heuristics/index.ts';
+import {
+  argumentId,
+  blockContains,
+  callsInBlock,
+  contains,
+  EXPRESSION,
+  methodCalls,
+  nodesIn,
+  OBJECT,
+  operands,
+  returnsOf,
+} from '../../../link/ir/index.ts';
+import type { CallEvent, Node, ValueId, WriteEvent } from '../../../link/ir/index.ts';
 import type { Handler } from '../handler.ts';
 import { loopAround } from './loops.ts';
 import { nodesAfter } from './position.ts';

@@ -1,9 +1,7 @@
 /** Recognises a handler that uses or rethrows its error, although no other code learns of the failure. */
-import { ONLY_FORMATS } from '../../../link/heuristics/job-failures.ts';
-import { containsThrow } from '../../../link/ir/exits.ts';
-import { contains } from '../../../link/ir/span.ts';
-import { calleeText } from '../../../link/values/name.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { ONLY_FORMATS } from '../../../link/heuristics/index.ts';
+import { contains, containsThrow } from '../../../link/ir/index.ts';
+import { calleeText, type Program } from '../../../link/values/index.ts';
 import { followFailure } from '../flow/follow.ts';
 import type { FailureFlow, FailureStep } from '../flow/model.ts';
 import type { Handler, Outcome } from '../handler.ts';

@@ -1,5 +1,4 @@
 /** Recognises predicates and lookups, for which `false` or `null` is a regular result and cannot signal a failure. */
-import type { FunctionFacts, ValueId } from '../../../extract/file-facts.ts';
 import { flowsFrom } from '../../../link/dataflow/index.ts';
 import {
   AVAILABILITY_CHECK,
@@ -11,10 +10,9 @@ import {
   POSSESSION_CHECK,
   PREDICATE_FUNCTION,
   THROWING_LOOKUP,
-} from '../../../link/heuristics/error-handling.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import type { CallRef } from '../../../link/values/abstract.ts';
-import { calleeText } from '../../../link/values/name.ts';
+} from '../../../link/heuristics/index.ts';
+import type { FileUnit, FunctionFacts, ValueId } from '../../../link/ir/index.ts';
+import { calleeText, type CallRef } from '../../../link/values/index.ts';
 import { shortCalleeName } from '../propagation/calls.ts';
 
 /** `isMember(id)`, `hasOrders()`. A function that checks and then acts, or that checks a peer's availability, is none. */

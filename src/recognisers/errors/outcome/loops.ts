@@ -1,11 +1,7 @@
 /** Decides whether the loop around a `try` retries the failed call, or moves on to another item. */
-import type { LoopRegion, ValueId } from '../../../extract/file-facts.ts';
 import { flowsFrom } from '../../../link/dataflow/index.ts';
-import { callsInBlock } from '../../../link/ir/calls.ts';
-import { exitsOf } from '../../../link/ir/exits.ts';
-import { nodesIn } from '../../../link/ir/nodes.ts';
-import { EXPRESSION, OBJECT } from '../../../link/ir/operands.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
+import { callsInBlock, exitsOf, EXPRESSION, nodesIn, OBJECT } from '../../../link/ir/index.ts';
+import type { FileUnit, LoopRegion, ValueId } from '../../../link/ir/index.ts';
 import type { Handler } from '../handler.ts';
 
 /** The innermost loop around the handler's `try` statement. */

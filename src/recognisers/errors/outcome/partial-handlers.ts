@@ -1,12 +1,9 @@
 /** Recognises a handler that acts on one kind of error and ignores all others, outages included. */
-import type { CallEvent, Node, Value, ValueId } from '../../../extract/file-facts.ts';
-import { argumentIds } from '../../../link/ir/calls.ts';
 import { flowsFrom, foldOperands } from '../../../link/dataflow/index.ts';
-import { GENERIC_ERROR_CLASS, GENERIC_ERROR_FIELD } from '../../../link/heuristics/error-handling.ts';
-import { nodesIn } from '../../../link/ir/nodes.ts';
-import { EXPRESSION } from '../../../link/ir/operands.ts';
-import { isBaseError } from '../../../models/base-errors.ts';
-import { valueName } from '../../../link/values/name.ts';
+import { GENERIC_ERROR_CLASS, GENERIC_ERROR_FIELD } from '../../../link/heuristics/index.ts';
+import { argumentIds, EXPRESSION, nodesIn, type CallEvent, type Node, type Value, type ValueId } from '../../../link/ir/index.ts';
+import { valueName } from '../../../link/values/index.ts';
+import { isBaseError } from '../../../models/summaries/index.ts';
 import type { Handler } from '../handler.ts';
 
 const POSITIVE_OPERATORS = ['===', '==', 'instanceof', 'in'];

@@ -1,10 +1,7 @@
 /** Recognises fallbacks that carry no sign of a failure, such as `[]`, `0` or `null`, and gives the text that a message prints for them. */
-import type { CallEvent, ValueId } from '../../../extract/file-facts.ts';
-import { argumentId } from '../../../link/ir/calls.ts';
-import { OUTCOME_FIELD, PAGING_FLAG } from '../../../link/heuristics/error-handling.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import { calleeText } from '../../../link/values/name.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { OUTCOME_FIELD, PAGING_FLAG } from '../../../link/heuristics/index.ts';
+import { argumentId, type CallEvent, type FileUnit, type ValueId } from '../../../link/ir/index.ts';
+import { calleeText, type Program } from '../../../link/values/index.ts';
 import { isRxjsImport } from '../propagation/rxjs.ts';
 
 /** A value that a function returns. It is undefined for a bare `return`. */

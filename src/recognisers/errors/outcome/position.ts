@@ -1,14 +1,9 @@
 /** Answers where a handler stands: what follows it, and whether it runs only after another failure. */
-import type { Block, CallEvent, Node, TryRegion } from '../../../extract/file-facts.ts';
-import { callersOf } from '../../../link/callgraph/callers.ts';
-import { enclosing, functionBody } from '../../../link/ir/enclosing.ts';
-import { containsThrow } from '../../../link/ir/exits.ts';
-import { functionLiteral } from '../../../link/ir/literals.ts';
-import { nodesIn } from '../../../link/ir/nodes.ts';
-import { blockContains, contains } from '../../../link/ir/span.ts';
-import { defineLocalQuery } from '../../../link/query/query.ts';
-import type { CallRef } from '../../../link/values/abstract.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { callersOf } from '../../../link/callgraph/index.ts';
+import { blockContains, contains, containsThrow, enclosing, functionBody, functionLiteral, nodesIn } from '../../../link/ir/index.ts';
+import type { Block, CallEvent, Node, TryRegion } from '../../../link/ir/index.ts';
+import { defineLocalQuery } from '../../../link/query/index.ts';
+import type { CallRef, Program } from '../../../link/values/index.ts';
 import type { Handler } from '../handler.ts';
 
 /** Whether the node is the handler's `try` statement, or the `.catch(…)` call that takes it. */

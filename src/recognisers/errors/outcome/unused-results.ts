@@ -1,11 +1,9 @@
 /** Recognises fallbacks that nothing reads. Even `{ ok: false }` then hides the failure. */
-import { callersOf } from '../../../link/callgraph/callers.ts';
-import { isAmong } from '../../../link/ir/missing-ids.ts';
+import { callersOf } from '../../../link/callgraph/index.ts';
 import { forwardSlice } from '../../../link/dataflow/index.ts';
+import { isAmong } from '../../../link/ir/index.ts';
+import { effectOf, type CallRef, type Program } from '../../../link/values/index.ts';
 import type { ReachedCall } from '../../../models/calls/index.ts';
-import type { CallRef } from '../../../link/values/abstract.ts';
-import { effectOf } from '../../../link/values/effect.ts';
-import type { Program } from '../../../link/values/program.ts';
 import type { Handler, Outcome } from '../handler.ts';
 import { loadsDecoration } from './fallbacks.ts';
 import { mayFindNoRow } from './lookups.ts';

@@ -1,22 +1,17 @@
 /** Decides which callbacks make a call fail when they fail: that of `retry(load)` does, that of `setTimeout(load)` does not. */
-import type { CallEvent, FunctionFacts, FunctionId, ValueId } from '../../../extract/file-facts.ts';
-import { factsOf } from '../../../link/callgraph/callers.ts';
-import { argumentId, methodCalls } from '../../../link/ir/calls.ts';
-import { functionBody } from '../../../link/ir/enclosing.ts';
-import { functionLiteral } from '../../../link/ir/literals.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
+import { factsOf } from '../../../link/callgraph/index.ts';
+import { argumentId, functionBody, functionLiteral, methodCalls } from '../../../link/ir/index.ts';
+import type { CallEvent, FileUnit, FunctionFacts, FunctionId, ValueId } from '../../../link/ir/index.ts';
+import { defineQuery } from '../../../link/query/index.ts';
+import { callees, type Callee, type CallRef, type FunctionValue, type Program } from '../../../link/values/index.ts';
 import {
   calleesOfCallOrApply,
+  functionsPassedByName,
+  functionsRunBy,
   isInstrumentationCall,
   isNamedAsWrapper,
-  functionsRunBy,
-  functionsPassedByName,
   isWaitedFor,
 } from '../../../models/calls/index.ts';
-import { defineQuery } from '../../../link/query/query.ts';
-import type { CallRef, FunctionValue } from '../../../link/values/abstract.ts';
-import { callees, type Callee } from '../../../link/values/callee.ts';
-import type { Program } from '../../../link/values/program.ts';
 import { escapingFrom } from './escaping.ts';
 
 /** Callbacks written in the call: `retry(() => client.get(path))`. */

@@ -1,13 +1,8 @@
 /** Accessors for calls and function bodies that all steps of this concept use. */
-import type { CallEvent, FunctionFacts, Value } from '../../../extract/file-facts.ts';
-import { factsOf } from '../../../link/callgraph/callers.ts';
-import { literalMembers } from '../../../link/ir/literals.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
+import { factsOf } from '../../../link/callgraph/index.ts';
+import { literalMembers, type CallEvent, type FileUnit, type FunctionFacts, type Value } from '../../../link/ir/index.ts';
+import { argument, calleeText, type CallRef, type Program } from '../../../link/values/index.ts';
 import type { ReachedCall } from '../../../models/calls/index.ts';
-import type { CallRef } from '../../../link/values/abstract.ts';
-import { argument } from '../../../link/values/arguments.ts';
-import { calleeText } from '../../../link/values/name.ts';
-import type { Program } from '../../../link/values/program.ts';
 import type { Handler } from '../handler.ts';
 
 /** `get` of both `cache.get(key)` and `get(key)`, as written at the call. */

@@ -1,11 +1,7 @@
 /** Recognises project functions that catch on behalf of their callers: `safely(() => store.list(), [])`, `attempt(store.list())`. */
-import type { CallEvent, FunctionFacts, ValueId } from '../../../extract/file-facts.ts';
-import { callersOf } from '../../../link/callgraph/callers.ts';
-import { functionLiteral } from '../../../link/ir/literals.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import type { CallRef } from '../../../link/values/abstract.ts';
-import { callees } from '../../../link/values/callee.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { callersOf } from '../../../link/callgraph/index.ts';
+import { functionLiteral, type CallEvent, type FileUnit, type FunctionFacts, type ValueId } from '../../../link/ir/index.ts';
+import { callees, type CallRef, type Program } from '../../../link/values/index.ts';
 import { catchesPromise } from '../flow/follow.ts';
 import { callReceiving, type DeclaredFunction } from './calls.ts';
 

@@ -1,13 +1,7 @@
 /** Recognises errors with which the program refuses a request: `new SeatTaken()`, unlike `new RequestFailed(status)` for an outage. */
-import type { Block, CallEvent, ValueId } from '../../../extract/file-facts.ts';
-import { ERROR_CODE_FIELD, REFUSAL_CODE, REFUSAL_ERROR_CLASS } from '../../../link/heuristics/error-handling.ts';
-import { exitsOf } from '../../../link/ir/exits.ts';
-import { nodesIn } from '../../../link/ir/nodes.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import type { CallRef } from '../../../link/values/abstract.ts';
-import { callees } from '../../../link/values/callee.ts';
-import { calleeText } from '../../../link/values/name.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { ERROR_CODE_FIELD, REFUSAL_CODE, REFUSAL_ERROR_CLASS } from '../../../link/heuristics/index.ts';
+import { exitsOf, nodesIn, type Block, type CallEvent, type FileUnit, type ValueId } from '../../../link/ir/index.ts';
+import { callees, calleeText, type CallRef, type Program } from '../../../link/values/index.ts';
 import { literalOptions } from './calls.ts';
 
 /** Whether one of the values that the block throws is such an error. One thrown in a `catch` only wraps another, and does not count. */

@@ -1,10 +1,7 @@
 /** Lists the calls, awaits and throws of a block whose error leaves that block. It lists nothing inside callees. */
-import type { Block, CallEvent, TryRegion, ValueId } from '../../../extract/file-facts.ts';
-import { callsInBlock } from '../../../link/ir/calls.ts';
-import { exitsOf } from '../../../link/ir/exits.ts';
-import { innerBlocks, isRegion } from '../../../link/ir/regions.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { callsInBlock, exitsOf, innerBlocks, isRegion } from '../../../link/ir/index.ts';
+import type { Block, CallEvent, FileUnit, TryRegion, ValueId } from '../../../link/ir/index.ts';
+import type { Program } from '../../../link/values/index.ts';
 import { followFailureLocally, handlerRethrows } from '../flow/follow.ts';
 import { caughtCalls, logsAndRethrows } from './promise-chains.ts';
 import { reportsError } from './reporting.ts';

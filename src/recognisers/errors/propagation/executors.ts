@@ -1,15 +1,9 @@
 /** Finds the code whose failure rejects a `new Promise((resolve, reject) => …)`. */
-import type { Block, CallEvent, ValueId } from '../../../extract/file-facts.ts';
 import { Mentions } from '../../../link/dataflow/index.ts';
-import { argumentId, callsInBlock, callsWithin, functionsWithin } from '../../../link/ir/calls.ts';
-import { functionBody } from '../../../link/ir/enclosing.ts';
-import { functionLiteral } from '../../../link/ir/literals.ts';
-import { nodesIn } from '../../../link/ir/nodes.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
+import { argumentId, callsInBlock, callsWithin, functionBody, functionLiteral, functionsWithin, nodesIn } from '../../../link/ir/index.ts';
+import type { Block, CallEvent, FileUnit, ValueId } from '../../../link/ir/index.ts';
+import { callees, type CallRef, type Program } from '../../../link/values/index.ts';
 import { settlesAwaitedPromise } from '../../../models/calls/index.ts';
-import type { CallRef } from '../../../link/values/abstract.ts';
-import { callees } from '../../../link/values/callee.ts';
-import type { Program } from '../../../link/values/program.ts';
 import { uncaughtLinks } from './promise-chains.ts';
 import { containsLog } from './reporting.ts';
 

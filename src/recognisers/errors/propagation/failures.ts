@@ -1,19 +1,17 @@
 /** Finds the remote calls whose failure propagates out of a `try` block, a call or a function, through the call graph. */
 import type { Operation } from '../../../catalog/schema.ts';
-import type { Block, CallEvent, FunctionFacts, FunctionId } from '../../../extract/file-facts.ts';
-import { functionBody } from '../../../link/ir/enclosing.ts';
-import { contains } from '../../../link/ir/span.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
+import { contains, functionBody } from '../../../link/ir/index.ts';
+import type { Block, CallEvent, FileUnit, FunctionFacts, FunctionId } from '../../../link/ir/index.ts';
+import { defineFunctionQuery } from '../../../link/query/index.ts';
+import type { Callee, CallRef, FunctionValue, Program } from '../../../link/values/index.ts';
 import { firstDistinctCalls, type ReachedCall } from '../../../models/calls/index.ts';
-import { defineFunctionQuery } from '../../../link/query/query.ts';
-import { mostImplementationsCannotFail } from '../../../models/implementations.ts';
-import { isInProcess } from '../../../models/in-process.ts';
-import { calleesByCallers } from '../../../models/parameter-callees.ts';
-import { presumedRemote } from '../../../models/presumed.ts';
-import { remoteByName } from '../../../models/unresolved-clients.ts';
-import type { CallRef, FunctionValue } from '../../../link/values/abstract.ts';
-import type { Callee } from '../../../link/values/callee.ts';
-import type { Program } from '../../../link/values/program.ts';
+import {
+  calleesByCallers,
+  isInProcess,
+  mostImplementationsCannotFail,
+  presumedRemote,
+  remoteByName,
+} from '../../../models/summaries/index.ts';
 import { propagatingLiterals, propagatingReferences } from './callbacks.ts';
 import type { DeclaredFunction } from './calls.ts';
 import { callbacksFromCallers, isCaughtByWrapper } from './catch-wrappers.ts';
@@ -21,7 +19,7 @@ import { throwsDomainError } from './domain-errors.ts';
 import { escapingFrom, type Escaping } from './escaping.ts';
 import { rejectionSources } from './executors.ts';
 import { awaitedLazyQueries } from './lazy-queries.ts';
-import { promiseChain, PROMISE_METHODS } from './promise-chains.ts';
+import { PROMISE_METHODS, promiseChain } from './promise-chains.ts';
 import { mayReportInRetryHook } from './reporting.ts';
 import { delegatesToSameName, functionsWithSameName, receiverNamesOwner } from './same-name.ts';
 

@@ -1,10 +1,7 @@
 /** Recognises query builders that are sent when they are awaited: `const query = db('orders'); try { await query; } catch {}`. */
-import type { ValueId } from '../../../extract/file-facts.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
+import type { FileUnit, ValueId } from '../../../link/ir/index.ts';
+import { callees, possibleValuesOf, type Program } from '../../../link/values/index.ts';
 import type { ReachedCall } from '../../../models/calls/index.ts';
-import { possibleValuesOf } from '../../../link/values/abstract.ts';
-import { callees } from '../../../link/values/callee.ts';
-import type { Program } from '../../../link/values/program.ts';
 
 /** Gives the call that built each query, so that a message can name it. */
 export function awaitedLazyQueries(program: Program, unit: FileUnit, awaited: readonly ValueId[]): readonly ReachedCall[] {

@@ -1,16 +1,13 @@
 /** Decides which links of a promise chain, `load().then(use).catch(recover)`, can still reject it. */
-import type { CallEvent, ValueId } from '../../../extract/file-facts.ts';
 import { callsBehind } from '../../../link/dataflow/index.ts';
-import { NOOP_FUNCTION } from '../../../link/heuristics/error-handling.ts';
-import { argumentId, callsInBlock, methodCalls } from '../../../link/ir/calls.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import { defineQuery } from '../../../link/query/query.ts';
-import type { CallRef } from '../../../link/values/abstract.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { NOOP_FUNCTION } from '../../../link/heuristics/index.ts';
+import { argumentId, callsInBlock, methodCalls, type CallEvent, type FileUnit, type ValueId } from '../../../link/ir/index.ts';
+import { defineQuery } from '../../../link/query/index.ts';
+import type { CallRef, Program } from '../../../link/values/index.ts';
 import { handlerRethrows } from '../flow/follow.ts';
-import { isRxjsImport } from './rxjs.ts';
 import { functionArgument } from './calls.ts';
 import { isLog, reportsError } from './reporting.ts';
+import { isRxjsImport } from './rxjs.ts';
 
 export const PROMISE_METHODS: readonly string[] = ['then', 'catch', 'finally'];
 

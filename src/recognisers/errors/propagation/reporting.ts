@@ -1,17 +1,10 @@
 /** Recognises code that makes a failure visible: it logs, uses the caught error, or records a failed state. */
-import type { Block, CallEvent, Node, ValueId } from '../../../extract/file-facts.ts';
-import { factsOf } from '../../../link/callgraph/callers.ts';
-import { someCall } from '../../../link/callgraph/traverse.ts';
+import { factsOf, someCall } from '../../../link/callgraph/index.ts';
 import { flowsFrom, mentions } from '../../../link/dataflow/index.ts';
-import { FAILURE_STATE, LOG_METHOD } from '../../../link/heuristics/error-handling.ts';
-import { callsInBlock } from '../../../link/ir/calls.ts';
-import { contains } from '../../../link/ir/span.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import { possibleValuesOf, type CallRef } from '../../../link/values/abstract.ts';
-import { optionsArgument } from '../../../link/values/arguments.ts';
-import { callees, type Callee } from '../../../link/values/callee.ts';
-import { optionAt } from '../../../link/values/option-path.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { FAILURE_STATE, LOG_METHOD } from '../../../link/heuristics/index.ts';
+import { callsInBlock, contains, type Block, type CallEvent, type FileUnit, type Node, type ValueId } from '../../../link/ir/index.ts';
+import { callees, optionAt, optionsArgument, possibleValuesOf } from '../../../link/values/index.ts';
+import type { Callee, CallRef, Program } from '../../../link/values/index.ts';
 
 /** A call of a logging library, or a method such as `logger.warn(…)`. */
 export function isLog(program: Program, unit: FileUnit, call: CallEvent): boolean {

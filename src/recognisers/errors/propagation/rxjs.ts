@@ -1,8 +1,6 @@
 /** Recognises the error handling of RxJS: `http.get(url).pipe(catchError(() => of([])))`. */
 import { streams } from '../../../catalog/index.ts';
-import type { CallEvent, ValueId } from '../../../extract/file-facts.ts';
-import { callsNamed, methodCalls } from '../../../link/ir/calls.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
+import { callsNamed, methodCalls, type CallEvent, type FileUnit, type ValueId } from '../../../link/ir/index.ts';
 
 /** Each `catchError(…)` call, with the observable that it is piped onto as `object`. */
 export function catchErrorCalls(unit: FileUnit): readonly { readonly call: CallEvent; readonly object: ValueId }[] {

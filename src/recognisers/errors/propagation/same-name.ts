@@ -1,13 +1,8 @@
 /** Finds candidates for a method on an unresolved receiver, `models.users.loadByEmail(mail)`, among the project's functions by name. */
-import { DATA_ACCESS_SUFFIX } from '../../../link/heuristics/error-handling.ts';
-import { isTestOrMockPath } from '../../../link/heuristics/unresolved-clients.ts';
-import { methodCalls } from '../../../link/ir/calls.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import { limits } from '../../../link/query/limits.ts';
-import { defineLocalQuery, defineQuery } from '../../../link/query/query.ts';
-import type { CallRef } from '../../../link/values/abstract.ts';
-import type { Callee } from '../../../link/values/callee.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { DATA_ACCESS_SUFFIX, isTestOrMockPath } from '../../../link/heuristics/index.ts';
+import { methodCalls, type FileUnit } from '../../../link/ir/index.ts';
+import { defineLocalQuery, defineQuery, limits } from '../../../link/query/index.ts';
+import type { Callee, CallRef, Program } from '../../../link/values/index.ts';
 import type { DeclaredFunction } from './calls.ts';
 
 /** A name of several words, such as `getMembers`. A bare `get` identifies nothing. */

@@ -1,16 +1,12 @@
 /** The timeouts that a server, its middleware or its platform sets for an entry point. */
 import type { AnswerFacts } from '../../../catalog/schema.ts';
-import { callsTo } from '../../../link/callgraph/search.ts';
-import { locate, type FileUnit } from '../../../link/ir/unit.ts';
+import { callsTo } from '../../../link/callgraph/index.ts';
+import { locate, type FileUnit } from '../../../link/ir/index.ts';
 import type { AnswerBound } from '../../../link/program-facts.ts';
-import { defineQuery } from '../../../link/query/query.ts';
-import type { Entry } from '../../../models/entries/entries.ts';
-import type { CallRef } from '../../../link/values/abstract.ts';
-import { argument, optionsArgument } from '../../../link/values/arguments.ts';
-import { calleeOf, type Callee } from '../../../link/values/callee.ts';
-import { calleeText } from '../../../link/values/name.ts';
-import { optionAt } from '../../../link/values/option-path.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { defineQuery } from '../../../link/query/index.ts';
+import { argument, calleeOf, calleeText, optionAt, optionsArgument } from '../../../link/values/index.ts';
+import type { Callee, CallRef, Program } from '../../../link/values/index.ts';
+import type { Entry } from '../../../models/entries/index.ts';
 import { durationOutcome } from '../../deadlines/index.ts';
 import { hostBound } from './host-bounds.ts';
 

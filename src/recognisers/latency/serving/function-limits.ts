@@ -1,12 +1,10 @@
 /** Finds the time limit of the deployed functions that run a piece of code. */
-import { allUnits, factsOf } from '../../../link/callgraph/callers.ts';
-import { filesUsedBy } from '../../../link/callgraph/used-files.ts';
-import { contains } from '../../../link/ir/span.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
+import { allUnits, factsOf, filesUsedBy } from '../../../link/callgraph/index.ts';
+import { contains, type FileUnit } from '../../../link/ir/index.ts';
 import type { DeadlineSite, Location } from '../../../link/program-facts.ts';
-import { defineQuery } from '../../../link/query/query.ts';
-import type { Program } from '../../../link/values/program.ts';
-import { functionsDeployedFrom, functionsOfNearestManifest } from '../../../models/entries/deployed-functions.ts';
+import { defineQuery } from '../../../link/query/index.ts';
+import type { Program } from '../../../link/values/index.ts';
+import { functionsDeployedFrom, functionsOfNearestManifest } from '../../../models/entries/index.ts';
 import { runsInLambda } from '../../deadlines/index.ts';
 import { hostBound, platformTimeLimitMs } from './host-bounds.ts';
 

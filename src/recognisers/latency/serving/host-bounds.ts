@@ -1,11 +1,8 @@
 /** How long the platform lets a file's functions run. */
-import { locate, type FileUnit } from '../../../link/ir/unit.ts';
+import { locate, type FileUnit } from '../../../link/ir/index.ts';
 import type { AnswerBound } from '../../../link/program-facts.ts';
-import { functionsDeployedFrom, type DeployedFunction } from '../../../models/entries/deployed-functions.ts';
-import type { Entry } from '../../../models/entries/entries.ts';
-import { isRouteFile } from '../../../models/entries/route-files.ts';
-import { memberOf } from '../../../link/values/plain-data.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { ownProperty, type Program } from '../../../link/values/index.ts';
+import { functionsDeployedFrom, isRouteFile, type DeployedFunction, type Entry } from '../../../models/entries/index.ts';
 
 /** The platform's timeout for an exported entry point. Undefined for an entry point that a call registers. */
 export function hostBound(program: Program, unit: FileUnit, { what, call }: Pick<Entry, 'what' | 'call'>): AnswerBound | undefined {
@@ -55,9 +52,9 @@ function vercelMaxDurationMs({ manifests }: Program, path: string): number | und
   for (let depth = parts.length - 1; manifests !== undefined && depth >= 0; depth -= 1) {
     const file = [...parts.slice(0, depth), 'vercel.json'].join('/');
     if (manifests.readText(file) === undefined) continue;
-    const functions = memberOf(manifests.readDocuments(file)[0], 'functions');
+    const functions = ownProperty(manifests.readDocuments(file)[0], 'functions');
     const glob = Object.keys(functions ?? {}).find((one) => matchesGlobSegments(one.split('/'), parts.slice(depth)));
-    const seconds = glob === undefined ? undefined : memberOf(memberOf(functions, glob), 'maxDuration');
+    const seconds = glob === undefined ? undefined : ownProperty(ownProperty(functions, glob), 'maxDuration');
     return typeof seconds === 'number' ? seconds * 1000 : undefined;
   }
   return undefined;

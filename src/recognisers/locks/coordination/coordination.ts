@@ -1,20 +1,12 @@
 /** Which entry points of a file reach a lock or a coordination service? On every request, that limits throughput and availability. */
-import type { FunctionId } from '../../../extract/file-facts.ts';
-import { allUnits, filePosition } from '../../../link/callgraph/callers.ts';
-import { callsTo } from '../../../link/callgraph/search.ts';
-import { functionArguments, hasCallback } from '../../../link/ir/calls.ts';
-import { locate, type FileUnit } from '../../../link/ir/unit.ts';
-import { callsRunNow } from '../../../models/calls/index.ts';
+import { allUnits, callsTo, filePosition } from '../../../link/callgraph/index.ts';
+import { functionArguments, hasCallback, locate, type FileUnit, type FunctionId } from '../../../link/ir/index.ts';
 import type { CoordinationOnEntry, LockAcquisition } from '../../../link/program-facts.ts';
-import { defineQuery } from '../../../link/query/query.ts';
-import { describeCallPath } from '../../../models/describe-path.ts';
-import { entriesIn, type Entry } from '../../../models/entries/entries.ts';
-import { arePathsTruncated, feasiblePath } from '../../../models/feasible-paths.ts';
-import { outgoingOfCall, type Outgoing } from '../../../models/outgoing.ts';
-import type { CallRef, FunctionValue } from '../../../link/values/abstract.ts';
-import { libraryRef } from '../../../link/values/effect.ts';
-import { calleeText } from '../../../link/values/name.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { defineQuery } from '../../../link/query/index.ts';
+import { calleeText, libraryRef, type CallRef, type FunctionValue, type Program } from '../../../link/values/index.ts';
+import { callsRunNow } from '../../../models/calls/index.ts';
+import { entriesIn, type Entry } from '../../../models/entries/index.ts';
+import { arePathsTruncated, describeCallPath, feasiblePath, outgoingOfCall, type Outgoing } from '../../../models/summaries/index.ts';
 import { locationKey } from '../model/site-fields.ts';
 import { locksOf } from '../sites.ts';
 import { frequencyOf, type EntryPath } from './frequency.ts';

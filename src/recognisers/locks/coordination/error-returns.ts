@@ -1,15 +1,9 @@
 /** Does an early return report a failure, as `if (!user) return res.status(404).end();` does? Successful requests get past it. */
-import type { CallEvent, Region, Value, ValueId } from '../../../extract/file-facts.ts';
 import { callsBehind, flowsFrom } from '../../../link/dataflow/index.ts';
-import { FAILURE_STATUS } from '../../../link/heuristics/lock-sections.ts';
-import { argumentIds } from '../../../link/ir/calls.ts';
-import { enclosuresOf } from '../../../link/ir/enclosing.ts';
-import { exitsOf } from '../../../link/ir/exits.ts';
-import type { Condition } from '../../../link/ir/guards.ts';
-import { isLiteral, literalProperties } from '../../../link/ir/literals.ts';
-import { nodesIn } from '../../../link/ir/nodes.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { FAILURE_STATUS } from '../../../link/heuristics/index.ts';
+import { argumentIds, enclosuresOf, exitsOf, isLiteral, literalProperties, nodesIn } from '../../../link/ir/index.ts';
+import type { CallEvent, Condition, FileUnit, Region, Value, ValueId } from '../../../link/ir/index.ts';
+import type { Program } from '../../../link/values/index.ts';
 import { isErrorClass } from '../../retries/index.ts';
 
 /** Whether the condition is an earlier region in which every `return` reports a failure. */

@@ -1,20 +1,11 @@
 /** Does an entry point reach a call on every valid request? Early returns that only reject a request do not make the call rarer. */
-import type { CallEvent, FunctionId, ValueId } from '../../../extract/file-facts.ts';
-import { flowsFrom } from '../../../link/dataflow/index.ts';
-import { Mentions } from '../../../link/dataflow/mentions.ts';
-import { enclosingCallbackCalls } from '../../../link/ir/calls.ts';
-import { parameterIds } from '../../../link/ir/functions.ts';
-import { conditionsUpTo, type Condition } from '../../../link/ir/guards.ts';
-import { rootOf } from '../../../link/ir/operands.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
+import { flowsFrom, Mentions } from '../../../link/dataflow/index.ts';
+import { conditionsUpTo, enclosingCallbackCalls, parameterIds, rootOf } from '../../../link/ir/index.ts';
+import type { CallEvent, Condition, FileUnit, FunctionId, ValueId } from '../../../link/ir/index.ts';
 import type { CoordinationOnEntry } from '../../../link/program-facts.ts';
-import type { Entry } from '../../../models/entries/entries.ts';
-import { isOperationalRoute } from '../../../models/entries/route-purpose.ts';
-import { stepsOf, type Step } from '../../../models/feasible-paths.ts';
-import type { Outgoing } from '../../../models/outgoing.ts';
-import type { FunctionValue } from '../../../link/values/abstract.ts';
-import { truthOf } from '../../../link/values/operators.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { truthOf, type FunctionValue, type Program } from '../../../link/values/index.ts';
+import { isOperationalRoute, type Entry } from '../../../models/entries/index.ts';
+import { stepsOf, type Outgoing, type Step } from '../../../models/summaries/index.ts';
 import { isErrorReturn } from './error-returns.ts';
 
 /** A call path from an entry point to a lock or a coordination service. */

@@ -1,18 +1,20 @@
 /** Which requests must have succeeded for a statement to run? A deadline may be extended only after a renewal has. */
-import type { CallEvent, FunctionId, Node } from '../../../extract/file-facts.ts';
-import { endsAfter } from '../../../link/ir/span.ts';
 import { search } from '../../../link/dataflow/index.ts';
-import { atomsOf } from '../../../link/ir/atoms.ts';
-import { callsWithin, functionArguments } from '../../../link/ir/calls.ts';
-import { enclosing, enclosuresOf, functionBody } from '../../../link/ir/enclosing.ts';
-import { isExit, returnsOf } from '../../../link/ir/exits.ts';
-import { parameterIds } from '../../../link/ir/functions.ts';
-import { stepsIn } from '../../../link/ir/guards.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import type { CallRef } from '../../../link/values/abstract.ts';
-import { projectCallees } from '../../../link/values/callee.ts';
-import type { Program } from '../../../link/values/program.ts';
-import { previousCallInChain } from '../../../link/values/words.ts';
+import {
+  atomsOf,
+  callsWithin,
+  enclosing,
+  enclosuresOf,
+  endsAfter,
+  functionArguments,
+  functionBody,
+  isExit,
+  parameterIds,
+  returnsOf,
+  stepsIn,
+} from '../../../link/ir/index.ts';
+import type { CallEvent, FileUnit, FunctionId, Node } from '../../../link/ir/index.ts';
+import { previousCallInChain, projectCallees, type CallRef, type Program } from '../../../link/values/index.ts';
 
 export interface Statement {
   readonly unit: FileUnit;

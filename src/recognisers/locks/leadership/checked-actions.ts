@@ -1,28 +1,26 @@
 /** Is the leader's deadline tested right before each action? A test says nothing about what follows the next `await`. */
-import type { CallEvent, Span, ValueId } from '../../../extract/file-facts.ts';
-import { callersOf, factsOf, functionOf, type FunctionRef } from '../../../link/callgraph/callers.ts';
-import { everyCaller } from '../../../link/callgraph/traverse.ts';
+import { callersOf, everyCaller, factsOf, functionOf, type FunctionRef } from '../../../link/callgraph/index.ts';
 import { flowsFrom } from '../../../link/dataflow/index.ts';
-import { atomsOf, type Atom } from '../../../link/ir/atoms.ts';
-import { argumentIds } from '../../../link/ir/calls.ts';
-import { dominates } from '../../../link/ir/dominance.ts';
-import { enclosing, functionBody } from '../../../link/ir/enclosing.ts';
-import { conditionsKnownAt, stepsIn } from '../../../link/ir/guards.ts';
-import { isLiteral } from '../../../link/ir/literals.ts';
-import { nodesIn } from '../../../link/ir/nodes.ts';
-import { CONTENTS, EXPRESSION } from '../../../link/ir/operands.ts';
-import { contains } from '../../../link/ir/span.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
+import {
+  argumentIds,
+  atomsOf,
+  conditionsKnownAt,
+  contains,
+  CONTENTS,
+  dominates,
+  enclosing,
+  EXPRESSION,
+  functionBody,
+  isLiteral,
+  nodesIn,
+  stepsIn,
+} from '../../../link/ir/index.ts';
+import type { Atom, CallEvent, FileUnit, Span, ValueId } from '../../../link/ir/index.ts';
 import type { LeaderLease } from '../../../link/program-facts.ts';
-import { limits } from '../../../link/query/limits.ts';
-import { outgoingOfCall } from '../../../models/outgoing.ts';
-import { columnTestsOf } from '../../../models/side-effects/statements/column-tests.ts';
-import { sideEffectOf, type SideEffect } from '../../../models/side-effects/side-effect.ts';
-import { isUnresolvedCallee } from '../../../models/unresolved-clients.ts';
-import type { CallRef } from '../../../link/values/abstract.ts';
-import { callees, projectCallees } from '../../../link/values/callee.ts';
-import { calleeText } from '../../../link/values/name.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { limits } from '../../../link/query/index.ts';
+import { callees, calleeText, projectCallees, type CallRef, type Program } from '../../../link/values/index.ts';
+import { columnTestsOf, sideEffectOf, type SideEffect } from '../../../models/side-effects/index.ts';
+import { isUnresolvedCallee, outgoingOfCall } from '../../../models/summaries/index.ts';
 import { valuesWrittenTo } from '../../clocks/index.ts';
 import type { Reading } from './time-sums.ts';
 

@@ -7,34 +7,16 @@
  *     …
  *     if (performance.now() < deadline) await act();
  */
-import type { CallEvent, CompareEvent, ValueId, WriteEvent } from '../../../extract/file-facts.ts';
-import { isBefore } from '../../../link/ir/span.ts';
-import { callersOf } from '../../../link/callgraph/callers.ts';
-import { argumentIds } from '../../../link/ir/calls.ts';
-import { functionAndParents } from '../../../link/ir/functions.ts';
-import { nodesIn } from '../../../link/ir/nodes.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
+import { callersOf } from '../../../link/callgraph/index.ts';
+import { argumentIds, functionAndParents, isBefore, nodesIn } from '../../../link/ir/index.ts';
+import type { CallEvent, CompareEvent, FileUnit, ValueId, WriteEvent } from '../../../link/ir/index.ts';
 import type { LeaderLease } from '../../../link/program-facts.ts';
-import type { CallRef, Frame } from '../../../link/values/abstract.ts';
-import { projectCallees } from '../../../link/values/callee.ts';
-import { isNullish } from '../../../link/values/value-types.ts';
-import { previousCallInChain } from '../../../link/values/words.ts';
+import { isNullish, previousCallInChain, projectCallees, type CallRef, type Frame } from '../../../link/values/index.ts';
 import { dependsOnRequest, succeededBefore, type Statement } from './acknowledgement.ts';
 import { checkActions, type DeadlineTest, type Election } from './checked-actions.ts';
 import { callsAmong, codeOf, reachableNodes } from './leader-code.ts';
-import {
-  add,
-  constantOf,
-  GRANTED_TTL,
-  ONE,
-  readingsIn,
-  sumOf,
-  term,
-  termOfField,
-  termOfTarget,
-  type Sum,
-  type SumContext,
-} from './time-sums.ts';
+import { add, constantOf, GRANTED_TTL, ONE, readingsIn, sumOf, term, termOfField, termOfTarget } from './time-sums.ts';
+import type { Sum, SumContext } from './time-sums.ts';
 
 /** What the analysis needs to know about a lease, whichever service grants it. */
 export interface LeaseTiming extends SumContext, Election {

@@ -2,30 +2,31 @@
  * Is a lock used to elect a leader? In `this.isLeader = await acquire()`, the outcome is stored and decides from then on which
  * process works. `this.lock = await acquire()` is no election: it only stores the handle for a later release.
  */
-import type { CallEvent, FunctionId, Node, ValueId } from '../../../extract/file-facts.ts';
-import { endsBefore } from '../../../link/ir/span.ts';
 import { comesFrom, flowsFrom } from '../../../link/dataflow/index.ts';
 import {
   ELECT_VERB,
+  isAcquireName,
   LEADER_CHECK_VERB,
   LEADER_FLAG,
   LEADER_WRAPPER,
   LOCK_CLASS,
   mentionsLeader,
   STEP_DOWN_CALL,
-} from '../../../link/heuristics/lock-leadership.ts';
-import { isAcquireName } from '../../../link/heuristics/lock-names.ts';
-import { argumentIds, callsWithin } from '../../../link/ir/calls.ts';
-import { enclosingClassName } from '../../../link/ir/class-around.ts';
-import { functionBody } from '../../../link/ir/enclosing.ts';
-import { functionName } from '../../../link/ir/functions.ts';
-import { isLiteral } from '../../../link/ir/literals.ts';
-import { isNegation } from '../../../link/ir/negation.ts';
-import { nodesIn } from '../../../link/ir/nodes.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import { limits } from '../../../link/query/limits.ts';
-import type { CallRef, Ref } from '../../../link/values/abstract.ts';
-import type { Program } from '../../../link/values/program.ts';
+} from '../../../link/heuristics/index.ts';
+import {
+  argumentIds,
+  callsWithin,
+  enclosingClassName,
+  endsBefore,
+  functionBody,
+  functionName,
+  isLiteral,
+  isNegation,
+  nodesIn,
+} from '../../../link/ir/index.ts';
+import type { CallEvent, FileUnit, FunctionId, Node, ValueId } from '../../../link/ir/index.ts';
+import { limits } from '../../../link/query/index.ts';
+import type { CallRef, Program, Ref } from '../../../link/values/index.ts';
 import type { Primitive } from '../model/acquisition.ts';
 import { resultValues } from '../model/results.ts';
 import { runsPeriodically } from './periodic.ts';

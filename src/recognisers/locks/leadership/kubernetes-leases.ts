@@ -5,10 +5,10 @@
  *     lease.spec.holderIdentity = podName;
  *     await api.replaceNamespacedLease({ name, namespace, body: lease });
  */
-import { callersOf, functionOf, unitsInScope } from '../../../link/callgraph/callers.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
+import { callersOf, functionOf, unitsInScope } from '../../../link/callgraph/index.ts';
+import type { FileUnit } from '../../../link/ir/index.ts';
 import type { LeaderLease } from '../../../link/program-facts.ts';
-import type { Program } from '../../../link/values/program.ts';
+import type { Program } from '../../../link/values/index.ts';
 import { describeCall } from '../model/site-fields.ts';
 import { leaseWritesIn, namesElection, type LeaseWrite } from '../stores/kubernetes-writes.ts';
 import { deadlineOf } from './deadline.ts';

@@ -1,18 +1,20 @@
 /** Does the holder of a Kubernetes Lease keep updating it, and does it stop when an update fails? */
-import type { Node, Span, TryRegion, WriteEvent } from '../../../extract/file-facts.ts';
-import { callbackEdgeOf, callersOf, factsOf, functionOf } from '../../../link/callgraph/callers.ts';
-import { everyCaller, someCaller } from '../../../link/callgraph/traverse.ts';
-import { LEADER_FLAG, STEP_DOWN_CALL } from '../../../link/heuristics/lock-leadership.ts';
-import { callsNamed } from '../../../link/ir/calls.ts';
-import { enclosing, enclosingTries, functionBody, isInFinally } from '../../../link/ir/enclosing.ts';
-import { returnsOf } from '../../../link/ir/exits.ts';
-import { isLiteral } from '../../../link/ir/literals.ts';
-import { nodesIn } from '../../../link/ir/nodes.ts';
-import { contains } from '../../../link/ir/span.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
+import { callbackEdgeOf, callersOf, everyCaller, factsOf, functionOf, someCaller } from '../../../link/callgraph/index.ts';
+import { LEADER_FLAG, STEP_DOWN_CALL } from '../../../link/heuristics/index.ts';
+import {
+  callsNamed,
+  contains,
+  enclosing,
+  enclosingTries,
+  functionBody,
+  isInFinally,
+  isLiteral,
+  nodesIn,
+  returnsOf,
+} from '../../../link/ir/index.ts';
+import type { FileUnit, Node, Span, TryRegion, WriteEvent } from '../../../link/ir/index.ts';
 import type { LeaderLease } from '../../../link/program-facts.ts';
-import type { CallRef } from '../../../link/values/abstract.ts';
-import type { Program } from '../../../link/values/program.ts';
+import type { CallRef, Program } from '../../../link/values/index.ts';
 import { isSlowerThanTtl } from '../model/timers.ts';
 import { leaseWritesIn, type LeaseWrite } from '../stores/kubernetes-writes.ts';
 import { assignedName, callbacksOf, withoutLogs } from './leader-code.ts';

@@ -1,18 +1,9 @@
 /** What the code of an election runs, and which variables and fields it shares between its callbacks. */
-import type { Block, Node, ValueId, WriteEvent } from '../../../extract/file-facts.ts';
-import type { FunctionRef } from '../../../link/callgraph/callers.ts';
+import type { FunctionRef } from '../../../link/callgraph/index.ts';
 import { search, sourcesOf } from '../../../link/dataflow/index.ts';
-import { functionBody } from '../../../link/ir/enclosing.ts';
-import { testOfRegion } from '../../../link/ir/guards.ts';
-import { nodesIn } from '../../../link/ir/nodes.ts';
-import { EXPRESSION } from '../../../link/ir/operands.ts';
-import { isRegion } from '../../../link/ir/regions.ts';
-import { contains } from '../../../link/ir/span.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import { possibleValuesOf, type CallRef } from '../../../link/values/abstract.ts';
-import { argumentsFrom } from '../../../link/values/arguments.ts';
-import { projectCallees } from '../../../link/values/callee.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { contains, EXPRESSION, functionBody, isRegion, nodesIn, testOfRegion } from '../../../link/ir/index.ts';
+import type { Block, FileUnit, Node, ValueId, WriteEvent } from '../../../link/ir/index.ts';
+import { argumentsFrom, possibleValuesOf, projectCallees, type CallRef, type Program } from '../../../link/values/index.ts';
 import { isLog } from '../../errors/index.ts';
 
 export interface Code {

@@ -5,19 +5,21 @@
  *     await lease.put('scheduler/leader').value(id);
  */
 import { catalog, type LeaseFacts } from '../../../catalog/index.ts';
-import type { CallEvent, FunctionFacts, ValueId } from '../../../extract/file-facts.ts';
-import { LEADER_CHECK_VERB, LEADER_FLAG, mentionsLeader } from '../../../link/heuristics/lock-leadership.ts';
-import { callsNamed, callsWithin, functionsWithin } from '../../../link/ir/calls.ts';
-import { chainOf } from '../../../link/ir/chain.ts';
-import { enclosingClassName } from '../../../link/ir/class-around.ts';
-import { enclosing, isInFinally } from '../../../link/ir/enclosing.ts';
-import { rootOf } from '../../../link/ir/operands.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
+import { LEADER_CHECK_VERB, LEADER_FLAG, mentionsLeader } from '../../../link/heuristics/index.ts';
+import {
+  callsNamed,
+  callsWithin,
+  chainOf,
+  enclosing,
+  enclosingClassName,
+  functionsWithin,
+  isInFinally,
+  rootOf,
+} from '../../../link/ir/index.ts';
+import type { CallEvent, FileUnit, FunctionFacts, ValueId } from '../../../link/ir/index.ts';
 import type { LeaderLease } from '../../../link/program-facts.ts';
-import { keyText, type KeyText } from '../../../models/side-effects/statements/key-text.ts';
-import type { CallRef } from '../../../link/values/abstract.ts';
-import { fieldsOf } from '../../../link/values/fields.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { fieldsOf, type CallRef, type Program } from '../../../link/values/index.ts';
+import { keyText, type KeyText } from '../../../models/side-effects/index.ts';
 import { hasLiteralText } from '../model/keys.ts';
 import { hasLeaseMode } from '../model/lease-modes.ts';
 import { describeCall } from '../model/site-fields.ts';

@@ -1,11 +1,7 @@
 /** For a lease of a coordination service: which calls renew it, and what is its TTL? */
 import { flowsFromRef } from '../../../link/dataflow/index.ts';
-import { chainOf } from '../../../link/ir/chain.ts';
-import { ALIAS } from '../../../link/ir/operands.ts';
-import type { CallRef, Ref } from '../../../link/values/abstract.ts';
-import { parseDuration } from '../../../link/values/duration-text.ts';
-import { fieldsOf } from '../../../link/values/fields.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { ALIAS, chainOf } from '../../../link/ir/index.ts';
+import { fieldsOf, parseDuration, type CallRef, type Program, type Ref } from '../../../link/values/index.ts';
 import { valuesWrittenTo } from '../../clocks/index.ts';
 import { argumentRefs } from '../model/syntax.ts';
 import type { LeaseTiming } from './deadline.ts';

@@ -1,14 +1,8 @@
 /** Does a leader renew its lease, and does it react when the lease is lost? If not, two processes end up acting as the leader. */
-import type { Block, CallEvent } from '../../../extract/file-facts.ts';
-import { callsNamed } from '../../../link/ir/calls.ts';
-import { chainOf } from '../../../link/ir/chain.ts';
-import { enclosing, enclosingTries, functionBody } from '../../../link/ir/enclosing.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
+import { callsNamed, chainOf, enclosing, enclosingTries, functionBody } from '../../../link/ir/index.ts';
+import type { Block, CallEvent, FileUnit } from '../../../link/ir/index.ts';
 import type { LeaderLease } from '../../../link/program-facts.ts';
-import { absent, type Abstract, type CallRef } from '../../../link/values/abstract.ts';
-import { argument, argumentsFrom } from '../../../link/values/arguments.ts';
-import type { Program } from '../../../link/values/program.ts';
-import { isNullish } from '../../../link/values/value-types.ts';
+import { absent, argument, argumentsFrom, isNullish, type Abstract, type CallRef, type Program } from '../../../link/values/index.ts';
 import { isLog } from '../../errors/index.ts';
 import { isSlowerThanTtl } from '../model/timers.ts';
 import { callbacksOf, callsAmong, codeOf, LISTENER_METHODS, reachableNodes, withoutLogs, type Code } from './leader-code.ts';

@@ -1,10 +1,8 @@
 /** Does a timer or a scheduled method of the same file run a function? Candidates for leadership retry and renew that way. */
-import type { CallEvent, FunctionId } from '../../../extract/file-facts.ts';
-import { callbackEdgeOf, callersOf } from '../../../link/callgraph/callers.ts';
-import { someCaller } from '../../../link/callgraph/traverse.ts';
-import { SCHEDULE_DECORATOR } from '../../../link/heuristics/lock-leadership.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { callbackEdgeOf, callersOf, someCaller } from '../../../link/callgraph/index.ts';
+import { SCHEDULE_DECORATOR } from '../../../link/heuristics/index.ts';
+import type { CallEvent, FileUnit, FunctionId } from '../../../link/ir/index.ts';
+import type { Program } from '../../../link/values/index.ts';
 
 export function runsPeriodically(program: Program, unit: FileUnit, id: FunctionId): boolean {
   return (

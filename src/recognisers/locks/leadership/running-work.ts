@@ -4,33 +4,15 @@
  *     campaign.on('elected', () => { timer = setInterval(send, 1000); });
  *     campaign.on('error', () => setTimeout(campaignAgain, 5000));
  */
-import type { FunctionRef } from '../../../link/callgraph/callers.ts';
-import { startsBefore } from '../../../link/ir/span.ts';
-import { LEADER_FLAG, mentionsLeader, START_WORK_METHOD, STOP_WORK_CALL } from '../../../link/heuristics/lock-leadership.ts';
-import { functionsWithin } from '../../../link/ir/calls.ts';
-import { enclosuresOf, functionBody } from '../../../link/ir/enclosing.ts';
-import { guardsOf } from '../../../link/ir/guards.ts';
-import { isLiteral } from '../../../link/ir/literals.ts';
-import { nodesIn } from '../../../link/ir/nodes.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import { isUnresolvedCallee } from '../../../models/unresolved-clients.ts';
-import type { CallRef } from '../../../link/values/abstract.ts';
-import { callees, libraryCallees, projectCallees } from '../../../link/values/callee.ts';
-import { fieldsOf } from '../../../link/values/fields.ts';
-import { calleeText } from '../../../link/values/name.ts';
-import type { Program } from '../../../link/values/program.ts';
+import type { FunctionRef } from '../../../link/callgraph/index.ts';
+import { LEADER_FLAG, mentionsLeader, START_WORK_METHOD, STOP_WORK_CALL } from '../../../link/heuristics/index.ts';
+import { enclosuresOf, functionBody, functionsWithin, guardsOf, isLiteral, nodesIn, startsBefore } from '../../../link/ir/index.ts';
+import type { FileUnit } from '../../../link/ir/index.ts';
+import { callees, calleeText, fieldsOf, libraryCallees, projectCallees, type CallRef, type Program } from '../../../link/values/index.ts';
+import { isUnresolvedCallee } from '../../../models/summaries/index.ts';
 import { argumentRefs } from '../model/syntax.ts';
-import {
-  assignedName,
-  callbacksOf,
-  callsAmong,
-  codeOf,
-  LISTENER_METHODS,
-  namesTested,
-  reachableNodes,
-  type Code,
-  type NodeRef,
-} from './leader-code.ts';
+import { assignedName, callbacksOf, callsAmong, codeOf, LISTENER_METHODS, namesTested, reachableNodes } from './leader-code.ts';
+import type { Code, NodeRef } from './leader-code.ts';
 import { leaseOperation, listenersOf, type ServiceLease } from './service-lease.ts';
 
 /** Calls that only schedule a callback or compute a value, so they stop nothing themselves. */

@@ -1,13 +1,9 @@
 /** A lease of a coordination service, and the calls and listeners that belong to it. */
 import type { LeaseFacts } from '../../../catalog/index.ts';
-import type { CallEvent } from '../../../extract/file-facts.ts';
-import { argumentId, callsNamed } from '../../../link/ir/calls.ts';
-import { chainOf } from '../../../link/ir/chain.ts';
-import { possibleValuesOf, type CallRef } from '../../../link/values/abstract.ts';
-import { argument } from '../../../link/values/arguments.ts';
-import { libraryCallees, type OperationCallee } from '../../../link/values/callee.ts';
-import type { Program } from '../../../link/values/program.ts';
-import type { FunctionRef } from '../../../link/callgraph/callers.ts';
+import type { FunctionRef } from '../../../link/callgraph/index.ts';
+import { argumentId, callsNamed, chainOf, type CallEvent } from '../../../link/ir/index.ts';
+import { argument, libraryCallees, possibleValuesOf } from '../../../link/values/index.ts';
+import type { CallRef, OperationCallee, Program } from '../../../link/values/index.ts';
 import { callbacksOf, LISTENER_METHODS } from './leader-code.ts';
 
 /** A lease of a coordination service, and the call that creates it. */

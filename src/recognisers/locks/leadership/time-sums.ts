@@ -1,13 +1,8 @@
 /** Reads time arithmetic as a linear sum, so that `now < sentAt + ttl * 2 / 3` and `now - sentAt < limit` can be compared with a TTL. */
-import type { CallEvent, Value, WriteTarget } from '../../../extract/file-facts.ts';
-import { functionBody } from '../../../link/ir/enclosing.ts';
-import { returnsOf } from '../../../link/ir/exits.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
+import { functionBody, returnsOf, type CallEvent, type FileUnit, type Value, type WriteTarget } from '../../../link/ir/index.ts';
+import { limits } from '../../../link/query/index.ts';
+import { projectCallees, type CallRef, type Program, type Ref } from '../../../link/values/index.ts';
 import { convertedValue, readingTakenBy } from '../../../models/clock/index.ts';
-import { limits } from '../../../link/query/limits.ts';
-import type { CallRef, Ref } from '../../../link/values/abstract.ts';
-import { projectCallees } from '../../../link/values/callee.ts';
-import type { Program } from '../../../link/values/program.ts';
 
 /** A clock reading in milliseconds. */
 export interface Reading {

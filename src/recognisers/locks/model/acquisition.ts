@@ -8,9 +8,8 @@
  *     await withLock('billing', charge);                     // an acquisition via that wrapper
  */
 import type { LibraryFacts, LockFacts, Operation } from '../../../catalog/schema.ts';
-import type { CallEvent } from '../../../extract/file-facts.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import type { CallRef, FunctionValue, LibraryValue, ParameterValue, Ref } from '../../../link/values/abstract.ts';
+import type { CallEvent, FileUnit } from '../../../link/ir/index.ts';
+import type { CallRef, FunctionValue, LibraryValue, ParameterValue, Ref } from '../../../link/values/index.ts';
 import type { RowLease } from '../rows/leases.ts';
 import type { Ttl } from './site-fields.ts';
 

@@ -1,8 +1,6 @@
 /** Is a callee unknown to both the project and the catalog, and which call created a library object? */
-import type { CallEvent } from '../../../extract/file-facts.ts';
-import { possibleValuesOf, type Abstract, type CallRef } from '../../../link/values/abstract.ts';
-import { callees, type Callee } from '../../../link/values/callee.ts';
-import type { Program } from '../../../link/values/program.ts';
+import type { CallEvent } from '../../../link/ir/index.ts';
+import { callees, possibleValuesOf, type Abstract, type Callee, type CallRef, type Program } from '../../../link/values/index.ts';
 
 /** Whether neither the project nor the catalog describes the callee. The builtin `.name` is a method of an unresolved object. */
 export function isOpaque(callee: Callee): boolean {

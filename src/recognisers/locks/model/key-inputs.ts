@@ -1,10 +1,6 @@
 /** The values that the key of a lock is built from. */
-import { databaseCallee } from '../../../models/side-effects/holds/session-commands.ts';
-import { argumentsAt } from '../../../models/side-effects/statements/callback-uses.ts';
-import { accessOf } from '../../../models/side-effects/statements/operation.ts';
-import { recordKeysOf, sqlInputs } from '../../../models/side-effects/statements/selectors.ts';
-import type { Ref } from '../../../link/values/abstract.ts';
-import type { Program } from '../../../link/values/program.ts';
+import type { Program, Ref } from '../../../link/values/index.ts';
+import { accessOf, argumentsAt, databaseCallee, recordKeysOf, sqlInputs } from '../../../models/side-effects/index.ts';
 import type { Primitive } from './acquisition.ts';
 
 /** Undefined if they are unresolved. */

@@ -2,17 +2,19 @@
  * Is a key a lock or a done marker? Both are set with `SET key value NX`, but a marker such as `delivered:42` records
  * finished work and is meant to stay, so the lock rules do not apply to it.
  */
-import type { CallEvent, ValueId } from '../../../extract/file-facts.ts';
 import { sourcesOf } from '../../../link/dataflow/index.ts';
-import { DONE_MARKER_KEY, EXCLUSION_KEY, IN_PROGRESS_SUFFIX, LOCK_OR_LEADER, mentionsLock } from '../../../link/heuristics/lock-names.ts';
-import { snakeCase } from '../../../link/heuristics/tokenise.ts';
-import { enclosing, isInCatch } from '../../../link/ir/enclosing.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import { keyText, type KeyText } from '../../../models/side-effects/statements/key-text.ts';
-import { type CallRef, type Ref, type MaybeRef, isPresent } from '../../../link/values/abstract.ts';
-import { calleeText } from '../../../link/values/name.ts';
-import type { Program } from '../../../link/values/program.ts';
-import { variableNamesOf, textOf } from '../../../link/values/words.ts';
+import {
+  DONE_MARKER_KEY,
+  EXCLUSION_KEY,
+  IN_PROGRESS_SUFFIX,
+  LOCK_OR_LEADER,
+  mentionsLock,
+  snakeCase,
+} from '../../../link/heuristics/index.ts';
+import { enclosing, isInCatch, type CallEvent, type FileUnit, type ValueId } from '../../../link/ir/index.ts';
+import { calleeText, isPresent, textOf, variableNamesOf } from '../../../link/values/index.ts';
+import type { CallRef, MaybeRef, Program, Ref } from '../../../link/values/index.ts';
+import { keyText, type KeyText } from '../../../models/side-effects/index.ts';
 import type { Primitive } from './acquisition.ts';
 
 /** The text of the lock's key, if a cache or a lock library keeps the lock. */

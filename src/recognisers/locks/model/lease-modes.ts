@@ -1,8 +1,7 @@
 /** The modes in which a call to a coordination service creates a lease. */
 import type { LeaseFacts } from '../../../catalog/index.ts';
-import { argumentIds } from '../../../link/ir/calls.ts';
-import type { CallRef } from '../../../link/values/abstract.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { argumentIds } from '../../../link/ir/index.ts';
+import type { CallRef, Program } from '../../../link/values/index.ts';
 
 /** Some calls create a lease only in certain modes: `zk.create(path, CreateMode.EPHEMERAL)`. */
 export function hasLeaseMode(program: Program, { unit, call, frame }: CallRef, { modes }: LeaseFacts): boolean {

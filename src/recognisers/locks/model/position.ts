@@ -1,13 +1,8 @@
 /** Where is a call, relative to other calls and to the functions and blocks around it? */
-import type { Block, CallEvent, FunctionId } from '../../../extract/file-facts.ts';
-import { isBefore } from '../../../link/ir/span.ts';
-import { callsInPlace } from '../../../link/ir/called-in-place.ts';
-import { callsWithin, enclosingCallbackCalls } from '../../../link/ir/calls.ts';
-import { enclosing } from '../../../link/ir/enclosing.ts';
-import { endsInReturnOrThrow } from '../../../link/ir/exits.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import { resumeOffset } from '../../../models/continuation.ts';
-import type { CallRef, Ref } from '../../../link/values/abstract.ts';
+import { callsInPlace, callsWithin, enclosing, enclosingCallbackCalls, endsInReturnOrThrow, isBefore } from '../../../link/ir/index.ts';
+import type { Block, CallEvent, FileUnit, FunctionId } from '../../../link/ir/index.ts';
+import type { CallRef, Ref } from '../../../link/values/index.ts';
+import { resumeOffset } from '../../../models/summaries/index.ts';
 
 /** The calls that are written before this one in the same function. */
 export function callsBefore(unit: FileUnit, call: CallEvent): readonly CallEvent[] {

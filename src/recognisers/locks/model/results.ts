@@ -1,17 +1,11 @@
 /** What does a function do with the result of an acquiring call: ignore it, use it or return it? */
-import type { Block, CallEvent, FunctionId, ValueId } from '../../../extract/file-facts.ts';
-import { endsAfter } from '../../../link/ir/span.ts';
 import { flowsFrom, forwardSlice } from '../../../link/dataflow/index.ts';
-import { ACQUIRE_STEP } from '../../../link/heuristics/lock-names.ts';
-import { enclosing, functionBody } from '../../../link/ir/enclosing.ts';
-import { exitsOf } from '../../../link/ir/exits.ts';
-import { isLiteral } from '../../../link/ir/literals.ts';
-import { awaitsOf } from '../../../link/ir/lookups.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
+import { ACQUIRE_STEP } from '../../../link/heuristics/index.ts';
+import { awaitsOf, enclosing, endsAfter, exitsOf, functionBody, isLiteral } from '../../../link/ir/index.ts';
+import type { Block, CallEvent, FileUnit, FunctionId, ValueId } from '../../../link/ir/index.ts';
+import type { CallRef, Program } from '../../../link/values/index.ts';
 import { isSleep } from '../../../models/sleep/index.ts';
-import { endsInCallback } from '../../../models/continuation.ts';
-import type { CallRef } from '../../../link/values/abstract.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { endsInCallback } from '../../../models/summaries/index.ts';
 import { callsAfter } from './position.ts';
 
 /** The values that represent the result of a call, before and after `await`. */

@@ -1,8 +1,7 @@
 /** The field types and values that the lock sites have in common. */
-import { locate } from '../../../link/ir/unit.ts';
+import { locate } from '../../../link/ir/index.ts';
 import type { Location, LockAcquisition, LockRelease, Related } from '../../../link/program-facts.ts';
-import type { CallRef } from '../../../link/values/abstract.ts';
-import { calleeText } from '../../../link/values/name.ts';
+import { calleeText, type CallRef } from '../../../link/values/index.ts';
 
 export type Ttl = LockAcquisition['ttl'];
 export type ReleasePaths = LockAcquisition['release'];

@@ -1,11 +1,7 @@
 /** Shorthands for reading calls, names and literals. A missing name is the empty string, so patterns can be tested on it. */
-import type { CallEvent, ValueId } from '../../../extract/file-facts.ts';
-import { nearestFunctionName } from '../../../link/ir/functions.ts';
-import { literalProperties } from '../../../link/ir/literals.ts';
-import { isSameSyntax } from '../../../link/ir/same.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import type { CallRef, Ref } from '../../../link/values/abstract.ts';
-import { variableNamesOf, textOf } from '../../../link/values/words.ts';
+import { isSameSyntax, literalProperties, nearestFunctionName } from '../../../link/ir/index.ts';
+import type { CallEvent, FileUnit, ValueId } from '../../../link/ir/index.ts';
+import { textOf, variableNamesOf, type CallRef, type Ref } from '../../../link/values/index.ts';
 
 /** The name of the nearest named function around a call. */
 export function enclosingFunctionName({ unit, call }: CallRef): string {

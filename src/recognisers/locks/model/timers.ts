@@ -1,7 +1,5 @@
 /** How often does a timer run? A renewal must come before the lease ends. */
-import type { CallRef } from '../../../link/values/abstract.ts';
-import { argument } from '../../../link/values/arguments.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { argument, type CallRef, type Program } from '../../../link/values/index.ts';
 
 /** Whether the call is `setInterval(work, period)` with a period that is known to be at least the TTL. */
 export function isSlowerThanTtl(program: Program, timer: CallRef, ttlMs: number | undefined): boolean {

@@ -1,15 +1,19 @@
 /** Can a function give up on an acquisition that still succeeds, wholly or in part? No code then releases the lock. */
-import type { CallEvent, Node, ValueId } from '../../../extract/file-facts.ts';
-import { CANCELLATION_ARGUMENT } from '../../../link/heuristics/lock-releases.ts';
-import { argumentIds, methodCalls, argumentId } from '../../../link/ir/calls.ts';
-import { enclosing, functionBody, isTryBlock } from '../../../link/ir/enclosing.ts';
-import { exitsOf } from '../../../link/ir/exits.ts';
-import { isPromiseClass } from '../../../link/ir/promise.ts';
-import { locate, type FileUnit } from '../../../link/ir/unit.ts';
+import { CANCELLATION_ARGUMENT } from '../../../link/heuristics/index.ts';
+import {
+  argumentId,
+  argumentIds,
+  enclosing,
+  exitsOf,
+  functionBody,
+  isPromiseClass,
+  isTryBlock,
+  locate,
+  methodCalls,
+} from '../../../link/ir/index.ts';
+import type { CallEvent, FileUnit, Node, ValueId } from '../../../link/ir/index.ts';
 import type { Location } from '../../../link/program-facts.ts';
-import type { CallRef } from '../../../link/values/abstract.ts';
-import type { Program } from '../../../link/values/program.ts';
-import { namesInChain } from '../../../link/values/words.ts';
+import { namesInChain, type CallRef, type Program } from '../../../link/values/index.ts';
 import type { Acquisition } from '../model/acquisition.ts';
 import type { Ttl } from '../model/site-fields.ts';
 import { elementsOrSelf } from '../model/syntax.ts';

@@ -5,12 +5,9 @@
  *     if (!order) return;
  *     await lock.release();
  */
-import type { Block, CallEvent, Event, Node, Region } from '../../../extract/file-facts.ts';
-import { functionsWithin } from '../../../link/ir/calls.ts';
-import { functionBody, isInCatch } from '../../../link/ir/enclosing.ts';
-import { innerBlocks, isRegion } from '../../../link/ir/regions.ts';
-import { contains } from '../../../link/ir/span.ts';
-import { continuationOf, resumeOffset } from '../../../models/continuation.ts';
+import { contains, functionBody, functionsWithin, innerBlocks, isInCatch, isRegion } from '../../../link/ir/index.ts';
+import type { Block, CallEvent, Event, Node, Region } from '../../../link/ir/index.ts';
+import { continuationOf, resumeOffset } from '../../../models/summaries/index.ts';
 import { leavesOrContinues, outerCallIn } from '../model/position.ts';
 import type { HeldLock } from './held-events.ts';
 import { testsOutcome } from './outcome-tests.ts';

@@ -5,14 +5,21 @@
  *     const order = await load(id);     // leaks the lock if it fails
  *     try { … } finally { await lock.release(); }
  */
-import type { CallEvent, FunctionId, Node } from '../../../extract/file-facts.ts';
-import { startsAfter } from '../../../link/ir/span.ts';
-import { LOCK_SETUP_CALL } from '../../../link/heuristics/lock-names.ts';
-import { argumentIds, callsWithin, methodCalls } from '../../../link/ir/calls.ts';
-import { enclosing, functionBody, isFinallyBlock, isInFinally, type Enclosure } from '../../../link/ir/enclosing.ts';
-import { nodesIn } from '../../../link/ir/nodes.ts';
-import { locate, type FileUnit } from '../../../link/ir/unit.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { LOCK_SETUP_CALL } from '../../../link/heuristics/index.ts';
+import {
+  argumentIds,
+  callsWithin,
+  enclosing,
+  functionBody,
+  isFinallyBlock,
+  isInFinally,
+  locate,
+  methodCalls,
+  nodesIn,
+  startsAfter,
+} from '../../../link/ir/index.ts';
+import type { CallEvent, Enclosure, FileUnit, FunctionId, Node } from '../../../link/ir/index.ts';
+import type { Program } from '../../../link/values/index.ts';
 import { failuresOfCall } from '../../errors/index.ts';
 import { callsAfter, outerCallIn } from '../model/position.ts';
 import type { ReleasePaths } from '../model/site-fields.ts';

@@ -2,15 +2,10 @@
  * Which calls and exits of the acquiring function may run with the lock held, and with no `finally` to release it? Only those
  * can leak it. This is a forward pass: each `heldAfter…` function takes the state before a node and returns the state after it.
  */
-import type { Block, BranchRegion, CallEvent, Event, Node, Region, TryRegion } from '../../../extract/file-facts.ts';
-import { isReleaseName } from '../../../link/heuristics/lock-releases.ts';
-import { DELETE_KEY_COMMAND } from '../../../link/heuristics/lock-stores.ts';
-import { callsWithin } from '../../../link/ir/calls.ts';
-import { functionBody, isInFinally } from '../../../link/ir/enclosing.ts';
-import { isExit, endsInReturnOrThrow } from '../../../link/ir/exits.ts';
-import { nodesIn } from '../../../link/ir/nodes.ts';
-import { isRegion } from '../../../link/ir/regions.ts';
-import type { CallRef } from '../../../link/values/abstract.ts';
+import { DELETE_KEY_COMMAND, isReleaseName } from '../../../link/heuristics/index.ts';
+import { callsWithin, endsInReturnOrThrow, functionBody, isExit, isInFinally, isRegion, nodesIn } from '../../../link/ir/index.ts';
+import type { Block, BranchRegion, CallEvent, Event, Node, Region, TryRegion } from '../../../link/ir/index.ts';
+import type { CallRef } from '../../../link/values/index.ts';
 import type { Acquisition, Primitive } from '../model/acquisition.ts';
 import { outerCallIn } from '../model/position.ts';
 import { testsOutcome, truthWhenAcquired } from './outcome-tests.ts';

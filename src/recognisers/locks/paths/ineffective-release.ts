@@ -1,19 +1,10 @@
 /** A release is on every path. Can it free this lock? It may use another connection, key or token, or run only after a refusal. */
-import type { CallEvent } from '../../../extract/file-facts.ts';
-import { isBefore } from '../../../link/ir/span.ts';
-import { isReleaseName } from '../../../link/heuristics/lock-releases.ts';
-import { atomsOf } from '../../../link/ir/atoms.ts';
-import { enclosing, isFinallyBlock } from '../../../link/ir/enclosing.ts';
-import { guardsUpTo } from '../../../link/ir/guards.ts';
-import { isLiteral } from '../../../link/ir/literals.ts';
-import { locate } from '../../../link/ir/unit.ts';
-import { advisoryKey, sqlUnlock } from '../../../link/sql/locks.ts';
-import { BOUND_VALUE, boundSql } from '../../../models/bound-sql.ts';
-import { areDisjointKeys, keyText } from '../../../models/side-effects/statements/key-text.ts';
-import type { CallRef } from '../../../link/values/abstract.ts';
-import { libraryCallees } from '../../../link/values/callee.ts';
-import type { Program } from '../../../link/values/program.ts';
-import { sqlOf } from '../../../link/values/sql-text.ts';
+import { isReleaseName } from '../../../link/heuristics/index.ts';
+import { atomsOf, enclosing, guardsUpTo, isBefore, isFinallyBlock, isLiteral, locate, type CallEvent } from '../../../link/ir/index.ts';
+import { advisoryKey, sqlUnlock } from '../../../link/sql/index.ts';
+import { libraryCallees, sqlOf, type CallRef, type Program } from '../../../link/values/index.ts';
+import { areDisjointKeys, keyText } from '../../../models/side-effects/index.ts';
+import { BOUND_VALUE, boundSql } from '../../../models/summaries/index.ts';
 import { failuresOfCall } from '../../errors/index.ts';
 import type { Primitive } from '../model/acquisition.ts';
 import { keyOfLock } from '../model/keys.ts';

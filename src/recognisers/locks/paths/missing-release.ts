@@ -1,14 +1,9 @@
 /** The acquiring function has no release. Is the lock never released, or may other code release it? */
-import type { CallEvent, ValueId } from '../../../extract/file-facts.ts';
 import { versionSatisfies } from '../../../link/bind/index.ts';
 import { comesFrom, forwardSlice } from '../../../link/dataflow/index.ts';
-import { isReleaseName } from '../../../link/heuristics/lock-releases.ts';
-import { argumentIds, callsWithin } from '../../../link/ir/calls.ts';
-import { locate } from '../../../link/ir/unit.ts';
-import { usesOf } from '../../../link/ir/uses.ts';
-import type { CallRef } from '../../../link/values/abstract.ts';
-import { installedName } from '../../../link/values/installed-name.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { isReleaseName } from '../../../link/heuristics/index.ts';
+import { argumentIds, callsWithin, locate, usesOf, type CallEvent, type ValueId } from '../../../link/ir/index.ts';
+import { installedName, type CallRef, type Program } from '../../../link/values/index.ts';
 import type { Acquisition, Primitive } from '../model/acquisition.ts';
 import { mayBeCreatedBy } from '../model/callees.ts';
 import { resultValues } from '../model/results.ts';

@@ -1,14 +1,10 @@
 /** Does a condition test whether the lock was acquired, as `if (!lock)` does, and which branch does the holder take? */
-import type { CallEvent, Value, ValueId } from '../../../extract/file-facts.ts';
 import { flowsFrom } from '../../../link/dataflow/index.ts';
-import { SUCCESS_PROPERTY } from '../../../link/heuristics/lock-names.ts';
-import { isLiteral } from '../../../link/ir/literals.ts';
-import { isNegation } from '../../../link/ir/negation.ts';
-import { EXPRESSION } from '../../../link/ir/operands.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import { limits } from '../../../link/query/limits.ts';
-import { continuationOf } from '../../../models/continuation.ts';
-import type { CallRef } from '../../../link/values/abstract.ts';
+import { SUCCESS_PROPERTY } from '../../../link/heuristics/index.ts';
+import { EXPRESSION, isLiteral, isNegation, type CallEvent, type FileUnit, type Value, type ValueId } from '../../../link/ir/index.ts';
+import { limits } from '../../../link/query/index.ts';
+import type { CallRef } from '../../../link/values/index.ts';
+import { continuationOf } from '../../../models/summaries/index.ts';
 
 type Binary = Extract<Value, { kind: 'binary' }>;
 

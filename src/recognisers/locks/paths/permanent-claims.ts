@@ -1,12 +1,7 @@
 /** A key with no expiry that is deleted only on failure records that the work was done. Freeing it would let the work run again. */
-import type { CallEvent } from '../../../extract/file-facts.ts';
-import { EXCLUSION_KEY, mentionsInProgress } from '../../../link/heuristics/lock-names.ts';
-import { isDeleteName, isReleaseName } from '../../../link/heuristics/lock-releases.ts';
-import { snakeCase } from '../../../link/heuristics/tokenise.ts';
-import { enclosing } from '../../../link/ir/enclosing.ts';
-import { contains } from '../../../link/ir/span.ts';
-import type { CallRef } from '../../../link/values/abstract.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { EXCLUSION_KEY, isDeleteName, isReleaseName, mentionsInProgress, snakeCase } from '../../../link/heuristics/index.ts';
+import { contains, enclosing, type CallEvent } from '../../../link/ir/index.ts';
+import type { CallRef, Program } from '../../../link/values/index.ts';
 import type { Acquisition } from '../model/acquisition.ts';
 import { hasLiteralText, keyOfLock, mayBeMarker } from '../model/keys.ts';
 import type { Ttl } from '../model/site-fields.ts';

@@ -1,11 +1,8 @@
 /** Does a call run only when the lock was refused? In `if (!lock) await requeue();`, the call is outside the critical section. */
-import type { CallEvent, Value, ValueId } from '../../../extract/file-facts.ts';
 import { comesFrom } from '../../../link/dataflow/index.ts';
-import { ACQUIRED_PROPERTY } from '../../../link/heuristics/lock-names.ts';
-import { guardsUpTo } from '../../../link/ir/guards.ts';
-import { withoutNegation } from '../../../link/ir/negation.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import type { CallRef } from '../../../link/values/abstract.ts';
+import { ACQUIRED_PROPERTY } from '../../../link/heuristics/index.ts';
+import { guardsUpTo, withoutNegation, type CallEvent, type FileUnit, type Value, type ValueId } from '../../../link/ir/index.ts';
+import type { CallRef } from '../../../link/values/index.ts';
 import type { Acquisition } from '../model/acquisition.ts';
 import { resultValues } from '../model/results.ts';
 

@@ -1,14 +1,8 @@
 /** Is a lock released on every path out of its critical section, on some paths, or never? */
-import type { CallEvent } from '../../../extract/file-facts.ts';
-import { isBefore, startsAfter } from '../../../link/ir/span.ts';
-import { isDeleteName, isReleaseName } from '../../../link/heuristics/lock-releases.ts';
-import { callsNamed, callsWithin } from '../../../link/ir/calls.ts';
-import { cannotFollow } from '../../../link/ir/dominance.ts';
-import { enclosing, isInCatch, type Enclosure } from '../../../link/ir/enclosing.ts';
-import { locate, type FileUnit } from '../../../link/ir/unit.ts';
-import type { CallRef } from '../../../link/values/abstract.ts';
-import { projectCallees } from '../../../link/values/callee.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { isDeleteName, isReleaseName } from '../../../link/heuristics/index.ts';
+import { callsNamed, callsWithin, cannotFollow, enclosing, isBefore, isInCatch, locate, startsAfter } from '../../../link/ir/index.ts';
+import type { CallEvent, Enclosure, FileUnit } from '../../../link/ir/index.ts';
+import { projectCallees, type CallRef, type Program } from '../../../link/values/index.ts';
 import type { Acquisition, Primitive, Wrapper } from '../model/acquisition.ts';
 import { isUnconditionalRelease, keyOfLock, mayBeMarker } from '../model/keys.ts';
 import { callsAfter, leavesOrContinues, outerCallIn } from '../model/position.ts';

@@ -3,26 +3,25 @@
  * The SQL text decides what is a lock here, so the receiver may be unresolved.
  */
 import { comesFrom } from '../../../link/dataflow/index.ts';
-import { CHECKOUT_END } from '../../../link/heuristics/lock-queries.ts';
-import { CONNECTION_FACTORY, CONNECTION_METHOD, RAW_QUERY_METHOD, TRANSACTION_CONTROL } from '../../../link/heuristics/transactions.ts';
-import { callsWithin, argumentIds } from '../../../link/ir/calls.ts';
-import { chainOf } from '../../../link/ir/chain.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import { defineQuery } from '../../../link/query/query.ts';
-import { SESSION_LOCK_FUNCTION, sqlUnlock, takesSessionLock } from '../../../link/sql/locks.ts';
-import { connectionOf, type Connection } from '../../../models/side-effects/holds/connections.ts';
-import { transactionAt } from '../../../models/transaction-controls.ts';
-import { isUnresolvedCallee } from '../../../models/unresolved-clients.ts';
-import type { CallRef } from '../../../link/values/abstract.ts';
-import { callees } from '../../../link/values/callee.ts';
-import type { Program } from '../../../link/values/program.ts';
-import { sqlOf } from '../../../link/values/sql-text.ts';
+import {
+  CHECKOUT_END,
+  CONNECTION_FACTORY,
+  CONNECTION_METHOD,
+  RAW_QUERY_METHOD,
+  TRANSACTION_CONTROL,
+} from '../../../link/heuristics/index.ts';
+import { argumentIds, callsWithin, chainOf, type FileUnit } from '../../../link/ir/index.ts';
+import { defineQuery } from '../../../link/query/index.ts';
+import { SESSION_LOCK_FUNCTION, sqlUnlock, takesSessionLock } from '../../../link/sql/index.ts';
+import { callees, sqlOf, type CallRef, type Program } from '../../../link/values/index.ts';
+import { connectionOf, type Connection } from '../../../models/side-effects/index.ts';
+import { isUnresolvedCallee, transactionAt } from '../../../models/summaries/index.ts';
 import { isLog } from '../../errors/index.ts';
 import { electsLeader } from '../leadership/election.ts';
 import { resultValues } from '../model/results.ts';
 import { primitiveAt } from '../primitives/primitive.ts';
-import { usesAnyConnection, usesOneConnection } from '../stores/pools.ts';
 import { closesConnection } from '../releases/direct-release.ts';
+import { usesAnyConnection, usesOneConnection } from '../stores/pools.ts';
 
 /** False for a call that takes no session lock. */
 export function mayChangeConnection(program: Program, { unit, call }: CallRef): boolean {

@@ -1,13 +1,10 @@
 /** Without a `finally`, which call can throw and skip the release? In `acquire(); await charge(); release();` it is `charge`. */
-import type { CallEvent } from '../../../extract/file-facts.ts';
-import { LOCK_SETUP_CALL } from '../../../link/heuristics/lock-names.ts';
-import { enclosing, isCatchClause, isFinallyBlock, isInCatch } from '../../../link/ir/enclosing.ts';
-import { contains } from '../../../link/ir/span.ts';
-import { locate, type FileUnit } from '../../../link/ir/unit.ts';
+import { LOCK_SETUP_CALL } from '../../../link/heuristics/index.ts';
+import { contains, enclosing, isCatchClause, isFinallyBlock, isInCatch, locate } from '../../../link/ir/index.ts';
+import type { CallEvent, FileUnit } from '../../../link/ir/index.ts';
+import type { CallRef, Program } from '../../../link/values/index.ts';
 import { reachOfCall } from '../../../models/calls/index.ts';
 import { isSleep } from '../../../models/sleep/index.ts';
-import type { CallRef } from '../../../link/values/abstract.ts';
-import type { Program } from '../../../link/values/program.ts';
 import { failuresOfCall, followFailureLocally, isLog } from '../../errors/index.ts';
 import { neverFails } from '../../retries/index.ts';
 import { callsAfter, outerCallIn } from '../model/position.ts';

@@ -1,6 +1,6 @@
 /** Does the store decide in one command who gets a lock? If not, two processes can hold it before any lease has expired. */
-import { SET_STEP } from '../../../link/heuristics/lock-helpers.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { SET_STEP } from '../../../link/heuristics/index.ts';
+import type { Program } from '../../../link/values/index.ts';
 import type { Primitive } from '../model/acquisition.ts';
 import { callsBefore } from '../model/position.ts';
 import { hasNxOption } from '../stores/set-options.ts';

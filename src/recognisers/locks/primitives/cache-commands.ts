@@ -1,22 +1,18 @@
 /** Does a call look like a cache command that acquires a lock? Its name and arguments decide, since the client may be unresolved. */
 import { comesFrom } from '../../../link/dataflow/index.ts';
-import { argumentId } from '../../../link/ir/calls.ts';
-import { mentionsLock } from '../../../link/heuristics/lock-names.ts';
 import {
   ADD_IF_ABSENT_COMMAND,
   CACHE_RECEIVER,
   CACHE_SET,
   COUNTER_KEY,
   INCREMENT_COMMAND,
+  mentionsLock,
   SET_IF_ABSENT,
-} from '../../../link/heuristics/lock-stores.ts';
-import { isLiteral } from '../../../link/ir/literals.ts';
+} from '../../../link/heuristics/index.ts';
+import { argumentId, isLiteral } from '../../../link/ir/index.ts';
+import { callees, libraryCallees, namesInChain, projectCallees, type CallRef, type Program } from '../../../link/values/index.ts';
 import { reachOfCall } from '../../../models/calls/index.ts';
-import { keyText } from '../../../models/side-effects/statements/key-text.ts';
-import type { CallRef } from '../../../link/values/abstract.ts';
-import { callees, libraryCallees, projectCallees } from '../../../link/values/callee.ts';
-import type { Program } from '../../../link/values/program.ts';
-import { namesInChain } from '../../../link/values/words.ts';
+import { keyText } from '../../../models/side-effects/index.ts';
 import { comparisonsIn } from '../../clocks/index.ts';
 import { isOpaque, type isOpaqueCall } from '../model/callees.ts';
 import { hasLiteralText, isLockKey } from '../model/keys.ts';

@@ -1,12 +1,8 @@
 /** Is an ephemeral node a lock? Registrations and elections create such nodes too, so only names tell them apart. */
-import { mentionsLeader } from '../../../link/heuristics/lock-leadership.ts';
-import { mentionsLock } from '../../../link/heuristics/lock-names.ts';
-import { enclosingClassName } from '../../../link/ir/class-around.ts';
-import { functionName } from '../../../link/ir/functions.ts';
-import { keyText } from '../../../models/side-effects/statements/key-text.ts';
-import type { CallRef } from '../../../link/values/abstract.ts';
-import type { OperationCallee } from '../../../link/values/callee.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { mentionsLeader, mentionsLock } from '../../../link/heuristics/index.ts';
+import { enclosingClassName, functionName } from '../../../link/ir/index.ts';
+import type { CallRef, OperationCallee, Program } from '../../../link/values/index.ts';
+import { keyText } from '../../../models/side-effects/index.ts';
 import { hasLeaseMode } from '../model/lease-modes.ts';
 import { functionChain } from '../model/position.ts';
 import { argumentRefs } from '../model/syntax.ts';

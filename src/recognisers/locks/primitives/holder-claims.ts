@@ -1,19 +1,12 @@
 /** Locks on an unresolved object that only their arguments reveal: `cache.claim(key, holder, 30)`, then `cache.drop(key, holder)`. */
-import type { FunctionFacts, ValueId } from '../../../extract/file-facts.ts';
-import { isAfter } from '../../../link/ir/span.ts';
-import { someCall } from '../../../link/callgraph/traverse.ts';
+import { someCall } from '../../../link/callgraph/index.ts';
 import { forwardSlice } from '../../../link/dataflow/index.ts';
-import { isReleaseName } from '../../../link/heuristics/lock-releases.ts';
-import { argumentIds, callsWithin } from '../../../link/ir/calls.ts';
-import { isInFinally } from '../../../link/ir/enclosing.ts';
-import { isSameSyntax } from '../../../link/ir/same.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import { limits } from '../../../link/query/limits.ts';
-import { defineLocalQuery } from '../../../link/query/query.ts';
-import { isUnresolvedCallee } from '../../../models/unresolved-clients.ts';
-import type { CallRef } from '../../../link/values/abstract.ts';
-import { callees } from '../../../link/values/callee.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { isReleaseName } from '../../../link/heuristics/index.ts';
+import { argumentIds, callsWithin, isAfter, isInFinally, isSameSyntax } from '../../../link/ir/index.ts';
+import type { FileUnit, FunctionFacts, ValueId } from '../../../link/ir/index.ts';
+import { defineLocalQuery, limits } from '../../../link/query/index.ts';
+import { callees, type CallRef, type Program } from '../../../link/values/index.ts';
+import { isUnresolvedCallee } from '../../../models/summaries/index.ts';
 import { usesOutcome } from '../model/results.ts';
 import { nameAndAliases } from '../model/syntax.ts';
 import { findTtlArgument } from './ttl-argument.ts';

@@ -1,10 +1,7 @@
 /** Does the client drop the flags of `set(key, owner, 'NX', 'PX', 30000)`? */
 import { versionSatisfies } from '../../../link/bind/index.ts';
-import { creationsOf } from '../../../models/api-calls.ts';
-import { argumentsFrom } from '../../../link/values/arguments.ts';
-import { libraryCallees } from '../../../link/values/callee.ts';
-import { creationOptions, optionAt } from '../../../link/values/option-path.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { argumentsFrom, creationOptions, libraryCallees, optionAt, type Program } from '../../../link/values/index.ts';
+import { creationsOf } from '../../../models/summaries/index.ts';
 import type { Primitive } from '../model/acquisition.ts';
 
 const FIRST_FLAG = 2;

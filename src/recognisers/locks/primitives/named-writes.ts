@@ -4,33 +4,38 @@
  *     async function acquireSyncLock(id) { return store.create({ id, expiresAt }); }
  *     async function releaseSyncLock(id) { await store.remove({ id }); }
  */
-import type { CallEvent, FunctionFacts, FunctionId } from '../../../extract/file-facts.ts';
-import { EXPIRE_CALL } from '../../../link/heuristics/lock-expiry.ts';
 import {
   ACQUIRE_PREFIX,
   BARE_ACQUIRE,
   CLAIM_SUBJECT,
   DISTRIBUTED_LOCK_CLASS,
+  EXPIRE_CALL,
   EXPLICIT_ACQUIRE,
+  isElectionName,
+  isReleaseName,
+  lockSubjectOf,
+  mentionsLock,
   NON_EXCLUSIVE_RESOURCE,
   RUN_UNDER_PREFIX,
   SET_STEP,
-} from '../../../link/heuristics/lock-helpers.ts';
-import { isElectionName } from '../../../link/heuristics/lock-leadership.ts';
-import { mentionsLock, lockSubjectOf } from '../../../link/heuristics/lock-names.ts';
-import { isReleaseName, SWEEPING_RELEASE } from '../../../link/heuristics/lock-releases.ts';
-import { UNCONDITIONAL_PUT } from '../../../link/heuristics/lock-stores.ts';
-import { callsIncludingCallbacks, callsWithin, functionsWithin } from '../../../link/ir/calls.ts';
-import { classAround, enclosingClassName } from '../../../link/ir/class-around.ts';
-import { functionName } from '../../../link/ir/functions.ts';
-import { contains, isBefore } from '../../../link/ir/span.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import { defineLocalQuery, defineQuery } from '../../../link/query/query.ts';
-import { lockFacts } from '../../../models/scripts.ts';
-import type { CallRef } from '../../../link/values/abstract.ts';
-import { argument, optionsIncludingUnresolved } from '../../../link/values/arguments.ts';
-import { libraryCallees, type OperationCallee } from '../../../link/values/callee.ts';
-import type { Program } from '../../../link/values/program.ts';
+  SWEEPING_RELEASE,
+  UNCONDITIONAL_PUT,
+} from '../../../link/heuristics/index.ts';
+import {
+  callsIncludingCallbacks,
+  callsWithin,
+  classAround,
+  contains,
+  enclosingClassName,
+  functionName,
+  functionsWithin,
+  isBefore,
+} from '../../../link/ir/index.ts';
+import type { CallEvent, FileUnit, FunctionFacts, FunctionId } from '../../../link/ir/index.ts';
+import { defineLocalQuery, defineQuery } from '../../../link/query/index.ts';
+import { argument, libraryCallees, optionsIncludingUnresolved } from '../../../link/values/index.ts';
+import type { CallRef, OperationCallee, Program } from '../../../link/values/index.ts';
+import { lockFacts } from '../../../models/summaries/index.ts';
 import type { Primitive } from '../model/acquisition.ts';
 import { awaitingFunction } from '../model/position.ts';
 import { usesOutcome } from '../model/results.ts';

@@ -1,17 +1,12 @@
 /** Does a call acquire a distributed lock directly? Each `from…` function recognises one form. */
 import { ephemeralNodeLock } from '../../../catalog/index.ts';
-import { ACQUIRE_CANDIDATE } from '../../../link/heuristics/lock-names.ts';
-import { chainOf } from '../../../link/ir/chain.ts';
-import { FOR_UPDATE, sqlLocks } from '../../../link/sql/locks.ts';
-import { DELETE_STATEMENT, SELECT_STATEMENT, SESSION_CONTROL, SET_OR_INTO_KEYWORD } from '../../../link/sql/verbs.ts';
-import { isCustomCommand, lockFacts, lockScript } from '../../../models/scripts.ts';
-import { calleesOrQuery } from '../../../models/side-effects/statements/query-wrappers.ts';
-import type { CallRef, LibraryValue, Ref } from '../../../link/values/abstract.ts';
-import { argument, argumentRef } from '../../../link/values/arguments.ts';
-import { libraryCallees, type OperationCallee } from '../../../link/values/callee.ts';
-import type { Program } from '../../../link/values/program.ts';
-import { mayRunInFrame } from '../../../link/values/branch-reachability.ts';
-import { sqlOf } from '../../../link/values/sql-text.ts';
+import { ACQUIRE_CANDIDATE } from '../../../link/heuristics/index.ts';
+import { chainOf } from '../../../link/ir/index.ts';
+import { DELETE_STATEMENT, FOR_UPDATE, SELECT_STATEMENT, SESSION_CONTROL, SET_OR_INTO_KEYWORD, sqlLocks } from '../../../link/sql/index.ts';
+import { argument, argumentRef, libraryCallees, mayRunInFrame, sqlOf } from '../../../link/values/index.ts';
+import type { CallRef, LibraryValue, OperationCallee, Program, Ref } from '../../../link/values/index.ts';
+import { calleesOrQuery } from '../../../models/side-effects/index.ts';
+import { isCustomCommand, lockFacts, lockScript } from '../../../models/summaries/index.ts';
 import type { Primitive } from '../model/acquisition.ts';
 import { isOpaqueCall } from '../model/callees.ts';
 import { isMarkerKey } from '../model/keys.ts';

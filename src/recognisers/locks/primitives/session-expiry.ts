@@ -5,15 +5,10 @@
  *     await consul.kv.set({ key, value, acquire: session.ID });
  */
 import type { LockSession } from '../../../catalog/schema.ts';
-import { unitsInScope } from '../../../link/callgraph/callers.ts';
-import { callsNamed } from '../../../link/ir/calls.ts';
-import { arrayElements } from '../../../link/ir/literals.ts';
-import { contains } from '../../../link/ir/span.ts';
-import { absent, possibleValuesOf, type Abstract, type CallRef } from '../../../link/values/abstract.ts';
-import { argument } from '../../../link/values/arguments.ts';
-import { libraryCallees } from '../../../link/values/callee.ts';
-import { optionAt } from '../../../link/values/option-path.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { unitsInScope } from '../../../link/callgraph/index.ts';
+import { arrayElements, callsNamed, contains } from '../../../link/ir/index.ts';
+import { absent, argument, libraryCallees, optionAt, possibleValuesOf } from '../../../link/values/index.ts';
+import type { Abstract, CallRef, Program } from '../../../link/values/index.ts';
 import type { Primitive } from '../model/acquisition.ts';
 import type { Ttl } from '../model/site-fields.ts';
 

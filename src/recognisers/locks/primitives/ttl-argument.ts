@@ -1,11 +1,6 @@
 /** Which argument is the TTL, in a call that the catalog does not describe? */
-import { TTL_OPTION } from '../../../link/heuristics/lock-expiry.ts';
-import { isDurationName } from '../../../link/heuristics/time-names.ts';
-import { unitOfName } from '../../../link/heuristics/time-units.ts';
-import type { Ref } from '../../../link/values/abstract.ts';
-import { fieldsOf } from '../../../link/values/fields.ts';
-import { isEndlessTtl } from '../../../link/values/duration-amounts.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { isDurationName, TTL_OPTION, unitOfName } from '../../../link/heuristics/index.ts';
+import { fieldsOf, isEndlessTtl, type Program, type Ref } from '../../../link/values/index.ts';
 import { UNRESOLVED_TTL, type Ttl } from '../model/site-fields.ts';
 import { nameAndAliases } from '../model/syntax.ts';
 import { ttlFromValue } from '../stores/ttl-values.ts';

@@ -1,14 +1,16 @@
 /** When does a lock expire if its holder never releases it? */
 import type { LockTtl } from '../../../catalog/schema.ts';
-import { EXPIRE_COMMAND } from '../../../link/heuristics/lock-expiry.ts';
-import { callsWithin, argumentId } from '../../../link/ir/calls.ts';
-import { chainOf } from '../../../link/ir/chain.ts';
-import { sameKey } from '../../../link/ir/same.ts';
-import { possibleValuesOf, type Abstract, type CallRef } from '../../../link/values/abstract.ts';
-import { argument, optionsArgument } from '../../../link/values/arguments.ts';
-import { meetsCatalogCondition } from '../../../link/values/callee.ts';
-import { creationOptions, optionAt } from '../../../link/values/option-path.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { EXPIRE_COMMAND } from '../../../link/heuristics/index.ts';
+import { argumentId, callsWithin, chainOf, sameKey } from '../../../link/ir/index.ts';
+import {
+  argument,
+  creationOptions,
+  meetsCatalogCondition,
+  optionAt,
+  optionsArgument,
+  possibleValuesOf,
+} from '../../../link/values/index.ts';
+import type { Abstract, CallRef, Program } from '../../../link/values/index.ts';
 import type { Acquisition, Primitive } from '../model/acquisition.ts';
 import { callsAfter } from '../model/position.ts';
 import type { Ttl } from '../model/site-fields.ts';

@@ -2,38 +2,31 @@
  * Does a call of unresolved code acquire a distributed lock? A name alone could also mean an in-process mutex, so the call
  * needs a TTL or other evidence: `locks.acquire(id, 30_000)`, `withLock(key, { ttl }, work)`, `new Lock(key, { ttl }).acquire()`.
  */
-import { TTL_OPTION } from '../../../link/heuristics/lock-expiry.ts';
 import {
   BARE_ACQUIRE,
   EXPLICIT_ACQUIRE,
+  isReleaseName,
   KEY_SUFFIX,
   LEASE_METHOD,
   LOCK_KEY_OPTION,
   LOCK_METHOD,
   LOCK_OBJECT_METHOD,
   LOCK_SERVICE,
+  mentionsLock,
   NON_EXCLUSIVE_RESOURCE,
   PLAIN_ACQUIRE_METHOD,
   POOL_OR_LIMITER,
   REDLOCK_VARIABLE,
   SHARED_LOCK_NAME,
   SUBJECT_LOCK_METHOD,
+  TTL_OPTION,
   WAIT_LIMIT,
   WORK_FUNCTION_NAME,
-} from '../../../link/heuristics/lock-helpers.ts';
-import { mentionsLock } from '../../../link/heuristics/lock-names.ts';
-import { isReleaseName } from '../../../link/heuristics/lock-releases.ts';
-import { argumentIds, callsNamed, argumentId } from '../../../link/ir/calls.ts';
-import { chainOf } from '../../../link/ir/chain.ts';
-import { literalProperties } from '../../../link/ir/literals.ts';
-import { isSameSyntax } from '../../../link/ir/same.ts';
-import { continuationOf, isCallbackName } from '../../../models/continuation.ts';
-import { keyText } from '../../../models/side-effects/statements/key-text.ts';
-import { isUnresolvedCallee } from '../../../models/unresolved-clients.ts';
-import type { CallRef, Ref } from '../../../link/values/abstract.ts';
-import { callees } from '../../../link/values/callee.ts';
-import type { Program } from '../../../link/values/program.ts';
-import { namesInChain } from '../../../link/values/words.ts';
+} from '../../../link/heuristics/index.ts';
+import { argumentId, argumentIds, callsNamed, chainOf, isSameSyntax, literalProperties } from '../../../link/ir/index.ts';
+import { callees, namesInChain, type CallRef, type Program, type Ref } from '../../../link/values/index.ts';
+import { keyText } from '../../../models/side-effects/index.ts';
+import { continuationOf, isCallbackName, isUnresolvedCallee } from '../../../models/summaries/index.ts';
 import type { Primitive } from '../model/acquisition.ts';
 import { isOpaqueCall } from '../model/callees.ts';
 import { hasLiteralText } from '../model/keys.ts';

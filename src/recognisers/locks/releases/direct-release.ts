@@ -1,20 +1,19 @@
 /** Does a call release a lock directly, without a project function in between? The call is in the file of the primitive. */
-import type { CallEvent } from '../../../extract/file-facts.ts';
 import { comesFrom } from '../../../link/dataflow/index.ts';
-import { hasLockingWord } from '../../../link/heuristics/lock-names.ts';
-import { CLEANUP_FUNCTION, isReleaseName, OWNER_VALUE } from '../../../link/heuristics/lock-releases.ts';
-import { DEL_COMMAND, SCRIPT_DELETES_KEY } from '../../../link/heuristics/lock-stores.ts';
-import { enclosing } from '../../../link/ir/enclosing.ts';
-import { isLiteral } from '../../../link/ir/literals.ts';
-import { sqlUnlock } from '../../../link/sql/locks.ts';
-import { releaseScript, scriptAt } from '../../../models/scripts.ts';
-import { calleesOrQuery } from '../../../models/side-effects/statements/query-wrappers.ts';
-import type { CallRef } from '../../../link/values/abstract.ts';
-import { argumentsFrom } from '../../../link/values/arguments.ts';
-import { callees, type OperationCallee } from '../../../link/values/callee.ts';
-import type { Program } from '../../../link/values/program.ts';
-import { sqlOf } from '../../../link/values/sql-text.ts';
-import { variableNamesOf } from '../../../link/values/words.ts';
+import {
+  CLEANUP_FUNCTION,
+  DEL_COMMAND,
+  hasLockingWord,
+  isReleaseName,
+  OWNER_VALUE,
+  SCRIPT_DELETES_KEY,
+} from '../../../link/heuristics/index.ts';
+import { enclosing, isLiteral, type CallEvent } from '../../../link/ir/index.ts';
+import { sqlUnlock } from '../../../link/sql/index.ts';
+import { argumentsFrom, callees, sqlOf, variableNamesOf } from '../../../link/values/index.ts';
+import type { CallRef, OperationCallee, Program } from '../../../link/values/index.ts';
+import { calleesOrQuery } from '../../../models/side-effects/index.ts';
+import { releaseScript, scriptAt } from '../../../models/summaries/index.ts';
 import type { Primitive } from '../model/acquisition.ts';
 import { mayBeCreatedBy } from '../model/callees.ts';
 import { shareTopLevelFunction } from '../model/position.ts';

@@ -2,20 +2,12 @@
  * Which commands clear a lease that a Lua script keeps in a field of a Redis hash? A plain `hdel(key, 'lockedUntil')` cannot
  * compare the owner, so it is an unchecked release unless the file uses WATCH.
  */
-import { hasLockWord } from '../../../link/heuristics/clock-leases.ts';
-import { isBefore } from '../../../link/ir/span.ts';
-import { FAILED_ATTEMPTS_COLUMN } from '../../../link/heuristics/lock-columns.ts';
-import { FORCED_RELEASE } from '../../../link/heuristics/lock-releases.ts';
-import { callsNamed, argumentId } from '../../../link/ir/calls.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
+import { FAILED_ATTEMPTS_COLUMN, FORCED_RELEASE, hasLockWord } from '../../../link/heuristics/index.ts';
+import { argumentId, callsNamed, isBefore, type FileUnit } from '../../../link/ir/index.ts';
 import type { LockRelease } from '../../../link/program-facts.ts';
-import { scriptAt } from '../../../models/scripts.ts';
-import { keyText } from '../../../models/side-effects/statements/key-text.ts';
-import type { CallRef } from '../../../link/values/abstract.ts';
-import { argumentsFrom } from '../../../link/values/arguments.ts';
-import { libraryCallees } from '../../../link/values/callee.ts';
-import { libraryRef } from '../../../link/values/effect.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { argumentsFrom, libraryCallees, libraryRef, type CallRef, type Program } from '../../../link/values/index.ts';
+import { keyText } from '../../../models/side-effects/index.ts';
+import { scriptAt } from '../../../models/summaries/index.ts';
 import { acquiredHere, describeCall, PLAIN_DELETE, READ_THEN_DELETE } from '../model/site-fields.ts';
 import { enclosingFunctionName } from '../model/syntax.ts';
 

@@ -2,16 +2,18 @@
  * Which plain deletes in the acquiring file remove the lock's key? Keys are compared by their text, so this also finds
  * `cache.del('lock:' + id)` through a cache wrapper, and in another function than the holder.
  */
-import type { CallEvent } from '../../../extract/file-facts.ts';
-import { isBefore, startsAfter } from '../../../link/ir/span.ts';
-import { hasLockingWord, mentionsLock } from '../../../link/heuristics/lock-names.ts';
-import { DELETE_ENTITY, FORCED_RELEASE, isDeleteName, isReleaseName } from '../../../link/heuristics/lock-releases.ts';
-import { enclosingClassName } from '../../../link/ir/class-around.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import { defineQuery } from '../../../link/query/query.ts';
-import type { KeyText } from '../../../models/side-effects/statements/key-text.ts';
-import type { CallRef } from '../../../link/values/abstract.ts';
-import type { Program } from '../../../link/values/program.ts';
+import {
+  DELETE_ENTITY,
+  FORCED_RELEASE,
+  hasLockingWord,
+  isDeleteName,
+  isReleaseName,
+  mentionsLock,
+} from '../../../link/heuristics/index.ts';
+import { enclosingClassName, isBefore, startsAfter, type CallEvent, type FileUnit } from '../../../link/ir/index.ts';
+import { defineQuery } from '../../../link/query/index.ts';
+import type { CallRef, Program } from '../../../link/values/index.ts';
+import type { KeyText } from '../../../models/side-effects/index.ts';
 import type { Acquisition } from '../model/acquisition.ts';
 import { hasLiteralText, keyOfLock } from '../model/keys.ts';
 import { shareTopLevelFunction } from '../model/position.ts';

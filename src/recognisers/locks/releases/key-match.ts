@@ -2,29 +2,33 @@
  * Does a delete target the lock's key? A file that sets a lock often deletes cache entries too, so the farther a delete is
  * from the acquisition, the more evidence it needs.
  */
-import type { ValueId } from '../../../extract/file-facts.ts';
-import { presentIds } from '../../../link/ir/missing-ids.ts';
-import { argumentId } from '../../../link/ir/calls.ts';
-import { madeOf } from '../../../link/dataflow/expression-parts.ts';
+import { madeOf } from '../../../link/dataflow/index.ts';
 import {
+  CACHE_RECEIVER,
+  GENERIC_CACHE_METHOD,
   hasLockingWord,
+  isDeleteName,
   LOCK_KEY,
+  lockSubjectOf,
   mentionsDoneMarker,
   mentionsInProgress,
   mentionsLock,
-  lockSubjectOf,
-} from '../../../link/heuristics/lock-names.ts';
-import { GENERIC_CACHE_METHOD, isDeleteName, RELEASE_WORD } from '../../../link/heuristics/lock-releases.ts';
-import { CACHE_RECEIVER } from '../../../link/heuristics/lock-stores.ts';
-import { classAround, enclosingClassName } from '../../../link/ir/class-around.ts';
-import { functionName, parameterIds } from '../../../link/ir/functions.ts';
-import { literalProperties } from '../../../link/ir/literals.ts';
-import { sameKey, isSameSyntax } from '../../../link/ir/same.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import { keyText } from '../../../models/side-effects/statements/key-text.ts';
-import type { CallRef } from '../../../link/values/abstract.ts';
-import type { Program } from '../../../link/values/program.ts';
-import { variableNamesOf, textOf } from '../../../link/values/words.ts';
+  RELEASE_WORD,
+} from '../../../link/heuristics/index.ts';
+import {
+  argumentId,
+  classAround,
+  enclosingClassName,
+  functionName,
+  isSameSyntax,
+  literalProperties,
+  parameterIds,
+  presentIds,
+  sameKey,
+} from '../../../link/ir/index.ts';
+import type { FileUnit, ValueId } from '../../../link/ir/index.ts';
+import { textOf, variableNamesOf, type CallRef, type Program } from '../../../link/values/index.ts';
+import { keyText } from '../../../models/side-effects/index.ts';
 import type { Primitive } from '../model/acquisition.ts';
 import { isUnconditionalRelease } from '../model/keys.ts';
 import { functionChain, shareTopLevelFunction, topLevelFunction } from '../model/position.ts';

@@ -1,23 +1,30 @@
 /** Does a release check atomically that the caller still owns the lock? If not, a late holder deletes the next holder's lock. */
-import type { CallEvent } from '../../../extract/file-facts.ts';
-import { argumentId } from '../../../link/ir/calls.ts';
-import { comesFrom } from '../../../link/dataflow/index.ts';
-import { madeOf } from '../../../link/dataflow/expression-parts.ts';
-import { isReleaseName, LOCK_UPDATE_WORD, POSSIBLE_OWNER, ROW_ID } from '../../../link/heuristics/lock-releases.ts';
-import { GET_OR_HGET, HASH_COMMAND, RAW_COMMAND_METHOD, SCRIPT_READS_KEY, WATCH_CALL } from '../../../link/heuristics/lock-stores.ts';
-import { functionName } from '../../../link/ir/functions.ts';
-import { conditionsUpTo, guardsUpTo } from '../../../link/ir/guards.ts';
-import { isSameSyntax } from '../../../link/ir/same.ts';
-import { contains, isBefore, startsAfter } from '../../../link/ir/span.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import { endsInCallback } from '../../../models/continuation.ts';
-import { releaseScript, scriptAt } from '../../../models/scripts.ts';
-import { areDisjointKeys, keyText } from '../../../models/side-effects/statements/key-text.ts';
-import { calleesOrQuery } from '../../../models/side-effects/statements/query-wrappers.ts';
-import type { CallRef } from '../../../link/values/abstract.ts';
-import { argument } from '../../../link/values/arguments.ts';
-import { callees } from '../../../link/values/callee.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { comesFrom, madeOf } from '../../../link/dataflow/index.ts';
+import {
+  GET_OR_HGET,
+  HASH_COMMAND,
+  isReleaseName,
+  LOCK_UPDATE_WORD,
+  POSSIBLE_OWNER,
+  RAW_COMMAND_METHOD,
+  ROW_ID,
+  SCRIPT_READS_KEY,
+  WATCH_CALL,
+} from '../../../link/heuristics/index.ts';
+import {
+  argumentId,
+  conditionsUpTo,
+  contains,
+  functionName,
+  guardsUpTo,
+  isBefore,
+  isSameSyntax,
+  startsAfter,
+} from '../../../link/ir/index.ts';
+import type { CallEvent, FileUnit } from '../../../link/ir/index.ts';
+import { argument, callees, type CallRef, type Program } from '../../../link/values/index.ts';
+import { areDisjointKeys, calleesOrQuery, keyText } from '../../../models/side-effects/index.ts';
+import { endsInCallback, releaseScript, scriptAt } from '../../../models/summaries/index.ts';
 import { comparisonsIn } from '../../clocks/index.ts';
 import type { Primitive } from '../model/acquisition.ts';
 import { isOpaqueCall } from '../model/callees.ts';

@@ -1,15 +1,10 @@
 /** Can the token that a release script compares tell this holder from the others? */
-import { GET_COMMAND, TOKEN_GENERATOR } from '../../../link/heuristics/lock-stores.ts';
-import { argumentId } from '../../../link/ir/calls.ts';
-import { sameKey } from '../../../link/ir/same.ts';
-import { contains } from '../../../link/ir/span.ts';
+import { GET_COMMAND, TOKEN_GENERATOR } from '../../../link/heuristics/index.ts';
+import { argumentId, contains, sameKey } from '../../../link/ir/index.ts';
+import { awaitedCall, projectCallees, type CallRef, type Program, type Ref } from '../../../link/values/index.ts';
 import { currentTimeCall } from '../../../models/clock/index.ts';
-import { scriptAt } from '../../../models/scripts.ts';
-import { keyText } from '../../../models/side-effects/statements/key-text.ts';
-import type { CallRef, Ref } from '../../../link/values/abstract.ts';
-import { projectCallees } from '../../../link/values/callee.ts';
-import type { Program } from '../../../link/values/program.ts';
-import { awaitedCall } from '../../../link/values/words.ts';
+import { keyText } from '../../../models/side-effects/index.ts';
+import { scriptAt } from '../../../models/summaries/index.ts';
 import type { Primitive } from '../model/acquisition.ts';
 import { CONSTANT_OWNER, OWNER_CHECKED, type OwnerCheck } from '../model/site-fields.ts';
 import { argumentRefs } from '../model/syntax.ts';

@@ -1,25 +1,27 @@
 /** Which calls in the acquiring function release its lock, directly or through helpers? */
-import type { CallEvent, ValueId } from '../../../extract/file-facts.ts';
-import { isAmong } from '../../../link/ir/missing-ids.ts';
 import { comesFrom, flowsFrom } from '../../../link/dataflow/index.ts';
-import { mentionsDoneMarker, mentionsLock } from '../../../link/heuristics/lock-names.ts';
-import { DELETE_KEY_METHOD, isReleaseName, RELEASE_METHOD } from '../../../link/heuristics/lock-releases.ts';
-import { argumentIds, callsIncludingCallbacks, callsWithin, argumentId } from '../../../link/ir/calls.ts';
-import { classAround } from '../../../link/ir/class-around.ts';
-import { isInFinally } from '../../../link/ir/enclosing.ts';
-import { functionName, parameterIds } from '../../../link/ir/functions.ts';
-import { literalProperties } from '../../../link/ir/literals.ts';
-import { ALIAS } from '../../../link/ir/operands.ts';
-import { sameKey } from '../../../link/ir/same.ts';
-import { contains } from '../../../link/ir/span.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
+import { DELETE_KEY_METHOD, isReleaseName, mentionsDoneMarker, mentionsLock, RELEASE_METHOD } from '../../../link/heuristics/index.ts';
+import {
+  ALIAS,
+  argumentId,
+  argumentIds,
+  callsIncludingCallbacks,
+  callsWithin,
+  classAround,
+  contains,
+  functionName,
+  isAmong,
+  isInFinally,
+  literalProperties,
+  parameterIds,
+  sameKey,
+} from '../../../link/ir/index.ts';
+import type { CallEvent, FileUnit, ValueId } from '../../../link/ir/index.ts';
+import { defineQuery } from '../../../link/query/index.ts';
+import { callees, projectCallees, type Callee, type CallRef, type Program } from '../../../link/values/index.ts';
 import { callsRunNow } from '../../../models/calls/index.ts';
-import { defineQuery } from '../../../link/query/query.ts';
-import { continuationOf, isInCallbackResult, resumeOffset } from '../../../models/continuation.ts';
-import { keyText } from '../../../models/side-effects/statements/key-text.ts';
-import type { CallRef } from '../../../link/values/abstract.ts';
-import { callees, projectCallees, type Callee } from '../../../link/values/callee.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { keyText } from '../../../models/side-effects/index.ts';
+import { continuationOf, isInCallbackResult, resumeOffset } from '../../../models/summaries/index.ts';
 import type { Acquisition, Primitive } from '../model/acquisition.ts';
 import { isOpaque } from '../model/callees.ts';
 import { isUnconditionalRelease, keyOfLock, mayBeMarker } from '../model/keys.ts';

@@ -4,16 +4,19 @@
  *     this.tokens.set(name, token);                  // also runs for a caller who is refused
  *     await redis.set(name, token, 'NX');
  */
-import type { ValueId } from '../../../extract/file-facts.ts';
-import { isBefore } from '../../../link/ir/span.ts';
-import { argumentId } from '../../../link/ir/calls.ts';
-import { madeOf } from '../../../link/dataflow/expression-parts.ts';
-import { functionBody } from '../../../link/ir/enclosing.ts';
-import { parameterIds } from '../../../link/ir/functions.ts';
-import { guardsUpTo } from '../../../link/ir/guards.ts';
-import { nodesIn } from '../../../link/ir/nodes.ts';
-import { readsWriteTarget, sameValue } from '../../../link/ir/same-value.ts';
-import type { CallRef, Ref } from '../../../link/values/abstract.ts';
+import { madeOf } from '../../../link/dataflow/index.ts';
+import {
+  argumentId,
+  functionBody,
+  guardsUpTo,
+  isBefore,
+  nodesIn,
+  parameterIds,
+  readsWriteTarget,
+  sameValue,
+  type ValueId,
+} from '../../../link/ir/index.ts';
+import type { CallRef, Ref } from '../../../link/values/index.ts';
 import type { Primitive } from '../model/acquisition.ts';
 
 /** `token` is what the release passes, and `owner` what the acquisition stores. */

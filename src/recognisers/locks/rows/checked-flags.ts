@@ -6,18 +6,14 @@
  *     …
  *     await row.update({ isLocked: false });
  */
-import type { ObjectMember, Span, ValueId } from '../../../extract/file-facts.ts';
-import { BUSY_COLUMN, ROW_UPDATE_METHOD, NORMALISED_TIME_COLUMN } from '../../../link/heuristics/lock-columns.ts';
-import { contains, isBefore } from '../../../link/ir/span.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import { originOf } from '../../../models/clock/index.ts';
+import { BUSY_COLUMN, NORMALISED_TIME_COLUMN, ROW_UPDATE_METHOD } from '../../../link/heuristics/index.ts';
+import { contains, isBefore, type FileUnit, type ObjectMember, type Span, type ValueId } from '../../../link/ir/index.ts';
 import type { LockAcquisition } from '../../../link/program-facts.ts';
-import { AGE_COMPARISON } from '../../../link/sql/locks.ts';
-import { normaliseColumnName } from '../../../models/side-effects/statements/statement.ts';
-import type { Ref } from '../../../link/values/abstract.ts';
-import { libraryRef } from '../../../link/values/effect.ts';
-import type { Program } from '../../../link/values/program.ts';
-import { comparisonsIn, argumentContextOf, conditionUses, filterConditionsIn } from '../../clocks/index.ts';
+import { AGE_COMPARISON } from '../../../link/sql/index.ts';
+import { libraryRef, type Program, type Ref } from '../../../link/values/index.ts';
+import { originOf } from '../../../models/clock/index.ts';
+import { normaliseColumnName } from '../../../models/side-effects/index.ts';
+import { argumentContextOf, comparisonsIn, conditionUses, filterConditionsIn } from '../../clocks/index.ts';
 import { awaitingFunction } from '../model/position.ts';
 import { describeCall } from '../model/site-fields.ts';
 import { leaseAcquiredBy } from './leases.ts';

@@ -1,14 +1,8 @@
 /** With which writes does a holder complete, fail, requeue, release or delete its row? */
-import type { CallEvent } from '../../../extract/file-facts.ts';
-import { isBefore } from '../../../link/ir/span.ts';
-import { WITHDRAWN_STATE, POLLED_STATE, RECORD_METHOD } from '../../../link/heuristics/job-tables.ts';
-import { STATE_SUFFIX } from '../../../link/heuristics/lock-columns.ts';
-import { argumentId, isUsedAsPromise } from '../../../link/ir/calls.ts';
-import { guardsUpTo } from '../../../link/ir/guards.ts';
-import { literalProperties } from '../../../link/ir/literals.ts';
-import { defineQuery } from '../../../link/query/query.ts';
-import type { CallRef } from '../../../link/values/abstract.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { POLLED_STATE, RECORD_METHOD, STATE_SUFFIX, WITHDRAWN_STATE } from '../../../link/heuristics/index.ts';
+import { argumentId, guardsUpTo, isBefore, isUsedAsPromise, literalProperties, type CallEvent } from '../../../link/ir/index.ts';
+import { defineQuery } from '../../../link/query/index.ts';
+import type { CallRef, Program } from '../../../link/values/index.ts';
 import {
   assignedStates,
   callsFollowing,

@@ -1,8 +1,7 @@
 /** Which writes claim the rows of a table, and what marks a row as held? */
-import { CLAIMED_STATE, LEASE_STAMP_COLUMN, POLLED_STATE, PROGRESSIVE_STATE } from '../../../link/heuristics/job-tables.ts';
-import { STATE_SUFFIX } from '../../../link/heuristics/lock-columns.ts';
-import { defineQuery } from '../../../link/query/query.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { CLAIMED_STATE, LEASE_STAMP_COLUMN, POLLED_STATE, PROGRESSIVE_STATE, STATE_SUFFIX } from '../../../link/heuristics/index.ts';
+import { defineQuery } from '../../../link/query/index.ts';
+import type { Program } from '../../../link/values/index.ts';
 import {
   agedColumns,
   allStatements,

@@ -1,10 +1,9 @@
 /** Does an old claim pass to another worker, although its holder may be alive? */
-import { DUE_COLUMN, LEASE_STAMP_COLUMN, POLLED_STATE } from '../../../link/heuristics/job-tables.ts';
+import { DUE_COLUMN, LEASE_STAMP_COLUMN, POLLED_STATE } from '../../../link/heuristics/index.ts';
+import type { CallRef, Program, Ref } from '../../../link/values/index.ts';
 import { clockReadingAt } from '../../../models/clock/index.ts';
-import { mayRun } from '../../../models/may-run.ts';
-import { disjunctionsOf } from '../../../models/side-effects/statements/disjunctions.ts';
-import type { CallRef, Ref } from '../../../link/values/abstract.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { disjunctionsOf } from '../../../models/side-effects/index.ts';
+import { mayRun } from '../../../models/summaries/index.ts';
 import {
   agedColumns,
   assignedStates,

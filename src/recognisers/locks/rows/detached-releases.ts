@@ -2,18 +2,22 @@
  * Which statements release a row lock that no single statement of their file acquires? Most releases are found from their
  * acquisition. These are not, because the lock is acquired in two statements, in another file or by a stored procedure.
  */
-import { hasLockWord } from '../../../link/heuristics/clock-leases.ts';
-import { LOCK_COLUMN, OWNER_OR_TIME_COLUMN } from '../../../link/heuristics/lock-columns.ts';
-import { EXPIRY_WORD } from '../../../link/heuristics/lock-expiry.ts';
-import { ACQUIRE_PREFIX } from '../../../link/heuristics/lock-helpers.ts';
-import { LOCK_KEY, mentionsLock, lockSubjectOf } from '../../../link/heuristics/lock-names.ts';
-import { FORCED_RELEASE, isReleaseName } from '../../../link/heuristics/lock-releases.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
+import {
+  ACQUIRE_PREFIX,
+  EXPIRY_WORD,
+  FORCED_RELEASE,
+  hasLockWord,
+  isReleaseName,
+  LOCK_COLUMN,
+  LOCK_KEY,
+  lockSubjectOf,
+  mentionsLock,
+  OWNER_OR_TIME_COLUMN,
+} from '../../../link/heuristics/index.ts';
+import type { FileUnit } from '../../../link/ir/index.ts';
 import type { LockRelease } from '../../../link/program-facts.ts';
-import { calledProcedure } from '../../../link/sql/locks.ts';
-import type { CallRef } from '../../../link/values/abstract.ts';
-import { libraryRef } from '../../../link/values/effect.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { calledProcedure } from '../../../link/sql/index.ts';
+import { libraryRef, type CallRef, type Program } from '../../../link/values/index.ts';
 import { shareTopLevelFunction } from '../model/position.ts';
 import { acquiredHere, describeCall, OWNER_CHECKED, PLAIN_DELETE } from '../model/site-fields.ts';
 import { enclosingFunctionName, firstArgumentText, valueWords } from '../model/syntax.ts';

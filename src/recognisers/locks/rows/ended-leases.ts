@@ -1,16 +1,10 @@
 /** Does an update end a lease without clearing its timestamp? Such a release keeps the row, and with it any fencing counter. */
-import { HOLDER_COLUMN, LOCK_BOOKKEEPING_COLUMN, TIME_COLUMN } from '../../../link/heuristics/lock-columns.ts';
-import { EXPIRY_COLUMN } from '../../../link/heuristics/lock-expiry.ts';
-import { isSqlClock } from '../../../link/sql/intervals.ts';
-import type { Ref } from '../../../link/values/abstract.ts';
-import type { Program } from '../../../link/values/program.ts';
-import { textOf } from '../../../link/values/words.ts';
-import { boundSql } from '../../../models/bound-sql.ts';
-import { setClauses } from '../../../link/sql/clauses.ts';
+import { EXPIRY_COLUMN, HOLDER_COLUMN, LOCK_BOOKKEEPING_COLUMN, TIME_COLUMN } from '../../../link/heuristics/index.ts';
+import { isSqlClock, setClauses } from '../../../link/sql/index.ts';
+import { textOf, type Program, type Ref } from '../../../link/values/index.ts';
 import { currentTimeCall } from '../../../models/clock/index.ts';
-import { returnedBy } from '../../../models/side-effects/statements/callback-uses.ts';
-import { sqlOperand, type Operand } from '../../../models/side-effects/statements/filter.ts';
-import { normaliseColumnName } from '../../../models/side-effects/statements/statement.ts';
+import { normaliseColumnName, returnedBy, sqlOperand, type Operand } from '../../../models/side-effects/index.ts';
+import { boundSql } from '../../../models/summaries/index.ts';
 import { firstArgumentText } from '../model/syntax.ts';
 import { isEpoch, type RowStatement } from './statements.ts';
 

@@ -1,17 +1,9 @@
 /** When does a lock in a database row expire? */
-import { EXPIRY_COLUMN, TTL_INDEX_OPTION } from '../../../link/heuristics/lock-expiry.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import { insertedValue, whereClause } from '../../../link/sql/clauses.ts';
-import { leaseInterval } from '../../../link/sql/intervals.ts';
-import { NULL_LITERAL } from '../../../link/sql/locks.ts';
-import { UPDATES_ON_CONFLICT } from '../../../link/sql/verbs.ts';
-import { BOUND_VALUE, boundSql } from '../../../models/bound-sql.ts';
-import { mayRun } from '../../../models/may-run.ts';
-import { possibleValuesOf, type CallRef } from '../../../link/values/abstract.ts';
-import { argumentRef } from '../../../link/values/arguments.ts';
-import { fieldsOf } from '../../../link/values/fields.ts';
-import { isEndlessTtl } from '../../../link/values/duration-amounts.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { EXPIRY_COLUMN, TTL_INDEX_OPTION } from '../../../link/heuristics/index.ts';
+import type { FileUnit } from '../../../link/ir/index.ts';
+import { insertedValue, leaseInterval, NULL_LITERAL, UPDATES_ON_CONFLICT, whereClause } from '../../../link/sql/index.ts';
+import { argumentRef, fieldsOf, isEndlessTtl, possibleValuesOf, type CallRef, type Program } from '../../../link/values/index.ts';
+import { BOUND_VALUE, boundSql, mayRun } from '../../../models/summaries/index.ts';
 import { ENDLESS_TTL, type Ttl } from '../model/site-fields.ts';
 import { argumentRefs } from '../model/syntax.ts';
 import { ttlSentBy } from '../stores/stored-expiry.ts';

@@ -1,13 +1,11 @@
 /** Does a write test who holds the row? A test of the status or of an unexpired lease does not: the next holder passes it too. */
-import { HOLDER_WORD } from '../../../link/heuristics/job-tables.ts';
-import { isBefore } from '../../../link/ir/span.ts';
-import { STATE_SUFFIX } from '../../../link/heuristics/lock-columns.ts';
-import { whereClause } from '../../../link/sql/clauses.ts';
-import { sessionHoldsAt } from '../../../models/side-effects/holds/session-holds.ts';
-import { hasUnreadCondition } from '../../../models/side-effects/statements/unread-condition.ts';
-import { usesOutcome } from '../model/results.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { HOLDER_WORD, STATE_SUFFIX } from '../../../link/heuristics/index.ts';
+import { isBefore } from '../../../link/ir/index.ts';
+import { whereClause } from '../../../link/sql/index.ts';
+import type { Program } from '../../../link/values/index.ts';
+import { hasUnreadCondition, sessionHoldsAt } from '../../../models/side-effects/index.ts';
 import { assignmentTo, selectsByIdentity, statementsIn, type TableStatement } from '../../tables/index.ts';
+import { usesOutcome } from '../model/results.ts';
 import { isUpdate, setsColumn, shareFunction, type ClaimMarks } from './claim-marks.ts';
 
 export function holderTestOf(program: Program, marks: ClaimMarks, write: TableStatement): 'tested' | 'untested' | 'unknown' {

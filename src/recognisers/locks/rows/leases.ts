@@ -3,28 +3,28 @@
  * empty column. Ordinary data is written in the same ways, so each form needs more evidence, such as a matching release.
  */
 import type { LockFacts } from '../../../catalog/schema.ts';
-import { isLeaseColumn, hasLockWord } from '../../../link/heuristics/clock-leases.ts';
 import {
   CLAIM_COLUMN,
+  EXPIRY_COLUMN,
+  EXPLICIT_ACQUIRE,
   FAILED_ATTEMPTS_COLUMN,
+  hasLockWord,
   HOLDER_COLUMN,
+  isInProgressFlag,
+  isLeaseColumn,
+  isLockFlag,
   LEASE_COLUMN,
   LOCK_COLUMN,
+  mentionsLeader,
+  RELEASE_WORD,
   TIME_COLUMN,
+  UPSERT_METHOD,
   WORK_STARTED_COLUMN,
-} from '../../../link/heuristics/lock-columns.ts';
-import { EXPIRY_COLUMN } from '../../../link/heuristics/lock-expiry.ts';
-import { EXPLICIT_ACQUIRE } from '../../../link/heuristics/lock-helpers.ts';
-import { mentionsLeader } from '../../../link/heuristics/lock-leadership.ts';
-import { isInProgressFlag, isLockFlag } from '../../../link/heuristics/lock-names.ts';
-import { UPSERT_METHOD } from '../../../link/heuristics/lock-queries.ts';
-import { RELEASE_WORD } from '../../../link/heuristics/lock-releases.ts';
+} from '../../../link/heuristics/index.ts';
 import type { LockAcquisition } from '../../../link/program-facts.ts';
-import { whereClause } from '../../../link/sql/clauses.ts';
-import { CONDITIONAL_INSERT, emptyColumns } from '../../../link/sql/locks.ts';
-import { UPDATES_ON_CONFLICT } from '../../../link/sql/verbs.ts';
-import { normaliseColumnName } from '../../../models/side-effects/statements/statement.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { emptyColumns, INSERT_IF_ABSENT, UPDATES_ON_CONFLICT, whereClause } from '../../../link/sql/index.ts';
+import type { Program } from '../../../link/values/index.ts';
+import { normaliseColumnName } from '../../../models/side-effects/index.ts';
 import { awaitingFunction } from '../model/position.ts';
 import { usesOutcome } from '../model/results.ts';
 import { UNPROVEN_SWEEPER, type Ttl } from '../model/site-fields.ts';
@@ -79,7 +79,7 @@ const ALWAYS_TAKEN_OVER: Omit<RowLease, keyof LockStorage> = {
 function leaseByInsert(program: Program, statement: RowStatement): RowLease | undefined {
   const { sql = '', lockTable } = statement;
   const replacesExpired = replacesExpiredRow(program, statement);
-  const isDeletedInFinally = CONDITIONAL_INSERT.test(sql) && cleanupsAfter(program, statement).some(({ verb }) => verb === 'delete');
+  const isDeletedInFinally = INSERT_IF_ABSENT.test(sql) && cleanupsAfter(program, statement).some(({ verb }) => verb === 'delete');
   if (lockTable === undefined && !replacesExpired && !isDeletedInFinally) return undefined;
   const storage = { statement, column: undefined };
   const takeovers = rowTakeoversOf(program, storage);

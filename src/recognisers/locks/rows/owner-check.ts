@@ -1,29 +1,30 @@
 /** Does the release of a row lock check the owner? If not, a holder whose lease has expired releases the next holder's lock. */
-import type { Span, ValueId } from '../../../extract/file-facts.ts';
 import {
   COLUMN_LOCK_OWNER,
-  HOLDER_COLUMN,
   ENDS_IN_ID,
+  HOLDER_COLUMN,
   LOCK_IDENTITY_COLUMN,
   OWNER_OR_TIME_COLUMN,
+  PRESENCE_OPERATOR,
   ROW_LOCK_OWNER,
   STATE_COLUMN,
   STATE_SUFFIX,
-} from '../../../link/heuristics/lock-columns.ts';
-import { PRESENCE_OPERATOR, WHERE_METHOD } from '../../../link/heuristics/lock-queries.ts';
-import { literalProperties } from '../../../link/ir/literals.ts';
-import { contains } from '../../../link/ir/span.ts';
-import { whereClause } from '../../../link/sql/clauses.ts';
-import { testOfColumn } from '../../../link/sql/locks.ts';
-import { boundSql } from '../../../models/bound-sql.ts';
-import { filterOf } from '../../../models/side-effects/statements/filter.ts';
-import { incrementsOf } from '../../../models/side-effects/statements/increments.ts';
-import { accessOf } from '../../../models/side-effects/statements/operation.ts';
-import { isOneWayClaim } from '../../../models/side-effects/statements/one-way-claim.ts';
-import { comparesAndSets, normaliseColumnName, type StatementColumn } from '../../../models/side-effects/statements/statement.ts';
-import { hasUnreadCondition } from '../../../models/side-effects/statements/unread-condition.ts';
-import type { CallRef } from '../../../link/values/abstract.ts';
-import type { Program } from '../../../link/values/program.ts';
+  WHERE_METHOD,
+} from '../../../link/heuristics/index.ts';
+import { contains, literalProperties, type Span, type ValueId } from '../../../link/ir/index.ts';
+import { testOfColumn, whereClause } from '../../../link/sql/index.ts';
+import type { CallRef, Program } from '../../../link/values/index.ts';
+import {
+  accessOf,
+  comparesAndSets,
+  filterOf,
+  hasUnreadCondition,
+  incrementsOf,
+  isOneWayClaim,
+  normaliseColumnName,
+  type StatementColumn,
+} from '../../../models/side-effects/index.ts';
+import { boundSql } from '../../../models/summaries/index.ts';
 import { CONSTANT_OWNER, OWNER_CHECKED, PLAIN_DELETE, READ_THEN_DELETE, type OwnerCheck } from '../model/site-fields.ts';
 import type { RowLease } from './leases.ts';
 import { sparesOtherHolders } from './second-holder.ts';

@@ -1,14 +1,11 @@
 /** How does a claim reach code that the claiming function does not call? In a job, or as a token. */
-import { AGE_COLUMN, STATE_SUFFIX } from '../../../link/heuristics/lock-columns.ts';
-import { rootOf } from '../../../link/ir/operands.ts';
-import { limits } from '../../../link/query/limits.ts';
-import type { CallRef, Ref } from '../../../link/values/abstract.ts';
-import type { Program } from '../../../link/values/program.ts';
-import { variableNamesOf } from '../../../link/values/words.ts';
+import { AGE_COLUMN, STATE_SUFFIX } from '../../../link/heuristics/index.ts';
+import { rootOf } from '../../../link/ir/index.ts';
+import { limits } from '../../../link/query/index.ts';
+import { variableNamesOf, type CallRef, type Program, type Ref } from '../../../link/values/index.ts';
 import { callsRunNow } from '../../../models/calls/index.ts';
 import { isFromClock } from '../../../models/clock/index.ts';
-import { knownEffectsOfCalls } from '../../../models/side-effects/reached.ts';
-import { normaliseColumnName } from '../../../models/side-effects/statements/statement.ts';
+import { knownEffectsOfCalls, normaliseColumnName } from '../../../models/side-effects/index.ts';
 import { jobHandlers } from '../../retries/index.ts';
 import type { TableStatement } from '../../tables/index.ts';
 import type { ClaimMarks } from './claim-marks.ts';

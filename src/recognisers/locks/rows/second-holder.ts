@@ -1,9 +1,9 @@
 /** What the table's claims say about a row lease: can it have a second holder, and can a release free that holder's row? */
-import { STATE_SUFFIX } from '../../../link/heuristics/lock-columns.ts';
-import { defineQuery } from '../../../link/query/query.ts';
-import { definesSchedule } from '../../../link/sql/statement-shape.ts';
-import { hasUnreadCondition } from '../../../models/side-effects/statements/unread-condition.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { STATE_SUFFIX } from '../../../link/heuristics/index.ts';
+import { defineQuery } from '../../../link/query/index.ts';
+import { definesSchedule } from '../../../link/sql/index.ts';
+import type { Program } from '../../../link/values/index.ts';
+import { hasUnreadCondition } from '../../../models/side-effects/index.ts';
 import { assignedStates, migrationsAround, statementsAt, statementsIn, type TableStatement } from '../../tables/index.ts';
 import { hasUnresolvedValues, writesOfHolder } from './claim-endings.ts';
 import { avoidsHeld, claimsOn, markWrittenBy, matchesHeld, setsColumn, updatesOn, type ClaimMarks } from './claim-marks.ts';

@@ -1,31 +1,27 @@
 /** Which table does a database statement use, and which columns does it set, clear and test? Row locks are built on this view. */
-import type { CallEvent, FunctionFacts } from '../../../extract/file-facts.ts';
-import { isBefore } from '../../../link/ir/span.ts';
-import { argumentId } from '../../../link/ir/calls.ts';
-import { isLockTable, LOCK_BOOKKEEPING_COLUMN, MODEL_SUFFIX } from '../../../link/heuristics/lock-columns.ts';
-import { isAcquireName, mentionsLock } from '../../../link/heuristics/lock-names.ts';
-import { RELEASE_WORD } from '../../../link/heuristics/lock-releases.ts';
-import { isInFinally } from '../../../link/ir/enclosing.ts';
-import { isLiteral } from '../../../link/ir/literals.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import { defineLocalQuery, defineQuery } from '../../../link/query/query.ts';
-import { assignments } from '../../../link/sql/clauses.ts';
-import { CLEARED_LITERAL } from '../../../link/sql/locks.ts';
-import { DELETE_STATEMENT } from '../../../link/sql/verbs.ts';
-import { itemRequest } from '../../../models/side-effects/statements/item.ts';
-import { calleesOrQuery, queryHelperOperation } from '../../../models/side-effects/statements/query-wrappers.ts';
 import {
+  isAcquireName,
+  isLockTable,
+  LOCK_BOOKKEEPING_COLUMN,
+  mentionsLock,
+  MODEL_SUFFIX,
+  RELEASE_WORD,
+} from '../../../link/heuristics/index.ts';
+import { argumentId, isBefore, isInFinally, isLiteral, type CallEvent, type FileUnit, type FunctionFacts } from '../../../link/ir/index.ts';
+import { defineLocalQuery, defineQuery } from '../../../link/query/index.ts';
+import { assignments, CLEARED_LITERAL, DELETE_STATEMENT } from '../../../link/sql/index.ts';
+import { callees, effectOf, namesInChain, possibleValuesOf } from '../../../link/values/index.ts';
+import type { CallRef, OperationCallee, Program, Ref } from '../../../link/values/index.ts';
+import {
+  calleesOrQuery,
+  isRowStore,
+  itemRequest,
   normaliseColumnName,
+  queryHelperOperation,
   statementOf,
-  type StatementColumn,
-  type Statement,
-} from '../../../models/side-effects/statements/statement.ts';
-import { isRowStore, storeOf } from '../../../models/side-effects/statements/store.ts';
-import { possibleValuesOf, type CallRef, type Ref } from '../../../link/values/abstract.ts';
-import { callees, type OperationCallee } from '../../../link/values/callee.ts';
-import { effectOf } from '../../../link/values/effect.ts';
-import type { Program } from '../../../link/values/program.ts';
-import { namesInChain } from '../../../link/values/words.ts';
+  storeOf,
+} from '../../../models/side-effects/index.ts';
+import type { Statement, StatementColumn } from '../../../models/side-effects/index.ts';
 import { usesOutcome } from '../model/results.ts';
 import { enclosingFunctionName, firstArgumentText, hasSameReceiver } from '../model/syntax.ts';
 

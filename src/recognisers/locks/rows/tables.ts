@@ -1,12 +1,10 @@
 /** Which statements, in any file, release a row lock or take it over when it is old? */
-import { allUnits } from '../../../link/callgraph/callers.ts';
-import { MODEL_SUFFIX } from '../../../link/heuristics/lock-columns.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import { defineLocalQuery, defineQuery } from '../../../link/query/query.ts';
-import { normaliseColumnName } from '../../../models/side-effects/statements/statement.ts';
-import { tableKey } from '../../../models/side-effects/statements/table.ts';
-import type { Program } from '../../../link/values/program.ts';
-import { textOf } from '../../../link/values/words.ts';
+import { allUnits } from '../../../link/callgraph/index.ts';
+import { MODEL_SUFFIX } from '../../../link/heuristics/index.ts';
+import type { FileUnit } from '../../../link/ir/index.ts';
+import { defineLocalQuery, defineQuery } from '../../../link/query/index.ts';
+import { textOf, type Program } from '../../../link/values/index.ts';
+import { normaliseColumnName, tableKey } from '../../../models/side-effects/index.ts';
 import { followsAgeTest, selectsOldRows } from './age-conditions.ts';
 import { endsLease } from './ended-leases.ts';
 import { lockTableInReceiver, rowStatementsIn, type RowStatement } from './statements.ts';

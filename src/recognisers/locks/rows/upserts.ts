@@ -1,13 +1,9 @@
 /** Does an upsert of a lock row exclude anybody? */
-import { HOLDER_COLUMN, LOCK_IDENTITY_COLUMN } from '../../../link/heuristics/lock-columns.ts';
-import { argumentId } from '../../../link/ir/calls.ts';
-import { setClauses } from '../../../link/sql/clauses.ts';
-import { UPDATES_ON_CONFLICT } from '../../../link/sql/verbs.ts';
-import { fieldIn, fieldsOf } from '../../../link/values/fields.ts';
-import type { Program } from '../../../link/values/program.ts';
-import { accessOf } from '../../../models/side-effects/statements/operation.ts';
-import { normaliseColumnName } from '../../../models/side-effects/statements/statement.ts';
-import { hasUnreadCondition } from '../../../models/side-effects/statements/unread-condition.ts';
+import { HOLDER_COLUMN, LOCK_IDENTITY_COLUMN } from '../../../link/heuristics/index.ts';
+import { argumentId } from '../../../link/ir/index.ts';
+import { setClauses, UPDATES_ON_CONFLICT } from '../../../link/sql/index.ts';
+import { fieldIn, fieldsOf, type Program } from '../../../link/values/index.ts';
+import { accessOf, hasUnreadCondition, normaliseColumnName } from '../../../models/side-effects/index.ts';
 import { argumentRefs } from '../model/syntax.ts';
 import { rowStatementsIn, type RowStatement } from './statements.ts';
 

@@ -1,20 +1,12 @@
 /** What does a call in a critical section run? Ordinary resolution is extended here, so that fewer writes are missed. */
-import { mentionsLock } from '../../../link/heuristics/lock-names.ts';
-import { LOCK_CHECK_METHOD } from '../../../link/heuristics/lock-sections.ts';
+import { LOCK_CHECK_METHOD, mentionsLock } from '../../../link/heuristics/index.ts';
+import { callees, calleeText, implementations, isAbstractStub, namedCall, possibleValuesOf } from '../../../link/values/index.ts';
+import type { Abstract, Callee, CallRef, FunctionValue, OperationCallee, Program } from '../../../link/values/index.ts';
 import { isTreatedAsPromise } from '../../../models/calls/index.ts';
-import { presumedRemote } from '../../../models/presumed.ts';
-import { operationByVerb } from '../../../models/side-effects/statements/callees.ts';
-import { queryHelperOperation } from '../../../models/side-effects/statements/query-wrappers.ts';
-import { isUnresolvedCallee, unseenStore } from '../../../models/unresolved-clients.ts';
-import { possibleValuesOf, type Abstract, type CallRef, type FunctionValue } from '../../../link/values/abstract.ts';
-import { callees, type Callee, type OperationCallee } from '../../../link/values/callee.ts';
-import { isAbstractStub } from '../../../link/values/class-members.ts';
-import { implementations } from '../../../link/values/implementations.ts';
-import { calleeText } from '../../../link/values/name.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { operationByVerb, queryHelperOperation } from '../../../models/side-effects/index.ts';
+import { isUnresolvedCallee, presumedRemote, unseenStore } from '../../../models/summaries/index.ts';
 import { passesIssuedToken } from './tokens.ts';
 import type { Visit } from './visit-state.ts';
-import { namedCall } from '../../../link/values/named-call.ts';
 
 /** The callees of a call, and the call in the context in which they were resolved. */
 export function resolveInSection(visit: Visit, ref: CallRef): { readonly ref: CallRef; readonly targets: readonly Callee[] } {

@@ -2,12 +2,9 @@
  * What is known about the section of `withLock(key, work)` without its callers? Only the wrapper's own writes, and whether it
  * passes `work` anything with which to fence its writes: a token, an abort signal or a transaction.
  */
-import { parameterIds } from '../../../link/ir/functions.ts';
-import { isBefore } from '../../../link/ir/span.ts';
+import { isBefore, parameterIds } from '../../../link/ir/index.ts';
 import type { CriticalSection } from '../../../link/program-facts.ts';
-import type { CallRef, Ref } from '../../../link/values/abstract.ts';
-import { callees, type Callee } from '../../../link/values/callee.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { callees, type Callee, type CallRef, type Program, type Ref } from '../../../link/values/index.ts';
 import type { Acquisition, Primitive, SectionParameter } from '../model/acquisition.ts';
 import { sectionUntilRelease } from './critical-section.ts';
 

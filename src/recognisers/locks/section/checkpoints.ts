@@ -5,13 +5,10 @@
  *     if (count === 0) return;
  *     await charge(id);                                                                // protected
  */
-import { limits } from '../../../link/query/limits.ts';
-import { anyClaimStops, bestOf, claimOf, type Claim, type Stops } from '../../../models/side-effects/results/miss.ts';
-import { isResultUsed } from '../../../models/side-effects/results/result-use.ts';
-import type { SideEffect } from '../../../models/side-effects/side-effect.ts';
-import { isRowStore } from '../../../models/side-effects/statements/store.ts';
-import type { CallRef } from '../../../link/values/abstract.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { limits } from '../../../link/query/index.ts';
+import type { CallRef, Program } from '../../../link/values/index.ts';
+import { anyClaimStops, bestOf, claimOf, isResultUsed, isRowStore } from '../../../models/side-effects/index.ts';
+import type { Claim, SideEffect, Stops } from '../../../models/side-effects/index.ts';
 import { isHolderCheck, onlyChecksHolder } from './earlier-checks.ts';
 import type { Fence } from './fence.ts';
 import { fenceByRollback } from './rollback.ts';

@@ -1,17 +1,9 @@
 /** Is a write sent on the connection that holds a session or transaction lock? If so, it fails when the lock is lost. */
-import type { CallEvent, ValueId } from '../../../extract/file-facts.ts';
-import { isBefore } from '../../../link/ir/span.ts';
-import { argumentId } from '../../../link/ir/calls.ts';
 import { flowsFrom } from '../../../link/dataflow/index.ts';
-import { chainOf } from '../../../link/ir/chain.ts';
-import { isSameSyntax } from '../../../link/ir/same.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import type { SideEffect } from '../../../models/side-effects/side-effect.ts';
-import { possibleValuesOf, type CallRef, type LibraryValue, type Ref } from '../../../link/values/abstract.ts';
-import { libraryCallees } from '../../../link/values/callee.ts';
-import { fieldsOf } from '../../../link/values/fields.ts';
-import type { Program } from '../../../link/values/program.ts';
-import { sqlOf } from '../../../link/values/sql-text.ts';
+import { argumentId, chainOf, isBefore, isSameSyntax, type CallEvent, type FileUnit, type ValueId } from '../../../link/ir/index.ts';
+import { fieldsOf, libraryCallees, possibleValuesOf, sqlOf } from '../../../link/values/index.ts';
+import type { CallRef, LibraryValue, Program, Ref } from '../../../link/values/index.ts';
+import type { SideEffect } from '../../../models/side-effects/index.ts';
 import type { Primitive } from '../model/acquisition.ts';
 import { callsBefore } from '../model/position.ts';
 import { argumentRefs } from '../model/syntax.ts';

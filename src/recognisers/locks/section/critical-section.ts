@@ -1,16 +1,9 @@
 /** Which code runs under a lock? It is the callback of `withLock(key, work)`, or the code between the acquisition and the release. */
-import { isDeleteName, isReleaseName } from '../../../link/heuristics/lock-releases.ts';
-import { READ_ONLY_FUNCTION } from '../../../link/heuristics/lock-sections.ts';
-import { callsIncludingCallbacks } from '../../../link/ir/calls.ts';
-import { cannotFollow } from '../../../link/ir/dominance.ts';
-import { functionName, parameterIds } from '../../../link/ir/functions.ts';
-import { locate } from '../../../link/ir/unit.ts';
+import { isDeleteName, isReleaseName, READ_ONLY_FUNCTION } from '../../../link/heuristics/index.ts';
+import { callsIncludingCallbacks, cannotFollow, functionName, locate, parameterIds } from '../../../link/ir/index.ts';
 import type { CriticalSection, SectionTime } from '../../../link/program-facts.ts';
-import { resumeOffset } from '../../../models/continuation.ts';
-import type { CallRef, FunctionValue, Ref } from '../../../link/values/abstract.ts';
-import { projectCallees } from '../../../link/values/callee.ts';
-import { callbacksAt } from '../../../link/values/function-tables.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { callbacksAt, projectCallees, type CallRef, type FunctionValue, type Program, type Ref } from '../../../link/values/index.ts';
+import { resumeOffset } from '../../../models/summaries/index.ts';
 import type { Acquisition } from '../model/acquisition.ts';
 import { callsAfter, outerCallIn } from '../model/position.ts';
 import { enclosingFunctionName } from '../model/syntax.ts';

@@ -1,18 +1,13 @@
 /** How long can a critical section take at most? The rules compare this bound with the lock's TTL. */
-import type { CallEvent, FunctionId } from '../../../extract/file-facts.ts';
-import { DEADLINE_WRAPPER } from '../../../link/heuristics/lock-expiry.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import { callsRunNow, isWaitedFor } from '../../../models/calls/index.ts';
+import { DEADLINE_WRAPPER } from '../../../link/heuristics/index.ts';
+import type { CallEvent, FileUnit, FunctionId } from '../../../link/ir/index.ts';
 import type { SectionTime } from '../../../link/program-facts.ts';
-import { limits } from '../../../link/query/limits.ts';
-import { isStream, describeOutgoingCall, describeCallPath } from '../../../models/describe-path.ts';
-import { isOutgoingTruncated, outgoingOfCall, type Outgoing } from '../../../models/outgoing.ts';
-import { databaseFunctionOf } from '../../../models/side-effects/statements/postgrest.ts';
-import { isRowStore } from '../../../models/side-effects/statements/store.ts';
-import type { CallRef, FunctionValue } from '../../../link/values/abstract.ts';
-import { libraryCallees } from '../../../link/values/callee.ts';
-import { calleeText } from '../../../link/values/name.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { limits } from '../../../link/query/index.ts';
+import { calleeText, libraryCallees, type CallRef, type FunctionValue, type Program } from '../../../link/values/index.ts';
+import { callsRunNow, isWaitedFor } from '../../../models/calls/index.ts';
+import { databaseFunctionOf, isRowStore } from '../../../models/side-effects/index.ts';
+import { describeCallPath, describeOutgoingCall, isOutgoingTruncated, isStream, outgoingOfCall } from '../../../models/summaries/index.ts';
+import type { Outgoing } from '../../../models/summaries/index.ts';
 import { boundAround, type RemoteCallee } from '../../deadlines/index.ts';
 import { bodyTime, partTime, remoteTime, type Time } from '../../latency/index.ts';
 import type { Primitive } from '../model/acquisition.ts';

@@ -6,17 +6,21 @@
  *     UPDATE accounts SET fence = $2 WHERE id = $1 AND fence <= $2;
  *     UPDATE accounts SET balance = $2 WHERE id = $1;                   -- not protected
  */
-import { TIMESTAMP_COLUMN } from '../../../link/heuristics/side-effects.ts';
-import type { CallRef } from '../../../link/values/abstract.ts';
-import type { Program } from '../../../link/values/program.ts';
-import { connectionOf, isResolvedConnection, runsOn } from '../../../models/side-effects/holds/connections.ts';
-import { connectionOfHold } from '../../../models/side-effects/holds/session-holds.ts';
-import { isTokenTest } from '../../../models/side-effects/read-fence.ts';
-import { anyClaimStops, bestOf, type Claim, type Stops } from '../../../models/side-effects/results/miss.ts';
-import type { SideEffect } from '../../../models/side-effects/side-effect.ts';
-import { columnTestsOf } from '../../../models/side-effects/statements/column-tests.ts';
-import { namesHolder } from '../../../models/side-effects/statements/conditions.ts';
-import { normaliseColumnName } from '../../../models/side-effects/statements/statement.ts';
+import { TIMESTAMP_COLUMN } from '../../../link/heuristics/index.ts';
+import type { CallRef, Program } from '../../../link/values/index.ts';
+import {
+  anyClaimStops,
+  bestOf,
+  columnTestsOf,
+  connectionOf,
+  connectionOfHold,
+  isResolvedConnection,
+  isTokenTest,
+  namesHolder,
+  normaliseColumnName,
+  runsOn,
+} from '../../../models/side-effects/index.ts';
+import type { Claim, SideEffect, Stops } from '../../../models/side-effects/index.ts';
 import { holdsAlong } from './row-lock.ts';
 import type { Visit } from './visit-state.ts';
 

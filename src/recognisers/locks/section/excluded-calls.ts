@@ -1,18 +1,10 @@
 /** Which calls are written in a critical section, but do not count as its work? */
-import type { CallEvent, FunctionId } from '../../../extract/file-facts.ts';
-import { isLockHelperName } from '../../../link/heuristics/lock-names.ts';
-import { isLogName, LOG_LEVEL } from '../../../link/heuristics/lock-sections.ts';
-import { LOG_MESSAGE } from '../../../link/heuristics/side-effects.ts';
-import { callsInPlace } from '../../../link/ir/called-in-place.ts';
-import { enclosingCallbackCalls } from '../../../link/ir/calls.ts';
-import { chainOf } from '../../../link/ir/chain.ts';
-import { contains } from '../../../link/ir/span.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
+import { isLockHelperName, isLogName, LOG_LEVEL, LOG_MESSAGE } from '../../../link/heuristics/index.ts';
+import { callsInPlace, chainOf, contains, enclosingCallbackCalls } from '../../../link/ir/index.ts';
+import type { CallEvent, FileUnit, FunctionId } from '../../../link/ir/index.ts';
+import { namesInChain, type CallRef, type FunctionValue, type Program } from '../../../link/values/index.ts';
 import { isInBackground } from '../../../models/calls/index.ts';
-import { continuationOf } from '../../../models/continuation.ts';
-import type { CallRef, FunctionValue } from '../../../link/values/abstract.ts';
-import type { Program } from '../../../link/values/program.ts';
-import { namesInChain } from '../../../link/values/words.ts';
+import { continuationOf } from '../../../models/summaries/index.ts';
 import { functionChain } from '../model/position.ts';
 import type { CallPath } from './visit-state.ts';
 

@@ -1,20 +1,18 @@
 /** What rejects a write after the lock is lost? A fence can be a version, a token, a unique key or the lock's own connection. */
-import { Mentions } from '../../../link/dataflow/mentions.ts';
-import { argumentId } from '../../../link/ir/calls.ts';
+import { Mentions } from '../../../link/dataflow/index.ts';
+import { argumentId } from '../../../link/ir/index.ts';
 import type { SectionEffect, WriteGuard } from '../../../link/program-facts.ts';
-import { limits } from '../../../link/query/limits.ts';
-import { testsValueSetByLockHolder } from '../../../models/side-effects/statements/conditions.ts';
-import type { Certainty } from '../../../models/side-effects/holds/connections.ts';
-import { testsOwner } from '../../../models/side-effects/guard.ts';
-import { queryHelperOperation } from '../../../models/side-effects/statements/query-wrappers.ts';
-import { isReadFenced } from '../../../models/side-effects/read-fence.ts';
-import type { Stops } from '../../../models/side-effects/results/miss.ts';
-import type { SideEffect } from '../../../models/side-effects/side-effect.ts';
-import { mayBeSameStore } from '../../../models/side-effects/statements/store.ts';
-import { unseenStore } from '../../../models/unresolved-clients.ts';
-import type { CallRef } from '../../../link/values/abstract.ts';
-import { argumentRef } from '../../../link/values/arguments.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { limits } from '../../../link/query/index.ts';
+import { argumentRef, type CallRef, type Program } from '../../../link/values/index.ts';
+import {
+  isReadFenced,
+  mayBeSameStore,
+  queryHelperOperation,
+  testsOwner,
+  testsValueSetByLockHolder,
+} from '../../../models/side-effects/index.ts';
+import type { Certainty, SideEffect, Stops } from '../../../models/side-effects/index.ts';
+import { unseenStore } from '../../../models/summaries/index.ts';
 import type { Primitive } from '../model/acquisition.ts';
 import { isOnPool } from '../stores/pools.ts';
 import { connectionOfWrite } from './connection.ts';

@@ -1,32 +1,45 @@
 /** What harm does a write do if it arrives after the next holder of the lock has run? */
-import { CACHE_FILL, CACHE_FILE, CACHE_FUNCTION, EXPIRY_COMMAND } from '../../../link/heuristics/error-caches.ts';
-import { argumentId } from '../../../link/ir/calls.ts';
-import { LOCK_WORDS } from '../../../link/heuristics/hotspots.ts';
-import { DELETION_WORD, FENCING_COLUMN, FINAL_STATE, TOKEN_REFRESH, VERSION_COLUMN } from '../../../link/heuristics/lock-sections.ts';
-import { GET_OR_HGET } from '../../../link/heuristics/lock-stores.ts';
-import { EXPIRING_SET, FINAL_FLAG, PLAIN_WRITE_METHOD, TIMESTAMP_COLUMN } from '../../../link/heuristics/side-effects.ts';
-import { tokenise, spacedWords } from '../../../link/heuristics/tokenise.ts';
-import { nearestFunctionName } from '../../../link/ir/functions.ts';
-import { isSameSyntax } from '../../../link/ir/same.ts';
+import {
+  CACHE_FILE,
+  CACHE_FILL,
+  CACHE_FUNCTION,
+  DELETION_WORD,
+  EXPIRING_SET,
+  EXPIRY_COMMAND,
+  FENCING_COLUMN,
+  FINAL_FLAG,
+  FINAL_STATE,
+  GET_OR_HGET,
+  LOCK_WORDS,
+  PLAIN_WRITE_METHOD,
+  spacedWords,
+  TIMESTAMP_COLUMN,
+  TOKEN_REFRESH,
+  tokenise,
+  VERSION_COLUMN,
+} from '../../../link/heuristics/index.ts';
+import { argumentId, isSameSyntax, nearestFunctionName } from '../../../link/ir/index.ts';
 import type { LateOutcome } from '../../../link/program-facts.ts';
-import { limits } from '../../../link/query/limits.ts';
-import { setsFromSubquery } from '../../../link/sql/clauses.ts';
-import { sideEffectsOfCalls } from '../../../models/side-effects/reached.ts';
-import type { Assignment } from '../../../models/side-effects/statements/assignments.ts';
-import { earlierReadOf, sharesResource } from '../../../models/side-effects/statements/earlier-read.ts';
-import { countsByOne, isPopCommand } from '../../../models/side-effects/requests/harmless-duplicates.ts';
-import { isNonIdempotent, isGenericSenderName } from '../../../models/side-effects/requests/non-idempotent.ts';
-import type { Access } from '../../../models/side-effects/statements/operation.ts';
-import { hasSafeToRepeatUrl } from '../../../models/side-effects/requests/safe-posts.ts';
-import { isWrite, isReadModifyWrite, type SideEffect } from '../../../models/side-effects/side-effect.ts';
-import { normaliseColumnName } from '../../../models/side-effects/statements/statement.ts';
-import { isRowStore, receiverName } from '../../../models/side-effects/statements/store.ts';
-import { unseenStore } from '../../../models/unresolved-clients.ts';
-import type { CallRef } from '../../../link/values/abstract.ts';
-import type { OperationCallee } from '../../../link/values/callee.ts';
-import { fieldsOf } from '../../../link/values/fields.ts';
-import { calleeText } from '../../../link/values/name.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { limits } from '../../../link/query/index.ts';
+import { setsFromSubquery } from '../../../link/sql/index.ts';
+import { calleeText, fieldsOf, type CallRef, type OperationCallee, type Program } from '../../../link/values/index.ts';
+import {
+  countsByOne,
+  earlierReadOf,
+  hasSafeToRepeatUrl,
+  isGenericSenderName,
+  isNonIdempotent,
+  isPopCommand,
+  isReadModifyWrite,
+  isRowStore,
+  isWrite,
+  normaliseColumnName,
+  receiverName,
+  sharesResource,
+  sideEffectsOfCalls,
+} from '../../../models/side-effects/index.ts';
+import type { Access, Assignment, SideEffect } from '../../../models/side-effects/index.ts';
+import { unseenStore } from '../../../models/summaries/index.ts';
 import { callsBefore } from '../model/position.ts';
 import { argumentRefs } from '../model/syntax.ts';
 import type { CallPath } from './visit-state.ts';

@@ -1,10 +1,8 @@
 /** Is a lease extended while its critical section runs? Hand-written renewals are recognised by their names. */
-import type { CallEvent } from '../../../extract/file-facts.ts';
-import { madeOf } from '../../../link/dataflow/expression-parts.ts';
-import { BARE_RENEWAL, LOCK_RENEWAL, RENEWING_WRAPPER, UNRELATED_RENEWAL } from '../../../link/heuristics/lock-expiry.ts';
-import { argumentId, callsWithin } from '../../../link/ir/calls.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import type { OperationCallee } from '../../../link/values/callee.ts';
+import { madeOf } from '../../../link/dataflow/index.ts';
+import { BARE_RENEWAL, LOCK_RENEWAL, RENEWING_WRAPPER, UNRELATED_RENEWAL } from '../../../link/heuristics/index.ts';
+import { argumentId, callsWithin, type CallEvent, type FileUnit } from '../../../link/ir/index.ts';
+import type { OperationCallee } from '../../../link/values/index.ts';
 import type { Acquisition, Primitive } from '../model/acquisition.ts';
 
 /** `extendLock()` is a renewal anywhere in the section. `refreshToken()` is not. */

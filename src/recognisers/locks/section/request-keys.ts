@@ -5,13 +5,10 @@
  *     await tx.tank.update({ where: { id }, data });                // not protected
  *     await tx.draw.create({ data: { reference } });
  */
-import { knownCallPath } from '../../../models/side-effects/holds/hold-order.ts';
-import { uncoveredInputs } from '../../../models/side-effects/holds/lock-keys.ts';
-import type { SideEffect } from '../../../models/side-effects/side-effect.ts';
-import { sharesResource } from '../../../models/side-effects/statements/earlier-read.ts';
-import { recordKeysOf, tableNameOf } from '../../../models/side-effects/statements/selectors.ts';
-import { uniqueKeyValues } from '../../../models/unique-keys.ts';
-import type { Ref } from '../../../link/values/abstract.ts';
+import type { Ref } from '../../../link/values/index.ts';
+import { knownCallPath, recordKeysOf, sharesResource, tableNameOf, uncoveredInputs } from '../../../models/side-effects/index.ts';
+import type { SideEffect } from '../../../models/side-effects/index.ts';
+import { uniqueKeyValues } from '../../../models/summaries/index.ts';
 import { keyInputs } from '../model/key-inputs.ts';
 import type { Visit } from './visit-state.ts';
 

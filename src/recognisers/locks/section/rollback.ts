@@ -5,16 +5,9 @@
  *     const { count } = await tx.card.updateMany({ where: { id, version }, data });
  *     if (count === 0) throw new Conflict();
  */
-import type { CallEvent } from '../../../extract/file-facts.ts';
-import { contains } from '../../../link/ir/span.ts';
-import { locate } from '../../../link/ir/unit.ts';
-import { knownCallPath } from '../../../models/side-effects/holds/hold-order.ts';
-import { REJECTED } from '../../../models/side-effects/results/miss-values.ts';
-import { callsRejectedBy, type Claim } from '../../../models/side-effects/results/miss.ts';
-import type { SideEffect } from '../../../models/side-effects/side-effect.ts';
-import { batchAround } from '../../../models/side-effects/statements/batches.ts';
-import type { CallRef } from '../../../link/values/abstract.ts';
-import { libraryCallees, type OperationCallee } from '../../../link/values/callee.ts';
+import { contains, locate, type CallEvent } from '../../../link/ir/index.ts';
+import { libraryCallees, type CallRef, type OperationCallee } from '../../../link/values/index.ts';
+import { batchAround, callsRejectedBy, knownCallPath, REJECTED, type Claim, type SideEffect } from '../../../models/side-effects/index.ts';
 import { locationKey } from '../model/site-fields.ts';
 import { isSentOn } from './connection.ts';
 import { earlierCheckStops } from './earlier-checks.ts';

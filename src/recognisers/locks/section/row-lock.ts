@@ -1,14 +1,18 @@
 /** A section that starts by locking the row of its lease makes the next holder wait until the transaction ends. */
-import { CONNECTION_FACTORY } from '../../../link/heuristics/transactions.ts';
-import { enclosingCallbackCalls } from '../../../link/ir/calls.ts';
-import type { Certainty } from '../../../models/side-effects/holds/connections.ts';
-import { keyCovers } from '../../../models/side-effects/holds/lock-keys.ts';
-import { sessionHeldAt, sessionHoldsAt, type SessionHold } from '../../../models/side-effects/holds/session-holds.ts';
-import { allOf, provedIf, transactionProtects } from '../../../models/side-effects/holds/transaction-protection.ts';
-import type { SideEffect } from '../../../models/side-effects/side-effect.ts';
-import { recordKeysOf, sqlInputs } from '../../../models/side-effects/statements/selectors.ts';
-import type { Ref } from '../../../link/values/abstract.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { CONNECTION_FACTORY } from '../../../link/heuristics/index.ts';
+import { enclosingCallbackCalls } from '../../../link/ir/index.ts';
+import type { Program, Ref } from '../../../link/values/index.ts';
+import {
+  allOf,
+  keyCovers,
+  provedIf,
+  recordKeysOf,
+  sessionHeldAt,
+  sessionHoldsAt,
+  sqlInputs,
+  transactionProtects,
+} from '../../../models/side-effects/index.ts';
+import type { Certainty, SessionHold, SideEffect } from '../../../models/side-effects/index.ts';
 import { keyInputs } from '../model/key-inputs.ts';
 import type { CallPath, Visit } from './visit-state.ts';
 

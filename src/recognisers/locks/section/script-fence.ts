@@ -1,11 +1,8 @@
 /** Does a Lua script that compares before it writes reject a holder who has lost the lock? */
-import { TOKEN_NAME } from '../../../link/heuristics/lock-sections.ts';
-import type { Ref } from '../../../link/values/abstract.ts';
-import { argumentUses, writesOfScript, type ArgumentUses, type Script } from '../../../models/scripts.ts';
-import { argumentsAt } from '../../../models/side-effects/statements/callback-uses.ts';
-import { readBehind, type EarlierRead } from '../../../models/side-effects/statements/earlier-read.ts';
-import { keyText } from '../../../models/side-effects/statements/key-text.ts';
-import type { Access } from '../../../models/side-effects/statements/operation.ts';
+import { TOKEN_NAME } from '../../../link/heuristics/index.ts';
+import type { Ref } from '../../../link/values/index.ts';
+import { argumentsAt, keyText, readBehind, type Access, type EarlierRead } from '../../../models/side-effects/index.ts';
+import { argumentUses, writesOfScript, type ArgumentUses, type Script } from '../../../models/summaries/index.ts';
 import { writesWithLowerToken } from '../stores/release-script.ts';
 import { advancesCounter, tokenOriginOf } from './token-origin.ts';
 import { runsBefore } from './tokens.ts';

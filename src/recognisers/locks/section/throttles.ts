@@ -2,15 +2,10 @@
  * May an unreleased key be a throttle, which has no critical section? `if (await tryClaim(key)) await send();` gets only a yes
  * or no from its wrapper. A lock that is meant to be released usually comes with a token or a handle.
  */
-import type { ValueId } from '../../../extract/file-facts.ts';
-import { OUTCOME_PROPERTY } from '../../../link/heuristics/lock-names.ts';
-import { RELEASE_WORD } from '../../../link/heuristics/lock-releases.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import { usesOf } from '../../../link/ir/uses.ts';
-import { areDisjointKeys } from '../../../models/side-effects/statements/key-text.ts';
-import type { CallRef, FunctionValue } from '../../../link/values/abstract.ts';
-import type { Program } from '../../../link/values/program.ts';
-import { returnsOf } from '../../../link/values/result.ts';
+import { OUTCOME_PROPERTY, RELEASE_WORD } from '../../../link/heuristics/index.ts';
+import { usesOf, type FileUnit, type ValueId } from '../../../link/ir/index.ts';
+import { returnsOf, type CallRef, type FunctionValue, type Program } from '../../../link/values/index.ts';
+import { areDisjointKeys } from '../../../models/side-effects/index.ts';
 import type { Acquisition, Primitive } from '../model/acquisition.ts';
 import { keyOfLock } from '../model/keys.ts';
 import { resultValues, returnsOutcome } from '../model/results.ts';

@@ -1,19 +1,21 @@
 /** Where does a value that is used as a fencing token come from? */
 import { search } from '../../../link/dataflow/index.ts';
-import { INTEGER_INCREMENT_COMMAND, LOCK_HANDLE, NUMBER_CONVERSION, TOKEN_NAME } from '../../../link/heuristics/lock-sections.ts';
-import { callsWithin } from '../../../link/ir/calls.ts';
-import { ALIAS, operands } from '../../../link/ir/operands.ts';
-import { limits } from '../../../link/query/limits.ts';
-import { NEXT_IN_SEQUENCE } from '../../../link/sql/claims.ts';
-import { freshness } from '../../../models/side-effects/requests/fresh-values.ts';
-import { passedValue } from '../../../models/side-effects/statements/callback-uses.ts';
-import type { CallRef, Ref } from '../../../link/values/abstract.ts';
-import { calleeOf, libraryCallees, projectCallees } from '../../../link/values/callee.ts';
-import { fieldIn, fieldsOf } from '../../../link/values/fields.ts';
-import type { Program } from '../../../link/values/program.ts';
-import { refKeys } from '../../../link/values/ref-keys.ts';
-import { sqlOf } from '../../../link/values/sql-text.ts';
-import { variableNamesOf } from '../../../link/values/words.ts';
+import { INTEGER_INCREMENT_COMMAND, LOCK_HANDLE, NUMBER_CONVERSION, TOKEN_NAME } from '../../../link/heuristics/index.ts';
+import { ALIAS, callsWithin, operands } from '../../../link/ir/index.ts';
+import { limits } from '../../../link/query/index.ts';
+import { NEXT_IN_SEQUENCE } from '../../../link/sql/index.ts';
+import {
+  calleeOf,
+  fieldIn,
+  fieldsOf,
+  libraryCallees,
+  projectCallees,
+  refKeys,
+  sqlOf,
+  variableNamesOf,
+} from '../../../link/values/index.ts';
+import type { CallRef, Program, Ref } from '../../../link/values/index.ts';
+import { freshness, passedValue } from '../../../models/side-effects/index.ts';
 import { returnedValues } from '../model/results.ts';
 import type { Visit } from './visit-state.ts';
 

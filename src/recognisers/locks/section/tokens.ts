@@ -1,22 +1,20 @@
 /** Does the token or version that a write presents tell a late holder from the current one? */
-import { search } from '../../../link/dataflow/index.ts';
-import { isBefore } from '../../../link/ir/span.ts';
-import { Mentions } from '../../../link/dataflow/mentions.ts';
-import { TOKEN_NAME } from '../../../link/heuristics/lock-sections.ts';
-import { EPOCH_COLUMN } from '../../../link/heuristics/misses.ts';
-import { limits } from '../../../link/query/limits.ts';
-import { knownCallPath, mayPrecede } from '../../../models/side-effects/holds/hold-order.ts';
-import { passedValue } from '../../../models/side-effects/statements/callback-uses.ts';
-import { columnTestsOf } from '../../../models/side-effects/statements/column-tests.ts';
-import type { SideEffect } from '../../../models/side-effects/side-effect.ts';
-import { readBehind } from '../../../models/side-effects/statements/earlier-read.ts';
-import { normaliseColumnName } from '../../../models/side-effects/statements/statement.ts';
-import { mayBeSameStore } from '../../../models/side-effects/statements/store.ts';
-import type { CallRef, Ref } from '../../../link/values/abstract.ts';
-import { fieldsOf, type Field } from '../../../link/values/fields.ts';
-import type { Program } from '../../../link/values/program.ts';
-import { argumentsOfProducingCall } from '../../../models/side-effects/requests/payload.ts';
-import { variableNamesOf } from '../../../link/values/words.ts';
+import { Mentions, search } from '../../../link/dataflow/index.ts';
+import { EPOCH_COLUMN, TOKEN_NAME } from '../../../link/heuristics/index.ts';
+import { isBefore } from '../../../link/ir/index.ts';
+import { limits } from '../../../link/query/index.ts';
+import { fieldsOf, variableNamesOf, type CallRef, type Field, type Program, type Ref } from '../../../link/values/index.ts';
+import {
+  argumentsOfProducingCall,
+  columnTestsOf,
+  knownCallPath,
+  mayBeSameStore,
+  mayPrecede,
+  normaliseColumnName,
+  passedValue,
+  readBehind,
+  type SideEffect,
+} from '../../../models/side-effects/index.ts';
 import { argumentRefs } from '../model/syntax.ts';
 import { advancesCounter, tokenOriginOf } from './token-origin.ts';
 import type { Visit } from './visit-state.ts';

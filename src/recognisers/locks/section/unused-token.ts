@@ -1,9 +1,7 @@
 /** A holder that takes a fencing token means its key as a lock, even if it never releases it. A throttle needs no token. */
-import { FENCING_TOKEN, TOKEN_NAME } from '../../../link/heuristics/lock-sections.ts';
+import { FENCING_TOKEN, TOKEN_NAME } from '../../../link/heuristics/index.ts';
 import type { CriticalSection } from '../../../link/program-facts.ts';
-import type { CallRef } from '../../../link/values/abstract.ts';
-import type { Program } from '../../../link/values/program.ts';
-import { variableNamesOf } from '../../../link/values/words.ts';
+import { variableNamesOf, type CallRef, type Program } from '../../../link/values/index.ts';
 import { callsAfter } from '../model/position.ts';
 import { resultValues } from '../model/results.ts';
 import { advancesCounter } from './token-origin.ts';

@@ -1,13 +1,9 @@
 /** The state that is carried through a critical section while `visit.ts` collects its side effects. */
-import type { CallEvent } from '../../../extract/file-facts.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import type { SectionEffect, NamedCall } from '../../../link/program-facts.ts';
-import type { Claim, Stops } from '../../../models/side-effects/results/miss.ts';
-import { sideEffectsOfCalls, sideEffectsOfFunction } from '../../../models/side-effects/reached.ts';
-import type { SideEffect } from '../../../models/side-effects/side-effect.ts';
-import type { Store } from '../../../models/side-effects/statements/store.ts';
-import type { CallRef } from '../../../link/values/abstract.ts';
-import type { Program } from '../../../link/values/program.ts';
+import type { CallEvent, FileUnit } from '../../../link/ir/index.ts';
+import type { NamedCall, SectionEffect } from '../../../link/program-facts.ts';
+import type { CallRef, Program } from '../../../link/values/index.ts';
+import { sideEffectsOfCalls, sideEffectsOfFunction } from '../../../models/side-effects/index.ts';
+import type { Claim, SideEffect, Stops, Store } from '../../../models/side-effects/index.ts';
 import type { Acquisition, Primitive } from '../model/acquisition.ts';
 
 /** The calls that lead from the lock holder to the current function, outermost first. */

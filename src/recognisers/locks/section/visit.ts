@@ -1,22 +1,14 @@
 /**
  * Walks the calls of a critical section in execution order, and into project functions, to collect its side effects.
  */
-import type { CallEvent, FunctionFacts, FunctionId, Span } from '../../../extract/file-facts.ts';
-import { NESTED_ACQUIRE } from '../../../link/heuristics/lock-names.ts';
-import { callsIncludingCallbacks } from '../../../link/ir/calls.ts';
-import { nearestFunctionName, parameterIds } from '../../../link/ir/functions.ts';
-import { contains } from '../../../link/ir/span.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
+import { NESTED_ACQUIRE } from '../../../link/heuristics/index.ts';
+import { callsIncludingCallbacks, contains, nearestFunctionName, parameterIds } from '../../../link/ir/index.ts';
+import type { CallEvent, FileUnit, FunctionFacts, FunctionId, Span } from '../../../link/ir/index.ts';
+import { defineLocalQuery, limits } from '../../../link/query/index.ts';
+import { isInUnselectedCase, namedCall, type Callee, type CallRef, type Frame, type FunctionValue } from '../../../link/values/index.ts';
 import { functionsRunBy, unreadWorkOf } from '../../../models/calls/index.ts';
-import { limits } from '../../../link/query/limits.ts';
-import { defineLocalQuery } from '../../../link/query/query.ts';
-import { resumeOffset } from '../../../models/continuation.ts';
-import { bestOf } from '../../../models/side-effects/results/miss.ts';
-import { isGenericSenderName } from '../../../models/side-effects/requests/non-idempotent.ts';
-import type { CallRef, Frame, FunctionValue } from '../../../link/values/abstract.ts';
-import type { Callee } from '../../../link/values/callee.ts';
-import { isInUnselectedCase } from '../../../link/values/branch-reachability.ts';
-import { pipelinedCommand } from '../../../models/pipelined-commands.ts';
+import { bestOf, isGenericSenderName } from '../../../models/side-effects/index.ts';
+import { pipelinedCommand, resumeOffset } from '../../../models/summaries/index.ts';
 import { overridesOfStub, resolveInSection } from './callees.ts';
 import { addCheckpoint, checkpointStops } from './checkpoints.ts';
 import { isDeliberatelyUnawaited, isExcludedCallee, isInExcludedClosure } from './excluded-calls.ts';
@@ -25,7 +17,6 @@ import { visitOperation } from './operations.ts';
 import { isNamedRenewal } from './renewal.ts';
 import { holdsRowLock } from './row-lock.ts';
 import { recordLockCheck, type Visit } from './visit-state.ts';
-import { namedCall } from '../../../link/values/named-call.ts';
 
 /** The part of function `root` that starts at the offset `from`. */
 interface FunctionPart {

@@ -1,29 +1,32 @@
 /** Which cache keys does a call delete, directly or through project functions? */
 import { comesFrom } from '../../../link/dataflow/index.ts';
-import { mentionsLock } from '../../../link/heuristics/lock-names.ts';
 import {
+  CACHE_DELETE,
+  DEL_OR_HDEL,
   DELETE_PREFIX,
+  DELETING_COMMAND,
   GENERIC_DELETE_SUFFIX,
+  HASH_FIELD_DELETE,
   isDeleteName,
   MAY_LEAD_TO_DELETE,
+  mentionsLock,
   OWNER_PARAMETER,
-} from '../../../link/heuristics/lock-releases.ts';
-import { CACHE_DELETE, DEL_OR_HDEL, DELETING_COMMAND, HASH_FIELD_DELETE, SCRIPT_DELETES } from '../../../link/heuristics/lock-stores.ts';
-import { callsIncludingCallbacks, callsWithin } from '../../../link/ir/calls.ts';
-import { enclosingClassName } from '../../../link/ir/class-around.ts';
-import { functionName, parameterIds } from '../../../link/ir/functions.ts';
-import { guardsUpTo } from '../../../link/ir/guards.ts';
+  SCRIPT_DELETES,
+} from '../../../link/heuristics/index.ts';
+import {
+  callsIncludingCallbacks,
+  callsWithin,
+  enclosingClassName,
+  functionName,
+  guardsUpTo,
+  parameterIds,
+} from '../../../link/ir/index.ts';
+import { exceeds, limits } from '../../../link/query/index.ts';
+import { callees, frameOfCall, mayRunInFrame } from '../../../link/values/index.ts';
+import type { Callee, CallRef, FunctionValue, Program, Ref } from '../../../link/values/index.ts';
 import { registersCallback } from '../../../models/calls/index.ts';
-import { limits } from '../../../link/query/limits.ts';
-import { exceeds } from '../../../link/query/truncation.ts';
-import { endsInCallback } from '../../../models/continuation.ts';
-import { scriptAt } from '../../../models/scripts.ts';
-import { keyText, type KeyText } from '../../../models/side-effects/statements/key-text.ts';
-import type { CallRef, FunctionValue, Ref } from '../../../link/values/abstract.ts';
-import { callees, type Callee } from '../../../link/values/callee.ts';
-import { frameOfCall } from '../../../link/values/frames.ts';
-import type { Program } from '../../../link/values/program.ts';
-import { mayRunInFrame } from '../../../link/values/branch-reachability.ts';
+import { keyText, type KeyText } from '../../../models/side-effects/index.ts';
+import { endsInCallback, scriptAt } from '../../../models/summaries/index.ts';
 import { isOpaque, isOpaqueCall } from '../model/callees.ts';
 import { argumentRefs, enclosingFunctionName } from '../model/syntax.ts';
 import { rawCommand } from './raw-commands.ts';

@@ -1,19 +1,11 @@
 /** What does a call write to a Kubernetes Lease: its holder, its renewal time, its `resourceVersion`? */
 import { kubernetesLeaseWrites, type LeaseWriteFacts } from '../../../catalog/index.ts';
-import type { ValueId } from '../../../extract/file-facts.ts';
-import { someCall } from '../../../link/callgraph/traverse.ts';
-import { mentionsLeader } from '../../../link/heuristics/lock-leadership.ts';
-import { argumentIds, callsNamed } from '../../../link/ir/calls.ts';
-import { enclosing, functionBody } from '../../../link/ir/enclosing.ts';
-import { arrayElements } from '../../../link/ir/literals.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import { defineQuery } from '../../../link/query/query.ts';
-import { absent, unknown, type Abstract, type CallRef, type Ref } from '../../../link/values/abstract.ts';
-import { argument } from '../../../link/values/arguments.ts';
-import { projectCallees } from '../../../link/values/callee.ts';
-import { fieldsOf } from '../../../link/values/fields.ts';
-import type { Program } from '../../../link/values/program.ts';
-import { isNullish } from '../../../link/values/value-types.ts';
+import { someCall } from '../../../link/callgraph/index.ts';
+import { mentionsLeader } from '../../../link/heuristics/index.ts';
+import { argumentIds, arrayElements, callsNamed, enclosing, functionBody, type FileUnit, type ValueId } from '../../../link/ir/index.ts';
+import { defineQuery } from '../../../link/query/index.ts';
+import { absent, argument, fieldsOf, isNullish, projectCallees, unknown } from '../../../link/values/index.ts';
+import type { Abstract, CallRef, Program, Ref } from '../../../link/values/index.ts';
 
 export interface LeaseWrite extends CallRef {
   readonly withoutVersion: LeaseWriteFacts['withoutVersion'];

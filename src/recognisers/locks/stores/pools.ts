@@ -2,24 +2,28 @@
  * Is a session lock acquired on a connection pool? After `pool.query('SELECT pg_advisory_lock(1)')`, the unlock may be
  * sent on another connection, where it does nothing.
  */
-import type { CallEvent, ValueId } from '../../../extract/file-facts.ts';
+import { framesBinding } from '../../../link/callgraph/index.ts';
 import { comesFrom, flowsTo, search } from '../../../link/dataflow/index.ts';
-import { POOL_SIZE_OPTION } from '../../../link/heuristics/lock-stores.ts';
-import { callsIncludingCallbacks } from '../../../link/ir/calls.ts';
+import { POOL_SIZE_OPTION } from '../../../link/heuristics/index.ts';
+import { callsIncludingCallbacks, type CallEvent, type ValueId } from '../../../link/ir/index.ts';
+import {
+  absent,
+  argument,
+  callees,
+  callPathOf,
+  fieldsOf,
+  frameOfCall,
+  libraryCallees,
+  poolingOf,
+  possibleValuesOf,
+  previousCallInChain,
+  projectCallees,
+} from '../../../link/values/index.ts';
+import type { CallRef, LibraryValue, Program } from '../../../link/values/index.ts';
 import type { ReachedCall } from '../../../models/calls/index.ts';
-import { connectionOf, isResolvedConnection } from '../../../models/side-effects/holds/connections.ts';
-import { sessionHeldAt, type SessionHold } from '../../../models/side-effects/holds/session-holds.ts';
-import { absent, possibleValuesOf, type CallRef, type LibraryValue } from '../../../link/values/abstract.ts';
-import { argument } from '../../../link/values/arguments.ts';
-import { callees, libraryCallees, projectCallees } from '../../../link/values/callee.ts';
-import { fieldsOf } from '../../../link/values/fields.ts';
-import { frameOfCall, callPathOf } from '../../../link/values/frames.ts';
-import { poolingOf } from '../../../link/values/pooling.ts';
-import type { Program } from '../../../link/values/program.ts';
-import { previousCallInChain } from '../../../link/values/words.ts';
+import { connectionOf, isResolvedConnection, sessionHeldAt, type SessionHold } from '../../../models/side-effects/index.ts';
 import { adoptedValue, adoptsClient, clientOf } from '../../deadlines/index.ts';
 import type { Primitive } from '../model/acquisition.ts';
-import { framesBinding } from '../../../link/callgraph/caller-frames.ts';
 import { argumentRefs } from '../model/syntax.ts';
 
 /** A pool that is created in one of these kinds of function outlives any single call. */

@@ -1,11 +1,8 @@
 /** Reads Redis commands that are sent as a list of words: `sendCommand(['SET', key, owner, 'NX'])`, `call('DEL', key)`. */
-import { RAW_COMMAND_METHOD } from '../../../link/heuristics/lock-stores.ts';
-import { argumentIds } from '../../../link/ir/calls.ts';
-import { isUnresolvedCallee } from '../../../models/unresolved-clients.ts';
-import type { CallRef, Ref } from '../../../link/values/abstract.ts';
-import { callees } from '../../../link/values/callee.ts';
-import type { Program } from '../../../link/values/program.ts';
-import { textOf } from '../../../link/values/words.ts';
+import { RAW_COMMAND_METHOD } from '../../../link/heuristics/index.ts';
+import { argumentIds } from '../../../link/ir/index.ts';
+import { callees, textOf, type CallRef, type Program, type Ref } from '../../../link/values/index.ts';
+import { isUnresolvedCallee } from '../../../models/summaries/index.ts';
 import type { Primitive } from '../model/acquisition.ts';
 import { UNRESOLVED_TTL } from '../model/site-fields.ts';
 import { elementsOrSelf } from '../model/syntax.ts';

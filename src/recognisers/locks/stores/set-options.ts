@@ -1,10 +1,7 @@
 /** What do the options of a Redis-style `set(key, value, ...options)` say: only if absent (NX), and with which TTL? */
-import { NX_FLAG } from '../../../link/heuristics/lock-stores.ts';
-import { argumentIds } from '../../../link/ir/calls.ts';
-import type { Abstract, CallRef } from '../../../link/values/abstract.ts';
-import { argument, argumentsFrom } from '../../../link/values/arguments.ts';
-import { fieldsOf } from '../../../link/values/fields.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { NX_FLAG } from '../../../link/heuristics/index.ts';
+import { argumentIds } from '../../../link/ir/index.ts';
+import { argument, argumentsFrom, fieldsOf, type Abstract, type CallRef, type Program } from '../../../link/values/index.ts';
 import { UNRESOLVED_TTL, type Ttl } from '../model/site-fields.ts';
 import { argumentRefs, elementsOrSelf } from '../model/syntax.ts';
 import { ttlFromValue } from './ttl-values.ts';

@@ -1,35 +1,28 @@
 /** Does a call in a hand-written lock read, write or delete in a shared store, and which values does it send? */
 import { isBuiltin } from 'node:module';
 import { memoryPackages } from '../../../catalog/index.ts';
-import type { CallEvent, FunctionFacts, ValueId } from '../../../extract/file-facts.ts';
-import { madeOf } from '../../../link/dataflow/expression-parts.ts';
-import { EXPIRE_CALL } from '../../../link/heuristics/lock-expiry.ts';
-import { STATEMENT_RUNNER } from '../../../link/heuristics/lock-queries.ts';
-import { isLogName } from '../../../link/heuristics/lock-sections.ts';
+import { madeOf } from '../../../link/dataflow/index.ts';
 import {
   COLLECTION_PUT,
+  ENDS_IN_TRANSACTION,
+  EXPIRE_CALL,
+  isLogName,
   MUTEX_METHOD,
   NOT_A_STORE,
+  STATEMENT_RUNNER,
   STORE_PUT,
   STORE_READ,
   STORE_REMOVE,
-  ENDS_IN_TRANSACTION,
-} from '../../../link/heuristics/lock-stores.ts';
-import { argumentIds, callsIncludingCallbacks, argumentId } from '../../../link/ir/calls.ts';
-import { chainOf } from '../../../link/ir/chain.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
+} from '../../../link/heuristics/index.ts';
+import { argumentId, argumentIds, callsIncludingCallbacks, chainOf } from '../../../link/ir/index.ts';
+import type { CallEvent, FileUnit, FunctionFacts, ValueId } from '../../../link/ir/index.ts';
+import { defineQuery, limits } from '../../../link/query/index.ts';
+import { DELETE_STATEMENT, WRITES_NO_ROWS } from '../../../link/sql/index.ts';
+import { callees, effectOf, namesInChain, sqlOf } from '../../../link/values/index.ts';
+import type { Callee, CallRef, FunctionValue, OperationCallee, Program } from '../../../link/values/index.ts';
 import { isOutcomeConsumed } from '../../../models/calls/index.ts';
-import { limits } from '../../../link/query/limits.ts';
-import { defineQuery } from '../../../link/query/query.ts';
-import { DELETE_STATEMENT, WRITES_NO_ROWS } from '../../../link/sql/verbs.ts';
-import { endsInCallback } from '../../../models/continuation.ts';
-import { isClientFactoryCall } from '../../../models/side-effects/statements/table.ts';
-import type { CallRef, FunctionValue } from '../../../link/values/abstract.ts';
-import { callees, type Callee, type OperationCallee } from '../../../link/values/callee.ts';
-import { effectOf } from '../../../link/values/effect.ts';
-import type { Program } from '../../../link/values/program.ts';
-import { sqlOf } from '../../../link/values/sql-text.ts';
-import { namesInChain } from '../../../link/values/words.ts';
+import { isClientFactoryCall } from '../../../models/side-effects/index.ts';
+import { endsInCallback } from '../../../models/summaries/index.ts';
 import { isOpaque } from '../model/callees.ts';
 import { hasNxLiteral } from './set-options.ts';
 

@@ -1,21 +1,22 @@
 /** Does a hand-written lock expire, and after how long? The values that its code sends to the store decide. */
-import type { CallEvent, FunctionId, ValueId } from '../../../extract/file-facts.ts';
-import { isBefore } from '../../../link/ir/span.ts';
-import { comesFrom } from '../../../link/dataflow/index.ts';
-import { madeOf } from '../../../link/dataflow/expression-parts.ts';
-import { EXPIRE_CALL, EXPIRING_CALL, EXPIRY_WORD, LOCK_SWEEPER, SETEX_COMMAND } from '../../../link/heuristics/lock-expiry.ts';
-import { GET_COMMAND, OVERWRITE_COMMAND } from '../../../link/heuristics/lock-stores.ts';
-import { isTime } from '../../../link/heuristics/time-names.ts';
-import { unitOfName } from '../../../link/heuristics/time-units.ts';
-import { callsIncludingCallbacks, argumentId } from '../../../link/ir/calls.ts';
-import { sameKey } from '../../../link/ir/same.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
+import { comesFrom, madeOf } from '../../../link/dataflow/index.ts';
+import {
+  EXPIRE_CALL,
+  EXPIRING_CALL,
+  EXPIRY_WORD,
+  GET_COMMAND,
+  isTime,
+  LOCK_SWEEPER,
+  OVERWRITE_COMMAND,
+  SETEX_COMMAND,
+  unitOfName,
+} from '../../../link/heuristics/index.ts';
+import { argumentId, callsIncludingCallbacks, isBefore, sameKey } from '../../../link/ir/index.ts';
+import type { CallEvent, FileUnit, FunctionId, ValueId } from '../../../link/ir/index.ts';
+import { argumentsFrom, callees, libraryCallees, projectCallees } from '../../../link/values/index.ts';
+import type { Abstract, CallRef, Program } from '../../../link/values/index.ts';
 import { isFromClock, mayBeCurrentTime, resolutionMs } from '../../../models/clock/index.ts';
-import { endsInCallback } from '../../../models/continuation.ts';
-import type { Abstract, CallRef } from '../../../link/values/abstract.ts';
-import { argumentsFrom } from '../../../link/values/arguments.ts';
-import { callees, libraryCallees, projectCallees } from '../../../link/values/callee.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { endsInCallback } from '../../../models/summaries/index.ts';
 import { comparisonsIn } from '../../clocks/index.ts';
 import type { Primitive } from '../model/acquisition.ts';
 import { resultValues } from '../model/results.ts';

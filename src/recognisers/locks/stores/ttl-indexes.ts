@@ -1,15 +1,9 @@
 /** Which expiry settings of a file can be about the table of a lock? */
-import type { CallEvent } from '../../../extract/file-facts.ts';
 import { Mentions } from '../../../link/dataflow/index.ts';
-import { TTL_INDEX_OPTION } from '../../../link/heuristics/lock-expiry.ts';
-import { argumentIds, callsNamed } from '../../../link/ir/calls.ts';
-import { literalProperties } from '../../../link/ir/literals.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import { statementOf } from '../../../models/side-effects/statements/statement.ts';
-import { tableKey, tableOf } from '../../../models/side-effects/statements/table.ts';
-import type { CallRef } from '../../../link/values/abstract.ts';
-import { libraryCallees } from '../../../link/values/callee.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { TTL_INDEX_OPTION } from '../../../link/heuristics/index.ts';
+import { argumentIds, callsNamed, literalProperties, type CallEvent, type FileUnit } from '../../../link/ir/index.ts';
+import { libraryCallees, type CallRef, type Program } from '../../../link/values/index.ts';
+import { statementOf, tableKey, tableOf } from '../../../models/side-effects/index.ts';
 
 /** Whether the file has a TTL index or `expires` in a schema, other than for a table that the lock's write does not use. */
 export function hasTtlIndex(program: Program, unit: FileUnit, write: CallRef): boolean {

@@ -1,6 +1,5 @@
 /** How long is a TTL value, and does it make the lock expire at all? */
-import { isDisablingValue, possibleValuesOf, type Abstract } from '../../../link/values/abstract.ts';
-import { amountOf, shortestAmount } from '../../../link/values/duration-amounts.ts';
+import { amountOf, isDisablingValue, possibleValuesOf, shortestAmount, type Abstract } from '../../../link/values/index.ts';
 import { ENDLESS_TTL, type Ttl } from '../model/site-fields.ts';
 
 const DAY_MS = 86_400_000;

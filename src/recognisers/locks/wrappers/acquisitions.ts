@@ -2,16 +2,11 @@
  * Does a call acquire a lock, directly or via project functions? `acquisitionAt` and `wrapperOf` are mutually recursive: a call
  * acquires a lock if its callee is a wrapper, and a function can be a wrapper only if one of its calls acquires a lock.
  */
-import type { FunctionFacts, FunctionId } from '../../../extract/file-facts.ts';
-import { argumentIds, callsNamed, callsIncludingCallbacks, callsWithin } from '../../../link/ir/calls.ts';
-import { isSameSyntax } from '../../../link/ir/same.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import { defineQuery } from '../../../link/query/query.ts';
-import type { CallRef, Frame, FunctionValue } from '../../../link/values/abstract.ts';
-import { callees, projectCallees } from '../../../link/values/callee.ts';
-import { frameOfCall } from '../../../link/values/frames.ts';
-import type { Program } from '../../../link/values/program.ts';
-import { mayRunInFrame } from '../../../link/values/branch-reachability.ts';
+import { argumentIds, callsIncludingCallbacks, callsNamed, callsWithin, isSameSyntax } from '../../../link/ir/index.ts';
+import type { FileUnit, FunctionFacts, FunctionId } from '../../../link/ir/index.ts';
+import { defineQuery } from '../../../link/query/index.ts';
+import { callees, frameOfCall, mayRunInFrame, projectCallees } from '../../../link/values/index.ts';
+import type { CallRef, Frame, FunctionValue, Program } from '../../../link/values/index.ts';
 import type { Acquisition, Primitive, Wrapper } from '../model/acquisition.ts';
 import { decoratedMethod } from '../model/position.ts';
 import { namedWriteAt } from '../primitives/named-writes.ts';

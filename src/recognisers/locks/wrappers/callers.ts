@@ -1,12 +1,7 @@
 /** Is an acquiring call inside a wrapper, and does that wrapper have callers? If so, the lock is judged at those callers. */
-import type { FunctionId } from '../../../extract/file-facts.ts';
-import { callersOf } from '../../../link/callgraph/callers.ts';
-import { callsInPlace } from '../../../link/ir/called-in-place.ts';
-import { classAround } from '../../../link/ir/class-around.ts';
-import { functionName } from '../../../link/ir/functions.ts';
-import type { CallRef } from '../../../link/values/abstract.ts';
-import { constructionsOf } from '../../../link/values/constructions.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { callersOf } from '../../../link/callgraph/index.ts';
+import { callsInPlace, classAround, functionName, type FunctionId } from '../../../link/ir/index.ts';
+import { constructionsOf, type CallRef, type Program } from '../../../link/values/index.ts';
 import type { Wrapper } from '../model/acquisition.ts';
 import { functionChain } from '../model/position.ts';
 import { acquisitionAt, declaredCalleeName, isDispatch, wrapperOf } from './acquisitions.ts';

@@ -2,16 +2,11 @@
  * Does a function acquire a lock for its callers, or for itself? It is a wrapper if it runs a caller's function under the lock,
  * as `withLock(key, work)` does, or returns with the lock held, as `acquire(key)` does.
  */
-import type { FunctionId } from '../../../extract/file-facts.ts';
-import { isBefore, startsAfter } from '../../../link/ir/span.ts';
 import { flowsFrom } from '../../../link/dataflow/index.ts';
-import { isAcquireName } from '../../../link/heuristics/lock-names.ts';
-import { callsWithin } from '../../../link/ir/calls.ts';
-import { enclosing, isInCatch, type Enclosure } from '../../../link/ir/enclosing.ts';
-import { functionName } from '../../../link/ir/functions.ts';
-import { ALIAS } from '../../../link/ir/operands.ts';
-import type { CallRef } from '../../../link/values/abstract.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { isAcquireName } from '../../../link/heuristics/index.ts';
+import { ALIAS, callsWithin, enclosing, functionName, isBefore, isInCatch, startsAfter } from '../../../link/ir/index.ts';
+import type { Enclosure, FunctionId } from '../../../link/ir/index.ts';
+import type { CallRef, Program } from '../../../link/values/index.ts';
 import { electsLeader } from '../leadership/election.ts';
 import type { Acquisition, Wrapper } from '../model/acquisition.ts';
 import { callsAfter, isInBranch } from '../model/position.ts';

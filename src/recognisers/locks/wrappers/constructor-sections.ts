@@ -3,15 +3,11 @@
  *
  *     class Repeater { constructor(private task) {}  tick() { return withLock(key, () => this.task()); } }
  */
-import type { CallEvent, ClassFacts, ClassId } from '../../../extract/file-facts.ts';
-import { WORK_NAME } from '../../../link/heuristics/lock-helpers.ts';
-import { callsIncludingCallbacks, callsWithin } from '../../../link/ir/calls.ts';
-import { contains, startsAfter } from '../../../link/ir/span.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import { defineQuery } from '../../../link/query/query.ts';
-import type { Abstract, CallRef, FunctionValue } from '../../../link/values/abstract.ts';
-import { outermostFrame } from '../../../link/values/frames.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { WORK_NAME } from '../../../link/heuristics/index.ts';
+import { callsIncludingCallbacks, callsWithin, contains, startsAfter } from '../../../link/ir/index.ts';
+import type { CallEvent, ClassFacts, ClassId, FileUnit } from '../../../link/ir/index.ts';
+import { defineQuery } from '../../../link/query/index.ts';
+import { outermostFrame, type Abstract, type CallRef, type FunctionValue, type Program } from '../../../link/values/index.ts';
 import { electsLeader } from '../leadership/election.ts';
 import type { Acquisition, SectionParameter, Wrapper } from '../model/acquisition.ts';
 import { callsAfter } from '../model/position.ts';

@@ -4,12 +4,10 @@
  *     const original = descriptor.value;
  *     descriptor.value = async function (...args) { await acquire(key); … await original.apply(this, args); … };
  */
-import type { CallEvent, FunctionFacts } from '../../../extract/file-facts.ts';
-import { callsNamed, callsIncludingCallbacks, functionsWithin } from '../../../link/ir/calls.ts';
-import { contains, startsAfter } from '../../../link/ir/span.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import { defineLocalQuery } from '../../../link/query/query.ts';
-import type { FunctionValue } from '../../../link/values/abstract.ts';
+import { callsIncludingCallbacks, callsNamed, contains, functionsWithin, startsAfter } from '../../../link/ir/index.ts';
+import type { CallEvent, FileUnit, FunctionFacts } from '../../../link/ir/index.ts';
+import { defineLocalQuery } from '../../../link/query/index.ts';
+import type { FunctionValue } from '../../../link/values/index.ts';
 
 /** A method decorator receives `(target, name, descriptor)`. */
 const DESCRIPTOR_POSITION = 2;

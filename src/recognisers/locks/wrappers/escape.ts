@@ -2,16 +2,9 @@
  * A function returns without releasing its lock. Does the lock pass to its caller, as in `acquire(key)`? Otherwise the
  * function is the holder itself, and the missing release is its own.
  */
-import type { FunctionId } from '../../../extract/file-facts.ts';
-import { isAmong } from '../../../link/ir/missing-ids.ts';
-import { ACQUIRE_CALL, hasLockingWord, isAcquireName } from '../../../link/heuristics/lock-names.ts';
-import { classAround, enclosingClassName } from '../../../link/ir/class-around.ts';
-import { functionName } from '../../../link/ir/functions.ts';
-import { rootOf } from '../../../link/ir/operands.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import type { CallRef } from '../../../link/values/abstract.ts';
-import { callees, libraryCallees } from '../../../link/values/callee.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { ACQUIRE_CALL, hasLockingWord, isAcquireName } from '../../../link/heuristics/index.ts';
+import { classAround, enclosingClassName, functionName, isAmong, rootOf, type FileUnit, type FunctionId } from '../../../link/ir/index.ts';
+import { callees, libraryCallees, type CallRef, type Program } from '../../../link/values/index.ts';
 import type { Primitive } from '../model/acquisition.ts';
 import { callsAfter, functionChain } from '../model/position.ts';
 import { awaitsWorkAfter, returnedValues, returnsOutcome } from '../model/results.ts';

@@ -2,16 +2,11 @@
  * Does a helper such as `releaseLock(key) { return redis.del(key); }` release a lock that its file does not acquire?
  * It does if one of its callers has acquired the same key.
  */
-import type { CallEvent } from '../../../extract/file-facts.ts';
-import { startsAfter } from '../../../link/ir/span.ts';
-import { callersOf } from '../../../link/callgraph/callers.ts';
-import { mentionsLock } from '../../../link/heuristics/lock-names.ts';
-import { FORCED_RELEASE, isReleaseName } from '../../../link/heuristics/lock-releases.ts';
-import { enclosingClassName } from '../../../link/ir/class-around.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
+import { callersOf } from '../../../link/callgraph/index.ts';
+import { FORCED_RELEASE, isReleaseName, mentionsLock } from '../../../link/heuristics/index.ts';
+import { enclosingClassName, startsAfter, type CallEvent, type FileUnit } from '../../../link/ir/index.ts';
 import type { LockRelease } from '../../../link/program-facts.ts';
-import type { CallRef } from '../../../link/values/abstract.ts';
-import type { Program } from '../../../link/values/program.ts';
+import type { CallRef, Program } from '../../../link/values/index.ts';
 import { topLevelFunction } from '../model/position.ts';
 import { enclosingFunctionName } from '../model/syntax.ts';
 import { callsNamedAsDelete } from '../releases/key-deletions.ts';

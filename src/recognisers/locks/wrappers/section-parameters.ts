@@ -1,15 +1,10 @@
 /** Which parameter of a wrapper is the critical section, and which function does a caller pass for it? `id` is the wrapper. */
-import type { CallEvent, FunctionId, ValueId } from '../../../extract/file-facts.ts';
-import { RUN_WITH_LOCK, WORK_FUNCTION_NAME, WORK_NAME } from '../../../link/heuristics/lock-helpers.ts';
-import { argumentIds, callsWithin } from '../../../link/ir/calls.ts';
-import { isInFinally } from '../../../link/ir/enclosing.ts';
-import { literalProperties } from '../../../link/ir/literals.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
+import { RUN_WITH_LOCK, WORK_FUNCTION_NAME, WORK_NAME } from '../../../link/heuristics/index.ts';
+import { argumentIds, callsWithin, isInFinally, literalProperties } from '../../../link/ir/index.ts';
+import type { CallEvent, FileUnit, FunctionId, ValueId } from '../../../link/ir/index.ts';
+import { isParameterOf, projectCallees, type CallRef, type ParameterValue, type Program, type Ref } from '../../../link/values/index.ts';
 import { parametersRun, parametersRunAt } from '../../../models/calls/index.ts';
-import { continuationOf, isCompletionCallback } from '../../../models/continuation.ts';
-import { isParameterOf, type CallRef, type ParameterValue, type Ref } from '../../../link/values/abstract.ts';
-import { projectCallees } from '../../../link/values/callee.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { continuationOf, isCompletionCallback } from '../../../models/summaries/index.ts';
 import type { SectionParameter } from '../model/acquisition.ts';
 import { callsAfter } from '../model/position.ts';
 import { argumentRefs } from '../model/syntax.ts';

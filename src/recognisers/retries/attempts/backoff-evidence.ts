@@ -1,15 +1,10 @@
 /** Recognises a retry by its exponential backoff. That is enough evidence even if the repeated call is not known to be remote. */
-import type { CallEvent, ValueId } from '../../../extract/file-facts.ts';
-import { defineSummary } from '../../../link/callgraph/summary.ts';
+import { defineSummary } from '../../../link/callgraph/index.ts';
 import { flowsFromRef } from '../../../link/dataflow/index.ts';
-import { callsWithin } from '../../../link/ir/calls.ts';
-import { enclosing, enclosingTries } from '../../../link/ir/enclosing.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
+import { callsWithin, enclosing, enclosingTries, type CallEvent, type FileUnit, type ValueId } from '../../../link/ir/index.ts';
+import { argumentInFrame, callees, type Program } from '../../../link/values/index.ts';
 import { reachOfCall } from '../../../models/calls/index.ts';
 import { isExponential, waitsOf } from '../../../models/sleep/index.ts';
-import { callees } from '../../../link/values/callee.ts';
-import { argumentInFrame } from '../../../link/values/frames.ts';
-import type { Program } from '../../../link/values/program.ts';
 import { awaitOperandsIn, calleeReturnValues } from '../conditions/expressions.ts';
 import type { Path } from '../conditions/path.ts';
 

@@ -2,16 +2,10 @@
  * Decides whether a path follows a failure that the callee caught and turned into a return value.
  * If `send` contains `catch { return 'again'; }`, then the path through `if ((await send()) === 'again')` follows a failure.
  */
-import type { Block, CallEvent, ValueId } from '../../../extract/file-facts.ts';
-import type { Atom } from '../../../link/ir/atoms.ts';
-import { functionBody } from '../../../link/ir/enclosing.ts';
-import { endsInReturnOrThrow } from '../../../link/ir/exits.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import { possibleValuesOf, type Abstract, type FunctionValue } from '../../../link/values/abstract.ts';
-import { callees } from '../../../link/values/callee.ts';
-import { truthOf } from '../../../link/values/operators.ts';
-import type { Program } from '../../../link/values/program.ts';
-import { awaitedCall } from '../../../link/values/words.ts';
+import { endsInReturnOrThrow, functionBody } from '../../../link/ir/index.ts';
+import type { Atom, Block, CallEvent, FileUnit, ValueId } from '../../../link/ir/index.ts';
+import { awaitedCall, callees, possibleValuesOf, truthOf } from '../../../link/values/index.ts';
+import type { Abstract, FunctionValue, Program } from '../../../link/values/index.ts';
 import { asPrimitive, asPropertyRead, impliesEqual, isEqualityOperator } from '../conditions/expressions.ts';
 import { testsOf, type Path } from '../conditions/path.ts';
 import { returnsIn } from './failure-results.ts';

@@ -1,16 +1,9 @@
 /** Decides whether the failure of a call reaches the caller. An outer retry never sees a failure that is caught and dropped. */
-import type { CallEvent, Span } from '../../../extract/file-facts.ts';
-import { factsOf } from '../../../link/callgraph/callers.ts';
-import { functionBody } from '../../../link/ir/enclosing.ts';
-import { exitsOf } from '../../../link/ir/exits.ts';
-import { isPromiseClass } from '../../../link/ir/promise.ts';
-import { contains } from '../../../link/ir/span.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
+import { factsOf } from '../../../link/callgraph/index.ts';
+import { contains, exitsOf, functionBody, isPromiseClass, type CallEvent, type FileUnit, type Span } from '../../../link/ir/index.ts';
+import { defineFunctionQuery } from '../../../link/query/index.ts';
+import { returnsOf, type CallRef, type FunctionValue, type Program } from '../../../link/values/index.ts';
 import { reachOfCall } from '../../../models/calls/index.ts';
-import { defineFunctionQuery } from '../../../link/query/query.ts';
-import type { CallRef, FunctionValue } from '../../../link/values/abstract.ts';
-import type { Program } from '../../../link/values/program.ts';
-import { returnsOf } from '../../../link/values/result.ts';
 import { ANY_ERROR, followFailureLocally, isPending } from '../../errors/index.ts';
 import { everyCalleeIs } from '../conditions/expressions.ts';
 

@@ -1,16 +1,10 @@
 /** Recognises project functions that report a failure in their return value instead of throwing. A test of that value detects a failure. */
-import type { Block, ValueId } from '../../../extract/file-facts.ts';
-import { factsOf } from '../../../link/callgraph/callers.ts';
-import { enclosuresOf, functionBody, isCatchClause } from '../../../link/ir/enclosing.ts';
-import { exitsOf } from '../../../link/ir/exits.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import { defineFunctionQuery, defineQuery } from '../../../link/query/query.ts';
-import type { CallRef, FunctionValue, Ref } from '../../../link/values/abstract.ts';
-import { callees } from '../../../link/values/callee.ts';
-import { truthOf } from '../../../link/values/operators.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { factsOf } from '../../../link/callgraph/index.ts';
+import { enclosuresOf, exitsOf, functionBody, isCatchClause, type Block, type FileUnit, type ValueId } from '../../../link/ir/index.ts';
+import { defineFunctionQuery, defineQuery } from '../../../link/query/index.ts';
+import { callees, truthOf, type CallRef, type FunctionValue, type Program, type Ref } from '../../../link/values/index.ts';
 import { isLog } from '../../errors/index.ts';
-import { asPrimitive, everyCalleeIs, calleeReturnValues } from '../conditions/expressions.ts';
+import { asPrimitive, calleeReturnValues, everyCalleeIs } from '../conditions/expressions.ts';
 
 /** Matches `load().catch(() => null)`, and a callee like `try { return await fetch(url); } catch { return null; }`. */
 export function falsyResultMeansFailure(program: Program, ref: CallRef): boolean {

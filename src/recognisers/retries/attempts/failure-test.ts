@@ -1,33 +1,22 @@
 /** Decides whether a condition on a call's result shows that the call failed: `!response.ok`, `result instanceof Error`, `!lock`. */
-import type { CallEvent, ValueId } from '../../../extract/file-facts.ts';
-import { ERROR_FIRST_PARAMETER } from '../../../link/heuristics/callbacks.ts';
 import {
+  ERROR_FIRST_PARAMETER,
   ERROR_TUPLE_HELPER,
   ERROR_VARIABLE,
   FAILURE_FIELD,
   PENDING_ERROR_CODE,
   RETRY_OUTCOME,
-} from '../../../link/heuristics/retry-failures.ts';
-import { atomsOf, type Atom } from '../../../link/ir/atoms.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import { callees } from '../../../link/values/callee.ts';
-import type { Program } from '../../../link/values/program.ts';
-import { variableNamesOf } from '../../../link/values/words.ts';
+} from '../../../link/heuristics/index.ts';
+import { atomsOf, type Atom, type CallEvent, type FileUnit, type ValueId } from '../../../link/ir/index.ts';
+import { callees, variableNamesOf, type Program } from '../../../link/values/index.ts';
 import { callIgnoringAwait, isAsyncResult, producingCall } from '../conditions/call-results.ts';
-import {
-  asPrimitive,
-  asPropertyRead,
-  impliesEqual,
-  isEqualityOperator,
-  type Expression,
-  type Primitive,
-  type PropertyRead,
-} from '../conditions/expressions.ts';
+import { asPrimitive, asPropertyRead, impliesEqual, isEqualityOperator } from '../conditions/expressions.ts';
+import type { Expression, Primitive, PropertyRead } from '../conditions/expressions.ts';
 import { falsyResultMeansFailure, returnsSuccessFlag } from './failure-results.ts';
 import { isErrorClass, isFailedState } from './failure-values.ts';
 import { isLockAttempt } from './lock.ts';
+import { isRetryPredicateCall, sourceCallsOf } from './retried-calls.ts';
 import { canReportFailure, statusComparisonFails, statusLookupFails } from './status-tests.ts';
-import { sourceCallsOf, isRetryPredicateCall } from './retried-calls.ts';
 
 export interface TestOutcome {
   readonly kind: 'failed' | 'succeeded';

@@ -1,11 +1,8 @@
 /** Recognises values that represent a failure: error classes, HTTP status codes and state names. */
-import type { ValueId } from '../../../extract/file-facts.ts';
 import { flowsFromRef } from '../../../link/dataflow/index.ts';
-import { DISCONNECTED_STATE, FAILED_STATE, RESULT_KIND_FIELD, SUCCEEDED_STATE } from '../../../link/heuristics/retry-failures.ts';
-import { rootOf } from '../../../link/ir/operands.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import type { Ref } from '../../../link/values/abstract.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { DISCONNECTED_STATE, FAILED_STATE, RESULT_KIND_FIELD, SUCCEEDED_STATE } from '../../../link/heuristics/index.ts';
+import { rootOf, type FileUnit, type ValueId } from '../../../link/ir/index.ts';
+import type { Program, Ref } from '../../../link/values/index.ts';
 import { isAsyncResult } from '../conditions/call-results.ts';
 import { asPropertyRead } from '../conditions/expressions.ts';
 import { asNumber } from '../iterations/numbers.ts';

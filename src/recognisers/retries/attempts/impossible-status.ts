@@ -1,13 +1,8 @@
 /** Recognises status tests that cannot hold. `if (response.status === 429)` is dead code if the client rejects on such a status. */
-import type { ValueId } from '../../../extract/file-facts.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import { defineLocalQuery } from '../../../link/query/query.ts';
-import { lookUpOption } from '../../../models/written-options.ts';
-import type { CallRef } from '../../../link/values/abstract.ts';
-import { callees, type Callee } from '../../../link/values/callee.ts';
-import { creationOptions } from '../../../link/values/option-path.ts';
-import type { Program } from '../../../link/values/program.ts';
-import { awaitedCall } from '../../../link/values/words.ts';
+import type { FileUnit, ValueId } from '../../../link/ir/index.ts';
+import { defineLocalQuery } from '../../../link/query/index.ts';
+import { awaitedCall, callees, creationOptions, type Callee, type CallRef, type Program } from '../../../link/values/index.ts';
+import { lookUpOption } from '../../../models/summaries/index.ts';
 import { asStatusRead } from '../conditions/call-results.ts';
 import { asPropertyRead } from '../conditions/expressions.ts';
 import { compareNumbers } from '../iterations/numbers.ts';

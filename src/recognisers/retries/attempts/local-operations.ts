@@ -1,16 +1,10 @@
 /** Recognises repeated operations that put no load on a remote service: file access, child processes and interactive prompts. */
 import { fileSystemModules, processPackages, promptPackages, readlineModules } from '../../../catalog/index.ts';
-import type { CallEvent, FunctionId } from '../../../extract/file-facts.ts';
-import { someCall } from '../../../link/callgraph/traverse.ts';
-import { callsInBlock } from '../../../link/ir/calls.ts';
-import { functionBody } from '../../../link/ir/enclosing.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
+import { someCall } from '../../../link/callgraph/index.ts';
+import { callsInBlock, functionBody, type CallEvent, type FileUnit, type FunctionId } from '../../../link/ir/index.ts';
+import { limits } from '../../../link/query/index.ts';
+import { callees, previousCallInChain, type CallRef, type FunctionValue, type Program } from '../../../link/values/index.ts';
 import { reachOfCall, reachOfFunction } from '../../../models/calls/index.ts';
-import { limits } from '../../../link/query/limits.ts';
-import type { CallRef, FunctionValue } from '../../../link/values/abstract.ts';
-import { callees } from '../../../link/values/callee.ts';
-import type { Program } from '../../../link/values/program.ts';
-import { previousCallInChain } from '../../../link/values/words.ts';
 
 /** Whether the function makes only local calls, or starts a child process and makes no call that is known to be remote. */
 export function isLocalOperation(program: Program, fn: FunctionValue): boolean {

@@ -1,9 +1,7 @@
 /** Decides whether a call tries to acquire a lock. A retry of such a call waits for the lock's holder, not for a failing service. */
-import type { Value } from '../../../extract/file-facts.ts';
-import { ACQUIRE_METHOD, ACQUIRE_NAMED_LOCK, TRY_LOCK_ARGUMENT } from '../../../link/heuristics/retry-polling.ts';
-import type { CallRef } from '../../../link/values/abstract.ts';
-import { callees } from '../../../link/values/callee.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { ACQUIRE_METHOD, ACQUIRE_NAMED_LOCK, TRY_LOCK_ARGUMENT } from '../../../link/heuristics/index.ts';
+import type { Value } from '../../../link/ir/index.ts';
+import { callees, type CallRef, type Program } from '../../../link/values/index.ts';
 
 /** Matches a lock operation in the catalog, a name like `acquire` or `setnx`, and an `NX` argument to any client. */
 export function isLockAttempt(program: Program, ref: CallRef): boolean {

@@ -1,13 +1,8 @@
 /** Decides whether a call sends, stores or creates something. Such a call is never a poll, so repeating it implies that it failed. */
-import type { CallEvent } from '../../../extract/file-facts.ts';
-import { SAVING_VERB } from '../../../link/heuristics/retry-polling.ts';
-import { nearestFunctionName } from '../../../link/ir/functions.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import { isTransportOnlyName, namesSideEffect } from '../../../models/side-effects/requests/effect-names.ts';
-import { isNonIdempotent } from '../../../models/side-effects/requests/non-idempotent.ts';
-import { callees } from '../../../link/values/callee.ts';
-import { effectOf } from '../../../link/values/effect.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { SAVING_VERB } from '../../../link/heuristics/index.ts';
+import { nearestFunctionName, type CallEvent, type FileUnit } from '../../../link/ir/index.ts';
+import { callees, effectOf, type Program } from '../../../link/values/index.ts';
+import { isNonIdempotent, isTransportOnlyName, namesSideEffect } from '../../../models/side-effects/index.ts';
 
 /** Database and cache writes are excluded: an update that matches no row has lost a race with another writer, and has not failed. */
 export function isMutatingRequest(program: Program, unit: FileUnit, call: CallEvent): boolean {

@@ -1,23 +1,14 @@
 /** Recognises functions that throw until a condition holds. Passing one to a retry helper is polling, and not a retry after a failure. */
-import type { Block, ValueId } from '../../../extract/file-facts.ts';
-import { factsOf } from '../../../link/callgraph/callers.ts';
+import { factsOf } from '../../../link/callgraph/index.ts';
 import { flowsFrom, search } from '../../../link/dataflow/index.ts';
-import { BOOLEAN_QUERY, STATUS_OR_ATTEMPT } from '../../../link/heuristics/retry-polling.ts';
-import { NOT_READY_MESSAGE } from '../../../link/heuristics/retry-readiness.ts';
-import { atomsOf, type Atom } from '../../../link/ir/atoms.ts';
-import { callsWithin } from '../../../link/ir/calls.ts';
-import { functionBody } from '../../../link/ir/enclosing.ts';
-import { exitsOf } from '../../../link/ir/exits.ts';
-import { guardsOf } from '../../../link/ir/guards.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
+import { BOOLEAN_QUERY, NOT_READY_MESSAGE, STATUS_OR_ATTEMPT } from '../../../link/heuristics/index.ts';
+import { atomsOf, callsWithin, exitsOf, functionBody, guardsOf } from '../../../link/ir/index.ts';
+import type { Atom, Block, FileUnit, ValueId } from '../../../link/ir/index.ts';
+import { awaitedCall, callees, type FunctionValue, type Program } from '../../../link/values/index.ts';
 import { readsClock } from '../../../models/clock/index.ts';
-import type { FunctionValue } from '../../../link/values/abstract.ts';
-import { callees } from '../../../link/values/callee.ts';
-import type { Program } from '../../../link/values/program.ts';
-import { awaitedCall } from '../../../link/values/words.ts';
 import { asPropertyRead, awaitOperandsIn } from '../conditions/expressions.ts';
-import { messageTextsOf } from '../conditions/log-messages.ts';
 import { keywordsIn } from '../conditions/keywords.ts';
+import { messageTextsOf } from '../conditions/log-messages.ts';
 import { hasThrowStatement } from './failure-propagation.ts';
 import { outcomeOfTest } from './failure-test.ts';
 

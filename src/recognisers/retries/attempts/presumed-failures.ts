@@ -2,29 +2,27 @@
  * Infers a failure that no recognised test shows. A loop around `if (await send(mail)) break; await sleep(1000);` may be a retry or
  * a poll. Names, log messages and the kind of call decide which.
  */
-import type { Block, CallEvent, FunctionId } from '../../../extract/file-facts.ts';
-import { RETRY_LOG_TEXT, RETRY_OR_ATTEMPT_NAME, UNPROCESSED_FIELD } from '../../../link/heuristics/retry-failures.ts';
 import {
   LOCK_LOG_TEXT,
   LOCKING_FUNCTION,
   LOOKUP_PREFIX,
   LOOKUP_VERB,
+  NOT_READY_MESSAGE,
   PROGRESS_WORD,
   QUEUE_POSITION_READ,
-} from '../../../link/heuristics/retry-polling.ts';
-import { NOT_READY_MESSAGE } from '../../../link/heuristics/retry-readiness.ts';
-import type { Atom } from '../../../link/ir/atoms.ts';
-import { callsInBlock } from '../../../link/ir/calls.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import type { CallRef } from '../../../link/values/abstract.ts';
-import type { Program } from '../../../link/values/program.ts';
+  RETRY_LOG_TEXT,
+  RETRY_OR_ATTEMPT_NAME,
+  UNPROCESSED_FIELD,
+} from '../../../link/heuristics/index.ts';
+import { callsInBlock, type Atom, type Block, type CallEvent, type FileUnit, type FunctionId } from '../../../link/ir/index.ts';
+import type { CallRef, Program } from '../../../link/values/index.ts';
+import { isPositiveMatch, keywordsIn } from '../conditions/keywords.ts';
 import { messageTextsOf } from '../conditions/log-messages.ts';
 import { testsAttemptCounter } from '../conditions/names.ts';
 import { testsOf, type Failure, type Path } from '../conditions/path.ts';
-import { isPositiveMatch, keywordsIn } from '../conditions/keywords.ts';
 import { failureCaughtByCallee } from './caught-by-callee.ts';
-import { isMutatingRequest } from './mutating-requests.ts';
 import { isLockAttempt } from './lock.ts';
+import { isMutatingRequest } from './mutating-requests.ts';
 import { isAttempt, sourceCallsOf } from './retried-calls.ts';
 
 /** The body of a loop or of a recursive function. */

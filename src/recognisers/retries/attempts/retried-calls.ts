@@ -1,16 +1,10 @@
 /** Finds the calls that a retry repeats, and distinguishes them from its delays and its logging. */
-import type { CallEvent, ValueId } from '../../../extract/file-facts.ts';
 import { callsBehind as callsFlowingInto } from '../../../link/dataflow/index.ts';
-import { RETRY_PREDICATE } from '../../../link/heuristics/retry-failures.ts';
-import { callsInBlock, hasCallback } from '../../../link/ir/calls.ts';
-import { rootOf } from '../../../link/ir/operands.ts';
-import { variableReadBy } from '../../../link/ir/same-value.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
+import { RETRY_PREDICATE } from '../../../link/heuristics/index.ts';
+import { callsInBlock, hasCallback, rootOf, variableReadBy, type CallEvent, type FileUnit, type ValueId } from '../../../link/ir/index.ts';
+import { callees, type Program, type Ref } from '../../../link/values/index.ts';
 import { reachOfCall, reachOfFunction } from '../../../models/calls/index.ts';
 import { awaitedIn, hasWait, wrapsWait } from '../../../models/sleep/index.ts';
-import type { Ref } from '../../../link/values/abstract.ts';
-import { callees } from '../../../link/values/callee.ts';
-import type { Program } from '../../../link/values/program.ts';
 import { callDeliveringTo, callIgnoringAwait } from '../conditions/call-results.ts';
 import { awaitOperandsIn } from '../conditions/expressions.ts';
 import type { Failure, Path } from '../conditions/path.ts';

@@ -2,14 +2,9 @@
  * Decides what a test of an HTTP status shows when it evaluates to `truth`.
  * The result is true if the request failed, false if it succeeded, and undefined if either is possible.
  */
-import type { CallEvent, ValueId } from '../../../extract/file-facts.ts';
-import { argumentId } from '../../../link/ir/calls.ts';
-import { FAILURE_STATUS_LIST } from '../../../link/heuristics/retry-failures.ts';
-import { rootOf } from '../../../link/ir/operands.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import { callees } from '../../../link/values/callee.ts';
-import { effectOf } from '../../../link/values/effect.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { FAILURE_STATUS_LIST } from '../../../link/heuristics/index.ts';
+import { argumentId, rootOf, type CallEvent, type FileUnit, type ValueId } from '../../../link/ir/index.ts';
+import { callees, effectOf, type Program } from '../../../link/values/index.ts';
 import { asStatusRead, isAsyncResult, producingCall } from '../conditions/call-results.ts';
 import { asPropertyRead, impliesEqual, isEqualityOperator, type Expression, type PropertyRead } from '../conditions/expressions.ts';
 import { evaluateElements } from '../conditions/keywords.ts';

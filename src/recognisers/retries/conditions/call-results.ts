@@ -1,10 +1,8 @@
 /** Finds the call that produced a value, whether its result is awaited or passed to a callback. */
-import type { CallEvent, Value, ValueId } from '../../../extract/file-facts.ts';
 import { flowsFrom } from '../../../link/dataflow/index.ts';
-import { ERROR_FIRST_PARAMETER } from '../../../link/heuristics/callbacks.ts';
-import { rootOf } from '../../../link/ir/operands.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import type { CallRef } from '../../../link/values/abstract.ts';
+import { ERROR_FIRST_PARAMETER } from '../../../link/heuristics/index.ts';
+import { rootOf, type CallEvent, type FileUnit, type Value, type ValueId } from '../../../link/ir/index.ts';
+import type { CallRef } from '../../../link/values/index.ts';
 import { asPropertyRead, type Expression, type PropertyRead } from './expressions.ts';
 
 const STATUS_PROPERTIES = new Set(['status', 'statusCode', 'StatusCode']);

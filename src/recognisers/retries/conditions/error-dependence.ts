@@ -1,8 +1,7 @@
 /** Decides whether an expression, usually a condition, depends on an error. */
-import type { ValueId } from '../../../extract/file-facts.ts';
 import { flowsFrom } from '../../../link/dataflow/index.ts';
-import { REJECTION_PARAMETER } from '../../../link/heuristics/retry-causes.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
+import { REJECTION_PARAMETER } from '../../../link/heuristics/index.ts';
+import type { FileUnit, ValueId } from '../../../link/ir/index.ts';
 
 /** Whether the value is computed from a caught error or a parameter named like one: `error.status >= 500`, `isTransient(err)`. */
 export function dependsOnError(unit: FileUnit, id: ValueId): boolean {

@@ -1,20 +1,9 @@
 /** Decides whether code examines the kind of an error. Such code is assumed to separate permanent errors from transient ones. */
-import type { CompareEvent, FunctionId, Node, Span, ValueId } from '../../../extract/file-facts.ts';
 import { flowsFrom } from '../../../link/dataflow/index.ts';
-import {
-  CONTROLLER_ABORT,
-  ERROR_CLASSIFIER,
-  ERROR_CODE_NAME,
-  ERROR_KIND_FIELD,
-  SUCCESS_CODE,
-} from '../../../link/heuristics/retry-error-filters.ts';
-import { functionsWithin } from '../../../link/ir/calls.ts';
-import { functionBody } from '../../../link/ir/enclosing.ts';
-import { nodesIn } from '../../../link/ir/nodes.ts';
-import { operands } from '../../../link/ir/operands.ts';
-import { contains } from '../../../link/ir/span.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import { calleeText, lastSegment, valueName } from '../../../link/values/name.ts';
+import { CONTROLLER_ABORT, ERROR_CLASSIFIER, ERROR_CODE_NAME, ERROR_KIND_FIELD, SUCCESS_CODE } from '../../../link/heuristics/index.ts';
+import { contains, functionBody, functionsWithin, nodesIn, operands } from '../../../link/ir/index.ts';
+import type { CompareEvent, FileUnit, FunctionId, Node, Span, ValueId } from '../../../link/ir/index.ts';
+import { calleeText, lastSegment, valueName } from '../../../link/values/index.ts';
 import { dependsOnError } from './error-dependence.ts';
 
 /** Searches the function and its nested functions. `within` restricts the search to one span. */

@@ -1,14 +1,8 @@
 /** Small queries that the retry recognisers share, about operators, properties, calls and constants. */
-import type { Block, CallEvent, Value, ValueId } from '../../../extract/file-facts.ts';
-import { argumentId } from '../../../link/ir/calls.ts';
-import { factsOf } from '../../../link/callgraph/callers.ts';
-import { nodesIn } from '../../../link/ir/nodes.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import type { MemberWrite } from '../../../link/ir/file-index.ts';
-import type { Abstract, CallRef, FunctionValue } from '../../../link/values/abstract.ts';
-import { callees } from '../../../link/values/callee.ts';
-import type { Program } from '../../../link/values/program.ts';
-import { returnsOf } from '../../../link/values/result.ts';
+import { factsOf } from '../../../link/callgraph/index.ts';
+import { argumentId, nodesIn } from '../../../link/ir/index.ts';
+import type { Block, CallEvent, FileUnit, MemberWrite, Value, ValueId } from '../../../link/ir/index.ts';
+import { callees, returnsOf, type Abstract, type CallRef, type FunctionValue, type Program } from '../../../link/values/index.ts';
 
 /** An expression of one kind. `a < b` is an `Expression<'binary'>`. */
 export type Expression<Kind extends Value['kind']> = Extract<Value, { kind: Kind }>;

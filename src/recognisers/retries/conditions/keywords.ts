@@ -2,21 +2,14 @@
  * Collects the keywords of a condition: its names, codes and messages. `error.code === 'ECONNRESET'` gives `code` and `ECONNRESET`.
  * Callers match the keywords against patterns to learn which failures are retried.
  */
-import type { BranchRegion, CallId, FunctionId, Value, ValueId } from '../../../extract/file-facts.ts';
-import { argumentIds } from '../../../link/ir/calls.ts';
-import { factsOf } from '../../../link/callgraph/callers.ts';
+import { factsOf } from '../../../link/callgraph/index.ts';
 import { flowsFrom, search, sourcesOf } from '../../../link/dataflow/index.ts';
-import { CONFLICT_ERROR, LOCAL_ERROR_CODE, SQLITE_BUSY_MESSAGE, SQLITE_CODE_PREFIX } from '../../../link/heuristics/retry-causes.ts';
-import { atomsOf, type Atom } from '../../../link/ir/atoms.ts';
-import { functionBody } from '../../../link/ir/enclosing.ts';
-import { nodesIn } from '../../../link/ir/nodes.ts';
-import { operands } from '../../../link/ir/operands.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import { limits } from '../../../link/query/limits.ts';
-import { possibleValuesOf, type Abstract, type Frame, type FunctionValue, type Ref } from '../../../link/values/abstract.ts';
-import { callees } from '../../../link/values/callee.ts';
-import type { Program } from '../../../link/values/program.ts';
-import { returnsOf } from '../../../link/values/result.ts';
+import { CONFLICT_ERROR, LOCAL_ERROR_CODE, SQLITE_BUSY_MESSAGE, SQLITE_CODE_PREFIX } from '../../../link/heuristics/index.ts';
+import { argumentIds, atomsOf, functionBody, nodesIn, operands } from '../../../link/ir/index.ts';
+import type { Atom, BranchRegion, CallId, FileUnit, FunctionId, Value, ValueId } from '../../../link/ir/index.ts';
+import { limits } from '../../../link/query/index.ts';
+import { callees, possibleValuesOf, returnsOf } from '../../../link/values/index.ts';
+import type { Abstract, Frame, FunctionValue, Program, Ref } from '../../../link/values/index.ts';
 import { comparesReturnedError, dependsOnError } from './error-dependence.ts';
 import { testsOf, type Path } from './path.ts';
 

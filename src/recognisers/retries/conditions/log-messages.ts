@@ -1,7 +1,6 @@
 /** Extracts the text of log and error messages. "Still pending" or "failed, retrying" can distinguish a poll from a retry. */
-import type { CallEvent, ValueId } from '../../../extract/file-facts.ts';
 import { search } from '../../../link/dataflow/index.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
+import type { CallEvent, FileUnit, ValueId } from '../../../link/ir/index.ts';
 
 /** The literal text in the arguments of each call. Calls without any are omitted. */
 export function messageTextsOf(unit: FileUnit, calls: readonly CallEvent[]): readonly string[] {

@@ -1,17 +1,16 @@
 /** Classifies code by its names, for cases where a poll, a reconnect and an ordinary retry have the same control flow. */
-import type { CallEvent, FunctionId, ValueId } from '../../../extract/file-facts.ts';
-import { ATTEMPT_COUNTER } from '../../../link/heuristics/retry-bounds.ts';
-import { CONNECT_FUNCTION, RESTART_FUNCTION } from '../../../link/heuristics/retry-lifecycle.ts';
 import {
+  ATTEMPT_COUNTER,
+  CONNECT_FUNCTION,
   NON_POLLING_FUNCTION,
   PACING_OPTION,
   POLL_SETTING,
   POLLING_FUNCTION,
+  RESTART_FUNCTION,
   WAIT_SCRIPT_PATH,
-} from '../../../link/heuristics/retry-readiness.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import type { CallRef } from '../../../link/values/abstract.ts';
-import { namesInExpression } from '../../../link/values/words.ts';
+} from '../../../link/heuristics/index.ts';
+import type { CallEvent, FileUnit, FunctionId, ValueId } from '../../../link/ir/index.ts';
+import { namesInExpression, type CallRef } from '../../../link/values/index.ts';
 
 /** Whether the file is a wait script, or the nearest named function has a name like `waitForSchema` or `pollStatus`. */
 export function hasPollingName(unit: FileUnit, id: FunctionId): boolean {

@@ -1,8 +1,7 @@
 /** The state of one control-flow path through a loop or function: whether an attempt failed, its delays and its branch conditions. */
-import type { BindingId, CallEvent, FileFacts, Span, TryRegion, ValueId } from '../../../extract/file-facts.ts';
-import { atomsOf, type Atom } from '../../../link/ir/atoms.ts';
-import { limits } from '../../../link/query/limits.ts';
-import { defineLocalQuery } from '../../../link/query/query.ts';
+import { atomsOf } from '../../../link/ir/index.ts';
+import type { Atom, BindingId, CallEvent, FileFacts, Span, TryRegion, ValueId } from '../../../link/ir/index.ts';
+import { defineLocalQuery, limits } from '../../../link/query/index.ts';
 
 /** How a path is known to follow a failure. */
 export type Failure =

@@ -2,20 +2,12 @@
  * Evaluates conditions for a request that was answered with one HTTP status. This shows what an error filter does, whatever
  * it is named: for 404, `!error.response || error.response.status >= 500` is false, and `axios.isAxiosError(error)` is true.
  */
-import type { Block, Value, ValueId } from '../../../extract/file-facts.ts';
-import { argumentId } from '../../../link/ir/calls.ts';
-import { factsOf } from '../../../link/callgraph/callers.ts';
+import { factsOf } from '../../../link/callgraph/index.ts';
 import { flowsFrom } from '../../../link/dataflow/index.ts';
-import { HTTP_STATUS_FIELD, NO_RESPONSE_ERROR } from '../../../link/heuristics/retry-error-filters.ts';
-import { exitsOf } from '../../../link/ir/exits.ts';
-import { isNegation } from '../../../link/ir/negation.ts';
-import { getOrCreate } from '../../../link/query/get-or-create.ts';
-import { limits } from '../../../link/query/limits.ts';
-import type { CallRef, FunctionValue, Ref } from '../../../link/values/abstract.ts';
-import { calleeOf } from '../../../link/values/callee.ts';
-import { frameOf } from '../../../link/values/frames.ts';
-import type { Program } from '../../../link/values/program.ts';
-import { textOf } from '../../../link/values/words.ts';
+import { HTTP_STATUS_FIELD, NO_RESPONSE_ERROR } from '../../../link/heuristics/index.ts';
+import { argumentId, exitsOf, isNegation, type Block, type Value, type ValueId } from '../../../link/ir/index.ts';
+import { getOrCreate, limits } from '../../../link/query/index.ts';
+import { calleeOf, frameOf, textOf, type CallRef, type FunctionValue, type Program, type Ref } from '../../../link/values/index.ts';
 import { isComparisonOperator, isEqualityOperator, type Expression } from './expressions.ts';
 import { testsOf, type Path } from './path.ts';
 

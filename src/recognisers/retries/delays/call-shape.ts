@@ -1,18 +1,16 @@
 /** The shape of a delay that a call returns: `Math.min(delay, cap)`, `backoff(attempt)`, `config.get('retry.delay')`. */
-import { factsOf } from '../../../link/callgraph/callers.ts';
-import { DURATION_SETTING_GETTER } from '../../../link/heuristics/retry-delays.ts';
+import { factsOf } from '../../../link/callgraph/index.ts';
+import { DURATION_SETTING_GETTER } from '../../../link/heuristics/index.ts';
+import { callees, calleeText, type Callee, type CallRef, type Ref } from '../../../link/values/index.ts';
 import { isClockOperation } from '../../../models/clock/index.ts';
-import type { CallRef, Ref } from '../../../link/values/abstract.ts';
-import { callees, type Callee } from '../../../link/values/callee.ts';
-import { calleeText } from '../../../link/values/name.ts';
 import { dependsOnIteration, type ShapeContext } from './context.ts';
 import { functionShape } from './function-shape.ts';
 import { implementedMethods } from './implementations.ts';
 import { durationTextShape, isFixedSetting, listShape } from './inputs.ts';
 import { isServerDelayCall } from './retry-after.ts';
 import {
-  worstShape,
   DELAY_READS_CLOCK,
+  fixedShape,
   grows,
   maximum,
   mayShrink,
@@ -22,8 +20,8 @@ import {
   roundedDown,
   sameGrowthAndJitter,
   serverShape,
-  fixedShape,
   unknownShape,
+  worstShape,
   type Shape,
 } from './shape.ts';
 

@@ -1,13 +1,12 @@
 /** The shape of a delay that an operator selects: `test ? a : b`, `a ?? b`, `a || b`, `a && b`. */
-import { RESPONSE_STATUS_FIELD } from '../../../link/heuristics/retry-causes.ts';
-import { possibleValuesOf, type Ref } from '../../../link/values/abstract.ts';
-import { truthOf } from '../../../link/values/operators.ts';
-import { dependsOnError } from '../conditions/error-dependence.ts';
+import { RESPONSE_STATUS_FIELD } from '../../../link/heuristics/index.ts';
+import { possibleValuesOf, truthOf, type Ref } from '../../../link/values/index.ts';
 import { isAsyncResult } from '../conditions/call-results.ts';
+import { dependsOnError } from '../conditions/error-dependence.ts';
 import type { Expression } from '../conditions/expressions.ts';
 import { dependsOnIteration, type ShapeContext } from './context.ts';
 import { usesServerDelay } from './retry-after.ts';
-import { worstShape, grows, sameGrowthAndJitter, type Shape } from './shape.ts';
+import { grows, sameGrowthAndJitter, worstShape, type Shape } from './shape.ts';
 import { steppedShape } from './stepped-shape.ts';
 
 export const OPTION_SELECTS_DELAY = 'an option selects the delay';

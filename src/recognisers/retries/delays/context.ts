@@ -1,7 +1,6 @@
 /** The context that `shapeOf` passes to the function for each kind of expression, so that it can recurse into the operands. */
 import { flowsFrom } from '../../../link/dataflow/index.ts';
-import type { Ref } from '../../../link/values/abstract.ts';
-import type { Program } from '../../../link/values/program.ts';
+import type { Program, Ref } from '../../../link/values/index.ts';
 import { isScheduleIndex } from '../iterations/changes.ts';
 import type { Iteration } from '../iterations/iteration.ts';
 import { grows, type Shape } from './shape.ts';

@@ -1,15 +1,10 @@
 /** Recognises a delay that an edit must not lengthen, because the server or a deadline may set it. */
-import type { Value } from '../../../extract/file-facts.ts';
-import { callersOf } from '../../../link/callgraph/callers.ts';
+import { callersOf } from '../../../link/callgraph/index.ts';
 import { flowsFromRef } from '../../../link/dataflow/index.ts';
-import { RETRY_AFTER_NAME } from '../../../link/heuristics/retry-delays.ts';
-import { argumentIds } from '../../../link/ir/calls.ts';
-import { functionBody } from '../../../link/ir/enclosing.ts';
-import { nodesIn } from '../../../link/ir/nodes.ts';
-import { limits } from '../../../link/query/limits.ts';
-import type { CallRef, Ref } from '../../../link/values/abstract.ts';
-import { callees } from '../../../link/values/callee.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { RETRY_AFTER_NAME } from '../../../link/heuristics/index.ts';
+import { argumentIds, functionBody, nodesIn, type Value } from '../../../link/ir/index.ts';
+import { limits } from '../../../link/query/index.ts';
+import { callees, type CallRef, type Program, type Ref } from '../../../link/values/index.ts';
 import type { Iteration } from '../iterations/iteration.ts';
 import { shapeOf } from './shape-of.ts';
 import { DELAY_READS_CLOCK } from './shape.ts';

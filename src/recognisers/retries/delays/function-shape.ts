@@ -1,16 +1,13 @@
 /** The shape of a delay that a project function computes, such as `backoff(attempt)`. It combines the shapes of the returned values. */
-import type { ReturnEvent } from '../../../extract/file-facts.ts';
-import { factsOf } from '../../../link/callgraph/callers.ts';
-import { enclosuresOf, type Enclosure } from '../../../link/ir/enclosing.ts';
-import { guardOfArm, guardsOf, testOfRegion, type Guard } from '../../../link/ir/guards.ts';
-import { isUnresolvedValue } from '../../../models/written-options.ts';
-import { possibleValuesOf, type CallRef, type FunctionValue, type Ref } from '../../../link/values/abstract.ts';
-import { truthOf, truthAssumingDefaults } from '../../../link/values/operators.ts';
-import { returnsOf } from '../../../link/values/result.ts';
+import { factsOf } from '../../../link/callgraph/index.ts';
+import { enclosuresOf, guardOfArm, guardsOf, testOfRegion, type Enclosure, type Guard, type ReturnEvent } from '../../../link/ir/index.ts';
+import { possibleValuesOf, returnsOf, truthAssumingDefaults, truthOf } from '../../../link/values/index.ts';
+import type { CallRef, FunctionValue, Ref } from '../../../link/values/index.ts';
+import { isUnresolvedValue } from '../../../models/summaries/index.ts';
 import { dependsOnError } from '../conditions/error-dependence.ts';
 import { OPTION_SELECTS_DELAY, selectedByOption, stringComparison } from './choice-shape.ts';
 import { dependsOnIteration, type ShapeContext } from './context.ts';
-import { DELAY_FROM_ATTEMPT, worstShape, grows, serverShape, unknownShape, type Shape } from './shape.ts';
+import { DELAY_FROM_ATTEMPT, grows, serverShape, unknownShape, worstShape, type Shape } from './shape.ts';
 import { steppedShape, type DelayStep } from './stepped-shape.ts';
 
 /** The callee's file, with the arguments of the call. */

@@ -1,9 +1,8 @@
 /** Resolves `strategy.nextDelay()` on a parameter whose type is an ambient interface, through the classes that implement it. */
-import type { TypeFacts } from '../../../extract/file-facts.ts';
-import { allUnits } from '../../../link/callgraph/callers.ts';
-import { defineQuery } from '../../../link/query/query.ts';
-import type { FunctionValue, ParameterValue } from '../../../link/values/abstract.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { allUnits } from '../../../link/callgraph/index.ts';
+import type { TypeFacts } from '../../../link/ir/index.ts';
+import { defineQuery } from '../../../link/query/index.ts';
+import type { FunctionValue, ParameterValue, Program } from '../../../link/values/index.ts';
 
 /** The implementations in the analysed files. For `strategy.nextDelay`, `value.path` is `['nextDelay']`. */
 export function implementedMethods(program: Program, value: ParameterValue): readonly FunctionValue[] {

@@ -2,17 +2,13 @@
  * Double-checks a delay that appears to be fixed. `shapeOf` can lose track of the attempt number inside an object, as in
  * `Duration.millis(500 * attempt).sleep()`, and reporting that delay as fixed would be a false finding.
  */
-import type { Value } from '../../../extract/file-facts.ts';
 import { sourcesOf } from '../../../link/dataflow/index.ts';
-import { methodCalls } from '../../../link/ir/calls.ts';
-import { EXPRESSION } from '../../../link/ir/operands.ts';
-import { sameValue } from '../../../link/ir/same-value.ts';
-import type { Ref } from '../../../link/values/abstract.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { EXPRESSION, methodCalls, sameValue, type Value } from '../../../link/ir/index.ts';
+import type { Program, Ref } from '../../../link/values/index.ts';
 import { changeOf } from '../iterations/changes.ts';
 import type { Iteration } from '../iterations/iteration.ts';
-import { grows, mayShrink, fixedShape, type Shape } from './shape.ts';
 import { shapeOf } from './shape-of.ts';
+import { fixedShape, grows, mayShrink, type Shape } from './shape.ts';
 
 /** Turns a fixed `shape` into a growing or unknown one if part of the delay changes between attempts. Other shapes are unchanged. */
 export function withIndirectGrowth(program: Program, delay: Ref, iteration: Iteration, shape: Shape): Shape {

@@ -1,12 +1,10 @@
 /** The configured inputs of a delay: constants, settings and lists of delays. */
-import type { CallEvent } from '../../../extract/file-facts.ts';
 import { callsBehind } from '../../../link/dataflow/index.ts';
-import { SETTINGS_CONVERSION, SETTINGS_SOURCE } from '../../../link/heuristics/retry-delays.ts';
-import { possibleValuesOf, type Ref, type MaybeRef } from '../../../link/values/abstract.ts';
-import { parseDuration } from '../../../link/values/duration-text.ts';
-import { calleeText } from '../../../link/values/name.ts';
+import { SETTINGS_CONVERSION, SETTINGS_SOURCE } from '../../../link/heuristics/index.ts';
+import type { CallEvent } from '../../../link/ir/index.ts';
+import { calleeText, parseDuration, possibleValuesOf, type MaybeRef, type Ref } from '../../../link/values/index.ts';
 import { dependsOnIteration, type ShapeContext } from './context.ts';
-import { constantShape, worstShape, fixedShape, unknownShape, type Shape } from './shape.ts';
+import { constantShape, fixedShape, unknownShape, worstShape, type Shape } from './shape.ts';
 
 /** The shape of a value that cannot change between attempts, such as an imported `RETRY_DELAY`. */
 export function invariantShape({ program }: ShapeContext, ref: Ref): Shape {

@@ -1,16 +1,14 @@
 /** The shape of a delay that is read from an object or a list: `this.delay`, `policy.delay`, `delays[attempt]`. */
-import type { Value } from '../../../extract/file-facts.ts';
 import { flowsFrom } from '../../../link/dataflow/index.ts';
-import { ATTEMPT_FIELD } from '../../../link/heuristics/retry-delays.ts';
-import { rootOf } from '../../../link/ir/operands.ts';
-import { possibleValuesOf, type Abstract, type Ref } from '../../../link/values/abstract.ts';
-import { argumentInFrame, frameOf } from '../../../link/values/frames.ts';
+import { ATTEMPT_FIELD } from '../../../link/heuristics/index.ts';
+import { rootOf, type Value } from '../../../link/ir/index.ts';
+import { argumentInFrame, frameOf, possibleValuesOf, type Abstract, type Ref } from '../../../link/values/index.ts';
 import type { Expression } from '../conditions/expressions.ts';
 import { changeOf } from '../iterations/changes.ts';
 import { dependsOnIteration, type ShapeContext } from './context.ts';
 import { invariantShape, isFixedSetting, isLoadedBeforeRetry, listShape } from './inputs.ts';
 import { isServerDelayMember } from './retry-after.ts';
-import { DELAY_FROM_ATTEMPT, worstShape, grows, mayShrink, serverShape, fixedShape, unknownShape, type Shape } from './shape.ts';
+import { DELAY_FROM_ATTEMPT, fixedShape, grows, mayShrink, serverShape, unknownShape, worstShape, type Shape } from './shape.ts';
 import { nextArgumentRef, updatedShape } from './updated-shape.ts';
 
 const attemptNumberShape: Shape = { ...fixedShape, growth: 'linear' };

@@ -1,12 +1,8 @@
 /** Recognises a delay that the server sets. The client need not add backoff to it. */
-import type { ValueId } from '../../../extract/file-facts.ts';
 import { flowsFrom } from '../../../link/dataflow/index.ts';
-import { HEADERS_NAME, RETRY_AFTER_HEADER, RETRY_AFTER_NAME } from '../../../link/heuristics/retry-delays.ts';
-import { argumentIds } from '../../../link/ir/calls.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import type { CallRef, Ref } from '../../../link/values/abstract.ts';
-import { argumentInFrame } from '../../../link/values/frames.ts';
-import { textOf } from '../../../link/values/words.ts';
+import { HEADERS_NAME, RETRY_AFTER_HEADER, RETRY_AFTER_NAME } from '../../../link/heuristics/index.ts';
+import { argumentIds, type FileUnit, type ValueId } from '../../../link/ir/index.ts';
+import { argumentInFrame, textOf, type CallRef, type Ref } from '../../../link/values/index.ts';
 import type { Expression } from '../conditions/expressions.ts';
 import type { ShapeContext } from './context.ts';
 

@@ -1,14 +1,12 @@
 /** Computes the shape of a delay expression: `100 * 2 ** attempt` is exponential, `1000 + Math.random()` is fixed and random. */
-import type { Value } from '../../../extract/file-facts.ts';
-import { isNegation } from '../../../link/ir/negation.ts';
+import { isNegation, type Value } from '../../../link/ir/index.ts';
+import { limits } from '../../../link/query/index.ts';
+import type { Program, Ref } from '../../../link/values/index.ts';
 import { readsClock } from '../../../models/clock/index.ts';
-import { limits } from '../../../link/query/limits.ts';
-import type { Ref } from '../../../link/values/abstract.ts';
-import type { Program } from '../../../link/values/program.ts';
 import type { Expression } from '../conditions/expressions.ts';
 import { changeOf } from '../iterations/changes.ts';
-import { destructuredElement } from '../iterations/updates.ts';
 import type { Iteration } from '../iterations/iteration.ts';
+import { destructuredElement } from '../iterations/updates.ts';
 import { callShape } from './call-shape.ts';
 import { choiceShape } from './choice-shape.ts';
 import type { ShapeContext } from './context.ts';
@@ -17,16 +15,16 @@ import { memberShape } from './member-shape.ts';
 import { usesServerDelay } from './retry-after.ts';
 import {
   absentShape,
+  combineShapes,
   constantShape,
   DELAY_MAY_SHRINK,
   DELAY_READS_CLOCK,
+  fixedShape,
   grows,
   power,
   product,
   serverShape,
   shapeOfSum,
-  fixedShape,
-  combineShapes,
   unknownShape,
   type Shape,
 } from './shape.ts';

@@ -1,10 +1,6 @@
 /** The shape of a delay that the attempt number selects: `attempt < 3 ? 100 : 1000`, or a function with one `return` for each step. */
-import type { Enclosure } from '../../../link/ir/enclosing.ts';
-import { equalitiesOf, type Equality } from '../../../link/ir/equalities.ts';
-import type { Guard } from '../../../link/ir/guards.ts';
-import { isNegation } from '../../../link/ir/negation.ts';
-import { sameValue } from '../../../link/ir/same-value.ts';
-import type { Ref } from '../../../link/values/abstract.ts';
+import { equalitiesOf, isNegation, sameValue, type Enclosure, type Equality, type Guard } from '../../../link/ir/index.ts';
+import type { Ref } from '../../../link/values/index.ts';
 import { impliesEqual, isComparisonOperator, isEqualityOperator } from '../conditions/expressions.ts';
 import type { ShapeContext } from './context.ts';
 import { grows, isZero, mayShrink, worstShape, type Shape } from './shape.ts';

@@ -1,10 +1,9 @@
 /** The shape of a variable, field or parameter that each iteration updates: `delay *= 2`, `retry(delay + 100)`. */
-import type { ValueId } from '../../../extract/file-facts.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import type { Ref } from '../../../link/values/abstract.ts';
+import type { FileUnit, ValueId } from '../../../link/ir/index.ts';
+import type { Ref } from '../../../link/values/index.ts';
 import type { Expression } from '../conditions/expressions.ts';
-import type { Change } from '../iterations/updates.ts';
 import { parameterKey } from '../iterations/iteration.ts';
+import type { Change } from '../iterations/updates.ts';
 import type { ShapeContext } from './context.ts';
 import { fixedShape, type Shape } from './shape.ts';
 

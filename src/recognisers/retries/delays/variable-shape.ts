@@ -1,23 +1,16 @@
 /** The shape of a delay that is read from a parameter or a reassigned variable: `sleep(delay)`. */
-import type { BindingId, ValueId } from '../../../extract/file-facts.ts';
 import { flowsFrom } from '../../../link/dataflow/index.ts';
-import { RETRY_AFTER_NAME } from '../../../link/heuristics/retry-delays.ts';
-import { functionBody } from '../../../link/ir/enclosing.ts';
-import { endsInReturnOrThrow } from '../../../link/ir/exits.ts';
-import { guardsAtSpan, type Guard } from '../../../link/ir/guards.ts';
-import { isLiteral } from '../../../link/ir/literals.ts';
-import { variableReadBy } from '../../../link/ir/same-value.ts';
-import { contains } from '../../../link/ir/span.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import type { Ref } from '../../../link/values/abstract.ts';
-import { argumentInFrame, frameOf } from '../../../link/values/frames.ts';
+import { RETRY_AFTER_NAME } from '../../../link/heuristics/index.ts';
+import { contains, endsInReturnOrThrow, functionBody, guardsAtSpan, isLiteral, variableReadBy } from '../../../link/ir/index.ts';
+import type { BindingId, FileUnit, Guard, ValueId } from '../../../link/ir/index.ts';
+import { argumentInFrame, frameOf, type Ref } from '../../../link/values/index.ts';
 import { dependsOnError } from '../conditions/error-dependence.ts';
 import type { Expression } from '../conditions/expressions.ts';
 import { changeOf, parameterChange } from '../iterations/changes.ts';
 import { nextArgument } from '../iterations/iteration.ts';
 import { optionTruth, selectedByOption } from './choice-shape.ts';
 import { dependsOnIteration, type ShapeContext } from './context.ts';
-import { constantShape, worstShape, grows, sameGrowthAndJitter, serverShape, fixedShape, type Shape } from './shape.ts';
+import { constantShape, fixedShape, grows, sameGrowthAndJitter, serverShape, worstShape, type Shape } from './shape.ts';
 import { updatedShape } from './updated-shape.ts';
 
 /** A parameter has the shape of its argument, unless the retry itself changes it: `retry(delay * 2)`. */

@@ -1,13 +1,9 @@
 /** Which activities are called through a Temporal proxy? Its type argument has the functions, and its uses select among them. */
-import type { Span, ValueId } from '../../../extract/file-facts.ts';
-import { usesOfValue } from '../../../link/ir/uses.ts';
-import { unitsInScope } from '../../../link/callgraph/callers.ts';
-import { append } from '../../../link/ir/group-by.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import { defineLocalQuery, defineQuery } from '../../../link/query/query.ts';
-import { possibleValuesOf, type Abstract, type CallRef, type FunctionValue } from '../../../link/values/abstract.ts';
-import type { OperationCallee } from '../../../link/values/callee.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { unitsInScope } from '../../../link/callgraph/index.ts';
+import { append, usesOfValue, type FileUnit, type Span, type ValueId } from '../../../link/ir/index.ts';
+import { defineLocalQuery, defineQuery } from '../../../link/query/index.ts';
+import { possibleValuesOf } from '../../../link/values/index.ts';
+import type { Abstract, CallRef, FunctionValue, OperationCallee, Program } from '../../../link/values/index.ts';
 
 export interface ProxiedActivity {
   readonly fn: FunctionValue;

@@ -1,11 +1,7 @@
 /** Rows that record an attempt, such as its cost. Each attempt is meant to add one, so a shared key would lose rows. */
-import { ATTEMPT_RECORD_WORD } from '../../../link/heuristics/retry-idempotency.ts';
-import { tokenise } from '../../../link/heuristics/tokenise.ts';
-import { accessOf } from '../../../models/side-effects/statements/operation.ts';
-import { tableNameOf } from '../../../models/side-effects/statements/selectors.ts';
-import type { CallRef } from '../../../link/values/abstract.ts';
-import type { OperationCallee } from '../../../link/values/callee.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { ATTEMPT_RECORD_WORD, tokenise } from '../../../link/heuristics/index.ts';
+import type { CallRef, OperationCallee, Program } from '../../../link/values/index.ts';
+import { accessOf, tableNameOf } from '../../../models/side-effects/index.ts';
 import { isFailureOnlyLogged } from './failure-visibility.ts';
 
 /** `await db.usage.create({ data }).catch(log)`: the table is named like such a record, and a failed insert starts no retry. */

@@ -1,8 +1,6 @@
 /** Which values does a call or decorator receive? */
-import type { CallEvent } from '../../../extract/file-facts.ts';
-import { possibleValuesOf, type Abstract, type CallRef, type FunctionValue } from '../../../link/values/abstract.ts';
-import { argument } from '../../../link/values/arguments.ts';
-import type { Program } from '../../../link/values/program.ts';
+import type { CallEvent } from '../../../link/ir/index.ts';
+import { argument, possibleValuesOf, type Abstract, type CallRef, type FunctionValue, type Program } from '../../../link/values/index.ts';
 
 /** Every value that the argument may have: `run(fast ? a : b)` gives two. */
 export function possibleArguments(program: Program, ref: CallRef, position: number): readonly Abstract[] {

@@ -1,16 +1,21 @@
 /** Applies the claims and lookups of an attempt to a write that has no working idempotency key. */
 import type { RepeatedEffect } from '../../../link/program-facts.ts';
-import { defineFunctionQuery } from '../../../link/query/query.ts';
-import { bestDuplicateCheck, duplicateCheckOf, isOnCompletionRecord } from '../../../models/side-effects/duplicate-check.ts';
-import { isClaimedApart } from '../../../models/side-effects/claim-commit.ts';
-import { pathOf } from '../../../models/side-effects/idempotency/effect-order.ts';
-import { hasFreshTarget } from '../../../models/side-effects/idempotency/fresh-target.ts';
-import { insertedColumns } from '../../../models/side-effects/idempotency/row-key.ts';
-import { runsInAttempt, type Attempt } from '../../../models/side-effects/requests/fresh-values.ts';
-import { sideEffectsOfFunction, withPipelined, type ReachedEffect, type ReachedEffects } from '../../../models/side-effects/reached.ts';
-import { expectsDuplicates } from '../../../models/side-effects/statements/unique.ts';
-import type { CallRef, FunctionValue } from '../../../link/values/abstract.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { defineFunctionQuery } from '../../../link/query/index.ts';
+import type { CallRef, FunctionValue, Program } from '../../../link/values/index.ts';
+import {
+  bestDuplicateCheck,
+  duplicateCheckOf,
+  expectsDuplicates,
+  hasFreshTarget,
+  insertedColumns,
+  isClaimedApart,
+  isOnCompletionRecord,
+  pathOf,
+  runsInAttempt,
+  sideEffectsOfFunction,
+  withPipelined,
+} from '../../../models/side-effects/index.ts';
+import type { Attempt, ReachedEffect, ReachedEffects } from '../../../models/side-effects/index.ts';
 
 /** `path` leads from the retried code to the write. `looksGuarded`: a condition on that path is named or shaped like a duplicate check. */
 export function effectAfterChecks(

@@ -1,17 +1,13 @@
 /** Which requests go through a client that retries all of them, by an option, a plugin or an interceptor? */
 import type { LibraryFacts } from '../../../catalog/schema.ts';
-import { callersOf } from '../../../link/callgraph/callers.ts';
-import { callsTo, operationsIn } from '../../../link/callgraph/search.ts';
-import { callsWithin } from '../../../link/ir/calls.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
+import { callersOf, callsTo, operationsIn } from '../../../link/callgraph/index.ts';
+import { callsWithin, type FileUnit } from '../../../link/ir/index.ts';
 import type { RetryConstruct } from '../../../link/program-facts.ts';
-import type { CallRef } from '../../../link/values/abstract.ts';
-import { callees, type Callee } from '../../../link/values/callee.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { callees, type Callee, type CallRef, type Program } from '../../../link/values/index.ts';
 import { usesOfClient } from '../../deadlines/index.ts';
 import { possibleArguments, receivesInstance } from './call-inputs.ts';
 import { effectsOfCalls, isHarmful, mergeEffects, UNKNOWN_EFFECTS, type Effects } from './effects.ts';
-import { findHarmfulCaller, enclosingWrapper, isCallerDependent } from './request-wrappers.ts';
+import { enclosingWrapper, findHarmfulCaller, isCallerDependent } from './request-wrappers.ts';
 import { disablesRetries } from './single-attempt.ts';
 
 /** The number of request wrappers for each client whose callers are examined. */

@@ -2,37 +2,31 @@
  * Does repeating a non-idempotent write clearly create a duplicate, such as a second message, payment or record?
  * Receivers often deduplicate other writes in ways that the calling code does not show, so those get an unknown verdict.
  */
-import { ADMIN_PREFIX, BULK_METHOD, BULK_PATH, GENERIC_REQUEST_METHOD, SEND_METHOD } from '../../../link/heuristics/retry-writes.ts';
-import { tokenise } from '../../../link/heuristics/tokenise.ts';
-import { functionBody } from '../../../link/ir/enclosing.ts';
-import { guardsOf } from '../../../link/ir/guards.ts';
-import { moneyInUrl } from '../../../models/money/index.ts';
+import { ADMIN_PREFIX, BULK_METHOD, BULK_PATH, GENERIC_REQUEST_METHOD, SEND_METHOD, tokenise } from '../../../link/heuristics/index.ts';
+import { functionBody, guardsOf } from '../../../link/ir/index.ts';
 import type { RepeatedEffect } from '../../../link/program-facts.ts';
-import { limits } from '../../../link/query/limits.ts';
-import { addsAmount, addsFixedStep } from '../../../models/side-effects/requests/additive-writes.ts';
+import { limits } from '../../../link/query/index.ts';
+import { calleeText, callPathOf, isDeclaredWrite, isPatch, type CallRef, type Program } from '../../../link/values/index.ts';
+import { moneyInUrl } from '../../../models/money/index.ts';
 import {
+  addressText,
+  addsAmount,
+  addsFixedStep,
+  commandOf,
+  firstNameShowingPurpose,
+  identifiersInUrl,
+  involvesMoney,
   isCollection,
-  namesRepeatableWrite,
+  lastUrlSegment,
   namesCreation,
   namesDelivery,
   namesMessage,
   namesPaymentOrOrder,
-} from '../../../models/side-effects/requests/effect-names.ts';
-import {
-  commandOf,
-  lastUrlSegment,
+  namesRepeatableWrite,
   proceduresAt,
-  firstNameShowingPurpose,
-  identifiersInUrl,
-} from '../../../models/side-effects/requests/non-idempotent.ts';
-import { sendsPaymentOrMessage } from '../../../models/side-effects/requests/payload-effect.ts';
-import { addressText } from '../../../models/side-effects/requests/safe-posts.ts';
-import { involvesMoney, sideEffectOf } from '../../../models/side-effects/side-effect.ts';
-import type { CallRef } from '../../../link/values/abstract.ts';
-import { isDeclaredWrite, isPatch } from '../../../link/values/effect.ts';
-import { callPathOf } from '../../../link/values/frames.ts';
-import { calleeText } from '../../../link/values/name.ts';
-import type { Program } from '../../../link/values/program.ts';
+  sendsPaymentOrMessage,
+  sideEffectOf,
+} from '../../../models/side-effects/index.ts';
 import type { RepeatedCall } from './repeated-call.ts';
 
 const MESSAGE_CATEGORIES = new Set(['mail', 'broker', 'queue']);

@@ -1,29 +1,25 @@
 /** Walks the call graph depth-first from retried code, and collects the remote calls that a second attempt would repeat. */
-import type { CallEvent, FunctionId } from '../../../extract/file-facts.ts';
-import { factsOf } from '../../../link/callgraph/callers.ts';
-import { LOG_RECORD_WRITER } from '../../../link/heuristics/retry-safe-operations.ts';
-import { hasCallback, isUsedAsPromise } from '../../../link/ir/calls.ts';
-import { enclosing, isInCatch } from '../../../link/ir/enclosing.ts';
-import { nearestFunctionName } from '../../../link/ir/functions.ts';
-import { locate } from '../../../link/ir/unit.ts';
-import { arrayCallbackOf, functionsRunBy, runsCallbacks, unreadWorkOf } from '../../../models/calls/index.ts';
+import { factsOf } from '../../../link/callgraph/index.ts';
+import { LOG_RECORD_WRITER } from '../../../link/heuristics/index.ts';
+import { enclosing, hasCallback, isInCatch, isUsedAsPromise, locate, nearestFunctionName } from '../../../link/ir/index.ts';
+import type { CallEvent, FunctionId } from '../../../link/ir/index.ts';
 import type { RepeatedEffect, RepeatedWrite } from '../../../link/program-facts.ts';
-import { limits } from '../../../link/query/limits.ts';
-import { pipelinedCommand } from '../../../models/pipelined-commands.ts';
-import { presumeRemoteWrite } from '../../../models/unresolved-clients.ts';
-import { presumedCallees } from '../../../models/presumed.ts';
-import { describeWrite, mostHarmful, repeatedWriteOf } from '../../../models/side-effects/harm.ts';
-import { takesNoKey } from '../../../models/side-effects/idempotency/idempotency.ts';
-import type { Attempt } from '../../../models/side-effects/requests/fresh-values.ts';
-import { addressText, isHarmlessByName } from '../../../models/side-effects/requests/safe-posts.ts';
-import { sideEffectOf } from '../../../models/side-effects/side-effect.ts';
-import { isRowStore } from '../../../models/side-effects/statements/store.ts';
-import { possibleValuesOf, type CallRef, type FunctionValue } from '../../../link/values/abstract.ts';
-import type { Callee, OperationCallee } from '../../../link/values/callee.ts';
-import { libraryRef } from '../../../link/values/effect.ts';
-import { calleeText } from '../../../link/values/name.ts';
-import type { Program } from '../../../link/values/program.ts';
-import { isInUnselectedCase } from '../../../link/values/branch-reachability.ts';
+import { limits } from '../../../link/query/index.ts';
+import { calleeText, isInUnselectedCase, libraryRef, namedCall, possibleValuesOf } from '../../../link/values/index.ts';
+import type { Callee, CallRef, FunctionValue, OperationCallee, Program } from '../../../link/values/index.ts';
+import { arrayCallbackOf, functionsRunBy, runsCallbacks, unreadWorkOf } from '../../../models/calls/index.ts';
+import {
+  addressText,
+  describeWrite,
+  isHarmlessByName,
+  isRowStore,
+  mostHarmful,
+  repeatedWriteOf,
+  sideEffectOf,
+  takesNoKey,
+  type Attempt,
+} from '../../../models/side-effects/index.ts';
+import { pipelinedCommand, presumedCallees, presumeRemoteWrite } from '../../../models/summaries/index.ts';
 import { effectAfterChecks, followsBrokenClaim, sharesOnlyHandler } from './checked-writes.ts';
 import type { Effects } from './effects.ts';
 import { isCreatedIfMissing, isGuardedByStoredState } from './existence-checks.ts';
@@ -37,7 +33,6 @@ import {
 } from './failure-visibility.ts';
 import { isForOtherJob } from './job-handlers.ts';
 import { classifyRepeatedCall, harmRank, isAdditive, type RepeatedCall } from './repeated-call.ts';
-import { namedCall } from '../../../link/values/named-call.ts';
 
 const LISTENER_METHODS = new Set(['on', 'once', 'addListener', 'addEventListener', 'off']);
 

@@ -1,22 +1,15 @@
 /** Which remote calls does each attempt of a retry repeat? There is one entry point for each kind of retried code. */
-import { catalog } from '../../../catalog/index.ts';
-import type { LibraryFacts } from '../../../catalog/schema.ts';
-import type { CallEvent, Span } from '../../../extract/file-facts.ts';
-import { factsOf } from '../../../link/callgraph/callers.ts';
-import { isInCatch } from '../../../link/ir/enclosing.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import { unreadWorkOf } from '../../../models/calls/index.ts';
-import { hasWait } from '../../../models/sleep/index.ts';
+import { catalog, type LibraryFacts } from '../../../catalog/index.ts';
+import { factsOf } from '../../../link/callgraph/index.ts';
+import { isInCatch, type CallEvent, type FileUnit, type Span } from '../../../link/ir/index.ts';
 import type { RepeatedEffect, RetryConstruct } from '../../../link/program-facts.ts';
-import { limits } from '../../../link/query/limits.ts';
-import { defineFunctionQuery } from '../../../link/query/query.ts';
-import type { Attempt } from '../../../models/side-effects/requests/fresh-values.ts';
-import type { CallRef, FunctionValue } from '../../../link/values/abstract.ts';
-import { callees } from '../../../link/values/callee.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { defineFunctionQuery, limits } from '../../../link/query/index.ts';
+import { callees, namedCall, type CallRef, type FunctionValue, type Program } from '../../../link/values/index.ts';
+import { unreadWorkOf } from '../../../models/calls/index.ts';
+import type { Attempt } from '../../../models/side-effects/index.ts';
+import { hasWait } from '../../../models/sleep/index.ts';
 import { EffectSearch, functionKey, START } from './effect-search.ts';
 import { HARM_RANK, harmRank, soleRetriedCall } from './repeated-call.ts';
-import { namedCall } from '../../../link/values/named-call.ts';
 
 /** `runs` lists the repeated calls, and `runsKnown` is false if that list may be incomplete. */
 export type Effects = Pick<RetryConstruct, 'runs' | 'runsKnown' | 'unresolved' | 'picked'>;

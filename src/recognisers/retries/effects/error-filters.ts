@@ -3,9 +3,7 @@
  * as status 429 or "signature expired" does. After a timeout or a 500 the write may have happened, so a retry can duplicate it.
  * A condition that admits only idempotent requests, such as `method === 'GET'` or `method !== 'POST'`, counts too.
  */
-import type { CallEvent, ValueId } from '../../../extract/file-facts.ts';
-import { argumentId } from '../../../link/ir/calls.ts';
-import { factsOf } from '../../../link/callgraph/callers.ts';
+import { factsOf } from '../../../link/callgraph/index.ts';
 import { flowsFrom } from '../../../link/dataflow/index.ts';
 import {
   AMBIGUOUS_FAILURE,
@@ -14,19 +12,13 @@ import {
   NON_ERROR_LITERAL,
   REFUSAL_NAME,
   TRANSIENT_PREDICATE,
-} from '../../../link/heuristics/retry-error-filters.ts';
-import type { Atom } from '../../../link/ir/atoms.ts';
-import { stepsIn } from '../../../link/ir/guards.ts';
-import { isNegation } from '../../../link/ir/negation.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import { limits } from '../../../link/query/limits.ts';
-import { possibleValuesOf, type FunctionValue, type Ref } from '../../../link/values/abstract.ts';
-import type { Program } from '../../../link/values/program.ts';
-import { returnsOf } from '../../../link/values/result.ts';
-import { textOf } from '../../../link/values/words.ts';
+} from '../../../link/heuristics/index.ts';
+import { argumentId, isNegation, stepsIn, type Atom, type CallEvent, type FileUnit, type ValueId } from '../../../link/ir/index.ts';
+import { limits } from '../../../link/query/index.ts';
+import { possibleValuesOf, returnsOf, textOf, type FunctionValue, type Program, type Ref } from '../../../link/values/index.ts';
 import { dependsOnError } from '../conditions/error-dependence.ts';
-import { testsOf, type Path } from '../conditions/path.ts';
 import { keywordsIn } from '../conditions/keywords.ts';
+import { testsOf, type Path } from '../conditions/path.ts';
 
 /** The file of a condition, and the call context in which to evaluate it. */
 type Scope = Pick<Ref, 'unit' | 'frame'>;

@@ -1,29 +1,13 @@
 /** Guards that appear to look for a record of the first attempt. `checked-writes.ts` decides whether they work. */
-import type { CallEvent, ValueId } from '../../../extract/file-facts.ts';
 import { search, sourcesOf } from '../../../link/dataflow/index.ts';
-import {
-  CLAIM_COMMAND,
-  CLAIM_RELEASE,
-  CREATE_VERB,
-  DONE_MARKER,
-  DONE_SUFFIX,
-  NOT_DONE_STATE,
-} from '../../../link/heuristics/retry-idempotency.ts';
-import type { Atom } from '../../../link/ir/atoms.ts';
-import { argumentId, callsWithin } from '../../../link/ir/calls.ts';
-import { conditionsKnownAt } from '../../../link/ir/guards.ts';
-import { ALIAS, OBJECT, OPERATOR } from '../../../link/ir/operands.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
+import { CLAIM_COMMAND, CLAIM_RELEASE, CREATE_VERB, DONE_MARKER, DONE_SUFFIX, NOT_DONE_STATE } from '../../../link/heuristics/index.ts';
+import { ALIAS, argumentId, callsWithin, conditionsKnownAt, OBJECT, OPERATOR } from '../../../link/ir/index.ts';
+import type { Atom, CallEvent, FileUnit, ValueId } from '../../../link/ir/index.ts';
+import { defineQuery } from '../../../link/query/index.ts';
+import { INSERT_STATEMENT } from '../../../link/sql/index.ts';
+import { awaitedCall, callees, namesInExpression, textOf, type CallRef, type Program } from '../../../link/values/index.ts';
 import { reachOfCall } from '../../../models/calls/index.ts';
-import { defineQuery } from '../../../link/query/query.ts';
-import { INSERT_STATEMENT } from '../../../link/sql/repeated-writes.ts';
-import { addsFixedStep } from '../../../models/side-effects/requests/additive-writes.ts';
-import { sideEffectOf } from '../../../models/side-effects/side-effect.ts';
-import { skipsDuplicates } from '../../../models/side-effects/statements/unique.ts';
-import type { CallRef } from '../../../link/values/abstract.ts';
-import { callees } from '../../../link/values/callee.ts';
-import type { Program } from '../../../link/values/program.ts';
-import { awaitedCall, textOf, namesInExpression } from '../../../link/values/words.ts';
+import { addsFixedStep, sideEffectOf, skipsDuplicates } from '../../../models/side-effects/index.ts';
 import { isLockAttempt } from '../attempts/lock.ts';
 import { sourceCallsOf } from '../attempts/retried-calls.ts';
 import { isNotEqualTest } from '../conditions/keywords.ts';

@@ -2,18 +2,21 @@
  * Can the failure of a call trigger a retry? It cannot if the call is unawaited, or if its error is swallowed.
  * Such a call is repeated only when a later call fails.
  */
-import type { CallEvent, Node, ValueId } from '../../../extract/file-facts.ts';
-import { endsAfter, isAfter } from '../../../link/ir/span.ts';
-import { ERROR_REPORTING_CALL, FAILURE_SIGNAL, NON_RETRYABLE_ERROR } from '../../../link/heuristics/retry-error-filters.ts';
-import { hasCallback } from '../../../link/ir/calls.ts';
-import { enclosing, enclosingTries, functionBody, isInCatch } from '../../../link/ir/enclosing.ts';
-import { stepsIn } from '../../../link/ir/guards.ts';
-import { nodesIn } from '../../../link/ir/nodes.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
+import { ERROR_REPORTING_CALL, FAILURE_SIGNAL, NON_RETRYABLE_ERROR } from '../../../link/heuristics/index.ts';
+import {
+  enclosing,
+  enclosingTries,
+  endsAfter,
+  functionBody,
+  hasCallback,
+  isAfter,
+  isInCatch,
+  nodesIn,
+  stepsIn,
+} from '../../../link/ir/index.ts';
+import type { CallEvent, FileUnit, Node, ValueId } from '../../../link/ir/index.ts';
+import { callees, type CallRef, type Program } from '../../../link/values/index.ts';
 import { firstMethodCallOnResult, reachOfCall } from '../../../models/calls/index.ts';
-import type { CallRef } from '../../../link/values/abstract.ts';
-import { callees } from '../../../link/values/callee.ts';
-import type { Program } from '../../../link/values/program.ts';
 import { ANY_ERROR, followFailureLocally, isLog, type FailureFlow, type FailureStep, type Rethrow } from '../../errors/index.ts';
 import { hasThrowStatement, isRejectCall } from '../attempts/failure-propagation.ts';
 import { guardsImplySafeFailure } from './error-filters.ts';

@@ -1,27 +1,13 @@
 /** Which functions process the jobs of a queue? They are matched by the queue object or by the queue's name. */
 import type { LibraryFacts } from '../../../catalog/schema.ts';
-import type { CallEvent, ValueId } from '../../../extract/file-facts.ts';
-import { callersOf, factsOf, functionOf, unitsInScope } from '../../../link/callgraph/callers.ts';
-import { operationsPerClient } from '../../../link/callgraph/search.ts';
-import { enclosing } from '../../../link/ir/enclosing.ts';
-import { equalitiesOf } from '../../../link/ir/equalities.ts';
-import { contains } from '../../../link/ir/span.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import { defineQuery, programOrFile } from '../../../link/query/query.ts';
-import {
-  indirectRegistrationsIn,
-  processMethodsOf,
-  registrantsOf,
-  subclassOf,
-  withReceiver,
-  type IndirectRegistration,
-} from '../../../models/entries/indirect-registrations.ts';
-import { lookUpOption, type OptionLookupResult } from '../../../models/written-options.ts';
-import type { CallRef, FunctionValue } from '../../../link/values/abstract.ts';
-import { argument } from '../../../link/values/arguments.ts';
-import { calleeOf, libraryCalleeOf, type Callee, type OperationCallee } from '../../../link/values/callee.ts';
-import { creationOptions, optionAt } from '../../../link/values/option-path.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { callersOf, factsOf, functionOf, operationsPerClient, unitsInScope } from '../../../link/callgraph/index.ts';
+import { contains, enclosing, equalitiesOf, type CallEvent, type FileUnit, type ValueId } from '../../../link/ir/index.ts';
+import { defineQuery, programOrFile } from '../../../link/query/index.ts';
+import { argument, calleeOf, creationOptions, libraryCalleeOf, optionAt } from '../../../link/values/index.ts';
+import type { Callee, CallRef, FunctionValue, OperationCallee, Program } from '../../../link/values/index.ts';
+import { indirectRegistrationsIn, processMethodsOf, registrantsOf, subclassOf, withReceiver } from '../../../models/entries/index.ts';
+import type { IndirectRegistration } from '../../../models/entries/index.ts';
+import { lookUpOption, type OptionLookupResult } from '../../../models/summaries/index.ts';
 import type { OptionSite } from '../options/site.ts';
 import { isActivityProxy, proxiedActivities } from './activity-proxies.ts';
 import { decoratedMethods, functionsPassedAt, stringConstant } from './call-inputs.ts';

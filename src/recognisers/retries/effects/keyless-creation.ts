@@ -1,17 +1,11 @@
 /** An unresolved body may hold an idempotency key. This file recognises the requests for which that is too unlikely to excuse a retry. */
-import { allUnits } from '../../../link/callgraph/callers.ts';
-import { ID_GENERATOR_NAME, KEY_MENTION } from '../../../link/heuristics/retry-idempotency.ts';
-import { ORDER_NOUN } from '../../../link/heuristics/retry-writes.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
+import { allUnits } from '../../../link/callgraph/index.ts';
+import { ID_GENERATOR_NAME, KEY_MENTION, ORDER_NOUN } from '../../../link/heuristics/index.ts';
+import type { FileUnit } from '../../../link/ir/index.ts';
+import { defineLocalQuery } from '../../../link/query/index.ts';
+import type { CallRef, OperationCallee, Program } from '../../../link/values/index.ts';
 import { moneyInUrl } from '../../../models/money/index.ts';
-import { defineLocalQuery } from '../../../link/query/query.ts';
-import { hasOnlyOpaqueBody } from '../../../models/side-effects/idempotency/idempotency.ts';
-import type { Attempt } from '../../../models/side-effects/requests/fresh-values.ts';
-import { lastUrlSegment } from '../../../models/side-effects/requests/non-idempotent.ts';
-import { addressText } from '../../../models/side-effects/requests/safe-posts.ts';
-import type { CallRef } from '../../../link/values/abstract.ts';
-import type { OperationCallee } from '../../../link/values/callee.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { addressText, hasOnlyOpaqueBody, lastUrlSegment, type Attempt } from '../../../models/side-effects/index.ts';
 import { filesShapingRequest } from './request-files.ts';
 
 /** `fetch('/orders', { method: 'POST', body })` where no file that shapes it makes a key. That cannot be told from a single file. */

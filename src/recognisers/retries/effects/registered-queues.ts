@@ -5,23 +5,13 @@
  *   constructor(@InjectQueue('mails') private readonly mails: Queue) {}
  */
 import type { RetryFacts } from '../../../catalog/schema.ts';
-import { usesOfValue } from '../../../link/ir/uses.ts';
-import type { ValueId } from '../../../extract/file-facts.ts';
-import { ancestors, directoryOf } from '../../../link/bind/paths.ts';
-import { allUnits } from '../../../link/callgraph/callers.ts';
-import { callsTo } from '../../../link/callgraph/search.ts';
-import { contains } from '../../../link/ir/span.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import { defineQuery } from '../../../link/query/query.ts';
-import { unknown, type Abstract, type CallRef, type InstanceValue } from '../../../link/values/abstract.ts';
-import { argument, argumentsFrom } from '../../../link/values/arguments.ts';
-import { callees, type Callee, type OperationCallee } from '../../../link/values/callee.ts';
-import { implementations } from '../../../link/values/implementations.ts';
-import { instanceOf } from '../../../link/values/instances.ts';
-import { optionAt } from '../../../link/values/option-path.ts';
-import { lineage } from '../../../link/values/inheritance.ts';
-import type { Program } from '../../../link/values/program.ts';
-import { isWholeNestApplication } from '../../../models/nest-application.ts';
+import { ancestors, directoryOf } from '../../../link/bind/index.ts';
+import { allUnits, callsTo } from '../../../link/callgraph/index.ts';
+import { contains, usesOfValue, type FileUnit, type ValueId } from '../../../link/ir/index.ts';
+import { defineQuery } from '../../../link/query/index.ts';
+import { argument, argumentsFrom, callees, implementations, instanceOf, lineage, optionAt, unknown } from '../../../link/values/index.ts';
+import type { Abstract, Callee, CallRef, InstanceValue, OperationCallee, Program } from '../../../link/values/index.ts';
+import { isWholeNestApplication } from '../../../models/summaries/index.ts';
 import { stringConstant } from './call-inputs.ts';
 
 interface Registration {

@@ -1,21 +1,22 @@
 /** The harm of repeating one remote call, as a retry reports it. */
-import type { CallEvent } from '../../../extract/file-facts.ts';
-import { CREATING_METHOD } from '../../../link/heuristics/retry-writes.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import { reachOfCall } from '../../../models/calls/index.ts';
+import { CREATING_METHOD } from '../../../link/heuristics/index.ts';
+import type { CallEvent, FileUnit } from '../../../link/ir/index.ts';
 import type { RepeatedEffect } from '../../../link/program-facts.ts';
-import { addsAmount } from '../../../models/side-effects/requests/additive-writes.ts';
-import type { Attempt } from '../../../models/side-effects/requests/fresh-values.ts';
-import { isCounter, isHarmlessDuplicate, isPopCommand } from '../../../models/side-effects/requests/harmless-duplicates.ts';
-import { hasGuessedKey } from '../../../models/side-effects/idempotency/guessed-key.ts';
-import { keyFields } from '../../../models/side-effects/idempotency/idempotency.ts';
-import { harmOfRepeating } from '../../../models/side-effects/repeat-harm.ts';
-import { involvesMoney, sideEffectOf } from '../../../models/side-effects/side-effect.ts';
-import { valueMovedBy } from '../../../models/side-effects/value-movement.ts';
-import type { CallRef, Ref } from '../../../link/values/abstract.ts';
-import type { OperationCallee } from '../../../link/values/callee.ts';
-import { fieldsOf } from '../../../link/values/fields.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { fieldsOf, type CallRef, type OperationCallee, type Program, type Ref } from '../../../link/values/index.ts';
+import { reachOfCall } from '../../../models/calls/index.ts';
+import {
+  addsAmount,
+  harmOfRepeating,
+  hasGuessedKey,
+  involvesMoney,
+  isCounter,
+  isHarmlessDuplicate,
+  isPopCommand,
+  keyFields,
+  sideEffectOf,
+  valueMovedBy,
+  type Attempt,
+} from '../../../models/side-effects/index.ts';
 import { isAttemptRecord } from './attempt-records.ts';
 import { doubtAboutDuplicate } from './duplicate-harm.ts';
 import { isSkippedIfListed } from './existence-checks.ts';

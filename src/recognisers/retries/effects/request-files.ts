@@ -1,18 +1,10 @@
 /** The files that could add an idempotency key to a request. */
-import type { Value } from '../../../extract/file-facts.ts';
-import { argumentId } from '../../../link/ir/calls.ts';
-import { callersOf } from '../../../link/callgraph/callers.ts';
-import { importedBy } from '../../../link/callgraph/used-files.ts';
+import { callersOf, importedBy } from '../../../link/callgraph/index.ts';
 import { search } from '../../../link/dataflow/index.ts';
-import { ALIAS, CONTENTS, operands, OPERATOR } from '../../../link/ir/operands.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import { memberRef } from '../../../models/side-effects/requests/payload.ts';
-import { type CallRef, type Ref, type MaybeRef, isPresent } from '../../../link/values/abstract.ts';
-import { callees, type OperationCallee } from '../../../link/values/callee.ts';
-import { callPathOf, frameOf } from '../../../link/values/frames.ts';
-import type { Program } from '../../../link/values/program.ts';
-import { refKeys } from '../../../link/values/ref-keys.ts';
-import { returnsOf } from '../../../link/values/result.ts';
+import { ALIAS, argumentId, CONTENTS, operands, OPERATOR, type FileUnit, type Value } from '../../../link/ir/index.ts';
+import { callees, callPathOf, frameOf, isPresent, refKeys, returnsOf } from '../../../link/values/index.ts';
+import type { CallRef, MaybeRef, OperationCallee, Program, Ref } from '../../../link/values/index.ts';
+import { memberRef } from '../../../models/side-effects/index.ts';
 import { settersOn } from '../../deadlines/index.ts';
 
 /** Those of its call path, body, client and interceptors. Undefined if the body may come from a queue, a store or a request. */

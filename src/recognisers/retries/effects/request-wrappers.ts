@@ -4,23 +4,13 @@
  *   function request(method, url, body) { return pRetry(() => fetch(url, { method, body })); }
  *   request('POST', '/orders', order);
  */
-import type { FunctionId } from '../../../extract/file-facts.ts';
-import { callersOf, factsOf } from '../../../link/callgraph/callers.ts';
-import { callsTo } from '../../../link/callgraph/search.ts';
-import { RETRY_VOCABULARY } from '../../../link/heuristics/retry-failures.ts';
-import { nearestFunctionName } from '../../../link/ir/functions.ts';
-import { append } from '../../../link/ir/group-by.ts';
-import { locate, type FileUnit } from '../../../link/ir/unit.ts';
+import { callersOf, callsTo, factsOf } from '../../../link/callgraph/index.ts';
+import { RETRY_VOCABULARY } from '../../../link/heuristics/index.ts';
+import { append, locate, nearestFunctionName, type FileUnit, type FunctionId } from '../../../link/ir/index.ts';
 import type { Location, RepeatedEffect, RetryConstruct } from '../../../link/program-facts.ts';
-import { limits } from '../../../link/query/limits.ts';
-import { defineQuery } from '../../../link/query/query.ts';
-import { exceeds, sitesAt, upToLimit } from '../../../link/query/truncation.ts';
-import { passesIdempotencyField } from '../../../models/side-effects/idempotency/idempotency.ts';
-import { isGenericSenderName } from '../../../models/side-effects/requests/non-idempotent.ts';
-import type { CallRef, FunctionValue } from '../../../link/values/abstract.ts';
-import { callees } from '../../../link/values/callee.ts';
-import { calleeText } from '../../../link/values/name.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { defineQuery, exceeds, limits, sitesAt, upToLimit } from '../../../link/query/index.ts';
+import { callees, calleeText, type CallRef, type FunctionValue, type Program } from '../../../link/values/index.ts';
+import { isGenericSenderName, passesIdempotencyField } from '../../../models/side-effects/index.ts';
 import { effectsOfCalls, isHarmful, libraryIdsOf } from './effects.ts';
 import { callerDisablesRetries, callerGetsOneAttempt, defaultsToOneAttempt, sendsWritesOnce } from './single-attempt.ts';
 

@@ -1,14 +1,8 @@
 /** Does a retrying request wrapper send a request only once: because of its method, an argument or a default? */
-import type { Value, ValueId } from '../../../extract/file-facts.ts';
-import { literalAt } from '../../../link/ir/literals.ts';
-import { factsOf } from '../../../link/callgraph/callers.ts';
-import { ATTEMPTS_OPTION, COUNTS_RETRIES, NEGATED_OPTION } from '../../../link/heuristics/retry-idempotency.ts';
-import { functionBody } from '../../../link/ir/enclosing.ts';
-import { stepsIn } from '../../../link/ir/guards.ts';
-import { contains } from '../../../link/ir/span.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import { possibleValuesOf, type Abstract, type CallRef, type FunctionValue } from '../../../link/values/abstract.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { factsOf } from '../../../link/callgraph/index.ts';
+import { ATTEMPTS_OPTION, COUNTS_RETRIES, NEGATED_OPTION } from '../../../link/heuristics/index.ts';
+import { contains, functionBody, literalAt, stepsIn, type FileUnit, type Value, type ValueId } from '../../../link/ir/index.ts';
+import { possibleValuesOf, type Abstract, type CallRef, type FunctionValue, type Program } from '../../../link/values/index.ts';
 import { guardsImplySafeFailure } from './error-filters.ts';
 
 /** Matches `method === 'GET' ? 3 : 1` in the wrapper, or a guard such as `method === 'GET'` on the retry at `retryOffset`. */

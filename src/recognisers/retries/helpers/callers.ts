@@ -2,16 +2,13 @@
  * Builds a site for each call of a project's retry helper: `withRetry(() => charge(order), { attempts: 5 })`.
  * The call decides which side effects repeat, and may set a part of the policy.
  */
-import { factsOf } from '../../../link/callgraph/callers.ts';
-import { callsTo } from '../../../link/callgraph/search.ts';
-import { TRANSACTION_HELPER } from '../../../link/heuristics/retry-polling.ts';
-import { locate, type FileUnit } from '../../../link/ir/unit.ts';
-import { reachOfFunction } from '../../../models/calls/index.ts';
+import { callsTo, factsOf } from '../../../link/callgraph/index.ts';
+import { TRANSACTION_HELPER } from '../../../link/heuristics/index.ts';
+import { locate, type FileUnit } from '../../../link/ir/index.ts';
 import type { RetryConstruct, Unknown } from '../../../link/program-facts.ts';
-import { sitesAt } from '../../../link/query/truncation.ts';
-import type { CallRef, FunctionValue } from '../../../link/values/abstract.ts';
-import { calleeText } from '../../../link/values/name.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { sitesAt } from '../../../link/query/index.ts';
+import { calleeText, type CallRef, type FunctionValue, type Program } from '../../../link/values/index.ts';
+import { reachOfFunction } from '../../../models/calls/index.ts';
 import { isLockAttempt } from '../attempts/lock.ts';
 import { throwsOnBooleanQuery } from '../attempts/polling.ts';
 import { hasPollIntervalOption } from '../conditions/names.ts';

@@ -1,12 +1,9 @@
 /** Works out which errors a call of a retry helper retries, from the identifiers and strings in its error predicates. */
-import type { FunctionFacts, ValueId } from '../../../extract/file-facts.ts';
-import { factsOf } from '../../../link/callgraph/callers.ts';
-import { PREDICATE_ERROR_PARAMETER, STATUS_OR_ERRNO } from '../../../link/heuristics/retry-error-filters.ts';
-import { callsWithin } from '../../../link/ir/calls.ts';
-import { defineFunctionQuery } from '../../../link/query/query.ts';
-import { possibleValuesOf, type CallRef, type FunctionValue } from '../../../link/values/abstract.ts';
-import { projectCallees } from '../../../link/values/callee.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { factsOf } from '../../../link/callgraph/index.ts';
+import { PREDICATE_ERROR_PARAMETER, STATUS_OR_ERRNO } from '../../../link/heuristics/index.ts';
+import { callsWithin, type FunctionFacts, type ValueId } from '../../../link/ir/index.ts';
+import { defineFunctionQuery } from '../../../link/query/index.ts';
+import { possibleValuesOf, projectCallees, type CallRef, type FunctionValue, type Program } from '../../../link/values/index.ts';
 import { keywordsOfFunction } from '../conditions/keywords.ts';
 import { retriesOnlyConflicts } from '../policy/retried-errors.ts';
 import { helpersOf } from './helper.ts';

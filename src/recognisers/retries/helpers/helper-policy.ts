@@ -2,15 +2,14 @@
  * Reads the retry policy of a project helper. The policy often depends on parameters, as in `withRetry(task, { attempts })`,
  * so it is evaluated in a frame, which holds the arguments of one caller. Without a frame the parameters are unresolved.
  */
-import type { FileUnit } from '../../../link/ir/unit.ts';
+import type { FileUnit } from '../../../link/ir/index.ts';
 import type { RetryConstruct, Unknown } from '../../../link/program-facts.ts';
-import { inheritLimit } from '../../../link/query/truncation.ts';
-import type { CallRef, Frame, FunctionValue } from '../../../link/values/abstract.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { inheritLimit } from '../../../link/query/index.ts';
+import type { CallRef, Frame, FunctionValue, Program } from '../../../link/values/index.ts';
 import type { Path } from '../conditions/path.ts';
 import type { RetryLoop } from '../loops/recognise-loop.ts';
 import { configuredDelay, configuredDelayTimes } from '../options/effective-delay.ts';
-import { retryConfigOf, optionSites } from '../options/site.ts';
+import { optionSites, retryConfigOf } from '../options/site.ts';
 import { attemptsWithPredicate } from '../options/stop-conditions.ts';
 import { attemptsOf } from '../policy/attempts.ts';
 import { delayOf, delayTimesOf, type DelayTimes } from '../policy/delay.ts';

@@ -2,19 +2,13 @@
  * Finds retry helpers: project functions such as `withRetry(task)` that retry a callback parameter.
  * A helper has a loop or recursion of its own, or passes the callback to a retry library or to another helper.
  */
-import type { CallEvent, FunctionId, Value, ValueId } from '../../../extract/file-facts.ts';
-import { factsOf } from '../../../link/callgraph/callers.ts';
-import { callsTo } from '../../../link/callgraph/search.ts';
-import { callsWithin } from '../../../link/ir/calls.ts';
-import { PRIMITIVE_KINDS } from '../../../link/ir/literals.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
+import { callsTo, factsOf } from '../../../link/callgraph/index.ts';
+import { callsWithin, PRIMITIVE_KINDS } from '../../../link/ir/index.ts';
+import type { CallEvent, FileUnit, FunctionId, Value, ValueId } from '../../../link/ir/index.ts';
+import { defineQuery, getOrCreate } from '../../../link/query/index.ts';
+import { argument, possibleValuesOf, projectCallees } from '../../../link/values/index.ts';
+import type { Abstract, CallRef, FunctionValue, ParameterValue, Program } from '../../../link/values/index.ts';
 import { parametersRunAt } from '../../../models/calls/index.ts';
-import { getOrCreate } from '../../../link/query/get-or-create.ts';
-import { defineQuery } from '../../../link/query/query.ts';
-import { possibleValuesOf, type Abstract, type CallRef, type FunctionValue, type ParameterValue } from '../../../link/values/abstract.ts';
-import { argument } from '../../../link/values/arguments.ts';
-import { projectCallees } from '../../../link/values/callee.ts';
-import type { Program } from '../../../link/values/program.ts';
 import { operationsOf } from '../loops/call-facts.ts';
 import { isContentionPath } from '../loops/path-predicates.ts';
 import { retryLoopsIn } from '../loops/recognise-loop.ts';

@@ -2,17 +2,12 @@
  * Builds a site for `retry(() => charge(order), { retries: 3 })` where the helper's code is unresolved. The call shows what is
  * repeated. The delay, the jitter and whether the limit works remain unknown.
  */
-import { ATTEMPT_COUNT_OPTION, GENERAL_RETRY_HELPER, SCHEDULE_OPTION } from '../../../link/heuristics/retry-scheduling.ts';
-import { literalMembers } from '../../../link/ir/literals.ts';
-import { locate, type FileUnit } from '../../../link/ir/unit.ts';
+import { ATTEMPT_COUNT_OPTION, GENERAL_RETRY_HELPER, SCHEDULE_OPTION } from '../../../link/heuristics/index.ts';
+import { literalMembers, locate, type FileUnit } from '../../../link/ir/index.ts';
 import type { RetryConstruct, Unknown } from '../../../link/program-facts.ts';
-import { sitesAt } from '../../../link/query/truncation.ts';
-import { isUnresolvedCallee } from '../../../models/unresolved-clients.ts';
-import type { Abstract, CallRef } from '../../../link/values/abstract.ts';
-import { argumentsFrom } from '../../../link/values/arguments.ts';
-import { callees } from '../../../link/values/callee.ts';
-import { calleeText } from '../../../link/values/name.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { sitesAt } from '../../../link/query/index.ts';
+import { argumentsFrom, callees, calleeText, type Abstract, type CallRef, type Program } from '../../../link/values/index.ts';
+import { isUnresolvedCallee } from '../../../models/summaries/index.ts';
 import { hasPollIntervalOption } from '../conditions/names.ts';
 import { effectsOfFunction } from '../effects/effects.ts';
 import { isPollingCallback } from '../options/retried-code.ts';

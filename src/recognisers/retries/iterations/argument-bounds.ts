@@ -2,11 +2,8 @@
  * Recognises a recursion that retries only once, because the arguments of the recursive call make its own guard fail:
  * `if (!isRetry) return request(url, true)`. `truth` is the outcome of the guard that leads to the retry.
  */
-import type { ValueId } from '../../../extract/file-facts.ts';
-import { sameValue } from '../../../link/ir/same-value.ts';
-import { possibleValuesOf, type Ref } from '../../../link/values/abstract.ts';
-import { argumentInFrame } from '../../../link/values/frames.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { sameValue, type ValueId } from '../../../link/ir/index.ts';
+import { argumentInFrame, possibleValuesOf, type Program, type Ref } from '../../../link/values/index.ts';
 import { dependsOnError } from '../conditions/error-dependence.ts';
 import { asPrimitive, asPropertyRead, isEqualityOperator, type Expression, type Primitive } from '../conditions/expressions.ts';
 import { optionInNextCall } from './changes.ts';

@@ -2,13 +2,7 @@
  * Recognises code that retries only once, because it assigns the property that its own guard reads.
  * `truth` is the outcome of the guard that leads to the retry.
  */
-import type { ValueId } from '../../../extract/file-facts.ts';
-import { functionBody } from '../../../link/ir/enclosing.ts';
-import { nodesIn } from '../../../link/ir/nodes.ts';
-import { sameValue } from '../../../link/ir/same-value.ts';
-import { contains } from '../../../link/ir/span.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import type { MemberWrite } from '../../../link/ir/file-index.ts';
+import { contains, functionBody, nodesIn, sameValue, type FileUnit, type MemberWrite, type ValueId } from '../../../link/ir/index.ts';
 import { impliesEqual, isEqualityOperator, writesToProperty, type Expression } from '../conditions/expressions.ts';
 import { isRepeated, type Iteration } from './iteration.ts';
 

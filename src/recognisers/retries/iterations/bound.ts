@@ -1,22 +1,12 @@
 /** Decides whether a condition bounds a retry: every further attempt must pass it, and it cannot hold forever. */
-import type { BindingId, Value, ValueId } from '../../../extract/file-facts.ts';
 import { sourcesOf } from '../../../link/dataflow/index.ts';
-import { atomsOf } from '../../../link/ir/atoms.ts';
-import { isNegation } from '../../../link/ir/negation.ts';
+import { atomsOf, isNegation, type BindingId, type Value, type ValueId } from '../../../link/ir/index.ts';
+import { limits } from '../../../link/query/index.ts';
+import { callees, type Program, type Ref } from '../../../link/values/index.ts';
 import { readsClock } from '../../../models/clock/index.ts';
-import { limits } from '../../../link/query/limits.ts';
-import type { Ref } from '../../../link/values/abstract.ts';
-import { callees } from '../../../link/values/callee.ts';
-import type { Program } from '../../../link/values/program.ts';
 import { callIgnoringAwait } from '../conditions/call-results.ts';
-import {
-  asPropertyRead,
-  impliesEqual,
-  isComparisonOperator,
-  isEqualityOperator,
-  calleeReturnValues,
-  type Expression,
-} from '../conditions/expressions.ts';
+import { asPropertyRead, calleeReturnValues, impliesEqual, isComparisonOperator, isEqualityOperator } from '../conditions/expressions.ts';
+import type { Expression } from '../conditions/expressions.ts';
 import { nextCallFlipsComparison, nextCallFlipsFlag } from './argument-bounds.ts';
 import { assignmentFlipsComparison, assignmentFlipsFlag } from './assigned-guards.ts';
 import { changeOf } from './changes.ts';

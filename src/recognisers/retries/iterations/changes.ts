@@ -2,14 +2,9 @@
  * Determines how a variable, field or parameter changes from one iteration to the next: `attempt++`, `delay *= 2`, `retry(n - 1)`.
  * It finds the values that are assigned or passed to it, and `updates.ts` compares each with the previous value.
  */
-import type { BindingId, CallId, ObjectMember, Value, ValueId } from '../../../extract/file-facts.ts';
-import { rootOf } from '../../../link/ir/operands.ts';
-import { sameValue, variableReadBy } from '../../../link/ir/same-value.ts';
-import { contains } from '../../../link/ir/span.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import type { Ref } from '../../../link/values/abstract.ts';
-import { argumentInFrame } from '../../../link/values/frames.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { contains, rootOf, sameValue, variableReadBy } from '../../../link/ir/index.ts';
+import type { BindingId, CallId, FileUnit, ObjectMember, Value, ValueId } from '../../../link/ir/index.ts';
+import { argumentInFrame, type Program, type Ref } from '../../../link/values/index.ts';
 import { asPropertyRead, type Expression } from '../conditions/expressions.ts';
 import { conditionalDefaultAt } from './conditional-defaults.ts';
 import { isRepeated, nextArgument, type Iteration } from './iteration.ts';

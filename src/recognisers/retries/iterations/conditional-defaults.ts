@@ -1,12 +1,6 @@
 /** Recognises a default that is written as a condition: `left === undefined ? 3 : left`, `if (left == null) left = 3`. */
-import type { ValueId } from '../../../extract/file-facts.ts';
-import { argumentId } from '../../../link/ir/calls.ts';
-import { guardsOfWrite, type Guard } from '../../../link/ir/guards.ts';
-import { isLiteral } from '../../../link/ir/literals.ts';
-import { isNegation } from '../../../link/ir/negation.ts';
-import { rootOf } from '../../../link/ir/operands.ts';
-import { sameValue } from '../../../link/ir/same-value.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
+import { argumentId, guardsOfWrite, isLiteral, isNegation, rootOf, sameValue } from '../../../link/ir/index.ts';
+import type { FileUnit, Guard, ValueId } from '../../../link/ir/index.ts';
 import { isComparisonOperator, isEqualityOperator } from '../conditions/expressions.ts';
 import { compareNumbers } from './numbers.ts';
 

@@ -1,12 +1,7 @@
 /** Computes how many attempts a test such as `attempt < 3` allows, by simulating its counter. */
-import type { CallEvent, Span, Value, ValueId } from '../../../extract/file-facts.ts';
-import { callsNamed } from '../../../link/ir/calls.ts';
-import { contains } from '../../../link/ir/span.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import { limits } from '../../../link/query/limits.ts';
-import type { Ref } from '../../../link/values/abstract.ts';
-import { argumentInFrame } from '../../../link/values/frames.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { callsNamed, contains, type CallEvent, type FileUnit, type Span, type Value, type ValueId } from '../../../link/ir/index.ts';
+import { limits } from '../../../link/query/index.ts';
+import { argumentInFrame, type Program, type Ref } from '../../../link/values/index.ts';
 import { changeOf, parameterChange } from './changes.ts';
 import { isRepeated, type Iteration } from './iteration.ts';
 import { asNumber, compareNumbers } from './numbers.ts';

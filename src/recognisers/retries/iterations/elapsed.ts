@@ -1,11 +1,8 @@
 /** How retries use the clock: for deadlines, and in hand-written delays that poll it. */
-import type { CallEvent, ValueId } from '../../../extract/file-facts.ts';
 import { sourcesOf } from '../../../link/dataflow/index.ts';
-import { contains } from '../../../link/ir/span.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
+import { contains, type CallEvent, type FileUnit, type ValueId } from '../../../link/ir/index.ts';
+import type { Program, Ref } from '../../../link/values/index.ts';
 import { currentTimeCall, readsClock } from '../../../models/clock/index.ts';
-import type { Ref } from '../../../link/values/abstract.ts';
-import type { Program } from '../../../link/values/program.ts';
 import type { Iteration } from './iteration.ts';
 
 /**

@@ -1,8 +1,6 @@
 /** Describes the repeated code of a loop, a recursion or a library's retry callback, so that one analysis of counters serves all three. */
-import type { FunctionId, Span } from '../../../extract/file-facts.ts';
-import { contains } from '../../../link/ir/span.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import type { Ref } from '../../../link/values/abstract.ts';
+import { contains, type FileUnit, type FunctionId, type Span } from '../../../link/ir/index.ts';
+import type { Ref } from '../../../link/values/index.ts';
 import type { Expression } from '../conditions/expressions.ts';
 
 export interface Iteration {

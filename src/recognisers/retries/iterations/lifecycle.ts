@@ -2,12 +2,9 @@
  * Recognises conditions that stop a retry on shutdown or cancellation, such as `while (!this.closed)`.
  * `truth` is the value that the condition has while the retry continues.
  */
-import type { ValueId } from '../../../extract/file-facts.ts';
-import { usesOfValue } from '../../../link/ir/uses.ts';
-import { CANCELLED_STATE, RUNNING_STATE, STOPPED_STATE } from '../../../link/heuristics/retry-bounds.ts';
-import { operands } from '../../../link/ir/operands.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { CANCELLED_STATE, RUNNING_STATE, STOPPED_STATE } from '../../../link/heuristics/index.ts';
+import { operands, usesOfValue, type FileUnit, type ValueId } from '../../../link/ir/index.ts';
+import type { Program } from '../../../link/values/index.ts';
 import { asPropertyRead, impliesEqual, isEqualityOperator, writesToProperty, type Expression } from '../conditions/expressions.ts';
 import { isSameObject } from './changes.ts';
 

@@ -1,5 +1,5 @@
 /** Evaluates numeric constants and comparisons between them. */
-import type { Abstract } from '../../../link/values/abstract.ts';
+import type { Abstract } from '../../../link/values/index.ts';
 
 export function asNumber(value: Abstract | undefined): number | undefined {
   return value?.is === 'constant' && typeof value.value === 'number' ? value.value : undefined;

@@ -1,9 +1,5 @@
 /** Recognises a counter or delay that is reset before each attempt, instead of after a success. */
-import type { BindingFacts } from '../../../extract/file-facts.ts';
-import { enclosuresOf } from '../../../link/ir/enclosing.ts';
-import { isExit } from '../../../link/ir/exits.ts';
-import { nodesIn } from '../../../link/ir/nodes.ts';
-import { contains } from '../../../link/ir/span.ts';
+import { contains, enclosuresOf, isExit, nodesIn, type BindingFacts } from '../../../link/ir/index.ts';
 import type { Expression } from '../conditions/expressions.ts';
 import type { Iteration } from './iteration.ts';
 

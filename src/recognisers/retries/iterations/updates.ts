@@ -1,14 +1,9 @@
 /** Classifies one update by how it changes the previous value: `attempt + 1`, `Math.min(delay * 2, cap)`, `nextDelay(delay)`. */
-import type { ValueId } from '../../../extract/file-facts.ts';
-import { factsOf } from '../../../link/callgraph/callers.ts';
+import { factsOf } from '../../../link/callgraph/index.ts';
 import { flowsFrom, search } from '../../../link/dataflow/index.ts';
-import { operands } from '../../../link/ir/operands.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import { limits } from '../../../link/query/limits.ts';
-import type { CallRef, FunctionValue, Ref } from '../../../link/values/abstract.ts';
-import { callees } from '../../../link/values/callee.ts';
-import type { Program } from '../../../link/values/program.ts';
-import { returnsOf } from '../../../link/values/result.ts';
+import { operands, type FileUnit, type ValueId } from '../../../link/ir/index.ts';
+import { limits } from '../../../link/query/index.ts';
+import { callees, returnsOf, type CallRef, type FunctionValue, type Program, type Ref } from '../../../link/values/index.ts';
 import type { Expression } from '../conditions/expressions.ts';
 import { asNumber } from './numbers.ts';
 

@@ -1,23 +1,25 @@
 /** Exempts loops whose next iteration tries something else: another variant, endpoint, batch or generated key. */
-import type { Block, CallEvent, Node, ValueId } from '../../../extract/file-facts.ts';
-import { argumentIds } from '../../../link/ir/calls.ts';
-import { isAmong } from '../../../link/ir/missing-ids.ts';
 import { flowsFrom } from '../../../link/dataflow/index.ts';
-import { UNIQUENESS_MENTION } from '../../../link/heuristics/retry-causes.ts';
-import { CREDENTIAL_OR_CLIENT, ENDPOINT_LIST } from '../../../link/heuristics/retry-progress.ts';
-import { enclosing, enclosuresOf } from '../../../link/ir/enclosing.ts';
-import { exitsOf, endsInReturnOrThrow } from '../../../link/ir/exits.ts';
-import { nodesIn } from '../../../link/ir/nodes.ts';
-import { EXPRESSION, OBJECT } from '../../../link/ir/operands.ts';
-import { variableReadBy } from '../../../link/ir/same-value.ts';
-import { contains } from '../../../link/ir/span.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import { differsPerAttempt } from '../../../models/side-effects/requests/fresh-values.ts';
-import type { Program } from '../../../link/values/program.ts';
-import { namesInChain as chainWordsOf } from '../../../link/values/words.ts';
+import { CREDENTIAL_OR_CLIENT, ENDPOINT_LIST, UNIQUENESS_MENTION } from '../../../link/heuristics/index.ts';
+import {
+  argumentIds,
+  contains,
+  enclosing,
+  enclosuresOf,
+  endsInReturnOrThrow,
+  exitsOf,
+  EXPRESSION,
+  isAmong,
+  nodesIn,
+  OBJECT,
+  variableReadBy,
+} from '../../../link/ir/index.ts';
+import type { Block, CallEvent, FileUnit, Node, ValueId } from '../../../link/ir/index.ts';
+import { namesInChain as chainWordsOf, type Program } from '../../../link/values/index.ts';
+import { differsPerAttempt } from '../../../models/side-effects/index.ts';
 import { sourceCallsOf } from '../attempts/retried-calls.ts';
-import type { Path } from '../conditions/path.ts';
 import { failureKeywords } from '../conditions/keywords.ts';
+import type { Path } from '../conditions/path.ts';
 import { loopConditions, variableName, variableWritten } from './loop-facts.ts';
 import type { Loop, LoopPaths } from './loop.ts';
 import { hasDelay } from './path-predicates.ts';

@@ -1,11 +1,7 @@
 /** Decides whether the counter of a loop counts attempts, rather than pages, items or rounds of a poll. */
-import type { BindingId, Span, Value } from '../../../extract/file-facts.ts';
-import { ATTEMPT_COUNTER, RETRY_MESSAGE } from '../../../link/heuristics/retry-bounds.ts';
-import { callsInBlock } from '../../../link/ir/calls.ts';
-import { contains } from '../../../link/ir/span.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import type { Program } from '../../../link/values/program.ts';
-import { namesInChain as chainWordsOf, namesInExpression } from '../../../link/values/words.ts';
+import { ATTEMPT_COUNTER, RETRY_MESSAGE } from '../../../link/heuristics/index.ts';
+import { callsInBlock, contains, type BindingId, type FileUnit, type Span, type Value } from '../../../link/ir/index.ts';
+import { namesInChain as chainWordsOf, namesInExpression, type Program } from '../../../link/values/index.ts';
 import { messageTextsOf } from '../conditions/log-messages.ts';
 import { testsAttemptCounter } from '../conditions/names.ts';
 import { testsOf, type Path } from '../conditions/path.ts';

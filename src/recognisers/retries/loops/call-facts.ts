@@ -1,10 +1,6 @@
 /** Simple questions about a call, which the recognisers of all hand-written retries share. */
-import type { Block, CallEvent, FunctionId } from '../../../extract/file-facts.ts';
-import { enclosing } from '../../../link/ir/enclosing.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import type { CallRef } from '../../../link/values/abstract.ts';
-import { callees, type Callee } from '../../../link/values/callee.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { enclosing, type Block, type CallEvent, type FileUnit, type FunctionId } from '../../../link/ir/index.ts';
+import { callees, type Callee, type CallRef, type Program } from '../../../link/values/index.ts';
 
 type Operation = Extract<Callee, { is: 'operation' }>['operation'];
 

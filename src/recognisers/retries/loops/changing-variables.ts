@@ -1,14 +1,8 @@
 /** Decides whether a loop changes a variable or a collection between a failed attempt and the next one. */
-import type { BindingId, Block, LoopRegion, Node, Span, ValueId } from '../../../extract/file-facts.ts';
-import { FAILURE_COUNTER, ITERATION_STATE } from '../../../link/heuristics/retry-progress.ts';
-import { atomsOf } from '../../../link/ir/atoms.ts';
-import { methodCalls } from '../../../link/ir/calls.ts';
-import { endsInReturnOrThrow } from '../../../link/ir/exits.ts';
-import { nodesIn } from '../../../link/ir/nodes.ts';
-import { innerBlocks, isRegion } from '../../../link/ir/regions.ts';
-import { contains } from '../../../link/ir/span.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { FAILURE_COUNTER, ITERATION_STATE } from '../../../link/heuristics/index.ts';
+import { atomsOf, contains, endsInReturnOrThrow, innerBlocks, isRegion, methodCalls, nodesIn } from '../../../link/ir/index.ts';
+import type { BindingId, Block, FileUnit, LoopRegion, Node, Span, ValueId } from '../../../link/ir/index.ts';
+import type { Program } from '../../../link/values/index.ts';
 import type { Expression } from '../conditions/expressions.ts';
 import { changeOf } from '../iterations/changes.ts';
 import { variableName, variableWritten, writesInLoop } from './loop-facts.ts';

@@ -2,10 +2,7 @@
  * Decides whether an assignment ends a loop by making its condition false.
  * In `while (retries > 0) { await connect(); retries = 0; }`, the assignment acts as a `break`.
  */
-import type { ValueId, WriteEvent } from '../../../extract/file-facts.ts';
-import type { Atom } from '../../../link/ir/atoms.ts';
-import { readsWriteTarget, sameValue } from '../../../link/ir/same-value.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
+import { readsWriteTarget, sameValue, type Atom, type FileUnit, type ValueId, type WriteEvent } from '../../../link/ir/index.ts';
 import { addTest, type Path } from '../conditions/path.ts';
 import { compareNumbers } from '../iterations/numbers.ts';
 import { withoutConditions } from './path-predicates.ts';

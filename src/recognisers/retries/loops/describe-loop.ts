@@ -1,19 +1,18 @@
 /** Builds the site of a retry loop: its bound, delay, purpose, retried errors and repeated side effects. */
-import { locate } from '../../../link/ir/unit.ts';
-import { reachOfCall } from '../../../models/calls/index.ts';
+import { locate } from '../../../link/ir/index.ts';
 import type { Location, RetryConstruct } from '../../../link/program-facts.ts';
-import type { CallRef, Frame } from '../../../link/values/abstract.ts';
-import type { Program } from '../../../link/values/program.ts';
+import type { CallRef, Frame, Program } from '../../../link/values/index.ts';
+import { reachOfCall } from '../../../models/calls/index.ts';
 import { effectsOfAttempt } from '../effects/effects.ts';
 import { attemptsOf } from '../policy/attempts.ts';
 import { lifetimeOf } from '../policy/background.ts';
-import { delayFromCallers, attemptsFromCallers, purposeFromCallers } from '../policy/caller-settings.ts';
+import { attemptsFromCallers, delayFromCallers, purposeFromCallers } from '../policy/caller-settings.ts';
+import { rollbackFacts } from '../policy/conflicts.ts';
 import { delayOf, isWorkflowActivity, type DelayAndJitter } from '../policy/delay.ts';
 import { jitterEdit } from '../policy/jitter-edit.ts';
 import { unlessEndedByThrow } from '../policy/possible-bounds.ts';
-import { errorsRetried } from '../policy/retried-errors.ts';
 import { purposeOf } from '../policy/purpose.ts';
-import { rollbackFacts } from '../policy/conflicts.ts';
+import { errorsRetried } from '../policy/retried-errors.ts';
 import { mentionsAttempts } from './attempt-counters.ts';
 import { reopensAtOnce } from './lifelong.ts';
 import type { RetryLoop } from './recognise-loop.ts';

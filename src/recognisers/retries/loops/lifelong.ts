@@ -1,11 +1,6 @@
 /** Recognises retry loops that also repeat after a success, such as one that reopens a stream whenever it ends. */
-import type { Block } from '../../../extract/file-facts.ts';
-import { functionBody } from '../../../link/ir/enclosing.ts';
-import { nodesIn } from '../../../link/ir/nodes.ts';
-import { variableReadBy } from '../../../link/ir/same-value.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import { projectCallees } from '../../../link/values/callee.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { functionBody, nodesIn, variableReadBy, type Block, type FileUnit } from '../../../link/ir/index.ts';
+import { projectCallees, type Program } from '../../../link/values/index.ts';
 import { reachOfCall } from '../../../models/calls/index.ts';
 import { sourceCallsOf } from '../attempts/retried-calls.ts';
 import { asPropertyRead } from '../conditions/expressions.ts';

@@ -1,9 +1,6 @@
 /** Simple questions about the condition and the variables of a loop, which the loop recognisers share. */
-import type { BindingId, FileFacts, Node } from '../../../extract/file-facts.ts';
-import { atomsOf, type Atom } from '../../../link/ir/atoms.ts';
-import { contains } from '../../../link/ir/span.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { atomsOf, contains, type Atom, type BindingId, type FileFacts, type FileUnit, type Node } from '../../../link/ir/index.ts';
+import type { Program } from '../../../link/values/index.ts';
 import { hasCountedHead } from '../policy/attempts.ts';
 import type { Loop } from './loop.ts';
 

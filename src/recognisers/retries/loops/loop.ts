@@ -1,15 +1,11 @@
 /** Finds the loops of a file that could be retries, and the paths that lead from one iteration to the next. */
-import type { FunctionId, LoopRegion, Node, Span } from '../../../extract/file-facts.ts';
-import type { Atom } from '../../../link/ir/atoms.ts';
-import { nodesIn } from '../../../link/ir/nodes.ts';
-import { sameValue, variableReadBy } from '../../../link/ir/same-value.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import { walk } from '../../../link/ir/walk.ts';
-import { defineLocalQuery } from '../../../link/query/query.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { nodesIn, sameValue, variableReadBy, walk } from '../../../link/ir/index.ts';
+import type { Atom, FileUnit, FunctionId, LoopRegion, Node, Span } from '../../../link/ir/index.ts';
+import { defineLocalQuery } from '../../../link/query/index.ts';
+import type { Program } from '../../../link/values/index.ts';
 import { outcomeOfTest } from '../attempts/failure-test.ts';
 import { withPresumedFailures } from '../attempts/presumed-failures.ts';
-import { mergePaths, ENTRY_PATH, testsOf, type Path } from '../conditions/path.ts';
+import { ENTRY_PATH, mergePaths, testsOf, type Path } from '../conditions/path.ts';
 import type { Iteration } from '../iterations/iteration.ts';
 import { isFailureRuledOut, withDeclaredFlags } from '../paths/assume.ts';
 import { pathSemanticsOf } from '../paths/semantics.ts';

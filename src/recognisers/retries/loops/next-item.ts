@@ -1,18 +1,11 @@
 /** Recognises an iteration that takes a new item from a remote list, so that it does not repeat the failed request. */
-import type { CallEvent, ValueId } from '../../../extract/file-facts.ts';
 import { callsBehind } from '../../../link/dataflow/index.ts';
-import { CREDENTIAL_OPTION, PUSH_COMMAND } from '../../../link/heuristics/retry-progress.ts';
-import { argumentId, argumentIds, callsInBlock } from '../../../link/ir/calls.ts';
-import { enclosing } from '../../../link/ir/enclosing.ts';
-import { EXPRESSION, OBJECT } from '../../../link/ir/operands.ts';
-import { isSameSyntax } from '../../../link/ir/same.ts';
-import { contains } from '../../../link/ir/span.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
+import { CREDENTIAL_OPTION, PUSH_COMMAND } from '../../../link/heuristics/index.ts';
+import { argumentId, argumentIds, callsInBlock, contains, enclosing, EXPRESSION, isSameSyntax, OBJECT } from '../../../link/ir/index.ts';
+import type { CallEvent, FileUnit, ValueId } from '../../../link/ir/index.ts';
+import { projectCallees, type CallRef, type Program } from '../../../link/values/index.ts';
 import { reachOfCall } from '../../../models/calls/index.ts';
-import { isPopCommand } from '../../../models/side-effects/requests/harmless-duplicates.ts';
-import type { CallRef } from '../../../link/values/abstract.ts';
-import { projectCallees } from '../../../link/values/callee.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { isPopCommand } from '../../../models/side-effects/index.ts';
 import type { RepeatedCode } from './same-operation.ts';
 
 /** `while ((number = await redis.lpop('spare'))) { try { return await assign(number); } catch { … } }`. */

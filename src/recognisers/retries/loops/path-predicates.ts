@@ -1,5 +1,5 @@
 /** Simple questions about one control-flow path, which the recognisers of all hand-written retries share. */
-import type { ValueId } from '../../../extract/file-facts.ts';
+import type { ValueId } from '../../../link/ir/index.ts';
 import { testsOf, type Path } from '../conditions/path.ts';
 
 /** The path includes a known delay, such as `await sleep(1000)`. */

@@ -1,21 +1,15 @@
 /** Exempts polling loops. A poll repeats a request until some state changes, so a fixed interval is correct for it. */
-import type { CallEvent, Span, ValueId } from '../../../extract/file-facts.ts';
-import { contains } from '../../../link/ir/span.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import type { CallRef } from '../../../link/values/abstract.ts';
-import { callees } from '../../../link/values/callee.ts';
-import { effectOf } from '../../../link/values/effect.ts';
-import { valueName } from '../../../link/values/name.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { contains, type CallEvent, type FileUnit, type Span, type ValueId } from '../../../link/ir/index.ts';
+import { callees, effectOf, valueName, type CallRef, type Program } from '../../../link/values/index.ts';
 import { allPathsBackOff } from '../attempts/backoff-evidence.ts';
 import { isMutatingRequest } from '../attempts/mutating-requests.ts';
 import { sourceCallsOf } from '../attempts/retried-calls.ts';
-import { isConnectCall, hasPollingName } from '../conditions/names.ts';
-import { catchClausesOn, testsOf, type Path } from '../conditions/path.ts';
 import { failureKeywords } from '../conditions/keywords.ts';
+import { hasPollingName, isConnectCall } from '../conditions/names.ts';
+import { catchClausesOn, testsOf, type Path } from '../conditions/path.ts';
 import { attemptsOf } from '../policy/attempts.ts';
 import { delayOf } from '../policy/delay.ts';
-import { pollsUntilReady, pollsForSuccessStatus, isProbe, repeatsOnNotFound } from '../policy/polling.ts';
+import { isProbe, pollsForSuccessStatus, pollsUntilReady, repeatsOnNotFound } from '../policy/polling.ts';
 import { errorMayPersist } from '../policy/recovery.ts';
 import { isCountedLoop } from './loop-facts.ts';
 import type { Loop } from './loop.ts';

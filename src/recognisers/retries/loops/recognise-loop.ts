@@ -2,24 +2,17 @@
  * Decides which loops are retries. A loop is a retry if the iteration after a failure repeats the same operation:
  * `for (let attempt = 0; attempt < 3; attempt++) { try { return await send(order); } catch { await sleep(100); } }`.
  */
-import type { CallEvent } from '../../../extract/file-facts.ts';
-import { callsInBlock } from '../../../link/ir/calls.ts';
-import { enclosing } from '../../../link/ir/enclosing.ts';
-import { nodesIn } from '../../../link/ir/nodes.ts';
-import { contains } from '../../../link/ir/span.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
+import { callsInBlock, contains, enclosing, nodesIn, type CallEvent, type FileUnit } from '../../../link/ir/index.ts';
+import { defineQuery, withLimitsAttributedTo } from '../../../link/query/index.ts';
+import { projectCallees, type Program } from '../../../link/values/index.ts';
 import { reachOfCall } from '../../../models/calls/index.ts';
-import { defineQuery } from '../../../link/query/query.ts';
-import { withLimitsAttributedTo } from '../../../link/query/truncation.ts';
-import { projectCallees } from '../../../link/values/callee.ts';
-import type { Program } from '../../../link/values/program.ts';
 import { promptsUser } from '../attempts/local-operations.ts';
 import { findRetriedCalls, sourceCallsOf } from '../attempts/retried-calls.ts';
 import { catchesOnlyForeignErrors } from '../policy/foreign-errors.ts';
 import { advancesToOtherInput, iteratesOverFlags, regeneratesDuplicateKey, triesEachEndpointOnce } from './alternatives.ts';
 import { countsAndDelaysFailures } from './attempt-counters.ts';
 import { changedForSomeErrors } from './changing-variables.ts';
-import { loopsIn, loopPathsOf, type Loop, type LoopPaths } from './loop.ts';
+import { loopPathsOf, loopsIn, type Loop, type LoopPaths } from './loop.ts';
 import { hasDelay } from './path-predicates.ts';
 import { isPollingLoop } from './polling.ts';
 import { retryingPaths } from './retrying-paths.ts';

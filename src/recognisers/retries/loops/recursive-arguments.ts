@@ -1,11 +1,8 @@
 /** Decides whether a recursive call passes on the same value, a counter or a different value for a parameter. */
-import type { BindingId, CallEvent, FunctionId, Value, ValueId } from '../../../extract/file-facts.ts';
-import { CREDENTIAL_OPTION, ITERATION_STATE } from '../../../link/heuristics/retry-progress.ts';
-import { callsWithin, methodCalls } from '../../../link/ir/calls.ts';
-import { rootOf } from '../../../link/ir/operands.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import type { Ref } from '../../../link/values/abstract.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { CREDENTIAL_OPTION, ITERATION_STATE } from '../../../link/heuristics/index.ts';
+import { callsWithin, methodCalls, rootOf } from '../../../link/ir/index.ts';
+import type { BindingId, CallEvent, FileUnit, FunctionId, Value, ValueId } from '../../../link/ir/index.ts';
+import type { Program, Ref } from '../../../link/values/index.ts';
 import { sourceCallsOf } from '../attempts/retried-calls.ts';
 import type { Expression } from '../conditions/expressions.ts';
 import { changeOf, optionInNextCall } from '../iterations/changes.ts';

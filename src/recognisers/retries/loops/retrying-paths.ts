@@ -1,11 +1,9 @@
 /** Selects the failure paths of a loop that count as retries. A new exemption for a single path goes here. */
-import { nodesIn } from '../../../link/ir/nodes.ts';
-import { variableReadBy } from '../../../link/ir/same-value.ts';
-import { contains } from '../../../link/ir/span.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { contains, nodesIn, variableReadBy } from '../../../link/ir/index.ts';
+import type { Program } from '../../../link/values/index.ts';
 import { testsAttemptCounter } from '../conditions/names.ts';
 import { testsOf, type Path } from '../conditions/path.ts';
-import { repairsFailure, clearsRejectedVariable } from '../policy/recovery.ts';
+import { clearsRejectedVariable, repairsFailure } from '../policy/recovery.ts';
 import { rotatesEndpoint } from './alternatives.ts';
 import { isCountedLoop, writesInLoop } from './loop-facts.ts';
 import type { Loop, LoopPaths } from './loop.ts';

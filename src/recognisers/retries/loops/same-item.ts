@@ -1,10 +1,7 @@
 /** Recognises a loop over a list that retries an item, because a failure leaves the item on the list or puts it back. */
-import type { Block, CallEvent, Node, TryRegion, ValueId } from '../../../extract/file-facts.ts';
 import { flowsFrom } from '../../../link/dataflow/index.ts';
-import { argumentId, callsInBlock } from '../../../link/ir/calls.ts';
-import { sameValue } from '../../../link/ir/same-value.ts';
-import { contains } from '../../../link/ir/span.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
+import { argumentId, callsInBlock, contains, sameValue } from '../../../link/ir/index.ts';
+import type { Block, CallEvent, FileUnit, Node, TryRegion, ValueId } from '../../../link/ir/index.ts';
 import { hasTestOutcome, type Path } from '../conditions/path.ts';
 import { loopConditions, variableWritten } from './loop-facts.ts';
 import type { Loop } from './loop.ts';

@@ -2,20 +2,13 @@
  * Decides whether every iteration performs the same operation, by tracing the receivers and arguments of its calls.
  * Code that moves on to another item, page or provider is not a retry.
  */
-import type { BindingId, CallEvent, LoopRegion, ObjectMember, ValueId } from '../../../extract/file-facts.ts';
 import { callsBehind as callsFlowingInto, flowsFrom } from '../../../link/dataflow/index.ts';
-import { PER_OPERATION_KEY } from '../../../link/heuristics/retry-idempotency.ts';
-import { CREDENTIAL_OPTION, PER_ATTEMPT_OPTION, ROW_ID_GENERATOR, ROW_ID_KEY } from '../../../link/heuristics/retry-progress.ts';
-import { callsWithin, functionArguments, argumentIds } from '../../../link/ir/calls.ts';
-import { rootOf } from '../../../link/ir/operands.ts';
-import { variableReadBy } from '../../../link/ir/same-value.ts';
-import { contains } from '../../../link/ir/span.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
+import { CREDENTIAL_OPTION, PER_ATTEMPT_OPTION, PER_OPERATION_KEY, ROW_ID_GENERATOR, ROW_ID_KEY } from '../../../link/heuristics/index.ts';
+import { argumentIds, callsWithin, contains, functionArguments, rootOf, variableReadBy } from '../../../link/ir/index.ts';
+import type { BindingId, CallEvent, FileUnit, LoopRegion, ObjectMember, ValueId } from '../../../link/ir/index.ts';
+import { exceeds } from '../../../link/query/index.ts';
+import { callees, valueName, type Program } from '../../../link/values/index.ts';
 import { reachOfCall } from '../../../models/calls/index.ts';
-import { exceeds } from '../../../link/query/truncation.ts';
-import { callees } from '../../../link/values/callee.ts';
-import { valueName } from '../../../link/values/name.ts';
-import type { Program } from '../../../link/values/program.ts';
 import type { Expression } from '../conditions/expressions.ts';
 import { changeOf } from '../iterations/changes.ts';
 import type { Iteration } from '../iterations/iteration.ts';

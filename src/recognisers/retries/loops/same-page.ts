@@ -2,14 +2,9 @@
  * Recognises a pagination loop that retries a page, because only a success advances its cursor:
  * `while (cursor) { try { const page = await list(cursor); cursor = page.next; } catch { … } }`.
  */
-import type { BindingId, Block, CallEvent, Node, ValueId, WriteEvent } from '../../../extract/file-facts.ts';
 import { flowsFrom } from '../../../link/dataflow/index.ts';
-import { atomsOf } from '../../../link/ir/atoms.ts';
-import { nodesIn } from '../../../link/ir/nodes.ts';
-import { EXPRESSION, OBJECT } from '../../../link/ir/operands.ts';
-import { readsWriteTarget } from '../../../link/ir/same-value.ts';
-import { isBefore, contains } from '../../../link/ir/span.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
+import { atomsOf, contains, EXPRESSION, isBefore, nodesIn, OBJECT, readsWriteTarget } from '../../../link/ir/index.ts';
+import type { BindingId, Block, CallEvent, FileUnit, Node, ValueId, WriteEvent } from '../../../link/ir/index.ts';
 import { sourceCallsOf } from '../attempts/retried-calls.ts';
 import type { Path } from '../conditions/path.ts';
 import { variableWritten } from './loop-facts.ts';

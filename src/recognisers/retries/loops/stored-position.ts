@@ -1,10 +1,6 @@
 /** Recognises a loop that reads its position from a store, and leaves it unchanged after a failure. */
-import type { CallEvent, Node } from '../../../extract/file-facts.ts';
-import { callsInBlock } from '../../../link/ir/calls.ts';
-import { nodesIn } from '../../../link/ir/nodes.ts';
-import type { CallRef } from '../../../link/values/abstract.ts';
-import { effectOf } from '../../../link/values/effect.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { callsInBlock, nodesIn, type CallEvent, type Node } from '../../../link/ir/index.ts';
+import { effectOf, type CallRef, type Program } from '../../../link/values/index.ts';
 import { reachOfCall } from '../../../models/calls/index.ts';
 import { hasWait } from '../../../models/sleep/index.ts';
 import { callIgnoringAwait } from '../conditions/call-results.ts';

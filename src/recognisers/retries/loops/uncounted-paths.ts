@@ -2,10 +2,7 @@
  * Finds the failure paths that do not advance the loop counter, so that the loop condition does not bound them:
  * `for (let attempt = 0; attempt < 3; attempt++) { …; if (throttled) { attempt--; continue; } }`.
  */
-import type { BindingId, BranchRegion, Node, WriteEvent } from '../../../extract/file-facts.ts';
-import { guardsOf } from '../../../link/ir/guards.ts';
-import { nodesIn } from '../../../link/ir/nodes.ts';
-import { contains } from '../../../link/ir/span.ts';
+import { contains, guardsOf, nodesIn, type BindingId, type BranchRegion, type Node, type WriteEvent } from '../../../link/ir/index.ts';
 import type { RetryConstruct } from '../../../link/program-facts.ts';
 import { hasTestOutcome, type Path } from '../conditions/path.ts';
 import { variablesIn } from '../policy/attempts.ts';

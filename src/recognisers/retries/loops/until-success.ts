@@ -2,18 +2,12 @@
  * Decides whether a loop is a retry although it can also repeat without a failure.
  * Most such loops are polls or the main loop of a worker, so only the forms in this file count.
  */
-import type { CallEvent, ValueId } from '../../../extract/file-facts.ts';
-import { RECONNECT_MENTION as RECONNECT_LOOP_FUNCTION } from '../../../link/heuristics/retry-lifecycle.ts';
-import { atomsOf } from '../../../link/ir/atoms.ts';
-import { nodesIn } from '../../../link/ir/nodes.ts';
-import { variableReadBy } from '../../../link/ir/same-value.ts';
-import { contains } from '../../../link/ir/span.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import type { Program } from '../../../link/values/program.ts';
-import { awaitedCall } from '../../../link/values/words.ts';
+import { RECONNECT_MENTION as RECONNECT_LOOP_FUNCTION } from '../../../link/heuristics/index.ts';
+import { atomsOf, contains, nodesIn, variableReadBy, type CallEvent, type FileUnit, type ValueId } from '../../../link/ir/index.ts';
+import { awaitedCall, type Program } from '../../../link/values/index.ts';
 import { isMutatingRequest } from '../attempts/mutating-requests.ts';
 import { sourceCallsOf } from '../attempts/retried-calls.ts';
-import { testsAttemptCounter, isConnectCall } from '../conditions/names.ts';
+import { isConnectCall, testsAttemptCounter } from '../conditions/names.ts';
 import { catchClausesOn } from '../conditions/path.ts';
 import { valueTestedAsMissing } from '../effects/existence-checks.ts';
 import { stopReasonOfFlag } from '../iterations/lifecycle.ts';

@@ -1,14 +1,9 @@
 /** Follows the call paths from a retry to the remote calls that it repeats, and collects the other retries on those paths. */
-import type { CallEvent } from '../../../extract/file-facts.ts';
-import { unitsInScope } from '../../../link/callgraph/callers.ts';
-import { functionArguments } from '../../../link/ir/calls.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import { getOrCreate } from '../../../link/query/get-or-create.ts';
-import { defineQuery, programOrFile } from '../../../link/query/query.ts';
-import { stepsOf } from '../../../models/feasible-paths.ts';
-import { outgoingOf, outgoingOfCall, type Outgoing } from '../../../models/outgoing.ts';
-import type { CallRef, FunctionValue } from '../../../link/values/abstract.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { unitsInScope } from '../../../link/callgraph/index.ts';
+import { functionArguments, type CallEvent, type FileUnit } from '../../../link/ir/index.ts';
+import { defineQuery, getOrCreate, programOrFile } from '../../../link/query/index.ts';
+import type { CallRef, FunctionValue, Program } from '../../../link/values/index.ts';
+import { outgoingOf, outgoingOfCall, stepsOf, type Outgoing } from '../../../models/summaries/index.ts';
 import { encloses } from '../recursion/cycles.ts';
 import { codeLayersIn } from './code-layers.ts';
 import { layersAround } from './enclosing-layers.ts';

@@ -1,12 +1,7 @@
 /** Finds the retry layers that enclose a call within its file, such as the loop and the helper in `for (…) withRetry(() => send())`. */
-import type { CallEvent, FunctionId } from '../../../extract/file-facts.ts';
-import { functionArguments } from '../../../link/ir/calls.ts';
-import { contains } from '../../../link/ir/span.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import { getOrCreate } from '../../../link/query/get-or-create.ts';
-import { defineLocalQuery, defineQuery } from '../../../link/query/query.ts';
-import type { CallRef } from '../../../link/values/abstract.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { contains, functionArguments, type CallEvent, type FileUnit, type FunctionId } from '../../../link/ir/index.ts';
+import { defineLocalQuery, defineQuery, getOrCreate } from '../../../link/query/index.ts';
+import type { CallRef, Program } from '../../../link/values/index.ts';
 import { catchesCallback } from '../../errors/index.ts';
 import { failureReachesCaller } from '../attempts/failure-propagation.ts';
 import { codeLayersIn } from './code-layers.ts';

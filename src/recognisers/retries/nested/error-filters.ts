@@ -1,15 +1,11 @@
 /** Decides whether an outer retry repeats the kind of failure that an inner call produces. If not, their attempts do not multiply. */
-import type { ValueId } from '../../../extract/file-facts.ts';
-import { factsOf } from '../../../link/callgraph/callers.ts';
-import { CONTENT_ERROR, ERROR_CLASS_NAME } from '../../../link/heuristics/retry-error-filters.ts';
-import { rootOf } from '../../../link/ir/operands.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import type { Outgoing } from '../../../models/outgoing.ts';
-import type { FunctionValue } from '../../../link/values/abstract.ts';
-import type { Program } from '../../../link/values/program.ts';
-import { returnsOf } from '../../../link/values/result.ts';
-import { testsOf, type Path } from '../conditions/path.ts';
+import { factsOf } from '../../../link/callgraph/index.ts';
+import { CONTENT_ERROR, ERROR_CLASS_NAME } from '../../../link/heuristics/index.ts';
+import { rootOf, type FileUnit, type ValueId } from '../../../link/ir/index.ts';
+import { returnsOf, type FunctionValue, type Program } from '../../../link/values/index.ts';
+import type { Outgoing } from '../../../models/summaries/index.ts';
 import { keywordsIn } from '../conditions/keywords.ts';
+import { testsOf, type Path } from '../conditions/path.ts';
 import { functionsInArgumentsAndOptions } from '../helpers/error-filters.ts';
 import type { CodeLayer } from './layer.ts';
 

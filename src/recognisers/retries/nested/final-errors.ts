@@ -3,16 +3,9 @@
  * Inner: `catch (error) { error.final = true; throw error; }` or `throw new GaveUp()`.
  * Outer: `if (error.final) throw error` or `if (error instanceof GaveUp) throw error`.
  */
-import type { Block, ValueId, WriteEvent } from '../../../extract/file-facts.ts';
-import { isBefore } from '../../../link/ir/span.ts';
-import { atomsOf, type Atom } from '../../../link/ir/atoms.ts';
-import { enclosing, functionBody } from '../../../link/ir/enclosing.ts';
-import { exitsOf } from '../../../link/ir/exits.ts';
-import { guardsOf } from '../../../link/ir/guards.ts';
-import { nodesIn } from '../../../link/ir/nodes.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import type { Abstract, CallRef } from '../../../link/values/abstract.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { atomsOf, enclosing, exitsOf, functionBody, guardsOf, isBefore, nodesIn } from '../../../link/ir/index.ts';
+import type { Atom, Block, FileUnit, ValueId, WriteEvent } from '../../../link/ir/index.ts';
+import type { Abstract, CallRef, Program } from '../../../link/values/index.ts';
 import { testsOf } from '../conditions/path.ts';
 import { catchBodiesFor } from '../loops/call-facts.ts';
 import type { CodeLayer } from './layer.ts';

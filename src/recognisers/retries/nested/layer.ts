@@ -1,9 +1,8 @@
 /** Defines a layer: one of the retries around a remote call. The attempts of nested layers multiply. */
-import type { CallEvent, LoopRegion } from '../../../extract/file-facts.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
+import type { CallEvent, FileUnit, LoopRegion } from '../../../link/ir/index.ts';
 import type { RetryConstruct, RetryLayer } from '../../../link/program-facts.ts';
-import type { Outgoing } from '../../../models/outgoing.ts';
-import type { Frame, FunctionValue, Ref } from '../../../link/values/abstract.ts';
+import type { Frame, FunctionValue, Ref } from '../../../link/values/index.ts';
+import type { Outgoing } from '../../../models/summaries/index.ts';
 import type { Path } from '../conditions/path.ts';
 import type { DelayTimes } from '../policy/delay.ts';
 

@@ -4,21 +4,25 @@
  */
 import type { RetryFacts } from '../../../catalog/schema.ts';
 import { search } from '../../../link/dataflow/index.ts';
-import { locate } from '../../../link/ir/unit.ts';
+import { locate } from '../../../link/ir/index.ts';
 import type { RetryLayer } from '../../../link/program-facts.ts';
-import { lookUpOption } from '../../../models/written-options.ts';
-import { possibleValuesOf, type Abstract, type CallRef, type LibraryValue } from '../../../link/values/abstract.ts';
-import { optionsIncludingUnresolved, optionsArgument } from '../../../link/values/arguments.ts';
-import { callees, type OperationCallee } from '../../../link/values/callee.ts';
-import { invocationOperations } from '../../../link/values/catalog-index.ts';
-import { effectOf, hasAutomaticIdempotencyKey } from '../../../link/values/effect.ts';
-import { calleeText } from '../../../link/values/name.ts';
-import { creationOptions } from '../../../link/values/option-path.ts';
-import type { Program } from '../../../link/values/program.ts';
-import { refKeys } from '../../../link/values/ref-keys.ts';
+import {
+  callees,
+  calleeText,
+  creationOptions,
+  effectOf,
+  hasAutomaticIdempotencyKey,
+  invocationOperations,
+  optionsArgument,
+  optionsIncludingUnresolved,
+  possibleValuesOf,
+  refKeys,
+} from '../../../link/values/index.ts';
+import type { Abstract, CallRef, LibraryValue, OperationCallee, Program } from '../../../link/values/index.ts';
+import { lookUpOption } from '../../../models/summaries/index.ts';
+import { configuredAttempts, singleAttemptOption } from '../options/attempt-limit.ts';
 import type { AttemptLimit, RetryConfig } from '../options/config.ts';
 import { defaultAttemptsInVersion } from '../options/default-versions.ts';
-import { configuredAttempts, singleAttemptOption } from '../options/attempt-limit.ts';
 import { pluginSkipsRequest, retriedMethods } from '../options/http-methods.ts';
 import { switchOfRequest, type OptionSource } from '../options/retry-switch.ts';
 import { layerWithAttempts } from './layer.ts';

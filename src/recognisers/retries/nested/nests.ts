@@ -2,18 +2,21 @@
  * Finds nested retries, whose attempts multiply: a loop of 3 attempts around `pRetry(send, { retries: 4 })` sends 15 requests.
  * Each nest is reported at its outermost layer, for the call path with the most attempts.
  */
-import { callersOf, unitsInScope } from '../../../link/callgraph/callers.ts';
-import { startsBefore, endsAfter } from '../../../link/ir/span.ts';
-import { locate, type FileUnit } from '../../../link/ir/unit.ts';
+import { callersOf, unitsInScope } from '../../../link/callgraph/index.ts';
+import { endsAfter, locate, startsBefore, type FileUnit } from '../../../link/ir/index.ts';
 import type { Related, RetryLayer, RetryNest } from '../../../link/program-facts.ts';
-import { getOrCreate } from '../../../link/query/get-or-create.ts';
-import { defineQuery, programOrFile } from '../../../link/query/query.ts';
-import { withLimitsAttributedTo, recall, sitesAt, traced, Truncated } from '../../../link/query/truncation.ts';
-import { describeCallPath } from '../../../models/describe-path.ts';
-import type { Outgoing } from '../../../models/outgoing.ts';
-import { libraryRef } from '../../../link/values/effect.ts';
-import { calleeText } from '../../../link/values/name.ts';
-import type { Program } from '../../../link/values/program.ts';
+import {
+  defineQuery,
+  getOrCreate,
+  programOrFile,
+  recall,
+  sitesAt,
+  traced,
+  Truncated,
+  withLimitsAttributedTo,
+} from '../../../link/query/index.ts';
+import { calleeText, libraryRef, type Program } from '../../../link/values/index.ts';
+import { describeCallPath, type Outgoing } from '../../../models/summaries/index.ts';
 import { layersBetween, requestsOfLayer } from './call-paths.ts';
 import { codeLayersIn, mayHoldLayer } from './code-layers.ts';
 import { layersAround } from './enclosing-layers.ts';

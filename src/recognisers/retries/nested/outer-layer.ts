@@ -1,7 +1,7 @@
 /** Decides what would be lost if the outer layer of a nest were removed. */
+import type { Program } from '../../../link/values/index.ts';
 import { reachOfCall, reachOfFunction } from '../../../models/calls/index.ts';
-import type { Outgoing } from '../../../models/outgoing.ts';
-import type { Program } from '../../../link/values/program.ts';
+import type { Outgoing } from '../../../models/summaries/index.ts';
 import { layersBetween, requestsOfLayer } from './call-paths.ts';
 import type { CodeLayer } from './layer.ts';
 import { libraryLayer, libraryRetry } from './library-layer.ts';

@@ -2,11 +2,8 @@
  * Recognises a retry that ends the process when it gives up: `catch { if (attempt === max) process.exit(1); }`.
  * No outer retry sees its failure, so their attempts do not multiply.
  */
-import { atomsOf } from '../../../link/ir/atoms.ts';
-import { functionBody, isInCatch } from '../../../link/ir/enclosing.ts';
-import type { FunctionValue } from '../../../link/values/abstract.ts';
-import { truthOf } from '../../../link/values/operators.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { atomsOf, functionBody, isInCatch } from '../../../link/ir/index.ts';
+import { truthOf, type FunctionValue, type Program } from '../../../link/values/index.ts';
 import { callIgnoringAwait } from '../conditions/call-results.ts';
 import { ENTRY_PATH } from '../conditions/path.ts';
 import { isFailurePath } from '../loops/path-predicates.ts';

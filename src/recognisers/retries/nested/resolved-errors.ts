@@ -1,11 +1,8 @@
 /** Decides whether a retry can react to the result of a request, and so to an error that the request resolves with. */
 import { responses } from '../../../catalog/index.ts';
-import { callsWithin } from '../../../link/ir/calls.ts';
-import { enclosing, enclosingTries } from '../../../link/ir/enclosing.ts';
-import type { Outgoing } from '../../../models/outgoing.ts';
-import type { CallRef } from '../../../link/values/abstract.ts';
-import { projectCallees } from '../../../link/values/callee.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { callsWithin, enclosing, enclosingTries } from '../../../link/ir/index.ts';
+import { projectCallees, type CallRef, type Program } from '../../../link/values/index.ts';
+import type { Outgoing } from '../../../models/summaries/index.ts';
 import { mayThrowAfter } from '../effects/failure-visibility.ts';
 import type { CodeLayer } from './layer.ts';
 

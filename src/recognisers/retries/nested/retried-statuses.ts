@@ -1,6 +1,6 @@
 /** Compares the HTTP statuses that two layers retry. Attempts multiply only for a failure that both retry. */
 import type { RetryFacts } from '../../../catalog/schema.ts';
-import type { Program } from '../../../link/values/program.ts';
+import type { Program } from '../../../link/values/index.ts';
 import { StatusEvaluator, takesPath } from '../conditions/status-evaluator.ts';
 import { unsplitOptionValues } from '../options/config.ts';
 import { optionSites } from '../options/site.ts';

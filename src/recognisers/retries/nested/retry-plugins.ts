@@ -1,11 +1,8 @@
 /** Finds the call that adds retries to an existing client, such as `axiosRetry(client, options)`. */
-import { allUnits } from '../../../link/callgraph/callers.ts';
-import { callsTo } from '../../../link/callgraph/search.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import { defineQuery } from '../../../link/query/query.ts';
-import { possibleValuesOf, type LibraryValue } from '../../../link/values/abstract.ts';
-import { argument } from '../../../link/values/arguments.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { allUnits, callsTo } from '../../../link/callgraph/index.ts';
+import type { FileUnit } from '../../../link/ir/index.ts';
+import { defineQuery } from '../../../link/query/index.ts';
+import { argument, possibleValuesOf, type LibraryValue, type Program } from '../../../link/values/index.ts';
 import { optionSites, type OptionSite } from '../options/site.ts';
 
 /** Maps the `clientKey` of a client to the call that configures it. */

@@ -2,13 +2,10 @@
  * Exempts nested retries where the failure is rethrown as an error that the outer retry does not repeat:
  * `retry(load, (error) => error instanceof Busy)`, where `load` has `catch { throw new Skipped(); }`.
  */
-import type { CallEvent } from '../../../extract/file-facts.ts';
 import { search } from '../../../link/dataflow/index.ts';
-import { exitsOf } from '../../../link/ir/exits.ts';
-import type { Outgoing } from '../../../models/outgoing.ts';
-import { possibleValuesOf, type Abstract, type CallRef } from '../../../link/values/abstract.ts';
-import { projectCallees } from '../../../link/values/callee.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { exitsOf, type CallEvent } from '../../../link/ir/index.ts';
+import { possibleValuesOf, projectCallees, type Abstract, type CallRef, type Program } from '../../../link/values/index.ts';
+import type { Outgoing } from '../../../models/summaries/index.ts';
 import { catchBodiesFor } from '../loops/call-facts.ts';
 import { soleReturnValue } from './error-filters.ts';
 import { throwsFinalError } from './final-errors.ts';

@@ -1,9 +1,6 @@
 /** Recognises calls that end the process. */
-import type { CallEvent } from '../../../extract/file-facts.ts';
-import { functionBody } from '../../../link/ir/enclosing.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import { callees } from '../../../link/values/callee.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { functionBody, type CallEvent, type FileUnit } from '../../../link/ir/index.ts';
+import { callees, type Program } from '../../../link/values/index.ts';
 
 /** `process.exit()`, or a project function that ends with it. */
 export function endsProcess(program: Program, unit: FileUnit, call: CallEvent): boolean {

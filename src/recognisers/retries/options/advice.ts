@@ -1,16 +1,16 @@
 /** What should a message advise for a library retry? Each piece is a sentence with the library's option names. */
 import type { LibraryFacts, RetryFacts } from '../../../catalog/schema.ts';
 import { versionSatisfies } from '../../../link/bind/index.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
+import type { FileUnit } from '../../../link/ir/index.ts';
 import type { RetryConstruct } from '../../../link/program-facts.ts';
 import { foreverFlag, singleAttemptOption } from './attempt-limit.ts';
+import { mayHaveExactBaseDelay } from './base-delay-source.ts';
 import { CAP_MS, isWritableAsLiteral } from './changes.ts';
-import { msPerUnit, optionValues, unsplitOptionValues, strategyName, type RetryConfig } from './config.ts';
+import { msPerUnit, optionValues, strategyName, unsplitOptionValues, type RetryConfig } from './config.ts';
 import { delayFunctionOf } from './delay-functions.ts';
 import { capAtBaseDelay, lacksBaseDelay } from './delay-options.ts';
 import { configuredDelay } from './effective-delay.ts';
 import { capRemovesJitter } from './jitter-options.ts';
-import { mayHaveExactBaseDelay } from './base-delay-source.ts';
 
 export function adviceFor(config: RetryConfig, library: LibraryFacts, unit: FileUnit): NonNullable<RetryConstruct['remedy']> {
   const { facts } = config;

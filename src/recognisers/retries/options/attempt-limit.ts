@@ -1,11 +1,9 @@
 /** How many attempts do the retry options of a library allow? */
 import type { RetryFacts } from '../../../catalog/schema.ts';
-import { isUnresolvedValue, valuesAssumingDefaults, type WrittenOptionValue } from '../../../models/written-options.ts';
-import type { Abstract, LibraryValue } from '../../../link/values/abstract.ts';
-import { argument } from '../../../link/values/arguments.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { argument, type Abstract, type LibraryValue, type Program } from '../../../link/values/index.ts';
+import { isUnresolvedValue, valuesAssumingDefaults, type WrittenOptionValue } from '../../../models/summaries/index.ts';
 import { isEffectivelyUnlimited } from '../iterations/numbers.ts';
-import { equalsConstant, hasOption, optionValues, readOption, UNRESOLVED_OPTIONS, type RetryConfig, type AttemptLimit } from './config.ts';
+import { equalsConstant, hasOption, optionValues, readOption, UNRESOLVED_OPTIONS, type AttemptLimit, type RetryConfig } from './config.ts';
 import { analyseDelayFunction, delayFunctionOf } from './delay-functions.ts';
 import { explicitDelay } from './delay-options.ts';
 

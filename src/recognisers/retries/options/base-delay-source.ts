@@ -1,5 +1,5 @@
 /** Where the first delay in a library's options comes from. */
-import type { Ref } from '../../../link/values/abstract.ts';
+import type { Ref } from '../../../link/values/index.ts';
 import { mayBeExactDelay } from '../delays/exact-delay.ts';
 import { shapeOf } from '../delays/shape-of.ts';
 import type { Iteration } from '../iterations/iteration.ts';

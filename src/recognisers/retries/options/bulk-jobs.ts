@@ -1,8 +1,7 @@
 /** Which jobs does `addBulk(jobs)` add? Only those that are written as object literals are listed. */
-import { argumentRef, argument } from '../../../link/values/arguments.ts';
-import { possibleValuesOf, type Abstract, type CallRef, type Ref } from '../../../link/values/abstract.ts';
-import { arrayElements } from '../../../link/ir/literals.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { arrayElements } from '../../../link/ir/index.ts';
+import { argument, argumentRef, possibleValuesOf } from '../../../link/values/index.ts';
+import type { Abstract, CallRef, Program, Ref } from '../../../link/values/index.ts';
 
 export function bulkJobs(program: Program, ref: CallRef): readonly Abstract[] {
   const list = argumentRef(ref, 0);

@@ -1,13 +1,9 @@
 /** Do a queue's default job options apply to any job? They are kept in the queue object, and a flow producer does not read them. */
-import { unitsInScope } from '../../../link/callgraph/callers.ts';
-import { operationsPerClient, type OperationCallee } from '../../../link/callgraph/search.ts';
-import { spreadFrom, usesAt } from '../../../link/dataflow/across-files.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import type { Use } from '../../../link/ir/uses.ts';
-import { defineQuery, programOrFile } from '../../../link/query/query.ts';
-import type { CallRef } from '../../../link/values/abstract.ts';
-import { memberOf } from '../../../link/values/catalog-index.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { operationsPerClient, unitsInScope, type OperationCallee } from '../../../link/callgraph/index.ts';
+import { spreadFrom, usesAt } from '../../../link/dataflow/index.ts';
+import type { FileUnit, Use } from '../../../link/ir/index.ts';
+import { defineQuery, programOrFile } from '../../../link/query/index.ts';
+import { memberOf, type CallRef, type Program } from '../../../link/values/index.ts';
 import { injectedQueueNames, isNeverInjected } from '../effects/registered-queues.ts';
 import type { OptionSite } from './site.ts';
 

@@ -1,7 +1,7 @@
 /** Checks a missing delay against the callers that supply the options: `{ attempts: given.attempts || 1, backoff: given.wait || 0 }`. */
-import { callersOf, functionOf } from '../../../link/callgraph/callers.ts';
+import { callersOf, functionOf } from '../../../link/callgraph/index.ts';
 import type { RetryConstruct, Unknown } from '../../../link/program-facts.ts';
-import type { Program } from '../../../link/values/program.ts';
+import type { Program } from '../../../link/values/index.ts';
 import { configuredAttempts } from './attempt-limit.ts';
 import { configuredDelay } from './effective-delay.ts';
 import { optionSites, retryConfigOf, type OptionSite } from './site.ts';

@@ -1,15 +1,15 @@
 /** Plans the edits that turn on a library's own backoff and jitter. */
 import type { LibraryFacts } from '../../../catalog/schema.ts';
 import { versionSatisfies } from '../../../link/bind/index.ts';
-import { contains } from '../../../link/ir/span.ts';
+import { contains } from '../../../link/ir/index.ts';
 import type { RetryConstruct } from '../../../link/program-facts.ts';
 import { changeAt, planInCall, planInLiteral, type Plan, type WantedOption } from '../../changes/index.ts';
+import { mayHaveExactBaseDelay } from './base-delay-source.ts';
 import { equalsConstant, hasOption, msPerUnit, optionValues, readOption, type RetrySchedule } from './config.ts';
 import { delayFunctionOf } from './delay-functions.ts';
 import { lacksBaseDelay } from './delay-options.ts';
 import type { FoundRetry } from './describe.ts';
 import { capRemovesJitter } from './jitter-options.ts';
-import { mayHaveExactBaseDelay } from './base-delay-source.ts';
 
 const FIRST_DELAY_MS = 1000;
 export const CAP_MS = 30_000;

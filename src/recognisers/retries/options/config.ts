@@ -1,15 +1,9 @@
 /** Reads single values from the retry options of a library. Options are addressed by catalog paths, such as `backoff.delay`. */
 import type { RetryFacts } from '../../../catalog/schema.ts';
 import type { RetryConstruct, Unknown } from '../../../link/program-facts.ts';
-import {
-  evaluateAssumingDefaults,
-  lookUpOption,
-  type OptionLookupResult,
-  type WrittenOptionValue,
-} from '../../../models/written-options.ts';
-import type { Abstract } from '../../../link/values/abstract.ts';
-import { parseDuration } from '../../../link/values/duration-text.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { parseDuration, type Abstract, type Program } from '../../../link/values/index.ts';
+import { evaluateAssumingDefaults, lookUpOption } from '../../../models/summaries/index.ts';
+import type { OptionLookupResult, WrittenOptionValue } from '../../../models/summaries/index.ts';
 
 /** The options that the project passes to a library, with the catalog's description of them. */
 export interface RetryConfig {

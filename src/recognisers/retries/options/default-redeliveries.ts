@@ -1,11 +1,10 @@
 /** Which calls have no retry options, and so accept a server's default of retrying forever? */
-import type { CallEvent } from '../../../extract/file-facts.ts';
-import { operationsIn } from '../../../link/callgraph/search.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { operationsIn } from '../../../link/callgraph/index.ts';
+import type { CallEvent, FileUnit } from '../../../link/ir/index.ts';
+import type { Program } from '../../../link/values/index.ts';
 import { isActivityProxy } from '../effects/activity-proxies.ts';
 import { reportedRetryOption } from './report-location.ts';
-import { retryConfigOf, optionSites } from './site.ts';
+import { optionSites, retryConfigOf } from './site.ts';
 import { attemptsWithPredicate } from './stop-conditions.ts';
 
 /**

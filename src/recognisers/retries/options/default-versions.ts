@@ -1,9 +1,8 @@
 /** Does the version in use have the default retries that the catalog describes? */
 import type { LibraryFacts, RetryFacts } from '../../../catalog/schema.ts';
 import { versionSatisfies } from '../../../link/bind/index.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import { installedName } from '../../../link/values/installed-name.ts';
-import type { Program } from '../../../link/values/program.ts';
+import type { FileUnit } from '../../../link/ir/index.ts';
+import { installedName, type Program } from '../../../link/values/index.ts';
 import type { AttemptLimit } from './config.ts';
 
 /**

@@ -4,18 +4,12 @@
  * Unless got enforces its rules, only a delay of 0 ends them. `calculateDelay: () => 1000` then ignores `limit`.
  */
 import type { RetryFacts } from '../../../catalog/schema.ts';
-import type { ValueId } from '../../../extract/file-facts.ts';
 import { versionSatisfies } from '../../../link/bind/index.ts';
-import { factsOf } from '../../../link/callgraph/callers.ts';
-import { argumentIds } from '../../../link/ir/calls.ts';
-import { endsInReturnOrThrow } from '../../../link/ir/exits.ts';
+import { factsOf } from '../../../link/callgraph/index.ts';
+import { argumentIds, endsInReturnOrThrow, type ValueId } from '../../../link/ir/index.ts';
 import type { RetryConstruct } from '../../../link/program-facts.ts';
-import { lookUpOption } from '../../../models/written-options.ts';
-import type { Abstract, Ref } from '../../../link/values/abstract.ts';
-import { installedName } from '../../../link/values/installed-name.ts';
-import { calleeText } from '../../../link/values/name.ts';
-import { creationOptions } from '../../../link/values/option-path.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { calleeText, creationOptions, installedName, type Abstract, type Program, type Ref } from '../../../link/values/index.ts';
+import { lookUpOption } from '../../../models/summaries/index.ts';
 import { equalsConstant, unsplitOptionValues } from './config.ts';
 import { analyseDelayFunction } from './delay-functions.ts';
 import type { OptionSite } from './site.ts';

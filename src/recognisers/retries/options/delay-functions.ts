@@ -1,17 +1,13 @@
 /** Which delay results from a callback in the retry options? A delay function returns the delay, and a hook sleeps by itself. */
-import type { ValueId } from '../../../extract/file-facts.ts';
-import { factsOf } from '../../../link/callgraph/callers.ts';
-import { guardsOf } from '../../../link/ir/guards.ts';
+import { factsOf } from '../../../link/callgraph/index.ts';
+import { guardsOf, type ValueId } from '../../../link/ir/index.ts';
+import { callees, returnsOf, type FunctionValue, type Program, type Ref } from '../../../link/values/index.ts';
 import { awaitedIn, waitsOf } from '../../../models/sleep/index.ts';
-import type { FunctionValue, Ref } from '../../../link/values/abstract.ts';
-import { callees } from '../../../link/values/callee.ts';
-import type { Program } from '../../../link/values/program.ts';
-import { returnsOf } from '../../../link/values/result.ts';
 import { hasThrowStatement } from '../attempts/failure-propagation.ts';
 import { isNewError } from '../attempts/failure-values.ts';
 import { withIndirectGrowth } from '../delays/indirect-growth.ts';
 import { shapeOf } from '../delays/shape-of.ts';
-import { constantShape, combineShapes, unknownShape, type Shape } from '../delays/shape.ts';
+import { combineShapes, constantShape, unknownShape, type Shape } from '../delays/shape.ts';
 import { steppedShape } from '../delays/stepped-shape.ts';
 import { parameterKey, type Iteration } from '../iterations/iteration.ts';
 import { optionValues, unsplitOptionValues, type RetryConfig } from './config.ts';

@@ -1,21 +1,13 @@
 /** Which delay do the options of a library set? They can name a strategy, or give a function, a number or a growth factor. */
-import { madeOf } from '../../../link/dataflow/expression-parts.ts';
-import { LINEAR_STRATEGY } from '../../../link/heuristics/retry-scheduling.ts';
+import { madeOf } from '../../../link/dataflow/index.ts';
+import { LINEAR_STRATEGY } from '../../../link/heuristics/index.ts';
 import type { Delay } from '../../../link/program-facts.ts';
-import { mayComeFromEnvironment, isUnresolvedValue, lookUpOption } from '../../../models/written-options.ts';
-import type { Ref } from '../../../link/values/abstract.ts';
+import type { Ref } from '../../../link/values/index.ts';
+import { isUnresolvedValue, lookUpOption, mayComeFromEnvironment } from '../../../models/summaries/index.ts';
 import { constantShape } from '../delays/shape.ts';
-import { shortestFixedDelay, delayFromShape } from '../policy/delay.ts';
-import {
-  hasOption,
-  msPerUnit,
-  numericOption,
-  optionValues,
-  readOption,
-  strategyName,
-  UNRESOLVED_OPTIONS,
-  type RetryConfig,
-} from './config.ts';
+import { delayFromShape, shortestFixedDelay } from '../policy/delay.ts';
+import { hasOption, msPerUnit, numericOption, optionValues, readOption, strategyName, UNRESOLVED_OPTIONS } from './config.ts';
+import type { RetryConfig } from './config.ts';
 import { analyseDelayFunction, randomnessOf, scaledShape } from './delay-functions.ts';
 import { readsProperty } from './library-rules.ts';
 

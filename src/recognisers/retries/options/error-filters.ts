@@ -2,14 +2,11 @@
  * Is a library or a project helper configured to retry only safe failures? A failure is safe if the request was not carried out,
  * as with status 429, so that a retry duplicates nothing. `effects/error-filters.ts` classifies the conditions.
  */
-import { REFUSAL_NAME } from '../../../link/heuristics/retry-error-filters.ts';
-import { callsWithin } from '../../../link/ir/calls.ts';
-import { functionBody } from '../../../link/ir/enclosing.ts';
-import { stepsIn } from '../../../link/ir/guards.ts';
-import { lookUpOption, type WrittenOptionValue } from '../../../models/written-options.ts';
-import type { Frame, FunctionValue } from '../../../link/values/abstract.ts';
-import type { Program } from '../../../link/values/program.ts';
-import { acceptsOnlySafeFailures, pathsRetryOnlySafeFailures, guardsImplySafeFailure } from '../effects/error-filters.ts';
+import { REFUSAL_NAME } from '../../../link/heuristics/index.ts';
+import { callsWithin, functionBody, stepsIn } from '../../../link/ir/index.ts';
+import type { Frame, FunctionValue, Program } from '../../../link/values/index.ts';
+import { lookUpOption, type WrittenOptionValue } from '../../../models/summaries/index.ts';
+import { acceptsOnlySafeFailures, guardsImplySafeFailure, pathsRetryOnlySafeFailures } from '../effects/error-filters.ts';
 import { isFailureHiddenFromRetry } from '../effects/failure-visibility.ts';
 import type { HelperPolicy } from '../helpers/helper-policy.ts';
 import { unsplitOptionValues } from './config.ts';

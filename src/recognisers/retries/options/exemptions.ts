@@ -1,11 +1,6 @@
 /** Which uses of a retry library do not retry a failed remote call? They produce no site. */
-import type { Block } from '../../../extract/file-facts.ts';
-import { functionBody } from '../../../link/ir/enclosing.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import { argument } from '../../../link/values/arguments.ts';
-import { truthAssumingDefaults } from '../../../link/values/operators.ts';
-import { optionAt } from '../../../link/values/option-path.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { functionBody, type Block, type FileUnit } from '../../../link/ir/index.ts';
+import { argument, optionAt, truthAssumingDefaults, type Program } from '../../../link/values/index.ts';
 import { isLocalOperation } from '../attempts/local-operations.ts';
 import { hasPollIntervalOption } from '../conditions/names.ts';
 import { equalsConstant } from './config.ts';

@@ -4,23 +4,16 @@
  *   function enqueue(data, options) { return queue.add('mail', data, options); }
  *   enqueue(data, { attempts: 3 });
  */
-import type { CallEvent } from '../../../extract/file-facts.ts';
-import { factsOf } from '../../../link/callgraph/callers.ts';
-import { callsTo } from '../../../link/callgraph/search.ts';
-import { callsWithin } from '../../../link/ir/calls.ts';
-import { literalMembers } from '../../../link/ir/literals.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
+import { callsTo, factsOf } from '../../../link/callgraph/index.ts';
+import { callsWithin, literalMembers, type CallEvent, type FileUnit } from '../../../link/ir/index.ts';
 import type { RetryConstruct } from '../../../link/program-facts.ts';
-import { defineQuery } from '../../../link/query/query.ts';
-import { upToLimit } from '../../../link/query/truncation.ts';
-import { lookUpOption } from '../../../models/written-options.ts';
-import type { Abstract, CallRef, Frame, FunctionValue, InstanceValue } from '../../../link/values/abstract.ts';
-import { callees } from '../../../link/values/callee.ts';
-import { outermostFrame } from '../../../link/values/frames.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { defineQuery, upToLimit } from '../../../link/query/index.ts';
+import { callees, outermostFrame } from '../../../link/values/index.ts';
+import type { Abstract, CallRef, Frame, FunctionValue, InstanceValue, Program } from '../../../link/values/index.ts';
+import { lookUpOption } from '../../../models/summaries/index.ts';
 import { describeOptionSite } from './describe.ts';
 import { isExemptOptionSite } from './exemptions.ts';
-import { reportedRetryOption, isWrittenInFile } from './report-location.ts';
+import { isWrittenInFile, reportedRetryOption } from './report-location.ts';
 import { optionSites, type OptionSite } from './site.ts';
 
 const MAX_CLASS_CHAIN = 8;

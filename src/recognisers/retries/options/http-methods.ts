@@ -1,13 +1,8 @@
 /** Which HTTP methods does a library retry? Many clients send a POST or PATCH only once, unless the options list that method. */
 import type { RetryFacts } from '../../../catalog/schema.ts';
-import type { ValueId } from '../../../extract/file-facts.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import { lookUpOption } from '../../../models/written-options.ts';
-import type { Abstract, CallRef } from '../../../link/values/abstract.ts';
-import { callees } from '../../../link/values/callee.ts';
-import { effectOf } from '../../../link/values/effect.ts';
-import { creationOptions } from '../../../link/values/option-path.ts';
-import type { Program } from '../../../link/values/program.ts';
+import type { FileUnit, ValueId } from '../../../link/ir/index.ts';
+import { callees, creationOptions, effectOf, type Abstract, type CallRef, type Program } from '../../../link/values/index.ts';
+import { lookUpOption } from '../../../models/summaries/index.ts';
 import { usesOfClient } from '../../deadlines/index.ts';
 import { possibleArguments } from '../effects/call-inputs.ts';
 import type { Effects } from '../effects/effects.ts';

@@ -1,8 +1,8 @@
 /** Does a library randomise its delays, by an option such as `randomize: true` or by default? */
 import type { RetryFacts } from '../../../catalog/schema.ts';
 import type { RetryConstruct } from '../../../link/program-facts.ts';
-import { isUnresolvedValue } from '../../../models/written-options.ts';
-import type { Abstract } from '../../../link/values/abstract.ts';
+import type { Abstract } from '../../../link/values/index.ts';
+import { isUnresolvedValue } from '../../../models/summaries/index.ts';
 import { hasRandomBaseDelay } from './base-delay-source.ts';
 import { hasOption, optionValues, readOption, strategyName, UNRESOLVED_OPTIONS, type RetryConfig } from './config.ts';
 import { capAtBaseDelay } from './delay-options.ts';

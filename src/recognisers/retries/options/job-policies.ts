@@ -1,11 +1,10 @@
 /** Which retry options apply to the jobs of a handler? The code that adds a job sets them, or its queue does. */
 import type { LibraryFacts } from '../../../catalog/schema.ts';
-import { factsOf } from '../../../link/callgraph/callers.ts';
-import { locate, type FileUnit } from '../../../link/ir/unit.ts';
+import { factsOf } from '../../../link/callgraph/index.ts';
+import { locate, type FileUnit } from '../../../link/ir/index.ts';
 import type { Delay, Location } from '../../../link/program-facts.ts';
-import { defineQuery, programOrFile } from '../../../link/query/query.ts';
-import { absent, type CallRef, type FunctionValue } from '../../../link/values/abstract.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { defineQuery, programOrFile } from '../../../link/query/index.ts';
+import { absent, type CallRef, type FunctionValue, type Program } from '../../../link/values/index.ts';
 import { isOtherQueue, jobHandlers, jobRegistrationAt, registeredHandlers, type RegisteredHandler } from '../effects/job-handlers.ts';
 import { isBypassedQueue } from './bypassed-queues.ts';
 import { UNRESOLVED_OPTIONS, type AttemptLimit, type RetryConfig } from './config.ts';

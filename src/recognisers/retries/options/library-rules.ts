@@ -4,11 +4,10 @@
  * got passes its decision to `calculateDelay` as `computedValue`, which is 0 if the request should not be retried.
  * `calculateDelay: () => 1000` ignores that decision, so it also retries a POST or a 404.
  */
-import { factsOf } from '../../../link/callgraph/callers.ts';
-import { contains } from '../../../link/ir/span.ts';
-import { lookUpOption } from '../../../models/written-options.ts';
-import type { FunctionValue } from '../../../link/values/abstract.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { factsOf } from '../../../link/callgraph/index.ts';
+import { contains } from '../../../link/ir/index.ts';
+import type { FunctionValue, Program } from '../../../link/values/index.ts';
+import { lookUpOption } from '../../../models/summaries/index.ts';
 import { distinguishesErrorKinds } from '../conditions/error-kinds.ts';
 import { unsplitOptionValues } from './config.ts';
 import { enforcesRules, neverStops } from './delay-as-limit.ts';

@@ -3,12 +3,8 @@
  * parameter. An uncaught error ends the retries.
  */
 import type { RetryFacts } from '../../../catalog/schema.ts';
-import type { CallEvent, ValueId } from '../../../extract/file-facts.ts';
-import { functionBody } from '../../../link/ir/enclosing.ts';
-import { conditionsKnownAt } from '../../../link/ir/guards.ts';
-import { nodesIn } from '../../../link/ir/nodes.ts';
-import type { FunctionValue } from '../../../link/values/abstract.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { conditionsKnownAt, functionBody, nodesIn, type CallEvent, type ValueId } from '../../../link/ir/index.ts';
+import type { FunctionValue, Program } from '../../../link/values/index.ts';
 import { outcomeOfTest } from '../attempts/failure-test.ts';
 
 /**

@@ -1,21 +1,15 @@
 /** Which library retries does a file configure? This is the entry point of the folder. */
-import type { Span } from '../../../extract/file-facts.ts';
-import { allUnits } from '../../../link/callgraph/callers.ts';
-import { callsTo } from '../../../link/callgraph/search.ts';
-import { append } from '../../../link/ir/group-by.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
+import { allUnits, callsTo } from '../../../link/callgraph/index.ts';
+import { append, type FileUnit, type Span } from '../../../link/ir/index.ts';
 import type { RetryConstruct } from '../../../link/program-facts.ts';
-import { defineLocalQuery, defineQuery } from '../../../link/query/query.ts';
-import { sitesAt } from '../../../link/query/truncation.ts';
-import { mayWriteOption, type OptionKeys } from '../../../models/written-options.ts';
-import type { CallRef } from '../../../link/values/abstract.ts';
-import type { CatalogIndex } from '../../../link/values/catalog-index.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { defineLocalQuery, defineQuery, sitesAt } from '../../../link/query/index.ts';
+import type { CallRef, CatalogIndex, Program } from '../../../link/values/index.ts';
+import { mayWriteOption, type OptionKeys } from '../../../models/summaries/index.ts';
 import { withCallerDelays } from './caller-delays.ts';
 import { describeOptionSite } from './describe.ts';
 import { isExemptOptionSite } from './exemptions.ts';
 import { forwardedOptions } from './forwarded-options.ts';
-import { reportedRetryOption, callSpan, isWrittenInFile, reportedRetryOptionKeys } from './report-location.ts';
+import { callSpan, isWrittenInFile, reportedRetryOption, reportedRetryOptionKeys } from './report-location.ts';
 import { shapedFunctions, shapedOptions } from './shaped-options.ts';
 import { optionSites, optionSitesInFile, type OptionSite } from './site.ts';
 import { typedOptions } from './typed-options.ts';

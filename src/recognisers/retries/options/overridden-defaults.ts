@@ -1,9 +1,8 @@
 /** Does any call use the default delay of a queue or wrapper? A default that no call uses becomes unknown, so it is not reported. */
-import { callersOf, factsOf, functionOf } from '../../../link/callgraph/callers.ts';
+import { callersOf, factsOf, functionOf } from '../../../link/callgraph/index.ts';
 import type { Unknown } from '../../../link/program-facts.ts';
-import { lookUpOption } from '../../../models/written-options.ts';
-import type { Abstract, CallRef, FunctionValue } from '../../../link/values/abstract.ts';
-import type { Program } from '../../../link/values/program.ts';
+import type { Abstract, CallRef, FunctionValue, Program } from '../../../link/values/index.ts';
+import { lookUpOption } from '../../../models/summaries/index.ts';
 import { jobHandlers } from '../effects/job-handlers.ts';
 import { isBypassedQueue, isOnlyConsumed } from './bypassed-queues.ts';
 import { unsplitOptionValues, type RetrySchedule } from './config.ts';

@@ -1,8 +1,5 @@
 /** Whether options delete a job as soon as its last attempt has failed: `removeOnFail: true`. */
-import { absent, type Abstract, type CallRef } from '../../../link/values/abstract.ts';
-import { optionsArgument } from '../../../link/values/arguments.ts';
-import { libraryCalleeOf } from '../../../link/values/callee.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { absent, libraryCalleeOf, optionsArgument, type Abstract, type CallRef, type Program } from '../../../link/values/index.ts';
 import { equalsConstant, optionValues, type RetryConfig } from './config.ts';
 
 /** The name of the option, if it is set and not known to keep some failed jobs. */

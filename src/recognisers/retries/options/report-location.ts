@@ -1,12 +1,8 @@
 /** Where is a library retry reported: at which option, or at which part of the call? */
 import type { RetryFacts } from '../../../catalog/schema.ts';
-import type { Span } from '../../../extract/file-facts.ts';
-import { contains } from '../../../link/ir/span.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import { lookUpOption, type OptionKeys, type WrittenOptionValue } from '../../../models/written-options.ts';
-import type { CallRef } from '../../../link/values/abstract.ts';
-import { lastSegment } from '../../../link/values/name.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { contains, type FileUnit, type Span } from '../../../link/ir/index.ts';
+import { lastSegment, type CallRef, type Program } from '../../../link/values/index.ts';
+import { lookUpOption, type OptionKeys, type WrittenOptionValue } from '../../../models/summaries/index.ts';
 import type { OptionSite } from './site.ts';
 
 interface ReportedRetryOption extends WrittenOptionValue {

@@ -1,12 +1,9 @@
 /** Which code does a library run again on each attempt, and which remote effects does that code have? */
-import type { CallEvent } from '../../../extract/file-facts.ts';
-import { callsTo } from '../../../link/callgraph/search.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
+import { callsTo } from '../../../link/callgraph/index.ts';
+import type { CallEvent, FileUnit } from '../../../link/ir/index.ts';
 import type { RepeatedEffect } from '../../../link/program-facts.ts';
-import type { CallRef, FunctionValue } from '../../../link/values/abstract.ts';
-import { callees, type Callee } from '../../../link/values/callee.ts';
-import type { Program } from '../../../link/values/program.ts';
-import { throwsUntilQuantityReached, throwsOnBooleanQuery, throwsNotReady } from '../attempts/polling.ts';
+import { callees, type Callee, type CallRef, type FunctionValue, type Program } from '../../../link/values/index.ts';
+import { throwsNotReady, throwsOnBooleanQuery, throwsUntilQuantityReached } from '../attempts/polling.ts';
 import { sourceCallsOf } from '../attempts/retried-calls.ts';
 import { isActivityProxy } from '../effects/activity-proxies.ts';
 import { decoratedMethods, functionsPassedAt, receivesInstance } from '../effects/call-inputs.ts';

@@ -1,15 +1,10 @@
 /** Reads the switch that turns a library's own retries off: an option such as `retry: false`, or a chained `.retry(false)`. */
 import type { LibraryFacts, RetryFacts } from '../../../catalog/schema.ts';
 import { versionSatisfies } from '../../../link/bind/index.ts';
-import { functionOf } from '../../../link/callgraph/callers.ts';
-import { chainedCalls } from '../../../link/ir/chained-calls.ts';
-import { functionBody } from '../../../link/ir/enclosing.ts';
-import { guardsOf } from '../../../link/ir/guards.ts';
-import { absent, possibleValuesOf, type Abstract, type CallRef } from '../../../link/values/abstract.ts';
-import { argument } from '../../../link/values/arguments.ts';
-import { installedName } from '../../../link/values/installed-name.ts';
-import { optionAt } from '../../../link/values/option-path.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { functionOf } from '../../../link/callgraph/index.ts';
+import { chainedCalls, functionBody, guardsOf } from '../../../link/ir/index.ts';
+import { absent, argument, installedName, optionAt, possibleValuesOf } from '../../../link/values/index.ts';
+import type { Abstract, CallRef, Program } from '../../../link/values/index.ts';
 
 export type RetrySwitch = 'on' | 'off' | 'unknown';
 

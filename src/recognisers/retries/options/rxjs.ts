@@ -1,16 +1,10 @@
 /** Which delay and limit do RxJS operators give to a retry? */
-import type { CallEvent } from '../../../extract/file-facts.ts';
-import { factsOf } from '../../../link/callgraph/callers.ts';
-import { PER_ERROR_OPERATOR } from '../../../link/heuristics/retry-scheduling.ts';
-import { methodCalls } from '../../../link/ir/calls.ts';
-import { nodesIn } from '../../../link/ir/nodes.ts';
-import { contains } from '../../../link/ir/span.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import { waitsOf } from '../../../models/sleep/index.ts';
+import { factsOf } from '../../../link/callgraph/index.ts';
+import { PER_ERROR_OPERATOR } from '../../../link/heuristics/index.ts';
+import { contains, methodCalls, nodesIn, type CallEvent, type FileUnit } from '../../../link/ir/index.ts';
 import type { Unknown } from '../../../link/program-facts.ts';
-import type { Abstract, CallRef, FunctionValue } from '../../../link/values/abstract.ts';
-import type { Program } from '../../../link/values/program.ts';
-import { returnsOf } from '../../../link/values/result.ts';
+import { returnsOf, type Abstract, type CallRef, type FunctionValue, type Program } from '../../../link/values/index.ts';
+import { waitsOf } from '../../../models/sleep/index.ts';
 import { shapeOf } from '../delays/shape-of.ts';
 import { fixedShape, type Shape } from '../delays/shape.ts';
 import type { Iteration } from '../iterations/iteration.ts';

@@ -2,17 +2,12 @@
  * Which object literals are retry options according to their keys? This finds options whose call is unresolved.
  * The catalog lists the key patterns ("shapes"), and each applies only in a package that depends on its library.
  */
-import { functionShapes, objectShapes, type FunctionShape, type ObjectShape, type Standing } from '../../../catalog/index.ts';
-import type { LibraryFacts, RetryFacts } from '../../../catalog/schema.ts';
-import type { ValueId } from '../../../extract/file-facts.ts';
-import { literalMembers } from '../../../link/ir/literals.ts';
-import { append } from '../../../link/ir/group-by.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import type { ObjectLiteral } from '../../../link/ir/file-index.ts';
+import { functionShapes, objectShapes } from '../../../catalog/index.ts';
+import type { FunctionShape, LibraryFacts, ObjectShape, RetryFacts, Standing } from '../../../catalog/index.ts';
+import { append, literalMembers, type FileUnit, type ObjectLiteral, type ValueId } from '../../../link/ir/index.ts';
 import type { RetryConstruct } from '../../../link/program-facts.ts';
-import { lookUpOption, type WrittenOptionValue } from '../../../models/written-options.ts';
-import type { Abstract } from '../../../link/values/abstract.ts';
-import type { Program } from '../../../link/values/program.ts';
+import type { Abstract, Program } from '../../../link/values/index.ts';
+import { lookUpOption, type WrittenOptionValue } from '../../../models/summaries/index.ts';
 import { alwaysReturnsTrue } from '../policy/retried-errors.ts';
 import { unsplitOptionValues } from './config.ts';
 import { describeOptions } from './describe.ts';

@@ -1,17 +1,11 @@
 /** Which library calls can retry, and which options apply to them? */
 import type { ChainedSetter, LibraryFacts, RetryFacts } from '../../../catalog/schema.ts';
-import { unitsInScope } from '../../../link/callgraph/callers.ts';
-import { callsTo } from '../../../link/callgraph/search.ts';
-import { chainedCalls } from '../../../link/ir/chained-calls.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import { defineQuery } from '../../../link/query/query.ts';
-import { lookUpOption } from '../../../models/written-options.ts';
-import { absent, type Abstract, type CallRef } from '../../../link/values/abstract.ts';
-import { argument, optionsArgument } from '../../../link/values/arguments.ts';
-import { callees, type OperationCallee } from '../../../link/values/callee.ts';
-import { invocationOperations } from '../../../link/values/catalog-index.ts';
-import { creationOptions } from '../../../link/values/option-path.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { callsTo, unitsInScope } from '../../../link/callgraph/index.ts';
+import { chainedCalls, type FileUnit } from '../../../link/ir/index.ts';
+import { defineQuery } from '../../../link/query/index.ts';
+import { absent, argument, callees, creationOptions, invocationOperations, optionsArgument } from '../../../link/values/index.ts';
+import type { Abstract, CallRef, OperationCallee, Program } from '../../../link/values/index.ts';
+import { lookUpOption } from '../../../models/summaries/index.ts';
 import { injectedQueueOptions, providedOptions } from '../effects/registered-queues.ts';
 import { bulkJobs } from './bulk-jobs.ts';
 import type { RetryConfig } from './config.ts';

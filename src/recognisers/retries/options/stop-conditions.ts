@@ -1,18 +1,12 @@
 /** Does a predicate or an abort signal end a library retry that has no attempt limit? */
-import type { Block, ValueId } from '../../../extract/file-facts.ts';
 import { versionSatisfies } from '../../../link/bind/index.ts';
-import { factsOf } from '../../../link/callgraph/callers.ts';
-import { atomsOf } from '../../../link/ir/atoms.ts';
-import { nodesIn } from '../../../link/ir/nodes.ts';
-import type { FunctionValue } from '../../../link/values/abstract.ts';
-import { installedName } from '../../../link/values/installed-name.ts';
-import { optionAt } from '../../../link/values/option-path.ts';
-import type { Program } from '../../../link/values/program.ts';
-import { returnsOf } from '../../../link/values/result.ts';
+import { factsOf } from '../../../link/callgraph/index.ts';
+import { atomsOf, nodesIn, type Block, type ValueId } from '../../../link/ir/index.ts';
+import { installedName, optionAt, returnsOf, type FunctionValue, type Program } from '../../../link/values/index.ts';
 import { signalOutcome } from '../../deadlines/index.ts';
 import { boundOf, type Bound } from '../iterations/bound.ts';
-import { equalsConstant, hasOption, unsplitOptionValues, type RetryConfig, type AttemptLimit } from './config.ts';
 import { configuredAttempts } from './attempt-limit.ts';
+import { equalsConstant, hasOption, unsplitOptionValues, type AttemptLimit, type RetryConfig } from './config.ts';
 import { callbackIteration } from './delay-functions.ts';
 import type { FoundRetry } from './describe.ts';
 

@@ -1,12 +1,9 @@
 /** Matches `addJob('mail', data, options)` to the task in `run({ taskList: { mail } })`. Such a library has no queue object. */
-import { unitsInScope } from '../../../link/callgraph/callers.ts';
-import { operationsIn } from '../../../link/callgraph/search.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import { defineQuery, programOrFile } from '../../../link/query/query.ts';
-import { functionsByPath } from '../../../models/entries/handlers.ts';
-import type { FunctionValue } from '../../../link/values/abstract.ts';
-import { argument, optionsArgument } from '../../../link/values/arguments.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { operationsIn, unitsInScope } from '../../../link/callgraph/index.ts';
+import type { FileUnit } from '../../../link/ir/index.ts';
+import { defineQuery, programOrFile } from '../../../link/query/index.ts';
+import { argument, optionsArgument, type FunctionValue, type Program } from '../../../link/values/index.ts';
+import { functionsByPath } from '../../../models/entries/index.ts';
 import { stringConstant } from '../effects/call-inputs.ts';
 import type { RegisteredHandler } from '../effects/job-handlers.ts';
 import { retryFactsNamed, type OptionSite } from './site.ts';

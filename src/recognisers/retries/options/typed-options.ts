@@ -3,15 +3,9 @@
  * recognised even if the call that receives it is unresolved.
  */
 import type { LibraryFacts } from '../../../catalog/schema.ts';
-import type { Span, TypeFacts, ValueId } from '../../../extract/file-facts.ts';
-import { contains } from '../../../link/ir/span.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
+import { contains, type FileUnit, type Span, type TypeFacts, type ValueId } from '../../../link/ir/index.ts';
 import type { RetryConstruct, Unknown } from '../../../link/program-facts.ts';
-import type { Abstract } from '../../../link/values/abstract.ts';
-import { libraryCallees } from '../../../link/values/callee.ts';
-import { lastSegment } from '../../../link/values/name.ts';
-import type { Program } from '../../../link/values/program.ts';
-import { returnsOf } from '../../../link/values/result.ts';
+import { lastSegment, libraryCallees, returnsOf, type Abstract, type Program } from '../../../link/values/index.ts';
 import type { RetryConfig } from './config.ts';
 import { explicitDelay } from './delay-options.ts';
 import { describeOptions } from './describe.ts';

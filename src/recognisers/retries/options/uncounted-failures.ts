@@ -1,9 +1,9 @@
 /** Reads p-retry's `shouldConsumeRetry`. A failure for which it returns false is retried at once, and is not counted. */
-import type { RetryConstruct, Unknown } from '../../../link/program-facts.ts';
 import { versionSatisfies } from '../../../link/bind/index.ts';
-import { factsOf } from '../../../link/callgraph/callers.ts';
-import { endsInReturnOrThrow } from '../../../link/ir/exits.ts';
-import { installedName } from '../../../link/values/installed-name.ts';
+import { factsOf } from '../../../link/callgraph/index.ts';
+import { endsInReturnOrThrow } from '../../../link/ir/index.ts';
+import type { RetryConstruct, Unknown } from '../../../link/program-facts.ts';
+import { installedName } from '../../../link/values/index.ts';
 import { hasThrowStatement } from '../attempts/failure-propagation.ts';
 import { StatusEvaluator } from '../conditions/status-evaluator.ts';
 import { alwaysReturnsTrue } from '../policy/retried-errors.ts';

@@ -1,12 +1,8 @@
 /** Updates a path at a condition or an assignment, and discards paths whose conditions contradict each other. */
-import type { BindingId, FunctionId, Span, Value, ValueId, WriteEvent } from '../../../extract/file-facts.ts';
-import { atomsOf, type Atom } from '../../../link/ir/atoms.ts';
-import { equalitiesOf } from '../../../link/ir/equalities.ts';
-import { sameValue, variableReadBy } from '../../../link/ir/same-value.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import { defineLocalQuery } from '../../../link/query/query.ts';
-import { recall, traced, type Traced } from '../../../link/query/truncation.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { atomsOf, equalitiesOf, sameValue, variableReadBy } from '../../../link/ir/index.ts';
+import type { Atom, BindingId, FileUnit, FunctionId, Span, Value, ValueId, WriteEvent } from '../../../link/ir/index.ts';
+import { defineLocalQuery, recall, traced, type Traced } from '../../../link/query/index.ts';
+import type { Program } from '../../../link/values/index.ts';
 import { isHttpResponse } from '../attempts/failure-results.ts';
 import { outcomeOfTest } from '../attempts/failure-test.ts';
 import { statusCodeAt } from '../attempts/failure-values.ts';

@@ -1,10 +1,7 @@
 /** Recognises assignments after a failure that change the next request. The next iteration is then a fallback, and not a repetition. */
-import type { Block, ValueId, WriteEvent } from '../../../extract/file-facts.ts';
 import { flowsFrom } from '../../../link/dataflow/index.ts';
-import { BOOKKEEPING_FIELD } from '../../../link/heuristics/retry-progress.ts';
-import { callsInBlock } from '../../../link/ir/calls.ts';
-import { sameValue } from '../../../link/ir/same-value.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
+import { BOOKKEEPING_FIELD } from '../../../link/heuristics/index.ts';
+import { callsInBlock, sameValue, type Block, type FileUnit, type ValueId, type WriteEvent } from '../../../link/ir/index.ts';
 import { writesToProperty } from '../conditions/expressions.ts';
 import type { Path } from '../conditions/path.ts';
 

@@ -1,13 +1,9 @@
 /** Classifies the awaits, calls and conditions of one function for the path walker: which may fail, and which are delays. */
-import type { BindingId, CallEvent, ValueId } from '../../../extract/file-facts.ts';
 import { flowsFrom } from '../../../link/dataflow/index.ts';
-import { callsWithin } from '../../../link/ir/calls.ts';
-import { functionBody } from '../../../link/ir/enclosing.ts';
-import { sameValue } from '../../../link/ir/same-value.ts';
-import { contains } from '../../../link/ir/span.ts';
+import { callsWithin, contains, functionBody, sameValue, type BindingId, type CallEvent, type ValueId } from '../../../link/ir/index.ts';
+import { callees } from '../../../link/values/index.ts';
 import { reachOfCall } from '../../../models/calls/index.ts';
-import { hasWait, reachesWait, waitsOf, waitsForEvent } from '../../../models/sleep/index.ts';
-import { callees } from '../../../link/values/callee.ts';
+import { hasWait, reachesWait, waitsForEvent, waitsOf } from '../../../models/sleep/index.ts';
 import { isLocalCallWithBackoff } from '../attempts/backoff-evidence.ts';
 import { alwaysThrows, neverFails } from '../attempts/failure-propagation.ts';
 import { isFailureCase } from '../attempts/failure-test.ts';

@@ -1,4 +1,5 @@
 /** Enumerates the control-flow paths through a block. Branches and calls that may throw fork a path, and equal paths are merged. */
+import { append, groupBy, truthThatEntersThen } from '../../../link/ir/index.ts';
 import type {
   Block,
   BranchRegion,
@@ -10,11 +11,8 @@ import type {
   TryRegion,
   ValueId,
   WriteEvent,
-} from '../../../extract/file-facts.ts';
-import { truthThatEntersThen } from '../../../link/ir/guards.ts';
-import { groupBy } from '../../../link/ir/group-by.ts';
-import { append } from '../../../link/ir/group-by.ts';
-import { limits } from '../../../link/query/limits.ts';
+} from '../../../link/ir/index.ts';
+import { limits } from '../../../link/query/index.ts';
 import { awaitOperandsIn } from '../conditions/expressions.ts';
 import { mergePaths, type Failure, type Path } from '../conditions/path.ts';
 

@@ -2,13 +2,10 @@
  * Finds the requests behind a generic helper such as `withRetry(task)`. The helper sends none itself, so it retries
  * permanent errors only if some caller passes a request whose errors are unfiltered: `withRetry(() => axios.get(url))`.
  */
-import type { FunctionFacts, FunctionId } from '../../../extract/file-facts.ts';
-import { callersOf, factsOf } from '../../../link/callgraph/callers.ts';
-import { callsWithin } from '../../../link/ir/calls.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import type { Outgoing } from '../../../models/outgoing.ts';
-import { possibleValuesOf, type Abstract, type CallRef, type FunctionValue } from '../../../link/values/abstract.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { callersOf, factsOf } from '../../../link/callgraph/index.ts';
+import { callsWithin, type FileUnit, type FunctionFacts, type FunctionId } from '../../../link/ir/index.ts';
+import { possibleValuesOf, type Abstract, type CallRef, type FunctionValue, type Program } from '../../../link/values/index.ts';
+import type { Outgoing } from '../../../models/summaries/index.ts';
 import { failureReachesCaller } from '../attempts/failure-propagation.ts';
 import { callbacksPassedToHelper, helpersOf } from '../helpers/helper.ts';
 import { distinguishesErrors, errorsReachingRetry, requestsOfCallback } from './retried-failures.ts';

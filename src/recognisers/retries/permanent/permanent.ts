@@ -1,25 +1,14 @@
 /** Decides, for each retry of a request to a peer, whether it also retries permanent errors such as HTTP 400. */
 import type { Category } from '../../../catalog/schema.ts';
-import type { FunctionFacts, FunctionId, Span } from '../../../extract/file-facts.ts';
-import { functionBody } from '../../../link/ir/enclosing.ts';
-import { nodesIn } from '../../../link/ir/nodes.ts';
-import { contains } from '../../../link/ir/span.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
+import { contains, functionBody, nodesIn, type FileUnit, type FunctionFacts, type FunctionId, type Span } from '../../../link/ir/index.ts';
 import type { PermanentErrorRetry, RetryConstruct } from '../../../link/program-facts.ts';
-import { sitesAt } from '../../../link/query/truncation.ts';
-import type { Outgoing } from '../../../models/outgoing.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { sitesAt } from '../../../link/query/index.ts';
+import type { Program } from '../../../link/values/index.ts';
+import type { Outgoing } from '../../../models/summaries/index.ts';
 import { describeRequest } from '../nested/nests.ts';
 import { requestsFromCallers } from './helper-requests.ts';
-import {
-  distinguishesErrors,
-  errorsReachingRetry,
-  FILTERED_IN_BETWEEN,
-  receivesHttpFailure,
-  requestsInRetry,
-  type CodeRange,
-  type RetriedErrors,
-} from './retried-failures.ts';
+import { distinguishesErrors, errorsReachingRetry, FILTERED_IN_BETWEEN, receivesHttpFailure, requestsInRetry } from './retried-failures.ts';
+import type { CodeRange, RetriedErrors } from './retried-failures.ts';
 import { statusFilterOf } from './status-filter.ts';
 
 /** Other forms filter errors elsewhere: a client in its built-in predicate, and a queue by what its handler throws. */

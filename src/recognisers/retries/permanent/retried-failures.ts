@@ -1,18 +1,21 @@
 /** Finds the requests whose failures reach a retry, and decides whether those failures include permanent errors. */
-import type { CallEvent, FunctionId, Span, ValueId } from '../../../extract/file-facts.ts';
-import { Mentions } from '../../../link/dataflow/mentions.ts';
-import { argumentId, callsWithin, functionsWithin } from '../../../link/ir/calls.ts';
-import { enclosuresOf, functionBody } from '../../../link/ir/enclosing.ts';
-import { exitsOf } from '../../../link/ir/exits.ts';
-import { nodesIn } from '../../../link/ir/nodes.ts';
-import { contains } from '../../../link/ir/span.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
+import { Mentions } from '../../../link/dataflow/index.ts';
+import {
+  argumentId,
+  callsWithin,
+  contains,
+  enclosuresOf,
+  exitsOf,
+  functionBody,
+  functionsWithin,
+  nodesIn,
+} from '../../../link/ir/index.ts';
+import type { CallEvent, FileUnit, FunctionId, Span, ValueId } from '../../../link/ir/index.ts';
 import type { PermanentErrorRetry, Unknown } from '../../../link/program-facts.ts';
-import { outgoingOf, outgoingOfCall, type Outgoing } from '../../../models/outgoing.ts';
-import type { FunctionValue } from '../../../link/values/abstract.ts';
-import type { Program } from '../../../link/values/program.ts';
+import type { FunctionValue, Program } from '../../../link/values/index.ts';
+import { outgoingOf, outgoingOfCall, type Outgoing } from '../../../models/summaries/index.ts';
 import { catchesCallback } from '../../errors/index.ts';
-import { isRejectCall, failureReachesCaller } from '../attempts/failure-propagation.ts';
+import { failureReachesCaller, isRejectCall } from '../attempts/failure-propagation.ts';
 import { distinguishesErrorKinds } from '../conditions/error-kinds.ts';
 
 /** A function, or the part of it within `span`. */

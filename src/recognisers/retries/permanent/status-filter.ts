@@ -1,15 +1,8 @@
 /** Finds the error filter of a retry, as a function from an HTTP status to whether another attempt follows. */
-import type { Node, ValueId } from '../../../extract/file-facts.ts';
-import { callsWithin } from '../../../link/ir/calls.ts';
-import { functionBody } from '../../../link/ir/enclosing.ts';
-import { nodesIn } from '../../../link/ir/nodes.ts';
-import { contains } from '../../../link/ir/span.ts';
+import { callsWithin, contains, functionBody, nodesIn, type Node, type ValueId } from '../../../link/ir/index.ts';
 import type { RetryConstruct } from '../../../link/program-facts.ts';
-import type { Outgoing } from '../../../models/outgoing.ts';
-import { isUnresolvedValue } from '../../../models/written-options.ts';
-import type { CallRef, Ref } from '../../../link/values/abstract.ts';
-import { calleeOf } from '../../../link/values/callee.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { calleeOf, type CallRef, type Program, type Ref } from '../../../link/values/index.ts';
+import { isUnresolvedValue, type Outgoing } from '../../../models/summaries/index.ts';
 import { isLog } from '../../errors/index.ts';
 import { hasThrowStatement } from '../attempts/failure-propagation.ts';
 import { testsOf, type Path } from '../conditions/path.ts';

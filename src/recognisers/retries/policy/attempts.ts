@@ -1,15 +1,12 @@
 /** How many attempts a retry makes. A retry is finite only if every failure path passes a bound, such as `attempt < 5`. */
-import type { BindingId, LoopRegion, ValueId } from '../../../extract/file-facts.ts';
 import { sourcesOf } from '../../../link/dataflow/index.ts';
-import { atomsOf, type Atom } from '../../../link/ir/atoms.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
+import { atomsOf, type Atom, type BindingId, type FileUnit, type LoopRegion, type ValueId } from '../../../link/ir/index.ts';
 import type { RetryConstruct } from '../../../link/program-facts.ts';
-import type { Ref } from '../../../link/values/abstract.ts';
-import type { Program } from '../../../link/values/program.ts';
+import type { Program, Ref } from '../../../link/values/index.ts';
 import { hasPresumedFailure, testsOf, type Path } from '../conditions/path.ts';
 import { boundOf, firstIterationBound, type Bound } from '../iterations/bound.ts';
 import type { Iteration } from '../iterations/iteration.ts';
-import { oppositePaths, takesBranch, type RetryScope, type RetryPaths } from './failure-paths.ts';
+import { oppositePaths, takesBranch, type RetryPaths, type RetryScope } from './failure-paths.ts';
 import { whyPossiblyBounded } from './possible-bounds.ts';
 
 interface AttemptLimit {

@@ -1,21 +1,14 @@
 /** Whether a request waits for a retry, or the retry runs in the background. An endless retry does more harm if a request waits. */
-import type { CallEvent, FunctionId, Node } from '../../../extract/file-facts.ts';
-import { callbackEdgeOf, factsOf, functionOf, type CallEdge, type FunctionRef } from '../../../link/callgraph/callers.ts';
-import { everyCaller, type Answer } from '../../../link/callgraph/traverse.ts';
-import { PROCESS_LIFETIME_FUNCTION } from '../../../link/heuristics/retry-lifecycle.ts';
-import { functionsWithin } from '../../../link/ir/calls.ts';
-import { functionBody } from '../../../link/ir/enclosing.ts';
-import { functionAndParents } from '../../../link/ir/functions.ts';
-import { callsOnReceiver } from '../../../link/ir/lookups.ts';
-import { nodesIn } from '../../../link/ir/nodes.ts';
-import { contains } from '../../../link/ir/span.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
+import { callbackEdgeOf, everyCaller, factsOf, functionOf } from '../../../link/callgraph/index.ts';
+import type { Answer, CallEdge, FunctionRef } from '../../../link/callgraph/index.ts';
+import { PROCESS_LIFETIME_FUNCTION } from '../../../link/heuristics/index.ts';
+import { callsOnReceiver, contains, functionAndParents, functionBody, functionsWithin, nodesIn } from '../../../link/ir/index.ts';
+import type { CallEvent, FileUnit, FunctionId, Node } from '../../../link/ir/index.ts';
+import type { Location, RetryConstruct } from '../../../link/program-facts.ts';
+import { limits } from '../../../link/query/index.ts';
+import { callees, type Program } from '../../../link/values/index.ts';
 import { isWaitedFor, runsCallbackInline } from '../../../models/calls/index.ts';
 import { isReadyCallback, isStartUpRoot } from '../../../models/start-up/index.ts';
-import type { Location, RetryConstruct } from '../../../link/program-facts.ts';
-import { limits } from '../../../link/query/limits.ts';
-import { callees } from '../../../link/values/callee.ts';
-import type { Program } from '../../../link/values/program.ts';
 import { usesError } from '../../errors/index.ts';
 import { functionAtOffset, isWithin, outsideCallersOf, receivingCalls } from './nested-functions.ts';
 

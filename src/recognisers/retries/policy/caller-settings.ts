@@ -2,13 +2,9 @@
  * Refines the policy of a function such as `fetchWithRetry(url, attempts, delay)` with the arguments of its callers.
  * `inBody` is the result for the body alone. `analyse` repeats that analysis with the arguments (the frame) of one caller.
  */
-import type { CallEvent, FunctionId } from '../../../extract/file-facts.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import { isUnexportedFunction } from '../../../link/ir/visibility.ts';
+import { isUnexportedFunction, type CallEvent, type FileUnit, type FunctionId } from '../../../link/ir/index.ts';
 import type { RetryConstruct, Unknown } from '../../../link/program-facts.ts';
-import type { Frame } from '../../../link/values/abstract.ts';
-import { callees } from '../../../link/values/callee.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { callees, type Frame, type Program } from '../../../link/values/index.ts';
 import type { DelayAndJitter } from './delay.ts';
 import { outsideCallersOf } from './nested-functions.ts';
 

@@ -1,21 +1,15 @@
 /** Whether a retry repeats after a conflict with another writer. No service is down then, so a few quick attempts are acceptable. */
-import type { CallEvent, ValueId } from '../../../extract/file-facts.ts';
-import { factsOf, type FunctionRef } from '../../../link/callgraph/callers.ts';
+import { factsOf, type FunctionRef } from '../../../link/callgraph/index.ts';
 import { search } from '../../../link/dataflow/index.ts';
-import { CONFLICT_ERROR, ROLLBACK_ERROR, ROW_VERSION_FIELD } from '../../../link/heuristics/retry-causes.ts';
-import { atomsOf, type Atom } from '../../../link/ir/atoms.ts';
-import { argumentId, callsIncludingCallbacks } from '../../../link/ir/calls.ts';
-import { functionBody, isInCatch } from '../../../link/ir/enclosing.ts';
-import { guardsOf } from '../../../link/ir/guards.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
+import { CONFLICT_ERROR, ROLLBACK_ERROR, ROW_VERSION_FIELD } from '../../../link/heuristics/index.ts';
+import { argumentId, atomsOf, callsIncludingCallbacks, functionBody, guardsOf, isInCatch } from '../../../link/ir/index.ts';
+import type { Atom, CallEvent, FileUnit, ValueId } from '../../../link/ir/index.ts';
 import type { RetryConstruct } from '../../../link/program-facts.ts';
-import type { Abstract, CallRef } from '../../../link/values/abstract.ts';
-import { callees } from '../../../link/values/callee.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { callees, type Abstract, type CallRef, type Program } from '../../../link/values/index.ts';
 import { outcomeOfTest } from '../attempts/failure-test.ts';
 import { dependsOnError } from '../conditions/error-dependence.ts';
+import { failureKeywords, isPositiveMatch, keywordsIn } from '../conditions/keywords.ts';
 import { testsOf, type Path } from '../conditions/path.ts';
-import { isPositiveMatch, keywordsIn, failureKeywords } from '../conditions/keywords.ts';
 
 type ClassValue = Extract<Abstract, { is: 'class' }>;
 

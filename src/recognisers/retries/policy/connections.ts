@@ -1,16 +1,12 @@
 /** Whether a retry opens a connection. Such a retry runs once per process, and not once per request. */
 import type { Category } from '../../../catalog/schema.ts';
-import type { CallEvent } from '../../../extract/file-facts.ts';
-import { factsOf, type FunctionRef } from '../../../link/callgraph/callers.ts';
-import { defineSummary } from '../../../link/callgraph/summary.ts';
-import { CONNECTION_SETUP_METHOD, OPENS_CONNECTION_METHOD, RECONNECT_SETTING } from '../../../link/heuristics/retry-lifecycle.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import { callees } from '../../../link/values/callee.ts';
-import type { Program } from '../../../link/values/program.ts';
-import { returnsOf } from '../../../link/values/result.ts';
+import { defineSummary, factsOf, type FunctionRef } from '../../../link/callgraph/index.ts';
+import { CONNECTION_SETUP_METHOD, OPENS_CONNECTION_METHOD, RECONNECT_SETTING } from '../../../link/heuristics/index.ts';
+import type { CallEvent, FileUnit } from '../../../link/ir/index.ts';
+import { callees, returnsOf, type Program } from '../../../link/values/index.ts';
+import { keywordsIn } from '../conditions/keywords.ts';
 import { isConnectCall, isConnectFunction } from '../conditions/names.ts';
 import type { Path } from '../conditions/path.ts';
-import { keywordsIn } from '../conditions/keywords.ts';
 import { directProducingCall } from '../delays/inputs.ts';
 
 export function retriesConnecting(program: Program, unit: FileUnit, retried: readonly CallEvent[], failing: readonly Path[]): boolean {

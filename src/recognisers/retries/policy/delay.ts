@@ -1,29 +1,26 @@
 /** The delay and jitter of a retry. The waits on each failure path are added up, and the path with the least backoff or jitter decides. */
-import type { CallEvent, ValueId } from '../../../extract/file-facts.ts';
-import { locate, type FileUnit } from '../../../link/ir/unit.ts';
-import { isNamedAsSeconds, waitsOf } from '../../../models/sleep/index.ts';
+import { locate, type CallEvent, type FileUnit, type ValueId } from '../../../link/ir/index.ts';
 import type { Delay, Location, RetryConstruct } from '../../../link/program-facts.ts';
-import { possibleValuesOf, type Ref } from '../../../link/values/abstract.ts';
-import { callees } from '../../../link/values/callee.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { callees, possibleValuesOf, type Program, type Ref } from '../../../link/values/index.ts';
+import { isNamedAsSeconds, waitsOf } from '../../../models/sleep/index.ts';
 import type { Path } from '../conditions/path.ts';
 import { withIndirectGrowth } from '../delays/indirect-growth.ts';
 import { isUnscaledRetryAfter } from '../delays/retry-after.ts';
+import { shapeOf } from '../delays/shape-of.ts';
 import {
+  combineShapes,
   constantShape,
-  worstShape,
   DELAY_MAY_SHRINK,
   isZero,
   longestFirstDelay,
   mayShrink,
-  combineShapes,
   shapeOfSum,
   unknownShape,
+  worstShape,
   type Shape,
 } from '../delays/shape.ts';
-import { shapeOf } from '../delays/shape-of.ts';
 import type { Iteration } from '../iterations/iteration.ts';
-import type { RetryScope, RetryPaths } from './failure-paths.ts';
+import type { RetryPaths, RetryScope } from './failure-paths.ts';
 import { callerOmitsDelay, skipsWaitInitially, withoutZeroDelayPaths } from './skipped-waits.ts';
 
 export type DelayAndJitter = Pick<RetryConstruct, 'delay' | 'jitter'>;

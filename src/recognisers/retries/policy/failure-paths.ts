@@ -1,7 +1,6 @@
 /** The input that the analyses of attempts and delays share, and comparisons between failure paths. */
-import type { Atom } from '../../../link/ir/atoms.ts';
-import type { Ref } from '../../../link/values/abstract.ts';
-import type { Program } from '../../../link/values/program.ts';
+import type { Atom } from '../../../link/ir/index.ts';
+import type { Program, Ref } from '../../../link/values/index.ts';
 import { testsOf, type Path } from '../conditions/path.ts';
 import type { Iteration } from '../iterations/iteration.ts';
 

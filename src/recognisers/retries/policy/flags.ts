@@ -1,12 +1,7 @@
 /** Whether a boolean flag keeps a function from running twice at once. The attempts of such a function cannot pile up. */
-import type { Block, FunctionId, ValueId } from '../../../extract/file-facts.ts';
-import { atomsOf } from '../../../link/ir/atoms.ts';
-import { enclosing, functionBody } from '../../../link/ir/enclosing.ts';
-import { isLiteral } from '../../../link/ir/literals.ts';
-import { contains } from '../../../link/ir/span.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import type { CallRef } from '../../../link/values/abstract.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { atomsOf, contains, enclosing, functionBody, isLiteral } from '../../../link/ir/index.ts';
+import type { Block, FileUnit, FunctionId, ValueId } from '../../../link/ir/index.ts';
+import type { CallRef, Program } from '../../../link/values/index.ts';
 import { outsideCallersOf } from './nested-functions.ts';
 
 export function isSingleFlight(program: Program, unit: FileUnit, fn: FunctionId): boolean {

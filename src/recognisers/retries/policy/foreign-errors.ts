@@ -1,9 +1,8 @@
 /** Recognises a retry that cannot happen, because it waits for the errors of a library that the retried calls do not use. */
 import type { LibraryFacts } from '../../../catalog/schema.ts';
-import type { CallEvent } from '../../../extract/file-facts.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
+import type { CallEvent, FileUnit } from '../../../link/ir/index.ts';
+import type { Program } from '../../../link/values/index.ts';
 import { reachOfCall } from '../../../models/calls/index.ts';
-import type { Program } from '../../../link/values/program.ts';
 import { testsOf, type Path } from '../conditions/path.ts';
 
 /** `if (isAxiosError(error)) return load(id);` around a call of Stripe. An SDK whose errors are unknown may pass on those of axios. */

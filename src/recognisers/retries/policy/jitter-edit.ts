@@ -1,14 +1,8 @@
 /** Plans the edit that adds jitter to a hand-written delay. It changes arguments in the retry, and never the body of a sleep helper. */
-import type { CallEvent, Span, Value } from '../../../extract/file-facts.ts';
-import { argumentIds } from '../../../link/ir/calls.ts';
-import { contains } from '../../../link/ir/span.ts';
-import { waitsOf } from '../../../models/sleep/index.ts';
+import { argumentIds, contains, type CallEvent, type Span, type Value } from '../../../link/ir/index.ts';
 import type { DelayChange, RetryConstruct } from '../../../link/program-facts.ts';
-import { possibleValuesOf, type Ref } from '../../../link/values/abstract.ts';
-import { argumentInFrame } from '../../../link/values/frames.ts';
-import { calleeText } from '../../../link/values/name.ts';
-import type { Program } from '../../../link/values/program.ts';
-import { awaitedCall } from '../../../link/values/words.ts';
+import { argumentInFrame, awaitedCall, calleeText, possibleValuesOf, type Program, type Ref } from '../../../link/values/index.ts';
+import { waitsOf } from '../../../models/sleep/index.ts';
 import type { Path } from '../conditions/path.ts';
 import { mayBeExactDelay } from '../delays/exact-delay.ts';
 import { MAX_TIMER_MS } from '../delays/shape.ts';

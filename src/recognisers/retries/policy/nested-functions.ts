@@ -1,11 +1,8 @@
 /** Which functions enclose a piece of code. */
-import type { CallEvent, FunctionId } from '../../../extract/file-facts.ts';
-import { callersOf, type CallEdge, type FunctionRef } from '../../../link/callgraph/callers.ts';
-import { LISTENER_REGISTRATION } from '../../../link/heuristics/retry-lifecycle.ts';
-import { functionAndParents } from '../../../link/ir/functions.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import type { CallRef } from '../../../link/values/abstract.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { callersOf, type CallEdge, type FunctionRef } from '../../../link/callgraph/index.ts';
+import { LISTENER_REGISTRATION } from '../../../link/heuristics/index.ts';
+import { functionAndParents, type CallEvent, type FileUnit, type FunctionId } from '../../../link/ir/index.ts';
+import type { CallRef, Program } from '../../../link/values/index.ts';
 
 /** The innermost function that contains a source offset. Function 0 is the module body. */
 export function functionAtOffset(unit: FileUnit, offset: number): FunctionId {

@@ -1,31 +1,24 @@
 /** Recognises polls, probes and health checks. They repeat a call to wait for a state, and not to recover from a failure. */
-import type { CallEvent, Value, ValueId } from '../../../extract/file-facts.ts';
-import { argumentId } from '../../../link/ir/calls.ts';
-import { CONFLICT_ERROR, RESPONSE_STATUS_FIELD } from '../../../link/heuristics/retry-causes.ts';
 import {
+  CONFLICT_ERROR,
+  CONNECTIVITY_CHECK,
   HEALTH_CHECK_NAME,
   NOT_READY_ERROR,
   NOT_READY_MESSAGE,
   POLLED_READ,
-  CONNECTIVITY_CHECK,
   PROBE_URL,
-} from '../../../link/heuristics/retry-readiness.ts';
-import { functionBody } from '../../../link/ir/enclosing.ts';
-import { awaitsOf } from '../../../link/ir/lookups.ts';
-import { nodesIn } from '../../../link/ir/nodes.ts';
-import { EXPRESSION, operands } from '../../../link/ir/operands.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
+  RESPONSE_STATUS_FIELD,
+} from '../../../link/heuristics/index.ts';
+import { argumentId, awaitsOf, EXPRESSION, functionBody, nodesIn, operands } from '../../../link/ir/index.ts';
+import type { CallEvent, FileUnit, Value, ValueId } from '../../../link/ir/index.ts';
 import type { RetryConstruct } from '../../../link/program-facts.ts';
-import { withoutComments } from '../../../link/sql/comments.ts';
-import { SELECT_ONE } from '../../../link/sql/probes.ts';
-import { callees } from '../../../link/values/callee.ts';
-import { effectOf } from '../../../link/values/effect.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { SELECT_ONE, withoutComments } from '../../../link/sql/index.ts';
+import { callees, effectOf, type Program } from '../../../link/values/index.ts';
 import { endsInNotReadyError } from '../attempts/polling.ts';
+import { failureKeywords, keywordsIn } from '../conditions/keywords.ts';
 import { messageTextsOf } from '../conditions/log-messages.ts';
 import { isConnectCall } from '../conditions/names.ts';
 import { testsOf, type Path } from '../conditions/path.ts';
-import { keywordsIn, failureKeywords } from '../conditions/keywords.ts';
 
 /** Not Found, Conflict, Locked and Too Early. */
 const NOT_READY_STATUS = /^(404|409|423|425)$/;

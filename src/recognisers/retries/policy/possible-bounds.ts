@@ -1,22 +1,15 @@
 /** Recognises code that may end a retry although no bound was resolved. Such a retry is not reported as endless. */
-import type { Block, CallEvent, LoopRegion, Span, Value, ValueId } from '../../../extract/file-facts.ts';
 import { flowsFrom } from '../../../link/dataflow/index.ts';
-import { COUNTDOWN_NAME, NON_COUNTER, RANGE_END_VARIABLE, THROWING_CHECK, TIMED_OUT_FLAG } from '../../../link/heuristics/retry-bounds.ts';
-import { atomsOf, type Atom } from '../../../link/ir/atoms.ts';
-import { callsNamed } from '../../../link/ir/calls.ts';
-import { functionBody } from '../../../link/ir/enclosing.ts';
-import { isLiteral } from '../../../link/ir/literals.ts';
-import { operands, rootOf } from '../../../link/ir/operands.ts';
-import { sameValue } from '../../../link/ir/same-value.ts';
-import { contains } from '../../../link/ir/span.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
+import { COUNTDOWN_NAME, NON_COUNTER, RANGE_END_VARIABLE, THROWING_CHECK, TIMED_OUT_FLAG } from '../../../link/heuristics/index.ts';
+import { atomsOf, callsNamed, contains, functionBody, isLiteral, operands, rootOf, sameValue } from '../../../link/ir/index.ts';
+import type { Atom, Block, CallEvent, FileUnit, LoopRegion, Span, Value, ValueId } from '../../../link/ir/index.ts';
 import type { RetryConstruct } from '../../../link/program-facts.ts';
-import { callees } from '../../../link/values/callee.ts';
+import { callees } from '../../../link/values/index.ts';
 import { hasThrowStatement } from '../attempts/failure-propagation.ts';
 import { sourceCallsOf } from '../attempts/retried-calls.ts';
 import { dependsOnError } from '../conditions/error-dependence.ts';
-import { testsOf, type Path } from '../conditions/path.ts';
 import { keywordsIn } from '../conditions/keywords.ts';
+import { testsOf, type Path } from '../conditions/path.ts';
 import { boundOf } from '../iterations/bound.ts';
 import { changeOf } from '../iterations/changes.ts';
 import { isEffectivelyUnlimited } from '../iterations/numbers.ts';

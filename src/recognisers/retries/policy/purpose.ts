@@ -1,23 +1,19 @@
 /** What a retry is for: a lock, new credentials, a write conflict, a connection or a remote call. Rules treat each differently. */
-import type { CallEvent } from '../../../extract/file-facts.ts';
 import {
   AMBIGUOUS_OUTCOME_ERROR,
   CREDENTIALS_ERROR,
   LOCK_HELD_ERROR,
   LOCKING_CALL,
   NOT_EXECUTED_ERROR,
-} from '../../../link/heuristics/retry-causes.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import { parametersRunAt, reachOfCall } from '../../../models/calls/index.ts';
+} from '../../../link/heuristics/index.ts';
+import type { CallEvent, FileUnit } from '../../../link/ir/index.ts';
 import type { RetryConstruct } from '../../../link/program-facts.ts';
-import { presumedRemote } from '../../../models/presumed.ts';
-import { remoteByName } from '../../../models/unresolved-clients.ts';
-import type { CallRef } from '../../../link/values/abstract.ts';
-import { callees } from '../../../link/values/callee.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { callees, type CallRef, type Program } from '../../../link/values/index.ts';
+import { parametersRunAt, reachOfCall } from '../../../models/calls/index.ts';
+import { presumedRemote, remoteByName } from '../../../models/summaries/index.ts';
 import { isLockAttempt } from '../attempts/lock.ts';
-import type { Path } from '../conditions/path.ts';
 import { failureKeywords } from '../conditions/keywords.ts';
+import type { Path } from '../conditions/path.ts';
 import { retriesWriteConflict } from './conflicts.ts';
 import { retriesConnecting } from './connections.ts';
 

@@ -1,5 +1,4 @@
 /** Recognises failure paths that remove the cause of the failure. The next call differs from the failed one, so it is not a retry. */
-import type { ValueId } from '../../../extract/file-facts.ts';
 import {
   AMBIGUOUS_OUTCOME_ERROR,
   CREDENTIALS_ERROR,
@@ -7,11 +6,11 @@ import {
   NOT_FOUND_ERROR,
   STALE_INPUT_ERROR,
   TRANSIENT_ERROR,
-} from '../../../link/heuristics/retry-causes.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import type { Program } from '../../../link/values/program.ts';
-import type { Path } from '../conditions/path.ts';
+} from '../../../link/heuristics/index.ts';
+import type { FileUnit, ValueId } from '../../../link/ir/index.ts';
+import type { Program } from '../../../link/values/index.ts';
 import { areLocalErrorCodes, failureKeywords, UNNAMED_FILTER } from '../conditions/keywords.ts';
+import type { Path } from '../conditions/path.ts';
 import type { Cycle } from '../recursion/cycles.ts';
 
 /**

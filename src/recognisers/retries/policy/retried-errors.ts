@@ -2,25 +2,21 @@
  * Which errors a retry repeats. The evidence is the words (names and constants) in its conditions, such as `code` and `ECONNRESET` in
  * `error.code === 'ECONNRESET'`. The result 'nothing-done' means that each retried error proves the attempt had no effect.
  */
-import { factsOf } from '../../../link/callgraph/callers.ts';
+import { factsOf } from '../../../link/callgraph/index.ts';
 import {
   AMBIGUOUS_OUTCOME_ERROR,
   CONFLICT_ERROR,
   GENERIC_STATUS_WORD,
   NOT_EXECUTED_ERROR,
   OUTAGE_ERROR,
-} from '../../../link/heuristics/retry-causes.ts';
-import { atomsOf } from '../../../link/ir/atoms.ts';
-import { isLiteral } from '../../../link/ir/literals.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
+} from '../../../link/heuristics/index.ts';
+import { atomsOf, isLiteral, type FileUnit } from '../../../link/ir/index.ts';
 import type { RetryConstruct } from '../../../link/program-facts.ts';
-import { lookUpOption } from '../../../models/written-options.ts';
-import type { Abstract, Frame, FunctionValue } from '../../../link/values/abstract.ts';
-import type { Program } from '../../../link/values/program.ts';
-import { returnsOf } from '../../../link/values/result.ts';
+import { returnsOf, type Abstract, type Frame, type FunctionValue, type Program } from '../../../link/values/index.ts';
+import { lookUpOption } from '../../../models/summaries/index.ts';
 import { hasThrowStatement } from '../attempts/failure-propagation.ts';
+import { failureKeywords, isPositiveMatch, keywordsIn, keywordsOfFunction } from '../conditions/keywords.ts';
 import { hasPresumedFailure, type Path } from '../conditions/path.ts';
-import { isPositiveMatch, keywordsIn, failureKeywords, keywordsOfFunction } from '../conditions/keywords.ts';
 import type { RetryConfig } from '../options/config.ts';
 
 type RetriedErrors = RetryConstruct['retries'];

@@ -1,11 +1,8 @@
 /** Explains a wait that is guarded by its own duration, as in `if (delay > 0) await sleep(delay)`. */
-import type { ValueId } from '../../../extract/file-facts.ts';
 import { sourcesOf } from '../../../link/dataflow/index.ts';
-import type { Atom } from '../../../link/ir/atoms.ts';
-import { EXPRESSION } from '../../../link/ir/operands.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
+import { EXPRESSION, type Atom, type FileUnit, type ValueId } from '../../../link/ir/index.ts';
+import type { Ref } from '../../../link/values/index.ts';
 import { waitsOf } from '../../../models/sleep/index.ts';
-import type { Ref } from '../../../link/values/abstract.ts';
 import { testsOf, type Path } from '../conditions/path.ts';
 import { changeOf } from '../iterations/changes.ts';
 import type { RetryPaths } from './failure-paths.ts';

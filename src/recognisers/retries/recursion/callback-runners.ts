@@ -1,13 +1,9 @@
 /** Analyses project functions that receive a callback and decide whether or when it runs, such as `later(ms, task)`. */
-import type { CallEvent, FunctionId, ValueId } from '../../../extract/file-facts.ts';
-import { factsOf } from '../../../link/callgraph/callers.ts';
-import { callsWithin } from '../../../link/ir/calls.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import { defineFunctionQuery } from '../../../link/query/query.ts';
-import { possibleValuesOf, type Abstract, type CallRef, type Frame, type FunctionValue } from '../../../link/values/abstract.ts';
-import { argumentAt } from '../../../link/values/arguments.ts';
-import { callees, projectCallees } from '../../../link/values/callee.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { factsOf } from '../../../link/callgraph/index.ts';
+import { callsWithin, type CallEvent, type FileUnit, type FunctionId, type ValueId } from '../../../link/ir/index.ts';
+import { defineFunctionQuery } from '../../../link/query/index.ts';
+import { argumentAt, callees, possibleValuesOf, projectCallees } from '../../../link/values/index.ts';
+import type { Abstract, CallRef, Frame, FunctionValue, Program } from '../../../link/values/index.ts';
 import { dependsOnError } from '../conditions/error-dependence.ts';
 import { operationsOf } from '../loops/call-facts.ts';
 import type { Timer } from '../policy/delay.ts';

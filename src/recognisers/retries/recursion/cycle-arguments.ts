@@ -1,12 +1,8 @@
 /** Works out what the arguments that are passed around a call cycle imply for its next iteration. */
-import type { CallEvent, FunctionId, ValueId } from '../../../extract/file-facts.ts';
-import { callsWithin } from '../../../link/ir/calls.ts';
-import { conditionsKnownAt } from '../../../link/ir/guards.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import type { Abstract, Ref } from '../../../link/values/abstract.ts';
-import type { Program } from '../../../link/values/program.ts';
-import { testsOf, type Path } from '../conditions/path.ts';
+import { callsWithin, conditionsKnownAt, type CallEvent, type FileUnit, type FunctionId, type ValueId } from '../../../link/ir/index.ts';
+import type { Abstract, Program, Ref } from '../../../link/values/index.ts';
 import { failureKeywords } from '../conditions/keywords.ts';
+import { testsOf, type Path } from '../conditions/path.ts';
 import { nextCallFlipsComparison, nextCallFlipsFlag } from '../iterations/argument-bounds.ts';
 import { parameterKey, type Iteration } from '../iterations/iteration.ts';
 import { hasAmbiguousOutcome } from '../policy/retried-errors.ts';

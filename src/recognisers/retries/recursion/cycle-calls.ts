@@ -1,13 +1,8 @@
 /** Finds the calls that a cycle retries. A cycle without such a call is not a retry. */
-import type { CallEvent } from '../../../extract/file-facts.ts';
-import { CONNECTION_CLASS } from '../../../link/heuristics/retry-scheduling.ts';
-import { callsInBlock, functionArguments } from '../../../link/ir/calls.ts';
-import { functionBody } from '../../../link/ir/enclosing.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
+import { CONNECTION_CLASS } from '../../../link/heuristics/index.ts';
+import { callsInBlock, functionArguments, functionBody, type CallEvent, type FileUnit } from '../../../link/ir/index.ts';
+import { libraryCalleeOf, projectCallees, type CallRef, type Program } from '../../../link/values/index.ts';
 import { reachOfCall } from '../../../models/calls/index.ts';
-import type { CallRef } from '../../../link/values/abstract.ts';
-import { libraryCalleeOf, projectCallees } from '../../../link/values/callee.ts';
-import type { Program } from '../../../link/values/program.ts';
 import { listensToLocalSource } from '../attempts/local-operations.ts';
 import { findRetriedCalls, sourceCallsOf } from '../attempts/retried-calls.ts';
 import { isConnectCall } from '../conditions/names.ts';

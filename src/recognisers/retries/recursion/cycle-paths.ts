@@ -1,13 +1,11 @@
 /** Finds the control-flow paths around a call cycle, from its start function to the invocation that closes it. */
-import type { CallEvent, FunctionId, ValueId } from '../../../extract/file-facts.ts';
-import { functionBody } from '../../../link/ir/enclosing.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
+import { functionBody, type CallEvent, type FileUnit, type FunctionId, type ValueId } from '../../../link/ir/index.ts';
+import { getOrCreate } from '../../../link/query/index.ts';
+import type { Program } from '../../../link/values/index.ts';
 import { reachOfCall } from '../../../models/calls/index.ts';
 import { hasWait } from '../../../models/sleep/index.ts';
-import { getOrCreate } from '../../../link/query/get-or-create.ts';
-import type { Program } from '../../../link/values/program.ts';
 import { testsAttemptCounter } from '../conditions/names.ts';
-import { mergePaths, FAILED_ENTRY_PATH, ENTRY_PATH, type Path } from '../conditions/path.ts';
+import { ENTRY_PATH, FAILED_ENTRY_PATH, mergePaths, type Path } from '../conditions/path.ts';
 import { isFailurePath, withoutConditions } from '../loops/path-predicates.ts';
 import { withDeclaredFlags } from '../paths/assume.ts';
 import { pathSemanticsOf } from '../paths/semantics.ts';

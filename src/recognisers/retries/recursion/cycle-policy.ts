@@ -1,8 +1,6 @@
 /** The limit and the delay of a recursive or timer-driven retry. */
-import { locate, type FileUnit } from '../../../link/ir/unit.ts';
-import type { Frame } from '../../../link/values/abstract.ts';
-import { argumentAt } from '../../../link/values/arguments.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { locate, type FileUnit } from '../../../link/ir/index.ts';
+import { argumentAt, type Frame, type Program } from '../../../link/values/index.ts';
 import { operationsOf } from '../loops/call-facts.ts';
 import { attemptsOf } from '../policy/attempts.ts';
 import { delayOf, type DelayAndJitter, type Timer } from '../policy/delay.ts';

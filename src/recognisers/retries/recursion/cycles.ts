@@ -1,11 +1,7 @@
 /** Finds the cycles in the call graph of a file, such as `load → catch callback → setTimeout → load`. */
-import type { FunctionId, Span } from '../../../extract/file-facts.ts';
-import { isInCatch } from '../../../link/ir/enclosing.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import { getOrCreate } from '../../../link/query/get-or-create.ts';
-import { limits } from '../../../link/query/limits.ts';
-import { withLimitsAttributedTo, exceeds, noteLimit } from '../../../link/query/truncation.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { isInCatch, type FileUnit, type FunctionId, type Span } from '../../../link/ir/index.ts';
+import { exceeds, getOrCreate, limits, noteLimit, withLimitsAttributedTo } from '../../../link/query/index.ts';
+import type { Program } from '../../../link/values/index.ts';
 import { invocationsIn, type Invocation } from './invocations.ts';
 
 export interface Cycle {

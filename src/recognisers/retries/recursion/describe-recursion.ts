@@ -1,18 +1,18 @@
 /** Builds the site of a recursive or timer-driven retry: its bound, delay, purpose, retried errors and repeated side effects. */
 import { oneTimerNote } from '../../../catalog/index.ts';
-import { locate } from '../../../link/ir/unit.ts';
+import { locate } from '../../../link/ir/index.ts';
 import type { RetryConstruct } from '../../../link/program-facts.ts';
-import type { Program } from '../../../link/values/program.ts';
+import type { Program } from '../../../link/values/index.ts';
 import { isConnectFunction, isRestartFunction } from '../conditions/names.ts';
 import { effectsOfAttempt } from '../effects/effects.ts';
 import { retriedPlaces } from '../loops/describe-loop.ts';
+import { attemptsFromCallers, delayFromCallers } from '../policy/caller-settings.ts';
+import { rollbackFacts } from '../policy/conflicts.ts';
 import { isSingleFlight } from '../policy/flags.ts';
-import { delayFromCallers, attemptsFromCallers } from '../policy/caller-settings.ts';
 import { jitterEdit } from '../policy/jitter-edit.ts';
 import { unlessEndedByThrow } from '../policy/possible-bounds.ts';
-import { errorsRetried } from '../policy/retried-errors.ts';
 import { purposeOf } from '../policy/purpose.ts';
-import { rollbackFacts } from '../policy/conflicts.ts';
+import { errorsRetried } from '../policy/retried-errors.ts';
 import { passesRetryFlag } from './cycle-arguments.ts';
 import { closingTimer, cycleBound, cycleDelay } from './cycle-policy.ts';
 import { hasFailureEvent } from './cycles.ts';

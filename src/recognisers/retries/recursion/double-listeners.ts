@@ -1,12 +1,7 @@
 /** Recognises a reconnect that both `error` and `close` schedule. One failure emits both, so each round doubles the attempts. */
-import type { FunctionId, ValueId } from '../../../extract/file-facts.ts';
 import { flowsFrom } from '../../../link/dataflow/index.ts';
-import { argumentIds } from '../../../link/ir/calls.ts';
-import { isLiteral } from '../../../link/ir/literals.ts';
-import { EXPRESSION } from '../../../link/ir/operands.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import { argument } from '../../../link/values/arguments.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { argumentIds, EXPRESSION, isLiteral, type FileUnit, type FunctionId, type ValueId } from '../../../link/ir/index.ts';
+import { argument, type Program } from '../../../link/values/index.ts';
 import { testsOf } from '../conditions/path.ts';
 import { assigns } from '../policy/flags.ts';
 import { hasFailureEvent } from './cycles.ts';

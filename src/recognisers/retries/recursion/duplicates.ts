@@ -1,8 +1,6 @@
 /** Removes the cycles that describe the same retry as another cycle, so that each retry is reported once. */
-import type { CallEvent } from '../../../extract/file-facts.ts';
-import { contains } from '../../../link/ir/span.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import { getOrCreate } from '../../../link/query/get-or-create.ts';
+import { contains, type CallEvent, type FileUnit } from '../../../link/ir/index.ts';
+import { getOrCreate } from '../../../link/query/index.ts';
 import { hasFailureEvent, type Cycle } from './cycles.ts';
 import type { RecursiveRetry } from './recognise.ts';
 

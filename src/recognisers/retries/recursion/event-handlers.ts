@@ -1,19 +1,14 @@
 /** Finds event handlers, and decides which of them run after a failure or a disconnection. They can close a reconnect cycle. */
 import type { LibraryFacts } from '../../../catalog/schema.ts';
-import type { CallEvent, ValueId } from '../../../extract/file-facts.ts';
 import {
   DISCONNECT_HANDLER,
   FAILURE_EVENT,
   HANDLER_PROPERTY,
   OBSERVER_ERROR_PARAMETER,
   OPEN_STREAM_METHOD,
-} from '../../../link/heuristics/retry-scheduling.ts';
-import { argumentId, callsNamed } from '../../../link/ir/calls.ts';
-import { sameValue } from '../../../link/ir/same-value.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import { possibleValuesOf } from '../../../link/values/abstract.ts';
-import { argument } from '../../../link/values/arguments.ts';
-import type { Program } from '../../../link/values/program.ts';
+} from '../../../link/heuristics/index.ts';
+import { argumentId, callsNamed, sameValue, type CallEvent, type FileUnit, type ValueId } from '../../../link/ir/index.ts';
+import { argument, possibleValuesOf, type Program } from '../../../link/values/index.ts';
 import type { Invocation } from './invocations.ts';
 import { localFunctionsAt } from './local-functions.ts';
 

@@ -1,19 +1,16 @@
 /** Exempts call cycles that follow a failure but are not retries themselves. */
 import { watches } from '../../../catalog/index.ts';
-import type { CallEvent } from '../../../extract/file-facts.ts';
-import { TRANSPORT_OUTCOME } from '../../../link/heuristics/retry-polling.ts';
-import { enclosing, functionBody, isInCatch } from '../../../link/ir/enclosing.ts';
-import { nodesIn } from '../../../link/ir/nodes.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
+import { TRANSPORT_OUTCOME } from '../../../link/heuristics/index.ts';
+import { enclosing, functionBody, isInCatch, nodesIn, type CallEvent, type FileUnit } from '../../../link/ir/index.ts';
+import type { Program } from '../../../link/values/index.ts';
 import { hasWait } from '../../../models/sleep/index.ts';
-import { isApiCall } from '../../../models/api-calls.ts';
-import type { Program } from '../../../link/values/program.ts';
-import { isConnectCall, isConnectFunction, isRestartFunction } from '../conditions/names.ts';
+import { isApiCall } from '../../../models/summaries/index.ts';
 import { failureKeywords } from '../conditions/keywords.ts';
+import { isConnectCall, isConnectFunction, isRestartFunction } from '../conditions/names.ts';
 import { hasDelay, isContentionPath } from '../loops/path-predicates.ts';
 import { retryLoopsIn } from '../loops/recognise-loop.ts';
 import { errorMayPersist } from '../policy/recovery.ts';
-import { encloses, hasFailureEvent, closingCallSpan, type Cycle } from './cycles.ts';
+import { closingCallSpan, encloses, hasFailureEvent, type Cycle } from './cycles.ts';
 import type { RecursiveRetry } from './recognise.ts';
 
 /** The longest chain of unrelated functions that still ties a failure event to the next attempt. */

@@ -1,9 +1,8 @@
 /** Checks whether a cycle without a visible delay really retries immediately. If that is in doubt, its delay is unknown. */
-import { functionArguments } from '../../../link/ir/calls.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import { hasWait } from '../../../models/sleep/index.ts';
+import { functionArguments, type FileUnit } from '../../../link/ir/index.ts';
 import type { RetryConstruct } from '../../../link/program-facts.ts';
-import type { Program } from '../../../link/values/program.ts';
+import type { Program } from '../../../link/values/index.ts';
+import { hasWait } from '../../../models/sleep/index.ts';
 import { isConnectCall, isRestartFunction } from '../conditions/names.ts';
 import { hasFailureEvent, type Cycle } from './cycles.ts';
 import type { RecursiveRetry } from './recognise.ts';

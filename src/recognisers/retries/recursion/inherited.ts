@@ -2,17 +2,12 @@
  * Recognises retries that span a class hierarchy. The base class has `schedule() { setTimeout(() => this.connect(), ms); }`,
  * and a subclass has `connect() { try { … } catch { this.schedule(); } }`.
  */
-import type { CallEvent, ClassFacts, FunctionFacts } from '../../../extract/file-facts.ts';
 import { flowsFrom } from '../../../link/dataflow/index.ts';
-import { callsNamed, callsWithin } from '../../../link/ir/calls.ts';
-import { isInCatch } from '../../../link/ir/enclosing.ts';
-import { EXPRESSION } from '../../../link/ir/operands.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import { reachOfCall } from '../../../models/calls/index.ts';
+import { callsNamed, callsWithin, EXPRESSION, isInCatch } from '../../../link/ir/index.ts';
+import type { CallEvent, ClassFacts, FileUnit, FunctionFacts } from '../../../link/ir/index.ts';
 import type { RetryConstruct, Unknown } from '../../../link/program-facts.ts';
-import type { CallRef, FunctionValue } from '../../../link/values/abstract.ts';
-import { implementations } from '../../../link/values/implementations.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { implementations, type CallRef, type FunctionValue, type Program } from '../../../link/values/index.ts';
+import { reachOfCall } from '../../../models/calls/index.ts';
 import { isConnectCall, isConnectFunction } from '../conditions/names.ts';
 import { FAILED_ENTRY_PATH } from '../conditions/path.ts';
 import { retriedPlaces } from '../loops/describe-loop.ts';

@@ -2,13 +2,10 @@
  * Recognises a response interceptor that resends the failed request. If that request fails, the handler runs again:
  * `client.interceptors.response.use(undefined, (error) => client(error.config))`.
  */
-import type { CallEvent, ValueId } from '../../../extract/file-facts.ts';
 import { flowsFrom } from '../../../link/dataflow/index.ts';
-import { argumentId, callsNamed, callsWithin, argumentIds } from '../../../link/ir/calls.ts';
-import { sameValue } from '../../../link/ir/same-value.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import type { Program } from '../../../link/values/program.ts';
-import { returnsOf } from '../../../link/values/result.ts';
+import { argumentId, argumentIds, callsNamed, callsWithin, sameValue } from '../../../link/ir/index.ts';
+import type { CallEvent, FileUnit, ValueId } from '../../../link/ir/index.ts';
+import { returnsOf, type Program } from '../../../link/values/index.ts';
 import type { Invocation } from './invocations.ts';
 import { localFunctionsAt } from './local-functions.ts';
 

@@ -2,10 +2,8 @@
  * Recognises an interval that is a retry, because a success clears it and only a failure leaves it running:
  * `const timer = setInterval(async () => { try { await send(); clearInterval(timer); } catch { … } }, ms)`.
  */
-import type { CallEvent, FunctionId } from '../../../extract/file-facts.ts';
-import { callsNamed } from '../../../link/ir/calls.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { callsNamed, type CallEvent, type FileUnit, type FunctionId } from '../../../link/ir/index.ts';
+import type { Program } from '../../../link/values/index.ts';
 import { ENTRY_PATH, type Path } from '../conditions/path.ts';
 import { pathSemanticsOf } from '../paths/semantics.ts';
 import { PathWalker } from '../paths/walk-paths.ts';

@@ -1,11 +1,8 @@
 /** Builds the call graph of one file. Unlike the shared call graph, each edge says what triggers the callee. */
-import type { CallEvent, FunctionId } from '../../../extract/file-facts.ts';
-import { REMOVE_LISTENER_METHOD, RETRY_HELPER_NAME } from '../../../link/heuristics/retry-scheduling.ts';
-import { callsWithin } from '../../../link/ir/calls.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import { defineQuery } from '../../../link/query/query.ts';
-import { calleeOf } from '../../../link/values/callee.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { REMOVE_LISTENER_METHOD, RETRY_HELPER_NAME } from '../../../link/heuristics/index.ts';
+import { callsWithin, type CallEvent, type FileUnit, type FunctionId } from '../../../link/ir/index.ts';
+import { defineQuery } from '../../../link/query/index.ts';
+import { calleeOf, type Program } from '../../../link/values/index.ts';
 import { isConnectCall, isConnectFunction } from '../conditions/names.ts';
 import { callbackRunnerOf, mayIgnoreCallback, wrappedTimer, type CallbackRunner } from './callback-runners.ts';
 import { assignedHandlerEdges, failedConnectEdges, isFailureCallback, listenerKind, observerEdges } from './event-handlers.ts';

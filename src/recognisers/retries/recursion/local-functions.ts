@@ -1,7 +1,6 @@
 /** Resolves a value to functions of the same file. Cycles are searched within one file, so imports are not followed. */
-import type { FunctionId, ValueId } from '../../../extract/file-facts.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import type { Program } from '../../../link/values/program.ts';
+import type { FileUnit, FunctionId, ValueId } from '../../../link/ir/index.ts';
+import type { Program } from '../../../link/values/index.ts';
 import type { Expression } from '../conditions/expressions.ts';
 
 export function localFunctionsAt(program: Program, unit: FileUnit, id: ValueId | undefined): readonly FunctionId[] {

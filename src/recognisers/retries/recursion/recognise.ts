@@ -2,16 +2,11 @@
  * Decides which call cycles are retries. A cycle is a retry if it follows a failure and repeats the same operation:
  * `catch { return load(id, attempt + 1); }` or `socket.on('close', () => setTimeout(connect, 500))`.
  */
-import type { CallEvent } from '../../../extract/file-facts.ts';
-import { RECONNECT_FUNCTION } from '../../../link/heuristics/retry-scheduling.ts';
-import { callsWithin } from '../../../link/ir/calls.ts';
-import { functionBody } from '../../../link/ir/enclosing.ts';
-import { contains } from '../../../link/ir/span.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
+import { RECONNECT_FUNCTION } from '../../../link/heuristics/index.ts';
+import { callsWithin, contains, functionBody, type CallEvent, type FileUnit } from '../../../link/ir/index.ts';
+import { defineQuery, inheritLimit, withLimitsAttributedTo } from '../../../link/query/index.ts';
+import type { Program } from '../../../link/values/index.ts';
 import { reachOfCall } from '../../../models/calls/index.ts';
-import { defineQuery } from '../../../link/query/query.ts';
-import { withLimitsAttributedTo, inheritLimit } from '../../../link/query/truncation.ts';
-import type { Program } from '../../../link/values/program.ts';
 import { allPathsBackOff } from '../attempts/backoff-evidence.ts';
 import { promptsUser } from '../attempts/local-operations.ts';
 import { withPresumedFailures } from '../attempts/presumed-failures.ts';
@@ -22,13 +17,13 @@ import { hasDelay, isContentionPath, isFailurePath } from '../loops/path-predica
 import { operationSameness } from '../loops/same-operation.ts';
 import { isFailureRuledOut } from '../paths/assume.ts';
 import { catchesOnlyForeignErrors } from '../policy/foreign-errors.ts';
-import { pollsUntilReady, isProbe } from '../policy/polling.ts';
+import { isProbe, pollsUntilReady } from '../policy/polling.ts';
+import { createsMissingResource, omitsRejectedArgument, repairsFailure, restartsAfterLostRace } from '../policy/recovery.ts';
 import { errorsRetried } from '../policy/retried-errors.ts';
-import { restartsAfterLostRace, repairsFailure, omitsRejectedArgument, createsMissingResource } from '../policy/recovery.ts';
 import { cycleIteration, isRuledOutByArguments, passesSameArguments, skipsFailedCalls } from './cycle-arguments.ts';
 import { handedOverConnections, retriedCallsOfCycle } from './cycle-calls.ts';
 import { createCycleWalker, markFailed } from './cycle-paths.ts';
-import { cyclesIn, encloses, isMutualRecursion, mayCompensate, closingCallSpan, type Cycle } from './cycles.ts';
+import { closingCallSpan, cyclesIn, encloses, isMutualRecursion, mayCompensate, type Cycle } from './cycles.ts';
 import { withoutDuplicates } from './duplicates.ts';
 import { isIndirectEventHandler, isRecoveryStepOfLoop, restartsAfterRepair, restartsRetryLoop, waitsOnWatch } from './exemptions.ts';
 import { retryIntervalsIn } from './intervals.ts';

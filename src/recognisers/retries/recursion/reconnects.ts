@@ -1,11 +1,7 @@
 /** Recognises a reconnect from a status handler, and a reconnect that never gets a second attempt. */
-import type { CallEvent, ValueId } from '../../../extract/file-facts.ts';
-import { DISCONNECTED_STATUS } from '../../../link/heuristics/retry-scheduling.ts';
-import type { Atom } from '../../../link/ir/atoms.ts';
-import { enclosing } from '../../../link/ir/enclosing.ts';
-import { nodesIn } from '../../../link/ir/nodes.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { DISCONNECTED_STATUS } from '../../../link/heuristics/index.ts';
+import { enclosing, nodesIn, type Atom, type CallEvent, type FileUnit, type ValueId } from '../../../link/ir/index.ts';
+import type { Program } from '../../../link/values/index.ts';
 import { isConnectCall } from '../conditions/names.ts';
 import { testsOf } from '../conditions/path.ts';
 import { endsProcess } from '../operations/ends-process.ts';

@@ -1,17 +1,14 @@
 /** Distinguishes a retry from periodic work when a function also runs itself again without a failure. */
-import type { FunctionId } from '../../../extract/file-facts.ts';
-import { RETRY_COUNTER } from '../../../link/heuristics/retry-polling.ts';
-import { callsInBlock } from '../../../link/ir/calls.ts';
-import { endsInReturnOrThrow } from '../../../link/ir/exits.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
+import { RETRY_COUNTER } from '../../../link/heuristics/index.ts';
+import { callsInBlock, endsInReturnOrThrow, type FileUnit, type FunctionId } from '../../../link/ir/index.ts';
+import type { Program } from '../../../link/values/index.ts';
 import { reachOfCall } from '../../../models/calls/index.ts';
-import type { Program } from '../../../link/values/program.ts';
 import { isConnectCall, isConnectFunction, isRestartFunction } from '../conditions/names.ts';
 import type { Path } from '../conditions/path.ts';
 import { isImmediate } from '../loops/path-predicates.ts';
 import { cycleIteration } from './cycle-arguments.ts';
-import { hasFailureEvent, type Cycle } from './cycles.ts';
 import { cycleBound } from './cycle-policy.ts';
+import { hasFailureEvent, type Cycle } from './cycles.ts';
 import type { RecursiveRetry, WalkedCycle } from './recognise.ts';
 
 /** A cycle through a periodic function is a retry only if it reconnects or counts its attempts. */

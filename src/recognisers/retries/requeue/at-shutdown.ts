@@ -1,12 +1,6 @@
 /** Recognises a path that runs only while the process shuts down. A message that is requeued there goes to another consumer. */
-import type { Block, ValueId } from '../../../extract/file-facts.ts';
-import { atomsOf, type Atom } from '../../../link/ir/atoms.ts';
-import { equalitiesOf } from '../../../link/ir/equalities.ts';
-import { guardsOf } from '../../../link/ir/guards.ts';
-import { nodesIn } from '../../../link/ir/nodes.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import { argument } from '../../../link/values/arguments.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { atomsOf, equalitiesOf, guardsOf, nodesIn, type Atom, type Block, type FileUnit, type ValueId } from '../../../link/ir/index.ts';
+import { argument, type Program } from '../../../link/values/index.ts';
 import { dependsOnError } from '../conditions/error-dependence.ts';
 import { testsOf, type Path } from '../conditions/path.ts';
 import { stopReasonOfFlag } from '../iterations/lifecycle.ts';

@@ -1,8 +1,7 @@
 /** Builds the site of a call that returns a failed message to its queue, from which it is delivered again without a delay. */
-import type { CallEvent } from '../../../extract/file-facts.ts';
-import { locate, type FileUnit } from '../../../link/ir/unit.ts';
+import { locate, type CallEvent, type FileUnit } from '../../../link/ir/index.ts';
 import type { RetryConstruct } from '../../../link/program-facts.ts';
-import { calleeText } from '../../../link/values/name.ts';
+import { calleeText } from '../../../link/values/index.ts';
 
 export function describeRequeue(unit: FileUnit, call: CallEvent): RetryConstruct {
   return {

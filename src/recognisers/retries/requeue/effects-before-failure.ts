@@ -3,17 +3,12 @@
  * In `await mailer.send(receipt); await db.update(order);`, a failed update sends the mail twice.
  */
 import { catalog } from '../../../catalog/index.ts';
-import { isAfter } from '../../../link/ir/span.ts';
-import type { Block, CallEvent } from '../../../extract/file-facts.ts';
-import { tokenise } from '../../../link/heuristics/tokenise.ts';
-import { enclosing, isInCatchOrFinally } from '../../../link/ir/enclosing.ts';
-import { locate } from '../../../link/ir/unit.ts';
+import { tokenise } from '../../../link/heuristics/index.ts';
+import { enclosing, isAfter, isInCatchOrFinally, locate, type Block, type CallEvent } from '../../../link/ir/index.ts';
 import type { Location, RepeatedEffect } from '../../../link/program-facts.ts';
-import { exceeds } from '../../../link/query/truncation.ts';
-import { handlerAsAttempt, type Attempt } from '../../../models/side-effects/requests/fresh-values.ts';
-import type { CallRef, FunctionValue } from '../../../link/values/abstract.ts';
-import { callees } from '../../../link/values/callee.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { exceeds } from '../../../link/query/index.ts';
+import { callees, type CallRef, type FunctionValue, type Program } from '../../../link/values/index.ts';
+import { handlerAsAttempt, type Attempt } from '../../../models/side-effects/index.ts';
 import { followFailureLocally, type FailureStep } from '../../errors/index.ts';
 import { neverFails } from '../attempts/failure-propagation.ts';
 import { effectsInHandler, isHarmful } from '../effects/effects.ts';

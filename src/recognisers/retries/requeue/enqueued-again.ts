@@ -1,16 +1,10 @@
 /** Recognises a job handler that adds its failed job to the same queue: `catch { await queue.add(job.name, job.data, { delay }); }`. */
-import type { CallEvent, Value, ValueId } from '../../../extract/file-facts.ts';
 import { flowsFrom, sourcesOf } from '../../../link/dataflow/index.ts';
-import { ATTEMPT_MENTION } from '../../../link/heuristics/retry-requeue.ts';
-import { callsNamed } from '../../../link/ir/calls.ts';
-import { functionBody } from '../../../link/ir/enclosing.ts';
-import { literalProperties } from '../../../link/ir/literals.ts';
-import { nodesIn } from '../../../link/ir/nodes.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
+import { ATTEMPT_MENTION } from '../../../link/heuristics/index.ts';
+import { callsNamed, functionBody, literalProperties, nodesIn } from '../../../link/ir/index.ts';
+import type { CallEvent, FileUnit, Value, ValueId } from '../../../link/ir/index.ts';
 import type { RetryConstruct } from '../../../link/program-facts.ts';
-import { calleeOf } from '../../../link/values/callee.ts';
-import { calleeText } from '../../../link/values/name.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { calleeOf, calleeText, type Program } from '../../../link/values/index.ts';
 import { jobHandlers } from '../effects/job-handlers.ts';
 import type { DelayAndJitter } from '../policy/delay.ts';
 import { describeRequeue } from './describe-requeue.ts';

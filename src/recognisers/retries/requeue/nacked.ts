@@ -1,16 +1,9 @@
 /** Recognises `catch { channel.nack(message); }`. The broker redelivers the message immediately, so this is a retry without a delay. */
 import { requeueShape } from '../../../catalog/index.ts';
-import { startsAfter } from '../../../link/ir/span.ts';
-import type { CallEvent } from '../../../extract/file-facts.ts';
-import { callsNamed } from '../../../link/ir/calls.ts';
-import { enclosing, functionBody } from '../../../link/ir/enclosing.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
+import { callsNamed, enclosing, functionBody, startsAfter, type CallEvent, type FileUnit } from '../../../link/ir/index.ts';
 import type { RetryConstruct } from '../../../link/program-facts.ts';
-import { argument } from '../../../link/values/arguments.ts';
-import { libraryCalleeOf, projectCallees } from '../../../link/values/callee.ts';
-import type { Program } from '../../../link/values/program.ts';
-import { variableNamesOf, namesInExpression } from '../../../link/values/words.ts';
-import { FAILED_ENTRY_PATH, ENTRY_PATH, testsOf, type Path } from '../conditions/path.ts';
+import { argument, libraryCalleeOf, namesInExpression, projectCallees, variableNamesOf, type Program } from '../../../link/values/index.ts';
+import { ENTRY_PATH, FAILED_ENTRY_PATH, testsOf, type Path } from '../conditions/path.ts';
 import { isContentionPath, isFailurePath, isImmediate } from '../loops/path-predicates.ts';
 import { pathSemanticsOf } from '../paths/semantics.ts';
 import { PathWalker } from '../paths/walk-paths.ts';

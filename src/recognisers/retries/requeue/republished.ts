@@ -2,8 +2,6 @@
  * Recognises a consumer that publishes a failed message to its own queue: `catch { channel.sendToQueue(queue, message.content); }`.
  * The message returns immediately, while the cause of the failure is probably still there.
  */
-import type { CallEvent, Span, ValueId } from '../../../extract/file-facts.ts';
-import { argumentIds } from '../../../link/ir/calls.ts';
 import { flowsFrom, sourcesOf } from '../../../link/dataflow/index.ts';
 import {
   ACK_METHOD,
@@ -12,16 +10,12 @@ import {
   PUBLISH_METHOD,
   RECEIVED_MESSAGE,
   SIDE_QUEUE,
-} from '../../../link/heuristics/retry-requeue.ts';
-import { enclosing, isCatchClause } from '../../../link/ir/enclosing.ts';
-import { sameValue } from '../../../link/ir/same-value.ts';
-import { contains } from '../../../link/ir/span.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import { hasWait } from '../../../models/sleep/index.ts';
+} from '../../../link/heuristics/index.ts';
+import { argumentIds, contains, enclosing, isCatchClause, sameValue } from '../../../link/ir/index.ts';
+import type { CallEvent, FileUnit, Span, ValueId } from '../../../link/ir/index.ts';
 import type { RetryConstruct } from '../../../link/program-facts.ts';
-import { callees } from '../../../link/values/callee.ts';
-import { valueName } from '../../../link/values/name.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { callees, valueName, type Program } from '../../../link/values/index.ts';
+import { hasWait } from '../../../models/sleep/index.ts';
 import { describeRequeue } from './describe-requeue.ts';
 import { publishesToSourceQueue } from './same-queue.ts';
 

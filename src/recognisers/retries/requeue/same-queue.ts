@@ -1,16 +1,11 @@
 /** Decides whether a message is published to the queue that it was consumed from. From any other queue it returns later or never. */
-import type { CallEvent, ObjectMember, Span, Value, ValueId } from '../../../extract/file-facts.ts';
-import { allUnits, callersOf, factsOf } from '../../../link/callgraph/callers.ts';
+import { allUnits, callersOf, factsOf } from '../../../link/callgraph/index.ts';
 import { sourcesOf } from '../../../link/dataflow/index.ts';
-import { CONSUME_METHOD, MICROSERVICE_FACTORY, SETTING_GETTER, SOURCE_OPTION } from '../../../link/heuristics/retry-requeue.ts';
-import { argumentId, methodCalls, argumentIds } from '../../../link/ir/calls.ts';
-import { operands } from '../../../link/ir/operands.ts';
-import { sameValue } from '../../../link/ir/same-value.ts';
-import { contains } from '../../../link/ir/span.ts';
-import type { FileUnit } from '../../../link/ir/unit.ts';
-import { defineQuery } from '../../../link/query/query.ts';
-import { possibleValuesOf, type Ref } from '../../../link/values/abstract.ts';
-import type { Program } from '../../../link/values/program.ts';
+import { CONSUME_METHOD, MICROSERVICE_FACTORY, SETTING_GETTER, SOURCE_OPTION } from '../../../link/heuristics/index.ts';
+import { argumentId, argumentIds, contains, methodCalls, operands, sameValue } from '../../../link/ir/index.ts';
+import type { CallEvent, FileUnit, ObjectMember, Span, Value, ValueId } from '../../../link/ir/index.ts';
+import { defineQuery } from '../../../link/query/index.ts';
+import { possibleValuesOf, type Program, type Ref } from '../../../link/values/index.ts';
 
 export function publishesToSourceQueue(program: Program, unit: FileUnit, publish: CallEvent, message: ValueId): boolean {
   const [destination, ...others] = destinationsOf(program, unit, publish, message);

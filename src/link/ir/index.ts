@@ -1,0 +1,86 @@
+/** The facts of one file, and questions that its syntax answers. */
+export type * from '../../extract/file-facts.ts';
+export { atomsOf, type Atom } from './atoms.ts';
+export { pushesTo, startsStatement, statementAround } from './built-text.ts';
+export { callsInPlace } from './called-in-place.ts';
+export {
+  argumentId,
+  argumentIds,
+  callsInBlock,
+  callsIncludingCallbacks,
+  callsNamed,
+  callsWithin,
+  enclosingCallbackCalls,
+  functionArguments,
+  functionsWithin,
+  hasCallback,
+  isUsedAsPromise,
+  methodCalls,
+} from './calls.ts';
+export { chainOf } from './chain.ts';
+export { chainedCalls } from './chained-calls.ts';
+export { classAround, enclosingClassName } from './class-around.ts';
+export { cannotFollow, dominates } from './dominance.ts';
+export {
+  definePreceding,
+  enclosing,
+  enclosingTries,
+  enclosuresOf,
+  functionBody,
+  isCatchClause,
+  isFinallyBlock,
+  isInCatch,
+  isInCatchOrFinally,
+  isInFinally,
+  isTryBlock,
+  itemsOf,
+  type Enclosure,
+} from './enclosing.ts';
+export { equalitiesOf, type Equality } from './equalities.ts';
+export { alwaysLeaves, containsThrow, endsInReturnOrThrow, exitsOf, isExit, returnedIds, returnsOf } from './exits.ts';
+export type { MemberWrite, ObjectLiteral } from './file-index.ts';
+export { fieldParameter, functionAndParents, functionName, nearestFunctionName, parameterIds } from './functions.ts';
+export { append, groupBy } from './group-by.ts';
+export {
+  conditionsKnownAt,
+  conditionsUpTo,
+  guardOfArm,
+  guardsAtSpan,
+  GuardSearch,
+  guardsOf,
+  guardsOfWrite,
+  guardsUpTo,
+  stepsIn,
+  testOfRegion,
+  truthThatEntersThen,
+  type Condition,
+  type Guard,
+} from './guards.ts';
+export {
+  arrayElements,
+  functionLiteral,
+  isLiteral,
+  literalAt,
+  literalMembers,
+  literalProperties,
+  literalProperty,
+  PRIMITIVE_KINDS,
+} from './literals.ts';
+export { awaitsOf, callsOnReceiver, defineLookup } from './lookups.ts';
+export { isAmong, presentIds } from './missing-ids.ts';
+export { isNegation, withoutNegation } from './negation.ts';
+export { deadCodeSpans } from './never-run.ts';
+export { nodesIn } from './nodes.ts';
+export { ALIAS, CONTENTS, EXPRESSION, OBJECT, operands, OPERATOR, rootOf, type Edges } from './operands.ts';
+export { isPromiseClass, PROMISE_JOINS } from './promise.ts';
+export { innerBlocks, isRegion } from './regions.ts';
+export { readsWriteTarget, sameValue, variableReadBy } from './same-value.ts';
+export { isSameSyntax, sameKey } from './same.ts';
+export { SpanIndex } from './span-index.ts';
+export { blockContains, contains, endsAfter, endsBefore, isAfter, isBefore, startsAfter, startsBefore } from './span.ts';
+export { withoutSqlComments } from './templates.ts';
+export { locate, type FileUnit } from './unit.ts';
+export { usesIn, usesOf, usesOfValue, type Use } from './uses.ts';
+export { isUnexportedFunction } from './visibility.ts';
+export { walk } from './walk.ts';
+export { membersAsWritten } from './written-members.ts';

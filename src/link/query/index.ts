@@ -1,0 +1,17 @@
+/** Memoised queries, and the limits that bound a search. */
+export { getOrCreate } from './get-or-create.ts';
+export { limits } from './limits.ts';
+export { defineCallQuery, defineFunctionQuery, defineLocalQuery, defineQuery, programOrFile } from './query.ts';
+export {
+  exceeds,
+  inheritLimit,
+  noteLimit,
+  recall,
+  sitesAt,
+  traced,
+  Truncated,
+  upToLimit,
+  withLimitsAttributedTo,
+  type Trace,
+  type Traced,
+} from './truncation.ts';

@@ -1,0 +1,147 @@
+/** What a remote call reads or writes, and what guards it. */
+export { commitsApart, isClaimedApart, isInTransaction } from './claim-commit.ts';
+export {
+  bestDuplicateCheck,
+  canRejectDuplicate,
+  claimCheckOf,
+  consumedRowOf,
+  duplicateCheckOf,
+  isClaim,
+  isFindOrCreate,
+  isInBatch,
+  isOnCompletionRecord,
+  lookupStops,
+  lostClaimStops,
+  type DuplicateCheck,
+} from './duplicate-check.ts';
+export { countCallers, exposureOf, shortName } from './exposure.ts';
+export { testsOwner } from './guard.ts';
+export { describeWrite, isNoise, mostHarmful, repeatedWriteOf } from './harm.ts';
+export { connectionOf, isResolvedConnection, runsOn, type Certainty, type Connection } from './holds/connections.ts';
+export { defineHeld, edgesInto } from './holds/held.ts';
+export {
+  alwaysCompletes,
+  decoratorsAround,
+  knownCallPath,
+  mayPrecede,
+  outlivesCaller,
+  refusalOfSql,
+  refusalStops,
+} from './holds/hold-order.ts';
+export { isolationFactsOf } from './holds/isolation.ts';
+export { keyCovers, uncoveredInputs } from './holds/lock-keys.ts';
+export { heldProtectionOf, type HeldLock } from './holds/protection.ts';
+export { databaseCallee, databaseLockAt, statementText } from './holds/session-commands.ts';
+export { connectionOfHold, sessionHeldAt, sessionHoldsAt, type SessionHold } from './holds/session-holds.ts';
+export { allOf, provedIf, transactionProtects } from './holds/transaction-protection.ts';
+export { forkOf, isSameRequest, pathOf, precedes, runsOnFailure } from './idempotency/effect-order.ts';
+export { hasFreshTarget } from './idempotency/fresh-target.ts';
+export { hasGuessedKey } from './idempotency/guessed-key.ts';
+export {
+  assessIdempotencyKey,
+  classifyIdempotencyKey,
+  hasOnlyOpaqueBody,
+  keyFields,
+  keyIsOnlyPayloadId,
+  keyIsOnlyRecordId,
+  passesIdempotencyField,
+  takesNoKey,
+} from './idempotency/idempotency.ts';
+export { columnsOfNewRow, isRejectedAsDuplicate, mayIdentifyEvent } from './idempotency/rejected-insert.ts';
+export { mayReplaceDeletedRows } from './idempotency/replaced-rows.ts';
+export { acceptsDuplicate, insertedColumns, recordedIds } from './idempotency/row-key.ts';
+export {
+  calleesAt,
+  functionNames,
+  functionsEntered,
+  knownEffectsOfCalls,
+  sideEffectsOfCalls,
+  sideEffectsOfFunction,
+  withPipelined,
+  type ReachedEffect,
+  type ReachedEffects,
+} from './reached.ts';
+export { isReadFenced, isTokenTest } from './read-fence.ts';
+export { harmOfRepeating, type RepeatHarm } from './repeat-harm.ts';
+export { addsAmount, addsFixedStep } from './requests/additive-writes.ts';
+export {
+  isCollection,
+  isTransportOnlyName,
+  namesCreation,
+  namesDelivery,
+  namesMessage,
+  namesPaymentOrOrder,
+  namesRepeatableWrite,
+  namesSideEffect,
+} from './requests/effect-names.ts';
+export {
+  differsPerAttempt,
+  enclosingFunctionAsAttempt,
+  freshness,
+  handlerAsAttempt,
+  runsInAttempt,
+  type Attempt,
+} from './requests/fresh-values.ts';
+export { countsByOne, isCounter, isHarmlessDuplicate, isPopCommand } from './requests/harmless-duplicates.ts';
+export { isNamedAsRead } from './requests/lookup-posts.ts';
+export {
+  commandOf,
+  firstNameShowingPurpose,
+  identifiersInUrl,
+  isGenericSenderName,
+  isNonIdempotent,
+  lastUrlSegment,
+  proceduresAt,
+} from './requests/non-idempotent.ts';
+export { sendsPaymentOrMessage } from './requests/payload-effect.ts';
+export { argumentsOfProducingCall, memberRef, memberSent } from './requests/payload.ts';
+export { safeEffectByProcedureName } from './requests/procedure.ts';
+export { productOf, purposeOf } from './requests/purpose.ts';
+export { addressText, hasSafeToRepeatUrl, isHarmlessByName } from './requests/safe-posts.ts';
+export { evaluatorAt } from './results/miss-expressions.ts';
+export { constant, EMPTY, hasNoRows, memberOf, NOTHING, REJECTED, truthOf, UNKNOWN, type MissValue } from './results/miss-values.ts';
+export { anyClaimStops, bestOf, callsRejectedBy, claimMissStops, claimOf, missStops, type Claim, type Stops } from './results/miss.ts';
+export { isResultUsed } from './results/result-use.ts';
+export {
+  effectsInBatch,
+  involvesMoney,
+  isReadModifyWrite,
+  isWrite,
+  partsOfEffect,
+  sideEffectOf,
+  sideEffectsAt,
+  type SideEffect,
+} from './side-effect.ts';
+export { argumentFactsOf, argumentsAfterEntity, conditionalUpdateFor, maySelectFirst } from './statements/arguments.ts';
+export { savedEntities, sqlAssignments, type Assignment } from './statements/assignments.ts';
+export { batchAround } from './statements/batches.ts';
+export { argumentsAt, enteredFunctions, finalUses, passedValue, returnedBy, waitsForCallback } from './statements/callback-uses.ts';
+export { effectCallees, operationByVerb } from './statements/callees.ts';
+export { databaseOf } from './statements/client.ts';
+export { columnTestsOf } from './statements/column-tests.ts';
+export { guardOfCondition, namesHolder, testsValueSetByLockHolder } from './statements/conditions.ts';
+export { disjunctionsOf } from './statements/disjunctions.ts';
+export {
+  callsProducing,
+  earlierReadOf,
+  parameterSources,
+  readBehind,
+  sharesResource,
+  type EarlierRead,
+} from './statements/earlier-read.ts';
+export { elementsOf, filterOf, sqlOperand, type FilterTest, type Operand } from './statements/filter.ts';
+export { incrementsOf, isNegative } from './statements/increments.ts';
+export { itemRequest } from './statements/item.ts';
+export { areDisjointKeys, isMemberPart, keyText, type KeyText } from './statements/key-text.ts';
+export { isOneWayClaim, mayBeOneWayClaim } from './statements/one-way-claim.ts';
+export { accessOf, type Access } from './statements/operation.ts';
+export { databaseFunctionOf, isPostgrestQuery } from './statements/postgrest.ts';
+export { calleesOrQuery, queryHelperOperation } from './statements/query-wrappers.ts';
+export { namesTableOf, recordKeysOf, selectorsOf, sqlInputs, storedRecord, tableNameOf } from './statements/selectors.ts';
+export { comparesAndSets, normaliseColumnName, statementOf, type Statement, type StatementColumn } from './statements/statement.ts';
+export { hasSameTable, isRowStore, mayBeSameStore, receiverName, storeOf, type Store } from './statements/store.ts';
+export { isClientFactoryCall, isSameTable, tableKey, tableOf } from './statements/table.ts';
+export { expectsDuplicates, skipsDuplicates } from './statements/unique.ts';
+export { hasUnreadCondition } from './statements/unread-condition.ts';
+export { isVersionedEntity, savesWithVersion } from './statements/versions.ts';
+export { isFullRefund, isPayment, valueMovedBy, type MovedValue } from './value-movement.ts';

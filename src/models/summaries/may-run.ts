@@ -1,0 +1,48 @@
+/** Does anything run a call? A safeguard in unused code protects nothing. */
+import { callersOf, defineUnitSearch, factsOf, filePosition, functionOf, isFileLocal } from '../../link/callgraph/index.ts';
+import type { FunctionRef } from '../../link/callgraph/index.ts';
+import { search } from '../../link/dataflow/index.ts';
+import { HOOK_NAME } from '../../link/heuristics/index.ts';
+import { usesIn, usesOfValue, type FileUnit, type ValueId } from '../../link/ir/index.ts';
+import { defineLocalQuery } from '../../link/query/index.ts';
+import type { CallRef, Program } from '../../link/values/index.ts';
+
+/** False if every chain of callers ends at a function that is only declared. An export is a use in an open world, or with `exportsRun`. */
+export function mayRun(program: Program, ref: CallRef, exportsRun = false): boolean {
+  const isOpen = exportsRun || program.files === undefined;
+  return search<FunctionRef>([functionOf(ref)], {
+    key: factsOf,
+    matches: (fn) => fn.function === 0 || (isOpen && !isFileLocal(fn.unit, fn.function)) || hasUnresolvedUse(program, fn),
+    next: (fn) => {
+      const { name, parent } = factsOf(fn) ?? {};
+      return name === undefined && parent !== undefined ? [{ unit: fn.unit, function: parent }] : callersOf(program, fn).map(functionOf);
+    },
+  }).found;
+}
+
+function hasUnresolvedUse(program: Program, fn: FunctionRef): boolean {
+  const facts = factsOf(fn);
+  if (facts?.name === undefined) return false;
+  const { name, decorators, value, kind, parent } = facts;
+  if (decorators.length > 0 || kind === 'constructor' || parent !== 0 || HOOK_NAME.test(name)) return true;
+  const resolved = new Set(callersOf(program, fn).map(({ call }) => call));
+  const isUsedIn = (unit: FileUnit): boolean =>
+    [...(usedValuesByWord(unit).get(name) ?? []), ...(unit === fn.unit ? [value] : [])]
+      .flatMap((id) => usesOfValue(unit, id))
+      .some((use) => (use.as === 'callee' ? !resolved.has(use.call) : use.as !== 'property' || use.key !== name || unit !== fn.unit));
+  if (program.files === undefined || isFileLocal(fn.unit, fn.function)) return isUsedIn(fn.unit);
+  return (filePosition(program, fn.unit) !== undefined && isUsedIn(fn.unit)) || unitsUsing(program, fn.unit, name).some(isUsedIn);
+}
+
+const unitsUsing = defineUnitSearch((unit) => usedValuesByWord(unit).keys());
+
+const usedValuesByWord = defineLocalQuery((unit: FileUnit): ReadonlyMap<string | undefined, readonly ValueId[]> => {
+  const byWord = new Map<string | undefined, ValueId[]>();
+  for (const id of usesIn(unit).keys()) {
+    const word = unit.identifier(id);
+    const ids = byWord.get(word) ?? [];
+    ids.push(id);
+    byWord.set(word, ids);
+  }
+  return byWord;
+});

@@ -1,0 +1,57 @@
+/** Whether a call runs before or after the handler sends its response. */
+import { Mentions } from '../../link/dataflow/index.ts';
+import { RESPONSE_PARAMETER, SENDS_RESPONSE } from '../../link/heuristics/index.ts';
+import { awaitsOf, callsOnReceiver, dominates, type CallEvent, type FileUnit, type FunctionId, type ValueId } from '../../link/ir/index.ts';
+import { lastOfChain } from '../calls/index.ts';
+
+/** Whether the response is sent from a callback of the call: `pool.query(…).then(() => response.send(…), next)`. */
+export function respondsInCallback(unit: FileUnit, call: CallEvent, handler: FunctionId): boolean {
+  const parameters = unit.function(handler)?.parameters.map(({ value }) => value) ?? [];
+  // The parameters after the request are used to respond. Koa and Hono have one context parameter for both.
+  const answer = new Mentions(unit, parameters.length > 1 ? parameters.slice(1) : parameters, undefined);
+  return callbacksOf(unit, call).some((callback) => answer.in(callback));
+}
+
+/** Whether the call runs after the response on every path and is not awaited: `response.end(); track(notify(order))`. */
+export function isUnawaitedAfterResponse(unit: FileUnit, call: CallEvent): boolean {
+  const last = lastOfChain(unit, call);
+  if (last.used === 'awaited' || last.used === 'returned' || isAwaitedLater(unit, last)) return false;
+  return responseBefore(unit, call) !== undefined;
+}
+
+/** The call that sends the response on every path to this one. */
+export function responseBefore(unit: FileUnit, call: CallEvent): CallEvent | undefined {
+  return unit.index.callsOf.get(call.function)?.find((one) => isAnswer(unit, one) && dominates(unit, one, call));
+}
+
+function isAwaitedLater(unit: FileUnit, { used, result }: CallEvent): boolean {
+  return used === 'kept' && awaitsOf(unit, result).length > 0;
+}
+
+/** `response.status(202).json(…)`. */
+function isAnswer(unit: FileUnit, call: CallEvent): boolean {
+  if (!SENDS_RESPONSE.test(unit.callName(call))) return false;
+  const on = unit.receiverId(call);
+  const before = unit.callOf(on);
+  const root = unit.value(unit.receiverId(before) ?? on);
+  return root?.kind === 'parameter' && RESPONSE_PARAMETER.test(unit.function(root.function)?.parameters[root.index]?.name ?? '');
+}
+
+/** The callbacks of a call and of the methods chained to it that run on success. */
+function callbacksOf(unit: FileUnit, call: CallEvent): readonly ValueId[] {
+  const passed = [...call.arguments];
+  let next = chainedOn(unit, call);
+  while (next !== undefined) {
+    if (next.name !== 'catch') passed.push(...next.call.arguments);
+    next = chainedOn(unit, next.call);
+  }
+  return passed.map(({ value }) => value).filter((value) => unit.value(value)?.kind === 'function');
+}
+
+function chainedOn(unit: FileUnit, { result, function: fn }: CallEvent): { readonly name: string; readonly call: CallEvent } | undefined {
+  for (const call of callsOnReceiver(unit, result)) {
+    const callee = unit.callee(call);
+    if (callee?.kind === 'member' && call.function === fn && typeof callee.property === 'string') return { name: callee.property, call };
+  }
+  return undefined;
+}
