@@ -1,4 +1,7 @@
-/** The reviewers' risks for hosts that build no review. */
+/**
+ * Lists the risks of an answers file for tools that build no review, such as `check`.
+ * A risk that cites `a.ts:4` and `b.ts:9` is listed when either file is checked, with the checked file's place first.
+ */
 import { hash } from 'node:crypto';
 import type { Hotspot } from '../../rules/finding.ts';
 import type { AnswersFile, CitedLines, ListedRisk, NewlyClosedRisk } from '../model/review.ts';
@@ -12,31 +15,34 @@ export interface RiskListing {
   readonly hotspots: readonly Hotspot[];
   /** The lines of a place that can be shown. Undefined if its file is gone. */
   readonly existing: (place: CitedLines) => CitedLines | undefined;
-  /** Whether the code in this file is asked for. One such place lists a risk, and comes first. */
+  /** Whether to list the risks that cite this source file. */
   readonly includesPath: (path: string) => boolean;
-  /** Whether the risks without places in this answers file are asked for. */
+  /** Whether to list the risks of this answers file that cite no code. */
   readonly includesEntry: (path: string) => boolean;
 }
 
 const FINGERPRINT_LENGTH = 32;
 
-/** The open ones: the most severe first, then by number, and drafts last. */
+/** The open risks: the most severe first, then by number, and drafts last. */
 export function listRisks(file: AnswersFile, listing: RiskListing): readonly ListedRisk[] {
-  const { hotspots, existing, includesPath, includesEntry } = listing;
-  return allRisks(file, listing)
-    .open.flatMap((risk): readonly ListedRisk[] => {
-      const found = foundLines(risk, hotspots);
-      const lostPlaces = risk.citations.filter(isLost).map((cited) => definedFields(cited, ['path', 'line', 'endLine']));
-      const cited = [...found, ...lostPlaces];
-      const included = cited.filter(({ path }) => includesPath(path));
-      if (cited.length === 0 ? !includesEntry(risk.entry.path) : included.length === 0) return [];
-      const first = found.filter((place) => included.includes(place));
-      const places = [...new Set([...first, ...found])].flatMap((place) => existing(place) ?? []);
-      return [
-        { ...withoutReviewFields(risk), places, ...(lostPlaces.length > 0 && { lostPlaces }), fingerprint: fingerprintOf(risk, file) },
-      ];
-    })
+  const { open } = allRisks(file, listing);
+  return open
+    .flatMap((risk) => listedIfIncluded(risk, file, listing) ?? [])
     .sort((a, b) => rankOf(a) - rankOf(b) || (a.number ?? Number.MAX_VALUE) - (b.number ?? Number.MAX_VALUE));
+}
+
+function listedIfIncluded(risk: UnrankedRisk, file: AnswersFile, listing: RiskListing): ListedRisk | undefined {
+  const { hotspots, existing, includesPath, includesEntry } = listing;
+  const current = placesInCode(risk, hotspots);
+  const lostPlaces = risk.citations.filter(isLost).map((cited) => definedFields(cited, ['path', 'line', 'endLine']));
+  const cited = [...current, ...lostPlaces];
+  const included = cited.filter(({ path }) => includesPath(path));
+  const isListed = cited.length === 0 ? includesEntry(risk.entry.path) : included.length > 0;
+  if (!isListed) return undefined;
+  const leading = current.filter((place) => included.includes(place));
+  const others = current.filter((place) => !included.includes(place));
+  const places = [...leading, ...others].flatMap((place) => existing(place) ?? []);
+  return { ...withoutReviewFields(risk), places, ...(lostPlaces.length > 0 && { lostPlaces }), fingerprint: fingerprintOf(risk, file) };
 }
 
 /** Those of the `earlier` risks that are not open in this file. */
@@ -63,7 +69,8 @@ function rankOf({ severity, proposed }: ListedRisk): number {
   return severities.indexOf(severity) + (proposed ? severities.length : 0);
 }
 
-function foundLines({ origin, at, also, entry, citations }: UnrankedRisk, hotspots: readonly Hotspot[]): readonly CitedLines[] {
+/** The risk's places that are still found in the code. A risk that is located at its own entry has none. */
+function placesInCode({ origin, at, also, entry, citations }: UnrankedRisk, hotspots: readonly Hotspot[]): readonly CitedLines[] {
   if (at === entry) return [];
   return [at, ...also].flatMap(({ path, line }) => {
     const found = citations.find((cited) => cited.path === path && cited.line === line && !isLost(cited));

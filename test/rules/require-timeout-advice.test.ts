@@ -1,3 +1,7 @@
+/**
+ * Tests what require-timeout advises for each library, such as `socketTimeout: 120000` for S3:
+ * the wording, whether an edit is offered, and that following the advice clears the finding.
+ */
 import { describe, expect, it } from 'vitest';
 import permanentErrors from '../../rules/no-retry-on-permanent-error/index.ts';
 import rule from '../../rules/require-timeout/index.ts';
@@ -11,7 +15,7 @@ const sitesIn = (text: string, dependencies = {}) =>
   sitesOf(programOf({ 'a.ts': text, 'package.json': JSON.stringify({ dependencies }) }), 'a.ts');
 
 /** The first finding in a file, or else its first verdict. */
-function judged(text: string, dependencies = {}, options = {}) {
+function firstVerdict(text: string, dependencies = {}, options = {}) {
   const all = rule.judgeSites(sitesIn(text, dependencies), options);
   const first = all.find(({ verdict }) => verdict === 'breaks') ?? all[0];
   return { ...first, hasEdit: (first?.changes?.length ?? 0) > 0 };
@@ -22,9 +26,16 @@ const everyAdvice = catalog
   .flatMap((facts) => [facts, ...(facts.variants ?? [])]);
 
 describe('the catalog', () => {
-  it('words each advice as one action, with no alternative or placeholder', () => {
-    const prose = (fix: string) => fix.replaceAll(/`[^`]+`/g, 'CODE').replace(' or later', '');
-    expect(everyAdvice.map(({ fix }) => fix).filter((fix) => /^[^a-z]|\bor\b|[`();<{]|\.$/.test(prose(fix)))).toEqual([]);
+  it.each([
+    ['starts with a lower-case letter', /^[^a-z]/],
+    ['offers no alternative', /\bor\b/],
+    ['has no aside, second clause, placeholder or stray backtick', /[`();<{]/],
+    ['has no final full stop', /\.$/],
+  ])('words each advice as one action that %s', (_requirement, forbidden) => {
+    const codeSpan = /`[^`]+`/g;
+    // "Version 5 or later" is not an alternative.
+    const wordsOf = (fix: string) => fix.replaceAll(codeSpan, 'CODE').replace(' or later', '');
+    expect(everyAdvice.map(({ fix }) => fix).filter((fix) => forbidden.test(wordsOf(fix)))).toEqual([]);
   });
 
   it('gives each tag one sentence', () => {
@@ -60,8 +71,8 @@ describe('pg', () => {
     `import * as pg from 'pg'; import knex from 'knex'; pg.defaults.statement_timeout = 5000;
      export const db = knex({ client: 'pg', connection: { host: 'db' } });`,
   ])('sees process-wide defaults: %s', (text) => {
-    expect(judged(text).verdict).toBe('holds');
-    expect(judged(text.replace('5000', '0')).verdict).toBe('breaks');
+    expect(firstVerdict(text).verdict).toBe('holds');
+    expect(firstVerdict(text.replace('5000', '0')).verdict).toBe('breaks');
   });
 
   it.each([
@@ -69,7 +80,7 @@ describe('pg', () => {
     ["const client = await pool.connect(); await client.query('BEGIN')", false],
     ['export const db = drizzle(pool)', false],
   ])('for a pool used as in "%s", writes query_timeout: %s', (use, expected) => {
-    const { changes } = judged(`import { Pool } from 'pg'; import { drizzle } from 'drizzle-orm/node-postgres';
+    const { changes } = firstVerdict(`import { Pool } from 'pg'; import { drizzle } from 'drizzle-orm/node-postgres';
       const pool = new Pool({ host: 'db' }); ${use};`);
     expect(JSON.stringify(changes).includes('statement_timeout')).toBe(!expected);
     expect(JSON.stringify(changes).includes('query_timeout')).toBe(expected);
@@ -77,7 +88,7 @@ describe('pg', () => {
 
   it('keeps its options away from other dialects', () => {
     const knex = (client: string) =>
-      judged(`import knex from 'knex'; export const db = knex({ client: '${client}', connection: { host: 'db' } });`);
+      firstVerdict(`import knex from 'knex'; export const db = knex({ client: '${client}', connection: { host: 'db' } });`);
     expect(knex('pg').hasEdit).toBe(true);
     expect(knex('mysql2').hasEdit).toBe(false);
     expect(knex('mysql2').message).not.toContain('statement_timeout');
@@ -86,7 +97,7 @@ describe('pg', () => {
 
 describe('AWS SDK v3', () => {
   const client = (module: string, name: string, config = '', version = '3.1197.0') =>
-    judged(
+    firstVerdict(
       `import { ${name} } from '@aws-sdk/client-${module}';
      import { NodeHttpHandler, NodeHttp2Handler } from '@smithy/node-http-handler';
      export const client = new ${name}({ ${config} });`,
@@ -100,6 +111,7 @@ describe('AWS SDK v3', () => {
     ['ssm', 'SSMClient', 'socketTimeout: 30000'],
     ['bedrock-runtime', 'BedrockRuntimeClient', 'NodeHttp2Handler({ requestTimeout: 300000'],
   ])('advises %s (%s) what clears the finding', (module, name, expected) => {
+    // Paste the code that the message quotes into the client's config.
     const advised = /Set `(.*)` in the config/.exec(client(module, name).message ?? '')?.[1];
     expect(advised).toContain(expected);
     expect(client(module, name, advised).verdict).toBe('holds');
@@ -125,7 +137,7 @@ describe('AWS SDK v3', () => {
 
 describe.each(['3.1.2', '4.7.1', '6.4.0'])('redis %s', (version) => {
   const reading = (call: string) =>
-    judged(
+    firstVerdict(
       `import { createClient } from 'redis'; const redis = createClient({ socket: { host: 'cache', socketTimeout: 5000 } });
      await redis.connect(); export const read = () => ${call};`,
       { redis: version },
@@ -140,7 +152,7 @@ describe.each(['3.1.2', '4.7.1', '6.4.0'])('redis %s', (version) => {
 
 it('skips the start-up waits of BullMQ only where that is safe', () => {
   const queue = (bullmq: string, more = '') =>
-    judged(`import { Queue } from 'bullmq'; export const mails = new Queue('mails', { connection: { host: 'jobs', ${more} } });`, {
+    firstVerdict(`import { Queue } from 'bullmq'; export const mails = new Queue('mails', { connection: { host: 'jobs', ${more} } });`, {
       bullmq,
     });
   expect(queue('6.9.0').message).toContain('skipWaitingForReady: true, skipVersionCheck: true');
@@ -153,7 +165,9 @@ it('skips the start-up waits of BullMQ only where that is safe', () => {
 
 it('reports a KafkaJS timeout that is not enforced', () => {
   const kafka = (enforce: string) =>
-    judged(`import { Kafka } from 'kafkajs'; export const kafka = new Kafka({ requestTimeout: 9000, enforceRequestTimeout: ${enforce} });`);
+    firstVerdict(
+      `import { Kafka } from 'kafkajs'; export const kafka = new Kafka({ requestTimeout: 9000, enforceRequestTimeout: ${enforce} });`,
+    );
   expect(kafka('false').message).toContain('Set `enforceRequestTimeout: true');
   expect(kafka('true').verdict).toBe('holds');
   expect(kafka("process.env.ENFORCE === '1'").verdict).toBe('unknown');
@@ -186,7 +200,7 @@ describe('the advised duration', () => {
     ["await axios.put(url, fs.createReadStream('a'))", 'timeout: 600000'],
     ['const response = await fetch(url); for await (const chunk of response.body) console.log(chunk)', 'when the headers arrive'],
   ])('suits %s', (body, expected) => {
-    expect(judged(inFunction(body), {}, { suggestedTimeout: 2500 }).message).toContain(expected);
+    expect(firstVerdict(inFunction(body), {}, { suggestedTimeout: 2500 }).message).toContain(expected);
   });
 
   it('follows the settings file, and keeps the server ahead of the client', async () => {
@@ -201,17 +215,17 @@ describe('the advised duration', () => {
 
 it('is medium inside a Lambda function', () => {
   const text = 'export const read = async (url: string) => await fetch(url);';
-  expect(judged(text).severity).toBe('high');
-  expect(judged(text, { '@types/aws-lambda': '^8' }).severity).toBe('medium');
-  expect(judged(text, { '@types/aws-lambda': '^8', express: '^5' }).severity).toBe('high');
-  expect(judged(`import type { Handler } from 'aws-lambda'; ${text.replace('read', 'handler: Handler')}`).severity).toBe('medium');
+  expect(firstVerdict(text).severity).toBe('high');
+  expect(firstVerdict(text, { '@types/aws-lambda': '^8' }).severity).toBe('medium');
+  expect(firstVerdict(text, { '@types/aws-lambda': '^8', express: '^5' }).severity).toBe('high');
+  expect(firstVerdict(`import type { Handler } from 'aws-lambda'; ${text.replace('read', 'handler: Handler')}`).severity).toBe('medium');
 });
 
 it.each([
   ['1.37.0', false],
   ['1.57.0', true],
 ])('svix %s has the option that the edit writes: %s', (svix, expected) => {
-  expect(judged("import { Svix } from 'svix'; export const client = new Svix('token');", { svix })).toMatchObject({
+  expect(firstVerdict("import { Svix } from 'svix'; export const client = new Svix('token');", { svix })).toMatchObject({
     verdict: 'breaks',
     hasEdit: expected,
   });
@@ -236,19 +250,19 @@ it.each([
 it('names the version for which no safe option is known', () => {
   const text =
     "import { createClient } from 'redis'; const redis = createClient({ url: 'redis://cache' }); await redis.connect(); export const read = () => redis.get('a');";
-  expect(judged(text, { redis: '4.7.1' }).why).toContain('no safe option is known in version 4.7.1');
+  expect(firstVerdict(text, { redis: '4.7.1' }).why).toContain('no safe option is known in version 4.7.1');
 });
 
 it("advises a fetch for Supabase's client, which clears the finding", () => {
   const client = (options: string) =>
-    judged(`import { createClient } from '@supabase/supabase-js'; const db = createClient('https://db.acme.dev', 'key', { ${options} });
+    firstVerdict(`import { createClient } from '@supabase/supabase-js'; const db = createClient('https://db.acme.dev', 'key', { ${options} });
       export const all = async () => await db.from('orders').select();`);
   expect(client('').fix).toBe('Give `createClient` a `global: { fetch }` that adds `signal: AbortSignal.timeout(5000)`.');
   expect(client('global: { fetch: (url, init) => fetch(url, { ...init, signal: AbortSignal.timeout(5000) }) }').verdict).toBe('holds');
 });
 
 it('says in words where no duration is known, and puts a crash before a slow call', () => {
-  const { fix, tags } = judged('export function start(url) { fetch(url).then((response) => response.blob()); }');
+  const { fix, tags } = firstVerdict('export function start(url) { fetch(url).then((response) => response.blob()); }');
   expect(fix).toBe(
     'Add `signal: AbortSignal.timeout(ms)` to this call, with `ms` above the slowest healthy call, since this looks like a file transfer. The time includes reading the body.',
   );

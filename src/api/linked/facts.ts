@@ -1,40 +1,41 @@
+/**
+ * The stored form of an analysis: each file's sites, such as its retries, with digests of the files that they were computed from.
+ * A reader compares the digests with today's files to tell whether the sites still hold.
+ */
 import { hash } from 'node:crypto';
 import { basename } from 'node:path';
 import type { FileSites } from '../../link/index.ts';
 import { version } from '../../base/tool.ts';
 
-/** The sites of a file, in those lists that were asked for and hold anything. */
+/** The sites of a file, by kind. Kinds that are empty or were not asked for are omitted. */
 export type StoredSites = Partial<FileSites>;
 
-/**
- * What `analyse` returns as `linkedFacts`: the sites of the whole program, and everything that
- * they were made from, by content.
- */
+/** What `analyse` returns, serialised, as `linkedFacts`. */
 export interface LinkedFacts {
-  /** Sorted. */
+  /** The paths of the source files, sorted. */
   readonly sources: readonly string[];
-  /** By the path of every source and data file that was read; '' where there was none. */
+  /** The `digestOf` every source and data file that was read, by path. */
   readonly digests: ReadonlyMap<string, string>;
-  /** Own files that a judged file imports. */
+  /** For each checked file, the project files that it imports. */
   readonly imports: ReadonlyMap<string, readonly string[]>;
-  /** Lists that were found for every judged file. */
+  /** The kinds of site that were computed for every checked file. */
   readonly lists: readonly (keyof FileSites)[];
-  /** Of every judged file. */
+  /** The sites of each checked file, by path. */
   readonly sites: ReadonlyMap<string, StoredSites>;
 }
 
-/** Facts of another build are of no use; a built file's name holds the digest of its content. */
+/** Identifies this build, since another cannot use its facts. A built file's name includes the digest of its content. */
 const madeBy = `${version} ${basename(import.meta.url)}`;
-/** Characters; facts that take more are not worth reading. */
-const most = 100_000_000;
+/** Longer JSON is not worth reading back. */
+const MAX_JSON_LENGTH = 100_000_000;
 
-/** Same digest, same content. */
-export function digestOf(text: string | undefined): string {
-  return text === undefined ? '' : hash('sha1', text, 'base64');
-}
-
-/** Undefined: too much. */
+/** Serialises the facts as JSON. Returns undefined if that exceeds `MAX_JSON_LENGTH`. */
 export function writeLinked({ sources, digests, imports, lists, sites }: LinkedFacts): string | undefined {
   const text = JSON.stringify({ madeBy, sources, digests: [...digests], imports: [...imports], lists, sites: [...sites] });
-  return text.length > most ? undefined : text;
+  return text.length > MAX_JSON_LENGTH ? undefined : text;
+}
+
+/** The digest of a file's text, or an empty string for a missing file. */
+export function digestOf(text: string | undefined): string {
+  return text === undefined ? '' : hash('sha1', text, 'base64');
 }

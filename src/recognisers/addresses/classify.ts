@@ -67,18 +67,18 @@ export function classify(text: string): ParsedAddress | undefined {
   const pair = hostPort.exec(text);
   if (pair !== null)
     return /[a-z]/i.test(pair[1] ?? '') || isIp(pair[1] ?? '')
-      ? { text, form: 'host-port', verdict: hostVerdict(pair[1] ?? '', true) }
+      ? { text, form: 'host-port', verdict: hostVerdict(pair[1] ?? '', { hasPort: true }) }
       : undefined;
-  return isIp(text) ? { text, form: 'ip', verdict: hostVerdict(text, false) } : undefined;
+  return isIp(text) ? { text, form: 'ip', verdict: hostVerdict(text, { hasPort: false }) } : undefined;
 }
 
 function fromUrl(text: string, [, scheme = '', host = '', port]: RegExpExecArray): ParsedAddress | undefined {
   if (!networkSchemes.has(scheme.toLowerCase()) || host === '' || host.includes('$')) return undefined;
-  const verdict = namespaces.test(host) ? 'not-an-address' : hostVerdict(host, port !== undefined);
+  const verdict = namespaces.test(host) ? 'not-an-address' : hostVerdict(host, { hasPort: port !== undefined });
   return { text, form: isIp(host) ? 'ip' : port === undefined ? 'url' : 'host-port', verdict };
 }
 
-function hostVerdict(host: string, hasPort: boolean): AddressLiteral['verdict'] | undefined {
+function hostVerdict(host: string, { hasPort }: { readonly hasPort: boolean }): AddressLiteral['verdict'] | undefined {
   if (isLoopback(host)) return 'loopback';
   if (host === '0.0.0.0' || host === '[::]') return 'listen';
   if (isDocumentation(host)) return 'documentation';
@@ -116,7 +116,7 @@ const publicName = /\.(?:com|org|net|edu|gov|info|biz|cloud|xyz|(?!db|ns|qa|mq)[
 
 /** How far traffic to the host travels. Placeholders count as local. */
 export function hostScope(host: string): 'local' | 'internal' | 'public' {
-  const verdict = hostVerdict(host, false);
+  const verdict = hostVerdict(host, { hasPort: false });
   if (verdict === undefined) return privateAddress.test(host) ? 'internal' : 'public';
   if (verdict === 'public-api') return 'public';
   return verdict === 'cluster-name' || verdict === 'unknown' ? 'internal' : 'local';

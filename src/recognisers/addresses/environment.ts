@@ -1,7 +1,7 @@
 /** Evaluates conditions that test whether the program runs in production. */
 import { foldOperands } from '../../link/dataflow/index.ts';
 import { NON_PRODUCTION_FLAG, PRODUCTION_STAGE, STAGE_SETTING_GETTER, STAGE_VARIABLE } from '../../link/heuristics/index.ts';
-import { argumentId, GuardSearch, isNegation, literalAt, nodesIn } from '../../link/ir/index.ts';
+import { argumentId, contains, functionAndParents, GuardSearch, isNegation, literalAt, nodesIn } from '../../link/ir/index.ts';
 import type { Block, BranchRegion, CallEvent, FileUnit, ValueId } from '../../link/ir/index.ts';
 import { defineLocalQuery } from '../../link/query/index.ts';
 import { calleeText, lastSegment } from '../../link/values/index.ts';
@@ -69,9 +69,6 @@ const branchesIn = defineLocalQuery((body: Block) => nodesIn(body).filter((node)
 
 /** The branches in outer functions that enclose the call. Its function is created only if those branches are taken. */
 function branchesAround(unit: FileUnit, call: CallEvent): readonly BranchRegion[] {
-  const found: BranchRegion[] = [];
-  for (let at = unit.function(unit.function(call.function)?.parent); at !== undefined; at = unit.function(at.parent)) {
-    found.push(...branchesIn(at.body).filter(({ span }) => span[0] <= call.span[0] && call.span[1] <= span[1]));
-  }
-  return found;
+  const outerFunctions = functionAndParents(unit, call.function).slice(1);
+  return outerFunctions.flatMap(({ body }) => branchesIn(body)).filter(({ span }) => contains(span, call.span));
 }

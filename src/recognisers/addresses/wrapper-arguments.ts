@@ -1,7 +1,15 @@
 /** Arguments of project functions that become the address of a remote call: `createClient({ baseUrl })`. */
 import { sourcesOf } from '../../link/dataflow/index.ts';
 import { POSSIBLE_ADDRESS_OPTION } from '../../link/heuristics/index.ts';
-import { argumentIds, callsWithin, type FileUnit, type FunctionId, type Value, type ValueId } from '../../link/ir/index.ts';
+import {
+  argumentIds,
+  callsWithin,
+  literalProperties,
+  type FileUnit,
+  type FunctionId,
+  type Value,
+  type ValueId,
+} from '../../link/ir/index.ts';
 import { defineQuery } from '../../link/query/index.ts';
 import { callees, type CallRef, type Program } from '../../link/values/index.ts';
 
@@ -41,9 +49,8 @@ export function wrapperAddressArguments(program: Program, { unit, call }: CallRe
 }
 
 function argumentValues(unit: FileUnit, id: ValueId, member: string | undefined): readonly ValueId[] {
-  const value = unit.value(id);
-  if (member === undefined) return value?.kind === 'object' ? [] : [id];
-  return value?.kind === 'object' ? value.members.flatMap((one) => (one.kind === 'property' && one.key === member ? [one.value] : [])) : [];
+  if (member === undefined) return unit.value(id)?.kind === 'object' ? [] : [id];
+  return literalProperties(unit, id).flatMap(({ key, value }) => (key === member ? [value] : []));
 }
 
 /** The parameters that reach the address of a request or client, directly or through other project functions. */

@@ -1,4 +1,8 @@
-/** The repeaters that poll a table or a queue. */
+/**
+ * Finds background code that keeps asking a table or a queue for work:
+ * `setInterval(() => db.job.findMany({ where: { status: 'pending' } }), 1000)`.
+ * The timer, loop or schedule is a `Repeater`, the query is a `Poll`, and a repeater with polls is a `Poller`.
+ */
 import { callbackEdgeOf, callersByName, factsOf, functionOf, unitsInScope, type FunctionRef } from '../../link/callgraph/index.ts';
 import { search } from '../../link/dataflow/index.ts';
 import { isTestOrMockPath, PER_CLIENT_EVENT, QUEUE_RANGE, QUEUE_RECEIVE, QUEUE_REMOVE, STATE_SUFFIX } from '../../link/heuristics/index.ts';
@@ -23,67 +27,14 @@ export interface Poll {
   readonly locksRows: boolean;
 }
 
-/** The polls among the calls of one run. Those of waiting rows come first. */
-export function pollsAmong(program: Program, calls: readonly CallRef[]): readonly Poll[] {
-  const statements = calls.flatMap((ref) => statementsAt(program, ref));
-  const ofTables = statements
-    .filter((one) => isPoll(program, one) || isConsumed(program, one, statements))
-    .sort((a, b) => Number(isPoll(program, b)) - Number(isPoll(program, a)))
-    .map(({ ref, table, effect, sql = '', locksRows }): Poll => {
-      const name = [effect.resource.table, firstTable(sql)].find((one) => one !== undefined && tableKey(one) === table) ?? table;
-      return { ref, source: 'table', name: printableTable(name), key: table, locksRows };
-    });
-  return [...ofTables, ...calls.flatMap((ref) => receiveAt(program, ref, calls) ?? [])];
-}
-
-/**
- * Whatever its columns are called, a read is a poll if the run then deletes its rows, or changes a column that the read tests.
- * So is a bulk update that moves rows from one status to another.
- */
-function isConsumed(program: Program, query: TableStatement, run: readonly TableStatement[]): boolean {
-  if (query.table === '' || selectsByIdentity(query) || isCount(program, query)) return false;
-  // An equality with a variable is a lookup.
-  if (query.filter.some(({ operator, constants }) => operator === '=' && constants === undefined)) return false;
-  const testedColumns = ({ assignments }: TableStatement): readonly string[] =>
-    assignments.map(({ column }) => normaliseColumnName(column)).filter((name) => query.filter.some(({ column }) => column === name));
-  if (query.operation !== 'read') return query.operation !== 'insert' && testedColumns(query).some((name) => STATE_SUFFIX.test(name));
-  return run
-    .filter((write) => write.table === query.table && selectsByIdentity(write))
-    .some((write) =>
-      write.operation === 'delete'
-        ? write.filter.some(({ column }) => column === 'id') || readsBehind(program, write).some(({ ref }) => ref.call === query.ref.call)
-        : testedColumns(write).length > 0,
-    );
-}
-
-/** A read of a Redis list or sorted set from which the run removes items. */
-function isConsumedRange(ref: CallRef, run: readonly CallRef[]): boolean {
-  const keyOf = ({ call }: CallRef): ValueId | undefined => argumentId(call, 0);
-  const isSameKey = (id: ValueId | undefined): boolean =>
-    sameValue(ref.unit, keyOf(ref), id) || (literalAt(ref.unit, id) ?? NaN) === literalAt(ref.unit, keyOf(ref));
-  const removesItem = (other: CallRef): boolean =>
-    other.unit === ref.unit && QUEUE_REMOVE.test(other.unit.callName(other.call)) && isSameKey(keyOf(other));
-  return QUEUE_RANGE.test(ref.unit.callName(ref.call)) && run.some(removesItem);
-}
-
-function receiveAt(program: Program, ref: CallRef, run: readonly CallRef[]): Poll | undefined {
-  const { unit, call } = ref;
-  const command = unit.callName(call) === 'send' ? unit.callOf(argumentId(call, 0)) : undefined;
-  const receives = QUEUE_RECEIVE.test(unit.callName(command ?? call)) || isConsumedRange(ref, run);
-  if (!receives || sideEffectsAt(program, ref).length === 0) return undefined;
-  const first = argument(program, ref, 0);
-  // A stream read begins with a keyword.
-  const name = first?.is === 'constant' && typeof first.value === 'string' && !unit.callName(call).startsWith('x') ? first.value : '';
-  return { ref, source: 'queue', name, key: name, locksRows: false };
-}
-
 export interface Poller {
   readonly repeater: Repeater;
   readonly polls: readonly Poll[];
+  /** Whether start-up is known to reach it. */
   readonly isStarted: boolean;
 }
 
-/** A timer or loop that only a request, message or connection starts is part of that handler, and no poller. */
+/** A timer or loop that only a request, message or connection starts is part of that handler, and is left out. */
 export const pollersIn = defineQuery(
   (program: Program, unit: FileUnit): readonly Poller[] =>
     repeatersIn(program, unit).flatMap((repeater) => {
@@ -95,7 +46,67 @@ export const pollersIn = defineQuery(
   { initial: [] },
 );
 
-/** Kept apart from `entriesIn`, whose readers judge what a caller waits for. A schedule is there already. */
+/** The polls among the calls of one run: queries that filter for waiting rows, then other polls of tables, then those of queues. */
+export function pollsAmong(program: Program, calls: readonly CallRef[]): readonly Poll[] {
+  const statements = calls.flatMap((ref) => statementsAt(program, ref));
+  const tablePolls = statements
+    .filter((one) => isPoll(program, one) || isConsumed(program, one, statements))
+    .sort((a, b) => Number(isPoll(program, b)) - Number(isPoll(program, a)))
+    .map(tablePoll);
+  return [...tablePolls, ...calls.flatMap((ref) => queuePollAt(program, ref, calls) ?? [])];
+}
+
+function tablePoll({ ref, table, effect, sql = '', locksRows }: TableStatement): Poll {
+  const writtenName = [effect.resource.table, firstTable(sql)].find((one) => one !== undefined && tableKey(one) === table);
+  return { ref, source: 'table', name: printableTable(writtenName ?? table), key: table, locksRows };
+}
+
+/**
+ * Whatever its columns are called, a read is a poll if the run then deletes its rows, or changes a column that the read tests.
+ * So is a bulk update that moves rows from one status to another.
+ */
+function isConsumed(program: Program, query: TableStatement, run: readonly TableStatement[]): boolean {
+  if (query.table === '' || selectsByIdentity(query) || isCount(program, query)) return false;
+  // An equality with a variable is a lookup.
+  if (query.filter.some(({ operator, constants }) => operator === '=' && constants === undefined)) return false;
+  const changedFilterColumns = ({ assignments }: TableStatement): readonly string[] =>
+    assignments.map(({ column }) => normaliseColumnName(column)).filter((name) => query.filter.some(({ column }) => column === name));
+  if (query.operation !== 'read')
+    return query.operation !== 'insert' && changedFilterColumns(query).some((name) => STATE_SUFFIX.test(name));
+  const consumesRow = (write: TableStatement): boolean => {
+    if (write.operation !== 'delete') return changedFilterColumns(write).length > 0;
+    return write.filter.some(({ column }) => column === 'id') || readsBehind(program, write).some(({ ref }) => ref.call === query.ref.call);
+  };
+  return run.filter((write) => write.table === query.table && selectsByIdentity(write)).some(consumesRow);
+}
+
+/** A read of a Redis list or sorted set from which the run removes items. */
+function isConsumedRange(ref: CallRef, run: readonly CallRef[]): boolean {
+  const key = argumentId(ref.call, 0);
+  const isSameKey = (id: ValueId | undefined): boolean => {
+    const literal = literalAt(ref.unit, id);
+    return sameValue(ref.unit, key, id) || (literal !== undefined && literal !== null && literal === literalAt(ref.unit, key));
+  };
+  const removesItem = (other: CallRef): boolean =>
+    other.unit === ref.unit && QUEUE_REMOVE.test(other.unit.callName(other.call)) && isSameKey(argumentId(other.call, 0));
+  return QUEUE_RANGE.test(ref.unit.callName(ref.call)) && run.some(removesItem);
+}
+
+function queuePollAt(program: Program, ref: CallRef, run: readonly CallRef[]): Poll | undefined {
+  const { unit, call } = ref;
+  const command = unit.callName(call) === 'send' ? unit.callOf(argumentId(call, 0)) : undefined;
+  const receives = QUEUE_RECEIVE.test(unit.callName(command ?? call)) || isConsumedRange(ref, run);
+  if (!receives || sideEffectsAt(program, ref).length === 0) return undefined;
+  const first = argument(program, ref, 0);
+  // A stream read begins with a keyword.
+  const name = first?.is === 'constant' && typeof first.value === 'string' && !unit.callName(call).startsWith('x') ? first.value : '';
+  return { ref, source: 'queue', name, key: name, locksRows: false };
+}
+
+/**
+ * Started pollers and worker loops, as entry points. `entriesIn` omits them, since no caller waits for them.
+ * It does list schedules, so those are skipped here.
+ */
 export const pollerEntriesIn = defineQuery((program: Program, unit: FileUnit): readonly Entry[] =>
   repeatersIn(program, unit).flatMap((repeater): readonly Entry[] => {
     const { kind, span, handlers, loop } = repeater;
@@ -115,21 +126,22 @@ function isWorkerLoop(program: Program, repeater: Repeater): boolean {
   );
 }
 
+/** What leads to a call: the process's start-up, or else the handler of a request, message or connection. */
 export function startOf(program: Program, ref: CallRef): 'start-up' | 'handler' | 'unknown' {
   const isHandler = (fn: FunctionRef): boolean => {
-    const event = literalAt(fn.unit, callbackEdgeOf(fn)?.call.arguments[0]?.value);
-    return PER_CLIENT_EVENT.test(String(event)) || handlersAround(program, ref.unit).has(factsOf(fn));
+    const event = literalAt(fn.unit, argumentId(callbackEdgeOf(fn)?.call, 0));
+    return PER_CLIENT_EVENT.test(String(event)) || entryHandlersInScope(program, ref.unit).has(factsOf(fn));
   };
   const { found, visited } = search<FunctionRef>([functionOf(ref)], {
     key: factsOf,
     matches: mayBeStartUpRoot,
-    next: (fn) => (isHandler(fn) ? [] : startersOf(program, fn)),
+    next: (fn) => (isHandler(fn) ? [] : callingFunctions(program, fn)),
   });
   if (found) return 'start-up';
   return visited.some(isHandler) ? 'handler' : 'unknown';
 }
 
-function startersOf(program: Program, fn: FunctionRef): readonly FunctionRef[] {
+function callingFunctions(program: Program, fn: FunctionRef): readonly FunctionRef[] {
   const { unit, function: id } = fn;
   const resolved = triggersOf(program, fn);
   return (resolved.length > 0 ? resolved : callersByName(program, unit, id))
@@ -137,7 +149,7 @@ function startersOf(program: Program, fn: FunctionRef): readonly FunctionRef[] {
     .map(functionOf);
 }
 
-const handlersAround = defineQuery(
+const entryHandlersInScope = defineQuery(
   (program: Program, unit: FileUnit): ReadonlySet<FunctionFacts | undefined> =>
     new Set(unitsInScope(program, unit).flatMap((one) => entriesIn(program, one).flatMap(({ handlers }) => handlers.map(factsOf)))),
   { key: (program, unit) => program.files ?? unit },

@@ -24,7 +24,7 @@ export function planInLiteral(program: Program, ref: Ref, wanted: readonly Wante
   const plans: Plan[] = [];
   const missing: WantedOption[] = [];
   for (const key of new Set(wanted.map(firstKey))) {
-    if (ref.unit.index.memberWrites.get(ref.id)?.some(({ property }) => property === key) === true) return undefined;
+    if (ref.unit.writesTo(ref.id).some(({ property }) => property === key)) return undefined;
     const group = wanted.filter((option) => firstKey(option) === key);
     const property = members.findLast((member) => member.kind === 'property' && member.key === key);
     if (property?.kind !== 'property') missing.push(...group);

@@ -55,7 +55,7 @@ function asksForHealth(program: Program, { ref: { unit, call }, facts }: Lookup)
 }
 
 /** Matches predicates such as `(host) => host.healthy` and `({ Checks }) => Checks.every(({ Status }) => Status === 'passing')`. */
-function acceptsOnlyHealthy(program: Program, ref: CallRef, fields: InstanceFields, isNested = false): boolean {
+function acceptsOnlyHealthy(program: Program, ref: CallRef, fields: InstanceFields, { isNested = false } = {}): boolean {
   const predicate = argument(program, ref, 0);
   if (predicate?.is !== 'function') return false;
   const { unit } = predicate;
@@ -69,7 +69,7 @@ function acceptsOnlyHealthy(program: Program, ref: CallRef, fields: InstanceFiel
     }
     const call = unit.callOf(id);
     if (call === undefined) return fields.healthy === true && isHealthField(id);
-    return !isNested && unit.callName(call) === 'every' && acceptsOnlyHealthy(program, { unit, call }, fields, true);
+    return !isNested && unit.callName(call) === 'every' && acceptsOnlyHealthy(program, { unit, call }, fields, { isNested: true });
   };
   const returned = nodesIn(functionBody(unit, predicate.function)).flatMap((node) => (node.kind === 'return' ? (node.value ?? []) : []));
   return returned.length > 0 && returned.every(impliesHealth);

@@ -1,12 +1,12 @@
 /** Whether the code bounds the number of elements of a collection. */
 import { callersByName, isNameTooCommon } from '../../link/callgraph/index.ts';
 import { EVENT_OR_JOB_REGISTRATION, LIMITER_NAME } from '../../link/heuristics/index.ts';
-import { argumentIds, enclosing } from '../../link/ir/index.ts';
+import { argumentIds, contains, enclosing, functionLiteral } from '../../link/ir/index.ts';
 import type { CallEvent, FileUnit, FunctionFacts, LoopRegion, Value, ValueId } from '../../link/ir/index.ts';
 import { limits } from '../../link/query/index.ts';
 import { callees, namesInChain, possibleValuesOf, preparingCall, returnsOf, variableNamesOf } from '../../link/values/index.ts';
 import type { Program, Ref } from '../../link/values/index.ts';
-import { callbackGivingResult, functionLiteralAt, isForEachOrMap, pushesTo } from './list-building.ts';
+import { callbackGivingResult, isForEachOrMap, pushesTo } from './list-building.ts';
 import { listConditionOf } from './list-conditions.ts';
 import {
   belongsToRecord,
@@ -181,12 +181,12 @@ export class Sizes {
     const made = place.unit.value(list)?.span ?? [0, 0];
     const loops = enclosing(place.unit, push)
       .map(({ region }) => region)
-      .filter((region): region is LoopRegion => region.kind === 'loop' && !(region.span[0] <= made[0] && made[1] <= region.span[1]));
+      .filter((region): region is LoopRegion => region.kind === 'loop' && !contains(region.span, made));
     const loop = loops.at(-1);
     const spread = push.arguments.filter((argument) => argument.spread).map((argument) => this.of(place, argument.value));
     if (loop !== undefined) return sizeAfterLoop(place.unit, list, loops, [this.ofLoop(place, loop), ...spread]);
     const passed = place.unit.passedTo(push.function);
-    const callee = passed && place.unit.callee(passed.call);
+    const callee = place.unit.callee(passed?.call);
     return callee?.kind === 'member' && isForEachOrMap(callee.property)
       ? largestOf([this.of(place, callee.object), ...spread])
       : largestOf([bounded('a literal list'), ...spread]);
@@ -263,8 +263,7 @@ export class Sizes {
 
   /** The size of an element that is itself a list. It is bounded if it is a chunk or the outer list is bounded, and otherwise unknown. */
   private ofElement(place: Place, collection: ValueId): Size {
-    const value = place.unit.value(collection);
-    const call = value?.kind === 'result' ? place.unit.call(value.call) : undefined;
+    const call = place.unit.callOf(collection);
     if (isChunkName(place.unit.identifier(collection))) return bounded('a slice of a list');
     if (call !== undefined && shapeOfCall(place.unit, call).is === 'pieces') return bounded('a slice of a list');
     const source = this.of(place, collection);
@@ -333,7 +332,7 @@ export class Sizes {
   private ofCallbackResult({ unit, entered }: Place, call: CallEvent, path: readonly string[]): Size | undefined {
     const called = unit.callee(call);
     if (called?.kind !== 'parameter' || entered?.unit !== unit || entered.function !== called.function) return undefined;
-    const work = functionLiteralAt(entered.from.unit, entered.call.arguments[called.index]?.value);
+    const work = functionLiteral(entered.from.unit, entered.call.arguments[called.index]?.value);
     return work && this.ofReturned(entered.from, work, path);
   }
 

@@ -26,7 +26,7 @@ export function gatheringsIn(program: Program, unit: FileUnit): readonly Gatheri
 
 function combinatorArgument(unit: FileUnit, call: CallEvent): ValueId | undefined {
   const callee = unit.callee(call);
-  const object = callee?.kind === 'member' ? unit.value(callee.object) : undefined;
+  const object = unit.receiver(call);
   const [first] = call.arguments;
   if (
     callee?.kind !== 'member' ||
@@ -84,8 +84,7 @@ const gatheredParameters = defineQuery((_program: Program, fn: FunctionFacts, un
 function parametersOf(unit: FileUnit, facts: FunctionFacts, list: ValueId): ListParameters | undefined {
   const direct = positionOf(unit, facts, list);
   if (direct !== undefined) return { list: direct };
-  const value = unit.value(list);
-  const mapped = value?.kind === 'result' ? unit.call(value.call) : undefined;
+  const mapped = unit.callOf(list);
   const callee = unit.callee(mapped);
   if (mapped === undefined || callee?.kind !== 'member' || callee.property !== 'map') return undefined;
   const collection = positionOf(unit, facts, callee.object);

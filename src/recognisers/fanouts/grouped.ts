@@ -1,7 +1,7 @@
 /** Queries that return one row per distinct value of a column, such as a currency, state or country. */
 import { sourcesOf } from '../../link/dataflow/index.ts';
 import { GROUPED_LIST, GROUPING_OPTION, PRIMARY_OR_FOREIGN_KEY } from '../../link/heuristics/index.ts';
-import { literalMembers, literalProperties, literalProperty, returnsOf } from '../../link/ir/index.ts';
+import { argumentIds, functionBody, literalMembers, literalProperties, literalProperty, returnedIds } from '../../link/ir/index.ts';
 import type { CallEvent, FileUnit, ValueId } from '../../link/ir/index.ts';
 import { GROUP_BY_COLUMN } from '../../link/sql/index.ts';
 import { sqlText, variableNamesOf, type Program } from '../../link/values/index.ts';
@@ -11,9 +11,7 @@ import { boundingStage, earlierCallsInChain } from './query-parts.ts';
 export function isGrouped(program: Program, unit: FileUnit, call: CallEvent, given: readonly ValueId[]): boolean {
   const columns = [
     ...given.flatMap((id) => [...groupKeysInOptions(unit, id), ...groupKeysInPipeline(unit, id)]),
-    ...[call, ...earlierCallsInChain(unit, call)]
-      .filter((link) => unit.callName(link) === 'groupBy')
-      .flatMap((link) => link.arguments.map(({ value }) => value)),
+    ...[call, ...earlierCallsInChain(unit, call)].filter((link) => unit.callName(link) === 'groupBy').flatMap(argumentIds),
   ].flatMap((id) => columnNamesIn(unit, id));
   return (columns.length > 0 && columns.every((name) => !isId(name))) || given.some((id) => isGroupedInSql(program, unit, id));
 }
@@ -29,7 +27,7 @@ export function makesGroups(unit: FileUnit, call: CallEvent, name: string): bool
 function groupsById(unit: FileUnit, { arguments: given }: CallEvent): boolean {
   const key = given.at(-1)?.value;
   const value = unit.value(key);
-  const keys = value?.kind === 'function' ? returnsOf(unit.function(value.function)?.body ?? []).flatMap((one) => one.value ?? []) : [key];
+  const keys = value?.kind === 'function' ? returnedIds(functionBody(unit, value.function)) : [key];
   return value === undefined || keys.flatMap((id) => columnNamesIn(unit, id)).some(isId);
 }
 
@@ -41,10 +39,7 @@ export function isNamedAsGroups(name: string): boolean {
 const isId = (name: string) => PRIMARY_OR_FOREIGN_KEY.test(name);
 
 function groupKeysInOptions(unit: FileUnit, id: ValueId): readonly ValueId[] {
-  const options = unit.value(id);
-  return options?.kind === 'object'
-    ? options.members.flatMap((member) => (member.kind === 'property' && GROUPING_OPTION.test(member.key) ? member.value : []))
-    : [];
+  return literalProperties(unit, id).flatMap(({ key, value }) => (GROUPING_OPTION.test(key) ? value : []));
 }
 
 /** The keys of the last `$group` stage of a MongoDB pipeline, unless a later stage may add documents. */

@@ -10,7 +10,7 @@ import {
   TENANT_COLUMN,
   UNIQUE_FILTER_KEY,
 } from '../../link/heuristics/index.ts';
-import type { CallEvent, FileUnit, ValueId } from '../../link/ir/index.ts';
+import { functionName, type CallEvent, type FileUnit, type ValueId } from '../../link/ir/index.ts';
 import { SELECT_STATEMENT, tableReference } from '../../link/sql/index.ts';
 import { textOf, variableNamesOf, type Program } from '../../link/values/index.ts';
 import { isNarrowed } from './narrowing.ts';
@@ -43,7 +43,7 @@ export function isAllOfAudience(unit: FileUnit, call: CallEvent, given: readonly
   return (
     !DEVICE_TABLE.test(table) &&
     !given.some((id) => filtersByUniqueKey(unit, id)) &&
-    (FOLLOWER_TABLE.test(table) || (SUBSCRIPTION_TABLE.test(table) && NOTIFYING_FUNCTION.test(unit.function(call.function)?.name ?? '')))
+    (FOLLOWER_TABLE.test(table) || (SUBSCRIPTION_TABLE.test(table) && NOTIFYING_FUNCTION.test(functionName(unit, call.function))))
   );
 }
 

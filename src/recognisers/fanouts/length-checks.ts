@@ -13,7 +13,7 @@ export function isLengthChecked(program: Program, gathering: CallRef, lists: rea
   const { unit, call } = gathering;
   let found = false;
   for (const fn of functionsWithin(unit, topLevelFunctionOf(unit, call.function))) {
-    walk(unit.function(fn)?.body ?? [], (node) => {
+    walk(functionBody(unit, fn), (node) => {
       if (node.kind === 'compare' && comparesLengthWithLimit(unit, node, lists) && !isInertCheck(program, gathering, node)) found = true;
     });
   }

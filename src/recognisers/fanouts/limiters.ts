@@ -109,7 +109,7 @@ const enqueueMethods = new Set(['push', 'add', 'unshift', 'enqueue', 'set']);
 
 function isExecutorThatQueues(unit: FileUnit, id: FunctionId): boolean {
   const passed = unit.passedTo(id);
-  const callee = passed && unit.callee(passed.call);
+  const callee = unit.callee(passed?.call);
   if (passed?.call.construct !== true || !isPromiseClass(callee)) return false;
   return unit.callsIn(id).some((call) => {
     const stored = unit.callee(call);

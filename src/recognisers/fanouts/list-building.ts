@@ -1,6 +1,14 @@
 /** Where the elements of a list come from: insertions, and callbacks whose result a wrapper returns. */
 import { ID_FIELD } from '../../link/heuristics/index.ts';
-import { argumentId, enclosing, type CallEvent, type FileUnit, type FunctionFacts, type ValueId } from '../../link/ir/index.ts';
+import {
+  argumentId,
+  enclosing,
+  functionLiteral,
+  type CallEvent,
+  type FileUnit,
+  type FunctionFacts,
+  type ValueId,
+} from '../../link/ir/index.ts';
 import { callees, type Program } from '../../link/values/index.ts';
 import { isInstrumentationCall, isNamedAsWrapper } from '../../models/calls/index.ts';
 import { isUnresolvedCallee } from '../../models/summaries/index.ts';
@@ -27,7 +35,7 @@ export const isForEachOrMap = (method: string | ValueId): boolean => method === 
 
 /** The callback whose result a library call returns: `db.transaction((tx) => tx.orders.findMany())`. */
 export function callbackGivingResult(program: Program, unit: FileUnit, call: CallEvent): FunctionFacts | undefined {
-  const [work, ...others] = call.arguments.flatMap(({ value }) => functionLiteralAt(unit, value) ?? []);
+  const [work, ...others] = call.arguments.flatMap(({ value }) => functionLiteral(unit, value) ?? []);
   if (work === undefined || others.length > 0) return undefined;
   const ref = { unit, call };
   const runs = callees(program, ref).some((callee) =>
@@ -36,9 +44,4 @@ export function callbackGivingResult(program: Program, unit: FileUnit, call: Cal
       : isUnresolvedCallee(callee) && (isNamedAsWrapper(ref) || isInstrumentationCall(ref)),
   );
   return runs ? work : undefined;
-}
-
-export function functionLiteralAt(unit: FileUnit, id: ValueId | undefined): FunctionFacts | undefined {
-  const value = unit.value(id);
-  return value?.kind === 'function' ? unit.function(value.function) : undefined;
 }

@@ -37,8 +37,8 @@ export function isNarrowed(program: Program, unit: FileUnit, call: CallEvent, gi
 }
 
 /** Whether the query's first argument is a parameter, passed on unchanged. */
-export function isFilterForwarded(unit: FileUnit, { arguments: [first] }: CallEvent): boolean {
-  const filter = first && unit.value(first.value);
+export function isFilterForwarded(unit: FileUnit, call: CallEvent): boolean {
+  const filter = unit.argument(call, 0);
   return filter?.kind === 'parameter' || (filter?.kind === 'default' && unit.value(filter.value)?.kind === 'parameter');
 }
 

@@ -1,7 +1,18 @@
 /** Lists that cover every page of a result, however short one page is. */
 import { flowsFrom } from '../../link/dataflow/index.ts';
 import { PAGE_COUNT, TOTAL_COUNT } from '../../link/heuristics/index.ts';
-import { argumentId, argumentIds, nodesIn, presentIds, type FileUnit, type LoopRegion, type ValueId } from '../../link/ir/index.ts';
+import {
+  argumentId,
+  argumentIds,
+  contains,
+  functionBody,
+  literalProperty,
+  nodesIn,
+  presentIds,
+  type FileUnit,
+  type LoopRegion,
+  type ValueId,
+} from '../../link/ir/index.ts';
 import { largestOf, unbounded, type Size } from './sizes.ts';
 
 /** The size of a list that grows in a loop. `added`: the number of iterations, and what each one appends. */
@@ -34,9 +45,7 @@ export function concatenationInLoop(
   for (const { value, span, function: id } of binding?.writes ?? []) {
     const parts = concatenated(unit, value);
     const loops = parts.includes(list)
-      ? nodesIn(unit.function(id)?.body ?? []).filter(
-          (node): node is LoopRegion => node.kind === 'loop' && node.span[0] <= span[0] && span[1] <= node.span[1],
-        )
+      ? nodesIn(functionBody(unit, id)).filter((node): node is LoopRegion => node.kind === 'loop' && contains(node.span, span))
       : [];
     if (loops.length > 0) return { loops: loops.slice(-1), added: parts.filter((one) => one !== list) };
   }
@@ -98,8 +107,5 @@ function namesTotal(unit: FileUnit, start: ValueId): boolean {
 
 /** The `length` property of an object literal such as `{ length: totalPages }`. */
 export function lengthIn(unit: FileUnit, id: ValueId | undefined): ValueId | undefined {
-  const value = unit.value(id);
-  const length =
-    value?.kind === 'object' ? value.members.find((member) => member.kind === 'property' && member.key === 'length') : undefined;
-  return length?.kind === 'property' ? length.value : undefined;
+  return literalProperty(unit, id, 'length');
 }

@@ -23,7 +23,17 @@ import {
   SINGLE_DOCUMENT_METHOD,
   WHOLE_KEY_COMMAND,
 } from '../../link/heuristics/index.ts';
-import { argumentId, argumentIds, isAmong, type CallEvent, type FileUnit, type Value, type ValueId } from '../../link/ir/index.ts';
+import {
+  argumentId,
+  argumentIds,
+  isAmong,
+  literalMembers,
+  literalProperty,
+  type CallEvent,
+  type FileUnit,
+  type Value,
+  type ValueId,
+} from '../../link/ir/index.ts';
 import { limits } from '../../link/query/index.ts';
 import { LIMIT_CLAUSE_OR_PARAMETER, LIMIT_KEYWORD } from '../../link/sql/index.ts';
 import { callees, effectOf, maxResponseItems, preparingCall, sqlText, textOf, type Program, type Ref } from '../../link/values/index.ts';
@@ -209,8 +219,7 @@ function isNamedAsReadAll(program: Program, unit: FileUnit, call: CallEvent): bo
 /** Matches `models.Loan.findAll({ where })` or `store.select().from(loans).where(…)` on an unresolved receiver. */
 function isWrittenAsQuery(program: Program, unit: FileUnit, call: CallEvent): boolean {
   const links = [call, ...earlierCallsInChain(unit, call)].map((link) => unit.callName(link));
-  const options = unit.argument(call, 0);
-  const hasFilter = options?.kind === 'object' && options.members.some((member) => member.kind === 'property' && member.key === 'where');
+  const hasFilter = literalProperty(unit, argumentId(call, 0), 'where') !== undefined;
   const isQuery =
     (hasFilter && FIND_MANY_METHOD.test(links[0] ?? '')) ||
     (links.at(-1) === 'select' && links.at(-2) === 'from' && SELECT_CLAUSE_METHOD.test(links[0] ?? ''));
@@ -234,10 +243,7 @@ function isUnpagedSelectChain(program: Program, unit: FileUnit, call: CallEvent)
 
 /** Matches `{ where: { userId } }` and `{ where: { id: request.userId } }`. One user seldom has many rows. */
 function hasUserInWhere(unit: FileUnit, id: ValueId): boolean {
-  const options = unit.value(id);
-  const where =
-    options?.kind === 'object' ? options.members.find((member) => member.kind === 'property' && member.key === 'where') : undefined;
-  const filter = where?.kind === 'property' ? unit.value(where.value) : undefined;
+  const filter = unit.value(literalProperty(unit, id, 'where'));
   return (
     filter?.kind === 'object' &&
     filter.members.some(
@@ -269,7 +275,7 @@ function limitOrEarlierArguments(unit: FileUnit, call: CallEvent): { readonly li
   const links = earlierCallsInChain(unit, call);
   const limit = links.find((link) => link.arguments.length > 0 && LIMIT_OPTION.test(unit.methodName(link)))?.arguments[0];
   if (limit !== undefined) return { limit: limit.value, others: [] };
-  return { others: links.flatMap((link) => link.arguments.map(({ value }) => value)) };
+  return { others: links.flatMap(argumentIds) };
 }
 
 function limitAt(program: Program, unit: FileUnit, id: ValueId, depth = 0): Size | undefined {
@@ -283,8 +289,7 @@ function limitAt(program: Program, unit: FileUnit, id: ValueId, depth = 0): Size
 
 /** Looks for a limit in an options object, in its query-string parameters, and in objects that are spread into it. */
 function limitInOptions(program: Program, { unit, id }: Ref, depth: number): Size | undefined {
-  const options = unit.value(id);
-  const members = options?.kind === 'object' ? options.members : [];
+  const members = literalMembers(unit, id);
   const limit = members.find((member) => member.kind === 'property' && LIMIT_OPTION.test(member.key));
   if (limit?.kind === 'property') return sizeOfLimit(program, unit, limit.value);
   const inner = members.flatMap((member) =>

@@ -1,5 +1,5 @@
 /** Limits that a job gets from its scheduler: `task.schedule({ limit: 10_000 })` runs `perform({ limit })` of a subclass. */
-import { classAround, methodCalls, type FileUnit, type FunctionId, type ValueId } from '../../link/ir/index.ts';
+import { classAround, literalProperty, methodCalls, type FileUnit, type FunctionId, type ValueId } from '../../link/ir/index.ts';
 import { instanceOf, lineage, type CallRef, type Program } from '../../link/values/index.ts';
 
 /** For a limit read from a parameter, `props.limit`, the largest constant that is scheduled under that key. Undefined if none is found. */
@@ -49,9 +49,8 @@ function usesClass(program: Program, unit: FileUnit, wanted: Superclass): boolea
 
 function numberIn(program: Program, { unit, call }: CallRef, name: string): number | undefined {
   for (const { value: id } of call.arguments) {
-    const options = unit.value(id);
-    const member = options?.kind === 'object' ? options.members.find((one) => one.kind === 'property' && one.key === name) : undefined;
-    const value = member?.kind === 'property' ? program.evaluate({ unit, id: member.value }) : undefined;
+    const option = literalProperty(unit, id, name);
+    const value = option === undefined ? undefined : program.evaluate({ unit, id: option });
     if (value?.is === 'constant' && typeof value.value === 'number') return value.value;
   }
   return undefined;

@@ -1,7 +1,7 @@
 /** Filters that leave few rows: those of one owner, of administrators, or in a transient state. */
 import { flowsFrom } from '../../link/dataflow/index.ts';
 import { ACCUMULATING_STATE, ADMINISTRATOR_WORD, PRIMARY_OR_FOREIGN_KEY, STATE_FIELD } from '../../link/heuristics/index.ts';
-import { argumentId, atomsOf, returnsOf, rootOf } from '../../link/ir/index.ts';
+import { argumentId, atomsOf, contains, functionBody, returnsOf, rootOf } from '../../link/ir/index.ts';
 import type { CallEvent, FileUnit, FunctionId, ValueId } from '../../link/ir/index.ts';
 import { textOf } from '../../link/values/index.ts';
 
@@ -21,7 +21,7 @@ function matchesOneId(unit: FileUnit, predicate: FunctionId): boolean {
     const root = unit.value(rootOf(unit.facts, id, ['member', 'receiver']));
     return root?.kind === 'parameter' && root.function === predicate;
   };
-  const required = returnsOf(unit.function(predicate)?.body ?? []).flatMap(({ value }) => atomsOf(unit.facts, value, true));
+  const required = returnsOf(functionBody(unit, predicate)).flatMap(({ value }) => atomsOf(unit.facts, value, true));
   return required.some(({ value, truth }) => {
     const test = truth && isOfElement(value) ? unit.callOf(value) : undefined;
     if (test === undefined || !/^(startsWith|endsWith|includes)$/.test(unit.callName(test))) return false;
@@ -42,7 +42,7 @@ export function keepsAdministrators(unit: FileUnit, call: CallEvent): boolean {
   const predicate = unit.callName(call) === 'filter' ? unit.argument(call, 0) : undefined;
   return (
     predicate?.kind === 'function' &&
-    returnsOf(unit.function(predicate.function)?.body ?? []).some(({ value }) => value !== undefined && testsForAdministrator(unit, value))
+    returnsOf(functionBody(unit, predicate.function)).some(({ value }) => value !== undefined && testsForAdministrator(unit, value))
   );
 }
 
@@ -59,7 +59,7 @@ function testsForAdministrator(unit: FileUnit, test: ValueId): boolean {
 
 /** A filter on a transient state, which few rows are in: `findMany({ where: { status: Status.Drawn } })`. */
 export function queriesTransientState(unit: FileUnit, { span }: CallEvent): boolean {
-  const within = [...unit.facts.values.entries()].filter(([, value]) => span[0] <= value.span[0] && value.span[1] <= span[1]);
+  const within = [...unit.facts.values.entries()].filter(([, value]) => contains(span, value.span));
   // A state that is one of several alternatives in an array does not narrow the query.
   const listed = new Set(within.flatMap(([, value]) => (value.kind === 'array' ? value.elements.map((element) => element.value) : [])));
   const written = within.flatMap(([id, value]) => (value.kind === 'object' && !listed.has(id) ? value.members : []));

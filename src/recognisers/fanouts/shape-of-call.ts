@@ -91,8 +91,7 @@ const countTakingFunctions = new Set(['Array', 'from', 'times', 'range']);
 export function shapeOfCall(unit: FileUnit, call: CallEvent): CallShape {
   const name = unit.identifier(call.callee);
   if (name === undefined) return { is: 'other' };
-  const callee = unit.callee(call);
-  const object = callee?.kind === 'member' ? callee.object : undefined;
+  const object = unit.receiverId(call);
   const [first] = call.arguments;
   if (name === 'slice' || name === 'splice') return shapeOfSlice(unit, call, object);
   if (boundingMethods.has(name) && call.arguments.length > 0) return { is: 'bounded', by: name };

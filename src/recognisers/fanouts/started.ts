@@ -1,12 +1,12 @@
 /** Traces a list of promises back to the collection that it was built from and the work started for each element. */
 import { foldOperands, sourcesOf } from '../../link/dataflow/index.ts';
-import { contains, enclosing } from '../../link/ir/index.ts';
+import { contains, enclosing, functionLiteral } from '../../link/ir/index.ts';
 import type { CallEvent, FileUnit, LoopRegion, Span, Value, ValueId } from '../../link/ir/index.ts';
 import { possibleValuesOf, type Program } from '../../link/values/index.ts';
 import { callsRunNow } from '../../models/calls/index.ts';
 import { firstPresumedCall, outgoingOfCall, outgoingOfFunction, type Outgoing, type OutgoingFilter } from '../../models/summaries/index.ts';
 import { promiseChain } from '../errors/index.ts';
-import { functionLiteralAt, isForEachOrMap } from './list-building.ts';
+import { isForEachOrMap } from './list-building.ts';
 
 export interface PerElementCalls {
   /** The source of the elements: a collection, or the loop that pushes the promises. */
@@ -130,7 +130,7 @@ function callsOfPromise(unit: FileUnit, promise: ValueId): readonly CallEvent[] 
   return sourcesOf(unit, promise, { edges: ['choice'] }).ids.flatMap((id) => {
     const chain = promiseChain(unit, id);
     const passed = chain.flatMap((call) => (unit.callName(call) === 'catch' ? [] : call.arguments));
-    const callbacks = passed.flatMap(({ value }) => functionLiteralAt(unit, value) ?? []);
+    const callbacks = passed.flatMap(({ value }) => functionLiteral(unit, value) ?? []);
     return [...chain, ...callbacks.flatMap((fn) => callsRunNow(unit, fn.id))];
   });
 }
@@ -158,6 +158,6 @@ function repeatedBy(unit: FileUnit, push: CallEvent, made: Span): PerElementCall
   const loop = loops.find(({ over }) => over !== undefined) ?? loops.at(-1);
   if (loop !== undefined) return { loop };
   const passed = unit.passedTo(push.function);
-  const callee = passed && unit.callee(passed.call);
+  const callee = unit.callee(passed?.call);
   return callee?.kind === 'member' && isForEachOrMap(callee.property) ? { collection: callee.object } : undefined;
 }

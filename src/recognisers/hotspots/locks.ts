@@ -1,5 +1,5 @@
 import { DELETE_WORDS, LOCK_WORDS, mentionsLeader, OTHER_LOCK_WORDS, tokenise, VERSION_CONDITION } from '../../link/heuristics/index.ts';
-import type { FileUnit } from '../../link/ir/index.ts';
+import { functionName, type FileUnit } from '../../link/ir/index.ts';
 import type { HotspotSite } from '../../link/program-facts.ts';
 import { calleeText, libraryCallees, type CallRef, type Program, type Ref } from '../../link/values/index.ts';
 import { lastOfChain } from '../../models/calls/index.ts';
@@ -28,7 +28,7 @@ function possibleLockWrites(program: Program, unit: FileUnit): readonly HotspotS
     const callee = calleeText(unit, call);
     const names = [callee, ...argumentNames({ unit, call })];
     if (!anyMatches(LOCK_WORDS, names) || !mayWriteToStore(program, { unit, call })) return [];
-    const context = [...names, unit.function(call.function)?.name ?? ''];
+    const context = [...names, functionName(unit, call.function)];
     if (anyMatches(OTHER_LOCK_WORDS, context) || anyMatches(VERSION_CONDITION, names)) return [];
     if (maintainsRegistration(program, { unit, call }) || storesExpiringData(program, { unit, call }, context)) return [];
     const kind = anyMatches(DELETE_WORDS, context) ? 'lock-delete' : 'lock-write';

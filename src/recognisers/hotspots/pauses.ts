@@ -1,6 +1,15 @@
 /** A pause on a failure path is the mark of a retry, whatever its control flow. */
 import { FAILURE_WORDS, JITTER_WORDS, PAUSE_WORDS } from '../../link/heuristics/index.ts';
-import { callsInBlock, callsWithin, enclosing, exitsOf, isCatchClause, isInCatch, testOfRegion } from '../../link/ir/index.ts';
+import {
+  callsInBlock,
+  callsWithin,
+  enclosing,
+  exitsOf,
+  functionName,
+  isCatchClause,
+  isInCatch,
+  testOfRegion,
+} from '../../link/ir/index.ts';
 import type { CallEvent, FileUnit, LoopRegion } from '../../link/ir/index.ts';
 import type { HotspotSite, PausePolicy } from '../../link/program-facts.ts';
 import { calleeText, type Program } from '../../link/values/index.ts';
@@ -83,7 +92,7 @@ function followsFailure(unit: FileUnit, call: CallEvent): boolean {
   const tests = enclosing(unit, call).flatMap(({ region }) => testOfRegion(region) ?? []);
   const host = unit.passedTo(call.function)?.call;
   return anyMatches(FAILURE_WORDS, [
-    unit.function(call.function)?.name ?? '',
+    functionName(unit, call.function),
     ...namesIn(unit, tests),
     ...argumentNames({ unit, call }),
     ...(host ? [unit.callName(host), ...argumentNames({ unit, call: host })] : []),

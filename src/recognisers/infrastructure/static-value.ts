@@ -1,5 +1,5 @@
 /** Copies a value out of a trace. */
-import { returnsOf, rootOf } from '../../link/ir/index.ts';
+import { functionBody, returnsOf, rootOf } from '../../link/ir/index.ts';
 import { limits } from '../../link/query/index.ts';
 import { isNullish, type Abstract, type FunctionValue, type Program } from '../../link/values/index.ts';
 import type { SourceLine, StaticValue } from './facts.ts';
@@ -46,9 +46,9 @@ function changedBy({ unit, function: id }: FunctionValue, at: SourceLine): Stati
   const keys = [...unit.index.memberWrites]
     .filter(([object]) => rootOf(unit.facts, object) === options)
     .flatMap(([, writes]) => writes.map(({ property }) => property));
-  const escapes = unit.index.callsOf.get(id)?.some((call) => call.arguments.some(({ value }) => value === options)) === true;
+  const escapes = unit.callsIn(id).some((call) => call.arguments.some(({ value }) => value === options));
   // A callback that returns options instead of changing them could set any.
-  const returnsOptions = keys.length === 0 && returnsOf(unit.function(id)?.body ?? []).some(({ value }) => value !== undefined);
+  const returnsOptions = keys.length === 0 && returnsOf(functionBody(unit, id)).some(({ value }) => value !== undefined);
   const fields = new Map(keys.map((key): [string, StaticValue] => [String(key), { kind: 'unknown', at }]));
   return { kind: 'object', fields, open: escapes || returnsOptions || keys.some((key) => typeof key === 'number'), at };
 }

@@ -1,5 +1,14 @@
 /** Follows a CDK or SST program from its entry files and records its library calls. Nothing is executed. */
-import { locate, type CallEvent, type ClassFacts, type Event, type FileUnit, type Span, type WriteEvent } from '../../link/ir/index.ts';
+import {
+  contains,
+  locate,
+  type CallEvent,
+  type ClassFacts,
+  type Event,
+  type FileUnit,
+  type Span,
+  type WriteEvent,
+} from '../../link/ir/index.ts';
 import { limits } from '../../link/query/index.ts';
 import { absent, builtinResult, choose, classAt, moduleExportsValue } from '../../link/values/index.ts';
 import type { Abstract, FunctionValue, ProgramSource } from '../../link/values/index.ts';
@@ -219,7 +228,7 @@ class Tracer {
     if (facts.extends !== undefined) this.#construct(classAt(program, unit, facts.extends), instance, args, at);
     for (const { name, initialiser, span, parameter } of facts.fields.filter((field) => !field.static)) {
       if (parameter !== undefined) continue;
-      const body = unit.facts.functions.find((one) => one.kind === 'field' && span[0] <= one.span[0] && one.span[1] <= span[1]);
+      const body = unit.facts.functions.find((one) => one.kind === 'field' && contains(span, one.span));
       const value = body && this.#invoke({ is: 'function', unit, function: body.id, receiver: instance }, [], initialiser);
       if (initialiser !== undefined) this.#setField(instance, name, value ?? program.evaluate({ unit, id: initialiser }));
     }

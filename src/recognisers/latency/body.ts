@@ -1,7 +1,7 @@
 /** Computes the worst-case duration of a function from its control flow. */
 import { factsOf } from '../../link/callgraph/index.ts';
 import { callsBehind } from '../../link/dataflow/index.ts';
-import { alwaysLeaves, argumentIds, methodCalls, nodesIn } from '../../link/ir/index.ts';
+import { alwaysLeaves, argumentIds, functionBody, methodCalls, nodesIn } from '../../link/ir/index.ts';
 import type { Block, CallEvent, CallId, FileUnit, FunctionId, LoopRegion, Node } from '../../link/ir/index.ts';
 import { defineFunctionQuery, limits } from '../../link/query/index.ts';
 import { callees, type Frame, type FunctionValue, type Program, type Ref } from '../../link/values/index.ts';
@@ -25,11 +25,11 @@ import {
 } from './time.ts';
 
 export function timingOf(program: Program, atOnce = false, isShown = false): Timing {
-  return { program, atOnce, isShown, body: (fn, sync) => bodyTime(program, fn, sync, isShown) };
+  return { program, atOnce, isShown, body: (fn, sync) => bodyTime(program, fn, { atOnce: sync, isShown }) };
 }
 
 /** `atOnce` and `isShown` are described in `Timing`. */
-export function bodyTime(program: Program, fn: FunctionValue, atOnce = false, isShown = false): Time {
+export function bodyTime(program: Program, fn: FunctionValue, { atOnce = false, isShown = false } = {}): Time {
   const facts = factsOf(fn);
   if (facts === undefined || facts.body.length === 0) return noTime;
   const time = solvedTime(program, fn, atOnce, isShown);
@@ -71,7 +71,7 @@ export function partTime(program: Program, unit: FileUnit, id: FunctionId, span:
     side: callsTimedAsOperands(program, unit, id),
     span,
   };
-  return blockTime(part, block ?? unit.function(id)?.body ?? []);
+  return blockTime(part, block ?? functionBody(unit, id));
 }
 
 interface BodyContext {
@@ -98,12 +98,12 @@ function blockTime(part: BodyContext, block: Block): Time {
 /** The worst case among the branch arms that exit the block, and among those that continue in it. */
 function armTimes(part: BodyContext, node: Node): readonly [leaving: Time, staying: Time] {
   if (node.kind !== 'branch') return [noTime, nodeTime(part, node)];
-  const worst = (leaves: boolean): Time =>
+  const worst = ({ leaves }: { readonly leaves: boolean }): Time =>
     [node.then, node.else]
       .filter((arm) => arm.some(alwaysLeaves) === leaves)
       .map((arm) => blockTime(part, arm))
       .reduce(slowerOf, noTime);
-  return [worst(true), worst(false)];
+  return [worst({ leaves: true }), worst({ leaves: false })];
 }
 
 /** A case that does not exit falls through to the next. */

@@ -56,8 +56,7 @@ function raceTimerMs(program: Program, { unit, call, frame }: CallRef): number |
   const list = call.arguments[0] && unit.value(call.arguments[0].value);
   if (list?.kind !== 'array') return undefined;
   const found = list.elements.flatMap(({ value }) => {
-    const raced = unit.value(value);
-    const made = raced?.kind === 'result' ? unit.call(raced.call) : undefined;
+    const made = unit.callOf(value);
     if (made === undefined) return [];
     const ref: CallRef = { unit, call: made, frame };
     return callees(program, ref).flatMap((callee) =>

@@ -1,6 +1,6 @@
 /** Computes the worst-case wait for a call. */
 import { functionEntered, withoutContext } from '../../link/callgraph/index.ts';
-import { argumentId, hasCallback, type CallEvent, type FileUnit, type FunctionId, type ValueId } from '../../link/ir/index.ts';
+import { argumentId, contains, hasCallback, type CallEvent, type FileUnit, type FunctionId, type ValueId } from '../../link/ir/index.ts';
 import { limits } from '../../link/query/index.ts';
 import { argument, callees, calleeText, isBuiltinMethodName } from '../../link/values/index.ts';
 import type { Abstract, Callee, CallRef, Frame, FunctionValue, MaybeRef, ParameterValue, Program, Ref } from '../../link/values/index.ts';
@@ -62,10 +62,7 @@ function isSignalPerAttempt({ unit, region, call, retriedCalls: tried, functions
   const own = call?.function ?? tried[0]?.function;
   if (own === undefined || unit.call(made.id) !== made || !isWithin(unit, own, made.function)) return true;
   const spans = [region?.span, ...functions.map((fn) => (fn.unit === unit ? unit.function(fn.function)?.span : undefined))];
-  return (
-    (region === undefined && functions.length === 0) ||
-    spans.some((span) => span !== undefined && made.span[0] >= span[0] && made.span[1] <= span[1])
-  );
+  return (region === undefined && functions.length === 0) || spans.some((span) => span !== undefined && contains(span, made.span));
 }
 
 function isWithin(unit: FileUnit, id: FunctionId, outer: FunctionId): boolean {
@@ -148,7 +145,7 @@ function operationTime(timing: Timing, ref: CallRef, callee: Extract<Callee, { i
   const { operation } = callee;
   switch (operation.is) {
     case 'remote-call':
-      return remoteTime(timing.program, ref, callee as RemoteCallee, timing.isShown);
+      return remoteTime(timing.program, ref, callee as RemoteCallee, { isShown: timing.isShown });
     case 'delay':
       return operation.runs === undefined ? delayTime(argument(timing.program, ref, operation.duration.argument), operation.unit) : noTime;
     case 'retry':

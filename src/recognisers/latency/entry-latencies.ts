@@ -17,12 +17,12 @@ export function entryLatenciesOf(program: Program, unit: FileUnit): readonly Ent
 export const latencyOfEntry = defineQuery(latencyOf, { key: (_program, _unit, entry) => entry });
 
 /** The total duration of the entry point's handlers, which run in sequence. */
-export function timeOfEntry(program: Program, entry: Entry, isShown = false): Time {
+export function timeOfEntry(program: Program, entry: Entry, { isShown = false } = {}): Time {
   return handlersOf(program, entry)
     .map(({ handler }) =>
       entry.loop
         ? partTime(program, handler.unit, handler.function, entry.loop.span, entry.loop.body)
-        : bodyTime(program, { is: 'function', unit: handler.unit, function: handler.function }, false, isShown),
+        : bodyTime(program, { is: 'function', unit: handler.unit, function: handler.function }, { isShown }),
     )
     .reduce(inSequence, noTime);
 }
@@ -43,7 +43,7 @@ function handlersOf(
 }
 
 function latencyOf(program: Program, unit: FileUnit, entry: Entry): EntryLatency | undefined {
-  const time = timeOfEntry(program, entry, true);
+  const time = timeOfEntry(program, entry, { isShown: true });
   if (time.formula === '') return undefined;
   const { ms, end, because, formula, requests, more } = time;
   const bound = boundOfEntry(program, unit, entry);

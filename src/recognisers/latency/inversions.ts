@@ -80,8 +80,8 @@ function isTimedByCaller(program: Program, fn: FunctionValue): boolean {
   // A closure may wait for a call of the function around it.
   const isClosure = unit.function(factsOf(fn)?.parent)?.kind !== 'module';
   return (
-    unit.index.callsOf.get(fn.function)?.some((call) => isClosure || mayBeRemote(call)) === true &&
-    [false, true].some((atOnce) => bodyTime(program, fn, atOnce).byCaller === true)
+    unit.callsIn(fn.function).some((call) => isClosure || mayBeRemote(call)) &&
+    [false, true].some((atOnce) => bodyTime(program, fn, { atOnce }).byCaller === true)
   );
 }
 

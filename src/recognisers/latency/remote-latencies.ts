@@ -96,7 +96,7 @@ function latencyOf(
   callee: RemoteCallee,
   chains: readonly (readonly CodeLayer[])[],
 ): RemoteLatency {
-  const alone = withEnclosingTimeout(program, at, withEnclosingTimeout(program, ref, remoteTime(program, ref, callee, true)));
+  const alone = withEnclosingTimeout(program, at, withEnclosingTimeout(program, ref, remoteTime(program, ref, callee, { isShown: true })));
   const { ms, end, because, formula } = chains
     .map((layers) => layers.filter(isWaitedFor).reduceRight((time, layer) => layerTime(layer, time), alone))
     .reduce(slowerOf, alone);

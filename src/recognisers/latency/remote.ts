@@ -19,7 +19,7 @@ import { reconcileWithSite } from './deadline-sites.ts';
 import { allAttemptsTime, formatMilliseconds, unboundedTime, type Time } from './time.ts';
 
 /** With `isShown`, the time is for a review, and its deadline is reconciled with that of the call's deadline site. */
-export function remoteTime(program: Program, ref: CallRef, callee: RemoteCallee, isShown = false): Time {
+export function remoteTime(program: Program, ref: CallRef, callee: RemoteCallee, { isShown = false } = {}): Time {
   const { operation } = callee;
   if (isStreamOrBlocking(operation)) return unknownRequest('a stream lasts as long as it is read');
   const client = clientOf(program, callee.on);

@@ -88,7 +88,7 @@ function joinedBy(unit: FileUnit, value: Value): readonly ValueId[] | undefined 
     return value.parts.slice(0, quoted === -1 ? undefined : quoted);
   }
   const call = value.kind === 'result' ? unit.call(value.call) : undefined;
-  const list = call && unit.callName(call) === 'join' ? unit.receiverId(call) : undefined;
+  const list = unit.callName(call) === 'join' ? unit.receiverId(call) : undefined;
   if (list === undefined) return undefined;
   const pushes = callsOnReceiver(unit, list).filter((one) => unit.callName(one) === 'push');
   return [...(arrayElements(unit, list) ?? []), ...pushes.flatMap(argumentIds)];
@@ -96,7 +96,7 @@ function joinedBy(unit: FileUnit, value: Value): readonly ValueId[] | undefined 
 
 /** The quoted keys of `{ '#v': 'version' }` and `{ ':seen': seen }`. */
 function placeholdersOf(unit: FileUnit, id: ValueId): readonly KnownLiteral[] {
-  return literalProperties(unit, unit.callOf(id)?.arguments[0]?.value ?? id)
+  return literalProperties(unit, argumentId(unit.callOf(id), 0) ?? id)
     .filter(({ key }) => /^[#:]/.test(key))
     .map(({ key, span: [start] }) => ({ span: [start, start + key.length + 2], role: 'name' }));
 }

@@ -1,7 +1,7 @@
 /** Finds the calls in a handler that reach a database or another service. */
 import type { Category } from '../../catalog/schema.ts';
 import { Mentions } from '../../link/dataflow/index.ts';
-import { conditionsUpTo, contains, isNegation, type CallEvent, type FileUnit, type FunctionId } from '../../link/ir/index.ts';
+import { conditionsUpTo, contains, isNegation, parameterIds, type CallEvent, type FileUnit, type FunctionId } from '../../link/ir/index.ts';
 import type { Unknown } from '../../link/program-facts.ts';
 import { callees, namedCall, type CallRef, type FunctionValue, type Program } from '../../link/values/index.ts';
 import { awaitsUnresolved, callsRunNow, isWaitedFor, reachOfCall } from '../../models/calls/index.ts';
@@ -80,7 +80,7 @@ function callsInCallbackArrays(unit: FileUnit, id: FunctionId): readonly CallEve
 
 /** Whether the call runs only after a failure, or depends on a parameter of the handler: `if (request.query.deep) await db.ping()`. */
 function dependsOnRequestOrFailure(unit: FileUnit, call: CallEvent, root: FunctionId): boolean {
-  const parameters = unit.function(root)?.parameters.map(({ value }) => value) ?? [];
+  const parameters = parameterIds(unit, root);
   const mentions = new Mentions(unit, parameters, undefined);
   return conditionsUpTo(unit, call, root).some(({ kind, test }) => kind === 'failure' || (test !== undefined && mentions.in(test)));
 }

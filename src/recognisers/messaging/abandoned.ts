@@ -10,7 +10,16 @@ import {
   HANDLER_PARAMETERS,
   OPENS_RESPONSE_STREAM,
 } from '../../link/heuristics/index.ts';
-import { dominates, startsAfter, usesOf, type CallEvent, type FileUnit, type FunctionFacts } from '../../link/ir/index.ts';
+import {
+  argumentIds,
+  dominates,
+  functionAndParents,
+  startsAfter,
+  usesOf,
+  type CallEvent,
+  type FileUnit,
+  type FunctionFacts,
+} from '../../link/ir/index.ts';
 import type { CallRef, Program } from '../../link/values/index.ts';
 import { isInBackground, settlesAwaitedPromise } from '../../models/calls/index.ts';
 import { methodChain } from './promise-use.ts';
@@ -72,7 +81,7 @@ function leadsToAnswer(ref: CallRef): boolean {
   if (answers.length === 0) return false;
   const ids = answers.map(({ value }) => value);
   const mentions = new Mentions(unit, ids, undefined);
-  const given = methodChain(ref).flatMap((link) => (unit.callName(link) === 'catch' ? [] : link.arguments.map(({ value }) => value)));
+  const given = methodChain(ref).flatMap((link) => (unit.callName(link) === 'catch' ? [] : argumentIds(link)));
   return [call.callee, ...given].some((id) => ids.includes(id) || (unit.value(id)?.kind === 'function' && mentions.in(id)));
 }
 
@@ -120,7 +129,5 @@ function callsAround(ref: CallRef): readonly CallEvent[] {
 
 /** Innermost first, without the module. */
 export function functionsAround({ unit, call }: CallRef): readonly FunctionFacts[] {
-  const found: FunctionFacts[] = [];
-  for (let at = unit.function(call.function); at?.parent !== undefined; at = unit.function(at.parent)) found.push(at);
-  return found;
+  return functionAndParents(unit, call.function).filter(({ parent }) => parent !== undefined);
 }

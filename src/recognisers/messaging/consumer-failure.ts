@@ -26,10 +26,10 @@ export function consumerFailure(
 }
 
 function routingOf(program: Program, { steps, rejects, isComplete }: FailureFlow): Routing {
-  const nacks = (requeue: boolean | 'variable'): readonly (FailureStep & { readonly call: CallEvent })[] =>
+  const nacks = ({ requeue }: { readonly requeue: boolean | 'variable' }): readonly (FailureStep & { readonly call: CallEvent })[] =>
     steps.flatMap((step) => nacksIn(program, step.unit, { requeue }).flatMap((call) => (call === step.node ? { ...step, call } : [])));
   const isAlwaysRun = ({ isCertain, isOptional }: FailureStep): boolean => isCertain && !isOptional;
-  const [rejections, requeues, variable] = [nacks(false), nacks(true), nacks('variable')];
+  const [rejections, requeues, variable] = [nacks({ requeue: false }), nacks({ requeue: true }), nacks({ requeue: 'variable' })];
   const all = [...rejections, ...requeues, ...variable];
   if (rejects) return all.length === 0 && isComplete ? 'throws' : 'unknown';
   if (requeues.length === all.length) return requeues.some(isAlwaysRun) ? 'requeues' : 'unknown';

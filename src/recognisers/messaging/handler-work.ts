@@ -8,10 +8,12 @@ import {
   cannotFollow,
   enclosing,
   enclosingCallbackCalls,
+  functionBody,
   isBefore,
   isInCatch,
   isUsedAsPromise,
   nodesIn,
+  parameterIds,
 } from '../../link/ir/index.ts';
 import type { CallEvent, FileUnit } from '../../link/ir/index.ts';
 import { calleeOf, calleeText, type CallRef, type FunctionValue, type Program } from '../../link/values/index.ts';
@@ -24,7 +26,7 @@ import { isDiscarded } from './promise-use.ts';
 
 /** Calls with a remote side effect, and awaited calls of other code that is given the message. */
 export function workIn(program: Program, { unit, function: id, frame }: FunctionValue): readonly CallRef[] {
-  const message = new Mentions(unit, unit.function(id)?.parameters.map(({ value }) => value) ?? [], undefined);
+  const message = new Mentions(unit, parameterIds(unit, id), undefined);
   return callsRunNow(unit, id)
     .map((call) => ({ unit, call, frame }))
     .filter((ref) => {
@@ -93,7 +95,7 @@ function isNeverAwaited(program: Program, ref: CallRef, handler: FunctionValue):
 
 /** What is awaited may be the real work, and what is left running a side task. */
 export function awaitsAnything({ unit, function: id }: FunctionValue): boolean {
-  return nodesIn(unit.function(id)?.body ?? []).some(
+  return nodesIn(functionBody(unit, id)).some(
     (node) => node.kind === 'await' && !isArrayIteration(unit, unit.callOf(node.value)) && !joinsNothing(unit, unit.callOf(node.value)),
   );
 }
@@ -104,7 +106,7 @@ function joinsNothing(unit: FileUnit, call: CallEvent | undefined): boolean {
   const iteration = unit.callOf(argumentId(call, 0));
   const callback = unit.argument(iteration, 0);
   if (!isArrayIteration(unit, iteration) || callback?.kind !== 'function') return false;
-  const nodes = nodesIn(unit.function(callback.function)?.body ?? []);
+  const nodes = nodesIn(functionBody(unit, callback.function));
   return !nodes.some((node) => node.kind === 'await' || (node.kind === 'return' && node.value !== undefined));
 }
 

@@ -1,7 +1,7 @@
 /** Finds the call through which one handler runs many kinds of job: `handlers[job.name](job)`, `registry.get(name).run(job)`. */
 import { someCall } from '../../link/callgraph/index.ts';
 import { flowsFrom } from '../../link/dataflow/index.ts';
-import { ALIAS, type FileUnit, type Value } from '../../link/ir/index.ts';
+import { ALIAS, presentIds, type FileUnit, type Value } from '../../link/ir/index.ts';
 import { limits } from '../../link/query/index.ts';
 import { callees, type CallRef, type FunctionValue, type Program } from '../../link/values/index.ts';
 
@@ -29,8 +29,7 @@ function isDispatch(program: Program, ref: CallRef, handler: FunctionValue): boo
   if (isOwnCall && targets.some((one) => one.is === 'parameter' && one.value.function !== handler.function)) return true;
   const isWaitedFor = call.used === 'awaited' || (call.used === 'returned' && (isOwnCall || unit.function(call.function)?.async));
   if (isWaitedFor !== true) return false;
-  const callee = unit.callee(call);
-  const starts = callee?.kind === 'member' ? [call.callee, callee.object] : [call.callee];
+  const starts = presentIds(call.callee, unit.receiverId(call));
   return flowsFrom(unit, starts, { edges: ALIAS.filter((edge) => edge !== 'awaited'), matches: (value) => isLookup(unit, value) }).found;
 }
 

@@ -72,7 +72,7 @@ function partsOf(program: Program, { ref, truth }: Test): readonly Test[] {
   const value = ref.unit.value(ref.id);
   if (isNegation(value))
     return atomsOf(ref.unit.facts, ref.id, truth).map((atom) => ({ ref: { ...ref, id: atom.value }, truth: atom.truth }));
-  const call = value?.kind === 'result' ? ref.unit.call(value.call) : undefined;
+  const call = ref.unit.callOf(ref.id);
   if (call === undefined)
     return value === undefined ? [] : operands(ref.unit.facts, value, ALIAS).map((id) => ({ ref: { ...ref, id }, truth }));
   return functionsCalledBy(program, { ...ref, call }).flatMap(({ unit, function: fn, frame }) =>
@@ -109,8 +109,7 @@ function limitsIn(program: Program, { ref, truth }: Test): readonly Requirement[
   const comparison = operationAt(ref);
   if (comparison === undefined) return [];
   const { operator, left, right } = comparison;
-  const limit = right.unit.value(right.id);
-  const excludesZero = EQUALITY.get(operator) === !truth && limit?.kind === 'constant' && limit.value === 0;
+  const excludesZero = EQUALITY.get(operator) === !truth && literalAt(right.unit, right.id) === 0;
   if (!excludesZero && !IS_LESS.test(operator) && !IS_GREATER.test(operator)) return [];
   const names = [left, right].flatMap(namesIn);
   if (!names.some(isQuantityName)) return [];
@@ -180,20 +179,20 @@ const EQUALITY = new Map([
 /** `order.status === 'paid'`, `OPEN.includes(order.status)`, `NEXT[order.status].includes(next)`, `!order.refundedAt`. */
 function statusesIn({ ref, truth }: Test): readonly Requirement[] {
   const operation = operationAt(ref);
-  if (operation === undefined) return truth ? [] : statusAmong(ref, [], false);
+  if (operation === undefined) return truth ? [] : statusAmong(ref, [], { isAmong: false });
   const { operator, left, right } = operation;
   if (EQUALITY.has(operator)) {
     const isEqual = EQUALITY.get(operator) === truth;
-    return [...statusAmong(left, [right], isEqual), ...statusAmong(right, [left], isEqual)];
+    return [...statusAmong(left, [right], { isAmong: isEqual }), ...statusAmong(right, [left], { isAmong: isEqual })];
   }
   if (operator !== 'includes' && operator !== 'has') return [];
   const listed = (arrayElements(left.unit, left.id) ?? []).map((id) => ({ ...left, id }));
   const tableKeys = sourcesOf(left.unit, left.id, { edges: ALIAS }).values.flatMap((value) =>
     value.kind === 'member' && typeof value.property !== 'string' ? passedValue({ ...left, id: value.property }) : [],
   );
-  return [...statusAmong(right, listed, truth), ...tableKeys.flatMap((key) => statusAmong(key, [], true))];
+  return [...statusAmong(right, listed, { isAmong: truth }), ...tableKeys.flatMap((key) => statusAmong(key, [], { isAmong: true }))];
 }
 
-export function statusAmong(subject: Ref, values: readonly Ref[], isAmong: boolean): readonly Requirement[] {
+export function statusAmong(subject: Ref, values: readonly Ref[], { isAmong }: { readonly isAmong: boolean }): readonly Requirement[] {
   return namesIn(subject).some(isStatusName) ? [{ kind: 'status', subject, values, isAmong }] : [];
 }

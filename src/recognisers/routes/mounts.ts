@@ -1,4 +1,7 @@
-/** Indexes the calls that mount a router, a plugin or a route object, by what they mount. */
+/**
+ * Finds where routers, plugins and route objects are mounted, so that a route's full path can be built.
+ * `app.use('/api', users)` is a mount of the router `users`, with the parent `app` and the prefix `/api`.
+ */
 import type { LibraryFacts } from '../../catalog/schema.ts';
 import { factsOf } from '../../link/callgraph/index.ts';
 import { append, argumentId, argumentIds, parameterIds, rootOf } from '../../link/ir/index.ts';
@@ -33,17 +36,20 @@ const PER_LIBRARY_AND_SCOPE = {
   variant: (_program: Program, { id }: LibraryFacts): string => id,
 };
 
-/** Any `x.use(router)` counts, even if `x` is unresolved, because only another router takes a router of this framework. */
+/**
+ * The mounts of one framework, by what they mount.
+ * `x.use(router)` counts even if `x` is unresolved, because only another router takes a router of this framework.
+ */
 export const mountsOf = defineQuery((program: Program, library: LibraryFacts, home: FileUnit): ReadonlyMap<MountKey, readonly Mount[]> => {
   const found = new Map<MountKey, Mount[]>();
-  for (const [method, places] of Object.entries(library.routing?.mounts ?? {})) {
+  for (const [method, prefixPlaces] of Object.entries(library.routing?.mounts ?? {})) {
     for (const registration of callsInScope(program, home, method).flatMap((ref) => registrationsOf(program, ref))) {
       const { unit, call } = registration;
       const receiver = unit.receiverId(call);
       const mounted = argumentIds(call).flatMap((id) => mountedIn(program, library, valueIn(program, registration, id)));
       if (receiver === undefined || mounted.length === 0) continue;
       const parent = valueIn(program, registration, receiver);
-      const prefixes = (call.arguments.length > 1 ? textsAt(program, registration, places) : undefined) ?? [''];
+      const prefixes = (call.arguments.length > 1 ? textsAt(program, registration, prefixPlaces) : undefined) ?? [''];
       for (const one of mounted) append(found, one.key, { prefixes, ...one, parent });
     }
   }
@@ -64,44 +70,71 @@ export const prefixSettersOf = defineQuery(
   PER_LIBRARY_AND_SCOPE,
 );
 
-/** What a value holds that can be mounted. */
+/** The routers, plugins and route objects that a value holds: `users` and `orders` for `[users, orders]`. */
 export function mountedIn(program: Program, library: LibraryFacts, given: Abstract, depth = 0): readonly Mounted[] {
   if (exceeds(depth, 'topology.routeNesting')) return [];
-  const within = (values: readonly Abstract[]): readonly Mounted[] => values.flatMap((one) => mountedIn(program, library, one, depth + 1));
-  const { members = [], prefix } = library.routing?.plugins?.object ?? {};
+  const descend: Descend = (values) => values.flatMap((one) => mountedIn(program, library, one, depth + 1));
   return possibleValuesOf(given).flatMap((value): readonly Mounted[] => {
-    const plugins = (): readonly Mounted[] => within(members.map((name) => program.property(value, name)));
     switch (value.is) {
       case 'array':
-        return within(elementsOf(program, value));
+        return descend(elementsOf(program, value));
       case 'parameter':
-        return within(passedFor(program, value));
-      case 'namespace':
-        return [...within([moduleExportsValue(program, value.path) ?? program.property(value, 'default')]), ...plugins()];
-      case 'function': {
-        const built = possibleValuesOf(program.returns(value, undefined)).filter((one) => isRouter(one) && originOf(one).creation);
-        const wrapped = within(wrappedPlugins(program, value)).map((one) => ({ ...one, isWrapped: true }));
-        return [...[factsOf(value) ?? []].flat().map((key) => ({ key })), ...within(built), ...wrapped];
+        return descend(passedFor(program, value));
+      case 'namespace': {
+        const mainExport = moduleExportsValue(program, value.path) ?? program.property(value, 'default');
+        return [...descend([mainExport]), ...descend(pluginMembers(program, library, value))];
       }
-      case 'object': {
-        const own = prefix === undefined ? undefined : writtenOption(program, value, prefix);
-        const prefixes = own === undefined || own.is === 'undefined' ? {} : { prefixes: textsOf(program, own) };
-        const literal = [value.ref.unit.value(value.ref.id) ?? []].flat();
-        return [...literal.map((key) => ({ key })), ...plugins().map((one) => ({ ...one, ...prefixes }))];
-      }
-      case 'library': {
-        if (!isRouter(value)) return unwrapped(program, value, within);
-        const origin = originOf(value);
-        const { creation, parameter } = origin;
-        return creation === undefined ? within(parameter === undefined ? [] : [parameter]) : [{ key: creation.call, origin }];
-      }
+      case 'function':
+        return mountedFunction(program, value, descend);
+      case 'object':
+        return mountedObject(program, library, value, descend);
+      case 'library':
+        return isRouter(value) ? mountedRouter(value, descend) : mountedThroughLibrary(program, value, descend);
       default:
         return [];
     }
   });
 }
 
-/** The `plugin` of this closure of `(plugin) => (app) => plugin(app)`. */
+/** Applies `mountedIn` to values one level deeper. */
+type Descend = (values: readonly Abstract[]) => readonly Mounted[];
+
+function mountedRouter(router: LibraryValue, descend: Descend): readonly Mounted[] {
+  const origin = originOf(router);
+  if (origin.creation !== undefined) return [{ key: origin.creation.call, origin }];
+  return origin.parameter === undefined ? [] : descend([origin.parameter]);
+}
+
+/** A function may be a plugin itself, return a router, or wrap another plugin. */
+function mountedFunction(program: Program, fn: FunctionValue, descend: Descend): readonly Mounted[] {
+  const returnedRouters = possibleValuesOf(program.returns(fn, undefined)).filter((one) => isRouter(one) && originOf(one).creation);
+  const wrapped = descend(wrappedPlugins(program, fn)).map((one) => ({ ...one, isWrapped: true }));
+  const key = factsOf(fn);
+  const itself = key === undefined ? [] : [{ key }];
+  return [...itself, ...descend(returnedRouters), ...wrapped];
+}
+
+/** An object may be a route itself, or hold plugins and their prefix. */
+function mountedObject(
+  program: Program,
+  library: LibraryFacts,
+  object: Extract<Abstract, { ref: unknown }>,
+  descend: Descend,
+): readonly Mounted[] {
+  const option = library.routing?.plugins?.object?.prefix;
+  const prefix = option === undefined ? undefined : writtenOption(program, object, option);
+  const override = prefix === undefined || prefix.is === 'undefined' ? {} : { prefixes: textsOf(program, prefix) };
+  const plugins = descend(pluginMembers(program, library, object)).map((one) => ({ ...one, ...override }));
+  const key = object.ref.unit.value(object.ref.id);
+  return key === undefined ? plugins : [{ key }, ...plugins];
+}
+
+/** The members of an object or module in which the framework looks for a plugin. */
+function pluginMembers(program: Program, library: LibraryFacts, holder: Abstract): readonly Abstract[] {
+  return (library.routing?.plugins?.object?.members ?? []).map((name) => program.property(holder, name));
+}
+
+/** For the function that `(plugin) => (app) => plugin(app)` returns, the `plugin` that was passed. */
 function wrappedPlugins(program: Program, { unit, function: id, frame }: FunctionValue): readonly Abstract[] {
   if (frame === undefined) return [];
   const [app] = parameterIds(unit, id);
@@ -115,14 +148,10 @@ function wrappedPlugins(program: Program, { unit, function: id, frame }: Functio
 }
 
 /** The plugin in `fastifyPlugin(plugin)`. It shares the scope of its parent, so it gets no prefix, unless `encapsulate` is set. */
-function unwrapped(
-  program: Program,
-  { creation }: LibraryValue,
-  within: (values: readonly Abstract[]) => readonly Mounted[],
-): readonly Mounted[] {
+function mountedThroughLibrary(program: Program, { creation }: LibraryValue, descend: Descend): readonly Mounted[] {
   const operation = creation && libraryCalleeOf(program, creation)?.operation;
   const plugin = creation && argument(program, creation, 0);
   if (creation === undefined || plugin === undefined || operation?.is !== 'value' || operation.pluginOf === undefined) return [];
   const encapsulate = valueAt(program, creation, { argument: 1, option: 'encapsulate' });
-  return within([plugin]).map((one) => (encapsulate.is === 'constant' && encapsulate.value === true ? one : { ...one, prefixes: [''] }));
+  return descend([plugin]).map((one) => (encapsulate.is === 'constant' && encapsulate.value === true ? one : { ...one, prefixes: [''] }));
 }

@@ -34,7 +34,7 @@ export function registrationsOf(program: Program, { unit, call }: CallRef): read
 export function valueIn(program: Program, registration: Registration, id: ValueId | undefined): Abstract {
   const { unit, frame, element } = registration;
   const call = unit.callOf(id);
-  const list = call && unit.callName(call) === 'concat' ? unit.receiverId(call) : undefined;
+  const list = unit.callName(call) === 'concat' ? unit.receiverId(call) : undefined;
   if (call && list !== undefined) return choose([list, ...argumentIds(call)].map((part) => valueIn(program, registration, part)));
   return (element && fromElement(program, unit, id, element)) ?? program.evaluate({ unit, id, frame });
 }

@@ -1,7 +1,7 @@
 /** Work that each process has to do for itself: flushing its buffer, its heartbeat, its metrics. */
 import { search } from '../../link/dataflow/index.ts';
 import { PER_PROCESS_WORK, PROCESS_IDENTITY, spacedWords, UNREPEATABLE_VALUE } from '../../link/heuristics/index.ts';
-import { argumentId, callsOnReceiver, isSameSyntax, methodCalls, operands, type ValueId } from '../../link/ir/index.ts';
+import { argumentId, callsOnReceiver, functionName, isSameSyntax, methodCalls, operands, type ValueId } from '../../link/ir/index.ts';
 import { insertedValues } from '../../link/sql/index.ts';
 import { calleeText, fieldsOf, projectCallees, refKeys, type CallRef, type Program, type Ref } from '../../link/values/index.ts';
 import { readingTakenBy } from '../../models/clock/index.ts';
@@ -18,7 +18,7 @@ export function usesOwnState(ref: CallRef): boolean {
 
 /** `sendHeartbeat()`, `db.metric.create(…)`. */
 export function isNamedPerProcess({ unit, call }: CallRef): boolean {
-  return [calleeText(unit, call), unit.function(call.function)?.name ?? ''].some((name) => PER_PROCESS_WORK.test(spacedWords(name)));
+  return [calleeText(unit, call), functionName(unit, call.function)].some((name) => PER_PROCESS_WORK.test(spacedWords(name)));
 }
 
 /** A collection that code outside the function fills. */

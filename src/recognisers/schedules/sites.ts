@@ -1,7 +1,7 @@
 /** What a second replica would duplicate of each schedule's work. */
 import { factsOf } from '../../link/callgraph/index.ts';
 import { DEDUPLICATION_OPTION, PER_PROCESS_WORK, SINGLE_RUNNER_WORDS, spacedWords } from '../../link/heuristics/index.ts';
-import { locate, type CallEvent, type FileUnit, type Span } from '../../link/ir/index.ts';
+import { literalProperties, locate, type CallEvent, type FileUnit, type Span } from '../../link/ir/index.ts';
 import type { ScheduledWork, ScheduleSite } from '../../link/program-facts.ts';
 import { sitesAt } from '../../link/query/index.ts';
 import { calleeText, optionsArgument, type Abstract, type CallRef, type Program } from '../../link/values/index.ts';
@@ -131,12 +131,8 @@ function duplicateOf(program: Program, { effect, hops }: ReachedEffect, { call }
 
 /** `queue.add(name, data, { jobId })`. */
 function hasDeduplicationOption(ref: CallRef): boolean {
-  return localSources(ref.unit, dataOf(ref).slice(-1)).some((id) => {
-    const value = ref.unit.value(id);
-    return (
-      value?.kind === 'object' && value.members.some((one) => one.kind === 'property' && DEDUPLICATION_OPTION.test(spacedWords(one.key)))
-    );
-  });
+  const options = localSources(ref.unit, dataOf(ref).slice(-1)).flatMap((id) => literalProperties(ref.unit, id));
+  return options.some(({ key }) => DEDUPLICATION_OPTION.test(spacedWords(key)));
 }
 
 /** `@Cron(DAILY, { disabled })`, `@WithLock()`, `schedule(DAILY, onOneReplica(report))`. */

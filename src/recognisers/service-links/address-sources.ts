@@ -127,7 +127,7 @@ function stepsFrom(program: Program, step: Step): readonly Step[] {
   if (value.kind === 'element') return to(step, value.of, [EACH, ...path]);
   if (value.kind === 'array') return value.elements.flatMap((one) => to(step, one.value, one.spread ? path : path.slice(1), split(trail)));
   if (value.kind === 'choice' && value.operator === '?:') return value.options.flatMap((one) => to(step, one, path, split(trail)));
-  const call = value.kind === 'result' ? unit.call(value.call) : undefined;
+  const call = unit.callOf(id);
   if (call !== undefined) return fromCall(program, step, call);
   const aliases = operands(unit.facts, value, [...ALIAS, 'rest']);
   return aliases.length > 0 ? aliases.flatMap((one) => to(step, one)) : fromEvaluated(program, step, program.evaluate(step.ref));

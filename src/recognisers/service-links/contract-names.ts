@@ -2,7 +2,7 @@
 import { callersOf, factsOf, functionOf } from '../../link/callgraph/index.ts';
 import { VARIABLE_NAME } from '../../link/heuristics/index.ts';
 import type { Contract } from '../../link/index.ts';
-import { locate } from '../../link/ir/index.ts';
+import { literalMembers, locate } from '../../link/ir/index.ts';
 import { limits } from '../../link/query/index.ts';
 import { argument, callees, possibleValuesOf, textOf } from '../../link/values/index.ts';
 import type { Abstract, CallRef, Frame, FunctionValue, Program, Ref } from '../../link/values/index.ts';
@@ -21,7 +21,7 @@ export function namesAt(program: Program, ref: Ref | 'spread' | undefined): read
       return given === undefined ? [] : scalarName(given);
     });
   }
-  const key = textOf(ref.unit.value(ref.unit.callOf(ref.id)?.arguments[0]?.value)) ?? ref.unit.identifier(ref.id) ?? '';
+  const key = textOf(ref.unit.argument(ref.unit.callOf(ref.id), 0)) ?? ref.unit.identifier(ref.id) ?? '';
   return VARIABLE_NAME.test(key) && value.is !== 'parameter' ? [`$${key}`] : [];
 }
 
@@ -30,7 +30,7 @@ function namesOf(program: Program, value: Abstract): readonly string[] {
   const written = value.ref.unit.value(value.ref.id);
   const at = (id: number): readonly string[] => scalarName(program.evaluate({ ...value.ref, id }));
   if (written?.kind === 'array') return written.elements.flatMap((element) => at(element.value));
-  const members = written?.kind === 'object' ? written.members : [];
+  const members = literalMembers(value.ref.unit, value.ref.id);
   const pairs = members.flatMap((member) => (member.kind === 'property' ? at(member.value).map((name) => `${member.key}:${name}`) : []));
   return pairs.length > 0 && pairs.length === members.length ? [`{${pairs.sort().join(' ')}}`] : [];
 }

@@ -7,7 +7,7 @@ import { callees, type Program, type Ref } from '../../link/values/index.ts';
 export function isDataOrigin(program: Program, ref: Ref, path: readonly string[]): boolean {
   const value = ref.unit.value(ref.id);
   if (value?.kind === 'parameter') return !holdsSettings(ref, value, path);
-  const call = value?.kind === 'result' ? ref.unit.call(value.call) : undefined;
+  const call = ref.unit.callOf(ref.id);
   return call !== undefined && readsData(program, ref, call);
 }
 

@@ -1,6 +1,6 @@
 /** The constructor calls and initialisers that fill the fields of a class. */
 import { allUnits } from '../../link/callgraph/index.ts';
-import { returnsOf, type ClassId, type FileUnit } from '../../link/ir/index.ts';
+import { functionBody, returnsOf, type ClassId, type FileUnit } from '../../link/ir/index.ts';
 import { classAt, constructionsOf, type CallRef, type Program, type Ref } from '../../link/values/index.ts';
 
 /** `new Client(url)`, and `super(url)` in its subclasses. */
@@ -20,7 +20,7 @@ export function constructorCalls(program: Program, home: FileUnit, id: ClassId):
 export function memberValues(unit: FileUnit, id: ClassId, member: string): readonly Ref[] {
   const owner = unit.class(id);
   const getter = owner?.methods.find(({ name, kind }) => name === member && kind === 'getter');
-  const returned = returnsOf(unit.function(getter?.function)?.body ?? []).map(({ value }) => value);
+  const returned = returnsOf(functionBody(unit, getter?.function)).map(({ value }) => value);
   return [...returned, owner?.fields.find(({ name }) => name === member)?.initialiser].flatMap((value) =>
     value === undefined ? [] : [{ unit, id: value }],
   );

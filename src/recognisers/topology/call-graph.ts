@@ -1,7 +1,7 @@
 /** Every call behind a function. `outgoingOf` keeps only the nearest, which are too few to say what fails with a peer. */
 import { functionEntered } from '../../link/callgraph/index.ts';
 import { search } from '../../link/dataflow/index.ts';
-import type { CallEvent, FileUnit, Span } from '../../link/ir/index.ts';
+import { contains, type CallEvent, type FileUnit, type Span } from '../../link/ir/index.ts';
 import { defineFunctionQuery, defineQuery } from '../../link/query/index.ts';
 import { argumentsFrom, callees, refKeys } from '../../link/values/index.ts';
 import type { Abstract, Callee, CallRef, FunctionValue, Program } from '../../link/values/index.ts';
@@ -70,7 +70,7 @@ const edgesOf = defineFunctionQuery(
       const targets = called.flatMap((callee) => functionsRun(program, ref, callee));
       if (targets.length === 0 && !called.some(({ is }) => is === 'operation') && !presumedIn(program, unit).has(call)) return [];
       const waited = waitsFor(fn, call);
-      const guarded = breakers.some(({ call: { span } }) => span[0] <= call.span[0] && call.span[1] <= span[1]);
+      const guarded = breakers.some(({ call: { span } }) => contains(span, call.span));
       const deferred = called.flatMap((callee) => (callee.is === 'operation' ? hooksRunBy(program, ref, callee, true) : []));
       return [{ call, targets, waited, guarded }, ...(deferred.length > 0 ? [{ call, targets: deferred, waited: false, guarded }] : [])];
     });

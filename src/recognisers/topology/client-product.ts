@@ -25,7 +25,7 @@ export function clientProduct(
 ): Product | undefined {
   if (library.category === 'mail' && creation && sendsThroughSes(program, creation)) return productNamed('AWS SES');
   if (library.product !== undefined) return productNamed(library.product);
-  const name = (creation && creation.unit.callName(creation.call)) ?? '';
+  const name = creation?.unit.callName(creation.call) ?? '';
   const imported = productOfModule(module ?? '');
   if (library.traits?.namesAwsService === true) return imported ?? awsProduct(/^[A-Z]/.test(name) ? name.replace(/Client$/, '') : '');
   if (library.traits?.wrapsStore === true) return creation && (storeOfDriver(program, creation) ?? wrappedStore(program, creation, name));

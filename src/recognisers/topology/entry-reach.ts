@@ -13,7 +13,7 @@ import {
   WEBHOOK_MANAGEMENT,
   WEBHOOK_ROUTE,
 } from '../../link/heuristics/index.ts';
-import { callsWithin, contains, locate, nodesIn, type CallEvent, type FileUnit, type Span } from '../../link/ir/index.ts';
+import { callsWithin, contains, functionBody, locate, nodesIn, type CallEvent, type FileUnit, type Span } from '../../link/ir/index.ts';
 import { argument, callees, libraryCalleeOf, previousCallInChain } from '../../link/values/index.ts';
 import type { CallRef, FunctionValue, Program } from '../../link/values/index.ts';
 import { callsRunNow } from '../../models/calls/index.ts';
@@ -150,7 +150,7 @@ function isHealthHandler({ paths, handlers }: Entry): boolean {
 function statusOf(program: Program, handler: FunctionValue | undefined): EntryReach['status'] {
   if (handler === undefined) return 'unknown';
   const { unit } = handler;
-  const nodes = nodesIn(unit.function(handler.function)?.body ?? []);
+  const nodes = nodesIn(functionBody(unit, handler.function));
   const calls = callsWithin(unit, handler.function).map((call) => ({ unit, call }));
   const branches = nodes.some((node) => {
     if (node.kind === 'branch') return node.form === 'if' || node.form === '?:';

@@ -121,7 +121,7 @@ function exitsAtOnce(program: Program, handler: FunctionValue): boolean {
 /** The unconditional calls before the first `await`. */
 function immediateCalls(unit: FileUnit, id: FunctionId): readonly CallEvent[] {
   const calls: CallEvent[] = [];
-  for (const node of nodesIn(unit.function(id)?.body ?? [])) {
+  for (const node of nodesIn(functionBody(unit, id))) {
     if (node.kind === 'await') break;
     if (node.kind === 'call' && enclosing(unit, node).length === 0) calls.push(node);
   }

@@ -1,6 +1,6 @@
 /** Calls that do not count against a transaction: it exists to hold a lock for them, or they are awaited after the commit. */
 import { Mentions, readingsOf } from '../../link/dataflow/index.ts';
-import { callsNamed, functionsWithin, nodesIn, type CallEvent, type FileUnit, type Span } from '../../link/ir/index.ts';
+import { callsNamed, functionBody, functionsWithin, nodesIn, type CallEvent, type FileUnit, type Span } from '../../link/ir/index.ts';
 import { NON_WRITING_STATEMENT, SKIPS_LOCKED_ROWS, TRANSACTION_ADVISORY_LOCK } from '../../link/sql/index.ts';
 import { callees, effectOf, sqlOf, type Program } from '../../link/values/index.ts';
 import { outgoingOfCall, type Outgoing } from '../../models/summaries/index.ts';
@@ -40,7 +40,7 @@ export function isAwaitedInside(unit: FileUnit, call: CallEvent, { function: roo
     .flatMap((one) => unit.receiverId(one) ?? []);
   const holders = new Mentions(unit, [call.result, ...lists.flatMap((list) => readingsOf(unit, list))]);
   return functionsWithin(unit, root)
-    .flatMap((id) => nodesIn(unit.function(id)?.body ?? []))
+    .flatMap((id) => nodesIn(functionBody(unit, id)))
     .some(
       (node) =>
         (node.kind === 'await' || node.kind === 'return' || node.kind === 'yield') &&

@@ -1,7 +1,7 @@
 /** Project functions that run a callback inside a transaction: `withTransaction(work)`, middleware, decorators and interceptors. */
 import { callsTo } from '../../link/callgraph/index.ts';
 import { TRANSACTION_CONTROL } from '../../link/heuristics/index.ts';
-import { callsWithin, type CallEvent, type FileUnit, type FunctionFacts, type ValueId } from '../../link/ir/index.ts';
+import { callsWithin, literalProperty, type CallEvent, type FileUnit, type FunctionFacts, type ValueId } from '../../link/ir/index.ts';
 import { defineQuery, exceeds } from '../../link/query/index.ts';
 import { SESSION_KEYWORD, TABLE_KEYWORD } from '../../link/sql/index.ts';
 import { callees, isRuledOut, possibleValuesOf, projectCallees, sqlOf } from '../../link/values/index.ts';
@@ -155,11 +155,8 @@ function withoutCallOrApply(path: readonly string[]): readonly string[] {
 
 /** `work` of `inTransaction({ work: async (tx) => …, isolation })`. */
 function memberAt(unit: FileUnit, id: ValueId, [name, ...more]: readonly string[]): ValueId | undefined {
-  const value = unit.value(id);
   if (name === undefined) return id;
-  const member =
-    value?.kind === 'object' && more.length === 0 ? value.members.find((one) => one.kind === 'property' && one.key === name) : undefined;
-  return member?.kind === 'property' ? member.value : undefined;
+  return more.length === 0 ? literalProperty(unit, id, name) : undefined;
 }
 
 /** In `router.post('/x', transaction(), async (ctx) => …)`, the handlers after the middleware run inside the transaction. */

@@ -1,6 +1,6 @@
 /** The transactions of a file, and the calls to other services in them. */
 import { callersOf } from '../../link/callgraph/index.ts';
-import { locate, type CallEvent, type FileUnit, type ValueId } from '../../link/ir/index.ts';
+import { contains, literalProperties, locate, type CallEvent, type FileUnit, type ValueId } from '../../link/ir/index.ts';
 import type { LeavingCall, TransactionSite } from '../../link/program-facts.ts';
 import { withLimitsAttributedTo } from '../../link/query/index.ts';
 import { callees, effectOf, possibleValuesOf } from '../../link/values/index.ts';
@@ -174,13 +174,7 @@ function isPassedHandle(program: Program, { unit, call }: CallRef): boolean {
     possibleValuesOf(program.evaluate({ unit, id })).some(
       (one) => one.is === 'library' && one.creation !== undefined && opensTransaction(program, one.creation),
     );
-  return call.arguments.some(({ value }) => {
-    const written = unit.value(value);
-    return (
-      isHandle(value) ||
-      (written?.kind === 'object' && written.members.some((member) => member.kind === 'property' && isHandle(member.value)))
-    );
-  });
+  return call.arguments.some(({ value }) => isHandle(value) || literalProperties(unit, value).some((member) => isHandle(member.value)));
 }
 
 function opensTransaction(program: Program, ref: CallRef): boolean {
@@ -215,8 +209,7 @@ function byStatement(
   calls: readonly CallEvent[],
   all: readonly { readonly call: CallEvent; readonly description: LeavingCall }[],
 ): readonly LeavingCall[] {
-  const isWithin = (outer: CallEvent, { function: id, span }: CallEvent) =>
-    outer.function === id && outer.span[0] <= span[0] && span[1] <= outer.span[1];
+  const isWithin = (outer: CallEvent, { function: id, span }: CallEvent) => outer.function === id && contains(outer.span, span);
   const firsts = all.map((one) =>
     all.find((other) => other === one || calls.some((outer) => isWithin(outer, one.call) && isWithin(outer, other.call))),
   );

@@ -1,16 +1,7 @@
 /** Recognises a connection that only reads the server's certificate. It must accept an invalid one to report on it. */
 import { transport } from '../../catalog/index.ts';
 import { forwardSlice } from '../../link/dataflow/index.ts';
-import {
-  argumentId,
-  argumentIds,
-  callsWithin,
-  defineLookup,
-  functionArguments,
-  nodesIn,
-  parameterIds,
-  usesOfValue,
-} from '../../link/ir/index.ts';
+import { argumentId, callsWithin, defineLookup, functionArguments, nodesIn, parameterIds, usesOfValue } from '../../link/ir/index.ts';
 import type { CallEvent, FileUnit, ObjectLiteral, Use, ValueId } from '../../link/ir/index.ts';
 import { exportNamed, textOf, type Program } from '../../link/values/index.ts';
 
@@ -39,7 +30,7 @@ function connectsWithoutData(unit: FileUnit, call: CallEvent, { id, members }: O
 
 function isOnlyInspected(program: Program, unit: FileUnit, connect: CallEvent): boolean {
   // A named listener from elsewhere could use the response.
-  const last = unit.value(argumentIds(connect).at(-1));
+  const last = unit.argument(connect, -1);
   if (last?.kind !== 'function' && last?.kind !== 'object') return false;
   const responses = functionArguments(unit, connect).flatMap((callback) => parameterIds(unit, callback));
   const { ids, ends } = forwardSlice(program, unit, [connect.result, ...responses], {

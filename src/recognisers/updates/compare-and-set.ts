@@ -4,11 +4,11 @@ import { forwardSlice } from '../../link/dataflow/index.ts';
 import { chainOf, type FileUnit, type ValueId } from '../../link/ir/index.ts';
 import { argument, fieldIn, fieldsOf, optionsArgument, type CallRef, type Program, type Ref } from '../../link/values/index.ts';
 import { isWaitedFor, lastOfChain } from '../../models/calls/index.ts';
-import { keyText, type Access, type Certainty } from '../../models/side-effects/index.ts';
+import { argumentsAt, keyText, type Access, type Certainty } from '../../models/side-effects/index.ts';
 import { endsInCallback } from '../../models/summaries/index.ts';
 import { isLog } from '../errors/index.ts';
 import { originsOf } from './origins.ts';
-import { argumentsOf, keyAndValueOf } from './versioned-keys.ts';
+import { keyAndValueOf } from './versioned-keys.ts';
 
 type Form<In> = Extract<VersionedKeyFacts['expects'], { in: In }>;
 
@@ -39,7 +39,7 @@ function comparisonOf(program: Program, site: CallRef, write: Access, { expects 
 /** `zk.setData(path, data, stat.version, (error) => …)` */
 function inArgument(program: Program, site: CallRef, write: CallRef, { position, any }: Form<'argument'>): Comparison | undefined {
   const hasCallback = endsInCallback(write.unit, write.call) || write.call.used === 'dropped';
-  const version = argumentsOf(write).slice(0, hasCallback ? -1 : undefined)[position];
+  const version = argumentsAt(write).slice(0, hasCallback ? -1 : undefined)[position];
   if (version === undefined) return undefined;
   const value = program.evaluate(version);
   if (value.is === 'undefined' || (value.is === 'constant' && value.value === any)) return undefined;
@@ -49,7 +49,7 @@ function inArgument(program: Program, site: CallRef, write: CallRef, { position,
 /** `if (await kv.set({ key, value, cas: item.ModifyIndex })) …` */
 function inOption(program: Program, site: CallRef, write: CallRef, { name }: Form<'option'>): Comparison | undefined {
   const hasCallback = endsInCallback(write.unit, write.call);
-  const given = argumentsOf(write).slice(0, hasCallback ? -1 : undefined);
+  const given = argumentsAt(write).slice(0, hasCallback ? -1 : undefined);
   // With two arguments, the last is the value.
   const options = given.length === 2 ? undefined : given.at(-1);
   if (options === undefined || program.property(optionsArgument(program, write, [given.length - 1]), name).is === 'undefined')
@@ -70,7 +70,7 @@ function inTransaction(program: Program, site: CallRef, write: Access, form: For
   if (branch === undefined || key === undefined || unit.methodName(branch) !== 'then') return UNRESOLVED;
   const tests = chainOf(program, unit, branch).filter((call) => form.tests.includes(unit.methodName(call)));
   const versions = tests.flatMap((call) => {
-    const operands = argumentsOf({ ...write.ref, call });
+    const operands = argumentsAt({ ...write.ref, call });
     const [tested, target = '', relation] = operands.map((operand) => keyText(program, operand).exact);
     return tested === keyText(program, key).exact && form.targets.includes(target) && relation === '==' ? operands.slice(3) : [];
   });

@@ -2,7 +2,7 @@
 import type { VersionedKeyFacts } from '../../catalog/index.ts';
 import { callsWithin, chainOf, functionArguments } from '../../link/ir/index.ts';
 import { fieldIn, fieldsOf, libraryCallees, type CallRef, type OperationCallee, type Program, type Ref } from '../../link/values/index.ts';
-import type { Access } from '../../models/side-effects/index.ts';
+import { argumentsAt, type Access } from '../../models/side-effects/index.ts';
 
 /** Undefined unless the operation reads or writes one key. */
 export function keyFactsOf({ library, on, name }: OperationCallee): VersionedKeyFacts | undefined {
@@ -10,17 +10,13 @@ export function keyFactsOf({ library, on, name }: OperationCallee): VersionedKey
   return facts !== undefined && on?.kind === facts.kind && [facts.read, facts.write].includes(name) ? facts : undefined;
 }
 
-export function argumentsOf({ unit, call, frame }: CallRef): readonly Ref[] {
-  return call.arguments.map(({ value: id }) => ({ unit, id, frame }));
-}
-
 /** `setData(key, value)`, `put(key).value(value)`, `kv.set({ key, value })`. */
 export function keyAndValueOf(program: Program, { ref, callee }: Access): { key: Ref | undefined; value: Ref | undefined } {
   const { fields: names, valueMethod } = keyFactsOf(callee) ?? {};
-  const [key, value] = argumentsOf(ref);
+  const [key, value] = argumentsAt(ref);
   if (valueMethod !== undefined) {
     const call = chainOf(program, ref.unit, ref.call).find((one) => ref.unit.methodName(one) === valueMethod);
-    return { key, value: call && argumentsOf({ ...ref, call })[0] };
+    return { key, value: call && argumentsAt({ ...ref, call })[0] };
   }
   const fields = key === undefined ? [] : fieldsOf(program, key);
   if (names === undefined || fields.length === 0) return { key, value };
@@ -41,5 +37,5 @@ export function promisedKeyValues(program: Program, ref: CallRef): readonly Ref[
     const callee = unit.callee(call);
     return callee?.kind === 'parameter' && callee.index === 0 && functionArguments(unit, ref.call).includes(callee.function);
   };
-  return promisedKeyCalls(program, ref).filter(isResolve).flatMap(argumentsOf);
+  return promisedKeyCalls(program, ref).filter(isResolve).flatMap(argumentsAt);
 }

@@ -1,6 +1,6 @@
 /** Small questions about one call: its arguments and what it resolves to. */
 import { callersByName, type FunctionRef } from '../../../link/callgraph/index.ts';
-import { argumentIds, arrayElements, chainOf, usesOfValue } from '../../../link/ir/index.ts';
+import { argumentIds, arrayElements, chainOf, parameterIds, usesOfValue } from '../../../link/ir/index.ts';
 import type { CallEvent, FileUnit, FunctionId, ValueId } from '../../../link/ir/index.ts';
 import { callees, projectCallees, type Program, type Ref } from '../../../link/values/index.ts';
 
@@ -17,7 +17,7 @@ export function invocationsOf(unit: FileUnit, id: ValueId): readonly CallEvent[]
 /** Returns `[row, index]` for `rows.map((row, index) => …)`. */
 export function callbackParameters(unit: FileUnit, call: CallEvent): readonly ValueId[] {
   const callback = unit.argument(call, 0);
-  return callback?.kind === 'function' ? (unit.function(callback.function)?.parameters.map(({ value }) => value) ?? []) : [];
+  return callback?.kind === 'function' ? parameterIds(unit, callback.function) : [];
 }
 
 /**

@@ -33,7 +33,7 @@ export const sortOrdersIn = defineLocalQuery((unit: FileUnit): readonly SortOrde
 
 /** Returns `at` for `'at DESC'`, `{ at: 'asc' }`, `[['at', 'ASC']]` and `asc(events.at)`. */
 function firstSortColumn(unit: FileUnit, order: ValueId | undefined): string {
-  const nested = arrayElements(unit, order)?.[0] ?? unit.callOf(order)?.arguments[0]?.value;
+  const nested = arrayElements(unit, order)?.[0] ?? argumentId(unit.callOf(order), 0);
   if (nested !== undefined) return firstSortColumn(unit, nested);
   return lastSegment(literalProperties(unit, order)[0]?.key ?? stringAt(unit, order)?.split(' ')[0] ?? unit.identifier(order) ?? '');
 }

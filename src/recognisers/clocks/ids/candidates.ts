@@ -15,6 +15,7 @@ import {
   argumentIds,
   arrayElements,
   callsNamed,
+  functionName,
   literalAt,
   operands,
   presentIds,
@@ -65,7 +66,7 @@ export function firstCandidate(program: Program, { unit, call, wraps }: ClockRea
 
 /** A function that returns the plain time is a clock, unless it is named like `newOrderId`. */
 function returnsId({ unit, isComposite }: IdCandidate, fn: FunctionId): boolean {
-  return isComposite || ID_GENERATOR.test(unit.function(fn)?.name ?? '');
+  return isComposite || ID_GENERATOR.test(functionName(unit, fn));
 }
 
 /** The values that are built directly from the candidate. */

@@ -1,6 +1,6 @@
 /** Whether an attribute is part of the primary key of a DynamoDB item, so that two items with equal values replace each other. */
 import { ITEM_KEY, ITEM_KEY_OPTION, ITEM_OPTION, TABLE_OPTION } from '../../../link/heuristics/index.ts';
-import { isSameSyntax, literalProperties, type FileUnit, type ValueId } from '../../../link/ir/index.ts';
+import { argumentId, isSameSyntax, literalProperties, type FileUnit, type ValueId } from '../../../link/ir/index.ts';
 import { defineQuery } from '../../../link/query/index.ts';
 import { filesMentioning, ownProperty, stringOf, unitsOf, type Program } from '../../../link/values/index.ts';
 import { entropyOf } from '../../../models/clock/index.ts';
@@ -86,5 +86,5 @@ function tableOf(unit: FileUnit, request: ValueId): ValueId | undefined {
 
 /** Returns `item` for `marshall(item)`. */
 function withoutMarshalling(unit: FileUnit, id: ValueId): ValueId {
-  return unit.callOf(id)?.arguments[0]?.value ?? id;
+  return argumentId(unit.callOf(id), 0) ?? id;
 }

@@ -1,6 +1,6 @@
 /** Whether a comparison of two write times decides if a message replaces state that the process keeps in memory. */
 import { KEY_SET } from '../../../link/heuristics/index.ts';
-import { argumentId, contains, type Node, type ValueId } from '../../../link/ir/index.ts';
+import { argumentId, contains, literalMembers, type Node, type ValueId } from '../../../link/ir/index.ts';
 import { owningFunctionAt } from '../code/scopes.ts';
 import { isSameExpression, valueKind } from '../code/values.ts';
 import { payloadContains, payloadOf } from '../effects/payloads.ts';
@@ -39,8 +39,7 @@ function acceptsIncomingData(conflict: Conflict, update: Node): boolean {
   if (newValue === undefined) return false;
   if (payloadContains(unit, [newValue], incoming.record)) return true;
   if (!payloadContains(unit, [newValue], incoming.base)) return false;
-  const literal = unit.value(newValue);
-  return (literal?.kind === 'object' && literal.members.length > 1) || controlsOtherEffects(conflict, update);
+  return literalMembers(unit, newValue).length > 1 || controlsOtherEffects(conflict, update);
 }
 
 /** Whether the stored time lives outside the handler. A local variable only finds the newest element of one list. */

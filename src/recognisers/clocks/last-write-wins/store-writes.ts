@@ -2,7 +2,7 @@
 import { callersByName } from '../../../link/callgraph/index.ts';
 import { sourcesOf } from '../../../link/dataflow/index.ts';
 import { APPLIES_CHANGE, DATE_MUTATOR, isChangeTime, KEY_OR_ROW_DELETE, spacedWords, STORE_WRITE } from '../../../link/heuristics/index.ts';
-import { ALIAS, argumentIds, rootOf, type CallEvent, type FileUnit, type Span } from '../../../link/ir/index.ts';
+import { ALIAS, argumentIds, functionArguments, rootOf, type CallEvent, type FileUnit, type Span } from '../../../link/ir/index.ts';
 import { limits } from '../../../link/query/index.ts';
 import { MODIFIES_ROWS } from '../../../link/sql/index.ts';
 import { sqlOf, type Program } from '../../../link/values/index.ts';
@@ -96,10 +96,7 @@ function assignsTimeWithData({ unit, incoming, stored, controlled }: Conflict): 
 
 /** Returns `tx.save(row)` for `db.transaction((tx) => tx.save(row))`. */
 function callsInCallbacks(unit: FileUnit, call: CallEvent): readonly CallEvent[] {
-  return argumentIds(call).flatMap((id) => {
-    const callback = unit.value(id);
-    return callback?.kind === 'function' ? unit.callsIn(callback.function) : [];
-  });
+  return functionArguments(unit, call).flatMap((callback) => unit.callsIn(callback));
 }
 
 function storesData(program: Program, unit: FileUnit, call: CallEvent): boolean {

@@ -10,8 +10,8 @@ import {
   equalitiesOf,
   literalMembers,
   literalProperties,
+  nodesIn,
   usesOfValue,
-  walk,
 } from '../../../link/ir/index.ts';
 import type { Block, FileUnit, Node, Span, ValueId } from '../../../link/ir/index.ts';
 import type { Program, Ref } from '../../../link/values/index.ts';
@@ -35,12 +35,6 @@ export function rebuildsState(program: Program, list: Ref): boolean {
     const hasCompetingWrites = new Set(targets).size < targets.length;
     return hasCompetingWrites;
   });
-}
-
-function nodesIn(body: Block): readonly Node[] {
-  const nodes: Node[] = [];
-  walk(body, (node) => nodes.push(node));
-  return nodes;
 }
 
 function loopsOver({ unit, id }: Ref): readonly Iteration[] {

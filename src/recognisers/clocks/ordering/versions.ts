@@ -10,7 +10,7 @@ import {
   QUALIFIED_VERSION,
   SEQUENCE_NUMBER,
 } from '../../../link/heuristics/index.ts';
-import { argumentId, argumentIds, literalMembers, literalProperties } from '../../../link/ir/index.ts';
+import { argumentId, argumentIds, functionName, literalMembers, literalProperties } from '../../../link/ir/index.ts';
 import type { CallEvent, FileUnit, ValueId } from '../../../link/ir/index.ts';
 import type { ClockDecision } from '../../../link/program-facts.ts';
 import { defineQuery } from '../../../link/query/index.ts';
@@ -94,7 +94,7 @@ function isEvent(unit: FileUnit, object: ValueId, receiver: CallEvent | undefine
     ...valueNames(unit, object),
     ...(receiver === undefined ? [] : namesInChain(unit, receiver.callee)),
     ...literalMembers(unit, object).flatMap((member) => (member.kind === 'spread' ? valueNames(unit, member.value) : [])),
-    reading.unit.function(reading.call.function)?.name ?? '',
+    functionName(reading.unit, reading.call.function),
   ];
   return names.some((name) => hasWords(EVENT_NOUN, name));
 }

@@ -33,7 +33,7 @@ export function latestReading(program: Program, unit: FileUnit, start: ValueId):
 export function latestReadingInFile(program: Program, unit: FileUnit, id: ValueId, seen = new Set<ValueId>()): ClockReading | undefined {
   if (originOf(program, unit, id) !== undefined) return latestReading(program, unit, id);
   const parameter = timeParameterOf(unit, id);
-  const functionName = parameter && unit.function(parameter.function)?.name;
+  const functionName = unit.function(parameter?.function)?.name;
   if (parameter === undefined || functionName === undefined || seen.has(id)) return undefined;
   if (derivationOf(unit, [id]).some((step) => isLargeShift(program, unit, step))) return undefined;
   seen.add(id);

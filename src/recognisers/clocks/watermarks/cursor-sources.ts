@@ -1,7 +1,19 @@
-/** Where the lower bound of a query comes from, through conversions, fields, getters and callers. */
+/**
+ * Traces the lower bound of a query back to a stored cursor, through conversions, fields, getters and callers.
+ * In `where('updatedAt', '>', new Date(state.lastSync))`, the bound comes from `state.lastSync`.
+ */
 import { search, sourcesOf } from '../../../link/dataflow/index.ts';
 import { DATE_MUTATOR } from '../../../link/heuristics/index.ts';
-import { ALIAS, functionBody, literalProperty, operands, returnedIds } from '../../../link/ir/index.ts';
+import {
+  ALIAS,
+  functionBody,
+  literalProperty,
+  operands,
+  returnedIds,
+  type FileUnit,
+  type Value,
+  type ValueId,
+} from '../../../link/ir/index.ts';
 import { projectCallees, type Program, type Ref } from '../../../link/values/index.ts';
 import { baseTimesOf, callerArguments, derivationOf, isFromClock, timeInputsOf } from '../../../models/clock/index.ts';
 import { valuesWrittenTo } from '../code/fields.ts';
@@ -14,53 +26,63 @@ export function cursorSourcesOf(program: Program, bound: Ref): readonly Ref[] {
   const { visited, truncated } = search([bound], {
     order: 'breadth-first',
     key: ({ unit, id }) => `${unit.path}:${String(id)}`,
-    next: (time) => (isClockOnly(program, time) ? [] : inputsOf(program, time)),
+    next: (time) => (isClockOnly(program, time) ? [] : stepBack(program, time)),
     maxNodes: 'clocks.watermarkValues',
   });
   // In `since ?? Date.now() - DAY`, the clock only supplies the first position.
   const sources = visited.filter((time) => !isClockOnly(program, time));
-  const isExternal = (time: Ref): boolean =>
-    ['member', 'parameter', 'result'].includes(valueKind(time.unit, time.id) ?? '') && inputsOf(program, time).length === 0;
-  return !truncated && sources.some(isExternal) && !sources.some((time) => hasMargin(program, time)) ? sources : [];
+  if (truncated || !sources.some((time) => isExternal(program, time))) return [];
+  return sources.some((time) => hasMargin(program, time)) ? [] : sources;
 }
 
+/** The values that a time directly comes from: its operands, a property's initialiser, callers' arguments or a callee's results. */
+function stepBack(program: Program, { unit, id }: Ref): readonly Ref[] {
+  const value = unit.value(id);
+  if (value === undefined) return [];
+  const operandIds = [...timeInputsOf(unit, id), ...operands(unit.facts, value, ['variable', 'awaited'])];
+  if (operandIds.length > 0) return operandIds.map((input) => ({ unit, id: input }));
+  if (value.kind === 'member') return propertyInitialisers(program, unit, value);
+  const call = unit.callOf(id);
+  if (call === undefined) return callerArguments(program, unit, id);
+  return projectCallees(program, { unit, call }).flatMap((callee) =>
+    returnedIds(functionBody(callee.unit, callee.function)).map((returned) => ({ unit: callee.unit, id: returned })),
+  );
+}
+
+/** For `options.since`, the `at` of `{ since: at }`, whether that object is written here or passed by a caller. */
+function propertyInitialisers(program: Program, unit: FileUnit, member: Extract<Value, { kind: 'member' }>): readonly Ref[] {
+  const objects = [{ unit, id: member.object }, ...callerArguments(program, unit, member.object)];
+  return objects.flatMap((object) => {
+    const aliases = sourcesOf(object.unit, object.id, { edges: ALIAS }).ids;
+    const initialisers = aliases.flatMap((alias) => literalProperty(object.unit, alias, String(member.property)) ?? []);
+    return initialisers.map((id) => ({ unit: object.unit, id }));
+  });
+}
+
+/** A field, parameter or call result at which the trace ends. */
+function isExternal(program: Program, time: Ref): boolean {
+  return ['member', 'parameter', 'result'].includes(valueKind(time.unit, time.id) ?? '') && stepBack(program, time).length === 0;
+}
+
+/** Matches `Date.now() - DAY`, but not `since ?? Date.now()`. */
 function isClockOnly(program: Program, { unit, id }: Ref): boolean {
-  const isReading = (base: number): boolean => valueKind(unit, base) === 'result' && isFromClock(program, unit, base);
+  const isReading = (base: ValueId): boolean => valueKind(unit, base) === 'result' && isFromClock(program, unit, base);
   if (!isFromClock(program, unit, id)) return false;
-  return baseTimesOf(unit, id).some(isReading) && derivationOf(unit, [id]).every((step) => !isAlternative({ unit, id: step }));
+  const startsAtReading = baseTimesOf(unit, id).some(isReading);
+  return startsAtReading && !derivationOf(unit, [id]).some((step) => hasAlternatives({ unit, id: step }));
 }
 
-function isAlternative({ unit, id }: Ref): boolean {
+function hasAlternatives({ unit, id }: Ref): boolean {
   const value = unit.value(id);
   return value !== undefined && operands(unit.facts, value, ['choice', 'merge', 'default', 'fallback']).length > 0;
 }
 
-/** The margin may be subtracted when the cursor is read, or when it is stored. */
+/** A margin, as in `lastSync - 5000`, may be subtracted when the cursor is read, or when it is stored. */
 function hasMargin(program: Program, { unit, id }: Ref): boolean {
   const field = accessedProperty(unit, id) ?? '';
   const stored = isWatermarkName(field) ? derivationOf(unit, valuesWrittenTo(unit, field)) : [];
   return (
     hasMemberAccess(unit, id, DATE_MUTATOR) ||
     [id, ...stored].some((step) => subtractsMargin(program, unit, step) && !isClockOnly(program, { unit, id: step }))
-  );
-}
-
-function inputsOf(program: Program, { unit, id }: Ref): readonly Ref[] {
-  const value = unit.value(id);
-  if (value === undefined) return [];
-  const local = [...timeInputsOf(unit, id), ...operands(unit.facts, value, ['variable', 'awaited'])];
-  if (local.length > 0) return local.map((input) => ({ unit, id: input }));
-  if (value.kind === 'member') {
-    const objects = [{ unit, id: value.object }, ...callerArguments(program, unit, value.object)];
-    return objects.flatMap((object) =>
-      sourcesOf(object.unit, object.id, { edges: ALIAS })
-        .ids.flatMap((alias) => literalProperty(object.unit, alias, String(value.property)) ?? [])
-        .map((input) => ({ unit: object.unit, id: input })),
-    );
-  }
-  const call = unit.callOf(id);
-  if (call === undefined) return callerArguments(program, unit, id);
-  return projectCallees(program, { unit, call }).flatMap((callee) =>
-    returnedIds(functionBody(callee.unit, callee.function)).map((returned) => ({ unit: callee.unit, id: returned })),
   );
 }

@@ -31,14 +31,17 @@ export function boundsRequestOrFilter(program: Program, unit: FileUnit, time: Va
 
 /** The values that hold the time in the functions that it is passed down to. */
 export function passedDown(program: Program, starts: readonly Ref[]): readonly Ref[] {
-  return search<TrackedTime>(starts, timeFlow(program, false)).visited.filter(({ key }) => key === undefined);
+  return search<TrackedTime>(starts, timeFlow(program, { followsReturns: false })).visited.filter(({ key }) => key === undefined);
 }
 
 function reaches(program: Program, start: Ref, isBound: (time: Ref) => boolean): boolean {
-  return search<TrackedTime>([start], { ...timeFlow(program, true), matches: (time) => time.key === undefined && isBound(time) }).found;
+  return search<TrackedTime>([start], {
+    ...timeFlow(program, { followsReturns: true }),
+    matches: (time) => time.key === undefined && isBound(time),
+  }).found;
 }
 
-function timeFlow(program: Program, followsReturns: boolean): Parameters<typeof search<TrackedTime>>[1] {
+function timeFlow(program: Program, { followsReturns }: { readonly followsReturns: boolean }): Parameters<typeof search<TrackedTime>>[1] {
   return {
     order: 'breadth-first',
     key: ({ unit, id, key = '' }) => `${unit.path}:${String(id)}:${key}`,

@@ -13,7 +13,7 @@ import {
   VALUE_PRESERVING_CALL,
   VERSION_WORD,
 } from '../../../link/heuristics/index.ts';
-import { argumentIds, type CallEvent, type FileUnit, type Span, type ValueId } from '../../../link/ir/index.ts';
+import { argumentIds, isUsedAsPromise, type CallEvent, type FileUnit, type Span, type ValueId } from '../../../link/ir/index.ts';
 import type { Program } from '../../../link/values/index.ts';
 import { entropyOf } from '../../../models/clock/index.ts';
 import { isLog } from '../../errors/index.ts';
@@ -57,7 +57,8 @@ export function clockPositionsIn(program: Program, unit: FileUnit): readonly Clo
     })),
     ...writesAmong(
       unit.facts.calls.flatMap((call) => setterArguments(unit, call)),
-      ({ call }) => isWaitedFor(call) || sendsCacheCommand(program, unit, call),
+      // Code does not wait for an in-memory `map.set(…)`.
+      ({ call }) => isUsedAsPromise(call) || sendsCacheCommand(program, unit, call),
     ),
   ];
 }
@@ -106,11 +107,6 @@ function isStoredOrSent(program: Program, unit: FileUnit, object: ValueId, role:
     if (isLog(program, unit, use.call)) return false;
     const name = unit.callName(use.call);
     if (name === 'stringify') return false;
-    return role === 'version' ? isWaitedFor(use.call) || RESPONDER.test(name) : isWaitedFor(use.call) && PERSISTING_CALL.test(name);
+    return role === 'version' ? isUsedAsPromise(use.call) || RESPONDER.test(name) : isUsedAsPromise(use.call) && PERSISTING_CALL.test(name);
   });
-}
-
-/** Code does not wait for an in-memory `map.set(…)`. */
-function isWaitedFor({ used }: CallEvent): boolean {
-  return used === 'awaited' || used === 'returned' || used === 'chained';
 }

@@ -2,7 +2,7 @@
 import type { Meaning } from '../../../catalog/schema.ts';
 import { sourcesOf } from '../../../link/dataflow/index.ts';
 import { EXPIRY, SCHEDULE, SCORE_FLAG, SCRIPTED_WINDOW } from '../../../link/heuristics/index.ts';
-import { ALIAS, argumentId, argumentIds, arrayElements, callsNamed } from '../../../link/ir/index.ts';
+import { ALIAS, argumentId, argumentIds, arrayElements, callsNamed, functionName } from '../../../link/ir/index.ts';
 import type { CallEvent, FileUnit, ValueId } from '../../../link/ir/index.ts';
 import { defineQuery } from '../../../link/query/index.ts';
 import { stringsIn, type CallRef, type Program } from '../../../link/values/index.ts';
@@ -17,7 +17,7 @@ import { writtenReading } from './written-reading.ts';
 export function clockScoresIn(program: Program, unit: FileUnit): readonly ClockWrite[] {
   return commandsIn(program, unit, 'adds-member').flatMap((call): readonly ClockWrite[] => {
     // The calls of a wrapper that is named after the command are judged themselves.
-    if (isCommand(program, unit.function(call.function)?.name ?? '', 'adds-member')) return [];
+    if (isCommand(program, functionName(unit, call.function), 'adds-member')) return [];
     const [reading] = scoresOf(unit, call)
       .filter((id) => !valueNames(unit, id).some((name) => EXPIRY.test(name) || SCHEDULE.test(name)))
       .flatMap((id) => writtenReading(program, { unit, id }) ?? []);

@@ -28,8 +28,7 @@ function requestBounds(program: Program, unit: FileUnit, { by, timeout, span }: 
 
 /** A timeout that is passed as route middleware: `app.get('/stock', timeout('5s'), handler)`. */
 function boundInArgument(program: Program, unit: FileUnit, id: number): AnswerBound | undefined {
-  const value = unit.value(id);
-  const call = value?.kind === 'result' ? unit.call(value.call) : undefined;
+  const call = unit.callOf(id);
   return call && boundSetBy(program, { unit, call });
 }
 
