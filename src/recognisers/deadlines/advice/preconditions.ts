@@ -92,8 +92,8 @@ function errorHazards(program: Program, facts: DeadlineFacts, ref: CallRef, call
   const hazard = errorHazardOf(program, calls);
   if (hazard === undefined || hazard.isGuess === true) return ofBody;
   if (hazard.unmet !== 'no-error-filter' || library === undefined) return [hazard, ...ofBody];
-  // Other libraries may wrap the signal's error in their own.
-  const name = addsSignal && library.id === 'undici' ? "`error.name === 'TimeoutError'`" : `a timeout of ${library.title}`;
+  const errorName = addsSignal ? library.signalTimeoutError : undefined;
+  const name = errorName === undefined ? `a timeout of ${library.title}` : `\`error.name === '${errorName}'\``;
   return [{ ...hazard, name }, ...ofBody];
 }
 
