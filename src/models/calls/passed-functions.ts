@@ -1,6 +1,6 @@
 /** Finds the functions that are passed to a call by reference and run before it completes: `withRetry(readStock)`. */
 import { factsOf } from '../../link/callgraph/index.ts';
-import type { CallEvent, FunctionFacts } from '../../link/ir/index.ts';
+import { contains, type CallEvent, type FunctionFacts } from '../../link/ir/index.ts';
 import { defineQuery, limits } from '../../link/query/index.ts';
 import { argumentRef, callees, isBuiltinMethodName, possibleValuesOf } from '../../link/values/index.ts';
 import type { Abstract, Callee, CallRef, FunctionValue, OperationCallee, ParameterValue, Program } from '../../link/values/index.ts';
@@ -114,7 +114,7 @@ function givenAs(program: Program, ref: CallRef, { index, path }: Place): Abstra
 
 export function isInlineInCall({ unit, call }: CallRef, fn: FunctionValue): boolean {
   const span = fn.unit === unit ? unit.function(fn.function)?.span : undefined;
-  return span !== undefined && span[0] >= call.span[0] && span[1] <= call.span[1];
+  return span !== undefined && contains(call.span, span);
 }
 
 const running: ReadonlySet<string> = new Set(['transaction', 'lock-section', 'bound', 'limit', 'retry', 'runs']);

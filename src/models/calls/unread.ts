@@ -18,7 +18,7 @@ export function unreadWorkOf(program: Program, ref: CallRef, callee: Callee): 'n
   const { unit, call } = ref;
   const name = unit.callName(call);
   if (arrayCallbackOf(unit, call)?.results === 'listed' && callee.is !== 'external') return 'none';
-  const isPromise = isTreatedAsPromise(program, ref, false);
+  const isPromise = isTreatedAsPromise(program, ref);
   if (callee.is === 'builtin') {
     if (callee.name === 'Reflect.apply') return 'unknown';
     if (!callee.name.startsWith('.') || PROMISE_METHODS.has(callee.name)) return 'none';

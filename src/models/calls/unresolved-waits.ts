@@ -19,7 +19,7 @@ const ofBodies = /^(?:json|text|arrayBuffer|blob|bytes|formData)$/;
  * Whether a method call on an unresolved receiver is used as a promise. Only its use separates `await context.billing.charge(order)`
  * from `lines.map(…)`. Pass `isJoined` if the result may be awaited elsewhere, as by `Promise.all`.
  */
-export function isAwaitedMethod(program: Program, ref: CallRef, isJoined = false): boolean {
+export function isAwaitedMethod(program: Program, ref: CallRef, { isJoined = false } = {}): boolean {
   const { unit, call } = ref;
   const name = unit.methodName(call);
   if (name === '' || ofPromises.test(name) || ofBodies.test(name)) return false;
@@ -79,9 +79,11 @@ export function hasUnresolvedCallee(program: Program, ref: CallRef): boolean {
 function isUnseen(program: Program, ref: CallRef, callee: Exclude<Callee, { is: 'function' }>): boolean {
   switch (callee.is) {
     case 'builtin':
-      return callee.name === 'Promise' || (callee.name.startsWith('.') && isAwaitedMethod(program, ref, ref.call.used === 'kept'));
+      return (
+        callee.name === 'Promise' || (callee.name.startsWith('.') && isAwaitedMethod(program, ref, { isJoined: ref.call.used === 'kept' }))
+      );
     case 'parameter':
-      return callee.value.path.length === 0 || isAwaitedMethod(program, ref, true);
+      return callee.value.path.length === 0 || isAwaitedMethod(program, ref, { isJoined: true });
     case 'external':
       return !callee.package.startsWith('node:');
     case 'operation':
@@ -114,7 +116,7 @@ const functionWaits = defineFunctionQuery(
  * Whether the call's result is waited for as a promise. `atOnce` means that no caller is known to await the enclosing function, so
  * `return call()` counts only if that function is `async`.
  */
-export function isTreatedAsPromise(program: Program, ref: CallRef, atOnce: boolean): boolean {
+export function isTreatedAsPromise(program: Program, ref: CallRef, atOnce = false): boolean {
   const { unit, call } = ref;
   if (call.used === 'returned') return unit.function(call.function)?.async === true || (!atOnce && mayAwaitResultOf(program, ref));
   if (call.used === 'chained') return isSettled(ref) || beginsPromise(program, ref, atOnce);
@@ -133,7 +135,7 @@ function mayAwaitResultOf(program: Program, ref: CallRef): boolean {
 export function waitsForElements(program: Program, ref: CallRef): boolean {
   const last = lastOfChain(ref.unit, ref.call);
   const results = arrayCallbackOf(ref.unit, ref.call)?.results ?? 'discarded';
-  return results === 'discarded' ? ref.call.used === 'awaited' : isTreatedAsPromise(program, { ...ref, call: last }, false);
+  return results === 'discarded' ? ref.call.used === 'awaited' : isTreatedAsPromise(program, { ...ref, call: last });
 }
 
 /**

@@ -106,8 +106,7 @@ function chainStart(unit: FileUnit, call: CallEvent): ValueId | undefined {
   let callee = unit.callee(call);
   while (callee?.kind === 'member') {
     const { object } = callee;
-    const on = unit.value(object);
-    const before = on?.kind === 'result' ? unit.call(on.call) : undefined;
+    const before = unit.callOf(object);
     if (before === undefined || before.construct || unit.callee(before)?.kind !== 'member') return object;
     callee = unit.callee(before);
   }

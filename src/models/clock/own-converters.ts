@@ -1,5 +1,5 @@
 /** Recognises a project's time converter by its body: `const ms = (text) => Date.parse(text) || 0`. */
-import { isAmong, returnsOf, type FileUnit, type FunctionFacts, type ValueId } from '../../link/ir/index.ts';
+import { isAmong, returnedIds, type FileUnit, type FunctionFacts, type ValueId } from '../../link/ir/index.ts';
 import { defineQuery } from '../../link/query/index.ts';
 import { libraryCallees, projectCallees, type Program, type Ref } from '../../link/values/index.ts';
 import { conversionOf, derivationOf, timeInputsOf } from './conversions.ts';
@@ -35,7 +35,7 @@ export function withoutOwnConversion(program: Program, unit: FileUnit, id: Value
 
 const converterOf = defineQuery(
   (program: Program, fn: FunctionFacts, unit: FileUnit): Converter | undefined => {
-    const returned = returnsOf(fn.body).flatMap(({ value }) => value ?? []);
+    const returned = returnedIds(fn.body);
     const steps = derivationOf(unit, returned);
     const [input, ...others] = steps.filter((id) => timeInputsOf(unit, id).length === 0 && !isDefault(program, unit, id));
     const value = unit.value(input);

@@ -4,7 +4,7 @@ import { sourcesOf } from '../../link/dataflow/index.ts';
 import { EVENT_TRIGGER, SCHEDULE_TRIGGER } from '../../link/heuristics/index.ts';
 import { argumentId, argumentIds, type CallEvent, type FileUnit } from '../../link/ir/index.ts';
 import { defineQuery } from '../../link/query/index.ts';
-import { calleeText, serverPlacesOf, textOf, variableNamesOf } from '../../link/values/index.ts';
+import { calleeText, lastSegment, serverPlacesOf, textOf, variableNamesOf } from '../../link/values/index.ts';
 import type { CallRef, FunctionValue, Program } from '../../link/values/index.ts';
 import type { Entry } from './entries.ts';
 import { methodsOf, writtenProperties } from './exported-handlers.ts';
@@ -42,7 +42,7 @@ export const conventionCalls = defineQuery(
 
 function mayCall({ facts, index }: FileUnit, { from, names }: ServerCall): boolean {
   if (from !== undefined) return facts.imports.some(({ specifier }) => from.test(specifier));
-  return names.some((name) => index.callsNamed.has(name.slice(name.lastIndexOf('.') + 1)));
+  return names.some((name) => index.callsNamed.has(lastSegment(name)));
 }
 
 /** Follows a chain such as `functions.region(name).https.onCall(…)` to the import or global at its start. */

@@ -74,8 +74,7 @@ function exported(program: Program, unit: FileUnit, isMeant: (name: string) => b
 }
 
 function wrappedFunctions(unit: FileUnit, id: number): readonly FunctionId[] {
-  const value = unit.value(id);
-  const call = value?.kind === 'result' ? unit.call(value.call) : undefined;
+  const call = unit.callOf(id);
   return (call?.arguments ?? []).flatMap((argument) => {
     const given = unit.value(argument.value);
     return given?.kind === 'function' ? [given.function] : [];

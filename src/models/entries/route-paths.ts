@@ -51,7 +51,7 @@ function resolvedPath(program: Program, unit: FileUnit, id: ValueId): readonly s
 
 function pathsInOptions(program: Program, unit: FileUnit, id: ValueId): readonly string[] {
   const value = unit.value(id);
-  const made = value?.kind === 'result' ? unit.call(value.call)?.arguments[0] : undefined;
+  const made = unit.callOf(id)?.arguments[0];
   if (made !== undefined && !made.spread) return pathsInOptions(program, unit, made.value);
   if (value?.kind !== 'object') return [];
   return value.members.flatMap((member) =>
@@ -62,7 +62,7 @@ function pathsInOptions(program: Program, unit: FileUnit, id: ValueId): readonly
 /** Joins the controller's prefixes with the method's paths, as for `@Get('live')` in a class with `@Controller('health')`. */
 function decoratorPaths(program: Program, { unit, call }: CallRef): readonly string[] {
   const method = unit.facts.functions.find(({ decorators }) => decorators.includes(call.result));
-  const own = method?.class === undefined ? undefined : unit.class(method.class);
+  const own = unit.class(method?.class);
   const prefixes = (own?.decorators ?? []).flatMap((id) => controllerPaths(program, unit, id));
   const [first] = call.arguments;
   const written = first === undefined || first.spread ? [''] : textsOf(program, unit, first.value);

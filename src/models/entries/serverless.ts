@@ -2,7 +2,7 @@
 import { awsLambda, lambdaPackages, nextServer, serverConventions, type ServerlessPlatform } from '../../catalog/index.ts';
 import { versionSatisfies } from '../../link/bind/index.ts';
 import { factsOf } from '../../link/callgraph/index.ts';
-import { returnsOf, type FileUnit } from '../../link/ir/index.ts';
+import { returnedIds, type FileUnit } from '../../link/ir/index.ts';
 import { defineLocalQuery, defineQuery, traced } from '../../link/query/index.ts';
 import { filesMentioning, serverPlacesOf, unitsOf, type Program } from '../../link/values/index.ts';
 import { conventionCalls } from './convention-calls.ts';
@@ -127,7 +127,7 @@ function answersByPromise({ handlers }: Handlers): boolean {
     return (
       async ||
       writes.some(({ property }) => property === 'callbackWaitsForEmptyEventLoop') ||
-      (parameters.length < 3 && returnsOf(body).some(({ value }) => value !== undefined))
+      (parameters.length < 3 && returnedIds(body).length > 0)
     );
   });
 }

@@ -1,7 +1,7 @@
 /** Matches library calls with the catalog's broker facts, and reads their topics. */
 import type { BrokerFacts, Slot } from '../../catalog/index.ts';
 import type { Topic } from '../../link/program-facts.ts';
-import { absent, argument, callees, choose, commandClass, optionAt, possibleValuesOf, unknown } from '../../link/values/index.ts';
+import { absent, argument, choose, commandClass, libraryCalleeOf, optionAt, possibleValuesOf, unknown } from '../../link/values/index.ts';
 import type { Abstract, CallRef, Program } from '../../link/values/index.ts';
 import type { ReachedCall } from '../calls/index.ts';
 
@@ -38,7 +38,7 @@ function isOneOf(program: Program, { ref, callee }: ReachedCall, calls: readonly
 
 /** The library operation that a call performs itself. */
 export function libraryCall(program: Program, ref: CallRef): ReachedCall | undefined {
-  const callee = callees(program, ref).find((one) => one.is === 'operation');
+  const callee = libraryCalleeOf(program, ref);
   return callee && { ref, callee };
 }
 

@@ -1,7 +1,7 @@
 /** Finds calls that run only on a miss of an in-process cache, as after `const cached = keys.get(id); if (cached) return cached;`. */
 import { Mentions, readingsOf, search } from '../../link/dataflow/index.ts';
 import { CACHE_OR_MEMO } from '../../link/heuristics/index.ts';
-import { GuardSearch, isNegation, methodCalls, nodesIn, returnsOf } from '../../link/ir/index.ts';
+import { functionBody, GuardSearch, isNegation, methodCalls, nodesIn, returnsOf } from '../../link/ir/index.ts';
 import type { FileUnit, FunctionId, ValueId } from '../../link/ir/index.ts';
 import { defineLocalQuery } from '../../link/query/index.ts';
 import { valueName } from '../../link/values/index.ts';
@@ -49,7 +49,7 @@ function isRemembered(unit: FileUnit, id: ValueId, within: FunctionId): boolean 
 /** A field, or a variable outside the function, that the function writes itself. */
 function isFilledBy(unit: FileUnit, id: ValueId, within: FunctionId): boolean {
   const value = unit.value(id);
-  const written = nodesIn(unit.function(within)?.body ?? []).flatMap((node) => (node.kind === 'write' ? [node.target] : []));
+  const written = nodesIn(functionBody(unit, within)).flatMap((node) => (node.kind === 'write' ? [node.target] : []));
   if (value?.kind === 'variable') return written.some((target) => target.kind === 'binding' && target.binding === value.binding);
   return (
     value?.kind === 'member' &&
@@ -62,7 +62,7 @@ function isFilledBy(unit: FileUnit, id: ValueId, within: FunctionId): boolean {
 function isAnswer(unit: FileUnit, id: ValueId, within: FunctionId): boolean {
   const name = valueName(unit, id);
   const uses = unit.value(id)?.kind === 'variable' ? new Mentions(unit, readingsOf(unit, id), undefined) : undefined;
-  return returnsOf(unit.function(within)?.body ?? []).some(
+  return returnsOf(functionBody(unit, within)).some(
     ({ value }) => value !== undefined && (`${valueName(unit, value)}.`.startsWith(`${name}.`) || uses?.in(value) === true),
   );
 }

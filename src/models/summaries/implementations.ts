@@ -49,7 +49,6 @@ function inherits(program: Program, instance: InstanceValue, from: InstanceValue
 
 /** `this.afterRemove(row)`, `super.remove(row)`. */
 function isOnItself({ unit, call }: CallRef): boolean {
-  const callee = unit.callee(call);
-  const object = callee?.kind === 'member' ? unit.value(callee.object) : callee;
+  const object = unit.receiver(call) ?? unit.callee(call);
   return object?.kind === 'this' || object?.kind === 'super';
 }

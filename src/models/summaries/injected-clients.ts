@@ -109,7 +109,7 @@ function byMethod(program: Program, ref: CallRef): Abstract | undefined {
 /** `context.db.order.findMany({ where })`, `tx.order.create({ data })`. */
 function byModel(program: Program, { unit, call }: CallRef): Abstract | undefined {
   const callee = unit.callee(call);
-  const model = callee?.kind === 'member' ? unit.value(callee.object) : undefined;
+  const model = unit.receiver(call);
   if (callee?.kind !== 'member' || model?.kind !== 'member' || !withModels.word.test(unit.identifier(model.object) ?? '')) return undefined;
   const client = clientOf(program, unit, withModels.client);
   return client && program.property(program.property(client, String(model.property)), String(callee.property));

@@ -7,8 +7,13 @@ import { usesIn, usesOfValue, type FileUnit, type ValueId } from '../../link/ir/
 import { defineLocalQuery } from '../../link/query/index.ts';
 import type { CallRef, Program } from '../../link/values/index.ts';
 
-/** False if every chain of callers ends at a function that is only declared. An export is a use in an open world, or with `exportsRun`. */
-export function mayRun(program: Program, ref: CallRef, exportsRun = false): boolean {
+interface MayRunOptions {
+  /** Assume that code outside the program calls every exported function. Always assumed if only part of the program is known. */
+  readonly exportsRun?: boolean;
+}
+
+/** False if every chain of callers ends at a function that is only declared. */
+export function mayRun(program: Program, ref: CallRef, { exportsRun = false }: MayRunOptions = {}): boolean {
   const isOpen = exportsRun || program.files === undefined;
   return search<FunctionRef>([functionOf(ref)], {
     key: factsOf,

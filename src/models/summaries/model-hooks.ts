@@ -1,7 +1,8 @@
 /** The ORM hooks that a write runs: `@BeforeDestroy`, `$afterInsert()`, `schema.post('save', …)`. */
 import type { HookFacts } from '../../catalog/schema.ts';
 import { AFTER_COMMIT_METHOD } from '../../link/heuristics/index.ts';
-import { callsWithin, methodCalls, rootOf, type CallEvent, type FileUnit, type FunctionId, type ValueId } from '../../link/ir/index.ts';
+import { callsWithin, contains, methodCalls, rootOf } from '../../link/ir/index.ts';
+import type { CallEvent, FileUnit, FunctionId, ValueId } from '../../link/ir/index.ts';
 import { elementOf, instanceOf, lineage, possibleValuesOf, textOf } from '../../link/values/index.ts';
 import type { Abstract, Callee, CallRef, FunctionValue, InstanceValue, LibraryValue, Program, Ref } from '../../link/values/index.ts';
 
@@ -83,8 +84,7 @@ function withCreators(program: Program, values: readonly Abstract[]): readonly A
 
 /** The possible receivers of a call: `row` in `row.save()`, `User` in `new User()`. */
 function possibleReceivers(program: Program, { unit, call, frame }: CallRef): readonly Abstract[] {
-  const callee = unit.callee(call);
-  const on = callee?.kind === 'member' ? callee.object : call.construct ? call.callee : undefined;
+  const on = unit.receiverId(call) ?? (call.construct ? call.callee : undefined);
   return on === undefined ? [] : valuesOrElements(program, { unit, id: on, frame });
 }
 
@@ -127,7 +127,7 @@ function hooksOn(program: Program, { creation }: LibraryValue, registration: str
 
 /** Whether the first argument is the event's name, such as `'save'`, or an array that contains it. */
 function namesEvent(unit: FileUnit, { arguments: [first] }: CallEvent, event: string | undefined): boolean {
-  const value = first === undefined ? undefined : unit.value(first.value);
+  const value = unit.value(first?.value);
   const texts = value?.kind === 'array' ? value.elements.map((element) => unit.value(element.value)) : [value];
   return texts.some((text) => text?.kind === 'constant' && text.value === event);
 }
@@ -168,5 +168,5 @@ function setsField(unit: FileUnit, id: FunctionId | undefined, field: string): b
       members.flatMap((member) => (member.kind === 'property' && member.key === field ? [member.span] : [])),
     ),
   ];
-  return spans.some(([from, to]) => fn.span[0] <= from && to <= fn.span[1]) || setsField(unit, fn.parent, field);
+  return spans.some((span) => contains(fn.span, span)) || setsField(unit, fn.parent, field);
 }

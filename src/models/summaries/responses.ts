@@ -21,7 +21,7 @@ export function isUnawaitedAfterResponse(unit: FileUnit, call: CallEvent): boole
 
 /** The call that sends the response on every path to this one. */
 export function responseBefore(unit: FileUnit, call: CallEvent): CallEvent | undefined {
-  return unit.index.callsOf.get(call.function)?.find((one) => isAnswer(unit, one) && dominates(unit, one, call));
+  return unit.callsIn(call.function).find((one) => isAnswer(unit, one) && dominates(unit, one, call));
 }
 
 function isAwaitedLater(unit: FileUnit, { used, result }: CallEvent): boolean {

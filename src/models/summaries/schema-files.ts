@@ -23,11 +23,11 @@ export function prismaSchemasOf({ manifests }: Program, path: string): readonly 
 export function schemaFilesAround({ manifests }: Program, path: string): readonly string[] {
   if (manifests === undefined) return [];
   const segments = path.split('/');
-  const files = segments.flatMap((_segment, length) => filesBelow(manifests, segments.slice(0, length).join('/'), true));
+  const files = segments.flatMap((_segment, length) => filesBelow(manifests, segments.slice(0, length).join('/'), { allMigrations: true }));
   return inOrder([...new Set(files)]);
 }
 
-function filesBelow(host: ManifestHost, directory: string, allMigrations = false): readonly string[] {
+function filesBelow(host: ManifestHost, directory: string, { allMigrations = false } = {}): readonly string[] {
   const { visited } = search([directory], {
     next: (folder) => schemaFoldersIn(host, folder, allMigrations),
     maxDepth: 'locks.schemaFolders',

@@ -1,7 +1,7 @@
 /** Recognises Redis Lua scripts that acquire or release a lock, whether they run by `eval` or as custom commands. */
 import type { LockFacts } from '../../catalog/schema.ts';
 import { LOCKING_SCRIPT_NAME, SCRIPT_TTL_VARIABLE } from '../../link/heuristics/index.ts';
-import { methodCalls, type FileUnit, type ValueId } from '../../link/ir/index.ts';
+import { arrayElements, methodCalls, type FileUnit, type ValueId } from '../../link/ir/index.ts';
 import { defineQuery } from '../../link/query/index.ts';
 import { absent, argument, type Abstract, type CallRef, type Program, type Ref } from '../../link/values/index.ts';
 
@@ -200,8 +200,7 @@ function evaluated(program: Program, ref: CallRef): Script | undefined {
 }
 
 function listed(ref: CallRef, id: ValueId | undefined): readonly Ref[] {
-  const list = ref.unit.value(id);
-  return list?.kind === 'array' ? list.elements.map(({ value }) => at(ref, value)) : [];
+  return arrayElements(ref.unit, id)?.map((element) => at(ref, element)) ?? [];
 }
 
 interface ScriptCommand {

@@ -1,5 +1,6 @@
 /** Calls whose method and arguments identify the kind of client, whatever the receiver is and wherever it comes from. */
 import { handedIn, type CallShape, type ClientFamily } from '../../catalog/index.ts';
+import { literalProperties } from '../../link/ir/index.ts';
 import { defineQuery } from '../../link/query/index.ts';
 import { isSqlStatement } from '../../link/sql/index.ts';
 import { argument, argumentsFrom, sqlText, type Abstract, type CallRef, type Program } from '../../link/values/index.ts';
@@ -35,6 +36,5 @@ function statementOf(program: Program, first: Abstract | undefined): string | un
 }
 
 function hasKey(value: Abstract | undefined, key: RegExp): boolean {
-  const literal = value?.is === 'object' ? value.ref.unit.value(value.ref.id) : undefined;
-  return literal?.kind === 'object' && literal.members.some((member) => member.kind === 'property' && key.test(member.key));
+  return value?.is === 'object' && literalProperties(value.ref.unit, value.ref.id).some((member) => key.test(member.key));
 }

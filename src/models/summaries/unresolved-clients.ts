@@ -1,4 +1,5 @@
 /** Recognises remote calls on generated and uncatalogued clients, by their arguments or names. */
+import { literalProperties, rootOf, type FileUnit, type ValueId } from '../../link/ir/index.ts';
 import { isBuiltin } from 'node:module';
 import { localPackages, processPackages, type LibraryFacts, type Operation } from '../../catalog/index.ts';
 import {
@@ -22,7 +23,6 @@ import {
   TRANSPORT_ARGUMENT,
   TRANSPORT_METHOD,
 } from '../../link/heuristics/index.ts';
-import { rootOf, type FileUnit, type ValueId } from '../../link/ir/index.ts';
 import { calleeText, lineage, namesInChain, possibleValuesOf, valueName } from '../../link/values/index.ts';
 import type {
   Abstract,
@@ -158,8 +158,7 @@ function byItsConfiguration(program: Program, { unit, call, frame }: CallRef): O
 }
 
 function names(one: Abstract, wanted: RegExp): boolean {
-  const options = one.is === 'object' ? one.ref.unit.value(one.ref.id) : undefined;
-  return options?.kind === 'object' && options.members.some((member) => member.kind === 'property' && wanted.test(member.key));
+  return one.is === 'object' && literalProperties(one.ref.unit, one.ref.id).some((member) => wanted.test(member.key));
 }
 
 function specifierOf(unit: FileUnit, id: ValueId): string | undefined {

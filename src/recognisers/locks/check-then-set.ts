@@ -73,7 +73,7 @@ function isStep(unit: FileUnit, call: CallEvent, name: RegExp): boolean {
 /** The function of the call or, for `await work().finally(() => cache.del(key))`, the function around that. */
 function holderOfClear(unit: FileUnit, { function: id }: CallEvent): FunctionId {
   const outerCall = unit.passedTo(id)?.call;
-  return outerCall !== undefined && unit.callName(outerCall) === 'finally' ? awaitingFunction(unit, id) : id;
+  return unit.callName(outerCall) === 'finally' ? awaitingFunction(unit, id) : id;
 }
 
 /** The calls have the same receiver or none, and the arguments of `clear` are the first arguments of the other. */

@@ -20,7 +20,7 @@ import { areDisjointKeys, keyText } from '../../models/side-effects/index.ts';
 import { isLog } from '../errors/index.ts';
 import type { Acquisition, Primitive } from './model/acquisition.ts';
 import { keyOfLock } from './model/keys.ts';
-import { callsAfter } from './model/position.ts';
+import { callsAfter, isInLoop } from './model/position.ts';
 import type { Ttl } from './model/site-fields.ts';
 import { isSlowerThanTtl } from './model/timers.ts';
 import { renewsItself } from './primitives/ttl.ts';
@@ -78,7 +78,7 @@ function isRenewal(program: Program, ref: CallRef, primitive: Primitive): boolea
 /** `await work(); await lock.extend(5000);`, with nothing but the release after it. */
 function followsAllWork({ unit, call }: CallRef): boolean {
   const mayRunWork = unit.callName(call) !== 'setInterval' && functionArguments(unit, call).length > 0;
-  if (mayRunWork || isInsideLoop({ unit, call })) return false;
+  if (mayRunWork || isInLoop({ unit, call })) return false;
   const isCleanup = (later: CallEvent): boolean =>
     isInCatchOrFinally({ unit, call: later }) || isReleaseName(unit.callName(later)) || isDeleteName(unit.callName(later));
   const block = enclosing(unit, call).at(-1)?.block ?? functionBody(unit, call.function);
@@ -88,13 +88,9 @@ function followsAllWork({ unit, call }: CallRef): boolean {
 /** `lock.extend(5000)` as the first call after `acquire([key], 5000)`. */
 function restartsNewLease(program: Program, renewal: CallRef, primitive: Primitive, ttlMs: number | undefined): boolean {
   const { unit, call } = renewal;
-  if (unit !== primitive.ref.unit || callsAfter(unit, primitive.ref.call)[0] !== call || isInsideLoop(renewal)) return false;
+  if (unit !== primitive.ref.unit || callsAfter(unit, primitive.ref.call)[0] !== call || isInLoop(renewal)) return false;
   const duration = argument(program, renewal, 0);
   return primitive.facts.extensionRestarts === true && duration?.is === 'constant' && Number(duration.value) <= (ttlMs ?? 0);
-}
-
-function isInsideLoop({ unit, call }: CallRef): boolean {
-  return enclosing(unit, call).some(({ region }) => region.kind === 'loop');
 }
 
 /** No `await` lies between `setInterval` and its `clearInterval`, as in `try { return work(); } finally { clearInterval(timer); }`. */

@@ -9,7 +9,7 @@ import { returnsOf, type Program } from '../../link/values/index.ts';
 import { entriesIn } from '../../models/entries/index.ts';
 import { isStartUpRoot, timingOf, triggersOf } from '../../models/start-up/index.ts';
 import { sourceCallsOf } from './attempts/retried-calls.ts';
-import { asPropertyRead } from './conditions/expressions.ts';
+import { asPropertyRead, containsOffset } from './conditions/expressions.ts';
 import { isRestartFunction } from './conditions/names.ts';
 import { isLifelong } from './loops/lifelong.ts';
 import { loopPathsOf, loopsIn } from './loops/loop.ts';
@@ -77,7 +77,7 @@ function reopensStreamForever(unit: FileUnit, fn: FunctionId, retry: RetryConstr
 /** A worker loop in `main()` begins at start-up but then serves traffic. So the only enclosing loop must be the retry, and it must end. */
 function endsBeforeServing(program: Program, unit: FileUnit, retry: RetryConstruct): boolean {
   const { offset } = retry.location.start;
-  const enclosingLoops = loopsIn(unit).filter(({ region: { span } }) => span[0] <= offset && offset < span[1]);
+  const enclosingLoops = loopsIn(unit).filter(({ region: { span } }) => containsOffset(span, offset));
   return enclosingLoops.every((loop) => {
     const isTheRetry = retry.form === 'loop' && loop.region.headSpan[0] === offset;
     return isTheRetry && (givesUp(retry) || loopPathsOf(program, loop).successPaths.length === 0);
@@ -88,7 +88,7 @@ function endsBeforeServing(program: Program, unit: FileUnit, retry: RetryConstru
 function isRescheduledFromStart(program: Program, unit: FileUnit, { form, location }: RetryConstruct): boolean {
   if (form !== 'timer') return false;
   const { offset } = location.start;
-  const containsRetry = ({ span }: { readonly span: Span }): boolean => span[0] <= offset && offset < span[1];
+  const containsRetry = ({ span }: { readonly span: Span }): boolean => containsOffset(span, offset);
   return unit.facts.functions.filter(containsRetry).some(({ id }) => {
     const timer = unit.passedTo(id)?.call;
     if (timer === undefined || !containsRetry(timer) || !isWithin({ unit, call: timer }, unit, id)) return false;

@@ -11,21 +11,21 @@ import { argumentsAt, memberPathKeys, type MemberPath } from '../statements/call
  * and so does a constant. `card:${id}:${requestId}` does not. Of a list of keys, one is enough.
  */
 export function keyCovers(program: Program, key: readonly Ref[], record: readonly Ref[]): boolean {
-  const { names, hasList } = knownInputs(program, key, false);
+  const { names, hasList } = knownInputs(program, key, { followsCallers: false });
   if (names.length === 0) return true;
   return [false, true].some((followsCallers) => {
-    const selecting = knownInputs(program, record, followsCallers).byName;
+    const selecting = knownInputs(program, record, { followsCallers }).byName;
     return hasList ? names.some((name) => selecting.has(name)) : names.every((name) => selecting.has(name));
   });
 }
 
 /** Each lock of a transaction is compared with each of its reads. */
-const knownInputs = defineQuery(inputsOf, { variant: (_program, _values, followsCallers) => followsCallers });
+const knownInputs = defineQuery(inputsOf, { variant: (_program, _values, { followsCallers }) => followsCallers });
 
 /** The parameters and call results that vary in the key and not in `others`. */
 export function uncoveredInputs(program: Program, key: readonly Ref[], others: readonly Ref[]): readonly Ref[] {
-  const covered = inputsOf(program, others, false).names;
-  return [...inputsOf(program, key, false).byName].flatMap(([name, ref]) => (covered.includes(name) ? [] : ref));
+  const covered = inputsOf(program, others, { followsCallers: false }).names;
+  return [...inputsOf(program, key, { followsCallers: false }).byName].flatMap(([name, ref]) => (covered.includes(name) ? [] : ref));
 }
 
 interface Inputs {
@@ -49,7 +49,7 @@ const FIXED_KINDS: ReadonlySet<Value['kind']> = new Set([
   'this',
 ]);
 
-function inputsOf(program: Program, values: readonly Ref[], followsCallers: boolean): Inputs {
+function inputsOf(program: Program, values: readonly Ref[], { followsCallers }: { readonly followsCallers: boolean }): Inputs {
   const byName = new Map<string, Ref>();
   const { visited } = search<MemberPath>(
     values.map((ref) => ({ ref, path: [] })),

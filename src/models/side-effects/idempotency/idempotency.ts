@@ -227,7 +227,7 @@ function queryKey(program: Program, ref: CallRef, attempt: Attempt): Key | undef
       arguments: [first],
     },
   } = ref;
-  const address = first && unit.value(first.value);
+  const address = unit.value(first?.value);
   if (address?.kind !== 'template') return undefined;
   return address.parts
     .map((part) => {

@@ -20,9 +20,8 @@ export function addressText(program: Program, ref: CallRef): string {
 /** The first argument of the request. For `new URL('/search', host)`, it is the first argument of the constructor. */
 function addressOf(program: Program, ref: CallRef): Abstract | undefined {
   const [first] = ref.call.arguments;
-  const value = first && ref.unit.value(first.value);
-  const made = value?.kind === 'result' ? ref.unit.call(value.call) : undefined;
-  const callee = made && ref.unit.callee(made);
+  const made = ref.unit.callOf(first?.value);
+  const callee = ref.unit.callee(made);
   const isAddress = made?.construct === true && callee?.kind === 'global' && callee.name === 'URL';
   return argument(program, isAddress ? { ...ref, call: made } : ref, 0);
 }

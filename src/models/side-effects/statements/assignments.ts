@@ -68,7 +68,7 @@ function isRelative(program: Program, ref: Ref, column: string): boolean {
 /** The call that gives this value. For `` fns.raw`…`.returns(type) `` it is the tagged template. */
 export function sqlFragmentCall({ unit, id }: Ref): CallEvent | undefined {
   const call = unit.callOf(id);
-  const receiver = call && unit.callName(call) === 'returns' ? unit.callOf(unit.receiverId(call)) : undefined;
+  const receiver = unit.callName(call) === 'returns' ? unit.callOf(unit.receiverId(call)) : undefined;
   return receiver?.tagged === true ? receiver : call;
 }
 

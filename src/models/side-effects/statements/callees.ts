@@ -34,7 +34,7 @@ export function operationByVerb(
   reads: readonly Access[] = [],
   { blocking = false } = {},
 ): OperationCallee | undefined {
-  if (ref.call.construct || !isUnresolvedCallee(callee) || !(blocking || isTreatedAsPromise(program, ref, false))) return undefined;
+  if (ref.call.construct || !isUnresolvedCallee(callee) || !(blocking || isTreatedAsPromise(program, ref))) return undefined;
   const name = ref.unit.callName(ref.call);
   const request = remoteByName(ref, callee);
   const isRequest = request !== undefined && request.library !== unseenStore;

@@ -12,7 +12,7 @@ export function optionText(program: Program, ref: Ref): string {
   if (value.is === 'constant') return String(value.value);
   if (value.is === 'external') return value.path.at(-1) ?? '';
   const written = [ref, ...argumentsOfProducingCall(ref)].find(({ unit, id }) => unit.value(id)?.kind === 'member');
-  return (written && written.unit.identifier(written.id)) ?? '';
+  return written?.unit.identifier(written.id) ?? '';
 }
 
 function creationsOf(client: LibraryValue | undefined): readonly CallRef[] {

@@ -128,6 +128,6 @@ export function parameterSources(ref: Ref, fn: FunctionId, index: number): reado
   const argument = frameOf(ref.frame, ref.unit, fn)?.arguments[index];
   if (argument !== undefined && !argument.spread) return [argument.ref];
   const passed = ref.unit.passedTo(fn);
-  const method = passed && ref.unit.callee(passed.call);
+  const method = ref.unit.callee(passed?.call);
   return method?.kind === 'member' ? [{ ...ref, id: method.object }] : [];
 }

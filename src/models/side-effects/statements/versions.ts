@@ -23,7 +23,7 @@ export function savesWithVersion(program: Program, save: Call): boolean {
   const isRequested = methodCalls(unit, requestedBy).some(
     (request) => request.object === unit.receiverId(call) && dominates(unit, request.call, call),
   );
-  return testsVersions(program, save, isRequested);
+  return testsVersions(program, save, { isRequested });
 }
 
 /** The same for a record that `read` has loaded, where the call that saves it may be unresolved. */
@@ -32,10 +32,10 @@ export function isVersionedEntity(
   read: Call,
   { entity, field }: { readonly entity?: Ref; readonly field?: string },
 ): boolean {
-  return entity !== undefined && testsVersions(program, read, false, field);
+  return entity !== undefined && testsVersions(program, read, { isRequested: false }, field);
 }
 
-function testsVersions(program: Program, call: Call, isRequested: boolean, field?: string): boolean {
+function testsVersions(program: Program, call: Call, { isRequested }: { readonly isRequested: boolean }, field?: string): boolean {
   const options = modelOptions(program, call);
   const settingOf = (term: 'tests-version' | 'names-version'): unknown => {
     const option = options.findLast(({ key }) => program.catalog.terms(term).has(key));

@@ -154,7 +154,7 @@ export function constantParts(program: Program, text: Ref): readonly string[] {
 function isFileBody({ unit, id }: Ref): boolean {
   const value = unit.value(id);
   if (value?.kind === 'parameter') return uploads.names.has(unit.function(value.function)?.parameters[value.index]?.type?.text ?? '');
-  const creation = value?.kind === 'result' ? unit.call(value.call) : undefined;
+  const creation = unit.callOf(id);
   return creation !== undefined && uploads.names.has(calleeText(unit, creation).split(/[ .]/).at(-1) ?? '') && !isFormOfTexts(unit, id);
 }
 

@@ -1,7 +1,7 @@
 /** Decides whether a client may be used by code that the analysis does not follow. Advice must then be safe for any use. */
 import { callersOf, unitsInScope } from '../../../link/callgraph/index.ts';
 import { forwardSlice, search } from '../../../link/dataflow/index.ts';
-import { CONTENTS, functionLiteral, operands, returnsOf, rootOf, type CallEvent, type FileUnit } from '../../../link/ir/index.ts';
+import { CONTENTS, functionLiteral, operands, returnedIds, rootOf, type CallEvent, type FileUnit } from '../../../link/ir/index.ts';
 import { defineLocalQuery, defineQuery, programOrFile } from '../../../link/query/index.ts';
 import { UNMISTAKABLE_BEGIN } from '../../../link/sql/index.ts';
 import { callees, passedValues, possibleValuesOf } from '../../../link/values/index.ts';
@@ -69,7 +69,7 @@ const clientsPassedTo = defineQuery(
 /** The members of an object or array, or the results of a function such as `createClient: () => redis`. */
 function contentsOf({ unit, id }: Ref): readonly Ref[] {
   const value = unit.value(id);
-  const returned = returnsOf(functionLiteral(unit, id)?.body ?? []).flatMap((exit) => exit.value ?? []);
+  const returned = returnedIds(functionLiteral(unit, id)?.body ?? []);
   return [...returned, ...(value === undefined ? [] : operands(unit.facts, value, CONTENTS))].map((inner) => ({ unit, id: inner }));
 }
 

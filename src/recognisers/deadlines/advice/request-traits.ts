@@ -2,7 +2,7 @@
 import { uploads, urlOptions } from '../../../catalog/index.ts';
 import { flowsFrom, forwardSlice, lastAliasOf } from '../../../link/dataflow/index.ts';
 import { BINARY_BODY, spacedWords, STREAM_READER } from '../../../link/heuristics/index.ts';
-import { ALIAS, argumentId, nearestFunctionName, OPERATOR, type FileUnit, type ValueId } from '../../../link/ir/index.ts';
+import { ALIAS, argumentId, literalMembers, nearestFunctionName, OPERATOR, type FileUnit, type ValueId } from '../../../link/ir/index.ts';
 import { limits } from '../../../link/query/index.ts';
 import { calleeText, libraryCalleeOf, namesInChain, possibleValuesOf } from '../../../link/values/index.ts';
 import type { CallRef, Program, Ref } from '../../../link/values/index.ts';
@@ -60,11 +60,10 @@ export function traitsOf(program: Program, ref: CallRef): RequestTraits {
 function flattenProperties(program: Program, ref: Ref, prefix = '', depth = 0): readonly Option[] {
   if (depth >= limits.deadlines.spreadDepth) return [];
   const call = ref.unit.callOf(ref.id);
-  const serialised = call && ref.unit.callName(call) === 'stringify' ? argumentId(call, 0) : undefined;
+  const serialised = ref.unit.callName(call) === 'stringify' ? argumentId(call, 0) : undefined;
   return possibleValuesOf(program.evaluate({ ...ref, id: serialised ?? ref.id })).flatMap((object) => {
     if (object.is !== 'object') return [];
-    const literal = object.ref.unit.value(object.ref.id);
-    return (literal?.kind === 'object' ? literal.members : []).flatMap((member): readonly Option[] => {
+    return literalMembers(object.ref.unit, object.ref.id).flatMap((member): readonly Option[] => {
       if (member.kind !== 'property' && member.kind !== 'spread') return [];
       const value = { ...object.ref, id: member.value };
       if (member.kind === 'spread') return flattenProperties(program, value, prefix, depth + 1);
@@ -93,7 +92,7 @@ function isBinary({ unit, id }: Ref): boolean {
 function nameAndTypeNames(unit: FileUnit, id: ValueId): readonly string[] {
   const value = unit.value(id);
   const types = value?.kind === 'parameter' ? unit.function(value.function)?.parameters[value.index]?.type?.text.split('|') : undefined;
-  const creation = value?.kind === 'result' ? unit.call(value.call) : undefined;
+  const creation = unit.callOf(id);
   return [...namesInChain(unit, id).slice(-1), ...(types ?? []), ...(creation ? [calleeText(unit, creation)] : [])];
 }
 

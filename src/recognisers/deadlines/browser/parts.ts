@@ -5,7 +5,7 @@
 import { webFrameworks } from '../../../catalog/index.ts';
 import { callsTo } from '../../../link/callgraph/index.ts';
 import { COMPONENT_HOOK } from '../../../link/heuristics/index.ts';
-import { contains, deadCodeSpans, enclosing, locate, rootOf } from '../../../link/ir/index.ts';
+import { contains, deadCodeSpans, enclosing, functionName, locate, rootOf } from '../../../link/ir/index.ts';
 import type { CallEvent, FileUnit, FunctionFacts, FunctionId, Span, Value, ValueId } from '../../../link/ir/index.ts';
 import type { Location } from '../../../link/program-facts.ts';
 import { callees, type CallRef, type Program } from '../../../link/values/index.ts';
@@ -53,7 +53,7 @@ function isClientComponent(unit: FileUnit, fn: FunctionFacts): boolean {
 function isHook(unit: FileUnit, id: ValueId): boolean {
   const callee = unit.value(id);
   if (callee?.kind === 'import') return COMPONENT_HOOK.test(callee.name);
-  if (callee?.kind === 'function') return COMPONENT_HOOK.test(unit.function(callee.function)?.name ?? '');
+  if (callee?.kind === 'function') return COMPONENT_HOOK.test(functionName(unit, callee.function));
   if (callee?.kind !== 'member' || !COMPONENT_HOOK.test(String(callee.property))) return false;
   const object = unit.value(callee.object);
   return object?.kind === 'import' && webFrameworks.componentLibrary.test(object.specifier);

@@ -1,7 +1,7 @@
 /** Finds the uses of each client: the requests on it, and the constructions that adopt it. */
 import type { ValueOperation } from '../../../catalog/schema.ts';
 import { callersOf, callsTo, operationsIn, unitsInScope } from '../../../link/callgraph/index.ts';
-import { append, contains, returnsOf, type CallEvent, type FileUnit, type ValueId } from '../../../link/ir/index.ts';
+import { append, contains, functionBody, returnsOf, type CallEvent, type FileUnit, type ValueId } from '../../../link/ir/index.ts';
 import { defineQuery, programOrFile } from '../../../link/query/index.ts';
 import { LISTEN_OR_UNLISTEN } from '../../../link/sql/index.ts';
 import { absent, argument, callees, creationOptions, optionAt, possibleValuesOf, sqlText } from '../../../link/values/index.ts';
@@ -239,5 +239,5 @@ function instanceKeyOf({ call, frame }: CallRef): string {
 
 /** True for `() => new Redis(url)`, and false for a factory that caches its client. */
 function returnsFreshClient({ unit, function: id }: Frame, creation: CallEvent): boolean {
-  return creation.function === id && returnsOf(unit.function(id)?.body ?? []).every(({ value }) => value === creation.result);
+  return creation.function === id && returnsOf(functionBody(unit, id)).every(({ value }) => value === creation.result);
 }

@@ -14,7 +14,7 @@ import {
 } from '../../../link/ir/index.ts';
 import type { FileUnit, FunctionFacts, Node, ValueId, WriteEvent } from '../../../link/ir/index.ts';
 import { defineQuery, getOrCreate } from '../../../link/query/index.ts';
-import { calleeText, valueName, type Program } from '../../../link/values/index.ts';
+import { calleeText, lastSegment, valueName, type Program } from '../../../link/values/index.ts';
 import { hazardAt, type Hazard } from '../model/hazard.ts';
 
 /**
@@ -104,7 +104,7 @@ function changeAt(unit: FileUnit, fn: FunctionFacts, node: Node): Change | undef
   }
   if (node.kind !== 'call') return undefined;
   const callee = calleeText(unit, node);
-  const name = callee.slice(callee.lastIndexOf('.') + 1);
+  const name = lastSegment(callee);
   const receiver = unit.receiverId(node);
   if (isReleaseName(name)) return { target: `${callee}()`, does: 'reset' };
   // `active.add(id)` and `active.delete(id)` set and reset an entry.

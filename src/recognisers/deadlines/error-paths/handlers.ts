@@ -53,10 +53,9 @@ export function stepsOfHandler(program: Program, frame: Frame, nodes: readonly N
 
 /** The promise of `new Promise((resolve, reject) => …)`, if the value is one of those two parameters. */
 export function stepsOfPromiseSettler(scope: Scope, id: ValueId): readonly Step[] | undefined {
-  const { index } = scope.unit;
   const value = scope.unit.value(id);
   if (value?.kind !== 'parameter') return undefined;
-  const host = index.passedTo.get(value.function)?.call;
+  const host = scope.unit.passedTo(value.function)?.call;
   if (host === undefined || !isPromiseClass(scope.unit.callee(host))) return undefined;
   return [{ ...scope, kind: 'promise', id: host.result, isRecovered: value.index === 0 }];
 }

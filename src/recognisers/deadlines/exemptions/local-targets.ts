@@ -26,7 +26,7 @@ export function readsBundledFile(ref: CallRef, operation: RemoteCallOperation): 
   const url = operation.url === undefined ? undefined : argumentRef(ref, operation.url);
   if (url === undefined || url === 'spread') return false;
   const creation = url.unit.callOf(url.id);
-  const callee = creation && url.unit.callee(creation);
+  const callee = url.unit.callee(creation);
   if (creation?.construct !== true || callee?.kind !== 'global' || callee.name !== 'URL') return false;
   const [path, base] = creation.arguments.map(({ value }) => url.unit.value(value));
   const isRelative = path?.kind === 'constant' && typeof path.value === 'string' && !ABSOLUTE_URL.test(path.value);

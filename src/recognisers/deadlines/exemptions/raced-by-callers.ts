@@ -72,7 +72,7 @@ function passedToNamedHelpers(program: Program, unit: FileUnit): readonly ValueI
 /** `Promise.race([fetch(url), timeoutAfter(5000)])`, `Promise.race([fetch(url), budget.expired])`. */
 function racedWithNamedTimers(program: Program, unit: FileUnit): readonly ValueId[] {
   return callsNamed(unit, ['race']).flatMap(({ arguments: [list] }) => {
-    const array = list && unit.value(list.value);
+    const array = unit.value(list?.value);
     const operands = array?.kind === 'array' ? array.elements.map(({ value }) => value) : [];
     return operands.some((operand) => isNamedLikeTimer(program, unit, operand)) ? operands : [];
   });

@@ -2,7 +2,6 @@
 import { operationsIn } from '../../../link/callgraph/index.ts';
 import { methodCalls, type FileUnit } from '../../../link/ir/index.ts';
 import { callees, creationOptions, optionAt, type CallRef, type FunctionValue, type Program } from '../../../link/values/index.ts';
-import { argumentSyntax } from '../model/syntax.ts';
 
 /** `queue.add(task)` on such a queue, or a call of a helper that adds its argument to one. */
 export function enqueuesWithTimeout(program: Program, ref: CallRef): boolean {
@@ -15,7 +14,7 @@ export function enqueuesWithTimeout(program: Program, ref: CallRef): boolean {
 /** `function schedule(task) { return queue.add(task); }` */
 function enqueuesParameter(program: Program, { unit, function: id }: FunctionValue): boolean {
   return methodCalls(unit, 'add').some(({ call }) => {
-    const task = argumentSyntax(unit, call, 0);
+    const task = unit.argument(call, 0);
     return task?.kind === 'parameter' && task.function === id && addsToTimedQueue(program, { unit, call });
   });
 }

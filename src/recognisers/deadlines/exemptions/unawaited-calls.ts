@@ -10,7 +10,7 @@ import { purposeOf } from '../../../models/side-effects/index.ts';
 import { endsInCallback } from '../../../models/summaries/index.ts';
 import { isLog } from '../../errors/index.ts';
 import type { RemoteCallee } from '../model/callees.ts';
-import { argumentSyntax, callsInCallback } from '../model/syntax.ts';
+import { callsInCallback } from '../model/syntax.ts';
 
 /** `void fetch(url)`, `send().catch(log)`. */
 export function isUnawaitedRequest(program: Program, { unit, call }: CallRef, { operation }: RemoteCallee): boolean {
@@ -68,7 +68,7 @@ function hasContinuation(program: Program, unit: FileUnit, call: CallEvent): boo
       if (method === 'catch' || method === 'finally') return false;
       // Any other method configures the request, as `.set(header, value)` does.
       if (method !== 'on') return method === 'pipe' || hasContinuation(program, unit, next);
-      const event = argumentSyntax(unit, next, 0);
+      const event = unit.argument(next, 0);
       const isErrorListener = event?.kind === 'constant' && event.value === 'error';
       return !isErrorListener || hasContinuation(program, unit, next);
     });

@@ -1,7 +1,7 @@
 /** Plans the replacement of an ineffective timeout. The duration that its author chose is kept. */
 import type { Advice, DeadlineOption, Operation } from '../../../catalog/schema.ts';
 import { contains, type Span } from '../../../link/ir/index.ts';
-import { optionAt, possibleValuesOf, type Abstract, type Program } from '../../../link/values/index.ts';
+import { lastSegment, optionAt, possibleValuesOf, type Abstract, type Program } from '../../../link/values/index.ts';
 import { changeAt, type Plan } from '../../changes/index.ts';
 import { acceptsTimeoutSignal } from '../advice/remedy.ts';
 import { SHORTEST_PLAUSIBLE_MS } from '../advice/written-duration.ts';
@@ -38,7 +38,7 @@ export function planConversion(property: IneffectiveProperty, converted: number)
   const { row, span, passed } = property;
   const value = passed.call.unit.value(valueIdOf(property));
   if (!isInline(property) || value?.kind !== 'constant' || !contains(span, value.span)) return undefined;
-  return [changeAt({ kind: 'property', span }, [{ path: keyOf(row), value: { kind: 'literal', value: converted } }])];
+  return [changeAt({ kind: 'property', span }, [{ path: lastSegment(row.path), value: { kind: 'literal', value: converted } }])];
 }
 
 /** Whether the property is written inside the call. An outside object may be shared, and a timeout signal in it would start too early. */
@@ -49,11 +49,7 @@ function isInline(property: IneffectiveProperty): boolean {
 /** The id of the option's value. Undefined when the span is that of an enclosing property. */
 function valueIdOf({ row, span, passed }: IneffectiveProperty): number | undefined {
   const member = passed.call.unit.index.objects.flatMap(({ members }) => members).find((candidate) => candidate.span[0] === span[0]);
-  return member?.kind === 'property' && member.key === keyOf(row) ? member.value : undefined;
-}
-
-function keyOf({ path }: DeadlineOption): string {
-  return path.slice(path.lastIndexOf('.') + 1);
+  return member?.kind === 'property' && member.key === lastSegment(row.path) ? member.value : undefined;
 }
 
 /** Whether the value is a plausible constant in milliseconds. An ignored option may hold zero, a string or seconds unnoticed. */

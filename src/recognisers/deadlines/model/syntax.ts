@@ -1,15 +1,9 @@
 /** Small syntactic lookups within one file that several deadline recognisers share. */
-import { callsWithin, contains } from '../../../link/ir/index.ts';
-import type { CallEvent, FileUnit, FunctionId, Span, Value, ValueId } from '../../../link/ir/index.ts';
-
-/** The expression that is passed at `index`, without evaluating it. */
-export function argumentSyntax(unit: FileUnit, call: CallEvent, index: number): Value | undefined {
-  return unit.value(call.arguments[index]?.value);
-}
+import { callsWithin, contains, type CallEvent, type FileUnit, type FunctionId, type Span, type ValueId } from '../../../link/ir/index.ts';
 
 /** The calls inside the callback of `f(() => { … })`. */
 export function callsInCallback(unit: FileUnit, call: CallEvent): readonly CallEvent[] {
-  const callback = argumentSyntax(unit, call, 0);
+  const callback = unit.argument(call, 0);
   return callback?.kind === 'function' ? callsWithin(unit, callback.function) : [];
 }
 

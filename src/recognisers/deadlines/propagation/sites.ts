@@ -90,7 +90,7 @@ function isUsedOtherwise(program: Program, unit: FileUnit, fn: FunctionFacts, re
     // `context.getRemainingTimeInMillis()` only reads the deadline.
     const isGetter = received.member !== undefined && name === received.member;
     const usesDeadline = isArgument || (isReceiver && !isGetter);
-    return usesDeadline && !INSPECTING_CALLS.has(name ?? '') && !isRequestOrSleep(program, unit, call);
+    return usesDeadline && !INSPECTING_CALLS.has(name) && !isRequestOrSleep(program, unit, call);
   });
 }
 

@@ -98,14 +98,13 @@ function isRace(unit: FileUnit, call: CallEvent, callee: Callee): boolean {
   if (callee.is === 'builtin') return callee.name === 'Promise.race';
   const value = unit.callee(call);
   if (value?.kind !== 'member' || value.property !== 'race') return false;
-  const object = unit.value(value.object);
-  return isPromiseClass(object);
+  return isPromiseClass(unit.receiver(call));
 }
 
 /** `Promise.race([fetch(url), timer])`, including operands that are added with `push`. */
 function racedOperands(program: Program, unit: FileUnit, call: CallEvent): readonly BoundOperand[] {
   const [list] = call.arguments;
-  const array = list && unit.value(list.value);
+  const array = unit.value(list?.value);
   if (list === undefined || array?.kind !== 'array') return [];
   const pushed = methodCalls(unit, 'push')
     .filter(({ object }) => object === list.value)
@@ -190,7 +189,7 @@ function parametersAwaitedBy(unit: FileUnit, fn: FunctionId, promise: ValueId): 
       const callee = unit.callee(call);
       const isPromiseResolve = callee?.kind === 'member' && callee.property === 'resolve' && isPromiseClass(unit.value(callee.object));
       if (isPromiseResolve) return call.arguments.slice(0, 1).map(({ value }) => value);
-      return [callee?.kind === 'member' ? callee.object : call.callee];
+      return [unit.receiverId(call) ?? call.callee];
     },
   });
   return values.flatMap((value) => (value.kind === 'parameter' && value.function === fn ? [value.index] : []));

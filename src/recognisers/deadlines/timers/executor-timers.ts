@@ -6,7 +6,6 @@ import { argumentId, callsWithin, contains, isAmong, locate } from '../../../lin
 import type { CallEvent, CallId, FileUnit, FunctionId } from '../../../link/ir/index.ts';
 import type { Program } from '../../../link/values/index.ts';
 import type { Outcome } from '../model/outcome.ts';
-import { argumentSyntax } from '../model/syntax.ts';
 import { constantDelay, executorOf, timerCalls } from './timer-promises.ts';
 
 /** If `call` is such a `new Promise(…)`, pairs each call in its executor with the timeout. */
@@ -33,7 +32,7 @@ export function boundByExecutorTimer(program: Program, unit: FileUnit, call: Cal
 function timerEndsWait(unit: FileUnit, executor: FunctionId, timer: CallEvent): boolean {
   const resolveAndReject = new Set(unit.function(executor)?.parameters.map(({ value }) => value));
   if (isAmong(argumentId(timer, 0), resolveAndReject)) return true;
-  const callback = argumentSyntax(unit, timer, 0);
+  const callback = unit.argument(timer, 0);
   const directCalls = callback?.kind === 'function' ? unit.callsIn(callback.function) : [];
   const calls = [...directCalls, ...directCalls.flatMap((call) => rejectionsInHelper(unit, executor, call))];
   if (calls.some((call) => destroysRequest(unit, executor, call))) return true;
@@ -54,6 +53,5 @@ function rejectionsInHelper(unit: FileUnit, executor: FunctionId, { callee: id }
 /** `const request = https.get(url, done); setTimeout(() => request.destroy(late), ms)`. */
 function destroysRequest(unit: FileUnit, executor: FunctionId, { callee: id }: CallEvent): boolean {
   const callee = unit.value(id);
-  const object = callee?.kind === 'member' && callee.property === 'destroy' ? unit.value(callee.object) : undefined;
-  return object?.kind === 'result' && unit.call(object.call)?.function === executor;
+  return callee?.kind === 'member' && callee.property === 'destroy' && unit.callOf(callee.object)?.function === executor;
 }

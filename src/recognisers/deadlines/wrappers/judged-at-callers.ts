@@ -2,7 +2,7 @@
 import { callersOf, functionOf } from '../../../link/callgraph/index.ts';
 import { functionAndParents, usesOfValue, type FileUnit, type FunctionFacts } from '../../../link/ir/index.ts';
 import type { DeadlineSite } from '../../../link/program-facts.ts';
-import { callees, type CallRef, type FunctionValue, type Program } from '../../../link/values/index.ts';
+import { projectCallees, type CallRef, type Program } from '../../../link/values/index.ts';
 import type { PerCallTimeout } from '../clients/per-call-timeouts.ts';
 import { isTimeoutChosenByCaller } from '../model/deadline.ts';
 import { forwardedCalls, innermostCall, resolveForCaller, type Forwarded } from './forwarding.ts';
@@ -32,9 +32,7 @@ export function isPassedAsArgument(unit: FileUnit, { value }: FunctionFacts): bo
 
 /** A caller is a site only if it resolves to one function, and only for the first request that this function wraps. */
 function isSiteFor(program: Program, caller: CallRef, forwarded: Forwarded): boolean {
-  const [wrapper, ...others] = callees(program, caller).flatMap((callee): readonly FunctionValue[] =>
-    callee.is === 'function' ? [callee.fn] : [],
-  );
+  const [wrapper, ...others] = projectCallees(program, caller);
   return wrapper !== undefined && others.length === 0 && wrappedCallsAt(program, caller, wrapper)[0]?.ref.call === innermostCall(forwarded);
 }
 

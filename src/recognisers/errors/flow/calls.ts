@@ -67,7 +67,7 @@ function visitCall(visit: Visit): Exits {
 function runCapturingCallbacks(visit: Visit): void {
   const { walker, call } = visit;
   const before = walker.steps.length;
-  for (const callback of inlineCallbacks(visit)) walker.enter(callback, [], false);
+  for (const callback of inlineCallbacks(visit)) walker.enter(callback, [], { isReaction: false });
   const readsFailure = walker.steps
     .slice(before)
     .some(({ node, isReaction }) => isReaction || (node.kind === 'return' && walker.state.dependsOnFailure(node.value)));
@@ -78,7 +78,7 @@ function runCapturingCallbacks(visit: Visit): void {
 function chained(visit: Visit, promise: Completion): Known {
   const { walker, unit, call } = visit;
   const method = unit.methodName(call);
-  if (method === 'finally') for (const callback of inlineCallbacks(visit)) walker.enter(callback, [], false);
+  if (method === 'finally') for (const callback of inlineCallbacks(visit)) walker.enter(callback, [], { isReaction: false });
   if (method !== 'then' && method !== 'catch') return promiseOf(promise);
 
   const ends: Completion[] = [];
@@ -103,7 +103,7 @@ function runCallback(visit: Visit, position: number, value: Known): Completion {
   const { program, walker, unit, call } = visit;
   const id = call.arguments[position]?.value;
   const inline = inlineCallbacks(visit).find((callback) => callback.value === id);
-  if (inline !== undefined) return walker.enter(inline, [value], value === walker.error || walker.mode.isReaction);
+  if (inline !== undefined) return walker.enter(inline, [value], { isReaction: value === walker.error || walker.mode.isReaction });
   const named = argument(program, { ...walker.scope, call }, position);
   const flow = named?.is === 'function' ? enterHelper(visit, named, [value]) : undefined;
   if (flow !== undefined) return flow;
@@ -160,7 +160,7 @@ function selected(visit: Visit, list: Known | undefined): Known | undefined {
   if (list?.is === 'empty-list') return ['map', 'flatMap', 'filter', 'forEach'].includes(method) ? list : undefined;
   const [predicate] = inlineCallbacks(visit);
   if (list?.is !== 'list' || predicate === undefined || !['filter', 'find', 'some', 'every'].includes(method)) return undefined;
-  const matches = truthOf(visit.walker.enter(predicate, [list.element], true).result ?? UNKNOWN);
+  const matches = truthOf(visit.walker.enter(predicate, [list.element], { isReaction: true }).result ?? UNKNOWN);
   if (matches === undefined) return UNKNOWN;
   if (method === 'filter') return matches ? list : EMPTY_LIST;
   if (method === 'find') return matches ? list.element : UNDEFINED;
@@ -184,7 +184,7 @@ function react(visit: Visit, receiver: Known | undefined, given: Arguments): Exi
   walker.record(call, { isReaction: true, isFollowed: flow !== undefined || (readsList && !hasNamedCallback) });
 
   const throwing = inlineCallbacks(visit).filter(
-    (callback) => walker.enter(callback, [receiver && elementOf(receiver)], true).rejects && !callback.async,
+    (callback) => walker.enter(callback, [receiver && elementOf(receiver)], { isReaction: true }).rejects && !callback.async,
   );
   if (throwing.length > 0 && !registersCallback(unit, call)) return walker.exitsFor({ rejects: true, result: UNKNOWN });
   if (helper === undefined || flow === undefined) {
@@ -228,7 +228,7 @@ const flowOfHelper = defineFunctionQuery(
     // An empty method is abstract, or a hook for subclasses.
     if (facts === undefined || (facts.body.length === 0 && facts.kind === 'method')) return undefined;
     const walker = createWalker(program, helper, depth);
-    const flow = walker.flow(walker.enter(facts, given, true));
+    const flow = walker.flow(walker.enter(facts, given, { isReaction: true }));
     return { ...flow, steps: [...new Map(flow.steps.map((step) => [step.node, step])).values()] };
   },
   { initial: undefined, variant: (_program, _helper, given, depth) => JSON.stringify([given, depth]) },

@@ -51,7 +51,7 @@ export const handlerRethrows = defineQuery((program: Program, body: Block, unit:
   const walker = createWalker(program, { unit }, 0);
   walker.error = ANY_ERROR;
   walker.state.set(parameter, ANY_ERROR);
-  return walker.enter({ parameters: [], body }, [], true).rejects;
+  return walker.enter({ parameters: [], body }, [], { isReaction: true }).rejects;
 });
 
 /** Matches `attempt` of `attempt(db.query(text))`, if it catches every rejection of the promise at that position. */
@@ -60,7 +60,7 @@ export function catchesPromise(program: Program, wrapper: FunctionValue, positio
   const walker = createWalker(program, { unit: wrapper.unit }, 0);
   walker.error = ANY_ERROR;
   walker.state.set(parameters[position]?.value, REJECTED);
-  return !walker.enter({ parameters, body }, [], false).rejects && walker.handlers.length > 0;
+  return !walker.enter({ parameters, body }, [], { isReaction: false }).rejects && walker.handlers.length > 0;
 }
 
 function isSynchronous(program: Program, ref: CallRef): boolean {

@@ -121,7 +121,7 @@ export class FailureState {
 
   #object(id: ValueId, evaluate: Evaluate): Known {
     const unit = this.#unit;
-    const reassigned = new Set(unit.index.memberWrites.get(id)?.map(({ property }) => property));
+    const reassigned = new Set(unit.writesTo(id).map(({ property }) => property));
     const isRelevant = (value: ValueId): boolean =>
       this.dependsOnFailure(value) || unit.value(value)?.kind === 'constant' || (arrayElements(unit, value)?.length ?? 0) > 0;
     const properties = literalProperties(unit, id).filter(({ value }) => isRelevant(value));

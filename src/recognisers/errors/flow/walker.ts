@@ -62,7 +62,7 @@ export class FailureWalker {
   enter(
     { parameters, body }: Pick<FunctionFacts, 'parameters' | 'body'>,
     given: readonly (Known | undefined)[],
-    isReaction: boolean,
+    { isReaction }: { readonly isReaction: boolean },
   ): Completion {
     for (const [index, value] of given.entries()) if (value !== undefined) this.state.set(parameters[index]?.value, value);
     return this.#run(body, { isReaction, handlerBody: isReaction ? body : undefined });

@@ -4,7 +4,8 @@
  */
 import { factsOf } from '../../../link/callgraph/index.ts';
 import { FAILURE_LIST, SIGNALS_FAILURE } from '../../../link/heuristics/index.ts';
-import { callsInBlock, containsThrow, nodesIn, returnsOf, type CallEvent, type FileUnit, type ValueId } from '../../../link/ir/index.ts';
+import { callsInBlock, containsThrow, nodesIn, returnedIds, returnsOf } from '../../../link/ir/index.ts';
+import type { CallEvent, FileUnit, ValueId } from '../../../link/ir/index.ts';
 import { argument, calleeOf, effectOf, namesInChain, type CallRef, type Program } from '../../../link/values/index.ts';
 import type { Handler, Outcome } from '../handler.ts';
 import { isFollowedByThrow } from '../propagation/escaping.ts';
@@ -36,7 +37,7 @@ export function classifyHandler(program: Program, handler: Handler): Outcome {
   if (calls.every(isSilent)) return outcomeOfReturns(program, handler);
 
   // The handler calls something else, which may or may not signal the failure.
-  const returned = returnsOf(block).flatMap(({ value }) => value ?? []);
+  const returned = returnedIds(block);
   const isSignalled = status !== undefined || calls.some((call) => signalsFailure(program, unit, call));
   if (isSignalled || returned.some((id) => hasFailedState(unit, id))) return { outcome: 'passed-on' };
   const returnsObject = returned.some((id) => unit.value(id)?.kind === 'object');

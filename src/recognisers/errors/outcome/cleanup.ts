@@ -13,7 +13,7 @@ import {
   TRACKING_FUNCTION,
   TRY_PREFIX,
 } from '../../../link/heuristics/index.ts';
-import { returnsOf, type CallEvent, type FileUnit, type FunctionFacts } from '../../../link/ir/index.ts';
+import { returnedIds, returnsOf, type CallEvent, type FileUnit, type FunctionFacts } from '../../../link/ir/index.ts';
 import { CLEANUP_STATEMENT, SCHEMA_STATEMENT } from '../../../link/sql/index.ts';
 import { argument, callees, commandClass, sqlText, type CallRef, type Program } from '../../../link/values/index.ts';
 import { reachOfCall, reachOfFunction, type ReachedCall } from '../../../models/calls/index.ts';
@@ -78,18 +78,18 @@ function hasBestEffortName(program: Program, handler: Handler): boolean {
   const action = fullName.replace(TRY_PREFIX, (_, initial: string) => initial.toLowerCase());
   const name = action !== fullName && returnsUnreadFailure(program, handler) ? action : fullName;
   if ([BEST_EFFORT_FUNCTION, STOP_OR_PROBE_FUNCTION, CLOSE_HANDLER].some((pattern) => pattern.test(name))) return true;
-  return TRACKING_FUNCTION.test(name) && returnsOf(success).length === 0 && returnsOf(fn.body).every(({ value }) => value === undefined);
+  return TRACKING_FUNCTION.test(name) && returnsOf(success).length === 0 && returnedIds(fn.body).length === 0;
 }
 
 /** `await trySave(row);`, where `try` means that the result reports the failure, and not that the work is optional. */
 function returnsUnreadFailure(program: Program, handler: Handler): boolean {
-  return returnsOf(handler.block).some(({ value }) => value !== undefined) && isIgnoredByAllCallers(program, handler);
+  return returnedIds(handler.block).length > 0 && isIgnoredByAllCallers(program, handler);
 }
 
 /** An anonymous `.then` callback takes the name of the function around it. */
 function nameThroughThen(unit: FileUnit, { id, name, parent }: FunctionFacts): string {
   const receiver = unit.passedTo(id)?.call;
-  const outer = receiver && unit.callName(receiver) === 'then' ? unit.function(parent) : undefined;
+  const outer = unit.callName(receiver) === 'then' ? unit.function(parent) : undefined;
   return name ?? (outer ? nameThroughThen(unit, outer) : '');
 }
 

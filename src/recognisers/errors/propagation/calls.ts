@@ -12,7 +12,7 @@ export function shortCalleeName(unit: FileUnit, call: CallEvent): string {
 
 /** The call of the same function that takes this call's result: `outer` of `outer(inner())`. */
 export function callReceiving(unit: FileUnit, inner: CallEvent): CallEvent | undefined {
-  return unit.index.callsOf.get(inner.function)?.find((call) => call.arguments.some(({ value }) => value === inner.result));
+  return unit.callsIn(inner.function).find((call) => call.arguments.some(({ value }) => value === inner.result));
 }
 
 /** The project function that an argument resolves to. */

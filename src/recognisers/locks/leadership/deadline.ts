@@ -76,7 +76,7 @@ function deadlineTestedBy(timing: LeaseTiming, unit: FileUnit, { operator, left,
 
 function isPartOfUpkeep({ program, isUpkeep }: LeaseTiming, at: Statement): boolean {
   const receiving = at.unit.passedTo(at.function)?.call;
-  const block = receiving === undefined ? [] : [receiving, ...[previousCallInChain(at.unit, receiving) ?? []].flat()];
+  const block = receiving === undefined ? [] : [receiving, previousCallInChain(at.unit, receiving)].filter((call) => call !== undefined);
   return callsAmong(reachableNodes(program, [codeOf(at), { unit: at.unit, block }])).some(isUpkeep);
 }
 

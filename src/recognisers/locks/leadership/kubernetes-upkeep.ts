@@ -4,17 +4,17 @@ import { LEADER_FLAG, STEP_DOWN_CALL } from '../../../link/heuristics/index.ts';
 import {
   callsNamed,
   contains,
-  enclosing,
   enclosingTries,
   functionBody,
   isInFinally,
   isLiteral,
   nodesIn,
-  returnsOf,
+  returnedIds,
 } from '../../../link/ir/index.ts';
 import type { FileUnit, Node, Span, TryRegion, WriteEvent } from '../../../link/ir/index.ts';
 import type { LeaderLease } from '../../../link/program-facts.ts';
 import type { CallRef, Program } from '../../../link/values/index.ts';
+import { isInLoop } from '../model/position.ts';
 import { isSlowerThanTtl } from '../model/timers.ts';
 import { leaseWritesIn, type LeaseWrite } from '../stores/kubernetes-writes.ts';
 import { assignedName, callbacksOf, withoutLogs } from './leader-code.ts';
@@ -70,10 +70,6 @@ function coversOneTask({ unit }: CallRef): boolean {
   return unit.facts.calls.some((call) => isInFinally(unit, call) && STEP_DOWN_CALL.test(unit.callName(call)));
 }
 
-function isInLoop({ unit, call }: CallRef): boolean {
-  return enclosing(unit, call).some(({ region }) => region.kind === 'loop');
-}
-
 function repeats(program: Program, ref: CallRef): boolean {
   return (
     isInLoop(ref) ||
@@ -115,7 +111,7 @@ function staysLeaderAfterFailure(program: Program, { unit, call }: LeaseWrite): 
   if (attempt?.catch === undefined || callsNamed(unit, ['setTimeout', 'refresh']).length > 0) return false;
   const after = nodesIn(functionBody(unit, call.function)).filter(({ span }) => span[0] >= (attempt.catch?.span[0] ?? 0));
   const reacts = withoutLogs(program, { unit, block: after }).some(({ node }) => node.kind !== 'compare' && node.kind !== 'branch');
-  const reportsSuccess = returnsOf(attempt.block).some(({ value }) => value !== undefined);
+  const reportsSuccess = returnedIds(attempt.block).length > 0;
   if (reacts || reportsSuccess) return false;
   const releasers = leaseWritesIn(program, unit).flatMap((write) => (write.holder === 'cleared' ? [write.call.function] : []));
   const isFlagWrite = (node: Node): node is WriteEvent => node.kind === 'write' && LEADER_FLAG.test(assignedName(unit, node));

@@ -19,11 +19,11 @@ import {
 import type { CallEvent, FileUnit, FunctionFacts, ValueId } from '../../../link/ir/index.ts';
 import type { LeaderLease } from '../../../link/program-facts.ts';
 import { fieldsOf, type CallRef, type Program } from '../../../link/values/index.ts';
-import { keyText, type KeyText } from '../../../models/side-effects/index.ts';
+import { argumentsAt, keyText, type KeyText } from '../../../models/side-effects/index.ts';
 import { hasLiteralText } from '../model/keys.ts';
 import { hasLeaseMode } from '../model/lease-modes.ts';
 import { describeCall } from '../model/site-fields.ts';
-import { argumentRefs, enclosingFunctionName } from '../model/syntax.ts';
+import { enclosingFunctionName } from '../model/syntax.ts';
 import { deadlineOf } from './deadline.ts';
 import { setsLeaderFlag } from './election.ts';
 import { assignedName, callsAmong, reachableNodes } from './leader-code.ts';
@@ -106,7 +106,7 @@ function isLockAroundWork(program: Program, { ref, facts }: ServiceLease, librar
 function locksLeaderKey(program: Program, { ref, facts }: ServiceLease): boolean {
   const lock = facts.kind === 'lock' ? leaseOperation(program, ref, facts)?.on?.creation : undefined;
   if (lock === undefined) return false;
-  const keys = chainOf(program, lock.unit, lock.call).flatMap((call) => argumentRefs({ ...lock, call }));
+  const keys = chainOf(program, lock.unit, lock.call).flatMap((call) => argumentsAt({ ...lock, call }));
   return keys.some((key) => mentionsLeader(keyText(program, key).words));
 }
 
@@ -136,7 +136,7 @@ function isElectedInHelper(program: Program, { ref, facts }: ServiceLease, libra
 /** The key in `put(key)`, `kv.set({ key })` or `session.create({ name })`. */
 function keysWritten(program: Program, ref: CallRef, facts: LeaseFacts): readonly KeyText[] {
   const operation = leaseOperation(program, ref, facts)?.operation;
-  const [first] = argumentRefs(ref);
+  const [first] = argumentsAt(ref);
   if (first === undefined || operation?.is === 'value' || (operation?.is === 'remote-call' && operation.effect === 'read')) return [];
   const fields = fieldsOf(program, first);
   const keys = fields.length === 0 ? [first] : fields.filter(({ key }) => key === 'key' || key === 'name').map((field) => field.ref);

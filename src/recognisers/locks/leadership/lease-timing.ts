@@ -2,8 +2,8 @@
 import { flowsFromRef } from '../../../link/dataflow/index.ts';
 import { ALIAS, chainOf } from '../../../link/ir/index.ts';
 import { fieldsOf, parseDuration, type CallRef, type Program, type Ref } from '../../../link/values/index.ts';
+import { argumentsAt } from '../../../models/side-effects/index.ts';
 import { valuesWrittenTo } from '../../clocks/index.ts';
-import { argumentRefs } from '../model/syntax.ts';
 import type { LeaseTiming } from './deadline.ts';
 import { leaseOperation, targetsEmitter, type ServiceLease } from './service-lease.ts';
 import { ONE, scale, sumOf, term, type Sum } from './time-sums.ts';
@@ -42,7 +42,7 @@ function isRenewal(program: Program, lease: ServiceLease, ref: CallRef): boolean
   // One client renews many sessions, which it tells apart by their ids.
   const takesId = facts.renewal !== undefined && facts.emitter === 'receiver';
   if (!takesId) return targetsEmitter(program, lease, ref) === 'yes';
-  const [id] = argumentRefs(ref);
+  const [id] = argumentsAt(ref);
   return id !== undefined && comesFromReply(id, ({ call }) => call === lease.ref.call);
 }
 
@@ -72,7 +72,7 @@ function comesFromReply(start: Ref, matches: (request: CallRef) => boolean): boo
 }
 
 function requestedTtlOf(program: Program, { ref, facts }: ServiceLease): Sum | undefined {
-  const [first] = argumentRefs(ref);
+  const [first] = argumentsAt(ref);
   const form = facts.ttl?.requested;
   if (first === undefined || form === undefined) return undefined;
   const fromSeconds = (seconds: Ref): Sum => scale(sumOf({ program, grantedUnit: () => undefined }, seconds), 1000);

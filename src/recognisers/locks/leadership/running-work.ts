@@ -9,8 +9,8 @@ import { LEADER_FLAG, mentionsLeader, START_WORK_METHOD, STOP_WORK_CALL } from '
 import { enclosuresOf, functionBody, functionsWithin, guardsOf, isLiteral, nodesIn, startsBefore } from '../../../link/ir/index.ts';
 import type { FileUnit } from '../../../link/ir/index.ts';
 import { callees, calleeText, fieldsOf, libraryCallees, projectCallees, type CallRef, type Program } from '../../../link/values/index.ts';
+import { argumentsAt } from '../../../models/side-effects/index.ts';
 import { isUnresolvedCallee } from '../../../models/summaries/index.ts';
-import { argumentRefs } from '../model/syntax.ts';
 import { assignedName, callbacksOf, callsAmong, codeOf, LISTENER_METHODS, namesTested, reachableNodes } from './leader-code.ts';
 import type { Code, NodeRef } from './leader-code.ts';
 import { leaseOperation, listenersOf, type ServiceLease } from './service-lease.ts';
@@ -135,7 +135,7 @@ function mayNoticeChange(program: Program, start: CallRef, changed: readonly str
 
 /** `consumer.run({ eachMessage })`. */
 function handlersInOptions(program: Program, ref: CallRef): readonly FunctionRef[] {
-  return argumentRefs(ref)
+  return argumentsAt(ref)
     .flatMap((options) => fieldsOf(program, options))
     .map((field) => program.evaluate(field.ref))
     .filter((value) => value.is === 'function');

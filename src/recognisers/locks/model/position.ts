@@ -1,5 +1,13 @@
 /** Where is a call, relative to other calls and to the functions and blocks around it? */
-import { callsInPlace, callsWithin, enclosing, enclosingCallbackCalls, endsInReturnOrThrow, isBefore } from '../../../link/ir/index.ts';
+import {
+  callsInPlace,
+  callsWithin,
+  enclosing,
+  enclosingCallbackCalls,
+  endsInReturnOrThrow,
+  functionAndParents,
+  isBefore,
+} from '../../../link/ir/index.ts';
 import type { Block, CallEvent, FileUnit, FunctionId } from '../../../link/ir/index.ts';
 import type { CallRef, Ref } from '../../../link/values/index.ts';
 import { resumeOffset } from '../../../models/summaries/index.ts';
@@ -33,16 +41,9 @@ export function leavesOrContinues(block: Block): boolean {
   return endsInReturnOrThrow(block) || block.at(-1)?.kind === 'continue';
 }
 
-/** The function and all functions around it, innermost first. */
-export function functionChain(unit: FileUnit, id: FunctionId): readonly FunctionId[] {
-  const chain: FunctionId[] = [];
-  for (let next: FunctionId | undefined = id; next !== undefined; next = unit.function(next)?.parent) chain.push(next);
-  return chain;
-}
-
 /** The outermost function around this one, not counting the module body, which is the last of the chain. */
 export function topLevelFunction(unit: FileUnit, id: FunctionId): FunctionId {
-  return functionChain(unit, id).at(-2) ?? id;
+  return functionAndParents(unit, id).at(-2)?.id ?? id;
 }
 
 export function shareTopLevelFunction(unit: FileUnit, a: CallEvent, b: CallEvent): boolean {
@@ -64,4 +65,8 @@ export function awaitingFunction(unit: FileUnit, id: FunctionId): FunctionId {
 export function decoratedMethod({ unit, call }: CallRef): Ref | undefined {
   const method = unit.facts.functions.find((fn) => fn.decorators.includes(call.result));
   return method && { unit, id: method.value };
+}
+
+export function isInLoop({ unit, call }: CallRef): boolean {
+  return enclosing(unit, call).some(({ region }) => region.kind === 'loop');
 }

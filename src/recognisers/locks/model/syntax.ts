@@ -1,7 +1,7 @@
 /** Shorthands for reading calls, names and literals. A missing name is the empty string, so patterns can be tested on it. */
-import { isSameSyntax, literalProperties, nearestFunctionName } from '../../../link/ir/index.ts';
+import { arrayElements, isSameSyntax, literalProperties, nearestFunctionName } from '../../../link/ir/index.ts';
 import type { CallEvent, FileUnit, ValueId } from '../../../link/ir/index.ts';
-import { textOf, variableNamesOf, type CallRef, type Ref } from '../../../link/values/index.ts';
+import { textOf, variableNamesOf, type CallRef } from '../../../link/values/index.ts';
 
 /** The name of the nearest named function around a call. */
 export function enclosingFunctionName({ unit, call }: CallRef): string {
@@ -20,17 +20,12 @@ export function valueWords(unit: FileUnit, id: ValueId): readonly string[] {
 
 /** The elements of an array literal, or else the value itself. */
 export function elementsOrSelf(unit: FileUnit, id: ValueId): readonly ValueId[] {
-  const value = unit.value(id);
-  return value?.kind === 'array' ? value.elements.map((element) => element.value) : [id];
+  return arrayElements(unit, id) ?? [id];
 }
 
 /** The text of the first argument, if that is a string or a template. */
 export function firstArgumentText(unit: FileUnit, call: CallEvent): string {
   return textOf(unit.argument(call, 0)) ?? '';
-}
-
-export function argumentRefs({ unit, call, frame }: CallRef): readonly Ref[] {
-  return call.arguments.map(({ value: id }) => ({ unit, id, frame }));
 }
 
 /** `this.lock.acquire()` and `this.lock.release()`. */

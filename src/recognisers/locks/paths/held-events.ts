@@ -50,11 +50,11 @@ function findHeldEvents(acquire: CallRef, releases: readonly CallEvent[]): reado
     call: { function: id },
   } = acquire;
   const pass: Pass = { acquire, releases: new Set(releases.map((call) => outerCallIn(unit, call, id))), heldEvents: [] };
-  heldAfterBlock(pass, functionBody(unit, id), false);
+  heldAfterBlock(pass, functionBody(unit, id));
   return pass.heldEvents;
 }
 
-function heldAfterBlock(pass: Pass, block: Block, heldBefore: boolean): boolean {
+function heldAfterBlock(pass: Pass, block: Block, heldBefore = false): boolean {
   return block.reduce((held, node) => (isRegion(node) ? heldAfterRegion(pass, node, held) : heldAfterEvent(pass, node, held)), heldBefore);
 }
 

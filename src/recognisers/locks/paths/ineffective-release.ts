@@ -35,7 +35,7 @@ function faultOfRelease(program: Program, { acquire, primitive, via }: HeldLock,
   if (unlocksOtherKey(program, release, primitive) || deletesOtherKey(program, release, primitive)) {
     return { kind: 'unknown', reason: 'the release names another key than the acquisition' };
   }
-  if (needsSuccessFlag(acquire, call, true))
+  if (needsSuccessFlag(acquire, call, { isSet: true }))
     return { kind: 'unknown', reason: 'the release depends on a flag that is set only after the work' };
   if (passesOtherToken(program, release, primitive)) return OTHER_TOKEN;
   return followsFallibleCleanup(program, release)
@@ -74,7 +74,7 @@ function deletesOtherKey(program: Program, release: CallRef, primitive: Primitiv
 }
 
 /** `try { await work(); done = true; } finally { if (done) await release(); }`, or `if (!done)` where `isSet` is false. */
-export function needsSuccessFlag({ unit, call: acquire }: CallRef, release: CallEvent, isSet: boolean): boolean {
+export function needsSuccessFlag({ unit, call: acquire }: CallRef, release: CallEvent, { isSet }: { readonly isSet: boolean }): boolean {
   const region = enclosing(unit, release).findLast(isFinallyBlock)?.region;
   if (region?.kind !== 'try') return false;
   const work = region.block.find((node) => node.kind === 'call' && node.used === 'awaited' && isBefore(acquire, node));

@@ -42,11 +42,11 @@ export function runsOnlyOnFailure(acquire: CallRef, release: CallEvent): boolean
   const { unit, call } = acquire;
   if (release.function !== call.function) {
     const runner = unit.passedTo(release.function)?.call;
-    if (runner !== undefined && unit.callName(runner) === 'catch') return true;
+    if (unit.callName(runner) === 'catch') return true;
   }
   // A `try` around the claim also catches the errors of a run that lost it.
   const isInLaterCatch = enclosing(unit, release).some(
     ({ region, block }) => region.kind === 'try' && block === region.catch?.body && !contains(region.span, call.span),
   );
-  return isInLaterCatch || isUndoByWinner(acquire, release) || needsSuccessFlag(acquire, release, false);
+  return isInLaterCatch || isUndoByWinner(acquire, release) || needsSuccessFlag(acquire, release, { isSet: false });
 }

@@ -12,13 +12,12 @@ import {
 import { argumentId, isLiteral } from '../../../link/ir/index.ts';
 import { callees, libraryCallees, namesInChain, projectCallees, type CallRef, type Program } from '../../../link/values/index.ts';
 import { reachOfCall } from '../../../models/calls/index.ts';
-import { keyText } from '../../../models/side-effects/index.ts';
+import { argumentsAt, keyText } from '../../../models/side-effects/index.ts';
 import { comparisonsIn } from '../../clocks/index.ts';
 import { isOpaque, type isOpaqueCall } from '../model/callees.ts';
 import { hasLiteralText, isLockKey } from '../model/keys.ts';
 import { resultValues, usesOutcome } from '../model/results.ts';
 import { UNRESOLVED_TTL, type Ttl } from '../model/site-fields.ts';
-import { argumentRefs } from '../model/syntax.ts';
 import { hasNxOption, ttlFromSetOptions } from '../stores/set-options.ts';
 
 /**
@@ -56,7 +55,7 @@ export function callsProjectCache(program: Program, ref: CallRef): boolean {
  * These commands have many other uses, so the key must mention a lock.
  */
 export function isCounterLock(program: Program, ref: CallRef): boolean {
-  const [keyArgument] = argumentRefs(ref);
+  const [keyArgument] = argumentsAt(ref);
   if (keyArgument === undefined || !testsWhetherFirst(program, ref)) return false;
   const key = keyText(program, keyArgument);
   const words = hasLiteralText(key) ? key.pattern : key.words;

@@ -5,14 +5,14 @@ import { chainOf } from '../../../link/ir/index.ts';
 import { DELETE_STATEMENT, FOR_UPDATE, SELECT_STATEMENT, SESSION_CONTROL, SET_OR_INTO_KEYWORD, sqlLocks } from '../../../link/sql/index.ts';
 import { argument, argumentRef, libraryCallees, mayRunInFrame, sqlOf } from '../../../link/values/index.ts';
 import type { CallRef, LibraryValue, OperationCallee, Program, Ref } from '../../../link/values/index.ts';
-import { calleesOrQuery } from '../../../models/side-effects/index.ts';
+import { argumentsAt, calleesOrQuery } from '../../../models/side-effects/index.ts';
 import { isCustomCommand, lockFacts, lockScript } from '../../../models/summaries/index.ts';
 import type { Primitive } from '../model/acquisition.ts';
 import { isOpaqueCall } from '../model/callees.ts';
 import { isMarkerKey } from '../model/keys.ts';
 import { decoratedMethod } from '../model/position.ts';
 import { usesOutcome } from '../model/results.ts';
-import { argumentRefs, firstArgumentText } from '../model/syntax.ts';
+import { firstArgumentText } from '../model/syntax.ts';
 import { leaseAcquiredBy, ROW_LEASE_FACTS } from '../rows/leases.ts';
 import { rowStatementAt } from '../rows/statements.ts';
 import { isOnPool, pooledQueriesBehind, usesAnyConnection } from '../stores/pools.ts';
@@ -155,7 +155,7 @@ function fromNameAndArguments(program: Program, ref: CallRef): Primitive | undef
 function passesDuration(program: Program, ref: CallRef): boolean {
   const third = argument(program, ref, 2);
   if (third?.is === 'constant' && third.value === 1) return true;
-  return ttlFromArgument(program, findTtlArgument(program, argumentRefs(ref).slice(1))).kind === 'finite';
+  return ttlFromArgument(program, findTtlArgument(program, argumentsAt(ref).slice(1))).kind === 'finite';
 }
 
 /** `cache.set(key, owner, { nx: true })`, where the project's cache builds the command dynamically: `if (nx) args.push('NX')`. */

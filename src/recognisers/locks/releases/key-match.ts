@@ -19,6 +19,7 @@ import {
   argumentId,
   classAround,
   enclosingClassName,
+  functionAndParents,
   functionName,
   isSameSyntax,
   literalProperties,
@@ -31,7 +32,7 @@ import { textOf, variableNamesOf, type CallRef, type Program } from '../../../li
 import { keyText } from '../../../models/side-effects/index.ts';
 import type { Primitive } from '../model/acquisition.ts';
 import { isUnconditionalRelease } from '../model/keys.ts';
-import { functionChain, shareTopLevelFunction, topLevelFunction } from '../model/position.ts';
+import { shareTopLevelFunction, topLevelFunction } from '../model/position.ts';
 import { returnsOutcome } from '../model/results.ts';
 import { elementsOrSelf } from '../model/syntax.ts';
 import { isGenericDeleteName, keyArguments } from '../stores/deletions.ts';
@@ -130,5 +131,5 @@ function isNamedForOtherData(name: string, acquire: CallRef): boolean {
 
 /** The names of all functions around a call, innermost first. */
 export function allEnclosingFunctionNames({ unit, call }: CallRef): readonly string[] {
-  return functionChain(unit, call.function).map((id) => functionName(unit, id));
+  return functionAndParents(unit, call.function).map(({ name }) => name ?? '');
 }

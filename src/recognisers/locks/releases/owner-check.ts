@@ -23,7 +23,7 @@ import {
 } from '../../../link/ir/index.ts';
 import type { CallEvent, FileUnit } from '../../../link/ir/index.ts';
 import { argument, callees, type CallRef, type Program } from '../../../link/values/index.ts';
-import { areDisjointKeys, calleesOrQuery, keyText } from '../../../models/side-effects/index.ts';
+import { areDisjointKeys, argumentsAt, calleesOrQuery, keyText } from '../../../models/side-effects/index.ts';
 import { endsInCallback, releaseScript, scriptAt } from '../../../models/summaries/index.ts';
 import { comparisonsIn } from '../../clocks/index.ts';
 import type { Primitive } from '../model/acquisition.ts';
@@ -31,7 +31,7 @@ import { isOpaqueCall } from '../model/callees.ts';
 import { callsBefore, isInBranch } from '../model/position.ts';
 import { resultValues } from '../model/results.ts';
 import { OWNER_CHECKED, PLAIN_DELETE, READ_THEN_DELETE, type OwnerCheck } from '../model/site-fields.ts';
-import { argumentRefs, valueWords } from '../model/syntax.ts';
+import { valueWords } from '../model/syntax.ts';
 import { rowOwnerCheck } from '../rows/owner-check.ts';
 import { rowStatementAt } from '../rows/statements.ts';
 import type { Deletion } from '../stores/deletions.ts';
@@ -142,7 +142,7 @@ function checkUnderWatch(program: Program, release: CallRef): OwnerCheck {
   const watch = earlier.findLast((other) => unit.callName(other) === 'watch');
   if (watch === undefined) return OWNER_CHECKED;
   const key = keyText(program, { unit, id: argumentId(call, 0) });
-  const watchesOtherKey = argumentRefs({ unit, call: watch }).every((watched) => areDisjointKeys(keyText(program, watched), key));
+  const watchesOtherKey = argumentsAt({ unit, call: watch }).every((watched) => areDisjointKeys(keyText(program, watched), key));
   const read = earlier.findLast((other) => GET_OR_HGET.test(unit.callName(other)));
   if (watchesOtherKey || (read !== undefined && isBefore(read, watch))) return uncheckedDelete(program, release);
   const tested = madeOf(

@@ -3,11 +3,10 @@ import { GET_COMMAND, TOKEN_GENERATOR } from '../../../link/heuristics/index.ts'
 import { argumentId, contains, sameKey } from '../../../link/ir/index.ts';
 import { awaitedCall, projectCallees, type CallRef, type Program, type Ref } from '../../../link/values/index.ts';
 import { currentTimeCall } from '../../../models/clock/index.ts';
-import { keyText } from '../../../models/side-effects/index.ts';
+import { argumentsAt, keyText } from '../../../models/side-effects/index.ts';
 import { scriptAt } from '../../../models/summaries/index.ts';
 import type { Primitive } from '../model/acquisition.ts';
 import { CONSTANT_OWNER, OWNER_CHECKED, type OwnerCheck } from '../model/site-fields.ts';
-import { argumentRefs } from '../model/syntax.ts';
 import { isOverwrittenByContender } from './shared-token.ts';
 
 export const OTHER_TOKEN = { kind: 'unknown', reason: 'the release does not pass the token that the lock was taken with' } as const;
@@ -24,7 +23,7 @@ export function checkOfToken(program: Program, release: CallRef, primitive: Prim
 
 /** By default the owner is the second argument: `set(key, owner, 'NX')`. */
 function storedOwner({ owner, ref }: Primitive): Ref | undefined {
-  return owner ?? argumentRefs(ref)[1];
+  return owner ?? argumentsAt(ref)[1];
 }
 
 /** With `set('lock:' + orderId, orderId, 'NX')`, all who compete for a key store the same value. */

@@ -14,8 +14,8 @@ import {
   parameterIds,
   readsWriteTarget,
   sameValue,
-  type ValueId,
 } from '../../../link/ir/index.ts';
+import type { ValueId } from '../../../link/ir/index.ts';
 import type { CallRef, Ref } from '../../../link/values/index.ts';
 import type { Primitive } from '../model/acquisition.ts';
 
@@ -31,7 +31,7 @@ export function isOverwrittenByContender(token: Ref, owner: Ref, primitive: Prim
 /** `tokens.get(name)`. A caller who first looks the entry up is presumed to leave it alone. */
 function readsOverwrittenEntry({ unit, call: acquire }: CallRef, id: ValueId, owner: ValueId): boolean {
   const read = unit.callOf(id);
-  const map = read !== undefined && unit.callName(read) === 'get' ? unit.receiverId(read) : undefined;
+  const map = unit.callName(read) === 'get' ? unit.receiverId(read) : undefined;
   if (map === undefined) return false;
   const first = unit.callsIn(acquire.function).find((call) => sameValue(unit, unit.receiverId(call), map));
   if (first === undefined || first === acquire || unit.callName(first) !== 'set') return false;

@@ -13,8 +13,8 @@ import {
   selectedStates,
   selectsByIdentity,
   testsAge,
-  type TableStatement,
 } from '../../tables/index.ts';
+import type { TableStatement } from '../../tables/index.ts';
 import { followsAgeTest } from './age-conditions.ts';
 import { avoidsHeld, leasesSetBy, matchesHeld, selectionsOf, setsColumn, tableOf, updatesOn, type ClaimMarks } from './claim-marks.ts';
 
@@ -48,7 +48,7 @@ export function takeoverOf(program: Program, marks: ClaimMarks): Takeover | unde
 
 /** A sweep that nothing runs frees nothing. One in another file may be the entry of another process. */
 export function isIdleSweep(program: Program, { ref }: TableStatement, claim: TableStatement, exportsRun = false): boolean {
-  return ref.unit === (claim.via ?? claim.ref).unit && !mayRun(program, ref, exportsRun) && mayRun(program, claim.ref);
+  return ref.unit === (claim.via ?? claim.ref).unit && !mayRun(program, ref, { exportsRun }) && mayRun(program, claim.ref);
 }
 
 /** Whether a claim may accept the row after this write. */

@@ -141,7 +141,7 @@ export function isEmptyValue(program: Program, ref: Ref): boolean {
 /** `new Date(0)` or `new Date(0).toISOString()`, which is older than any lease. */
 export function isEpoch({ unit, id }: Ref): boolean {
   const last = unit.callOf(id);
-  const date = last !== undefined && unit.callName(last) === 'toISOString' ? unit.callOf(unit.receiverId(last)) : last;
+  const date = unit.callName(last) === 'toISOString' ? unit.callOf(unit.receiverId(last)) : last;
   return date?.construct === true && unit.callName(date) === 'Date' && isLiteral(unit, argumentId(date, 0), 0);
 }
 

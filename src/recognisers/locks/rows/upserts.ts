@@ -3,8 +3,7 @@ import { HOLDER_COLUMN, LOCK_IDENTITY_COLUMN } from '../../../link/heuristics/in
 import { argumentId } from '../../../link/ir/index.ts';
 import { setClauses, UPDATES_ON_CONFLICT } from '../../../link/sql/index.ts';
 import { fieldIn, fieldsOf, type Program } from '../../../link/values/index.ts';
-import { accessOf, hasUnreadCondition, normaliseColumnName } from '../../../models/side-effects/index.ts';
-import { argumentRefs } from '../model/syntax.ts';
+import { accessOf, argumentsAt, hasUnreadCondition, normaliseColumnName } from '../../../models/side-effects/index.ts';
 import { rowStatementsIn, type RowStatement } from './statements.ts';
 
 /** `upsert(…)`, `updateOne(filter, update, { upsert: true })`. */
@@ -34,6 +33,6 @@ function replacedColumns(program: Program, { ref, sql, set }: RowStatement): rea
     const replacing = setClauses(sql).filter(({ value }) => /^(?:excluded\.|values\b|[$?:])/i.test(value));
     return replacing.map(({ column }) => normaliseColumnName(column));
   }
-  const [update] = argumentRefs(ref).flatMap((options) => fieldIn(fieldsOf(program, options), 'update') ?? []);
+  const [update] = argumentsAt(ref).flatMap((options) => fieldIn(fieldsOf(program, options), 'update') ?? []);
   return update === undefined ? set : fieldsOf(program, update.ref).map(({ key }) => normaliseColumnName(key));
 }

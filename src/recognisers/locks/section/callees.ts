@@ -41,7 +41,7 @@ function presumedOperation(visit: Visit, ref: CallRef, callee: Callee): Callee |
 function isBlockingStyle({ program, primitive }: Visit, { unit, call }: CallRef): boolean {
   const { ref: acquire, unresolvedHelper } = primitive;
   if (unresolvedHelper === undefined || unit !== acquire.unit || call.function !== acquire.call.function) return false;
-  return unit.receiverId(call) !== undefined && acquire.call.used === 'kept' && !isTreatedAsPromise(program, acquire, false);
+  return unit.receiverId(call) !== undefined && acquire.call.used === 'kept' && !isTreatedAsPromise(program, acquire);
 }
 
 /** `await ledger.append(entry, token)` is a write, whatever its verb. */

@@ -3,10 +3,9 @@ import { flowsFrom } from '../../../link/dataflow/index.ts';
 import { argumentId, chainOf, isBefore, isSameSyntax, type CallEvent, type FileUnit, type ValueId } from '../../../link/ir/index.ts';
 import { fieldsOf, libraryCallees, possibleValuesOf, sqlOf } from '../../../link/values/index.ts';
 import type { CallRef, LibraryValue, Program, Ref } from '../../../link/values/index.ts';
-import type { SideEffect } from '../../../models/side-effects/index.ts';
+import { argumentsAt, type SideEffect } from '../../../models/side-effects/index.ts';
 import type { Primitive } from '../model/acquisition.ts';
 import { callsBefore } from '../model/position.ts';
-import { argumentRefs } from '../model/syntax.ts';
 import type { CallPath } from './visit-state.ts';
 
 /** `callPath` holds the calls from the lock holder down to the write. */
@@ -54,7 +53,7 @@ function passesConnection(program: Program, { unit, call, frame }: CallRef, open
   const isConnection = (ref: Ref): boolean =>
     possibleValuesOf(program.evaluate(ref)).some((value) => value.is === 'library' && derivesFrom(value, opening));
   return chainOf(program, unit, call)
-    .flatMap((link) => argumentRefs({ unit, call: link, frame }))
+    .flatMap((link) => argumentsAt({ unit, call: link, frame }))
     .some((arg) => isConnection(arg) || fieldsOf(program, arg).some((field) => isConnection(field.ref)));
 }
 

@@ -38,7 +38,7 @@ export function onlyChecksHolder(program: Program, effect: SideEffect): boolean 
 }
 
 /** Whether the checkpoints keep a holder who has lost the lock from making this call, which `isStatement` if a database receives it. */
-export function earlierCheckStops(visit: Visit, ref: CallRef, isStatement: boolean): Stops {
+export function earlierCheckStops(visit: Visit, ref: CallRef, { isStatement }: { readonly isStatement: boolean }): Stops {
   const { program, checkpoints, callPath, stopsLateHolder } = visit;
   if (stopsLateHolder !== 'yes' || !checkpoints.some((claim) => isHolderCheck(visit, claim))) return stopsLateHolder;
   const path = [...callPath, ref];

@@ -1,11 +1,10 @@
 /** Which calls are written in a critical section, but do not count as its work? */
 import { isLockHelperName, isLogName, LOG_LEVEL, LOG_MESSAGE } from '../../../link/heuristics/index.ts';
-import { callsInPlace, chainOf, contains, enclosingCallbackCalls } from '../../../link/ir/index.ts';
+import { callsInPlace, chainOf, contains, enclosingCallbackCalls, functionAndParents } from '../../../link/ir/index.ts';
 import type { CallEvent, FileUnit, FunctionId } from '../../../link/ir/index.ts';
 import { namesInChain, type CallRef, type FunctionValue, type Program } from '../../../link/values/index.ts';
 import { isInBackground } from '../../../models/calls/index.ts';
 import { continuationOf } from '../../../models/summaries/index.ts';
-import { functionChain } from '../model/position.ts';
 import type { CallPath } from './visit-state.ts';
 
 const DEFERRING_CALLS = new Set(['on', 'once', 'addListener', 'addEventListener', 'setTimeout', 'setInterval', 'setImmediate', 'nextTick']);
@@ -26,7 +25,7 @@ function defersCallback(unit: FileUnit, call: CallEvent): boolean {
 
 /** `waitUntil((async () => { … })())`. */
 function isInBackgroundTask(unit: FileUnit, call: CallEvent, root: FunctionId): boolean {
-  const chain = functionChain(unit, call.function);
+  const chain = functionAndParents(unit, call.function).map(({ id }) => id);
   return chain
     .slice(0, chain.indexOf(root))
     .flatMap((id) => callsInPlace(unit, id))

@@ -58,7 +58,7 @@ export function fenceOf(visit: Visit, write: SideEffect): Fence {
 
 /** After a mere check of the holder, an overwrite is unfenced. For any other effect, that counts as a check of the lock. */
 function stopsBefore(visit: Visit, { ref, callee, operation }: SideEffect): Stops {
-  const stops = earlierCheckStops(visit, ref, callee.library.category === 'database');
+  const stops = earlierCheckStops(visit, ref, { isStatement: callee.library.category === 'database' });
   return stops === 'no' && visit.stopsLateHolder === 'yes' && operation !== 'overwrite' ? 'unknown' : stops;
 }
 

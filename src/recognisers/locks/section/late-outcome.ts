@@ -24,6 +24,7 @@ import { limits } from '../../../link/query/index.ts';
 import { setsFromSubquery } from '../../../link/sql/index.ts';
 import { calleeText, fieldsOf, type CallRef, type OperationCallee, type Program } from '../../../link/values/index.ts';
 import {
+  argumentsAt,
   countsByOne,
   earlierReadOf,
   hasSafeToRepeatUrl,
@@ -41,7 +42,6 @@ import {
 import type { Access, Assignment, SideEffect } from '../../../models/side-effects/index.ts';
 import { unseenStore } from '../../../models/summaries/index.ts';
 import { callsBefore } from '../model/position.ts';
-import { argumentRefs } from '../model/syntax.ts';
 import type { CallPath } from './visit-state.ts';
 
 const DURABLE_CATEGORIES = new Set(['database', 'cloud', 'http']);
@@ -132,7 +132,7 @@ function setsTimestamp({ column, constant }: Assignment): boolean {
 function isCacheFill(program: Program, { ref, callee, resource }: Access, callPath: CallPath): boolean {
   if (CACHE_FUNCTION.test(`${calleeText(ref.unit, ref.call)} ${resource.table ?? ''} ${resource.key?.words ?? ''}`)) return true;
   if (callee.library.category !== 'cache') return isInCacheWriter(program, callPath);
-  const optionNames = argumentRefs(ref)
+  const optionNames = argumentsAt(ref)
     .slice(2)
     .flatMap((option) => {
       const value = program.evaluate(option);

@@ -40,7 +40,7 @@ export function visitSessionControl(visit: Visit, ref: CallRef, sql: string, { o
   if (connection === undefined) return;
   if (/^\s*(?:begin|start)\b/i.test(sql)) visit.writesBeforeBegin.set(connection, visit.unfencedWrites.length);
   const first = visit.writesBeforeBegin.get(connection);
-  if (first !== undefined && /^\s*commit\b/i.test(sql) && earlierCheckStops(visit, ref, true) === 'yes') {
+  if (first !== undefined && /^\s*commit\b/i.test(sql) && earlierCheckStops(visit, ref, { isStatement: true }) === 'yes') {
     fenceWritesOn(visit, connection, visit.unfencedWrites.slice(first));
   }
 }

@@ -53,8 +53,7 @@ export function advancesCounter(program: Program, ref: CallRef): boolean {
 }
 
 function callAt({ unit, id, frame }: Ref): CallRef | undefined {
-  const value = unit.value(id);
-  const call = value?.kind === 'result' ? unit.call(value.call) : undefined;
+  const call = unit.callOf(id);
   return call && { unit, call, frame };
 }
 

@@ -5,6 +5,7 @@ import { isBefore } from '../../../link/ir/index.ts';
 import { limits } from '../../../link/query/index.ts';
 import { fieldsOf, variableNamesOf, type CallRef, type Field, type Program, type Ref } from '../../../link/values/index.ts';
 import {
+  argumentsAt,
   argumentsOfProducingCall,
   columnTestsOf,
   knownCallPath,
@@ -13,9 +14,8 @@ import {
   normaliseColumnName,
   passedValue,
   readBehind,
-  type SideEffect,
 } from '../../../models/side-effects/index.ts';
-import { argumentRefs } from '../model/syntax.ts';
+import type { SideEffect } from '../../../models/side-effects/index.ts';
 import { advancesCounter, tokenOriginOf } from './token-origin.ts';
 import type { Visit } from './visit-state.ts';
 
@@ -85,7 +85,7 @@ function followsReadOfData({ reads, holderWrites }: Visit, { unit, call }: CallR
 /** The arguments, with an empty key, and the fields nested in them. */
 function fieldsSent({ program }: Visit, call: CallRef): readonly Field[] {
   const unnamed = (ref: Ref): Field => ({ key: '', ref });
-  return search(argumentRefs(call).map(unnamed), {
+  return search(argumentsAt(call).map(unnamed), {
     next: ({ ref }) => [ref, ...argumentsOfProducingCall(ref)].flatMap((object) => fieldsOf(program, object)),
     maxNodes: limits.locks.tokenSources,
   }).visited;

@@ -25,10 +25,10 @@ import { exceeds, limits } from '../../../link/query/index.ts';
 import { callees, frameOfCall, mayRunInFrame } from '../../../link/values/index.ts';
 import type { Callee, CallRef, FunctionValue, Program, Ref } from '../../../link/values/index.ts';
 import { registersCallback } from '../../../models/calls/index.ts';
-import { keyText, type KeyText } from '../../../models/side-effects/index.ts';
+import { argumentsAt, keyText, type KeyText } from '../../../models/side-effects/index.ts';
 import { endsInCallback, scriptAt } from '../../../models/summaries/index.ts';
 import { isOpaque, isOpaqueCall } from '../model/callees.ts';
-import { argumentRefs, enclosingFunctionName } from '../model/syntax.ts';
+import { enclosingFunctionName } from '../model/syntax.ts';
 import { rawCommand } from './raw-commands.ts';
 
 export interface Deletion {
@@ -104,7 +104,7 @@ function directDeletion(program: Program, ref: CallRef, callee: Callee): readonl
 
 /** The arguments that may be keys. In `hdel(key, field)`, only the first is one. */
 export function keyArguments(ref: CallRef): readonly Ref[] {
-  return HASH_FIELD_DELETE.test(ref.unit.callName(ref.call)) ? argumentRefs(ref).slice(0, 1) : argumentRefs(ref);
+  return HASH_FIELD_DELETE.test(ref.unit.callName(ref.call)) ? argumentsAt(ref).slice(0, 1) : argumentsAt(ref);
 }
 
 /** For the `del` in `if (token) compareAndDelete(key, token); else del(key);`, says whether the caller passed the token. */

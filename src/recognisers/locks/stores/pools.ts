@@ -21,10 +21,9 @@ import {
 } from '../../../link/values/index.ts';
 import type { CallRef, LibraryValue, Program } from '../../../link/values/index.ts';
 import type { ReachedCall } from '../../../models/calls/index.ts';
-import { connectionOf, isResolvedConnection, sessionHeldAt, type SessionHold } from '../../../models/side-effects/index.ts';
+import { argumentsAt, connectionOf, isResolvedConnection, sessionHeldAt, type SessionHold } from '../../../models/side-effects/index.ts';
 import { adoptedValue, adoptsClient, clientOf } from '../../deadlines/index.ts';
 import type { Primitive } from '../model/acquisition.ts';
-import { argumentRefs } from '../model/syntax.ts';
 
 /** A pool that is created in one of these kinds of function outlives any single call. */
 const LONG_LIVED_SCOPES: ReadonlySet<string | undefined> = new Set(['module', 'constructor', 'field', 'static-block']);
@@ -68,7 +67,7 @@ function isPinned(program: Program, { receiver, operation, ref }: Primitive): bo
   const position = operation.is === 'remote-call' ? operation.transactionAt : undefined;
   if (position !== undefined && (argument(program, ref, position) ?? absent).is !== 'undefined') return true;
   // `query(text, { transaction })` stays on the connection of the transaction.
-  return argumentRefs(ref).some((arg) => fieldsOf(program, arg).some(({ key }) => key === 'transaction'));
+  return argumentsAt(ref).some((arg) => fieldsOf(program, arg).some(({ key }) => key === 'transaction'));
 }
 
 /** No known caller has a transaction open, and the receiver does not come from an unknown one, who might have. */
@@ -144,7 +143,7 @@ export function clientLayers(program: Program, client: LibraryValue): readonly L
 function hasOneConnection(program: Program, { creation }: LibraryValue): boolean {
   return (
     creation !== undefined &&
-    argumentRefs(creation)
+    argumentsAt(creation)
       .flatMap((arg) => fieldsOf(program, arg))
       .flatMap((field) => (['pool', 'extra', 'connection'].includes(field.key) ? fieldsOf(program, field.ref) : [field]))
       .filter(({ key }) => POOL_SIZE_OPTION.test(key))

@@ -2,8 +2,9 @@
 import { NX_FLAG } from '../../../link/heuristics/index.ts';
 import { argumentIds } from '../../../link/ir/index.ts';
 import { argument, argumentsFrom, fieldsOf, type Abstract, type CallRef, type Program } from '../../../link/values/index.ts';
+import { argumentsAt } from '../../../models/side-effects/index.ts';
 import { UNRESOLVED_TTL, type Ttl } from '../model/site-fields.ts';
-import { argumentRefs, elementsOrSelf } from '../model/syntax.ts';
+import { elementsOrSelf } from '../model/syntax.ts';
 import { ttlFromValue } from './ttl-values.ts';
 
 const FIRST_OPTION = 2;
@@ -83,7 +84,7 @@ function lacksExpiry(program: Program, option: Abstract): boolean {
 
 /** In `set(key, owner, { NX: true, ...options })`, only the unresolved spread could hold a TTL. */
 export function leavesTtlToSpread(program: Program, ref: CallRef): boolean {
-  const [only, ...others] = argumentRefs(ref).slice(FIRST_OPTION);
+  const [only, ...others] = argumentsAt(ref).slice(FIRST_OPTION);
   if (only === undefined || others.length > 0) return false;
   const options = program.evaluate(only);
   if (options.is !== 'object' || !isNxOption(program, options) || lacksExpiry(program, options)) return false;

@@ -1,9 +1,8 @@
 /** Is an acquiring call inside a wrapper, and does that wrapper have callers? If so, the lock is judged at those callers. */
 import { callersOf } from '../../../link/callgraph/index.ts';
-import { callsInPlace, classAround, functionName, type FunctionId } from '../../../link/ir/index.ts';
+import { callsInPlace, classAround, functionAndParents, functionName, type FunctionId } from '../../../link/ir/index.ts';
 import { constructionsOf, type CallRef, type Program } from '../../../link/values/index.ts';
 import type { Wrapper } from '../model/acquisition.ts';
-import { functionChain } from '../model/position.ts';
 import { acquisitionAt, declaredCalleeName, isDispatch, wrapperOf } from './acquisitions.ts';
 import { wrapperOfClass } from './constructor-sections.ts';
 
@@ -13,7 +12,7 @@ export interface EnclosingWrapper extends Wrapper {
 
 /** The innermost function around the call that acquires this lock for its callers. */
 export function wrapperAround(program: Program, { unit, call }: CallRef): EnclosingWrapper | undefined {
-  for (const id of functionChain(unit, call.function)) {
+  for (const { id } of functionAndParents(unit, call.function)) {
     const wrapper = wrapperOf(program, unit, id);
     if (wrapper?.call.function === call.function) return { ...wrapper, function: id };
   }

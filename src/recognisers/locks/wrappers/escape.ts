@@ -3,10 +3,11 @@
  * function is the holder itself, and the missing release is its own.
  */
 import { ACQUIRE_CALL, hasLockingWord, isAcquireName } from '../../../link/heuristics/index.ts';
-import { classAround, enclosingClassName, functionName, isAmong, rootOf, type FileUnit, type FunctionId } from '../../../link/ir/index.ts';
+import { classAround, enclosingClassName, functionAndParents, functionName, isAmong, rootOf } from '../../../link/ir/index.ts';
+import type { FileUnit, FunctionId } from '../../../link/ir/index.ts';
 import { callees, libraryCallees, type CallRef, type Program } from '../../../link/values/index.ts';
 import type { Primitive } from '../model/acquisition.ts';
-import { callsAfter, functionChain } from '../model/position.ts';
+import { callsAfter } from '../model/position.ts';
 import { awaitsWorkAfter, returnedValues, returnsOutcome } from '../model/results.ts';
 
 /** `ref` is the acquiring call, in function `id` or in one of its callbacks. */
@@ -26,7 +27,7 @@ export function escapesToCaller(program: Program, ref: CallRef, primitive: Primi
 function forwardsLock(program: Program, { unit, call }: CallRef, { ref: inner, facts }: Primitive): boolean {
   if (isCallback(unit, call.function) || isNamedForLocking(unit, call.function)) return true;
   // `(key) => pool.run((client) => client.set(key, owner, 'NX'))`
-  const containsPrimitive = inner.unit === unit && functionChain(unit, inner.call.function).includes(call.function);
+  const containsPrimitive = inner.unit === unit && functionAndParents(unit, inner.call.function).some(({ id }) => id === call.function);
   // `begin(id) { return locks.acquire(id); }`
   const onlyAcquires = facts.scope === 'lease' && ACQUIRE_CALL.test(unit.callName(call)) && !awaitsWorkAfter(program, unit, call);
   return (containsPrimitive || onlyAcquires) && returnsOutcome(program, unit, call);

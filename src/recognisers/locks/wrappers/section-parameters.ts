@@ -4,10 +4,10 @@ import { argumentIds, callsWithin, isInFinally, literalProperties } from '../../
 import type { CallEvent, FileUnit, FunctionId, ValueId } from '../../../link/ir/index.ts';
 import { isParameterOf, projectCallees, type CallRef, type ParameterValue, type Program, type Ref } from '../../../link/values/index.ts';
 import { parametersRun, parametersRunAt } from '../../../models/calls/index.ts';
+import { argumentsAt } from '../../../models/side-effects/index.ts';
 import { continuationOf, isCompletionCallback } from '../../../models/summaries/index.ts';
 import type { SectionParameter } from '../model/acquisition.ts';
 import { callsAfter } from '../model/position.ts';
-import { argumentRefs } from '../model/syntax.ts';
 
 /** `work` in `await acquire(key); await work();`. */
 export function parameterRunAfter(program: Program, { unit, call }: CallRef, id: FunctionId): SectionParameter | undefined {
@@ -81,6 +81,6 @@ export function sectionArgument(
 export function sectionByWrapperName(program: Program, ref: CallRef): Ref | undefined {
   if (!RUN_WITH_LOCK.test(ref.unit.callName(ref.call))) return undefined;
   // A final `(error, result) => …` is a completion callback, not the section.
-  const args = continuationOf(ref.unit, ref.call) === undefined ? argumentRefs(ref) : argumentRefs(ref).slice(0, -1);
+  const args = continuationOf(ref.unit, ref.call) === undefined ? argumentsAt(ref) : argumentsAt(ref).slice(0, -1);
   return args.find((arg) => program.evaluate(arg).is === 'function');
 }

@@ -14,7 +14,8 @@ import {
   RETRY_OR_ATTEMPT_NAME,
   UNPROCESSED_FIELD,
 } from '../../../link/heuristics/index.ts';
-import { callsInBlock, type Atom, type Block, type CallEvent, type FileUnit, type FunctionId } from '../../../link/ir/index.ts';
+import { callsInBlock, functionName } from '../../../link/ir/index.ts';
+import type { Atom, Block, CallEvent, FileUnit, FunctionId } from '../../../link/ir/index.ts';
 import type { CallRef, Program } from '../../../link/values/index.ts';
 import { isPositiveMatch, keywordsIn } from '../conditions/keywords.ts';
 import { messageTextsOf } from '../conditions/log-messages.ts';
@@ -108,7 +109,7 @@ function contendsForLock(program: Program, { unit, function: id, call }: Candida
     unit,
     calls.filter(({ span }) => span[0] > call.span[0]),
   );
-  return LOCKING_FUNCTION.test(unit.function(id)?.name ?? '') || laterMessages.some((text) => LOCK_LOG_TEXT.test(text));
+  return LOCKING_FUNCTION.test(functionName(unit, id)) || laterMessages.some((text) => LOCK_LOG_TEXT.test(text));
 }
 
 /** Matches a test of the result for 429 or a 5xx status, such as `reply.meta.code === 429`, and a read of `result.UnprocessedItems`. */
@@ -126,7 +127,7 @@ function reactsToOverload(program: Program, { unit, call, tests }: Candidate): b
 function isDescribedAsRetry(program: Program, candidate: Candidate): boolean {
   const { unit, function: id, body, call } = candidate;
   if (hasPollingNames(program, candidate)) return false;
-  if (unit.callee(call)?.kind === 'parameter' && RETRY_OR_ATTEMPT_NAME.test(unit.function(id)?.name ?? '')) return true;
+  if (unit.callee(call)?.kind === 'parameter' && RETRY_OR_ATTEMPT_NAME.test(functionName(unit, id))) return true;
   // Messages in a catch clause describe an exception, and those in `new Error()` describe giving up.
   const messages = messageTextsOf(
     unit,
@@ -157,5 +158,5 @@ function countsWriteAttempts(program: Program, candidate: Candidate, delayed: re
 /** Whether the function, the callee or a condition has a name like `pending` or `isReady`. */
 function hasPollingNames(program: Program, { unit, function: id, call, tests }: Candidate): boolean {
   const keywords = tests.flatMap(({ value }) => keywordsIn(program, unit, value));
-  return [unit.function(id)?.name ?? '', unit.callName(call), ...keywords].some((name) => PROGRESS_WORD.test(name));
+  return [functionName(unit, id), unit.callName(call), ...keywords].some((name) => PROGRESS_WORD.test(name));
 }

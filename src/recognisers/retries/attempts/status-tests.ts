@@ -4,7 +4,7 @@
  */
 import { FAILURE_STATUS_LIST } from '../../../link/heuristics/index.ts';
 import { argumentId, rootOf, type CallEvent, type FileUnit, type ValueId } from '../../../link/ir/index.ts';
-import { callees, effectOf, type Program } from '../../../link/values/index.ts';
+import { effectOf, libraryCalleeOf, type Program } from '../../../link/values/index.ts';
 import { asStatusRead, isAsyncResult, producingCall } from '../conditions/call-results.ts';
 import { asPropertyRead, impliesEqual, isEqualityOperator, type Expression, type PropertyRead } from '../conditions/expressions.ts';
 import { evaluateElements } from '../conditions/keywords.ts';
@@ -33,7 +33,7 @@ export function statusComparisonFails(program: Program, unit: FileUnit, test: Co
 /** 202 Accepted is a success for a write. For a read it means "not ready yet". */
 function isResponseToWrite(program: Program, unit: FileUnit, response: ValueId): boolean {
   const request = producingCall(unit, response);
-  const callee = request && callees(program, request).find((candidate) => candidate.is === 'operation');
+  const callee = request && libraryCalleeOf(program, request);
   return request !== undefined && callee !== undefined && effectOf(program, request, callee) !== 'read';
 }
 
@@ -63,7 +63,7 @@ function numbersIn(program: Program, unit: FileUnit, id: ValueId): readonly numb
 /** Whether the client reports failures in this property of its response. If the catalog does not say, any asynchronous result may. */
 export function canReportFailure(program: Program, unit: FileUnit, { object: response, property }: PropertyRead): boolean {
   const request = producingCall(unit, response);
-  const operation = request && callees(program, request).find((callee) => callee.is === 'operation')?.operation;
+  const operation = request && libraryCalleeOf(program, request)?.operation;
   const failureProperties = operation?.is === 'remote-call' ? operation.failureIn : undefined;
   return failureProperties?.includes(property) ?? isAsyncResult(unit, response);
 }

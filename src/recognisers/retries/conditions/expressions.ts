@@ -1,7 +1,7 @@
 /** Small queries that the retry recognisers share, about operators, properties, calls and constants. */
 import { factsOf } from '../../../link/callgraph/index.ts';
 import { argumentId, nodesIn } from '../../../link/ir/index.ts';
-import type { Block, CallEvent, FileUnit, MemberWrite, Value, ValueId } from '../../../link/ir/index.ts';
+import type { Block, CallEvent, FileUnit, MemberWrite, Span, Value, ValueId } from '../../../link/ir/index.ts';
 import { callees, returnsOf, type Abstract, type CallRef, type FunctionValue, type Program } from '../../../link/values/index.ts';
 
 /** An expression of one kind. `a < b` is an `Expression<'binary'>`. */
@@ -71,4 +71,9 @@ export function asPrimitive(value: Abstract): Primitive | undefined {
 export function everyCalleeIs(program: Program, ref: CallRef, matches: (fn: FunctionValue) => boolean): boolean {
   const targets = callees(program, ref);
   return targets.length > 0 && targets.every((callee) => callee.is === 'function' && matches(callee.fn));
+}
+
+/** The end of the span is excluded. */
+export function containsOffset([start, end]: Span, offset: number): boolean {
+  return start <= offset && offset < end;
 }

@@ -9,7 +9,7 @@ import {
   RESTART_FUNCTION,
   WAIT_SCRIPT_PATH,
 } from '../../../link/heuristics/index.ts';
-import type { CallEvent, FileUnit, FunctionId, ValueId } from '../../../link/ir/index.ts';
+import { functionName, type CallEvent, type FileUnit, type FunctionId, type ValueId } from '../../../link/ir/index.ts';
 import { namesInExpression, type CallRef } from '../../../link/values/index.ts';
 
 /** Whether the file is a wait script, or the nearest named function has a name like `waitForSchema` or `pollStatus`. */
@@ -48,5 +48,5 @@ export function isConnectFunction(unit: FileUnit, id: FunctionId): boolean {
 
 /** Matches functions with a name like `scheduleRestart`. */
 export function isRestartFunction(unit: FileUnit, id: FunctionId): boolean {
-  return RESTART_FUNCTION.test(unit.function(id)?.name ?? '');
+  return RESTART_FUNCTION.test(functionName(unit, id));
 }

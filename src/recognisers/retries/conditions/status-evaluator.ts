@@ -74,9 +74,9 @@ export class StatusEvaluator {
       case 'choice':
         return this.#choice(ref, value);
       case 'result':
-        return this.#call(ref, false);
+        return this.#call(ref, { isAwaited: false });
       case 'awaited':
-        return this.#call({ ...ref, id: value.value }, true);
+        return this.#call({ ...ref, id: value.value }, { isAwaited: true });
       default: {
         const passed = argumentFor(ref, value);
         return passed === undefined ? this.#unrelated(ref) : this.#evaluate(passed);
@@ -134,21 +134,21 @@ export class StatusEvaluator {
     return second === (operator === '||') ? second : greatestDoubt([truth, toTruth(second)]);
   }
 
-  #call(result: Ref, isAwaited: boolean): Result {
+  #call(result: Ref, { isAwaited }: { readonly isAwaited: boolean }): Result {
     const call = result.unit.callOf(result.id);
     if (call === undefined || call.construct) return 'other';
     const ref = { ...result, call };
     const input = call.arguments.map(({ value: id }) => ({ ...result, id })).find((one) => readsFailure(one, this.#isFailure));
     if (input === undefined) return 'other';
     const callee = calleeOf(this.#program, ref);
-    if (callee.is === 'function') return this.#projectCall(ref, callee.fn, isAwaited);
+    if (callee.is === 'function') return this.#projectCall(ref, callee.fn, { isAwaited });
     const name = result.unit.callName(call);
     if (this.#coversEveryStatus(name)) return this.#evaluate(input) === 'failure' || 'other';
     if (name === 'includes' || name === 'has') return this.#isListed(ref, this.#evaluate(input));
     return callee.is === 'builtin' || callee.is === 'operation' ? 'other' : 'unresolved';
   }
 
-  #projectCall(ref: CallRef, fn: FunctionValue, isAwaited: boolean): Result {
+  #projectCall(ref: CallRef, fn: FunctionValue, { isAwaited }: { readonly isAwaited: boolean }): Result {
     const facts = factsOf(fn);
     const frame = this.#program.frame(fn, ref);
     if (facts === undefined || frame === undefined) return 'other';

@@ -100,7 +100,7 @@ function testsResponseStatus({ unit, id }: Ref): boolean {
 /** The result of `typeof delay === 'number'`, if the value of `delay` is resolved. */
 function typeofTruth({ program }: ShapeContext, test: Ref): boolean | undefined {
   const comparison = stringComparison(test);
-  const subject = comparison && test.unit.value(comparison.subject.id);
+  const subject = test.unit.value(comparison?.subject.id);
   if (comparison === undefined || subject?.kind !== 'unary' || subject.operator !== 'typeof') return undefined;
   const types = new Set<string>();
   for (const value of possibleValuesOf(program.evaluate({ ...test, id: subject.operand }))) {

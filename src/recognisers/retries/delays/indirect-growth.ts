@@ -32,7 +32,7 @@ export function withIndirectGrowth(program: Program, delay: Ref, iteration: Iter
 /** `failures.get(host)`, in a function that also calls `failures.set(host, …)`. */
 function isCounterInMap({ unit, id }: Ref): boolean {
   const read = unit.callOf(id);
-  const map = read !== undefined && unit.callName(read) === 'get' ? unit.receiverId(read) : undefined;
+  const map = unit.callName(read) === 'get' ? unit.receiverId(read) : undefined;
   if (map === undefined) return false;
   return methodCalls(unit, 'set').some(({ call, object }) => call.function === read?.function && sameValue(unit, object, map));
 }

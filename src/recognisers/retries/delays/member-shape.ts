@@ -1,7 +1,7 @@
 /** The shape of a delay that is read from an object or a list: `this.delay`, `policy.delay`, `delays[attempt]`. */
 import { flowsFrom } from '../../../link/dataflow/index.ts';
 import { ATTEMPT_FIELD } from '../../../link/heuristics/index.ts';
-import { rootOf, type Value } from '../../../link/ir/index.ts';
+import { literalMembers, rootOf, type Value } from '../../../link/ir/index.ts';
 import { argumentInFrame, frameOf, possibleValuesOf, type Abstract, type Ref } from '../../../link/values/index.ts';
 import type { Expression } from '../conditions/expressions.ts';
 import { changeOf } from '../iterations/changes.ts';
@@ -70,8 +70,7 @@ function literalPropertyShape(context: ShapeContext, object: Ref, name: string):
   const shapes = policies.flatMap((policy) => {
     if (policy.is !== 'object') return [];
     const { ref } = policy;
-    const literal = ref.unit.value(ref.id);
-    const members = literal?.kind === 'object' ? literal.members : [];
+    const members = literalMembers(ref.unit, ref.id);
     const property = members.find((member) => member.kind === 'property' && member.key === name);
     return property?.kind === 'property' ? [context.shapeOf({ ...ref, id: property.value })] : [];
   });

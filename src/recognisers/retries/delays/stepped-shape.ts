@@ -66,7 +66,7 @@ function isUsedBefore(scope: Scope, step: DelayStep, next: DelayStep): boolean |
 function isLabelledBefore(scope: Scope, step: DelayStep, next: DelayStep): boolean | undefined {
   const { unit, frame, shapeOf } = scope;
   const numberOf = (one: Equality | undefined): number | undefined => one && shapeOf({ unit, frame, id: one.label }).first;
-  const [own, other] = [labelsOf(scope, step, true).at(-1), labelsOf(scope, next, true).at(-1)];
+  const [own, other] = [labelsOf(scope, step, { selects: true }).at(-1), labelsOf(scope, next, { selects: true }).at(-1)];
   if (
     own === undefined ||
     grows(shapeOf({ unit, frame, id: own.label })) ||
@@ -74,7 +74,7 @@ function isLabelledBefore(scope: Scope, step: DelayStep, next: DelayStep): boole
   )
     return undefined;
   // If the labels start at the low numbers, the default and the code after them get the high ones.
-  const startsLow = [...labelsOf(scope, step, true), ...labelsOf(scope, step, false)].some(
+  const startsLow = [...labelsOf(scope, step, { selects: true }), ...labelsOf(scope, step, { selects: false })].some(
     (one) => (numberOf(one) ?? Infinity) <= HIGHEST_EARLY_ATTEMPT,
   );
   const [label, nextLabel] = [numberOf(own), numberOf(other) ?? (startsLow ? Infinity : undefined)];
@@ -83,7 +83,11 @@ function isLabelledBefore(scope: Scope, step: DelayStep, next: DelayStep): boole
 }
 
 /** The labels that select the step, or those that select another. */
-function labelsOf({ unit }: Scope, { guards, enclosures = [] }: DelayStep, selects: boolean): readonly Equality[] {
+function labelsOf(
+  { unit }: Scope,
+  { guards, enclosures = [] }: DelayStep,
+  { selects }: { readonly selects: boolean },
+): readonly Equality[] {
   const cases = enclosures.flatMap(({ region, block }) =>
     region.kind === 'switch'
       ? region.cases.flatMap(({ test, body }) =>

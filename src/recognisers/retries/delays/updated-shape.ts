@@ -2,7 +2,7 @@
 import type { FileUnit, ValueId } from '../../../link/ir/index.ts';
 import type { Ref } from '../../../link/values/index.ts';
 import type { Expression } from '../conditions/expressions.ts';
-import { parameterKey } from '../iterations/iteration.ts';
+import { nextArgument } from '../iterations/iteration.ts';
 import type { Change } from '../iterations/updates.ts';
 import type { ShapeContext } from './context.ts';
 import { fixedShape, type Shape } from './shape.ts';
@@ -17,19 +17,18 @@ export function updatedShape(context: ShapeContext, ref: Ref, change: Change): S
 
 /** The argument that the recursive call passes for a parameter. */
 export function nextArgumentRef({ iteration }: ShapeContext, unit: FileUnit, parameter: Expression<'parameter'>): Ref | undefined {
-  const next = iteration.parameters.get(parameterKey(unit, parameter.function, parameter.index));
+  const next = nextArgument(iteration, unit, parameter);
   return next === 'counter' ? undefined : next;
 }
 
 function updatesOf(context: ShapeContext, ref: Ref): readonly Ref[] {
-  const { index } = ref.unit;
   const value = ref.unit.value(ref.id);
   if (value?.kind === 'merge' || value?.kind === 'variable') {
     const reassignments = ref.unit.binding(value.binding)?.writes.slice(1) ?? [];
     return reassignments.map((write) => ({ ...ref, id: write.value }));
   }
   if (value?.kind === 'member') {
-    return [...index.memberWrites]
+    return [...ref.unit.index.memberWrites]
       .flatMap(([object, writes]) => (isSameValueOrThis(ref.unit, object, value.object) ? writes : []))
       .flatMap(({ property, event }) => (property === value.property && event.value !== undefined ? [{ ...ref, id: event.value }] : []));
   }

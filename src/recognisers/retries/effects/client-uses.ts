@@ -3,7 +3,7 @@ import type { LibraryFacts } from '../../../catalog/schema.ts';
 import { callersOf, callsTo, operationsIn } from '../../../link/callgraph/index.ts';
 import { callsWithin, type FileUnit } from '../../../link/ir/index.ts';
 import type { RetryConstruct } from '../../../link/program-facts.ts';
-import { callees, type Callee, type CallRef, type Program } from '../../../link/values/index.ts';
+import { callees, libraryCalleeOf, type Callee, type CallRef, type Program } from '../../../link/values/index.ts';
 import { usesOfClient } from '../../deadlines/index.ts';
 import { possibleArguments, receivesInstance } from './call-inputs.ts';
 import { effectsOfCalls, isHarmful, mergeEffects, UNKNOWN_EFFECTS, type Effects } from './effects.ts';
@@ -38,7 +38,7 @@ export function withInterceptedRequests(program: Program, unit: FileUnit, retry:
   const call = callsTo(program, unit, 'operation').find(({ span }) => span[0] === start.offset && span[1] === end.offset);
   const request = call?.arguments[0];
   if (call === undefined || request === undefined || unit.identifier(request.value) !== 'config') return retry;
-  const client = callees(program, { unit, call }).find((callee) => callee.is === 'operation')?.on;
+  const client = libraryCalleeOf(program, { unit, call })?.on;
   return client?.creation === undefined ? retry : { ...retry, ...effectsOfClient(program, client.creation) };
 }
 

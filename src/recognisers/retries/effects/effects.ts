@@ -91,7 +91,7 @@ function searchFunction(program: Program, fn: FunctionValue, job?: Job): Effects
 /** In `sqs.sendMessage(message).promise()`, the request is the inner call. */
 function unwrapPromiseCall(unit: FileUnit, call: CallEvent): CallEvent {
   const receiver = unit.callName(call) === 'promise' ? unit.receiverId(call) : undefined;
-  return receiver === undefined ? call : (unit.callOf(receiver) ?? call);
+  return unit.callOf(receiver) ?? call;
 }
 
 export function mergeEffects(parts: readonly Effects[]): Effects {

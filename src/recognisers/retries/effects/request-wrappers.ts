@@ -11,6 +11,7 @@ import type { Location, RepeatedEffect, RetryConstruct } from '../../../link/pro
 import { defineQuery, exceeds, limits, sitesAt, upToLimit } from '../../../link/query/index.ts';
 import { callees, calleeText, type CallRef, type FunctionValue, type Program } from '../../../link/values/index.ts';
 import { isGenericSenderName, passesIdempotencyField } from '../../../models/side-effects/index.ts';
+import { containsOffset } from '../conditions/expressions.ts';
 import { effectsOfCalls, isHarmful, libraryIdsOf } from './effects.ts';
 import { callerDisablesRetries, callerGetsOneAttempt, defaultsToOneAttempt, sendsWritesOnce } from './single-attempt.ts';
 
@@ -95,7 +96,7 @@ export function isCallerDependent({ effect, presumed, key, library }: RepeatedEf
 /** The innermost function around the offset that has a name and parameters. */
 export function enclosingWrapper(unit: FileUnit, offset: number): FunctionValue | undefined {
   const [innermost] = unit.facts.functions
-    .filter(({ span, name, parameters }) => name !== undefined && parameters.length > 0 && span[0] <= offset && offset < span[1])
+    .filter(({ span, name, parameters }) => name !== undefined && parameters.length > 0 && containsOffset(span, offset))
     .sort((a, b) => b.span[0] - a.span[0]);
   return innermost && { is: 'function', unit, function: innermost.id };
 }

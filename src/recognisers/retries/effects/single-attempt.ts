@@ -3,6 +3,7 @@ import { factsOf } from '../../../link/callgraph/index.ts';
 import { ATTEMPTS_OPTION, COUNTS_RETRIES, NEGATED_OPTION } from '../../../link/heuristics/index.ts';
 import { contains, functionBody, literalAt, stepsIn, type FileUnit, type Value, type ValueId } from '../../../link/ir/index.ts';
 import { possibleValuesOf, type Abstract, type CallRef, type FunctionValue, type Program } from '../../../link/values/index.ts';
+import { containsOffset } from '../conditions/expressions.ts';
 import { guardsImplySafeFailure } from './error-filters.ts';
 
 /** Matches `method === 'GET' ? 3 : 1` in the wrapper, or a guard such as `method === 'GET'` on the retry at `retryOffset`. */
@@ -14,7 +15,7 @@ export function sendsWritesOnce(program: Program, wrapper: FunctionValue, retryO
     return [{ value: value.test, truth: isZeroOrOne(countIfFalse) }];
   });
   const guardsOfRetry = stepsIn(functionBody(wrapper.unit, wrapper.function))
-    .filter(({ node }) => node !== undefined && node.span[0] <= retryOffset && retryOffset < node.span[1])
+    .filter(({ node }) => node !== undefined && containsOffset(node.span, retryOffset))
     .flatMap(({ passed }) => passed);
   // This test also accepts guards that admit only idempotent methods.
   return guardsImplySafeFailure(program, wrapper, [...guardsOfHigherCount, ...guardsOfRetry]);

@@ -3,7 +3,8 @@
  * Most such loops are polls or the main loop of a worker, so only the forms in this file count.
  */
 import { RECONNECT_MENTION as RECONNECT_LOOP_FUNCTION } from '../../../link/heuristics/index.ts';
-import { atomsOf, contains, nodesIn, variableReadBy, type CallEvent, type FileUnit, type ValueId } from '../../../link/ir/index.ts';
+import { atomsOf, contains, functionName, nodesIn, variableReadBy } from '../../../link/ir/index.ts';
+import type { CallEvent, FileUnit, ValueId } from '../../../link/ir/index.ts';
 import { awaitedCall, type Program } from '../../../link/values/index.ts';
 import { isMutatingRequest } from '../attempts/mutating-requests.ts';
 import { sourceCallsOf } from '../attempts/retried-calls.ts';
@@ -36,7 +37,7 @@ export function isRetryDespiteSuccessPaths(program: Program, candidate: LoopCand
 
 /** A loop in `reconnect()` that catches errors is a retry, even if it also waits for a peer that is not ready. */
 function isNamedReconnect({ loop: { unit, function: id }, paths }: LoopCandidate): boolean {
-  return paths.exitsOnSuccess && RECONNECT_LOOP_FUNCTION.test(unit.function(id)?.name ?? '') && paths.failurePaths.every(isCatchPath);
+  return paths.exitsOnSuccess && RECONNECT_LOOP_FUNCTION.test(functionName(unit, id)) && paths.failurePaths.every(isCatchPath);
 }
 
 /** `while (true) { try { for await (const event of client.subscribe()) … } catch { … } }` reopens a stream whenever it ends. */

@@ -7,12 +7,12 @@ import { search } from '../../../link/dataflow/index.ts';
 import { locate } from '../../../link/ir/index.ts';
 import type { RetryLayer } from '../../../link/program-facts.ts';
 import {
-  callees,
   calleeText,
   creationOptions,
   effectOf,
   hasAutomaticIdempotencyKey,
   invocationOperations,
+  libraryCalleeOf,
   optionsArgument,
   optionsIncludingUnresolved,
   possibleValuesOf,
@@ -150,7 +150,7 @@ function clientLineage(program: Program, client: LibraryValue | undefined): read
 }
 
 function clientFactoryOf(program: Program, { creation }: LibraryValue): OperationCallee | undefined {
-  return creation && callees(program, creation).find((callee) => callee.is === 'operation');
+  return creation && libraryCalleeOf(program, creation);
 }
 
 function maySetAttempts(program: Program, { attempts }: RetryFacts, options: Abstract): boolean {

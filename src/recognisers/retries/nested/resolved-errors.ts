@@ -13,7 +13,7 @@ export function missesResolvedError(program: Program, outer: CodeLayer, request:
   // The option may be set in a later statement, or by a caller that completes the query.
   const mayReject = [...request.hops, request.ref]
     .flatMap((hop) => callsWithin(hop.unit, hop.call.function).map((one) => hop.unit.callName(one)))
-    .some((name) => responses.rejectingOptions.includes(name ?? ''));
+    .some((name) => responses.rejectingOptions.includes(name));
   const mayTestResult = outer.paths?.failurePaths.some(({ failure }) => failure?.by === 'test') ?? outer.retriedCalls.length > 0;
   return !mayReject && !mayTestResult && !mayThrowOnResult(program, outer, request);
 }

@@ -8,7 +8,7 @@ import { callsTo, factsOf } from '../../../link/callgraph/index.ts';
 import { callsWithin, literalMembers, type CallEvent, type FileUnit } from '../../../link/ir/index.ts';
 import type { RetryConstruct } from '../../../link/program-facts.ts';
 import { defineQuery, upToLimit } from '../../../link/query/index.ts';
-import { callees, outermostFrame } from '../../../link/values/index.ts';
+import { outermostFrame, projectCallees } from '../../../link/values/index.ts';
 import type { Abstract, CallRef, Frame, FunctionValue, InstanceValue, Program } from '../../../link/values/index.ts';
 import { lookUpOption } from '../../../models/summaries/index.ts';
 import { describeOptionSite } from './describe.ts';
@@ -96,7 +96,7 @@ function sinksAt(program: Program, ref: CallRef): readonly Sink[] {
 
 /** The project functions that receive arguments from this call. */
 function calleesWithArguments(program: Program, ref: CallRef): readonly FunctionValue[] {
-  return ref.call.arguments.length === 0 ? [] : callees(program, ref).flatMap((callee) => (callee.is === 'function' ? [callee.fn] : []));
+  return ref.call.arguments.length === 0 ? [] : projectCallees(program, ref);
 }
 
 /** Whether a caller or a subclass can set the count or the delay function. */

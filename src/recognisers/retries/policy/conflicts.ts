@@ -5,7 +5,7 @@ import { CONFLICT_ERROR, ROLLBACK_ERROR, ROW_VERSION_FIELD } from '../../../link
 import { argumentId, atomsOf, callsIncludingCallbacks, functionBody, guardsOf, isInCatch } from '../../../link/ir/index.ts';
 import type { Atom, CallEvent, FileUnit, ValueId } from '../../../link/ir/index.ts';
 import type { RetryConstruct } from '../../../link/program-facts.ts';
-import { callees, type Abstract, type CallRef, type Program } from '../../../link/values/index.ts';
+import { projectCallees, type Abstract, type CallRef, type Program } from '../../../link/values/index.ts';
 import { outcomeOfTest } from '../attempts/failure-test.ts';
 import { dependsOnError } from '../conditions/error-dependence.ts';
 import { failureKeywords, isPositiveMatch, keywordsIn } from '../conditions/keywords.ts';
@@ -57,8 +57,7 @@ function testedProjectClass(program: Program, unit: FileUnit, test: ValueId): re
 /** Every `new SeatTaken()` that a call can reach in the call graph. */
 function reachableConstructions(program: Program, from: CallRef, type: ClassValue): readonly CallRef[] {
   const callsOf = ({ unit, function: id }: FunctionRef): CallRef[] => callsIncludingCallbacks(unit, id).map((call) => ({ unit, call }));
-  const targetsOf = (ref: CallRef): FunctionRef[] =>
-    callees(program, ref).flatMap((callee) => (callee.is === 'function' ? [callee.fn] : []));
+  const targetsOf = (ref: CallRef): readonly FunctionRef[] => projectCallees(program, ref);
   const { visited } = search(targetsOf(from), {
     next: (fn) => callsOf(fn).flatMap(targetsOf),
     key: factsOf,

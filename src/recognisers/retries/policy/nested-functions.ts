@@ -3,10 +3,11 @@ import { callersOf, type CallEdge, type FunctionRef } from '../../../link/callgr
 import { LISTENER_REGISTRATION } from '../../../link/heuristics/index.ts';
 import { functionAndParents, type CallEvent, type FileUnit, type FunctionId } from '../../../link/ir/index.ts';
 import type { CallRef, Program } from '../../../link/values/index.ts';
+import { containsOffset } from '../conditions/expressions.ts';
 
 /** The innermost function that contains a source offset. Function 0 is the module body. */
 export function functionAtOffset(unit: FileUnit, offset: number): FunctionId {
-  const containing = unit.facts.functions.filter(({ span }) => span[0] <= offset && offset < span[1]);
+  const containing = unit.facts.functions.filter(({ span }) => containsOffset(span, offset));
   return containing.sort((a, b) => a.span[0] - b.span[0]).at(-1)?.id ?? 0;
 }
 

@@ -15,6 +15,7 @@ import type { RetryConstruct } from '../../../link/program-facts.ts';
 import { SELECT_ONE, withoutComments } from '../../../link/sql/index.ts';
 import { callees, effectOf, type Program } from '../../../link/values/index.ts';
 import { endsInNotReadyError } from '../attempts/polling.ts';
+import { containsOffset } from '../conditions/expressions.ts';
 import { failureKeywords, keywordsIn } from '../conditions/keywords.ts';
 import { messageTextsOf } from '../conditions/log-messages.ts';
 import { isConnectCall } from '../conditions/names.ts';
@@ -140,7 +141,7 @@ function usesAtMostStatus(unit: FileUnit, call: CallEvent): boolean {
 export function isHealthCheck(unit: FileUnit, { location, runs }: RetryConstruct): boolean {
   if (runs.some(({ effect }) => effect !== 'read')) return false;
   const { offset } = location.start;
-  const functionNames = unit.facts.functions.filter(({ span }) => span[0] <= offset && offset < span[1]).map(({ name }) => name);
+  const functionNames = unit.facts.functions.filter(({ span }) => containsOffset(span, offset)).map(({ name }) => name);
   const fileName = unit.path.split('/').at(-1);
   return [fileName, ...functionNames].some((name) => HEALTH_CHECK_NAME.test(name ?? ''));
 }

@@ -7,8 +7,8 @@ import {
   STALE_INPUT_ERROR,
   TRANSIENT_ERROR,
 } from '../../../link/heuristics/index.ts';
-import type { FileUnit, ValueId } from '../../../link/ir/index.ts';
-import type { Program } from '../../../link/values/index.ts';
+import type { FileUnit } from '../../../link/ir/index.ts';
+import { isNullish, type Program } from '../../../link/values/index.ts';
 import { areLocalErrorCodes, failureKeywords, UNNAMED_FILTER } from '../conditions/keywords.ts';
 import type { Path } from '../conditions/path.ts';
 import type { Cycle } from '../recursion/cycles.ts';
@@ -43,7 +43,7 @@ export function omitsRejectedArgument(program: Program, unit: FileUnit, { start,
   if (call === undefined || call.arguments.some(({ spread }) => spread)) return false;
   return (unit.function(start)?.parameters ?? []).some(({ optional }, index) => {
     const argument = call.arguments[index];
-    return argument === undefined ? optional : evaluatesToNullish(program, unit, argument.value);
+    return argument === undefined ? optional : isNullish(program.evaluate({ unit, id: argument.value }));
   });
 }
 
@@ -51,7 +51,7 @@ export function omitsRejectedArgument(program: Program, unit: FileUnit, { start,
 export function clearsRejectedVariable(program: Program, unit: FileUnit, path: Path): boolean {
   const clearsVariable = [...path.flags].some(([binding, isTruthy]) => {
     const reassignments = unit.binding(binding)?.writes.slice(1) ?? [];
-    return !isTruthy && reassignments.some(({ value }) => evaluatesToNullish(program, unit, value));
+    return !isTruthy && reassignments.some(({ value }) => isNullish(program.evaluate({ unit, id: value })));
   });
   return clearsVariable && catchesError(program, unit, path, STALE_INPUT_ERROR);
 }
@@ -71,9 +71,4 @@ export function createsMissingResource(
 /** Whether the path goes through a catch clause and tests for an error whose code, class or message matches. */
 function catchesError(program: Program, unit: FileUnit, path: Path, pattern: RegExp): boolean {
   return path.failure?.by === 'catch' && failureKeywords(program, unit, path).some((word) => pattern.test(word));
-}
-
-function evaluatesToNullish(program: Program, unit: FileUnit, id: ValueId): boolean {
-  const value = program.evaluate({ unit, id });
-  return value.is === 'undefined' || (value.is === 'constant' && value.value === null);
 }

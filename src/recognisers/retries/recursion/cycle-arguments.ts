@@ -41,7 +41,7 @@ function selfCallOf(unit: FileUnit, id: FunctionId): CallEvent | undefined {
 export function callToStart(program: Program, unit: FileUnit, { start, closing }: Cycle): CallEvent | undefined {
   if (closing.trigger === 'call') return closing.call;
   if (closing.to === start) return undefined;
-  return unit.index.callsOf.get(closing.to)?.find((call) => localFunctionsAt(program, unit, call.callee).includes(start));
+  return unit.callsIn(closing.to).find((call) => localFunctionsAt(program, unit, call.callee).includes(start));
 }
 
 /** If `update` has `if (previous) undo()` and `undo` calls `update(row, undefined)`, the path cannot repeat. */

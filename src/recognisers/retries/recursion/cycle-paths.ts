@@ -81,8 +81,8 @@ function enterCallee(program: Program, unit: FileUnit, { trigger, call, resends 
 /** `sleep(ms)` in `sleep(ms).then(load).catch(retry)`, which precedes every attempt. */
 function leadingWait(program: Program, unit: FileUnit, handlerCall: CallEvent): ValueId | undefined {
   let call: CallEvent | undefined = unit.callOf(unit.receiverId(handlerCall));
-  if (call === undefined || unit.callName(call) !== 'then') return undefined;
-  while (call !== undefined && unit.callName(call) === 'then') call = unit.callOf(unit.receiverId(call));
+  if (unit.callName(call) !== 'then') return undefined;
+  while (unit.callName(call) === 'then') call = unit.callOf(unit.receiverId(call));
   if (call === undefined || !hasWait(program, { unit, id: call.result })) return undefined;
   return reachOfCall(program, { unit, call }).locality === 'local' ? call.result : undefined;
 }

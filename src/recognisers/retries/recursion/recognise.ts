@@ -3,7 +3,7 @@
  * `catch { return load(id, attempt + 1); }` or `socket.on('close', () => setTimeout(connect, 500))`.
  */
 import { RECONNECT_FUNCTION } from '../../../link/heuristics/index.ts';
-import { callsWithin, contains, functionBody, type CallEvent, type FileUnit } from '../../../link/ir/index.ts';
+import { callsWithin, contains, functionBody, functionName, type CallEvent, type FileUnit } from '../../../link/ir/index.ts';
 import { defineQuery, inheritLimit, withLimitsAttributedTo } from '../../../link/query/index.ts';
 import type { Program } from '../../../link/values/index.ts';
 import { reachOfCall } from '../../../models/calls/index.ts';
@@ -176,7 +176,7 @@ function withInferredFailures(program: Program, unit: FileUnit, { start, closing
   const { trigger, from, to } = closing;
   if (trigger === 'call' && from === start)
     return withPresumedFailures(program, { unit, function: start, body: functionBody(unit, start) }, paths);
-  const isReconnectTimer = trigger === 'timer' && from !== to && RECONNECT_FUNCTION.test(unit.function(from)?.name ?? '');
+  const isReconnectTimer = trigger === 'timer' && from !== to && RECONNECT_FUNCTION.test(functionName(unit, from));
   return isReconnectTimer ? paths.map(markFailed) : paths;
 }
 

@@ -50,7 +50,7 @@ function precedesProcessExit(unit: FileUnit, call: CallEvent): boolean {
 
 function pathsToCall(program: Program, unit: FileUnit, call: CallEvent): readonly Path[] {
   const outerCall = unit.passedTo(call.function)?.call;
-  const isInCatchCallback = outerCall !== undefined && unit.callName(outerCall) === 'catch';
+  const isInCatchCallback = unit.callName(outerCall) === 'catch';
   const walker = new PathWalker(pathSemanticsOf({ program, unit, function: call.function }));
   walker.block(functionBody(unit, call.function), [isInCatchCallback ? FAILED_ENTRY_PATH : ENTRY_PATH]);
   return walker.pathsToCall.get(call.id) ?? [];

@@ -144,8 +144,7 @@ function queueIdentifiers(program: Program, { unit, id: start }: Ref): readonly 
       if (resolved.is === 'constant') return [`text ${String(resolved.value)}`];
       return resolved.is === 'environment' ? [`variable ${resolved.name}`] : [];
     });
-    const value = unit.value(id);
-    const call = value?.kind === 'result' ? unit.call(value.call) : undefined;
+    const call = unit.callOf(id);
     const [key] = call !== undefined && SETTING_GETTER.test(unit.methodName(call)) ? call.arguments : [];
     const setting = key && program.evaluate({ unit, id: key.value });
     return setting?.is === 'constant' ? [...names, `setting ${String(setting.value)}`] : names;
