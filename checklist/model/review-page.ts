@@ -43,7 +43,7 @@ export interface QuestionPlace {
   readonly also: readonly Place[];
   /** Every line that the text rests on, `at` first, with its part in it. */
   readonly lines?: readonly LabelledLine[];
-  /** Up to three calls that lead to it. No answer rests on them. */
+  /** Up to three calls that lead to it. No answer rests on them. Empty if its function needs a caller, and none was found. */
   readonly callers?: readonly LabelledLine[];
   /** How many further calls of its function were found. */
   readonly moreCallers?: number;

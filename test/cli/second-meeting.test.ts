@@ -57,7 +57,17 @@ it('shows three callers, the unlike ones first, and counts the others', async ()
     1,
   ]);
   expect(violations('review', await reviewOf(root))).toEqual([]);
-  expect((await fallacies(root, 'review', '--format', 'html')).stdout).toContain('<details class="callers"><summary>3 of 4 callers');
+  expect((await fallacies(root, 'review', '--format', 'html')).stdout).toContain('<details class="called-by"><summary>3 of 4 callers');
+});
+
+it.each([
+  ['a function that nothing calls', (body) => `export async function pay(order) { ${body} }`, true],
+  ['a route', (body) => `app.post('/pay', async function pay(order) { ${body} });`, false],
+])('says whether the callers of %s are missing', async (_name, around, isMissing) => {
+  const root = shop(`import Stripe from 'stripe';\n${around('await new Stripe(key).payouts.create({ amount: order.total });')}\n`);
+  const { stdout } = await fallacies(root, 'review', '--format', 'html');
+  expect(placesOf(await reviewOf(root)).some(({ at }) => at.path === 'src/main.js')).toBe(true);
+  expect(stdout.includes('No call of this function was found')).toBe(isMissing);
 });
 
 it('goes on from a single caller to its route, through a cycle', async () => {

@@ -14,6 +14,7 @@ import { at } from './steps.ts';
 const MAX_CALLERS = 3;
 
 export interface Callers {
+  /** Empty for a function that is no entry point, and of which no call was found. */
   readonly shown: readonly Part[];
   /** The direct calls that are not shown. */
   readonly more: number;
@@ -69,6 +70,11 @@ export function callerFinder(
     return unlikeFirst([...groupBy([...registered, ...calls], lineOf).values()].map(([first]) => first));
   }
 
+  function needsCaller({ unit, fn }: Host): boolean {
+    const isDeclared = fn.parent === 0 && fn.name !== undefined && unit.passedTo(fn.id) === undefined;
+    return isDeclared && fn.decorators.length === 0 && !registrations.has(`${unit.path}#${fn.id}`);
+  }
+
   function hostAt({ path, start }: Location): Host | undefined {
     const unit = program.unit(path);
     const around = unit?.facts.functions.filter(({ id, span }) => id !== 0 && span[0] <= start.offset && start.offset < span[1]);
@@ -87,7 +93,9 @@ export function callerFinder(
       chosen.push(...further.slice(0, MAX_CALLERS - chosen.length));
     }
     const shown = chosen.map(({ location, label }) => ({ location, label: label() }));
-    return shown.length > 0 ? { shown, more: Math.max(0, direct.length - MAX_CALLERS) } : undefined;
+    return shown.length > 0 || (host !== undefined && needsCaller(host))
+      ? { shown, more: Math.max(0, direct.length - MAX_CALLERS) }
+      : undefined;
   };
 }
 

@@ -62,8 +62,10 @@ function changedLines({ id }: QuestionPlace, { hotspotAnswers = [] }: Review): r
     .map(({ path, line }) => ({ path, line, label: 'this function changed since the answer' }));
 }
 
-function callersFold({ callers = [], moreCallers }: QuestionPlace, { code }: PageContext): Child {
+function callersFold({ callers, moreCallers }: QuestionPlace, { code }: PageContext): Child {
+  if (callers === undefined) return undefined;
+  if (callers.length === 0) return h('p', { class: 'called-by' }, 'No call of this function was found. Check that anything runs it.');
   const shown = code.show(callers);
   const title = moreCallers ? `${callers.length} of ${callers.length + moreCallers} callers` : count(callers.length, 'caller');
-  return shown && h('details', { class: 'callers' }, h('summary', {}, title), shown);
+  return shown && h('details', { class: 'called-by' }, h('summary', {}, title), shown);
 }
