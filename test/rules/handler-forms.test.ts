@@ -119,6 +119,12 @@ describe('an empty catch around a helper', () => {
     ['a helper that throws', caught('fail();'), 1],
     ['a rejected promise', caught('return Promise.reject(error);'), 1],
     ['a callback that calls such a helper', chained('.catch(() => { fail(); })'), 1],
+    ['a wrapper that calls itself', (call) => `const wait = async (one) => await wait(one.then(String)); await wait(${call});`, 1],
+    [
+      'a wrapper that catches',
+      (call) => `const wait = async (one) => { try { await one; } catch (error) { return error; } }; await wait(${call});`,
+      0,
+    ],
     ['a throw that is caught again', caught('try { throw error; } catch { e.failed = true; }'), 0],
   ])('follows the failure through %s', async (_name, form, count) => {
     const source = `${PRELUDE} function fail() { throw new Error('not saved'); } async function save(e) { ${form(UPDATE)} }

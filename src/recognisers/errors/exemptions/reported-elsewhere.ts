@@ -9,7 +9,8 @@ import type { Handler } from '../handler.ts';
 import { responseStatus } from '../outcome/classify.ts';
 import { isNamedAsLookup } from '../outcome/lookups.ts';
 import { isNullishText } from '../outcome/plain-values.ts';
-import { containsLog, isLog, usesError } from '../propagation/reporting.ts';
+import { containsLog, usesError } from '../propagation/reporting.ts';
+import { isLog } from '../flow/logging.ts';
 
 /** Whether a statement counts as a report. */
 type Reports = (program: Program, unit: FileUnit, node: Node) => boolean;

@@ -3,13 +3,11 @@ import { factsOf } from '../../../link/callgraph/index.ts';
 import { LIST_METHOD, LOG_METHOD } from '../../../link/heuristics/index.ts';
 import { argumentId, argumentIds, contains, functionAndParents, functionLiteral, isPromiseClass } from '../../../link/ir/index.ts';
 import type { CallEvent, FileUnit, FunctionFacts } from '../../../link/ir/index.ts';
-import { defineFunctionQuery, limits } from '../../../link/query/index.ts';
-import { argument, calleeOf, type FunctionValue, type Program } from '../../../link/values/index.ts';
+import { defineFunctionQuery, defineQuery, limits } from '../../../link/query/index.ts';
+import { argument, calleeOf, callees, type CallRef, type FunctionValue, type Program } from '../../../link/values/index.ts';
 import { registersCallback } from '../../../models/calls/index.ts';
-import { isCaughtByWrapper } from '../propagation/catch-wrappers.ts';
-import { isNoop } from '../propagation/promise-chains.ts';
-import { isPartOfLogging } from './logging.ts';
-import { completionOf, EMPTY_LIST, ERROR, isPending, join, promiseOf, REJECTED, UNDEFINED, UNKNOWN } from './model.ts';
+import { isNoop, isPartOfLogging } from './logging.ts';
+import { ANY_ERROR, completionOf, EMPTY_LIST, ERROR, isPending, join, promiseOf, REJECTED, UNDEFINED, UNKNOWN } from './model.ts';
 import type { Completion, FailureFlow, FailureHandler, Known, Scope } from './model.ts';
 import { elementOf, listExtendedBy, truthOf } from './state.ts';
 import { FailureWalker, type Exits } from './walker.ts';
@@ -196,14 +194,34 @@ function react(visit: Visit, receiver: Known | undefined, given: Arguments): Exi
   return isAsync ? ['next'] : walker.exitsFor(flow);
 }
 
+/** Whether `attempt(db.query(text))` catches every rejection of the promise at that position. */
+export function catchesPromise(program: Program, ref: CallRef, position: number, depth = 0): boolean {
+  return callees(program, ref).every((callee) => callee.is === 'function' && catchesParameter(program, callee.fn, position, depth));
+}
+
+/** It recurses only with a greater `depth`, so a cycle of wrappers ends at the limit. */
+const catchesParameter = defineQuery(
+  (program: Program, wrapper: FunctionValue, position: number, depth: number): boolean => {
+    const fn = wrapper.unit.function(wrapper.function);
+    if (fn === undefined || depth > limits.errors.failureHelpers + 1) return false;
+    const walker = createWalker(program, { unit: wrapper.unit }, depth);
+    walker.error = ANY_ERROR;
+    walker.state.set(fn.parameters[position]?.value, REJECTED);
+    return !walker.enter(fn, [], { isReaction: false }).rejects && walker.handlers.length > 0;
+  },
+  {
+    key: (_program, wrapper) => wrapper.unit,
+    variant: (_program, wrapper, position, depth) => [wrapper.function, position, depth].join(),
+  },
+);
+
 /** `withTimeout(save())` rejects like its argument, unless it is known to catch. `track(save());` may await it anywhere. */
 function wrapped(visit: Visit, pending: Known): Known {
   const { program, walker, unit, call } = visit;
   if (call.used === 'dropped' || pending.is === 'list') walker.isComplete = false;
-  const catches = argumentIds(call).some((id) => {
-    const inner = unit.callOf(id);
-    return inner !== undefined && isCaughtByWrapper(program, { unit, call: inner });
-  });
+  const catches = argumentIds(call).some(
+    (id, position) => unit.callOf(id)?.used === 'kept' && catchesPromise(program, { unit, call }, position, visit.depth + 1),
+  );
   if (!catches) return pending;
   addHandler(visit);
   return promiseOf(completionOf(UNKNOWN));

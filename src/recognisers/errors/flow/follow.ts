@@ -1,10 +1,11 @@
 /** Follows the failure of a call outwards: through its function, the calls that run that function as a callback, and its callers. */
 import { factsOf } from '../../../link/callgraph/index.ts';
+import { usesOfValue } from '../../../link/ir/uses.ts';
 import { TRANSACTION_METHOD } from '../../../link/heuristics/index.ts';
-import { argumentIds, callsInPlace, callsWithin, isAmong, isPromiseClass, usesOfValue } from '../../../link/ir/index.ts';
+import { argumentIds, callsInPlace, callsWithin, isAmong, isPromiseClass } from '../../../link/ir/index.ts';
 import type { Block, CallEvent, FileUnit, FunctionId, ValueId } from '../../../link/ir/index.ts';
 import { defineQuery, limits } from '../../../link/query/index.ts';
-import { argument, calleeOf, callees, type CallRef, type FunctionValue, type Program } from '../../../link/values/index.ts';
+import { argument, calleeOf, callees, type CallRef, type Program } from '../../../link/values/index.ts';
 import { reachOfCall, registersCallback } from '../../../models/calls/index.ts';
 import { createWalker } from './calls.ts';
 import { ANY_ERROR, completionOf, ERROR, promiseOf, REJECTED, UNDEFINED, UNKNOWN } from './model.ts';
@@ -53,15 +54,6 @@ export const handlerRethrows = defineQuery((program: Program, body: Block, unit:
   walker.state.set(parameter, ANY_ERROR);
   return walker.enter({ parameters: [], body }, [], { isReaction: true }).rejects;
 });
-
-/** Matches `attempt` of `attempt(db.query(text))`, if it catches every rejection of the promise at that position. */
-export function catchesPromise(program: Program, wrapper: FunctionValue, position: number): boolean {
-  const { parameters = [], body = [] } = factsOf(wrapper) ?? {};
-  const walker = createWalker(program, { unit: wrapper.unit }, 0);
-  walker.error = ANY_ERROR;
-  walker.state.set(parameters[position]?.value, REJECTED);
-  return !walker.enter({ parameters, body }, [], { isReaction: false }).rejects && walker.handlers.length > 0;
-}
 
 function isSynchronous(program: Program, ref: CallRef): boolean {
   const callee = ref.call.used === 'kept' ? calleeOf(program, ref) : undefined;

@@ -1,9 +1,21 @@
-/** Recognises the calls that serve only to write a log entry. */
-import { MAY_STORE_FAILURE } from '../../../link/heuristics/index.ts';
-import { callsOnReceiver, contains, type CallEvent, type FileUnit, type FunctionFacts } from '../../../link/ir/index.ts';
+/** Recognises the calls and handlers that do nothing, or only write a log entry. */
+import { LOG_METHOD, MAY_STORE_FAILURE, NOOP_FUNCTION } from '../../../link/heuristics/index.ts';
+import { callsOnReceiver, contains, type CallEvent, type FileUnit, type FunctionFacts, type ValueId } from '../../../link/ir/index.ts';
 import { defineQuery } from '../../../link/query/index.ts';
-import type { Program } from '../../../link/values/index.ts';
-import { isLog } from '../propagation/reporting.ts';
+import { callees, type Program } from '../../../link/values/index.ts';
+
+/** A call of a logging library, or a method such as `logger.warn(…)`. */
+export function isLog(program: Program, unit: FileUnit, call: CallEvent): boolean {
+  return (
+    callees(program, { unit, call }).some((callee) => callee.is === 'operation' && callee.library.category === 'logging') ||
+    LOG_METHOD.test(unit.methodName(call))
+  );
+}
+
+/** `_.noop`, from any package. */
+export function isNoop(unit: FileUnit, id: ValueId | undefined): boolean {
+  return id !== undefined && NOOP_FUNCTION.test(unit.identifier(id) ?? '');
+}
 
 /** A log call, a call in its arguments, or `getLogger()` in `const logger = getLogger(); logger.error(…)`. */
 export function isPartOfLogging(program: Program, unit: FileUnit, call: CallEvent): boolean {

@@ -9,7 +9,7 @@ import type { CallEvent, FileUnit, ValueId } from '../../../link/ir/index.ts';
 import { argument, calleeOf, effectOf, namesInChain, type CallRef, type Program } from '../../../link/values/index.ts';
 import type { Handler, Outcome } from '../handler.ts';
 import { isFollowedByThrow } from '../propagation/escaping.ts';
-import { containsLog, hasFailedState, isLog, usesError } from '../propagation/reporting.ts';
+import { containsLog, hasFailedState, usesError } from '../propagation/reporting.ts';
 import { isCleanup, isSilentRollback } from './cleanup.ts';
 import { classifyFallback } from './fallbacks.ts';
 import { defaultReplacedOnlyInTry, initialiserOfReturnedVariable, sentFallback, storedFallback } from './implicit-fallbacks.ts';
@@ -17,6 +17,7 @@ import { isInLoopUntilSuccess } from './loops.ts';
 import { handlesOnlyOneKind } from './partial-handlers.ts';
 import { buildsPlainValue, isNullishText, plainValueText } from './plain-values.ts';
 import { isFallbackAPlaceholder, isIgnoredByAllCallers } from './unused-results.ts';
+import { isLog } from '../flow/logging.ts';
 
 export function classifyHandler(program: Program, handler: Handler): Outcome {
   const { unit, block } = handler;

@@ -1,8 +1,8 @@
 /** Recognises project functions that catch on behalf of their callers: `safely(() => store.list(), [])`, `attempt(store.list())`. */
 import { callersOf } from '../../../link/callgraph/index.ts';
 import { functionLiteral, type CallEvent, type FileUnit, type FunctionFacts, type ValueId } from '../../../link/ir/index.ts';
-import { callees, type CallRef, type Program } from '../../../link/values/index.ts';
-import { catchesPromise } from '../flow/follow.ts';
+import type { CallRef, Program } from '../../../link/values/index.ts';
+import { catchesPromise } from '../flow/calls.ts';
 import { callReceiving, type DeclaredFunction } from './calls.ts';
 
 interface PassedArgument {
@@ -45,7 +45,5 @@ export function isCaughtByWrapper(program: Program, { unit, call }: CallRef): bo
   const wrapperCall = call.used === 'kept' ? callReceiving(unit, call) : undefined;
   if (wrapperCall === undefined) return false;
   const index = wrapperCall.arguments.findIndex(({ value }) => value === call.result);
-  return callees(program, { unit, call: wrapperCall }).every(
-    (callee) => callee.is === 'function' && catchesPromise(program, callee.fn, index),
-  );
+  return catchesPromise(program, { unit, call: wrapperCall }, index);
 }

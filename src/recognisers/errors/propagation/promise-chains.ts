@@ -1,13 +1,13 @@
 /** Decides which links of a promise chain, `load().then(use).catch(recover)`, can still reject it. */
 import { callsBehind } from '../../../link/dataflow/index.ts';
-import { NOOP_FUNCTION } from '../../../link/heuristics/index.ts';
 import { argumentId, callsInBlock, methodCalls, type CallEvent, type FileUnit, type ValueId } from '../../../link/ir/index.ts';
 import { defineQuery } from '../../../link/query/index.ts';
 import type { CallRef, Program } from '../../../link/values/index.ts';
 import { handlerRethrows } from '../flow/follow.ts';
 import { functionArgument } from './calls.ts';
-import { isLog, reportsError } from './reporting.ts';
+import { reportsError } from './reporting.ts';
 import { isRxjsImport } from './rxjs.ts';
+import { isLog, isNoop } from '../flow/logging.ts';
 
 export const PROMISE_METHODS: readonly string[] = ['then', 'catch', 'finally'];
 
@@ -44,11 +44,6 @@ export function logsAndRethrows(program: Program, ref: CallRef): boolean {
     handlerRethrows(program, body, callback.unit, parameters[0]?.value) ||
     callsInBlock(body).some(({ callee }) => isRxjsImport(callback.unit, callee, 'failing'));
   return rethrows && reportsError(program, callback.unit, body, parameters[0]?.value);
-}
-
-/** `_.noop`, from any package. */
-export function isNoop(unit: FileUnit, id: ValueId | undefined): boolean {
-  return id !== undefined && NOOP_FUNCTION.test(unit.identifier(id) ?? '');
 }
 
 function neverThrows(program: Program, catchCall: CallRef): boolean {

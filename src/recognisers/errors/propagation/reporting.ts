@@ -1,18 +1,11 @@
 /** Recognises code that makes a failure visible: it logs, uses the caught error, or records a failed state. */
 import { factsOf, someCall } from '../../../link/callgraph/index.ts';
 import { flowsFrom, mentions } from '../../../link/dataflow/index.ts';
-import { FAILURE_STATE, LOG_METHOD } from '../../../link/heuristics/index.ts';
-import { callsInBlock, contains, type Block, type CallEvent, type FileUnit, type Node, type ValueId } from '../../../link/ir/index.ts';
-import { callees, optionAt, optionsArgument, possibleValuesOf } from '../../../link/values/index.ts';
+import { FAILURE_STATE } from '../../../link/heuristics/index.ts';
+import { callsInBlock, contains, type Block, type FileUnit, type Node, type ValueId } from '../../../link/ir/index.ts';
+import { optionAt, optionsArgument, possibleValuesOf } from '../../../link/values/index.ts';
 import type { Callee, CallRef, Program } from '../../../link/values/index.ts';
-
-/** A call of a logging library, or a method such as `logger.warn(…)`. */
-export function isLog(program: Program, unit: FileUnit, call: CallEvent): boolean {
-  return (
-    callees(program, { unit, call }).some((callee) => callee.is === 'operation' && callee.library.category === 'logging') ||
-    LOG_METHOD.test(unit.methodName(call))
-  );
-}
+import { isLog } from '../flow/logging.ts';
 
 export function containsLog(program: Program, unit: FileUnit, block: Block): boolean {
   return callsInBlock(block).some((call) => isLog(program, unit, call));
