@@ -49,12 +49,16 @@ function startedAt(
       ];
     case 'merge':
       return [
+        // The values that a local variable may have after a branch or at the head of a loop.
+        // Ids grow as code is read, so `one < list` drops the values from the loop's body, which may lead back to this merge.
         ...value.values.filter((one) => one < list).flatMap(follow),
         ...startedByPushes(program, unit, list, unit.binding(value.binding)?.writes[0]?.span ?? value.span),
       ];
     case 'choice':
+      // `ready ? a : b`, `a ?? b`.
       return value.options.flatMap(follow);
     case 'variable':
+      // A variable with no single known value, as when a closure reassigns it, so every assignment counts.
       return (unit.binding(value.binding)?.writes ?? []).flatMap((write) => [
         ...follow(write.value),
         ...startedByPushes(program, unit, list, write.span),
@@ -112,9 +116,9 @@ export function startedByCallback(program: Program, unit: FileUnit, collection: 
   });
 }
 
-function startedByPushes(program: Program, unit: FileUnit, list: ValueId, made: Span): readonly PerElementCalls[] {
+function startedByPushes(program: Program, unit: FileUnit, list: ValueId, listCreation: Span): readonly PerElementCalls[] {
   return pushesOf(unit, list).flatMap((push) => {
-    const over = repeatedBy(unit, push, made);
+    const over = repeatedBy(unit, push, listCreation);
     if (over === undefined) return [];
     const pushed = push.arguments.flatMap(({ value, spread }) => (spread ? [] : callsOfPromise(unit, value)));
     const reached = (wanted: OutgoingFilter) => pushed.flatMap((call) => outgoingOfCall(program, { unit, call }, wanted));
@@ -150,10 +154,10 @@ function isVariable(value: Value | undefined): value is Extract<Value, { kind: '
 }
 
 /** The loop, or the receiver of `forEach`, that repeats a push. A loop does not count if each iteration creates a new list. */
-function repeatedBy(unit: FileUnit, push: CallEvent, made: Span): PerElementCalls['over'] | undefined {
+function repeatedBy(unit: FileUnit, push: CallEvent, listCreation: Span): PerElementCalls['over'] | undefined {
   const loops = enclosing(unit, push)
     .map(({ region }) => region)
-    .filter((region): region is LoopRegion => region.kind === 'loop' && !contains(region.span, made));
+    .filter((region): region is LoopRegion => region.kind === 'loop' && !contains(region.span, listCreation));
   // The outermost loop over a collection is preferred: an inner loop often iterates over part of an element, whose size is unknown.
   const loop = loops.find(({ over }) => over !== undefined) ?? loops.at(-1);
   if (loop !== undefined) return { loop };

@@ -1,4 +1,7 @@
-/** What each kind of the inventory reports. */
+/**
+ * The rows of the inventory: a review's places to check that come from no rule, such as two writes with no common transaction.
+ * The tool states a fact about each place. A person or a coding agent answers, in `design-review.yml`, whether it is a risk.
+ */
 import type { FileUnit } from '../../link/ir/index.ts';
 import type { Location } from '../../link/program-facts.ts';
 import type { Program } from '../../link/values/index.ts';
@@ -27,15 +30,15 @@ export interface Part {
   readonly label: string;
 }
 
-/** A place where the design must answer a question. */
+/** A place to check, which the review lists under the question for its kind. */
 export interface ListedPlace {
   readonly kind: (typeof KINDS)[number];
   /** One sentence that is true as stated. Every name in it comes from `quoted`. */
   readonly text: string;
   readonly location: Location;
-  /** The other places that the sentence rests on. */
+  /** The other places that the sentence rests on, without labels. They may be in `parts` too. */
   readonly also: readonly Location[];
-  /** What a reader needs to decide it, `location` first. An answer cites the function of each. */
+  /** The code to read before answering, each piece labelled with its role, `location` first. An answer cites the function of each. */
   readonly parts: readonly Part[];
   readonly stakes: Stakes;
   /** What it may share with other places of its kind. `text` continues "3 places". Equal keys have equal texts. */

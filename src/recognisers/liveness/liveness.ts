@@ -37,6 +37,7 @@ type LivenessEvidence = LivenessCheck['known'];
 
 function livenessOfEntry(program: Program, unit: FileUnit, entry: Entry, hasReadiness: boolean): readonly LivenessCheck[] {
   const handler = entry.handlers.at(-1);
+  // 'live' is a path such as `/health/live`. 'open' is one such as `/health`, which needs a name or a manifest to show its purpose.
   const purposes = entry.paths.map((path) => classifyHealthPath(path));
   if (handler === undefined || (!purposes.includes('live') && !purposes.includes('open')) || takesOnlyWrites(program, unit, entry))
     return [];
@@ -79,7 +80,7 @@ function evidenceFromNames(
 interface ProbeMatch {
   readonly file: string;
   readonly isExact: boolean;
-  /** A file that this host cannot see decides the route's prefix. */
+  /** An importer may give the route a prefix, and importers are unknown because the project's files cannot be listed. */
   readonly needsImporters: boolean;
 }
 
@@ -91,13 +92,16 @@ function probeOf(program: Program, unit: FileUnit, entry: Entry, path: string): 
   const ref = entry.call && { unit, call: entry.call };
   if (probes[0] === undefined) return undefined;
   const routes = routesOf(program, unit, entry).flatMap((route) => route.path ?? []);
-  const isRootUnknown = routes.some((route) => route.startsWith(UNKNOWN_ROOT)) && !(ref && hasUnreadPrefix(program, ref));
-  const served = routes.map((route) => (isRootUnknown && route.startsWith(UNKNOWN_ROOT) ? route.slice(UNKNOWN_ROOT.length) : route));
+  // A route starts with `UNKNOWN_ROOT` if no mount was found, or if a prefix is unreadable: `app.use(process.env.BASE, router)`.
+  // Only in the first case may it be served at the root.
+  const isMountUnseen = routes.some((route) => route.startsWith(UNKNOWN_ROOT)) && !(ref && hasUnreadPrefix(program, ref));
+  const served = routes.map((route) => (isMountUnseen && route.startsWith(UNKNOWN_ROOT) ? route.slice(UNKNOWN_ROOT.length) : route));
   const exact = probes.find((one) => (routes.length === 0 ? one.path === path : served.includes(one.path.replace(/\/$/, ''))));
   const router = ref && libraryCalleeOf(program, ref)?.on?.creation;
   // Express's `Router()` usually gets its prefix from its importer, so even an equal path proves nothing.
   const isBareRouter = router !== undefined && !router.call.construct && router.unit.callName(router.call) === 'Router';
-  const needsImporters = program.files === undefined && isRootUnknown && (exact === undefined || isBareRouter);
+  const areImportersUnknown = program.files === undefined;
+  const needsImporters = areImportersUnknown && isMountUnseen && (exact === undefined || isBareRouter);
   return exact !== undefined || needsImporters
     ? { file: (exact ?? probes[0]).file, isExact: exact !== undefined, needsImporters }
     : undefined;

@@ -31,6 +31,7 @@ export function isSameRecord(
   const fromRead = (ref: Ref, path?: readonly string[]): readonly Origin[] =>
     originsOf(program, ref, path).filter((origin) => origin.read.ref.call === read.ref.call && origin.read.ref.frame === read.ref.frame);
   if (effect !== undefined && isOtherBinding(read, effect)) return false;
+  // A store with versioned keys, such as etcd, Consul or ZooKeeper: `setData(key, value)`.
   if ([read, effect].some((access) => access !== undefined && keyFactsOf(access.callee) !== undefined)) {
     const readKey = read.callee.library.id === effect?.callee.library.id ? keyAndValueOf(program, read).key : undefined;
     if (readKey === undefined || key === undefined) return false;
@@ -41,10 +42,14 @@ export function isSameRecord(
       .filter((field) => !assignsField(site, field));
     return isRebuiltKey(program, readKey, key, keptFields);
   }
+  // The read is from a cache, so only a write such as `redis.set(key, value)` can match.
   if (read.callee.library.category === 'cache') return key !== undefined && read.resource.key?.exact === keyText(program, key).exact;
+  // An object that holds its own key: `put({ Item: card })`, `upsert(card)`.
   const record = effect && storedRecord(effect);
   if (effect !== undefined && record !== undefined) return isSameTable(read, effect) && hasKeyOfRead(program, read, effect, record);
+  // A loaded record that is saved: `card.save()`, `repository.save(card)`.
   if (entity !== undefined) return fromRead(entity, ['id']).some(({ change }) => change === 'none');
+  // Only a resolved write with a filter goes further: `update({ where, data })`, `UPDATE … WHERE`.
   if (effect === undefined || key !== undefined) return false;
   // A joined row does not show which table each of its fields came from.
   if (joinsTable(read, effect) && recordKeysOf(program, effect).some((value) => fromRead(value).length > 0)) return undefined;
@@ -54,6 +59,7 @@ export function isSameRecord(
     const isOwnField = fromRead(stored).some(({ path }) => namesTableOf(path.at(-2), effect));
     return isOwnField && selectorsOf(program, effect).some(({ value }) => value !== undefined && fromRead(value).some(isOwnId));
   }
+  // The same table: each column of the write's filter is compared with the read's result, then with the read's filter.
   const asked = selectorsOf(program, read);
   const selectors = selectorsOf(program, effect);
   const matches = selectors.map(({ name, value }) => {

@@ -1,4 +1,7 @@
-/** Finds the uses of each client: the requests on it, and the constructions that adopt it. */
+/**
+ * Finds the uses of each client: the requests on it, and the constructions that adopt it. To adopt a client is to send requests over
+ * its connection, as `drizzle(pool)` and `new Queue(name, { connection })` do.
+ */
 import type { ValueOperation } from '../../../catalog/schema.ts';
 import { callersOf, callsTo, operationsIn, unitsInScope } from '../../../link/callgraph/index.ts';
 import { append, contains, functionBody, returnsOf, type CallEvent, type FileUnit, type ValueId } from '../../../link/ir/index.ts';
@@ -53,6 +56,8 @@ export function usesOfInstance(program: Program, unit: FileUnit, creation: CallR
 
 /** Replaces the use of `link` in `new ApolloClient({ link })` with the queries on that client, and likewise for a document client of AWS. */
 export function expandAdopter(program: Program, use: ClientUse): readonly ClientUse[] {
+  // `forWrites` is the catalog's advice to limit the whole call, so the timeout of such a client may be on its requests.
+  // This admits an adopter that is created without `new`: `DynamoDBDocumentClient.from(client)`.
   const takesLimitOnCalls = callees(program, use.ref).some(
     (callee) => callee.is === 'operation' && deadlineFacts(callee.library, callee.operation)?.forWrites !== undefined,
   );
@@ -106,7 +111,7 @@ function libraryCallUses(program: Program, ref: CallRef): readonly UseEntry[] {
 function untypedParameterUses(program: Program, ref: CallRef): readonly UseEntry[] {
   const requests = operationsByCallers(program, ref).filter(({ operation }) => operation.is === 'remote-call');
   const uses = requests.flatMap((callee) => directUses(program, ref, callee));
-  // One wrapper may run both the blocking and the ordinary commands of a client.
+  // One wrapper may run both the blocking and the ordinary commands of a client. The maps keep one use of each sort per client.
   const byClient = [true, false].flatMap((blocks) => [...new Map(uses.filter(([, { blocking }]) => blocking === blocks))]);
   // The client may have uses that the analysis misses, so a timeout here counts as possible rather than proved.
   return byClient.map(([creation, use]) => [creation, { ...use, bounded: false, mayBeBounded: use.mayBeBounded || use.bounded }]);
@@ -162,6 +167,7 @@ function requestUses(program: Program, ref: CallRef, callee: RemoteCallee): read
       ref,
       blocking: blocksConnection || callee.operation.stream === true || isSqlListen(program, ref, callee),
       blocksConnection,
+      // `overlays` are the calls that derive the receiver from the client. One that `connects` has its own connection.
       onDuplicate: client.overlays?.some(({ operation }) => operation.connects) === true,
       isPing: callee.name === 'ping',
       ...perCallTimeout(program, ref, callee, client),

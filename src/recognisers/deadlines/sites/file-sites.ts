@@ -33,16 +33,23 @@ export function deadlinesOf(program: Program, unit: FileUnit, retryAt: RetryLook
     const candidates = callees(program, ref);
     const callee = calleeToJudge(candidates);
     const runsProjectConstructor = candidates.some(({ is }) => is === 'class') || unit.callee(call)?.kind === 'super';
+    // `new Repository(config)` or `super(config)`, where the constructor creates a client from `config`.
     if (runsProjectConstructor) deadlines.push(...constructorSites(program, ref, resendingOf));
     if (call.construct || candidates.some(({ is }) => is === 'parameter')) {
+      // A common cause is a request or client in a wrapper whose callers all, or nearly all, omit the timeout. It is reported once:
+      // at `new ApiClient()`, or at the request in `(fetch) => fetch(url)`.
       deadlines.push(...commonCauseSites(program, ref, resendingOf));
+      // `create({ baseURL })`, where callers pass `axios.create`.
       if (callee === undefined) deadlines.push(...factoryParameterSites(program, ref, retryAt, resendingOf));
     }
     if (callee === undefined) {
+      // `model.ask(text)`, which has several implementations.
       deadlines.push(...implementationSites(program, ref, candidates, resendingOf));
     } else if (callee.is === 'function') {
+      // The project's `getJson(url, options)`, which passes `options` on to `fetch`.
       deadlines.push(...wrapperSites(program, ref, callee, resendingOf).map((site) => deferToCallerSites(program, ref, site)));
     } else {
+      // A library's request, client or worker: `fetch(url)`, `new Redis(url)`.
       const options = ineffectiveOptionsAt(program, ref, callee, resendingOf);
       const retry = options.length > 0 ? retryAt(program, ref) : undefined;
       ineffective.push(...options.map((option) => ({ ...option, ...(retry && { retry }) })));

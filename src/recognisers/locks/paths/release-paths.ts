@@ -1,4 +1,9 @@
-/** Is a lock released on every path out of its critical section, on some paths, or never? */
+/**
+ * Is a lock released on every path out of its critical section, on some paths, or never?
+ *
+ * A marker, such as `delivered:42`, is set like a lock but records that work was done, so it stays after a success.
+ * A claim is a marker that has no expiry and that only its own function deletes.
+ */
 import { isDeleteName, isReleaseName } from '../../../link/heuristics/index.ts';
 import { callsNamed, callsWithin, cannotFollow, enclosing, isBefore, isInCatch, locate, startsAfter } from '../../../link/ir/index.ts';
 import type { CallEvent, Enclosure, FileUnit } from '../../../link/ir/index.ts';
@@ -30,6 +35,7 @@ export function releasePathsOf(
   ttl: Ttl,
   wrapper: Wrapper | undefined,
 ): ReleasePaths {
+  // Where the code gives up on an acquisition that may still succeed, as in `Promise.race([timeout, acquire()])`.
   const abandoned =
     wrapper?.kind === 'acquires' ? abandonedInAnyLayer(program, ref, acquisition, ttl) : abandonedAt(program, ref, acquisition, ttl);
   if (abandoned !== undefined) return { kind: 'some-paths', leak: abandoned };
@@ -41,6 +47,7 @@ export function releasePathsOf(
   if (releases.length === 0) return { kind: 'unknown', reason: 'a returned function releases the lock' };
   const lock = heldLock(ref, acquisition, releases);
   if (mayBeClaim(program, ref, acquisition, ttl)) {
+    // These releases only undo the claim so that failed work can run again. Keeping it after a success is no leak.
     if (releases.every((release) => runsOnlyOnFailure(ref, release))) return { kind: 'never' };
     if (isReleasedOnlyOnCancellation(program, lock) && !releases.some((release) => isUnconditionalRelease(ref.unit, ref.call, release)))
       return RELEASED_ON_CANCELLATION;
@@ -52,6 +59,7 @@ export function releasePathsOf(
 /** A project's `withLock(key, work)` releases the lock only if its body does. A leak is reported there, not at each caller. */
 function pathsOfCallback(program: Program, { primitive, via }: Acquisition, ttl: Ttl): ReleasePaths {
   if (via === undefined) return { kind: 'callback' };
+  // `via.wrapper` is `withLock`, and `call` takes the lock in its body. `inner` is set if that call goes to a further wrapper.
   const { unit, call, inner } = via.wrapper;
   const ref = call === primitive.ref.call ? primitive.ref : { unit, call };
   const { kind } = releasePathsOf(program, ref, inner ?? { primitive, callback: primitive.callback }, ttl, undefined);

@@ -9,11 +9,14 @@ import type { CodeLayer } from './layer.ts';
 /** Matches `pRetry(() => query)`, where the query resolves with `{ data, error }` even if the connection is lost. */
 export function missesResolvedError(program: Program, outer: CodeLayer, request: Outgoing): boolean {
   const { operation, library } = request.callee;
+  // `failureIn` lists the members of a result that reveal a failure; `error` comes first for `{ data, error }`.
+  // An HTTP client with such a result uses it for 4xx and 5xx, and may still reject when the connection is lost.
   if (library.category === 'http' || operation.is !== 'remote-call' || operation.failureIn?.[0] !== responses.errorMember) return false;
-  // The option may be set in a later statement, or by a caller that completes the query.
+  // `.throwOnError()` makes the query reject. It may be called in a later statement, or by a caller that completes the query.
   const mayReject = [...request.hops, request.ref]
     .flatMap((hop) => callsWithin(hop.unit, hop.call.function).map((one) => hop.unit.callName(one)))
     .some((name) => responses.rejectingOptions.includes(name));
+  // A hand-written retry may repeat after a test such as `if (error)`. A loop or recursion with unknown paths is assumed to.
   const mayTestResult = outer.paths?.failurePaths.some(({ failure }) => failure?.by === 'test') ?? outer.retriedCalls.length > 0;
   return !mayReject && !mayTestResult && !mayThrowOnResult(program, outer, request);
 }
