@@ -133,3 +133,17 @@ describe('an empty catch around a helper', () => {
     expect(findings.filter(({ location }) => location.start.line === source.split('\n').length)).toHaveLength(count);
   });
 });
+
+it.each([
+  ['UnrecoverableError', 0],
+  ['Error', 1],
+])('judges a job that stores its failure, and throws %s for all but one code', async (thrown, count) => {
+  const source = `${PRELUDE} import { Queue, Worker, UnrecoverableError } from 'bullmq';
+    await new Queue('pay').add('pay', {}, { attempts: 5 });
+    new Worker('pay', async ({ data: e }) => {
+      let failure;
+      ${caught('failure = error;')(POST)}
+      finally { if (failure?.code === 'STILL_MOVING') throw failure; else if (failure) throw new ${thrown}(failure.message); }
+    });`;
+  expect(await findingsOf(new Map([['src/main.ts', source]]), { rules: ['require-idempotency-key'] })).toHaveLength(count);
+});

@@ -6,10 +6,13 @@ import { ERROR_REPORTING_CALL, FAILURE_SIGNAL, NON_RETRYABLE_ERROR } from '../..
 import {
   enclosing,
   enclosingTries,
+  enclosuresOf,
   endsAfter,
+  equalitiesOf,
   functionBody,
   hasCallback,
   isAfter,
+  isFinallyBlock,
   isInCatch,
   nodesIn,
   stepsIn,
@@ -42,7 +45,8 @@ export function isFailureHiddenFromRetry(program: Program, ref: CallRef): boolea
   const reactions = reactionsIn(program, ref, flow);
   if (reactions.some(doesMoreThanLog) && reactions.some(({ unit, node }) => isFailureSignal(unit, node))) return false;
   // The attempt may still fail for another reason.
-  return !reachableNodes(ref).some((node) => node.span[0] >= endOf(flow) && (node.kind === 'throw' || isFailureSignal(ref.unit, node)));
+  const later = reachableNodes(ref).filter((node) => node.span[0] >= endOf(flow) && !flow.rethrows.some((one) => one.node === node));
+  return !later.some((node) => node.kind === 'throw' || isFailureSignal(ref.unit, node));
 }
 
 /**
@@ -96,8 +100,20 @@ function caughtFlow(program: Program, ref: CallRef): FailureFlow | undefined {
 function areHarmless(program: Program, ref: CallRef, rethrows: readonly Rethrow[] = []): boolean {
   const isHarmless = (one: Rethrow): boolean =>
     !followsUnsafeFailure(program, ref, one) ||
+    isOnlyForOneCode(ref, one) ||
     (one.node.kind === 'throw' ? isNonRetryableError(one.unit, one.node.value) : areHarmless(program, ref, one.inHelper));
   return rethrows.length > 0 && rethrows.every(isHarmless);
+}
+
+/** `finally { if (stored?.code === 'STILL_LOCKED') throw stored; }`. Nothing shows that an outage has this code. */
+function isOnlyForOneCode({ unit, call }: CallRef, { node, isCertain }: Rethrow): boolean {
+  const around = isCertain ? [] : enclosuresOf(functionBody(unit, call.function), node);
+  return (
+    around.some(isFinallyBlock) &&
+    around.some(
+      ({ region, block }) => region.kind === 'branch' && block === region.then && equalitiesOf(unit.facts, region.test).length > 0,
+    )
+  );
 }
 
 /** What the handlers do about a failure that is unsafe to retry. */
