@@ -138,8 +138,10 @@ export function reviewHotspotAnswers(
   });
 }
 
-function subjectOf({ answer, fingerprint }: HotspotAnswer, noun: string): string {
-  return `The answer '${answer}' to ${noun} ${shortId(fingerprint)}`;
+/** A reopened place is answered again on the page, whose button for a yes is Fine. */
+function subjectOf(given: HotspotAnswer, noun: string): string {
+  const answer = given.answer === 'yes' && isStale(given) ? 'Fine' : given.answer;
+  return `The answer '${answer}' to ${noun} ${shortId(given.fingerprint)}`;
 }
 
 function statusAfterFix(
