@@ -42,12 +42,13 @@ export function codeFrame(text: string, reported: Location, labels: readonly Lab
     .map(({ location, message }) => {
       const isReported = location === reported;
       const shown = isDense && !isReported ? Math.max(MIN_BESIDE_LABEL, Math.min(room - message.length - 4, MAX_BESIDE_LABEL)) : room;
-      return { isReported, message, line: location.start.line, ...codeAt(text, location, shown) };
+      return { isReported, message, ...location.start, ...codeAt(text, location, shown) };
     });
-  return lines.flatMap(({ isReported, message, line, lead, marked, rest }, index) => {
+  return lines.flatMap(({ isReported, message, line, column, lead, marked, rest }, index) => {
     const code = gutter(isReported ? palette.bold('>') : ' ', String(line)) + lead + (isReported ? palette.bold(marked) : marked) + rest;
     const previous = lines[index - 1];
-    const isRepeated = previous?.line === line && previous.lead + previous.marked + previous.rest === lead + marked + rest;
+    const isRepeated =
+      previous?.line === line && (previous.column === column || previous.lead + previous.marked + previous.rest === lead + marked + rest);
     const labelled = (start: string, label: string): string =>
       wrap(`${start} ${palette.dim(visible(label))}`, width, `${gutter(' ', '')}  `);
     if (isDense) return isReported ? code : labelled(isRepeated ? gutter(' ', '') : `${code} `, `← ${message}`);
