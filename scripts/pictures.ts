@@ -8,8 +8,8 @@ import { chromium } from 'playwright-core';
 import { escapeHtml } from '../src/report/review/html/h.ts';
 
 const DEMO = 'fixtures/demo';
-const COLUMNS = 104;
-const FINDINGS = 3;
+const COLUMNS = 109;
+const FINDINGS = 5;
 const RESETS = ['22', '23', '24', '39'];
 
 /** The classes are the codes of the terminal's styles. */
@@ -45,7 +45,7 @@ try {
   const report = path.join(folder, 'review.html');
   fallacies('review', DEMO, '--no-answers', '--output', report);
   await page.goto(pathToFileURL(report).href);
-  await page.setViewportSize({ width: 1300, height: 850 });
+  await page.setViewportSize({ width: 1300, height: 816 });
   await page.screenshot({ path: 'docs/checklist.png' });
 } finally {
   await browser.close();

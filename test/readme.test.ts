@@ -38,6 +38,14 @@ it("its command for a clone prints the tool's own checklist on one screen, with 
   expect(stdout).not.toMatch(/checkout team|Recommendation|\bR\d/);
 });
 
+it('its demo has one finding of each rule in the example, and a record that is current', async () => {
+  const { findings } = await checkJson(DEMO);
+  expect(findings.map(({ rule }) => rule).sort()).toEqual([...Object.values(CLAIMS), 'no-early-ack'].sort());
+  const { stdout, stderr } = await fallacies(DEMO, 'check');
+  expect(stdout).toMatch(/A redelivered Stripe event.+\n.+UPDATE gift_cards.+\n +│ +← ledger\.query is repeated\n/);
+  expect(stderr + (await fallacies(DEMO, 'review', '--date', DEMO_DATE)).stderr).toBe('');
+});
+
 it('review --help says what each format is', async () => {
   const { stdout } = await fallacies(DEMO, 'review', '--help');
   const choices = /choices: ([^)]+)/.exec(stdout)[1].match(/\w+/g);

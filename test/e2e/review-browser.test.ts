@@ -91,7 +91,7 @@ describe('the HTML report', () => {
   it('has the ten guidelines, the counts and one list on its first screen, also without scripts', async () => {
     const page = await open(await blankHtml(), { viewport: { width: 1440, height: 900 }, javaScriptEnabled: false });
     expect(await page.locator('.tile').count()).toBe(10);
-    expect(await page.locator('#opening .title').innerText()).toMatch(/\d+ problems open[^]+9 places to check[^]+No outcome yet/);
+    expect(await page.locator('#opening .title').innerText()).toMatch(/\d+ problems open[^]+10 places to check[^]+No outcome yet/);
     expect((await page.locator('#start .badge:visible').allInnerTexts()).join()).toMatch(
       /^Critical(?:,Critical)*(?:,High)*(?:,To check)*$/,
     );
@@ -102,15 +102,15 @@ describe('the HTML report', () => {
   it('visits each open place once with "Next place", and shows its code', async () => {
     const page = await open(await blankHtml());
     const visited = new Set();
-    for (let answered = 1; answered <= 9; answered += 1) {
+    for (let answered = 1; answered <= 10; answered += 1) {
       await page.getByRole('button', { name: 'Next place' }).press('Enter');
       expect(await page.locator('.current mark:visible').count()).toBeGreaterThan(0);
       visited.add(await page.locator('.current').getAttribute('id'));
       await page.keyboard.press('Space');
       await page.keyboard.type('ok');
-      expect(await page.locator('#answered').innerText()).toBe(`${answered} of 9 answered`);
+      expect(await page.locator('#answered').innerText()).toBe(`${answered} of 10 answered`);
     }
-    expect(visited.size).toBe(9);
+    expect(visited.size).toBe(10);
     expect(await page.locator('#tally-8').innerText()).toBe('All answered');
     await page.getByRole('button', { name: 'Next place' }).press('Enter');
     expect(await page.locator('#decision :focus').count()).toBe(1);
@@ -137,7 +137,7 @@ describe('the HTML report', () => {
   it('prints a place that repeats a finding with that finding', async () => {
     const page = await open(await blankHtml());
     expect(await page.locator('#found-early-ack .place').count()).toBe(1);
-    expect(await page.locator('.place').count()).toBe(9);
+    expect(await page.locator('.place').count()).toBe(10);
   });
 
   it("ends each arrow of the map at its dependency's row", async () => {
