@@ -18,6 +18,8 @@ const DECIDED: readonly Pick<Hotspot, 'rule' | 'source' | 'items'>[] = [
   { rule: 'require-fencing', source: 'status-claim', items: ['7.2'] },
   { rule: 'no-wall-clock-ordering', source: 'clock-order', items: ['4.1'] },
 ];
+/** The findings on a delivery. One on a retry stood beside a consumer's hotspot, so that hotspot's answer was never about it. */
+const OF_DELIVERY: ReadonlySet<string | undefined> = new Set(['webhook', 'webhookD1', 'movesValue', 'overlap']);
 const ASKS = 'Is it safe all the same?';
 
 /** `answers` are resolved. One that is among the `negligible` hotspots keeps its facts from there. */
@@ -49,8 +51,8 @@ export function formerHotspots(
           line.path === finding.location.path && line.line !== own.today.line && citations.citeSupport([line], finding).length === 0,
       );
     const near = candidates.filter(isOwn);
-    const kind = DECIDED.find((one) => near.some(({ rule }) => rule === one.rule) && citesSubjectOf(own.stored, one));
-    const findings = near.filter(({ rule }) => rule === kind?.rule);
+    const kind = DECIDED.find((one) => near.some((finding) => replaces(finding, one)) && citesSubjectOf(own.stored, one));
+    const findings = near.filter((finding) => kind !== undefined && replaces(finding, kind));
     const [first] = findings;
     if (kind === undefined || first === undefined) return undefined;
     const { location } = [first, ...first.related].find((one) => isAt(one.location, own.today)) ?? entry ?? first;
@@ -73,6 +75,10 @@ export function formerHotspots(
   }
 
   return answers.flatMap((answer) => fingerprintsOf(answer).flatMap((id) => (present.has(id) ? [] : (formerOf(id, answer) ?? []))));
+}
+
+function replaces({ rule, messageId }: Finding, kind: Pick<Hotspot, 'rule' | 'source'>): boolean {
+  return rule === kind.rule && (kind.source !== 'consumer-write' || OF_DELIVERY.has(messageId));
 }
 
 function isAt({ path, start }: Location, cited: CitedLines): boolean {
