@@ -8,12 +8,12 @@ const reviewed = (code: string) => reviewOf(server('api', code));
 const calling = (...urls: string[]) => reviewed(urls.map((url, index) => route(`/r${index}`, `fetch('${url}')`)).join(''));
 
 describe('the review', () => {
-  it.each([
-    ['b', true],
-    ['a', false],
-  ])('with calls to hosts a and %s, counts another dependency in the title: %s', async (host, counts) => {
+  it.each(['b', 'a'])('with calls to hosts a and %s, describes the first and counts both', async (host) => {
     const { systemRisks = [] } = await calling('https://a.acme.dev/x', `https://${host}.acme.dev/y`);
-    expect(systemRisks.find(({ id }) => id === 'no-timeout')?.what.endsWith('affects 1 more dependency.')).toBe(counts);
+    expect(systemRisks.find(({ id }) => id === 'no-timeout')).toMatchObject({
+      what: expect.stringMatching(/^api calls a\.acme\.dev with no timeout, in \w+ \/r0\.$/) as string,
+      count: 2,
+    });
   });
 
   it.each([
