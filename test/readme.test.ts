@@ -59,6 +59,7 @@ it.each(['md', 'html', 'json', 'brief'])('review --no-answers gives the %s of a 
   const review = async (...flags: string[]) => (await fallacies(root, 'review', '--format', format, '--date', DEMO_DATE, ...flags)).stdout;
   const [recorded, ignoring] = [await review(), await review('--no-answers')];
   rmSync(path.join(root, 'design-review.yml'));
-  expect(ignoring).toBe(await review());
+  // The brief's next command repeats the flag.
+  expect(ignoring.replace(' --no-answers -o ', ' -o ')).toBe(await review());
   expect(ignoring).not.toBe(recorded);
 });
