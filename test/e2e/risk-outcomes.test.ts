@@ -84,9 +84,11 @@ it('takes drafts to their outcomes, and files one ticket for the confirmed risk'
     'stale-address': 'accepted',
   });
   expect(closedRisks.find(({ id }) => id === 'credit-twice')).toMatchObject({
-    by: 'agent',
-    confirmedBy: 'chair',
+    // The chair changed its severity, and so signed it.
+    by: 'chair',
+    severity: 'critical',
     ticket: 'https://github.com/shop/shop/issues/7',
   });
+  expect(readFileSync(path.join(cwd, 'design-review.yml'), 'utf8')).toContain('alsoBy: agent');
   expect(decisions).toMatchObject([{ decided: 'Add keys.', owner: 'payments team' }]);
 }, 240_000);
