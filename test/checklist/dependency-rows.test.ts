@@ -115,7 +115,7 @@ describe('the timeout of a row', () => {
       export async function tidy(url) { await fetch(url); return await prisma.rider.count(); }`;
     const schema = 'datasource db {\n provider = "postgresql"\n url = "postgresql://db/shop"\n}';
     const said = await cells(code, { ...filler, 'stray.ts': stray, 'stray/schema.prisma': schema });
-    expect(JSON.stringify(said)).not.toMatch(/Target of|imports this file/);
+    expect(JSON.stringify(said)).not.toMatch(/Host called by|imports this file/);
     expect(Object.values(said)).toEqual(['timeout unknown: its client was not found']);
   });
 

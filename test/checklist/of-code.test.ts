@@ -189,5 +189,5 @@ it('merge identical risks and retry attempts within one file', async () => {
   expect(review.risks.filter(({ rule }) => rule === 'require-timeout').map(({ also }) => also.length)).toEqual([1]);
   const retries = [2, 3].map((line) => ({ by: 'code', what: 'retry', attempts: 3, at: { path: 'service.ts', line } }));
   expect(review.dependencies).toMatchObject([{ retries }]);
-  expect(toMarkdown(review)).toContain('| code retries (3 attempts, backoff, jitter) |');
+  expect(toMarkdown(review)).toContain('| your code retries (3 attempts, backoff, jitter) |');
 });

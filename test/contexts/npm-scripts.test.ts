@@ -30,6 +30,7 @@ describe('what npm scripts run', () => {
     ['api/tasks/index-docs.js', work],
     ['api/copy-assets.js', work],
     ['api/src/scripts/purge.ts', work],
+    ['api/src/scripts/other.ts', work],
     ['api/src/sdk/generate.ts', work],
   ])('%s is tooling', (path, text) => {
     expect(contextOf(path, text)).toBe('tooling');
@@ -44,7 +45,6 @@ describe('what npm scripts run', () => {
     ['api/src/docs/list-pages.ts', 'app.listen(8080);'],
     ['api/tasks/queue.js', work],
     ['api/tasks/mail.js', work],
-    ['api/src/scripts/other.ts', work],
     ['api/src/scripts/purge.ts', `${work}\nexport const purge = 1;`],
   ])('%s is server code', (path, text) => {
     expect(contextOf(path, text)).toBe('server');

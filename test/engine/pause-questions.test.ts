@@ -38,7 +38,7 @@ describe('a failure-pause hotspot', () => {
     ['a loop without a limit', looping('true'), [ENDS]],
   ])('asks only what %s leaves open', async (_, code, questions) => {
     const hotspots = await hotspotsOf(code);
-    expect(hotspots.map(({ question }) => question.split('failure. ')[1])).toEqual([questions.join(' ')]);
+    expect(hotspots.map(({ question }) => question.split('may be a retry. ')[1])).toEqual([questions.join(' ')]);
     expect(hotspots).toMatchObject([{ rule: 'require-backoff', items: { length: questions.length } }]);
   });
 
