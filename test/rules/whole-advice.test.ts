@@ -19,6 +19,6 @@ it('the fixtures of the rules print no fix without its notes, in any output', { 
   const found = [];
   for (const { name, files } of await fixturesWithNotes()) found.push(...(await adviceIn(files)).map((advice) => ({ name, ...advice })));
   expect(found.filter(({ isWhole }) => !isWhole)).toEqual([]);
-  // Only the table of items prints no fix.
-  expect(new Set(found.map(({ output }) => output)).size).toBe(12);
+  // Only the table of items and the brief review print no fix.
+  expect(new Set(found.map(({ output }) => output)).size).toBe(11);
 });

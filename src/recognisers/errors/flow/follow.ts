@@ -1,8 +1,7 @@
 /** Follows the failure of a call outwards: through its function, the calls that run that function as a callback, and its callers. */
 import { factsOf } from '../../../link/callgraph/index.ts';
-import { usesOfValue } from '../../../link/ir/uses.ts';
 import { TRANSACTION_METHOD } from '../../../link/heuristics/index.ts';
-import { argumentIds, callsInPlace, callsWithin, isAmong, isPromiseClass } from '../../../link/ir/index.ts';
+import { argumentIds, callsInPlace, callsWithin, isAmong, isPromiseClass, usesOfValue } from '../../../link/ir/index.ts';
 import type { Block, CallEvent, FileUnit, FunctionId, ValueId } from '../../../link/ir/index.ts';
 import { defineQuery, limits } from '../../../link/query/index.ts';
 import { argument, calleeOf, callees, type CallRef, type Program } from '../../../link/values/index.ts';
