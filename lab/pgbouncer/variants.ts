@@ -19,9 +19,9 @@ const OPTION_PATHS: Readonly<Record<string, readonly string[]>> = {
   sequelize: ['dialectOptions'],
   typeorm: ['extra'],
 };
-const SERVER_SETTING = /^(?:statement_timeout|idle_in_transaction_session_timeout):/;
-/** Their advice has no client-side timeout, as their messages say. */
-const SERVER_SIDE_ONLY = new Set(['drizzle', 'mikro-orm', 'pg-transactions', 'postgres']);
+const SERVER_SETTING = /^statement_timeout:/;
+/** Only their advice has a client-side timeout for queries. */
+const DETECTS_STALL = new Set(['pg', 'sequelize']);
 
 /** Each edit that the CLI made, the advice for poolers, and any controls. */
 export function variantsOf(program: Program): readonly Variant[] {
@@ -47,7 +47,7 @@ function adviceOnRole({ name, message, original }: Program): Variant {
       options.filter((option) => !SERVER_SETTING.test(option)),
     ),
     roleSettings: options.filter((option) => SERVER_SETTING.test(option)).map((option) => option.replace(':', ' =')),
-    expected: SERVER_SIDE_ONLY.has(name) ? ['network stall: no timeout'] : [],
+    expected: DETECTS_STALL.has(name) ? [] : ['network stall: no timeout'],
   };
 }
 

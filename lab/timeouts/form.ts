@@ -18,6 +18,9 @@ export type TrialName =
   | 'idle'
   | 'burst'
   | 'work'
+  | 'connections'
+  | 'refused'
+  | 'session'
   | 'slowTransaction'
   | 'stalledTransaction'
   | 'limit';

@@ -20,7 +20,7 @@ export interface Verdict {
 /** The peer never completes its reply in these. */
 export const UNANSWERED: readonly TrialName[] = ['silent', 'stall', 'trickle', 'crowd', 'limit'];
 /** The control must pass these, or they show nothing. */
-const HEALTHY: readonly TrialName[] = ['idle', 'burst', 'work', 'write'];
+const HEALTHY: readonly TrialName[] = ['idle', 'burst', 'work', 'write', 'connections', 'refused', 'session'];
 /** A busy machine can cost either side a call. */
 const SPARE_CALLS = 1;
 
@@ -61,9 +61,14 @@ function isValidControl(form: Form, trial: TrialName, { end, writes }: Outcome):
   return end === 'ok' || !HEALTHY.includes(trial);
 }
 
+function opensMoreConnections(control: Outcome, advised: Outcome): boolean {
+  return (advised.connections ?? 0) > (control.connections ?? 0) + SPARE_CALLS;
+}
+
 function harmOf(form: Form, trial: TrialName, control: Outcome, advised: Outcome): string | undefined {
   if (advised.end === 'wrong' && control.end !== 'wrong') return `false success: ${advised.detail ?? ''}`;
   if (advised.isHalfCommitted === true) return 'half of a transaction is committed';
+  if (opensMoreConnections(control, advised)) return 'a healthy service keeps reconnecting';
   if (trial === 'write')
     return (advised.writes ?? 0) > (control.writes ?? 0) && form.isIdempotent !== true ? 'the write is sent again' : undefined;
   if (UNANSWERED.includes(trial)) {

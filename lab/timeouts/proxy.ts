@@ -2,9 +2,9 @@
 import { connect, type Socket } from 'node:net';
 import { listen } from '../servers/listen.ts';
 
-/** `stall`, `trickle` and `slow` act only on a connection that has carried the mark. */
+/** `stall`, `trickle` and `slow` act only on a connection that has carried the mark, and `refusing` only on new ones. */
 export type Mode =
-  | { readonly kind: 'healthy' | 'silent' }
+  | { readonly kind: 'healthy' | 'silent' | 'refusing' }
   | { readonly kind: 'stall' | 'trickle' | 'slow'; readonly mark: string; readonly ms: number };
 
 export interface Proxy {
@@ -12,6 +12,8 @@ export interface Proxy {
   readonly become: (mode: Mode) => void;
   /** How many requests have carried the mark. */
   readonly arrivals: () => number;
+  /** How many connections the client has opened. */
+  readonly connections: () => number;
   readonly reset: () => void;
   /** The open connections pass nothing from now on, and new ones work. */
   readonly killLinks: () => void;
@@ -36,6 +38,7 @@ export async function startProxy(serverPort: number): Promise<Proxy> {
   const links = new Set<Link>();
   let mode: Mode = { kind: 'healthy' };
   let arrivals = 0;
+  let connections = 0;
 
   const hold = (link: Link, ms: number): void => {
     link.timer ??= setTimeout(() => {
@@ -59,6 +62,11 @@ export async function startProxy(serverPort: number): Promise<Proxy> {
   };
 
   const { port, drop } = await listen((client) => {
+    connections += 1;
+    if (mode.kind === 'refusing') {
+      client.destroy();
+      return;
+    }
     const server = connect(serverPort, '127.0.0.1');
     const link: Link = { client, server, held: Buffer.alloc(0), state: 'open' };
     links.add(link);
@@ -89,6 +97,7 @@ export async function startProxy(serverPort: number): Promise<Proxy> {
       links.forEach(forward);
     },
     arrivals: () => arrivals,
+    connections: () => connections,
     reset: drop,
     killLinks() {
       for (const link of links) link.state = 'dead';

@@ -9,6 +9,7 @@ export interface Module {
   readonly read: (id: string) => Promise<unknown>;
   readonly write: (id: string) => Promise<unknown>;
   readonly work: (id: string, timeoutMs: number) => Promise<unknown>;
+  readonly query: (sql: string) => Promise<unknown>;
   readonly transact: (id: string, statement: string) => Promise<unknown>;
 }
 
@@ -19,6 +20,8 @@ export interface Outcome {
   /** How long it took, in timeouts. It is recorded, and decides nothing. */
   readonly took?: number;
   readonly writes?: number;
+  /** Connections opened after the first call. */
+  readonly connections?: number;
   /** Calls that failed or hung before this one. */
   readonly lost?: number;
   readonly isHalfCommitted?: boolean;
@@ -36,6 +39,7 @@ export interface Subject {
 /** In timeouts. */
 const PATIENCE = { usual: 6, withRetries: 15, laterCall: 2 };
 const LATER_CALLS = 8;
+const STEADY_CALLS = 16;
 const MOST_HANGS = 3;
 /** More callers than a pool holds. */
 const CROWD = 12;
@@ -46,6 +50,7 @@ const BY_EXPORT: Readonly<Record<string, readonly TrialName[]>> = {
   read: ['silent', 'stall', 'trickle', 'crowd', 'pause', 'reset', 'coldStart', 'deadLink', 'idle', 'burst'],
   write: ['write'],
   work: ['work'],
+  query: ['connections', 'refused', 'session'],
   transact: ['slowTransaction', 'stalledTransaction'],
 };
 
@@ -87,6 +92,25 @@ async function together(subject: Subject, callers: number, patience?: number): P
   const outcomes = await Promise.all(Array.from({ length: callers }, () => watch(subject, subject.module.read, patience)));
   const rank = ({ end }: Outcome): number => ['ok', 'error', 'hangs', 'wrong'].indexOf(end);
   return outcomes.reduce((worst, next) => (rank(next) >= rank(worst) ? next : worst));
+}
+
+/** Reads four times in each of four timeouts, too often for a pool to close an idle connection. It stops at a failure. */
+async function steadyCalls(subject: Subject): Promise<Outcome> {
+  for (let call = 0; call < STEADY_CALLS; call += 1) {
+    await sleep(subject.timeoutMs / 4);
+    const outcome = await watch(subject, subject.module.read);
+    if (outcome.end !== 'ok') return outcome;
+  }
+  return { end: 'ok' };
+}
+
+/** Makes each read slow, in the server if the module allows it: a client that pipelines waits only once for a delay in the proxy. */
+function withSlowReads(subject: Subject, ms: number): Subject {
+  const { form, module, proxy } = subject;
+  if (exportsOf(form).includes('query'))
+    return { ...subject, module: { ...module, read: (id) => module.query(`SELECT '${id}' AS id, price(${ms})`) } };
+  proxy.become({ kind: 'slow', mark: ID_PREFIX, ms });
+  return subject;
 }
 
 function partialReply(subject: Subject, kind: 'stall' | 'trickle'): Promise<Outcome> {
@@ -155,17 +179,34 @@ export const trials: Readonly<Record<TrialName, (subject: Subject) => Promise<Ou
     return watch(subject, subject.module.read);
   },
   async burst(subject) {
-    const { form, proxy, timeoutMs } = subject;
+    const { form, timeoutMs } = subject;
     // By then the other trials only wait, so the process is not busy.
     await sleep(2 * timeoutMs);
-    proxy.become({ kind: 'slow', mark: ID_PREFIX, ms: timeoutMs / 5 });
+    const slowed = withSlowReads(subject, timeoutMs / 5);
     const isPooled = (form.server === 'postgres' || form.server === 'mysql') && form.hasOneConnection === undefined;
-    const burst = (): Promise<Outcome> => together(subject, isPooled ? POOL_BURST : CROWD, PATIENCE.withRetries);
+    const burst = (): Promise<Outcome> => together(slowed, isPooled ? POOL_BURST : CROWD, PATIENCE.withRetries);
     const first = await burst();
     // A timeout that cuts a burst does so each time, and a busy machine seldom twice.
     return first.end === 'error' ? burst() : first;
   },
   work: (subject) => watch(subject, (id) => subject.module.work(id, subject.timeoutMs), PATIENCE.withRetries),
+  async connections(subject) {
+    const before = subject.proxy.connections();
+    const outcome = await steadyCalls(subject);
+    return { ...outcome, connections: subject.proxy.connections() - before };
+  },
+  refused(subject) {
+    subject.proxy.become({ kind: 'refusing' });
+    return steadyCalls(subject);
+  },
+  session(subject) {
+    const setAndReadBack = async (id: string): Promise<unknown> => {
+      await subject.module.query(`SET lab.mark = '${id}'`);
+      await steadyCalls(subject);
+      return subject.module.query('SHOW lab.mark');
+    };
+    return watch(subject, setAndReadBack, PATIENCE.withRetries);
+  },
   slowTransaction: (subject) => failedTransaction(subject, `SELECT price(${3 * subject.timeoutMs})`),
   stalledTransaction(subject) {
     const mark = newId();

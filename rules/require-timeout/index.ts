@@ -193,7 +193,7 @@ function fixAt(remedy: Remedy, { cause, option }: NoDeadline, messageId: Message
 function besideExistingSignal({ fix, retriedIn }: Remedy): string {
   if (!fix.includes('AbortSignal.timeout')) return `${fix}, and keep the existing signal`;
   const when = retriedIn === undefined ? '' : `for each attempt inside \`${retriedIn}\`, `;
-  return `${when}use \`AbortSignal.any\` to add an \`AbortController\` signal that a timer aborts after ${advisedMs(fix)} ms`;
+  return `${when}use \`AbortSignal.any\` to add an \`AbortController\` signal that a timer aborts after ${advisedMs(fix)} ms, and clear the timer once the body is read`;
 }
 
 /** Leaves out the connection timeout that the client already has, as the edit does. */

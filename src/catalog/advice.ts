@@ -65,8 +65,7 @@ export function mapDurations(fix: string, change: (ms: number, longestMs: number
 }
 
 function isInSeconds(fix: string): boolean {
-  // A pool's lifetime stands beside timeouts in milliseconds.
-  return /(?<!Lifetime)Seconds|\bseconds\b/.test(fix) && SECONDS.test(fix);
+  return /Seconds|\bseconds\b/.test(fix) && SECONDS.test(fix);
 }
 
 export { blockingLimit, blockingReadNote, oneTimerNote } from './wait-notes.ts';

@@ -6,11 +6,6 @@ import type { Advice, Category, LibraryFacts, Note, Precondition } from './schem
  * `{place}` and perhaps a `{name}`, which `preconditionNote` fills in.
  */
 export const preconditionNotes: Readonly<Record<Precondition, Note>> = {
-  'no-idle-transaction': {
-    tag: 'idle transaction',
-    inFix: true,
-    text: 'The idle limit rolls back a transaction that awaits a slow call, so set it above such waits.',
-  },
   'no-pooler': {
     tag: 'pgbouncer',
     inFix: true,
@@ -184,7 +179,6 @@ const BY_CATEGORY: Readonly<Partial<Record<Category, readonly Precondition[]>>> 
 
 /** Options that carry a precondition into the advice of every library that names them. */
 const BY_OPTION: Readonly<Record<string, Precondition>> = {
-  idle_in_transaction_session_timeout: 'no-idle-transaction',
   statement_timeout: 'no-pooler',
   statementTimeout: 'no-pooler',
 };

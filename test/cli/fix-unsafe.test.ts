@@ -31,7 +31,6 @@ describe('the preconditions of an edit', () => {
     ['PgBouncer', `${POOL}export const f = async () => (await pool.connect()).query('BEGIN');`],
     ['PgBouncer', `${POOL}export const f = (unresolved) => unresolved.run('BEGIN');`],
     ['PgBouncer', `${POOL}import { Store } from 'some-orm';\nexport const store = new Store({ pool });`],
-    ['rolls back a transaction', "import knex from 'knex';\nexport const db = knex({ client: 'pg', connection: { host: 'db' } });"],
     ['PgBouncer', "import knex from 'knex';\nexport const db = knex({ client: 'pg', connection: { host: 'db' } });"],
     ['bulk statement', `${POOL}export const f = () => pool.query('REFRESH MATERIALIZED VIEW totals');`],
     ['upload', UPLOAD],

@@ -18,5 +18,5 @@ it('ESLint prints the conditions of a fix', () => {
   const root = scratch({ '.git/': '', 'package.json': JSON.stringify({ dependencies: { knex: '3.3.0' } }), 'main.js': code });
   const config = { plugins: { fallacies: plugin }, rules: { 'fallacies/require-timeout': 'error' } };
   const [report] = new Linter({ cwd: root }).verify(code, config, path.join(root, 'main.js'));
-  expect(report?.message).toMatch(/statement_timeout: 5000.*The idle limit.*Behind PgBouncer/);
+  expect(report?.message).toMatch(/statement_timeout: 5000.*Behind PgBouncer/);
 });

@@ -14,12 +14,20 @@ describe('a dead connection', () => {
   const knex = "import knex from 'knex'; export const db = knex({ client: 'pg', connection: { host: 'db' } });";
   const typeorm = "import { DataSource } from 'typeorm'; export const db = new DataSource({ type: 'postgres', host: 'db' });";
 
+  const prisma = "import { PrismaPg } from '@prisma/adapter-pg'; export const db = new PrismaPg({ host: 'db' });";
+  const options = 'statement_timeout: 5000, connectionTimeoutMillis: 5000';
+
   it.each([
-    [{ knex: '3.3.0' }, knex, 'maxConnectionLifetimeMillis: 5000', { knex: '3.1.0' }],
-    [{ pg: '8.23.1' }, typeorm, 'maxLifetimeSeconds: 5 ', { pg: '8.7.1' }],
-  ])('expires with %o, and older versions get no query_timeout', async (current, code, lifetime, old) => {
-    expect(await said(current, code)).toContain(lifetime);
-    expect(await said(old, code)).toContain('{ statement_timeout: 5000, connectionTimeoutMillis: 5000 }');
+    [knex, options],
+    [typeorm, `extra: { ${options} }`],
+    [prisma, options],
+  ])('is left undetected by the advice that clears %s', async (code, cure) => {
+    const versions = { knex: '3.3.0', pg: '8.23.1' };
+    const text = await said(versions, code);
+    expect(text).toContain(cure);
+    expect(text).toContain('silent server is still not detected');
+    expect(text).not.toMatch(/lifetime|idle_in/i);
+    expect(await said(versions, code.replace('host:', `${cure}, host:`))).toBe('');
   });
 
   it.each([
@@ -40,6 +48,22 @@ describe('a dead connection', () => {
     expect(await said({}, code('createConnection'))).toContain('one shared `createPool`');
     expect(await said({}, code('createPool'))).toContain('Run each query');
   });
+});
+
+it('warns that the timeout of postgres.js can fail a burst', async () => {
+  const code = "import postgres from 'postgres'; export const sql = postgres({ host: 'db' });";
+  expect(await said({ postgres: '4.4.0' }, code)).toContain('longest burst');
+});
+
+it.each([
+  ['isHuman', 'check', 'new URLSearchParams({ input })', false],
+  ['sendDownloadLink', 'mail', '`Open ${input}`', false],
+  ['load', 'export', 'new URLSearchParams({ input })', true],
+  ['upload', 'items', 'input', true],
+])('takes %s, which posts to /%s a body of %s, for a transfer: %s', async (name, path, body, isTransfer) => {
+  const code = `export async function ${name}(input) {
+    const formData = ${body}; await fetch('https://api.acme.dev/${path}', { method: 'POST', body: formData }); }`;
+  expect(await said({}, code)).toContain(isTransfer ? 'file transfer' : 'AbortSignal.timeout(5000)');
 });
 
 describe('a client that retries', () => {

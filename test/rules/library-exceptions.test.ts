@@ -317,19 +317,10 @@ describe('a lease', () => {
 });
 
 describe('a timeout', () => {
-  it.each([
-    ["import { DataSource } from 'typeorm'; export const db = new DataSource({ type: 'postgres', host: 'db' });", true],
-    ["import { Pool } from 'pg'; const pool = new Pool({ host: 'db' }); export const begin = () => pool.query('BEGIN');", false],
-  ])('warns of the idle limit only where it is advised: %s', async (code, warns) => {
-    const [message] = await messages('require-timeout', code);
-    expect(message).toContain('PgBouncer');
-    expect(message?.includes('rolls back a transaction')).toBe(warns);
-  });
-
   it("for Graphile Worker comes with a listener for the pool's errors", async () => {
     const code = (pool: string, options: string): string => `import { makeWorkerUtils } from 'graphile-worker'; import { Pool } from 'pg';
       ${pool} const utils = await makeWorkerUtils({ ${options} }); export const add = () => utils.addJob('mail', {});`;
-    const pool = `const pgPool = new Pool({ statement_timeout: 5000, query_timeout: 6000, connectionTimeoutMillis: 5000 });
+    const pool = `const pgPool = new Pool({ statement_timeout: 5000, connectionTimeoutMillis: 5000 });
       pgPool.on('error', console.error);`;
     expect(await messages('require-timeout', code('', ''))).toEqual(saying('give that pool an `error` listener'));
     expect(await messages('require-timeout', code(pool, 'pgPool'))).toEqual([]);

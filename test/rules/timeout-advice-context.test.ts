@@ -77,9 +77,9 @@ describe.each([
 });
 
 describe('MySQL', () => {
-  it('gets a lifetime for the connections that Knex reuses after a cancel', async () => {
+  it('gets no cancel, after which Knex would reuse a dead connection', async () => {
     const code = "import knex from 'knex'; export const db = knex({ client: 'mysql2', connection: { host: 'db' } });";
-    expect(await messageOf(code)).toContain('`pool.maxConnectionLifetimeMillis` to 30 s');
+    expect(await messageOf(code)).toContain('`.timeout(5000)` to each query. A timed-out query keeps running');
   });
 
   it.each([

@@ -39,7 +39,7 @@ describe('in a function with a time limit', () => {
     [
       6,
       `import knex from 'knex'; const db = knex({ client: 'pg', connection: { host: process.env.HOST } }); ${handler("db('a').first()")}`,
-      'statement_timeout: 4000, query_timeout: 4800',
+      'statement_timeout: 5000, connectionTimeoutMillis: 5000',
     ],
   ])('writes what it advises within %i s: %s', async (seconds, code, advised) => {
     const [finding] = await lambda(seconds, code);
@@ -151,9 +151,7 @@ describe('in a function with a time limit', () => {
     const tooLong = all
       .map((advice) => withinFunctionLimit(advice, seconds * 1000).fix)
       .filter((fix) =>
-        (fix.match(/\b\d+(?:\.\d+)?/g) ?? []).some(
-          (n) => Number(n) > (/(?<!Lifetime)Seconds|in seconds/.test(fix) ? seconds : seconds * 1000),
-        ),
+        (fix.match(/\b\d+(?:\.\d+)?/g) ?? []).some((n) => Number(n) > (/Seconds|in seconds/.test(fix) ? seconds : seconds * 1000)),
       );
     expect(tooLong).toEqual([]);
   });

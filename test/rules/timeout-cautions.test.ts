@@ -20,7 +20,6 @@ const onLoad = (body: string) => ({ shown: `${LOAD}\n${run(body)}` });
 
 /** The other code is on line 2. `advice`: the note is about the advice itself. `reworded`: the finding has a message of its own. */
 const CAUTIONS: Record<Precondition, { shown: string } | { guess: string; hasPlace?: true } | 'advice' | 'reworded'> = {
-  'no-idle-transaction': 'advice',
   'no-pooler': 'advice',
   'no-transaction': 'advice',
   'no-idle-connection': 'advice',

@@ -1,5 +1,5 @@
 /** Clients of PostgreSQL, held as a pool, a borrowed connection and a single one. */
-import { form, readWrite, work, wrongCure, type Form, type Forms } from '../form.ts';
+import { form, readWrite, work, wrongCure, type Form, type Forms, type TrialName } from '../form.ts';
 import type { PackageName } from '../packages.ts';
 import { CUTS_BURST, MISSES_SILENCE } from './warnings.ts';
 
@@ -11,6 +11,7 @@ const KNEX = `import knex from 'knex'; const db = knex({ client: 'pg', connectio
 const TYPEORM = "import { DataSource } from 'typeorm'; const db = new DataSource({ type: 'postgres', url });\nawait db.initialize();";
 
 const queries = (query: string): string => readWrite(`return await ${query}(${SELECT});`, `return await ${query}(${INSERT});`);
+const anyQuery = (query: string): string => `${queries(query)}\nexport async function query(text) { return await ${query}(text); }`;
 const steps = (query: string, more = ''): string => [INSERT, 'statement', INSERT].map((sql) => `await ${query}(${sql}${more});`).join(' ');
 const transact = (begin: string, body: string): string =>
   `export async function transact(id, statement) { await ${begin}(async (tx) => { ${body} }); return id; }`;
@@ -50,7 +51,12 @@ const pgTransaction = client(
 
 function idleTransaction(name: PackageName, setup: string, query: string): Form {
   const body = `return await db.transaction(async (tx) => { await ${query}(${INSERT}); await sleep(3 * T); return await ${query}(${SELECT}); });`;
-  return client([name, 'pg'], [setup, work(body)], { costs: { work: /idle limit|idle_in_transaction_session_timeout` / } });
+  return client([name, 'pg'], [setup, work(body)], { costs: {} });
+}
+
+function shortLifetime(harms: TrialName): Form {
+  const base = client(['knex', 'pg'], [KNEX.replace('client:', '/*OPT*/ client:'), anyQuery('db.raw')]);
+  return wrongCure(base, 'pool: { maxConnectionLifetimeMillis: 5000 },', harms);
 }
 
 function sequelize(list: string, ...more: readonly string[]): Form {
@@ -81,24 +87,28 @@ export const postgresForms: Forms = {
   'pg-transaction: query timeout': wrongCure(pgTransaction, 'statement_timeout: 5000, query_timeout: 6000', 'stalledTransaction'),
   'pg-promise': client(
     ['pg-promise'],
-    [`import pgPromise from 'pg-promise'; const db = pgPromise()({ ${ADDRESS} });`, queries('db.any'), transact('db.tx', steps('tx.any'))],
+    [`import pgPromise from 'pg-promise'; const db = pgPromise()({ ${ADDRESS} });`, anyQuery('db.any'), transact('db.tx', steps('tx.any'))],
+    SERVER_SIDE,
   ),
   postgres: client(
     ['postgres'],
     [
       "import postgres from 'postgres'; const sql = postgres(url, { /*OPT*/ });",
-      queries('sql.unsafe'),
+      anyQuery('sql.unsafe'),
       transact('sql.begin', steps('tx.unsafe')),
     ],
   ),
-  knex: client(['knex', 'pg'], [KNEX, queries('db.raw'), transact('db.transaction', steps('tx.raw'))]),
+  knex: client(['knex', 'pg'], [KNEX, anyQuery('db.raw'), transact('db.transaction', steps('tx.raw'))], SERVER_SIDE),
   'knex-transaction': idleTransaction('knex', KNEX, 'tx.raw'),
-  typeorm: client(['typeorm', 'pg'], [TYPEORM, queries('db.query'), transact('db.transaction', steps('tx.query'))]),
+  typeorm: client(['typeorm', 'pg'], [TYPEORM, anyQuery('db.query'), transact('db.transaction', steps('tx.query'))], SERVER_SIDE),
   'typeorm-transaction': idleTransaction('typeorm', TYPEORM, 'tx.query'),
   sequelize: sequelize("url, { dialect: 'postgres' }", transact('db.transaction', steps('db.query', ', { transaction: tx }'))),
 };
 
 export const otherPostgresForms: Forms = {
+  'knex-lifetime: connections': shortLifetime('connections'),
+  'knex-lifetime: refused': shortLifetime('refused'),
+  'knex-lifetime: session': shortLifetime('session'),
   'sequelize: url': sequelize('url'),
   'sequelize: options': sequelize("{ dialect: 'postgres', host, port, username: 'postgres' }"),
   'sequelize: credentials': sequelize("'postgres', 'postgres', '', { dialect: 'postgres', host, port }"),
@@ -128,5 +138,6 @@ export const otherPostgresForms: Forms = {
       'const query = (sql) => adapter.queryRaw({ sql, args: [], argTypes: [] });',
       queries('query'),
     ],
+    SERVER_SIDE,
   ),
 };

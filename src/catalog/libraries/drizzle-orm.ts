@@ -3,7 +3,7 @@ import postgres from './postgres.ts';
 import postgres4 from './postgres-4.ts';
 import type { LibraryFacts } from '../schema.ts';
 import { driverOptions } from '../shared/driver-options.ts';
-import { pgDefaults, poolBehindOrm, serverTimeouts } from '../shared/pg-advice.ts';
+import { clientQueueNote, pgDefaults, poolBehindOrm, serverTimeouts } from '../shared/pg-advice.ts';
 import { serverSettingsUrl } from '../shared/connection-urls.ts';
 import { drizzle as misses } from '../misses/builders.ts';
 
@@ -91,6 +91,7 @@ export default {
       byDefault: postgresJs.byDefault,
       options: driverOptions(postgres4.deadlines.query, 'connection.', [passedOn]),
       fix: 'set `connection: { query_timeout: 5 }` in the config, in seconds, and keep the address in that `connection`',
+      notes: [clientQueueNote],
     },
   },
   terms: {

@@ -1,7 +1,7 @@
 import pg from './pg.ts';
 import type { LibraryFacts } from '../schema.ts';
 import { driverOptions } from '../shared/driver-options.ts';
-import { lifetimeNote, onlyMysqlDriver, ormTimeouts, pgDefaults, serverAdvice, suggestOrmTimeouts } from '../shared/pg-advice.ts';
+import { onlyMysqlDriver, pgDefaults, serverAdvice } from '../shared/pg-advice.ts';
 import { pgUrl } from '../shared/connection-urls.ts';
 import { knex as misses } from '../misses/builders.ts';
 
@@ -16,9 +16,9 @@ const builder = { is: 'value', returns: 'builder' } as const;
 const last = [{ ...read, returns: 'builder', when: { awaited: true } }, builder] as const;
 const raw = { ...call, effect: { sql: 0 } } as const;
 /** After a cancel, Knex reuses the connection even if it is dead. Without one, timed-out queries pile up on the server. */
-const mysqlTimeouts = {
-  fix: 'end each query with `.timeout(5000, { cancel: true })`',
-  notes: [{ tag: 'dead connection', inFix: true, text: 'From knex 3.2, also set `pool.maxConnectionLifetimeMillis` to 30 s, or a dead connection is reused forever.' }],
+const queryTimeout = {
+  fix: 'add `.timeout(5000)` to each query',
+  notes: [{ tag: 'query keeps running', inFix: true, text: 'A timed-out query keeps running, so a slow server can get more queries than the pool allows.' }],
 } as const;
 const make = [
   { is: 'client', returns: 'local', options: [0], when: { option: 'client', oneOf: ['sqlite3', 'better-sqlite3', 'sqlite'] } },
@@ -118,15 +118,8 @@ export default {
       ],
       ...serverAdvice((options) => `set \`connection: { ${options} }\` for PostgreSQL`, 'connection.'),
       variants: [
-        { when: { option: 'client', oneOf: ['mysql', 'mysql2'] }, ...mysqlTimeouts },
-        { when: { option: 'client', oneOf: ['mssql', 'oracledb'] }, fix: 'add `.timeout(5000)` to each query' },
-        { when: onlyMysqlDriver, ...mysqlTimeouts },
-        {
-          when: { package: 'knex', versions: '>=3.2' },
-          fix: `set \`connection: { ${ormTimeouts} }, pool: { maxConnectionLifetimeMillis: 5000 }\` for PostgreSQL`,
-          notes: [lifetimeNote],
-          suggest: suggestOrmTimeouts('connection.', { option: 'pool.maxConnectionLifetimeMillis', plusMs: 0 }),
-        },
+        { when: { option: 'client', oneOf: ['mysql', 'mysql2', 'mssql', 'oracledb'] }, ...queryTimeout },
+        { when: onlyMysqlDriver, ...queryTimeout },
       ],
       processDefaults: pgDefaults,
     },

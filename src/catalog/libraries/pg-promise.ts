@@ -1,6 +1,6 @@
 import pg from './pg.ts';
 import type { LibraryFacts } from '../schema.ts';
-import { pgDefaults, pooledOrmAdvice } from '../shared/pg-advice.ts';
+import { pgDefaults, poolBehindOrm } from '../shared/pg-advice.ts';
 import { pgUrl } from '../shared/connection-urls.ts';
 import { pgPromise as misses } from '../misses/drivers.ts';
 
@@ -37,7 +37,7 @@ export default {
   deadlines: {
     query: {
       options: pg.deadlines.query.options,
-      ...pooledOrmAdvice((options) => `set \`${options}\` in the options`, ''),
+      ...poolBehindOrm,
       processDefaults: pgDefaults,
       byDefault: {
         ...pg.deadlines.query.byDefault,

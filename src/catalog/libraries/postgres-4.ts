@@ -1,6 +1,7 @@
 import postgres from './postgres.ts';
 import type { LibraryFacts } from '../schema.ts';
 import { source } from '../shared/api.ts';
+import { clientQueueNote } from '../shared/pg-advice.ts';
 
 const { sql } = postgres.kinds;
 const { byDefault, options: [onServer, misplaced, connect], fix, notes, suggest, behindOrm } = postgres.deadlines.query;
@@ -46,6 +47,7 @@ export default {
         {
           when: { package: 'postgres', versions: '>=4.1' },
           fix: 'set `query_timeout: 5` in the options, in seconds',
+          notes: [clientQueueNote],
           suggest: { option: 'query_timeout', value: 's' },
         },
       ],

@@ -167,11 +167,12 @@ export default {
   deadlines: {
     query: {
       ...waits,
-      ...pooledOrmAdvice((options) => `set \`extra: { ${options} }\` for PostgreSQL`, 'extra.', [
+      ...pooledOrmAdvice((options) => `set \`extra: { ${options} }\` for PostgreSQL`, 'extra.'),
+      variants: [
         { when: { option: 'type', equals: 'mssql' }, fix: 'set `requestTimeout: 5000` in the options' },
         { when: { option: 'type', equals: 'mongodb' }, fix: 'set `socketTimeoutMS: 10000` in the options' },
         { when: { option: 'type', oneOf: ['oracle', 'sap', 'spanner'] }, ...timerRace('the known timeouts are for other databases') },
-      ]),
+      ],
       processDefaults: pgDefaults,
     },
     mysql: {

@@ -51,7 +51,6 @@ export interface Suggestion {
 /** A condition that must hold before a timeout can be added without interrupting healthy calls. */
 export type Precondition =
   | 'no-pooler'
-  | 'no-idle-transaction'
   | 'no-idle-connection'
   | 'small-payloads'
   | 'timeout-signal'

@@ -4,7 +4,7 @@
  */
 import { SERVER_MARGIN_MS } from '../advice.ts';
 import { preconditionNotes } from '../preconditions.ts';
-import type { Advice, CompanionOption, Condition, Note, Suggestion } from '../schema.ts';
+import type { Advice, Condition, Note, Suggestion } from '../schema.ts';
 import { timerRace } from './timer-race.ts';
 
 /** The options of pg, as a message shows them. */
@@ -22,26 +22,6 @@ export function suggestPgTimeouts(prefix = ''): Suggestion {
   };
 }
 
-/**
- * For libraries that return a connection to the pool although its ROLLBACK timed out in a network stall. The server has
- * then ended the transaction. They must handle the `error` event that follows, which a bare pool does not.
- */
-export const ormTimeouts = `${pgTimeouts}, idle_in_transaction_session_timeout: 5000`;
-
-/** The edit that sets `ormTimeouts` under a path prefix, and the lifetime of the pool's connections. */
-export function suggestOrmTimeouts(prefix: string, lifetime: CompanionOption): Suggestion {
-  const { together = [], ...timeout } = suggestPgTimeouts(prefix);
-  const idle = { option: `${prefix}idle_in_transaction_session_timeout`, plusMs: 0 };
-  return { ...timeout, argument: 0, together: [...together, idle, lifetime] };
-}
-
-/** A connection on which `query_timeout` fired has outlived a shorter lifetime, so its pool discards it. */
-export const lifetimeNote: Note = {
-  tag: 'lifetime',
-  inFix: true,
-  text: 'The short lifetime costs reconnects, but a dead connection fails queries until it expires.',
-};
-
 /** pg's pool has one option for connecting and for waiting in its queue. */
 export const poolWaitNote: Note = {
   tag: 'pool wait',
@@ -49,7 +29,7 @@ export const poolWaitNote: Note = {
   text: '`connectionTimeoutMillis` also limits the wait for a free connection, so set it above your longest burst.',
 };
 
-/** A single client starts the timer of a query when it joins the queue. */
+/** A single client of pg, like postgres.js, starts the timer of a query when it joins the queue. */
 export const clientQueueNote: Note = {
   tag: 'client queue',
   inFix: true,
@@ -66,7 +46,6 @@ export const serverTimeouts = 'statement_timeout: 5000, connectionTimeoutMillis:
 
 /** Words the advice for pg's options, given as code. */
 type Wording = (options: string) => string;
-type Variant = Advice & { readonly when: Condition };
 
 /** For a pool that cannot be made to discard a connection after `query_timeout`. Without a path prefix, there is no edit. */
 export function serverAdvice(word: Wording, prefix?: string): Advice {
@@ -76,30 +55,13 @@ export function serverAdvice(word: Wording, prefix?: string): Advice {
   return { ...advice, suggest: { option: `${prefix}statement_timeout`, value: 'ms', argument: 0, together } };
 }
 
-/** For a library that borrows from pg's own pool, and releases a client whose query timed out. `dialects` come first. */
-export function pooledOrmAdvice(
-  word: Wording,
-  prefix?: string,
-  dialects: readonly Variant[] = [],
-): Advice & { readonly variants: readonly Variant[] } {
-  const withoutLifetime = {
-    when: { package: 'pg', versions: '<8.8' },
-    ...serverAdvice(word, prefix),
-    notes: [poolWaitNote, silentServerNote],
-  };
-  return {
-    fix: word(`${ormTimeouts}, maxLifetimeSeconds: 5`),
-    notes: [lifetimeNote, poolWaitNote],
-    ...(prefix !== undefined && { suggest: suggestOrmTimeouts(prefix, { option: `${prefix}maxLifetimeSeconds`, constant: 5 }) }),
-    variants: [...dialects, withoutLifetime],
-  };
+/** For a library that borrows from pg's own pool, and releases a client whose query timed out. */
+export function pooledOrmAdvice(word: Wording, prefix?: string): Advice {
+  return { ...serverAdvice(word, prefix), notes: [poolWaitNote, silentServerNote] };
 }
 
 /** The ORM releases the clients, so the code cannot make `query_timeout` safe. */
-export const poolBehindOrm: Advice = {
-  ...serverAdvice((options) => `set \`${options}\` in the options`, ''),
-  notes: [poolWaitNote, silentServerNote],
-};
+export const poolBehindOrm: Advice = pooledOrmAdvice((options) => `set \`${options}\` in the options`, '');
 
 /** For a bare pool that runs transactions: `query_timeout` is safe only with a change to the code that releases clients. */
 export const poolWithTransactions: Advice = {

@@ -62,7 +62,10 @@ type Violations = Partial<Record<Precondition, boolean>>;
 
 function requestViolations(traits: RequestTraits, { unit, call }: CallRef, isLibraryCall: boolean): Violations {
   const { callee, caller, texts, urlNames, options, reads } = traits;
-  const names = [callee, caller, urlNames, ...texts.map(spacedWords)];
+  const urlWords = [urlNames, ...texts.map(spacedWords)];
+  const names = [callee, caller, ...urlWords];
+  // `sendDownloadLink` transfers no file, but a form that is posted to `/export` may return one.
+  const transferNames = traits.sendsText ? urlWords : names;
   const owner = unit.class(unit.function(call.function)?.class)?.name ?? '';
   const scopes = [caller, spacedWords(owner), spacedWords(unit.path.split('/').slice(-2).join(' '))];
   // `fetch(job.endpoint)`: the endpoint is user-defined, so the job may run for any length of time.
@@ -73,9 +76,9 @@ function requestViolations(traits: RequestTraits, { unit, call }: CallRef, isLib
     'no-upload':
       traits.sendsBinary ||
       putsToGivenUrl ||
-      anyMatch(UPLOAD_WORDS, names) ||
+      anyMatch(UPLOAD_WORDS, transferNames) ||
       (!hasMethod(traits, 'get') && anyMatch(UPLOAD_OPTION, options)),
-    'no-download': anyMatch(BINARY_READER, reads) || anyMatch(DOWNLOAD_WORDS, names) || anyMatch(DOWNLOAD_OPTION, options),
+    'no-download': anyMatch(BINARY_READER, reads) || anyMatch(DOWNLOAD_WORDS, transferNames) || anyMatch(DOWNLOAD_OPTION, options),
     'no-stream': traits.streams || anyMatch(STREAM_WORDS, names) || anyMatch(STREAM_OPTION, options),
     'no-long-poll': anyMatch(LONG_POLL_WORDS, names) || anyMatch(LONG_POLL_QUERY, texts) || anyMatch(LONG_POLL_OPTION, options),
     'no-remote-job': callsJob || mayCallModel(traits, unit.path) || anyMatch(JOB_WORDS, names) || anyMatch(JOB_PATH, texts),

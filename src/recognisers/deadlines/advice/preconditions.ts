@@ -21,7 +21,7 @@ import { paymentsAt, sendsUnknownWrite, sparedBy, specialCallAt } from './specia
 import { misspeltDuration, withWrittenDuration } from './written-duration.ts';
 
 /** These depend on the deployment or the traffic, so source code never proves them. */
-const UNPROVABLE: ReadonlySet<Precondition> = new Set(['no-pooler', 'no-idle-transaction', 'no-idle-connection', 'small-payloads']);
+const UNPROVABLE: ReadonlySet<Precondition> = new Set(['no-pooler', 'no-idle-connection', 'small-payloads']);
 
 /** The hazards that the advice has wherever it is given. */
 export function hazardsOfAdvice(program: Program, facts: DeadlineFacts, ref: CallRef): readonly Hazard[] {

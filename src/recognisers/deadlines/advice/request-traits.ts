@@ -4,7 +4,7 @@ import { flowsFrom, forwardSlice, lastAliasOf } from '../../../link/dataflow/ind
 import { BINARY_BODY, spacedWords, STREAM_READER } from '../../../link/heuristics/index.ts';
 import { ALIAS, argumentId, literalMembers, nearestFunctionName, OPERATOR, type FileUnit, type ValueId } from '../../../link/ir/index.ts';
 import { limits } from '../../../link/query/index.ts';
-import { calleeText, libraryCalleeOf, namesInChain, possibleValuesOf } from '../../../link/values/index.ts';
+import { calleeText, libraryCalleeOf, namesInChain, possibleValuesOf, textOf } from '../../../link/values/index.ts';
 import type { CallRef, Program, Ref } from '../../../link/values/index.ts';
 import { constantParts } from './advice.ts';
 import { callbackResponses, isStreamed } from './streamed-responses.ts';
@@ -22,6 +22,8 @@ export interface RequestTraits {
   /** The properties of object arguments, each as `path=value`. The value is empty unless it is a constant. */
   readonly options: readonly string[];
   readonly sendsBinary: boolean;
+  /** The body is a `URLSearchParams`, or text that is written in the source. */
+  readonly sendsText: boolean;
   /** The members that are read from the response. */
   readonly reads: readonly string[];
   readonly streams: boolean;
@@ -41,6 +43,7 @@ export function traitsOf(program: Program, ref: CallRef): RequestTraits {
     options.filter(({ path }) => names.includes(path)).map(({ value }) => value);
   const urls = [...args.slice(0, 1), ...optionsNamed([...urlOptions, 'path', 'text'])];
   const texts = urls.flatMap((url) => constantParts(program, url)).filter((text) => text !== '');
+  const bodies = [...args.slice(1), ...optionsNamed([...uploads.bodyOptions, 'file', 'payload'])];
   return {
     callee: spacedWords(calleeText(unit, call)),
     caller: spacedWords(nearestFunctionName(unit, call.function) ?? ''),
@@ -51,7 +54,8 @@ export function traitsOf(program: Program, ref: CallRef): RequestTraits {
       const evaluated = program.evaluate(value);
       return `${path}=${evaluated.is === 'constant' ? String(evaluated.value) : ''}`;
     }),
-    sendsBinary: [...args.slice(1), ...optionsNamed([...uploads.bodyOptions, 'file', 'payload'])].some(isBinary),
+    sendsBinary: bodies.some((body) => isBinary(body) && !isText(body)),
+    sendsText: optionsNamed(uploads.bodyOptions).some(isText),
     ...responseUse(program, ref),
   };
 }
@@ -87,6 +91,10 @@ function isBinary({ unit, id }: Ref): boolean {
     edges: [...ALIAS, 'receiver'],
     matches: (_, source) => nameAndTypeNames(unit, source).some((name) => BINARY_BODY.test(spacedWords(name))),
   }).found;
+}
+
+function isText({ unit, id }: Ref): boolean {
+  return textOf(unit.value(id)) !== undefined || unit.callName(unit.callOf(id)) === 'URLSearchParams';
 }
 
 function nameAndTypeNames(unit: FileUnit, id: ValueId): readonly string[] {

@@ -29,7 +29,7 @@ export function remedyForCaller(caller: WrapperCall, wrapped: WrappedCall, advic
   const ms = advisedMs(advice.fix);
   if (!isRetried || !wording.includes('AbortSignal.timeout')) return { ...remedy, fix: withDuration(wording, ms) };
   // After a timeout, a shared signal aborts every later attempt.
-  const fix = `give each attempt inside \`${name}\` a new \`AbortSignal.timeout(${ms})\` when no signal is passed`;
+  const fix = `give each attempt inside \`${name}\` a new \`AbortSignal.timeout(${ms})\` when no signal is passed, and let slow callers pass a longer limit`;
   return { ...remedy, fix, retriedIn: name };
 }
 
