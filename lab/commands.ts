@@ -93,6 +93,15 @@ function createProgram(finish: (exitCode: number) => void): Command {
     });
 
   program
+    .command('progress')
+    .description('check that work still finishes after a cure, on Redis and PostgreSQL')
+    .argument('[subject...]', 'subjects in lab/progress/subjects.ts, such as session-lock')
+    .action(async (names: string[]) => {
+      const { main } = await import('./progress/run.ts');
+      finish(await main(names));
+    });
+
+  program
     .command('coordination')
     .description('reproduce failures and their fixes on etcd, ZooKeeper and Consul')
     .argument('[name...]', 'etcd, zookeeper, consul, or scenarios such as etcd-leader')

@@ -30,6 +30,7 @@ it.each([
   'check',
   'timeouts',
   'hazards',
+  'progress',
   'coordination',
   'leaders',
   'pgbouncer',

@@ -3,15 +3,17 @@ import { describe, expect, it } from 'vitest';
 import { FAULTS, SPECIFIC_FAULTS, type FaultCase, type Harm } from '../../lab/faults/case.ts';
 import { cases } from '../../lab/faults/cases/index.ts';
 import { harmsOf, problemsOf } from '../../lab/faults/judge.ts';
-import { NOT_RUN, UNAFFECTED } from '../../lab/faults/not-run.ts';
+import { NOT_RUN } from '../../lab/faults/not-run.ts';
 import { inputsOf, readFaultResult } from '../../lab/faults/results.ts';
 import type { Observation, Survived } from '../../lab/faults/trial.ts';
+import { subjects } from '../../lab/progress/subjects.ts';
 import { cures } from '../../rules/cures.ts';
 
 describe('the table', () => {
-  it('has each cure once: in a case, or in lab/faults/not-run.ts', () => {
-    const run = new Set(Object.values(cases).flatMap((subject) => subject.cures));
-    expect([...run, ...UNAFFECTED, ...Object.keys(NOT_RUN)].sort()).toEqual(Object.keys(cures).sort());
+  it('has each cure once: in a case or a trial of progress, or in lab/faults/not-run.ts', () => {
+    const tried = Object.values(subjects).flatMap(({ texts }) => texts.map((id) => id.replace(/\..*/, '')));
+    const run = new Set([...tried, ...Object.values(cases).flatMap((subject) => subject.cures)]);
+    expect([...run, ...Object.keys(NOT_RUN)].sort()).toEqual(Object.keys(cures).sort());
   });
 
   it('has a stored result for each case, and no other', () => {
