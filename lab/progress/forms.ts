@@ -11,7 +11,7 @@ const EXPIRY = `now() + interval '${LEASE_MS} ms'`;
 const IF_OWNER = "if redis.call('GET', 'lock') == ARGV[1] then return redis.call(ARGV[2], 'lock', unpack(ARGV, 3)) end";
 const SWAP = "if (redis.call('GET', 'value') or '') == ARGV[1] then return redis.call('SET', 'value', ARGV[2]) end";
 
-const finish = ({ sql, id }: Operation, key?: string): Promise<unknown> =>
+export const finish = ({ sql, id }: Operation, key?: string): Promise<unknown> =>
   sql('INSERT INTO done VALUES ($1, $2) ON CONFLICT (key) DO NOTHING', id, key);
 const record = async ({ sql, id }: Operation): Promise<boolean> =>
   (await sql('INSERT INTO claims VALUES ($1) ON CONFLICT (id) DO NOTHING RETURNING id', id)) !== undefined;
@@ -199,3 +199,28 @@ export function nestedLists(limiter: 'own' | 'shared'): Form {
     await outer(() => inner(() => unguarded(op)));
   };
 }
+
+/** Two events of one order arrive together. */
+export const twoEvents =
+  (key: 'order' | 'event'): Form =>
+  async (op) => {
+    await op.work();
+    const handle = (event: string): Promise<unknown> =>
+      inTransaction(async (inner) => (await record({ ...inner, id: key === 'order' ? op.id : `${event} ${op.id}` })) && finish(inner))(op);
+    await Promise.all(['completed', 'paid'].map(handle));
+  };
+
+/** A list of two elements, which nobody delivers again. The first may fail; the operation is the second. */
+export const listOfTwo =
+  (sent: 'singly' | 'batched'): Form =>
+  async (op) => {
+    const first = op.work().then(
+      () => '1',
+      () => 'bad',
+    );
+    const elements = [await first, '2'];
+    const batches = sent === 'batched' ? [elements] : elements.map((element) => [element]);
+    await Promise.allSettled(
+      batches.map((batch) => op.sql('INSERT INTO done SELECT $1::text FROM unnest($2::int[]) n WHERE n = 2', op.id, batch)),
+    );
+  };

@@ -1,10 +1,13 @@
 /** Which code stands for which text of rules/cures.ts. */
 import * as forms from './forms.ts';
+import { logged, wrapped } from './http-forms.ts';
 import type { Form, Trial } from './trials.ts';
 
 export interface Subject {
   /** Each is `cure` or `cure.variant`. */
   readonly texts: readonly string[];
+  /** The file of a text that is a rule's note. */
+  readonly noteIn?: string;
   /** The default is the work with no safeguard. */
   readonly control?: Form;
   readonly cure: Form;
@@ -59,6 +62,32 @@ export const subjects: Readonly<Record<string, Subject>> = {
     texts: ['boundedConcurrency.limiter'],
     cure: forms.nestedLists('own'),
     wrong: { form: forms.nestedLists('shared'), trial: 'crowd' },
+  },
+  'order-key': { texts: ['deduplication'], cure: forms.twoEvents('order'), wrong: { form: forms.twoEvents('event'), trial: 'second' } },
+  batch: {
+    texts: ['boundedConcurrency.batch'],
+    control: forms.listOfTwo('singly'),
+    cure: forms.listOfTwo('batched'),
+    costs: { redelivery: 'One bad element can then fail its batch' },
+  },
+  log: {
+    texts: ['propagateError.log'],
+    control: logged(() => []),
+    cure: logged(({ message, code }) => [message, code]),
+    wrong: { form: logged((error) => [error]), trial: 'redelivery' },
+  },
+  'safe-methods-read': {
+    texts: [],
+    noteIn: 'rules/retry-notes.ts',
+    control: wrapped('GET', ['GET', 'POST']),
+    cure: wrapped('GET', ['GET']),
+  },
+  'safe-methods-write': {
+    texts: [],
+    noteIn: 'rules/retry-notes.ts',
+    control: wrapped('POST', ['GET', 'POST']),
+    cure: wrapped('POST', ['GET']),
+    costs: { redelivery: 'callers then handle a failed write' },
   },
   backoff: {
     texts: ['backoff.addedJitter', 'backoff.fixed', 'backoff.missing'],

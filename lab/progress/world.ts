@@ -29,7 +29,7 @@ export interface World {
   readonly borrow: <Result>(use: (sql: Sql) => Promise<Result>) => Promise<Result>;
   /** Marks any other wait that will end by itself. */
   readonly track: <Result>(request: Promise<Result>) => Promise<Result>;
-  /** Runs on empty stores until the end or a deadlock, and counts the operations in the table `done`. */
+  /** Runs on empty stores until the end or a deadlock, and counts the operations that are in the table `done` once. */
   readonly countFinished: (run: () => Promise<void>) => Promise<number>;
 }
 
@@ -82,7 +82,7 @@ export async function openWorld(postgresPort: number, redisPort: number): Promis
       await ended;
       pool = await openPool();
     }
-    return Number((await sql('SELECT count(DISTINCT id) FROM done'))?.['count']);
+    return Number((await sql('SELECT count(*) FROM (SELECT id FROM done GROUP BY id HAVING count(*) = 1) once'))?.['count']);
   };
   await sql(SCHEMA);
   return { redisPort, sql, redis, borrow, track, countFinished };

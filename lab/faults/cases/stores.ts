@@ -95,7 +95,7 @@ export const storeCases: Cases = {
     cures: ['shortSection'],
     faults: FAULTS,
     before: withStore(({ pool, write, url }, id) => inTransaction(pool, (connection) => write(connection).then(() => send(url, id)))),
-    after: withStore((store, id) => writeAndRecord(store, id).then(() => publish(store, id))),
+    after: outbox((store, id) => publish(store, id).catch((error: unknown) => postpone(store, id, error))),
   },
   'paged-read': {
     ...common,

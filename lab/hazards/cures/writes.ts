@@ -95,6 +95,7 @@ export const writes: Readonly<Record<string, CureScenario>> = {
   'fence-at-read': {
     ...CREDITS,
     rule: 'require-fencing',
+    prepare: ({ select }) => select('CREATE SEQUENCE IF NOT EXISTS fences'),
     flawed: ['fenceAtWrite'],
     advised: ['advised', 'equalAtWrite'],
     trials: { ...CREDITS.trials, overlap: overlap(ADD_10, ADD_20, '130', expire) },
