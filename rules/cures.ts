@@ -1,11 +1,11 @@
 /** The advice of rules and risks, from which docs/cures.md is generated. The options of each library are in the catalog. */
 
 export interface Cure {
-  /** One cure, with no placeholder. Alternatives belong on the rule's page. */
+  /** A local edit, or what must hold and on what condition. It has no placeholder. */
   readonly fix: string;
   /** The same cure for one store or situation. `{name}` is filled in from the finding. */
   readonly variants?: Readonly<Record<string, string>>;
-  /** What must be true for it to work. */
+  /** Background for docs/cures.md. No finding prints it, so a condition that prevents harm belongs in the text. */
   readonly condition: string;
   /** What would otherwise happen to work. Such a cure needs a proof under an overlap and a crash. */
   readonly prevents?: 'lost' | 'repeated' | 'reordered';
@@ -29,7 +29,7 @@ const SET_WITH_TTL: VariantProof = {
 export const cures = {
   // Messages and requests that are lost or repeated.
   outbox: {
-    fix: 'Write the message to an outbox table in the same transaction, and publish it from there.',
+    fix: 'Send it after the commit. If it must not be lost, write it to an outbox table in the transaction, and let a job send it until that succeeds, perhaps twice.',
     variants: {
       publish: 'Publish it from an outbox table written in the same transaction.',
       d1: 'Publish it from an outbox table written in the same atomic batch.',
@@ -40,19 +40,12 @@ export const cures = {
     proof: { scenarios: ['outbox'] },
   },
   idempotencyKey: {
-    fix: 'Send one idempotency key per operation, to a receiver that deduplicates.',
+    fix: 'Send an idempotency key that is the same in each attempt, but differs for each payment or message, and for each scheduled run.',
     variants: {
-      retry: 'Create a key before the first attempt, and send it every time.',
-      header: 'Send the same `Idempotency-Key` header, created outside the retry, on every attempt.',
-      row: 'In one transaction, first insert an id created outside the retry into a unique column, and stop if it exists.',
-      job: "Store an id for each operation in the job's data, and send it as the key.",
-      operation: "Derive the key from the operation's own id, created outside the retry.",
-      unsupported: 'Since {library} takes no key, send last, and retry only failures that precede the send.',
-      smtp: "Send last, and retry only if `error.responseCode < 500 || error.syscall === 'connect'`.",
-      event: "Derive the key from the event's id.",
+      smtp: 'If a duplicate is worse than a lost mail, send it again only after a 4xx reply or a failure to connect.',
       inOptions: "Pass the key in the call's options argument.",
       inHeaders: "Pass the key in the `headers` of the request's options.",
-      step: "Move it into its own `step.run()`, with an idempotency key derived from the event's id.",
+      step: "Give it its own `step.run()`, with an idempotency key made from the event's id, the step and its item.",
     },
     condition:
       'The receiver deduplicates on the key for as long as repeats can arrive. Each operation, such as each partial refund, has its own key. The default id of a Bull or BullMQ job is not unique across queues, and SMTP has no key.',
@@ -60,21 +53,11 @@ export const cures = {
     proof: { scenarios: ['keyed-retry', 'key-from-operation', 'key-from-job', 'key-from-event'] },
   },
   deduplication: {
-    fix: 'Insert the event id under a unique key in the same transaction and stop if it exists; send it as an idempotency key with any call to another service.',
-    variants: {
-      webhook: 'Insert the event id under a unique key in the same transaction, and stop if it exists.',
-      mongodb: 'Insert the event id as `_id` in the same `withTransaction()`, and catch error 11000 outside it as success.',
-      supabase: 'In one `rpc()` function, insert the event id under a unique key, and write only if that adds a row.',
-      d1: 'Insert the event id under a unique key in one atomic batch with the write, and treat a conflict as success.',
-    },
+    fix: 'In one transaction with the write, insert the id of what must happen once, such as the payment, under a unique key. On a conflict of that key only, skip the write and report success.',
     condition:
       'The id and the effect commit together. A rollback does not undo a call to another service, so that service must deduplicate too.',
     prevents: 'repeated',
     proof: { scenarios: ['deduplication', 'webhook-key', 'payment-postgres', 'payment-mongodb'] },
-    variantProofs: {
-      mongodb: { lab: 'hazards', ids: ['payment-mongodb', 'duplicate-key-error'] },
-      supabase: { lab: 'hazards', ids: ['payment-postgres'] },
-    },
   },
   claim: {
     fix: 'Repeat the check in the filter of the update, and stop if no row changed.',
@@ -107,7 +90,8 @@ export const cures = {
   permanentClaim: {
     fix: 'Delete the claim only when the work certainly did not happen.',
     variants: {
-      first: "First insert the operation's id under a unique key, and stop if it exists.",
+      first:
+        "Use the receiver's idempotency key if it has one. Otherwise, if a duplicate is worse than a loss, first insert the operation's id under a unique key, and stop if it exists.",
     },
     condition: 'The work may run at most once: a crash after the claim loses it. A timeout does not show that the work did not happen.',
     prevents: 'repeated',
@@ -127,7 +111,8 @@ export const cures = {
       reorder: 'Acknowledge only after that call succeeds.',
       awaited: 'Await that call in the handler.',
       storeFirst: 'Put the event in a durable queue before answering, and let a worker retry the work.',
-      webhook: 'Answer with 5xx when the work fails, and make it safe to repeat.',
+      webhook:
+        "Make the work safe to repeat, for example by inserting the payment's id under a unique key in the same transaction. Then answer 5xx when a retry could succeed.",
     },
     condition: 'The work is safe to repeat, because a crash before the acknowledgement delivers the message again.',
     prevents: 'lost',
@@ -139,23 +124,19 @@ export const cures = {
     fix: 'Report a failure so that the message is delivered again, a limited number of times.',
     variants: {
       rethrow: 'Rethrow unexpected errors.',
-      stops: 'Rethrow the error as the `cause` of a new `Error`, since a `TypeError` stops the consumer.',
-      redelivered: 'Rethrow unexpected errors, and limit how often the message is delivered.',
     },
     condition: 'The work is safe to repeat, and someone replays the messages that were given up.',
     prevents: 'lost',
     proof: { whyNotRun: 'The hazard scenarios have no broker. `lab acks` runs a throw and the advised handler.' },
   },
   awaitSend: {
-    fix: 'Await the publish and handle its failure.',
+    fix: 'Handle its failure with `.catch()`. If the caller must know, await it with a timeout, after any commit.',
     variants: {
-      inForEach: 'Replace `forEach` with `for...of`, and await the call.',
+      inForEach: 'Await every call, with `for...of` or `Promise.allSettled`, and handle each failure so that the rest are still sent.',
       cannotWait: 'Handle its failure with `.catch()`, since nothing can wait here.',
-      inTimer: 'Move it out of the timer, and await it before answering.',
-      beforeReturn: 'Await it before answering.',
+      beforeReturn: 'Await it before answering. If it must run later, or the answer cannot wait, put it in a queue.',
       keepAlive: 'Before answering, pass its promise to {keepAlive}.',
-      inCallers: 'Have every caller await the send.',
-      beforeResponse: 'Await it before sending the response.',
+      flush: "Flush the logs once for each request, through the platform's `waitUntil()` or before answering, with a timeout.",
     },
     condition: 'The caller repeats a request that failed.',
     prevents: 'lost',
@@ -206,11 +187,11 @@ export const cures = {
     variants: {
       row: 'Give every row a `version` number. Update only where it is still the one that you read, and add 1 to it in that update. If no row changed, read again and retry, without repeating any other effect.',
       lastWrite:
-        'Increment a version on every write, and have each writer send back the one that it read. Reject an older one, so that its writer reads again.',
+        'If you control every writer, have each send back the version that it read. Let the store raise it on every write, and reject an older one, so that its writer reads again.',
       dynamodb: 'Make the write conditional on the old value, and read again if it is refused.',
       coordinator: "Write with the store's compare-and-set, on the version that the read returned, and read again if it is refused.",
       kubernetes: 'Send the version that you read with the write, and treat a conflict as a lost election.',
-      insteadOfLock: 'Replace the lock with a conditional write that the store rejects on a conflict.',
+      insteadOfLock: 'If the lock guards only one write, replace it with a conditional write that the store rejects on a conflict.',
       insteadOfRead: 'Decide with a conditional write.',
     },
     condition: 'Every writer raises the version, and a rejected writer reads again.',
@@ -219,10 +200,9 @@ export const cures = {
     variantProofs: { row: { lab: 'hazards', ids: ['version-check'] } },
   },
   compareAndSet: {
-    fix: 'Compare and write in one atomic step, such as a Lua script.',
+    fix: 'Compare and write in one atomic step (a Lua script in Redis).',
     variants: {
       keys: 'Write with a compare-and-set (a Lua script in Redis) that refuses if the value has changed, and then retry.',
-      script: 'Compare and write in one atomic step (a Lua script in Redis).',
       rows: "Repeat the comparison in the write's filter.",
     },
     condition: 'Every writer of the key does so, and compared versions come from one source and are never NULL. A key keeps its expiry.',
@@ -231,13 +211,12 @@ export const cures = {
     variantProofs: {
       fix: { lab: 'hazards', ids: ['compare-and-set'] },
       keys: { lab: 'hazards', ids: ['script-update'] },
-      script: { lab: 'hazards', ids: ['compare-and-set'] },
     },
   },
   storeVersion: {
-    fix: 'Order by a version that a single store assigns: test and raise it in the write itself.',
+    fix: 'Order by a number that one store assigns: a version for the writes of one record, or a sequence for a list, whose rows can still commit out of order.',
     variants: {
-      increment: 'Replace the time with a counter that one store increments on each write.',
+      increment: 'Replace the time with a counter that is kept in the record itself, and that the store raises in each write.',
       message: 'Send the version that the store assigned when it saved the change.',
     },
     condition: 'One store assigns every version of the record. This orders the writes to one record, not the commits of a table.',
@@ -257,7 +236,8 @@ export const cures = {
   randomId: {
     fix: 'Use randomUUID().',
     variants: {
-      keepsOrder: 'Append `randomUUID()` to the time, as text, which keeps any sort order.',
+      keepsOrder:
+        'Use `randomUUID()`, created once and stored, if the field takes 36 characters. Keep the time in a field of its own if you sort by it.',
     },
     condition: 'The id is created once, outside any retry, and is stored as text or a UUID. For a number, use a sequence.',
     prevents: 'lost',
@@ -279,31 +259,23 @@ export const cures = {
 
   // Locks, leases and leaders.
   fence: {
-    fix: 'Test and store a fencing token in both the read and the write.',
+    fix: 'Make each write conditional on what was read, such as its version, and read again if the store refuses it.',
     variants: {
-      statements:
-        'With the lock, take the next number of a counter as a fencing token. As you read the row, set its `fence` (at first 0) to the token, unless it is higher. Write only where `fence` equals the token, and stop whenever no row matches.',
-      receiver:
-        'With the lock, take the next number of a counter as a fencing token. Send it with the read and the write, and have the receiver reject a lower one than it has seen.',
-      script: 'Read and write in atomic steps (Lua scripts in Redis) that store a fencing token from a counter and reject a lower one.',
       read: 'Store the token at the read too, and let the write accept an equal token.',
-      callback: 'Pass the callback a fencing token from a counter, to test and store at its reads and writes.',
-      claim: 'Store a new token at each claim, and filter each write of the worker by that token and the claimed status.',
-      atomicLock: 'Take the lock with one atomic set-if-absent that has a TTL, and check the result.',
+      claim:
+        'Store a new token at each claim, and filter each write of the worker by that token and the claimed status. Renew the claim under that filter while the job runs, or a slow job never finishes, and limit its attempts.',
+      atomicLock:
+        'Take the lock with one atomic set-if-absent that has a TTL and a random owner. Check the result, and test the owner on release.',
       atomicRow:
         "Insert the lock under a unique key, with an expiry from the database's clock. If it exists, update it only where it has expired, and stop if no row changed.",
-      header: "Send an `Idempotency-Key` header made from the operation's id.",
-      key: "Pass an idempotency key made from the operation's id.",
+      key: "Reserve what you checked with a conditional update, then send that reservation's id as the idempotency key, also when you retry an unfinished one.",
       insert: "Insert under a unique key made from the operation's id, and skip duplicates.",
-      increment: "In the same transaction, first insert the operation's id under a unique key, and stop if it exists.",
     },
     condition:
-      'The token grows with each holder, and the store that holds the data tests it in a column that is never NULL. A call to another service needs an idempotency key.',
+      'The store that holds the data also holds and tests the version or token, in a column that is never NULL. A counter in a cache can restart, and then every write is refused. A call to another service needs an idempotency key.',
     prevents: 'lost',
-    proof: { scenarios: ['fence-at-read'] },
+    proof: { scenarios: ['version-check', 'fence-at-read'] },
     variantProofs: {
-      statements: { lab: 'hazards', ids: ['fence-at-read'] },
-      script: { lab: 'hazards', ids: ['script-fence'] },
       claim: { lab: 'hazards', ids: ['late-finish-postgres', 'late-finish-mongodb'] },
       atomicLock: { lab: 'hazards', ids: ['two-step-lock'] },
       atomicRow: { lab: 'hazards', ids: ['upsert-lock'] },
@@ -318,7 +290,7 @@ export const cures = {
   sessionLock: {
     fix: 'Release the lock in `finally`, on the same connection.',
     variants: {
-      pooled: 'Check out one connection for both lock and unlock.',
+      pooled: 'Check out one connection, run the lock, the work and the unlock on it, and return it in `finally`.',
       pooledUnlock: 'Unlock on the connection that took the lock, before returning it to the pool.',
     },
     condition: 'No proxy pools by transaction. An unlock fails inside a failed transaction, but closing the connection frees the lock.',
@@ -344,13 +316,12 @@ export const cures = {
     fix: 'Give the lock an expiry, and release it in a finally block with an atomic owner check.',
     variants: {
       ttl: 'Take the lock with a TTL longer than the work{example}.',
-      sameCommand: 'Set the TTL in the command that takes the lock{example}.',
+      sameCommand: 'Set the same TTL in the command that takes the lock{example}.',
       session: "Create the session with `ttl: '30s'`, and renew it while the work runs.",
-      row: "Store an expiry from the database's clock, and let the next holder take over after it.",
-      dynamodb: 'Store an expiry, and let the next holder take over after a further margin for clock skew.',
-      job: "Store each claim's time from the database's clock, and let the poll take over old claims.",
-      optionsObject: 'Pass the flags in one object, as in `set(key, owner, { NX: true, PX: 30000 })`.',
-      release: 'Open a `try` right after taking the lock, and release it in `finally`.',
+      row: "Store an expiry, renew it while the work runs, and let the next holder take over after it. Use the store's clock, or else a margin for clock skew.",
+      job: "Give each claim an owner and an expiry from the database's clock, and renew it while the job runs. Let the poll take over an expired claim a limited number of times, if the job is safe to repeat.",
+      optionsObject: 'Pass the flags in one object, as in `set(key, owner, { NX: true, PX: ttlMs })`.',
+      release: 'Once you hold the lock, open a `try`, and release it in `finally`.',
     },
     condition:
       "The key is a lock, not a permanent claim. Once it can expire, a release that ignores the owner can delete the next holder's lock.",
@@ -367,20 +338,18 @@ export const cures = {
     variants: {
       any: "Set and test the expiry with the store's own clock.",
       sql: "Set and test the expiry in SQL, with the database's own clock, in the column's type and unit.",
-      mongodb:
-        'In one pipeline update, set the time from `$$NOW` and test it against `$$NOW` in `$expr`. An upsert rejects `$expr`: move any `upsert` to an earlier call that only creates an expired lease, with `$setOnInsert`.',
       dynamodb: "Take over only after a margin for clock skew, and fence the holder's writes.",
     },
     condition: 'Each run has its own owner, even on one node. A margin makes an early takeover rarer, and the fence makes it harmless.',
     prevents: 'repeated',
     proof: { scenarios: ['lease-owner', 'fence-at-read'] },
-    variantProofs: { mongodb: { lab: 'hazards', ids: ['lease-mongodb', 'lease-mongodb-upsert'] } },
+    variantProofs: { any: { lab: 'hazards', ids: ['lease-mongodb', 'lease-mongodb-upsert'] } },
   },
   longerLease: {
-    fix: 'Make the lease longer than the worst case of the work.',
+    fix: 'Renew the lock while the work runs, or give it a TTL well above the slowest work. After a crash, others wait for that TTL.',
     variants: {
-      raise: "Raise the lock's TTL well above {work}.",
-      timeout: 'Give `{call}` a timeout, so short that all the work ends before {lease} expires.',
+      timeout:
+        'Give `{call}` a timeout above its slowest healthy time, and renew the lock until it ends. A call that timed out may still take effect.',
     },
     condition: 'The writes are fenced too: this only makes a second holder rarer.',
     prevents: 'repeated',
@@ -390,7 +359,7 @@ export const cures = {
   leaderElection: {
     fix: "Elect through a quorum service, and fence the leader's writes.",
     variants: {
-      quorum: 'Elect the leader through a quorum service, such as etcd.',
+      quorum: "Make the leader's work safe to run twice, or elect it through a quorum service, such as etcd.",
       keep: 'Renew the lease, check a monotonic deadline before each action, and fence the writes.',
       renew: 'Call {renewal} at least every third of the TTL.',
       stop: 'Stop leading {advice}.',
@@ -412,13 +381,12 @@ export const cures = {
     condition: 'Writes under an expiring lock are still fenced.',
   },
   shortSection: {
-    fix: 'Move the call outside the transaction; if a row lock guards it, claim the row first.',
+    fix: 'Record the call in the transaction, and make it after the commit, retrying with one idempotency key until it succeeds. Its failure then no longer rolls the writes back, so keep them pending if they depend on it.',
     variants: {
-      outside: 'Move the call outside the transaction.',
-      unused: 'Move the call outside the transaction, and pass the transaction to the writes.',
+      read: 'Fetch it before the transaction. Inside, check that the rows that it depended on have not changed.',
       lock: 'Move the call outside the lock, unless the lock exists to guard it.',
     },
-    condition: 'The call need not be atomic with the writes. If it must follow them, use an outbox.',
+    condition: 'A job retries the recorded calls after a crash. A call that only reads needs no record.',
   },
   offCoordinator: {
     fix: 'Watch the keys and serve them from memory.',
@@ -432,15 +400,14 @@ export const cures = {
     condition: 'The limit exceeds the slowest healthy call. A request that timed out may still take effect.',
   },
   nestedTimeouts: {
-    fix: 'Shorten the inner timeouts and retries to fit.',
-    variants: { retry: 'Shorten the attempts and delays to fit into {outer}.', call: 'Set the inner timeout below {outer}.' },
+    fix: 'Pass the outer deadline in, and stop the call and its retries when it ends. If healthy calls need longer, raise the outer limit.',
     condition: 'Healthy calls still fit the inner limit.',
   },
   passDeadline: {
     fix: "Pass the caller's deadline on.",
     variants: {
-      option: 'Pass `{code}` in the options.',
-      argument: 'Pass `{given}` as an argument of `{callee}`.',
+      option: 'Unless this is a write that must finish, pass `{code}` in the options, and keep any timeout.',
+      argument: 'Unless this is a write that must finish, pass `{given}` as an argument of `{callee}`.',
       time: "Set the call's deadline from `{given}`.",
       instant: 'Limit the call to the time left until `{given}`, with a fixed timeout as the default.',
     },
@@ -515,7 +482,7 @@ export const cures = {
   sharedInstance: {
     fix: 'Create it once, at module level, and share it between calls.',
     variants: {
-      pool: 'Create one `Pool` at module level, and check out a connection per transaction.',
+      pool: 'Create one `Pool` at module level. Check out a connection for each transaction, and return it in `finally`, with no session state left.',
       anyKind: "Create it once and share it; for SQL connections, share a pool. Listen for a client's 'error' event, and let it reconnect.",
       policy: 'Share one client and one retry helper.',
     },
@@ -523,11 +490,10 @@ export const cures = {
       'The platform lets requests share it, and it survives a dropped connection. A single connection cannot be shared during a transaction or a Redis WATCH.',
   },
   propagateError: {
-    fix: 'Log the error, and rethrow it only if a caller handles it.',
+    fix: "Log the error's message and code, and rethrow it only if a caller handles it.",
     variants: {
-      log: 'Log the error in this handler.',
-      fallback: 'Log the error before using the fallback.',
-      stderr: 'Write the error to `process.stderr`, since the logger may call this code again.',
+      log: "Log the error's message and code. The whole error may hold the request's credentials.",
+      stderr: "Write the error's message to `process.stderr`, since the logger may call this code again.",
     },
     condition:
       'Nothing is rethrown from an unawaited promise, a timer or an async Express 4 route, where it ends the process. A forgot-password route answers alike for every address, and a log transport does not call its own logger.',
@@ -541,7 +507,7 @@ export const cures = {
   boundedConcurrency: {
     fix: 'Limit the concurrency (p-limit, p-map with concurrency and stopOnError: false).',
     variants: {
-      limiter: 'Run the calls through one `pLimit(10)` limiter from the p-limit package.',
+      limiter: 'Give this list its own `pLimit(10)` limiter from the p-limit package. Nested lists that share one can hang.',
       loop: 'If order does not matter, run the calls with bounded concurrency.',
       mapped: 'Replace the loop with `pMap` from p-map, and set its `concurrency`.',
       batch:
@@ -566,7 +532,7 @@ export const cures = {
     variants: {
       hostName: 'Use a host name from an environment variable instead.',
       variable: 'Read it from an environment variable, with no fallback in production.',
-      required: 'Remove the fallback, and fail at start-up if the variable is unset.',
+      required: 'Set the variable in every environment that relies on the fallback. Then fail at start-up if it is unset.',
     },
     condition: 'Each environment sets the value.',
   },
@@ -581,7 +547,8 @@ export const cures = {
   tls: {
     fix: 'Use TLS with certificate checks.',
     variants: {
-      option: 'Remove the setting, and trust any private certificate authority through `NODE_EXTRA_CA_CERTS`.',
+      option:
+        "First trust the server's certificate authority, through `NODE_EXTRA_CA_CERTS` if it is private. Then turn the certificate check back on.",
       url: 'Write `{verified}` instead, and trust any private certificate authority through `NODE_EXTRA_CA_CERTS`.',
       scheme: "Connect with `{secure}` to the server's TLS port.",
     },
@@ -619,7 +586,8 @@ export const cures = {
     fix: 'Add a readiness probe that fails while the service cannot work.',
     variants: {
       dependencies: 'Check dependencies in the readiness probe only.',
-      liveness: 'Move this call to the readiness check, and just return 200 here.',
+      liveness:
+        'Just return 200 here, once the client reconnects without the restart that this check causes. Check a dependency in readiness only if no request works without it.',
     },
     condition: 'The platform routes traffic by the readiness probe.',
   },

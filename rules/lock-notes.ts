@@ -1,7 +1,7 @@
 /** The cautions that several rules about locks, leases and leaders share. */
 import type { Note } from '../src/link/program-facts.ts';
 
-export const FENCE: Note = { tag: 'fence', text: 'A pause can outlast any lease, so also guard the writes with a fencing token.' };
+export const FENCE: Note = { tag: 'fence', text: 'A pause can outlast any lease, so also make each write conditional on what was read.' };
 
 export const LEADER_DEADLINE: Note = {
   tag: 'leader deadline',

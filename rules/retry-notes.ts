@@ -3,18 +3,27 @@ import type { Note } from '../src/link/program-facts.ts';
 
 export const retryNotes = {
   retryAfter: { tag: 'retry-after', text: 'Never wait less than a `Retry-After` header demands.' },
-  receiver: { tag: 'receiver', text: 'The key helps only if the receiver deduplicates on it.' },
+  receiver: {
+    tag: 'receiver',
+    inFix: true,
+    text: 'Use the field that the receiver documents. If it has none, look up the outcome before you repeat the call.',
+  },
+  safeMethods: {
+    tag: 'safe methods',
+    inFix: true,
+    text: 'Or retry only safe methods, such as GET, in the wrapper; callers then handle a failed write themselves.',
+  },
   smtp: { tag: 'smtp', text: 'SMTP takes no idempotency key, and other connection errors may come after the mail was sent.' },
   rollback: {
     tag: 'event key',
-    text: 'If this also writes to another service, send it the event id as an idempotency key: a rollback cannot undo that.',
-  },
-  session: {
-    tag: 'session',
-    text: 'This needs a replica set, and `session` on every write. Rethrow if `error.keyPattern` names another key.',
+    text: "If this also writes to another service, send it an idempotency key made from that id and the call's purpose: a rollback cannot undo that.",
   },
   sharedClient: { tag: 'shared client', text: 'Other calls through the same client may lose their retries too.' },
-  repeatable: { tag: 'redelivery', inFix: true, text: 'The message may then arrive twice, so make the work safe to repeat.' },
+  repeatable: { tag: 'redelivery', inFix: true, text: 'The message may then arrive twice, so first make the work safe to repeat.' },
+  brokerDeadline: {
+    tag: 'broker deadline',
+    text: "Work that outlasts the broker's deadline returns each time, so extend that deadline while it runs.",
+  },
 } satisfies Record<string, Note>;
 
 export function throttlingNote(status: number): Note {

@@ -7,7 +7,7 @@ export function curesPage(cures: Readonly<Record<string, Cure>>): string {
 
 <!-- Generated from rules/cures.ts by \`npm run generate\`. -->
 
-A finding or problem advises one cure. This page gives the condition under which each works. The [rule pages](rules.md) have examples and
+A cure is a local edit, or says what must hold. This page lists every text, with the condition under which it works. The [rule pages](rules.md) have examples and
 alternatives, and [timeout advice](advice.md) has its own page.
 
 In a clone, \`npm run lab -- hazards SCENARIO\` runs a scenario on PostgreSQL, Redis or MongoDB, with a stand-in for other services.

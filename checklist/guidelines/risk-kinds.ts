@@ -47,7 +47,7 @@ export const riskKinds = {
     severity: 'high',
     rules: ['no-dual-write'],
     consequence: 'A crash in between loses the event, and services disagree.',
-    fix: cures.outbox.fix,
+    fix: cures.outbox.variants.publish,
   },
   'floating-publish': {
     title: 'Nothing waits for a publish or call to finish',

@@ -1,5 +1,5 @@
 /** How to fail a message with each library. */
-import type { Acknowledgement, Note } from '../../src/link/program-facts.ts';
+import type { Acknowledgement, Note, WebhookSite } from '../../src/link/program-facts.ts';
 import { cures } from '../cures.ts';
 
 const REPORT: Note = { tag: 'failed message', text: cures.failMessage.fix };
@@ -26,7 +26,15 @@ export function swallowedAdvice(site: Acknowledgement): { readonly fix: string; 
   const notes = failureNotes(site);
   // A handler that acknowledges in `finally` may rethrow already.
   if (site.isExplicit === true || site.failure?.onThrow === 'unhandled') return { fix: cures.lateAcknowledgement.variants.reorder, notes };
-  if (notes.includes(STOPS)) return { fix: variants.stops, notes: notes.filter((note) => note !== STOPS) };
-  if (notes.includes(REPORT)) return { fix: site.failure === undefined ? fix : variants.redelivered, notes: [] };
+  if (site.failure === undefined) return { fix, notes: notes.filter((note) => note !== REPORT) };
   return { fix: variants.rethrow, notes };
+}
+
+/** What a redelivery would do to the other writes of this sender's handlers in the file. */
+export function redeliveryNotes({ sender }: WebhookSite, repeats: readonly WebhookSite[]): readonly Note[] {
+  const risk = repeats.find((site) => site.sender === sender && (site.value !== undefined || site.isClaimedApart === true));
+  if (risk === undefined) return [];
+  const write = `\`${risk.callee}\` (line ${String(risk.location.start.line)})`;
+  const harm = risk.value === undefined ? `skip ${write}, since its mark commits first` : `repeat ${write}`;
+  return [{ tag: 'redelivered write', text: `As it stands, a redelivery can ${harm}.` }];
 }

@@ -3,7 +3,7 @@ import { breaks, defineRule, holds, notApplicable, unknown, type SiteVerdict } f
 import type { Acknowledgement } from '../../src/link/program-facts.ts';
 import { retryNotes } from '../retry-notes.ts';
 import { judgeWebhook } from '../webhooks.ts';
-import { failureNotes, swallowedAdvice } from './advice.ts';
+import { failureNotes, redeliveryNotes, swallowedAdvice } from './advice.ts';
 
 export type MessageId = 'webhook' | 'webhookBeforeWork' | 'onDelivery' | 'beforeWork' | 'notAwaited' | 'swallowed';
 
@@ -50,7 +50,10 @@ export default defineRule<object, MessageId>({
   options: { schema: { type: 'object', properties: {}, additionalProperties: false }, defaults: {} },
   judge: (sites) => [
     ...sites.acknowledgements.map(judge),
-    ...(sites.webhookFailures ?? []).map((site) => judgeWebhook(site, site.answeredFirst === true ? 'webhookBeforeWork' : 'webhook')),
+    ...(sites.webhookFailures ?? []).map((site) => {
+      const notes = site.outcome.kind === 'unsafe' ? redeliveryNotes(site, sites.webhookRepeats ?? []) : [];
+      return judgeWebhook(site, site.answeredFirst === true ? 'webhookBeforeWork' : 'webhook', notes);
+    }),
   ],
 });
 
@@ -66,16 +69,22 @@ function judge(site: Acknowledgement): SiteVerdict<MessageId> {
     case 'unknown':
       return unknown(location, timing);
     case 'on-delivery':
-      return breaks(location, 'onDelivery', { broker, setting: timing.setting }, { related, notes: failureNotes(site) });
+      return breaks(
+        location,
+        'onDelivery',
+        { broker, setting: timing.setting },
+        { related, notes: [...failureNotes(site), retryNotes.repeatable, retryNotes.brokerDeadline] },
+      );
     default: {
-      const { fix, notes } = timing.kind === 'swallowed' ? swallowedAdvice(site) : { fix: '', notes: failureNotes(site) };
+      const { fix, notes } =
+        timing.kind === 'swallowed' ? swallowedAdvice(site) : { fix: '', notes: [...failureNotes(site), retryNotes.brokerDeadline] };
       return breaks(
         location,
         messageIds[timing.kind],
         { broker, work: timing.work, advice: fix },
         {
           related,
-          notes: timing.kind === 'before-work' ? [...notes, retryNotes.repeatable] : notes,
+          notes: [...notes, retryNotes.repeatable],
           // A swallowed failure is reported once, by this rule or by the one for empty handlers.
           yieldsTo: { rules: ['no-swallowed-remote-error'], at: [location] },
         },

@@ -10,10 +10,12 @@ const DOUBTS = {
   streaming: 'cannot tell whether the streamed response outlasts this call',
 };
 
-const { inForEach, inTimer, cannotWait, beforeReturn } = cures.awaitSend.variants;
+const { inForEach, cannotWait, beforeReturn } = cures.awaitSend.variants;
 const AWAIT_PUBLISH = { forEach: inForEach, timer: cannotWait, synchronous: cannotWait };
-const AWAIT_BEFORE_ANSWER = { forEach: inForEach, timer: inTimer, synchronous: beforeReturn };
-const IN_TIMER: Note = { tag: 'in timer', text: 'Move the call out of the timer, which may never fire once the function has answered.' };
+const IN_TIMER: Note = {
+  tag: 'in timer',
+  text: 'The timer may never fire once the function has answered, so make the delay part of that promise.',
+};
 
 export default defineRule<object, MessageId>({
   id: 'no-floating-publish',
@@ -37,12 +39,12 @@ export default defineRule<object, MessageId>({
     logger: {
       what: '`{callee}` sends logs, and its callers on {platform} do not wait.',
       why: 'The platform may stop a function once it has answered, so the last entries can be lost.',
-      fix: cures.awaitSend.variants.inCallers,
+      fix: cures.awaitSend.variants.flush,
     },
     afterResponse: {
       what: '`{callee}` starts after the {platform} function has answered.',
       why: 'The platform may stop the function once it has answered, even if the handler is still waiting.',
-      fix: cures.awaitSend.variants.beforeResponse,
+      fix: '{advice}',
     },
   },
   options: { schema: { type: 'object', properties: {}, additionalProperties: false }, defaults: {} },
@@ -66,8 +68,8 @@ function judgeWork(work: UnfinishedWork): SiteVerdict<MessageId> {
   if (doubt !== undefined) return unknown(location, { reason: DOUBTS[doubt] });
   if (logger === true) return breaks(location, 'logger', { callee, platform }, { related: path, severity: 'medium' });
   // Awaiting puts the send into the response time, which can reveal whether an account exists.
-  const advice =
-    keepAlive === undefined ? AWAIT_BEFORE_ANSWER[noWait ?? 'synchronous'] : fill(cures.awaitSend.variants.keepAlive, { keepAlive });
+  const awaited = noWait === 'forEach' && !afterResponse ? inForEach : beforeReturn;
+  const advice = keepAlive === undefined ? awaited : fill(cures.awaitSend.variants.keepAlive, { keepAlive });
   const notes = keepAlive !== undefined && noWait === 'timer' && !afterResponse ? [IN_TIMER] : [];
   return breaks(
     location,

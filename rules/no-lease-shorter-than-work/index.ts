@@ -17,7 +17,7 @@ export default defineRule<object, MessageId>({
     longer: {
       what: '`{lock}` locks for {ttl}, but the work can take {work}.',
       why: 'Another process can take the lock before the work{formula} ends.',
-      fix: cures.longerLease.variants.raise,
+      fix: cures.longerLease.fix,
     },
     endless: {
       what: '`{call}` has no timeout, so it can outlast {lease}.',

@@ -82,7 +82,7 @@ const ATOMIC_COMPARISONS: Readonly<Record<ReadModifyWrite['store'], string>> = {
   rows: cures.compareAndSet.variants.rows,
   d1: cures.compareAndSet.variants.rows,
   supabase: cures.compareAndSet.variants.rows,
-  keys: cures.compareAndSet.variants.script,
+  keys: cures.compareAndSet.fix,
   kv: cures.atomicUpdate.variants.kv,
   dynamodb: cures.versionCheck.variants.dynamodb,
   etcd: cures.versionCheck.variants.coordinator,

@@ -13,12 +13,9 @@ export type MessageId = 'waits' | 'unused' | 'sends' | 'underLock';
 const ROW_LOCK: Note = {
   tag: 'row lock',
   inFix: true,
-  text: 'First claim the locked row with a conditional update, or two runs can both make the call.',
+  text: 'The row lock kept a second run out, so claim the row with a conditional update, and let an abandoned claim expire.',
 };
-const SIDE_EFFECT: Note = {
-  tag: 'side effect',
-  text: 'If it must follow the commit, record it in the transaction and retry it until it succeeds.',
-};
+const UNUSED: Note = { tag: 'unused transaction', inFix: true, text: 'Also pass the transaction to the writes.' };
 
 export default defineRule<Options, MessageId>({
   id: 'no-remote-call-in-transaction',
@@ -30,14 +27,14 @@ export default defineRule<Options, MessageId>({
   items: ['2.6'],
   messages: {
     waits: {
-      what: '`{callee}` waits for {target} inside a database transaction.',
+      what: '`{callee}` waits for {target}{via} inside a database transaction.',
       why: 'A slow response holds the connection and its locks, and a rollback cannot undo the call.',
-      fix: cures.shortSection.variants.outside,
+      fix: '{advice}',
     },
     unused: {
-      what: '`{callee}` waits for {target} inside a database transaction.',
+      what: '`{callee}` waits for {target}{via} inside a database transaction.',
       why: 'A slow response holds the connection, and the writes do not even use the transaction.',
-      fix: cures.shortSection.variants.unused,
+      fix: '{advice}',
     },
     sends: {
       what: '`{callee}` sends a {delivers} before the database transaction commits.',
@@ -127,11 +124,13 @@ function judgeTransaction(site: TransactionSite): readonly SiteVerdict<MessageId
 
 function breaksAt({ what, opened, unused = false, takesLock = false }: TransactionSite, call: LeavingCall): SiteVerdict<MessageId> {
   const { location, delivers, path, beside = [], onlyReads = false } = call;
-  const data = { ...messageData(call), what, ...(delivers === undefined ? {} : { delivers }) };
+  const advice = onlyReads ? cures.shortSection.variants.read : cures.shortSection.fix;
+  const via = call.reaches.callee === call.callee ? '' : ` (in \`${call.reaches.callee}\`)`;
+  const data = { ...messageData(call), what, advice, via, ...(delivers === undefined ? {} : { delivers }) };
   return breaks(location, delivers !== undefined ? 'sends' : unused ? 'unused' : 'waits', data, {
     related: [{ location: opened, message: `${what} opens the transaction` }, ...path, ...beside],
     cause: path.at(-1)?.location,
-    notes: delivers !== undefined || onlyReads ? [] : [...(takesLock ? [ROW_LOCK] : []), SIDE_EFFECT],
+    notes: delivers === undefined ? [...(takesLock && !onlyReads ? [ROW_LOCK] : []), ...(unused ? [UNUSED] : [])] : [],
   });
 }
 

@@ -46,12 +46,12 @@ export default defineRule<object, MessageId>({
 function judgeHandler({ location, calls, outcome, gives, guarded, inLogger }: RemoteErrorHandler): SiteVerdict<MessageId> {
   const [first] = calls;
   if (!first) return notApplicable(location, 'no remote call can fail here');
-  const { log, fallback, stderr } = cures.propagateError.variants;
+  const { log, stderr } = cures.propagateError.variants;
   const data = {
     callee: guarded ?? first.callee,
     library: first.library.title,
     gives: gives === undefined ? 'a normal result' : quoted(gives),
-    advice: inLogger ? stderr : outcome === 'dropped' ? log : fallback,
+    advice: inLogger ? stderr : log,
   };
   const related = calls.map((call) => ({ location: call.location, message: `${call.callee} may fail` }));
   switch (outcome) {

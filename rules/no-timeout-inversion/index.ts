@@ -17,12 +17,12 @@ export default defineRule<object, MessageId>({
     retry: {
       what: 'The retry in {what} can take {inner}, but {bound} allows {outer}.',
       why: 'It takes {formula}, so its last attempts only add load after the caller has given up.',
-      fix: cures.nestedTimeouts.variants.retry,
+      fix: cures.nestedTimeouts.fix,
     },
     call: {
       what: '{what} can take {inner}, but {bound} allows only {outer}.',
       why: 'The caller gives up first, and the call keeps running unless it is cancelled.',
-      fix: cures.nestedTimeouts.variants.call,
+      fix: cures.nestedTimeouts.fix,
     },
   },
   options: { schema: { type: 'object', properties: {}, additionalProperties: false }, defaults: {} },

@@ -28,7 +28,7 @@ export default defineRule<object, MessageId>({
     repetition: {
       what: '{name} is a deduplication key that contains the current time.',
       why: 'A resent message gets a new key, so it is processed twice.',
-      fix: cures.idempotencyKey.variants.event,
+      fix: cures.idempotencyKey.fix,
     },
     shortSuffix: {
       what: '{name} is built from the time and too few random digits.',

@@ -14,10 +14,11 @@ const NO_STORE_CLOCK: Note = {
   text: 'DynamoDB has no clock to test, so suppress this finding once the writes are fenced.',
 };
 
-const MONGODB_NOTES: readonly Note[] = [
-  { tag: 'dates', inFix: true, text: 'First convert times stored as numbers or text to dates, or they all count as expired.' },
-  { tag: 'pipeline option', inFix: true, text: 'Mongoose 9 needs `updatePipeline: true`.' },
-];
+const MONGODB_DATES: Note = {
+  tag: 'dates',
+  inFix: true,
+  text: 'That is `$$NOW` in MongoDB. First have every instance store dates, since numbers and text all count as expired.',
+};
 
 export default defineRule<object, MessageId>({
   id: 'no-wall-clock-lease',
@@ -46,8 +47,8 @@ export default defineRule<object, MessageId>({
 });
 
 function judgeLease({ location, subject, readings, minLeaseMs = 0, store }: ClockDecision): SiteVerdict<MessageId> {
-  const advice = cures.storeLease.variants[store ?? 'any'];
-  const notes = store === 'dynamodb' ? [NO_STORE_CLOCK] : store === 'mongodb' ? MONGODB_NOTES : [];
+  const advice = cures.storeLease.variants[store === undefined || store === 'mongodb' ? 'any' : store];
+  const notes = store === 'dynamodb' ? [NO_STORE_CLOCK] : store === 'mongodb' ? [MONGODB_DATES] : [];
   return breaks(
     location,
     'lease',

@@ -1,21 +1,15 @@
 /** Chooses the guard that fits a write under an expiring lock. */
 import type { Note, SectionEffect } from '../../src/link/program-facts.ts';
 import { cures } from '../cures.ts';
+import { retryNotes } from '../retry-notes.ts';
 
-const RECEIVER: Note = { tag: 'ignored key', text: 'A receiver that ignores the key still acts twice.' };
-const UNFINISHED: Note = {
-  tag: 'lost call',
-  inFix: true,
-  text: 'A failure after that insert loses the call, so mark finished rows and retry the rest.',
-};
-
-/** A fencing token cannot stop an insert or a payment from running twice. Mail, lists and most SDKs take no idempotency key. */
+/** A conditional write cannot stop an insert or a call from running twice. */
 export function adviceFor({ late, category, operation, money }: SectionEffect): { readonly fix: string; readonly notes?: readonly Note[] } {
-  const { variants } = cures.fence;
-  if (late !== 'duplicate' && category === 'cache') return { fix: variants.script };
-  if (late !== 'duplicate') return { fix: category === 'database' ? variants.statements : variants.receiver };
-  if (category === 'database') return { fix: operation === 'insert' ? variants.insert : variants.increment };
-  if (category === 'http') return { fix: variants.header, notes: [RECEIVER] };
-  if (money === true && category !== 'cache') return { fix: variants.key, notes: [RECEIVER] };
-  return { fix: cures.permanentClaim.variants.first, notes: [UNFINISHED] };
+  const { fence, compareAndSet, versionCheck, claim, permanentClaim } = cures;
+  if (late !== 'duplicate' && category === 'cache') return { fix: compareAndSet.variants.keys };
+  if (late !== 'duplicate') return { fix: category === 'database' ? versionCheck.variants.row : fence.fix };
+  if (category === 'database') return { fix: operation === 'insert' ? fence.variants.insert : claim.fix };
+  return money === true && category !== 'cache'
+    ? { fix: fence.variants.key, notes: [retryNotes.receiver] }
+    : { fix: permanentClaim.variants.first };
 }

@@ -45,7 +45,7 @@ export default defineRule<object, MessageId>({
     nothingHanded: {
       what: '`{what}` passes no fencing token to the code under its lock.',
       why: 'That code can still write after {lease} {ended}.',
-      fix: cures.fence.variants.callback,
+      fix: cures.fence.fix,
     },
     twoSteps: {
       what: '`{what}` takes a lock after a separate check that it is free.',

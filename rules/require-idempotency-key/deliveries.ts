@@ -1,6 +1,5 @@
 /** The verdicts on the writes of webhooks, payment callbacks and consumers. */
 import type { Location, Note, RetryConstruct, WebhookSite } from '../../src/link/program-facts.ts';
-import { cures } from '../cures.ts';
 import { breaks, type SiteVerdict } from '../define-rule.ts';
 import { retryNotes } from '../retry-notes.ts';
 import { judgeWebhook } from '../webhooks.ts';
@@ -15,6 +14,16 @@ const VERBS = {
   call: ['calls', 'call'],
 } as const;
 
+/** What a transaction takes in the stores that have no plain one. */
+const TRANSACTIONS = {
+  mongodb: {
+    tag: 'session',
+    text: 'MongoDB needs a replica set, and `session` on every write. Catch error 11000 outside `withTransaction()`.',
+  },
+  supabase: { tag: 'rpc', text: 'In Supabase, that is one `rpc()` function. Let only your server execute it.' },
+  d1: { tag: 'batch', text: 'In D1, that is one atomic batch.' },
+} satisfies Record<string, Note>;
+
 const isSame = (a: Location | undefined, b: Location): boolean => a?.path === b.path && a.start.offset === b.start.offset;
 
 /** `reportedBy` gives the writes that the finding on a retry lists. `ownRetries` are those of this file. */
@@ -26,21 +35,24 @@ export function judgeDeliveries(
   const inOrder = sites.toSorted((a, b) => a.location.start.offset - b.location.start.offset);
   return sites.flatMap((site): SiteVerdict<MessageId> | readonly [] => {
     const { location, sender, callee, value, repeats, related, inD1 = false } = site;
-    const notes: Note[] = site.writesOnlyRows === true || inD1 ? [] : [retryNotes.rollback];
+    const store = inD1 ? 'd1' : value?.store;
+    const notes = [
+      ...(store === undefined ? [] : [TRANSACTIONS[store]]),
+      ...(site.writesOnlyRows === true || inD1 ? [] : [retryNotes.rollback]),
+    ];
     if (value === undefined || repeats === undefined) return judgeWebhook(site, inD1 ? 'webhookD1' : 'webhook', notes);
     const write = repeats.location;
     const retries = [...value.retries, ...ownRetries].filter(({ form }) => sender === 'queue' && form === 'queue');
     if (retries.flatMap(reportedBy).some((other) => isSame(other, write))) return [];
-    const { kind, target, event, lookup, store } = value;
+    const { kind, target, event, lookup } = value;
     const first = inOrder.find((other) => other.value?.target === target && isSame(other.repeats?.location, write)) ?? site;
     const place = isSame(location, write) ? '' : ` (${write.path}:${String(write.start.line)})`;
-    const remedy = cures.deduplication.variants[inD1 ? 'd1' : (store ?? 'webhook')];
     return breaks(
       location,
       lookup === undefined ? 'movesValue' : 'overlap',
-      { sender, callee, event, target, place, remedy, moves: VERBS[kind][0], move: VERBS[kind][1] },
+      { sender, callee, event, target, place, moves: VERBS[kind][0], move: VERBS[kind][1] },
       {
-        notes: store === 'mongodb' ? [retryNotes.session, ...notes] : notes,
+        notes,
         cause: write,
         related: [...(lookup === undefined ? [] : [{ location: lookup, message: 'two deliveries can both pass this check' }]), ...related],
         ...(first !== site && { yieldsTo: { rules: ['require-idempotency-key'], at: [first.location] } }),

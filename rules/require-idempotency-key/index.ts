@@ -1,5 +1,5 @@
 import { cures } from '../cures.ts';
-import { breaks, defineRule, fill, holds, notApplicable, unknown, type SiteVerdict } from '../define-rule.ts';
+import { breaks, defineRule, holds, notApplicable, unknown, type SiteVerdict } from '../define-rule.ts';
 import type { Note, RepeatedEffect, RetryConstruct } from '../../src/link/program-facts.ts';
 import { namedWrite } from '../named-write.ts';
 import { retryNotes } from '../retry-notes.ts';
@@ -45,12 +45,12 @@ export default defineRule<Options, MessageId>({
     perAttempt: {
       what: '{write} gets a new idempotency key on every retry.',
       why: 'The receiver treats every attempt as a new request, so the key prevents no duplicates.',
-      fix: cures.idempotencyKey.variants.operation,
+      fix: cures.idempotencyKey.fix,
     },
     constant: {
       what: '{write} sends the same idempotency key for different operations.',
       why: 'The receiver takes the next operation for a duplicate of the first, and skips or rejects it.',
-      fix: cures.idempotencyKey.variants.operation,
+      fix: cures.idempotencyKey.fix,
     },
     misplaced: {
       what: 'The idempotency key of {write} is in the wrong place.',
@@ -65,27 +65,27 @@ export default defineRule<Options, MessageId>({
     unasked: {
       what: '{write} has no idempotency key, and {library} retries it by default.',
       why: 'If a response is lost, the retry creates a duplicate ({times}{off}).',
-      fix: cures.idempotencyKey.variants.retry,
+      fix: cures.idempotencyKey.fix,
     },
     webhook: {
       what: '`{callee}` runs again whenever the {sender} webhook is redelivered.',
       why: 'A slow or failed response makes a sender repeat the event, and nothing here detects the duplicate.',
-      fix: cures.deduplication.variants.webhook,
+      fix: cures.deduplication.fix,
     },
     webhookD1: {
       what: '`{callee}` runs again whenever the {sender} webhook is redelivered.',
       why: 'A slow or failed response makes a sender repeat the event, and nothing here detects the duplicate.',
-      fix: cures.deduplication.variants.d1,
+      fix: cures.deduplication.fix,
     },
     movesValue: {
       what: 'A redelivered {event} {moves} `{target}` again{place}.',
       why: 'A timeout, failure or crash makes the sender repeat it, and nothing here rejects the duplicate.',
-      fix: '{remedy}',
+      fix: cures.deduplication.fix,
     },
     overlap: {
       what: 'Two deliveries of one {event} can both {move} `{target}`{place}.',
       why: 'If they overlap, both pass the lookup before either has recorded its work.',
-      fix: '{remedy}',
+      fix: cures.deduplication.fix,
     },
   },
   options: {
@@ -217,16 +217,13 @@ function breaksAt(retry: RetryConstruct, first: RepeatedEffect, harmful: readonl
 /** A message with a fix of its own ignores this one. */
 function remedyFor(
   messageId: MessageId,
-  { takesNoKey, replyCodes, keyIn, library }: RepeatedEffect,
+  { replyCodes, keyIn, inGeneralWrapper = false }: RepeatedEffect,
 ): { readonly fix: string; readonly notes?: readonly Note[] } {
-  const { variants } = cures.idempotencyKey;
+  const { fix, variants } = cures.idempotencyKey;
   if (messageId !== 'none' && messageId !== 'redelivered') return { fix: keyIn === 'header' ? variants.inHeaders : variants.inOptions };
-  if (takesNoKey === true)
-    return replyCodes === 'smtp' && messageId === 'none'
-      ? { fix: variants.smtp, notes: [retryNotes.smtp] }
-      : { fix: fill(variants.unsupported, { library: library.title }) };
-  if (messageId === 'redelivered') return { fix: variants.job, notes: [retryNotes.receiver] };
-  return keyIn === 'row' ? { fix: variants.row } : { fix: variants[keyIn ?? 'retry'], notes: [retryNotes.receiver] };
+  if (replyCodes === 'smtp') return { fix: variants.smtp, notes: [retryNotes.smtp] };
+  if (keyIn === 'row') return { fix: cures.deduplication.fix };
+  return { fix, notes: [retryNotes.receiver, ...(inGeneralWrapper ? [retryNotes.safeMethods] : [])] };
 }
 
 /** Judges a call that the library retries by default, with no retry option in the code. */

@@ -1,11 +1,10 @@
 import type { LibraryRef, Note } from '../../src/link/program-facts.ts';
-import { cures } from '../cures.ts';
 import { FENCE } from '../lock-notes.ts';
 
 /** By catalog id. A client ignores the syntax of the others, and then sets the key with neither NX nor a TTL. */
 const SET_OPTIONS: readonly (readonly [RegExp, string])[] = [
-  [/^(?:ioredis(?:-\d)?|iovalkey|redis-3)$/, "'PX', 30000, 'NX'"],
-  [/^redis-[45]$/, '{ NX: true, PX: 30000 }'],
+  [/^(?:ioredis(?:-\d)?|iovalkey|redis-3)$/, "'PX', ttlMs, 'NX'"],
+  [/^redis-[45]$/, '{ NX: true, PX: ttlMs }'],
 ];
 
 /** A clause that shows how this client takes a lock with a TTL. It is empty for any other library. */
@@ -19,20 +18,10 @@ export function expiringLockExample({ id, module, version }: LibraryRef): string
 /** A lock row of the AWS SDK is in DynamoDB, whose conditions cannot read the time. */
 const isDynamoDb = ({ id }: LibraryRef): boolean => id.startsWith('aws-sdk-');
 
-export function lockRowAdvice(library: LibraryRef): string {
-  return cures.lockExpiry.variants[isDynamoDb(library) ? 'dynamodb' : 'row'];
-}
-
 const OWNER_CHECK: Note = {
   tag: 'owner check',
   inFix: true,
   text: 'Once the lock can expire, release it only with an atomic owner check.',
-};
-
-export const TAKEN_OVER: Note = {
-  tag: 'taken over',
-  inFix: true,
-  text: 'A job that is taken over may have run already, so make it safe to repeat.',
 };
 
 /** For a lock that could not expire before. */

@@ -3,7 +3,7 @@ import { quoted } from '../code-names.ts';
 import { breaks, defineRule, duration, holds, notApplicable, unknown, type SiteVerdict } from '../define-rule.ts';
 import type { ClaimSite, LockAcquisition, TwoStepLock } from '../../src/link/program-facts.ts';
 import { judgeLocks } from '../verdicts.ts';
-import { expiringLockExample, lockRowAdvice, newExpiryNotes, TAKEN_OVER } from './advice.ts';
+import { expiringLockExample, newExpiryNotes } from './advice.ts';
 
 export type MessageId = 'none' | 'later' | 'row' | 'session' | 'claim' | 'ignoredFlags';
 
@@ -44,7 +44,7 @@ export default defineRule<object, MessageId>({
     row: {
       what: '`{what}` takes a lock row that never expires{because}.',
       why: 'If the holder crashes, the row blocks others until someone deletes it.',
-      fix: '{advice}',
+      fix: cures.lockExpiry.variants.row,
     },
   },
   options: {
@@ -69,7 +69,7 @@ function judgeClaim({ location, callee, state, polledAt, recovery, isLock }: Cla
   if (recovery !== 'none') return [holds(location, 'an abandoned claim is freed')];
   const isOwnPoll = polledAt.path === location.path && polledAt.start.offset === location.start.offset;
   const related = isOwnPoll ? [] : [{ location: polledAt, message: 'waiting rows are polled here' }];
-  return [breaks(location, 'claim', { callee, state }, { severity: 'medium', related, notes: [TAKEN_OVER] })];
+  return [breaks(location, 'claim', { callee, state }, { severity: 'medium', related })];
 }
 
 type Lock = Pick<LockAcquisition, 'location' | 'what' | 'library' | 'purpose' | 'scope' | 'ttl' | 'related' | 'sessionExpires'>;
@@ -105,7 +105,6 @@ function judgeEndless({ location, scope, what, library, purpose, related }: Lock
     what,
     library: library.title,
     example: expiringLockExample(library),
-    advice: lockRowAdvice(library),
     because: why === undefined ? '' : `: ${why}`,
   };
   const messageId = scope === 'row' || scope === 'session' ? scope : later === true ? 'later' : 'none';

@@ -21,10 +21,6 @@ function hasRequiredProof({ prevents, proof }: Pick<Cure, 'prevents' | 'proof'>)
   });
 }
 
-/** These list thresholds, conditions and mistakes, not cures. */
-const NO_CHOICE = /\d or (?:more|error)|\(not in [^()]*\)/g;
-const offersChoice = (text: string) => /\b(?:or|either|alternatively)\b/i.test(text.replace(NO_CHOICE, ''));
-
 describe('a cure', () => {
   it.each(table)('$id has a condition and the proof that its claim needs', (cure) => {
     expect(cure.condition).toMatch(/\w.*\.$/);
@@ -39,10 +35,6 @@ describe('a cure', () => {
   ])('against lost work is not proved by %j', (cure) => {
     expect(hasRequiredProof({ prevents: 'lost', ...cure })).toBe(false);
   });
-
-  it('offers no alternative', () => {
-    expect(table.flatMap(({ texts }) => texts).filter(offersChoice)).toEqual([]);
-  });
 });
 
 describe("a wording in a store's syntax", () => {
@@ -50,7 +42,7 @@ describe("a wording in a store's syntax", () => {
   const OTHER_CODE = new Set([
     ...'cause Error TypeError forEach for...of .catch() try finally error done Pool pLimit(10) pMap concurrency step.run()'.split(' '),
     ...'randomUUID() performance.now() process.stderr NODE_EXTRA_CA_CERTS SIGTERM app.enableShutdownHooks() app.listen()'.split(' '),
-    ...'Idempotency-Key headers response.status'.split(' '),
+    ...'Promise.allSettled waitUntil() headers response.status'.split(' '),
     "error.responseCode < 500 || error.syscall === 'connect'",
   ]);
   const codeIn = (text: string) => (text.match(/`[^`]+`/g) ?? []).map((code) => code.slice(1, -1));
@@ -118,7 +110,6 @@ describe('a message', () => {
   it.each(rules.filter(({ id }) => !CATALOG_ADVICE.includes(id)))('of $id gives one cure from the table', ({ messages }) => {
     const fixes = Object.values(messages).map(({ fix }) => fix);
     expect(fixes.filter((fix) => cureWith(fix) === undefined && !CHOSEN_LATER.test(fix))).toEqual([]);
-    expect(fixes.filter(offersChoice)).toEqual([]);
   });
 
   it.each([

@@ -93,7 +93,7 @@ const EXAMPLES: readonly Example[] = [
   rethrown('BullMQ', `import { Worker } from 'bullmq'; new Worker('orders', ${HANDLER});`, 'only if it has `attempts`; add `backoff'),
   rethrown('Bee-Queue', `import Queue from 'bee-queue'; new Queue('orders').process(${HANDLER});`, 'activateDelayedJobs: true'),
   { ...rethrown('pg-boss 9', BOSS, 'retryLimit'), dependencies: { 'pg-boss': '9.0.3' } },
-  { ...rethrown('pg-boss 10', BOSS, 'Rethrow unexpected errors, and limit'), dependencies: { 'pg-boss': '10.4.2' } },
+  { ...rethrown('pg-boss 10', BOSS, 'a limited number of times'), dependencies: { 'pg-boss': '10.4.2' } },
   rethrown(
     'a broker without the fact',
     `import type { SQSHandler } from 'aws-lambda'; export const handler: SQSHandler = ${HANDLER};`,
@@ -109,9 +109,9 @@ const EXAMPLES: readonly Example[] = [
     advised:
       "if (++attempts < 3) throw new Error('failed', { cause: error }); await producer.send({ topic: 'dead', messages: [message] }); attempts = 0;",
   },
-  lock('ioredis', '5.11.1', "import Redis from 'ioredis'; const redis = new Redis();", 'setnx', "'PX', 30000, 'NX'"),
-  lock('redis', '4.7.1', NODE_REDIS, 'setNX', '{ NX: true, PX: 30000 }'),
-  lock('redis', '6.4.0', NODE_REDIS, 'setNX', '{ NX: true, PX: 30000 }'),
+  lock('ioredis', '5.11.1', "import Redis from 'ioredis'; const redis = new Redis();", 'setnx', "'PX', ttlMs, 'NX'"),
+  lock('redis', '4.7.1', NODE_REDIS, 'setNX', '{ NX: true, PX: ttlMs }'),
+  lock('redis', '6.4.0', NODE_REDIS, 'setNX', '{ NX: true, PX: ttlMs }'),
   {
     ...lock(
       '@upstash/redis',
@@ -161,7 +161,7 @@ const EXAMPLES: readonly Example[] = [
     code: `${STRIPE} import { Queue, Worker } from 'bullmq'; export const fees = new Queue('fees', { defaultJobOptions: { attempts: 3 } });
       new Worker('fees', async (job) => { for (const fee of job.data.fees) await stripe.transfers.create({ amount: 5 }, { SLOT }); });`,
     wrong: '',
-    says: "each operation in the job's data",
+    says: 'for each scheduled run',
     advised: 'idempotencyKey: fee.id',
   },
   {
@@ -213,7 +213,7 @@ const EXAMPLES: readonly Example[] = [
     code: `import axios from 'axios'; export async function pay(amount) { const key = crypto.randomUUID();
       ${retried("axios.post('https://pay.acme.dev/charges', { amount }, { SLOT })")} }`,
     wrong: '',
-    says: 'Send the same `Idempotency-Key` header',
+    says: 'the field that the receiver documents',
     advised: "headers: { 'Idempotency-Key': key }",
   },
   {
@@ -223,17 +223,17 @@ const EXAMPLES: readonly Example[] = [
       export async function credit(id, amount) { const key = crypto.randomUUID();
       ${retried('SLOT')} }`,
     wrong: `prisma.${CREDIT}`,
-    says: 'into a unique column, and stop if it exists',
+    says: 'under a unique key',
     advised: `prisma.$transaction(async (tx) => {
       const { count } = await tx.operation.createMany({ data: [{ id: key }], skipDuplicates: true });
       if (count === 0) return; await tx.${CREDIT}; })`,
   },
   ...[
-    { name: 'a function', wrong: "mails.add('a', {});", says: 'Await the publish', advised: "await mails.add('a', {});" },
+    { name: 'a function', wrong: "mails.add('a', {});", says: 'await it with a timeout', advised: "await mails.add('a', {});" },
     {
       name: 'forEach',
       wrong: "ids.forEach(async (id) => { await mails.add('a', { id }); });",
-      says: 'Replace `forEach` with `for...of`',
+      says: 'Await every call, with `for...of`',
       advised: "for (const id of ids) await mails.add('a', { id });",
     },
     {
@@ -303,7 +303,7 @@ const EXAMPLES: readonly Example[] = [
     rule: 'no-swallowed-remote-error',
     code: "import axios from 'axios'; app.post('/orders', (request, response) => { axios.post(`${process.env.SHOP}/orders`, request.body).catch(SLOT); response.end(); });",
     wrong: '() => {}',
-    says: 'Log the error in this handler.',
+    says: "Log the error's message and code.",
     advised: '(error) => { console.error(error); }',
   },
   {

@@ -27,7 +27,7 @@ describe('a failed message', () => {
   const batch = `eachBatch: async ({ batch, resolveOffset }) => { for (const message of batch.messages) { resolveOffset(message.offset); ${POST} } }`;
 
   it.each([
-    [KAFKAJS, caught(''), cures.failMessage.variants.stops],
+    [KAFKAJS, caught(''), 'wrap failures in a new `Error`'],
     [KAFKAJS, batch, 'wrap failures in a new `Error`'],
     [CONFLUENT, caught(''), 'Rethrow unexpected errors. A failing message blocks its partition'],
   ])('is wrapped only where a TypeError stops the consumer: %s %s', async (imports, handler, advice) => {
@@ -51,15 +51,15 @@ describe('a swallowed error', () => {
   it.each([
     [
       'a forgot-password route',
-      'Log the error in this handler.',
+      "Log the error's message and code.",
       `${APP} app.post('/forgot', async (req, res) => {
         try { await axios.post('https://mail.acme.dev/send', req.body); } catch (error) { SLOT }
         res.sendStatus(202); });`,
-      'console.error(error);',
+      'console.error(error.message, error.code);',
     ],
     [
       'a log transport',
-      'Write the error to `process.stderr`',
+      'message to `process.stderr`',
       `export class Shipper { async log(line) { try { await axios.post('https://sink.acme.dev/lines', line); } catch (error) { SLOT } } }`,
       'process.stderr.write(String(error));',
     ],
@@ -88,7 +88,7 @@ describe('a client that is to be shared', () => {
     ['redis', '3.1.2', 'createClient', REDIS, LISTENER],
     ['redis', '4.7.1', 'createClient', REDIS, LISTENER],
     ['redis', '6.4.0', 'createClient', REDIS, LISTENER],
-    ['amqplib', '2.4.4', 'connect', AMQP, "`{ recovery: true }`, add an `'error'` listener, and open a channel per call."],
+    ['amqplib', '2.4.4', 'connect', AMQP, "`{ recovery: true }`, add an `'error'` listener, and open and close a channel per call."],
     ['amqplib', '0.10.9', 'connect', AMQP, "after `'close'` or a failed connect, reconnect on the next call."],
     ['rabbitmq-client', '5.0.8', 'Connection', 'const client = new Connection(); await client.queueDeclare();', LISTENER],
     [
@@ -118,8 +118,8 @@ describe('a send that is left running', () => {
     expect(await onWorkers(`ctx.waitUntil(${SEND})`)).toEqual([]);
   });
 
-  it('is taken out of a timer only if it is in one', async () => {
-    expect(await onWorkers(`setTimeout(() => ${SEND}, 10)`)).toEqual(saying('out of the timer'));
+  it('is warned of a timer only if it is in one', async () => {
+    expect(await onWorkers(`setTimeout(() => ${SEND}, 10)`)).toEqual(saying('The timer may never fire'));
     expect(await onWorkers(`void ${SEND}`)).toEqual([expect.not.stringContaining('timer')]);
   });
 
@@ -304,11 +304,8 @@ describe('a lease', () => {
       variants.dynamodb,
     ],
     [`${put('')} await pool.query('UPDATE locks SET owner = $1 WHERE expires_at < $2', [owner, new Date()]);`, variants.sql],
-    ['await mongo.updateOne({ name, expiresAt: { $lt: new Date() } }, { $set: { owner } });', variants.mongodb],
-    [
-      'await mongo.updateOne({ name, expiresAt: { $lt: new Date() } }, { $set: { owner } }, { upsert: true });',
-      '`$setOnInsert`. First convert',
-    ],
+    ['await mongo.updateOne({ name, expiresAt: { $lt: new Date() } }, { $set: { owner } });', variants.any],
+    ['await mongo.updateOne({ name, expiresAt: { $lt: new Date() } }, { $set: { owner } }, { upsert: true });', '`$$NOW` in MongoDB'],
     ['await prisma.lock.updateMany({ where: { name, expiresAt: { lt: new Date() } }, data: { owner } });', variants.any],
   ])("is left to the store's clock only if it has one: %s", async (body, advice) => {
     const code = `${CLIENTS} export async function acquireLease(name, owner) { ${body} }`;

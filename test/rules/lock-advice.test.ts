@@ -24,22 +24,20 @@ describe('following the advice clears the finding', () => {
   it.each([
     [
       "await pool.query('UPDATE pages SET body = $2 WHERE id = $1', [id, body]);",
-      variants.statements,
-      `const token = await redis.incr('fence');
-      await pool.query('UPDATE pages SET body = $2, fence = $3 WHERE id = $1 AND fence <= $3', [id, body, token]);`,
+      cures.versionCheck.variants.row,
+      `const { rows: [page] } = await pool.query('SELECT version FROM pages WHERE id = $1', [id]);
+      await pool.query('UPDATE pages SET body = $2, version = version + 1 WHERE id = $1 AND version = $3', [id, body, page.version]);`,
     ],
     [
       'await redis.set(id, (await redis.get(id)) + body);',
-      variants.script,
-      `const token = await redis.incr('fence');
-      const FENCE = "if tonumber(redis.call('get', KEYS[2]) or 0) > tonumber(ARGV[1]) then return false end redis.call('set', KEYS[2], ARGV[1]) ";
-      const old = await redis.eval(FENCE + "return redis.call('get', KEYS[1])", 2, id, id + ':fence', token);
-      await redis.eval(FENCE + "return redis.call('set', KEYS[1], ARGV[2])", 2, id, id + ':fence', token, old + body);`,
+      cures.compareAndSet.variants.keys,
+      `const old = await redis.get(id);
+      await redis.eval("if redis.call('get', KEYS[1]) == ARGV[1] then return redis.call('set', KEYS[1], ARGV[2]) end", 1, id, old, old + body);`,
     ],
     [
-      "await axios.post('https://pay.acme.dev/charges', body);",
-      variants.header,
-      "await axios.post('https://pay.acme.dev/charges', body, { headers: { 'Idempotency-Key': id } });",
+      "await axios.post('https://mail.acme.dev/messages', body);",
+      cures.permanentClaim.variants.first,
+      "await axios.post('https://mail.acme.dev/messages', body, { headers: { 'Idempotency-Key': id } });",
     ],
     [
       'await stripe.transfers.create({ amount: 5 });',
@@ -51,12 +49,7 @@ describe('following the advice clears the finding', () => {
       variants.insert,
       "await pool.query('INSERT INTO orders (operation, body) VALUES ($1, $2) ON CONFLICT DO NOTHING', [id, body]);",
     ],
-    [
-      ADD,
-      variants.increment,
-      `const client = await pool.connect(); await client.query('BEGIN');
-      try { ${(CLAIM + ADD).replaceAll('pool.', 'client.')} } finally { await client.query('COMMIT'); client.release(); }`,
-    ],
+    [ADD, cures.claim.fix, "await pool.query('UPDATE pages SET views = views + 1 WHERE id = $1 AND views < 10', [id]);"],
     [SEND, cures.permanentClaim.variants.first, CLAIM + SEND],
     [PUSH, cures.permanentClaim.variants.first, CLAIM + PUSH],
   ])('of %s under a lock', async (wrong, fix, advised) => {

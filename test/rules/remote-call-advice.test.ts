@@ -34,7 +34,7 @@ describe('following the fix clears the finding', () => {
     ],
     [
       'no-swallowed-remote-error',
-      'Log the error before using the fallback.',
+      "Log the error's message and code.",
       `try { ${USERS} return rows; } catch { return []; }`,
       `try { ${USERS} return rows; } catch (error) { console.error(error); return []; }`,
     ],
@@ -47,7 +47,7 @@ describe('following the fix clears the finding', () => {
 it('names the call in the try block, not the one behind it', async () => {
   const [finding] = await found('no-swallowed-remote-error', 'try { prepare(ids); await send(ids); } catch {}');
   expect(finding?.message).toBe(
-    'Errors from `send` are caught and ignored. The work looks successful, so an outage goes unnoticed. Log the error in this handler.',
+    "Errors from `send` are caught and ignored. The work looks successful, so an outage goes unnoticed. Log the error's message and code. The whole error may hold the request's credentials.",
   );
 });
 
@@ -55,14 +55,14 @@ describe('a call in a transaction', () => {
   const LOCK = "await pool.query('SELECT * FROM orders WHERE id = $1 FOR UPDATE', [ids]);";
 
   it.each([
-    ["await axios.get('https://rates.acme.dev/eur');", undefined],
-    ['await send(ids);', ['side effect']],
-    [`${LOCK} await send(ids);`, ['side effect']],
-    [`const lock = async () => { ${LOCK} }; await lock(); await send(ids);`, ['side effect']],
-  ])('%s has the notes %j', async (work, tags) => {
+    ["await axios.get('https://rates.acme.dev/eur');", 'Fetch it before'],
+    ['await send(ids);', 'Record the call'],
+    [`${LOCK} await send(ids);`, 'Record the call'],
+    [`const lock = async () => { ${LOCK} }; await lock(); await send(ids);`, 'Record the call'],
+  ])('%s is told: %s', async (work, advice) => {
     const findings = await found('no-remote-call-in-transaction', `await pool.query('BEGIN'); ${work} await pool.query('COMMIT');`);
-    expect(findings.map((finding) => finding.tags)).toEqual([tags]);
-    expect(findings[0]?.fix?.includes('First claim the locked row')).toBe(work.includes(LOCK));
+    expect(findings.map((finding) => finding.fix)).toEqual([expect.stringContaining(advice)]);
+    expect(findings[0]?.fix?.includes('claim the row')).toBe(work.includes(LOCK));
   });
 });
 

@@ -66,7 +66,7 @@ describe('background work in a sentence', () => {
   });
 });
 
-it('tells the receiver of a webhook to record the event id', async () => {
+it('tells the receiver of a webhook to record what must happen once', async () => {
   const code = `import Stripe from 'stripe'; import pg from 'pg';
     const stripe = new Stripe('k'); const db = new pg.Pool({ query_timeout: 1000 });
     app.post('/webhook', async (req, res) => {
@@ -77,9 +77,9 @@ it('tells the receiver of a webhook to record the event id', async () => {
   const review = await reviewOf(server('api', code));
   expect(riskOf(review, 'duplicate-write')).toMatchObject({
     consequence: 'A slow or failed response makes the sender repeat the event.',
-    fix: 'Insert the event id under a unique key in the same transaction, and stop if it exists.',
+    fix: cures.deduplication.fix,
   });
-  expect(failures(review, '3.4')).toEqual([expect.stringContaining(cures.deduplication.variants.webhook)]);
+  expect(failures(review, '3.4')).toEqual([expect.stringContaining(cures.deduplication.fix)]);
 });
 
 it('fails no item about clocks for a lost update of a counter', async () => {

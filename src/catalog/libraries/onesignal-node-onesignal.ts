@@ -30,9 +30,9 @@ export default {
   },
   idempotency: {
     automatic: false,
-    options: [],
+    options: ['idempotency_key'],
     headers: [],
-    evidence: [{ kind: 'proven', result: 'lab/results/onesignal-node-onesignal.json#idempotency' }],
+    evidence: [{ kind: 'proven', result: 'lab/results/onesignal-node-onesignal.json#idempotency' }, { kind: 'source', version: '5.18.0', file: 'dist/models/Notification.js', says: 'a notification has an idempotency_key' }],
   },
   unstated: {
     retries: { is: 'none', evidence: [{ kind: 'proven', result: 'lab/results/onesignal-node-onesignal.json#unstated.retries' }] },

@@ -52,9 +52,9 @@ export default {
   },
   idempotency: {
     automatic: false,
-    options: [],
+    options: ['paypalRequestId'],
     headers: [],
-    evidence: [{ kind: 'proven', result: 'lab/results/paypal-server-sdk.json#idempotency' }],
+    evidence: [{ kind: 'proven', result: 'lab/results/paypal-server-sdk.json#idempotency' }, { kind: 'source', version: '2.5.0', file: 'dist/esm/controllers/ordersController.js', says: 'paypalRequestId is sent as PayPal-Request-Id' }],
   },
   unstated: {
     retries: { is: 'none', evidence: [{ kind: 'proven', result: 'lab/results/paypal-server-sdk.json#unstated.retries' }] },

@@ -182,9 +182,9 @@ export interface RepeatedEffect {
    * 'claim': its claim commits apart from it, so the next attempt skips a write that failed.
    */
   readonly unsafeAt?: 'commit' | 'claim';
-  /** The library has no idempotency key. */
-  readonly takesNoKey?: true;
   readonly replyCodes?: 'smtp' | 'imap';
+  /** It goes through a wrapper whose callers choose the HTTP method. */
+  readonly inGeneralWrapper?: boolean;
   /** Where a key belongs, if the kind of library tells. */
   readonly keyIn?: 'header' | 'row';
   /** A duplicate is only noise: telemetry, a log record or an alert to operators. */

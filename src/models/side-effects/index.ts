@@ -45,7 +45,6 @@ export {
   keyIsOnlyPayloadId,
   keyIsOnlyRecordId,
   passesIdempotencyField,
-  takesNoKey,
 } from './idempotency/idempotency.ts';
 export { columnsOfNewRow, isRejectedAsDuplicate, mayIdentifyEvent } from './idempotency/rejected-insert.ts';
 export { mayReplaceDeletedRows } from './idempotency/replaced-rows.ts';

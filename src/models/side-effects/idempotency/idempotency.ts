@@ -64,7 +64,7 @@ export function assessIdempotencyKey(program: Program, ref: CallRef, callee: Ope
   // In an increment, an id only selects the row. It does not prevent a duplicate.
   if (addsAmount(program, ref, callee)) return 'none';
   const key = reusedKey(program, insertedId(program, ref, callee), attempt) ?? keySent(program, ref, callee, attempt);
-  return key === 'unknown' && takesNoKey(callee) ? 'none' : key;
+  return key === 'unknown' && hasNoKnownKey(callee) ? 'none' : key;
 }
 
 /** For a value that counts as a key only if every attempt reuses it. */
@@ -73,8 +73,8 @@ function reusedKey(program: Program, value: Ref | undefined, attempt: Attempt): 
   return key === 'per-attempt' ? undefined : key;
 }
 
-/** Whether the catalog says that this mail or vendor API accepts no idempotency key, as an option or as a header. */
-export function takesNoKey({ library: { category, idempotency }, operation }: OperationCallee): boolean {
+/** Whether the catalog knows of no key for this mail or vendor API. It may still have one, so no message says that it has none. */
+function hasNoKnownKey({ library: { category, idempotency }, operation }: OperationCallee): boolean {
   if ('keyOption' in operation) return false;
   return (category === 'mail' || category === 'vendor') && idempotency?.options.length === 0 && idempotency.headers.length === 0;
 }
