@@ -1,6 +1,5 @@
 import { cures } from '../cures.ts';
-import { breaks, defineRule, fill, holds, notApplicable, unknown, type SiteVerdict } from '../define-rule.ts';
-import { retryNotes } from '../retry-notes.ts';
+import { breaks, defineRule, holds, notApplicable, unknown, type SiteVerdict } from '../define-rule.ts';
 import type { Location, Note, RetryConstruct, RetryLayer, RetryNest } from '../../src/link/program-facts.ts';
 
 export type MessageId = 'product' | 'unknown';
@@ -17,12 +16,12 @@ export default defineRule<object, MessageId>({
     product: {
       what: 'Nested retries can turn one `{callee}` call into {total} requests.',
       why: "Their attempts multiply, {product}, and so does the caller's wait.",
-      fix: '{remedy}',
+      fix: cures.singleRetryLayer.fix,
     },
     unknown: {
       what: 'Nested retries multiply the requests of one `{callee}` call.',
       why: 'It can become {product} requests, times an attempt count that could not be resolved.',
-      fix: '{remedy}',
+      fix: cures.singleRetryLayer.fix,
     },
   },
   options: { schema: { type: 'object', properties: {}, additionalProperties: false }, defaults: {} },
@@ -39,17 +38,16 @@ function judgeNest(nest: RetryNest): SiteVerdict<MessageId> {
   if (layers.slice(1).every(({ attempts }) => attempts === undefined))
     return unknown(location, { reason: 'cannot tell whether the inner call makes more than one attempt' });
   const total = totalOf(layers);
-  const { fix, notes } = remedyOf(nest);
   const data = {
     what: outermost.what,
     callee: call.callee,
     product: productOf(layers.filter(({ attempts }) => attempts !== undefined)),
     total: String(total ?? ''),
-    remedy: fix,
+    remedy: cures.singleRetryLayer.fix,
   };
   return breaks(location, total === undefined ? 'unknown' : 'product', data, {
     related,
-    notes,
+    notes: layers.flatMap(libraryNotes),
     yieldsTo: { rules: ['require-retry-limit', 'require-backoff'], at: [location] },
   });
 }
@@ -75,28 +73,13 @@ function noteOf({ by, library, answers }: RetryLayer): string {
   return notes.length === 0 ? '' : ` (${notes.join(', ')})`;
 }
 
-/** Prefers to keep the innermost layer, which understands the service: its statuses, its Retry-After and its keys. */
-function remedyOf({ layers, repeatsOnlyCall, innerIsNarrower }: RetryNest): { readonly fix: string; readonly notes?: readonly Note[] } {
-  const { variants } = cures.singleRetryLayer;
-  const { location, library = 'the library', key, off, attemptsOption, obeysRetryAfter, clientErrors } = layers.at(-1) ?? {};
-  const isInJob = layers[0]?.by === 'queue';
-  const removable = repeatsOnlyCall === true && innerIsNarrower !== true;
-  if (removable && !isInJob && clientErrors?.includes(429) === false) return { fix: fill(variants.keepRateLimit, { library }) };
+function libraryNotes({ library = 'the library', key, off }: RetryLayer): readonly Note[] {
   // Turning off a layer that makes its own key would leave only retries that send a new one.
-  if (key === 'automatic') return { fix: fill(repeatsOnlyCall === true || isInJob ? variants.keepKeyed : variants.moveKeyed, { library }) };
-  if (isInJob) return { fix: variants.removeInJob };
-  if (innerIsNarrower === true) return { fix: variants.otherErrors };
-  if (removable)
-    return { fix: attemptsOption === undefined ? variants.removeOuter : fill(variants.remove, { library, option: attemptsOption }) };
-  if (off === undefined) return { fix: fill(variants.move, { inner: location ? placeOf(location) : 'the call' }) };
-  const duty = dutyOf(obeysRetryAfter === true, clientErrors);
-  return { fix: fill(key === 'given' ? variants.keyFirst : variants.option, { off, library, duty }), notes: [retryNotes.sharedClient] };
-}
-
-/** What the outer retry must take over from a library whose retries are turned off. */
-function dutyOf(obeysRetryAfter: boolean, clientErrors: readonly number[] = []): string {
-  const duties = [...(obeysRetryAfter ? ['wait for `Retry-After`'] : []), ...clientErrors.map((status) => `retry ${String(status)}`)];
-  return duties.length === 0 ? '' : `, and ${duties.join(' and ')} yourself`;
+  if (key === 'automatic')
+    return [{ tag: 'own key', inFix: true, text: `Pass your own key first: ${library} makes a new one for each outer attempt.` }];
+  if (off === undefined) return [];
+  const text = `\`${off}\` turns off the retries of ${library}. A client's setting covers all its calls, even those with no other retry.`;
+  return [{ tag: `switch of ${library}`, inFix: true, text }];
 }
 
 function placeOf({ path, start }: Location): string {

@@ -1,7 +1,7 @@
 import { cures } from '../cures.ts';
 import { breaks, defineRule, duration, holds, notApplicable, unknown, type SiteVerdict } from '../define-rule.ts';
 import { lowIfPerProcess } from '../low-severity.ts';
-import { retryNotes } from '../retry-notes.ts';
+import { retryNotes, withMeans } from '../retry-notes.ts';
 import { whySlowEnough } from '../slow-retries.ts';
 import { doubtedVerdict, isSpentInShortOutage, judgeStoredBackoff } from '../stored-retries.ts';
 import type { Delay, RetryConstruct, StoredRetry } from '../../src/link/program-facts.ts';
@@ -125,6 +125,7 @@ function judgeFlat(retry: RetryConstruct, delay: FlatDelay): SiteVerdict<Message
   if (retry.unsupported?.backoff === true) return unknown(location, { reason: 'the library has no backoff option' });
   if (!seemsRemote(retry)) return unknown(location, { reason: 'cannot tell whether the retried call is remote' });
   const notes = [...(retry.remedy?.delayNotes ?? []), ...(delay.kind === 'none' && delay.seconds === true ? [retryNotes.retryAfter] : [])];
+  if (retry.remedy?.uncapped === true) notes.push(retryNotes.uncapped);
   const more = { changes, notes, severity: severityOf(retry), ...lowIfPerProcess(retry) };
   if (delay.kind === 'none') return breaks(location, noDelayMessage(delay), messageData(retry), { ...more, related });
   const { branch } = delay;
@@ -169,7 +170,7 @@ function messageData({ what, library, attempts, delay, jitter, remedy }: RetryCo
     library: library?.title ?? '',
     times: attemptsNote(attempts),
     figure: ms === undefined ? 'delay' : duration(ms),
-    remedy: remedy?.backoff ?? cures.backoff.variants[cure],
+    remedy: remedy?.backoff ?? withMeans(cures.backoff.variants[cure], remedy?.means?.backoff),
   };
 }
 

@@ -1,6 +1,7 @@
 import { cures } from '../cures.ts';
 import { breaks, defineRule, holds, notApplicable, unknown, type SiteVerdict } from '../define-rule.ts';
 import { lowIfPerProcess, lowIfQueueOption } from '../low-severity.ts';
+import { withMeans } from '../retry-notes.ts';
 import { whySlowEnough } from '../slow-retries.ts';
 import { doubtedVerdict, judgeStoredJitter } from '../stored-retries.ts';
 import type { RetryConstruct } from '../../src/link/program-facts.ts';
@@ -82,13 +83,11 @@ function whyFewEnough({ attempts, purpose, healthCheck, asUnasked }: RetryConstr
 function breaksAt(retry: RetryConstruct, branch: RetryConstruct['location'] | undefined): SiteVerdict<MessageId> {
   const { location, what, library, purpose, remedy, related, jitterChanges, delayChanges } = retry;
   const messageId = branch ? 'branch' : purpose === 'contention' ? 'contention' : 'none';
-  // Any other delay may come from a server, also through code that was not resolved.
-  const isConflict = purpose === 'contention' || purpose === 'local-conflict';
   const data = {
     what,
     library: library?.title ?? '',
     line: String(branch?.start.line ?? ''),
-    remedy: remedy?.jitter ?? cures.backoff.variants[isConflict ? 'jitter' : 'addedJitter'],
+    remedy: remedy?.jitter ?? withMeans(cures.backoff.variants.addedJitter, remedy?.means?.jitter),
   };
   return breaks(location, messageId, data, {
     related: branch ? [{ location: branch, message: 'this delay has no jitter' }, ...related] : related,

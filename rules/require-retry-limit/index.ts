@@ -1,6 +1,7 @@
 import { cures } from '../cures.ts';
 import { breaks, defineRule, holds, unknown, type SiteVerdict } from '../define-rule.ts';
 import { lowIfPerProcess } from '../low-severity.ts';
+import { withMeans } from '../retry-notes.ts';
 import { isSlowEnoughToRunForever } from '../slow-retries.ts';
 import type { RetryConstruct } from '../../src/link/program-facts.ts';
 
@@ -110,7 +111,7 @@ function breaksAt(retry: RetryConstruct): SiteVerdict<MessageId> {
   const data = {
     what,
     library: library?.title ?? '',
-    remedy: remedy?.limit ?? cures.retryLimit.variants[purpose === 'contention' ? 'lock' : 'rethrow'],
+    remedy: remedy?.limit ?? withMeans(cures.retryLimit.variants[purpose === 'contention' ? 'lock' : 'rethrow'], remedy?.means?.limit),
   };
   return breaks(location, purpose === 'contention' ? 'contention' : 'endless', data, { related, ...lowIfPerProcess(retry) });
 }

@@ -25,14 +25,14 @@ describe('retry advice clears its finding', () => {
 
   it.each([
     ['require-backoff', 'maxTimeout: 1000', 'Raise `maxTimeout` to 30000.', 'maxTimeout: 30000'],
-    ['require-backoff', 'factor: 1, maxTimeout: 1000', 'Raise `maxTimeout` to 30000, and set `factor: 2`.', 'factor: 2, maxTimeout: 30000'],
+    ['require-backoff', 'factor: 1, maxTimeout: 1000', 'a higher cap in `maxTimeout`.', 'factor: 2, maxTimeout: 30000'],
     [
       'require-jitter',
       'randomize: false, minTimeout: 250, maxTimeout: 250',
       'Raise `maxTimeout` to 30000, and set `randomize: true`.',
       'randomize: true, minTimeout: 250, maxTimeout: 30000',
     ],
-    ['require-retry-limit', 'retries: 3, forever: true', 'Remove `forever`, and set `retries: 5`.', 'retries: 5'],
+    ['require-retry-limit', 'retries: 3, forever: true', 'Use `retries` with `forever: false`.', 'retries: 3, forever: false'],
   ])('%s with %s', async (rule, before, advice, after) => {
     expect((await found(rule, retried(before)))[0]?.message).toContain(advice);
     expect(await found(rule, retried(after))).toEqual([]);

@@ -128,16 +128,16 @@ const EXAMPLES: readonly Example[] = [
     dependencies: { stripe },
     code: `${STRIPE} export async function pay() { SLOT }`,
     wrong: retried(TRANSFER),
-    says: 'Remove the outer retry for every error but 429',
+    says: 'Pass your own key first',
     advised: `return ${TRANSFER};`,
   })),
   ...[
     {
       name: 'a write with a key',
       call: 'stripe.transfers.create({ amount: 5 }, { idempotencyKey: id })',
-      says: 'same idempotency key on every attempt, then set `maxNetworkRetries: 0` for stripe, and retry 409 yourself',
+      says: 'the same idempotency key',
     },
-    { name: 'a read', call: 'stripe.transfers.retrieve(id)', says: 'Set `maxNetworkRetries: 0`' },
+    { name: 'a read', call: 'stripe.transfers.retrieve(id)', says: '`maxNetworkRetries: 0` turns off' },
   ].map(({ name, call, says }) => ({
     name,
     rule: 'no-nested-retry',
@@ -152,7 +152,7 @@ const EXAMPLES: readonly Example[] = [
     code: `${STRIPE} import { Queue, Worker } from 'bullmq';
       await new Queue('fees').add('fee', {}, { attempts: 3 }); new Worker('fees', async () => { SLOT });`,
     wrong: retried(TRANSFER),
-    says: 'Remove the outer retry for every error but 429',
+    says: 'Pass your own key first',
     advised: `await ${TRANSFER};`,
   },
   {
@@ -169,7 +169,7 @@ const EXAMPLES: readonly Example[] = [
     rule: 'require-backoff',
     code: "import { Queue } from 'bullmq'; await new Queue('fees').add('fee', {}, { attempts: 5, SLOT });",
     wrong: '',
-    says: "backoff: { type: 'exponential', delay: 1000 }",
+    says: 'with the first delay in `backoff.delay`. That strategy has no cap',
     advised: "backoff: { type: 'exponential', delay: 1000 }",
   },
   {
@@ -186,7 +186,7 @@ const EXAMPLES: readonly Example[] = [
     rule: 'require-jitter',
     code: afterRefusal(call),
     wrong: 'delay',
-    says: 'cannot shorten a `Retry-After`',
+    says: 'multiply the delay by `1 + Math.random() / 2`',
     advised: 'delay * (1 + Math.random() / 2)',
   })),
   {
@@ -265,20 +265,21 @@ const EXAMPLES: readonly Example[] = [
     advised: "jitter: 'full'",
   },
   ...[
-    { rule: 'require-backoff', says: 'createExponetialDelay', advised: 'delay: createExponetialDelay(20)' },
-    { rule: 'require-jitter', says: 'createRandomDelay', advised: 'delay: createRandomDelay(100, 900)' },
+    { rule: 'require-backoff', advised: 'delay: ({ currentTry }) => Math.min(250 * 2 ** (currentTry - 1), 9000)' },
+    { rule: 'require-jitter', advised: 'delay: () => 250 * (1 + Math.random() / 2)' },
   ].map((example) => ({
     ...example,
     name: 'ts-retry',
-    code: `import { retryAsync, ${example.says} } from 'ts-retry'; export const load = (url) => retryAsync(() => fetch(url), { SLOT });`,
+    says: 'a function of your own',
+    code: `import { retryAsync } from 'ts-retry'; export const load = (url) => retryAsync(() => fetch(url), { SLOT });`,
     wrong: '',
   })),
   ...[
     { rule: 'require-backoff', says: 'backOffPolicy: BackOffPolicy.ExponentialBackOffPolicy', advised: '' },
     {
       rule: 'require-jitter',
-      says: 'ExponentialBackoffStrategy.FullJitter',
-      advised: 'exponentialOption: { backoffStrategy: ExponentialBackoffStrategy.FullJitter }',
+      says: 'ExponentialBackoffStrategy.EqualJitter',
+      advised: 'exponentialOption: { backoffStrategy: ExponentialBackoffStrategy.EqualJitter }',
     },
   ].map((example) => ({
     ...example,

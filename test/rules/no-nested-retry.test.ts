@@ -17,7 +17,6 @@ const sdk = layer(9, {
   attempts: 3,
   library: 'AWS SDK',
   off: 'maxAttempts: 1',
-  attemptsOption: 'maxAttempts',
 });
 
 describe('no-nested-retry', () => {
@@ -27,23 +26,7 @@ describe('no-nested-retry', () => {
     expect(judgement.message).toContain(
       'Nested retries can turn one `s3.send` call into 36 requests. Their attempts multiply, 3 × 4 × 3 (AWS SDK default) = 36,',
     );
-    expect(judgement.message).toContain('Set `maxAttempts: 1` for AWS SDK');
-  });
-
-  const job = layer(1, { by: 'queue', attempts: 4 });
-  const loop = layer(2, { attempts: 3 });
-  const ONLY = { repeatsOnlyCall: true } as const;
-
-  it.each<[string, readonly RetryLayer[], Partial<RetryNest>]>([
-    ['Remove the retry around the call, and add its retries to `maxAttempts` of AWS SDK.', [loop, sdk], ONLY],
-    ['Set `maxAttempts: 1` for AWS SDK.', [loop, sdk], {}],
-    ['Remove the outer retry, and keep the inner one.', [loop, layer(3, { attempts: 2 })], ONLY],
-    ['Turn off the inner retry, at ', [loop, layer(3, { attempts: 2 })], {}],
-    ["Remove the retry inside the job, and keep the queue's attempts.", [job, loop, sdk], ONLY],
-    ['Make the outer retry skip the errors that the inner one handles.', [loop, sdk], { ...ONLY, innerIsNarrower: true }],
-    ['Move the call out of the outer retry, since AWS SDK reuses', [loop, { ...sdk, key: 'automatic' }], {}],
-  ])('advises: %s', (advice, layers, facts) => {
-    expect(judgeOne(rule, { nests: [{ ...nest(layers), ...facts }] }).message).toContain(advice);
+    expect(judgement.message).toContain('Keep one retry for each kind of error');
   });
 
   it('is high whatever the number of requests', () => {

@@ -10,7 +10,7 @@ describe('require-retry-limit', () => {
     const judgement = judge({});
     expect(judgement).toMatchObject({ verdict: 'breaks', messageId: 'endless', severity: 'high' });
     expect(judgement.message).toContain('The retry has no limit, so it never gives up.');
-    expect(judgement.message).toContain('Limit the number of attempts, then throw the last error.');
+    expect(judgement.message).toContain('Limit the attempts to the longest wait');
     expect(judge({ remedy: { limit: 'Set `maxAttempts: 4`.' } }).message).toContain('Set `maxAttempts: 4`.');
   });
 

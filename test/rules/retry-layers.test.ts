@@ -26,16 +26,12 @@ describe.each([
   ['p-retry', inHelper],
 ])('%s', (_, retried) => {
   const ASK = 'const answer = await ai.responses.create({ input });';
-  const TURN_OFF = 'Set `maxRetries: 0` for openai, and wait for `Retry-After` yourself.';
 
-  it.each([
-    [`${ASK} return answer.output_text;`, 'Remove the retry around the call, and add its retries to `maxRetries` of openai'],
-    [`${ASK} return await fetch(process.env.STORE, { method: 'PUT', body: answer.output_text });`, TURN_OFF],
-    [`${ASK} return await store.save(answer);`, TURN_OFF],
-    [`${ASK} if (answer.output_text === '') throw new Error('empty'); return answer;`, TURN_OFF],
-  ])('around %s advises: %s', async (attempt, advice) => {
-    const source = `import OpenAI from 'openai'; const ai = new OpenAI(); export async function ask(input, store) { ${retried(attempt)} }`;
-    expect(await messageOf('no-nested-retry', source)).toContain(advice);
+  it('names the switch of the library, and chooses no layer', async () => {
+    const source = `import OpenAI from 'openai'; const ai = new OpenAI(); export async function ask(input) { ${retried(`${ASK} return answer;`)} }`;
+    expect(await messageOf('no-nested-retry', source)).toMatch(
+      /Keep one retry for each kind of error.*`maxRetries: 0` turns off the retries of openai/,
+    );
   });
 
   it.each([
@@ -53,18 +49,18 @@ describe.each([
   });
 });
 
-it('keeps the outer retry for a rate limit that the library does not retry', async () => {
+it('accepts an outer retry for a rate limit that the library does not retry', async () => {
   const source = (filter: string): string =>
     `${STRIPE} export async function load(id) { ${inLoop('return await stripe.transfers.retrieve(id);', filter)} }`;
-  expect(await messageOf('no-nested-retry', source(''))).toContain('for every error but 429, which stripe does not retry');
+  expect(await messageOf('no-nested-retry', source(''))).toContain('Keep one retry');
   expect(await messageOf('no-nested-retry', source('if (error.statusCode !== 429) throw error;'))).toBe('');
 });
 
-it('keeps an outer retry that covers more failures than the inner one', async () => {
+it('accepts an outer retry that skips the failures of the inner one', async () => {
   const source = (filter: string): string => `import axios from 'axios';
     async function get() { ${inLoop('return await axios.get(process.env.URL);', 'if (error.response?.status !== 429) throw error;')} }
     export async function load() { ${inLoop('return await get();', filter)} }`;
-  expect(await messageOf('no-nested-retry', source(''))).toContain('skip the errors that the inner one handles');
+  expect(await messageOf('no-nested-retry', source(''))).toContain('Keep one retry');
   expect(await messageOf('no-nested-retry', source('if (error.response?.status === 429) throw error;'))).toBe('');
 });
 

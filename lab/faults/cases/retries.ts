@@ -53,7 +53,7 @@ export const retryCases: Cases = {
     packages: [],
     faults: FAULTS,
     before: loop(4, () => 200),
-    after: loop(4, (attempt) => RANDOM * growing(attempt)),
+    after: loop(4, (attempt) => growing(attempt) * (1 + RANDOM / 2)),
   },
   'added-jitter': {
     cures: ['backoff'],

@@ -22,6 +22,8 @@ const endless = { exponential: 'endless', fibonacci: 'endless', spaced: 'endless
 const growing = ['exponential', 'fibonacci'] as const;
 const constant = ['spaced', 'fixed'] as const;
 const none = ['recurs', 'forever'] as const;
+const backoff = 'the schedule `Schedule.exponential(delay).pipe(Schedule.union(Schedule.spaced(cap)), Schedule.jittered)`, with any limit in `times`';
+const write = { jitter: 'Add `.pipe(Schedule.jittered)` to the schedule.' } as const;
 
 export default {
   id: 'effect',
@@ -79,7 +81,8 @@ export default {
       delay: { byDefault: 'none', shape: { path: 'schedule', growing, constant, none } },
       jitter: { byDefault: false },
       predicate: 'while',
-      write: { backoff: "Set `schedule: Schedule.exponential('100 millis')`.", jitter: 'Add `.pipe(Schedule.jittered)` to the `schedule`.', limit: 'Set `times: 5`.' },
+      means: { backoff, limit: '`times`' },
+      write,
       evidence: [{ kind: 'proven', result: 'lab/results/effect.json#retries.options' }],
     },
     schedule: {
@@ -88,7 +91,8 @@ export default {
       attempts: { paths: [''], counts: 'retries', byDefault: 'endless', kinds: endless },
       delay: { byDefault: 'none', shape: { path: '', growing, constant, none } },
       jitter: { byDefault: false },
-      write: { backoff: "Use `Schedule.exponential('100 millis')`.", jitter: 'Add `.pipe(Schedule.jittered)` to the schedule.', limit: 'Pass `{ schedule, times: 5 }` in place of the schedule.' },
+      means: { backoff, limit: '`{ schedule, times }`' },
+      write,
       evidence: [
         { kind: 'proven', result: 'lab/results/effect.json#retries.schedule' },
         { kind: 'source', version: '3.22.4', file: 'src/internal/schedule.ts', says: 'exponential has no limit, base * 2 ** n' },

@@ -5,13 +5,14 @@ const run = { is: 'retry', runs: 0, options: [1], when: { not: { option: 'delays
 // `onRetry` is awaited, and is there to repair: what follows it may be another request.
 const repaired = { is: 'runs', runs: 0, options: [1], when: { written: 'onRetry' } } as const;
 const operations = [repaired, { ...run, retry: 'retries', when: { option: 'retries' } }, { ...run, retry: 'tries' }] as const;
+const delays = '`delays` in place of `delay` and the count: a new list for each call, with one wait for each retry';
 const facts = {
   asked: 'explicit',
   form: 'operation',
   delay: { byDefault: 'constant', baseMs: 1000, base: 'delay' },
   jitter: { byDefault: false },
   predicate: 'when',
-  write: { backoff: 'Replace `delay` and the count with `delays`, a list of growing times.', jitter: 'Replace `delay` and the count with `delays`, a list of random times.' },
+  means: { backoff: delays, jitter: delays },
 } as const;
 const evidence = (name: string) => [
   { kind: 'proven', result: `lab/results/promise-toolbox.json#retries.${name}` },

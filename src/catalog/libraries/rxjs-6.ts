@@ -1,7 +1,7 @@
 import rxjs from './rxjs.ts';
 import type { LibraryFacts } from '../schema.ts';
 
-const instead = 'Replace `retry` with `retryWhen` and a growing, partly random `timer`.';
+const notifier = '`retryWhen` with a `timer`, and rethrow after the same number of attempts';
 
 /** `retry` takes a count and nothing else. */
 export default {
@@ -16,7 +16,7 @@ export default {
       ...rxjs.retries.retry,
       attempts: { paths: [''], counts: 'retries', byDefault: 'endless', endless: ['Infinity', -1] },
       delay: { byDefault: 'none' },
-      write: { backoff: instead, jitter: instead, limit: 'Use `retry(5)`.' },
+      means: { backoff: notifier, jitter: notifier, limit: '`retry(count)`, which counts all errors in the life of the stream' },
       evidence: [
         { kind: 'proven', result: 'lab/results/rxjs-6.json#retries.retry' },
         { kind: 'source', version: '6.6.7', file: 'src/internal/operators/retry.ts', says: 'takes only a count; -1, the default, means no limit' },

@@ -1,5 +1,7 @@
 import type { LibraryFacts } from '../schema.ts';
 
+const delayFunction = 'a function in `delay` that returns `timer(ms)`';
+
 export default {
   id: 'rxjs',
   title: 'RxJS',
@@ -37,6 +39,7 @@ export default {
       form: 'operation',
       attempts: { paths: ['count', ''], counts: 'retries', byDefault: 'endless', endless: ['Infinity'] },
       delay: { byDefault: 'none', constant: 'delay', computed: 'delay' },
+      means: { backoff: delayFunction, jitter: delayFunction, limit: '`count`, with `resetOnSuccess` on a long-lived stream' },
       jitter: { byDefault: false },
       evidence: [{ kind: 'proven', result: 'lab/results/rxjs.json#retries.retry' }],
     },

@@ -1,5 +1,7 @@
 import type { LibraryFacts } from '../schema.ts';
 
+const delayFunction = 'a function as the second argument';
+
 export default {
   id: 'smithy-util-retry',
   title: '@smithy/util-retry',
@@ -17,7 +19,7 @@ export default {
       attempts: { paths: [], argument: 0, counts: 'attempts', byDefault: 'bounded' },
       delay: { byDefault: 'constant', constant: '', computed: '' },
       jitter: { byDefault: false },
-      write: { backoff: 'Pass `(attempt) => Math.random() * 100 * 2 ** attempt` as the second argument.', jitter: 'Pass `(attempt) => Math.random() * 100 * 2 ** attempt` as the second argument.' },
+      means: { backoff: delayFunction, jitter: delayFunction },
       evidence: [
         { kind: 'source', version: '3.0.11', file: 'dist-es/ConfiguredRetryStrategy.js', says: "the number or the function's result replaces the random delay of the standard strategy" },
         { kind: 'source', version: '3.40.0', file: '@smithy/core/dist-es/submodules/retry/util-retry/retries-2026-config.js', says: 'the default is 50 ms; in 3.39.0 it is 100 ms unless SMITHY_NEW_RETRIES_2026=true' },

@@ -1,6 +1,7 @@
 import type { LibraryFacts } from '../schema.ts';
 
 const retries = { is: 'retry', retry: 'retry', runs: 0, options: [1] } as const;
+const ownFunction = 'a function of your own in `delay`';
 
 export default {
   id: 'ts-retry',
@@ -25,7 +26,8 @@ export default {
       delay: {
         byDefault: 'constant', baseMs: 250, constant: 'delay', computed: 'delay', shape: { path: 'delay', growing: ['growing'], constant: ['random'] },
       },
-      write: { backoff: 'Create the `delay` with `createExponetialDelay`.', jitter: 'Create the `delay` with `createRandomDelay`.' },
+      // createExponetialDelay multiplies by the first delay: 1 s, 17 minutes, 11 days.
+      means: { backoff: ownFunction, jitter: ownFunction },
       jitter: { byDefault: false, path: 'delay', on: ['random'] },
       evidence: [
         { kind: 'proven', result: 'lab/results/ts-retry.json#retries.retry' },

@@ -25,7 +25,8 @@ export default {
         factor: { path: 'exponentialOption.multiplier', byDefault: 2 }, cap: 'exponentialOption.maxInterval',
         shape: { path: 'backOffPolicy', growing: ['exponential'], constant: ['fixed'] },
       },
-      write: { backoff: 'Set `backOffPolicy: BackOffPolicy.ExponentialBackOffPolicy`.', jitter: 'Set `exponentialOption.backoffStrategy: ExponentialBackoffStrategy.FullJitter`.' },
+      means: { backoff: '`backOffPolicy: BackOffPolicy.ExponentialBackOffPolicy`, with `exponentialOption.maxInterval` above your delay' },
+      write: { jitter: 'Set `exponentialOption.backoffStrategy: ExponentialBackoffStrategy.EqualJitter`, which shortens a wait by up to half.' },
       jitter: { byDefault: false, path: 'exponentialOption.backoffStrategy', on: ['jittered', 'FullJitter', 'EqualJitter'] },
       predicate: 'doRetry',
       evidence: [

@@ -68,6 +68,8 @@ export interface RetryFacts {
     readonly factor?: { readonly path: string; readonly byDefault: number };
     /** The path of the option that sets the maximum delay. */
     readonly cap?: string;
+    /** No option caps the library's growing strategy. Absent: not known. */
+    readonly uncapped?: true;
     /**
      * The option that selects the backoff strategy, by a string, a boolean or a kind of this entry (`new ExponentialBackoff()`).
      * `needsBase`: without a first delay the library does not wait at all, whatever the strategy.
@@ -136,8 +138,6 @@ export interface RetryFacts {
   readonly answers?: readonly number[];
   /** Of the 4xx statuses, only these are retried. Absent: not known. */
   readonly clientErrors?: readonly number[];
-  /** The library waits as long as a Retry-After header asks. Absent: not known. */
-  readonly obeysRetryAfter?: true;
   /** Path of the predicate that decides which failures are retried. */
   readonly predicate?: string;
   /**
@@ -147,8 +147,10 @@ export interface RetryFacts {
   readonly countedIf?: { readonly path: string; readonly since: string };
   /** Jitter only lengthens the delay, and the cap is applied after it. */
   readonly capsJitter?: true;
-  /** The fix for messages, if it cannot be derived from the paths above: a sentence with code in backticks. */
-  readonly write?: { readonly backoff?: string; readonly jitter?: string; readonly limit?: string };
+  /** What the general advice tells the reader to use, if the paths above do not name it: a phrase with code in backticks. */
+  readonly means?: { readonly backoff?: string; readonly jitter?: string; readonly limit?: string };
+  /** A sentence that replaces the general advice, where that cannot be followed with this library. */
+  readonly write?: { readonly jitter?: string; readonly limit?: string };
   /**
    * 'never': the library does not resend a write that may have taken effect. 'recognised': the server detects the duplicate.
    * If absent, `methods` decides which writes are retried.

@@ -27,9 +27,8 @@ describe('a retry helper of a library', () => {
   it('names the options of p-retry in its remedy', () => {
     const text = `import pRetry from 'p-retry';\nexport const load = () => pRetry(() => fetch('https://a.dev'));`;
     expect(retryIn(text).remedy).toEqual({
-      backoff: 'Set `factor: 2`.',
       jitter: 'Set `randomize: true`.',
-      limit: 'Set `retries: 5`.',
+      means: { backoff: '`factor: 2`, with the first delay in `minTimeout` and a higher cap in `maxTimeout`', limit: '`retries`' },
       none: 'retries: 0',
     });
   });
@@ -40,13 +39,13 @@ describe('a retry helper of a library', () => {
   });
 
   it.each([
-    ['5.53.3', 'Upgrade bullmq to at least 5.54.0, and set'],
-    ['^5.54.0', 'Set'],
-    ['^5.40.0', 'Set'],
+    ['5.53.3', ', which needs bullmq 5.54.0 or later'],
+    ['^5.54.0', ''],
+    ['^5.40.0', ''],
   ])('gives jitter advice that fits bullmq %s', (version, told) => {
     const text = `import { Queue } from 'bullmq';\nexport const mails = new Queue('mails', { connection: {}, defaultJobOptions: { attempts: 5, backoff: { type: 'exponential', delay: 1000 } } });`;
     const manifest = JSON.stringify({ name: 'mails', dependencies: { bullmq: version } });
-    expect(retryIn(text, { 'package.json': manifest }).remedy?.jitter).toBe(`${told} \`defaultJobOptions.backoff.jitter: 0.5\`.`);
+    expect(retryIn(text, { 'package.json': manifest }).remedy?.jitter).toBe(`Set \`defaultJobOptions.backoff.jitter: 0.5\`${told}.`);
   });
 
   it('takes attempts and delay from the operators in RxJS retryWhen', () => {

@@ -1,4 +1,4 @@
-/** What should a message advise for a library retry? Each piece is a sentence with the library's option names. */
+/** What should a message advise for a library retry? Either a local edit, or the options with which to follow the general advice. */
 import type { LibraryFacts, RetryFacts } from '../../../catalog/schema.ts';
 import { versionSatisfies } from '../../../link/bind/index.ts';
 import type { FileUnit } from '../../../link/ir/index.ts';
@@ -15,11 +15,18 @@ import { capRemovesJitter } from './jitter-options.ts';
 export function adviceFor(config: RetryConfig, library: LibraryFacts, unit: FileUnit): NonNullable<RetryConstruct['remedy']> {
   const { facts } = config;
   const raise = raiseCapAdvice(config);
-  const growth = raise !== undefined && growsWithoutCap(config) ? undefined : backoffAdvice(config, library);
-  const backoff = both(raise, growth);
+  const backoff = raise !== undefined && growsWithoutCap(config) ? raise : baseDelayAdvice(config);
   const jitter = both(capRemovesJitter(config) ? raise : undefined, jitterAdvice(config, library, unit));
-  // `facts.write` is the catalog's wording for advice that cannot be derived from an option path.
-  return { ...limitAdvice(config), ...facts.write, ...(backoff !== undefined && { backoff }), ...(jitter !== undefined && { jitter }) };
+  const { limit, ...off } = limitOptions(config);
+  const jitterFunction = mayHaveExactBaseDelay(config) ? undefined : delayFunctionPhrase(facts);
+  return {
+    ...off,
+    ...facts.write,
+    ...(backoff !== undefined && { backoff }),
+    ...(jitter !== undefined && { jitter }),
+    ...(facts.delay.uncapped && { uncapped: true }),
+    means: { backoff: growthOptions(config, library), jitter: jitterFunction, limit, ...facts.means },
+  };
 }
 
 /** No other option can lengthen a delay that starts at its cap. */
@@ -41,25 +48,27 @@ function both(first: string | undefined, second: string | undefined): string | u
   return `${first.slice(0, -1)}, and ${second.charAt(0).toLowerCase()}${second.slice(1)}`;
 }
 
-function backoffAdvice(config: RetryConfig, library: LibraryFacts): string | undefined {
-  const {
-    delay: { base, shape, factor },
-    write,
-  } = config.facts;
+function baseDelayAdvice(config: RetryConfig): string | undefined {
+  const { base, shape } = config.facts.delay;
   const needsOnlyBaseDelay =
     shape !== undefined &&
     lacksBaseDelay(config) &&
     optionValues(config, shape.path).some((value) => shape.growing.includes(strategyName(value) ?? ''));
-  if (needsOnlyBaseDelay) return `Set \`${base ?? ''}: 1000\`, without which there is no delay.`;
-  if (write?.backoff !== undefined) return write.backoff;
+  return needsOnlyBaseDelay ? `Set \`${base ?? ''}: 1000\`, without which there is no delay.` : undefined;
+}
+
+/** Names no delay or cap of ours, and no strategy that would replace the author's function. */
+function growthOptions(config: RetryConfig, library: LibraryFacts): string | undefined {
+  const { base, shape, factor, cap } = config.facts.delay;
   const strategy = shape?.growing.find((name) => name !== false);
-  if (shape !== undefined && strategy !== undefined)
-    return strategyAdvice(shape.path, asCode(library, strategy), lacksBaseDelay(config) ? base : undefined);
-  if (factor !== undefined) return `Set \`${factor.path}: 2\`.`;
-  const functionOption = delayFunctionOption(config.facts);
-  return functionOption === undefined
-    ? undefined
-    : `Make \`${functionOption}\` a function whose wait grows with each attempt, up to a cap.`;
+  const growth = shape && strategy !== undefined ? `${shape.path}: ${asCode(library, strategy)}` : factor && `${factor.path}: 2`;
+  if (growth === undefined || hasWrittenFunction(config)) return delayFunctionPhrase(config.facts);
+  const first = base === undefined ? '' : `, with the first delay in \`${base}\``;
+  return `\`${growth}\`${first}${cap === undefined ? '' : ` and a higher cap in \`${cap}\``}`;
+}
+
+function hasWrittenFunction({ program, options, facts }: RetryConfig): boolean {
+  return unsplitOptionValues(program, options, delayFunctionOption(facts)).some(({ is }) => is === 'function');
 }
 
 /** Quotes a string, unless it names something that the library exports. */
@@ -67,43 +76,34 @@ function asCode(library: LibraryFacts, value: string | number | boolean): string
   return typeof value === 'string' && isWritableAsLiteral(library, value) ? `'${value}'` : String(value);
 }
 
-/** Without its base delay a strategy does not wait, so both are named: `backoff: { type: 'exponential', delay: 1000 }`. */
-function strategyAdvice(path: string, strategy: string, missingBase: string | undefined): string {
-  if (missingBase === undefined) return `Set \`${path}: ${strategy}\`.`;
-  const dot = path.lastIndexOf('.');
-  if (dot === -1) return `Set \`${path}: ${strategy}\` and \`${missingBase}: 1000\`.`;
-  return `Set \`${path.slice(0, dot)}: { ${path.slice(dot + 1)}: ${strategy}, ${missingBase.slice(dot + 1)}: 1000 }\`.`;
-}
-
 function jitterAdvice(config: RetryConfig, library: LibraryFacts, unit: FileUnit): string | undefined {
   const { program, facts, options } = config;
   const { path, since, on: enablingValues, amount: suggestedAmount } = facts.jitter;
   const functionOption = delayFunctionOption(facts);
-  const randomiseFunction =
-    functionOption === undefined ? undefined : `Make \`${functionOption}\` a function that adds a random amount to the wait.`;
-  const written = unsplitOptionValues(program, options, functionOption);
   // The library adds no jitter to the result of a custom delay function.
-  if (written.some(({ is }) => is === 'function')) return `Add a random amount to the wait that \`${functionOption ?? ''}\` returns.`;
-  if (written.length > 0) return randomiseFunction;
-  if (path === undefined && facts.write?.jitter !== undefined) return facts.write.jitter;
-  if (mayHaveExactBaseDelay(config)) return 'Multiply the delay by `1 + Math.random() / 2`, which cannot shorten a `Retry-After`.';
-  if (path === undefined) return randomiseFunction;
-  if (since !== undefined && versionSatisfies(program.binder.packageVersion(unit.path, since.package), `>=${since.version}`) === 'no') {
-    const option = `${path}: ${String(suggestedAmount ?? true)}`;
-    return `Upgrade ${since.package} to at least ${since.version}, and set \`${option}\`.`;
-  }
-  return facts.write?.jitter ?? `Set \`${path}: ${asCode(library, enablingValues?.[0] ?? suggestedAmount ?? true)}\`.`;
+  if (hasWrittenFunction(config)) return `Add a random amount to the wait that \`${functionOption ?? ''}\` returns.`;
+  const isDelayWritten = unsplitOptionValues(program, options, functionOption).length > 0;
+  if (isDelayWritten || path === undefined || facts.means?.jitter !== undefined || mayHaveExactBaseDelay(config)) return undefined;
+  const option = `\`${path}: ${asCode(library, enablingValues?.[0] ?? suggestedAmount ?? true)}\``;
+  const isTooOld =
+    since !== undefined && versionSatisfies(program.binder.packageVersion(unit.path, since.package), `>=${since.version}`) === 'no';
+  return facts.write?.jitter ?? `Set ${option}${isTooOld ? `, which needs ${since.package} ${since.version} or later` : ''}.`;
 }
 
 /** `limit` bounds the retries, and `none` turns them off. */
-function limitAdvice(config: RetryConfig): { readonly limit?: string; readonly none?: string } {
+function limitOptions(config: RetryConfig): { readonly limit?: string; readonly none?: string } {
   const { attempts, unless } = config.facts;
   const [path] = attempts.paths;
   if (path === undefined || path === '') return {};
   const singleAttempt = singleAttemptOption(attempts, path);
   const flag = foreverFlag(config);
-  if (flag !== undefined) return { limit: `Remove \`${flag}\`, and set \`${path}: 5\`.`, none: `${singleAttempt}, ${flag}: false` };
-  return { limit: `Set \`${path}: 5\`.`, none: unless === undefined ? singleAttempt : `${unless.path}: ${String(unless.equals)}` };
+  if (flag !== undefined) return { limit: `\`${path}\` with \`${flag}: false\``, none: `${singleAttempt}, ${flag}: false` };
+  return { limit: `\`${path}\``, none: unless === undefined ? singleAttempt : `${unless.path}: ${String(unless.equals)}` };
+}
+
+function delayFunctionPhrase(facts: RetryFacts): string | undefined {
+  const option = delayFunctionOption(facts);
+  return option === undefined ? undefined : `a function in \`${option}\` that computes the whole wait, with its growth and cap`;
 }
 
 /** The name of the option that takes a delay function. An empty path means that the function is a positional argument. */
@@ -112,10 +112,10 @@ function delayFunctionOption({ delay }: RetryFacts): string | undefined {
 }
 
 /** The features that no option can add. For example, `reconnectPeriod: 2000` is one number, so it can neither grow nor vary. */
-export function unsupportedFeatures({ form, delay, jitter, write }: RetryFacts): NonNullable<RetryConstruct['unsupported']> {
+export function unsupportedFeatures({ form, delay, jitter, means, write }: RetryFacts): NonNullable<RetryConstruct['unsupported']> {
   const acceptsCustomStrategy = form === 'redelivery' || (delay.computed ?? delay.hook) !== undefined;
   return {
-    backoff: !acceptsCustomStrategy && delay.byDefault !== 'growing' && (delay.shape ?? delay.factor ?? write?.backoff) === undefined,
-    jitter: jitter.byDefault === false && (jitter.path ?? write?.jitter ?? delay.computed ?? delay.hook) === undefined,
+    backoff: !acceptsCustomStrategy && delay.byDefault !== 'growing' && (delay.shape ?? delay.factor ?? means?.backoff) === undefined,
+    jitter: jitter.byDefault === false && (jitter.path ?? write?.jitter ?? means?.jitter ?? delay.computed ?? delay.hook) === undefined,
   };
 }

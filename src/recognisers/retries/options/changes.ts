@@ -30,8 +30,8 @@ export function retryChanges(retry: FoundRetry, schedule: RetrySchedule): Pick<R
 function jitterOptions({ unit, library, config: { program, facts } }: FoundRetry): readonly WantedOption[] {
   const { path, on: enablingValues, amount: suggestedAmount, since } = facts.jitter;
   // Where one option chooses both growth and jitter, it is the backoff fix that sets it.
-  // Advice that the catalog words itself (`write`) cannot be derived from the option's path.
-  if (path === undefined || path === facts.delay.shape?.path || facts.write?.jitter !== undefined) return [];
+  // Advice that the catalog words itself cannot be derived from the option's path.
+  if (path === undefined || path === facts.delay.shape?.path || (facts.write?.jitter ?? facts.means?.jitter) !== undefined) return [];
   if (since && versionSatisfies(program.binder.packageVersion(unit.path, since.package), `>=${since.version}`) !== 'yes') return [];
   const value = enablingValues?.[0] ?? suggestedAmount ?? true;
   return isWritableAsLiteral(library, value) ? [literalOption(path, value)] : [];
@@ -76,7 +76,7 @@ function growthOption(retry: FoundRetry): WantedOption | undefined {
   } = retry;
   const { shape, factor } = facts.delay;
   // Advice that the catalog words itself, such as `new ExponentialBackoff()`, is not turned into an edit.
-  if (facts.write?.backoff !== undefined) return undefined;
+  if (facts.means?.backoff !== undefined) return undefined;
   if (shape === undefined) return factor && literalOption(factor.path, factor.byDefault > 1 ? Math.min(factor.byDefault, 2) : 2);
   if (shape.member !== undefined) {
     return site && { path: shape.path, value: { kind: 'code', parts: [site.ref.call.calleeSpan, `.${shape.member}`] } };
