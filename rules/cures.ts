@@ -414,9 +414,8 @@ export const cures = {
     condition: 'The work may stop when its caller gives up.',
   },
   backoff: {
-    fix: 'Add capped exponential backoff with full jitter.',
+    fix: 'Add capped exponential backoff with jitter.',
     variants: {
-      jitter: 'On each attempt, multiply the delay by `Math.random()`.',
       addedJitter: 'On each attempt, multiply the delay by `1 + Math.random() / 2`.',
       missing: 'Wait before every retry, with capped exponential backoff and jitter.',
       fixed: 'Double the delay after each failure, up to a cap, and add jitter.',
@@ -427,30 +426,18 @@ export const cures = {
       reconnect: 'Add capped exponential backoff, which makes unlimited reconnects safe.',
     },
     condition: 'Every retry path waits, and never less than a Retry-After header demands.',
-    variantProofs: { jitter: { lab: 'faults', ids: ['backoff'] }, addedJitter: { lab: 'faults', ids: ['added-jitter'] } },
+    variantProofs: { fixed: { lab: 'faults', ids: ['backoff'] }, addedJitter: { lab: 'faults', ids: ['added-jitter'] } },
   },
   retryLimit: {
     fix: 'Limit the number of attempts.',
     variants: {
-      rethrow: 'Limit the number of attempts, then throw the last error.',
-      lock: 'Limit the number of attempts, then fail if the lock is still held.',
+      rethrow: 'Limit the attempts to the longest wait that the caller can afford, and handle the last error there.',
+      lock: 'Give up after waiting longer than the slowest holder needs, and handle that failure.',
     },
     condition: 'The call is safe to repeat, and the caller handles the last error.',
   },
   singleRetryLayer: {
-    fix: 'Retry at one layer only, and let the others propagate the error.',
-    variants: {
-      remove: 'Remove the retry around the call, and add its retries to `{option}` of {library}.',
-      keepRateLimit: 'Remove the outer retry for every error but 429, which {library} does not retry.',
-      removeOuter: 'Remove the outer retry, and keep the inner one.',
-      removeInJob: "Remove the retry inside the job, and keep the queue's attempts.",
-      otherErrors: 'Make the outer retry skip the errors that the inner one handles.',
-      move: 'Turn off the inner retry, at {inner}.',
-      option: 'Set `{off}` for {library}{duty}.',
-      keepKeyed: 'Remove the retry around the call, since {library} reuses its idempotency key only within one call.',
-      moveKeyed: 'Move the call out of the outer retry, since {library} reuses its idempotency key only within one call.',
-      keyFirst: 'Pass the same idempotency key on every attempt, then set `{off}` for {library}{duty}.',
-    },
+    fix: 'Keep one retry for each kind of error. Before removing a layer, check that the other retries the same errors for as long, obeys Retry-After, and is safe to repeat, with the same idempotency key.',
     condition:
       'The default retries of libraries count as a layer. The layer that remains retries every failure that should be retried, and for long enough.',
   },

@@ -18,13 +18,18 @@ export const retryNotes = {
     tag: 'event key',
     text: "If this also writes to another service, send it an idempotency key made from that id and the call's purpose: a rollback cannot undo that.",
   },
-  sharedClient: { tag: 'shared client', text: 'Other calls through the same client may lose their retries too.' },
+  uncapped: { tag: 'no cap', inFix: true, text: 'That strategy has no cap, so lower the attempts if the last wait would be too long.' },
   repeatable: { tag: 'redelivery', inFix: true, text: 'The message may then arrive twice, so first make the work safe to repeat.' },
   brokerDeadline: {
     tag: 'broker deadline',
     text: "Work that outlasts the broker's deadline returns each time, so extend that deadline while it runs.",
   },
 } satisfies Record<string, Note>;
+
+/** General advice, followed by the library's options for it. */
+export function withMeans(advice: string, means: string | undefined): string {
+  return means === undefined ? advice : `${advice} Use ${means}.`;
+}
 
 export function throttlingNote(status: number): Note {
   return {

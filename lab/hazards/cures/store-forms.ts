@@ -1,7 +1,7 @@
 /** Cures that move work into the store: a Redis script, a PostgreSQL function, or one statement for many rows. */
-import { crash, expire, once, overlap } from './faults.ts';
+import { crash, once, overlap } from './faults.ts';
 import type { CureScenario } from './scenario.ts';
-import { ADD_10, ADD_20, CREDITS } from './writes.ts';
+import { CREDITS } from './writes.ts';
 
 const FUNCTIONS = `
   CREATE OR REPLACE FUNCTION credit(wallet text, amount int) RETURNS void LANGUAGE sql AS $$
@@ -38,12 +38,6 @@ export const storeForms: Readonly<Record<string, CureScenario>> = {
     trials: { ...CREDITS.trials, 'no key yet': overlap(['new', 10], ['new', 20], '30') },
   },
   'script-claim': { ...IN_SCRIPT, ...SPENT_ONCE, flawed: ['statusInCode', 'limitInCode'] },
-  'script-fence': {
-    ...IN_SCRIPT,
-    rule: 'require-fencing',
-    flawed: ['unfenced'],
-    trials: { ...CREDITS.trials, overlap: overlap(ADD_10, ADD_20, '130', expire) },
-  },
   'function-update': { ...IN_FUNCTION, flawed: ['lost-update/flagged.ts#credit'] },
   'function-claim': { ...IN_FUNCTION, ...SPENT_ONCE, flawed: ['separateCalls'] },
   'batched-queries': {

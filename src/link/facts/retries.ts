@@ -68,6 +68,9 @@ export interface RetryConstruct {
     readonly backoff?: string;
     readonly jitter?: string;
     readonly limit?: string;
+    /** Where there is no such sentence, the options with which to follow the general advice, as a phrase. */
+    readonly means?: { readonly backoff?: string | undefined; readonly jitter?: string | undefined; readonly limit?: string | undefined };
+    /** The library's growing strategy is known to have no cap. */ readonly uncapped?: true;
     /** The option that disables retries, as code. */ readonly none?: string;
     /** Cautions for `backoff` and `jitter`. */ readonly delayNotes?: readonly Note[];
   };
@@ -110,9 +113,9 @@ export interface RetryNest {
   readonly layers: readonly RetryLayer[];
   /** The remote call that the layers repeat. */
   readonly call: { readonly location: Location; readonly callee: string; readonly library: LibraryRef };
-  /** The outermost layer is known to repeat only this remote call, without any test of its result. */
+  /** @deprecated Never set. */
   readonly repeatsOnlyCall?: true;
-  /** The inner layers give up at once on a lost connection or a server error that the outermost one retries. */
+  /** @deprecated Never set. */
   readonly innerIsNarrower?: true;
   readonly related: readonly Related[];
 }
@@ -129,10 +132,11 @@ export interface RetryLayer {
   readonly library?: string;
   /** The option that disables this layer's retries. */
   readonly off?: string;
-  /** The option that sets its number of attempts. */
+  /** @deprecated Never set. */
   readonly attemptsOption?: string;
+  /** @deprecated Never set. */
   readonly obeysRetryAfter?: true;
-  /** The 4xx statuses that it retries, if they are known. */
+  /** @deprecated Never set. */
   readonly clientErrors?: readonly number[];
   /** The library repeats this write under one idempotency key: its own, or one that the call gives. */
   readonly key?: 'automatic' | 'given';
@@ -182,6 +186,8 @@ export interface RepeatedEffect {
    * 'claim': its claim commits apart from it, so the next attempt skips a write that failed.
    */
   readonly unsafeAt?: 'commit' | 'claim';
+  /** @deprecated Never set. */
+  readonly takesNoKey?: true;
   readonly replyCodes?: 'smtp' | 'imap';
   /** It goes through a wrapper whose callers choose the HTTP method. */
   readonly inGeneralWrapper?: boolean;
