@@ -4,8 +4,8 @@ import { beforeCommit, crash, expire, once, overlap, pauses, untilNone } from '.
 import type { CureScenario, Trial } from './scenario.ts';
 import { FUTURE_VERSION } from './schema.ts';
 
-export const ADD_10 = ['ada', 10];
-export const ADD_20 = ['ada', 20];
+const ADD_10 = ['ada', 10];
+const ADD_20 = ['ada', 20];
 
 export const CREDITS: Omit<CureScenario, 'flawed'> = {
   rule: 'no-lost-update',
