@@ -68,6 +68,7 @@ const exemptPurposes: Partial<Record<RetryConstruct['purpose'], string>> = {
 function judgeRetry(retry: RetryConstruct): SiteVerdict<MessageId> {
   const { location, purpose, attempts, stored } = retry;
   if (stored !== undefined) return judgeStored(retry, stored);
+  if (retry.loopback === true) return notApplicable(location, 'it calls only this machine');
   const exemption = exemptPurposes[purpose];
   if (exemption !== undefined) return notApplicable(location, exemption);
   if (purpose === 'local-conflict' && attempts.kind === 'endless')

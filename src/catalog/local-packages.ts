@@ -108,3 +108,10 @@ export const readlineModules: ReadonlySet<string> = new Set(['readline', 'node:r
 
 /** Node's modules with file streams and watchers. */
 export const fileSystemModules: ReadonlySet<string> = new Set(['fs', 'node:fs']);
+
+/** Effect's steps that wait for nothing, and the combinators that run only the steps that they are given. */
+export const synchronousSteps = {
+  package: 'effect',
+  sources: new Set(['sync', 'succeed', 'fail']),
+  combinators: new Set(['flatMap', 'suspend']),
+} as const;

@@ -35,10 +35,12 @@ export interface RetryConstruct {
   readonly reopensAtOnce?: true;
   /** A listener connects again with no delay when the server ends the session. */
   readonly reconnectsWhenDropped?: true;
+  /** Every retried request goes to a literal loopback address. */
+  readonly loopback?: true;
   /** It is part of a health check, which the caller repeats anyway. */
   readonly healthCheck?: boolean;
   /**
-   * Which errors are retried. 'some': a predicate selects them. 'listed': an unresolved list selects them.
+   * Which errors are retried. 'some': a predicate selects them. 'listed': a list that is not fully understood does.
    * 'nothing-done': only errors that prove that the request was not executed.
    */
   readonly retries: 'all' | 'some' | 'listed' | 'nothing-done' | 'unknown';

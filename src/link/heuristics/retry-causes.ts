@@ -37,9 +37,9 @@ export const NOT_EXECUTED_ERROR = heuristic(
 );
 /** The peer may have executed the request. */
 export const AMBIGUOUS_OUTCOME_ERROR = heuristic(
-  /^(500|502|504|ECONNRESET|ECONNABORTED|ETIMEDOUT|ESOCKETTIMEDOUT|EPIPE|UND_ERR_(HEADERS_TIMEOUT|BODY_TIMEOUT|SOCKET))$/,
-  ['ETIMEDOUT', '502'],
-  ['503'],
+  /^(500|502|504)$|\b(ECONNRESET|ECONNABORTED|ETIMEDOUT|ESOCKETTIMEDOUT|EPIPE|UND_ERR_(HEADERS_TIMEOUT|BODY_TIMEOUT|SOCKET)|0800[067])\b|connection terminated/i,
+  ['ETIMEDOUT', 'econnreset', '502', '08006', 'Connection terminated unexpectedly'],
+  ['503', '08001'],
 );
 export const LOCK_HELD_ERROR = heuristic(
   /contention|contended|(resource|already|is|be)_?locked|^E?LOCKED$|^LockedError$|lock_?(is_?)?(taken|held|busy|conflict|not_?(available|acquired)|unavailable)|(taken|held|busy)_?lock|could_?not_?(acquire|obtain|get)_?lock|^55P03$/i,

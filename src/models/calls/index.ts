@@ -1,6 +1,7 @@
 /** Which code a call runs, whether the call is waited for, and whether all of that code was analysed. */
 export { arrayCallbackOf } from './array-callbacks.ts';
 export { calleesOfCallOrApply, isInstrumentationCall, isNamedAsWrapper } from './indirect.ts';
+export { connectsOnlyToLoopback } from './local-socket.ts';
 export {
   argumentsRun,
   functionsRunBy,

@@ -2,15 +2,31 @@
 import { socketPackages } from '../../catalog/index.ts';
 import { SOCKET_PATH_NAME } from '../../link/heuristics/index.ts';
 import { callsWithin } from '../../link/ir/index.ts';
-import { callees, type Callee, type FunctionValue, type Program, type Ref } from '../../link/values/index.ts';
+import { argument, callees, type Callee, type FunctionValue, type Program, type Ref } from '../../link/values/index.ts';
 
-/** Whether the function connects to a Unix socket: `net.createConnection('/run/agent.sock')`. */
-export function opensLocalSocket(program: Program, { unit, function: id, frame }: FunctionValue): boolean {
+/** Whether the function connects to a loopback address or a Unix socket: `net.createConnection('/run/agent.sock')`. */
+export function opensLocalSocket(program: Program, fn: FunctionValue): boolean {
+  const { unit, function: id, frame } = fn;
+  if (connectsOnlyToLoopback(program, fn)) return true;
   return callsWithin(unit, id).some((call) => {
     const [address] = call.arguments;
     const opensSocket = callees(program, { unit, call, frame }).some(isSocketConnect);
     return opensSocket && address !== undefined && isFilePath(program, { unit, id: address.value, frame });
   });
+}
+
+const LOOPBACK_HOST = /^(?:localhost|127(?:\.\d{1,3}){3}|::1)$/i;
+
+/** Matches `net.connect(port, 'localhost')` and `net.connect({ port, host: '::1' })`, but not a setting with such a default. */
+export function connectsOnlyToLoopback(program: Program, { unit, function: id, frame }: FunctionValue): boolean {
+  const hosts = callsWithin(unit, id)
+    .map((call) => ({ unit, call, frame }))
+    .filter((ref) => callees(program, ref).some(isSocketConnect))
+    .map((ref) => {
+      const options = argument(program, ref, 0);
+      return options?.is === 'object' ? program.property(options, 'host') : argument(program, ref, 1);
+    });
+  return hosts.length > 0 && hosts.every((host) => host?.is === 'constant' && LOOPBACK_HOST.test(String(host.value)));
 }
 
 function isSocketConnect(callee: Callee): boolean {

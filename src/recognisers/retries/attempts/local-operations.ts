@@ -4,7 +4,7 @@ import { someCall } from '../../../link/callgraph/index.ts';
 import { callsInBlock, functionBody, type CallEvent, type FileUnit, type FunctionId } from '../../../link/ir/index.ts';
 import { limits } from '../../../link/query/index.ts';
 import { callees, previousCallInChain, type CallRef, type FunctionValue, type Program } from '../../../link/values/index.ts';
-import { reachOfCall, reachOfFunction } from '../../../models/calls/index.ts';
+import { connectsOnlyToLoopback, reachOfCall, reachOfFunction } from '../../../models/calls/index.ts';
 
 /** Whether the function makes only local calls, or starts a child process and makes no call that is known to be remote. */
 export function isLocalOperation(program: Program, fn: FunctionValue): boolean {
@@ -12,10 +12,11 @@ export function isLocalOperation(program: Program, fn: FunctionValue): boolean {
   return reach === 'local' || (reach === 'unknown' && bodyCalls(fn).some((ref) => startsProcess(program, ref)));
 }
 
-/** Whether the function listens to a child process, a file or its own server: `spawn(command).on('close', run)` is not a reconnect. */
+/** Whether the function listens to a child process, a file or a local port: `spawn(command).on('close', run)` is not a reconnect. */
 export function listensToLocalSource(program: Program, fn: FunctionValue): boolean {
   const calls = bodyCalls(fn);
   if (calls.some((ref) => reachOfCall(program, ref).locality === 'remote')) return false;
+  if (connectsOnlyToLoopback(program, fn)) return true;
   return calls.some(
     (ref) => startsProcess(program, ref) || streamsOrWatchesFile(program, ref) || ref.unit.callName(ref.call) === 'createServer',
   );

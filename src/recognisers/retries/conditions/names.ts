@@ -9,16 +9,37 @@ import {
   RESTART_FUNCTION,
   WAIT_SCRIPT_PATH,
 } from '../../../link/heuristics/index.ts';
-import { functionName, type CallEvent, type FileUnit, type FunctionId, type ValueId } from '../../../link/ir/index.ts';
+import {
+  callsWithin,
+  functionName,
+  type CallEvent,
+  type FileUnit,
+  type FunctionFacts,
+  type FunctionId,
+  type ValueId,
+} from '../../../link/ir/index.ts';
 import { namesInExpression, type CallRef } from '../../../link/values/index.ts';
 
 /** Whether the file is a wait script, or the nearest named function has a name like `waitForSchema` or `pollStatus`. */
 export function hasPollingName(unit: FileUnit, id: FunctionId): boolean {
   if (WAIT_SCRIPT_PATH.test(unit.path)) return true;
-  for (let fn = unit.function(id); fn !== undefined; fn = unit.function(fn.parent)) {
-    if (fn.name !== undefined) return POLLING_FUNCTION.test(fn.name) && !NON_POLLING_FUNCTION.test(fn.name);
-  }
-  return false;
+  const name = nearestNamed(unit, id)?.name;
+  return name !== undefined && POLLING_FUNCTION.test(name) && !NON_POLLING_FUNCTION.test(name);
+}
+
+/** Matches `once` in `function pollUntilDone() { function once() { … } once(); }`, but not the methods that `createPoller` returns. */
+export function isStartedByPollHelper(unit: FileUnit, id: FunctionId): boolean {
+  const inner = nearestNamed(unit, id);
+  const helper = nearestNamed(unit, inner?.parent);
+  if (helper === undefined || !hasPollingName(unit, helper.id)) return false;
+  return callsWithin(unit, helper.id).some((call) => {
+    return nearestNamed(unit, call.function) === helper && unit.callName(call) === inner?.name;
+  });
+}
+
+function nearestNamed(unit: FileUnit, id: FunctionId | undefined): FunctionFacts | undefined {
+  const fn = unit.function(id);
+  return fn === undefined || fn.name !== undefined ? fn : nearestNamed(unit, fn.parent);
 }
 
 /** Matches `retry(check, { delay: settings.pollIntervalMs })`. The name of the setting shows that the author means a poll. */

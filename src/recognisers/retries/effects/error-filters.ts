@@ -3,74 +3,48 @@
  * as status 429 or "signature expired" does. After a timeout or a 500 the write may have happened, so a retry can duplicate it.
  * A condition that admits only idempotent requests, such as `method === 'GET'` or `method !== 'POST'`, counts too.
  */
-import { factsOf } from '../../../link/callgraph/index.ts';
 import { flowsFrom } from '../../../link/dataflow/index.ts';
 import {
   AMBIGUOUS_FAILURE,
+  AMBIGUOUS_OUTCOME_ERROR,
   ERROR_DETAIL,
   IDEMPOTENT_FLAG,
   NON_ERROR_LITERAL,
   REFUSAL_NAME,
   TRANSIENT_PREDICATE,
 } from '../../../link/heuristics/index.ts';
-import { argumentId, isNegation, stepsIn, type Atom, type CallEvent, type FileUnit, type ValueId } from '../../../link/ir/index.ts';
-import { limits } from '../../../link/query/index.ts';
-import { possibleValuesOf, returnsOf, textOf, type FunctionValue, type Program, type Ref } from '../../../link/values/index.ts';
+import { argumentId, type Atom, type CallEvent, type FileUnit, type ValueId } from '../../../link/ir/index.ts';
+import { possibleValuesOf, textOf, type FunctionValue, type Program, type Ref } from '../../../link/values/index.ts';
+import { guardsAdmitOnly, impliesEquality, listedCodes, pathsAdmitOnly, predicateAdmitsOnly } from '../conditions/admitted-errors.ts';
+import type { ErrorKind, Scope } from '../conditions/admitted-errors.ts';
 import { dependsOnError } from '../conditions/error-dependence.ts';
 import { keywordsIn } from '../conditions/keywords.ts';
-import { testsOf, type Path } from '../conditions/path.ts';
+import type { Path } from '../conditions/path.ts';
 
-/** The file of a condition, and the call context in which to evaluate it. */
-type Scope = Pick<Ref, 'unit' | 'frame'>;
+export { impliesEquality };
 
 const SEARCH_METHODS = new Set(['includes', 'has', 'test', 'match', 'startsWith']);
 
-/** Whether every path to the next attempt passes a guard such as `if (error.status !== 429) throw error`, or a `case 429:`. */
+/** A filter that was not read may admit only safe failures, which leaves the verdict unknown. */
+const SAFE_FAILURE: ErrorKind = { isShownBy: impliesSafeFailure, isNamedBy: areSafeFailureCodes, ifUnread: true };
+
 export function pathsRetryOnlySafeFailures(program: Program, scope: Scope, failurePaths: readonly Path[]): boolean {
-  return (
-    failurePaths.length > 0 &&
-    failurePaths.every((path) => {
-      // A truncated path may have lost such a guard.
-      if (path.truncated !== undefined) return true;
-      const caseLabel = path.failure?.by === 'test' ? path.failure.case : undefined;
-      if (caseLabel !== undefined && areSafeFailureCodes(keywordsIn(program, scope.unit, caseLabel))) return true;
-      return guardsImplySafeFailure(program, scope, testsOf(path));
-    })
-  );
+  return pathsAdmitOnly(program, SAFE_FAILURE, scope, failurePaths);
 }
 
-/** `depth` counts the predicate functions that have been entered. */
-export function guardsImplySafeFailure(program: Program, { unit, frame }: Scope, guards: readonly Atom[], depth = 0): boolean {
-  return guards.some(({ value, truth }) => impliesSafeFailure(program, { unit, frame, id: value }, truth, depth));
+export function guardsImplySafeFailure(program: Program, scope: Scope, guards: readonly Atom[]): boolean {
+  return guardsAdmitOnly(program, SAFE_FAILURE, scope, guards);
 }
 
-/** Whether a predicate such as `(error) => error.status === 429` returns true only for safe failures. */
-export function acceptsOnlySafeFailures(program: Program, predicate: FunctionValue, depth = 0): boolean {
-  const facts = factsOf(predicate);
-  if (facts === undefined || returnsOf(program, facts).length === 0) return false;
-  return stepsIn(facts.body).every(({ node, passed }) => {
-    if (node?.kind !== 'return' || node.value === undefined) return true;
-    return guardsImplySafeFailure(program, predicate, [...passed, { value: node.value, truth: true }], depth);
-  });
+export function acceptsOnlySafeFailures(program: Program, predicate: FunctionValue): boolean {
+  return predicateAdmitsOnly(program, SAFE_FAILURE, predicate);
 }
 
 /** Whether the failure must be safe when the condition evaluates to `truth`. */
-function impliesSafeFailure(program: Program, condition: Ref, truth: boolean, depth: number): boolean {
+function impliesSafeFailure(program: Program, condition: Ref, truth: boolean): boolean {
   const { unit } = condition;
   const value = unit.value(condition.id);
-  const operandImplies = (id: ValueId): boolean => impliesSafeFailure(program, { ...condition, id }, truth, depth);
   switch (value?.kind) {
-    case 'constant':
-      // `return false` admits no failure at all.
-      return Boolean(value.value) !== truth;
-    case 'unary':
-      return isNegation(value) && impliesSafeFailure(program, { ...condition, id: value.operand }, !truth, depth);
-    case 'awaited':
-      return operandImplies(value.value);
-    case 'choice': {
-      const bothOperandsHold = value.operator === (truth ? '&&' : '||');
-      return bothOperandsHold ? value.options.some(operandImplies) : value.options.every(operandImplies);
-    }
     case 'binary': {
       const { operator, left, right } = value;
       if (operator === 'instanceof') return truth && keywordsIn(program, unit, right).some((word) => REFUSAL_NAME.test(word));
@@ -84,7 +58,7 @@ function impliesSafeFailure(program: Program, condition: Ref, truth: boolean, de
       const call = unit.callOf(condition.id);
       return call === undefined
         ? IDEMPOTENT_FLAG.test(unit.identifier(condition.id) ?? '') || isRefusalCode(program, unit, condition.id)
-        : isSafeFailureCall(program, condition, call, depth);
+        : isSafeFailureCall(program, condition, call);
     }
   }
 }
@@ -92,11 +66,6 @@ function impliesSafeFailure(program: Program, condition: Ref, truth: boolean, de
 /** Matches `error.responseCode`, which is absent if the connection was lost. */
 function isRefusalCode(program: Program, unit: FileUnit, id: ValueId): boolean {
   return unit.value(id)?.kind === 'member' && program.catalog.terms('refusal-code').has(unit.identifier(id) ?? '');
-}
-
-/** The operands are equal if `===` is true, or if `!==` is false. */
-export function impliesEquality(operator: string, truth: boolean): boolean {
-  return (truth ? ['==', '==='] : ['!=', '!==']).includes(operator);
 }
 
 /** Matches the operands of `error.code === 'EBUSY'` and `status === Status.TOO_MANY_REQUESTS`. */
@@ -107,7 +76,10 @@ function isSafeCodeTest(program: Program, unit: FileUnit, subject: ValueId, code
 }
 
 function areSafeFailureCodes(codes: readonly string[]): boolean {
-  return codes.length > 0 && !codes.some((code) => AMBIGUOUS_FAILURE.test(code) || NON_ERROR_LITERAL.test(code));
+  return (
+    codes.length > 0 &&
+    !codes.some((code) => AMBIGUOUS_FAILURE.test(code) || AMBIGUOUS_OUTCOME_ERROR.test(code) || NON_ERROR_LITERAL.test(code))
+  );
 }
 
 /** Matches `error.code`, `response.status` and `method.toUpperCase()`, but not `typeof error`. */
@@ -118,18 +90,13 @@ function isErrorDetail(unit: FileUnit, start: ValueId): boolean {
   }).found;
 }
 
-/** Matches `isThrottled(error)`: by its body if it is a project function, and otherwise by its name. */
-function isSafeFailureCall(program: Program, scope: Scope, call: CallEvent, depth: number): boolean {
+/** Matches `isThrottled(error)` by its name, for a function outside the project. */
+function isSafeFailureCall(program: Program, scope: Scope, call: CallEvent): boolean {
   const name = scope.unit.callName(call);
   if (SEARCH_METHODS.has(name)) return searchesForSafeCode(program, scope, call);
-  const targets = possibleValuesOf(program.evaluate({ ...scope, id: call.callee })).filter(({ is }) => is !== 'undefined');
-  const predicates = targets.filter((target) => target.is === 'function');
+  const targets = possibleValuesOf(program.evaluate({ ...scope, id: call.callee }));
   // An unresolved predicate for transient errors may be such a filter too.
-  if (predicates.length === 0)
-    return REFUSAL_NAME.test(name) || (TRANSIENT_PREDICATE.test(name) && targets.some(({ is }) => is === 'unknown'));
-  // A predicate that is too deep to read may be such a filter, which leaves the verdict unknown.
-  if (depth >= limits.retries.predicates) return true;
-  return predicates.length === targets.length && predicates.every((fn) => acceptsOnlySafeFailures(program, fn, depth + 1));
+  return REFUSAL_NAME.test(name) || (TRANSIENT_PREDICATE.test(name) && targets.some(({ is }) => is === 'unknown'));
 }
 
 /** Matches `message.includes('busy')` and `[429, 503].includes(status)`. */
@@ -140,16 +107,4 @@ function searchesForSafeCode(program: Program, scope: Scope, call: CallEvent): b
   const matches = (subject: ValueId, codes: ValueId): boolean =>
     isErrorDetail(scope.unit, subject) && areSafeFailureCodes(listedCodes(program, { ...scope, id: codes }));
   return matches(receiver, searched) || matches(searched, receiver);
-}
-
-/** The codes in `'busy'`, `/busy|locked/`, `[429, 503]` or `new Set([429])`. Empty if the value is unresolved. */
-function listedCodes(program: Program, ref: Ref): readonly string[] {
-  const expression = ref.unit.value(ref.id);
-  // Fragments of one or two characters are flags or syntax.
-  if (expression?.kind === 'regexp') return expression.text.split(/[/|()^$]|\\b/).filter((word) => word.length > 2);
-  const call = ref.unit.callOf(ref.id);
-  const constructorArgument = call?.construct === true ? argumentId(call, 0) : undefined;
-  const value = program.evaluate({ ...ref, id: constructorArgument ?? ref.id });
-  if (value.is === 'constant') return [String(value.value)];
-  return value.is === 'array' ? keywordsIn(program, value.ref.unit, value.ref.id) : [];
 }

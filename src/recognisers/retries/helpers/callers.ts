@@ -10,6 +10,7 @@ import { sitesAt } from '../../../link/query/index.ts';
 import { calleeText, type CallRef, type FunctionValue, type Program } from '../../../link/values/index.ts';
 import { reachOfFunction } from '../../../models/calls/index.ts';
 import { isLockAttempt } from '../attempts/lock.ts';
+import { loopbackFacts } from '../attempts/loopback.ts';
 import { throwsOnBooleanQuery } from '../attempts/polling.ts';
 import { hasPollIntervalOption } from '../conditions/names.ts';
 import { effectsOfFunction, mergeTwoEffects, safeFailureFlag } from '../effects/effects.ts';
@@ -59,6 +60,10 @@ function describeHelperCall(program: Program, ref: CallRef, fn: FunctionValue, h
     purpose,
     lifetime: lifetimeOf(ref.unit, ref.call.function, { purpose, shutdown: false, exitsOnSuccess: true }),
     ...effects,
+    ...loopbackFacts(
+      program,
+      callbacks.map((callback) => reachOfFunction(program, callback)),
+    ),
     ...safeFailureFlag(effects, () => helperRetriesOnlySafeFailures(program, fn, helper, frame)),
     // If only one library's errors are retried, only its calls are counted as repeated.
     ...(filter.libraryId !== undefined && { runs: effects.runs.filter(({ library }) => library.id === filter.libraryId) }),

@@ -3,6 +3,7 @@ import { locate } from '../../../link/ir/index.ts';
 import type { Location, RetryConstruct } from '../../../link/program-facts.ts';
 import type { CallRef, Frame, Program } from '../../../link/values/index.ts';
 import { reachOfCall } from '../../../models/calls/index.ts';
+import { loopbackFacts } from '../attempts/loopback.ts';
 import { effectsOfAttempt } from '../effects/effects.ts';
 import { attemptsOf } from '../policy/attempts.ts';
 import { lifetimeOf } from '../policy/background.ts';
@@ -75,12 +76,16 @@ export function describeLoop(program: Program, retry: RetryLoop): RetryConstruct
 }
 
 /** Where the retried calls are. A finding points at those known to be remote, or else at those that are awaited. */
-export function retriedPlaces(program: Program, calls: readonly CallRef[]): Pick<RetryConstruct, 'retriedAt' | 'related'> {
+export function retriedPlaces(program: Program, calls: readonly CallRef[]): Pick<RetryConstruct, 'retriedAt' | 'related' | 'loopback'> {
   const placeOf = ({ unit, call }: CallRef): Location => locate(unit, call.span);
   const remote = calls.filter((ref) => reachOfCall(program, ref).calls.length > 0);
   const awaited = calls.filter(({ call }) => call.used === 'awaited' || call.used === 'returned');
   const shown = [remote, awaited].find(({ length }) => length > 0) ?? calls;
   return {
+    ...loopbackFacts(
+      program,
+      calls.map((ref) => reachOfCall(program, ref)),
+    ),
     retriedAt: calls.map(placeOf),
     related: shown.slice(0, MAX_RELATED_CALLS).map((ref) => ({ location: placeOf(ref), message: 'retried here' })),
   };

@@ -4,7 +4,7 @@ import { CONTENT_ERROR, ERROR_CLASS_NAME } from '../../../link/heuristics/index.
 import { rootOf, type FileUnit, type ValueId } from '../../../link/ir/index.ts';
 import { returnsOf, type FunctionValue, type Program } from '../../../link/values/index.ts';
 import type { Outgoing } from '../../../models/summaries/index.ts';
-import { keywordsIn } from '../conditions/keywords.ts';
+import { errorsNamed, pathsAdmitOnly, predicateAdmitsOnly } from '../conditions/admitted-errors.ts';
 import { testsOf, type Path } from '../conditions/path.ts';
 import { functionsInArgumentsAndOptions } from '../helpers/error-filters.ts';
 import type { CodeLayer } from './layer.ts';
@@ -40,17 +40,16 @@ function importedFrom(unit: FileUnit, id: ValueId): string | undefined {
   return root?.kind === 'import' ? root.specifier : undefined;
 }
 
+const BAD_CONTENT = errorsNamed((word) => ERROR_CLASS_NAME.test(word) && CONTENT_ERROR.test(word));
+
 /** `retryIf: (error) => error instanceof ValidationError` retries unusable content, and leaves transport failures to other layers. */
-export function retriesOnlyContentErrors(program: Program, { unit, call }: CodeLayer): boolean {
+export function retriesOnlyContentErrors(program: Program, { unit, call, paths }: CodeLayer): boolean {
+  if (paths !== undefined && pathsAdmitOnly(program, BAD_CONTENT, paths, paths.failurePaths)) return true;
   if (call === undefined) return false;
   // A predicate takes the error as its one parameter, whereas the retried callback takes none.
   return functionsInArgumentsAndOptions(program, { unit, call })
     .filter((fn) => factsOf(fn)?.parameters.length === 1)
-    .some((predicate) => {
-      const test = soleReturnValue(program, predicate);
-      const classes = test === undefined ? [] : keywordsIn(program, predicate.unit, test).filter((word) => ERROR_CLASS_NAME.test(word));
-      return classes.length > 0 && classes.every((name) => CONTENT_ERROR.test(name));
-    });
+    .some((predicate) => predicateAdmitsOnly(program, BAD_CONTENT, predicate));
 }
 
 /** The returned expression of a function with exactly one `return`. */

@@ -3,6 +3,8 @@ import type { LibraryFacts, RetryFacts } from '../../../catalog/schema.ts';
 import { locate, type FileUnit, type Span } from '../../../link/ir/index.ts';
 import type { RetryConstruct } from '../../../link/program-facts.ts';
 import { calleeText, lastSegment, libraryRef, type Program } from '../../../link/values/index.ts';
+import { reachOfFunction } from '../../../models/calls/index.ts';
+import { loopbackFacts } from '../attempts/loopback.ts';
 import { isActivityProxy } from '../effects/activity-proxies.ts';
 import { UNKNOWN_EFFECTS } from '../effects/effects.ts';
 import { errorsByPredicate } from '../policy/retried-errors.ts';
@@ -16,7 +18,7 @@ import { configuredDelay } from './effective-delay.ts';
 import { isWriteSentOnce } from './http-methods.ts';
 import { bypassesErrorRules } from './library-rules.ts';
 import { unusedQueueBackoff, unusedWrapperDelay } from './overridden-defaults.ts';
-import { effectsRetriedBy } from './retried-code.ts';
+import { effectsRetriedBy, retriedCallbacks } from './retried-code.ts';
 import { limitFromStreamEnd, retryWhenSchedule } from './rxjs.ts';
 import { retryConfigOf, type OptionSite } from './site.ts';
 import { attemptsWithPredicate, limitFromSignal } from './stop-conditions.ts';
@@ -54,6 +56,10 @@ export function describeOptionSite(program: Program, unit: FileUnit, span: Span,
     ...retry,
     ...unusedWrapperDelay(program, site),
     ...(retry.attempts.kind === 'endless' && { attempts: limitFromStreamEnd(ref) ?? retry.attempts }),
+    ...loopbackFacts(
+      program,
+      retriedCallbacks(program, site).map((fn) => reachOfFunction(program, fn)),
+    ),
     ...effectsRetriedBy(program, site),
     ...(isWriteSentOnce(program, site) && { attempts: { kind: 'finite', by: 'count', count: 1 } }),
     // `asUnasked` says that the library would retry at least as often without the options.

@@ -5,12 +5,14 @@ import { isLocalOperation } from '../attempts/local-operations.ts';
 import { hasPollIntervalOption } from '../conditions/names.ts';
 import { equalsConstant } from './config.ts';
 import { pluginSkipsAllRequests } from './http-methods.ts';
+import { retriesSynchronousSteps } from './local-pipelines.ts';
 import { pollsManually } from './manual-retries.ts';
 import { isPollingCallback, retriedCallbacks } from './retried-code.ts';
 import type { OptionSite } from './site.ts';
 
 const EXEMPTIONS: readonly ((program: Program, site: OptionSite) => boolean)[] = [
   retriesOnlyLocalCalls,
+  retriesSynchronousSteps,
   retriesOnlyPolls,
   isDisabledByOption,
   isDisabledByCallback,

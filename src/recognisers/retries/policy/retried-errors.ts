@@ -6,15 +6,19 @@ import { factsOf } from '../../../link/callgraph/index.ts';
 import {
   AMBIGUOUS_OUTCOME_ERROR,
   CONFLICT_ERROR,
+  CREDENTIALS_ERROR,
   GENERIC_STATUS_WORD,
+  LOCK_HELD_ERROR,
   NOT_EXECUTED_ERROR,
   OUTAGE_ERROR,
+  UNIQUENESS_MENTION,
 } from '../../../link/heuristics/index.ts';
 import { atomsOf, isLiteral, type FileUnit } from '../../../link/ir/index.ts';
 import type { RetryConstruct } from '../../../link/program-facts.ts';
 import { returnsOf, type Abstract, type Frame, type FunctionValue, type Program } from '../../../link/values/index.ts';
 import { lookUpOption } from '../../../models/summaries/index.ts';
 import { hasThrowStatement } from '../attempts/failure-propagation.ts';
+import { errorsNamed, pathsAdmitOnly, predicateAdmitsOnly } from '../conditions/admitted-errors.ts';
 import { failureKeywords, isPositiveMatch, keywordsIn, keywordsOfFunction } from '../conditions/keywords.ts';
 import { hasPresumedFailure, type Path } from '../conditions/path.ts';
 import type { RetryConfig } from '../options/config.ts';
@@ -32,10 +36,21 @@ export function errorsRetried(program: Program, unit: FileUnit, failing: readonl
   const unfiltered = filters.filter(({ words }) => matchesAnyFailure(words));
   // A truncated path may have lost the test that filters its errors.
   if (unfiltered.length > 0) return unfiltered.every(({ path }) => path.truncated !== undefined) ? 'unknown' : 'all';
-  if (filters.some(({ words }) => words.some(hasAmbiguousOutcome))) return 'some';
-  const provesNoEffect = (word: string): boolean => CONFLICT_ERROR.test(word) || NOT_EXECUTED_ERROR.test(word);
-  return filters.every(({ words }) => words.some(provesNoEffect)) ? 'nothing-done' : 'some';
+  if (!filters.every(({ words }) => mayShowNoEffect(words))) return 'some';
+  return pathsAdmitOnly(program, NO_EFFECT, { unit, frame }, failing) ? 'nothing-done' : 'listed';
 }
+
+/** The filter names an error without effect, and none that is known to leave the outcome open. Its other errors may be of either kind. */
+function mayShowNoEffect(words: readonly string[]): boolean {
+  return words.some((word) => CONFLICT_ERROR.test(word) || NOT_EXECUTED_ERROR.test(word)) && !words.some(hasAmbiguousOutcome);
+}
+
+function provesNoEffect(word: string): boolean {
+  const name = word.replaceAll(' ', '_');
+  return [CONFLICT_ERROR, UNIQUENESS_MENTION, LOCK_HELD_ERROR, NOT_EXECUTED_ERROR, CREDENTIALS_ERROR].some((kind) => kind.test(name));
+}
+
+const NO_EFFECT = errorsNamed(provesNoEffect);
 
 /** No condition, or a generic one such as `!response.ok`. A lone `status` is compared with an unresolved value, so it does filter. */
 function matchesAnyFailure(words: readonly string[]): boolean {
@@ -65,8 +80,14 @@ export function errorsByPredicate({ program, facts, options }: RetryConfig): {
   });
   const predicates = filters.map(({ value }) => value).filter((value) => value.is === 'function');
   const namesConflict = words.some((word) => CONFLICT_ERROR.test(word));
-  const provesNoEffect = namesConflict && !words.some(hasAmbiguousOutcome) && !predicates.some((one) => isDenyList(program, one));
-  return { retries: provesNoEffect ? 'nothing-done' : 'some', conflict: retriesOnlyConflicts(program, words, predicates) };
+  const conflict = retriesOnlyConflicts(program, words, predicates);
+  if (!namesConflict || !mayShowNoEffect(words) || predicates.some((one) => isDenyList(program, one))) return { retries: 'some', conflict };
+  const isProved = filters.every(({ value, ref }) =>
+    value.is === 'function'
+      ? predicateAdmitsOnly(program, NO_EFFECT, value)
+      : ref !== undefined && keywordsIn(program, ref.unit, ref.id).every(provesNoEffect),
+  );
+  return { retries: isProved ? 'nothing-done' : 'listed', conflict };
 }
 
 /** Whether the predicates, which contain `words`, retry conflicts but not outages. */

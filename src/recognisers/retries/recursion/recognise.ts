@@ -10,7 +10,7 @@ import { reachOfCall } from '../../../models/calls/index.ts';
 import { allPathsBackOff } from '../attempts/backoff-evidence.ts';
 import { promptsUser } from '../attempts/local-operations.ts';
 import { withPresumedFailures } from '../attempts/presumed-failures.ts';
-import { hasPollingName } from '../conditions/names.ts';
+import { hasPollingName, isStartedByPollHelper } from '../conditions/names.ts';
 import type { Path } from '../conditions/path.ts';
 import type { Iteration } from '../iterations/iteration.ts';
 import { hasDelay, isContentionPath, isFailurePath } from '../loops/path-predicates.ts';
@@ -145,7 +145,8 @@ export const walkedCyclesIn = defineQuery(
 /** Applies the exemptions to one cycle. A new exemption goes here. */
 function recogniseCycle(program: Program, unit: FileUnit, { cycle, failurePaths }: FailureCycle): RecursiveRetry | undefined {
   // Backoff after every failure outweighs a name that suggests a poll.
-  if (hasPollingName(unit, cycle.start) && !allPathsBackOff(program, unit, failurePaths)) return undefined;
+  const isNamedAsPoll = hasPollingName(unit, cycle.start) || isStartedByPollHelper(unit, cycle.start);
+  if (isNamedAsPoll && !allPathsBackOff(program, unit, failurePaths)) return undefined;
   if (isIndirectEventHandler(program, unit, cycle) || restartsRetryLoop(program, unit, cycle) || isRecoveryStepOfLoop(unit, cycle))
     return undefined;
   if (exitsIfReconnectFails(program, unit, cycle)) return undefined;
