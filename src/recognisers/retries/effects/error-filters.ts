@@ -21,8 +21,6 @@ import { dependsOnError } from '../conditions/error-dependence.ts';
 import { keywordsIn } from '../conditions/keywords.ts';
 import type { Path } from '../conditions/path.ts';
 
-export { impliesEquality };
-
 const SEARCH_METHODS = new Set(['includes', 'has', 'test', 'match', 'startsWith']);
 
 /** A filter that was not read may admit only safe failures, which leaves the verdict unknown. */

@@ -11,7 +11,7 @@ import { addsFixedStep, sideEffectOf, skipsDuplicates } from '../../../models/si
 import { isLockAttempt } from '../attempts/lock.ts';
 import { sourceCallsOf } from '../attempts/retried-calls.ts';
 import { isNotEqualTest } from '../conditions/keywords.ts';
-import { impliesEquality } from './error-filters.ts';
+import { impliesEquality } from '../conditions/admitted-errors.ts';
 
 const MEMBERSHIP_METHODS = new Set(['includes', 'has', 'some']);
 

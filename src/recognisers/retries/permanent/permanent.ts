@@ -82,7 +82,7 @@ function evaluatedErrorsOf(
   const isExact = !filter.isPartial && requests.every((request) => receivesHttpFailure(code, request));
   if (outcomes.includes(false)) return isExact && outcomes.every((outcome) => outcome === false) ? { kind: 'some' } : undefined;
   const seemsInverted = TRANSIENT_STATUSES.some((status) => filter.retries(status) === false);
-  const hasFilter = retry.retries === 'some' || retry.retries === 'nothing-done' || seemsInverted;
+  const hasFilter = (retry.retries !== 'all' && retry.retries !== 'unknown') || seemsInverted;
   if (!hasFilter) return undefined;
   if (outcomes.includes('unresolved')) return { kind: 'unknown', reason: 'its error filter could not be resolved' };
   const admitsAll = outcomes.every((outcome) => outcome === true || outcome === 'counter');
