@@ -8,6 +8,7 @@ import { readFileSync } from 'node:fs';
 export function open(tenant: string) { return knex(JSON.parse(readFileSync(tenant, 'utf8'))); }
 `;
 const QUERIES_PER_FILE = 10;
+const MIGRATIONS_PER_HANDLER = 10;
 
 const lines = (count: number, make: (index: number) => string): string =>
   Array.from({ length: count }, (_, index) => `${make(index)}\n`).join('');
@@ -49,9 +50,37 @@ await trx('t${index}').where({ id }).update({ total: r${index}.total + 1 });`;
   return { 'index.ts': `${DATABASE}${APP}app.post('/close', async (req, res) => {\n${body}\n});\n` };
 }
 
+const PAYMENTS = 'CREATE TABLE payments (id serial PRIMARY KEY, reference text UNIQUE, amount int);';
+const paymentHook = (index: number): string => `import Stripe from 'stripe';
+${DATABASE}${APP}const stripe = new Stripe(process.env.STRIPE_KEY);
+app.post('/webhooks/stripe${index}', async (req, res) => {
+  const event = stripe.webhooks.constructEvent(req.body, req.headers['stripe-signature'], process.env.SECRET);
+  await db('payments').insert({ reference: event.data.object.id, amount: event.data.object.amount });
+  res.end();
+});
+`;
+
+/** One file declares unique fields and no table, so each of its words may name the table of each key. */
+function manyKeys(size: number): Record<string, string> {
+  const schema = (index: number): string => `  thing${index}: {\n    code${index}: { type: String, unique: true },\n  },`;
+  return { 'db/1.sql': PAYMENTS, 'index.ts': paymentHook(0), 'schemas.ts': `export const schemas = {\n${lines(size, schema)}};\n` };
+}
+
+/** Each handler has a folder of its own, and all share the migrations. */
+function migrationsPerFolder(size: number): Record<string, string> {
+  const files: Record<string, string> = { 'db/1.sql': PAYMENTS };
+  for (let index = 0; index < size; index++) {
+    files[`migrations/${index}_step/migration.sql`] = `CREATE TABLE t${index} (id serial PRIMARY KEY, a text UNIQUE);`;
+    if (index % MIGRATIONS_PER_HANDLER === 0) files[`part${index}/hook.ts`] = paymentHook(index);
+  }
+  return files;
+}
+
 export const DATABASE_SHAPES: readonly Shape[] = [
   { id: 'client-factory', size: 250, factor: 4, findings: 0, files: clientFactory },
   { id: 'passed-client', size: 250, factor: 4, findings: 0, files: passedClient },
   { id: 'lookups-and-writes', size: 25, factor: 4, findings: 0, files: lookupsAndWrites },
   { id: 'updates-in-transaction', size: 50, factor: 4, files: updatesInTransaction },
+  { id: 'many-keys', size: 500, factor: 4, findings: 0, files: manyKeys },
+  { id: 'migrations-per-folder', size: 250, factor: 4, findings: 0, files: migrationsPerFolder },
 ];

@@ -5,7 +5,7 @@ import type { ServiceScale } from '../link/index.ts';
 import type { Repository } from './repository.ts';
 import { deploymentOf, serviceScales } from './service-scales.ts';
 
-const YAML_OR_TOML = /\.(?:ya?ml|toml)$/i;
+const MANIFEST_OR_SCHEMA = /\.(?:ya?ml|toml|sql|prisma)$/i;
 const YAML_OR_JSON = /\.(?:ya?ml|json)$/i;
 /** No replica count is read from Terraform. */
 const TERRAFORM = /\.tf(?:vars)?(?:\.json)?$/;
@@ -30,7 +30,7 @@ export class Manifests {
 
   readText(path: string): string | undefined {
     const text = this.#repository.host.readText(path);
-    if (text === undefined && YAML_OR_TOML.test(path)) this.check(path);
+    if (text === undefined && MANIFEST_OR_SCHEMA.test(path)) this.check(path);
     return text;
   }
 

@@ -28,7 +28,7 @@ async function stepsAt(shape: Shape, size: number): Promise<number> {
   });
   expect(analysis.findings).toHaveLength(shape.findings ?? size);
   const world = provenanceOf(analysis)?.world;
-  const files = sources.map(([name]) => name);
+  const files = sources.map(([name]) => name).filter((name) => !name.endsWith('.sql'));
   expect(world?.inventory({ files, searched: files }).warnings).toEqual([]);
   const topology = world.topology(files);
   expect(files.flatMap((file) => topology.unknownImportsIn(file))).toEqual([]);

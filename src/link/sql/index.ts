@@ -44,7 +44,7 @@ export {
   SHARED_ROW_LOCK,
   TABLE_LOCK,
 } from './isolation.ts';
-export { MENTIONS_TABLE, tablesInCode, type TablesInCode } from './keys-in-code.ts';
+export { ANY_SUBCLASS, MENTIONS_TABLE, tablesInCode, type Key, type TablesInCode } from './keys-in-code.ts';
 export {
   advisoryKey,
   AGE_COMPARISON,
@@ -61,7 +61,7 @@ export {
   takesSessionLock,
   testOfColumn,
 } from './locks.ts';
-export { keysOfMigrations, schemaName, tableKey, type UniqueKey } from './migrations.ts';
+export { ANY_TABLE, keysOfMigrations, schemaName, tableKey, type UniqueKey } from './migrations.ts';
 export {
   alwaysRaises,
   columnsComparedWith,

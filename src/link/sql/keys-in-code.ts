@@ -1,10 +1,11 @@
 /** The tables and unique keys of entities, models and migrations in code. It reads their text, since each library has its own syntax. */
 import { tokenise } from '../heuristics/tokenise.ts';
-import { schemaName, type UniqueKey } from './migrations.ts';
+import { ANY_TABLE, schemaName, type UniqueKey } from './migrations.ts';
 
-const KEYWORD = /(?<!find)unique|primary|@OneToOne/i;
+const KEYWORD = /(?<!find)unique|primary|@OneToOne|@Exclusion|exclude using/i;
 /** Away from a table's definition, the word alone is usually part of a name or message. */
-const DECLARES_KEY = /(?:unique|primary\w*)['"]?:|(?:[.@]|table)(?:unique|primary)|\bunique ?(?:index|key|[(,;'"`]|$)|primary key/i;
+const DECLARES_KEY =
+  /(?:unique|primary\w*)['"]?:|(?:[.@]|table)(?:unique|primary)|\bunique ?(?:index|key|[(,;'"`]|$)|primary key|add(?:UniqueConstraint|PrimaryKey)|create unique|exclude using/i;
 const STARTS_TABLE = /\b(?:create|alter) (?:table|unique)\b|^@(?:Entity|Table)\b|[tT]able\(|\b(?:add|create)(?:Index|Constraint)\(/i;
 /** Captures the name of a table or model where all its columns are listed. */
 const DEFINES_TABLE =
@@ -25,22 +26,46 @@ const FIELD_BEFORE = /\b(?!index)(\w+)['"]?: ?\{[^{}]*$/;
 /** `{ owner: text(), reference: text('ref').` before the keyword. It captures both names. */
 const COLUMN_BEFORE = /\b(\w+: \w+\([^()]*\))(?:\.\w+\(\))*\.$/;
 
+/** `alterTable(NAME, …)` and `ALTER TABLE ${NAME}`. */
+const TABLE_IN_VARIABLE = /(?:(?:create|alter|\.)table|addIndex|addConstraint)\((\w+)[,)]|\b(?:table|on) "?\$\{(\w+)\}/i;
+/** `unique(COLUMNS)`, after the keyword. */
+const COLUMNS_IN_VARIABLE = /^(?:Constraint)?\((?:['"]\w+['"], )?(?:\[\.\.\.)?(?!true)\w+[,)\]]/;
+const COVERS_SOME_ROWS = /\bwhere|partialFilter|@Exclusion|exclude using/i;
+/** `type: String` and `name: 'ref'` are options, although many tables have such columns. */
+const OPTION_NAME = /\btype: (?=['"A-Z])|\bname: (?=['"])/g;
+
+const CHAIN_LINES = 12;
+
+/** The table of a key in a class that is no entity itself. */
+export const ANY_SUBCLASS = '^';
+
+export type Key = Omit<UniqueKey, 'table'>;
+
 export interface TablesInCode {
   readonly defined: readonly string[];
-  readonly keys: readonly UniqueKey[];
+  /** The class that the defined entity extends. */
+  readonly base?: string | undefined;
+  /** Each of these names may be the table of the keys. */
+  readonly tables: readonly string[];
+  readonly keys: readonly Key[];
 }
 
 /** A key belongs to the tables that its part of the file defines, or else to any that it names, and to the one that the file is named for. */
-export function tablesInCode(file: string, text: string): TablesInCode {
+export function tablesInCode(file: string, text: string): readonly TablesInCode[] {
+  if (!MENTIONS_TABLE.test(text)) return [];
   const stem = file.split('/').at(-1)?.split('.')[0]?.replaceAll('-', '_') ?? '';
-  const parts = (MENTIONS_TABLE.test(text) ? partsOf(text) : []).map((lines) => {
-    const defined = definedIn(lines.join('\n'));
+  const constants = new Map([...text.matchAll(/\bconst (\w+) = ['"]([\w.]+)['"]/g)].map(([, name, value]) => [name, value]));
+  return partsOf(text).map((lines) => {
+    const part = lines.join('\n');
+    const defined = definedIn(part);
     const keys = lines.flatMap((line, index) => ((defined.length > 0 ? KEYWORD : DECLARES_KEY).test(line) ? keysAt(lines, index) : []));
     const names = keys.length === 0 ? [] : [stem, ...(defined.length > 0 ? defined : new Set(wordsIn(lines)))];
-    const tables = new Set(names.flatMap((name) => [name, tokenise(name).slice(0, -1).join('')]));
-    return { defined, keys: [...tables].flatMap((table) => keys.map((key) => ({ ...key, table }))) };
+    const tables = names.flatMap((name) => [name, tokenise(name).slice(0, -1).join('')]);
+    const variable = TABLE_IN_VARIABLE.exec(lines[0] ?? '');
+    if (variable !== null) tables.push(constants.get(variable[1] ?? variable[2]) ?? ANY_TABLE);
+    if (defined.length === 0 ? /^[ \t]+@\w/m.test(part) : part.includes('abstract class')) tables.push(ANY_SUBCLASS);
+    return { defined, base: /\bclass \w+\s+extends (?!Model\b)(\w+)/.exec(part)?.[1], tables, keys };
   });
-  return { defined: parts.flatMap(({ defined }) => defined), keys: parts.flatMap(({ keys }) => keys) };
 }
 
 function definedIn(part: string): readonly string[] {
@@ -50,19 +75,32 @@ function definedIn(part: string): readonly string[] {
   return [...names, ...aliases].flatMap(([, name, variable]) => name ?? variable ?? []);
 }
 
-function keysAt(lines: readonly string[], index: number): readonly Omit<UniqueKey, 'table'>[] {
+function keysAt(lines: readonly string[], index: number): readonly Key[] {
   const line = lines[index] ?? '';
-  const isPrimary = !/unique|OneToOne/i.test(line);
+  const isPrimary = !/unique|OneToOne|exclu/i.test(line);
   // A generated id is the primary key of nearly every table, and says nothing about the columns beside it.
-  if ((isPrimary && /generated/i.test(line)) || /^\s*(?:\/[/*]|\*|import )/.test(line)) return [];
+  if ((isPrimary && /generated/i.test(line)) || /^\s*import /.test(line)) return [];
+  const declaration = declarationAt(lines, index).map((one) => one.replaceAll(OPTION_NAME, ''));
+  // The columns are elsewhere in a chain of calls.
+  if (/^\s*\.unique\(\)/.test(declaration[0] ?? ''))
+    return [
+      {
+        columns: wordsIn(lines.slice(Math.max(0, index - CHAIN_LINES), index + CHAIN_LINES)).map(schemaName),
+        isLoose: true,
+        isUncertain: true,
+      },
+    ];
+  const traits = { isPrimary, isUncertain: declaration.some((one) => COVERS_SOME_ROWS.test(one)) };
+  const words = wordsIn(declaration).map(schemaName);
   const pieces = line.split(KEYWORD);
-  return pieces.slice(1).flatMap((after, at) => {
+  return pieces.slice(1).flatMap((after, at): Key | readonly Key[] => {
     if (/^\w*['"]?: ?false/.test(after)) return [];
+    if (!isPrimary && COLUMNS_IN_VARIABLE.test(after)) return { columns: [], isUncertain: true };
     const before = pieces[at]?.slice(-200) ?? '';
     const listed = wordsIn([(COLUMNS_AFTER.exec(after) ?? COLUMNS_BEFORE.exec(before))?.[1] ?? '']);
-    if (listed.length > 1) return { columns: listed.map(schemaName), isPrimary };
+    if (listed.length > 1) return { columns: listed.map(schemaName), ...traits, isLoose: traits.isUncertain };
     const field = (FIELD_BEFORE.exec(before) ?? COLUMN_BEFORE.exec(before))?.[1];
-    return { columns: wordsIn(field === undefined ? declarationAt(lines, index) : [field]).map(schemaName), isPrimary, isLoose: true };
+    return { columns: field === undefined ? words : wordsIn([field]).map(schemaName), ...traits, isLoose: true };
   });
 }
 
@@ -74,16 +112,17 @@ function declarationAt(lines: readonly string[], index: number): readonly string
     if (indentAt(at) >= 0 && indentAt(at) < indentAt(start)) start = at;
   }
   const isDecorator = indentAt(start) > 0 && /^\s*@(?!.*\) \w+[!?]?:)/.test(lines[start] ?? '');
-  const goesOn = isDecorator ? /^\s*[@)}\]]/ : /^\s*(?:[)}\](]|on )/i;
+  const goesOn = isDecorator ? /^\s*[@)}\]]/ : /^\s*(?:[)}\](]|on |where )/i;
   let end = index + 1;
   while (indentAt(end) > indentAt(start) || (indentAt(end) === indentAt(start) && goesOn.test(lines[end] ?? ''))) end += 1;
   return lines.slice(start, isDecorator ? end + 1 : end);
 }
 
-/** The lines of each definition or change of a table. */
+/** The lines of each definition or change of a table, without blank lines and comments. */
 function partsOf(text: string): readonly (readonly string[])[] {
   const parts: string[][] = [[]];
   for (const line of text.split('\n')) {
+    if (/^\s*(?:$|\/\/|\*|\/\*(?!.*\*\/ ?\S))/.test(line)) continue;
     if (STARTS_TABLE.test(line)) parts.push([]);
     // A generated migration has a whole table on one line.
     parts.at(-1)?.push(...(/create table/i.test(line) && line.includes(',') ? columnLines(line) : [line]));

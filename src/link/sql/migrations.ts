@@ -7,9 +7,14 @@ export interface UniqueKey {
   readonly table: string;
   readonly columns: readonly string[];
   readonly isPrimary?: boolean;
-  /** `columns` are the words of its declaration, of which any may be a column. It may also cover only some rows. */
+  /** `columns` are the words of its declaration, of which any may be a column. */
   readonly isLoose?: boolean;
+  /** It covers only some rows, or its declaration was not understood. Without `columns`, it may be on any. */
+  readonly isUncertain?: boolean;
 }
+
+/** The table of a key whose declaration does not name one. */
+export const ANY_TABLE = '*';
 
 interface NamedKey extends UniqueKey {
   /** The names by which a later migration may drop it. */
@@ -18,7 +23,7 @@ interface NamedKey extends UniqueKey {
 
 /** A name without schema, quotes, case and underscores, so that `public.order_items` equals `orderItems`. */
 export function schemaName(name: string): string {
-  return (name.split('.').at(-1) ?? '').replaceAll(/[\s_"`]/g, '').toLowerCase();
+  return (name.split('.').at(-1) ?? '').replaceAll(/[\s_"`[\]]/g, '').toLowerCase();
 }
 
 /** Normalises a table name, so that `public.gift_cards`, `giftCards` and the model `GiftCard` are equal. */
@@ -29,13 +34,44 @@ export function tableKey(name: string): string {
     .replace(/ie$/, 'y');
 }
 
-/** Applies the migrations in the given order. Partial indexes and indexes on expressions are loose. */
+/** Applies the migrations in the given order. Partial indexes, indexes on expressions and exclusion constraints are uncertain. */
 export function keysOfMigrations(migrations: readonly string[]): readonly UniqueKey[] {
-  return migrations.flatMap(statementsOf).reduce(applyStatement, []);
+  const texts = migrations.map(withoutCopyData);
+  return [...texts.flatMap(statementsOf).reduce(applyOrDoubt, []), ...texts.flatMap(keysInStrings)];
+}
+
+const KEY_WORD = /\b(?:unique\b|primary key\b|exclude \()/g;
+
+/** The rows of a dump are not SQL, and may hold a lone quote. */
+function withoutCopyData(migration: string): string {
+  return migration.replaceAll(/ FROM stdin;$[\s\S]*?(?:^\\\.$|(?![\s\S]))/gim, ';');
+}
+
+/** A statement that mentions more keys than were read from it gets an uncertain one. */
+function applyOrDoubt(before: readonly NamedKey[], statement: string): readonly NamedKey[] {
+  const after = applyStatement(before, statement);
+  const count = statement.replaceAll(/drop primary key|unique(?= primary key)|(?<=primary key )unique/g, '').match(KEY_WORD)?.length ?? 0;
+  if (count === 0) return after;
+  const firstAdded = after.at(-count);
+  return firstAdded === undefined || before.includes(firstAdded) ? [...after, ...unreadKeys(statement)] : after;
+}
+
+/** `EXECUTE 'CREATE UNIQUE INDEX …'`. */
+function keysInStrings(migration: string): readonly NamedKey[] {
+  if (!/\b(?:exec|execute|prepare)\b/i.test(migration)) return [];
+  return regionsOf(migration.split(ROLLBACK_SECTION, 1).join())
+    .filter(({ kind, text }) => kind === 'string' && /\b(?:create unique|(?:create|alter) table)\b/i.test(text) && /\bunique\b/i.test(text))
+    .flatMap(({ text }) => unreadKeys(text.toLowerCase().replaceAll(MODIFIER, '')));
+}
+
+function unreadKeys(statement: string): readonly NamedKey[] {
+  const tables = (statement.match(/(?<=\b(?:table|on) )[\w."`[\]]+/g) ?? [ANY_TABLE]).map(schemaName);
+  const columns = [...new Set(statement.match(/\w+/g))].map(schemaName);
+  return [...new Set(tables)].map((table) => ({ table, columns, names: [], isLoose: true, isUncertain: true }));
 }
 
 export const ROLLBACK_SECTION = /^--[ \t]*(?:migrate:|\+goose |\+migrate )?down(?: migration)?[ \t]*$/im;
-const MODIFIER = / (?:if (?:not )?exists|concurrently|only|unlogged|nulls (?:not )?distinct|using \w+)\b/g;
+const MODIFIER = / (?:if (?:not )?exists|concurrently|(?:non)?clustered|only|unlogged|nulls (?:not )?distinct|using \w+)\b/g;
 
 /** In lower case, with single spaces, and without comments, strings, quotes and modifiers. */
 export function statementsOf(migration: string): readonly string[] {
@@ -101,6 +137,7 @@ function renameKey(keys: readonly NamedKey[], from: string, to: string): readonl
 
 /** A table constraint, or a column that is declared unique. */
 function keyDefinedBy(table: string, definition: string): readonly NamedKey[] {
+  if (/\bexclude \(/.test(definition)) return [loosened(namedKey(table, '', /^constraint (\w+)/.exec(definition)?.[1]), definition)];
   const isPrimary = /\bprimary key\b/.test(definition);
   if (!isPrimary && !/\bunique\b/.test(definition)) return [];
   const constraint = /\bconstraint (\w+)/.exec(definition)?.[1];
@@ -112,7 +149,7 @@ function keyDefinedBy(table: string, definition: string): readonly NamedKey[] {
 }
 
 function loosened(key: NamedKey, definition: string): NamedKey {
-  return { ...key, columns: (definition.split(' where ', 1)[0]?.match(/\w+/g) ?? []).map(schemaName), isLoose: true };
+  return { ...key, columns: (definition.split(' where ', 1)[0]?.match(/\w+/g) ?? []).map(schemaName), isLoose: true, isUncertain: true };
 }
 
 /** An unnamed key gets the default names of PostgreSQL and MySQL. */

@@ -27,7 +27,7 @@ function keysOfModel(model: string, lines: readonly string[]): readonly UniqueKe
     .flatMap((line) => {
       const fields = line.startsWith('@@') ? listedFields(line) : [firstWord(line)];
       if (fields.length === 0) return [];
-      const traits = { isPrimary: /@id\b/.test(line), isLoose: line.includes('where:') };
+      const traits = { isPrimary: /@id\b/.test(line), isUncertain: line.includes('where:') };
       return [
         { table: schemaName(model), columns: fields.map(schemaName), ...traits },
         { table: schemaName(table), columns: fields.map(columnOf).map(schemaName), ...traits },

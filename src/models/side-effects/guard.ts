@@ -4,17 +4,17 @@ import { CLAIM_OWNER_COLUMN, DEDUPLICATION_FIELD, FENCING_FIELD, IDEMPOTENCY_TEX
 import type { WriteGuard } from '../../link/program-facts.ts';
 import { whereClause } from '../../link/sql/index.ts';
 import { fieldsOf, namesInExpression, type CallRef, type Field, type Program, type Ref } from '../../link/values/index.ts';
-import { isDeduplicatedByUniqueKey, unseenStore } from '../summaries/index.ts';
+import { unseenStore } from '../summaries/index.ts';
 import { isProtectedByTransaction } from './holds/protection.ts';
 import { assessIdempotencyKey, isUnsentOption, mayHaveUnknownMembers } from './idempotency/idempotency.ts';
+import { rejectionByUniqueKey } from './idempotency/unique-key.ts';
 import { enclosingFunctionAsAttempt } from './requests/fresh-values.ts';
 import { argumentsOfProducingCall, memberSent } from './requests/payload.ts';
 import { guardOfCondition } from './statements/conditions.ts';
 import type { Access } from './statements/operation.ts';
-import { tableNameOf } from './statements/selectors.ts';
 import { normaliseColumnName, type Statement } from './statements/statement.ts';
 import { isRowStore } from './statements/store.ts';
-import { isDeduplicatedInsert } from './statements/unique.ts';
+import { reliesOnKey } from './statements/unique.ts';
 import { hasUnreadCondition } from './statements/unread-condition.ts';
 import { savesWithVersion } from './statements/versions.ts';
 
@@ -26,12 +26,14 @@ export function guardOf(program: Program, access: Access): WriteGuard {
   // If the client cannot send the precondition, the call either always fails or writes unconditionally.
   if (carriesToken(program, access)) return memberSent(program, ref, (key) => isUnsentOption(callee, key)) ? 'unknown' : 'token';
   const mayInsert = operation === 'insert' || (operation === 'unknown' && statement.verb === 'insert');
-  if (mayInsert && hasUniqueKey(program, access)) return 'unique-key';
+  if (mayInsert && (repeated === 'idempotent' || reliesOnKey(program, ref, statement))) return 'unique-key';
+  const byKey = mayInsert ? rejectionByUniqueKey(program, access).rejects : 'no';
+  if (byKey === 'yes') return 'unique-key';
   if (byCondition === 'condition' || (repeated !== 'write' && setsFixedValues(access) && countsChanges(program, ref))) return 'condition';
   if (operation === 'overwrite' && savesWithVersion(program, access)) return 'version';
   const byTransaction = isProtectedByTransaction(program, access);
   if (byTransaction === 'yes') return 'row-lock';
-  if (byTransaction === 'maybe') return 'unknown';
+  if (byTransaction === 'maybe' || byKey === 'maybe') return 'unknown';
   if (repeated === 'write' && statement.item === undefined && !isRowStore(program, ref, callee)) return idempotencyGuard(program, access);
   return operation === 'overwrite' && mayHideCondition(program, access) ? 'unknown' : byCondition;
 }
@@ -39,15 +41,6 @@ export function guardOf(program: Program, access: Access): WriteGuard {
 /** Whether the statement's condition tests a column that is named for a lock's owner: `WHERE locked_by = $1`. */
 export function testsOwner({ condition }: Statement): boolean {
   return condition.some(({ name }) => CLAIM_OWNER_COLUMN.test(normaliseColumnName(name)));
-}
-
-function hasUniqueKey(program: Program, access: Access): boolean {
-  const { ref, callee, statement, repeated } = access;
-  return (
-    repeated === 'idempotent' ||
-    isDeduplicatedInsert(program, ref, callee.on, statement) ||
-    isDeduplicatedByUniqueKey(program, ref, tableNameOf(access))
-  );
 }
 
 function idempotencyGuard(program: Program, { ref, callee }: Access): WriteGuard {

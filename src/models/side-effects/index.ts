@@ -46,9 +46,11 @@ export {
   keyIsOnlyRecordId,
   passesIdempotencyField,
 } from './idempotency/idempotency.ts';
-export { columnsOfNewRow, isRejectedAsDuplicate, mayIdentifyEvent } from './idempotency/rejected-insert.ts';
+export { columnsOfNewRow } from './idempotency/new-row.ts';
+export { isRejectedAsDuplicate, mayIdentifyEvent } from './idempotency/rejected-insert.ts';
 export { mayReplaceDeletedRows } from './idempotency/replaced-rows.ts';
 export { acceptsDuplicate, insertedColumns, recordedIds } from './idempotency/row-key.ts';
+export { rejectionByUniqueKey } from './idempotency/unique-key.ts';
 export {
   calleesAt,
   functionNames,

@@ -59,7 +59,7 @@ export {
 } from './scripts.ts';
 export { isSameColumn, mayHaveUniqueKey, possibleKeysOf } from './table-keys.ts';
 export { callbackOf, isUnresolvedCall, transactionAt, transactionControlOf, transactionControlsIn } from './transaction-controls.ts';
-export { isDeduplicatedByUniqueKey, mayBeGenerated, uniqueKeyValues } from './unique-keys.ts';
+export { mayBeGenerated } from './unique-keys.ts';
 export { isUnresolvedCallee, presumedPaymentOperation, presumeRemoteWrite, remoteByName, unseenStore } from './unresolved-clients.ts';
 export {
   evaluateAssumingDefaults,

@@ -1,11 +1,17 @@
 /** Finds the Prisma schemas and SQL migrations that apply to a source file. */
 import { search } from '../../link/dataflow/index.ts';
 import { MIGRATIONS_PATH, ROLLBACK_FILE, SCHEMA_FOLDER } from '../../link/heuristics/index.ts';
+import { defineQuery } from '../../link/query/index.ts';
 import type { ManifestHost, Program } from '../../link/values/index.ts';
 
-/** The files in the schema folders below a directory, in the order in which migrations apply. */
-export function schemaFilesBelow({ manifests }: Program, directory: string): readonly string[] {
-  return manifests === undefined ? [] : inOrder(filesBelow(manifests, directory));
+/** The files of a directory, and of the schema and migration folders below it. */
+export const schemaFilesBelow = defineQuery(({ manifests }: Program, directory: string): readonly string[] =>
+  manifests === undefined ? [] : inOrder(filesBelow(manifests, directory, { allMigrations: true })),
+);
+
+/** From the root to the folder of the file. */
+export function foldersAbove(path: string): readonly string[] {
+  return path.split('/').map((_segment, length, segments) => segments.slice(0, length).join('/'));
 }
 
 /** The Prisma schema files of the nearest folder above the file that has any. */
@@ -20,11 +26,8 @@ export function prismaSchemasOf({ manifests }: Program, path: string): readonly 
 }
 
 /** The files in all schema and migration folders above a file, in the order in which migrations apply. */
-export function schemaFilesAround({ manifests }: Program, path: string): readonly string[] {
-  if (manifests === undefined) return [];
-  const segments = path.split('/');
-  const files = segments.flatMap((_segment, length) => filesBelow(manifests, segments.slice(0, length).join('/'), { allMigrations: true }));
-  return inOrder([...new Set(files)]);
+export function schemaFilesAround(program: Program, path: string): readonly string[] {
+  return [...new Set(foldersAbove(path).flatMap((folder) => schemaFilesBelow(program, folder)))].sort(byVersion);
 }
 
 function filesBelow(host: ManifestHost, directory: string, { allMigrations = false } = {}): readonly string[] {
@@ -46,5 +49,7 @@ function schemaFoldersIn(host: ManifestHost, folder: string, allMigrations: bool
 
 const inOrder = (files: readonly string[]): readonly string[] => files.filter((file) => !ROLLBACK_FILE.test(file)).sort(byVersion);
 export const isPrismaSchema = (file: string): boolean => file.toLowerCase().endsWith('.prisma');
-const join = (folder: string, name: string): string => (folder === '' ? name : `${folder}/${name}`);
-const byVersion = (a: string, b: string): number => a.localeCompare(b, 'en', { numeric: true });
+export const join = (folder: string, name: string): string => (folder === '' ? name : `${folder}/${name}`);
+/** Made on first use, since loading the locale is slow. */
+let collator: Intl.Collator | undefined;
+const byVersion = (a: string, b: string): number => (collator ??= new Intl.Collator('en', { numeric: true })).compare(a, b);

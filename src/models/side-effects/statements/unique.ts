@@ -3,21 +3,16 @@ import { flowsTo, forwardSlice } from '../../../link/dataflow/index.ts';
 import { CONFLICT_METHOD, DUPLICATE_KEY_ERROR } from '../../../link/heuristics/index.ts';
 import { argumentIds, callsWithin, enclosing, enclosingCallbackCalls, operands } from '../../../link/ir/index.ts';
 import type { CallEvent, FileUnit, Span, Use, Value } from '../../../link/ir/index.ts';
-import { CONDITIONAL_INSERT, HANDLES_CONFLICT } from '../../../link/sql/index.ts';
+import { CONDITIONAL_INSERT, HANDLES_CONFLICT, schemaName, type Key } from '../../../link/sql/index.ts';
 import { argumentRef, fieldIn, fieldsOf, stringOf } from '../../../link/values/index.ts';
-import type { CallRef, LibraryValue, Program, Ref } from '../../../link/values/index.ts';
+import type { CallRef, Field, LibraryValue, Program, Ref } from '../../../link/values/index.ts';
 import { continuationOf } from '../../summaries/index.ts';
 import { isOnSchema, schemaOf } from './models.ts';
 import type { Statement } from './statement.ts';
 
-/** Whether a second insert of the same row is rejected or skipped, as far as the code shows. */
-export function isDeduplicatedInsert(program: Program, ref: CallRef, on: LibraryValue | undefined, statement: Statement): boolean {
-  return (
-    skipsDuplicates(program, ref, statement) ||
-    expectsDuplicates(ref) ||
-    testsReturnedError(program, ref, statement) ||
-    hasUniqueIndex(program, on)
-  );
+/** Whether the code skips a duplicate or handles its error, and so relies on a unique key. */
+export function reliesOnKey(program: Program, ref: CallRef, statement: Statement): boolean {
+  return skipsDuplicates(program, ref, statement) || expectsDuplicates(ref) || testsReturnedError(program, ref, statement);
 }
 
 /** `ON CONFLICT DO NOTHING`, `.onConflict('id').ignore()`, `skipDuplicates: true`, `onConflict: 'skip'`: a duplicate is no error. */
@@ -104,22 +99,27 @@ function testsForDuplicate(unit: FileUnit, use: Use): boolean {
 
 // ------------------------------------------------------------------------------------------------ unique indexes of a schema
 
-/** Whether the model's schema has a unique index, or a field other than the id with `unique: true`. */
-export function hasUniqueIndex(program: Program, on: LibraryValue | undefined): boolean {
-  const schema = schemaOf(program, on);
-  if (schema === undefined) return false;
-  const [definition] = schema.call.arguments;
-  if (
-    definition !== undefined &&
-    fieldsOf(program, { ...schema, id: definition.value }).some((field) => isUniqueField(program, field.key, field.ref))
-  )
-    return true;
-  return schema.unit.facts.calls.some(
-    (call) =>
-      schema.unit.methodName(call) === 'index' &&
-      isOnSchema(program, { unit: schema.unit, call }, schema) &&
-      isTrue(program, optionOf(program, { unit: schema.unit, call }, 1, 'unique')),
-  );
+/** The unique indexes of a Mongoose schema, and its fields other than the id with `unique: true`. */
+export function keysOfSchema(program: Program, schema: CallRef): readonly Key[] {
+  const listedIn = (ref: CallRef): readonly Field[] =>
+    ref.call.arguments.slice(0, 1).flatMap(({ value: id }) => fieldsOf(program, { ...ref, id }));
+  const fields = listedIn(schema).filter((field) => isUniqueField(program, field.key, field.ref));
+  const indexes = callsOnSchema(program, schema, 'index').filter((ref) => isTrue(program, optionOf(program, ref, 1, 'unique')));
+  return [
+    ...fields.map(({ key }) => ({ columns: [schemaName(key)] })),
+    ...indexes.map((ref) => ({
+      columns: listedIn(ref).map(({ key }) => schemaName(key.split('.', 1).join())),
+      isUncertain: optionOf(program, ref, 1, 'partialFilterExpression') !== undefined,
+    })),
+  ];
+}
+
+export function callsOnSchema(program: Program, schema: CallRef, ...methods: readonly string[]): readonly CallRef[] {
+  const { unit } = schema;
+  return methods
+    .flatMap((method) => unit.index.callsNamed.get(method) ?? [])
+    .map((call) => ({ unit, call }))
+    .filter((ref) => isOnSchema(program, ref, schema));
 }
 
 /** Whether the model's schema declares all of these fields, and nothing that could make one unique. */

@@ -7,7 +7,7 @@
  */
 import { limits } from '../../../link/query/index.ts';
 import type { CallRef, Program } from '../../../link/values/index.ts';
-import { anyClaimStops, bestOf, claimOf, isResultUsed, isRowStore } from '../../../models/side-effects/index.ts';
+import { anyClaimStops, bestOf, claimOf, isResultUsed, isRowStore, rejectionByUniqueKey } from '../../../models/side-effects/index.ts';
 import type { Claim, SideEffect, Stops } from '../../../models/side-effects/index.ts';
 import { isHolderCheck, onlyChecksHolder } from './earlier-checks.ts';
 import type { Fence } from './fence.ts';
@@ -31,6 +31,11 @@ export function recordCheckpoint(visit: Visit, effect: SideEffect): void {
   if (onlyChecksHolder(visit.program, effect)) visit.holderChecks.add(claim.path.at(-1)?.call ?? effect.ref.call);
   addCheckpoint(visit, claim);
   fenceByRollback(visit, effect, claim);
+}
+
+export function recordPossibleCheckpoint({ program, callPath, possibleCheckpoints }: Visit, effect: SideEffect): void {
+  if (possibleCheckpoints.length < limits.locks.sectionCheckpoints && rejectionByUniqueKey(program, effect).rejects === 'maybe')
+    possibleCheckpoints.push(claimOf(program, { effect, hops: [...callPath] }));
 }
 
 export function addCheckpoint(visit: Visit, claim: Claim): void {

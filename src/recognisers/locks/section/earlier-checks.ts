@@ -40,8 +40,9 @@ export function onlyChecksHolder(program: Program, effect: SideEffect): boolean 
 /** Whether the checkpoints keep a holder who has lost the lock from making this call, which `isStatement` if a database receives it. */
 export function earlierCheckStops(visit: Visit, ref: CallRef, { isStatement }: { readonly isStatement: boolean }): Stops {
   const { program, checkpoints, callPath, stopsLateHolder } = visit;
-  if (stopsLateHolder !== 'yes' || !checkpoints.some((claim) => isHolderCheck(visit, claim))) return stopsLateHolder;
   const path = [...callPath, ref];
+  if (stopsLateHolder === 'no' && anyClaimStops(program, visit.possibleCheckpoints, path) !== 'no') return 'unknown';
+  if (stopsLateHolder !== 'yes' || !checkpoints.some((claim) => isHolderCheck(visit, claim))) return stopsLateHolder;
   return bestOf(
     checkpoints.map((claim) => {
       const stops = anyClaimStops(program, [claim], path);

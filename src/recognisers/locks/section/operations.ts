@@ -11,7 +11,7 @@ import type { SideEffect } from '../../../models/side-effects/index.ts';
 import { scriptAt, scriptEffect, type Script } from '../../../models/summaries/index.ts';
 import { keyOfLock } from '../model/keys.ts';
 import { locationKey } from '../model/site-fields.ts';
-import { canMiss, recordCheckpoint } from './checkpoints.ts';
+import { canMiss, recordCheckpoint, recordPossibleCheckpoint } from './checkpoints.ts';
 import { fenceAtRead, fenceOf } from './fence.ts';
 import { lateOutcome } from './late-outcome.ts';
 import { isLibraryRenewal } from './renewal.ts';
@@ -105,6 +105,7 @@ function visitWrite(visit: Visit, write: SideEffect): void {
   recordEffect(visit, effect);
   if (riskOf(effect) > RISK_OF_OUTCOME.harmless) visit.unfencedWrites.push(write);
   if (canMiss(visit.program, effect.fence, write)) recordCheckpoint(visit, write);
+  else recordPossibleCheckpoint(visit, write);
 }
 
 function recordEffect(visit: Visit, effect: SectionEffect): void {

@@ -6,9 +6,8 @@
  *     await tx.draw.create({ data: { reference } });
  */
 import type { Ref } from '../../../link/values/index.ts';
-import { knownCallPath, recordKeysOf, sharesResource, tableNameOf, uncoveredInputs } from '../../../models/side-effects/index.ts';
+import { knownCallPath, recordKeysOf, rejectionByUniqueKey, sharesResource, uncoveredInputs } from '../../../models/side-effects/index.ts';
 import type { SideEffect } from '../../../models/side-effects/index.ts';
-import { uniqueKeyValues } from '../../../models/summaries/index.ts';
 import { keyInputs } from '../model/key-inputs.ts';
 import type { Visit } from './visit-state.ts';
 
@@ -17,7 +16,7 @@ export function admitsNextRequest(visit: Visit, fences: readonly SideEffect[], w
   const { program, primitive, reads } = visit;
   if (fences.length === 0 || fences.some(({ guard }) => guard !== 'unique-key')) return false;
   const lockKey = keyInputs(program, primitive);
-  const keys = fences.map((insert) => uniqueKeyValues(program, insert.ref, tableNameOf(insert)));
+  const keys = fences.map((insert) => rejectionByUniqueKey(program, insert).values);
   if (lockKey === undefined || keys.some(({ length }) => length === 0)) return false;
   return reads
     .filter((read) => sharesResource(read, write))

@@ -39,6 +39,8 @@ export interface Visit {
   readonly checkpoints: Claim[];
   /** The statements of those calls. */
   readonly checkpointEffects: SideEffect[];
+  /** Inserts that a unique key may reject. */
+  readonly possibleCheckpoints: Claim[];
   /** The calls of those statements that only store or test the holder's token. */
   readonly holderChecks: Set<CallEvent>;
   /** Whether such a miss keeps the current call from running. */
@@ -81,6 +83,7 @@ export function newVisit(program: Program, acquisition: Acquisition): Visit {
     renews: false,
     checkpoints: [],
     checkpointEffects: [],
+    possibleCheckpoints: [],
     holderChecks: new Set(),
     stopsLateHolder: 'no',
     mayHaveSignal: primitive.facts.signal !== undefined,

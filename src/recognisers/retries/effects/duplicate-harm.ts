@@ -24,6 +24,7 @@ import {
   namesPaymentOrOrder,
   namesRepeatableWrite,
   proceduresAt,
+  rejectionByUniqueKey,
   sendsPaymentOrMessage,
   sideEffectOf,
 } from '../../../models/side-effects/index.ts';
@@ -76,6 +77,7 @@ function isFirstStep({ unit, call }: CallRef): boolean {
 function storeWriteDuplicates(program: Program, write: RepeatedCall, depth: number): boolean {
   const { name } = write.callee;
   if (namesMessage(name)) return true;
+  if (rejectionByUniqueKey(program, sideEffectOf(program, write.ref, write.callee)).rejects === 'maybe') return false;
   return !BULK_METHOD.test(name) && (depth <= 1 || isForwardedMoneyWrite(program, write, depth)) && !addsFixedStep(program, write.ref);
 }
 

@@ -1,0 +1,66 @@
+/** Does a unique key reject the row that a second run inserts? */
+import { SURROGATE_KEY } from '../../../link/heuristics/index.ts';
+import { schemaName, type Key } from '../../../link/sql/index.ts';
+import type { Program, Ref } from '../../../link/values/index.ts';
+import { isSameColumn, possibleKeysOf } from '../../summaries/index.ts';
+import type { Certainty } from '../holds/connections.ts';
+import { modelClassOf, schemaOf } from '../statements/models.ts';
+import type { Access } from '../statements/operation.ts';
+import { tableNameOf } from '../statements/selectors.ts';
+import type { StatementColumn } from '../statements/statement.ts';
+import { declaresNoneUnique, keysOfSchema } from '../statements/unique.ts';
+import { knownColumns, mayFillMore, repeatsValue } from './new-row.ts';
+
+export interface KeyRejection {
+  /** 'maybe': a key is partial or was not understood, or the row is unresolved. 'unseen': the table's whole definition was not found. */
+  readonly rejects: Certainty | 'unseen';
+  /** For each key that certainly rejects the row, the inserted values of its columns. SQL literals are left out. */
+  readonly values: readonly (readonly Ref[])[];
+}
+
+/** A key on the row's own id does not count: ids are usually generated, often by a caller that is not in the frame. */
+export function rejectionByUniqueKey(program: Program, insert: Access): KeyRejection {
+  const { ref, callee, operation, statement } = insert;
+  if (operation !== 'insert' && statement.verb !== 'insert') return { rejects: 'unseen', values: [] };
+  const schema = schemaOf(program, callee.on);
+  const model = modelClassOf(program, ref) ?? schema ?? callee.on?.creation;
+  const { keys: inText, isComplete } = possibleKeysOf(program, ref.unit.path, tableNameOf(insert) ?? '', model?.unit.path);
+  const row = knownColumns(program, insert);
+  const inSchema = schema === undefined ? [] : keysOfSchema(program, schema);
+  // A resolved schema is more exact than the text around it.
+  const doubtsText =
+    inSchema.length > 0 ||
+    declaresNoneUnique(
+      program,
+      callee.on,
+      row.map(({ name }) => name),
+    );
+  const keys = [...inSchema, ...inText.map((key) => (doubtsText ? { ...key, isUncertain: true } : key))].filter((key) => !isOnOwnId(key));
+  const answers = keys.map((key) => keyRejects(program, insert, key, row));
+  const values = keys.filter((_key, at) => answers[at] === 'yes').map((key) => columnsIn(key, row).flatMap(({ value }) => value ?? []));
+  if (values.length > 0) return { rejects: 'yes', values };
+  if (answers.includes('maybe')) return { rejects: 'maybe', values };
+  return { rejects: isComplete ? 'no' : 'unseen', values };
+}
+
+function keyRejects(program: Program, insert: Access, key: Key, row: readonly StatementColumn[]): Certainty {
+  if (key.columns.length === 0) return 'maybe';
+  const filled = columnsIn(key, row);
+  if (filled.length === 0) return key.isPrimary !== true && (row.length === 0 || mayFillMore(program, insert)) ? 'maybe' : 'no';
+  const repeats = filled.map((column) => repeatsValue(program, insert, column));
+  // Not every word of a loose key is one of its columns.
+  if (repeats.includes('no')) return key.isLoose === true && repeats.some((one) => one !== 'no') ? 'maybe' : 'no';
+  // A missing column of a compound key may have a default.
+  const isWhole = key.isLoose === true || key.columns.every((column) => filled.some(({ name }) => isSameColumn(schemaName(name), column)));
+  return isWhole && key.isUncertain !== true && !repeats.includes('maybe') ? 'yes' : 'maybe';
+}
+
+function isOnOwnId({ columns, isLoose, isPrimary }: Key): boolean {
+  return isLoose === true ? isPrimary === true && columns.includes('id') : columns.some((column) => SURROGATE_KEY.test(column));
+}
+
+function columnsIn({ columns }: Key, row: readonly StatementColumn[]): readonly StatementColumn[] {
+  return row.filter(
+    ({ name }) => !SURROGATE_KEY.test(schemaName(name)) && columns.some((column) => isSameColumn(schemaName(name), column)),
+  );
+}
