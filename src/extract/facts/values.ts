@@ -44,8 +44,8 @@ export type Value = { readonly span: Span } & (
   | { readonly kind: 'default'; readonly value: ValueId; readonly fallback: ValueId }
   /** The `...rest` of a destructuring: an object without the keys in `except`, or an array from index `except.length` on. */
   | { readonly kind: 'rest'; readonly of: ValueId; readonly except: readonly string[] }
-  /** An imported binding; `name` is the exported name, 'default', or '*' for the namespace. */
-  | { readonly kind: 'import'; readonly specifier: string; readonly name: string }
+  /** An imported binding; `name` is the exported name, 'default', or '*' for the namespace. A default import has a `local` name. */
+  | { readonly kind: 'import'; readonly specifier: string; readonly name: string; readonly local?: string }
   /** `require('x')`, `await import('x')`, `import x = require('x')`: the module itself. */
   | { readonly kind: 'module'; readonly specifier: string }
   /** A name that no scope of the file binds: `fetch`, `process`, `Date`. */

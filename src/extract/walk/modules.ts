@@ -46,7 +46,12 @@ function bindImport(walk: Walk, local: ts.Identifier, specifier: string, name: s
   const binding = resolve(walk.scope, nameText(local));
   if (binding === undefined) return;
   const span = walk.span(local);
-  declareValue(walk, binding, walk.add({ kind: 'import', span, specifier, name }), span);
+  declareValue(
+    walk,
+    binding,
+    walk.add({ kind: 'import', span, specifier, name, ...(name === 'default' && { local: nameText(local) }) }),
+    span,
+  );
 }
 
 /** `import x = require('x')`, `import x = A.B`. */

@@ -4,7 +4,7 @@ import { withoutCommentsIfSql } from '../sql/comments.ts';
 import { append } from './group-by.ts';
 import { withoutSqlComments } from './templates.ts';
 import { walk } from './walk.ts';
-import { wordIn } from './word.ts';
+import { exportedWordIn } from './word.ts';
 import { membersAsWritten } from './written-members.ts';
 
 export interface FileIndex {
@@ -50,7 +50,7 @@ export function indexFile(facts: FileFacts): FileIndex {
   const callsNamed = new Map<string, CallEvent[]>();
   const comparisons: FileIndex['comparisons'][number][] = [];
   for (const call of facts.calls) {
-    append(callsNamed, wordIn(facts, call.callee) ?? '', call);
+    append(callsNamed, exportedWordIn(facts, call.callee) ?? '', call);
     append(callsOf, call.function, call);
     call.arguments.forEach(({ value }, position) => {
       const argument = facts.values[value];

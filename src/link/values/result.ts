@@ -5,7 +5,7 @@ import type { FunctionFacts, ReturnEvent, ValueId } from '../../extract/file-fac
 import { exitsOf } from '../ir/exits.ts';
 import { rootOf } from '../ir/operands.ts';
 import type { FileUnit } from '../ir/unit.ts';
-import { wordIn } from '../ir/word.ts';
+import { exportedWordIn } from '../ir/word.ts';
 import { defineQuery } from '../query/query.ts';
 import {
   absent,
@@ -89,7 +89,9 @@ function memoisedFunction(program: Program, ref: CallRef): Abstract | undefined 
   const callee = values[ref.call.callee];
   const from = callee?.kind === 'member' ? values[callee.object] : callee;
   if (from?.kind !== 'import' && from?.kind !== 'module') return undefined;
-  const given = isMemoiser(from.specifier, wordIn(ref.unit.facts, ref.call.callee) ?? 'default') ? argument(program, ref, 0) : undefined;
+  const given = isMemoiser(from.specifier, exportedWordIn(ref.unit.facts, ref.call.callee) ?? 'default')
+    ? argument(program, ref, 0)
+    : undefined;
   return given?.is === 'function' && given.unit.function(given.function)?.parameters.length !== 0 ? given : undefined;
 }
 

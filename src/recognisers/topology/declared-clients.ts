@@ -1,7 +1,7 @@
 /** Clients that are recognised by their package and name alone. The calls on them are not traced. */
 import { dialects, type Category, type Product, type Traits } from '../../catalog/index.ts';
 import { CLIENT_CLASS, CLIENT_SETUP_METHOD } from '../../link/heuristics/index.ts';
-import { locate, type CallEvent, type FileUnit } from '../../link/ir/index.ts';
+import { exportedWordIn, locate, type CallEvent, type FileUnit } from '../../link/ir/index.ts';
 import type { Location } from '../../link/program-facts.ts';
 import { bareSpecifier, calleeText, type Program } from '../../link/values/index.ts';
 import { impliedDatabase, importedFrom, productOfModule } from '../../models/summaries/index.ts';
@@ -28,7 +28,7 @@ export function declaredClientsIn(program: Program, unit: FileUnit, traced: Read
     const imported = importedFrom(unit, call.callee);
     const module = imported === undefined ? '' : bareSpecifier(program, unit, imported);
     const listed = modules.includes(module) && !traced.has(call) ? productOfModule(module) : undefined;
-    if (listed === undefined || !createsClient(unit.callName(call) || 'default', module, listed)) return [];
+    if (listed === undefined || !createsClient(exportedWordIn(unit.facts, call.callee) ?? 'default', module, listed)) return [];
     const isOrm = listed.oneOf !== undefined && listed.kind === 'database';
     const traits: Traits = dialects.prismaPackages.some((name) => module.startsWith(name)) ? { hasPrismaSchema: true } : {};
     const product = isOrm ? (configuredDatabase(program, { unit, call }) ?? impliedDatabase(program, unit, { traits })) : listed;
