@@ -49,6 +49,7 @@ export type SiteVerdict<MessageId extends string> =
       /** Only those whose condition this site shows, the most serious first. */
       readonly notes?: readonly Note[] | undefined;
       readonly severity?: Severity;
+      readonly stakes?: 'money';
       readonly edits?: readonly OptionEdit[];
       readonly changes?: readonly OptionChange[] | undefined;
 readonly delayChanges?: readonly DelayChange[] | undefined;
@@ -98,6 +99,7 @@ function judgement<Options extends object, MessageId extends string>(
     ...(site.changes && { changes: site.changes }),
 ...(site.delayChanges && { delayChanges: site.delayChanges }),
     ...(site.usedIn && { usedIn: site.usedIn }),
+    ...(site.stakes && { stakes: site.stakes }),
     ...(site.cause && { cause: site.cause }),
     ...(site.sharedFix !== undefined && { sharedFix: site.sharedFix }),
     ...(site.editNote !== undefined && { editNote: site.editNote }),

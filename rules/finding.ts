@@ -40,6 +40,8 @@ readonly delayChanges?: readonly DelayChange[];
   readonly timeoutGroup?: TimeoutGroup;
   /** For 'breaks': the code in a helper that the fault goes back to. Findings with one cause are shown as one entry. */
   readonly cause?: Location;
+  /** For 'breaks': set if the rule has seen that money is at stake. */
+  readonly stakes?: 'money';
   /** For 'breaks' at a client: the files with calls that rely on it. */
   readonly usedIn?: readonly string[];
   /** For 'unknown': the first call that could not be followed. */

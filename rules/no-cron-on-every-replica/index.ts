@@ -1,6 +1,7 @@
 import { cures } from '../cures.ts';
 import { breaks, defineRule, holds, unknown, type SiteVerdict } from '../define-rule.ts';
 import type { Note, RepeatedWrite, ScheduleSite } from '../../src/link/program-facts.ts';
+import { severityOfRepeat } from '../repeat-severity.ts';
 
 const REMOTE_WORK: ReadonlySet<RepeatedWrite['kind']> = new Set(['payment', 'bulk', 'message']);
 const OUTBOX: Note = {
@@ -39,6 +40,6 @@ function judgeSchedule({ location, scheduler, work, replicas }: ScheduleSite): S
     location,
     'duplicated',
     { scheduler, callee: work.callee, ...replicas },
-    { related: work.related, notes: REMOTE_WORK.has(work.repeats.kind) ? [OUTBOX] : [] },
+    { ...severityOfRepeat(work), related: work.related, notes: REMOTE_WORK.has(work.repeats.kind) ? [OUTBOX] : [] },
   );
 }

@@ -1,7 +1,8 @@
 import { cures } from '../cures.ts';
 import { breaks, defineRule, holds, notApplicable, unknown, type SiteVerdict } from '../define-rule.ts';
-import type { Note, RepeatedEffect, RetryConstruct } from '../../src/link/program-facts.ts';
+import type { Location, Note, RepeatedEffect, RetryConstruct } from '../../src/link/program-facts.ts';
 import { namedWrite } from '../named-write.ts';
+import { mostSevere, severityOfRepeat } from '../repeat-severity.ts';
 import { retryNotes } from '../retry-notes.ts';
 import { judgeDeliveries } from './deliveries.ts';
 
@@ -94,7 +95,8 @@ export default defineRule<Options, MessageId>({
     strict: { libraryDefaults: true },
   },
   judge: ({ retries, resent, unasked, webhookRepeats = [] }, { libraryDefaults }) => [
-    ...[...retries, ...resent].map((retry) => judgeRetry({ ...retry, runs: repeatedBy(retry) }, libraryDefaults)),
+    ...judgeRetries(retries, libraryDefaults),
+    ...resent.map((retry) => judgeRetry({ ...retry, runs: repeatedBy(retry) }, libraryDefaults)),
     ...(libraryDefaults ? unasked.map(judgeDefaultRetry) : []),
     ...judgeDeliveries(webhookRepeats, [...retries, ...resent], (retry) => {
       const judged = judgeRetry({ ...retry, runs: repeatedBy(retry) }, libraryDefaults);
@@ -107,6 +109,20 @@ export default defineRule<Options, MessageId>({
 export function repeatedBy({ runs, retries, purpose, picked }: RetryConstruct): readonly RepeatedEffect[] {
   const followsRollback = picked === true || retries === 'nothing-done' || purpose === 'local-conflict' || purpose === 'credentials';
   return followsRollback ? runs.filter(({ unsafeAt }) => unsafeAt !== 'commit') : runs;
+}
+
+/** The branches of one recursion repeat the same request, so only the first is reported. */
+function judgeRetries(retries: readonly RetryConstruct[], libraryDefaults: boolean): readonly SiteVerdict<MessageId>[] {
+  const firstBranches = new Map<string, Location>();
+  return retries.map((retry) => {
+    const judged = judgeRetry({ ...retry, runs: repeatedBy(retry) }, libraryDefaults);
+    if (retry.form !== 'recursion' || judged.verdict !== 'breaks') return judged;
+    const request = JSON.stringify([retry.what, judged.cause]);
+    const first = firstBranches.get(request);
+    if (first !== undefined) return { ...judged, yieldsTo: { rules: ['require-idempotency-key'], at: [first] } };
+    firstBranches.set(request, retry.location);
+    return judged;
+  });
 }
 
 function judgeRetry(retry: RetryConstruct, libraryDefaults: boolean): SiteVerdict<MessageId> {
@@ -135,8 +151,6 @@ function precedesOtherCall({ last, library }: RepeatedEffect, { runs, purpose }:
 
 const isUnkeyedWrite = ({ effect, key, presumed }: RepeatedEffect): boolean =>
   effect === 'write' && presumed !== true && (key === 'none' || key === 'per-attempt');
-
-const isHarmlessDuplicate = ({ harmlessDuplicate }: RepeatedEffect): boolean => harmlessDuplicate === true;
 
 const doubts = {
   kind: 'is not recognised as a message, payment or creation, so the receiver may deduplicate it',
@@ -191,20 +205,21 @@ function messageFor({ form, outsideStep }: RetryConstruct, { key, keyFault }: Re
 function breaksAt(retry: RetryConstruct, first: RepeatedEffect, harmful: readonly RepeatedEffect[]): SiteVerdict<MessageId> {
   const { location, what, library, related } = retry;
   const messageId = messageFor(retry, first);
-  const { fix, notes } = remedyFor(messageId, first);
+  const worst = mostSevere(harmful.filter((write) => messageFor(retry, write) === messageId)) ?? first;
+  const { fix, notes } = remedyFor(messageId, worst);
   return breaks(
     location,
     messageId,
     {
-      callee: first.callee,
-      write: namedWrite(first, location),
+      callee: worst.callee,
+      write: namedWrite(senderOf(worst), location),
       what,
-      library: library?.title ?? first.library.title,
+      library: library?.title ?? worst.library.title,
       remedy: fix,
     },
     {
       notes,
-      severity: harmful.every(isHarmlessDuplicate) ? 'low' : 'high',
+      ...severityOfRepeat(mostSevere(harmful) ?? first),
       cause: first.location,
       related: [
         ...harmful.map((effect) => ({ location: effect.location, message: `${effect.callee} is repeated`, call: effect.callee })),
@@ -212,6 +227,13 @@ function breaksAt(retry: RetryConstruct, first: RepeatedEffect, harmful: readonl
       ],
     },
   );
+}
+
+/** A wrapper's own request says nothing about the write, so its caller is named. */
+function senderOf(write: RepeatedEffect): Pick<RepeatedEffect, 'callee' | 'described' | 'location'> {
+  if (write.sentBy === undefined) return write;
+  const { callee, host, location } = write.sentBy;
+  return { callee, location, ...(host !== undefined && { described: `\`${callee}\` in \`${host}\`` }) };
 }
 
 /** A message with a fix of its own ignores this one. */
@@ -244,7 +266,7 @@ function judgeDefaultRetry({ location, library, attempts, runs, related, remedy 
   };
   return breaks(location, 'unasked', data, {
     notes: [retryNotes.receiver],
-    severity: harmful.every(isHarmlessDuplicate) ? 'low' : 'medium',
+    severity: severityOfRepeat(mostSevere(harmful) ?? first).severity ?? 'medium',
     related: [
       ...harmful.map((effect) => ({ location: effect.location, message: `${effect.callee} is repeated`, call: effect.callee })),
       ...related,

@@ -54,5 +54,6 @@ function descriptionOf(judgement: Judgement): Omit<Finding, 'fingerprint' | 'con
     item,
     edits,
     url: ruleUrl(id),
+    ...(judgement.stakes && { stakes: judgement.stakes }),
   };
 }

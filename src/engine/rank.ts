@@ -22,7 +22,7 @@ function assessFinding(finding: Finding, world: World): Priority & { readonly fi
   const evidence = related.map((one) => one.location);
   const request = { location, evidence, scope: harm.scope };
   const { calls } = world.exposure(request);
-  const { stakes, certainty, reason } = assess(harm, calls, related);
+  const { stakes, certainty, reason } = assess(finding.stakes === 'money' ? { ...harm, damages: 'value' } : harm, calls, related);
   const weight = SEVERITY_WEIGHT[severity] * certainty;
   let callers: number | undefined;
   return {

@@ -193,6 +193,8 @@ export interface RepeatedEffect {
   readonly replyCodes?: 'smtp' | 'imap';
   /** It goes through a wrapper whose callers choose the HTTP method. */
   readonly inGeneralWrapper?: boolean;
+  /** The call of a wrapper that makes its request this write, and the function that the call is in. */
+  readonly sentBy?: { readonly location: Location; readonly callee: string; readonly host: string | undefined };
   /** Where a key belongs, if the kind of library tells. */
   readonly keyIn?: 'header' | 'row';
   /** A duplicate is only noise: telemetry, a log record or an alert to operators. */

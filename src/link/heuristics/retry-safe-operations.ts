@@ -80,3 +80,7 @@ export const SAFE_RESOURCE_CREATE = heuristic(
   ['pulls create'],
   ['issues create'],
 );
+/** A job's report to its own queue, which fails too rarely to count as the cause of a retry. */
+export const JOB_PROGRESS = heuristic(/\bjob\.(?:updateProgress|progress|log)$/i, ['job.updateProgress'], ['orders.updateProgress']);
+/** Collections that are also the paths of generative models. */
+export const MODEL_PATH = heuristic(/\/(?:messages|responses|generations)\/?(?:\?|$)/, ['/v1/messages'], ['/cars']);

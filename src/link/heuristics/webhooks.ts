@@ -48,7 +48,11 @@ export const EXTERNAL_ID_COLUMN = heuristic(
   ['userId'],
 );
 /** A table whose duplicate rows are only noise. */
-export const LOG_TABLE = heuristic(/logs?$|audit/i, ['audit_logs'], ['logins']);
+export const LOG_TABLE = heuristic(
+  /\b(?:logs?|failures?)$|\baudit(?:s|logs?)?\b|^failed /,
+  ['audit logs', 'failed payments'],
+  ['logins', 'plan catalog'],
+);
 /** Calls that build or send a response. */
 export const RESPONSE_CALL = heuristic(
   /^(?:json|send|end|text|body|status|sendStatus|code|writeHead|Response|NextResponse)$/,

@@ -35,6 +35,10 @@ export const valueMovedByInsert = (table: string): Held =>
 export const isQuantityName = (name: string): boolean =>
   valueHeldIn(name) !== undefined || tokenise(name).some((word) => AMOUNT_WORD.test(word));
 
-export const isStatistic = (name: string): boolean => STATISTIC.test(tokenise(name).join(' '));
+/** The last noun decides: `credits_purchased` is one, and `purchased_credits` is not. A total of earnings is one all the same. */
+export function isStatistic(name: string): boolean {
+  const words = tokenise(name);
+  return STATISTIC.test(words.join(' ')) && (words.includes('total') || valueHeldIn(words.at(-1) ?? '') === undefined);
+}
 
 export const isPaymentTable = (table: string): boolean => PAYMENT_TABLE.test(tokenise(table).join(' '));

@@ -1,17 +1,13 @@
 /** What a write does if it runs twice, so that a question can name the worst one. */
 import { search } from '../../link/dataflow/index.ts';
-import { LOG_TABLE } from '../../link/heuristics/index.ts';
 import { enclosing, isInCatch, locate, rootOf, type FileUnit, type ValueId } from '../../link/ir/index.ts';
 import type { RepeatedWrite } from '../../link/program-facts.ts';
 import { libraryCalleeOf, type CallRef, type Program } from '../../link/values/index.ts';
 import { arrayCallbackOf } from '../calls/index.ts';
 import { shortName } from './exposure.ts';
 import { functionNames, type ReachedEffect } from './reached.ts';
-import { isHarmlessDuplicate } from './requests/harmless-duplicates.ts';
-import { isNonIdempotent, isPaymentOrMessage } from './requests/non-idempotent.ts';
-import { purposeOf } from './requests/purpose.ts';
-import { tableNameOf } from './statements/selectors.ts';
-import { valueMovedBy } from './value-movement.ts';
+import type { Names } from './requests/non-idempotent.ts';
+import { stakeOf } from './stake.ts';
 
 const WORST_FIRST: readonly RepeatedWrite['kind'][] = ['payment', 'credit', 'bulk', 'creation', 'message', 'other', 'incidental'];
 
@@ -21,9 +17,14 @@ export function mostHarmful<T extends { readonly repeats?: RepeatedWrite | undef
 }
 
 /** Describes the harm of repeating a write. `repeated` lists the calls inside the repeated code; loops outside it are ignored. */
-export function repeatedWriteOf(program: Program, reached: ReachedEffect, repeated = [...reached.hops, reached.effect.ref]): RepeatedWrite {
+export function repeatedWriteOf(
+  program: Program,
+  reached: ReachedEffect,
+  repeated = [...reached.hops, reached.effect.ref],
+  names?: Names,
+): RepeatedWrite {
   const { unit, call } = reached.effect.ref;
-  return { kind: kindOf(program, reached, repeated), call: shortName(reached.effect), location: locate(unit, call.span) };
+  return { kind: kindOf(program, reached, repeated, names), call: shortName(reached.effect), location: locate(unit, call.span) };
 }
 
 /** A write in words that lead a reader to it: its call, and its table or else the function that makes it. */
@@ -37,29 +38,12 @@ export function describeWrite(reached: ReachedEffect): string {
   return host === undefined ? call : `${call} in \`${host}\``;
 }
 
-function kindOf(program: Program, { effect, hops }: ReachedEffect, repeated: readonly CallRef[]): RepeatedWrite['kind'] {
-  const { ref, callee, operation, resource } = effect;
-  const value = valueMovedBy(program, effect);
-  if (value !== undefined) return value === 'money' ? 'payment' : 'credit';
-  const names = functionNames({ effect, hops });
-  const purpose = purposeOf(program, ref, callee, resource);
-  if (isNoise(program, { effect, hops }) || purpose === 'telemetry' || purpose === 'cache') return 'incidental';
+function kindOf(program: Program, reached: ReachedEffect, repeated: readonly CallRef[], names?: Names): RepeatedWrite['kind'] {
+  const stake = stakeOf(program, reached, names);
+  if (stake === 'payment' || stake === 'credit') return stake;
   // A dead letter or an alert is sent only after a failure.
   if (repeated.some(({ unit, call }) => isInCatch(unit, call))) return 'incidental';
-  if (purpose === 'mail' || isPaymentOrMessage(program, ref, callee, names)) {
-    if (['queue', 'broker'].includes(callee.library.category)) return 'other';
-    // A store can publish too, and its subscribers are programs.
-    const isPublish = callee.operation.is === 'remote-call' && callee.operation.delivers === 'message';
-    return !isPublish && repeated.some((hop) => runsForEachElement(program, hop)) ? 'bulk' : 'message';
-  }
-  const creates = operation === 'insert' ? purpose !== 'key-value' : operation === 'send' && isNonIdempotent(program, ref, callee, names);
-  return creates ? 'creation' : 'other';
-}
-
-/** Logs, telemetry and alerts. */
-export function isNoise(program: Program, reached: ReachedEffect): boolean {
-  const table = tableNameOf(reached.effect);
-  return table === undefined ? isHarmlessDuplicate(program, reached.effect.ref, functionNames(reached)) : LOG_TABLE.test(table);
+  return stake === 'message' && repeated.some((hop) => runsForEachElement(program, hop)) ? 'bulk' : stake;
 }
 
 /** Whether the call runs for each element of a list, in a loop or array callback, even through a concurrency limiter. */

@@ -16,7 +16,7 @@ export {
 } from './duplicate-check.ts';
 export { countCallers, exposureOf, shortName } from './exposure.ts';
 export { testsOwner } from './guard.ts';
-export { describeWrite, isNoise, mostHarmful, repeatedWriteOf } from './harm.ts';
+export { describeWrite, mostHarmful, repeatedWriteOf } from './harm.ts';
 export { connectionOf, isResolvedConnection, runsOn, type Certainty, type Connection } from './holds/connections.ts';
 export { defineHeld, edgesInto } from './holds/held.ts';
 export {
@@ -83,7 +83,7 @@ export {
   runsInAttempt,
   type Attempt,
 } from './requests/fresh-values.ts';
-export { countsByOne, isCounter, isHarmlessDuplicate, isPopCommand } from './requests/harmless-duplicates.ts';
+export { countsByOne, isCounter, isPopCommand } from './requests/harmless-duplicates.ts';
 export { isNamedAsRead } from './requests/lookup-posts.ts';
 export {
   commandOf,
@@ -146,3 +146,5 @@ export { expectsDuplicates, skipsDuplicates } from './statements/unique.ts';
 export { hasUnreadCondition } from './statements/unread-condition.ts';
 export { isVersionedEntity, savesWithVersion } from './statements/versions.ts';
 export { isFullRefund, isPayment, valueMovedBy, type MovedValue } from './value-movement.ts';
+export { isNoise, stakeOf, isLogTable } from './stake.ts';
+export { metersModelRequest } from './metering.ts';

@@ -60,7 +60,14 @@ export {
 export { isSameColumn, mayHaveUniqueKey, possibleKeysOf } from './table-keys.ts';
 export { callbackOf, isUnresolvedCall, transactionAt, transactionControlOf, transactionControlsIn } from './transaction-controls.ts';
 export { mayBeGenerated } from './unique-keys.ts';
-export { isUnresolvedCallee, presumedPaymentOperation, presumeRemoteWrite, remoteByName, unseenStore } from './unresolved-clients.ts';
+export {
+  isUnresolvedCallee,
+  presumedPaymentOperation,
+  presumeRemoteWrite,
+  remoteByName,
+  unseenStore,
+  unseenClient,
+} from './unresolved-clients.ts';
 export {
   evaluateAssumingDefaults,
   isUnresolvedValue,

@@ -1,18 +1,15 @@
 /** What is lost if a write fails. */
 import { CACHE_MENTION } from '../../link/heuristics/index.ts';
 import type { Program } from '../../link/values/index.ts';
-import { repeatedWriteOf } from '../../models/side-effects/index.ts';
 import { writesOnlyLastUse } from '../errors/index.ts';
 import type { Stakes } from './row.ts';
 import { stakesOf } from './stakes.ts';
 import type { Step } from './steps.ts';
 
-/** Unlike in `stakesOf`, a message to a person is a notification, and a cache table or a time of last use is incidental. */
+/** Unlike in `stakesOf`, a cache table or a time of last use is incidental. */
 export function stakesOfWrite(program: Program, step: Step): Stakes {
   if (writesOnlyLastUse(step.effect.ref) || CACHE_MENTION.test(step.effect.resource.table ?? '')) return 'incidental';
-  const stakes = stakesOf(program, step);
-  const isMessage = stakes === 'data' && !isQueued(step) && ['message', 'bulk'].includes(repeatedWriteOf(program, step).kind);
-  return isMessage ? 'notification' : stakes;
+  return stakesOf(program, step);
 }
 
 export const isQueued = ({ effect }: Step): boolean => ['queue', 'broker'].includes(effect.callee.library.category);

@@ -75,10 +75,11 @@ function addsWebhook(route: Entry): boolean {
   return route.paths.some((path) => path.endsWith('hooks')) && WEBHOOK_MANAGEMENT.test(handlerName(route) ?? '');
 }
 
+/** A route that manages webhooks moves no money, so `/webhooks/orders/create` needs no telling from it here. */
 function callbackRoutes(program: Program, unit: FileUnit): readonly WebhookEntry[] {
   return entriesIn(program, unit)
     .filter(({ by, what }) => by === 'request' && !NON_POST_ROUTE.test(what))
-    .filter((route) => !route.paths.some((path) => WEBHOOK_MANAGEMENT.test(path) || LOGIN_ROUTE.test(`${unit.path} ${path}`)))
+    .filter((route) => !route.paths.some((path) => LOGIN_ROUTE.test(`${unit.path} ${path}`)))
     .filter((route) => CALLBACK_FILE.test(unit.path) || [...route.paths, handlerName(route) ?? ''].some((name) => CALLBACK_NAME.test(name)))
     .map((route) => ({ span: route.span, handlers: route.handlers, middleware: middlewareOf(program, unit, route), delivery: CALLBACK }));
 }

@@ -5,7 +5,7 @@ import type { RetryConstruct, WebhookSite } from '../../link/program-facts.ts';
 import { defineQuery } from '../../link/query/index.ts';
 import { filesMentioning, unitsOf, type Program } from '../../link/values/index.ts';
 import type { WebhookEntry } from '../../models/entries/index.ts';
-import { commitsApart, databaseOf, mayReplaceDeletedRows, runsOnFailure } from '../../models/side-effects/index.ts';
+import { commitsApart, databaseOf, mayReplaceDeletedRows, metersModelRequest, runsOnFailure } from '../../models/side-effects/index.ts';
 import { retriesOf } from '../retries/index.ts';
 import { guardOfValue } from './atomic-guard.ts';
 import { CALLBACK, QUEUE, UNVERIFIED } from './deliveries.ts';
@@ -46,6 +46,8 @@ export function judgeValue(
   }
   if (guard.kind === 'unread') return { outcome: { kind: 'suspect', reason: guard.reason } };
   if (runsOnFailure(step)) return { outcome: { kind: 'suspect', reason: `${step.name} runs only after a failure` } };
+  if (metersModelRequest(program, step.effect))
+    return { outcome: { kind: 'suspect', reason: `${step.name} records the cost of a model request, which each run makes anew` } };
   const lookup = guard.lookup?.effect.ref;
   const { library } = step.effect.callee;
   return {

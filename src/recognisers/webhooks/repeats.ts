@@ -5,12 +5,14 @@ import type { WebhookSite } from '../../link/program-facts.ts';
 import { limits, sitesAt } from '../../link/query/index.ts';
 import { textOf, type Program } from '../../link/values/index.ts';
 import type { WebhookEntry } from '../../models/entries/index.ts';
+import { isStatistic, valueHeldIn } from '../../models/money/index.ts';
 import {
   countsByOne,
   describeWrite,
   expectsDuplicates,
   functionNames,
   harmOfRepeating,
+  incrementsOf,
   isNoise,
   isRowStore,
   mayReplaceDeletedRows,
@@ -19,6 +21,7 @@ import {
   type RepeatHarm,
 } from '../../models/side-effects/index.ts';
 import { isRouteDeliveredOnce } from '../messaging/index.ts';
+import { guardOfValue } from './atomic-guard.ts';
 import { deduplicationOf, mayBeUnique } from './deduplication.ts';
 import { CALLBACK, deliveriesIn, QUEUE, UNVERIFIED, verifyingFunctions } from './deliveries.ts';
 import { CHECKED, judgeValue, type Judged } from './repeated-value.ts';
@@ -28,11 +31,13 @@ import { isEventRecord, isQueued, listsAllWrites, spanIn, workOf, type Step } fr
 
 type Outcome = WebhookSite['outcome'];
 
-const RANK = ['safe', 'unknown', 'claimed-apart', 'suspect', 'unsafe', 'insert', 'subtract', 'change', 'call', 'add'];
+const RANK = ['safe', 'unknown', 'alert', 'claimed-apart', 'suspect', 'unsafe', 'insert', 'subtract', 'change', 'call', 'add'];
 
 /** Of the writes behind one call, the one with the highest rank is named. */
-const rankOf = ({ isClaimedApart, outcome, value }: WebhookSite): number =>
-  RANK.indexOf(value?.kind ?? (isClaimedApart === true ? 'claimed-apart' : outcome.kind));
+function rankOf({ isClaimedApart, outcome, value, repeats }: WebhookSite): number {
+  const kind = outcome.kind === 'unsafe' && repeats?.kind === 'incidental' ? 'alert' : outcome.kind;
+  return RANK.indexOf(value?.kind ?? (isClaimedApart === true ? 'claimed-apart' : kind));
+}
 
 export function webhookRepeatsOf(program: Program, unit: FileUnit): readonly WebhookSite[] {
   const sites = sitesAt(unit, deliveriesIn(program, unit), (entry) => repeatsOf(program, unit, entry));
@@ -45,11 +50,12 @@ export function webhookRepeatsOf(program: Program, unit: FileUnit): readonly Web
   );
 }
 
-/** A question keeps its place, and names the most harmful of the writes that it stands for. */
+/** A site keeps its place and its kind, and names the most harmful of the writes that it stands for. */
 function namingWorst(site: WebhookSite, others: readonly WebhookSite[]): WebhookSite {
-  const suspects = site.outcome.kind === 'suspect' ? others.filter(({ outcome }) => outcome.kind === 'suspect') : [];
-  const { repeats, write } = mostHarmful(suspects) ?? site;
-  return { ...site, repeats, write };
+  const { kind } = site.outcome;
+  const worst = mostHarmful(others.filter(({ outcome }) => outcome.kind === kind)) ?? site;
+  if (kind === 'suspect') return { ...site, repeats: worst.repeats, write: worst.write };
+  return kind === 'unsafe' && site.value === undefined ? worst : site;
 }
 
 function repeatsOf(program: Program, unit: FileUnit, entry: WebhookEntry): readonly WebhookSite[] {
@@ -113,18 +119,27 @@ function outcomeOf(program: Program, entry: WebhookEntry, step: Step, steps: rea
   // The handler of a duplicate key error may be meant for the claim alone.
   const mayLackKey = expectsDuplicates(effect.ref) && followsCommittedClaim(program, step, steps);
   if (['read', 'idempotent', 'keyed'].includes(harm.outcome) && !mayLackKey) return { kind: 'safe', reason: `${name} is safe to repeat` };
+  const isIncidental = isNoise(program, step);
+  const unimportant: Outcome = { kind: 'unknown', reason: `cannot tell whether a duplicate of ${name} matters` };
   const isPassedOn =
     isQueued(step) || (effect.operation === 'insert' && (isEventRecord(step) || guardingClaims(program, steps).includes(step)));
-  if ((harm.outcome === 'unknown' && !callsAddingProcedure(step)) || isPassedOn || isNoise(program, step)) {
-    return { kind: 'unknown', reason: `cannot tell whether a duplicate of ${name} matters` };
-  }
+  if ((harm.outcome === 'unknown' && !callsAddingProcedure(step)) || isPassedOn || (isIncidental && effect.operation !== 'send'))
+    return unimportant;
   if (mayReplaceDeletedRows(program, step, steps)) {
     return { kind: 'unknown', reason: `${name} appears to replace deleted rows, but two deliveries may overlap` };
   }
   const deduplication = deduplicationOf(program, step, steps, listsAllWrites(program, entry));
-  if (deduplication === 'likely' || entry.detectsRetries === true) return CHECKED;
+  if (deduplication === 'likely' && mayBeStatistic(program, step) && guardOfValue(program, step, steps).kind === 'none')
+    return { kind: 'suspect', reason: `${name} may add to a balance, and two deliveries can both pass the check` };
+  if (deduplication === 'likely' || entry.detectsRetries === true) return isIncidental ? unimportant : CHECKED;
   const reason = deduplication === 'possible' ? 'an earlier check may stop a duplicate' : doubtAbout(program, entry, step, harm);
-  return reason === undefined ? { kind: 'unsafe' } : { kind: 'suspect', reason };
+  if (reason === undefined) return { kind: 'unsafe' };
+  return isIncidental ? unimportant : { kind: 'suspect', reason };
+}
+
+/** `credits_purchased` is named like both a balance and a statistic. */
+function mayBeStatistic(program: Program, { effect }: Step): boolean {
+  return incrementsOf(program, effect).some(({ column }) => isStatistic(column) && valueHeldIn(column) !== undefined);
 }
 
 function doubtAbout(program: Program, { delivery }: WebhookEntry, step: Step, { adds, key }: RepeatHarm): string | undefined {

@@ -6,6 +6,7 @@ import {
   DELIVERY_NOUN,
   EPHEMERAL_NOUN,
   MESSAGE_NOUN,
+  NOTIFICATION_NAME,
   ORDER_NOUN,
   SAFE_RESOURCE_CREATE,
   STATE_TRANSITION_PHRASE,
@@ -87,6 +88,13 @@ export const namesCreation = (name: string): boolean => hasVerb(name, creating);
 /** Whether the name suggests sending a message: `notifyOwner`, `sendReceipt`; but not `sendBid`. */
 export const namesMessage = (name: string): boolean =>
   hasVerb(name, telling) || namesDelivery(name) || tokenise(name).some((word) => MESSAGE_NOUN.test(word));
+
+/** A message that only informs: `messages`, `notifyOwner`, `sendReceipt`; but not `dispatchOrder`, or `handleWebhook`, which receives one. */
+export function namesNotice(name: string): boolean {
+  const words = tokenise(name);
+  const isSent = words.length === 1 || namesSideEffect(name);
+  return isSent && (NOTIFICATION_NAME.test(name) || namesDelivery(name) || words.some((word) => MESSAGE_NOUN.test(word)));
+}
 
 /** Whether the name suggests a payment or an order: `chargeCard`, `submitPayment`; but not `addPaymentMethod`. */
 export function namesPaymentOrOrder(name: string): boolean {

@@ -49,13 +49,20 @@ export function isNonIdempotent(program: Program, ref: CallRef, callee: Operatio
 }
 
 /** Whether the write is a payment, refund or message. One order can have several, so its id does not identify them. */
-export function isPaymentOrMessage(program: Program, ref: CallRef, { library, operation }: OperationCallee, names: Names): boolean {
+export function isPaymentOrMessage(program: Program, ref: CallRef, callee: OperationCallee, names: Names): boolean {
+  const { library, operation } = callee;
   if (operation.is !== 'remote-call' || library.category === 'database') return false;
   if (operation.delivers !== undefined || ['mail', 'broker', 'queue'].includes(library.category)) return true;
   if (library.category === 'http' && moneyInUrl(addressText(program, ref)) === 'payment') return true;
-  const resource = library.category === 'http' ? lastUrlSegment(addressText(program, ref)) : commandOf(program, ref, operation.effect);
-  const labels = [resource ?? '', ...calleeText(ref.unit, ref.call).split('.').slice(-2), firstNameShowingPurpose(names) ?? ''];
+  const labels = labelsOf(program, ref, callee, names);
   return labels.some(namesMessage) || moneyInNames(...labels) === 'payment';
+}
+
+/** What a request is called, from the inside out: its resource or command, its client and method, and the function that makes it. */
+export function labelsOf(program: Program, ref: CallRef, { library, operation }: OperationCallee, names: Names): readonly string[] {
+  const effect = operation.is === 'remote-call' ? operation.effect : undefined;
+  const resource = library.category === 'http' ? lastUrlSegment(addressText(program, ref)) : commandOf(program, ref, effect);
+  return [resource ?? '', ...calleeText(ref.unit, ref.call).split('.').slice(-2), firstNameShowingPurpose(names) ?? ''];
 }
 
 /** The library categories in which a name can show that a write is harmless. In a database, `sessions.create` inserts an ordinary row. */

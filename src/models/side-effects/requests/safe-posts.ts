@@ -1,12 +1,19 @@
 /** POST requests that are safe to repeat: queries, deletions and recomputations. */
-import { GENERIC_REQUEST_NAME, SAFE_FUNCTION, SAFE_POST_PATH } from '../../../link/heuristics/index.ts';
+import { GENERIC_REQUEST_NAME, MODEL_PATH, SAFE_FUNCTION, SAFE_POST_PATH } from '../../../link/heuristics/index.ts';
 import type { ValueId } from '../../../link/ir/index.ts';
 import { exceeds } from '../../../link/query/index.ts';
-import { argument, type Abstract, type CallRef, type Program } from '../../../link/values/index.ts';
+import { argument, callPathOf, type Abstract, type CallRef, type Program } from '../../../link/values/index.ts';
+import { memberSent } from './payload.ts';
 
-/** Whether the URL's path suggests that a POST is safe to repeat: a query (`/search`) or an idempotent action (`/jobs/1/cancel`). */
+/** Whether the URL's path suggests that a POST is safe to repeat: `/search`, `/jobs/1/cancel`, or `/messages` of a model. */
 export function hasSafeToRepeatUrl(program: Program, ref: CallRef): boolean {
-  return SAFE_POST_PATH.test(addressText(program, ref));
+  const url = addressText(program, ref);
+  return SAFE_POST_PATH.test(url) || (MODEL_PATH.test(url) && namesModel(program, ref));
+}
+
+/** Whether the request, or a call that leads to it, is given a `model`. */
+export function namesModel(program: Program, ref: CallRef): boolean {
+  return [ref, ...callPathOf(ref)].some((hop) => memberSent(program, hop, (key) => key === 'model') !== undefined);
 }
 
 /** The URL of a request, with an `x` for each unresolved part. Empty if no URL is found. */

@@ -7,7 +7,7 @@ import { callees, libraryCalleeOf, type Callee, type CallRef, type Program } fro
 import { usesOfClient } from '../../deadlines/index.ts';
 import { possibleArguments, receivesInstance } from './call-inputs.ts';
 import { effectsOfCalls, isHarmful, mergeEffects, UNKNOWN_EFFECTS, type Effects } from './effects.ts';
-import { enclosingWrapper, findHarmfulCaller, isCallerDependent } from './request-wrappers.ts';
+import { enclosingWrapper, findHarmfulCaller, isCallerDependent, withCallerKeys } from './request-wrappers.ts';
 import { disablesRetries } from './single-attempt.ts';
 
 /** The number of request wrappers for each client whose callers are examined. */
@@ -71,16 +71,17 @@ function effectsOfRequests(program: Program, requests: readonly CallRef[]): Effe
   if (requests.length === 0) return UNKNOWN_EFFECTS;
   const retried = requests
     .filter(({ unit, call }) => !call.arguments.some(({ value }) => disablesRetries(program, unit, value)))
-    .map((ref) => ({ ref, ...effectsOfCalls(program, [ref], 'library') }));
+    .map((ref) => ({ ref, ...effectsOfCalls(program, [ref], 'library') }))
+    .map((sent) => ({ ...sent, runs: withCallerKeys(program, sent.ref.unit, sent.ref.call.span[0], sent.runs) }));
   const effects = mergeEffects(retried);
   if (effects.runs.some(isHarmful)) return effects;
   // A generic `client.request({ method, url })` may still be a harmful write for a caller of the enclosing function.
   const generic = retried.filter(({ runs }) => runs.some(isCallerDependent));
-  for (const { ref, runs } of generic.slice(0, MAX_WRAPPERS)) {
+  const writes = generic.slice(0, MAX_WRAPPERS).flatMap(({ ref, runs }) => {
     // A request with a frame has already been evaluated with its caller's arguments.
     const wrapper = ref.frame === undefined ? enclosingWrapper(ref.unit, ref.call.span[0]) : undefined;
     const write = wrapper && findHarmfulCaller(program, wrapper, callersOf(program, wrapper), { runs, form: 'option' });
-    if (write !== undefined) return { ...effects, runs: [write.run, ...effects.runs] };
-  }
-  return effects;
+    return write?.run ?? [];
+  });
+  return { ...effects, runs: [...writes, ...effects.runs] };
 }

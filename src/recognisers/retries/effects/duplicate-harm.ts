@@ -28,6 +28,7 @@ import {
   sendsPaymentOrMessage,
   sideEffectOf,
 } from '../../../models/side-effects/index.ts';
+import { unseenClient } from '../../../models/summaries/index.ts';
 import type { RepeatedCall } from './repeated-call.ts';
 
 const MESSAGE_CATEGORIES = new Set(['mail', 'broker', 'queue']);
@@ -122,7 +123,7 @@ function sdkCallDuplicates(program: Program, { ref, callee, callerNames }: Repea
   const callerName = GENERIC_REQUEST_METHOD.test(name) ? firstNameShowingPurpose(callerNames) : undefined;
   const method = calleeText(ref.unit, ref.call).split('.').at(-1) ?? name;
   const action = (command ?? callerName ?? method).replace(ADMIN_PREFIX, '');
-  // On a socket or a blockchain node, `send` can carry anything, including a handshake.
-  const sendsMessage = (category === 'vendor' || category === 'cloud') && SEND_METHOD.test(action);
+  // On a socket, a blockchain node or an unresolved client, `send` can carry anything, including a handshake.
+  const sendsMessage = (category === 'vendor' || category === 'cloud') && callee.library !== unseenClient && SEND_METHOD.test(action);
   return sendsMessage || namesCreation(action) || namesMessage(action) || namesPaymentOrOrder(action);
 }

@@ -10,9 +10,9 @@ import {
   hasGuessedKey,
   involvesMoney,
   isCounter,
-  isHarmlessDuplicate,
   isPopCommand,
   keyFields,
+  metersModelRequest,
   sideEffectOf,
   valueMovedBy,
   type Attempt,
@@ -36,7 +36,7 @@ interface RepeatContext {
   readonly inErrorHandler: boolean;
 }
 
-type Harm = Pick<RepeatedEffect, 'effect' | 'presumed' | 'doubt' | 'harmlessDuplicate'>;
+type Harm = Pick<RepeatedEffect, 'effect' | 'presumed' | 'doubt'>;
 
 export const HARM_RANK = { noWrite: 0, presumedWrite: 1, doubtfulWrite: 2, certainWrite: 3 } as const;
 
@@ -70,14 +70,17 @@ export function classifyRepeatedCall(
   // The second attempt may not reach the same error handler.
   if (inErrorHandler) return { effect: 'unknown', key: 'none' };
   const presumed = adds === false;
-  const doubt = presumed ? undefined : addsValue ? 'stored' : doubtAboutDuplicate(program, call, depth);
+  const doubt = presumed
+    ? undefined
+    : addsValue || metersModelRequest(program, effect)
+      ? 'stored'
+      : doubtAboutDuplicate(program, call, depth);
   return {
     effect: 'write',
     ...keyFields(key === 'unknown' && isKeylessCreation(program, ref, callee, attempt) ? 'none' : key),
     ...(presumed && { presumed }),
     ...(doubt && { doubt }),
     ...(key === 'business-id' && { doubt: key }),
-    ...(!presumed && doubt === undefined && isHarmlessDuplicate(program, ref, callerNames) && { harmlessDuplicate: true }),
   };
 }
 
