@@ -53,7 +53,7 @@ export const cures = {
     proof: { scenarios: ['keyed-retry', 'key-from-operation', 'key-from-job', 'key-from-event'] },
   },
   deduplication: {
-    fix: 'In one transaction with the write, insert the id of what must happen once, such as the payment, under a unique key. On a conflict of that key only, skip the write and report success.',
+    fix: "In one transaction with the write, insert a unique key for what must happen once, such as this payment's credit or this refund. On a conflict of that key only, skip the write and report success.",
     condition:
       'The id and the effect commit together. A rollback does not undo a call to another service, so that service must deduplicate too.',
     prevents: 'repeated',
@@ -112,7 +112,7 @@ export const cures = {
       awaited: 'Await that call in the handler.',
       storeFirst: 'Put the event in a durable queue before answering, and let a worker retry the work.',
       webhook:
-        "Make the work safe to repeat, for example by inserting the payment's id under a unique key in the same transaction. Then answer 5xx when a retry could succeed.",
+        'Make the work safe to repeat, for example with a unique key for each credit or refund, inserted in the same transaction. Then answer 5xx when a retry could succeed.',
     },
     condition: 'The work is safe to repeat, because a crash before the acknowledgement delivers the message again.',
     prevents: 'lost',
@@ -259,7 +259,7 @@ export const cures = {
 
   // Locks, leases and leaders.
   fence: {
-    fix: 'Make each write conditional on what was read, such as its version, and read again if the store refuses it.',
+    fix: 'Make each write conditional on what was read, such as its version, and read again if the store refuses it. An insert or a call to another service needs a unique or idempotency key.',
     variants: {
       read: 'Store the token at the read too, and let the write accept an equal token.',
       claim:
@@ -381,7 +381,7 @@ export const cures = {
     condition: 'Writes under an expiring lock are still fenced.',
   },
   shortSection: {
-    fix: 'Record the call in the transaction, and make it after the commit, retrying with one idempotency key until it succeeds. Its failure then no longer rolls the writes back, so keep them pending if they depend on it.',
+    fix: 'Record the call in the transaction, and make it after the commit, retrying with one idempotency key until it succeeds or is refused for good. A failure then no longer rolls the writes back, so keep them pending if they depend on it.',
     variants: {
       read: 'Fetch it before the transaction. Inside, check that the rows that it depended on have not changed.',
       lock: 'Move the call outside the lock, unless the lock exists to guard it.',
@@ -400,7 +400,7 @@ export const cures = {
     condition: 'The limit exceeds the slowest healthy call. A request that timed out may still take effect.',
   },
   nestedTimeouts: {
-    fix: 'Pass the outer deadline in, and stop the call and its retries when it ends. If healthy calls need longer, raise the outer limit.',
+    fix: 'Unless this is a write that must finish, pass the outer deadline in, and stop the call and its retries when it ends. If healthy calls need longer, raise the outer limit.',
     condition: 'Healthy calls still fit the inner limit.',
   },
   passDeadline: {
@@ -479,7 +479,7 @@ export const cures = {
   propagateError: {
     fix: "Log the error's message and code, and rethrow it only if a caller handles it.",
     variants: {
-      log: "Log the error's message and code. The whole error may hold the request's credentials.",
+      log: "Log the error's message and code, and those of its cause. The whole error may hold the request's credentials.",
       stderr: "Write the error's message to `process.stderr`, since the logger may call this code again.",
     },
     condition:

@@ -6,7 +6,7 @@ export const retryNotes = {
   receiver: {
     tag: 'receiver',
     inFix: true,
-    text: 'Use the field that the receiver documents. If it has none, look up the outcome before you repeat the call.',
+    text: 'Put the key in the field that the receiver documents. If it has none, wait until the last attempt must have ended, and look up its outcome first.',
   },
   safeMethods: {
     tag: 'safe methods',

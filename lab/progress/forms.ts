@@ -158,7 +158,7 @@ interface BullMq {
   readonly Queue: new (
     name: string,
     options: object,
-  ) => { upsertJobScheduler: (...args: unknown[]) => Promise<unknown>; close: () => Promise<void> };
+  ) => Record<'upsertJobScheduler' | 'add' | 'getJobCountByTypes' | 'close', (...args: unknown[]) => Promise<unknown>>;
   readonly Worker: new (name: string, handle: (job: Job) => unknown, options: object) => { close: () => Promise<void> };
 }
 
@@ -183,6 +183,22 @@ export function scheduled(keyOf: (job: Job) => string): Form {
     await op.work();
     await finish(op, keyOf(job));
   };
+}
+
+/** Only the queue's own attempts deliver it again. */
+export const queued =
+  (jitter: number): Form =>
+  (op) =>
+    op.track(runAsJob(op, jitter));
+
+async function runAsJob(op: Operation, jitter: number): Promise<void> {
+  const { Queue, Worker } = await loadFrom<BullMq>(INSTALLED, 'bullmq');
+  const [name, options] = [randomUUID(), { connection: { host: '127.0.0.1', port: op.redisPort } }];
+  const queue = new Queue(name, options);
+  const worker = new Worker(name, () => unguarded(op), options);
+  await queue.add('work', {}, { attempts: 3, backoff: { type: 'exponential', delay: 20, jitter } });
+  await until('the job has ended', async () => (await queue.getJobCountByTypes('completed', 'failed')) === 1);
+  await Promise.all([worker.close(), queue.close()]);
 }
 
 type Limiter = (task: () => Promise<unknown>) => Promise<unknown>;

@@ -89,6 +89,7 @@ export const subjects: Readonly<Record<string, Subject>> = {
     cure: wrapped('POST', ['GET']),
     costs: { redelivery: 'callers then handle a failed write' },
   },
+  'queue-jitter': { texts: [], trials: ['second', 'crowd', 'redelivery'], control: forms.queued(0), cure: forms.queued(0.5) },
   backoff: {
     texts: ['backoff.addedJitter', 'backoff.fixed', 'backoff.missing'],
     control: forms.retried(forms.versioned, () => 0),

@@ -2,6 +2,7 @@ import { targetOf } from '../code-names.ts';
 import { cures } from '../cures.ts';
 import { breaks, defineRule, holds, notApplicable, unknown, type SiteVerdict } from '../define-rule.ts';
 import type { LeavingCall, LockAcquisition, Note, TransactionSite } from '../../src/link/program-facts.ts';
+import { retryNotes } from '../retry-notes.ts';
 
 export interface Options {
   /** Also report calls made while a distributed lock is held. */
@@ -130,7 +131,10 @@ function breaksAt({ what, opened, unused = false, takesLock = false }: Transacti
   return breaks(location, delivers !== undefined ? 'sends' : unused ? 'unused' : 'waits', data, {
     related: [{ location: opened, message: `${what} opens the transaction` }, ...path, ...beside],
     cause: path.at(-1)?.location,
-    notes: delivers === undefined ? [...(takesLock && !onlyReads ? [ROW_LOCK] : []), ...(unused ? [UNUSED] : [])] : [],
+    notes:
+      delivers === undefined
+        ? [...(onlyReads ? [] : [retryNotes.receiver]), ...(takesLock && !onlyReads ? [ROW_LOCK] : []), ...(unused ? [UNUSED] : [])]
+        : [],
   });
 }
 

@@ -17,7 +17,7 @@ const NO_STORE_CLOCK: Note = {
 const MONGODB_DATES: Note = {
   tag: 'dates',
   inFix: true,
-  text: 'That is `$$NOW` in MongoDB. First have every instance store dates, since numbers and text all count as expired.',
+  text: 'That is `$$NOW` in MongoDB, which works only in a pipeline update and in `$expr`, with no `upsert`. First have every instance store dates, since numbers and text all count as expired.',
 };
 
 export default defineRule<object, MessageId>({

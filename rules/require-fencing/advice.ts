@@ -3,12 +3,18 @@ import type { Note, SectionEffect } from '../../src/link/program-facts.ts';
 import { cures } from '../cures.ts';
 import { retryNotes } from '../retry-notes.ts';
 
+const LIMIT: Note = {
+  tag: 'limit',
+  inFix: true,
+  text: "Repeat any limit that you checked in the update's filter, and roll back if no row changed.",
+};
+
 /** A conditional write cannot stop an insert or a call from running twice. */
 export function adviceFor({ late, category, operation, money }: SectionEffect): { readonly fix: string; readonly notes?: readonly Note[] } {
-  const { fence, compareAndSet, versionCheck, claim, permanentClaim } = cures;
+  const { fence, compareAndSet, versionCheck, deduplication, permanentClaim } = cures;
   if (late !== 'duplicate' && category === 'cache') return { fix: compareAndSet.variants.keys };
   if (late !== 'duplicate') return { fix: category === 'database' ? versionCheck.variants.row : fence.fix };
-  if (category === 'database') return { fix: operation === 'insert' ? fence.variants.insert : claim.fix };
+  if (category === 'database') return operation === 'insert' ? { fix: fence.variants.insert } : { fix: deduplication.fix, notes: [LIMIT] };
   return money === true && category !== 'cache'
     ? { fix: fence.variants.key, notes: [retryNotes.receiver] }
     : { fix: permanentClaim.variants.first };

@@ -223,7 +223,7 @@ const EXAMPLES: readonly Example[] = [
       export async function credit(id, amount) { const key = crypto.randomUUID();
       ${retried('SLOT')} }`,
     wrong: `prisma.${CREDIT}`,
-    says: 'under a unique key',
+    says: 'insert a unique key',
     advised: `prisma.$transaction(async (tx) => {
       const { count } = await tx.operation.createMany({ data: [{ id: key }], skipDuplicates: true });
       if (count === 0) return; await tx.${CREDIT}; })`,
@@ -304,7 +304,7 @@ const EXAMPLES: readonly Example[] = [
     rule: 'no-swallowed-remote-error',
     code: "import axios from 'axios'; app.post('/orders', (request, response) => { axios.post(`${process.env.SHOP}/orders`, request.body).catch(SLOT); response.end(); });",
     wrong: '() => {}',
-    says: "Log the error's message and code.",
+    says: "Log the error's message and code, and those of its cause.",
     advised: '(error) => { console.error(error); }',
   },
   {

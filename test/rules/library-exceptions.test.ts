@@ -51,7 +51,7 @@ describe('a swallowed error', () => {
   it.each([
     [
       'a forgot-password route',
-      "Log the error's message and code.",
+      "Log the error's message and code, and those of its cause.",
       `${APP} app.post('/forgot', async (req, res) => {
         try { await axios.post('https://mail.acme.dev/send', req.body); } catch (error) { SLOT }
         res.sendStatus(202); });`,

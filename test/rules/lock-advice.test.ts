@@ -49,7 +49,12 @@ describe('following the advice clears the finding', () => {
       variants.insert,
       "await pool.query('INSERT INTO orders (operation, body) VALUES ($1, $2) ON CONFLICT DO NOTHING', [id, body]);",
     ],
-    [ADD, cures.claim.fix, "await pool.query('UPDATE pages SET views = views + 1 WHERE id = $1 AND views < 10', [id]);"],
+    [
+      ADD,
+      cures.deduplication.fix,
+      `const client = await pool.connect(); await client.query('BEGIN');
+      try { ${(CLAIM + ADD).replaceAll('pool.', 'client.')} } finally { await client.query('COMMIT'); client.release(); }`,
+    ],
     [SEND, cures.permanentClaim.variants.first, CLAIM + SEND],
     [PUSH, cures.permanentClaim.variants.first, CLAIM + PUSH],
   ])('of %s under a lock', async (wrong, fix, advised) => {

@@ -43,8 +43,8 @@ describe('the severity of a duplicate', () => {
   it.each([
     ['notifyTeam', 'hooks.slack.com/services/a', 'low'],
     ['publishEvents', 'analytics.acme.dev/events', 'low'],
-    ['createAlert', 'api.acme.dev/alerts', 'high'],
-    ['sendAlertEmail', 'api.acme.dev/messages', 'high'],
+    ['createAlert', 'api.acme.dev/alerts', 'medium'],
+    ['sendAlertEmail', 'api.acme.dev/messages', 'medium'],
     ['chargeCard', 'api.acme.dev/charges', 'high'],
   ])('%s to %s is %s', async (name, url, expected) => {
     expect(await judge(`export async function ${name}() { ${retried(post(url))} }`)).toEqual([expected]);

@@ -34,6 +34,14 @@ export const got: Form = form(
 
 export const httpForms: Forms = {
   fetch: form('http', [], [FETCHES]),
+  'fetch-file': form(
+    'http',
+    [],
+    [
+      "async function downloadFile(id) { const reply = await fetch(url + '/files/' + id, { /*OPT*/ }); return Buffer.from(await reply.arrayBuffer()); }",
+      'export const read = async (id) => String(await downloadFile(id));',
+    ],
+  ),
   'fetch-shared-options': sharedOptions,
   'fetch-shared-options: one signal': wrongCure(sharedOptions, 'signal: AbortSignal.timeout(5000)', 'idle'),
   'fetch-stream': form('http', [], [work(`const reply = await fetch(${FLOW}); ${drain('reply.body')}`)], {

@@ -27,7 +27,7 @@ function bullmq(name: PackageName, create: string, add: string): Form {
       `import { Queue, FlowProducer } from 'bullmq'; const queue = ${create}; queue.on('error', console.error);`,
       readWrite(`await /*RACE*/(${add}); return id;`),
     ],
-    { follow: (source, { code }) => source.replace('/*CONNECTION*/', /\{(.*?)\}/.exec(code)?.[1] ?? '') },
+    { follow: (source, { code }) => source.replace('/*CONNECTION*/ }', code.replace('connection: {', '')) },
   );
 }
 

@@ -50,7 +50,7 @@ export default {
         byDefault: 'none', base: 'backoff.initialDelay', factor: { path: 'backoff.exponent', byDefault: 2 }, cap: 'backoff.maxDelay',
         shape: { path: 'backoff', growing: ['exponential'], constant: ['constant'] },
       },
-      means: { backoff: '`new ExponentialBackoff({ initialDelay, maxDelay })`, starting from your delay', jitter: 'a `DelegateBackoff`' },
+      means: { backoff: '`new ExponentialBackoff({ initialDelay, maxDelay })`, starting from your delay, which its jitter can shorten', jitter: 'a `DelegateBackoff`' },
       jitter: { byDefault: false, path: 'backoff', on: ['exponential'], off: { path: 'backoff.generator', values: ['noJitter'] } },
       evidence: [
         { kind: 'proven', result: 'lab/results/cockatiel.json#retries.policy' },

@@ -114,6 +114,7 @@ export default {
         },
       ],
       fix: 'set `redisOptions: { commandTimeout: 5000 }` in the options',
+      notes: [{ tag: 'cluster down', text: 'Commands still wait while the cluster is not ready, so also race them with a timer.' }],
       suggest: { option: 'redisOptions.commandTimeout', value: 'ms', argument: 1, requires: ['no-shared-client'] },
     },
   },

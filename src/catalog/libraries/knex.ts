@@ -18,7 +18,7 @@ const raw = { ...call, effect: { sql: 0 } } as const;
 /** After a cancel, Knex reuses the connection even if it is dead. Without one, timed-out queries pile up on the server. */
 const queryTimeout = {
   fix: 'add `.timeout(5000)` to each query',
-  notes: [{ tag: 'query keeps running', inFix: true, text: 'A timed-out query keeps running, so a slow server can get more queries than the pool allows.' }],
+  notes: [{ tag: 'query keeps running', inFix: true, text: 'A timed-out query keeps running and may still commit. Such queries can use up the connections of the server, so set its own statement and lock limits lower.' }],
 } as const;
 const make = [
   { is: 'client', returns: 'local', options: [0], when: { option: 'client', oneOf: ['sqlite3', 'better-sqlite3', 'sqlite'] } },

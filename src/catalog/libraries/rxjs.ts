@@ -39,7 +39,7 @@ export default {
       form: 'operation',
       attempts: { paths: ['count', ''], counts: 'retries', byDefault: 'endless', endless: ['Infinity'] },
       delay: { byDefault: 'none', constant: 'delay', computed: 'delay' },
-      means: { backoff: delayFunction, jitter: delayFunction, limit: '`count`, with `resetOnSuccess` on a long-lived stream' },
+      means: { backoff: delayFunction, jitter: delayFunction, limit: '`count`; a long-lived stream also needs `resetOnSuccess`, and then a delay, since any value resets the count' },
       jitter: { byDefault: false },
       evidence: [{ kind: 'proven', result: 'lab/results/rxjs.json#retries.retry' }],
     },

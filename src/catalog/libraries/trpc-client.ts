@@ -62,6 +62,7 @@ export default {
         },
       ],
       fix: 'give the link a `fetch` option that adds `signal: AbortSignal.timeout(5000)`',
+      notes: [{ tag: 'own signal', inFix: true, text: 'Also abort when `init.signal` does, or callers can no longer cancel.' }],
     },
   },
   retries: {

@@ -41,6 +41,8 @@ export const silentServerNote: Note = {
   text: 'A silent server is still not detected; `query_timeout` would, but leaves a dead connection or an open transaction in the pool.',
 };
 
+const migrationsNote: Note = { tag: 'migrations', inFix: true, text: 'Run migrations without the statement limit, or a slow one fails.' };
+
 /** Never commits half a transaction, but does not detect a silent server. */
 export const serverTimeouts = 'statement_timeout: 5000, connectionTimeoutMillis: 5000';
 
@@ -49,7 +51,7 @@ type Wording = (options: string) => string;
 
 /** For a pool that cannot be made to discard a connection after `query_timeout`. Without a path prefix, there is no edit. */
 export function serverAdvice(word: Wording, prefix?: string): Advice {
-  const advice = { fix: word(serverTimeouts), notes: [silentServerNote] };
+  const advice = { fix: word(serverTimeouts), notes: [migrationsNote, silentServerNote] };
   if (prefix === undefined) return advice;
   const together = [{ option: `${prefix}connectionTimeoutMillis`, plusMs: 0 }];
   return { ...advice, suggest: { option: `${prefix}statement_timeout`, value: 'ms', argument: 0, together } };
@@ -57,7 +59,7 @@ export function serverAdvice(word: Wording, prefix?: string): Advice {
 
 /** For a library that borrows from pg's own pool, and releases a client whose query timed out. */
 export function pooledOrmAdvice(word: Wording, prefix?: string): Advice {
-  return { ...serverAdvice(word, prefix), notes: [poolWaitNote, silentServerNote] };
+  return { ...serverAdvice(word, prefix), notes: [poolWaitNote, migrationsNote, silentServerNote] };
 }
 
 /** The ORM releases the clients, so the code cannot make `query_timeout` safe. */

@@ -11,6 +11,10 @@ const CLIENTS = `import axios from 'axios'; import express from 'express'; impor
   const sendPaymentReceipt = (to) => axios.post('https://post.acme.dev/v1/send', { to });
   app.listen(80);\n`;
 
+const SCHEMA = ['PlanCatalog', 'Notification']
+  .map((name) => `model ${name} {\n  id Int @id @default(autoincrement())\n  text String\n}\n`)
+  .join('');
+
 const REPEATERS = {
   retry: (work: string) => `export const run = (data) => pRetry(async () => { ${work} }, { retries: 3 });`,
   job: (work: string) => `new Queue('a', { defaultJobOptions: { attempts: 3 } }); new Worker('a', async ({ data }) => { ${work} });`,
@@ -19,13 +23,19 @@ const REPEATERS = {
 };
 
 const check = (code: string) =>
-  inDirectory(new Map([['server.ts', CLIENTS + code]]), (root) => analyse({ root, rules: ['require-idempotency-key'], hotspots: true }));
+  inDirectory(
+    new Map([
+      ['server.ts', CLIENTS + code],
+      ['schema.prisma', SCHEMA],
+    ]),
+    (root) => analyse({ root, rules: ['require-idempotency-key'], hotspots: true }),
+  );
 
 describe.each(Object.entries(REPEATERS))('in a %s', (_, repeat) => {
   it.each([
     ['await stripe.transfers.create({ amount: data.amount });', 'high money'],
     ['await sendPayout(data.amount);', 'high money'],
-    ['await prisma.planCatalog.create({ data: { title: data.title } });', 'high work'],
+    ['await prisma.planCatalog.create({ data: { text: data.text } });', 'high work'],
     ['await mail.sendMail({ to: data.to });', 'medium work'],
     ['await sendPaymentReceipt(data.to);', 'medium work'],
     ['await prisma.notification.create({ data: { text: data.text } });', 'medium work'],
