@@ -107,7 +107,8 @@ export default defineRule<Options, MessageId>({
 
 /** A retry of errors that show a rollback, such as a deadlock, never follows a lost reply to COMMIT. */
 export function repeatedBy({ runs, retries, purpose, picked }: RetryConstruct): readonly RepeatedEffect[] {
-  const followsRollback = picked === true || retries === 'nothing-done' || purpose === 'local-conflict' || purpose === 'credentials';
+  const followsRollback =
+    picked === true || retries === 'nothing-done' || (retries !== 'listed' && (purpose === 'local-conflict' || purpose === 'credentials'));
   return followsRollback ? runs.filter(({ unsafeAt }) => unsafeAt !== 'commit') : runs;
 }
 
@@ -131,7 +132,7 @@ function judgeRetry(retry: RetryConstruct, libraryDefaults: boolean): SiteVerdic
     return notApplicable(location, 'it makes only one attempt');
   if (purpose === 'contention') return notApplicable(location, 'it waits for a lock and repeats no side effect');
   const harmful = runs.filter((run) => isUnkeyedWrite(run) && run.doubt === undefined);
-  if (retries === 'nothing-done' || purpose === 'credentials') {
+  if (retries === 'nothing-done' || (purpose === 'credentials' && retries !== 'listed')) {
     // Such an error says nothing about the calls that succeeded before it.
     const earlier = harmful.find((write) => precedesOtherCall(write, retry));
     return earlier === undefined
@@ -179,7 +180,7 @@ function judgeHarmful(
   if (retry.picked === true)
     return unknown(retry.location, { reason: 'none of the retried errors is known to occur after the operation took effect' });
   return retry.retries === 'listed'
-    ? unknown(retry.location, { reason: 'the list of retried errors could not be resolved' })
+    ? unknown(retry.location, { reason: 'cannot tell whether a retried error can follow a write that took effect' })
     : breaksAt(retry, first, harmful);
 }
 

@@ -4,16 +4,12 @@ import { inDirectory } from '../../support/run-case.ts';
 
 const CLIENTS = `import axios from 'axios'; import express from 'express'; import Stripe from 'stripe'; import pRetry from 'p-retry';
   import { Queue, Worker } from 'bullmq'; import { PrismaClient } from '@prisma/client'; import { createTransport } from 'nodemailer';
-  import { generateText } from 'ai';
+  import { generateText } from 'ai'; import { Pool } from 'pg'; const pool = new Pool();
   const app = express(); const stripe = new Stripe('k'); const prisma = new PrismaClient(); const mail = createTransport({});
   const sendSlackAlert = (text) => axios.post(process.env.SLACK_WEBHOOK_URL, { text });
   const sendPayout = (amount) => axios.post('https://bank.acme.dev/b2c', { amount });
   const sendPaymentReceipt = (to) => axios.post('https://post.acme.dev/v1/send', { to });
   app.listen(80);\n`;
-
-const SCHEMA = ['PlanCatalog', 'Notification']
-  .map((name) => `model ${name} {\n  id Int @id @default(autoincrement())\n  text String\n}\n`)
-  .join('');
 
 const REPEATERS = {
   retry: (work: string) => `export const run = (data) => pRetry(async () => { ${work} }, { retries: 3 });`,
@@ -23,22 +19,16 @@ const REPEATERS = {
 };
 
 const check = (code: string) =>
-  inDirectory(
-    new Map([
-      ['server.ts', CLIENTS + code],
-      ['schema.prisma', SCHEMA],
-    ]),
-    (root) => analyse({ root, rules: ['require-idempotency-key'], hotspots: true }),
-  );
+  inDirectory(new Map([['server.ts', CLIENTS + code]]), (root) => analyse({ root, rules: ['require-idempotency-key'], hotspots: true }));
 
 describe.each(Object.entries(REPEATERS))('in a %s', (_, repeat) => {
   it.each([
     ['await stripe.transfers.create({ amount: data.amount });', 'high money'],
     ['await sendPayout(data.amount);', 'high money'],
-    ['await prisma.planCatalog.create({ data: { text: data.text } });', 'high work'],
+    ["await pool.query('INSERT INTO plan_catalog (title) VALUES ($1)', [data.text]);", 'high work'],
     ['await mail.sendMail({ to: data.to });', 'medium work'],
     ['await sendPaymentReceipt(data.to);', 'medium work'],
-    ['await prisma.notification.create({ data: { text: data.text } });', 'medium work'],
+    ["await pool.query('INSERT INTO notifications (title) VALUES ($1)', [data.text]);", 'medium work'],
     ['await sendSlackAlert(data.text);', 'low'],
   ])('%s is %s', async (work, expected) => {
     const { findings } = await check(repeat(work));
