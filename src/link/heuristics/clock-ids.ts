@@ -20,10 +20,11 @@ export const CATEGORY = heuristic(
 );
 export const IDEMPOTENCY_KEY = heuristic(/(idempoten(cy|ce|t)|dedup(e|lication)?)[_-]?(id|key|token)$/i, ['idempotencyKey'], ['cacheKey']);
 export const DEDUPLICATION_KEY = heuristic(/dedup(e|lication)?_?(id|key)?$/i, ['MessageDeduplicationId'], ['MessageGroupId']);
-export const UNIQUE_GENERATOR = heuristic(
-  /uuid|nanoid|cuid|ulid|random(Bytes|Hex|String|Id|UUID)|unique_?id|snowflake|getRandomValues/i,
-  ['randomUUID'],
-  ['random'],
+/** A function that may give a new value at each call. Ask `freshness`, which reads the function where it can. */
+export const GENERATOR_NAME = heuristic(
+  /random|generate|uuid(?!v?[35])|nanoid|ulid|cuid|unique_?id|snowflake|^(?:(?:new|create|next|make|gen)\w*id|guid|objectId|v[1467])$/i,
+  ['randomUUID', 'generateCode', 'newOrderId', 'v4'],
+  ['findById', 'uuidv5', 'v5'],
 );
 export const ID_GENERATOR = heuristic(
   /^(gen(erate)?|new|next|make|create)\w*(Id|ID|Key|Number|Ref(erence)?)$/,

@@ -43,7 +43,6 @@ export const TIME_LIMIT_WORDS = heuristic(/timeout|deadline|signal/, [' request 
 export const KEY_NAME = heuristic(/ (key|id|version|revision|sequence|seq|nonce|cursor) $/, [' object key ', ' job id '], [' key expiry ']);
 export const DIAGNOSTIC_NAME = heuristic(/ (request|req|trace|span|correlation|log|te?mp|test) /, [' request id '], [' order id ']);
 export const WRITE_STAMP = heuristic(/updated|modified|changed|timestamp|^ts$|mtime/i, ['updatedAt'], ['expiresAt']);
-export const RANDOM_WORDS = heuristic(/random|uuid|nanoid| v4 /, [' random uuid '], [' user id ']);
 /** Too common to count outside a function that orders events. */
 export const COMMON_EVENT_TIME = heuristic(
   /^(?:at|(?:event|local|client|server|wall)?_?time|wall_?clock(?:_?time)?|(?:created|sent|occurred)_?at)(?:_?ms)?$/i,

@@ -59,4 +59,3 @@ export const MUTEX_METHOD = heuristic(/^(acquire|release|unlock)/, ['acquire'], 
 export const COLLECTION_PUT = heuristic(/^(set|add)$/, ['set', 'add'], ['setex']);
 export const ENDS_IN_TRANSACTION = heuristic(/transaction$/i, ['runTransaction'], ['transactionId']);
 export const POOL_SIZE_OPTION = heuristic(/^(max|connectionLimit|poolSize)$/, ['max', 'poolSize'], ['min']);
-export const TOKEN_GENERATOR = heuristic(/^(random(UUID)?|uuid(v4)?|v4|nanoid|ulid)$/i, ['randomUUID'], ['toString']);

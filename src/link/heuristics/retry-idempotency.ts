@@ -70,11 +70,6 @@ export const ATTEMPT_PARAMETER = heuristic(
   ['attempt', 'i'],
   ['job', 'account', 'entry'],
 );
-export const RANDOM_ID_FUNCTION = heuristic(
-  /^(v[1467]|uuid(v[1467])?|uuidV[1467]|nanoid|ulid|cuid|createId|randomUUID|randomBytes|customAlphabet)$/,
-  ['uuid', 'v4', 'nanoid'],
-  ['v5'],
-);
 export const ATTEMPTS_OPTION = heuristic(
   /retr(y|ies|y_?able)$|attempts$|tries$|^backoff$|max_?retr|^try_?count$|retry_?(limit|enabled)/i,
   ['retries', 'maxAttempts'],
@@ -119,6 +114,5 @@ export const KEY_MENTION = heuristic(
   ['Idempotency-Key', 'clientOrderId'],
   ['apiKey'],
 );
-export const ID_GENERATOR_NAME = heuristic(/uuid|^(?:nanoid|ulid|cuid|createId|v[457])$/i, ['randomUUID', 'nanoid'], ['random']);
 /** A word in the name of a table that has one row for each call. */
 export const ATTEMPT_RECORD_WORD = heuristic(/^(?:usage|attempt|log|audit|metric|trace|cost)s?$/, ['usage', 'attempts'], ['order']);

@@ -18,11 +18,6 @@ export const CREDENTIAL_OR_CLIENT = heuristic(
   ['accessToken', 'client'],
   ['pageToken'],
 );
-export const ROW_ID_GENERATOR = heuristic(
-  /(?:^|\.)(?:v[1-7]|(?:random|create|new|make|gen(?:erate)?)?_?(?:uuid|guid|id|ulid|cuid2?|nanoid|objectId)(?:v?\d)?)$/i,
-  ['randomUUID', 'uuid.v4'],
-  ['findId'],
-);
 export const ROW_ID_KEY = heuristic(/^_?(id|uuid|guid)$/i, ['id', '_id'], ['userId']);
 export const PER_ATTEMPT_OPTION = heuristic(
   /^(attempts?|retry|retries|nonce|gas(Price|Limit)?|max(Priority)?FeePerGas)$/,

@@ -34,9 +34,6 @@ export const DEDUPLICATION_OPTION = heuristic(
   [' user id '],
 );
 
-/** A call without arguments whose result no other replica gets. */
-export const UNREPEATABLE_VALUE = heuristic(/^ (random|random uuid|uuid|uuidv ?4|nanoid) $/, [' random uuid '], [' today ']);
-
 /** A method or command, as written, that takes the next items of a queue. */
 export const QUEUE_RECEIVE = heuristic(
   /^(b?[lr]pop(lpush)?|b?lmove|b?lmpop|b?zpopmin|xread(group)?|receiveMessage(s|Command)?)$/i,

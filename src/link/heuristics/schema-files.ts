@@ -15,11 +15,5 @@ export const ROLLBACK_FILE = heuristic(
   ['1_markdown.sql'],
 );
 export const SURROGATE_KEY = heuristic(/^(id|uuid|guid|uid)$/, ['id', 'uuid'], ['orderid']);
-/** A function whose result differs at each call. */
-export const FRESH_VALUE_CALL = heuristic(
-  /random|generate|uuid(?!v?5)|nanoid|ulid|cuid|^(new|create|next|make|gen)\w*id$|^now$/i,
-  ['generateCode', 'newOrderId'],
-  ['findById', 'uuidv5'],
-);
 
 export const MODEL_FILE = heuristic(/schema|entit|model|\bdb\b/i, ['src/db.ts', 'wallet.entity.ts'], ['src/server.ts']);

@@ -1,9 +1,9 @@
 /** How much randomness an identifier contains in addition to a clock reading. */
-import { UNIQUE_GENERATOR } from '../../link/heuristics/index.ts';
 import { argumentId, argumentIds, literalAt, operands, presentIds } from '../../link/ir/index.ts';
 import type { CallEvent, FileUnit, Value, ValueId } from '../../link/ir/index.ts';
 import { limits } from '../../link/query/index.ts';
-import { callees, previousCallInChain, type Callee, type Program } from '../../link/values/index.ts';
+import { previousCallInChain, type Program } from '../../link/values/index.ts';
+import { callsGenerator } from './generators.ts';
 
 export type Entropy = 'none' | 'short' | 'enough' | 'unknown';
 
@@ -22,7 +22,8 @@ export function entropyOf(program: Program, unit: FileUnit, id: ValueId, depth =
   if (call === undefined) {
     return entropyOfRandomRange(unit, value) ?? ofInputs(operands(unit.facts, value, ['template', 'binary', 'member', 'awaited']));
   }
-  if (UNIQUE_GENERATOR.test(unit.callName(call)) || callees(program, { unit, call }).some(isRandomSource)) return 'enough';
+  const generates = callsGenerator(program, { unit, call });
+  if (generates !== 'no') return generates === 'yes' ? 'enough' : 'unknown';
   const entropy = ofInputs(presentIds(unit.receiverId(call), ...argumentIds(call)));
   return entropy === 'enough' && keepsFewCharacters(unit, call) ? 'short' : entropy;
 }
@@ -43,12 +44,6 @@ function entropyOfRandomRange(unit: FileUnit, value: Value): Entropy | undefined
     return typeof range === 'number' && range < MIN_RANDOM_RANGE ? 'short' : 'enough';
   }
   return undefined;
-}
-
-/** Matches a catalogued random generator, or a library that builds unique ids from the time. */
-function isRandomSource(callee: Callee): boolean {
-  if (callee.is !== 'operation') return false;
-  return callee.operation.is === 'random' || (callee.operation.is === 'clock' && callee.operation.gives === 'id');
 }
 
 /** Matches the last call in `Math.random().toString(36).slice(2, 5)`. */

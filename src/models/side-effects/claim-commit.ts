@@ -1,10 +1,9 @@
 /** Claims that commit without their write. If the write then fails, the next attempt finds the claim and skips it. */
-import { enclosingCallbackCalls } from '../../link/ir/index.ts';
-import { defineQuery } from '../../link/query/index.ts';
 import type { Program } from '../../link/values/index.ts';
-import { bestDuplicateCheck, isInBatch, transactionsAround } from './duplicate-check.ts';
+import { bestDuplicateCheck, isInBatch } from './duplicate-check.ts';
 import { connectionOf, isResolvedConnection, runsOn, type Connection } from './holds/connections.ts';
-import { holdsAnything, sessionHoldsAt } from './holds/session-holds.ts';
+import { holdsAnything } from './holds/session-holds.ts';
+import { sharesTransaction, transactionsOn } from './holds/shared-transaction.ts';
 import { pathOf } from './idempotency/effect-order.ts';
 import type { ReachedEffect, ReachedEffects } from './reached.ts';
 import type { Attempt } from './requests/fresh-values.ts';
@@ -32,17 +31,11 @@ function isShared(connection: Connection): boolean {
 }
 
 /** Whether a transaction is open on the path to a side effect. */
-export const isInTransaction = defineQuery(
-  (program: Program, reached: ReachedEffect): boolean =>
-    isInBatch(reached) ||
-    transactionsAround(program, reached).length > 0 ||
-    pathOf(reached)
-      .flatMap((ref) => [ref, ...enclosingCallbackCalls(ref.unit, ref.call, 0).map((call) => ({ ...ref, call }))])
-      .some((ref) => sessionHoldsAt(program, ref).some(({ kind }) => kind === 'transaction')),
-);
+export function isInTransaction(program: Program, reached: ReachedEffect): boolean {
+  return isInBatch(reached) || transactionsOn(program, pathOf(reached)).length > 0;
+}
 
 /** Whether a claim and a later write are not seen to commit together. */
 export function commitsApart(program: Program, claim: ReachedEffect, write: ReachedEffect): boolean {
-  if (!isInTransaction(program, claim) || !isInTransaction(program, write) || claim.effect.callee.library.category === 'cache') return true;
-  return runsOn(connectionOf(program, claim.effect.ref), connectionOf(program, write.effect.ref)) === 'no';
+  return claim.effect.callee.library.category === 'cache' || sharesTransaction(program, pathOf(claim), pathOf(write)) === 'no';
 }

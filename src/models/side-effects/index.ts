@@ -33,6 +33,7 @@ export { keyCovers, uncoveredInputs } from './holds/lock-keys.ts';
 export { heldProtectionOf, type HeldLock } from './holds/protection.ts';
 export { databaseCallee, databaseLockAt, statementText } from './holds/session-commands.ts';
 export { connectionOfHold, sessionHeldAt, sessionHoldsAt, type SessionHold } from './holds/session-holds.ts';
+export { commonTransactions, runsInTransaction, sharesTransaction, type OpenTransaction } from './holds/shared-transaction.ts';
 export { allOf, provedIf, transactionProtects } from './holds/transaction-protection.ts';
 export { forkOf, isSameRequest, pathOf, precedes, runsOnFailure } from './idempotency/effect-order.ts';
 export { hasFreshTarget } from './idempotency/fresh-target.ts';
@@ -79,6 +80,7 @@ export {
   differsPerAttempt,
   enclosingFunctionAsAttempt,
   freshness,
+  mayBeRandom,
   handlerAsAttempt,
   runsInAttempt,
   type Attempt,

@@ -59,7 +59,6 @@ export {
 } from './scripts.ts';
 export { isSameColumn, mayHaveUniqueKey, possibleKeysOf } from './table-keys.ts';
 export { callbackOf, isUnresolvedCall, transactionAt, transactionControlOf, transactionControlsIn } from './transaction-controls.ts';
-export { mayBeGenerated } from './unique-keys.ts';
 export {
   isUnresolvedCallee,
   presumedPaymentOperation,

@@ -6,7 +6,6 @@ import {
   DIAGNOSTIC_NAME,
   KEY_NAME,
   PLACEHOLDER_WORDS,
-  RANDOM_WORDS,
   STORE_WRITE_METHOD,
   WRITE_STAMP,
 } from '../../link/heuristics/index.ts';
@@ -14,6 +13,7 @@ import { ALIAS, callsNamed, contains, locate, OPERATOR, type FileUnit, type Span
 import type { HotspotSite } from '../../link/program-facts.ts';
 import { calleeText, type Program } from '../../link/values/index.ts';
 import { entropyOf, isUnshiftedWallClock, originOf } from '../../models/clock/index.ts';
+import { mayBeRandom } from '../../models/side-effects/index.ts';
 import {
   clockOrderedAppends,
   clockPositionsIn,
@@ -49,7 +49,7 @@ export function clockKeys(program: Program, unit: FileUnit): readonly HotspotSit
     .flatMap((call) => call.arguments.slice(0, 1).map(({ value }) => ({ key: `the key of \`${calleeText(unit, call)}\``, value })));
   return [...named, ...passed, ...declaredItemKeysIn(program, unit)].flatMap(({ key, value }) => {
     const span = unit.value(value)?.span;
-    if (span === undefined || !containsReading(program, unit, value) || anyMatches(RANDOM_WORDS, namesIn(unit, [value]))) return [];
+    if (span === undefined || !containsReading(program, unit, value) || mayBeRandom(program, { unit, id: value })) return [];
     if (entropyOf(program, unit, value) === 'enough') return [];
     return [
       {

@@ -19,7 +19,16 @@ import type { CallEvent, FileUnit, FunctionFacts, Use, ValueId } from '../../lin
 import { defineLocalQuery, defineQuery } from '../../link/query/index.ts';
 import { filesMentioning, namesInChain, unitsOf, variableNamesOf, type CallRef, type Program } from '../../link/values/index.ts';
 import { lastOfChain } from '../../models/calls/index.ts';
-import { connectionOf, connectionOfHold, defineHeld, edgesInto, pathOf, runsOn, sessionHoldsAt } from '../../models/side-effects/index.ts';
+import {
+  commonTransactions,
+  connectionOf,
+  defineHeld,
+  edgesInto,
+  pathOf,
+  runsInTransaction,
+  sessionHoldsAt,
+  type OpenTransaction,
+} from '../../models/side-effects/index.ts';
 import type { SessionHold } from '../../models/side-effects/index.ts';
 import { transactionControlOf } from '../../models/summaries/index.ts';
 import type { Host } from './served-code.ts';
@@ -30,16 +39,15 @@ const BATCH_METHODS: readonly string[] = ['$transaction', 'transaction', 'batch'
 
 export function mayShareTransaction(program: Program, host: Host, a: Step, b: Step): boolean {
   const both = [a, b];
-  const [first = [], second = []] = both.map(({ site }) => transactionsAround(program, host, site));
-  const common = first.filter((hold) => second.some((other) => other.at.call === hold.at.call));
+  const common = commonTransactions(program, [a.site], [b.site]);
   if (common.some((hold) => both.every((step) => mayRunIn(program, step, hold)))) return true;
   if (sendsBatch(host.fn, host.unit) && both.every(({ site }) => site.call.used !== 'awaited')) return true;
   if (both.every(mayBeOnlyBuilt)) return true;
   if (both.some(({ site }) => isNamedForTransaction(program, host, site))) return true;
   if (edgesInto(program, { unit: host.unit, function: host.fn.id }).some((edge) => mayBeHeldAt(program, edge) !== 'none')) return true;
   // A handle that the function did not open comes from its caller, or from the context of the request.
-  const isLent = (step: Step, own: readonly SessionHold[]): boolean => own.length === 0 && mayUseHandle(program, step);
-  return (isLent(a, first) && isLent(b, second)) || wrapsRequestsInTransaction(program);
+  const isLent = (step: Step): boolean => transactionsAround(program, host, step.site).length === 0 && mayUseHandle(program, step);
+  return both.every(isLent) || wrapsRequestsInTransaction(program);
 }
 
 /** A statement that is handed on without being awaited. A query builder sends nothing yet, so its receiver may add a transaction. */
@@ -79,15 +87,11 @@ function transactionsAround(program: Program, host: Host, site: CallRef): readon
 }
 
 /** A write stays outside an open transaction only if that needs a handle, and the write is known to use another connection. */
-function mayRunIn(program: Program, step: Step, hold: SessionHold): boolean {
-  if (hold.kind !== 'transaction' || hold.isImplicit === 'yes' || hold.isImplicit === 'maybe') return true;
+function mayRunIn(program: Program, step: Step, hold: OpenTransaction): boolean {
+  if (runsInTransaction(program, step.effect.ref, hold) !== 'no') return true;
   const { unit, call } = hold.at;
   const handles = [call.result, ...functionArguments(unit, call).flatMap((id) => parameterIds(unit, id))];
-  return (
-    valuesGivenTo(step.site).some((id) => handles.includes(id)) ||
-    mayUseHandle(program, step) ||
-    runsOn(connectionOf(program, step.effect.ref), connectionOfHold(program, hold)) !== 'no'
-  );
+  return valuesGivenTo(step.site).some((id) => handles.includes(id)) || mayUseHandle(program, step);
 }
 
 /** What a call is made on and with, including the members of object literals. */

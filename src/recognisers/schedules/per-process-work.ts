@@ -1,11 +1,11 @@
 /** Work that each process has to do for itself: flushing its buffer, its heartbeat, its metrics. */
 import { search } from '../../link/dataflow/index.ts';
-import { PER_PROCESS_WORK, PROCESS_IDENTITY, spacedWords, UNREPEATABLE_VALUE } from '../../link/heuristics/index.ts';
+import { PER_PROCESS_WORK, PROCESS_IDENTITY, spacedWords } from '../../link/heuristics/index.ts';
 import { argumentId, callsOnReceiver, functionName, isSameSyntax, methodCalls, operands, type ValueId } from '../../link/ir/index.ts';
 import { insertedValues } from '../../link/sql/index.ts';
 import { calleeText, fieldsOf, projectCallees, refKeys, type CallRef, type Program, type Ref } from '../../link/values/index.ts';
 import { readingTakenBy } from '../../models/clock/index.ts';
-import { passedValue, type SideEffect } from '../../models/side-effects/index.ts';
+import { freshness, mayBeRandom, passedValue, type SideEffect } from '../../models/side-effects/index.ts';
 import { boundSql } from '../../models/summaries/index.ts';
 import { primitiveAt } from '../locks/index.ts';
 import { dataOf, localSources, namesOf } from './inputs.ts';
@@ -58,7 +58,7 @@ export function differsPerReplica(program: Program, key: Ref | undefined): boole
     if (call === undefined || call.arguments.length > 0 || projectCallees(program, { unit, call }).length > 0) return false;
     // `today.setHours(0, 0, 0, 0)` rounds a date in place.
     const isRounded = callsOnReceiver(unit, id).some((later) => unit.methodName(later).startsWith('set'));
-    return (UNREPEATABLE_VALUE.test(spacedWords(name)) || readingTakenBy(program, { unit, call })?.shifted === false) && !isRounded;
+    return (mayBeRandom(program, { unit, id }) || readingTakenBy(program, { unit, call })?.shifted === false) && !isRounded;
   });
 }
 
@@ -115,6 +115,6 @@ export function insertsOwnKey(program: Program, effect: SideEffect): boolean {
     ({ column, value }) => (target?.includes(column) ?? true) && !value.startsWith("'"),
   );
   const isOwn = ({ value }: { readonly value: string }): boolean =>
-    /^(?:now|gen_random_uuid)\(\)$/i.test(value) || differsPerReplica(program, bound?.values[Number(value.slice(1, -1))]);
+    freshness(program, value) === 'yes' || differsPerReplica(program, bound?.values[Number(value.slice(1, -1))]);
   return varying.some(isOwn) && (target !== undefined || varying.every(isOwn));
 }

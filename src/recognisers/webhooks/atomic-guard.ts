@@ -25,11 +25,12 @@ import {
   recordedIds,
   REJECTED,
   runsOnFailure,
+  sharesTransaction,
   skipsDuplicates,
   type Certainty,
 } from '../../models/side-effects/index.ts';
 import { lockedAt } from '../locks/index.ts';
-import { followsUnreadCheck, lookupsBefore } from './earlier-tests.ts';
+import { followsUnreadCheck, lookupsBefore, stopsLateDuplicate } from './earlier-tests.ts';
 import { inStage, isEventRecord, isInStore, runsBefore, sharesTable, type Step } from './work.ts';
 
 export type ValueGuard =
@@ -52,7 +53,7 @@ export function guardOfValue(program: Program, write: Step, steps: readonly Step
   if (locks.includes('maybe')) return { kind: 'unread', reason: 'a lock or transaction may cover the check and the write' };
   if (claims.includes('maybe') || followsUnreadCheck(program, write, steps))
     return { kind: 'unread', reason: 'an earlier check may stop a duplicate' };
-  return { kind: 'none', lookup: lookups.at(-1) };
+  return { kind: 'none', lookup: lookups.findLast((lookup) => stopsLateDuplicate(program, lookup, write, steps)) };
 }
 
 function rejectsItself(program: Program, write: Step): Certainty {
@@ -85,32 +86,55 @@ function changesOwnFilter({ effect: { statement, assignments, guard } }: Step): 
 
 /** Whether only one delivery can make `step`, and the others then never commit `write`. */
 function isClaimFor(program: Program, step: Step, write: Step, steps: readonly Step[]): Certainty {
-  const { effect, attempt } = step;
-  if (effect.operation === 'read' || effect.ref.call === write.effect.ref.call || !isInStore(step) || runsOnFailure(step)) return 'no';
+  if (!isOtherStoredWrite(step, write, steps) || succeedsForEveryDelivery(step)) return 'no';
+  if (insertsNewRow(program, step)) return insertClaims(program, step, write, steps);
+  if (onlyCounts(step, write)) return 'no';
+  if (!runsBefore(step, write)) return mayRollBack(program, step, write) ? 'maybe' : 'no';
+  if (isInMiddleware(step, write)) return 'maybe';
+  return earlierWriteClaims(program, step, write, steps);
+}
+
+const isInMiddleware = (step: Step, write: Step): boolean => step.stage < write.stage;
+
+const isOnRow = ({ effect }: Step): boolean => effect.callee.library.category !== 'cache';
+
+function isOtherStoredWrite(step: Step, write: Step, steps: readonly Step[]): boolean {
+  const { operation, ref } = step.effect;
+  if (operation === 'read' || ref.call === write.effect.ref.call || !isInStore(step) || runsOnFailure(step)) return false;
   // A wrapped handler is listed as middleware too.
-  if (step.stage < write.stage && inStage(steps, write.stage).some((other) => other.effect.ref.call === effect.ref.call)) return 'no';
-  // Saving a loaded record succeeds for every delivery, unless it has a version.
-  if (effect.callee.name === 'save' && effect.operation !== 'insert' && effect.assignments.length > 0 && effect.guard !== 'version')
-    return 'no';
-  const isRow = effect.callee.library.category !== 'cache';
-  const isInsert = isRow && (effect.operation === 'insert' || effect.statement.verb === 'insert') && !acceptsDuplicate(program, effect);
-  if (isInsert && effect.callee.name !== 'findOrCreate') return insertClaims(program, step, write, steps);
-  if (effect.operation === 'increment' && isRow && !changesOwnFilter(step)) return 'no';
-  if (!runsBefore(step, write)) {
-    const mayRollBack =
-      changesOwnFilter(step) &&
-      commitsAfter(program, step, write) &&
-      (effect.resultOnMiss === REJECTED || isResultUsed(program, effect.ref));
-    return mayRollBack ? 'maybe' : 'no';
-  }
-  if (step.stage < write.stage) return effect.operation === 'increment' ? 'no' : 'maybe';
+  return !isInMiddleware(step, write) || !inStage(steps, write.stage).some((other) => other.effect.ref.call === ref.call);
+}
+
+/** Saving a loaded record does, unless it has a version. */
+function succeedsForEveryDelivery({ effect }: Step): boolean {
+  return effect.callee.name === 'save' && effect.operation !== 'insert' && effect.assignments.length > 0 && effect.guard !== 'version';
+}
+
+function insertsNewRow(program: Program, step: Step): boolean {
+  const { effect } = step;
+  const inserts = effect.operation === 'insert' || effect.statement.verb === 'insert';
+  return inserts && isOnRow(step) && effect.callee.name !== 'findOrCreate' && !acceptsDuplicate(program, effect);
+}
+
+/** A middleware's counter, such as a rate limit, or an increment of a row that matches again. */
+function onlyCounts(step: Step, write: Step): boolean {
+  return step.effect.operation === 'increment' && (isInMiddleware(step, write) || (isOnRow(step) && !changesOwnFilter(step)));
+}
+
+/** A later conditional update whose miss may undo the write. */
+function mayRollBack(program: Program, step: Step, write: Step): boolean {
+  const { resultOnMiss, ref } = step.effect;
+  return changesOwnFilter(step) && commitsAfter(program, step, write) && (resultOnMiss === REJECTED || isResultUsed(program, ref));
+}
+
+function earlierWriteClaims(program: Program, step: Step, write: Step, steps: readonly Step[]): Certainty {
+  const { effect, attempt } = step;
   const check = claimCheckOf(program, step, write, { effects: steps, complete: false }, attempt);
   if (check !== 'none') return check === 'stops' ? 'yes' : check === 'broken' ? 'no' : 'maybe';
   const isUnread = effect.operation === 'unknown' || databaseFunctionOf(program, effect) !== undefined;
   const mayMiss = isUnread || effect.operation === 'delete' || guardOfCondition(program, effect) !== 'none' || effect.guard === 'version';
-  return mayMiss && ((isUnread && effect.ref.call.used !== 'dropped' && isRow) || lostClaimStops(program, step, write) !== 'no')
-    ? 'maybe'
-    : 'no';
+  if (isUnread && effect.ref.call.used !== 'dropped' && isOnRow(step)) return 'maybe';
+  return mayMiss && lostClaimStops(program, step, write) !== 'no' ? 'maybe' : 'no';
 }
 
 function insertClaims(program: Program, insert: Step, write: Step, steps: readonly Step[]): Certainty {
@@ -121,7 +145,10 @@ function insertClaims(program: Program, insert: Step, write: Step, steps: readon
     return 'no';
   if (rejects === 'maybe' && isNoise(program, insert) && !isEventRecord(insert)) return 'no';
   if (commitsAfter(program, insert, write) || (isInBatch(insert) && commitsAfter(program, write, insert))) {
-    return skipsDuplicates(program, effect.ref, effect.statement) && lostClaimStops(program, insert, write) !== 'yes' ? 'no' : rejects;
+    const isShared = sharesTransaction(program, insert.path, write.path) === 'yes';
+    const stops = skipsDuplicates(program, effect.ref, effect.statement) ? lostClaimStops(program, insert, write) : 'yes';
+    if (!isShared) return stops === 'no' ? 'no' : 'maybe';
+    return stops === 'yes' ? rejects : 'no';
   }
   if (!runsBefore(insert, write)) return 'no';
   if (insert.stage < write.stage) return rejects;
@@ -150,9 +177,9 @@ function isOptional({ path }: Step, write: Step): boolean {
   );
 }
 
-/** A failure of `later` undoes `earlier`. */
+/** A failure of `later` may undo `earlier`. */
 function commitsAfter(program: Program, later: Step, earlier: Step): boolean {
-  return isInTransaction(program, later) && isInTransaction(program, earlier) && runsBefore(earlier, later);
+  return runsBefore(earlier, later) && sharesTransaction(program, earlier.path, later.path) !== 'no';
 }
 
 function isLockedFrom(program: Program, lookup: Step, write: Step, steps: readonly Step[]): Certainty {

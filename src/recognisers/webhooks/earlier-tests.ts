@@ -22,6 +22,21 @@ export const lookupsBefore = defineQuery((program: Program, write: Step, steps: 
   }),
 );
 
+/** Whether one of those reads is a duplicate check: finding the row stops the write, or the handler changes the state that it tests. */
+export function stopsLateDuplicate(program: Program, read: Step, write: Step, steps: readonly Step[]): boolean {
+  if (read.stage < write.stage || lookupStops(program, read, write, 'found') === 'yes') return true;
+  return changesOf(program, read, steps).some(
+    (change) => canRunTogether(change, write) && (createsRecord(change) ? setsTestedColumn : changesResult)(program, change, read, write),
+  );
+}
+
+function createsRecord({ effect: { operation, statement, callee } }: Step): boolean {
+  if (operation === 'delete') return false;
+  return (
+    operation === 'insert' || statement.verb === 'insert' || callee.library.category === 'cache' || ['upsert', 'set'].includes(callee.name)
+  );
+}
+
 /** The writes to the table of a read, or to a relation that it includes. */
 const changesOf = defineQuery((program: Program, read: Step, steps: readonly Step[]): readonly Step[] => {
   if (read.effect.operation !== 'read' || !isInStore(read)) return [];
@@ -32,20 +47,22 @@ const changesOf = defineQuery((program: Program, read: Step, steps: readonly Ste
 });
 
 function changesResult(program: Program, change: Step, read: Step, write: Step): boolean {
-  const { operation, statement, assignments, callee } = change.effect;
+  const { operation, assignments, callee } = change.effect;
   if (operation === 'delete') return read.effect.resource.table !== undefined || callee.library.category === 'cache';
   if (!sharesTable(read, change) && operation === 'overwrite') return assignments.some(({ constant }) => constant !== undefined);
-  const creates =
-    operation === 'insert' || statement.verb === 'insert' || callee.library.category === 'cache' || ['upsert', 'set'].includes(callee.name);
-  if (creates) {
+  if (createsRecord(change)) {
     const isOwner = write.effect.operation !== 'insert' && read.effect.resource.table !== undefined && sharesTable(read, write);
     if (!isOwner && lookupStops(program, read, write, 'found') !== 'no' && lookupStops(program, read, write, 'missing') !== 'yes')
       return true;
     if (operation === 'insert') return false;
   }
+  return (assignments.length === 0 && read.effect.resource.table !== undefined) || setsTestedColumn(program, change, read, write);
+}
+
+function setsTestedColumn(program: Program, { effect: { operation, assignments } }: Step, read: Step, write: Step): boolean {
   const tested = testedNames(program, read, write);
   return (
-    (assignments.length === 0 && read.effect.resource.table !== undefined) ||
+    operation !== 'insert' &&
     assignments.some(
       ({ column, constant }) => (constant !== undefined || !isQuantityName(column)) && tested.includes(normaliseColumnName(column)),
     )

@@ -2,7 +2,7 @@
 import { ID_COLUMN, ID_FIELD, ITEM_KEY, PER_OPERATION_KEY } from '../../../link/heuristics/index.ts';
 import { httpMethodOf, type Program, type Ref } from '../../../link/values/index.ts';
 import { scriptAt } from '../../summaries/index.ts';
-import { differsPerAttempt, isRandomPerAttempt, type Attempt } from '../requests/fresh-values.ts';
+import { freshness, type Attempt } from '../requests/fresh-values.ts';
 import type { Access } from '../statements/operation.ts';
 import type { StatementColumn } from '../statements/statement.ts';
 import { insertedId } from './idempotency.ts';
@@ -10,8 +10,8 @@ import { insertedColumns, namedKeyColumns, recordedIds } from './row-key.ts';
 
 /** `upsert({ where: { id: randomUUID() } })`, `ON CONFLICT (id)` or a put of an item with such an id, or a PUT to `/orders/${randomUUID()}`. */
 export function hasFreshTarget(program: Program, access: Access, attempt: Attempt): boolean {
-  const isFresh = ({ name, value }: StatementColumn): boolean =>
-    value !== undefined && (isIdColumn(name) ? differsPerAttempt : isRandomPerAttempt)(program, value, attempt);
+  const isFresh = ({ name, value, expression = '' }: StatementColumn): boolean =>
+    freshness(program, value ?? expression, isIdColumn(name) ? attempt : { ...attempt, ignoresClock: true }) === 'yes';
   return targetOf(program, access).some(isFresh);
 }
 
@@ -32,7 +32,9 @@ function targetOf(program: Program, access: Access): readonly StatementColumn[] 
   const named = namedKeyColumns(program, access);
   if (named.length > 0) {
     // Not all parameters of a statement need be known: `[id, ...rest]`.
-    return named.flatMap((column) => (column.value === undefined && ID_COLUMN.test(column.name) ? idOf(program, access) : column));
+    return named.flatMap((column) =>
+      column.value === undefined && ID_COLUMN.test(column.name) ? [column, ...idOf(program, access)] : column,
+    );
   }
   if (operation === 'increment') return recordedIds(program, access).map(asId);
   if (statement.verb === 'insert') {

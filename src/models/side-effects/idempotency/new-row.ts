@@ -1,8 +1,9 @@
 /** The columns that an insert fills, and whether a second run gives them the same values. */
-import { insertedValues, schemaName } from '../../../link/sql/index.ts';
+import { SURROGATE_KEY } from '../../../link/heuristics/index.ts';
+import { schemaName } from '../../../link/sql/index.ts';
 import { fieldIn, fieldsOf, isNullish, possibleValuesOf, type Program, type Ref } from '../../../link/values/index.ts';
-import { mayBeGenerated } from '../../summaries/index.ts';
 import type { Certainty } from '../holds/connections.ts';
+import { freshness } from '../requests/fresh-values.ts';
 import { argumentsAt, passedValue } from '../statements/callback-uses.ts';
 import { schemaOf } from '../statements/models.ts';
 import type { Access } from '../statements/operation.ts';
@@ -12,7 +13,6 @@ import { mayHaveUnknownMembers } from './idempotency.ts';
 import { insertedColumns, namedKeyColumns } from './row-key.ts';
 
 const SQL_LITERAL = /^(?:'[^'?]*'|\d|true$|false$)/i;
-const NEVER_CONFLICTS = /^(?:null$|current_timestamp$|(?:now|nextval|uuid|gen_random_uuid|uuid_generate_v4)\([^()]*\)$)/i;
 
 /** Like `insertedColumns`, and also for `new Payment({ … }).save()` and `payments.save(payments.create({ … }))`. */
 export function columnsOfNewRow(program: Program, insert: Access): readonly StatementColumn[] {
@@ -59,13 +59,14 @@ export function mayFillMore(program: Program, { ref, callee, statement }: Access
 }
 
 /** Whether a second run would insert a conflicting value. Nulls do not conflict. */
-export function repeatsValue(program: Program, { statement }: Access, { name, value }: StatementColumn): Certainty {
+export function repeatsValue(program: Program, { name, value, expression = '' }: StatementColumn): Certainty {
+  const isNew = freshness(program, value ?? expression);
+  if (isNew === 'yes') return 'no';
   if (value === undefined) {
-    const text = insertedValues(statement.sql ?? '').find(({ column }) => schemaName(column) === schemaName(name))?.value ?? '';
-    if (NEVER_CONFLICTS.test(text)) return 'no';
-    return SQL_LITERAL.test(text) ? 'yes' : 'maybe';
+    const keyword = expression.toUpperCase();
+    if (keyword === 'NULL' || (keyword === 'DEFAULT' && SURROGATE_KEY.test(schemaName(name)))) return 'no';
+    return SQL_LITERAL.test(expression) ? 'yes' : 'maybe';
   }
-  if (mayBeGenerated(program, value, ['awaited'])) return 'no';
   // `given ?? randomUUID()` and `given ?? null` repeat only if the value is given.
-  return mayBeGenerated(program, value) || possibleValuesOf(program.evaluate(value)).some(isNullish) ? 'maybe' : 'yes';
+  return isNew === 'truncated' || possibleValuesOf(program.evaluate(value)).some(isNullish) ? 'maybe' : 'yes';
 }

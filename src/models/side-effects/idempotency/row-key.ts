@@ -12,13 +12,13 @@ import type { Access } from '../statements/operation.ts';
 import { fieldsOfEach, normaliseColumnName, type StatementColumn } from '../statements/statement.ts';
 import { skipsDuplicates } from '../statements/unique.ts';
 
-/** The columns of an inserted row. A value that the SQL text computes is missing. */
+/** The columns of an inserted row. A value that the SQL text computes is an `expression`. */
 export function insertedColumns(program: Program, { ref, callee, statement }: Access): readonly StatementColumn[] {
   const bound = statement.sql === undefined ? undefined : boundSql(program, ref);
   if (bound !== undefined) {
     return insertedValues(bound.text).map(({ column, value }) => {
       const operand = sqlOperand(bound, value);
-      return { name: column, ...(typeof operand !== 'string' && { value: operand }) };
+      return { name: column, ...(typeof operand === 'string' ? { expression: operand } : { value: operand }) };
     });
   }
   // `createMany({ data: [row] })`, `create([row], { session })`.

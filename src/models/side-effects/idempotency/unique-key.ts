@@ -47,7 +47,7 @@ function keyRejects(program: Program, insert: Access, key: Key, row: readonly St
   if (key.columns.length === 0) return 'maybe';
   const filled = columnsIn(key, row);
   if (filled.length === 0) return key.isPrimary !== true && (row.length === 0 || mayFillMore(program, insert)) ? 'maybe' : 'no';
-  const repeats = filled.map((column) => repeatsValue(program, insert, column));
+  const repeats = filled.map((column) => repeatsValue(program, column));
   // Not every word of a loose key is one of its columns.
   if (repeats.includes('no')) return key.isLoose === true && repeats.some((one) => one !== 'no') ? 'maybe' : 'no';
   // A missing column of a compound key may have a default.

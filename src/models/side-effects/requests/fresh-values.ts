@@ -1,13 +1,13 @@
 /** Whether a value differs between attempts: it is random, read from the clock, or made from the attempt number. */
 import { factsOf, someAnswer, type Answer } from '../../../link/callgraph/index.ts';
 import { flowsFrom, flowsFromRef, sourcesOf } from '../../../link/dataflow/index.ts';
-import { ATTEMPT_PARAMETER, JOB_PAYLOAD, PER_DELIVERY_FIELD, RANDOM_ID_FUNCTION } from '../../../link/heuristics/index.ts';
+import { ATTEMPT_PARAMETER, JOB_PAYLOAD, PER_DELIVERY_FIELD } from '../../../link/heuristics/index.ts';
 import { ALIAS, contains, enclosing, EXPRESSION, OBJECT, operands, OPERATOR } from '../../../link/ir/index.ts';
 import type { CallEvent, Edges, FileUnit, Span, Value, ValueId } from '../../../link/ir/index.ts';
 import { exceeds } from '../../../link/query/index.ts';
 import { callees, frameOf, returnsOf } from '../../../link/values/index.ts';
 import type { Callee, CallRef, FunctionValue, Program, Ref } from '../../../link/values/index.ts';
-import { producesFreshValue } from '../../clock/index.ts';
+import { callsGenerator, producesFreshValue, readingTakenBy } from '../../clock/index.ts';
 import { memberRef } from './payload.ts';
 
 /** The code that a retry runs again. A random value or timestamp that is created in it differs between attempts. */
@@ -26,6 +26,8 @@ export interface Attempt {
   readonly alone?: CallEvent | undefined;
   /** Calls whose result is saved and replayed, such as the steps of a workflow. */
   readonly isReplayed?: ((ref: CallRef) => boolean) | undefined;
+  /** All code counts as run again. */
+  readonly coversAll?: true;
   /** A reading of the clock does not count as a difference. */
   readonly ignoresClock?: true;
   /** The code that retries; `wrapper` is a called function. A key that a library generates is stable only across its own retries. */
@@ -53,12 +55,33 @@ export function isRandomPerAttempt(program: Program, ref: Ref, attempt: Attempt)
   return differsPerAttempt(program, ref, { ...attempt, ignoresClock: true });
 }
 
-/** Whether the value differs between attempts. 'truncated' also stands for a value that differs only on some paths. */
-export function freshness(program: Program, ref: Ref, attempt: Attempt, depth = 0): Answer {
+/** Whether the value may be random, wherever it is made. */
+export function mayBeRandom(program: Program, ref: Ref): boolean {
+  return freshness(program, ref, { ...anyRun(ref), ignoresClock: true }) !== 'no';
+}
+
+function anyRun({ unit }: Ref): Attempt {
+  return { unit, span: [-1, -1], functions: new Set(), by: 'caller', coversAll: true };
+}
+
+/**
+ * Whether the value is new in each attempt or, without one, each time that its code runs. A string is an SQL expression.
+ * 'truncated' means not known: the value differs only on some paths, or comes from code that was not followed.
+ */
+export function freshness(program: Program, value: Ref | string, attempt?: Attempt): Answer {
+  if (typeof value !== 'string') return freshnessOfValue(program, value, attempt ?? anyRun(value), 0);
+  if (SQL_GENERATOR.test(value) || (attempt?.ignoresClock !== true && SQL_CLOCK.test(value))) return 'yes';
+  return /^default$/i.test(value) ? 'truncated' : 'no';
+}
+
+const SQL_GENERATOR = /^(?:\w+\.)?(?:gen_random_uuid|uuid_generate_v[14]|uuid(?:v[47])?|newid|nextval)\s*\(/i;
+const SQL_CLOCK = /^(?:now\(\)|current_timestamp)$/i;
+
+function freshnessOfValue(program: Program, ref: Ref, attempt: Attempt, depth: number): Answer {
   const value = ref.unit.value(ref.id);
   if (value === undefined || value.kind === 'constant') return 'no';
   if (exceeds(depth, 'retries.freshValue')) return 'truncated';
-  const ofOperand = (id: ValueId) => freshness(program, { ...ref, id }, attempt, depth + 1);
+  const ofOperand = (id: ValueId) => freshnessOfValue(program, { ...ref, id }, attempt, depth + 1);
   const isUnset = (id: ValueId) => program.evaluate({ ...ref, id }).is === 'undefined';
   switch (value.kind) {
     case 'choice': {
@@ -77,12 +100,12 @@ export function freshness(program: Program, ref: Ref, attempt: Attempt, depth = 
       return freshnessOfVariable(ref, value, attempt, ofOperand);
     case 'parameter': {
       const passed = frameOf(ref.frame, ref.unit, value.function)?.arguments[value.index];
-      if (passed !== undefined) return passed.spread ? 'no' : freshness(program, passed.ref, attempt, depth + 1);
+      if (passed !== undefined) return passed.spread ? 'no' : freshnessOfValue(program, passed.ref, attempt, depth + 1);
       return isAttemptParameter(ref.unit, value, attempt) ? 'yes' : 'no';
     }
     case 'member': {
       const written = memberRef(program, program.evaluate({ ...ref, id: value.object }), (key) => key === value.property);
-      if (written !== undefined) return freshness(program, written, attempt, depth + 1);
+      if (written !== undefined) return freshnessOfValue(program, written, attempt, depth + 1);
       if (describesAttempt(ref, attempt)) return 'yes';
       // `build(order, Date.now()).id`: one field of a result need not depend on every input.
       const isOfResult = flowsFromRef(
@@ -94,14 +117,21 @@ export function freshness(program: Program, ref: Ref, attempt: Attempt, depth = 
     case 'result': {
       const call = ref.unit.call(value.call);
       if (call === undefined || !runsInAttempt(ref.unit, call, attempt)) return 'no';
-      return someAnswer(callees(program, { ...ref, call }), (callee) => {
-        if (givesFreshValue(callee, call)) return attempt.ignoresClock === true && readsTime(callee) ? 'no' : 'yes';
-        if (callee.is === 'function') return freshnessOfReturns(program, { ...ref, call }, callee.fn, attempt, depth + 1);
+      const generates = callsGenerator(program, { ...ref, call });
+      if (generates === 'yes') return generates;
+      // A helper such as `today()` may round the time, to give several runs one key.
+      const inHelper: Attempt = attempt.coversAll === true && generates === 'no' ? { ...attempt, ignoresClock: true } : attempt;
+      const computed = someAnswer(callees(program, { ...ref, call }), (callee) => {
+        if (readsTime(callee, call)) return attempt.ignoresClock === true ? 'no' : 'yes';
+        if (callee.is === 'function') return freshnessOfReturns(program, { ...ref, call }, callee.fn, inHelper, depth + 1);
         // A hash or text varies with its input. What a remote call returns need not.
         const isComputed =
           callee.is === 'builtin' || (call.used !== 'awaited' && !(callee.is === 'operation' && callee.operation.is === 'remote-call'));
         return isComputed ? someAnswer(inputsOf(ref.unit, value), ofOperand) : 'no';
       });
+      if (computed !== 'no') return computed;
+      // An injected clock: `this.clock.now()`.
+      return attempt.ignoresClock !== true && readingTakenBy(program, { ...ref, call }) !== undefined ? 'truncated' : generates;
     }
     default:
       return someAnswer(operands(ref.unit.facts, value, ['template', 'binary', 'unary', 'awaited']), ofOperand);
@@ -187,19 +217,17 @@ function freshnessOfReturns(program: Program, ref: CallRef, fn: FunctionValue, a
   if (frame === undefined) return 'truncated';
   const inner = { ...attempt, functions: new Set([...attempt.functions, `${fn.unit.path}#${fn.function}`]) };
   return someAnswer(returnsOf(program, facts), ({ value }) =>
-    value === undefined ? 'no' : freshness(program, { unit: fn.unit, id: value, frame }, inner, depth),
+    value === undefined ? 'no' : freshnessOfValue(program, { unit: fn.unit, id: value, frame }, inner, depth),
   );
 }
 
 export function runsInAttempt(unit: FileUnit, code: Pick<CallEvent, 'span' | 'function'>, attempt: Attempt): boolean {
-  if (unit === attempt.unit && contains(attempt.span, code.span)) return true;
+  if (attempt.coversAll === true || (unit === attempt.unit && contains(attempt.span, code.span))) return true;
   for (let id: number | undefined = code.function; id !== undefined && id !== 0; id = unit.function(id)?.parent) {
     if (attempt.functions.has(`${unit.path}#${id}`)) return true;
   }
   return false;
 }
-
-const generators = /^(Math\.random|crypto\.(randomUUID|randomBytes|randomInt)|\.(randomUUID|randomBytes))$/;
 
 /** Whether the value comes from a generator such as `randomUUID()`, wherever that is called. */
 export function isGenerated(program: Program, start: Ref): boolean {
@@ -208,7 +236,10 @@ export function isGenerated(program: Program, start: Ref): boolean {
     follow: passedArgument,
     matches: (value, ref) => {
       const call = value.kind === 'result' ? ref.unit.call(value.call) : undefined;
-      return call !== undefined && callees(program, { ...ref, call }).some((callee) => givesFreshValue(callee, call));
+      if (call === undefined) return false;
+      return (
+        callsGenerator(program, { ...ref, call }) === 'yes' || callees(program, { ...ref, call }).some((callee) => readsTime(callee, call))
+      );
     },
   }).found;
 }
@@ -219,14 +250,7 @@ export function passedArgument(value: Value, { unit, frame }: Ref): readonly Ref
   return passed && [passed.ref];
 }
 
-function readsTime(callee: Callee): boolean {
-  return callee.is === 'operation' && callee.operation.is === 'clock' && callee.operation.gives !== 'id';
-}
-
-function givesFreshValue(callee: Callee, call: CallEvent): boolean {
-  // `new UUID(text)` only parses.
+function readsTime(callee: Callee, call: CallEvent): boolean {
   if (call.construct && call.arguments.length > 0) return false;
-  if (callee.is === 'operation') return producesFreshValue(callee, call);
-  if (callee.is === 'builtin') return generators.test(callee.name);
-  return callee.is === 'external' && RANDOM_ID_FUNCTION.test(callee.name.split('.').at(-1) ?? '');
+  return callee.is === 'operation' && callee.operation.is === 'clock' && producesFreshValue(callee, call);
 }

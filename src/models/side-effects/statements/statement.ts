@@ -43,6 +43,8 @@ export interface Statement {
 export interface StatementColumn {
   readonly name: string;
   readonly value?: Ref;
+  /** The SQL that gives an inserted value, where no parameter does. */
+  readonly expression?: string;
   /** The operator or method of a comparison, where the value does not contain it: `<`, `lt`, `whereNot`. For an added amount, its sign. */
   readonly operator?: string | undefined;
   /** The condition only requires that the field exists. */

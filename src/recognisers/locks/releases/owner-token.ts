@@ -1,9 +1,9 @@
 /** Can the token that a release script compares tell this holder from the others? */
-import { GET_COMMAND, TOKEN_GENERATOR } from '../../../link/heuristics/index.ts';
+import { GET_COMMAND } from '../../../link/heuristics/index.ts';
 import { argumentId, contains, sameKey } from '../../../link/ir/index.ts';
-import { awaitedCall, projectCallees, type CallRef, type Program, type Ref } from '../../../link/values/index.ts';
+import { awaitedCall, type CallRef, type Program, type Ref } from '../../../link/values/index.ts';
 import { currentTimeCall } from '../../../models/clock/index.ts';
-import { argumentsAt, keyText } from '../../../models/side-effects/index.ts';
+import { argumentsAt, differsPerAttempt, keyText } from '../../../models/side-effects/index.ts';
 import { scriptAt } from '../../../models/summaries/index.ts';
 import type { Primitive } from '../model/acquisition.ts';
 import { CONSTANT_OWNER, OWNER_CHECKED, type OwnerCheck } from '../model/site-fields.ts';
@@ -57,7 +57,8 @@ export function passesOtherToken(program: Program, release: CallRef, primitive: 
     // A token that is generated elsewhere may reach the acquisition as an argument.
     if (!contains(release.call.span, call.span)) return false;
     return (
-      currentTimeCall(program, unit, id) === call || (TOKEN_GENERATOR.test(name) && projectCallees(program, { unit, call }).length === 0)
+      currentTimeCall(program, unit, id) === call ||
+      differsPerAttempt(program, token, { unit, span: call.span, functions: new Set(), by: 'caller' })
     );
   });
 }

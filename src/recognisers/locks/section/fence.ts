@@ -3,11 +3,11 @@ import { Mentions } from '../../../link/dataflow/index.ts';
 import { argumentId } from '../../../link/ir/index.ts';
 import type { SectionEffect, WriteGuard } from '../../../link/program-facts.ts';
 import { limits } from '../../../link/query/index.ts';
-import { argumentRef, type CallRef, type Program } from '../../../link/values/index.ts';
+import { argumentRef, type CallRef } from '../../../link/values/index.ts';
 import {
   isReadFenced,
   mayBeSameStore,
-  queryHelperOperation,
+  sharesTransaction,
   testsOwner,
   testsValueSetByLockHolder,
 } from '../../../models/side-effects/index.ts';
@@ -101,7 +101,9 @@ function fenceOfWrite(visit: Visit, write: SideEffect): Fence {
   if (callee.library === primitive.library && keyContainsOwnerToken(ref, primitive)) return 'unique';
   // An expired session cannot write, but the client may have been replaced since.
   if (primitive.isEphemeralNode === true && callee.library === primitive.library) return 'unknown';
-  if (primitive.facts.scope === 'lease') return mayShareTransaction(program, ref, primitive) ? 'unknown' : byGuard;
+  // In one transaction with the write, the lock's row would block the next holder.
+  if (primitive.facts.scope === 'lease')
+    return primitive.row !== undefined && sharesTransaction(program, [primitive.ref], [ref]) !== 'no' ? 'unknown' : byGuard;
   if (callee.library.category !== 'database') return 'unknown';
   // A pool sends each query on whichever connection is free.
   return isOnPool(program, primitive) ? 'none' : FENCE_OF_CONNECTION[connectionOfWrite(program, write, primitive, callPath)];
@@ -126,11 +128,4 @@ function keyContainsOwnerToken({ unit, call }: CallRef, { ref: acquire, owner, k
   const mentionsToken = new Mentions(unit, [token.id]);
   // A value that is part of the lock's key is the same for the next holder.
   return mentionsToken.in(writtenKey) && !(key?.unit === unit && mentionsToken.in(key.id));
-}
-
-/** Both the lock row and the write use `query(text, values, tx)`. In one transaction, the row would block the next holder. */
-function mayShareTransaction(program: Program, write: CallRef, { row, ref: acquire }: Primitive): boolean {
-  return (
-    row !== undefined && [write, acquire].every((ref) => ref.call.arguments.length > 2 && queryHelperOperation(program, ref) !== undefined)
-  );
 }

@@ -1,9 +1,10 @@
 /** An unresolved body may hold an idempotency key. This file recognises the requests for which that is too unlikely to excuse a retry. */
 import { allUnits } from '../../../link/callgraph/index.ts';
-import { ID_GENERATOR_NAME, KEY_MENTION, ORDER_NOUN } from '../../../link/heuristics/index.ts';
+import { KEY_MENTION, ORDER_NOUN } from '../../../link/heuristics/index.ts';
 import type { FileUnit } from '../../../link/ir/index.ts';
-import { defineLocalQuery } from '../../../link/query/index.ts';
+import { defineQuery } from '../../../link/query/index.ts';
 import type { CallRef, OperationCallee, Program } from '../../../link/values/index.ts';
+import { callsGenerator } from '../../../models/clock/index.ts';
 import { moneyInUrl } from '../../../models/money/index.ts';
 import { addressText, hasOnlyOpaqueBody, lastUrlSegment, type Attempt } from '../../../models/side-effects/index.ts';
 import { filesShapingRequest } from './request-files.ts';
@@ -17,15 +18,16 @@ export function isKeylessCreation(program: Program, ref: CallRef, callee: Operat
   if (!creates || !hasOnlyOpaqueBody(program, ref, callee, attempt)) return false;
   // Any file may have written a body that comes from elsewhere.
   const files = filesShapingRequest(program, ref, callee) ?? allUnits(program);
-  return ![attempt.unit, ...files].some((unit) => mayMakeKey(unit));
+  return ![attempt.unit, ...files].some((unit) => mayMakeKey(program, unit));
 }
 
 /** Whether the file generates an id, or names a key in a variable, property or header. */
-const mayMakeKey = defineLocalQuery((unit: FileUnit): boolean => {
+const mayMakeKey = defineQuery((program: Program, unit: FileUnit): boolean => {
   const { calls, bindings, values } = unit.facts;
   const namesKey = (name: unknown): boolean => typeof name === 'string' && KEY_MENTION.test(name);
   return (
-    calls.some((call) => ID_GENERATOR_NAME.test(unit.callName(call))) ||
+    // `Math.random()` is usually the jitter.
+    calls.some((call) => unit.callName(call) !== 'random' && callsGenerator(program, { unit, call }) !== 'no') ||
     bindings.some(({ name }) => namesKey(name)) ||
     values.some((value) => {
       if (value.kind === 'object') return value.members.some((member) => member.kind === 'property' && namesKey(member.key));

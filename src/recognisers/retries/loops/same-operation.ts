@@ -3,12 +3,13 @@
  * Code that moves on to another item, page or provider is not a retry.
  */
 import { callsBehind as callsFlowingInto, flowsFrom } from '../../../link/dataflow/index.ts';
-import { CREDENTIAL_OPTION, PER_ATTEMPT_OPTION, PER_OPERATION_KEY, ROW_ID_GENERATOR, ROW_ID_KEY } from '../../../link/heuristics/index.ts';
+import { CREDENTIAL_OPTION, PER_ATTEMPT_OPTION, PER_OPERATION_KEY, ROW_ID_KEY } from '../../../link/heuristics/index.ts';
 import { argumentIds, callsWithin, contains, functionArguments, rootOf, variableReadBy } from '../../../link/ir/index.ts';
 import type { BindingId, CallEvent, FileUnit, LoopRegion, ObjectMember, ValueId } from '../../../link/ir/index.ts';
 import { exceeds } from '../../../link/query/index.ts';
-import { callees, valueName, type Program } from '../../../link/values/index.ts';
+import { callees, type Program } from '../../../link/values/index.ts';
 import { reachOfCall } from '../../../models/calls/index.ts';
+import { mayBeRandom } from '../../../models/side-effects/index.ts';
 import type { Expression } from '../conditions/expressions.ts';
 import { changeOf } from '../iterations/changes.ts';
 import type { Iteration } from '../iterations/iteration.ts';
@@ -133,7 +134,7 @@ function valueSameness(program: Program, code: RepeatedCode, id: ValueId, classi
     case 'object':
       if (storesLoopElement(code, id)) return 'differs';
       return combineSameness(
-        value.members.map((member) => ('value' in member && !isIncidental(unit, member) ? classify(member.value) : 'same')),
+        value.members.map((member) => ('value' in member && !isIncidental(program, unit, member) ? classify(member.value) : 'same')),
       );
     case 'array':
       return growsInLoop(code, id) ? 'differs' : combineSameness(value.elements.map((element) => classify(element.value)));
@@ -206,9 +207,9 @@ function isConcatenation(unit: FileUnit, id: ValueId): boolean {
 }
 
 /** Properties that may change without making it another request: a credential, an idempotency key, `{ attempt: n }`, `{ id: uuid() }`. */
-function isIncidental(unit: FileUnit, member: ObjectMember): boolean {
+function isIncidental(program: Program, unit: FileUnit, member: ObjectMember): boolean {
   if (member.kind !== 'property') return false;
   if (CREDENTIAL_OPTION.test(member.key) || PER_ATTEMPT_OPTION.test(member.key) || PER_OPERATION_KEY.test(member.key)) return true;
   const generator = ROW_ID_KEY.test(member.key) ? unit.callOf(member.value) : undefined;
-  return generator !== undefined && (generator.construct || ROW_ID_GENERATOR.test(valueName(unit, generator.callee)));
+  return generator !== undefined && (generator.construct || mayBeRandom(program, { unit, id: member.value }));
 }
