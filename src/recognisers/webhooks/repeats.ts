@@ -153,7 +153,7 @@ function doubtAbout(program: Program, { delivery }: WebhookEntry, step: Step, { 
   const hasUselessId = effect.operation === 'send' && effect.guard === 'unknown' && key === 'none';
   const isGuarded = !hasUselessId && !['none', 'row-lock', 'idempotency-key'].includes(effect.guard);
   const mayBeKeyed = effect.operation === 'send' && (key === 'business-id' || key === 'unproved');
-  if (isGuarded || mayBeKeyed || mayBeUnique(step)) return 'a key or condition may reject the duplicate';
+  if (isGuarded || mayBeKeyed || mayBeUnique(program, step)) return 'a key or condition may reject the duplicate';
   const isUnclear = effect.operation === 'unknown' || effect.operation === 'delete' || countsByOne(program, effect.ref);
   return adds === true && !isUnclear ? undefined : `${name} is not known to create, send or add anything`;
 }
