@@ -269,7 +269,10 @@ export const cures = {
       atomicRow:
         "Insert the lock under a unique key, with an expiry from the database's clock. If it exists, update it only where it has expired, and stop if no row changed.",
       key: "Reserve what you checked with a conditional update, then send that reservation's id as the idempotency key, also when you retry an unfinished one.",
-      insert: "Insert under a unique key made from the operation's id, and skip duplicates.",
+      insert:
+        'Insert under a unique key that two holders compute alike, and stop on a conflict. The key must cover what was checked: two requests bring two ids.',
+      checkedInsert:
+        'Check and insert in one READ COMMITTED transaction that first locks the parent row `FOR UPDATE`. Give it an idle timeout, or a paused holder blocks the others. If the check is for an exact match, a unique key on its columns is enough.',
     },
     condition:
       'The store that holds the data also holds and tests the version or token, in a column that is never NULL. A counter in a cache can restart, and then every write is refused. A call to another service needs an idempotency key.',
@@ -277,6 +280,7 @@ export const cures = {
     proof: { scenarios: ['version-check', 'fence-at-read'] },
     variantProofs: {
       claim: { lab: 'hazards', ids: ['late-finish-postgres', 'late-finish-mongodb'] },
+      checkedInsert: { lab: 'hazards', ids: ['checked-insert', 'checked-slot'] },
       atomicLock: { lab: 'hazards', ids: ['two-step-lock'] },
       atomicRow: { lab: 'hazards', ids: ['upsert-lock'] },
     },

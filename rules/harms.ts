@@ -78,6 +78,7 @@ const HARMS: Readonly<Record<string, Harm>> = {
   'no-inert-breaker': harm('availability', 1, 'the circuit breaker does not work in an outage'),
   'no-one-shot-watch': harm('availability', 1, 'the watch can stop following changes'),
   'require-lock-ttl': harm('availability', 0.75, 'a crash can leave the lock held forever'),
+  'require-lock-ttl/unreadReply': harm('work', 1, 'every caller gets the lock'),
   'require-lock-ttl/claim': harm('work', 0.75, 'a crash can leave a job unfinished forever'),
   'require-lock-release': harm('availability', 0.75, 'an early exit leaves the lock held'),
   'no-remote-call-in-transaction': harm('availability', 0.75, 'locks stay held while {call} waits'),

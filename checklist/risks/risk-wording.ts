@@ -85,6 +85,7 @@ export const RULE_PHRASES: Readonly<Record<string, string>> = {
   'require-lock-release': 'can leave a lock in {store} unreleased',
   'require-lock-ttl': 'takes a lock in {store} that never expires',
   'require-lock-ttl/claim': 'claims jobs that nothing frees after a crash',
+  'require-lock-ttl/unreadReply': 'takes a lock without checking that it was free',
   'require-lock-ttl/later': 'takes a lock in {store} and sets its expiry in a separate step',
   'require-response-check': 'does not check responses from {peer} for errors',
   'require-retry-limit': 'retries {retried} with no attempt limit seen',

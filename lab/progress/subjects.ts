@@ -30,6 +30,10 @@ export const subjects: Readonly<Record<string, Subject>> = {
   'compare-and-set': { texts: ['compareAndSet.keys'], cure: forms.swapped },
   'filtered-update': { texts: ['claim', 'claim.limit'], cure: forms.filtered },
   reservation: { texts: ['fence.key'], cure: forms.reserved },
+  'parent-lock': {
+    texts: ['fence.checkedInsert'],
+    cure: forms.inTransaction((op) => op.sql('SELECT 1 FROM account FOR UPDATE').then(() => forms.unguarded(op))),
+  },
   'unique-insert': { texts: ['fence.insert'], cure: forms.keyed },
   deduplication: { texts: ['deduplication', 'scheduleClaim', 'insertResult', 'lateAcknowledgement.webhook'], cure: deduplicated },
   'scheduled-key': {

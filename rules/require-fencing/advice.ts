@@ -10,11 +10,17 @@ const LIMIT: Note = {
 };
 
 /** A conditional write cannot stop an insert or a call from running twice. */
-export function adviceFor({ late, category, operation, money }: SectionEffect): { readonly fix: string; readonly notes?: readonly Note[] } {
+export function adviceFor({ late, category, operation, money, check }: SectionEffect): {
+  readonly fix: string;
+  readonly notes?: readonly Note[];
+} {
   const { fence, compareAndSet, versionCheck, deduplication, permanentClaim } = cures;
   if (late !== 'duplicate' && category === 'cache') return { fix: compareAndSet.variants.keys };
   if (late !== 'duplicate') return { fix: category === 'database' ? versionCheck.variants.row : fence.fix };
-  if (category === 'database') return operation === 'insert' ? { fix: fence.variants.insert } : { fix: deduplication.fix, notes: [LIMIT] };
+  if (category === 'database')
+    return operation === 'insert'
+      ? { fix: fence.variants[check === 'sql' ? 'checkedInsert' : 'insert'] }
+      : { fix: deduplication.fix, notes: [LIMIT] };
   return money === true && category !== 'cache'
     ? { fix: fence.variants.key, notes: [retryNotes.receiver] }
     : { fix: permanentClaim.variants.first };

@@ -42,6 +42,7 @@ export default defineRule<object, MessageId>({
       why: "After {lease} {ended}, the old holder can still write between the new holder's read and write.",
       fix: cures.fence.variants.read,
     },
+    // Never reported, but a released id that stored reports may hold.
     nothingHanded: {
       what: '`{what}` passes no fencing token to the code under its lock.',
       why: 'That code can still write after {lease} {ended}.',
@@ -103,7 +104,15 @@ function judgeLock(lock: LockAcquisition): SiteVerdict<MessageId> {
   if (exempt !== undefined) return notApplicable(location, exempt);
   if (section.open === true) return unknown(location, { reason: 'no release was found, so it may be a throttle' });
   // A late overwrite matters only under a lease, which can expire while its holder is paused.
-  const [first, ...others] = unfencedOf(section.effects).filter(({ late }) => late !== 'overwrite' || !isConnectionBound(lock.scope));
+  const unfenced = unfencedOf(section.effects).filter(({ late }) => late !== 'overwrite' || !isConnectionBound(lock.scope));
+  const [first, ...others] = unfenced.filter(({ underInnerLock }) => underInnerLock !== true);
+  if (
+    first === undefined &&
+    unfenced.length > 0 &&
+    section.complete &&
+    section.effects.every((effect) => effect.underInnerLock ?? isProvedSafe(effect))
+  )
+    return notApplicable(location, 'its writes are checked at an inner lock');
   if (first !== undefined && (hasVeryLongLease(lock) || INFREQUENT_JOB_PATH.test(location.path)))
     return unknown(location, { reason: 'cannot tell whether the work outlasts such a long lease' });
   if (first !== undefined && lock.limitEqualsLease === true)
@@ -150,7 +159,7 @@ function judgeFenced(lock: LockAcquisition): SiteVerdict<MessageId> {
 
 function judgeTwoSteps({ location, what, looked, library, effects, complete, unresolved }: TwoStepLock): SiteVerdict<MessageId> {
   const unfenced = unfencedOf(effects);
-  const [first] = unfenced;
+  const first = worstOf(unfenced);
   if (first === undefined && !effects.every(isProvedSafe))
     return unknown(location, { reason: 'cannot tell whether a write is safe to run twice' });
   if (first === undefined)
@@ -175,6 +184,21 @@ function unfencedOf(effects: readonly SectionEffect[]): readonly SectionEffect[]
     .filter((effect) => isHarmfulAfterExpiry(effect) && effect.fence === 'none')
     .sort((a, b) => Number(a.late === 'overwrite') - Number(b.late === 'overwrite') || (a.hops ?? 0) - (b.hops ?? 0));
 }
+
+/** The write that decides the severity: a payment, then a balance, then a row about money. */
+function worstOf(unfenced: readonly SectionEffect[]): SectionEffect | undefined {
+  const costly = unfenced.filter(movesMoney);
+  const funds = costly.filter(({ movesFunds }) => movesFunds === true);
+  return (
+    funds.find(({ operation }) => operation === 'send') ??
+    funds[0] ??
+    costly.find(({ operation }) => operation === 'send') ??
+    costly[0] ??
+    unfenced[0]
+  );
+}
+
+const movesMoney = ({ money, movesFunds }: SectionEffect): boolean => money === true || movesFunds === true;
 
 function isHarmfulAfterExpiry({ late }: SectionEffect): boolean {
   return late !== 'harmless' && late !== 'unknown';
@@ -201,28 +225,25 @@ function severityOf(unfenced: readonly SectionEffect[]): Severity {
   return unfenced.every(({ late }) => late === 'overwrite') ? 'medium' : 'high';
 }
 
-function severityUnder(lock: LockAcquisition, unfenced: readonly SectionEffect[]): Severity {
-  const movesMoney = unfenced.some(({ money, movesFunds }) => money === true || movesFunds === true);
-  return isRarelyLost(lock) && !movesMoney ? 'medium' : severityOf(unfenced);
-}
-
 const FIVE_MINUTES = 5 * 60_000;
 
-/** Only a long pause lets a second holder into a lease that is taken atomically, and is renewed or long. */
-function isRarelyLost(lock: LockAcquisition): boolean {
-  const { ttl, scope, section, nonAtomic, ineffectiveRenewal } = lock;
-  if (nonAtomic === true || isConnectionBound(scope)) return false;
+/** Only a long pause lets a second holder into a lease that is taken atomically, and is long or renewed. */
+function severityUnder(lock: LockAcquisition, unfenced: readonly SectionEffect[]): Severity {
+  const { ttl, scope, section, nonAtomic, holders, ineffectiveRenewal } = lock;
+  if (unfenced.some(movesMoney) || nonAtomic === true || holders === 'any' || isConnectionBound(scope)) return severityOf(unfenced);
+  if (ttl.kind === 'finite' && (ttl.ms ?? ttl.shortestMs ?? 0) >= FIVE_MINUTES) return 'low';
   const isRenewed = (lock.extends || section.lasts?.extended === true) && ineffectiveRenewal === undefined;
-  return isRenewed || (ttl.kind === 'finite' && (ttl.ms ?? ttl.shortestMs ?? 0) >= FIVE_MINUTES);
+  return isRenewed ? 'medium' : severityOf(unfenced);
 }
 
 function breaksAt(lock: LockAcquisition, first: SectionEffect, others: readonly SectionEffect[]): SiteVerdict<MessageId> {
   const messageId = messageFor(lock, first);
-  const { fix, notes } = adviceFor(first);
+  const worst = worstOf([first, ...others].filter((write) => messageFor(lock, write) === messageId)) ?? first;
+  const { fix, notes } = adviceFor(worst);
   return breaks(
     lock.location,
     messageId,
-    { ...messageData(lock), effect: first.callee, write: namedWrite(first, lock.location), advice: fix },
+    { ...messageData(lock), effect: worst.callee, write: namedWrite(worst, lock.location), advice: fix },
     {
       ...(messageId === 'unfenced' && { notes }),
       severity: severityUnder(lock, [first, ...others]),
@@ -242,14 +263,12 @@ function unfencedPlace({ location, callee }: SectionEffect): Related {
   return { location, message: 'this write is not fenced', call: callee };
 }
 
-function judgeCallerSection(lock: LockAcquisition): SiteVerdict<MessageId> {
-  const { location, section, related } = lock;
-  if (section.given === undefined) return unknown(location, { reason: 'the critical section comes from callers that were not analysed' });
-  if (section.given !== 'nothing')
-    return unknown(location, { reason: `the critical section receives a ${section.given}, but was not analysed` });
-  if (section.callersUnseen === true)
-    return unknown(location, { reason: 'the critical section comes from callers that were not analysed', seen: 'only-from-importers' });
-  return breaks(location, 'nothingHanded', messageData(lock), { severity: 'medium', related });
+/** With no write seen, there is only a question. */
+function judgeCallerSection({ location, section: { given, callersUnseen } }: LockAcquisition): SiteVerdict<MessageId> {
+  if (given !== undefined && given !== 'nothing')
+    return unknown(location, { reason: `the critical section receives a ${given}, but was not analysed` });
+  const reason = 'the critical section comes from callers that were not analysed';
+  return unknown(location, { reason, ...(given === 'nothing' && callersUnseen === true && { seen: 'only-from-importers' }) });
 }
 
 function messageData({ what, library, scope, ttl }: LockAcquisition): Readonly<Record<string, string>> {

@@ -5,7 +5,7 @@ import type { ClaimSite, LockAcquisition, TwoStepLock } from '../../src/link/pro
 import { judgeLocks } from '../verdicts.ts';
 import { expiringLockExample, newExpiryNotes } from './advice.ts';
 
-export type MessageId = 'none' | 'later' | 'row' | 'session' | 'claim' | 'ignoredFlags';
+export type MessageId = 'none' | 'later' | 'row' | 'session' | 'claim' | 'ignoredFlags' | 'unreadReply';
 
 export default defineRule<object, MessageId>({
   id: 'require-lock-ttl',
@@ -31,6 +31,11 @@ export default defineRule<object, MessageId>({
       why: 'Without `NX` every caller gets the lock, and without a TTL it never expires.',
       fix: cures.lockExpiry.variants.optionsObject,
     },
+    unreadReply: {
+      what: '`{what}` takes a lock, and nothing reads its reply.',
+      why: 'A refusal is no error, so every caller goes on as the holder.',
+      fix: cures.fence.variants.atomicLock,
+    },
     session: {
       what: '`{what}` takes a lock with a session that has no TTL.',
       why: 'The session lasts as long as the agent, so the lock stays after its holder crashes.',
@@ -51,10 +56,11 @@ export default defineRule<object, MessageId>({
     schema: { type: 'object', properties: {}, additionalProperties: false },
     defaults: {},
   },
-  judge: ({ locks, twoStepLocks, claims = [] }) => [
+  judge: ({ locks, twoStepLocks, claims = [], unreadLockReplies = [] }) => [
     ...judgeLocks(locks, (lock) => judgeFlags(lock) ?? judgeLock(lock)),
     ...twoStepLocks.flatMap(judgeTwoSteps),
     ...claims.flatMap(judgeClaim),
+    ...unreadLockReplies.map(({ location, callee }) => breaks(location, 'unreadReply', { what: callee })),
   ],
 });
 

@@ -24,6 +24,7 @@ import type { TransportSite } from './facts/transport.ts';
 import type { ReadModifyWrite } from './facts/updates.ts';
 import type { BreakerUse, BulkRead, CoordinationRead, DnsLookup, InstanceLookup, Registration, ResponseUse, WatchUse } from './facts/usage.ts';
 import type { WebhookSite } from './facts/webhooks.ts';
+import type { NamedCall } from './program-facts.ts';
 
 export type * from './facts/calls.ts';
 export type * from './facts/changes.ts';
@@ -107,6 +108,8 @@ export interface FileSites {
   readonly claims?: readonly ClaimSite[];
   /** @internal In the published types, it would widen `ListName`. */
   readonly lateFinishes?: readonly LateFinish[];
+  /** The commands that take a lock, and whose reply nothing reads. */
+  readonly unreadLockReplies?: readonly NamedCall[];
   readonly callLoops: readonly CallLoop[];
   readonly transports: readonly TransportSite[];
   /** Retries of writes that a library does by itself, where no option speaks of them. */

@@ -31,6 +31,7 @@ import { livenessOf } from './liveness/liveness.ts';
 import { twoStepLocks } from './locks/check-then-set.ts';
 import { coordinationOf } from './locks/coordination/coordination.ts';
 import { lateFinishesIn } from './locks/late-finishes.ts';
+import { unreadLockRepliesIn } from './locks/unread-replies.ts';
 import { kubernetesLeasesOf } from './locks/leadership/kubernetes-leases.ts';
 import { leaderLeasesOf } from './locks/leadership/leader-leases.ts';
 import { locksOf } from './locks/sites.ts';
@@ -122,6 +123,7 @@ const recognisers: { readonly [List in ListName]: (program: Program, unit: FileU
   races: racesOf,
   claims: claimsIn,
   lateFinishes: lateFinishesIn,
+  unreadLockReplies: unreadLockRepliesIn,
   callLoops: callLoopsOf,
   transports: transportsOf,
 };

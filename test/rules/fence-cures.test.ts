@@ -64,7 +64,7 @@ describe('a fence in the options of a Sequelize update', () => {
 
 describe('an untested increment under a lock', () => {
   it.each([
-    ['version', /fencing token/],
+    ['version', /`version`/],
     ['uses', /unique key/],
   ])('of %s gets the advice %s', async (column, advice) => {
     const code = `import { Pool } from 'pg';

@@ -23,7 +23,7 @@ describe('require-fencing: what breaks', () => {
         { location: at(4), message: 'this write is not fenced', call: 'bank.post' },
       ],
     });
-    expect(judgement.message).toContain("`pool.query` (orders.ts:3) still succeeds after the lock's 10 s lease has expired.");
+    expect(judgement.message).toContain("`bank.post` (orders.ts:4) still succeeds after the lock's 10 s lease has expired.");
   });
 
   it('reports an unfenced read-modify-write as high', () => {
@@ -41,9 +41,9 @@ describe('require-fencing: what breaks', () => {
     expect(judge({ extends: true, section: section([effect({})]) }).verdict).toBe('breaks');
   });
 
-  it('reports a lock that passes nothing to an unseen critical section, and is unknown if it passes a signal', () => {
+  it('is unknown for an unseen critical section, whatever it is given', () => {
     const absent = (given?: CriticalSection['given']) => judge({ section: section([], { seen: 'elsewhere', ...(given && { given }) }) });
-    expect(absent('nothing')).toMatchObject({ verdict: 'breaks', messageId: 'nothingHanded', severity: 'medium' });
+    expect(absent('nothing')).toMatchObject({ verdict: 'unknown' });
     expect(absent('signal')).toMatchObject({ verdict: 'unknown', reason: 'the critical section receives a signal, but was not analysed' });
     expect(absent().verdict).toBe('unknown');
   });

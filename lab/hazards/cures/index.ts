@@ -1,3 +1,4 @@
+import { checkedInserts } from './checked-inserts.ts';
 import { cursor } from './cursor.ts';
 import { deliveries } from './deliveries.ts';
 import { jobTable } from './job-table.ts';
@@ -15,6 +16,7 @@ export const cureScenarios: Readonly<Record<string, CureScenario>> = {
   ...payments,
   ...lateFinish,
   ...leases,
+  ...checkedInserts,
   ...storeForms,
   cursor,
   'job-table': jobTable,

@@ -147,6 +147,10 @@ export interface SectionEffect {
   /** It tests and stores a fencing token, but the read that its value comes from did not store the token. */
   readonly unfencedRead?: true;
   readonly deletes?: true;
+  /** For an insert into a table that the section has read: 'keyed' if a key may enforce that check, and else the kind of store. */
+  readonly check?: 'keyed' | 'sql' | 'other';
+  /** A lock that this section takes guards it too, and is judged for it. */
+  readonly underInnerLock?: true;
   /** The number of project functions between the holder and this call. */
   readonly hops?: number;
 }

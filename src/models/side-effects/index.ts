@@ -28,7 +28,7 @@ export {
   refusalOfSql,
   refusalStops,
 } from './holds/hold-order.ts';
-export { isolationFactsOf } from './holds/isolation.ts';
+export { isolationFactsOf, levelInSql } from './holds/isolation.ts';
 export { keyCovers, uncoveredInputs } from './holds/lock-keys.ts';
 export { heldProtectionOf, type HeldLock } from './holds/protection.ts';
 export { databaseCallee, databaseLockAt, statementText } from './holds/session-commands.ts';
@@ -51,7 +51,7 @@ export { columnsOfNewRow } from './idempotency/new-row.ts';
 export { isRejectedAsDuplicate, mayIdentifyEvent } from './idempotency/rejected-insert.ts';
 export { mayReplaceDeletedRows } from './idempotency/replaced-rows.ts';
 export { acceptsDuplicate, insertedColumns, recordedIds } from './idempotency/row-key.ts';
-export { rejectionByUniqueKey } from './idempotency/unique-key.ts';
+export { rejectionByUniqueKey, keyEnforcesCheck } from './idempotency/unique-key.ts';
 export {
   calleesAt,
   functionNames,

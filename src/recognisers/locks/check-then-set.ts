@@ -10,6 +10,7 @@ import { CHECK_STEP, CLEAR_STEP, EXPIRE_CALL, hasLockingWord, SET_STEP } from '.
 import {
   argumentId,
   callsIncludingCallbacks,
+  cannotFollow,
   enclosing,
   functionBody,
   isBefore,
@@ -107,6 +108,8 @@ function twoStepSite(program: Program, steps: Steps): TwoStepLock | undefined {
   const ref = { unit, call: set };
   const primitive = primitiveOfSteps(program, steps);
   if (primitive === undefined || acquisitionAt(program, ref) !== undefined || !isMeantAsLock(steps)) return undefined;
+  // A lockout sets its key and leaves.
+  if (clear.function === set.function && cannotFollow(unit, set, clear)) return undefined;
   const ttl = sendsExpiry(program, ref) ? ttlSentBy(program, ref) : undefined;
   const section = callsIncludingCallbacks(unit, set.function).filter((call) => isBefore(set, call) && startsAfter(clear, call));
   const visit = newVisit(program, { primitive });

@@ -31,7 +31,7 @@ describe.each(Object.entries(REPEATERS))('in a %s', (_, repeat) => {
     ["await pool.query('INSERT INTO notifications (title) VALUES ($1)', [data.text]);", 'medium work'],
     ['await sendSlackAlert(data.text);', 'low'],
   ])('%s is %s', async (work, expected) => {
-    const { findings } = await check(repeat(work));
+    const { findings } = await check(repeat(`${work} await pool.query('SELECT 1');`));
     expect(findings.map(({ severity, stakes = '' }) => `${severity} ${stakes}`)).toEqual([expect.stringContaining(expected)]);
   });
 

@@ -1,15 +1,18 @@
 /** Does a unique key reject the row that a second run inserts? */
+import { Mentions } from '../../../link/dataflow/index.ts';
 import { SURROGATE_KEY } from '../../../link/heuristics/index.ts';
 import { schemaName, type Key } from '../../../link/sql/index.ts';
 import type { Program, Ref } from '../../../link/values/index.ts';
-import { isSameColumn, possibleKeysOf } from '../../summaries/index.ts';
+import { isSameColumn, possibleKeysOf, type TableKeys } from '../../summaries/index.ts';
 import type { Certainty } from '../holds/connections.ts';
+import { filterOf } from '../statements/filter.ts';
 import { modelClassOf, schemaOf } from '../statements/models.ts';
 import type { Access } from '../statements/operation.ts';
 import { tableNameOf } from '../statements/selectors.ts';
 import type { StatementColumn } from '../statements/statement.ts';
 import { declaresNoneUnique, keysOfSchema } from '../statements/unique.ts';
 import { knownColumns, mayFillMore, repeatsValue } from './new-row.ts';
+import { namedKeyColumns } from './row-key.ts';
 
 export interface KeyRejection {
   /** 'maybe': a key is partial or was not understood, or the row is unresolved. 'unseen': the table's whole definition was not found. */
@@ -20,12 +23,40 @@ export interface KeyRejection {
 
 /** A key on the row's own id does not count: ids are usually generated, often by a caller that is not in the frame. */
 export function rejectionByUniqueKey(program: Program, insert: Access): KeyRejection {
-  const { ref, callee, operation, statement } = insert;
+  const { operation, statement } = insert;
   if (operation !== 'insert' && statement.verb !== 'insert') return { rejects: 'unseen', values: [] };
+  const row = knownColumns(program, insert);
+  const { keys, isComplete } = declaredKeysOf(program, insert, row);
+  const answers = keys.map((key) => keyRejects(program, insert, key, row));
+  const values = keys.filter((_key, at) => answers[at] === 'yes').map((key) => columnsIn(key, row).flatMap(({ value }) => value ?? []));
+  if (values.length > 0) return { rejects: 'yes', values };
+  if (answers.includes('maybe')) return { rejects: 'maybe', values };
+  return { rejects: isComplete ? 'no' : 'unseen', values };
+}
+
+/** Whether a key rejects the row whenever the lookup would find one, which needs the lookup to test all of its columns for equality. */
+export function keyEnforcesCheck(program: Program, insert: Access, lookup: Access): Certainty {
+  const result = new Mentions(lookup.ref.unit, [lookup.ref.call.result]);
+  // Two holders who read the same count compute the same next number.
+  const computed = knownColumns(program, insert).filter(({ value }) => value?.unit === lookup.ref.unit && result.in(value.id));
+  const tests = filterOf(program, lookup).filter(({ operator }) => operator === '=');
+  const tested = [...tests.map(({ column }) => column), ...computed.map(({ name }) => name)];
+  const isTested = (name: string): boolean => tested.some((column) => isSameColumn(schemaName(column), schemaName(name)));
+  const named = namedKeyColumns(program, insert).map(({ name }) => name);
+  const setsId = knownColumns(program, insert).some(({ name }) => SURROGATE_KEY.test(schemaName(name)) && isTested(name));
+  if (setsId || (named.length > 0 && named.every(isTested))) return 'yes';
+  const answers = declaredKeysOf(program, insert).keys.map(({ columns, isLoose, isUncertain }): Certainty => {
+    if (columns.length > 0 && columns.every(isTested)) return isUncertain === true ? 'maybe' : 'yes';
+    return columns.length === 0 || (isLoose === true && columns.some(isTested)) ? 'maybe' : 'no';
+  });
+  return (['yes', 'maybe'] as const).find((answer) => answers.includes(answer)) ?? 'no';
+}
+
+function declaredKeysOf(program: Program, insert: Access, row = knownColumns(program, insert)): TableKeys {
+  const { ref, callee } = insert;
   const schema = schemaOf(program, callee.on);
   const model = modelClassOf(program, ref) ?? schema ?? callee.on?.creation;
   const { keys: inText, isComplete } = possibleKeysOf(program, ref.unit.path, tableNameOf(insert) ?? '', model?.unit.path);
-  const row = knownColumns(program, insert);
   const inSchema = schema === undefined ? [] : keysOfSchema(program, schema);
   // A resolved schema is more exact than the text around it.
   const doubtsText =
@@ -36,11 +67,7 @@ export function rejectionByUniqueKey(program: Program, insert: Access): KeyRejec
       row.map(({ name }) => name),
     );
   const keys = [...inSchema, ...inText.map((key) => (doubtsText ? { ...key, isUncertain: true } : key))].filter((key) => !isOnOwnId(key));
-  const answers = keys.map((key) => keyRejects(program, insert, key, row));
-  const values = keys.filter((_key, at) => answers[at] === 'yes').map((key) => columnsIn(key, row).flatMap(({ value }) => value ?? []));
-  if (values.length > 0) return { rejects: 'yes', values };
-  if (answers.includes('maybe')) return { rejects: 'maybe', values };
-  return { rejects: isComplete ? 'no' : 'unseen', values };
+  return { keys, isComplete };
 }
 
 function keyRejects(program: Program, insert: Access, key: Key, row: readonly StatementColumn[]): Certainty {

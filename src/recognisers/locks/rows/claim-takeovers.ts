@@ -1,8 +1,9 @@
 /** Does an old claim pass to another worker, although its holder may be alive? */
 import { DUE_COLUMN, LEASE_STAMP_COLUMN, POLLED_STATE } from '../../../link/heuristics/index.ts';
-import type { CallRef, Program, Ref } from '../../../link/values/index.ts';
+import { conditionsKnownAt, equalitiesOf } from '../../../link/ir/index.ts';
+import { stringOf, type CallRef, type Program, type Ref } from '../../../link/values/index.ts';
 import { clockReadingAt } from '../../../models/clock/index.ts';
-import { disjunctionsOf } from '../../../models/side-effects/index.ts';
+import { disjunctionsOf, normaliseColumnName } from '../../../models/side-effects/index.ts';
 import { mayRun } from '../../../models/summaries/index.ts';
 import {
   agedColumns,
@@ -57,8 +58,17 @@ export function requeues(program: Program, marks: ClaimMarks, write: TableStatem
   if (states.length === 0) return clearsColumn(write, column);
   const isWaiting = (state: string): boolean =>
     (POLLED_STATE.test(state) && state !== 'failed') ||
+    claims.some((claim) => statesRequiredBy(program, claim, column).includes(state)) ||
     claims.some((claim) => selectionsOf(program, marks, claim).some((one) => selectedStates(one, column).includes(state)));
   return assignedStates(program, write, column).some((state) => state !== undefined && !states.includes(state) && isWaiting(state));
+}
+
+/** `if (row.status !== 'active') return;` before the claim. */
+function statesRequiredBy(program: Program, { ref: { unit, call } }: TableStatement, column: string): readonly string[] {
+  return conditionsKnownAt(unit, call)
+    .flatMap(({ value, truth }) => equalitiesOf(unit.facts, value, truth))
+    .filter(({ subject }) => normaliseColumnName(unit.identifier(subject) ?? '') === column)
+    .flatMap(({ label }) => stringOf(program, { unit, id: label })?.toLowerCase() ?? []);
 }
 
 /** The statement that limits a write to old claims: the write itself, or a read behind it. */

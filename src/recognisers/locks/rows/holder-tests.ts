@@ -3,15 +3,40 @@ import { HOLDER_WORD, STATE_SUFFIX } from '../../../link/heuristics/index.ts';
 import { isBefore } from '../../../link/ir/index.ts';
 import { whereClause } from '../../../link/sql/index.ts';
 import type { Program } from '../../../link/values/index.ts';
-import { hasUnreadCondition, sessionHoldsAt } from '../../../models/side-effects/index.ts';
+import { disjunctionsOf, hasUnreadCondition, sessionHoldsAt } from '../../../models/side-effects/index.ts';
 import { assignmentTo, selectsByIdentity, statementsIn, type TableStatement } from '../../tables/index.ts';
 import { usesOutcome } from '../model/results.ts';
 import { isUpdate, setsColumn, shareFunction, type ClaimMarks } from './claim-marks.ts';
+import { takeoverOf } from './claim-takeovers.ts';
 
 export function holderTestOf(program: Program, marks: ClaimMarks, write: TableStatement): 'tested' | 'untested' | 'unknown' {
-  if (comparesHolder(marks, write)) return 'tested';
-  const isDoubtful = mentionsHolder(marks, write) || hasUnreadCondition(program, write.effect) || followsGuard(program, marks, write);
+  const filter = write.filter.filter(({ column }) => !isBypassed(program, marks, write, column));
+  if (comparesHolder(marks, { ...write, filter }) || comparesTakeovers(program, marks, { ...write, filter })) return 'tested';
+  const mayTest = mentionsHolder(marks, filter.length === write.filter.length ? write : { ...write, filter, sql: '' });
+  const isDoubtful = mayTest || hasUnreadCondition(program, write.effect) || followsGuard(program, marks, write);
   return isDoubtful ? 'unknown' : 'untested';
+}
+
+/** `token = $3 OR status = 'running'`: the row of the next holder passes by its status. */
+function isBypassed(program: Program, marks: ClaimMarks, { effect, filter }: TableStatement, column: string): boolean {
+  const acceptsHeld = filter.some(
+    (test) =>
+      test.column === marks.column &&
+      test.operator === '=' &&
+      test.constants?.some((state) => marks.states.includes(String(state).toLowerCase())) === true,
+  );
+  const testsOnlyStatus = (branch: readonly string[]): boolean =>
+    branch.includes(marks.column) && !branch.some((name) => isSetByClaim(marks, name));
+  return (
+    acceptsHeld && disjunctionsOf(program, effect).some((branches) => branches.flat().includes(column) && branches.some(testsOnlyStatus))
+  );
+}
+
+/** `attempts = $3`, where each takeover raises `attempts`. */
+function comparesTakeovers(program: Program, marks: ClaimMarks, { filter }: TableStatement): boolean {
+  const compared = filter.filter(({ column, operator, constants }) => column !== 'id' && operator === '=' && constants === undefined);
+  const takeover = compared.length === 0 ? undefined : takeoverOf(program, marks);
+  return takeover !== undefined && compared.some(({ column }) => assignmentTo(takeover.write, column)?.relative === true);
 }
 
 function isSetByClaim({ claims }: ClaimMarks, column: string): boolean {

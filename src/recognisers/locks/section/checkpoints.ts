@@ -7,7 +7,7 @@
  */
 import { limits } from '../../../link/query/index.ts';
 import type { CallRef, Program } from '../../../link/values/index.ts';
-import { anyClaimStops, bestOf, claimOf, isResultUsed, isRowStore, rejectionByUniqueKey } from '../../../models/side-effects/index.ts';
+import { anyClaimStops, bestOf, claimOf, isResultUsed, isRowStore } from '../../../models/side-effects/index.ts';
 import type { Claim, SideEffect, Stops } from '../../../models/side-effects/index.ts';
 import { isHolderCheck, onlyChecksHolder } from './earlier-checks.ts';
 import type { Fence } from './fence.ts';
@@ -34,7 +34,7 @@ export function recordCheckpoint(visit: Visit, effect: SideEffect): void {
 }
 
 export function recordPossibleCheckpoint({ program, callPath, possibleCheckpoints }: Visit, effect: SideEffect): void {
-  if (possibleCheckpoints.length < limits.locks.sectionCheckpoints && rejectionByUniqueKey(program, effect).rejects === 'maybe')
+  if (possibleCheckpoints.length < limits.locks.sectionCheckpoints)
     possibleCheckpoints.push(claimOf(program, { effect, hops: [...callPath] }));
 }
 

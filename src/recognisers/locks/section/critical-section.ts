@@ -1,27 +1,76 @@
 /** Which code runs under a lock? It is the callback of `withLock(key, work)`, or the code between the acquisition and the release. */
 import { isDeleteName, isReleaseName, READ_ONLY_FUNCTION } from '../../../link/heuristics/index.ts';
-import { callsIncludingCallbacks, cannotFollow, functionName, locate, parameterIds } from '../../../link/ir/index.ts';
-import type { CriticalSection, SectionTime } from '../../../link/program-facts.ts';
+import {
+  argumentId,
+  callsIncludingCallbacks,
+  cannotFollow,
+  enclosing,
+  functionName,
+  isBefore,
+  isSameSyntax,
+  locate,
+  parameterIds,
+  type CallEvent,
+  type FileUnit,
+} from '../../../link/ir/index.ts';
+import type { CriticalSection, SectionEffect, SectionTime } from '../../../link/program-facts.ts';
+import { defineCallQuery } from '../../../link/query/index.ts';
 import { callbacksAt, projectCallees, type CallRef, type FunctionValue, type Program, type Ref } from '../../../link/values/index.ts';
 import { resumeOffset } from '../../../models/summaries/index.ts';
 import type { Acquisition } from '../model/acquisition.ts';
 import { callsAfter, outerCallIn } from '../model/position.ts';
+import { locationKey } from '../model/site-fields.ts';
 import { enclosingFunctionName } from '../model/syntax.ts';
 import { runsOnlyWhenRefused } from '../paths/refusal.ts';
 import { releasesInFunction } from '../releases/release-calls.ts';
+import { acquisitionAt } from '../wrappers/acquisitions.ts';
 import { durationOfFunction, durationUntil } from './duration.ts';
 import { mayBeThrottle } from './throttles.ts';
 import { newVisit, type Visit } from './visit-state.ts';
 import { visitCalls, visitFunction } from './visit.ts';
 
 export function criticalSection(program: Program, ref: CallRef, acquisition: Acquisition): CriticalSection {
-  const { callback } = acquisition;
-  const section =
-    callback === undefined ? sectionUntilRelease(program, ref, acquisition) : sectionOfCallbacks(program, callback, acquisition);
+  const section = sectionOf(program, ref, acquisition, (visit) => withInnerLocks(visit, ref));
   // In `getToken()` with no proven write, the lock only avoids duplicate work.
   const isLookup = section.effects.every(({ effect }) => effect === 'unknown') && isSectionNamedAsLookup(ref, acquisition);
   return isLookup ? { ...section, looksUp: true } : section;
 }
+
+type EffectsOf = (visit: Visit) => readonly SectionEffect[];
+
+const allEffects: EffectsOf = ({ effects }) => [...effects.values()];
+
+function sectionOf(program: Program, ref: CallRef, acquisition: Acquisition, effectsOf: EffectsOf): CriticalSection {
+  const { callback } = acquisition;
+  return callback === undefined
+    ? sectionUntilRelease(program, ref, acquisition, effectsOf)
+    : sectionOfCallbacks(program, callback, acquisition, effectsOf);
+}
+
+/** Marks the unfenced writes that a nearer lock guards. A second attempt at the same lock is no inner one. */
+function withInnerLocks(visit: Visit, outer: CallRef): readonly SectionEffect[] {
+  const isSameLock = ({ unit, call }: CallRef): boolean =>
+    unit === outer.unit &&
+    call.function === outer.call.function &&
+    (call.arguments.length === 0 || isSameSyntax(unit, argumentId(call, 0), argumentId(outer.call, 0)));
+  const inner =
+    visit.unfencedWrites.length === 0
+      ? []
+      : visit.lockCalls.filter((ref) => !isSameLock(ref)).flatMap((ref) => writesUnder(visit.program, ref));
+  return allEffects(visit).map((effect) => {
+    const isSame = ({ location, hops = 0, late, fence }: SectionEffect): boolean =>
+      locationKey(location) === locationKey(effect.location) && hops <= (effect.hops ?? 0) && late === effect.late && fence === 'none';
+    return inner.some(isSame) ? { ...effect, underInnerLock: true } : effect;
+  });
+}
+
+/** Empty unless the call takes a lock that is released. */
+const writesUnder = defineCallQuery((program: Program, ref: CallRef): readonly SectionEffect[] => {
+  const acquisition = acquisitionAt(program, ref);
+  if (acquisition === undefined || (acquisition.callback === undefined && releasesInFunction(program, ref, acquisition).length === 0))
+    return [];
+  return sectionOf(program, ref, acquisition, allEffects).effects;
+});
 
 /** The function around the call counts only if it runs the section. `getRouter` merely stores a locked handler. */
 function isSectionNamedAsLookup(ref: CallRef, { callback }: Acquisition): boolean {
@@ -32,9 +81,11 @@ function isSectionNamedAsLookup(ref: CallRef, { callback }: Acquisition): boolea
 }
 
 /** The argument may be one of several functions: `withLock(job.key, job.work)` runs any job of a table. */
-function sectionOfCallbacks(program: Program, callback: Ref, acquisition: Acquisition): CriticalSection {
+function sectionOfCallbacks(program: Program, callback: Ref, acquisition: Acquisition, effectsOf: EffectsOf): CriticalSection {
   const candidates = callbacksAt(program, callback);
-  const sections = candidates.filter((candidate) => candidate.is === 'function').map((fn) => sectionOfFunction(program, fn, acquisition));
+  const sections = candidates
+    .filter((candidate) => candidate.is === 'function')
+    .map((fn) => sectionOfFunction(program, fn, acquisition, effectsOf));
   const [first] = sections;
   if (first === undefined) return { seen: 'elsewhere', effects: [], complete: false };
   if (candidates.length === 1) return first;
@@ -48,29 +99,38 @@ function sectionOfCallbacks(program: Program, callback: Ref, acquisition: Acquis
   };
 }
 
-function sectionOfFunction(program: Program, fn: FunctionValue, acquisition: Acquisition): CriticalSection {
+function sectionOfFunction(program: Program, fn: FunctionValue, acquisition: Acquisition, effectsOf: EffectsOf): CriticalSection {
   const visit = newVisit(program, acquisition);
   visit.mayHaveSignal ||= parameterIds(fn.unit, fn.function).length > 0;
   visitFunction(visit, fn, fn.frame);
   const location = locate(fn.unit, fn.unit.function(fn.function)?.span ?? [0, 0]);
-  return { location, ...summarise(visit, durationOfFunction(program, fn, acquisition.primitive)) };
+  return { location, ...summarise(visit, effectsOf(visit), durationOfFunction(program, fn, acquisition.primitive)) };
 }
 
 /** The section ends at the last release, or else at the end of the function. */
-export function sectionUntilRelease(program: Program, ref: CallRef, acquisition: Acquisition): CriticalSection {
+export function sectionUntilRelease(program: Program, ref: CallRef, acquisition: Acquisition, effectsOf = allEffects): CriticalSection {
   const { unit, call: acquire, frame } = ref;
   const { primitive, via } = acquisition;
   const releases = releasesInFunction(program, ref, acquisition);
   const functionEnd = unit.function(acquire.function)?.span[1] ?? Infinity;
   const end = releases.length === 0 ? functionEnd : Math.max(...releases.map(({ span }) => span[0]));
+  const plainReleases = releases.filter((call) => isBefore(acquire, call) && !doesMoreThanRelease(program, { unit, call }));
   const running = new Set(callsIncludingCallbacks(unit, acquire.function));
   const calls = callsAfter(unit, acquire)
     .filter((call) => running.has(call) && (releases.includes(call) ? doesMoreThanRelease(program, { unit, call }) : call.span[0] < end))
+    .filter((call) => !plainReleases.some((release) => endsSectionBefore(unit, release, outerCallIn(unit, call, acquire.function))))
     .filter((call) => !runsOnlyWhenRefused(ref, call, via) && !cannotFollow(unit, acquire, outerCallIn(unit, call, acquire.function)));
   const visit = newVisit(program, acquisition);
   visitCalls(visit, { unit, root: acquire.function, from: resumeOffset(unit, acquire), frame }, calls);
-  const section = summarise(visit, durationUntil(program, ref, end, calls, primitive));
+  const section = summarise(visit, effectsOf(visit), durationUntil(program, ref, end, calls, primitive));
   return releases.length === 0 && mayBeThrottle(program, ref, acquisition) ? { ...section, open: true } : section;
+}
+
+/** Whether every path to the call passes the release. */
+function endsSectionBefore(unit: FileUnit, release: CallEvent, call: CallEvent): boolean {
+  if (release.function !== call.function || !isBefore(release, call)) return false;
+  const around = enclosing(unit, call).map(({ block }) => block);
+  return enclosing(unit, release).every(({ block }) => around.includes(block));
 }
 
 /** `await sync(id, key)`, which does the work and then releases the lock, is part of the section. */
@@ -80,12 +140,13 @@ function doesMoreThanRelease(program: Program, release: CallRef): boolean {
 }
 
 function summarise(
-  { effects, complete, renews, unresolvedLocal, unresolved = unresolvedLocal }: Visit,
+  { complete, renews, unresolvedLocal, unresolved = unresolvedLocal }: Visit,
+  effects: readonly SectionEffect[],
   duration: SectionTime,
 ): CriticalSection {
   return {
     seen: 'here',
-    effects: [...effects.values()],
+    effects,
     complete,
     unresolved,
     lasts: { ...duration, extended: duration.extended || renews },

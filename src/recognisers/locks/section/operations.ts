@@ -6,12 +6,22 @@ import type { LateOutcome, PlainEffect, SectionEffect } from '../../../link/prog
 import { FOR_UPDATE, SESSION_CONTROL } from '../../../link/sql/index.ts';
 import { calleeText, sqlOf, type CallRef, type OperationCallee, type Program } from '../../../link/values/index.ts';
 import { valueHeldIn } from '../../../models/money/index.ts';
-import { describeWrite, involvesMoney, keyText, sideEffectOf, testsOwner, valueMovedBy } from '../../../models/side-effects/index.ts';
+import {
+  describeWrite,
+  involvesMoney,
+  keyText,
+  rejectionByUniqueKey,
+  sideEffectOf,
+  stakeOf,
+  testsOwner,
+  valueMovedBy,
+} from '../../../models/side-effects/index.ts';
 import type { SideEffect } from '../../../models/side-effects/index.ts';
 import { scriptAt, scriptEffect, type Script } from '../../../models/summaries/index.ts';
 import { keyOfLock } from '../model/keys.ts';
 import { locationKey } from '../model/site-fields.ts';
 import { canMiss, recordCheckpoint, recordPossibleCheckpoint } from './checkpoints.ts';
+import { contestFor } from './contest.ts';
 import { fenceAtRead, fenceOf } from './fence.ts';
 import { lateOutcome } from './late-outcome.ts';
 import { isLibraryRenewal } from './renewal.ts';
@@ -74,19 +84,17 @@ function isLockBookkeeping(visit: Visit, write: SideEffect): boolean {
   const { row } = visit.primitive;
   const isOnLockTable = table !== undefined && row?.statement.table === table && row.column === undefined;
   const advancesToken = advancesCounter(program, ref) && (statement.sql !== undefined || /fenc|epoch/i.test(key?.words ?? ''));
-  return advancesToken || issuesFencingToken(program, ref) || countsTokens(visit, write) || isLogName(table) || isOnLockTable;
+  const isCount = advancesCounter(program, ref) || (write.operation === 'increment' && write.assignments.length <= 1);
+  const issuesToken = isCount && !movesFunds(program, write) && (issuesFencingToken(program, ref) || countsTokens(visit, ref));
+  return advancesToken || issuesToken || isLogName(table) || isLogName(write.callee.name) || isOnLockTable;
 }
 
 /** `const token = await next(id)`, where `next` raises a counter in any store and returns it. */
-function countsTokens(visit: Visit, { ref, assignments }: SideEffect): boolean {
-  const isIncrement = advancesCounter(visit.program, ref) || (assignments.length === 1 && assignments[0]?.relative === true);
-  return (
-    isIncrement &&
-    [...visit.callPath, ref].some(({ unit, frame }) =>
-      unit.facts.bindings
-        .flatMap(({ name, writes }) => (TOKEN_NAME.test(name) ? writes : []))
-        .some(({ value: id }) => tokenOriginOf(visit, { unit, id, frame }).calls.some(({ call }) => call === ref.call)),
-    )
+function countsTokens(visit: Visit, ref: CallRef): boolean {
+  return [...visit.callPath, ref].some(({ unit, frame }) =>
+    unit.facts.bindings
+      .flatMap(({ name, writes }) => (TOKEN_NAME.test(name) ? writes : []))
+      .some(({ value: id }) => tokenOriginOf(visit, { unit, id, frame }).calls.some(({ call }) => call === ref.call)),
   );
 }
 
@@ -105,7 +113,8 @@ function visitWrite(visit: Visit, write: SideEffect): void {
   recordEffect(visit, effect);
   if (riskOf(effect) > RISK_OF_OUTCOME.harmless) visit.unfencedWrites.push(write);
   if (canMiss(visit.program, effect.fence, write)) recordCheckpoint(visit, write);
-  else recordPossibleCheckpoint(visit, write);
+  else if (effect.check === 'keyed' || rejectionByUniqueKey(visit.program, write).rejects === 'maybe')
+    recordPossibleCheckpoint(visit, write);
 }
 
 function recordEffect(visit: Visit, effect: SectionEffect): void {
@@ -129,8 +138,7 @@ function sectionEffectOf(visit: Visit, write: SideEffect): SectionEffect {
     category: write.callee.library.category,
     effect: plainEffect(write, late),
     operation,
-    late,
-    fence: fenceOf(visit, write),
+    ...contestFor(visit, write, { late, fence: fenceOf(visit, write) }),
     hops: callPath.length,
     ...(fenceAtRead(visit, write) === 'no' && { unfencedRead: true }),
     ...(late === 'lost-update' && { undoesNewer: true }),
@@ -143,7 +151,7 @@ function sectionEffectOf(visit: Visit, write: SideEffect): SectionEffect {
 function movesFunds(program: Program, write: SideEffect): boolean {
   // An unresolved `setBalance(id, sum)` shows no columns, only its name.
   const value = valueMovedBy(program, write) ?? valueHeldIn(write.callee.name);
-  return value === 'money' || value === 'balance';
+  return value === 'balance' || stakeOf(program, { effect: write, hops: [] }) === 'payment';
 }
 
 /** The effect is 'write' only if a duplicate is known to do harm. */

@@ -2,6 +2,7 @@
  * May an unreleased key be a throttle, which has no critical section? `if (await tryClaim(key)) await send();` gets only a yes
  * or no from its wrapper. A lock that is meant to be released usually comes with a token or a handle.
  */
+import { forwardSlice } from '../../../link/dataflow/index.ts';
 import { OUTCOME_PROPERTY, RELEASE_WORD } from '../../../link/heuristics/index.ts';
 import { usesOf, type FileUnit, type ValueId } from '../../../link/ir/index.ts';
 import { returnsOf, type CallRef, type FunctionValue, type Program } from '../../../link/values/index.ts';
@@ -43,7 +44,11 @@ function readsOnlySuccess(program: Program, { unit, call }: CallRef): boolean {
   const uses = [...resultValues(unit, call)]
     .flatMap((id) => usesOf(program, unit).get(id) ?? [])
     .filter((use) => use.as !== 'same' || unit.value(use.by)?.kind !== 'awaited');
-  return uses.length > 0 && uses.every((use) => use.as === 'object' && OUTCOME_PROPERTY.test(String(use.property)));
+  const isOnlyTested = (member: ValueId): boolean =>
+    forwardSlice(program, unit, member, { edges: ['same', 'operand'] }).ends.every(({ as }) => as === 'test');
+  return (
+    uses.length > 0 && uses.every((use) => use.as === 'object' && (OUTCOME_PROPERTY.test(String(use.property)) || isOnlyTested(use.by)))
+  );
 }
 
 /** Whether the file has a call that is named like a release and is not known to delete a different key. */

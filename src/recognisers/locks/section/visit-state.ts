@@ -56,6 +56,8 @@ export interface Visit {
   readonly visited: Map<string, readonly Claim[]>;
   /** The section acquires another lock. The rest is judged under that lock, so this visit gets a smaller budget. */
   hasNestedLock: boolean;
+  /** The calls that are named like taking a lock. */
+  readonly lockCalls: CallRef[];
   callCount: number;
   /** The number of functions between the holder and the current call. */
   depth: number;
@@ -90,6 +92,7 @@ export function newVisit(program: Program, acquisition: Acquisition): Visit {
     callPath: [],
     visited: new Map(),
     hasNestedLock: false,
+    lockCalls: [],
     callCount: 0,
     depth: 0,
     skippedFunctions: 0,

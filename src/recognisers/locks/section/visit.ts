@@ -1,11 +1,19 @@
 /**
  * Walks the calls of a critical section in execution order, and into project functions, to collect its side effects.
  */
-import { NESTED_ACQUIRE } from '../../../link/heuristics/index.ts';
+import { mentionsLock, NESTED_ACQUIRE } from '../../../link/heuristics/index.ts';
 import { callsIncludingCallbacks, contains, nearestFunctionName, parameterIds } from '../../../link/ir/index.ts';
 import type { CallEvent, FileUnit, FunctionFacts, FunctionId, Span } from '../../../link/ir/index.ts';
 import { defineLocalQuery, limits } from '../../../link/query/index.ts';
-import { isInUnselectedCase, namedCall, type Callee, type CallRef, type Frame, type FunctionValue } from '../../../link/values/index.ts';
+import {
+  calleeText,
+  isInUnselectedCase,
+  namedCall,
+  type Callee,
+  type CallRef,
+  type Frame,
+  type FunctionValue,
+} from '../../../link/values/index.ts';
 import { functionsRunBy, unreadWorkOf } from '../../../models/calls/index.ts';
 import { bestOf, isGenericSenderName } from '../../../models/side-effects/index.ts';
 import { pipelinedCommand, resumeOffset } from '../../../models/summaries/index.ts';
@@ -119,6 +127,7 @@ function visitCall(visit: Visit, ref: CallRef): void {
     return;
   }
   visit.hasNestedLock ||= isNearHolder(visit) && call.used === 'awaited' && NESTED_ACQUIRE.test(unit.callName(call));
+  if (mentionsLock(calleeText(unit, call)) || NESTED_ACQUIRE.test(unit.callName(call))) visit.lockCalls.push({ unit, call });
   visit.renews ||= isNamedRenewal(unit, call);
   const resolved = resolveInSection(visit, ref);
   for (const callee of resolved.targets) visitCallee(visit, resolved.ref, callee);

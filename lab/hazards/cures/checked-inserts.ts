@@ -1,0 +1,45 @@
+/** A holder checks a capacity or a slot and then inserts, and its lease expires after each step in turn. */
+import { crash, expire, once, overlap } from './faults.ts';
+import type { CureScenario, Trial } from './scenario.ts';
+
+const TABLES = `
+  CREATE TABLE IF NOT EXISTS places (owner text, size int, operation text UNIQUE);
+  CREATE TABLE IF NOT EXISTS slots (owner text, starts int);
+  CREATE TABLE IF NOT EXISTS keyed_slots (UNIQUE (owner, starts)) INHERITS (slots);
+  CREATE TABLE IF NOT EXISTS exclusive_slots (EXCLUDE USING gist (int4range(starts, starts + 2) WITH &&)) INHERITS (slots);
+  DELETE FROM places; DELETE FROM slots`;
+
+const counting = (table: string): Pick<CureScenario, 'rule' | 'prepare' | 'observed'> => ({
+  rule: 'require-fencing',
+  prepare: ({ pool }) => pool.query(TABLES),
+  observed: { label: 'Rows', read: ({ select }) => select(`SELECT count(*) FROM ${table}`) },
+});
+
+/** Exactly three of the requests fit. */
+const honest = (...requests: readonly number[]): Trial =>
+  once('3', async ({ a }) => {
+    for (const [index, request] of requests.entries()) await a.call(['ada', request, String(index)]);
+  });
+
+export const checkedInserts: Readonly<Record<string, CureScenario>> = {
+  'checked-insert': {
+    ...counting('places'),
+    flawed: ['unguarded', 'operationId', 'repeatableRead'],
+    advised: ['rowLock', 'serializable'],
+    trials: {
+      overlap: overlap(['ada', 2, 'first'], ['ada', 2, 'second'], '1', expire),
+      crash: crash(['ada', 2, 'first'], ['1']),
+      'honest requests': honest(1, 1, 1, 1),
+    },
+  },
+  'checked-slot': {
+    ...counting('slots'),
+    flawed: ['unguarded', 'uniqueStart'],
+    advised: ['exclusion', 'rowLock'],
+    trials: {
+      overlap: overlap(['ada', 10], ['ada', 11], '1', expire),
+      'same slot': overlap(['ada', 10], ['ada', 10], '1', expire),
+      'honest requests': honest(0, 0, 2, 3, 4),
+    },
+  },
+};

@@ -1,0 +1,70 @@
+/**
+ * Does the store decide between two holders? For an insert after a check, it must reject what the check would have refused.
+ *
+ *     SELECT count(*) FROM places WHERE tour = $1;
+ *     INSERT INTO places (tour, operation_id) VALUES ($1, $2) ON CONFLICT (operation_id) DO NOTHING;   -- both get the last place
+ */
+import type { SectionEffect } from '../../../link/program-facts.ts';
+import { sqlOf, type Program } from '../../../link/values/index.ts';
+import {
+  databaseOf,
+  involvesMoney,
+  isolationFactsOf,
+  isReadModifyWrite,
+  isRowStore,
+  keyEnforcesCheck,
+  levelInSql,
+  namesTableOf,
+  tableNameOf,
+  valueMovedBy,
+  type SideEffect,
+} from '../../../models/side-effects/index.ts';
+import { holdsAlong } from './row-lock.ts';
+import type { Visit } from './visit-state.ts';
+
+type Outcome = Pick<SectionEffect, 'late' | 'fence' | 'check'>;
+
+/** Corrects the outcome that the write has by itself. */
+export function contestFor(visit: Visit, write: SideEffect, alone: Outcome): Outcome {
+  const { program, reads } = visit;
+  const checks = reads.filter((read) => namesTableOf(tableNameOf(write), read));
+  if (checks.length > 0 && write.operation === 'insert' && isRowStore(program, write.ref, write.callee))
+    return checkedInsert(visit, write, checks, alone);
+  return alone.fence === 'none' && followsDecision(visit, write, checks) ? { ...alone, fence: 'unknown' } : alone;
+}
+
+function checkedInsert(visit: Visit, insert: SideEffect, checks: readonly SideEffect[], { late, fence }: Outcome): Outcome {
+  const { program } = visit;
+  if (fence === 'same-transaction') return { late, fence: readsOldSnapshot(visit, insert) ? 'unknown' : fence };
+  if (fence !== 'none' && fence !== 'unique' && fence !== 'unknown') return { late, fence };
+  const enforced = checks.map((check) => keyEnforcesCheck(program, insert, check));
+  const check = enforced.at(-1) === 'no' ? (isSqlStore(program, insert) ? 'sql' : 'other') : 'keyed';
+  if (fence !== 'unique' && late !== 'harmless') return { late, check, fence: check === 'keyed' ? 'unknown' : fence };
+  return enforced.every((answer) => answer === 'yes')
+    ? { late, fence }
+    : { late: late === 'harmless' ? 'unknown' : late, check, fence: 'unknown' };
+}
+
+/** PostgreSQL takes the snapshot before the wait for a row lock, so the check misses what the last holder inserted. */
+function readsOldSnapshot({ program, callPath }: Visit, insert: SideEffect): boolean {
+  const levels = holdsAlong(program, [...callPath, insert.ref]).map((hold) =>
+    hold.kind === 'transaction' ? hold.level : levelInSql(sqlOf(program, hold.ref) ?? ''),
+  );
+  return (
+    isolationFactsOf(program, insert)?.atRepeatableRead !== false &&
+    levels.some((level) => level === 'repeatable' || level === 'snapshot' || level === 'unresolved')
+  );
+}
+
+function isSqlStore(program: Program, insert: SideEffect): boolean {
+  return ['PostgreSQL', 'MySQL'].includes(databaseOf(program, insert)?.name ?? '');
+}
+
+/** A write that moves no value and that nothing read, after an insert or a transaction that may have turned the other holder away. */
+function followsDecision({ program, effects }: Visit, write: SideEffect, checks: readonly SideEffect[]): boolean {
+  if (isReadModifyWrite(write) || checks.length > 0 || write.operation === 'send' || involvesMoney(program, write)) return false;
+  return (
+    valueMovedBy(program, write) === undefined &&
+    [...effects.values()].some(({ fence, check }) => fence === 'same-transaction' || check === 'keyed')
+  );
+}
