@@ -29,7 +29,7 @@ export const EXAMPLES = path.resolve(import.meta.dirname, '../../fixtures/hazard
 export const INSTALLED = folderOf('hazards', 'pinned');
 
 /** The cures start hundreds of processes, which would spend most of their time finding the files of these packages. */
-const BUNDLED = ['axios', 'ioredis', 'pg'];
+const BUNDLED = ['axios', 'ioredis', 'pg', 'stripe'];
 
 /** Installs the packages and compiles the examples beside them. A process starts several times faster without a TypeScript loader. */
 export async function installExamples(): Promise<void> {

@@ -3,6 +3,7 @@ import path from 'node:path';
 import { assert, describe, expect, it } from 'vitest';
 import { cursor } from '../../lab/hazards/cures/cursor.ts';
 import { cureScenarios } from '../../lab/hazards/cures/index.ts';
+import { jobPayment } from '../../lab/hazards/cures/job-payment.ts';
 import { digestOfCure, formatTable, problemOf, readCureResults, sourcesOf } from '../../lab/hazards/cures/results.ts';
 import { locate } from '../../lab/hazards/cures/scenario.ts';
 import { EXAMPLES, PINNED } from '../../lab/hazards/examples.ts';
@@ -20,9 +21,10 @@ it('has a scenario for every file and stored result, under an id of its own', ()
   expect(ids.filter((id) => id in scenarios)).toEqual([]);
 });
 
-it('lists every scenario and the measured cursor table in the README', () => {
+it('lists every scenario and the measured tables in the README', () => {
   expect(ids.filter((id) => !readme.includes(`\`${id}\``))).toEqual([]);
   expect(readme).toContain(formatTable(cursor, results.cursor?.variants ?? {}));
+  expect(readme).toContain(formatTable(jobPayment, results['job-payment']?.variants ?? {}));
 });
 
 describe.each(Object.entries(cureScenarios))('the cure %s', (id, scenario) => {

@@ -1,6 +1,7 @@
 /** A stand-in for a payment or mail provider. It acts once for each idempotency key, and on every POST without one. */
 import { createServer } from 'node:http';
 import { portOf } from '../../servers/listen.ts';
+import { noTransfers, serveTransfers, type Transfers } from './transfers.ts';
 
 export interface Provider {
   readonly port: number;
@@ -8,17 +9,23 @@ export interface Provider {
   readonly accepted: Map<unknown, string>;
   /** The statuses with which it refuses the next requests. */
   readonly refusals: number[];
+  readonly transfers: Transfers;
   readonly close: () => void;
 }
 
 export async function startProvider(): Promise<Provider> {
   const accepted = new Map<unknown, string>();
   const refusals: number[] = [];
+  const transfers = noTransfers();
   const server = createServer({ keepAliveTimeout: 0 }, (request, response) => {
     if (request.url === '/silent') return;
     let body = '';
     request.on('data', (chunk: Buffer) => (body += chunk.toString()));
     request.on('end', () => {
+      if (request.url?.startsWith('/v1/transfers') === true) {
+        serveTransfers(transfers, request, body, response);
+        return;
+      }
       const refusal = refusals.shift();
       const key = (request.url === '/ignores-keys' ? undefined : request.headers['idempotency-key']) ?? Symbol();
       if (refusal === undefined && request.method === 'POST' && !accepted.has(key)) {
@@ -29,5 +36,5 @@ export async function startProvider(): Promise<Provider> {
     });
   });
   const close = (): void => server.close().closeAllConnections();
-  return { port: await portOf(server), accepted, refusals, close };
+  return { port: await portOf(server), accepted, refusals, transfers, close };
 }
