@@ -25,11 +25,16 @@ export function writeCureResult(id: string, result: CureResult): void {
   writeFileSync(FILE, `${text.replaceAll(/\[[^[\]]*\]/g, (list) => JSON.stringify(JSON.parse(list)))}\n`);
 }
 
+/** Any other client counts only where it is imported, so that adding one outdates no stored run. */
+const COMMON_CLIENTS = ['postgres.ts', 'provider.ts', 'redis.ts'];
+
 /** The files of these variants and the shared clients, by path. */
 export function sourcesOf(id: string, variants: readonly string[]): ReadonlyMap<string, string> {
-  const clients = readdirSync(path.join(EXAMPLES, 'cures/clients')).map((file) => `cures/clients/${file}`);
-  const files = [...clients.sort(), ...variants.map((variant) => locate(id, variant).file)];
-  return new Map(files.map((file) => [file, readFileSync(path.join(EXAMPLES, file), 'utf8')]));
+  const entryOf = (file: string): readonly [string, string] => [file, readFileSync(path.join(EXAMPLES, file), 'utf8')];
+  const own = variants.map((variant) => entryOf(locate(id, variant).file));
+  const isUsed = (client: string): boolean => COMMON_CLIENTS.includes(client) || own.some(([, text]) => text.includes(`clients/${client}`));
+  const clients = readdirSync(path.join(EXAMPLES, 'cures/clients')).filter(isUsed).sort();
+  return new Map([...clients.map((client) => entryOf(`cures/clients/${client}`)), ...own]);
 }
 
 export function digestOfCure(id: string, { flawed, advised }: CureScenario): string {
