@@ -59,7 +59,7 @@ export const SAFE_POST_PATH = heuristic(
   ['/orders', '/settlements'],
 );
 export const SAFE_FUNCTION = heuristic(
-  /^[_#]*(get|list|find|search|query|select|lookup|read|load|check|verify|validate|delete|remove|cancel|revoke|unsubscribe|update|replace|enable|disable|refresh|calculate|compute|evaluate|estimate|predict|preview|simulate|compare|encrypt|decrypt|sign(?!(?:Up|In|Out|On|Off)(?![a-z])))(?![a-z])(?!.*(Or|And)[A-Z])/,
+  /^[_#]*(get|list|find|search|query|select|lookup|read|load|check|verify|validate|delete|remove|cancel|revoke|unsubscribe|update|set|replace|enable|disable|refresh|calculate|compute|evaluate|estimate|predict|preview|simulate|compare|encrypt|decrypt|sign(?!(?:Up|In|Out|On|Off)(?![a-z])))(?![a-z])(?!.*(Or|And)[A-Z])/,
   ['searchOrders', 'deleteUser'],
   ['signUp', 'findOrCreate'],
 );

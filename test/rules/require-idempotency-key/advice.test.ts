@@ -46,3 +46,14 @@ it.each([
     });`;
   expect((await messagesOf(text, 'no-early-ack')).map((message) => message.includes('can repeat `pool.query` (line 5)'))).toEqual([warns]);
 });
+
+it.each([
+  ['schedule', "queue.add('report', {}, { repeat: { pattern: '0 * * * *' } })", 0],
+  ['schedule', "queue.add('report', {}, { delay: 5 })", 1],
+  ['setWebhook', "axios.post('https://chat.acme.dev/webhook/set/' + name, { name })", 0],
+  ['sendWebhook', "axios.post('https://chat.acme.dev/webhook/' + name, { name })", 1],
+])('a retry of %s, with %s, gives %i findings', async (name, call, count) => {
+  const text = `import axios from 'axios'; import pRetry from 'p-retry'; import { Queue } from 'bullmq'; const queue = new Queue('a');
+    export const ${name} = (name) => pRetry(() => ${call}, { retries: 3 });`;
+  expect(await messagesOf(text)).toHaveLength(count);
+});
