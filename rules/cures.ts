@@ -42,6 +42,8 @@ export const cures = {
   idempotencyKey: {
     fix: 'Send an idempotency key that is the same in each attempt, but differs for each payment or message, and for each scheduled run.',
     variants: {
+      payment:
+        'Before paying, save a random key in a unique row for this debt and period, and send that key. If the row exists, ask the provider what happened before you send again. Replace the key only after a definite decline, which a timeout, a 5xx or a "duplicate" error is not.',
       smtp: 'If a duplicate is worse than a lost mail, send it again only after a 4xx reply or a failure to connect.',
       inOptions: "Pass the key in the call's options argument.",
       inHeaders: "Pass the key in the `headers` of the request's options.",

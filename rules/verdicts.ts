@@ -29,6 +29,7 @@ export function breaks<MessageId extends string>(
     | 'related'
     | 'notes'
     | 'severity'
+    | 'stakes'
     | 'edits'
     | 'changes'
     | 'delayChanges'

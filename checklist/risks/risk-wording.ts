@@ -76,6 +76,7 @@ export const RULE_PHRASES: Readonly<Record<string, string>> = {
   'require-idempotency-key/webhookD1': 'repeats a write to {peer} whenever a {sender} webhook is redelivered',
   'require-idempotency-key/movesValue': '{moves} `{target}` again whenever a {event} is redelivered',
   'require-idempotency-key/overlap': '{moves} `{target}` twice if two deliveries of one {event} overlap',
+  'require-idempotency-key/unattended': 'pays from a {runner} with {key}',
   'require-jitter': 'retries {retried} without jitter',
   'require-lease-renewal': 'never renews its leadership lease',
   'require-lease-renewal/lossIgnored': 'keeps leading after it has lost its lease',
@@ -137,6 +138,7 @@ const CONSEQUENCES: Readonly<Record<string, string>> = {
   'require-idempotency-key/movesValue': REPEATED_EVENT,
   'require-idempotency-key/overlap': 'Both pass the lookup before either has recorded its work.',
   'require-idempotency-key/redelivered': 'A job that fails after the write repeats it.',
+  'require-idempotency-key/unattended': 'After a crash or a lost reply, the next run pays again.',
   'require-idempotency-key/outsideStep': 'Every resume repeats the write.',
   'require-idempotency-key/constant': 'The receiver takes a new operation for a duplicate.',
 };

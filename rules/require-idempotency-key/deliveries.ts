@@ -24,13 +24,13 @@ const TRANSACTIONS = {
   d1: { tag: 'batch', text: 'In D1, that is one atomic batch.' },
 } satisfies Record<string, Note>;
 
-const isSame = (a: Location | undefined, b: Location): boolean => a?.path === b.path && a.start.offset === b.start.offset;
+export const isSame = (a: Location | undefined, b: Location): boolean => a?.path === b.path && a.start.offset === b.start.offset;
 
-/** `reportedBy` gives the writes that the finding on a retry lists. `ownRetries` are those of this file. */
+/** `isReported` tells whether the finding on one of the retries lists a write. `ownRetries` are those of this file. */
 export function judgeDeliveries(
   sites: readonly WebhookSite[],
   ownRetries: readonly RetryConstruct[],
-  reportedBy: (retry: RetryConstruct) => readonly Location[],
+  isReported: (write: Location, retries: readonly RetryConstruct[]) => boolean,
 ): readonly SiteVerdict<MessageId>[] {
   const inOrder = sites.toSorted((a, b) => a.location.start.offset - b.location.start.offset);
   return sites.flatMap((site): SiteVerdict<MessageId> | readonly [] => {
@@ -43,7 +43,7 @@ export function judgeDeliveries(
     if (value === undefined || repeats === undefined) return judgeWebhook(site, inD1 ? 'webhookD1' : 'webhook', notes);
     const write = repeats.location;
     const retries = [...value.retries, ...ownRetries].filter(({ form }) => sender === 'queue' && form === 'queue');
-    if (retries.flatMap(reportedBy).some((other) => isSame(other, write))) return [];
+    if (isReported(write, retries)) return [];
     const { kind, target, event, lookup } = value;
     const first = inOrder.find((other) => other.value?.target === target && isSame(other.repeats?.location, write)) ?? site;
     const place = isSame(location, write) ? '' : ` (${write.path}:${String(write.start.line)})`;

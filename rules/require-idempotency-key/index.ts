@@ -4,7 +4,8 @@ import type { Location, Note, RepeatedEffect, RetryConstruct } from '../../src/l
 import { namedWrite } from '../named-write.ts';
 import { mostSevere, severityOfRepeat } from '../repeat-severity.ts';
 import { retryNotes } from '../retry-notes.ts';
-import { judgeDeliveries } from './deliveries.ts';
+import { isSame, judgeDeliveries } from './deliveries.ts';
+import { judgeJobPayments } from './job-payments.ts';
 
 export type MessageId =
   | 'webhook'
@@ -17,7 +18,8 @@ export type MessageId =
   | 'outsideStep'
   | 'webhookD1'
   | 'movesValue'
-  | 'overlap';
+  | 'overlap'
+  | 'unattended';
 
 export interface Options {
   /** Also judge the retries that a library makes by default. */
@@ -63,6 +65,11 @@ export default defineRule<Options, MessageId>({
       why: 'The function runs from its start on every resume and retry, and only completed steps are skipped.',
       fix: cures.idempotencyKey.variants.step,
     },
+    unattended: {
+      what: '`{callee}` pays with {key}, and the {runner} at {place} runs it again.',
+      why: 'If its reply is lost, or the run fails before recording it, the next run pays twice.',
+      fix: cures.idempotencyKey.variants.payment,
+    },
     unasked: {
       what: '{write} has no idempotency key, and {library} retries it by default.',
       why: 'If a response is lost, the retry creates a duplicate ({times}{off}).',
@@ -94,16 +101,21 @@ export default defineRule<Options, MessageId>({
     defaults: { libraryDefaults: false },
     strict: { libraryDefaults: true },
   },
-  judge: ({ retries, resent, unasked, webhookRepeats = [] }, { libraryDefaults }) => [
+  judge: ({ retries, resent, unasked, webhookRepeats = [], jobPayments = [] }, { libraryDefaults }) => [
     ...judgeRetries(retries, libraryDefaults),
     ...resent.map((retry) => judgeRetry({ ...retry, runs: repeatedBy(retry) }, libraryDefaults)),
     ...(libraryDefaults ? unasked.map(judgeDefaultRetry) : []),
-    ...judgeDeliveries(webhookRepeats, [...retries, ...resent], (retry) => {
-      const judged = judgeRetry({ ...retry, runs: repeatedBy(retry) }, libraryDefaults);
-      return judged.verdict === 'breaks' ? (judged.related ?? []).map(({ location }) => location) : [];
-    }),
+    ...judgeDeliveries(webhookRepeats, [...retries, ...resent], (write, others) => isReported(write, others, libraryDefaults)),
+    ...judgeJobPayments(jobPayments, (write, others) => isReported(write, others, libraryDefaults)),
   ],
 });
+
+function isReported(write: Location, retries: readonly RetryConstruct[], libraryDefaults: boolean): boolean {
+  return retries.some((retry) => {
+    const judged = judgeRetry({ ...retry, runs: repeatedBy(retry) }, libraryDefaults);
+    return judged.verdict === 'breaks' && judged.related?.some(({ location }) => isSame(location, write)) === true;
+  });
+}
 
 /** A retry of errors that show a rollback, such as a deadlock, never follows a lost reply to COMMIT. */
 export function repeatedBy({ runs, retries, purpose, picked }: RetryConstruct): readonly RepeatedEffect[] {
@@ -240,13 +252,14 @@ function senderOf(write: RepeatedEffect): Pick<RepeatedEffect, 'callee' | 'descr
 /** A message with a fix of its own ignores this one. */
 function remedyFor(
   messageId: MessageId,
-  { replyCodes, keyIn, inGeneralWrapper = false }: RepeatedEffect,
+  { replyCodes, keyIn, inGeneralWrapper = false, providerKey = retryNotes.receiver }: RepeatedEffect,
 ): { readonly fix: string; readonly notes?: readonly Note[] } {
   const { fix, variants } = cures.idempotencyKey;
+  if (messageId === 'perAttempt' && providerKey !== retryNotes.receiver) return { fix, notes: [providerKey] };
   if (messageId !== 'none' && messageId !== 'redelivered') return { fix: keyIn === 'header' ? variants.inHeaders : variants.inOptions };
   if (replyCodes === 'smtp') return { fix: variants.smtp, notes: [retryNotes.smtp] };
   if (keyIn === 'row') return { fix: cures.deduplication.fix };
-  return { fix, notes: [retryNotes.receiver, ...(inGeneralWrapper ? [retryNotes.safeMethods] : [])] };
+  return { fix, notes: [providerKey, ...(inGeneralWrapper ? [retryNotes.safeMethods] : [])] };
 }
 
 /** Judges a call that the library retries by default, with no retry option in the code. */

@@ -15,11 +15,12 @@ interface FormerHotspot {
 const DECIDED: readonly Pick<Hotspot, 'rule' | 'source' | 'items'>[] = [
   { rule: 'require-idempotency-key', source: 'consumer-write', items: ['3.4'] },
   { rule: 'require-idempotency-key', source: 'retried-write', items: ['3.4'] },
+  { rule: 'require-idempotency-key', source: 'keyless-payment', items: ['3.4'] },
   { rule: 'require-fencing', source: 'status-claim', items: ['7.2'] },
   { rule: 'no-wall-clock-ordering', source: 'clock-order', items: ['4.1'] },
 ];
 /** The findings on a delivery. One on a retry stood beside a consumer's hotspot, so that hotspot's answer was never about it. */
-const OF_DELIVERY: ReadonlySet<string | undefined> = new Set(['webhook', 'webhookD1', 'movesValue', 'overlap']);
+const OF_DELIVERY: ReadonlySet<string | undefined> = new Set(['webhook', 'webhookD1', 'movesValue', 'overlap', 'unattended']);
 const ASKS = 'Is it safe all the same?';
 
 /** `answers` are resolved. One that is among the `negligible` hotspots keeps its facts from there. */

@@ -37,3 +37,4 @@ export * from './serverless.ts';
 export { hmacSender, webhookSenders, type WebhookSender } from './webhook-senders.ts';
 export * from './preconditions.ts';
 export * from './stores.ts';
+export { type PaymentKey, paymentKeyNote, paymentKeys, billingItem, cappingField } from './payment-keys.ts';

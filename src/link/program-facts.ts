@@ -11,11 +11,11 @@ import type { AddressLiteral, PermanentErrorRetry, RemoteErrorHandler } from './
 import type { EntryLatency, RemoteLatency, TimeoutBound } from './facts/latencies.ts';
 import type { LeaderLease, LockAcquisition, LockRelease, TwoStepLock } from './facts/locks.ts';
 import type { Acknowledgement, ConsumerSite, DualWrite, PublishSite, UnfinishedWork } from './facts/messaging.ts';
-import type { Location, Truncation } from './facts/place.ts';
+import type { Location, NamedCall, Truncation } from './facts/place.ts';
 import type { ClaimSite, LateFinish } from './facts/claims.ts';
 import type { QueueUse } from './facts/queue-uses.ts';
 import type { CheckThenAct } from './facts/races.ts';
-import type { RetryConstruct, RetryNest } from './facts/retries.ts';
+import type { JobPayment, RetryConstruct, RetryNest } from './facts/retries.ts';
 import type { Safeguard } from './facts/safeguards.ts';
 import type { BackgroundSite } from './facts/background.ts';
 import type { ScheduleSite } from './facts/schedules.ts';
@@ -24,7 +24,6 @@ import type { TransportSite } from './facts/transport.ts';
 import type { ReadModifyWrite } from './facts/updates.ts';
 import type { BreakerUse, BulkRead, CoordinationRead, DnsLookup, InstanceLookup, Registration, ResponseUse, WatchUse } from './facts/usage.ts';
 import type { WebhookSite } from './facts/webhooks.ts';
-import type { NamedCall } from './program-facts.ts';
 
 export type * from './facts/calls.ts';
 export type * from './facts/changes.ts';
@@ -108,6 +107,7 @@ export interface FileSites {
   readonly claims?: readonly ClaimSite[];
   /** @internal In the published types, it would widen `ListName`. */
   readonly lateFinishes?: readonly LateFinish[];
+  readonly jobPayments?: readonly JobPayment[];
   /** The commands that take a lock, and whose reply nothing reads. */
   readonly unreadLockReplies?: readonly NamedCall[];
   readonly callLoops: readonly CallLoop[];

@@ -62,6 +62,7 @@ export function noSites(path: string): FileSites {
     races: [],
     claims: [],
     lateFinishes: [],
+    jobPayments: [],
     unreadLockReplies: [],
     callLoops: [],
     transports: [],

@@ -5,6 +5,7 @@ import type { Program } from '../link/values/index.ts';
 import { addressesOf } from './addresses/addresses.ts';
 import { claimsIn } from './background/claims.ts';
 import { backgroundOf } from './background/inventory.ts';
+import { jobPaymentsIn } from './background/job-payments.ts';
 import { storedRetriesIn } from './background/stored-retries.ts';
 import { breakersOf } from './breakers/breakers.ts';
 import { callLoopsOf } from './chatty/call-loops.ts';
@@ -123,6 +124,7 @@ const recognisers: { readonly [List in ListName]: (program: Program, unit: FileU
   races: racesOf,
   claims: claimsIn,
   lateFinishes: lateFinishesIn,
+  jobPayments: jobPaymentsIn,
   unreadLockReplies: unreadLockRepliesIn,
   callLoops: callLoopsOf,
   transports: transportsOf,

@@ -195,6 +195,8 @@ export interface RepeatedEffect {
   readonly inGeneralWrapper?: boolean;
   /** The call of a wrapper that makes its request this write, and the function that the call is in. */
   readonly sentBy?: { readonly location: Location; readonly callee: string; readonly host: string | undefined };
+  /** What a known payment provider takes as its key. */
+  readonly providerKey?: Note;
   /** Where a key belongs, if the kind of library tells. */
   readonly keyIn?: 'header' | 'row';
   /** A duplicate is only noise: telemetry, a log record or an alert to operators. */
@@ -205,4 +207,18 @@ export interface RepeatedEffect {
   readonly isMostHarmful?: true;
   /** Nothing that follows it can fail the attempt. */
   readonly last?: true;
+}
+
+/** A payment with no stable key, which the next run of a job makes again unless it was recorded. */
+export interface JobPayment extends NamedCall {
+  readonly runner: { readonly kind: 'job' | 'step' | 'schedule' | 'cron route'; readonly location: Location };
+  /** It has a key, which each run makes anew. */
+  readonly hasNewKey: boolean;
+  /** The remote call, which may be in a wrapper. */
+  readonly request: Location;
+  /** The calls from the runner to the payment. */
+  readonly path: readonly Location[];
+  readonly providerKey: Note | undefined;
+  /** One of these may already be reported for this payment. */
+  readonly retries: readonly RetryConstruct[];
 }

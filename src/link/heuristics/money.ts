@@ -82,3 +82,6 @@ export const STATISTIC = heuristic(
   ['total earnings', 'daily stats', 'credits purchased'],
   ['total credits', 'balance'],
 );
+export const CRON_ROUTE = heuristic(/\bcrons?\b/i, ['app/api/cron/payouts/route.ts'], ['/acronyms']);
+/** Many providers reject a second payment with the same reference. */
+export const PAYMENT_REFERENCE = heuristic(/ref(?:erence)?(?:_?id)?$/i, ['reference', 'merchantTxRef'], ['refund']);

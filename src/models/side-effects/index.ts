@@ -150,3 +150,4 @@ export { isVersionedEntity, savesWithVersion } from './statements/versions.ts';
 export { isFullRefund, isPayment, valueMovedBy, type MovedValue } from './value-movement.ts';
 export { isNoise, stakeOf, isLogTable } from './stake.ts';
 export { metersModelRequest } from './metering.ts';
+export { paymentKeyOf } from './requests/payment-provider.ts';

@@ -56,7 +56,11 @@ export const driversOf = defineQuery(
   { initial: [], key: (_program, { call }) => call },
 );
 
-function functionsLeadingTo(program: Program, ref: CallRef, accepts: (ref: CallRef) => boolean): ReadonlySet<FunctionFacts | undefined> {
+export function functionsLeadingTo(
+  program: Program,
+  ref: CallRef,
+  accepts: (ref: CallRef) => boolean,
+): ReadonlySet<FunctionFacts | undefined> {
   const { visited } = search<FunctionRef>([ref].filter(accepts).map(functionOf), {
     key: factsOf,
     next: (fn) => {

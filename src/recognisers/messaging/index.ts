@@ -6,3 +6,4 @@ export { returnsFailedItems } from './failed-items.ts';
 export { hasRepeatingJob } from './repeating-jobs.ts';
 export { secondRunOf, type RunGuard, type SecondRun } from './second-run.ts';
 export { isRouteDeliveredOnce } from './single-delivery.ts';
+export { redeliveredIn } from './redelivered.ts';

@@ -69,7 +69,7 @@ export function judgeValue(
 
 const RETRY_OPTION = /attempts|retr(?:y|ies)/i;
 
-const queueRetries = defineQuery((program: Program): readonly RetryConstruct[] =>
+export const queueRetries = defineQuery((program: Program): readonly RetryConstruct[] =>
   unitsOf(program, filesMentioning(program, RETRY_OPTION)).flatMap((unit) =>
     retriesOf(program, unit).filter(({ form }) => form === 'queue'),
   ),

@@ -1,4 +1,5 @@
 /** Whether a repeated write carries a key by which the receiver recognises it. */
+import type { PaymentKey } from '../../../catalog/index.ts';
 import { flowsFrom, flowsFromRef } from '../../../link/dataflow/index.ts';
 import {
   BODY_METHOD,
@@ -41,6 +42,7 @@ import { addsAmount } from '../requests/additive-writes.ts';
 import type { Attempt } from '../requests/fresh-values.ts';
 import { headerOfInstance } from '../requests/headers.ts';
 import { bodiesOf, memberRef, memberSent, partsOf, spreadsOf } from '../requests/payload.ts';
+import { paymentKeyOf } from '../requests/payment-provider.ts';
 import { assessKeyValue, assessOperationKey, type KeyAssessment as Key } from './key-value.ts';
 import { interpretedParts, isKeyField, payloadKey } from './payload-key.ts';
 
@@ -64,7 +66,40 @@ export function assessIdempotencyKey(program: Program, ref: CallRef, callee: Ope
   // In an increment, an id only selects the row. It does not prevent a duplicate.
   if (addsAmount(program, ref, callee)) return 'none';
   const key = reusedKey(program, insertedId(program, ref, callee), attempt) ?? keySent(program, ref, callee, attempt);
+  const provider = callee.library.category === 'http' ? paymentKeyOf(program, ref, callee) : undefined;
+  if (provider !== undefined && key !== 'misplaced')
+    return providerKey(program, ref, callee, attempt, provider) ?? (key === 'per-attempt' || key === 'unknown' ? key : 'none');
   return key === 'unknown' && hasNoKnownKey(callee) ? 'none' : key;
+}
+
+/** A known provider reads only its own field. Undefined if that is not seen. */
+function providerKey(
+  program: Program,
+  ref: CallRef,
+  callee: OperationCallee,
+  attempt: Attempt,
+  { fields, place }: PaymentKey,
+): Key | undefined {
+  const sent = fields.flatMap((field) => {
+    const isField = (name: unknown): boolean => String(name).toLowerCase() === field.toLowerCase();
+    if (!field.includes('-')) return memberSent(program, ref, isField) ?? [];
+    return ref.call.arguments.flatMap(({ value: id }) => {
+      const given = program.evaluate({ ...ref, id });
+      const written = memberRef(program, given, (name) => name === 'headers');
+      return (
+        (written && headerOfInstance(program, ref, written, isField)) ??
+        keyRef(program, ref, program.property(given, 'headers'), isField) ??
+        []
+      );
+    });
+  });
+  const keys = sent.map((value) => assessOperationKey(program, ref, value, attempt));
+  if (keys.length > 0) return keys.includes('stable') ? 'stable' : keys[0];
+  if (place === 'headers') return assignsKeyHeader(ref) ? 'unknown' : undefined;
+  const hasOpenBody = ref.call.arguments
+    .slice(1, 2)
+    .some(({ value: id }) => mayHaveUnknownMembers(program, program.evaluate({ ...ref, id })));
+  return hasOpenBody || sendsOpaque(program, ref, callee) ? 'unknown' : undefined;
 }
 
 /** For a value that counts as a key only if every attempt reuses it. */

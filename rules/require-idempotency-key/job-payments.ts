@@ -1,0 +1,30 @@
+/** The verdicts on the payments of jobs and schedules. */
+import type { JobPayment, Location, RetryConstruct } from '../../src/link/program-facts.ts';
+import { breaks, type SiteVerdict } from '../define-rule.ts';
+import { retryNotes } from '../retry-notes.ts';
+
+/** A payment that the finding on a retry lists is left to that finding. */
+export function judgeJobPayments(
+  payments: readonly JobPayment[],
+  isReported: (write: Location, retries: readonly RetryConstruct[]) => boolean,
+): readonly SiteVerdict<'unattended'>[] {
+  return payments
+    .filter(({ request, retries }) => !isReported(request, retries))
+    .map(({ location, callee, runner, hasNewKey, path, providerKey = retryNotes.receiver }) => {
+      const place = `${runner.location.path}:${String(runner.location.start.line)}`;
+      const key = hasNewKey ? 'a key that is new in each run' : 'no idempotency key';
+      return breaks(
+        location,
+        'unattended',
+        { callee, key, runner: runner.kind, place },
+        {
+          stakes: 'money',
+          notes: [providerKey],
+          related: [
+            { location: runner.location, message: `this ${runner.kind} runs it again` },
+            ...path.map((hop) => ({ location: hop, message: 'through this call' })),
+          ],
+        },
+      );
+    });
+}

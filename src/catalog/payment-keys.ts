@@ -1,0 +1,105 @@
+/** What each payment provider deduplicates on. It ignores any other field or header. The facts come from its docs; none was called. */
+import type { Note } from './schema.ts';
+
+export interface PaymentKey {
+  readonly provider: string;
+  /** Matches the URL of a request, or `PACKAGE CALLEE` for a call of an SDK. */
+  readonly request: RegExp;
+  /** The first is the one to advise. Letter case is ignored. */
+  readonly fields: readonly [string, ...string[]];
+  readonly place: 'options' | 'headers' | 'body';
+  /** For how long a key is certainly kept. Absent if the docs do not say. */
+  readonly keptFor?: string;
+  /** What a repeat returns. Absent if the docs do not say. */
+  readonly onRepeat?: string;
+  readonly caution?: string;
+  readonly source: string;
+}
+
+const stripe = {
+  provider: 'Stripe',
+  keptFor: '24 hours',
+  onRepeat: 'the first result, even a failure',
+  source: 'https://docs.stripe.com/idempotency',
+} as const;
+const razorpay = {
+  provider: 'Razorpay',
+  place: 'headers',
+  caution: 'Its SDK drops that header, so send this request without the SDK.',
+} as const;
+
+/** The first that matches applies. */
+export const paymentKeys: readonly PaymentKey[] = [
+  {
+    provider: 'Stripe',
+    request: /^stripe .*meterEvents\.create$|api\.stripe\.com\/.*meter_events/,
+    fields: ['identifier', 'Idempotency-Key'],
+    place: 'body',
+    keptFor: '24 hours',
+    source: 'the types of stripe 23.4.0',
+  },
+  { ...stripe, request: /^stripe /, fields: ['idempotencyKey'], place: 'options' },
+  { ...stripe, request: /api\.stripe\.com\/v1\//, fields: ['Idempotency-Key'], place: 'headers' },
+  {
+    provider: 'PayPal',
+    request: /paypal\.com\/v1\/payments\/payouts\/?$/,
+    fields: ['sender_batch_id', 'PayPal-Request-Id'],
+    place: 'body',
+    keptFor: '30 days',
+    onRepeat: 'an error that links to the first payout',
+    source: 'https://github.com/paypal/paypal-rest-api-specifications, payments_payouts_batch_v1.json',
+  },
+  {
+    provider: 'RazorpayX',
+    request: /api\.razorpay\.com\/v1\/payouts\/?$/,
+    fields: ['X-Payout-Idempotency'],
+    place: 'headers',
+    keptFor: '7 days',
+    onRepeat: 'the first payout, even a failed one',
+    caution: 'It takes at most 36 characters.',
+    source: 'https://razorpay.com/docs/api/x/payout-idempotency',
+  },
+  {
+    ...razorpay,
+    request: /^razorpay .*transfers\.create$|api\.razorpay\.com\/v1\/transfers\/?$/,
+    fields: ['X-Transfer-Idempotency'],
+    source: 'https://razorpay.com/docs/api/payments/route/transfers/direct-transfers-idempotent-request',
+  },
+  {
+    ...razorpay,
+    request: /^razorpay .*refund$|api\.razorpay\.com\/v1\/.*refund\/?$/,
+    fields: ['X-Refund-Idempotency'],
+    source: 'https://razorpay.com/docs/api/refunds/normal-refunds-idempotent',
+  },
+  {
+    provider: 'Paystack',
+    request: /api\.paystack\.co\/(?:transfer|charge|transaction\/charge_authorization)\/?$/,
+    fields: ['reference'],
+    place: 'body',
+    onRepeat: 'an error',
+    source: 'https://paystack.com/docs/api/errors',
+  },
+  {
+    provider: 'Flutterwave',
+    request: /api\.flutterwave\.com\/v3\/transfers\/?$/,
+    fields: ['reference'],
+    place: 'body',
+    source: 'flutterwave-node-v3 1.4.1, services/schema/create.js',
+  },
+];
+
+/** Stripe's calls that add to a bill. No row need record them for a repeat to bill twice. */
+export const billingItem = /\b(?:meterEvents|invoiceItems)\.create$/;
+
+/** With this field, Stripe refuses transfers that exceed the charge that they come from. */
+export const cappingField = 'source_transaction';
+
+/** Tells where the provider's key goes, and what it does with it. */
+export function paymentKeyNote({ provider, fields: [field], place, keptFor, onRepeat, caution }: PaymentKey): Note {
+  const sentences = [
+    `${provider} takes the key as \`${field}\` in the ${place}${keptFor === undefined ? '' : `, and may forget it after ${keptFor}`}.`,
+    ...(onRepeat === undefined ? [] : [`A repeat returns ${onRepeat}.`]),
+    ...(caution === undefined ? [] : [caution]),
+  ];
+  return { tag: `${provider} ${field}`, inFix: true, text: sentences.join(' ') };
+}

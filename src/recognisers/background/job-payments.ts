@@ -1,0 +1,115 @@
+/** The payments of a file that a job, step, schedule or cron route can make twice. The next run takes up whatever was not recorded as paid. */
+import { paymentKeyNote } from '../../catalog/index.ts';
+import { callsTo, factsOf, functionOf, operationsIn, unitsInScope } from '../../link/callgraph/index.ts';
+import { CRON_ROUTE, isTestOrMockPath } from '../../link/heuristics/index.ts';
+import { argumentIds, locate, type CallEvent, type FileUnit } from '../../link/ir/index.ts';
+import type { JobPayment, NamedCall } from '../../link/program-facts.ts';
+import { defineQuery, sitesAt } from '../../link/query/index.ts';
+import { namedCall, textOf, unitsOf, type CallRef, type Program } from '../../link/values/index.ts';
+import { entriesIn } from '../../models/entries/index.ts';
+import { moneyInUrl } from '../../models/money/index.ts';
+import {
+  accessOf,
+  pathOf,
+  paymentKeyOf,
+  sideEffectsOfCalls,
+  type ReachedEffect,
+  type ReachedEffects,
+} from '../../models/side-effects/index.ts';
+import { isTask, redeliveredIn, workersIn } from '../messaging/index.ts';
+import { retriesOf, wrapperRetriesIn } from '../retries/index.ts';
+import { queueRetries } from '../webhooks/index.ts';
+import { callsOfFunction } from './call-closure.ts';
+import { functionsLeadingTo } from './drivers.ts';
+import { paysOrBills, unprotectedKey } from './payment-guards.ts';
+import { repeatersIn } from './repeaters.ts';
+
+interface Run {
+  readonly runner: JobPayment['runner'];
+  readonly calls: readonly CallRef[];
+}
+
+export function jobPaymentsIn(program: Program, unit: FileUnit): readonly JobPayment[] {
+  return sitesAt(unit, paymentCallsIn(program, unit), (call) => {
+    for (const run of runsReaching(program, { unit, call })) {
+      const work = effectsOfRun(program, run);
+      for (const paid of work.effects.filter((reached) => isMadeAt(program, reached, call))) {
+        const key = unprotectedKey(program, paid, work);
+        if (key !== undefined)
+          return [{ ...namedCall({ unit, call }), ...evidenceOf(program, run, paid), hasNewKey: key === 'per-attempt' }];
+      }
+    }
+    return [];
+  });
+}
+
+function evidenceOf(program: Program, { runner }: Run, paid: ReachedEffect): Omit<JobPayment, keyof NamedCall | 'hasNewKey'> {
+  const { ref, callee } = paid.effect;
+  const provider = paymentKeyOf(program, ref, callee);
+  const units = new Set([...unitsOf(program, [runner.location.path]), ...pathOf(paid).map(({ unit }) => unit)]);
+  const onPath = [...units].flatMap((unit) => [
+    ...retriesOf(program, unit),
+    ...wrapperRetriesIn(program, unit),
+    ...redeliveredIn(program, unit),
+  ]);
+  return {
+    runner,
+    request: locate(ref.unit, ref.call.span),
+    path: paid.hops.map(({ unit, call }) => locate(unit, call.calleeSpan)),
+    providerKey: provider && paymentKeyNote(provider),
+    retries: [...onPath, ...queueRetries(program)],
+  };
+}
+
+/** The remote calls that pay, and the calls that give a wrapper the path of a payment: `request('POST', '/transfer', body)`. */
+const paymentCallsIn = defineQuery((program: Program, unit: FileUnit): readonly CallEvent[] => {
+  const isPaymentPath = (text = ''): boolean => text.startsWith('/') && moneyInUrl(text) === 'payment';
+  const direct = operationsIn(program, unit, 'remote-call').filter(
+    ({ call, callee }) =>
+      ['http', 'vendor'].includes(callee.library.category) && paysOrBills(program, accessOf(program, { unit, call }, callee)),
+  );
+  const wrapped = callsTo(program, unit, 'function').filter((call) =>
+    argumentIds(call).some((id) => isPaymentPath(textOf(unit.value(id)))),
+  );
+  return [...direct.map(({ call }) => call), ...wrapped];
+});
+
+/** Whether the call is the innermost one that shows the effect to be a payment. */
+function isMadeAt(program: Program, reached: ReachedEffect, call: CallEvent): boolean {
+  const path = pathOf(reached);
+  if (!path.some((hop) => hop.call === call) || !paysOrBills(program, reached.effect)) return false;
+  return path.findLast((hop) => paymentCallsIn(program, hop.unit).includes(hop.call))?.call === call;
+}
+
+function runsReaching(program: Program, payment: CallRef): readonly Run[] {
+  const callers = functionsLeadingTo(program, payment, () => true);
+  return unitsInScope(program, payment.unit)
+    .filter((unit) => unit === payment.unit || !isTestOrMockPath(unit.path))
+    .flatMap((unit) => runsIn(program, unit))
+    .filter(({ calls }) => calls.some((ref) => callers.has(factsOf(functionOf(ref)))));
+}
+
+const effectsOfRun = defineQuery((program: Program, { calls }: Run): ReachedEffects => sideEffectsOfCalls(program, calls));
+
+const runsIn = defineQuery((program: Program, unit: FileUnit): readonly Run[] => {
+  const routes = entriesIn(program, unit).filter(
+    ({ by, paths }) => by === 'cron' || (by === 'request' && [unit.path, ...paths].some((path) => CRON_ROUTE.test(path))),
+  );
+  const workers = workersIn(program, unit).filter(
+    (worker) => worker.scheduled === true || (isTask(worker) ? worker.isRetried : worker.site.redelivery.kind !== 'none'),
+  );
+  return [
+    ...repeatersIn(program, unit).map(({ span, work }): Run => ({
+      runner: { kind: 'schedule', location: locate(unit, span) },
+      calls: work,
+    })),
+    ...routes.map(({ by, span, handlers }): Run => ({
+      runner: { kind: by === 'cron' ? 'schedule' : 'cron route', location: locate(unit, span) },
+      calls: handlers.flatMap(callsOfFunction),
+    })),
+    ...workers.map((worker): Run => ({
+      runner: { kind: isTask(worker) ? 'step' : 'job', location: worker.site.location },
+      calls: worker.handler === undefined ? [] : callsOfFunction(worker.handler),
+    })),
+  ];
+});

@@ -1,0 +1,106 @@
+/** What keeps the next run of a job from making a payment again? A status that is written after the payment does not. */
+import { billingItem, cappingField } from '../../catalog/index.ts';
+import { FAILURE_STATUS, PAYMENT_REFERENCE, POLLED_STATE, STATE_SUFFIX } from '../../link/heuristics/index.ts';
+import { calleeText, type CallRef, type Program } from '../../link/values/index.ts';
+import { isAmountField, moneyInNames } from '../../models/money/index.ts';
+import {
+  addressText,
+  assessIdempotencyKey,
+  duplicateCheckOf,
+  filterOf,
+  freshness,
+  isFullRefund,
+  isPayment,
+  isRowStore,
+  memberSent,
+  namesTableOf,
+  normaliseColumnName,
+  pathOf,
+  paymentKeyOf,
+  precedes,
+  runsOnFailure,
+  tableNameOf,
+  valueMovedBy,
+  type Access,
+  type Attempt,
+  type FilterTest,
+  type ReachedEffect,
+  type ReachedEffects,
+  type SideEffect,
+} from '../../models/side-effects/index.ts';
+
+export function paysOrBills(program: Program, access: Access): boolean {
+  return isBillingItem(access) || isPayment(program, access);
+}
+
+function isBillingItem({ ref, callee }: Access): boolean {
+  return callee.library.category === 'vendor' && billingItem.test(calleeText(ref.unit, ref.call));
+}
+
+/** The fault of the payment's key. Undefined if a key, the provider or the job's own rows may stop a second payment. */
+export function unprotectedKey(program: Program, paid: ReachedEffect, work: ReachedEffects): 'none' | 'per-attempt' | undefined {
+  const { ref, callee } = paid.effect;
+  const functions = new Set(pathOf(paid).map(({ unit, call }) => `${unit.path}#${String(call.function)}`));
+  const attempt: Attempt = { unit: ref.unit, span: ref.call.span, functions, by: 'caller' };
+  const key = assessIdempotencyKey(program, ref, callee, attempt);
+  if (key !== 'none' && key !== 'per-attempt') return undefined;
+  const isCapped =
+    isFullRefund(program, ref, callee) || (key === 'none' && memberSent(program, ref, (name) => name === cappingField) !== undefined);
+  if (isCapped || !isRepeatableRequest(program, paid.effect, attempt) || asksProviderFirst(program, paid, work)) return undefined;
+  const rows = work.effects.filter(({ effect }) => isRowStore(program, effect.ref, effect.callee));
+  const isRecorded = rows.some((row) => row.effect.operation !== 'read' && precedes(paid, row) && !runsOnFailure(row));
+  if (!isRecorded && !isBillingItem(paid.effect)) return undefined;
+  const closings = rows.filter((row) => closesRow(program, row, paid, rows));
+  if (closings.length > 0) return closings.every((closing) => rows.some((row) => reopens(program, row, closing, rows))) ? key : undefined;
+  return duplicateCheckOf(program, paid, work, attempt) === 'stops' ? undefined : key;
+}
+
+/** `/transfer` may also move a repository, and a provider that is not known may reject a reference that it has seen. */
+function isRepeatableRequest(program: Program, { ref, callee }: SideEffect, attempt: Attempt): boolean {
+  if (callee.library.category !== 'http') return true;
+  if (memberSent(program, ref, isAmountField) === undefined) return false;
+  const reference = paymentKeyOf(program, ref, callee) ? undefined : memberSent(program, ref, (name) => PAYMENT_REFERENCE.test(name));
+  return reference === undefined || freshness(program, reference, attempt) === 'yes';
+}
+
+/** Only the provider knows whether a payment whose reply was lost took place. */
+function asksProviderFirst(program: Program, paid: ReachedEffect, { effects }: ReachedEffects): boolean {
+  const resourceOf = ({ unit, call }: CallRef): string | undefined => calleeText(unit, call).split('.').at(-2);
+  return effects.some((read) => {
+    const { ref, callee, operation } = read.effect;
+    if (operation !== 'read' || callee.library !== paid.effect.callee.library || !precedes(read, paid)) return false;
+    if (callee.library.category === 'http') return moneyInNames(addressText(program, ref)) === 'payment';
+    // `retrieve` needs the id, which a lost reply never brought.
+    return callee.name !== 'retrieve' && resourceOf(ref) === resourceOf(paid.effect.ref);
+  });
+}
+
+/** A write before the payment that may take the row out of the next run: it sets a status or a balance, or a column that selected it. */
+function closesRow(program: Program, write: ReachedEffect, paid: ReachedEffect, rows: readonly ReachedEffect[]): boolean {
+  const { operation, assignments } = write.effect;
+  if (operation === 'read' || operation === 'insert' || !precedes(write, paid) || runsOnFailure(write)) return false;
+  if (operation === 'delete' || valueMovedBy(program, write.effect) !== undefined) return true;
+  const selecting = selectionsBefore(program, write, rows).map(({ column }) => column);
+  return assignments.some(
+    ({ column, relative }) => STATE_SUFFIX.test(column) || (!relative && selecting.includes(normaliseColumnName(column))),
+  );
+}
+
+/** An error path that gives the row a state which a run takes up. */
+function reopens(program: Program, write: ReachedEffect, closing: ReachedEffect, rows: readonly ReachedEffect[]): boolean {
+  if (!runsOnFailure(write) || !namesTableOf(tableNameOf(closing.effect), write.effect)) return false;
+  const selected = selectionsBefore(program, closing, rows).filter(({ operator }) => operator === '=');
+  return write.effect.assignments.some(({ column, constant }) => {
+    const isWaiting =
+      STATE_SUFFIX.test(column) && typeof constant === 'string' && POLLED_STATE.test(constant) && !FAILURE_STATUS.test(constant);
+    return isWaiting || selected.some((test) => test.column === normaliseColumnName(column) && test.constants?.includes(constant) === true);
+  });
+}
+
+/** The tests of the write's own filter, and those of the earlier reads of its table. */
+function selectionsBefore(program: Program, write: ReachedEffect, rows: readonly ReachedEffect[]): readonly FilterTest[] {
+  const reads = rows.filter(
+    (read) => read.effect.operation === 'read' && precedes(read, write) && namesTableOf(tableNameOf(write.effect), read.effect),
+  );
+  return [write, ...reads].flatMap(({ effect }) => filterOf(program, effect));
+}
