@@ -226,14 +226,21 @@ export const cures = {
     proof: { scenarios: ['version-in-store', 'version-check'] },
   },
   cursor: {
-    fix: 'Page by time and id (a Date drops microseconds, so keep such a time as text), start each run a margin before the cursor to cover late commits and clock skew, and make the work safe to repeat.',
+    fix: 'Subtract a margin from the cursor on the first page of each sync only, and continue from the last row by time and id, or a full page repeats forever.',
     variants: {
-      margin: 'Start each run some minutes before the cursor, and page by time and id.',
+      page: 'Sort by time and id, both {order}, and continue from the last row: `{comparison}`.',
+      watermark:
+        'Read the clock before the fetch, and store that time once the work has succeeded. Start the next fetch a margin before it.',
     },
     condition:
       'That margin exceeds the longest transaction plus the clock skew. Without a margin, both a time and a serial id skip rows that commit late.',
     prevents: 'lost',
     proof: { scenarios: ['cursor'] },
+    variantProofs: {
+      fix: { lab: 'hazards', ids: ['paged-sync'] },
+      page: { lab: 'hazards', ids: ['paged-list'] },
+      watermark: { lab: 'hazards', ids: ['watermark'] },
+    },
   },
   randomId: {
     fix: 'Use randomUUID().',

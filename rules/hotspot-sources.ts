@@ -73,6 +73,14 @@ export const VARIANTS: Readonly<Record<NonNullable<HotspotSite['variant']>, Sour
     observation: (column) => `This query resumes from a time (${column}), and no margin was found.`,
     questions: { 'no-wall-clock-ordering': 'Is a row still read if it commits late or has the same time as the cursor?' },
   },
+  'page-margin': {
+    observation: (column) => `This limited query subtracts a margin from ${column} on every page, so a full page can repeat forever.`,
+    questions: { 'no-wall-clock-ordering': 'Do later pages continue by time and id, with no margin?' },
+  },
+  'page-tie': {
+    observation: (column) => `This query pages by ${column}, and no tie-break was found that applies only to equal times.`,
+    questions: { 'no-wall-clock-ordering': 'Is every row on exactly one page, also if many share a time?' },
+  },
   'clock-score': {
     observation: (call) => `${call} takes its score from the local clock, so a process with a slow clock sorts its entries too early.`,
     questions: { 'no-wall-clock-ordering': 'Does one clock give every score, or is a wrong order harmless?' },

@@ -55,6 +55,7 @@ export const RULE_PHRASES: Readonly<Record<string, string>> = {
   'no-wall-clock-id/ownRow': 'uses a timestamp to tell whether it wrote a row',
   'no-wall-clock-lease': 'decides who owns a lease by its own clock',
   'no-wall-clock-ordering': 'decides what is newer by {subject}, which comes from the clocks of different processes',
+  'no-wall-clock-ordering/page': 'pages a list by time alone',
   'no-wall-clock-ordering/cursor': 'resumes reading after the last {subject} that it saw',
   'propagate-deadline': "calls {peer} without passing on its caller's deadline",
   'require-backoff': 'retries {retried} without consistent backoff',
@@ -128,6 +129,7 @@ const REPEATED_EVENT = 'A slow or failed response makes the sender repeat the ev
 const CONSEQUENCES: Readonly<Record<string, string>> = {
   'no-remote-call-in-transaction/sends': 'The receiver can act before the commit, or on a change that is rolled back.',
   'no-floating-publish/leftRunning': 'The platform can stop the function first, and the work is lost.',
+  'no-wall-clock-ordering/page': 'Rows that share a time with the end of a page are on no page.',
   'no-wall-clock-ordering/cursor': 'Rows that share a time or commit late are never read.',
   'require-backoff/spent': 'A short outage uses up every attempt, and the work is never done.',
   'no-wall-clock-id/ownRow': 'Two writers can each take the row for their own.',

@@ -1,10 +1,10 @@
 import { cures } from '../cures.ts';
 import { quoted } from '../code-names.ts';
-import { breaks, defineRule, holds, unknown, type SiteVerdict } from '../define-rule.ts';
+import { breaks, defineRule, fill, holds, unknown, type SiteVerdict } from '../define-rule.ts';
 import type { ClockDecision, Note } from '../../src/link/program-facts.ts';
 import { undecidedClocks } from '../undecided-clocks.ts';
 
-export type MessageId = 'order' | 'lastWriteWins' | 'version' | 'watermark' | 'cursor' | 'monotonicAcross';
+export type MessageId = 'order' | 'lastWriteWins' | 'version' | 'watermark' | 'cursor' | 'page' | 'monotonicAcross';
 
 const MESSAGES: Partial<Record<ClockDecision['decides'], MessageId>> = {
   order: 'order',
@@ -13,18 +13,22 @@ const MESSAGES: Partial<Record<ClockDecision['decides'], MessageId>> = {
   watermark: 'watermark',
 };
 
-const CURSOR_NOTES: readonly Note[] = [
-  {
-    tag: 'overlap margin',
-    inFix: true,
-    text: 'The overlap must exceed the longest transaction plus clock skew, and its rows be safe to process again.',
-  },
-  { tag: 'microseconds', inFix: true, text: "Keep a row's time as text: a `Date` drops microseconds, so one page can repeat forever." },
-];
+const MARGIN: Note = {
+  tag: 'overlap margin',
+  inFix: true,
+  text: 'The margin must exceed the longest transaction plus clock skew, and its rows be safe to process again.',
+};
+const MICROSECONDS: Note = {
+  tag: 'microseconds',
+  inFix: true,
+  text: "If the column has microseconds, keep a row's time as text: a `Date` drops them, so rows are lost or repeated.",
+};
+const TIES = 'Rows that share a time, as those of one transaction can, are skipped or repeated at the end of a page.';
+const LATE_COMMITS = 'A row that commits late is never read. This check cannot see if clients subtract a margin.';
 
 const NOTES: Partial<Record<MessageId, readonly Note[]>> = {
   version: [{ tag: 'counter start', inFix: true, text: 'Start the counter above the times already in use.' }],
-  watermark: CURSOR_NOTES,
+  watermark: [MARGIN],
 };
 
 const HARMLESS: Readonly<Record<Exclude<ClockDecision['harmless'], 'other' | undefined>, string>> = {
@@ -64,13 +68,18 @@ export default defineRule<object, MessageId>({
     },
     watermark: {
       what: "Reading resumes from {name}, a time from this machine's clock.",
-      why: 'A row that commits late or comes from a slower clock is never read.',
-      fix: cures.cursor.variants.margin,
+      why: 'A row that is written during the run, commits late or comes from a slower clock can be missed for good.',
+      fix: cures.cursor.variants.watermark,
     },
     cursor: {
-      what: 'The query resumes after {name}, with no overlap.',
-      why: 'A row that commits late is never read. This check cannot see if clients subtract a margin.',
-      fix: cures.cursor.variants.margin,
+      what: 'The query resumes after {name}, with no {safeguard}.',
+      why: '{harm}',
+      fix: '{advice}',
+    },
+    page: {
+      what: 'The next page starts from {name} alone, with no tie-break.',
+      why: TIES,
+      fix: '{advice}',
     },
     monotonicAcross: {
       what: 'Monotonic times in {name} are compared across processes.',
@@ -92,11 +101,7 @@ function judgeSite(site: ClockDecision, all: readonly ClockDecision[]): readonly
     return [holds(location, HARMLESS[harmless])];
   }
   const name = quoted(subject);
-  if (site.fromRows === true) {
-    // MongoDB's dates have milliseconds, like a `Date`.
-    const notes = CURSOR_NOTES.filter(({ tag }) => tag !== 'microseconds' || site.store !== 'mongodb');
-    return [breaks(location, 'cursor', { subject, name }, { severity: 'medium', notes })];
-  }
+  if (site.fromRows === true) return [judgeCursor(site)];
   const ofWallClock = MESSAGES[decides];
   if (ofWallClock === undefined) return [];
   const messageId = clock === 'monotonic' ? 'monotonicAcross' : ofWallClock;
@@ -112,6 +117,22 @@ function judgeSite(site: ClockDecision, all: readonly ClockDecision[]): readonly
       },
     ),
   ];
+}
+
+function judgeCursor({ location, subject, store, page }: ClockDecision): SiteVerdict<MessageId> {
+  const names = { subject, name: quoted(subject) };
+  // MongoDB's dates have milliseconds, like a `Date`.
+  const notes = store === 'mongodb' ? [] : [MICROSECONDS];
+  if (page === undefined) {
+    const data = { ...names, safeguard: 'overlap', harm: LATE_COMMITS, advice: cures.cursor.fix };
+    return breaks(location, 'cursor', data, { severity: 'medium', notes: [MARGIN, ...notes] });
+  }
+  const { comparison: operator, service, hasLocalTimes } = page;
+  const comparison = `at ${operator} t OR (at = t AND id ${operator} i)`;
+  const advice = fill(cures.cursor.variants.page, { comparison, order: operator === '<' ? 'descending' : 'ascending' });
+  // Programs match on the released id `cursor`, so the pages that have it keep it.
+  const data = { ...names, safeguard: 'tie-break', harm: TIES, advice };
+  return breaks(location, hasLocalTimes ? 'cursor' : 'page', data, { severity: 'medium', notes, sharedFix: `pages of ${service}` });
 }
 
 /** One clock reading gives one finding. A lease finding takes precedence, then an id finding. */

@@ -113,7 +113,7 @@ describe('a message', () => {
   });
 
   it.each([
-    [1, [cures.cursor.variants.margin]],
+    [1, [cures.cursor.variants.watermark]],
     [60_000, []],
   ])('names a margin that clears the finding: %i ms', async (margin, fixes) => {
     const text = `import { PrismaClient } from '@prisma/client';
@@ -125,6 +125,6 @@ describe('a message', () => {
         lastSync = Date.now();
       }`;
     const findings = await findingsOf(new Map([['service.ts', text]]), { rules: ['no-wall-clock-ordering'] });
-    expect(findings.map(({ fix }) => fix)).toEqual(fixes.map((fix): unknown => expect.stringContaining(`${fix} The overlap must exceed`)));
+    expect(findings.map(({ fix }) => fix)).toEqual(fixes.map((fix): unknown => expect.stringContaining(`${fix} The margin must exceed`)));
   });
 });

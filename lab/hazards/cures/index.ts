@@ -5,6 +5,7 @@ import { jobPayment } from './job-payment.ts';
 import { jobTable } from './job-table.ts';
 import { lateFinish } from './late-finish.ts';
 import { leases } from './leases.ts';
+import { paging } from './paging.ts';
 import { payments } from './payments.ts';
 import type { CureScenario } from './scenario.ts';
 import { storeForms } from './store-forms.ts';
@@ -19,6 +20,7 @@ export const cureScenarios: Readonly<Record<string, CureScenario>> = {
   ...leases,
   ...checkedInserts,
   ...storeForms,
+  ...paging,
   cursor,
   'job-table': jobTable,
   'job-payment': jobPayment,

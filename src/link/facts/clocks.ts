@@ -14,6 +14,8 @@ export interface ClockDecision {
   readonly undecided?: 'order' | 'lease' | 'id';
   /** For 'watermark': it is the time of the last row read, and not a clock reading. */
   readonly fromRows?: true;
+  /** For `fromRows`: the query reads one page of a list. `service` is its package. `hasLocalTimes`: it reads upwards, by the application's clocks. */
+  readonly page?: { readonly comparison: '<' | '>'; readonly service: string; readonly hasLocalTimes: boolean };
   /** For 'version': it is sent in a message, and is not seen to be stored. */
   readonly inMessage?: true;
   /** For 'id': how much randomness the rest of the identifier adds. */

@@ -34,6 +34,8 @@ export interface HotspotSite {
     | 'retried-commit'
     | 'retried-claim'
     | 'time-cursor'
+    | 'page-margin'
+    | 'page-tie'
     | 'sender-time'
     | 'clock-score'
     | 'clock-version'

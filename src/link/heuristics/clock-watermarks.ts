@@ -87,3 +87,5 @@ export function isProgressTime(name: string): boolean {
   if (PROGRESS_TIME.test(name)) return true;
   return POSSIBLE_PROGRESS_TIME.test(name) && !READ_RECEIPT.test(name) && !USER_ACTIVITY.test(name);
 }
+/** Where a page starts. `createdBefore` is a filter. */
+export const PAGE_POSITION = heuristic(/ cursors? |(?<!ed) (?:before|after) /, [' before date '], [' created before ']);

@@ -117,6 +117,9 @@ export {
   updateIfOlder,
   UPSERT_IF_NEWER,
   USING_TIMESTAMP,
+  HAS_ALTERNATIVE,
+  CONTINUES_WITH_MARGIN,
+  EITHER_BOUND,
 } from './time-conditions.ts';
 export { tokensOf } from './tokens.ts';
 export { hasInterpolatedCondition } from './unread-parts.ts';

@@ -27,8 +27,14 @@ export function updateIfOlder(sql: string): { readonly column: string; readonly 
   const [whole, column = '', placeholder] = match;
   return { column, at: placeholder === undefined ? undefined : start + match.index + whole.length - placeholder.length };
 }
-/** Matches `id > $2`, `id.gt.`, `(at, id) > (…)` and `OFFSET`. */
-export const ID_TIE_BREAK = /(?:id|seq|key)["`]?(?:\s*>|\.gt)|,[^,()]{1,80}\)\s*>=?\s*\(|\boffset\s/i;
+/** Matches `id > $2`, `id.gt.` and `(at, id) > (…)`, in either direction. */
+export const ID_TIE_BREAK = /(?:id|seq|key)["`]?(?:\s*[<>](?!>)|\.[gl]t)|,[^,()]{1,80}\)\s*[<>]=?\s*\(/i;
+/** Matches `at < $1 OR (at = $1 AND n < $2)`, whatever the second column is called. */
+export const EITHER_BOUND = /[<>][^<>]{1,80}\bor\b[^<>=]{1,80}=[^<>]{1,80}[<>]/i;
+/** Matches `OR` and `) < (`, without which a bound on an id applies to every row. */
+export const HAS_ALTERNATIVE = /\bor\b|\)\s*[<>]=?\s*\(/i;
+/** Captures `at` in `(at, id) > ($1 - interval '5 minutes', $2)`. */
+export const CONTINUES_WITH_MARGIN = /\(([\w."]{1,60}),[^,()]{1,80}\)\s*>\s*\([^,()-]{1,40}-\s*interval\b/i;
 export const SELECTS_AGGREGATE = /^\s*select\s+(?:count|sum|avg|max|min|exists)\s*\(/i;
 export const COMPUTES_TOTAL = /\b(?:sum|avg)\s*\(/i;
 /** Matches `$1 - interval '1 minute'` and `at > $1 - 60000`. */

@@ -64,10 +64,15 @@ export function clocksOf(program: Program, unit: FileUnit): readonly ClockDecisi
   const statements = lastWriteWinsInSql(program, unit);
   const writes = [...statements, ...conditionalWritesIn(program, unit, [...inQueries, ...statements])];
   const cursors = timeCursorsIn(program, unit)
-    .map(({ span, column: subject, scope, skips }) => {
+    .map(({ span, column: subject, scope, skips, comparison }) => {
       if (skips === 'unknown') return decisionAt(unit, span, { decides: 'none', harmless: 'other', subject });
       const store = storeOf({ program, unit, scope, span });
-      return { ...decisionAt(unit, span, { decides: 'watermark', fromRows: true, subject }), ...(store && { store }) };
+      const page = comparison && { comparison, service: program.binder.packageOf(unit.path), hasLocalTimes: skips === 'ties' };
+      return {
+        ...decisionAt(unit, span, { decides: 'watermark', fromRows: true, subject }),
+        ...(page && { page }),
+        ...(store && { store }),
+      };
     })
     .filter((cursor) => !inQueries.some((site) => site.decides !== 'none' && startsWithin(site, cursor)));
   // A condition that looks harmless by itself must not pass if its whole statement is a hazard.

@@ -112,9 +112,9 @@ export function clockOrders(program: Program, unit: FileUnit): readonly HotspotS
     ...siteAt(unit, 'clock-order', column, call.span),
     variant: 'sender-time',
   }));
-  const cursors = timeCursorsIn(program, unit).map(({ span, column }): HotspotSite => ({
+  const cursors = timeCursorsIn(program, unit).map(({ span, column, doubt }): HotspotSite => ({
     ...siteAt(unit, 'clock-order', column, span),
-    variant: 'time-cursor',
+    variant: doubt ?? 'time-cursor',
   }));
   const inCode = [...pairs, ...undecided].map((site) => ({ ...site, negligible: isInDisplaySort(program, unit, site) }));
   const byContext = eventTimePairs(program, unit).filter(

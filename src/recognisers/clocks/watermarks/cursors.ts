@@ -3,54 +3,40 @@ import { callersByName } from '../../../link/callgraph/index.ts';
 import { sourcesOf } from '../../../link/dataflow/index.ts';
 import {
   CURSOR,
-  FILTER_CALLBACK,
   isChangeTime,
   isEventTime,
   LAST_ROW,
   LAST_SYNC,
   LOWER_BOUND,
   RESUME_WORD,
-  RETURNS_NO_FEED,
   SYNC_CODE,
-  TIE_BREAK_COLUMN,
   WATERMARK,
 } from '../../../link/heuristics/index.ts';
-import { ALIAS, callsNamed, contains, type FileUnit, type FunctionFacts, type Span } from '../../../link/ir/index.ts';
+import { ALIAS, contains, type FileUnit, type FunctionFacts, type Span } from '../../../link/ir/index.ts';
 import { defineQuery } from '../../../link/query/index.ts';
-import {
-  columnsSetToNow,
-  COMPUTES_TOTAL,
-  firstTable,
-  ID_TIE_BREAK,
-  LIMIT_KEYWORD,
-  MODIFIES_ROWS,
-  SELECTS_AGGREGATE,
-  SUBTRACTS_INTERVAL,
-} from '../../../link/sql/index.ts';
-import { namesInExpression, stringsIn, type Program, type Ref } from '../../../link/values/index.ts';
+import { columnsSetToNow, COMPUTES_TOTAL, firstTable, SUBTRACTS_INTERVAL } from '../../../link/sql/index.ts';
+import { namesInExpression, type Program, type Ref } from '../../../link/values/index.ts';
 import { derivationOf, isFromClock, matchesHereOrInCallers, readingHereOrInCallers } from '../../../models/clock/index.ts';
-import { isSameFieldName, literalFieldsIn, valuesWrittenTo } from '../code/fields.ts';
+import { isSameFieldName, valuesWrittenTo } from '../code/fields.ts';
 import { someFile } from '../code/scopes.ts';
-import { accessedProperty, findValues, hasWords, isValueWithin, valueKind, valueNames } from '../code/values.ts';
+import { accessedProperty, findValues, hasWords, valueKind, valueNames } from '../code/values.ts';
 import type { QueryCondition } from '../comparisons/in-filters.ts';
-import { queryCallsOf, queryConditionsIn } from '../comparisons/in-queries.ts';
-import { sortOrdersIn } from '../comparisons/sort-orders.ts';
+import { queryConditionsIn } from '../comparisons/in-queries.ts';
 import { isListElement } from '../storage/record-sources.ts';
 import { sqlFieldsIn } from '../storage/sql-parameters.ts';
 import { isDeclaredAsDatabaseTime, isEverSetFromClock, toleratesSkew } from '../storage/timestamp-fields.ts';
 import { isFailedMargin, isSetBack } from '../times/offsets.ts';
 import { cursorSourcesOf } from './cursor-sources.ts';
 import { watermarksIn } from './from-clock.ts';
-import { watermarkInQuery } from './in-variables.ts';
+import { marginsOnLaterPages, pageAt } from './pages.ts';
+import { breaksTies, hasText, isLimited, isSortedFrom, queryFunctionAt, returnsRows } from './query-shape.ts';
 import { isWatermarkName } from './reads.ts';
 import { returnedMargins, storesEarlierTime } from './returned-margins.ts';
 
-const OFFSETS = ['skip', 'offset'];
-const LIMITS = ['take', 'limit'];
 /** A feed is reported at the query that comes first in this order. */
-const SKIPPED_ROWS = ['ties', 'late-commits', 'unknown'] as const;
+const SKIPPED_ROWS = ['ties', 'late-commits', 'page-ties', 'unknown'] as const;
 
-interface TimeCursor {
+export interface TimeCursor {
   readonly span: Span;
   readonly column: string;
   readonly scope: FunctionFacts;
@@ -58,15 +44,25 @@ interface TimeCursor {
   readonly feed: string;
   /**
    * `ties`: a strict bound with no tie-break, on a sort column that the application's clocks fill.
+   * `page-ties`: the same on a limited query, whatever its direction or clock.
    * `late-commits`: a sync's bound, whatever its sort or clock. `unknown` is only a hotspot.
    */
   readonly skips: (typeof SKIPPED_ROWS)[number];
+  /** Set for a page of a list, which needs a tie-break and no margin. */
+  readonly comparison?: '<' | '>';
+  /** The cure that was tried, and may not work. */
+  readonly doubt?: 'page-margin' | 'page-tie';
 }
 
 export const timeCursorsIn = defineQuery(
   (program: Program, unit: FileUnit): readonly TimeCursor[] => {
     const cursors = queryConditionsIn(program, unit)
-      .flatMap((condition) => (readsNewerRows(program, unit, condition) ? (cursorAt(program, unit, condition) ?? []) : []))
+      .flatMap((condition) => {
+        const feed = readsNewerRows(program, unit, condition) ? cursorAt(program, unit, condition) : undefined;
+        const page = feed === undefined || feed.skips === 'unknown' ? pageAt(program, unit, condition) : undefined;
+        return (page?.skips === 'page-ties' ? { ...(feed ?? page), skips: page.skips } : (feed ?? page)) ?? [];
+      })
+      .concat(marginsOnLaterPages(unit))
       .sort((a, b) => SKIPPED_ROWS.indexOf(a.skips) - SKIPPED_ROWS.indexOf(b.skips) || a.span[0] - b.span[0]);
     return cursors.filter((cursor) => cursors.find(({ feed }) => feed === cursor.feed) === cursor);
   },
@@ -74,10 +70,8 @@ export const timeCursorsIn = defineQuery(
 );
 
 function readsNewerRows(program: Program, unit: FileUnit, condition: QueryCondition): boolean {
-  const { isLowerBound, column, text = '' } = condition;
-  if (!isLowerBound || !(isEventTime(column) || isChangeTime(column)) || toleratesSkew(column)) return false;
-  if (MODIFIES_ROWS.test(text) || SELECTS_AGGREGATE.test(text) || watermarkInQuery(program, unit, condition) !== undefined) return false;
-  return !queryCallsOf(program, unit, condition).some((call) => RETURNS_NO_FEED.test(unit.callName(call)));
+  const { isLowerBound, column } = condition;
+  return isLowerBound && (isEventTime(column) || isChangeTime(column)) && !toleratesSkew(column) && returnsRows(program, unit, condition);
 }
 
 /** The lower bound of a query, with the values, names and functions that it passes through. */
@@ -113,7 +107,9 @@ function cursorAt(program: Program, unit: FileUnit, condition: QueryCondition): 
   const callers = callersByName(program, unit, scope.id).flatMap((caller) => functionOf({ unit: caller.unit, id: caller.call.result }));
   const handlers = new Map([{ unit, span: scope.span }, ...functions, ...callers].map((fn) => [fn.span, fn.unit]));
   const margins = [...handlers].flatMap(([body, file]) => returnedMargins(program, file, body, sources));
-  return margins.includes('certain') ? undefined : { span, column, scope, feed, skips: margins.length > 0 ? 'unknown' : skips };
+  if (margins.includes('certain')) return undefined;
+  const isPage = isLimited(unit, scope.span) && !isInSyncCode(unit, bound);
+  return { span, column, scope, feed, skips: margins.length > 0 ? 'unknown' : skips, ...(isPage && { comparison: '>' }) };
 }
 
 /** Undefined for a report, a filter, and a feed that is reported at its clock reading. */
@@ -137,11 +133,8 @@ function isInSyncCode(unit: FileUnit, { scope, functions, names }: Bound): boole
   return hasWords(SYNC_CODE, unit.path.split('/').slice(-2).join(' '), scope.name ?? '', ...functions.map(({ name }) => name), ...names);
 }
 
-function skipsTies(program: Program, unit: FileUnit, { column, isStrict, scope }: Bound): boolean {
-  const isSorted = sortOrdersIn(unit).some(
-    (sort) => !sort.isDescending && isSameFieldName(sort.column, column) && isValueWithin(unit, sort.container, scope.span),
-  );
-  return isStrict && isSorted && !breaksTies(program, unit, scope.span);
+function skipsTies(program: Program, unit: FileUnit, bound: Bound): boolean {
+  return bound.isStrict && isSortedFrom(unit, bound, bound.scope.span) && !breaksTies(program, unit, bound.scope.span);
 }
 
 /** Sync code also lists its history, reads a period that the caller chooses, and pages within one run. */
@@ -179,21 +172,10 @@ function staysBehind(program: Program, unit: FileUnit, span: Span, column: strin
   );
 }
 
-/** The function that builds a query, which includes callbacks such as `where((builder) => …)`. */
-function queryFunctionAt(unit: FileUnit, span: Span): FunctionFacts | undefined {
-  return unit.facts.functions
-    .filter((fn) => contains(fn.span, span) && !FILTER_CALLBACK.test(fn.name ?? unit.callName(unit.passedTo(fn.id)?.call)))
-    .sort((a, b) => b.span[0] - a.span[0] || a.span[1] - b.span[1])[0];
-}
-
 function functionOf({ unit, id }: Ref): readonly { unit: FileUnit; span: Span; name: string }[] {
   const value = unit.value(id);
   const fn = value && queryFunctionAt(unit, value.span);
   return fn === undefined || fn.kind === 'module' ? [] : [{ unit, span: fn.span, name: fn.name ?? '' }];
-}
-
-function hasText(unit: FileUnit, span: Span, pattern: Pick<RegExp, 'test'>): boolean {
-  return stringsIn(unit).some(({ id, text }) => isValueWithin(unit, id, span) && pattern.test(text));
 }
 
 /** Matches `rows.at(-1).column`, `rows[rows.length - 1].column`, and `cursor = row.column`. */
@@ -222,27 +204,6 @@ function isClockWatermark(program: Program, sources: readonly Ref[]): boolean {
     };
     return isStoredPosition(field) && (isJudgedIn(unit) || someFile(program, isJudgedIn));
   });
-}
-
-/** Matches a second bound on an id, and paging by offset. */
-function breaksTies(program: Program, unit: FileUnit, span: Span): boolean {
-  return (
-    hasText(unit, span, ID_TIE_BREAK) ||
-    queryConditionsIn(program, unit).some((other) => contains(span, other.span) && hasWords(TIE_BREAK_COLUMN, other.column)) ||
-    hasOption(unit, span, OFFSETS)
-  );
-}
-
-function isLimited(unit: FileUnit, span: Span): boolean {
-  return hasText(unit, span, LIMIT_KEYWORD) || hasOption(unit, span, LIMITS);
-}
-
-/** Matches both `.skip(n)` and `{ skip: n }`. */
-function hasOption(unit: FileUnit, span: Span, names: readonly string[]): boolean {
-  return (
-    callsNamed(unit, names).some((call) => contains(span, call.span)) ||
-    literalFieldsIn(unit).some((field) => names.includes(field.key) && contains(span, field.span))
-  );
 }
 
 function isSetByApplication(program: Program, unit: FileUnit, column: string, query: string): boolean {

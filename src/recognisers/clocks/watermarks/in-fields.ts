@@ -8,7 +8,7 @@ import type { ClockDecision } from '../../../link/program-facts.ts';
 import { lastSegment, namesInChain, type Program, type Ref } from '../../../link/values/index.ts';
 import { isFromClock, readingsIn, type ClockReading } from '../../../models/clock/index.ts';
 import { receivingParameters } from '../code/calls.ts';
-import { assignedFieldsIn, literalFieldsIn, type Property } from '../code/fields.ts';
+import { assignedFieldsIn, literalFieldsIn, type FieldAssignment, type Property } from '../code/fields.ts';
 import { receivingCall } from '../code/receiving-call.ts';
 import { owningFunctionAt } from '../code/scopes.ts';
 import { isValueWithin, valueKind } from '../code/values.ts';
@@ -165,11 +165,19 @@ function watermarkFieldsSetTo(program: Program, { unit, id }: Ref): readonly str
 /** Matches `state.since = new Date()`. */
 function inAssignments(program: Program, unit: FileUnit): readonly Candidate[] {
   return assignedFieldsIn(unit).flatMap((write) =>
-    candidatesOf(program, unit, write, () => namesInChain(unit, write.container)).map((candidate) => ({
-      ...candidate,
-      inMemory: valueKind(unit, write.container) === 'this',
-    })),
+    candidatesOf(program, unit, write, () => namesInChain(unit, write.container))
+      .filter(() => !setsFirstPosition(program, unit, write))
+      .map((candidate) => ({
+        ...candidate,
+        inMemory: valueKind(unit, write.container) === 'this',
+      })),
   );
+}
+
+/** The clock only sets the first position if the function's last write is `state.since = new Date(newest)`. */
+function setsFirstPosition(program: Program, unit: FileUnit, write: FieldAssignment): boolean {
+  const last = assignedFieldsIn(unit).findLast(({ key, function: fn }) => key === write.key && fn === write.function) ?? write;
+  return last !== write && valueKind(unit, last.value) !== 'constant' && !isFromClock(program, unit, last.value);
 }
 
 /** Matches `await fetchAfter(this.mark); this.mark = new Date();` in one method, for a field of any other name. */

@@ -11,7 +11,7 @@ import {
 } from '../../../link/heuristics/index.ts';
 import { argumentId, arrayElements, literalAt, usesOfValue, withoutSqlComments } from '../../../link/ir/index.ts';
 import type { CallEvent, FileUnit, Use, ValueId } from '../../../link/ir/index.ts';
-import { LOWER_BOUND_AT_END, SCHEDULED_STATE } from '../../../link/sql/index.ts';
+import { LOWER_BOUND_AT_END, SCHEDULED_STATE, SUBTRACTS_INTERVAL } from '../../../link/sql/index.ts';
 import { namesInChain, type Program } from '../../../link/values/index.ts';
 import { fieldReadAt, isFromClock } from '../../../models/clock/index.ts';
 import { hasNoProjectCallee } from '../code/calls.ts';
@@ -28,8 +28,12 @@ const PREFIX_LENGTH = 120;
 /** Matches `{ updatedAt: { gt: time } }`, `api.list({ since: time })` and the other forms below. */
 export function isLowerBoundOfRequest(program: Program, unit: FileUnit, time: ValueId): boolean {
   const boundsQuery = queryConditionsIn(program, unit).some(
-    ({ value, isLowerBound, column }) =>
-      value === time && isLowerBound && (isEventTime(column) || isChangeTime(column)) && !isScheduledColumn(program, unit, column),
+    ({ value, isLowerBound, column, text = '' }) =>
+      value === time &&
+      !SUBTRACTS_INTERVAL.test(text) &&
+      isLowerBound &&
+      (isEventTime(column) || isChangeTime(column)) &&
+      !isScheduledColumn(program, unit, column),
   );
   return boundsQuery || isAssignedAsSince(unit, time) || usesOfValue(unit, time).some((use) => isSentAsSince(program, unit, time, use));
 }

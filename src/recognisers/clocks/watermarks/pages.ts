@@ -1,0 +1,59 @@
+/** Finds lists that are paged by time alone, and the cures that do not work: `WHERE at < $cursor ORDER BY at DESC LIMIT n`. */
+import { CURSOR, isEventTime, isTime, PAGE_POSITION, RESUME_WORD } from '../../../link/heuristics/index.ts';
+import { contains, literalProperties, type FileUnit, type Span, type Value } from '../../../link/ir/index.ts';
+import { CONTINUES_WITH_MARGIN, HAS_ALTERNATIVE, LIMIT_KEYWORD, SUBTRACTS_INTERVAL } from '../../../link/sql/index.ts';
+import { namesInExpression, stringsIn, type Program } from '../../../link/values/index.ts';
+import { derivationOf, isFromClock } from '../../../models/clock/index.ts';
+import { findValues, hasWords } from '../code/values.ts';
+import type { QueryCondition } from '../comparisons/in-filters.ts';
+import { isSetBack } from '../times/offsets.ts';
+import { cursorSourcesOf } from './cursor-sources.ts';
+import type { TimeCursor } from './cursors.ts';
+import { breaksTies, hasOption, hasText, isLimited, isSortedFrom, pagesByOffset, queryFunctionAt, returnsRows } from './query-shape.ts';
+
+const ALTERNATIVES = ['or', 'OR', '$or', 'orWhere', 'orWhereRaw', 'NOT'];
+
+/** Whose clock fills the column does not matter: all rows of one PostgreSQL transaction share `now()`. */
+export function pageAt(program: Program, unit: FileUnit, condition: QueryCondition): TimeCursor | undefined {
+  const { span, column, value, isLowerBound } = condition;
+  const scope = isTime(column) || isEventTime(column) ? queryFunctionAt(unit, span) : undefined;
+  if (scope === undefined || !isSortedFrom(unit, condition, scope.span) || !isLimited(unit, scope.span)) return undefined;
+  if (pagesByOffset(unit, scope.span) || !returnsRows(program, unit, condition)) return undefined;
+  const derivation = derivationOf(unit, [value]);
+  const names = derivation.flatMap((id) => namesInExpression(unit, id));
+  const page = { span, column, scope, feed: `${String(scope.id)} page` };
+  const hasTieBreak = breaksTies(program, unit, scope.span);
+  if (isLowerBound && (SUBTRACTS_INTERVAL.test(condition.text ?? '') || derivation.some((id) => isSetBack(program, unit, id)))) {
+    const resumes = hasWords(RESUME_WORD, ...names) && !isFromClock(program, unit, value);
+    return resumes && !hasTieBreak ? { ...page, skips: 'unknown', doubt: 'page-margin' } : undefined;
+  }
+  if (!hasWords(PAGE_POSITION, ...names) || cursorSourcesOf(program, { unit, id: value }).length === 0) return undefined;
+  if (condition.isStrict && !hasTieBreak) return { ...page, skips: 'page-ties', comparison: isLowerBound ? '>' : '<' };
+  // `at <= t AND id < i` loses rows, and `at <= t` repeats them.
+  const isWrongCure = hasTieBreak ? !hasAlternative(unit, scope.span) : hasWords(CURSOR, ...names);
+  return isWrongCure ? { ...page, skips: 'unknown', doubt: 'page-tie' } : undefined;
+}
+
+/** TypeORM writes alternatives as a list of filters, and Sequelize as `[Op.or]`. */
+function hasAlternative(unit: FileUnit, span: Span): boolean {
+  const isAlternative = (value: Value): boolean =>
+    value.kind === 'member'
+      ? value.property === 'or'
+      : value.kind === 'array' && value.elements.some((element) => literalProperties(unit, element.value).length > 1);
+  return (
+    hasText(unit, span, HAS_ALTERNATIVE) ||
+    hasOption(unit, span, ALTERNATIVES) ||
+    findValues(unit, (value) => contains(span, value.span) && isAlternative(value)).length > 0
+  );
+}
+
+/** A comparison of rows is no query condition, so its margin is read from the text. */
+export function marginsOnLaterPages(unit: FileUnit): readonly TimeCursor[] {
+  return stringsIn(unit).flatMap(({ id, text }): TimeCursor | readonly [] => {
+    const column = LIMIT_KEYWORD.test(text) ? CONTINUES_WITH_MARGIN.exec(text)?.[1] : undefined;
+    const span = unit.value(id)?.span;
+    if (column === undefined || span === undefined) return [];
+    const scope = queryFunctionAt(unit, span);
+    return scope === undefined ? [] : { span, column, scope, feed: `${String(scope.id)} page`, skips: 'unknown', doubt: 'page-margin' };
+  });
+}

@@ -1,0 +1,62 @@
+/** The sort, limit and tie-break of a query, as far as its function shows them. */
+import { FILTER_CALLBACK, RETURNS_NO_FEED, TIE_BREAK_COLUMN } from '../../../link/heuristics/index.ts';
+import { callsNamed, contains, type FileUnit, type FunctionFacts, type Span } from '../../../link/ir/index.ts';
+import { EITHER_BOUND, ID_TIE_BREAK, LIMIT_KEYWORD, MODIFIES_ROWS, SELECTS_AGGREGATE } from '../../../link/sql/index.ts';
+import { stringsIn, type Program } from '../../../link/values/index.ts';
+import { isSameFieldName, literalFieldsIn } from '../code/fields.ts';
+import { hasWords, isValueWithin } from '../code/values.ts';
+import type { QueryCondition } from '../comparisons/in-filters.ts';
+import { queryCallsOf, queryConditionsIn } from '../comparisons/in-queries.ts';
+import { sortOrdersIn } from '../comparisons/sort-orders.ts';
+import { watermarkInQuery } from './in-variables.ts';
+
+const OFFSETS = ['skip', 'offset'];
+const LIMITS = ['take', 'limit'];
+
+/** The function that builds a query, which includes callbacks such as `where((builder) => …)`. */
+export function queryFunctionAt(unit: FileUnit, span: Span): FunctionFacts | undefined {
+  return unit.facts.functions
+    .filter((fn) => contains(fn.span, span) && !FILTER_CALLBACK.test(fn.name ?? unit.callName(unit.passedTo(fn.id)?.call)))
+    .sort((a, b) => b.span[0] - a.span[0] || a.span[1] - b.span[1])[0];
+}
+
+export function hasText(unit: FileUnit, span: Span, pattern: Pick<RegExp, 'test'>): boolean {
+  return stringsIn(unit).some(({ id, text }) => isValueWithin(unit, id, span) && pattern.test(text));
+}
+
+/** Matches a second bound on an id, and paging by offset. */
+export function breaksTies(program: Program, unit: FileUnit, span: Span): boolean {
+  return (
+    hasText(unit, span, ID_TIE_BREAK) ||
+    queryConditionsIn(program, unit).some((other) => contains(span, other.span) && hasWords(TIE_BREAK_COLUMN, other.column)) ||
+    hasText(unit, span, EITHER_BOUND) ||
+    pagesByOffset(unit, span)
+  );
+}
+
+export function isLimited(unit: FileUnit, span: Span): boolean {
+  return hasText(unit, span, LIMIT_KEYWORD) || hasOption(unit, span, LIMITS);
+}
+
+/** Matches both `.skip(n)` and `{ skip: n }`. */
+export function hasOption(unit: FileUnit, span: Span, names: readonly string[]): boolean {
+  return (
+    callsNamed(unit, names).some((call) => contains(span, call.span)) ||
+    literalFieldsIn(unit).some((field) => names.includes(field.key) && contains(span, field.span))
+  );
+}
+
+export const pagesByOffset = (unit: FileUnit, span: Span): boolean => hasOption(unit, span, OFFSETS) || hasText(unit, span, /\boffset\s/i);
+
+/** Whether the rows are sorted away from the bound, so that the next page starts where this one ends. */
+export function isSortedFrom(unit: FileUnit, { column, isLowerBound }: QueryCondition, span: Span): boolean {
+  return sortOrdersIn(unit).some(
+    (sort) => sort.isDescending !== isLowerBound && isSameFieldName(sort.column, column) && isValueWithin(unit, sort.container, span),
+  );
+}
+
+export function returnsRows(program: Program, unit: FileUnit, condition: QueryCondition): boolean {
+  const { text = '' } = condition;
+  if (MODIFIES_ROWS.test(text) || SELECTS_AGGREGATE.test(text) || watermarkInQuery(program, unit, condition) !== undefined) return false;
+  return !queryCallsOf(program, unit, condition).some((call) => RETURNS_NO_FEED.test(unit.callName(call)));
+}
