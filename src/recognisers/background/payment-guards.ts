@@ -1,7 +1,7 @@
 /** What keeps the next run of a job from making a payment again? A status that is written after the payment does not. */
 import { billingItem, cappingField } from '../../catalog/index.ts';
 import { FAILURE_STATUS, PAYMENT_REFERENCE, POLLED_STATE, STATE_SUFFIX } from '../../link/heuristics/index.ts';
-import { calleeText, type CallRef, type Program } from '../../link/values/index.ts';
+import { calleeText, possibleValuesOf, type CallRef, type Program } from '../../link/values/index.ts';
 import { isAmountField, moneyInNames } from '../../models/money/index.ts';
 import {
   addressText,
@@ -90,11 +90,16 @@ function closesRow(program: Program, write: ReachedEffect, paid: ReachedEffect, 
 function reopens(program: Program, write: ReachedEffect, closing: ReachedEffect, rows: readonly ReachedEffect[]): boolean {
   if (!runsOnFailure(write) || !namesTableOf(tableNameOf(closing.effect), write.effect)) return false;
   const selected = selectionsBefore(program, closing, rows).filter(({ operator }) => operator === '=');
-  return write.effect.assignments.some(({ column, constant }) => {
-    const isWaiting =
-      STATE_SUFFIX.test(column) && typeof constant === 'string' && POLLED_STATE.test(constant) && !FAILURE_STATUS.test(constant);
-    return isWaiting || selected.some((test) => test.column === normaliseColumnName(column) && test.constants?.includes(constant) === true);
-  });
+  const isTakenUp = (column: string, state: unknown): boolean =>
+    (STATE_SUFFIX.test(column) && typeof state === 'string' && POLLED_STATE.test(state) && !FAILURE_STATUS.test(state)) ||
+    selected.some((test) => test.column === normaliseColumnName(column) && test.constants?.includes(state) === true);
+  return write.effect.assignments.some(
+    ({ column, constant, values }) =>
+      isTakenUp(column, constant) ||
+      values
+        .flatMap((value) => possibleValuesOf(program.evaluate(value)))
+        .some((state) => state.is === 'constant' && isTakenUp(column, state.value)),
+  );
 }
 
 /** The tests of the write's own filter, and those of the earlier reads of its table. */
