@@ -53,6 +53,7 @@ export const cures = {
       'The receiver deduplicates on the key for as long as repeats can arrive. Each operation, such as each partial refund, has its own key. The default id of a Bull or BullMQ job is not unique across queues, and SMTP has no key.',
     prevents: 'repeated',
     proof: { scenarios: ['keyed-retry', 'key-from-operation', 'key-from-job', 'key-from-event'] },
+    variantProofs: { payment: { lab: 'hazards', ids: ['job-payment'] } },
   },
   deduplication: {
     fix: "In one transaction with the write, insert a unique key for what must happen once, such as this payment's credit or this refund. On a conflict of that key only, skip the write and report success.",

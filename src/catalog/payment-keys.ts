@@ -38,6 +38,14 @@ export const paymentKeys: readonly PaymentKey[] = [
     keptFor: '24 hours',
     source: 'the types of stripe 23.4.0',
   },
+  {
+    provider: 'Stripe',
+    request: /^stripe .*\bv2\./,
+    fields: ['idempotencyKey'],
+    place: 'options',
+    keptFor: '30 days',
+    source: 'https://docs.stripe.com/error-low-level',
+  },
   { ...stripe, request: /^stripe /, fields: ['idempotencyKey'], place: 'options' },
   { ...stripe, request: /api\.stripe\.com\/v1\//, fields: ['Idempotency-Key'], place: 'headers' },
   {
@@ -85,6 +93,14 @@ export const paymentKeys: readonly PaymentKey[] = [
     fields: ['reference'],
     place: 'body',
     source: 'flutterwave-node-v3 1.4.1, services/schema/create.js',
+  },
+  {
+    provider: 'Flutterwave',
+    request: /(?:developersandbox-api|f4bexperience)\.flutterwave\.com\//,
+    fields: ['X-Idempotency-Key'],
+    place: 'headers',
+    onRepeat: 'the first response',
+    source: 'https://developer.flutterwave.com/docs/idempotency',
   },
 ];
 

@@ -51,14 +51,14 @@ describe('a time cursor', () => {
     "export const syncHistory = (since) => prisma.run.findMany({ where: { createdAt: { gte: since } }, orderBy: { createdAt: 'desc' } });",
     pull(KEYSET).replaceAll('since', 'cursor'),
     `export async function pull(since) { const rows = await ${page('gte: since')}; await saveCursor(rows.at(-1).updatedAt - 300_000); }`,
+    pull(page('gt: new Date(since - 60_000)')),
+    pull(page('gt: subMinutes(since, 1)')),
   ])('is a hotspot in %s', async (code) => {
     expect(await reportsOn(code)).toEqual(['hotspot']);
   });
 
   it.each([
-    pull(page('gt: new Date(since - 60_000)')),
     pull(page('gte: since, lt: new Date(Date.now() - 60_000)')),
-    pull(page('gt: subMinutes(since, 1)')),
     pull(sql("updated_at > $1::timestamptz - interval '1 minute'")),
     pull("Note.findAll({ attributes: [literal('SUM(size)')], where: { createdAt: { [Op.gte]: since } } })"),
     pull('prisma.note.count({ where: { updatedAt: { gt: since } } })'),
@@ -79,7 +79,7 @@ describe('a time cursor', () => {
     ['since', ['high']],
     ['new Date(since - 1)', ['high']],
     ['subSeconds(since, 1)', ['high']],
-    ['new Date(since - 60_000)', []],
+    ['new Date(since - 60_000)', ['hotspot']],
   ])('from the local clock, read as %s, gives %j', async (bound, expected) => {
     expect(await reportsOn(pull(`{ rows: await ${page(`gt: ${bound}`)}, serverTime: Date.now() }`))).toEqual(expected);
   });

@@ -1,5 +1,5 @@
 /** A page, a sync and a poller read 600 rows whose times are spread in five ways. */
-import { beforeCommit, once } from './faults.ts';
+import { beforeCommit, once, untilNone } from './faults.ts';
 import type { Context, CureScenario, Trial } from './scenario.ts';
 
 /** The type of the column, and the offset of row `g`. */
@@ -57,12 +57,14 @@ export const paging: Readonly<Record<string, CureScenario>> = {
         await beforeCommit(context, NEW_ROW, () => context.a.call([]));
         await context.a.call([]);
       }),
-      'a row during ten minutes of work': once('0', async ({ a, select }) => {
+      'a row during ten minutes of work': once('0', async (context) => {
+        const { a, select } = context;
         const run = a.begin([], 1, /INSERT/);
         await run.paused;
         await select("INSERT INTO items VALUES (gen_random_uuid(), now() + interval '1 minute')");
         await a.shiftClock(TEN_MINUTES);
         await run.finish();
+        await untilNone(context, "sync_state WHERE last_synced_at = 'epoch'");
         // The next process has the true time again.
         await a.kill();
         await a.call([]);
