@@ -30,6 +30,22 @@ export function swallowedAdvice(site: Acknowledgement): { readonly fix: string; 
   return { fix: variants.rethrow, notes };
 }
 
+const TEST_RESULT: Note = {
+  tag: 'error result',
+  inFix: true,
+  text: "Test each write's returned `error`, since a `catch` misses a call that does not throw.",
+};
+const ONE_FUNCTION: Note = {
+  tag: 'separate commits',
+  inFix: true,
+  text: 'Each call commits alone, so put writes that belong together in one database function, called with `rpc()`.',
+};
+
+/** For a webhook whose writes resolve with an error. */
+export function errorResultNotes({ droppedError }: WebhookSite): readonly Note[] {
+  return droppedError === undefined ? [] : [TEST_RESULT, ONE_FUNCTION];
+}
+
 /** What a redelivery would do to the other writes of this sender's handlers in the file. */
 export function redeliveryNotes({ sender }: WebhookSite, repeats: readonly WebhookSite[]): readonly Note[] {
   const risk = repeats.find((site) => site.sender === sender && (site.value !== undefined || site.isClaimedApart === true));

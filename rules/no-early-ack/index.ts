@@ -1,11 +1,11 @@
 import { cures } from '../cures.ts';
 import { breaks, defineRule, holds, notApplicable, unknown, type SiteVerdict } from '../define-rule.ts';
-import type { Acknowledgement } from '../../src/link/program-facts.ts';
+import type { Acknowledgement, WebhookSite } from '../../src/link/program-facts.ts';
 import { retryNotes } from '../retry-notes.ts';
 import { judgeWebhook } from '../webhooks.ts';
-import { failureNotes, redeliveryNotes, swallowedAdvice } from './advice.ts';
+import { errorResultNotes, failureNotes, redeliveryNotes, swallowedAdvice } from './advice.ts';
 
-export type MessageId = 'webhook' | 'webhookBeforeWork' | 'onDelivery' | 'beforeWork' | 'notAwaited' | 'swallowed';
+export type MessageId = 'webhook' | 'webhookBeforeWork' | 'webhookErrorResult' | 'onDelivery' | 'beforeWork' | 'notAwaited' | 'swallowed';
 
 export default defineRule<object, MessageId>({
   id: 'no-early-ack',
@@ -41,6 +41,11 @@ export default defineRule<object, MessageId>({
       why: 'If that call fails or the process stops, the event is lost.',
       fix: cures.lateAcknowledgement.variants.storeFirst,
     },
+    webhookErrorResult: {
+      what: 'The {sender} webhook is answered with 2xx even when the write to `{target}` fails.',
+      why: 'The call returns its error and does not throw, so a brief outage loses the event.',
+      fix: cures.lateAcknowledgement.variants.webhook,
+    },
     webhook: {
       what: 'The {sender} webhook is answered with 2xx even when `{callee}` fails.',
       why: 'The sender takes the event as delivered, so a brief outage loses it.',
@@ -50,12 +55,17 @@ export default defineRule<object, MessageId>({
   options: { schema: { type: 'object', properties: {}, additionalProperties: false }, defaults: {} },
   judge: (sites) => [
     ...sites.acknowledgements.map(judge),
-    ...(sites.webhookFailures ?? []).map((site) => {
-      const notes = site.outcome.kind === 'unsafe' ? redeliveryNotes(site, sites.webhookRepeats ?? []) : [];
-      return judgeWebhook(site, site.answeredFirst === true ? 'webhookBeforeWork' : 'webhook', notes);
-    }),
+    ...(sites.webhookFailures ?? []).map((site) => judgeFailure(site, site.outcome.kind === 'unsafe' ? (sites.webhookRepeats ?? []) : [])),
   ],
 });
+
+function judgeFailure(site: WebhookSite, repeats: readonly WebhookSite[]): SiteVerdict<MessageId> {
+  const { location, sender, related, droppedError, answeredFirst } = site;
+  const notes = [...errorResultNotes(site), ...redeliveryNotes(site, repeats)];
+  if (answeredFirst === true) return judgeWebhook(site, 'webhookBeforeWork', notes);
+  if (droppedError === undefined || droppedError.isInTry) return judgeWebhook(site, 'webhook', notes);
+  return breaks(location, 'webhookErrorResult', { sender, target: droppedError.target }, { related, notes });
+}
 
 const messageIds = { 'before-work': 'beforeWork', 'not-awaited': 'notAwaited', swallowed: 'swallowed' } as const;
 

@@ -40,6 +40,8 @@ export interface WebhookSite {
   readonly isClaimedApart?: boolean;
   /** The response is sent before the side effect starts. */
   readonly answeredFirst?: boolean;
+  /** A write to this table or database function resolves with an error, which is ignored or only logged. `isInTry`: the site is a `catch` around it. */
+  readonly droppedError?: { readonly target: string; readonly isInTry: boolean };
   /** 'suspect' is unknown, and worth a question. `isChecked`: the handler seems to look for a duplicate first. */
   readonly outcome:
     | { readonly kind: 'unsafe' }

@@ -41,6 +41,16 @@ export const DEDUPLICATION_NAME = heuristic(
 );
 /** A table or call that records deliveries. */
 export const EVENT_RECORD = heuristic(/event|webhook|inbox|deliver|idempoten|processed/i, ['webhook_events'], ['orders']);
+/** What a payment buys. Tested on the words of a table, joined by spaces. */
+export const PURCHASE_TABLE = heuristic(
+  /\b(?:order|(?<!(?:push|newsletter) )subscription)s?$/,
+  ['orders', 'user subscriptions'],
+  ['push subscriptions', 'order notes'],
+);
+/** The status of a row whose payment has arrived. */
+export const PAID_STATE = heuristic(/^(?:paid|succe(?:eded|ss(?:ful)?)|captured|confirmed)$/i, ['paid', 'SUCCEEDED'], ['unpaid']);
+/** What a customer is entitled to. Tested on the words of a column, joined by spaces. */
+export const PLAN_COLUMN = heuristic(/\b(?:plan|tier|subscription status)$/, ['plan', 'subscription status'], ['frontier']);
 /** A column for the sender's id, which usually has a unique key. */
 export const EXTERNAL_ID_COLUMN = heuristic(
   /^_?id$|^email$|(?:event|external|clerk|stripe|session|intent|subscription|transaction|invoice)\w*id$/i,

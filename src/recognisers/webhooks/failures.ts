@@ -14,10 +14,12 @@ import { sitesAt } from '../../link/query/index.ts';
 import { calleeText, fieldIn, fieldsOf, type CallRef, type Program } from '../../link/values/index.ts';
 import { awaitsUnresolved } from '../../models/calls/index.ts';
 import { senderVerifiedBy, webhooksIn, type WebhookEntry } from '../../models/entries/index.ts';
-import { isNoise, isWrite } from '../../models/side-effects/index.ts';
+import { databaseFunctionOf, isNoise, isWrite, tableNameOf } from '../../models/side-effects/index.ts';
 import { responseBefore } from '../../models/summaries/index.ts';
-import { followFailure, isLog, type FailureHandler, type FailureStep } from '../errors/index.ts';
+import { followErrorResult, followFailure, isLog, type FailureFlow, type FailureHandler, type FailureStep } from '../errors/index.ts';
 import { verifyingFunctions } from './deliveries.ts';
+import { coversOnlyNotices, settlesPayment } from './importance.ts';
+import { valueMovedAt } from './moved-value.ts';
 import { unawaitedWorkOf } from './unawaited-work.ts';
 import { isClaim, isEventRecord, isInStore, isQueued, runsBefore, spanIn, workOf, type Step } from './work.ts';
 
@@ -32,17 +34,20 @@ export function webhookFailuresOf(program: Program, unit: FileUnit): readonly We
 
 function failuresOf(program: Program, unit: FileUnit, entry: WebhookEntry): readonly WebhookSite[] {
   const writes = workOf(program, entry).steps.filter(
-    ({ effect, path }) => isWrite(effect) && !path.some((ref) => isInCatch(ref.unit, ref.call)),
+    (step) => (isWrite(step.effect) || movesValueInFunction(program, step)) && !step.path.some((ref) => isInCatch(ref.unit, ref.call)),
   );
   if (writes.length === 0) return unresolvedFailures(program, unit, entry);
   const work = writes.filter((step) => !isNoise(program, step));
   const swallowers = new Map(work.map((step) => [step, swallowerOf(program, step)]));
   const { title: sender, redelivery } = entry.delivery;
 
-  function doubtAbout(step: Step, catcher: FailureHandler): string | undefined {
+  function doubtAboutLoss(step: Step): string | undefined {
     if (redelivery === 'manual' || redelivery === 'never') return `${sender} would not redeliver this by itself`;
     const kept = writes.filter((other) => other !== step && (isQueued(other) || isEventRecord(other)));
-    if (kept.some((other) => runsBefore(other, step))) return 'the event seems to be stored or queued first';
+    return kept.some((other) => runsBefore(other, step)) ? 'the event seems to be stored or queued first' : undefined;
+  }
+
+  function doubtAboutNeed(step: Step, catcher: FailureHandler): string | undefined {
     const isRecord = isEventRecord(step) && work.some((other) => runsBefore(step, other));
     const isOptional = work.some(
       (other) =>
@@ -54,10 +59,24 @@ function failuresOf(program: Program, unit: FileUnit, entry: WebhookEntry): read
     return isRecord || isOptional ? `${step.name} may be an optional step` : undefined;
   }
 
-  return work.flatMap((step): readonly WebhookSite[] => {
+  const onlyNotifies = (step: Step): boolean => {
+    const catcher = swallowers.get(step);
+    return (
+      catcher !== undefined &&
+      coversOnlyNotices(
+        program,
+        catcher,
+        work.filter((other) => isSameHandler(swallowers.get(other), catcher)),
+      )
+    );
+  };
+  const notices = work.filter(onlyNotifies);
+
+  function caughtAt(step: Step): readonly WebhookSite[] {
     const catcher = swallowers.get(step);
     if (catcher === undefined) return [];
-    const reason = doubtAbout(step, catcher);
+    const reason =
+      doubtAboutLoss(step) ?? (notices.includes(step) ? `${step.name} only sends a notification` : doubtAboutNeed(step, catcher));
     return [
       {
         location: locate(unit, catcher.unit === unit ? catcher.span : spanIn(unit, entry, step)),
@@ -73,7 +92,49 @@ function failuresOf(program: Program, unit: FileUnit, entry: WebhookEntry): read
         ),
       },
     ];
-  });
+  }
+
+  // Of the sites at one place, the first is kept.
+  const caught = [...work.filter((step) => !notices.includes(step)), ...notices].flatMap(caughtAt);
+  const dropped = work.filter(
+    (step) => dropsErrorResult(program, step) && settlesPayment(program, step) && doubtAboutLoss(step) === undefined,
+  );
+  const [first] = dropped;
+  if (first === undefined) return caught;
+
+  // Dropped results are one habit, so one finding lists them all. A reported `catch` around one of them is that finding.
+  const evidence = [...new Map(dropped.map((step) => [step.effect.ref.call, step])).values()].map((step) => ({
+    location: locate(step.effect.ref.unit, step.effect.ref.call.span),
+    message: `the error of the write to \`${targetOf(program, step)}\` is ignored or only logged`,
+  }));
+  for (const step of dropped) {
+    const place = caughtAt(step)[0]?.location ?? locate(unit, spanIn(unit, entry, step));
+    const site = caught.find(({ location }) => location.start.offset === place.start.offset);
+    if (site?.outcome.kind !== 'unsafe') continue;
+    return [
+      { ...site, related: [...site.related, ...evidence], droppedError: { target: targetOf(program, step), isInTry: true } },
+      ...caught,
+    ];
+  }
+  const site: WebhookSite = {
+    location: locate(unit, spanIn(unit, entry, first)),
+    sender,
+    callee: first.name,
+    outcome: { kind: 'unsafe' },
+    droppedError: { target: targetOf(program, first), isInTry: false },
+    ...evidenceOf(program, first.path, ...evidence),
+  };
+  return [site, ...caught];
+}
+
+/** The catalog cannot tell whether `rpc('add_credits')` writes. */
+function movesValueInFunction(program: Program, step: Step): boolean {
+  return valueMovedAt(program, step, false)?.kind === 'call';
+}
+
+function targetOf(program: Program, { effect, name }: Step): string {
+  // An unresolved table is named by a place.
+  return [databaseFunctionOf(program, effect), tableNameOf(effect)].find((target) => target?.includes(':') === false) ?? name;
 }
 
 /** `try { await service.handle(event) } catch { log }`: the only awaited call that is given the verified event is its work. */
@@ -109,24 +170,36 @@ function unresolvedFailures(program: Program, unit: FileUnit, { handlers, delive
 function evidenceOf(
   program: Program,
   path: readonly CallRef[],
-  work: WebhookSite['related'][number],
+  ...work: WebhookSite['related']
 ): Pick<WebhookSite, 'related' | 'answeredFirst'> {
   for (const { unit, call } of path) {
     const response = responseBefore(unit, call);
     if (response === undefined || !answersSuccess(program, unit, response)) continue;
-    return { answeredFirst: true, related: [{ location: locate(unit, response.span), message: 'the response is sent here' }, work] };
+    return { answeredFirst: true, related: [{ location: locate(unit, response.span), message: 'the response is sent here' }, ...work] };
   }
-  return { related: [work] };
+  return { related: work };
 }
 
 /** The last handler that the failure reaches, if nothing but logging follows from it and the response is a success. */
 function swallowerOf(program: Program, { path }: Pick<Step, 'path'>): FailureHandler | undefined {
-  const { handlers, steps, rejects, result, isComplete } = followFailure(program, path);
-  const handler = handlers.at(-1);
-  if (handler === undefined || rejects || result === undefined || !isComplete || isRetried(path, handler)) return undefined;
+  const flow = followFailure(program, path);
+  const handler = flow.handlers.at(-1);
+  if (handler === undefined || isRetried(path, handler) || !endsInSuccess(program, flow)) return undefined;
+  return { ...handler, span: handler.callbackSpan ?? handler.span };
+}
+
+/** The write resolves with an error that reaches no handler, and the response is a success. */
+function dropsErrorResult(program: Program, { path }: Step): boolean {
+  const flow = followErrorResult(program, path);
+  if (flow === undefined || !flow.isAwaited || flow.handlers.length > 0) return false;
+  return endsInSuccess(program, flow) && !path.some(({ unit, call }) => isRetried(path, { unit, span: call.span }));
+}
+
+function endsInSuccess(program: Program, { steps, rejects, result, isComplete }: FailureFlow): boolean {
+  if (rejects || result === undefined || !isComplete) return false;
   const isHarmless = (step: FailureStep): boolean =>
     step.isOptional || (!mayFail(program, step.unit, step.node) && (!step.isReaction || onlyAnswers(step)));
-  return steps.every(isHarmless) ? { ...handler, span: handler.callbackSpan ?? handler.span } : undefined;
+  return steps.every(isHarmless);
 }
 
 function isSameHandler(a: FailureHandler | undefined, b: FailureHandler): boolean {

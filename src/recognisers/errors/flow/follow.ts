@@ -16,8 +16,19 @@ import type { FailureWalker } from './walker.ts';
  * around the first call; by default the innermost one that is not a callback.
  */
 export function followFailure(program: Program, path: readonly CallRef[], root?: FunctionId, error: Known = ERROR): FailureFlow {
+  return followValue(program, path, failureOf(program, path.at(-1)), root, error);
+}
+
+/** The same, given that the last call evaluates to `failure`. */
+export function followValue(
+  program: Program,
+  path: readonly CallRef[],
+  failure: Known,
+  root?: FunctionId,
+  error: Known = ERROR,
+): FailureFlow {
   const flows: FailureFlow[] = [];
-  let value = failureOf(program, path.at(-1));
+  let value = failure;
   for (const [index, ref] of [...path.entries()].reverse()) {
     const caller = path[index - 1];
     const entered = caller && functionEnteredBy(program, caller, ref);

@@ -1,0 +1,43 @@
+/** Which steps of a webhook are the reason for it, and which only tell someone. */
+import { PAID_STATE, PLAN_COLUMN, PURCHASE_TABLE, tokenise } from '../../link/heuristics/index.ts';
+import { enclosingTries, nodesIn } from '../../link/ir/index.ts';
+import { calleeOf, textOf, type CallRef, type Program } from '../../link/values/index.ts';
+import { awaitsUnresolved } from '../../models/calls/index.ts';
+import { isPaymentTable } from '../../models/money/index.ts';
+import { isResultUsed, stakeOf, tableNameOf } from '../../models/side-effects/index.ts';
+import type { FailureHandler } from '../errors/index.ts';
+import { valueMovedAt } from './moved-value.ts';
+import { isEventRecord, isInStore, type Step } from './work.ts';
+
+/** It moves a value, writes a payment, order or subscription, or updates a row to a paid state or a plan. */
+export function settlesPayment(program: Program, step: Step): boolean {
+  const { effect } = step;
+  if (!isInStore(step) || isEventRecord(step) || effect.operation === 'delete') return false;
+  const stake = stakeOf(program, step);
+  if (stake === 'message' || stake === 'incidental') return false;
+  if (stake === 'payment' || stake === 'credit' || valueMovedAt(program, step, false) !== undefined) return true;
+  const table = tableNameOf(effect) ?? '';
+  if (isPaymentTable(table) || PURCHASE_TABLE.test(tokenise(table).join(' '))) return true;
+  // A new row in another table, such as a history, only describes the change.
+  if (stake === 'creation') return false;
+  return effect.assignments.some(
+    ({ column, values }) =>
+      PLAN_COLUMN.test(tokenise(column).join(' ')) ||
+      values.some(({ unit, id }) => PAID_STATE.test(textOf(unit.value(id)) ?? unit.identifier(id) ?? '')),
+  );
+}
+
+/** `covered` are the writes whose failure ends in the handler. An unresolved call that is awaited for its effect may be other work. */
+export function coversOnlyNotices(program: Program, handler: FailureHandler, covered: readonly Step[]): boolean {
+  if (!covered.every((step) => stakeOf(program, step) === 'message')) return false;
+  const isOtherWork = (ref: CallRef): boolean =>
+    calleeOf(program, ref).is !== 'function' && awaitsUnresolved(program, ref) && !isResultUsed(program, ref);
+  return !covered
+    .flatMap(({ path }) => path.filter(({ unit }) => unit === handler.unit))
+    .some((ref) =>
+      enclosingTries(ref.unit, ref.call)
+        .filter((region) => region.catch?.span[0] === handler.span[0])
+        .flatMap(({ block }) => nodesIn(block))
+        .some((call) => call.kind === 'call' && isOtherWork({ ...ref, call })),
+    );
+}
