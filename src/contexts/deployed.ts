@@ -30,7 +30,9 @@ export function asDeployed(
 }
 
 function isStartedAsService(place: Place, pkg: Package, signals: TextSignals): boolean {
-  if (!isStarted(place, pkg.startCommands) || /^(?:migrat|seed|dev\b|build\b)/i.test(place.name) || needsUser(signals.text)) return false;
+  if (!isStarted(place, pkg.startCommands) || /^(?:migrat|seed|dev\b|build\b)/i.test(place.name)) return false;
+  if (isStarted(place, pkg.supervisedCommands)) return true;
+  if (needsUser(signals.text)) return false;
   // An image may only distribute a command-line program, and a library's start script is for its developers.
   if (isStarted(place, pkg.deployedCommands)) return pkg.tooling === undefined || keepsRunning(signals.text, signals);
   return pkg.tooling === undefined && !pkg.library && pkg.kind !== 'browser';

@@ -31,6 +31,18 @@ function isInert(token: Token): boolean {
   return /Comment|Template/.test(token.type) && (!('closed' in token) || token.closed);
 }
 
+/** The text with a space in place of each comment. */
+export function withoutComments(text: string): string {
+  const tokens = jsTokens(text)[Symbol.iterator]();
+  let code = '';
+  let end = 0;
+  for (let token = nextToken(tokens); token !== undefined; token = nextToken(tokens)) {
+    code += token.type.endsWith('LineComment') && isInert(token) ? ' ' : token.value;
+    end += token.value.length;
+  }
+  return code + text.slice(end);
+}
+
 /** The matches that end in code. A match may start in a comment, such as one among the names of an import. */
 export function matchesInCode(text: string, pattern: RegExp): readonly RegExpExecArray[] {
   const isInertAt = readInertText(text);

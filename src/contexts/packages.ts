@@ -39,6 +39,8 @@ export interface Package {
   readonly deployedCommands: NpmScripts;
   /** The same, and what its start scripts run. */
   readonly startCommands: NpmScripts;
+  /** What PM2 runs. */
+  readonly supervisedCommands: NpmScripts;
   /** Its code is in workspace packages, so files at its root are not service code. */
   readonly isWorkspaceRoot?: true;
   /** It depends on Cucumber, which loads the files in `features`. */
@@ -95,6 +97,7 @@ const NO_PACKAGE: Package = {
   scripts: readNpmScripts({}),
   deployedCommands: readNpmScripts({}),
   startCommands: readNpmScripts({}),
+  supervisedCommands: readNpmScripts({}),
 };
 
 function readPackage(host: ContextHost, directory: string, commandsOf: DeployedCommands): Package | undefined {
@@ -105,6 +108,7 @@ function readPackage(host: ContextHost, directory: string, commandsOf: DeployedC
   const hasApp = [inside('app'), inside('src/app')].some((place) => host.listDirectory(place) !== undefined);
   const scripts = fields(manifest.fields.scripts);
   const deployed = commandsOf(directory, manifest.fields.name);
+  const supervised = commandsOf(directory, manifest.fields.name, ({ isSupervised }) => isSupervised === true);
   const startCommands = readStartCommands([...deployed, ...startScriptsOf(scripts)], scripts);
   const tooling = toolingOf(host, manifest, directory, () => startCommands.services.size > 0 || hasHostedCode(host, directory));
   const { published } = manifest;
@@ -125,6 +129,7 @@ function readPackage(host: ContextHost, directory: string, commandsOf: DeployedC
     }),
     deployedCommands: readStartCommands(deployed, scripts),
     startCommands,
+    supervisedCommands: readStartCommands(supervised, scripts),
     ...(published && { entries: entriesOf(manifest) }),
     ...(publishes && { publishes }),
     ...(tooling !== undefined && { tooling }),

@@ -1,6 +1,7 @@
 /** Reads the containers and processes that the manifests of a directory declare. */
 import { parseManifest, valuesAt } from '../conventions/index.ts';
 import type { ContextHost } from './host.ts';
+import { withoutComments } from './inert-text.ts';
 import { fields } from './manifest.ts';
 
 export interface Process {
@@ -8,6 +9,8 @@ export interface Process {
   /** What may name its package: a working directory, a build context or the directory of a Dockerfile. */
   readonly directories?: readonly string[];
   readonly image?: string | undefined;
+  /** PM2 runs it, so it is a service in any package. */
+  readonly isSupervised?: true;
 }
 
 /** In the name of a process, script or manifest: it runs once, or not in production. */
@@ -40,7 +43,19 @@ function processesIn(host: ContextHost, path: string, name: string): readonly Pr
     return text()
       .split(/^FROM\s/m)
       .map(processOfStage);
+  if (/^ecosystem\.config\.[cm]?js$/.test(name)) return processesOfPm2(text());
   return commandsIn(name, text).map((command) => ({ command }));
+}
+
+/** `script: './agent.js'`, `script: path.join(__dirname, 'dist', 'agent.js')`. */
+const PM2_SCRIPT = /\bscript['"]?:\s{0,80}(['"`][^'"`\n]{1,200}['"`]|(?:\w{1,40}\.)?(?:join|resolve)\((?:[^()]|\(\)){1,400}\))/g;
+
+function processesOfPm2(text: string): readonly Process[] {
+  return captures(withoutComments(text), PM2_SCRIPT).map((script) => {
+    const parts = captures(script, /['"`](?:\$\{\w+\}\/)?([^'"`]+)['"`]/g);
+    const path = /^['"`]/.test(script) ? parts.join('') : parts.map((part) => part.replace(/^\.?\/|\/$/g, '')).join('/');
+    return { command: `node ${path}`, isSupervised: true };
+  });
 }
 
 function commandsIn(name: string, text: () => string): readonly string[] {
@@ -48,8 +63,6 @@ function commandsIn(name: string, text: () => string): readonly string[] {
     return [...text().matchAll(/^([\w-]{1,60}):(.{1,500})/gm)].flatMap(([, process = '', command = '']) =>
       NOT_A_SERVICE.test(process) ? [] : [command],
     );
-  if (/^ecosystem\.config\.[cm]?js$/.test(name))
-    return captures(text(), /\bscript:\s{0,9}['"]([^'"\n]{1,200})/g).map((file) => `node ${file}`);
   if (!/^(?:fly|railway)(?:\.[\w-]+)?\.(?:json|toml)$/.test(name) || !MENTIONS_RUNNER.test(text())) return [];
   const data = parseManifest(name, text());
   return [...servicesAt(data, 'processes').filter((one) => typeof one === 'string'), ...textsAt(data, 'deploy.startCommand')];

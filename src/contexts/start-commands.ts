@@ -9,7 +9,7 @@ import { NOT_A_SERVICE, readProcesses, type Process } from './processes.ts';
 type Scripts = Readonly<Record<string, unknown>>;
 
 /** The commands that manifests run in a package, given its directory and name. Their paths are relative to the package. */
-export type DeployedCommands = (directory: string, name: unknown) => readonly string[];
+export type DeployedCommands = (directory: string, name: unknown, counts?: (process: Process) => boolean) => readonly string[];
 
 /** `start`, `start:mailer`, `worker`, `mail:worker`. `worker:status` only inspects one. */
 const START_SCRIPT = /^start(?:$|[:-])|^(?:\w+[:-])?workers?(?::start|:prod)?$/;
@@ -21,9 +21,9 @@ const IMAGE_ROOT = /\s\/(?:usr\/src\/|home\/node\/|opt\/)?app\//g;
 /** Reads the manifests beside a package and above it, each directory once. */
 export function readDeployedCommands(host: ContextHost): DeployedCommands {
   const processesAt = remembering((directory) => readProcesses(host, directory));
-  return (directory, name) => {
+  return (directory, name, counts = () => true) => {
     const commands = processesAt(directory)
-      .filter((process) => !runsInSubpackage(host, directory, process))
+      .filter((process) => counts(process) && !runsInSubpackage(host, directory, process))
 
       // A package's own Dockerfile is often built from the root.
       .flatMap(({ command }) =>
@@ -32,7 +32,7 @@ export function readDeployedCommands(host: ContextHost): DeployedCommands {
     for (let above = directory; above !== '';) {
       above = directoryOf(above);
       const prefix = above === '' ? '' : `${above}/`;
-      for (const process of processesAt(above)) {
+      for (const process of processesAt(above).filter(counts)) {
         const scripts = fields(fields(fields(host.readData(`${prefix}package.json`)).value).scripts);
         const reached = withScripts([process.command], runsInSubpackage(host, above, process) ? {} : scripts);
         commands.push(...reached.flatMap((command) => inPackage({ ...process, command }, directory.slice(prefix.length), name) ?? []));

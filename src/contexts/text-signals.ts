@@ -1,5 +1,5 @@
 /** Scans the text of a file, without parsing it, for imports, directives and browser APIs. */
-import { matchesInCode } from './inert-text.ts';
+import { matchesInCode, withoutComments } from './inert-text.ts';
 
 export interface TextSignals {
   readonly text: string;
@@ -11,6 +11,8 @@ export interface TextSignals {
 /** Every repetition is bounded and stops at the next import or export. Otherwise crafted input would take quadratic time. */
 const IMPORT =
   /\b(?:import|export)\s{1,20}(type\s)?(?:(?!\b(?:import|export)\s)[^'"();=]){0,5000}?\bfrom\s{0,20}['"]([^'"\n]+)['"]|\bimport\s{0,20}(?:\(\s{0,20})?['"]([^'"\n]+)['"]|\brequire\s{0,20}\(\s{0,20}['"]([^'"\n]+)['"]/g;
+/** A comment among the names or before the specifier, whose punctuation would hide the import. */
+const COMMENT_IN_IMPORT = /\b(?:import|export|require)\s{0,20}(?:(?:[\w$]{1,100},\s{0,20})?\{[^{}/]{0,5000}|\(\s{0,80})\/[/*]/;
 /** A block comment must match only up to its first terminator, or long files cause catastrophic backtracking. */
 const DIRECTIVE = /^(?:\s|\/\/[^\n]*\n|\/\*(?:[^*]|\*(?!\/))*\*\/|['"]use strict['"];?)*['"]use (client|server)['"]/;
 
@@ -18,7 +20,10 @@ export function readText(text: string): TextSignals {
   let imports: readonly string[] | undefined;
   return {
     text,
-    imports: () => (imports ??= matchesInCode(text, IMPORT).flatMap((match) => specifierOf(match) ?? [])),
+    imports: () =>
+      (imports ??= matchesInCode(COMMENT_IN_IMPORT.test(text) ? withoutComments(text) : text, IMPORT).flatMap(
+        (match) => specifierOf(match) ?? [],
+      )),
     directive: () =>
       text.includes('use client') || text.includes('use server')
         ? (DIRECTIVE.exec(text)?.[1] as 'client' | 'server' | undefined)

@@ -3,7 +3,7 @@ import type { Declaration } from './declarations.ts';
 import type { LinkedProgram } from './input.ts';
 import type { Modules } from './modules.ts';
 import { perFile, type Source } from './syntax/source.ts';
-import { isCodeAt } from './syntax/views.ts';
+import { isCodeAt, matchesOutsideComments } from './syntax/views.ts';
 
 const COMPUTED = /(?<![\w$])([\w$]{1,100})(?: as \w{1,60}\))?\[[a-zA-Z_`][^[\]\n]{0,100}\](?:\?\.)?\(/g;
 
@@ -23,7 +23,7 @@ export function mayBeCalledDynamically(
   const quoted = ["'", '"', '`'].map((quote) => `${quote}${name}${quote}`);
   return (
     lastWords.get(lastWord(owner))?.some(isInCode) === true &&
-    modules.clientFiles.some(({ text }) => quoted.some((literal) => text.includes(literal)))
+    modules.clientFiles.some((file) => quoted.some((literal) => matchesOutsideComments(file, literal)))
   );
 }
 

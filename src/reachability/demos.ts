@@ -3,7 +3,7 @@ import type { Span } from '../extract/index.ts';
 import type { Modules } from './modules.ts';
 import { startsModule } from './syntax/mentions.ts';
 import type { Source } from './syntax/source.ts';
-import { codeOf } from './syntax/views.ts';
+import { codeOf, withoutComments } from './syntax/views.ts';
 
 const MAIN_GUARD = /^if\s{0,3}\((?:require\.main\s{0,3}={2,3}\s{0,3}module|import\.meta\.main)\)\s{0,3}\{/m;
 const STARTS_SERVICE = /\.(?:listen|bindAsync|start|run|launch)\(|\bsetInterval\(/;
@@ -11,7 +11,8 @@ const STARTS_SERVICE = /\.(?:listen|bindAsync|start|run|launch)\(|\bsetInterval\
 export function demoIn(modules: Modules, file: Source): Span | undefined {
   const { path, text } = file;
   const block = text.includes('.main') && MAIN_GUARD.test(text) ? guardedBlock(codeOf(file)) : undefined;
-  if (block === undefined || STARTS_SERVICE.test(text.slice(...block)) || modules.importersOf(path).length === 0) return undefined;
+  if (block === undefined || STARTS_SERVICE.test(withoutComments(file).slice(...block)) || modules.importersOf(path).length === 0)
+    return undefined;
   const stem = /([^/]+?)\.[cm]?[jt]sx?$/.exec(path)?.[1] ?? path;
   return stem === 'index' || modules.manifests(path).some((manifest) => startsModule(manifest, stem)) ? undefined : block;
 }

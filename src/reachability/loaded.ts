@@ -1,12 +1,13 @@
 /** Decides whether a module may be loaded without a static import. This must be ruled out before it is called unused. */
 import { directoryOf } from '../base/directory-of.ts';
 import { nameOf } from '../contexts/index.ts';
+import { hasOpaqueImport } from './computed-loads.ts';
 import { deploymentTextsFor } from './deployed.ts';
 import type { UserFile } from './input.ts';
 import type { Modules } from './modules.ts';
 import { namesPath } from './syntax/mentions.ts';
 import { escaped, perFile, unwrapped } from './syntax/source.ts';
-import { isCodeAt, withoutComments, withoutCommentsAndImports } from './syntax/views.ts';
+import { codeAfter, isCodeAt, matchesOutsideComments, withoutComments, withoutCommentsAndImports } from './syntax/views.ts';
 
 /** Packages that autoload a directory, often a default one that the code never names. */
 const LOADERS = /auto-?(?:load|rout)|enrouten|file-rout|^(?:consign|express-load|require-(?:all|dir|directory)|bree|hubot)$/;
@@ -22,6 +23,15 @@ export function mayBeLoaded(modules: Modules, path: string, candidates: readonly
   const stem = nameOf(path);
   if (modules.someOtherContains(path, stem, (file) => modules.mayHaveUntrackedImport(file, path) || namesPath(file, path))) return true;
   return isLoadedByLocation(modules, path, candidates) || isDeployed(modules, path, stem);
+}
+
+/** Whether the service lists a directory that may hold the file, and imports what it finds. */
+export function isInListedDirectory(modules: Modules, path: string): boolean {
+  const listers = loadersAmong(modules.users).filter(
+    (file) =>
+      modules.packageOf(file.path) === modules.packageOf(path) && hasOpaqueImport(file) && matchesOutsideComments(file, LISTS_DIRECTORY),
+  );
+  return listers.length > 0 && isLoadedByLocation(modules, path, listers);
 }
 
 function isLoadedByLocation(modules: Modules, path: string, candidates: readonly UserFile[]): boolean {
@@ -41,11 +51,15 @@ function isLoadedByLocation(modules: Modules, path: string, candidates: readonly
     `${oneOf(parts.slice(0, -1))}/\\*[*.]|\\*${ending}[.{]|(?:__dirname|import\\.meta\\.\\w{1,10})[^\\n]{0,60}${oneOf(parts.slice(-3, -1))}/?['"\`]`,
   );
   const namesLocation = (file: UserFile): boolean => named.test(file.text) && named.test(withoutCommentsAndImports(file));
-  const listsDirectory = (file: UserFile): boolean => isAbove(file.path, path) && LISTS_DIRECTORY.test(file.text);
+  const listsDirectory = (file: UserFile): boolean => isAbove(file.path, path) && matchesOutsideComments(file, LISTS_DIRECTORY);
   return loadersAmong(candidates).some((file) => {
     if (globOrDirectory.test(possiblePathLines(file)) && globOrDirectory.test(pathLines(file))) return true;
     const imports = possibleDynamicImports(file);
-    return imports.length > 0 && (listsDirectory(file) || namesLocation(file)) && imports.some((at) => isCodeAt(file, at));
+    return (
+      imports.length > 0 &&
+      (listsDirectory(file) || namesLocation(file)) &&
+      imports.some((at) => isCodeAt(file, at) && codeAfter(file, at).search(DYNAMIC_IMPORT) === 0)
+    );
   });
 }
 

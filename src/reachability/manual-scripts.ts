@@ -2,6 +2,7 @@
 import { keepsRunning, nameOf, readText } from '../contexts/index.ts';
 import { hasExports } from './syntax/module-links.ts';
 import { unwrapped, type Source } from './syntax/source.ts';
+import { withoutComments } from './syntax/views.ts';
 
 /** Tools and platforms start files with these names by default. */
 const ENTRY = /^(?:main|app|server|start|bootstrap)$/;
@@ -17,7 +18,7 @@ const PROJECT_SPECIFIER = /^(?:[.~#]|@\/|src\/)/;
 /** The file exports nothing. It either exits when done, or prints results and imports no project code. */
 export function looksLikeManualScript(file: Source): boolean {
   const { path } = file;
-  const text = unwrapped(file.text);
+  const text = unwrapped(withoutComments(file));
   if (hasExports(file) || LONG_RUNNING.test(text) || ENTRY.test(nameOf(path)) || SCHEDULED.test(path)) return false;
   return (
     EXITS_ON_SUCCESS.test(text) ||

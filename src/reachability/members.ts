@@ -9,6 +9,7 @@ import type { Modules } from './modules.ts';
 import { importsOf } from './syntax/imports.ts';
 import { exportsName, importAliasesOf } from './syntax/module-links.ts';
 import { usesOf } from './syntax/uses.ts';
+import { codeAfter, codeBefore, matchesOutsideComments } from './syntax/views.ts';
 
 export interface Member {
   readonly name: string;
@@ -44,10 +45,10 @@ function assignedMember(modules: Modules, path: string, facts: FileFacts, id: Va
   const file = modules.user(path);
   const span = spansAround(facts.functions, offset).find(({ kind }) => kind !== 'module')?.span;
   if (file === undefined || span === undefined || facts.values[id]?.kind !== 'object') return undefined;
-  const [, object, name] = ASSIGNMENT.exec(textBefore(file, span[0])) ?? [];
+  const [, object, name] = ASSIGNMENT.exec(codeBefore(file, span[0])) ?? [];
   const variables = facts.bindings.filter(({ writes }) => writes.some(({ value }) => value === id));
   if (name === undefined || object === undefined || variables.length !== 1 || variables[0]?.name !== object) return undefined;
-  const escapes = wholeUsesOf(file, object).some((at) => !/^module\.exports ?= ?$/.test(textBefore(file, at).split('\n').at(-1) ?? ''));
+  const escapes = wholeUsesOf(file, object).some((at) => !/^module\.exports ?= ?$/.test(codeBefore(file, at).split('\n').at(-1) ?? ''));
   const importers = modules.importersOf(path).map((importer) => modules.user(importer));
   const isUsedByMember = importers.length > 0 && importers.every((importer) => importer !== undefined && readsOnlyMembers(importer, path));
   return !escapes && isUsedByMember ? { name, span } : undefined;
@@ -61,16 +62,12 @@ function readsOnlyMembers(file: UserFile, path: string): boolean {
     imports.every(
       ({ namespace, span: [start, end] }) =>
         namespace !== undefined &&
-        /(?<!export )\b(?:const|let|var) [\w$]{1,100} {0,40}= ?$/.test(textBefore(file, start)) &&
-        /^\)[;\r\n]/.test(file.text.slice(end, end + 2)) &&
+        /(?<!export )\b(?:const|let|var) [\w$]{1,100} {0,40}= ?$/.test(codeBefore(file, start)) &&
+        /^ ?\) ?[;\n]/.test(codeAfter(file, end)) &&
         !usesWholeObject(file, namespace) &&
         !exportsName(file, namespace),
     )
   );
-}
-
-function textBefore({ text }: UserFile, at: number): string {
-  return text.slice(Math.max(0, at - 250), at);
 }
 
 /** The files that use each object name. The list is empty if any file uses the object as a whole. */
@@ -92,9 +89,9 @@ function isUsedOnlyByMember(modules: Modules, path: string, name: string): boole
 const AFTER_WHOLE_OBJECT = /^!?(?:\s{0,40}(?:[,)}\];[|&]|\?(?!\.[\w$])|$)|[ \t]{0,40}\r?\n(?!\s{0,40}\??\.)| (?::|as |satisfies ))/;
 
 function usesWholeObject(file: UserFile, name: string): boolean {
-  return importAliasesOf(file, name).length > 0 || file.text.includes(`${name} as `) || wholeUsesOf(file, name).length > 0;
+  return importAliasesOf(file, name).length > 0 || matchesOutsideComments(file, `${name} as `) || wholeUsesOf(file, name).length > 0;
 }
 
 function wholeUsesOf(file: UserFile, name: string): readonly number[] {
-  return usesOf(file, name).filter((at) => AFTER_WHOLE_OBJECT.test(file.text.slice(at + name.length, at + name.length + 100)));
+  return usesOf(file, name).filter((at) => AFTER_WHOLE_OBJECT.test(codeAfter(file, at + name.length)));
 }

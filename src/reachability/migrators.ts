@@ -4,7 +4,7 @@ import { importsOf } from './syntax/imports.ts';
 import { namesPath } from './syntax/mentions.ts';
 import { reExportsAll } from './syntax/module-links.ts';
 import type { Source } from './syntax/source.ts';
-import { codeOf } from './syntax/views.ts';
+import { codeOf, matchesOutsideComments } from './syntax/views.ts';
 
 /** `typeorm migration:run -d src/data-source.ts`. */
 export const MIGRATOR_COMMAND =
@@ -15,8 +15,8 @@ const NAMED_EXPORT = /^[ \t]*export\s(?!default\b)|\bexports\b/m;
 
 /** A script passes the file's path to the tool, and the service cannot reach the file's exports. */
 export function isUsedOnlyByMigrator(modules: Modules, source: Source): boolean {
-  const { path, text } = source;
-  if (!text.includes('DataSource(') || !isPassedToMigrator(modules, path)) return false;
+  const { path } = source;
+  if (!matchesOutsideComments(source, 'DataSource(') || !isPassedToMigrator(modules, path)) return false;
   const getsNothing = (importer: string): boolean => !NAMED_EXPORT.test(codeOf(source)) && onlyReExports(modules.user(importer), path);
   return (
     modules.importersOf(path).every(getsNothing) &&

@@ -18,16 +18,19 @@ export function isPublishedEntry(modules: Modules, path: string): boolean {
 
 /** Whether an export of the file reaches an entry, through any number of re-exports. */
 export function isPublished(modules: Modules, path: string, name: string): boolean {
-  if (!modules.packageOf(path).published) return false;
+  return modules.packageOf(path).published && exportersOf(modules, path, name).some((exporter) => isPublishedEntry(modules, exporter));
+}
+
+/** The file, and those that pass its export on. */
+export function exportersOf(modules: Modules, path: string, name: string): readonly string[] {
   const exporters = new Set([path]);
   for (const exporter of exporters) {
-    if (isPublishedEntry(modules, exporter)) return true;
     for (const importer of modules.importersOf(exporter)) {
       const file = modules.user(importer);
       if (file !== undefined && (reExportsAll(file, exporter) || exportsName(file, name))) exporters.add(importer);
     }
   }
-  return false;
+  return [...exporters];
 }
 
 /** The same for `./dist/esm/orders/index.js` and `src/orders/index.ts`. */

@@ -7,6 +7,7 @@ import { mayBeLoaded } from './loaded.ts';
 import { looksLikeManualScript } from './manual-scripts.ts';
 import type { Modules } from './modules.ts';
 import { unwrapped, type Source } from './syntax/source.ts';
+import { matchesOutsideComments, withoutComments } from './syntax/views.ts';
 
 /** Nest instantiates only the classes that its modules list. It scans no directories. */
 const NEST_DECORATOR = /^@(?:Module|Controller|Injectable)\(/m;
@@ -27,7 +28,7 @@ const MIN_REGISTERED_WORKERS = 3;
 /** The caller has established that no service file imports the file. */
 export function isUnregistered(modules: Modules, file: Source): boolean {
   const { path } = file;
-  const text = unwrapped(file.text);
+  const text = unwrapped(withoutComments(file));
   if (isScript(modules, path, text) || (looksLikeManualScript(file) && !STARTS_WORKER.test(text)))
     return !mayBeLoaded(modules, path, modules.users);
   if (STANDALONE_PROCESS.test(text)) return false;
@@ -49,12 +50,16 @@ function needsRegistration(text: string): boolean {
 
 function isForgottenWorker(modules: Modules, path: string, text: string): boolean {
   if (!STARTS_WORKER.test(text)) return false;
-  const workers = modules.neighboursOf(path).filter((worker) => STARTS_WORKER.test(modules.user(worker)?.text ?? ''));
+  const workers = modules.neighboursOf(path).filter((worker) => {
+    const file = modules.user(worker);
+    return file !== undefined && matchesOutsideComments(file, STARTS_WORKER);
+  });
   if (workers.filter((worker) => modules.importersOf(worker).length > 0).length >= MIN_REGISTERED_WORKERS) return true;
   // A list of paths, which a loop loads.
   const directory = `${path.split('/').at(-2) ?? '.'}/`;
   const lists = workers.length < MIN_REGISTERED_WORKERS ? [] : modules.users.filter((file) => file.text.includes(directory));
   return (
-    workers.filter((worker) => lists.some((file) => file.text.includes(`${directory}${nameOf(worker)}`))).length >= MIN_REGISTERED_WORKERS
+    workers.filter((worker) => lists.some((file) => matchesOutsideComments(file, `${directory}${nameOf(worker)}`))).length >=
+    MIN_REGISTERED_WORKERS
   );
 }

@@ -66,7 +66,8 @@ function asUnknown(judgement: Judgement, reason: string | undefined): Judgement 
 function whyUnused(path: string, offset: number, program: LinkedProgram, modules: Modules, reachability: Reachability): string | undefined {
   const file = program.sources.file(path);
   if (file === undefined) return undefined;
-  if (reachability.isFileUnused(path)) return 'nothing here imports this file';
+  if (reachability.isFileUnused(path))
+    return modules.importersOf(path).length === 0 ? 'nothing here imports this file' : 'only unused files import this file';
   if (reachability.isInDemo(path, offset)) return 'it runs only when this file is started manually';
   const declaration = declarationsAround(program, modules, path, offset).find((candidate) => !reachability.isReached(candidate));
   return declaration === undefined ? undefined : `no reachable code uses ${declaration.name}`;

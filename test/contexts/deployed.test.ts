@@ -114,3 +114,18 @@ it('checks routes in folders that are named like tests, but not the tests beside
   };
   expect(await check(files)).toEqual(['pages/api/fixtures/today.ts:1', 'pages/api/test/mail.ts:1']);
 });
+
+it.each([
+  [1, 'ecosystem.config.js', "module.exports = { apps: [{ script: 'dist/agent.js' }] };"],
+  [1, 'ecosystem.config.cjs', "module.exports = { apps: [{ script: path.join(\nprocess.cwd(), // it's built\n'./dist', 'agent.js') }] };"],
+  [0, 'ecosystem.config.js', "module.exports = { apps: [/* { script: 'dist/agent.js' } */] };"],
+  [0, 'Dockerfile', 'FROM node\nCMD node dist/agent.js'],
+])('has %i findings in the daemon of a command-line package, given %s with %j', async (count, name, text) => {
+  const files = {
+    'package.json': JSON.stringify({ name: 'fleet', bin: 'dist/cli.js', dependencies: { commander: '14', ora: '9' } }),
+    'src/cli.ts': `#!/usr/bin/env node\nimport 'commander';\nawait ${CALL};`,
+    'src/agent.ts': "#!/usr/bin/env node\nimport { beat } from './beat';\nbeat();",
+    'src/beat.ts': `export const beat = () => setInterval(() => ${CALL}, 1000);`,
+  };
+  expect(await check({ ...files, [name]: text })).toEqual(Array(count).fill('src/beat.ts:1'));
+});

@@ -32,6 +32,11 @@ describe('live code', () => {
     ['imports a test library', `${MEMORY} export async function run() { ${CALL}; }`],
     ['has an entry that imports a test library', `export async function run() { ${CALL}; }`, { 'src/main.js': MEMORY + MAIN }],
     ['is used by its local name', `${PULL}\nexports.run = () => pull();\nexports.forChecks = pull;`],
+    ...['// The refresh function', '/*\nThe refresh class\n*/'].map((comment): [string, string, Files] => [
+      'is called after a comment that ends in a keyword',
+      `export ${PULL}`,
+      { 'src/main.js': `import { pull } from './work.js';\n${comment}\npull();` },
+    ]),
     ['has two exported names', `${PULL}\nexport { pull as run, pull as other };`],
     ...[
       "import { pull } from './work.js';\nexport { pull as run };",
@@ -122,5 +127,32 @@ export default function Page() { useEffect(() => { fetch('/api/rates').then(show
     const { findings } = JSON.parse((await fallacies(root, 'review', '--format', 'json', '--context', context)).stdout) as Review;
     expect(findings.filter(({ rule }) => rule === 'require-timeout')).toHaveLength(count);
     expect(await reported(root, '--context', context)).toHaveLength(count);
+  });
+});
+
+describe('what a handler calls', () => {
+  const HANDLER = "import { pull } from '../../work.js';\nexport const version = 1;\nexport function reprice() { return pull(); }";
+
+  it.each([
+    [1, 'import(`./jobs/${name}/chore`);'],
+    [1, 'import(`@/jobs/${names[`${id}`]}/chore.js`);'],
+    [1, "require('./jobs/' + name);"],
+    [1, "const folder = path.join(__dirname, 'jobs')\nconst file = `${folder}/${name}/chore`\nrequire(file)"],
+    [1, "function load(at) { for (const name of readdirSync(at)) require(join(at, name)); }\nload('./jobs/rates');"],
+    [1, "import { version } from './jobs/rates/chore.js';\nimport(`./jobs/rates/${name}.js`);"],
+    [0, 'import(`./jobs/${name}/other`);'],
+    [0, 'require(`./jobs/${name}.json`);'],
+    [0, '// import(`./jobs/${name}/chore`);'],
+    [0, 'const name = name + name; require(name);'],
+  ])('has %i findings if the entry has %j', async (count, main) => {
+    expect(await findingsIn(`export ${PULL}`, { 'src/main.js': main, 'src/jobs/rates/chore.js': HANDLER })).toHaveLength(count);
+  });
+
+  it('is judged if the environment selects the handler', async () => {
+    const files = {
+      'src/main.js': "module.exports = require('./' + process.env.HANDLER);",
+      'src/reprice.js': HANDLER.replace('../..', '.'),
+    };
+    expect(await findingsIn(`export ${PULL}`, files)).toEqual(['src/work.js:1']);
   });
 });

@@ -33,11 +33,11 @@ export function reExportsWithAlias(file: Source, name: string): boolean {
   if (!file.text.includes(name)) return false;
   const word = `${escaped(name)}(?![\\w$])`;
   const renaming = new RegExp(
-    `[{,]\\s{0,40}${word} as |(?:[{,]\\s{0,40}|exports\\.)(?!${word})[\\w$]{1,100} ?[:=] ?(?:[\\w$]{1,100}\\.)?${word}(?![.(])`,
+    `[{,]\\s*${word} as |(?:[{,]\\s*|exports\\.)(?!${word})[\\w$]{1,100} ?[:=] ?(?:[\\w$]{1,100}\\.)?${word}(?![.(])`,
   );
   return (
     importsRenaming(file, name).some((one) => one.kind === 're-export' && one.clause[0] !== 'type' && aliasesIn(one, name).length > 0) ||
-    (mayListExports(file) && renaming.test(file.text) && renaming.test(exportingCodeOf(file)))
+    (mayListExports(file) && renaming.test(exportingCodeOf(file)))
   );
 }
 

@@ -2,7 +2,7 @@
 import { importAt } from './imports.ts';
 import { POSSIBLE_NON_USE } from './non-uses.ts';
 import { perFile, type Source } from './source.ts';
-import { withoutNonUses } from './views.ts';
+import { codeAfter, codeBefore, withoutNonUses } from './views.ts';
 
 /** From this length on, a text is searched through an index of its words. */
 const LONG_TEXT = 50_000;
@@ -74,6 +74,5 @@ function isMember(file: Source, start: number, end: number): boolean {
   if (/[.'"`]/.test(file.text.charAt(start - 1))) return true;
   const mayBeDestructured = /^\s*[,}/]/.test(file.text.slice(end, end + 100));
   if (!mayBeDestructured) return false;
-  const text = withoutNonUses(file);
-  return /[{,]\s*$/.test(text.slice(Math.max(0, start - 100), start)) && /^\s*[,}]/.test(text.slice(end, end + 100));
+  return /[{,]\s*$/.test(codeBefore(file, start)) && /^\s*[,}]/.test(codeAfter(file, end));
 }

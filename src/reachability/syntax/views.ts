@@ -48,3 +48,27 @@ export const withoutNonUses = without('comments', 'imports', 'exportLists', 'oth
 export function isCodeAt(file: Source, offset: number): boolean {
   return codeOf(file).charAt(offset) !== ' ';
 }
+
+/** Whether the pattern matches outside comments. The file is tokenised only if its raw text matches. */
+export function matchesOutsideComments(file: Source, pattern: RegExp | string): boolean {
+  const matches = (text: string): boolean => (typeof pattern === 'string' ? text.includes(pattern) : pattern.test(text));
+  return matches(file.text) && matches(withoutComments(file));
+}
+
+/** How far to look for the code beside an offset, with room for a long comment. */
+const NEARBY = 1000;
+
+/** The code just before an offset, without comments. Each run of white space is cut to a line break, a space or both. */
+export function codeBefore(file: Source, offset: number): string {
+  return codeBetween(file, Math.max(0, offset - NEARBY), offset).slice(-250);
+}
+
+export function codeAfter(file: Source, offset: number): string {
+  return codeBetween(file, offset, offset + NEARBY);
+}
+
+function codeBetween(file: Source, start: number, end: number): string {
+  const raw = file.text.slice(start, end);
+  const code = /\/[/*]|\*\//.test(raw) ? withoutComments(file).slice(start, end) : raw;
+  return code.replace(/\s{2,}/g, (space) => (space.includes('\n') ? '\n' : '') + (space.endsWith('\n') ? '' : ' '));
+}
